@@ -14,6 +14,10 @@ rules:
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembertasks]
   verbs: [rollPods, rollVolumes, archive, defragment, moveLeader, snapshot, upgrade, replace]
+# For "snapshot --to backup".
+- apiGroups: [druid.gardener.cloud]
+  resources: [etcdopstasks]
+  verbs: [create]
 # To see the cluster that a task changes.
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembers, etcds, etcdopstasks]

@@ -19,7 +19,7 @@ func newBackupCommand(f *Factory) *cobra.Command {
 		Short:   "Check whether etcd-druid's backups can be restored",
 		Long: `Check whether etcd-druid's backups can be restored.
 
-To save snapshots of clusters without etcd-druid, see 'kubectl etcdmember snapshot'.`,
+To take a backup now, or to save snapshots of clusters without etcd-druid, see 'kubectl etcdmember snapshot'.`,
 		Args: knownCommand,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -23,14 +24,15 @@ type snapshotOptions struct {
 	readOptions
 	to, member string
 	claim      claimTarget
+	timeout    time.Duration
 }
 
 func newSnapshotCommand(f *Factory) *cobra.Command {
 	o := &snapshotOptions{readOptions: newReadOptions(f)}
 	cmd := &cobra.Command{
-		Use:     "snapshot CLUSTER --to FILE|pvc/NAME",
+		Use:     "snapshot CLUSTER --to FILE|pvc/NAME|backup",
 		GroupID: groupOperate,
-		Short:   "Save a snapshot of a cluster's data to a file or a claim",
+		Short:   "Save a snapshot of a cluster's data to a file, a claim or its backup store",
 		Long: `Save a consistent snapshot of a cluster's data to a file, as 'etcdctl snapshot save' does, from one member: a follower that is up to date, if there
 is one. The file has a checksum, which is verified. It is complete or does not exist. It contains all keys, also Secrets: keep it safe.
 
@@ -40,12 +42,17 @@ With --to pvc/NAME a Job saves it on a PersistentVolumeClaim in the cluster's na
 back. Only then those beyond --keep are deleted. This requires a quorum, and for you the right to create Jobs or CronJobs. 'restore --from pvc/NAME'
 restores the newest.
 
-Exit codes: 0 saved, or the CronJob is as requested; 2 an error; 130 interrupted.`,
+With --to backup etcd-druid's sidecar saves a full snapshot in the cluster's store. The command creates an EtcdOpsTask, and follows it to its end.
+
+Exit codes: 0 saved, or the CronJob is as requested; 2 an error; 3 refused, for example by etcd-druid; 124 --timeout expired; 130 interrupted.`,
 		Example: `  # Save the etcd of StatefulSet main
   kubectl etcdmember snapshot sts/main --to main-$(date +%F).db
 
   # Every 6 hours on claim backups, and keep the last 28
   kubectl etcdmember snapshot sts/main --to pvc/backups --schedule '0 */6 * * *' --keep 28
+
+  # Have etcd-druid take a full backup now
+  kubectl etcdmember snapshot etcd/main --to backup
 
   # On a control-plane node whose API server is down
   kubectl etcdmember snapshot --endpoints https://127.0.0.1:2379 --to etcd.db`,
@@ -53,12 +60,16 @@ Exit codes: 0 saved, or the CronJob is as requested; 2 an error; 130 interrupted
 			if err := o.complete(args); err != nil {
 				return err
 			}
+			if o.to == toBackup {
+				return o.runBackup(cmd.Context(), args[0])
+			}
 			return o.run(cmd.Context())
 		},
 	}
 	fs := cmd.Flags()
 	o.flags = fs
-	fs.StringVar(&o.to, "to", "", "file to write, which must not exist; '-' writes to standard output; pvc/NAME or pvc/NAME/DIRECTORY saves it on a claim")
+	fs.StringVar(&o.to, "to", "", "file to write, which must not exist; '-' writes to standard output; pvc/NAME or pvc/NAME/DIRECTORY saves it on a claim, and 'backup' in the store of etcd-druid")
+	fs.DurationVar(&o.timeout, "timeout", 20*time.Minute, "with --to backup, how long to follow the EtcdOpsTask, which continues afterwards; 0 follows it without a limit")
 	o.claim.addFlags(cmd, f)
 	fs.StringVar(&o.member, "member", "", "member to take the snapshot from")
 	fs.StringSliceVar(&o.live.Endpoints, "endpoints", nil, "ask the members at these client URLs, without an API server or a kubeconfig")
@@ -75,6 +86,10 @@ func (o *snapshotOptions) complete(args []string) error {
 		return errors.New("name a cluster; see 'kubectl etcdmember snapshot --help'")
 	case len(args) > 1:
 		return fmt.Errorf("snapshot takes one cluster, not %d arguments", len(args))
+	case o.to == toBackup:
+		return o.completeBackup()
+	case o.flags.Changed("timeout"):
+		return errors.New("--timeout works only with --to " + toBackup)
 	}
 	onClaim, err := o.claim.complete(o.to, o.flags)
 	if err != nil {

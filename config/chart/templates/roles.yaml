@@ -436,6 +436,12 @@ rules:
 - apiGroups:
   - druid.gardener.cloud
   resources:
+  - etcdopstasks
+  verbs:
+  - create
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
   - etcdmembers
   - etcds
   - etcdopstasks

@@ -1,0 +1,147 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/dynamic"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+)
+
+// toBackup is the argument that names the store of etcd-druid's sidecar.
+const toBackup = "backup"
+
+var opsTaskResource = v1alpha1.GroupVersion.WithResource("etcdopstasks")
+
+// completeBackup checks the flags of --to backup.
+func (o *snapshotOptions) completeBackup() error {
+	for _, name := range []string{"member", "endpoints", "schedule", "keep", "agent-image"} {
+		if o.flags.Changed(name) {
+			return fmt.Errorf("--%s does not work with --to %s, which etcd-druid's sidecar takes by the Etcd's spec.backup; for a file of that name use ./%[2]s", name, toBackup)
+		}
+	}
+	if o.timeout < 0 {
+		return fmt.Errorf("--timeout must not be negative: %s", o.timeout)
+	}
+	o.claim.results.suffix = o.claim.dryRun.suffix()
+	return o.claim.results.validate()
+}
+
+// runBackup has etcd-druid take a full snapshot. No member is asked, so that the user needs no access to the data.
+func (o *snapshotOptions) runBackup(ctx context.Context, cluster string) error {
+	kind, name, err := parseClusterArg(cluster)
+	if err != nil {
+		return err
+	}
+	namespace, err := o.Namespace()
+	if err != nil {
+		return err
+	}
+	client, err := o.Dynamic()
+	if err != nil {
+		return err
+	}
+	c, err := resolveCluster(ctx, client, namespace, clusterArg{kind, name})
+	if err != nil {
+		return err
+	}
+	if c.kind != model.KindEtcd {
+		return refusef("%s in namespace %s is not run by etcd-druid, and has no backup store: use --to %sNAME, or --to ./%s for a file", c, namespace, claimPrefix, toBackup)
+	}
+	return o.saveInStore(ctx, client.Resource(opsTaskResource).Namespace(namespace), namespace, c.name)
+}
+
+// saveInStore creates the EtcdOpsTask for an Etcd, and follows it to its end.
+func (o *snapshotOptions) saveInStore(ctx context.Context, tasks dynamic.ResourceInterface, namespace, name string) (err error) {
+	t := &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": v1alpha1.GroupVersion.String(), "kind": "EtcdOpsTask",
+		"metadata": map[string]any{"generateName": name + "-snapshot-", "namespace": namespace},
+		"spec":     map[string]any{"etcdName": name, "config": map[string]any{"onDemandSnapshot": map[string]any{"type": "full"}}},
+	}}
+	if o.claim.dryRun != dryRunClient {
+		t, err = tasks.Create(ctx, t, metav1.CreateOptions{FieldManager: v1alpha1.FieldManagerCLI, DryRun: o.claim.dryRun.options()})
+		if apierrors.IsNotFound(err) {
+			return fmt.Errorf("the API server does not know EtcdOpsTasks: upgrade etcd-druid, or use --to %sNAME or a file", claimPrefix)
+		}
+		if err != nil {
+			return explain(err, "create an EtcdOpsTask in namespace %s", namespace)
+		}
+	}
+	if o.claim.dryRun == dryRunNone {
+		fmt.Fprintf(o.ErrOut, "%s created\n", printer.Sanitize(objectName(t)))
+		t, err = o.followOpsTask(ctx, tasks, t)
+	}
+	if o.claim.dryRun != dryRunNone || *o.claim.results.flags.OutputFormat != "" {
+		return errors.Join(err, o.claim.results.add(t, "created"), o.claim.results.flush())
+	}
+	if err == nil {
+		fmt.Fprintln(o.Out, printer.Sanitize(fmt.Sprintf("saved a full snapshot of etcd/%s in its backup store; to read it back: kubectl etcdmember backup verify %[1]s -n %s", name, namespace)))
+	}
+	return err
+}
+
+// followOpsTask waits until the task has ended, and returns it as it was last read. The error is nil only if it has succeeded.
+func (o *snapshotOptions) followOpsTask(ctx context.Context, tasks dynamic.ResourceInterface, t *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	limited := ctx
+	if o.timeout > 0 {
+		var cancel context.CancelFunc
+		limited, cancel = context.WithTimeout(ctx, o.timeout)
+		defer cancel()
+	}
+	subject, warned := "EtcdOpsTask "+t.GetName()+" in namespace "+t.GetNamespace(), ""
+	for {
+		now, err := tasks.Get(limited, t.GetName(), metav1.GetOptions{})
+		if err == nil {
+			t = now
+		}
+		state, why := opsTaskState(t)
+		switch {
+		case state == "Succeeded":
+			return t, nil
+		case state == "Rejected":
+			return t, refusef("etcd-druid has rejected %s: %s. It needs a store, a quorum, and no other EtcdOpsTask of the cluster", subject, why)
+		case state == "Failed":
+			return t, fmt.Errorf("%s has failed: %s; read the log of container backup-restore in the leader's pod", subject, why)
+		case ctx.Err() != nil:
+			fmt.Fprintln(o.ErrOut, printer.Sanitize("interrupted; "+subject+" continues"))
+			return t, ctx.Err()
+		case limited.Err() != nil:
+			return t, exitWith(ExitTimeout, fmt.Errorf("%s is %s after %s, and continues: check that etcd-druid runs and reaches the sidecar", subject, cmp.Or(state, "not begun"), o.timeout))
+		case apierrors.IsNotFound(err), apierrors.IsForbidden(err), apierrors.IsUnauthorized(err):
+			return t, explain(err, "follow %s", subject)
+		case err != nil:
+			why = err.Error()
+		}
+		if why != "" && why != warned {
+			o.warn("%s: %s; waiting", subject, why)
+			warned = why
+		}
+		select {
+		case <-limited.Done():
+		case <-time.After(followInterval):
+		}
+	}
+}
+
+// opsTaskState is the state of an EtcdOpsTask, and the cause of its last error, without etcd-druid's codes.
+func opsTaskState(t *unstructured.Unstructured) (state, why string) {
+	state, _, _ = unstructured.NestedString(t.Object, "status", "state")
+	if all, _, _ := unstructured.NestedSlice(t.Object, "status", "lastErrors"); len(all) > 0 {
+		last, _ := all[len(all)-1].(map[string]any)
+		why, _ = last["description"].(string)
+	}
+	if _, cause, has := strings.Cut(why, ", cause: "); has {
+		why = cause
+	}
+	return state, why
+}
