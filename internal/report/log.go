@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// jsonScalar is a string or a number in JSON, with the colon after it if it is the name of a field.
-var jsonScalar = pattern(`"(?:[^"\\]|\\.)*"(\s*:)?|[-0-9][-+.0-9eE]*`)
+// jsonScalar is a string, a number or a brace in JSON, with the colon after it if it is the name of a field.
+var jsonScalar = pattern(`"(?:[^"\\]|\\.)*"(\s*:)?|[-0-9][-+.0-9eE]*|[{}]`)
 
 // Log returns a log without what it must not contain, line by line. It can be called for several logs at once.
 func (r *Redactor) Log(log []byte) []byte {
@@ -31,10 +31,20 @@ func (r *Redactor) Log(log []byte) []byte {
 
 // jsonLine changes only the values in a line, so that its fields keep their order.
 func (r *Redactor) jsonLine(line string) string {
-	field := ""
+	// secret says that the current field has a secret, or is within one that has. outer has the same for the objects around it.
+	secret, outer := false, []bool{}
+	last := "" // the value before, which in a list can be an option
 	return jsonScalar().ReplaceAllStringFunc(line, func(quoted string) string {
-		if quoted[0] != '"' { // a number
-			if logField().MatchString(field) {
+		switch quoted[0] {
+		case '{':
+			outer = append(outer, secret)
+			return quoted
+		case '}':
+			secret, outer = outer[len(outer)-1], outer[:len(outer)-1]
+			return quoted
+		case '"':
+		default: // a number
+			if secret || followsOption(last, quoted) {
 				return quote(r.Mark(quoted))
 			}
 			return quoted
@@ -47,11 +57,13 @@ func (r *Redactor) jsonLine(line string) string {
 		if err := json.Unmarshal([]byte(text), &s); err != nil {
 			return r.Mark(text)
 		}
+		before := last
+		last = s
 		switch {
 		case colon != "":
-			field = s
+			secret = outer[len(outer)-1] || logField().MatchString(s)
 			s = r.Field(s)
-		case logField().MatchString(field):
+		case secret, followsOption(before, s):
 			s = r.Mark(s)
 		default:
 			s = r.Text(s)

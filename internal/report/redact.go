@@ -73,6 +73,12 @@ var (
 	assigned = pattern(`(?i)` + secretName + `[\w-]*\\?["']?\s*[:=：]\s*((?:bearer |basic )?(?:\\?"(?:[^"\\]|\\.)*"|'[^']*'|[^\s,;}\]]+))`)
 	// given is a secret without a colon or an equals sign after its name: the value of an option, what follows a user, and a token.
 	given = pattern(`(?i)(?:\s|^)--?[\w-]*` + secretName + `[\w-]*\s+([^\s-]\S*)|(?:\s|^)(?:--user|-u)(?:\s+|=)[^\s:]+:([^\s/]\S*)|\b(?:root|admin|user)[:/]([0-9]{5,})|\bbearer\s+([^\s"',;]*[0-9][^\s"',;]*)`)
+	// short is the value of an option of one letter, which does not say what it is: a long number, or anything but a path after -p.
+	short = pattern(`(?:^|[\s"'\[,])-(?:[pP](?:["']?[\s,]+|=)("[^"/]+"|'[^'/]+'|[^\s"'/-][^\s"';\]]*)|[a-zA-Z][\s"',=]*([0-9]{4,}[0-9-]*))`)
+	// digits is a word that can be a password of digits, also in groups or after its number in a list. Dates, times and addresses are none.
+	digits = pattern(`^(?:#?[0-9]{1,2}:)?(?:[0-9]{4,}|[0-9]{3,}(?:-[0-9]{3,})+)[.:!?]*$`)
+	// announcing is the end of a text whose last words name a secret, such as "unseal key 1:" or "the password of root is".
+	announcing = pattern(`(?i)(?:` + secretName + `|key\b|\b(?:t?otp|(?:recovery|backup|access|security|verification|unseal|master)[-_ ](?:code|key|share)s?)\b)\S*(?:\s+\S*){0,6}$`)
 	// numbers are the bytes of a text, as Go prints a slice and protobuf a string.
 	numbers = pattern(`(\[[0-9]{1,3}(?:[ ,]+[0-9]{1,3}){5,}\]|(?:\\+[0-3][0-7]{2}){3,}(?:\\+[0-7]{1,3})*)`)
 	// key is a key or a value in etcd's descriptions of requests.
@@ -80,7 +86,7 @@ var (
 )
 
 // secretName matches names of fields, variables and options whose values are secrets, also in messages in the languages of many users.
-const secretName = `(?:pass(?:word|wd|phrase|code|wort)|pwd|secret|token|credential|api[-_]?key|access[-_]?key|private[-_]?key|encryption[-_]?key|account[-_]?key|authorization|signature` +
+const secretName = `(?:pass(?:word|wd|phrase|code|wort)|pwd|secret|token|credential|api[-_]?key|access[-_]?key|private[-_]?key|encryption[-_]?key|(?:account|unseal|recovery|master|signing|shared|license)[-_]?key|authorization|signature` +
 	`|(?:\b|_)(?:pass|pw|pin|sig)(?:\b|_)|cookie|kennwort|contraseña|mot de passe|senha|wachtwoord|пароль|密码|密碼|口令|パスワード|비밀번호)`
 
 var (
@@ -109,21 +115,33 @@ const maxTexts = 10_000
 
 func (r *Redactor) text(s string) string {
 	s = pem().ReplaceAllStringFunc(s, r.Mark)
-	for _, secret := range []*regexp.Regexp{assigned(), given(), key(), numbers()} {
+	s = r.announced(s)
+	for _, secret := range []*regexp.Regexp{assigned(), given(), short(), key(), numbers()} {
 		s = r.values(secret, s)
 	}
+	keeps := func(_, word string) bool { return r.keeps(word) }
 	// Markers are not words, and stay.
 	var out strings.Builder
 	for {
 		at := marker().FindStringIndex(s)
 		if at == nil {
-			r.words(&out, s)
+			r.words(&out, s, keeps)
 			return out.String()
 		}
-		r.words(&out, s[:at[0]])
+		r.words(&out, s[:at[0]], keeps)
 		out.WriteString(s[at[0]:at[1]])
 		s = s[at[1]:]
 	}
+}
+
+// announced replaces the numbers that follow the name of a secret within a few words.
+func (r *Redactor) announced(s string) string {
+	const near = 120 // bytes
+	var out strings.Builder
+	r.words(&out, s, func(before, word string) bool {
+		return !digits().MatchString(word) || !announcing().MatchString(before[max(0, len(before)-near):])
+	})
+	return out.String()
 }
 
 // values replaces the group of each match.
@@ -144,11 +162,11 @@ func (r *Redactor) values(secret *regexp.Regexp, s string) string {
 }
 
 // words replaces the words of a text that may not stay. Words end at spaces, quotes, brackets and the like.
-func (r *Redactor) words(out *strings.Builder, s string) {
+func (r *Redactor) words(out *strings.Builder, s string, keeps func(before, word string) bool) {
 	begin := -1
 	end := func(at int) {
 		if begin >= 0 {
-			if word := s[begin:at]; r.keeps(word) {
+			if word := s[begin:at]; keeps(s[:begin], word) {
 				out.WriteString(word)
 			} else {
 				out.WriteString(r.Mark(word))

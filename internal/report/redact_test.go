@@ -5,6 +5,7 @@ import (
 	"errors"
 	"reflect"
 	"regexp"
+	"strings"
 	"testing"
 )
 
@@ -121,5 +122,46 @@ func TestTree(t *testing.T) {
 	}
 	if !reflect.DeepEqual(got, expected) {
 		t.Errorf("got %v, want %v", got, expected)
+	}
+}
+
+// TestDigits: a secret of digits is recognised by what is beside it.
+func TestDigits(t *testing.T) {
+	const secret = "48151623"
+	texts := []string{
+		"login -p #", "login -p#", "login -p=#", "login -P '#'", "redis-cli -a #", "exec [login -p #]", `["login", "-p", "#"]`,
+		"Unseal Key 1: #", "key 2:#", "the password of user root is #.", "recovery codes: 1111-2222 #", "PIN (new) = #", "secret: {value: #}",
+	}
+	documents := []string{
+		`{"args":["-p","#"]}`, `{"args":["-p",#]}`, `{"args":["--token",#]}`, `{"secret":{"value":"#"}}`, `{"secret":{"value":#}}`, `{"secret":{"key":#}}`,
+		`{"credentials":[{"a":{"b":[#]},"id":"#"},#]}`, `{"name":"password","value":#}`, `{"options":{"token":#}}`, `{"unsealKeys":["#"]}`,
+	}
+	for _, text := range texts {
+		documents = append(documents, `{"message":`+quote(text)+`}`)
+	}
+	for _, text := range documents {
+		text = strings.ReplaceAll(text, "#", secret)
+		var document any
+		if err := json.Unmarshal([]byte(text), &document); err != nil {
+			t.Fatal(err)
+		}
+		r := NewRedactor()
+		r.KeepNames(document)
+		object, err := json.Marshal(r.Tree(document))
+		if log := r.Log([]byte(text)); err != nil || strings.Contains(string(object)+string(log), secret) {
+			t.Errorf("%s became %s, and in a log %s: %v", text, object, log, err)
+		}
+	}
+	for _, text := range []string{
+		"mkdir -p /var/etcd/data", "token expired at 2026-12-01 03:39:15", "compacted revision 48151623", "deleted keys up to revision 4815",
+		"failed to get secret from 10.0.0.1:6443", `{"secret":{},"revision":4815}`,
+	} {
+		if got := string(NewRedactor().Log([]byte(text))); got != text {
+			t.Errorf("%q became %q", text, got)
+		}
+	}
+	volume := map[string]any{"secret": map[string]any{"secretName": "main-tls", "defaultMode": 420, "items": []any{map[string]any{"key": "ca.crt", "path": "ca.crt"}}}}
+	if got := NewRedactor().Tree(volume); !reflect.DeepEqual(got, volume) {
+		t.Errorf("%v became %v", volume, got)
 	}
 }

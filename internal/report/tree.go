@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -57,9 +58,10 @@ func walk(field string, v any, do func(field, s string)) {
 			walk(field, item, do)
 		}
 	case map[string]any:
+		secret := isSecret(field)
 		for name, item := range v {
 			switch {
-			case opaque[name]:
+			case opaque[name], secret && !references[name]:
 			case name == "Value" && v["Source"] != nil:
 				walk(field, item, do)
 			default:
@@ -102,7 +104,7 @@ func (r *Redactor) tree(field string, v any) any {
 		return v
 	default: // a number, which can be a password, too
 		if secretField().MatchString(field) {
-			return r.Mark(fmt.Sprint(v))
+			return r.Mark(written(v))
 		}
 		return v
 	}
@@ -110,6 +112,7 @@ func (r *Redactor) tree(field string, v any) any {
 
 func (r *Redactor) fields(field string, from map[string]any) map[string]any {
 	all := make(map[string]any, len(from))
+	secret := isSecret(field)
 	for _, name := range slices.Sorted(maps.Keys(from)) {
 		v := from[name]
 		_, several := v.(map[string]any)
@@ -118,20 +121,22 @@ func (r *Redactor) fields(field string, from map[string]any) map[string]any {
 			continue
 		case name == "Value" && from["Source"] != nil: // a fact
 			all[name] = r.tree(field, v)
+		case secret:
+			all[r.Field(name)] = r.within(name, v)
 		case field == "labels" || field == "Labels" || field == "matchLabels":
 			all[r.Field(name)] = r.each(v, r.Text)
 		case field == "annotations" && ourAnnotations().MatchString(name):
 			all[r.Field(name)] = r.each(v, r.Text)
 		case field == "annotations", field == "data", field == "stringData", field == "binaryData":
-			all[r.Field(name)] = r.each(v, r.Mark)
+			all[r.Field(name)] = r.remove(v)
 		case field == "env" && name == "name":
 			all[name] = r.each(v, r.Field)
 		case field == "env" && name == "value" && !isSetting(from["name"]):
-			all[name] = r.each(v, r.Mark)
+			all[name] = r.remove(v)
 		case field == "env" && name == "value":
 			all[name] = r.each(v, r.Text)
 		case name == "value" && (isSecret(from["name"]) || isSecret(from["key"])): // for example a header of HTTP
-			all[name] = r.each(v, r.Mark)
+			all[name] = r.remove(v)
 		case several && (name == "volumeAttributes" || name == "options"): // of a driver, whose names are not those of objects
 			all[name] = r.options(v.(map[string]any))
 		default:
@@ -141,15 +146,42 @@ func (r *Redactor) fields(field string, from map[string]any) map[string]any {
 	return all
 }
 
+// references are the fields by which Kubernetes and etcd-druid refer to a Secret or a token, or say how it is mounted.
+var references = map[string]bool{
+	"name": true, "namespace": true, "secretName": true, "key": true, "dataKey": true, "path": true, "mode": true, "defaultMode": true, "expirationSeconds": true,
+}
+
+// within returns a field of an object that has the name of a secret. Only references stay.
+func (r *Redactor) within(field string, v any) any {
+	switch v.(type) {
+	case []any, map[string]any:
+		return r.tree("secret", v)
+	}
+	if !references[field] || field == "key" && digits().MatchString(written(v)) {
+		return r.remove(v)
+	}
+	return r.tree(field, v)
+}
+
+// remove replaces all strings and numbers of a value.
+func (r *Redactor) remove(v any) any {
+	return r.scalars(v, func(v any) any {
+		if _, flag := v.(bool); flag || v == nil {
+			return v
+		}
+		return r.Mark(written(v))
+	})
+}
+
 // options returns a map of free names and values.
 func (r *Redactor) options(from map[string]any) map[string]any {
 	all := make(map[string]any, len(from))
 	for name, v := range from {
-		change := r.Text
 		if isSecret(name) {
-			change = r.Mark
+			all[r.Field(name)] = r.remove(v)
+		} else {
+			all[r.Field(name)] = r.each(v, r.Text)
 		}
-		all[r.Field(name)] = r.each(v, change)
 	}
 	return all
 }
@@ -168,42 +200,66 @@ func isSetting(variable any) bool {
 
 // each changes all strings of a value alike.
 func (r *Redactor) each(v any, change func(string) string) any {
+	return r.scalars(v, func(v any) any {
+		if s, ok := v.(string); ok {
+			return change(s)
+		}
+		return v
+	})
+}
+
+// scalars changes all parts of a value that are neither lists nor objects.
+func (r *Redactor) scalars(v any, change func(any) any) any {
 	switch v := v.(type) {
-	case string:
-		return change(v)
 	case []any:
 		all := make([]any, len(v))
 		for i, item := range v {
-			all[i] = r.each(item, change)
+			all[i] = r.scalars(item, change)
 		}
 		return all
 	case map[string]any:
 		all := make(map[string]any, len(v))
 		for name, item := range v {
-			all[r.Field(name)] = r.each(item, change)
+			all[r.Field(name)] = r.scalars(item, change)
 		}
 		return all
 	default:
-		return v
+		return change(v)
 	}
 }
 
 // Arguments returns a command line without secrets. The value of an option can be the next argument.
 func (r *Redactor) Arguments(from []any) []any {
 	all := make([]any, len(from))
-	secret := false
 	for i, v := range from {
 		argument, _ := v.(string)
 		name, password, login := strings.Cut(argument, ":")
 		switch {
-		case secret:
-			all[i] = r.each(v, r.Mark)
+		case i > 0 && followsOption(from[i-1], v):
+			all[i] = r.remove(v)
 		case login && i > 0 && (from[i-1] == "--user" || from[i-1] == "-u"):
 			all[i] = r.Text(name) + ":" + r.Mark(password)
 		default:
 			all[i] = r.each(v, r.Text)
 		}
-		secret = strings.HasPrefix(argument, "-") && !strings.ContainsAny(argument, "= ") && isSecret(argument)
 	}
 	return all
+}
+
+// followsOption reports whether an argument may be a secret because of the option before it.
+func followsOption(before, argument any) bool {
+	option, _ := before.(string)
+	if len(option) != 2 {
+		return strings.HasPrefix(option, "-") && !strings.ContainsAny(option, "= ") && isSecret(option)
+	}
+	at := short().FindStringIndex(option + " " + written(argument))
+	return at != nil && at[0] == 0
+}
+
+// written returns a string, or a number without an exponent.
+func written(v any) string {
+	if f, ok := v.(float64); ok {
+		return strconv.FormatFloat(f, 'f', -1, 64)
+	}
+	return fmt.Sprint(v)
 }
