@@ -3,9 +3,7 @@ package report
 import (
 	"bytes"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -116,30 +114,4 @@ func prune(v any) any {
 		}
 	}
 	return v
-}
-
-// ParseFacts reads the file of facts.
-func ParseFacts(raw []byte) (Facts, error) {
-	var head struct {
-		APIVersion string `json:"apiVersion"`
-		Kind       string `json:"kind"`
-	}
-	if !json.Valid(raw) {
-		return Facts{}, errors.New("it is not JSON: copy it again")
-	}
-	if err := json.Unmarshal(raw, &head); err != nil {
-		return Facts{}, errors.New("it has no facts: name a report of 'kubectl etcdmember report'")
-	}
-	if head.Kind != Kind || head.APIVersion != APIVersion {
-		return Facts{}, fmt.Errorf("its type is %.40q %.40q, and this plugin reads %s %s: update the plugin", head.APIVersion, head.Kind, APIVersion, Kind)
-	}
-	var f Facts
-	if err := json.Unmarshal(raw, &f); err != nil {
-		return Facts{}, fmt.Errorf("can't read the facts: %w", err)
-	}
-	nameless := func(c model.Cluster) bool { return c.Key.Name == "" }
-	if f.At.IsZero() || slices.ContainsFunc(f.Clusters, nameless) { // all ages would be wrong
-		return Facts{}, errors.New("it lacks its time or the name of a cluster, and may have been edited: copy it again")
-	}
-	return f, nil
 }

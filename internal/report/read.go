@@ -89,11 +89,7 @@ func ReadArchive(r *bufio.Reader) (all []Facts, whole error, err error) {
 		if file.Size > maxFacts {
 			return nil, nil, fmt.Errorf("%s in it has %d bytes, and %d are the limit", file.Name, file.Size, maxFacts)
 		}
-		raw, err := io.ReadAll(files)
-		if err != nil {
-			return nil, nil, explain(err)
-		}
-		facts, err := ParseFacts(raw)
+		facts, err := ParseFacts(files)
 		if err != nil {
 			return nil, nil, fmt.Errorf("%s in it can't be read: %w", file.Name, err)
 		}
@@ -117,7 +113,7 @@ func (u unpacked) rest() error {
 
 // open begins to read an archive.
 func open(r *bufio.Reader) (unpacked, error) {
-	from := &limited{Reader: r, left: maxUnpacked}
+	from := &limited{Reader: r, left: maxUnpacked, exceeded: fmt.Errorf("it has more than %d bytes when it is decompressed, and a report has fewer", int64(maxUnpacked))}
 	if begin, _ := r.Peek(2); bytes.Equal(begin, []byte{0x1f, 0x8b}) {
 		decompressed, err := gzip.NewReader(r)
 		if err != nil {
@@ -162,14 +158,20 @@ func explain(err error) error {
 // limited fails after a number of bytes, where io.LimitedReader ends as if there were no more.
 type limited struct {
 	io.Reader
-	left int64
+	left     int64
+	exceeded error
+	// failure is the error of the Reader, other than its end.
+	failure error
 }
 
 func (l *limited) Read(p []byte) (int, error) {
 	if l.left <= 0 {
-		return 0, fmt.Errorf("it has more than %d bytes when it is decompressed, and a report has fewer", int64(maxUnpacked))
+		return 0, l.exceeded
 	}
 	n, err := l.Reader.Read(p[:min(int64(len(p)), l.left)])
 	l.left -= int64(n)
+	if err != nil && !errors.Is(err, io.EOF) {
+		l.failure = err
+	}
 	return n, err
 }

@@ -120,7 +120,7 @@ func gzipped(t *testing.T, s string) []byte {
 
 // TestBomb: an archive that decompresses to more than the limit ends with an error, not with the machine's memory.
 func TestBomb(t *testing.T) {
-	l := &limited{Reader: strings.NewReader("0123456789"), left: 5}
+	l := &limited{Reader: strings.NewReader("0123456789"), left: 5, exceeded: errTooMany}
 	var out bytes.Buffer
 	if _, err := out.ReadFrom(l); err == nil || out.String() != "01234" {
 		t.Errorf("%q, %v", out.String(), err)

@@ -115,7 +115,7 @@ func TestReportKeepsAnswers(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		read, err := report.ParseFacts(raw)
+		read, err := report.ParseFacts(bytes.NewReader(raw))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -2,6 +2,7 @@ package source
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -135,6 +136,15 @@ func (s *Set) decode(in io.Reader, from string) error {
 	}
 	if lost {
 		s.problem(from, errors.New("it is not in UTF-8, so its letters beyond ASCII are lost; no name in Kubernetes has any"))
+	}
+	if filepath.Base(from) == report.FactsFile {
+		// The search for documents would parse all of it several times, before anything is refused.
+		facts, err := report.ParseFacts(bytes.NewReader(text))
+		if err != nil {
+			return fmt.Errorf("can't read %s: %w", from, err)
+		}
+		s.addFacts(facts)
+		return nil
 	}
 	n := 0
 	for _, d := range documents(text) {

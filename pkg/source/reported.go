@@ -2,6 +2,7 @@ package source
 
 import (
 	"bufio"
+	"bytes"
 	"errors"
 	"fmt"
 	"os"
@@ -69,7 +70,7 @@ func (s *Set) readReport(r *bufio.Reader, from string) error {
 
 // addReport adds the facts of an unpacked report.
 func (s *Set) addReport(raw []byte, from string) {
-	facts, err := report.ParseFacts(raw)
+	facts, err := report.ParseFacts(bytes.NewReader(raw))
 	if err != nil {
 		s.unread(from, err)
 		return

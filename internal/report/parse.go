@@ -1,0 +1,140 @@
+package report
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Limits of the facts. In memory the two bytes of an empty object can take thousands, so the size of the file is not enough.
+const (
+	maxFields   = 100
+	maxClusters = 100_000
+	maxMembers  = 300_000
+	// maxValue, in bytes, and maxItems, of all lists and objects together, are for one cluster, or one other field.
+	maxValue = 8 << 20
+	maxItems = 100_000
+)
+
+var (
+	errNotJSON = errors.New("it is not JSON: copy it again")
+	errNoFacts = errors.New("it has no facts: name a report of 'kubectl etcdmember report'")
+	errEdited  = errors.New("it lacks its time or the name of a cluster, and may have been edited: copy it again")
+	errTooMany = errors.New("it has more facts than a report can have: copy it again, or report fewer clusters")
+)
+
+// ParseFacts reads the file of facts. It stops at the first cluster that is wrong, however many follow.
+func ParseFacts(r io.Reader) (Facts, error) {
+	p := &parser{from: limited{Reader: r, left: maxValue, exceeded: errTooMany}}
+	p.json = json.NewDecoder(&p.from)
+	err := p.document()
+	var syntax *json.SyntaxError
+	switch f := p.facts; {
+	case p.from.failure != nil:
+		return Facts{}, explain(p.from.failure)
+	case errors.As(err, &syntax), errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
+		return Facts{}, errNotJSON
+	case err == nil && (f.Kind != Kind || f.APIVersion == ""), f.APIVersion != "" && f.APIVersion != APIVersion:
+		return Facts{}, fmt.Errorf("its type is %.40q %.40q, and this plugin reads %s %s: update the plugin", f.APIVersion, f.Kind, APIVersion, Kind)
+	case err != nil:
+		return Facts{}, err
+	case f.At.IsZero(): // all ages would be wrong
+		return Facts{}, errEdited
+	default:
+		return f, nil
+	}
+}
+
+// parser reads facts value by value.
+type parser struct {
+	from    limited
+	json    *json.Decoder
+	facts   Facts
+	members int
+}
+
+func (p *parser) document() error {
+	if begin, err := p.json.Token(); err != nil {
+		return err
+	} else if begin != json.Delim('{') {
+		return errNoFacts
+	}
+	for n := 0; p.json.More(); n++ {
+		if n == maxFields {
+			return errNoFacts
+		}
+		if err := p.field(); err != nil {
+			return err
+		}
+	}
+	if _, err := p.json.Token(); err != nil {
+		return err
+	}
+	if _, err := p.json.Token(); !errors.Is(err, io.EOF) {
+		return errNotJSON
+	}
+	return nil
+}
+
+func (p *parser) field() error {
+	name, err := p.json.Token()
+	if err != nil {
+		return err
+	}
+	f := &p.facts
+	fields := map[json.Token]any{
+		"apiVersion": &f.APIVersion, "kind": &f.Kind, "at": &f.At, "freshnessUnknown": &f.FreshnessUnknown, "offline": &f.Offline,
+		"version": &f.Version, "problems": &f.Problems,
+	}
+	switch to, known := fields[name]; {
+	case known:
+		return p.value(to)
+	case name == "clusters":
+		return p.clusters()
+	default:
+		return p.value(new(json.RawMessage))
+	}
+}
+
+func (p *parser) clusters() error {
+	if begin, err := p.json.Token(); err != nil || begin == nil {
+		return err
+	} else if begin != json.Delim('[') {
+		return errNoFacts
+	}
+	for p.json.More() {
+		var c model.Cluster
+		if err := p.value(&c); err != nil {
+			return err
+		}
+		if c.Key.Name == "" {
+			return errEdited
+		}
+		if p.members += len(c.Members); p.members > maxMembers || len(p.facts.Clusters) == maxClusters {
+			return errTooMany
+		}
+		p.facts.Clusters = append(p.facts.Clusters, c)
+	}
+	_, err := p.json.Token()
+	return err
+}
+
+// value reads the next value, within the limits for one.
+func (p *parser) value(to any) error {
+	p.from.left = maxValue
+	var raw json.RawMessage
+	if err := p.json.Decode(&raw); err != nil {
+		return err
+	}
+	if bytes.Count(raw, []byte(",")) > maxItems {
+		return errTooMany
+	}
+	if err := json.Unmarshal(raw, to); err != nil {
+		return fmt.Errorf("can't read the facts: %w", err)
+	}
+	return nil
+}
