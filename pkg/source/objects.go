@@ -233,9 +233,30 @@ func (s *Set) addObject(t typeMeta, raw []byte, from string) {
 	case t.Kind == "CronJob" && group == groupBatch:
 		add(s, &s.cronJobs, raw, from)
 	default:
+		if err := t.mistyped(); err != nil {
+			s.problem(from, err)
+		}
 		return
 	}
 	s.keepObject(t, raw)
+}
+
+// readKinds are the kinds that addObject reads.
+var readKinds = []string{
+	kindEtcdMember, "Lease", "StatefulSet", "Etcd", "EtcdOpsTask", kindEtcdMemberTask, "Pod", "PersistentVolumeClaim", "PersistentVolume", "Node", "Event",
+	"PodDisruptionBudget", "CronJob",
+}
+
+// mistyped returns an error for a type that was edited, so that an object which is meant to be read would be skipped as one of another kind.
+func (t typeMeta) mistyped() error {
+	for _, kind := range readKinds {
+		for _, meant := range []string{kind, kind + "List", "List"} {
+			if t.Kind != meant && strings.EqualFold(t.Kind, meant) {
+				return fmt.Errorf("skipped: its kind is %q: write %s", t.Kind, meant)
+			}
+		}
+	}
+	return nil
 }
 
 func add[T any](s *Set, to *[]T, raw []byte, from string) {
