@@ -136,3 +136,28 @@ func TestFingerprint(t *testing.T) {
 		t.Errorf("without a directory there are %+v, %v", none, err)
 	}
 }
+
+// TestRecordOfFirstRelease: a volume keeps its marker through an upgrade. The file was written by that release's code, with all fields of its record.
+func TestRecordOfFirstRelease(t *testing.T) {
+	f := newRecordFile(t.TempDir())
+	before, err := os.ReadFile("testdata/first-release-state.json")
+	path := filepath.Join(filepath.Dir(f.dir), ".etcdmember", "state.json")
+	if err := errors.Join(err, os.Mkdir(filepath.Dir(path), 0o700), os.WriteFile(path, before, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	r, err := f.read()
+	if err != nil {
+		t.Fatal(err)
+	}
+	own := marker{Namespace: "shop", Cluster: "StatefulSet/main", Member: "main-0", ClusterID: "ef37ad9dc622a7c4", VolumeID: "volume:pvc-1"}
+	if r.Marker.differs(own) != "" || r.stamp(own) || r.Marker.differs(marker{ClusterID: "1"}) == "" {
+		t.Errorf("the marker is %+v, want %+v", r.Marker, own)
+	}
+	if err := f.write(r); err != nil {
+		t.Fatal(err)
+	}
+	after, err := os.ReadFile(path)
+	if d := cmp.Diff(string(before), string(after)); err != nil || d != "" {
+		t.Errorf("written again it differs: %v\n%s", err, d)
+	}
+}
