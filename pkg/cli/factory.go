@@ -25,6 +25,7 @@ type Factory struct {
 	PKI NodePKI
 
 	clock serverClock
+	first firstConnection
 }
 
 // RESTConfig returns the configuration for reaching the cluster.
@@ -38,6 +39,7 @@ func (f *Factory) RESTConfig() (*rest.Config, error) {
 	cfg.QPS, cfg.Burst = 50, 300
 	cfg.WarningHandler = rest.NewWarningWriter(f.ErrOut, rest.WarningWriterOptions{Deduplicate: true, Color: printers.AllowsColorOutput(f.ErrOut)})
 	cfg.Wrap(f.watchClock)
+	cfg.Wrap(f.first.share)
 	return cfg, nil
 }
 

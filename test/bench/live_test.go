@@ -19,7 +19,7 @@ import (
 const settled = time.Minute
 
 // BenchmarkStatusLive asks three members through the API server, against what people do without the plugin, which is etcdctl in
-// a member's pod: budget 0.6 of its time. The memory of etcdctl itself, which is the pod's, is not in the rival's.
+// a member's pod: budget 0.5 of its time. The memory of etcdctl itself, which is the pod's, is not in the rival's.
 func BenchmarkStatusLive(b *testing.B) {
 	c := startLive(b, b.TempDir())
 	compare(b, c.measure, c.plugin(""), c.rival(""), func() {})
@@ -38,7 +38,7 @@ func BenchmarkStatusLiveBlackHole(b *testing.B) {
 }
 
 // BenchmarkStatusInCluster asks three members by their names from inside of the cluster's network, against etcdctl there:
-// budget 1.5 of its time, since the plugin asks Kubernetes as well.
+// budget 1.2 of its time, although the plugin asks Kubernetes as well.
 func BenchmarkStatusInCluster(b *testing.B) {
 	l := lab.Get(b)
 	if l.IsOwn() {
