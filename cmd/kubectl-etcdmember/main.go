@@ -11,6 +11,7 @@ import (
 
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // the same authentication plugins as kubectl
 
+	_ "github.com/etcdmember/kubectl-etcdmember/internal/lategc" // short commands end before the first garbage collection
 	"github.com/etcdmember/kubectl-etcdmember/pkg/cli"
 )
 
