@@ -130,16 +130,7 @@ func typedContainers(from []corev1.Container) lax[[]lax[container]] {
 		c.Name, c.Command, c.Args = given(f.Name), given(f.Command), given(f.Args)
 		c.Image = given(f.Image)
 		c.Resources.Value.Limits.Value.Memory = given(size(f.Resources.Limits.Memory().Value()))
-		if p := f.ReadinessProbe; p != nil {
-			c.Readiness.OK = true
-			if p.HTTPGet != nil {
-				c.Readiness.Value.HTTPGet.Value.Path = given(p.HTTPGet.Path)
-				c.Readiness.Value.HTTPGet.Value.Port = given(json.RawMessage(p.HTTPGet.Port.String()))
-			}
-			if p.Exec != nil {
-				c.Readiness.Value.Exec.Value.Command = given(p.Exec.Command)
-			}
-		}
+		c.Readiness, c.Liveness, c.Startup = typedProbe(f.ReadinessProbe), typedProbe(f.LivenessProbe), typedProbe(f.StartupProbe)
 		c.Env.Value = make([]lax[envVar], len(f.Env))
 		for j, e := range f.Env {
 			c.Env.Value[j].Value = envVar{Name: given(e.Name), Value: given(e.Value)}
@@ -154,6 +145,21 @@ func typedContainers(from []corev1.Container) lax[[]lax[container]] {
 		}
 	}
 	return given(containers)
+}
+
+func typedProbe(from *corev1.Probe) lax[probe] {
+	if from == nil {
+		return lax[probe]{}
+	}
+	var p probe
+	if from.HTTPGet != nil {
+		p.HTTPGet.Value.Path = given(from.HTTPGet.Path)
+		p.HTTPGet.Value.Port = given(json.RawMessage(from.HTTPGet.Port.String()))
+	}
+	if from.Exec != nil {
+		p.Exec.Value.Command = given(from.Exec.Command)
+	}
+	return given(p)
 }
 
 func typedMeta(from *metav1.ObjectMeta) objectMeta {
