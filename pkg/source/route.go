@@ -119,7 +119,7 @@ func (r *directRoute) DialPeer(ctx context.Context, address string) (net.Conn, e
 	if r.dial != nil {
 		return r.dial(ctx, address)
 	}
-	return new(net.Dialer).DialContext(ctx, "tcp", address)
+	return dialInDomain(ctx, dialTCP, ownDomain(), address)
 }
 
 func (r *directRoute) Failure() (bool, error) {

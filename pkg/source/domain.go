@@ -1,0 +1,51 @@
+package source
+
+import (
+	"context"
+	"errors"
+	"net"
+	"os"
+	"strings"
+	"sync"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+)
+
+// ownDomain is the DNS domain of the Kubernetes cluster that this process runs in. Empty: it is unknown.
+var ownDomain = sync.OnceValue(func() string {
+	text, _ := os.ReadFile("/etc/resolv.conf") // Windows has none
+	return clusterDomain(string(text))
+})
+
+// clusterDomain finds the domain in the search list that the kubelet writes: NAMESPACE.svc.DOMAIN svc.DOMAIN DOMAIN.
+func clusterDomain(resolvConf string) string {
+	domain := ""
+	for line := range strings.Lines(resolvConf) {
+		if f := strings.Fields(line); len(f) > 0 && f[0] == "search" {
+			domain = "" // the last list counts
+			if len(f) > 3 && f[2] == "svc."+f[3] && strings.HasSuffix(f[1], "."+f[2]) {
+				domain = strings.TrimSuffix(f[3], ".")
+			}
+		}
+	}
+	return domain
+}
+
+// dialInDomain first tries the full name of POD.SERVICE.NAMESPACE.svc, which the search list finds only with its third pair of queries.
+func dialInDomain(ctx context.Context, dial etcd.Dialer, domain, address string) (net.Conn, error) {
+	if host, port, err := net.SplitHostPort(address); err == nil && domain != "" && strings.HasSuffix(host, ".svc") {
+		if conn, err := dial(ctx, net.JoinHostPort(host+"."+domain+".", port)); !isUnknownName(err) {
+			return conn, err
+		}
+	}
+	return dial(ctx, address)
+}
+
+func isUnknownName(err error) bool {
+	var unresolved *net.DNSError
+	return errors.As(err, &unresolved) && !unresolved.IsTimeout
+}
+
+func dialTCP(ctx context.Context, address string) (net.Conn, error) {
+	return new(net.Dialer).DialContext(ctx, "tcp", address)
+}
