@@ -3,6 +3,7 @@ package source
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -71,9 +72,18 @@ func (l *Live) credentials(ctx context.Context, c *model.Cluster) *credentials {
 
 // named says whether certificates must have the name that is asked. They have none for a port-forward, which reaches the
 // right pod by other means.
-func (l *Live) named(c *model.Cluster, pem etcd.TLSPEM) etcd.TLSPEM {
+func (l *Live) named(c *model.Cluster, pem etcd.TLSPEM) etcd.TLSSource {
 	pem.AnyName = !l.o.InCluster && len(c.External) == 0
-	return pem
+	return parsedTLS(sync.OnceValues(pem.TLSConfig))
+}
+
+// parsedTLS parses certificates and checks their key once for all connections to a cluster.
+type parsedTLS func() (*tls.Config, error)
+
+// TLSConfig returns a copy, which the caller may change.
+func (p parsedTLS) TLSConfig() (*tls.Config, error) {
+	config, err := p()
+	return config.Clone(), err
 }
 
 // readTLS reads what the options do not have.

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
@@ -27,6 +28,10 @@ func (l *lax[T]) UnmarshalJSON(b []byte) error {
 	if bytes.Equal(b, []byte("null")) {
 		return nil
 	}
+	if text, is := any(&l.Value).(*string); is && isPlainString(b) { // most fields are, and need no decoder of their own
+		*text, l.OK = string(b[1:len(b)-1]), true
+		return nil
+	}
 	if err := json.Unmarshal(b, &l.Value); err != nil {
 		if flag, is := any(&l.Value).(*bool); is {
 			if *flag, err = strconv.ParseBool(strings.Trim(string(b), `"`)); err == nil { // some programs write all values as strings
@@ -40,6 +45,11 @@ func (l *lax[T]) UnmarshalJSON(b []byte) error {
 	}
 	l.OK = true
 	return nil
+}
+
+// isPlainString reports whether a valid JSON value is a string that is written as it is meant.
+func isPlainString(b []byte) bool {
+	return len(b) >= 2 && b[0] == '"' && bytes.IndexByte(b, '\\') < 0 && utf8.Valid(b)
 }
 
 // etcdID is an etcd ID: lower-case hexadecimal without padding. A JSON number is decimal, as in etcd's own JSON; a
