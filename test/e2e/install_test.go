@@ -2,20 +2,17 @@ package e2e
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
 	"os"
 	"path/filepath"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -44,7 +41,8 @@ func (s *apiServer) installer(t *testing.T, args ...string) run {
 func testInstall(t *testing.T, s *apiServer) {
 	s.clean(t)
 	s.standIn(t)
-	stored := s.earlierRelease(t)
+	t.Run("the chart and install.yaml give the same objects", func(t *testing.T) { testSameObjects(t, s) })
+	before := s.earlierRelease(t)
 
 	t.Run("a development build has no image", func(t *testing.T) {
 		s.plugin(t, "install").want(t, 2, "", lines("error: this plugin is a development build (dev), for which no image is published; set --image and --agent-image, "+
@@ -67,11 +65,7 @@ func testInstall(t *testing.T, s *apiServer) {
 		if r.code != 0 || r.stderr != "The controller runs in namespace etcdmember-system with image registry.example/controller:v1.\n" {
 			t.Fatalf("install: %+v", r)
 		}
-		for _, before := range stored {
-			if d := cmp.Diff(before.Object, s.get(t, before.GetNamespace(), kinds[before.GetKind()].resource, before.GetName()).Object); d != "" {
-				t.Errorf("%s has changed (-before +after):\n%s", before.GetName(), d)
-			}
-		}
+		before.wantKept(t, s)
 		for _, obj := range s.everyPart(t) {
 			for _, e := range obj.GetManagedFields() {
 				if strings.HasPrefix(e.Manager, "kubectl") && e.Manager != v1alpha1.FieldManagerCLI {
@@ -111,33 +105,6 @@ func testInstall(t *testing.T, s *apiServer) {
 	t.Run("rights", func(t *testing.T) { testInstallRights(t, s) })
 	t.Run("Kubernetes 1.29", func(t *testing.T) { testInstallOldKubernetes(t, s) })
 	t.Run("uninstall", func(t *testing.T) { testUninstall(t, s) })
-}
-
-// earlierRelease installs what the release before had, in the way that its documentation described, and returns objects that are stored.
-func (s *apiServer) earlierRelease(t *testing.T) []*unstructured.Unstructured {
-	t.Helper()
-	// The first run fails at objects whose namespace or kind is not served yet.
-	eventually(t, settled, func() error {
-		r := s.kubectl(t, "", "apply", "--server-side", "-f", "testdata/install/before.yaml")
-		if r.code != 0 {
-			return errors.New(r.stderr)
-		}
-		return nil
-	})
-	s.namespace(t, "stored")
-	var stored []*unstructured.Unstructured
-	for _, obj := range yamlObjects(t, "testdata/install/stored.yaml") {
-		resource := s.dynamic.Resource(kinds[obj.GetKind()].resource).Namespace("stored")
-		status := obj.Object["status"]
-		obj.SetFinalizers([]string{v1alpha1.FinalizerTask})
-		made := mustGet[*unstructured.Unstructured](t)(resource.Create(t.Context(), obj, metav1.CreateOptions{FieldManager: "test"}))
-		made.Object["status"] = status
-		stored = append(stored, mustGet[*unstructured.Unstructured](t)(resource.UpdateStatus(t.Context(), made, metav1.UpdateOptions{FieldManager: "test"})))
-	}
-	if len(stored) != 2 || !reflect.DeepEqual(stored[1].Object["status"].(map[string]any)["phase"], "Running") {
-		t.Fatalf("%d objects are stored, and the task does not run", len(stored))
-	}
-	return stored
 }
 
 // everyPart are the installed objects.

@@ -11,9 +11,6 @@ import (
 
 // testUninstall removes what testInstall has installed. A task runs, and holds itself and an EtcdMember.
 func testUninstall(t *testing.T, s *apiServer) {
-	s.in(t, "stored", configMaps, parse(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: etcdmember-statefulset-main, labels: {app.kubernetes.io/component: etcd-member-founding}}, data: {clusterRef: StatefulSet/main}}`))
-	s.volume(t, "pvc-1")
-
 	refused := "error: task/main-roll-volumes in namespace stored: unfinished, so nothing was deleted; wait until the end, or abort with --abort-tasks"
 	s.plugin(t, "uninstall", "--yes").want(t, 3, "", lines(refused))
 	s.plugin(t, "uninstall", "--all", "--yes").want(t, 3, "", lines(refused))

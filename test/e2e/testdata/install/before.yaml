@@ -1,4 +1,4 @@
-# What the release before 'kubectl etcdmember install' had in config, shortened: no descriptions, and not all roles and policies.
+# All that the release before 'kubectl etcdmember install' had in config, without descriptions.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -1513,6 +1513,128 @@ kind: ClusterRole
 metadata:
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
+    rbac.authorization.k8s.io/aggregate-to-view: 'true'
+  name: etcdmember-viewer
+rules:
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembers
+  - etcdmembertasks
+  - etcds
+  - etcdopstasks
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - coordination.k8s.io
+  resources:
+  - leases
+  verbs:
+  - get
+  - list
+  - watch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-admin
+rules:
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembers
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - update
+  - delete
+  - adopt
+- apiGroups:
+  - coordination.k8s.io
+  resources:
+  - leases
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
+- apiGroups:
+  - apps
+  resources:
+  - statefulsets
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcds
+  - etcdmembertasks
+  verbs:
+  - get
+  - list
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-live
+rules:
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembers
+  - etcdmembertasks
+  - etcds
+  - etcdopstasks
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - coordination.k8s.io
+  resources:
+  - leases
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - apps
+  resources:
+  - statefulsets
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - ''
+  resources:
+  - pods
+  - persistentvolumeclaims
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - ''
+  resources:
+  - pods/portforward
+  verbs:
+  - get
+  - create
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
   name: etcdmember-operator
 rules:
 - apiGroups:
@@ -1585,6 +1707,131 @@ rules:
   - get
   - list
 ---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-restorer
+rules:
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembertasks
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - update
+  - delete
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembers
+  verbs:
+  - get
+  - list
+  - watch
+  - patch
+  - update
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembertasks
+  verbs:
+  - restore
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembers
+  verbs:
+  - bootstrap
+  - act
+- apiGroups:
+  - ''
+  resources:
+  - configmaps
+  verbs:
+  - get
+  - create
+  - patch
+- apiGroups:
+  - ''
+  resources:
+  - persistentvolumeclaims
+  verbs:
+  - get
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-heartbeats
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    objectSelector:
+      matchLabels:
+        app.kubernetes.io/component: etcd-member-heartbeat
+    resourceRules:
+    - apiGroups:
+      - coordination.k8s.io
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      - DELETE
+      resources:
+      - leases
+  validations:
+  - expression: variables.pod == '' || request.operation == 'UPDATE' || variables.adopts
+    message: agents create and delete no heartbeat Lease; who adopts clusters from within a pod needs the verb adopt on etcdmembers.druid.gardener.cloud by name,
+      as ClusterRole etcdmember-admin has it
+    reason: Forbidden
+  - expression: variables.own || request.operation == 'DELETE' || variables.before == variables.after || variables.adopts
+    message: a heartbeat Lease is renewed only by the agent in the pod that its annotation etcdmember.github.io/pod-name names
+    messageExpression: '''heartbeat Lease '' + request.name + '' is renewed only by the agent in the pod that its annotation etcdmember.github.io/pod-name names,
+      with that pod\''s own token; '' + (variables.pod == '''' ? ''this is no token of a pod'' : ''this token is of pod '' + variables.pod) + ''; where the annotation
+      is missing, adopt the cluster again'''
+    reason: Forbidden
+  - expression: variables.pod == '' || request.operation != 'UPDATE' || object.metadata.?labels.orValue({}) == oldObject.metadata.?labels.orValue({}) && object.metadata.?annotations.orValue({})
+      == oldObject.metadata.?annotations.orValue({}) && object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([]) && object.metadata.?finalizers.orValue([])
+      == oldObject.metadata.?finalizers.orValue([]) || variables.adopts
+    message: agents change no labels, annotations, owners and finalizers of a heartbeat Lease; they say whose it is, and "kubectl etcdmember adopt" sets them
+    reason: Forbidden
+  variables:
+  - expression: request.userInfo.?extra[?'authentication.kubernetes.io/pod-name'][?0].orValue('')
+    name: pod
+  - expression: variables.pod != '' && request.operation == 'UPDATE' && request.userInfo.username.startsWith('system:serviceaccount:' + request.namespace + ':') &&
+      oldObject.metadata.?annotations[?'etcdmember.github.io/pod-name'].orValue('') == variables.pod
+    name: own
+  - expression: authorizer.group('druid.gardener.cloud').resource('etcdmembers').namespace(request.namespace)
+    name: rights
+  - expression: variables.pod != '' && variables.rights.check('*').allowed() && !authorizer.group('*').resource('*').check('*').allowed()
+    name: wildcard
+  - expression: '!variables.wildcard && variables.rights.check(''adopt'').allowed()'
+    name: adopts
+  - expression: 'request.operation != ''CREATE'' && has(oldObject.spec) ? dyn(oldObject.spec) : dyn({})'
+    name: before
+  - expression: 'request.operation != ''DELETE'' && has(object.spec) ? dyn(object.spec) : dyn({})'
+    name: after
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-heartbeats
+spec:
+  policyName: etcdmember-heartbeats
+  validationActions:
+  - Deny
+  - Audit
+---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -1642,6 +1889,110 @@ spec:
     name: accepts
 ---
 apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-members
+spec:
+  policyName: etcdmember-members
+  validationActions:
+  - Deny
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-status
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - druid.gardener.cloud
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - etcdmembers/status
+  validations:
+  - expression: variables.publishes || variables.controls || variables.overrides
+    message: the status of an EtcdMember is published only by the agent in its pod, with that pod's own token
+    messageExpression: '''the status of EtcdMember '' + request.name + '' is published only by the agent in pod '' + request.namespace + ''/'' + oldObject.spec.podName
+      + '', with that pod\''s own token; '' + (variables.pod == '''' ? ''this is no token of a pod'' : ''this token is of pod '' + variables.pod + '' for '' + request.userInfo.username)
+      + ''; to mend it by hand takes the verb override on etcdmembers.druid.gardener.cloud'''
+    reason: Forbidden
+  - expression: variables.conditionsAfter.all(c, !(c.type in variables.controllers) || c in variables.conditionsBefore) && variables.conditionsBefore.all(c, !(c.type
+      in variables.controllers) || c in variables.conditionsAfter) || variables.controls || variables.overrides
+    message: the conditions Reconciling, Stalled, ClusterReady and ClusterAllMembersReady of an EtcdMember are the controller's, who has the verb control on etcdmembers.druid.gardener.cloud;
+      nobody else adds, changes or removes them
+    reason: Forbidden
+  - expression: variables.conditionsAfter.all(c, c.type != 'Ready' || c.reason != 'PublisherLost' || c in variables.conditionsBefore) || variables.controls || variables.overrides
+    message: Ready with reason PublisherLost says that nobody publishes for the member; only the controller says so, who has the verb control on etcdmembers.druid.gardener.cloud
+    reason: Forbidden
+  - expression: variables.permitBefore == '' || variables.permitAfter == variables.permitBefore || variables.permitAfter != '' && variables.permitAfter == oldObject.spec.?bootstrap.?permit.orValue('')
+      || variables.overrides
+    message: status.bootstrapPermitUsed of an EtcdMember is never removed, and changed only to the permit in spec.bootstrap; to mend it by hand takes the verb override
+      on etcdmembers.druid.gardener.cloud
+    reason: Forbidden
+  - expression: variables.publishes || variables.overrides || variables.after.all(k, k == 'conditions' || k in variables.before && variables.before[k] == variables.after[k])
+      && variables.before.all(k, k == 'conditions' || k in variables.after)
+    message: the verb control on etcdmembers.druid.gardener.cloud is for conditions; all else in the status is published by the member's agent, or by who has the
+      verb observe
+    reason: Forbidden
+  - expression: "variables.publishes || variables.overrides || variables.conditionsAfter.all(c, c.type in variables.controllers || c in variables.conditionsBefore\
+      \ ||\n  c.type == 'Ready' && c.status == 'Unknown' && c.reason == 'PublisherLost') &&\nvariables.conditionsBefore.all(c, c.type in variables.controllers ||\
+      \ variables.conditionsAfter.exists(d, d.type == c.type))"
+    message: the verb control on etcdmembers.druid.gardener.cloud is for the conditions Reconciling, Stalled, ClusterReady and ClusterAllMembersReady, and for Ready=Unknown
+      with reason PublisherLost; all others are published by the member's agent, or by who has the verb observe
+    reason: Forbidden
+  variables:
+  - expression: request.userInfo.?extra[?'authentication.kubernetes.io/pod-name'][?0].orValue('')
+    name: pod
+  - expression: variables.pod != '' && request.userInfo.username.startsWith('system:serviceaccount:' + request.namespace + ':') && oldObject.spec.podName == variables.pod
+    name: own
+  - expression: authorizer.group('druid.gardener.cloud').resource('etcdmembers').namespace(request.namespace).name(request.?name.orValue(''))
+    name: rights
+  - expression: variables.pod != '' && variables.rights.check('*').allowed() && !authorizer.group('*').resource('*').check('*').allowed()
+    name: wildcard
+  - expression: '!variables.wildcard && variables.rights.check(''control'').allowed()'
+    name: controls
+  - expression: '!variables.wildcard && variables.rights.check(''override'').allowed()'
+    name: overrides
+  - expression: variables.own || !variables.wildcard && variables.rights.check('observe').allowed()
+    name: publishes
+  - expression: 'has(oldObject.status) ? dyn(oldObject.status) : dyn({})'
+    name: before
+  - expression: 'has(object.status) ? dyn(object.status) : dyn({})'
+    name: after
+  - expression: oldObject.?status.?conditions.orValue([])
+    name: conditionsBefore
+  - expression: object.?status.?conditions.orValue([])
+    name: conditionsAfter
+  - expression: '[''Reconciling'', ''Stalled'', ''ClusterReady'', ''ClusterAllMembersReady'']'
+    name: controllers
+  - expression: oldObject.?status.?bootstrapPermitUsed.orValue('')
+    name: permitBefore
+  - expression: object.?status.?bootstrapPermitUsed.orValue('')
+    name: permitAfter
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-status
+spec:
+  policyName: etcdmember-status
+  validationActions:
+  - Deny
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   labels:
@@ -1685,21 +2036,109 @@ kind: ValidatingAdmissionPolicyBinding
 metadata:
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
-  name: etcdmember-members
+  name: etcdmember-tasks
 spec:
-  policyName: etcdmember-members
+  policyName: etcdmember-tasks
   validationActions:
   - Deny
   - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-task-status
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - druid.gardener.cloud
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - etcdmembertasks/status
+  validations:
+  - expression: '!variables.wildcard && (variables.rights.check(''control'').allowed() || variables.rights.check(''override'').allowed())'
+    message: the status of an EtcdMemberTask is written only by the controller that carries it out, who has the verb control on etcdmembertasks.druid.gardener.cloud
+      by name; to mend it by hand takes the verb override
+    reason: Forbidden
+  variables:
+  - expression: request.userInfo.?extra[?'authentication.kubernetes.io/pod-name'][?0].orValue('')
+    name: pod
+  - expression: authorizer.group('druid.gardener.cloud').resource('etcdmembertasks').namespace(request.namespace).name(request.?name.orValue(''))
+    name: rights
+  - expression: variables.pod != '' && variables.rights.check('*').allowed() && !authorizer.group('*').resource('*').check('*').allowed()
+    name: wildcard
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
-  name: etcdmember-tasks
+  name: etcdmember-task-status
 spec:
-  policyName: etcdmember-tasks
+  policyName: etcdmember-task-status
+  validationActions:
+  - Deny
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-task-lock
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: '(object == null ? oldObject : object).metadata.?name.orValue('''').startsWith(''edmt-'')'
+    name: is-a-task-lock
+  matchConstraints:
+    namespaceSelector:
+      matchExpressions:
+      - key: kubernetes.io/metadata.name
+        operator: NotIn
+        values:
+        - kube-node-lease
+    resourceRules:
+    - apiGroups:
+      - coordination.k8s.io
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      - DELETE
+      resources:
+      - leases
+  validations:
+  - expression: variables.cleared || !variables.wildcard && variables.rights.check('control').allowed()
+    message: the Lease by which one EtcdMemberTask at a time works on a cluster is written and deleted only by the controller that carries tasks out, who has the
+      verb control on etcdmembertasks.druid.gardener.cloud by name
+    reason: Forbidden
+  variables:
+  - expression: request.userInfo.?extra[?'authentication.kubernetes.io/pod-name'][?0].orValue('')
+    name: pod
+  - expression: authorizer.group('druid.gardener.cloud').resource('etcdmembertasks').namespace(request.namespace)
+    name: rights
+  - expression: variables.pod != '' && variables.rights.check('*').allowed() && !authorizer.group('*').resource('*').check('*').allowed()
+    name: wildcard
+  - expression: request.operation == 'DELETE' && has(namespaceObject.metadata.deletionTimestamp)
+    name: cleared
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-task-lock
+spec:
+  policyName: etcdmember-task-lock
   validationActions:
   - Deny
   - Audit
@@ -1717,6 +2156,36 @@ kind: ServiceAccount
 metadata:
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-controller
+  namespace: etcdmember-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-controller
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: etcdmember-controller
+subjects:
+- kind: ServiceAccount
+  name: etcdmember-controller
+  namespace: etcdmember-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-controller-volumes
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: etcdmember-controller-volumes
+subjects:
+- kind: ServiceAccount
   name: etcdmember-controller
   namespace: etcdmember-system
 ---
@@ -1763,36 +2232,6 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
   name: etcdmember-controller-leader-election
-subjects:
-- kind: ServiceAccount
-  name: etcdmember-controller
-  namespace: etcdmember-system
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata:
-  labels:
-    app.kubernetes.io/part-of: kubectl-etcdmember
-  name: etcdmember-controller
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: ClusterRole
-  name: etcdmember-controller
-subjects:
-- kind: ServiceAccount
-  name: etcdmember-controller
-  namespace: etcdmember-system
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata:
-  labels:
-    app.kubernetes.io/part-of: kubectl-etcdmember
-  name: etcdmember-controller-volumes
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: ClusterRole
-  name: etcdmember-controller-volumes
 subjects:
 - kind: ServiceAccount
   name: etcdmember-controller
