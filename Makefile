@@ -126,7 +126,7 @@ SEED  ?=
 ROLL_KILLS ?= 1000
 
 # Tests that take too long for every change, and tests that try more versions, sizes or variants here than in 'make test'.
-SOAK_TESTS := ^(TestKeeper(Idle|Kills|Versions|Hibernate)|TestAPIOutage|TestAgentAPIOutage|TestDataDirAfterKill|TestRoll(Soak|Kills|Volumes|Druid|Beside)|TestLiveOldVersions|TestEtcdOfEachVersion|TestCorruptFile|TestRebuild|TestRestore(Lost|Into)?|TestReplaceLost)$$
+SOAK_TESTS := ^(TestKeeper(Idle|Kills|Versions|Hibernate)|TestAPIOutage|TestAgentAPIOutage|TestDataDirAfterKill|TestRoll(Soak|Kills|Volumes|Druid|Beside)|TestLiveOldVersions|TestEtcdOfEachVersion|TestCorruptFile|TestRebuild|TestRestore.*|TestReplaceLost)$$
 
 .PHONY: soak
 soak: build ## Kill members KILLS (200) times, restore clusters that were killed as often, kill the controller after each step of a roll, kill ROLL_KILLS (1000) processes during rolls, take the API server away for a minute, measure idle members, try all versions and sizes; brings up the lab

@@ -917,3 +917,82 @@ mutants:
   new: 'case a.NeededBy == a.Name:'
   tests:
   - {package: ./pkg/cli, run: '^TestArchiveDeleteRefused$'}
+
+# Restorations
+- rule: 8
+  description: a cluster that serves is restored
+  file: internal/restore/decide.go
+  old: 'if v.Live[m.Name].Serves {'
+  new: 'if false {'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 7
+  description: a member that could not be asked counts as down for a restoration
+  file: internal/restore/decide.go
+  old: 'l.NotAsked && m.Pod.Exists'
+  new: 'false && l.NotAsked && m.Pod.Exists'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a restoration needs no confirmation
+  file: internal/restore/decide.go
+  old: 'if !v.Confirmed {'
+  new: 'if false {'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a quorum of sound members is restored
+  file: internal/restore/decide.go
+  old: 'len(names) >= quorum &&'
+  new: 'len(names) > quorum &&'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a member on a lost node needs no fence
+  file: internal/restore/fence.go
+  old: 'm.Pod.Lost && !m.Pod.Fenced'
+  new: 'false && !m.Pod.Fenced'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a fenced member may answer before a restoration
+  file: internal/restore/fence.go
+  old: 'fenced && v.Live[m.Name].Answers'
+  new: 'fenced && false'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a fenced member may answer during a restoration
+  file: internal/restore/fence.go
+  old: 'slices.Contains(v.Unfenced, m.Name)'
+  new: 'false'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: newer data is passed over
+  file: internal/restore/guard.go
+  old: 'best == nil || isTrue(v.Request.AllowDataLoss)'
+  new: 'true'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 4
+  description: members are stopped before a new volume was tried
+  file: internal/restore/guard.go
+  old: 'case !w.Done:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 6
+  description: a restoration is aborted while volumes are placed
+  file: internal/restore/decide.go
+  old: 'v1alpha1.DesiredAborted && !v.Recorded'
+  new: 'v1alpha1.DesiredAborted'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 6
+  description: a refusal is forgotten with its pod
+  file: internal/restore/decide.go
+  old: 'r := v.Refused; r != nil'
+  new: 'r := v.Refused; r != nil && v.Replicas > 0'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}

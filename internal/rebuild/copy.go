@@ -55,22 +55,17 @@ func copyFile(ctx context.Context, from, to string) error {
 	if err != nil {
 		return fmt.Errorf("copying %s: %w", from, err)
 	}
-	_, err = io.Copy(out, &reader{ctx, in})
+	// In parts, to end with the context. From file to file the kernel copies by itself.
+	for err == nil {
+		if err = ctx.Err(); err == nil {
+			_, err = io.CopyN(out, in, 64<<20)
+		}
+	}
+	if errors.Is(err, io.EOF) {
+		err = nil
+	}
 	if err = errors.Join(err, out.Close()); err != nil {
 		return fmt.Errorf("copying %s: %w", from, err)
 	}
 	return nil
-}
-
-// reader ends with its context.
-type reader struct {
-	ctx context.Context
-	io.Reader
-}
-
-func (r *reader) Read(p []byte) (int, error) {
-	if err := r.ctx.Err(); err != nil {
-		return 0, err
-	}
-	return r.Reader.Read(p)
 }

@@ -1,7 +1,7 @@
 // Package rebuild turns the data of one stopped member into the data of a new cluster, without losing a write that the member's log holds. It runs in
 // pods that mount the volumes, beside the etcd and the etcdutl of the member's own minor version. The original files are only read.
 //
-// A member's database lacks what etcd has not applied yet, and its log may not know that its last entries are committed. So Snapshot copies the data,
+// A member's database lacks what etcd has not applied yet, and its log may not know that its last entries are committed. So Replay copies the data,
 // marks the whole log as committed, and has etcd apply it as a cluster of one on loopback. That etcd never serves clients: members that joined one
-// started by --force-new-cluster had other data. Restore makes each new member's data of its snapshot.
+// started by --force-new-cluster had other data. Restore makes the first new member's data of its database, and Replicate that of each other one.
 package rebuild

@@ -3,7 +3,6 @@ package rebuild
 import (
 	"encoding/json"
 	"fmt"
-	"time"
 
 	"go.etcd.io/bbolt"
 
@@ -36,14 +35,8 @@ func (p *Pod) addURLs(file string) error {
 }
 
 // membersOf reads the membership of a database.
-func membersOf(file string) ([]restore.Peer, error) {
-	db, err := bbolt.Open(file, 0, &bbolt.Options{ReadOnly: true, Timeout: time.Second})
-	if err != nil {
-		return nil, err
-	}
-	defer db.Close()
-	var all []restore.Peer
-	return all, db.View(func(tx *bbolt.Tx) error {
+func membersOf(file string) (all []restore.Peer, err error) {
+	err = view(file, func(tx *bbolt.Tx) error {
 		bucket := tx.Bucket([]byte("members"))
 		if bucket == nil {
 			return nil
@@ -57,4 +50,5 @@ func membersOf(file string) ([]restore.Peer, error) {
 			return nil
 		})
 	})
+	return all, err
 }

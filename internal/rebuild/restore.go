@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
 // bump is by how much revisions rise above the published ones: more than any client can have seen since. Kubernetes compares revisions as numbers, and
@@ -33,40 +34,73 @@ type Target struct {
 	Token string
 	// Etcdutl is the program of the member's own minor version.
 	Etcdutl string
-	// Trusted: the snapshot has no checksum, because it is a database file.
-	Trusted bool
 	// Published is the highest revision that clients or backups can know. 0: that of the snapshot.
 	Published int64
 }
 
-// Restore makes the data of a new member of a snapshot. The data appears complete or not at all; if it is there already, it is made anew.
-func Restore(ctx context.Context, snapshot string, t Target) error {
-	staging := filepath.Join(t.Data, ".restoring")
-	if err := os.RemoveAll(staging); err != nil {
-		return fmt.Errorf("deleting what an interrupted restoration has left: %w", err)
-	}
-	if err := os.MkdirAll(t.Data, 0o700); err != nil {
-		return fmt.Errorf("making the data directory: %w", err)
-	}
-	last, err := revisionOf(snapshot)
+// Database is a member's database, or a snapshot whose checksum was verified.
+type Database struct {
+	File string
+	// Of is the member that has written it. 0: unknown.
+	Of etcd.ID
+}
+
+// stagingDir is where data is made, in the data directory. It appears in its place complete or not at all.
+const stagingDir = ".restoring"
+
+// Restore makes the data of the first member of a new cluster.
+func Restore(ctx context.Context, from Database, t Target) error {
+	last, err := revisionOf(from.File)
 	if err != nil {
 		return err
 	}
-	args := []string{
-		"snapshot", "restore", snapshot, "--data-dir=" + staging, "--name=" + t.Name, "--initial-cluster-token=" + t.Token,
-		"--initial-advertise-peer-urls=" + strings.Join(t.PeerURLs, ","), "--initial-cluster=" + initialCluster(t.Members),
-		fmt.Sprintf("--bump-revision=%d", bump+max(0, t.Published-last)), "--mark-compacted",
+	staging, err := t.stage(ctx, from.File, fmt.Sprintf("--bump-revision=%d", bump+max(0, t.Published-last)), "--mark-compacted")
+	if err == nil && from.Of != 0 {
+		err = disarmOthers(databaseIn(staging), from.Of)
 	}
-	if t.Trusted {
-		args = append(args, "--skip-hash-check")
-	}
-	output := &tail{}
-	command := exec.CommandContext(ctx, t.Etcdutl, args...)
-	command.Stdout, command.Stderr = output, output
-	if err := command.Run(); err != nil {
-		return fmt.Errorf("restoring the snapshot with %s: %w: %s", t.Etcdutl, err, output.last())
+	if err != nil {
+		return err
 	}
 	return t.place(staging)
+}
+
+// Replicate makes the data of a further member of a copy of the first one's database, which it moves. New members differ only in their logs, so
+// etcdutl makes the log beside an empty database, and the real one is not written again.
+func Replicate(ctx context.Context, database string, t Target) error {
+	empty := database + ".empty"
+	defer os.Remove(empty)
+	if err := createEmpty(empty); err != nil {
+		return fmt.Errorf("creating an empty database: %w", err)
+	}
+	staging, err := t.stage(ctx, empty)
+	if err != nil {
+		return err
+	}
+	if err := os.Rename(database, databaseIn(staging)); err != nil {
+		return fmt.Errorf("placing the restored database: %w", err)
+	}
+	return t.place(staging)
+}
+
+// stage has etcdutl make the member's data of a database, and returns its directory.
+func (t *Target) stage(ctx context.Context, database string, flags ...string) (string, error) {
+	staging := filepath.Join(t.Data, stagingDir)
+	if err := os.RemoveAll(staging); err != nil {
+		return "", fmt.Errorf("deleting what an interrupted restoration has left: %w", err)
+	}
+	if err := os.MkdirAll(t.Data, 0o700); err != nil {
+		return "", fmt.Errorf("making the data directory: %w", err)
+	}
+	output := &tail{}
+	command := exec.CommandContext(ctx, t.Etcdutl, append([]string{
+		"snapshot", "restore", database, "--skip-hash-check", "--data-dir=" + staging, "--name=" + t.Name, "--initial-cluster-token=" + t.Token,
+		"--initial-advertise-peer-urls=" + strings.Join(t.PeerURLs, ","), "--initial-cluster=" + initialCluster(t.Members),
+	}, flags...)...)
+	command.Stdout, command.Stderr = output, output
+	if err := command.Run(); err != nil {
+		return "", fmt.Errorf("restoring the snapshot with %s: %w: %s", t.Etcdutl, err, output.last())
+	}
+	return staging, nil
 }
 
 // place moves restored data to where etcd expects it. The database comes last: without it etcd has no data.

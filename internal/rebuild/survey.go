@@ -50,10 +50,13 @@ func Survey(ctx context.Context, root string) restore.Found {
 	if needed := restore.Room(s.DBSize); needed > capacity(paths.Data) {
 		found.Needed = needed
 	}
+	if version, err := valueOf(databaseIn(paths.Data), "cluster", "clusterVersion"); err == nil {
+		found.Version = restore.Minor(string(version))
+	}
 	found.Removed = slices.Contains(s.Removed, s.MemberID)
 	for _, m := range s.Members {
 		if !m.Learner {
-			found.Voters = append(found.Voters, restore.Peer{Name: m.Name, PeerURLs: m.PeerURLs})
+			found.Voters = append(found.Voters, restore.Voter{ID: m.ID.String(), Peer: restore.Peer{Name: m.Name, PeerURLs: m.PeerURLs}})
 		}
 	}
 	return found

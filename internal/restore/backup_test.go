@@ -19,6 +19,7 @@ func withStore(w *world, revision int64) *world {
 
 var (
 	surveyed = []string{"SurveyData", "RecordSurvey", "RemoveWorkers"}
+	checked  = []string{"CheckRebuild main-2"}
 	readBack = []string{"ReadBackup", "RecordBackup", "RemoveWorkers"}
 	// elsewhere are the steps when no member's data is restored.
 	elsewhere = []string{
@@ -41,9 +42,9 @@ func TestChoice(t *testing.T) {
 		backup bool
 	}{
 		{"the backup is older by its Lease, so that nobody waits for it", withStore(survivor(), 150), func(w *world) { w.Announced = 150 },
-			"the data of main-2 is the newest: revision 200; the backup has revision 150", [][]string{surveyed}, false},
+			"the data of main-2 is the newest: revision 200; the backup has revision 150", [][]string{surveyed, checked}, false},
 		{"the backup is older, and its Lease is unreadable", withStore(survivor(), 150), nil,
-			"the data of main-2 is the newest: revision 200; the backup has revision 150", [][]string{surveyed, readBack}, false},
+			"the data of main-2 is the newest: revision 200; the backup has revision 150", [][]string{surveyed, readBack, checked}, false},
 		{"the backup is newer", withStore(survivor(), 260), func(w *world) { w.Announced, w.Published = 260, 270 },
 			"the backup can be restored: revision 260, 7 keys, with all writes until 2001-09-09 01:46:40 UTC; revision 270 was published, so that up to 10 later writes are lost", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
 		{"the log may have more than the backup", withStore(survivor(), 205), func(w *world) {
@@ -51,11 +52,11 @@ func TestChoice(t *testing.T) {
 			d := w.on["main-2"]
 			d.Unapplied = 10
 			w.on["main-2"] = d
-		}, "the data of main-2 is the newest", [][]string{surveyed}, false},
+		}, "the data of main-2 is the newest", [][]string{surveyed, checked}, false},
 		{"the newer backup can't be read", withStore(survivor(), 0), func(w *world) {
 			w.Announced, w.Published = 260, 260
 			w.inStore = v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataUnknown, Message: "no credentials"}
-		}, "up to 60 later writes may be lost; the backup can't be restored: no credentials", [][]string{surveyed, readBack}, false},
+		}, "up to 60 later writes may be lost; the backup can't be restored: no credentials", [][]string{surveyed, readBack, checked}, false},
 		{"the backup is requested", withStore(survivor(), 150), func(w *world) {
 			w.Announced, w.Request.Source, w.Request.CompareBackup, w.Request.AllowDataLoss = 150, v1alpha1.RestoreFromBackup, nil, new(true)
 		}, "; main-2 has 50 later revisions, which are lost", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},

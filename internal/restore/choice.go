@@ -76,7 +76,7 @@ func (v *View) origin() string {
 // receive has a pod made that receives the snapshot file or reads what else is restored, makes the first member's new data of it, and sends it to the other
 // members' pods later.
 func (v *View) receive() *roll.Decision {
-	if d := failed(&v.Members[0]); d != nil {
+	if d := failed(v.Members[0].Name, v.Members[0].Maker); d != nil {
 		return d
 	}
 	file := v.Request.Source == v1alpha1.RestoreFromFile

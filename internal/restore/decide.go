@@ -21,13 +21,16 @@ func Decide(v View) roll.Decision {
 	return *d
 }
 
+// Refusal is why the task ends without a restoration; nil: it does not. It must be recorded with the next step, which deletes the pods that show it.
+func (v *View) Refusal() *v1alpha1.RestoreRefusal {
+	d := v.decide()
+	if d.Kind != roll.Refuse || !v.Begun || v.Recorded {
+		return v.Refused
+	}
+	return &v1alpha1.RestoreRefusal{Reason: d.Reason, Message: d.Message, Rule: int32(d.Rule)}
+}
+
 func (v *View) decide() *roll.Decision {
-	if isTrue(v.Request.VerifyOnly) {
-		return v.verify()
-	}
-	if d := v.unsupported(); d != nil {
-		return d
-	}
 	if v.Replicas > 0 && !v.Set.Gated {
 		for _, m := range v.Members {
 			if m.Pod.Gated {
@@ -35,17 +38,21 @@ func (v *View) decide() *roll.Decision {
 			}
 		}
 	}
+	if r := v.Refused; r != nil {
+		return refuse(int(r.Rule), r.Reason, "%s", r.Message)
+	}
+	if isTrue(v.Request.VerifyOnly) {
+		return v.verify()
+	}
+	if d := v.unsupported(); d != nil {
+		return d
+	}
 	if v.Desired == v1alpha1.DesiredAborted && !v.Recorded {
 		return v.abort()
 	}
 	switch {
 	case v.Replicas == 0:
 		return v.before()
-	case v.Reverted:
-		if d := v.unusable(); d != nil {
-			return d
-		}
-		return refuse(6, v1alpha1.TaskReasonStepFailed, "the new data could not be made, as the task's Events say")
 	case v.Recorded && v.placed() && !v.Set.Gated:
 		return v.after()
 	case v.Desired == v1alpha1.DesiredPaused && !v.Recorded:
@@ -83,11 +90,14 @@ func (v *View) before() *roll.Decision {
 			return wait(7, v1alpha1.TaskReasonNotObserved, "%s could not be asked whether it serves: %s", m.Name, l.Why)
 		}
 		if v.Live[m.Name].Serves {
-			return refuse(8, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with 'roll-volumes %s MEMBER --renew'", m.Name, v.Cluster)
+			return refuse(8, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with 'kubectl etcdmember replace MEMBER'", m.Name)
 		}
 	}
 	if d := v.unfenced(); d != nil {
 		return refuse(8, d.Reason, "%s", d.Message)
+	}
+	if d := v.brokenFence(); d != nil {
+		return d
 	}
 	if d := v.survey(false); d != nil {
 		return d
@@ -119,6 +129,8 @@ func (v *View) before() *roll.Decision {
 		}
 	} else if d := v.unusable(); d != nil && (source == nil || len(source.Voters) > 0) { // the membership of a running etcd is known when it is stopped
 		return d
+	} else if d := v.check(source.Member); d != nil {
+		return d
 	}
 	if v.Desired == v1alpha1.DesiredPaused {
 		return wait(0, v1alpha1.TaskReasonPaused, "paused")
@@ -140,17 +152,6 @@ func (v *View) restarted() *roll.Decision {
 	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: "the members serve again with the data that they had: nothing was restored, and nothing is lost"}
 }
 
-// unfenced says which member may still run where nobody can see it.
-func (v *View) unfenced() *roll.Decision {
-	for _, m := range v.Members {
-		if m.Pod.Exists && m.Pod.Lost && !m.Pod.Fenced && !slices.Contains(v.Request.Fenced, m.Name) {
-			return wait(8, v1alpha1.TaskReasonNotFenced, "node %s can't be reached, so that %s may still run there: switch the node off, then taint it with %s or give --fenced %s",
-				m.Pod.Node, m.Name, "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", m.Name)
-		}
-	}
-	return nil
-}
-
 // survey has the data of each member read. stopped: that counts only which was read after all members were stopped.
 func (v *View) survey(stopped bool) *roll.Decision {
 	var missing, waiting, done []string
@@ -161,7 +162,7 @@ func (v *View) survey(stopped bool) *roll.Decision {
 		}
 		complete = false
 		switch {
-		case !m.hasVolume() || !stopped && v.Live[m.Name].Answers:
+		case !m.hasVolume() || m.Unreadable != "" || !stopped && v.Live[m.Name].Answers:
 			done = append(done, m.Name) // there is nothing to read, or it tells by itself
 		case !m.Reader.Exists:
 			missing = append(missing, m.Name)
@@ -195,6 +196,9 @@ func (m *Member) hasVolume() bool {
 
 // stopped decides while the StatefulSet has no members.
 func (v *View) stopped() *roll.Decision {
+	if d := v.brokenFence(); d != nil {
+		return d
+	}
 	if v.Recorded {
 		return v.place()
 	}
@@ -226,11 +230,14 @@ func (v *View) stopped() *roll.Decision {
 const MaxFailures = 5
 
 // failed says that a pod fails again and again.
-func failed(m *Member) *roll.Decision {
-	if m.Maker.Failures < MaxFailures {
+func failed(member string, w Worker) *roll.Decision {
+	switch {
+	case w.Failures < MaxFailures:
 		return nil
+	case w.NoRoom:
+		return refuse(4, v1alpha1.TaskReasonNoRoom, "the new data of %s can't be made: %s", member, w.Message)
 	}
-	return refuse(6, v1alpha1.TaskReasonStepFailed, "the new data of %s can't be made: %s", m.Name, m.Maker.Message)
+	return refuse(6, v1alpha1.TaskReasonStepFailed, "the new data of %s can't be made: %s", member, w.Message)
 }
 
 // unusable says why none of the data can be restored, or nil.
@@ -261,7 +268,7 @@ func (v *View) rebuild(source string) *roll.Decision {
 	i := slices.IndexFunc(v.Members, func(m Member) bool { return m.Name == source })
 	maker := v.Members[i].Maker
 	for j := range v.Members {
-		if d := failed(&v.Members[j]); d != nil {
+		if d := failed(v.Members[j].Name, v.Members[j].Maker); d != nil {
 			return d
 		}
 	}
@@ -348,7 +355,6 @@ func (v *View) allServe() *roll.Decision {
 func (v *View) abort() *roll.Decision {
 	switch {
 	case v.Replicas > 0 && v.Set.Gated:
-		// First: with the pods their failures would be forgotten, and they would be made again.
 		return act(StartMembers, "", v.Set.UID, "start the members with their old data")
 	case v.Left:
 		return act(CleanUp, "", "", "delete what the task has created for itself")

@@ -1,6 +1,7 @@
 package restore
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"testing"
@@ -17,6 +18,8 @@ type world struct {
 	on map[string]v1alpha1.RestoreData
 	// inStore is the backup.
 	inStore v1alpha1.RestoreBackup
+	// failing has the pods that steps create, if these do not succeed.
+	failing map[roll.Name]Worker
 }
 
 func sound(member string, term, index int64) v1alpha1.RestoreData {
@@ -47,9 +50,16 @@ func newWorld(data ...v1alpha1.RestoreData) *world {
 	return w
 }
 
+// oneSurvivor is a confirmed restoration of a cluster in which only main-2 has data.
+func oneSurvivor() *world {
+	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
+	w.Confirmed = true
+	return w
+}
+
 // take gives a step its effect.
 func (w *world) take(s roll.Step) {
-	w.Begun = true
+	w.Refused, w.Begun = w.Refusal(), true
 	each := func(do func(m *Member)) {
 		for i := range w.Members {
 			do(&w.Members[i])
@@ -78,21 +88,27 @@ func (w *world) take(s roll.Step) {
 	case RecordBackup:
 		w.Stored = &w.inStore
 	case RemoveWorkers, CleanUp:
-		each(func(m *Member) { m.Reader, m.Maker = Worker{}, Worker{} })
+		each(func(m *Member) { m.Reader, m.Checker, m.Maker = Worker{}, Worker{}, Worker{} })
 		w.BackupReader, w.Left = Worker{}, w.Left && s.Name != CleanUp
+	case CheckRebuild:
+		each(func(m *Member) {
+			if m.Name == s.Member {
+				m.Checker = cmp.Or(w.failing[s.Name], Worker{Exists: true, Done: true})
+			}
+		})
+		w.Left = true
 	case StopMembers:
 		w.Replicas, w.Set.Replicas, w.Set.Gated = len(w.Members), 0, true
 		each(func(m *Member) { m.Pod = Pod{} })
 	case StartMembers:
 		w.Restarted = w.Replicas == 0
-		w.Reverted = w.Replicas > 0 && !w.Recorded
 		w.Set.Replicas, w.Set.Gated = len(w.Members), false
 		each(func(m *Member) { w.Live[m.Name] = Live{Answers: true, Serves: true} })
 	case RebuildSource:
 		w.FromBackup = w.RestoresBackup()
 		each(func(m *Member) {
 			if m.Name == s.Member {
-				m.Maker = Worker{Exists: true, Ready: true, Address: "10.0.0.1"}
+				m.Maker = cmp.Or(w.failing[s.Name], Worker{Exists: true, Ready: true, Address: "10.0.0.1"})
 			}
 		})
 		w.Left = true
@@ -161,7 +177,7 @@ func TestRestoreNewest(t *testing.T) {
 	w.Published = 250
 	steps, d := w.run(t)
 	want(t, steps, d, roll.Wait, v1alpha1.TaskReasonFinishNotConfirmed, "the data of main-2 is the newest: revision 200; revision 250 was published, so that up to 50 later writes may be lost (main-0: lost, it is lost; main-1: corrupt, it is corrupt)",
-		"SurveyData", "RecordSurvey", "RemoveWorkers")
+		"SurveyData", "RecordSurvey", "RemoveWorkers", "CheckRebuild main-2")
 	w.Confirmed = true
 	steps, d = w.run(t)
 	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "the cluster is restored", restored...)
@@ -171,7 +187,7 @@ func TestRestoreDruid(t *testing.T) {
 	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataCorrupt), sound("main-2", 7, 100))
 	w.Druid, w.Confirmed = true, true
 	steps, d := w.run(t)
-	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "", slices.Concat([]string{"SurveyData", "RecordSurvey", "RemoveWorkers", "SuspendDruid"}, restored, []string{"ReleaseDruid"})...)
+	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "", slices.Concat([]string{"SurveyData", "RecordSurvey", "RemoveWorkers", "CheckRebuild main-2", "SuspendDruid"}, restored, []string{"ReleaseDruid"})...)
 }
 
 func TestRestoreRefused(t *testing.T) {
@@ -269,7 +285,7 @@ func TestRestoreFails(t *testing.T) {
 			w.Members[2].Maker = Worker{Exists: true, Failures: 5, Message: "no room"}
 		}
 	}
-	if _, d := w.run(t); d.Kind != roll.Refuse || d.Reason != v1alpha1.TaskReasonStepFailed || w.Set.Gated || w.Left {
+	if _, d := w.run(t); d.Kind != roll.Refuse || d.Reason != v1alpha1.TaskReasonStepFailed || !strings.Contains(d.Message, "no room") || w.Set.Gated || w.Left {
 		t.Errorf("%s: %s, %+v", d.Kind, d.Message, w.Set)
 	}
 }
@@ -307,7 +323,7 @@ func TestRestoreReverted(t *testing.T) {
 	}
 	_, d := w.run(t)
 	want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNoSource, "main-2: corrupt",
-		"SurveyData", "RecordSurvey", "RemoveWorkers", "StopMembers", "SurveyData", "RecordSurvey", "RemoveWorkers", "StartMembers", "CleanUp")
+		"SurveyData", "RecordSurvey", "RemoveWorkers", "CheckRebuild main-2", "StopMembers", "SurveyData", "RecordSurvey", "RemoveWorkers", "StartMembers", "CleanUp")
 }
 
 func TestPeers(t *testing.T) {

@@ -2,13 +2,14 @@ package restore
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// Room is how much space a new volume must have for a database of that size: for the copy and the snapshot, then for the snapshot and the new data, and for
-// two segments of a log.
+// Room is how much space a new volume must have for a database of that size: for a copy, for the new data, and for two segments of a log.
 func Room(database int64) int64 { return 2*database + 128<<20 }
 
 // Newest is the highest revision that clients or backups can know.
@@ -73,4 +74,19 @@ func (v *View) noRoom() *roll.Decision {
 		}
 	}
 	return refuse(4, v1alpha1.TaskReasonNoRoom, "a new volume must have %s for the data of %s: request that in the StatefulSet's volumeClaimTemplates", source.NeededSize, source.Member)
+}
+
+// check has a pod try what the source's pod will need: a new volume beside the old one, room on it, and etcd's programs.
+func (v *View) check(source string) *roll.Decision {
+	w := v.Members[slices.IndexFunc(v.Members, func(m Member) bool { return m.Name == source })].Checker
+	if d := failed(source, w); d != nil {
+		return d
+	}
+	switch {
+	case !w.Exists:
+		return act(CheckRebuild, source, "", "try a new volume for %s, and etcd's programs", source)
+	case !w.Done:
+		return wait(0, v1alpha1.TaskReasonProvingStorage, "%s", strings.TrimSuffix("trying a new volume for "+source+": "+w.Message, ": "))
+	}
+	return nil
 }

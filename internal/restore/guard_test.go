@@ -165,3 +165,68 @@ func TestUnmounted(t *testing.T) {
 	steps, d = w.run(t)
 	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "nothing is lost", append(surveyed[:3:3], "StartMembers")...)
 }
+
+// TestFailsBeforeStop: a pod fails while the members run. The task ends with its words, and does not create it again after it has deleted it.
+func TestFailsBeforeStop(t *testing.T) {
+	for _, c := range []struct {
+		source       v1alpha1.RestoreSource
+		noRoom       bool
+		step, reason string
+	}{
+		{v1alpha1.RestoreFromSurvivor, false, "CheckRebuild main-2", v1alpha1.TaskReasonStepFailed},
+		{v1alpha1.RestoreFromSurvivor, true, "CheckRebuild main-2", v1alpha1.TaskReasonNoRoom},
+		{v1alpha1.RestoreFromClaim, false, "RebuildSource main-0", v1alpha1.TaskReasonStepFailed},
+		{v1alpha1.RestoreFromFile, true, "RebuildSource main-0", v1alpha1.TaskReasonNoRoom},
+	} {
+		w, fails := oneSurvivor(), Worker{Exists: true, Failures: MaxFailures, NoRoom: c.noRoom, Message: "its words"}
+		w.Request.Source, w.Request.AllowDataLoss = c.source, new(true)
+		w.failing = map[roll.Name]Worker{CheckRebuild: fails, RebuildSource: fails}
+		steps, d := w.run(t)
+		want(t, steps, d, roll.Refuse, c.reason, "its words", append(surveyed[:3:3], c.step, "CleanUp")...)
+	}
+}
+
+// TestNoNewVolume: no member is stopped until a new volume was mounted beside the source's.
+func TestNoNewVolume(t *testing.T) {
+	w := oneSurvivor()
+	w.failing = map[roll.Name]Worker{CheckRebuild: {Exists: true, Message: "volume node affinity conflict"}}
+	steps, d := w.run(t)
+	want(t, steps, d, roll.Wait, v1alpha1.TaskReasonProvingStorage, "affinity conflict", slices.Concat(surveyed, checked)...)
+}
+
+// TestUnreadable: nobody waits for a pod that is known not to get its volume.
+func TestUnreadable(t *testing.T) {
+	w := oneSurvivor()
+	w.Members[1].Unreadable = "its node can't be reached"
+	if d := Decide(w.View); d.Step.Name != SurveyData || d.Step.UID != "main-0,main-2" {
+		t.Errorf("%+v", d)
+	}
+}
+
+// TestFormerVoter: a member was replaced while it was down. Its data has its name and the cluster's ID, but makes no quorum.
+func TestFormerVoter(t *testing.T) {
+	for id, reason := range map[v1alpha1.EtcdID]string{"b": v1alpha1.TaskReasonQuorumPossible, "f": v1alpha1.TaskReasonSucceeded} {
+		old, newest := sound("main-1", 6, 50), sound("main-2", 7, 100)
+		old.MemberID, newest.MemberID = id, "c"
+		newest.Voters[0].ID, newest.Voters[1].ID, newest.Voters[2].ID = "a", "b", "c"
+		w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), old, newest)
+		w.Confirmed = true
+		if _, d := w.run(t); d.Reason != reason {
+			t.Errorf("with ID %s: %s: %s", id, d.Reason, d.Message)
+		}
+	}
+}
+
+func TestImage(t *testing.T) {
+	const wrapper = "example.com/gardener/etcd-wrapper:v0.8.0"
+	for _, c := range [][3]string{
+		{wrapper, "3.5.27", "gcr.io/etcd-development/etcd:v3.5.35"},
+		{wrapper, "3.4.34", wrapper},
+		{wrapper, "", wrapper},
+		{"example.com/etcd:v3.5.27", "3.5.27", "example.com/etcd:v3.5.27"},
+	} {
+		if got := Image(c[0], Minor(c[1])); got != c[2] {
+			t.Errorf("%v: %s", c, got)
+		}
+	}
+}

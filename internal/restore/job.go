@@ -19,6 +19,12 @@ type Peer struct {
 	PeerURLs []string `json:"peerURLs"`
 }
 
+// Voter is a member that votes.
+type Voter struct {
+	Peer
+	ID string `json:"id,omitempty"`
+}
+
 // Found is what a pod has found on a member's volumes. It is the message of the ended container, which may have 4096 bytes.
 type Found struct {
 	Layout Layout `json:"layout,omitzero"`
@@ -49,7 +55,9 @@ type Found struct {
 	// Removed: by its own data it was removed from the cluster.
 	Removed bool `json:"removed,omitempty"`
 	// Voters are the membership without learners.
-	Voters []Peer `json:"voters,omitempty"`
+	Voters []Voter `json:"voters,omitempty"`
+	// Version is the minor version of the cluster.
+	Version string `json:"version,omitempty"`
 }
 
 // Job is what a pod of a restoration is to do.
@@ -69,8 +77,10 @@ type Job struct {
 	Token string `json:"token"`
 	// Former is the ID of the cluster that the data is from.
 	Former string `json:"former,omitempty"`
-	// Removed: the source was removed from its cluster, so that etcd can't start with its data.
-	Removed bool `json:"removed,omitempty"`
+	// Version is the minor version that etcd's programs must have. Empty: any.
+	Version string `json:"version,omitempty"`
+	// Size is that of the source's database in bytes. 0: unknown.
+	Size int64 `json:"size,omitempty"`
 	// Published is the highest revision that clients or backups can know. Those of the new cluster are higher.
 	Published int64 `json:"published,omitempty"`
 	// Namespace is that of the members, and Service their StatefulSet's. By these another cluster's snapshot is recognised.
@@ -82,7 +92,9 @@ type Job struct {
 type Made struct {
 	Err string `json:"error,omitempty"`
 	// Final: another attempt would fail in the same way.
-	Final     bool   `json:"final,omitempty"`
+	Final bool `json:"final,omitempty"`
+	// NoRoom: because the new volume is too small.
+	NoRoom    bool   `json:"noRoom,omitempty"`
 	ClusterID string `json:"clusterID,omitempty"`
 	MemberID  string `json:"memberID,omitempty"`
 	Revision  int64  `json:"revision,omitempty"`

@@ -35,8 +35,10 @@ type Member struct {
 	PeerURLs []string
 	// Claims are those that its pod mounts, that of its data first.
 	Claims []Claim
-	// Reader reads its old data, and Maker makes its new data.
-	Reader, Maker Worker
+	// Unreadable says why no pod can mount its volumes now. Empty: no reason is known.
+	Unreadable string
+	// Reader reads its old data, Checker tries its new volume and etcd's programs, and Maker makes its new data.
+	Reader, Checker, Maker Worker
 }
 
 // Pod is a member's pod.
@@ -44,8 +46,8 @@ type Pod struct {
 	Exists bool
 	UID    string
 	// Lost: its node can't be reached, so that etcd may still run there. Fenced: the node is out of service for certain.
-	Lost, Fenced bool
-	Node         string
+	Lost, Fenced  bool
+	Node, Address string
 	// Gated: it was created while the members were stopped, and can never start.
 	Gated bool
 }
@@ -74,5 +76,8 @@ type Worker struct {
 	Message string
 	// Failures is how often it has failed.
 	Failures int
-	Created  time.Time
+	// NoRoom: it has failed because its volume is too small.
+	NoRoom  bool
+	Node    string
+	Created time.Time
 }

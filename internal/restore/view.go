@@ -15,6 +15,8 @@ const (
 	// SurveyData creates pods that read the members' data, and RecordSurvey records what they say.
 	SurveyData   roll.Name = "SurveyData"
 	RecordSurvey roll.Name = "RecordSurvey"
+	// CheckRebuild creates the claims for the new data, and a pod that tries the source's new volume and etcd's programs.
+	CheckRebuild roll.Name = "CheckRebuild"
 	// StopMembers scales the StatefulSet to zero, behind a scheduling gate, and StartMembers undoes that.
 	StopMembers  roll.Name = "StopMembers"
 	StartMembers roll.Name = "StartMembers"
@@ -56,8 +58,10 @@ type View struct {
 	Recorded bool
 	// Restarted: the task has started the members with the data that they had.
 	Restarted bool
-	// Reverted: the task could not restore anything after it had stopped the members, and started them again with the data that they had.
-	Reverted bool
+	// Refused is why the task has begun to give back what it holds. Nil: it has not.
+	Refused *v1alpha1.RestoreRefusal
+	// Unfenced are the members that answer at the address of a pod that was deleted without its kubelet.
+	Unfenced []string
 	// Compared: the restored members' data was compared. Unequal says how it differs.
 	Compared bool
 	Unequal  string
@@ -135,11 +139,16 @@ func (v *View) startable() (names []string, quorum int) {
 		voters = len(v.Members)
 	}
 	for i := range v.Data {
-		if d := &v.Data[i]; usable(d) && !isTrue(d.Removed) && d.ClusterID == best.ClusterID {
+		if d := &v.Data[i]; usable(d) && !isTrue(d.Removed) && d.ClusterID == best.ClusterID && votes(d, best.Voters) {
 			names = append(names, d.Member)
 		}
 	}
 	return names, model.Quorum(voters)
+}
+
+// votes says whether data is that of a voter. A member that was replaced while it was down has the same name, and does not know it. Without IDs it may be.
+func votes(d *v1alpha1.RestoreData, voters []v1alpha1.RestoreVoter) bool {
+	return d.MemberID == "" || len(voters) == 0 || slices.ContainsFunc(voters, func(v v1alpha1.RestoreVoter) bool { return v.ID == "" || v.ID == d.MemberID })
 }
 
 // Elsewhere says that a snapshot, a backup or a kept volume is restored, and not a member's data.

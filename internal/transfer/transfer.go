@@ -1,6 +1,7 @@
 package transfer
 
 import (
+	"bufio"
 	"context"
 	"crypto/sha256"
 	"crypto/tls"
@@ -48,15 +49,8 @@ func Config(dir string) (*tls.Config, error) {
 
 // Serve sends the file to everybody with the certificate, until the context ends.
 func Serve(ctx context.Context, listener net.Listener, config *tls.Config, file string) error {
-	sum, err := sumOf(file)
-	if err != nil {
-		return err
-	}
 	mux := http.NewServeMux()
-	mux.HandleFunc("GET "+path, func(w http.ResponseWriter, r *http.Request) {
-		w.Header().Set(sumHeader, sum)
-		http.ServeFile(w, r, file)
-	})
+	mux.HandleFunc("GET "+path, func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, file) })
 	// Without HTTP/2, for which the server would change the configuration that clients use as well.
 	server := &http.Server{Handler: mux, TLSConfig: config.Clone(), ReadHeaderTimeout: idle, TLSNextProto: map[string]func(*http.Server, *tls.Conn, http.Handler){}}
 	stop := context.AfterFunc(ctx, func() { _ = server.Close() })
@@ -67,7 +61,7 @@ func Serve(ctx context.Context, listener net.Listener, config *tls.Config, file 
 	return nil
 }
 
-// Fetch writes the file that is served at host:port to another file, and verifies its checksum.
+// Fetch writes the file that is served at host:port to another file. TLS and the announced length prove that it is complete.
 func Fetch(ctx context.Context, address string, config *tls.Config, file string) error {
 	fail := func(err error) error { return fmt.Errorf("fetching the snapshot from %s: %w", address, err) }
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+address+path, nil)
@@ -84,27 +78,22 @@ func Fetch(ctx context.Context, address string, config *tls.Config, file string)
 	if answer.StatusCode != http.StatusOK {
 		return fail(fmt.Errorf("the answer is %s", answer.Status))
 	}
-	if err := write(file, answer.Body, answer.Header); err != nil {
+	if err := write(file, answer.Body); err != nil {
 		return fail(err)
 	}
 	return nil
 }
 
-// write writes a body to a file, and compares its checksum with the announced one.
-func write(file string, body io.Reader, header http.Header) error {
+// write writes a body to a file.
+func write(file string, body io.Reader) error {
 	out, err := os.OpenFile(file, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
 	}
-	sum := sha256.New()
-	_, err = io.Copy(io.MultiWriter(out, sum), body)
-	if err = errors.Join(err, out.Close()); err != nil {
-		return err
-	}
-	if got, want := hex.EncodeToString(sum.Sum(nil)), header.Get(sumHeader); got != want {
-		return fmt.Errorf("the file has arrived with checksum %s, and was sent with %s", got, want)
-	}
-	return nil
+	// TLS delivers 16 KiB at a time. The file's own ReadFrom is hidden, which would write each of these.
+	buffer := bufio.NewWriterSize(struct{ io.Writer }{out}, 1<<20)
+	_, err = buffer.ReadFrom(body)
+	return errors.Join(err, buffer.Flush(), out.Close())
 }
 
 // A pod receives a snapshot file at UploadAddress. Only a port-forward reaches it, which takes a right of its own.
@@ -145,8 +134,12 @@ func Receive(ctx context.Context, listener net.Listener, file string) error {
 // receive writes a file if it has the checksum that is announced.
 func receive(r *http.Request, file string) error {
 	part := file + ".part"
-	if err := write(part, r.Body, r.Header); err != nil {
+	sum := sha256.New()
+	if err := write(part, io.TeeReader(r.Body, sum)); err != nil {
 		return err
+	}
+	if got, want := hex.EncodeToString(sum.Sum(nil)), r.Header.Get(sumHeader); got != want {
+		return fmt.Errorf("the file has arrived with checksum %s, and was sent with %s", got, want)
 	}
 	return os.Rename(part, file)
 }

@@ -48,8 +48,9 @@ func newRestoreCommand() *cobra.Command {
 	survey.Flags().BoolVar(&r.keys, "keys", false, "count the keys, too")
 	root.AddCommand(
 		survey,
-		&cobra.Command{Use: "source", Short: "Make a snapshot of a member's data, restore it, and send it to other pods", Args: cobra.NoArgs, RunE: r.source},
-		&cobra.Command{Use: "target", Short: "Restore the snapshot that another pod sends", Args: cobra.NoArgs, RunE: r.target},
+		&cobra.Command{Use: "check", Short: "Check etcd's programs, and the room on a new volume", Args: cobra.NoArgs, RunE: r.check},
+		&cobra.Command{Use: "source", Short: "Restore a member's data or a snapshot, and send the database to other pods", Args: cobra.NoArgs, RunE: r.source},
+		&cobra.Command{Use: "target", Short: "Make a member's data of the database that another pod sends", Args: cobra.NoArgs, RunE: r.target},
 	)
 	return root
 }
@@ -63,6 +64,13 @@ func (r *restorer) survey(c *cobra.Command, _ []string) error {
 		}
 	}
 	return r.write(found)
+}
+
+func (r *restorer) check(c *cobra.Command, _ []string) error {
+	if err := r.read(); err != nil {
+		return err
+	}
+	return r.fail(r.pod.Check(c.Context()))
 }
 
 func (r *restorer) source(c *cobra.Command, _ []string) error {
@@ -123,5 +131,5 @@ func (r *restorer) fail(err error) error {
 		return nil
 	}
 	text := err.Error()
-	return errors.Join(err, r.write(restore.Made{Err: text[:min(len(text), maxResult/2)], Final: errors.Is(err, rebuild.ErrFinal)}))
+	return errors.Join(err, r.write(restore.Made{Err: text[:min(len(text), maxResult/2)], Final: errors.Is(err, rebuild.ErrFinal), NoRoom: errors.Is(err, rebuild.ErrNoRoom)}))
 }

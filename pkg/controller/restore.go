@@ -20,6 +20,7 @@ type restorer interface {
 	ReadRestore(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) (*restore.Objects, error)
 	SurveyData(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) error
 	ReadBackup(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
+	CheckRebuild(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error
 	StopMembers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error
 	StartMembers(ctx context.Context, c *model.Cluster, setUID string, replicas int) error
 	ForceDeletePod(ctx context.Context, namespace, pod, uid string) error
@@ -28,6 +29,8 @@ type restorer interface {
 	PlaceVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
 	RemoveWorkers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, all bool) error
 	ReleaseVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
+	// unfenced returns the members whose etcd answers at their fenced address.
+	unfenced(ctx context.Context, c *model.Cluster, data []v1alpha1.RestoreData) ([]string, error)
 }
 
 // restore decides the next step of a restoration, and takes it.
@@ -37,6 +40,15 @@ func (p *pass) restore(ctx context.Context, c *model.Cluster) (time.Duration, er
 		return 0, err
 	}
 	p.c, p.r = c, restoreView(p.t, c, objects, p.now())
+	if p.r.Set.Gated {
+		if p.r.Unfenced, err = p.restorer.unfenced(ctx, c, p.r.Data); err != nil {
+			return 0, err
+		}
+	}
+	if refusal := p.r.Refusal(); refusal != nil {
+		refusal.Message = truncate(refusal.Message, 4096)
+		p.restoreStatus().Refusal = refusal
+	}
 	d := restore.Decide(p.r)
 	if d.Kind == roll.Refuse && p.r.Replicas == 0 && p.t.Status.StartedAt != nil {
 		// Only data was read, and nothing of the cluster was changed.
@@ -47,6 +59,14 @@ func (p *pass) restore(ctx context.Context, c *model.Cluster) (time.Duration, er
 		p.finishMembers()
 	}
 	return p.carryOut(ctx, d)
+}
+
+// restoreStatus is the restoration's part of the task's status.
+func (p *pass) restoreStatus() *v1alpha1.TaskRestore {
+	if p.t.Status.Restore == nil {
+		p.t.Status.Restore = &v1alpha1.TaskRestore{}
+	}
+	return p.t.Status.Restore
 }
 
 // finishMembers records the new identities of the restored members.
@@ -75,6 +95,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	}
 	if st.Restore != nil {
 		v.Data, v.Stored, v.FromBackup = st.Restore.Data, st.Restore.Backup, ptr.Deref(st.Restore.FromBackup, false)
+		v.Refused = st.Restore.Refusal
 		if st.Restore.Replicas != nil {
 			v.Replicas = int(*st.Restore.Replicas)
 		}
@@ -82,11 +103,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	v.Recorded = len(st.Members) > 0 && !slices.ContainsFunc(st.Members, func(m v1alpha1.TaskMemberStatus) bool {
 		return len(m.Claims) == 0 || slices.ContainsFunc(m.Claims, func(c v1alpha1.TaskClaim) bool { return c.NewVolume == "" })
 	})
-	for _, s := range st.Steps {
-		started := s.Name == string(restore.StartMembers)
-		v.Restarted = v.Restarted || started && v.Replicas == 0
-		v.Reverted = v.Reverted || started && v.Replicas > 0 && !v.Recorded && t.Spec.Desired != v1alpha1.DesiredAborted
-	}
+	v.Restarted = v.Replicas == 0 && slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(restore.StartMembers) })
 	if e := st.Evidence; e != nil {
 		v.Compared, v.Unequal = e.HashRevision != 0 || e.Difference != "", e.Difference
 	}

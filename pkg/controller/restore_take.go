@@ -2,15 +2,12 @@ package controller
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -31,6 +28,13 @@ func (p *pass) takeRestore(ctx context.Context, step roll.Step) error {
 	case restore.RecordBackup:
 		p.recordBackup()
 		return p.saveStep(ctx, step)
+	case restore.CheckRebuild:
+		source := p.r.Source()
+		job := restore.Job{Layout: restore.Layout{Data: source.DataPath, WAL: source.WALPath}, Member: restore.Peer{Name: source.Member}}
+		if source.DBSize != nil {
+			job.Size = source.DBSize.Value()
+		}
+		return do.CheckRebuild(ctx, c, t, job)
 	case restore.StopMembers:
 		return p.stopMembers(ctx, step)
 	case restore.StartMembers:
@@ -40,6 +44,10 @@ func (p *pass) takeRestore(ctx context.Context, step roll.Step) error {
 		}
 		return do.StartMembers(ctx, c, step.UID, replicas)
 	case restore.ForgetPod:
+		p.recordFences()
+		if err := p.saveStep(ctx, step); err != nil {
+			return err
+		}
 		return do.ForceDeletePod(ctx, t.Namespace, podOf(c, step.Member), step.UID)
 	case restore.RebuildSource:
 		if t.Status.Restore.PublishedRevision == 0 { // all members' data must be made with the same one
@@ -87,6 +95,7 @@ func (p *pass) stopMembers(ctx context.Context, step roll.Step) error {
 	if r.Replicas == nil {
 		replicas := int32(max(p.r.Set.Replicas, len(p.r.Members)))
 		r.Replicas, r.SetUID = &replicas, v1alpha1.UID(step.UID)
+		p.recordFences()
 		if err := p.saveStep(ctx, step); err != nil {
 			return err
 		}
@@ -112,7 +121,7 @@ func (p *pass) jobs() ([]restore.Job, error) {
 	for _, peer := range peers {
 		jobs = append(jobs, restore.Job{
 			Layout: restore.Layout{Data: source.DataPath, WAL: source.WALPath}, Member: peer, Members: peers,
-			Token: string(p.t.UID), Former: string(source.ClusterID), Removed: ptr.Deref(source.Removed, false), Published: published,
+			Token: string(p.t.UID), Former: string(source.ClusterID), Published: published,
 		})
 	}
 	return jobs, nil
@@ -141,95 +150,6 @@ func (p *pass) jobsElsewhere() []restore.Job {
 		jobs = append(jobs, job)
 	}
 	return jobs
-}
-
-// recordSurvey records what the pods have found, or what a running member answers.
-func (p *pass) recordSurvey(stopped bool) {
-	if p.t.Status.Restore == nil {
-		p.t.Status.Restore = &v1alpha1.TaskRestore{}
-	}
-	r := p.t.Status.Restore
-	for _, m := range p.r.Members {
-		i := slices.IndexFunc(r.Data, func(d v1alpha1.RestoreData) bool { return d.Member == m.Name })
-		if i >= 0 && (!stopped || ptr.Deref(r.Data[i].Stopped, false)) {
-			continue
-		}
-		data := p.dataOf(m)
-		if stopped {
-			data.Stopped = &stopped
-		}
-		if i < 0 {
-			r.Data = append(r.Data, data)
-		} else {
-			r.Data[i] = data
-		}
-	}
-}
-
-func (p *pass) dataOf(m restore.Member) v1alpha1.RestoreData {
-	data := v1alpha1.RestoreData{Member: m.Name, State: v1alpha1.RestoreDataUnknown}
-	if c := memberOf(p.c, m.Name); p.r.Replicas == 0 && p.r.Live[m.Name].Answers && c != nil {
-		data.State, data.Message = v1alpha1.RestoreDataInUse, "it runs, without a quorum"
-		data.ClusterID = v1alpha1.EtcdID(c.ClusterID.Value)
-		data.Term, data.Index, data.Revision = c.RaftTerm.Value, c.RaftIndex.Value, c.Revision.Value
-		for _, listed := range c.Live.Value.List {
-			if !listed.Learner && listed.Name != "" { // unnamed ones have never started
-				data.Voters = append(data.Voters, v1alpha1.RestoreVoter{Name: listed.Name, PeerURLs: listed.PeerURLs})
-			}
-		}
-		return data
-	}
-	for _, claim := range m.Claims {
-		if claim.Volume == "" {
-			data.State, data.Message = v1alpha1.RestoreDataLost, fmt.Sprintf("claim %s has no volume", claim.Name)
-			return data
-		}
-	}
-	if !m.Reader.Done {
-		data.Message = truncate("it could not be read in time: "+m.Reader.Message, 1024)
-		return data
-	}
-	found := restore.Found{}
-	if err := json.Unmarshal([]byte(m.Reader.Result), &found); err != nil {
-		data.Message = truncate(fmt.Sprintf("the result of the pod that has read it is broken: %v", err), 1024)
-		return data
-	}
-	return foundData(data, &found)
-}
-
-// foundData takes over what a pod has found.
-func foundData(data v1alpha1.RestoreData, f *restore.Found) v1alpha1.RestoreData {
-	switch {
-	case f.Sound:
-		data.State = v1alpha1.RestoreDataSound
-	case f.InUse:
-		data.State, data.Message = v1alpha1.RestoreDataInUse, "etcd is starting on it, without a quorum"
-	case f.Empty:
-		data.State, data.Message = v1alpha1.RestoreDataLost, "the volume is empty"
-	case f.Corrupt != "":
-		data.State, data.Message = v1alpha1.RestoreDataCorrupt, truncate(f.Corrupt, 1024)
-	default:
-		data.Message = truncate(f.Err, 1024)
-	}
-	data.ClusterID, data.Term, data.Index, data.Revision = v1alpha1.EtcdID(f.ClusterID), int64(f.Term), int64(f.Index), f.Revision
-	data.Unapplied = f.Unapplied
-	if f.Needed > 0 {
-		data.NeededSize = resource.NewQuantity(f.Needed, resource.BinarySI)
-	}
-	data.DataPath, data.WALPath = f.Layout.Data, f.Layout.WAL
-	if !f.Written.IsZero() {
-		data.WrittenAt = &metav1.Time{Time: f.Written}
-	}
-	if f.Removed {
-		data.Removed = &f.Removed
-	}
-	for _, v := range f.Voters {
-		if v.Name == "" {
-			continue // it has never started
-		}
-		data.Voters = append(data.Voters, v1alpha1.RestoreVoter{Name: v.Name, PeerURLs: v.PeerURLs})
-	}
-	return data
 }
 
 // recordVolumes records the members' old and new volumes. With that the restoration only goes forward.

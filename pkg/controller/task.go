@@ -64,7 +64,7 @@ func (r *TaskReconciler) SetupWithManager(mgr manager.Manager) error {
 		now:       time.Now,
 		tell:      teller(recorder),
 		observers: &observers{open: hands.sampler, now: time.Now},
-		restorer:  hands.Clients,
+		restorer:  hands,
 	}
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("etcdmembertask").

@@ -33,6 +33,8 @@ type clusterHands struct {
 	server *source.Server
 	live   *source.Live
 	hashes *source.Live
+	// byAddress asks members at their IP addresses, which their certificates need not name.
+	byAddress *source.Live
 }
 
 func newHands(cfg *rest.Config, dialer etcd.Dialer) (*clusterHands, error) {
@@ -45,6 +47,9 @@ func newHands(cfg *rest.Config, dialer etcd.Dialer) (*clusterHands, error) {
 		return nil, err
 	}
 	if h.live, err = source.NewLive(cfg, source.LiveOptions{InCluster: true, Dialer: dialer}); err != nil {
+		return nil, err
+	}
+	if h.byAddress, err = source.NewLive(cfg, source.LiveOptions{Dialer: dialer}); err != nil {
 		return nil, err
 	}
 	h.hashes, err = source.NewLive(cfg, source.LiveOptions{InCluster: true, Dialer: dialer, Hash: true, Timeout: compareTimeout})

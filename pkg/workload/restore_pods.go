@@ -16,6 +16,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/transfer"
@@ -63,6 +64,9 @@ func (c *Clients) SurveyData(ctx context.Context, cluster *model.Cluster, t *v1a
 			return err
 		}
 		r.mount(pod, member, oldDir, func(claim string) string { return claim })
+		if own := r.member(member).Pod; !own.Lost {
+			runOn(pod, own.Node) // most volumes can't be attached to a second node
+		}
 		if err := c.createPod(ctx, pod); err != nil {
 			return err
 		}
@@ -70,13 +74,40 @@ func (c *Clients) SurveyData(ctx context.Context, cluster *model.Cluster, t *v1a
 	return nil
 }
 
-// RebuildSource creates the pod that makes a snapshot of the source's data, and the new data of that member.
-func (c *Clients) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error {
-	r, err := c.restoration(ctx, cluster, t)
+// CheckRebuild creates what the new data is made with, and a pod that tries the source's new volume and etcd's programs.
+func (c *Clients) CheckRebuild(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error {
+	r, err := c.prepared(ctx, cluster, t)
 	if err != nil {
 		return err
 	}
+	if templates := r.templates(); job.Layout.Data == "" && len(templates) > 0 {
+		job.Layout.Data = templates[0].Name // the member runs, so its volume was not read
+	}
+	pod, err := r.newPod(job.Member.Name, roleCheck, &job)
+	if err != nil {
+		return err
+	}
+	r.mount(pod, job.Member.Name, newDir, func(claim string) string { return standIn(t, claim) })
+	runOn(pod, r.dataNode(job.Member.Name))
+	return c.createPod(ctx, pod)
+}
+
+// prepared reads a restoration, and creates its claims and its certificate if they are missing.
+func (c *Clients) prepared(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*restoration, error) {
+	r, err := c.restoration(ctx, cluster, t)
+	if err != nil {
+		return nil, err
+	}
 	if err := c.createCertificate(ctx, t); err != nil {
+		return nil, err
+	}
+	return r, c.createClaims(ctx, r)
+}
+
+// RebuildSource creates the pod that makes the new data of the first member.
+func (c *Clients) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error {
+	r, err := c.prepared(ctx, cluster, t)
+	if err != nil {
 		return err
 	}
 	pod, err := r.newPod(job.Member.Name, roleSource, &job)
@@ -113,9 +144,9 @@ func (c *Clients) archiveClaim(ctx context.Context, r *restoration) (string, err
 	}
 }
 
-// RebuildTargets creates the pods that make the new data of the other members, of the snapshot at the address.
+// RebuildTargets creates the pods that make the new data of the other members, of the database at the address.
 func (c *Clients) RebuildTargets(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, address string, jobs []restore.Job) error {
-	r, err := c.restoration(ctx, cluster, t)
+	r, err := c.prepared(ctx, cluster, t)
 	if err != nil {
 		return err
 	}
@@ -132,15 +163,30 @@ func (c *Clients) RebuildTargets(ctx context.Context, cluster *model.Cluster, t 
 	return nil
 }
 
-// createMaker creates the claims for a member's new data, and the pod that makes it.
-func (c *Clients) createMaker(ctx context.Context, r *restoration, pod *corev1.Pod, member string) error {
-	for _, template := range claimTemplates(&r.set.set) {
-		name := standIn(r.t, template.Name+"-"+r.podName(member))
-		claim := &corev1.PersistentVolumeClaim{ObjectMeta: restoreMeta(r.t, name, "volume", member), Spec: *template.Spec.DeepCopy()}
-		if _, err := c.core.PersistentVolumeClaims(r.t.Namespace).Create(ctx, claim, createOptions()); err != nil && !apierrors.IsAlreadyExists(err) {
-			return fmt.Errorf("creating claim %s/%s for the restored data of %s: %w", r.t.Namespace, name, member, err)
+// createClaims creates the claims for the new data of all members. A quota that forbids one then does so before the members are stopped.
+func (c *Clients) createClaims(ctx context.Context, r *restoration) error {
+	for _, m := range r.t.Spec.Members {
+		for _, template := range r.templates() {
+			name := standIn(r.t, template.Name+"-"+r.podName(m.Name))
+			if r.claim(name) != nil {
+				continue
+			}
+			claim := &corev1.PersistentVolumeClaim{ObjectMeta: restoreMeta(r.t, name, "volume", m.Name), Spec: *template.Spec.DeepCopy()}
+			err := c.selectNode(ctx, claim, r.dataNode(m.Name))
+			if err == nil {
+				_, err = c.core.PersistentVolumeClaims(r.t.Namespace).Create(ctx, claim, createOptions())
+			}
+			if err != nil && !apierrors.IsAlreadyExists(err) {
+				return fmt.Errorf("creating claim %s/%s for the restored data of %s: %w", r.t.Namespace, name, m.Name, err)
+			}
 		}
 	}
+	return nil
+}
+
+// createMaker creates the pod that makes a member's new data.
+func (c *Clients) createMaker(ctx context.Context, r *restoration, pod *corev1.Pod, member string) error {
+	pod.Spec.TopologySpreadConstraints = r.spread()
 	r.mount(pod, member, newDir, func(claim string) string { return standIn(r.t, claim) })
 	pod.Spec.Volumes = append(pod.Spec.Volumes, corev1.Volume{Name: certificateVolume, VolumeSource: corev1.VolumeSource{
 		Secret: &corev1.SecretVolumeSource{SecretName: restoreName(r.t, r.t.Name, "certificate")}}})
@@ -206,7 +252,7 @@ func (r *restoration) newPod(member, role string, job *restore.Job) (*corev1.Pod
 	program := corev1.VolumeMount{Name: programVolume, MountPath: programDir}
 	install := corev1.Container{
 		Name: "install-agent", Image: agent, Args: []string{"install", programDir},
-		SecurityContext: runs.SecurityContext.DeepCopy(), Resources: small(runs.Resources), VolumeMounts: []corev1.VolumeMount{program},
+		SecurityContext: runs.SecurityContext.DeepCopy(), Resources: besideMember(runs.Resources), VolumeMounts: []corev1.VolumeMount{program},
 	}
 	program.ReadOnly = true
 	work := corev1.Container{
@@ -214,7 +260,14 @@ func (r *restoration) newPod(member, role string, job *restore.Job) (*corev1.Pod
 		Command:         []string{programDir + "/etcdmember-agent", "restore", role},
 		SecurityContext: runs.SecurityContext.DeepCopy(), Resources: *runs.Resources.DeepCopy(), VolumeMounts: []corev1.VolumeMount{program},
 	}
+	if role == roleSurvey || role == roleCheck {
+		work.Resources = besideMember(runs.Resources)
+	}
 	if job != nil {
+		version := ptr.Deref(r.t.Status.Restore, v1alpha1.TaskRestore{}).Version
+		if work.Image = cmp.Or(r.t.Spec.Config.Restore.Image, restore.Image(runs.Image, version)); work.Image != runs.Image {
+			job.Version = version
+		}
 		if job.Layout.Data == "" {
 			// No member's data was found: the container says where it belongs.
 			if job.Layout = r.layout(runs); job.Layout.Data == "" {
@@ -252,29 +305,6 @@ func (r *restoration) layout(runs *corev1.Container) restore.Layout {
 		data, wal = plainContainer(sidecar).DataPaths(volumes) // etcd-druid's wrapper gets them from it
 	}
 	return restore.Layout{Data: data, WAL: wal}
-}
-
-// affinity has the restored data made where the members may run: on the same nodes, and as far apart.
-func (r *restoration) affinity(from *corev1.Affinity) *corev1.Affinity {
-	if from == nil {
-		return nil
-	}
-	to := &corev1.Affinity{NodeAffinity: from.NodeAffinity.DeepCopy()}
-	if from.PodAntiAffinity == nil {
-		return to
-	}
-	to.PodAntiAffinity = from.PodAntiAffinity.DeepCopy()
-	others := &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{
-		{Key: v1alpha1.LabelRestoreOf, Operator: metav1.LabelSelectorOpIn, Values: []string{string(r.t.UID)}},
-		{Key: v1alpha1.LabelRestoreRole, Operator: metav1.LabelSelectorOpIn, Values: []string{roleSource, roleTarget}},
-	}}
-	for i := range to.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution {
-		to.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution[i].LabelSelector = others
-	}
-	for i := range to.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution {
-		to.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution[i].PodAffinityTerm.LabelSelector = others
-	}
-	return to
 }
 
 // agentImage is the image from which etcd's container has the agent that runs it. Empty: nothing does.

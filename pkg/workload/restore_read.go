@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -20,6 +21,7 @@ import (
 // Roles of the pods that restore a cluster.
 const (
 	roleSurvey = "survey"
+	roleCheck  = "check"
 	roleSource = "source"
 	roleTarget = "target"
 )
@@ -131,20 +133,23 @@ func (c *Clients) readClaim(ctx context.Context, r *restoration, name string) er
 	return nil
 }
 
-// readNodes reads the nodes of the members' pods.
+// readNodes reads the nodes of the members' pods, or else of their volumes.
 func (c *Clients) readNodes(ctx context.Context, r *restoration) error {
 	for _, named := range r.t.Spec.Members {
-		pod := r.pod(r.podName(named.Name))
-		if pod == nil || pod.Spec.NodeName == "" {
+		name := r.diskNode(named.Name)
+		if pod := r.pod(r.podName(named.Name)); pod != nil {
+			name = cmp.Or(pod.Spec.NodeName, name)
+		}
+		if name == "" {
 			continue
 		}
-		node, err := c.core.Nodes().Get(ctx, pod.Spec.NodeName, metav1.GetOptions{})
+		node, err := c.core.Nodes().Get(ctx, name, metav1.GetOptions{})
 		switch {
 		case apierrors.IsNotFound(err):
 		case apierrors.IsForbidden(err):
 			r.nodesUnknown = true
 		case err != nil:
-			return fmt.Errorf("reading node %s: %w", pod.Spec.NodeName, err)
+			return fmt.Errorf("reading node %s: %w", name, err)
 		default:
 			r.nodes[node.Name] = node
 		}
@@ -184,7 +189,7 @@ func (r *restoration) claim(name string) *corev1.PersistentVolumeClaim {
 func (r *restoration) member(name string) restore.Member {
 	m := restore.Member{Name: name}
 	if pod := r.pod(r.podName(name)); pod != nil {
-		m.Pod = restore.Pod{Exists: true, UID: string(pod.UID), Node: pod.Spec.NodeName, Gated: slices.Contains(pod.Spec.SchedulingGates, gate)}
+		m.Pod = restore.Pod{Exists: true, UID: string(pod.UID), Node: pod.Spec.NodeName, Address: pod.Status.PodIP, Gated: slices.Contains(pod.Spec.SchedulingGates, gate)}
 		m.Pod.Lost, m.Pod.Fenced = r.lost(pod.Spec.NodeName)
 	}
 	if r.set != nil {
@@ -203,12 +208,16 @@ func (r *restoration) member(name string) restore.Member {
 		if w.Labels[v1alpha1.LabelRestoreMember] != name {
 			continue
 		}
-		if w.Labels[v1alpha1.LabelRestoreRole] == roleSurvey {
+		switch w.Labels[v1alpha1.LabelRestoreRole] {
+		case roleSurvey:
 			m.Reader = r.worker(w)
-		} else {
+		case roleCheck:
+			m.Checker = r.worker(w)
+		default:
 			m.Maker = r.worker(w)
 		}
 	}
+	m.Unreadable = r.unreadable(&m)
 	return m
 }
 
@@ -251,7 +260,7 @@ func (r *restoration) lost(name string) (lost, fenced bool) {
 
 // worker reads the state of a pod that does a part of the work.
 func (r *restoration) worker(pod *corev1.Pod) restore.Worker {
-	w := restore.Worker{Exists: true, Created: pod.CreationTimestamp.Time, Address: pod.Status.PodIP, Ready: ready(pod)}
+	w := restore.Worker{Exists: true, Created: pod.CreationTimestamp.Time, Address: pod.Status.PodIP, Node: pod.Spec.NodeName, Ready: ready(pod)}
 	for _, c := range pod.Status.ContainerStatuses {
 		w.Failures = int(c.RestartCount)
 		switch {
@@ -266,9 +275,14 @@ func (r *restoration) worker(pod *corev1.Pod) restore.Worker {
 	}
 	made := restore.Made{}
 	if json.Unmarshal([]byte(w.Message), &made) == nil && made.Err != "" {
-		w.Message = made.Err
+		w.Message, w.NoRoom = made.Err, made.NoRoom
 		if made.Final {
 			w.Failures = restore.MaxFailures
+		}
+	}
+	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		if waits := c.State.Waiting; w.Message == "" && waits != nil && waits.Message != "" { // for example for its image
+			w.Message = fmt.Sprintf("pod %s: %s", pod.Name, waits.Message)
 		}
 	}
 	if w.Message == "" && !w.Done && !w.Ready && !mounted(pod) {

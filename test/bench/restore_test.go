@@ -64,6 +64,7 @@ func BenchmarkRestore(b *testing.B) {
 		run(b, append([]string{plugin, "restore", "main", "--yes"}, access...)...)
 		equal += time.Since(begun)
 		first += <-served
+		b.Log(l.Kubectl(b, "get", "etcdmembertasks", "-n", namespace, "-o", `jsonpath={range .items[*].status.steps[*]}{.recordedAt} {.name}, {end}unapplied: {..unapplied}`))
 	}
 	b.ReportMetric(0, "ns/op")
 	b.ReportMetric(first.Seconds()/float64(b.N), "first-write-s")
@@ -98,9 +99,23 @@ func loseTwo(b *testing.B, l *lab.Lab, e *lab.Etcd) {
 	b.Helper()
 	leader := e.Leader(b)
 	var frozen []*lab.Fault
-	for i, pod := range e.Pods() {
+	client := e.Client(b, leader)
+	if _, err := client.Get(b.Context(), "unapplied"); err != nil {
+		b.Fatal(err)
+	}
+	for _, pod := range e.Pods() {
 		if pod != leader {
 			frozen = append(frozen, l.Freeze(b, e.Namespace, pod, lab.EtcdContainer))
+		}
+	}
+	// The slower case: the survivor's log has a write that its database lacks.
+	ctx, cancel := context.WithTimeout(b.Context(), time.Second)
+	defer cancel()
+	if _, err := client.Put(ctx, "unapplied", ""); err == nil {
+		b.Fatal("a write was acknowledged without a quorum")
+	}
+	for i, pod := range e.Pods() {
+		if pod != leader {
 			l.CorruptClaim(b, e.Namespace, e.Claim(i), lab.Corruption{Kind: lab.CorruptMeta, Path: lab.DBPath})
 			l.Kill(b, e.Namespace, pod, lab.EtcdContainer, syscall.SIGKILL)
 		}

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/rebuild"
@@ -109,35 +110,70 @@ func (c *rawCluster) rebuild(set, token string) {
 	from := c.newest()
 	old, err := datadir.Full(c.t.Context(), from.paths)
 	must(c.t, err)
-	before := contentsOf(c.t, from.paths.Data)
+	source := datadir.Paths{Data: filepath.Join(c.dir, token), WAL: from.paths.WAL}
+	must(c.t, os.Rename(from.paths.Data, source.Data))
+	defer os.RemoveAll(source.Data)
+	before := contentsOf(c.t, source.Data)
 	begun := time.Now()
-	snapshot, revision, err := rebuild.Snapshot(c.t.Context(), rebuild.Source{
-		Paths: from.paths, Etcd: apiserver.Binary(c.t, set, "etcd"), Work: filepath.Join(c.t.TempDir(), "work"),
+	database, err := rebuild.Replay(c.t.Context(), rebuild.Source{
+		Paths: source, Etcd: apiserver.Binary(c.t, set, "etcd"), Work: filepath.Join(c.t.TempDir(), "work"),
 	})
 	must(c.t, err)
-	if revision < old.Revision {
-		c.t.Errorf("the snapshot has revision %d, and the data %d", revision, old.Revision)
-	}
-	if now := contentsOf(c.t, from.paths.Data); fmt.Sprint(now) != fmt.Sprint(before) {
-		c.t.Errorf("the source has changed: %v, before %v", now, before)
-	}
-	published := revision + 5000 // as of a line that an earlier restoration has ended
+	published := old.Revision + 5000 // as of a line that an earlier restoration has ended
 	var all []rebuild.Member
 	for _, m := range c.members {
 		all = append(all, rebuild.Member{Name: m.name, PeerURLs: []string{m.peer}})
 	}
 	for i, m := range c.members {
 		must(c.t, os.RemoveAll(m.paths.Data))
-		must(c.t, rebuild.Restore(c.t.Context(), snapshot, rebuild.Target{
-			Paths: m.paths, Member: all[i], Members: all, Token: token, Etcdutl: apiserver.Binary(c.t, set, "etcdutl"), Published: published,
-		}))
+		target := rebuild.Target{Paths: m.paths, Member: all[i], Members: all, Token: token, Etcdutl: apiserver.Binary(c.t, set, "etcdutl"), Published: published}
+		if i == 0 {
+			must(c.t, rebuild.Restore(c.t.Context(), database, target))
+		} else {
+			first, err := os.ReadFile(filepath.Join(c.members[0].paths.Data, "member", "snap", "db"))
+			must(c.t, err)
+			copied := filepath.Join(c.dir, "db")
+			must(c.t, os.WriteFile(copied, first, 0o600))
+			must(c.t, rebuild.Replicate(c.t.Context(), copied, target))
+		}
 		s, err := datadir.Full(c.t.Context(), m.paths)
 		must(c.t, err)
 		if s.ClusterID == old.ClusterID || s.Revision < published+1_000_000_000 || len(s.Members) != 0 && len(s.Members) != len(all) {
 			c.t.Errorf("%s: %+v", m.name, s)
 		}
 	}
+	if now := contentsOf(c.t, source.Data); fmt.Sprint(now) != fmt.Sprint(before) {
+		c.t.Errorf("the source has changed: %v, before %v", now, before)
+	}
 	c.t.Logf("rebuilt of %s in %s", from.name, time.Since(begun).Round(time.Millisecond))
+}
+
+// TestRebuildAlarmed: a member was found corrupt before the cluster was lost. The new cluster, of another member's data, accepts writes.
+func TestRebuildAlarmed(t *testing.T) {
+	t.Parallel()
+	c := newRawCluster(t, "etcd37")
+	c.startAll()
+	client := c.client(c.members...)
+	defer client.Close()
+	_, err := pb.NewMaintenanceClient(client.ActiveConnection()).Alarm(t.Context(), &pb.AlarmRequest{Action: pb.AlarmRequest_ACTIVATE, MemberID: 7, Alarm: pb.AlarmType_CORRUPT})
+	must(t, err)
+	for _, m := range c.members {
+		c.stop(m, syscall.SIGKILL)
+	}
+	c.rebuild("etcd37", "new")
+	c.startAll()
+	_, err = c.client(c.members...).Put(t.Context(), "key", "value")
+	must(t, err)
+}
+
+// startAll starts all members, and waits until they serve.
+func (c *rawCluster) startAll() {
+	for _, m := range c.members {
+		c.start(m)
+	}
+	for _, m := range c.members {
+		c.ready(m)
+	}
 }
 
 // TestRebuildRemoved: the only survivor was removed from its cluster, and has applied that. etcd does not start with such data.
@@ -145,12 +181,7 @@ func TestRebuildRemoved(t *testing.T) {
 	t.Parallel()
 	c := newRawCluster(t, "etcd37")
 	c.members[1].paths.WAL = ""
-	for _, m := range c.members {
-		c.start(m)
-	}
-	for _, m := range c.members {
-		c.ready(m)
-	}
+	c.startAll()
 	client, survivor := c.client(c.members[:2]...), c.members[2]
 	defer client.Close()
 	_, err := client.Put(t.Context(), "key", "value")
@@ -192,7 +223,7 @@ func TestRebuildRemoved(t *testing.T) {
 	must(t, os.WriteFile(filepath.Join(certificate, transfer.KeyFile), key, 0o600))
 	pod := func(i int) *rebuild.Pod {
 		return &rebuild.Pod{
-			Job: restore.Job{Layout: restore.Layout{Data: "data"}, Member: peers[i], Members: peers, Token: "new", Removed: true},
+			Job: restore.Job{Layout: restore.Layout{Data: "data"}, Member: peers[i], Members: peers, Token: "new"},
 			Old: old, New: filepath.Join(c.dir, "new", peers[i].Name), Certificate: certificate,
 			Programs: rebuild.Programs{Etcd: apiserver.Binary(t, "etcd37", "etcd"), Etcdutl: apiserver.Binary(t, "etcd37", "etcdutl")},
 		}

@@ -102,6 +102,22 @@ func (r *rollingCluster) corrupt(t *testing.T, database string, pods ...string) 
 	}
 }
 
+// unchanged returns a check that all files on the volumes have the checksums that they have now.
+func (r *rollingCluster) unchanged(t *testing.T, volumes ...string) func() {
+	t.Helper()
+	command := []string{"sh", "-c", `find "$@" -type f -exec sha256sum {} + | sort`, "sh"}
+	for _, name := range volumes {
+		command = append(command, mustGet[*corev1.PersistentVolume](t)(r.lab.Client().CoreV1().PersistentVolumes().Get(t.Context(), name, metav1.GetOptions{})).Spec.Local.Path)
+	}
+	before := r.lab.Exec(t, command...)
+	return func() {
+		t.Helper()
+		if now := r.lab.Exec(t, command...); now != before || strings.Count(now, lab.DBPath) != len(volumes) {
+			t.Errorf("the old volumes have\n%s\nand had\n%s", now, before)
+		}
+	}
+}
+
 // lastTask is the newest task.
 func (r *rollingCluster) lastTask(t *testing.T) *v1alpha1.EtcdMemberTask {
 	t.Helper()
@@ -165,7 +181,9 @@ func TestRestore(t *testing.T) {
 	t.Run("all are corrupt, and the volume of an earlier restoration is left", func(t *testing.T) {
 		id := r.clusterID(t)
 		r.corrupt(t, lab.DBPath, r.etcd.Pods()...)
+		unchanged := r.unchanged(t, kept)
 		r.restore(t, "", id, "--from", "archive="+kept)
+		unchanged()
 		r.finish(t, first)
 	})
 }

@@ -16,13 +16,16 @@ import (
 )
 
 // startRollingPlain starts a StatefulSet of etcd in which nothing of ours runs, with a controller beside it.
-func startRollingPlain(t *testing.T, version string) *rollingCluster {
+func startRollingPlain(t *testing.T, version string, changes ...func(*appsv1.StatefulSet)) *rollingCluster {
 	t.Helper()
 	a := newAgentPods(t)
 	r := &rollingCluster{secrets: []string{"main-client-tls"}, keeperPods: &keeperPods{
 		keptMembers: keptMembers{client: a.dynamic, namespace: a.namespace}, agentPods: a,
 		etcd: a.lab.StartEtcd(t, a.namespace, lab.EtcdOptions{Version: version, TLS: true, Mutate: func(set *appsv1.StatefulSet) {
 			set.Annotations = map[string]string{v1alpha1.AnnotationClientTLSSecret: "main-client-tls"}
+			for _, change := range changes {
+				change(set)
+			}
 		}}),
 	}}
 	a.adopt(t)

@@ -1869,6 +1869,19 @@ spec:
                             templates.
                           maxLength: 1024
                           type: string
+                        dbSize:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          description: dbSize is the size of the database.
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
+                          x-kubernetes-int-or-string: true
+                        fencedAddress:
+                          description: fencedAddress is the IP address of the member's
+                            pod, if its node could not be reached. The restoration
+                            stops if the member answers there.
+                          maxLength: 64
+                          type: string
                         index:
                           description: index is the log's last entry. Of data with
                             the same term, that with the higher index is newer.
@@ -1879,6 +1892,13 @@ spec:
                           description: member is the member's name.
                           maxLength: 63
                           minLength: 1
+                          type: string
+                        memberID:
+                          description: memberID is the ID of the member that has written
+                            the data.
+                          maxLength: 16
+                          minLength: 1
+                          pattern: ^[0-9a-f]{1,16}$
                           type: string
                         message:
                           description: message explains the state.
@@ -1893,6 +1913,11 @@ spec:
                             large enough.'
                           pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                           x-kubernetes-int-or-string: true
+                        node:
+                          description: node is where the data was read. The source's
+                            new volume must be usable there.
+                          maxLength: 253
+                          type: string
                         removed:
                           description: removed says that the member was removed from
                             its cluster, by its own data.
@@ -1935,6 +1960,12 @@ spec:
                           items:
                             description: RestoreVoter is a voter of a membership.
                             properties:
+                              id:
+                                description: id is its ID in etcd.
+                                maxLength: 16
+                                minLength: 1
+                                pattern: ^[0-9a-f]{1,16}$
+                                type: string
                               name:
                                 description: name is the member's name in etcd.
                                 maxLength: 253
@@ -1986,6 +2017,27 @@ spec:
                     format: int64
                     minimum: 0
                     type: integer
+                  refusal:
+                    description: refusal is why the task gives back what it holds,
+                      and then ends without a restoration.
+                    properties:
+                      message:
+                        description: message explains it.
+                        maxLength: 4096
+                        type: string
+                      reason:
+                        description: reason is the one that the task ends with.
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      rule:
+                        description: rule is the number of the safety rule.
+                        format: int32
+                        minimum: 0
+                        type: integer
+                    required:
+                    - reason
+                    type: object
                   replicas:
                     description: replicas is the number of replicas that the StatefulSet
                       had before the task stopped the members.
@@ -2000,6 +2052,11 @@ spec:
                   source:
                     description: source is the member whose data is restored.
                     maxLength: 63
+                    type: string
+                  version:
+                    description: 'version is the cluster''s minor version of etcd,
+                      such as 3.6. Absent: unknown.'
+                    maxLength: 16
                     type: string
                 type: object
               startedAt:

@@ -34,6 +34,30 @@ type TaskRestore struct {
 	// fromBackup says that the backup is restored, and not a member's data.
 	// +optional
 	FromBackup *bool `json:"fromBackup,omitempty"`
+	// version is the cluster's minor version of etcd, such as 3.6. Absent: unknown.
+	// +optional
+	// +kubebuilder:validation:MaxLength=16
+	Version string `json:"version,omitempty"`
+	// refusal is why the task gives back what it holds, and then ends without a restoration.
+	// +optional
+	Refusal *RestoreRefusal `json:"refusal,omitempty"`
+}
+
+// RestoreRefusal is why nothing is restored.
+type RestoreRefusal struct {
+	// reason is the one that the task ends with.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=128
+	Reason string `json:"reason,omitempty"`
+	// message explains it.
+	// +optional
+	// +kubebuilder:validation:MaxLength=4096
+	Message string `json:"message,omitempty"`
+	// rule is the number of the safety rule.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Rule int32 `json:"rule,omitempty"`
 }
 
 // RestoreBackup is a backup that was restored to a temporary volume and checked.
@@ -95,6 +119,20 @@ type RestoreData struct {
 	// clusterID is the ID of the cluster that the data belongs to.
 	// +optional
 	ClusterID EtcdID `json:"clusterID,omitempty"`
+	// memberID is the ID of the member that has written the data.
+	// +optional
+	MemberID EtcdID `json:"memberID,omitempty"`
+	// node is where the data was read. The source's new volume must be usable there.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Node string `json:"node,omitempty"`
+	// fencedAddress is the IP address of the member's pod, if its node could not be reached. The restoration stops if the member answers there.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	FencedAddress string `json:"fencedAddress,omitempty"`
+	// dbSize is the size of the database.
+	// +optional
+	DBSize *resource.Quantity `json:"dbSize,omitempty"`
 	// term is the raft term of the log's last entry. Data with a higher term is newer.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
@@ -145,6 +183,9 @@ type RestoreVoter struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name,omitempty"`
+	// id is its ID in etcd.
+	// +optional
+	ID EtcdID `json:"id,omitempty"`
 	// peerURLs are the URLs by which the other members reach it.
 	// +optional
 	// +listType=atomic

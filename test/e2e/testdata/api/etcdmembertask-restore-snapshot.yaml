@@ -21,12 +21,18 @@ status:
   restore:
     source: main-0
     replicas: 3
+    version: "3.6"
+    refusal: {reason: NoRoom, message: the new volume is too small, rule: 4}
     setUID: 0d3b0a5c-6a57-4f9b-8f3a-3f6e6a3f9f11
     data:
     - member: main-0
       state: Sound
       message: all entries are there
       clusterID: cdf818194e3a8c32
+      memberID: 8e9e05c52164694d
+      node: node-1
+      fencedAddress: 192.0.2.7
+      dbSize: 2Gi
       term: 4
       index: 120345
       revision: 98765
@@ -39,4 +45,5 @@ status:
       walPath: wal/new.wal
       voters:
       - name: main-0
+        id: 8e9e05c52164694d
         peerURLs: [https://main-0.main-peer:2380]

@@ -5,6 +5,7 @@
 package storage
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,6 +32,9 @@ const (
 	Standard   = "lab-standard"
 	Expandable = "lab-expandable"
 )
+
+// nodeParameter of a class names the node of volumes for which none is selected.
+const nodeParameter = "node"
 
 // smallest is what a file system needs for itself and its journal.
 const smallest = 16 << 20
@@ -115,8 +119,8 @@ func (v loopVolumes) prepare(ctx context.Context) error {
 // Provision makes a volume on the node that the scheduler has selected.
 func (v loopVolumes) Provision(ctx context.Context, o controller.ProvisionOptions) (*corev1.PersistentVolume, controller.ProvisioningState, error) {
 	size := o.PVC.Spec.Resources.Requests[corev1.ResourceStorage]
-	if o.SelectedNodeName == "" {
-		return nil, controller.ProvisioningFinished, fmt.Errorf("no node is selected for claim %s/%s: its storage class must wait for the first consumer", o.PVC.Namespace, o.PVC.Name)
+	if o.SelectedNodeName = cmp.Or(o.SelectedNodeName, o.StorageClass.Parameters[nodeParameter]); o.SelectedNodeName == "" {
+		return nil, controller.ProvisioningFinished, fmt.Errorf("no node is selected for claim %s/%s: its storage class must wait for the first consumer, or have the parameter node", o.PVC.Namespace, o.PVC.Name)
 	}
 	if size.Value() < smallest {
 		return nil, controller.ProvisioningFinished, fmt.Errorf("claim %s/%s asks for %s, and the smallest file system has 16Mi", o.PVC.Namespace, o.PVC.Name, size.String())

@@ -3,12 +3,12 @@ package rebuild
 import (
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -21,64 +21,71 @@ import (
 const (
 	// askAgain is how often an etcd that starts is asked whether it serves.
 	askAgain = 100 * time.Millisecond
-	// stopWithin is how long etcd may take to stop before it is killed. Its data is a copy that nobody needs any more.
+	// stopWithin is how long etcd may take to stop before it is killed.
 	stopWithin = 10 * time.Second
 	// largeQuota keeps etcd from raising an alarm about its size.
 	largeQuota = 64 << 30
 )
 
-// Source is a stopped member's data, and what makes a snapshot of it.
+// Source is a stopped member's data, and what applies its log.
 type Source struct {
 	datadir.Paths
 	// Etcd is the etcd program of the member's own minor version.
 	Etcd string
-	// Work is a directory for the copy and the snapshot, on a volume with room for both. What is in it is deleted.
+	// Work is a directory for a copy of the data. What is in it is deleted.
 	Work string
 }
 
-// Snapshot writes a snapshot with every write that the source's log holds, and returns its file and its revision.
-func Snapshot(ctx context.Context, s Source) (file string, revision int64, err error) {
-	if err := os.RemoveAll(s.Work); err != nil {
-		return "", 0, fmt.Errorf("emptying the directory for the copy: %w", err)
+// Replay returns a database with every write that the source's log holds: its own if that lacks none, or else one in the work directory.
+func Replay(ctx context.Context, s Source) (Database, error) {
+	found, err := datadir.Sanity(ctx, s.Paths)
+	if err != nil {
+		return Database{}, fmt.Errorf("reading the data to restore: %w", err)
 	}
-	data := filepath.Join(s.Work, "copy")
-	if err := copyData(ctx, s.Paths, data); err != nil {
-		return "", 0, err
+	// etcd can't start with the data of a member that was removed, which got no entries after its removal.
+	if slices.Contains(found.Removed, found.MemberID) || !found.Received && found.ConsistentIndex >= found.LastIndex {
+		return Database{databaseIn(s.Data), found.MemberID}, nil
 	}
-	if err := commitAll(filepath.Join(data, "member", "wal")); err != nil {
-		return "", 0, err
-	}
-	file = filepath.Join(s.Work, "snapshot.db")
-	if revision, err = s.save(ctx, data, file); err != nil {
-		return "", 0, err
-	}
-	if err := os.RemoveAll(data); err != nil {
-		return "", 0, fmt.Errorf("deleting the copy of the data: %w", err)
-	}
-	return file, revision, nil
+	return Database{databaseIn(s.Work), found.MemberID}, s.replayCopy(ctx, found.LastIndex)
 }
 
-// save has etcd apply the whole log as a cluster of one on loopback, and saves a snapshot.
-func (s *Source) save(ctx context.Context, data, file string) (revision int64, err error) {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	one, err := startAlone(ctx, s.Etcd, data)
+// replayCopy makes a database in the work directory that has all entries up to the last.
+func (s *Source) replayCopy(ctx context.Context, last uint64) error {
+	if err := os.RemoveAll(s.Work); err != nil {
+		return fmt.Errorf("emptying the directory for the copy: %w", err)
+	}
+	if err := copyData(ctx, s.Paths, s.Work); err != nil {
+		return err
+	}
+	log := filepath.Join(s.Work, "member", "wal")
+	if err := commitAll(log); err != nil {
+		return err
+	}
+	if err := s.apply(ctx); err != nil {
+		return err
+	}
+	// etcd writes its database in batches: one that had to be killed may not have written the last.
+	applied, err := appliedIndex(databaseIn(s.Work))
 	if err != nil {
-		return 0, err
+		return err
+	}
+	if applied < last {
+		return fmt.Errorf("the copy of the database has entry %d after etcd has ended, and the log ends with %d", applied, last)
+	}
+	if err := os.RemoveAll(log); err != nil {
+		return fmt.Errorf("deleting the copy of the log: %w", err)
+	}
+	return nil
+}
+
+// apply runs etcd on the copy, as a cluster of one on loopback, until it has applied the whole log.
+func (s *Source) apply(ctx context.Context) error {
+	one, err := startAlone(ctx, s.Etcd, s.Work)
+	if err != nil {
+		return err
 	}
 	defer one.stop()
-	if revision, err = one.serves(ctx); err != nil {
-		return 0, err
-	}
-	out, err := os.OpenFile(file, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
-	if err != nil {
-		return 0, fmt.Errorf("saving a snapshot: %w", err)
-	}
-	_, err = one.client.Snapshot(ctx, out)
-	if err = errors.Join(err, out.Sync(), out.Close()); err != nil {
-		return 0, fmt.Errorf("saving a snapshot: %w", err)
-	}
-	return revision, nil
+	return one.serves(ctx)
 }
 
 // alone is an etcd that is a cluster of one, and that only this process can reach.
@@ -110,7 +117,8 @@ func startAlone(ctx context.Context, program, data string) (*alone, error) {
 	one.command = exec.CommandContext(ctx, program, "--name=rebuild", "--data-dir="+data, "--force-new-cluster",
 		"--listen-client-urls="+endpoint, "--advertise-client-urls="+endpoint, "--listen-peer-urls=http://"+peer,
 		"--client-cert-auth", "--trusted-ca-file="+certFile, "--cert-file="+certFile, "--key-file="+keyFile,
-		fmt.Sprintf("--quota-backend-bytes=%d", int64(largeQuota)), "--log-level=warn")
+		fmt.Sprintf("--quota-backend-bytes=%d", int64(largeQuota)), "--log-level=warn",
+		"--unsafe-no-fsync") // after a crash the copy is made again
 	// Settings for the member must not reach the copy.
 	for _, v := range os.Environ() {
 		if !strings.HasPrefix(v, "ETCD_") {
@@ -134,19 +142,19 @@ func startAlone(ctx context.Context, program, data string) (*alone, error) {
 	return one, nil
 }
 
-// serves waits until etcd has applied its log, and returns the revision.
-func (a *alone) serves(ctx context.Context) (int64, error) {
+// serves waits until etcd has applied its log.
+func (a *alone) serves(ctx context.Context) error {
 	for {
 		// As the only voter it answers a linearizable read after it has applied all that is committed.
 		h, err := a.client.LinearizableRead(ctx)
 		if err == nil && h.Revision > 0 {
-			return h.Revision, nil
+			return nil
 		}
 		select {
 		case <-a.ended:
-			return 0, fmt.Errorf("etcd can't start with a copy of the data: %s", a.output.last())
+			return fmt.Errorf("etcd can't start with a copy of the data: %s", a.output.last())
 		case <-ctx.Done():
-			return 0, fmt.Errorf("waiting until etcd serves a copy of the data: %w (%s)", context.Cause(ctx), a.output.last())
+			return fmt.Errorf("waiting until etcd serves a copy of the data: %w (%s)", context.Cause(ctx), a.output.last())
 		case <-time.After(askAgain):
 		}
 	}

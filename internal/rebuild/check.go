@@ -1,0 +1,107 @@
+package rebuild
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"syscall"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+)
+
+// ErrNoRoom says that the new volume is too small. It is final.
+var ErrNoRoom = errors.New("there is no room")
+
+// Check fails if the source's pod would lack its programs, or room. It needs no old data, so that it can run while the members do.
+func (p *Pod) Check(ctx context.Context) error {
+	if err := p.Programs.check(ctx, p.Job.Version); err != nil {
+		return err
+	}
+	return p.room(restore.Room(p.Job.Size))
+}
+
+// check fails unless both programs run, and have that minor version, if one is given. Members can't start with what a newer etcd has written.
+func (p Programs) check(ctx context.Context, minor string) error {
+	const advice = "name an image with etcd and etcdutl of the cluster's minor version with --image"
+	for _, command := range [][]string{{p.Etcd, "--version"}, {p.Etcdutl, "version"}} {
+		out, err := exec.CommandContext(ctx, command[0], command[1:]...).Output()
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		if err != nil {
+			return fmt.Errorf("%w: %w: %s", ErrFinal, err, advice)
+		}
+		if has := restore.Minor(string(out)); minor != "" && has != minor {
+			return fmt.Errorf("%w: the image has %s %s, and the cluster is of etcd %s: %s", ErrFinal, filepath.Base(command[0]), has, minor, advice)
+		}
+	}
+	// Releases before 3.5.10 can't raise revisions.
+	if err := exec.CommandContext(ctx, p.Etcdutl, "snapshot", "restore", "--bump-revision=1", "--help").Run(); err != nil && ctx.Err() == nil {
+		return fmt.Errorf("%w: the image's etcdutl has no --bump-revision: name an image of a newer patch release with --image", ErrFinal)
+	}
+	return ctx.Err()
+}
+
+// checkSnapshot fails if a snapshot file is damaged, or if its data does not fit.
+func (p *Pod) checkSnapshot(file string) error {
+	f, err := os.Open(file)
+	if err != nil {
+		return fmt.Errorf("reading the snapshot: %w", err)
+	}
+	defer f.Close()
+	info, err := f.Stat()
+	if err != nil {
+		return fmt.Errorf("reading the snapshot: %w", err)
+	}
+	if err := etcd.VerifySnapshot(f); err != nil {
+		return fmt.Errorf("%w: %w", ErrFinal, err)
+	}
+	return p.room(restore.Room(0) + info.Size())
+}
+
+// checkRoom fails if a member's data can't be restored on the new volume.
+func (p *Pod) checkRoom(from datadir.Paths) error {
+	size, err := sizeOf(from)
+	if err != nil {
+		return err
+	}
+	return p.room(restore.Room(size))
+}
+
+// sizeOf is the size of a member's files in bytes.
+func sizeOf(p datadir.Paths) (size int64, err error) {
+	for _, pattern := range []string{"snap/db", "snap/*.snap.db"} {
+		files, _ := filepath.Glob(filepath.Join(p.Data, "member", pattern))
+		for _, file := range files {
+			info, err := os.Stat(file)
+			if err != nil {
+				return 0, fmt.Errorf("reading the size of the data: %w", err)
+			}
+			size += info.Size()
+		}
+	}
+	return size, nil
+}
+
+// room fails if the new volume has too little space.
+func (p *Pod) room(needed int64) error {
+	dir := pathsOf(p.New, p.Job.Layout).Data
+	for ; dir != p.New && dir != "/"; dir = filepath.Dir(dir) {
+		if _, err := os.Stat(dir); err == nil {
+			break
+		}
+	}
+	var fs syscall.Statfs_t
+	if err := syscall.Statfs(dir, &fs); err != nil {
+		return fmt.Errorf("reading the free space of the new volume: %w", err)
+	}
+	if free := int64(fs.Bavail) * int64(fs.Bsize); free < needed {
+		return fmt.Errorf("%w: %w: the new volume has %d MiB free, and the restoration needs %d MiB: request more in the StatefulSet's volumeClaimTemplates", ErrFinal, ErrNoRoom, free>>20, needed>>20)
+	}
+	return nil
+}

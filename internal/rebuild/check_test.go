@@ -1,0 +1,64 @@
+package rebuild
+
+import (
+	"crypto/sha256"
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+)
+
+// TestRoom: a volume does not grow by itself, so that nobody tries again.
+func TestRoom(t *testing.T) {
+	p := &Pod{New: t.TempDir(), Job: restore.Job{Layout: restore.Layout{Data: "not/there/yet"}}}
+	if err := p.room(1); err != nil {
+		t.Error(err)
+	}
+	if err := p.room(1 << 62); !errors.Is(err, ErrFinal) || !errors.Is(err, ErrNoRoom) || !strings.Contains(err.Error(), "request more in the StatefulSet's volumeClaimTemplates") {
+		t.Error(err)
+	}
+}
+
+func TestPrograms(t *testing.T) {
+	program := func(script string) string {
+		file := filepath.Join(t.TempDir(), "program")
+		if err := os.WriteFile(file, []byte("#!/bin/sh\n"+script), 0o700); err != nil {
+			t.Fatal(err)
+		}
+		return file
+	}
+	etcd, etcdutl := program("echo 'etcd Version: 3.5.35\nGo Version: go1.26.1'"), program("echo etcdutl version: 3.5.35")
+	for _, c := range []struct {
+		programs     Programs
+		minor, words string
+	}{
+		{Programs{etcd, etcdutl}, "3.5", ""},
+		{Programs{etcd, etcdutl}, "", ""},
+		{Programs{etcd, etcdutl}, "3.4", "3.5, and the cluster is of etcd 3.4"},
+		{Programs{etcd, etcdutl + "-none"}, "", "--image"},
+		{Programs{etcd, program(`echo etcdutl version: 3.5.9; [ "$1" = version ]`)}, "3.5", "no --bump-revision"},
+	} {
+		err := c.programs.check(t.Context(), c.minor)
+		if (err == nil) != (c.words == "") || err != nil && !(errors.Is(err, ErrFinal) && strings.Contains(err.Error(), c.words)) {
+			t.Errorf("want %q: %v", c.words, err)
+		}
+	}
+}
+
+func TestTruncatedSnapshot(t *testing.T) {
+	data := make([]byte, 8192)
+	sum := sha256.Sum256(data)
+	data = append(data, sum[:]...)
+	p, file := &Pod{New: t.TempDir()}, filepath.Join(t.TempDir(), "snapshot.db")
+	for size, want := range map[int]error{len(data): nil, len(data) - 1: ErrFinal, 4096: ErrFinal, 0: ErrFinal} {
+		if err := os.WriteFile(file, data[:size], 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if err := p.checkSnapshot(file); !errors.Is(err, want) {
+			t.Errorf("%d bytes: %v", size, err)
+		}
+	}
+}

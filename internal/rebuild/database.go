@@ -1,0 +1,124 @@
+package rebuild
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"go.etcd.io/bbolt"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+)
+
+// revisionSize is the length of a revision in the database. That of a deletion has one byte more.
+const revisionSize = 8 + 1 + 8
+
+// databaseIn is the database file of a data directory.
+func databaseIn(data string) string { return filepath.Join(data, "member", "snap", "db") }
+
+func view(file string, read func(*bbolt.Tx) error) error {
+	db, err := bbolt.Open(file, 0, &bbolt.Options{ReadOnly: true, Timeout: time.Second})
+	if err != nil {
+		return err
+	}
+	return errors.Join(db.View(read), db.Close())
+}
+
+func update(file string, change func(*bbolt.Tx) error) error {
+	db, err := bbolt.Open(file, 0o600, &bbolt.Options{NoFreelistSync: true, Timeout: time.Second})
+	if err != nil {
+		return err
+	}
+	return errors.Join(db.Update(change), db.Close())
+}
+
+// valueOf reads one key of a bucket. Nil: there is none.
+func valueOf(file, bucket, key string) (value []byte, err error) {
+	err = view(file, func(tx *bbolt.Tx) error {
+		if b := tx.Bucket([]byte(bucket)); b != nil {
+			value = slices.Clone(b.Get([]byte(key)))
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("reading %s in %s: %w", key, file, err)
+	}
+	return value, nil
+}
+
+// appliedIndex is the last entry of the log that a database has.
+func appliedIndex(file string) (uint64, error) {
+	value, err := valueOf(file, "meta", "consistent_index")
+	if len(value) != 8 {
+		return 0, err
+	}
+	return binary.BigEndian.Uint64(value), nil
+}
+
+// revisionOf is the last revision in a database.
+func revisionOf(file string) (last int64, err error) {
+	err = view(file, func(tx *bbolt.Tx) error {
+		if bucket := tx.Bucket([]byte("key")); bucket != nil {
+			if key, _ := bucket.Cursor().Last(); len(key) >= revisionSize {
+				last = int64(binary.BigEndian.Uint64(key))
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return 0, fmt.Errorf("reading the revision of the snapshot: %w", err)
+	}
+	return last, nil
+}
+
+// createEmpty creates a database that has only the buckets that etcdutl writes to.
+func createEmpty(file string) error {
+	return update(file, func(tx *bbolt.Tx) error {
+		for _, name := range []string{"key", "meta", "cluster", "members", "members_removed"} {
+			if _, err := tx.CreateBucketIfNotExists([]byte(name)); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// disarmOthers deletes the alarms CORRUPT of all members but the one whose data this is. etcdutl keeps them, and the new cluster would refuse writes
+// because of data that it does not have.
+func disarmOthers(file string, own etcd.ID) error {
+	bucket := []byte("alarm")
+	var others [][]byte
+	err := view(file, func(tx *bbolt.Tx) error {
+		if tx.Bucket(bucket) == nil {
+			return nil
+		}
+		return tx.Bucket(bucket).ForEach(func(key, _ []byte) error {
+			var a pb.AlarmMember
+			if err := proto.Unmarshal(key, &a); err != nil {
+				return err
+			}
+			// ID 0 says that etcd could not tell which member is corrupt.
+			if id := etcd.ID(a.GetMemberID()); a.GetAlarm() == pb.AlarmType_CORRUPT && id != own && id != 0 {
+				others = append(others, slices.Clone(key))
+			}
+			return nil
+		})
+	})
+	if err == nil && len(others) > 0 {
+		err = update(file, func(tx *bbolt.Tx) (err error) {
+			for _, key := range others {
+				err = errors.Join(err, tx.Bucket(bucket).Delete(key))
+			}
+			return err
+		})
+	}
+	if err != nil {
+		return fmt.Errorf("deleting the alarms of former members: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,35 @@
+package restore
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// unfenced says which member may still run where nobody can see it.
+func (v *View) unfenced() *roll.Decision {
+	for _, m := range v.Members {
+		if m.Pod.Exists && m.Pod.Lost && !m.Pod.Fenced && !slices.Contains(v.Request.Fenced, m.Name) {
+			return wait(8, v1alpha1.TaskReasonNotFenced, "node %s can't be reached, so that %s may still run there: switch the node off, then taint it with %s or give --fenced %s",
+				m.Pod.Node, m.Name, "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", m.Name)
+		}
+	}
+	return nil
+}
+
+// brokenFence says which member answers although it is said to be stopped for good. Its clients would stay with the old data. A task that can't go back
+// any more waits.
+func (v *View) brokenFence() *roll.Decision {
+	for _, m := range v.Members {
+		fenced := m.Pod.Fenced || slices.Contains(v.Request.Fenced, m.Name)
+		if fenced && v.Live[m.Name].Answers || slices.Contains(v.Unfenced, m.Name) {
+			stop := refuse
+			if v.Recorded {
+				stop = wait
+			}
+			return stop(8, v1alpha1.TaskReasonNotFenced, "%s is said to be fenced, but its etcd answers: switch its node off", m.Name)
+		}
+	}
+	return nil
+}

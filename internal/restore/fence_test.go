@@ -1,0 +1,43 @@
+package restore
+
+import (
+	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// TestFenceIsWrong: a member answers although a person or a taint says that it is stopped.
+func TestFenceIsWrong(t *testing.T) {
+	for _, fence := range []func(w *world){
+		func(w *world) { w.Request.Fenced = []string{"main-1"} },
+		func(w *world) { w.Members[1].Pod.Fenced = true },
+	} {
+		w := oneSurvivor()
+		w.Members[1].Pod.Lost, w.Live["main-1"] = true, Live{Answers: true}
+		fence(w)
+		steps, d := w.run(t)
+		want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNotFenced, "main-1 is said to be fenced, but its etcd answers")
+	}
+}
+
+// TestFenceBreaks has a fenced member answer after each step. No restored member starts while it does.
+func TestFenceBreaks(t *testing.T) {
+	for after := 0; restored[after] != "StartMembers"; after++ {
+		w := oneSurvivor()
+		for range len(surveyed) + len(checked) + after + 1 {
+			w.take(Decide(w.View).Step)
+		}
+		w.Unfenced = []string{"main-1"}
+		steps, d := w.run(t)
+		if !w.Recorded {
+			want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNotFenced, "main-1", "StartMembers", "CleanUp")
+			continue
+		}
+		want(t, steps, d, roll.Wait, v1alpha1.TaskReasonNotFenced, "main-1")
+		w.Unfenced = nil
+		if _, d := w.run(t); d.Reason != v1alpha1.TaskReasonSucceeded {
+			t.Errorf("after %s: %s: %s", restored[after], d.Reason, d.Message)
+		}
+	}
+}

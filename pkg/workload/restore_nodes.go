@@ -1,0 +1,134 @@
+package workload
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// annotationSelectedNode tells a provisioner on which node a volume will be used.
+const annotationSelectedNode = "volume.kubernetes.io/selected-node"
+
+// makers selects the pods that make the new data.
+func (r *restoration) makers() *metav1.LabelSelector {
+	return &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{
+		{Key: v1alpha1.LabelRestoreOf, Operator: metav1.LabelSelectorOpIn, Values: []string{string(r.t.UID)}},
+		{Key: v1alpha1.LabelRestoreRole, Operator: metav1.LabelSelectorOpIn, Values: []string{roleSource, roleTarget}},
+	}}
+}
+
+// affinity has the restored data made where the members may run: on the same nodes, and as far apart.
+func (r *restoration) affinity(from *corev1.Affinity) *corev1.Affinity {
+	if from == nil {
+		return nil
+	}
+	to := &corev1.Affinity{NodeAffinity: from.NodeAffinity.DeepCopy()}
+	if from.PodAntiAffinity == nil {
+		return to
+	}
+	to.PodAntiAffinity = from.PodAntiAffinity.DeepCopy()
+	others := r.makers()
+	for i := range to.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution {
+		to.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution[i].LabelSelector = others
+	}
+	for i := range to.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution {
+		to.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution[i].PodAffinityTerm.LabelSelector = others
+	}
+	return to
+}
+
+// spread spreads the new volumes as the members must be spread. A member whose volume is in the wrong zone could never start.
+func (r *restoration) spread() []corev1.TopologySpreadConstraint {
+	all := slices.Clone(r.set.set.Spec.Template.Spec.TopologySpreadConstraints)
+	for i := range all {
+		all[i].LabelSelector, all[i].MatchLabelKeys = r.makers(), nil
+	}
+	return all
+}
+
+// runOn has a pod run on that node, even if it is cordoned. Empty: on any.
+func runOn(pod *corev1.Pod, node string) {
+	if node == "" {
+		return
+	}
+	pod.Spec.Affinity = &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{
+		RequiredDuringSchedulingIgnoredDuringExecution: &corev1.NodeSelector{NodeSelectorTerms: place{node: node}.restrict(nil)},
+	}}
+	pod.Spec.Tolerations = append(slices.Clone(pod.Spec.Tolerations), corev1.Toleration{Key: corev1.TaintNodeUnschedulable, Operator: corev1.TolerationOpExists})
+}
+
+// besideMember are the resources of a container that must fit on a node which the member's own pod fills.
+func besideMember(of corev1.ResourceRequirements) corev1.ResourceRequirements {
+	asked := corev1.ResourceList{}
+	maps.Copy(asked, of.Limits) // a limit without a request is one
+	maps.Copy(asked, of.Requests)
+	return corev1.ResourceRequirements{Requests: small(corev1.ResourceRequirements{Requests: asked}).Requests, Limits: of.Limits.DeepCopy()}
+}
+
+// dataNode is where a member's data was read. Empty: nowhere.
+func (r *restoration) dataNode(member string) string {
+	if st := r.t.Status.Restore; st != nil {
+		if i := slices.IndexFunc(st.Data, func(d v1alpha1.RestoreData) bool { return d.Member == member }); i >= 0 {
+			return st.Data[i].Node
+		}
+	}
+	return ""
+}
+
+// selectNode has the volume of a new claim provisioned for that node, if its class does not wait for a pod. It could be in any zone otherwise.
+func (c *Clients) selectNode(ctx context.Context, claim *corev1.PersistentVolumeClaim, node string) error {
+	if node == "" {
+		return nil
+	}
+	options := createOptions()
+	options.DryRun = []string{metav1.DryRunAll}
+	// The API server adds the default class.
+	made, err := c.core.PersistentVolumeClaims(claim.Namespace).Create(ctx, claim, options)
+	if err != nil || ptr.Deref(made.Spec.StorageClassName, "") == "" {
+		return err
+	}
+	class, err := c.storage.StorageClasses().Get(ctx, *made.Spec.StorageClassName, metav1.GetOptions{})
+	switch {
+	case apierrors.IsNotFound(err):
+	case err != nil:
+		return fmt.Errorf("reading StorageClass %s: %w", *made.Spec.StorageClassName, err)
+	case ptr.Deref(class.VolumeBindingMode, storagev1.VolumeBindingImmediate) == storagev1.VolumeBindingImmediate:
+		metav1.SetMetaDataAnnotation(&claim.ObjectMeta, annotationSelectedNode, node)
+	}
+	return nil
+}
+
+// diskNode is the only node on which a member's volume can be used. Empty: there are others, or that is unknown.
+func (r *restoration) diskNode(member string) string {
+	if i := slices.IndexFunc(r.cluster.Members, func(m model.Member) bool { return m.Name == member }); i >= 0 {
+		return r.cluster.Members[i].Claim.Value.Node
+	}
+	return ""
+}
+
+// unreadable says why no other pod can mount a member's volumes now, so that nobody waits for one.
+func (r *restoration) unreadable(m *restore.Member) string {
+	// A volume names its node by a label, which need not be its name: only a node that was found counts.
+	if node := r.diskNode(m.Name); r.nodes[node] != nil {
+		if lost, _ := r.lost(node); lost {
+			return fmt.Sprintf("its volume is on node %s, which can't be reached", node)
+		}
+	}
+	for _, c := range m.Claims {
+		if claim := r.claim(c.Name); claim != nil && m.Pod.Node != "" && slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteOncePod) {
+			return fmt.Sprintf("claim %s is ReadWriteOncePod, and its pod uses it: scale the StatefulSet to zero to have it read first", c.Name)
+		}
+	}
+	return ""
+}
