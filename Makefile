@@ -16,6 +16,9 @@ LDFLAGS := -s -w -X $(PKG)/pkg/version.Version=$(VERSION) -X $(PKG)/pkg/version.
 export CGO_ENABLED := 0
 export GOFLAGS     := -trimpath
 
+# Compilers, linters and tests spend less time on garbage. Benchmarks keep the default.
+verify test-unit test-lab test-times mutants demo: export GOGC := 400
+
 BINARIES := $(notdir $(wildcard cmd/*))
 GO_FILES := $(shell git ls-files -co --exclude-standard '*.go' 2>/dev/null | grep -v zz_generated)
 LAB      := go run ./test/lab/cmd/lab

@@ -35,8 +35,6 @@ func (m *Manager) kubernetes(component string, args ...string) proc.Daemon {
 		Name:  component,
 		Argv:  append([]string{filepath.Join(m.c.Kubernetes, "k8s")}, args...),
 		Argv0: component,
-		// Memory is cheaper here than processor time, which tests wait for.
-		Env: []string{"GOGC=300"},
 	}
 }
 

@@ -87,7 +87,8 @@ func (g *Group) launch(r *running) error {
 	if r.Argv0 != "" {
 		cmd.Args[0] = r.Argv0
 	}
-	cmd.Env = append(os.Environ(), r.Env...)
+	// Memory is cheaper here than processor time, which tests wait for.
+	cmd.Env = append(append(os.Environ(), "GOGC=400"), r.Env...)
 	cmd.Stdout, cmd.Stderr = log, log
 	if err := cmd.Start(); err != nil {
 		return fmt.Errorf("starting %s: %w", r.Name(), err)
