@@ -110,10 +110,10 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	for i := range c.Members {
 		m := &c.Members[i]
 		live := m.Live.Value
-		// A pod without a node runs nothing, for example because its volume is lost. Its name does not resolve.
-		unscheduled := slices.ContainsFunc(objects.Members, func(o restore.Member) bool { return o.Name == m.Name && o.Pod.Exists && o.Pod.Node == "" })
+		// A pod without an address runs nothing, for example because its volume is lost or can't be attached. Its name does not resolve.
+		unstarted := slices.ContainsFunc(objects.Members, func(o restore.Member) bool { return o.Name == m.Name && o.Pod.Exists && o.Pod.Address == "" })
 		v.Live[m.Name] = restore.Live{
-			Answers: live.Err == "" && m.Live.Known(), Serves: live.Serves, NotAsked: live.NotAsked && !unscheduled, Why: cmp.Or(live.Err, live.ServeErr),
+			Answers: live.Err == "" && m.Live.Known(), Serves: live.Serves, NotAsked: live.NotAsked && !unstarted, Why: cmp.Or(live.Err, live.ServeErr),
 		}
 		v.Published = max(v.Published, m.Revision.Value)
 		v.Identified = v.Identified || m.ClusterID.Value != "" || m.Revision.Value > 0

@@ -21,7 +21,9 @@ func (p *pass) save(ctx context.Context, phase v1alpha1.TaskPhase, step, reason,
 	st.Phase, st.Step, st.Reason, st.Message = phase, truncate(step, 256), reason, truncate(message, 2048)
 	st.ObservedGeneration = p.t.Generation
 	p.conditions()
-	p.observers.follow(p.t, p.c)
+	if p.t.Spec.Config.Restore == nil { // that has no quorum to watch
+		p.observers.follow(p.t, p.c)
+	}
 	if !p.changed() {
 		return nil
 	}
