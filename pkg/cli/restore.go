@@ -227,7 +227,11 @@ func (o *restoreOptions) run(ctx context.Context) error {
 	found, _, _ := strings.Cut(t.Status.Message, ". To ")
 	fmt.Fprintln(o.ErrOut, printer.Sanitize(found))
 	if o.planOnly {
-		if err := o.abort(ctx, t); err != nil || *o.results.flags.OutputFormat == "" {
+		if err := o.abort(ctx, t); err != nil {
+			return err
+		}
+		// Until it has deleted its pods and claims, the restoration that follows would be rejected.
+		if _, err := o.followUntil(ctx, t); err != nil || *o.results.flags.OutputFormat == "" {
 			return err
 		}
 		return printTask(o.Factory, o.results, t)
@@ -260,6 +264,9 @@ func (o *restoreOptions) send(ctx context.Context, t *v1alpha1.EtcdMemberTask) e
 		pods, err := o.client.Resource(corev1.SchemeGroupVersion.WithResource("pods")).Namespace(t.Namespace).List(ctx, metav1.ListOptions{LabelSelector: selector})
 		if err != nil {
 			return explain(err, "list the pods of task/%s in namespace %s", t.Name, t.Namespace)
+		}
+		if len(pods.Items) == 0 {
+			return nil // the pod has failed, and the task says why
 		}
 		for _, pod := range pods.Items {
 			if phase, _, _ := unstructured.NestedString(pod.Object, "status", "phase"); phase != string(corev1.PodRunning) {

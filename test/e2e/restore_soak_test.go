@@ -131,6 +131,7 @@ func TestRestoreRefusals(t *testing.T) {
 	newer, _ := r.lab.EtcdImage(t, lab.Etcd37)
 	r.refused(t, "NoRoom")
 	r.refused(t, "the image has etcd 3.7, and the cluster is of etcd 3.6", "--image", newer)
+	r.refused(t, "the image has etcd 3.7", "--image", newer, "--from", "file="+foreign, "--allow-data-loss")
 	r.refused(t, "the snapshot is of another cluster", "--from", "file="+foreign, "--allow-data-loss")
 	r.refused(t, "the snapshot is incomplete", "--from", "file="+truncated, "--allow-data-loss")
 	r.refused(t, "NotFenced", "--fenced", survivor)
