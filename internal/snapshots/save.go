@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/disk"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
@@ -62,7 +63,7 @@ func (j *Job) Save(ctx context.Context) (*Saved, error) {
 		return nil, err
 	}
 	name := filepath.Join(j.Dir, fileName(j.Cluster, time.Now(), revision))
-	if err := errors.Join(os.Rename(file.Name(), name), syncDir(j.Dir)); err != nil {
+	if err := errors.Join(os.Rename(file.Name(), name), disk.Sync(j.Dir)); err != nil {
 		return nil, fmt.Errorf("saving a snapshot: %w", err)
 	}
 	done := &Saved{File: name, Endpoint: client.Endpoint(), Revision: revision, Size: size}
@@ -141,12 +142,4 @@ func verify(name string, size int64) error {
 		return errors.New("reading the snapshot back: the volume has returned other data than was written")
 	}
 	return nil
-}
-
-func syncDir(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/disk"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -255,20 +256,12 @@ func (f *recordFile) write(r *record) error {
 		err = os.Rename(next, f.path())
 	}
 	if err == nil {
-		err = syncDir(f.dir)
+		err = disk.Sync(f.dir)
 	}
 	if err != nil {
 		return fmt.Errorf("writing the agent's record: %w", err)
 	}
 	return nil
-}
-
-func syncDir(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
 }
 
 // idOf is an ID as the API has it.

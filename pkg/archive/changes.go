@@ -3,6 +3,8 @@ package archive
 import (
 	"errors"
 	"os"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/disk"
 )
 
 // changes are the write operations on a file system. Tests have an implementation that crashes.
@@ -29,10 +31,4 @@ func (osChanges) create(path string, content []byte) error {
 	return errors.Join(err, f.Sync(), f.Close())
 }
 
-func (osChanges) sync(dir string) error {
-	f, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(f.Sync(), f.Close())
-}
+func (osChanges) sync(dir string) error { return disk.Sync(dir) }
