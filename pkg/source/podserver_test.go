@@ -171,3 +171,14 @@ func TestDroppedListIsNotLogged(t *testing.T) {
 		t.Errorf("logged: %s", &logged)
 	}
 }
+
+// TestTasksWithPods: beside pods only those tasks are listed that the clusters can have.
+func TestTasksWithPods(t *testing.T) {
+	api := listserver.Start(t, manyClusters(1))
+	if _, err := serverOf(t, api).Read(t.Context(), ReadOptions{Now: time.Now, Pods: true}); err != nil {
+		t.Fatal(err)
+	}
+	if got := strings.Join(api.Requests(), ", "); !strings.Contains(got, "etcdopstasks") || strings.Contains(got, "etcdmembertasks") {
+		t.Errorf("it lists %s", got)
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+	"sync"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -92,8 +93,15 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 	defer cancel()
 	members := c.list(ctx, apiDruid, o.Namespace, "etcdmembers", "")
 	etcds := c.list(ctx, apiDruid, o.Namespace, "etcds", "")
-	tasks := c.list(ctx, apiDruid, o.Namespace, "etcdopstasks", "")
-	memberTasks := c.list(ctx, apiDruid, o.Namespace, v1alpha1.EtcdMemberTaskResource.Resource, "")
+	tasks := sync.OnceValue(func() *listing { return c.list(ctx, apiDruid, o.Namespace, "etcdopstasks", "") })
+	memberTasks := sync.OnceValue(func() *listing {
+		return c.list(ctx, apiDruid, o.Namespace, v1alpha1.EtcdMemberTaskResource.Resource, "")
+	})
+	if !o.Pods {
+		// Pods take a second round trip, in which tasks are read only if there can be any.
+		tasks()
+		memberTasks()
+	}
 	leases := c.listLeases(ctx, o.Namespace, fmt.Sprintf("%s in (%s,%s,%s)", v1alpha1.LabelComponent, v1alpha1.ComponentHeartbeat, componentMemberLease, componentSnapshotLease))
 	sets := c.listStatefulSets(ctx, o.Namespace)
 	var snapshots *listing
@@ -161,21 +169,18 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 	if len(s.members) == 0 && len(s.etcds) == 0 && len(s.statefulSets) == 0 && len(s.unlisted) > 0 {
 		return nil, s.unlisted[0].err
 	}
+	var ours, druids *listing
 	if len(s.members) > 0 {
-		// Tasks name EtcdMembers: without these, no task is unfinished.
-		if err := collect(s, memberTasks, &s.memberTasks); lost(err) {
-			return nil, fmt.Errorf("can't list EtcdMemberTasks%s: %w", where, err)
-		} else if err != nil && !apierrors.IsNotFound(err) {
-			s.problem("EtcdMemberTasks"+where, fmt.Errorf("can't be listed, so unfinished tasks are unknown: %w", err))
-		}
+		ours = memberTasks() // tasks name EtcdMembers: without these, no task is unfinished
 	}
 	if len(s.etcds) > 0 {
-		// Older versions of druid have no EtcdOpsTasks.
-		if err := collect(s, tasks, &s.tasks); lost(err) {
-			return nil, fmt.Errorf("can't list EtcdOpsTasks%s: %w", where, err)
-		} else if err != nil && !apierrors.IsNotFound(err) {
-			s.problem("EtcdOpsTasks"+where, fmt.Errorf("can't be listed, so druid's operations are unknown: %w", err))
-		}
+		druids = tasks()
+	}
+	if err := c.readPods(ctx, s, o); err != nil {
+		return nil, err
+	}
+	if err := s.collectTasks(ours, druids, where); err != nil {
+		return nil, err
 	}
 	if snapshots != nil {
 		// Without the right to read them, they are unknown, as without any.
@@ -183,11 +188,28 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 			return nil, fmt.Errorf("can't list CronJobs%s: %w", where, err)
 		}
 	}
-	if err := c.readPods(ctx, s, o); err != nil {
-		return nil, err
-	}
 	pods.tell(s, where)
 	return s, nil
+}
+
+// collectTasks adds EtcdMemberTasks and EtcdOpsTasks. Either list may be nil.
+func (s *Set) collectTasks(ours, druids *listing, where string) error {
+	if ours != nil {
+		if err := collect(s, ours, &s.memberTasks); lost(err) {
+			return fmt.Errorf("can't list EtcdMemberTasks%s: %w", where, err)
+		} else if err != nil && !apierrors.IsNotFound(err) {
+			s.problem("EtcdMemberTasks"+where, fmt.Errorf("can't be listed, so unfinished tasks are unknown: %w", err))
+		}
+	}
+	if druids != nil {
+		// Older versions of druid have no EtcdOpsTasks.
+		if err := collect(s, druids, &s.tasks); lost(err) {
+			return fmt.Errorf("can't list EtcdOpsTasks%s: %w", where, err)
+		} else if err != nil && !apierrors.IsNotFound(err) {
+			s.problem("EtcdOpsTasks"+where, fmt.Errorf("can't be listed, so druid's operations are unknown: %w", err))
+		}
+	}
+	return nil
 }
 
 // lostError is the error of a request without an answer.
