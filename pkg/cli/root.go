@@ -26,6 +26,12 @@ one safe step at a time, and manage EtcdMembers, in which members publish their 
 		SilenceUsage:  true,
 		SilenceErrors: true,
 		Args:          knownCommand,
+		PersistentPreRun: func(*cobra.Command, []string) {
+			// kubectl accepts it, and scripts may rely on that.
+			if t := f.Config.Timeout; t != nil && strings.HasPrefix(*t, "-") {
+				fmt.Fprintf(f.ErrOut, "warning: --request-timeout=%s is negative, so requests have no timeout: use a duration such as 5s\n", printer.Sanitize(*t))
+			}
+		},
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return cmd.Help()
 		},
