@@ -31,6 +31,12 @@ type planter struct {
 // hide returns a text with a new secret, in one of the forms in which secrets occur.
 func (p *planter) hide() string {
 	n := len(p.secrets)
+	if n%5 == 0 { // digits are recognised only by what is beside them
+		secret := fmt.Sprint(p.random.Uint64() | 1<<50)
+		p.secrets = append(p.secrets, secret)
+		forms := []string{"login -p %s", "unseal key 1: %s", `{"secret": {"value": %s}}`, "the password of root is %s"}
+		return fmt.Sprintf(forms[p.random.IntN(len(forms))], secret)
+	}
 	secret := fmt.Sprintf("Zq%d/x+%%vK%d=", n, p.random.Uint64())
 	if n%3 == 0 { // passwords can be letters only
 		secret = "zqplanted" + strings.Map(func(r rune) rune { return r - '0' + 'g' }, fmt.Sprint(p.random.Uint64()))
