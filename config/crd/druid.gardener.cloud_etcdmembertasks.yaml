@@ -258,6 +258,13 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
+                      backupOf:
+                        description: |-
+                          backupOf is another Etcd in the namespace of the task, whose latest backup is restored. Its sidecar reads the store, and it is not
+                          changed. The task's cluster must be a StatefulSet that has never had data.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
                       claimName:
                         description: claimName is the PersistentVolumeClaim with the
                           snapshot file, in the namespace of the task.
@@ -296,7 +303,8 @@ spec:
                       path:
                         description: |-
                           path is the snapshot file on the claim, or a directory with those that 'kubectl etcdmember snapshot --to pvc/NAME' has saved: then
-                          the cluster's newest is restored. Default: the claim's root directory.
+                          the cluster's newest is restored. DIRECTORY/CLUSTER is the newest snapshot of that cluster in the directory. Default: the
+                          claim's root directory.
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -337,6 +345,8 @@ spec:
                       rule: has(self.claimName) == (self.source == 'Claim')
                     - message: path may be set only if source is Claim
                       rule: '!has(self.path) || self.source == ''Claim'''
+                    - message: backupOf may be set only if source is Backup
+                      rule: '!has(self.backupOf) || self.source == ''Backup'''
                   rollPods:
                     description: rollPods replaces the pods that don't have the newest
                       revision, one at a time, leader last.

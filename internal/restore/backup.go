@@ -44,6 +44,9 @@ func (v *View) verify() *roll.Decision {
 }
 
 func (v *View) noStore() *roll.Decision {
+	if of := v.Request.BackupOf; of != "" {
+		return refuse(7, v1alpha1.TaskReasonNoStore, "there is no StatefulSet %s with a backup sidecar of etcd-druid and a store: name another source with --from", of)
+	}
 	return refuse(7, v1alpha1.TaskReasonNoStore, "no container of the StatefulSet is a backup sidecar of etcd-druid with a store")
 }
 
@@ -54,6 +57,10 @@ func (v *View) badBackup() *roll.Decision {
 // readBackup has the latest backup read, once.
 func (v *View) readBackup() *roll.Decision {
 	switch r := v.BackupReader; {
+	case v.Request.BackupOf != "" && !v.Fresh():
+		return refuse(8, v1alpha1.TaskReasonNoSource, "%s may have had data, which the backup of %s would replace: restore into a new StatefulSet", v.Cluster, v.Request.BackupOf)
+	case v.Request.BackupOf != "" && len(v.PeersElsewhere()[0].PeerURLs) == 0:
+		return refuse(7, v1alpha1.TaskReasonNotSupported, "the peer URLs of %s are unknown: set etcd's --initial-advertise-peer-urls in its template", v.Cluster)
 	case v.Stored != nil && r.Exists:
 		return act(RemoveWorkers, "", "", "delete the pod that has read the backup")
 	case v.Stored != nil:
@@ -102,6 +109,9 @@ func (v *View) backup() string {
 
 // chosenBackup says why the backup is restored, and what is known to be missing in it.
 func (v *View) chosenBackup(d *v1alpha1.RestoreData) string {
+	if of := v.Request.BackupOf; of != "" {
+		return strings.TrimSuffix("the backup of "+of+" can be restored: "+v.backup()+"; "+v.Stored.Message, "; ")
+	}
 	text := "the backup can be restored: " + v.backup()
 	newest := v.Published
 	if d != nil {
@@ -117,7 +127,7 @@ func (v *View) chosenBackup(d *v1alpha1.RestoreData) string {
 	default:
 		text += "; nothing newer was ever published"
 	}
-	return text
+	return text + v.found()
 }
 
 // besides says how the backup compares with the member's data that is restored.

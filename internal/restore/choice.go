@@ -11,7 +11,7 @@ import (
 // choice says what is restored, and what is known to be missing in it.
 func (v *View) choice(d *v1alpha1.RestoreData) string {
 	if v.RestoresBackup() {
-		return v.chosenBackup(d) + v.found()
+		return v.chosenBackup(d)
 	}
 	if v.Elsewhere() {
 		text := "the snapshot file is complete, and etcd can start with it"

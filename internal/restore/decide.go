@@ -74,7 +74,7 @@ func (v *View) unsupported() *roll.Decision {
 		return refuse(7, v1alpha1.TaskReasonNoClaims, "the members have no claims: nothing of their data is left when their pods are gone")
 	case v.Set.DeletesClaims:
 		return refuse(4, v1alpha1.TaskReasonClaimsDeleted, "the StatefulSet deletes claims when it is scaled in: set persistentVolumeClaimRetentionPolicy.whenScaled to Retain")
-	case v.Request.Source == v1alpha1.RestoreFromBackup && !v.Store:
+	case v.Request.Source == v1alpha1.RestoreFromBackup && !v.Store && v.Stored == nil: // once it is read, the sidecar may go
 		return v.noStore()
 	}
 	return nil

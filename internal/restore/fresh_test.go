@@ -2,6 +2,7 @@ package restore
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -45,6 +46,27 @@ func TestFreshWithoutURLs(t *testing.T) {
 	for _, p := range v.PeersElsewhere() {
 		if len(p.PeerURLs) > 0 {
 			t.Errorf("%s has %v", p.Name, p.PeerURLs)
+		}
+	}
+}
+
+// TestBackupOf: another cluster's backup is restored only to a new cluster with peer URLs of its own. What is missing in it is said.
+func TestBackupOf(t *testing.T) {
+	for words, change := range map[string]func(w *world){
+		"FinishNotConfirmed: the backup of old can be restored: revision 90": func(*world) {},
+		"UTC; later ones are missing. To":                                    func(w *world) { w.inStore.Message = "later ones are missing" },
+		"NoSource: main may have had data":                                   func(w *world) { w.Identified = true },
+		"which the backup of old would replace":                              func(w *world) { w.on["main-0"] = bad("main-0", v1alpha1.RestoreDataCorrupt) },
+		"NotSupported: the peer URLs":                                        func(w *world) { w.Members[0].PeerURLs = nil },
+		"NoStore: there is no StatefulSet old":                               func(w *world) { w.Store = false },
+		"BackupUnusable":                                                     func(w *world) { w.inStore.State = v1alpha1.RestoreDataCorrupt },
+	} {
+		w := withStore(newWorld(bad("main-0", v1alpha1.RestoreDataLost)), 90)
+		w.Request.Source, w.Request.BackupOf, w.Request.AllowDataLoss = v1alpha1.RestoreFromBackup, "old", new(true)
+		w.Members[0].PeerURLs = []string{"https://main-0.main-peer:2380"}
+		change(w)
+		if _, d := w.run(t); !strings.Contains(d.Reason+": "+d.Message, words) {
+			t.Errorf("want %q: %s: %s", words, d.Reason, d.Message)
 		}
 	}
 }

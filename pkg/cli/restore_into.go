@@ -47,7 +47,7 @@ func (r *restoreFlags) configInto(flags v1alpha1.Restore) (v1alpha1.TaskConfig, 
 		r.target.snapshot, r.target.member = true, flags.Member
 		flags.Source, flags.Member, flags.CompareBackup = v1alpha1.RestoreFromFile, "", nil
 	case v1alpha1.RestoreFromBackup:
-		return v1alpha1.TaskConfig{}, errors.New("--from=backup does not work with --into: only the backup sidecar of the cluster itself can read its backups")
+		flags.BackupOf = r.target.ofName
 	case v1alpha1.RestoreFromClaim:
 		if path.Ext(flags.Path) != ".db" {
 			flags.Path = path.Join(flags.Path, r.target.ofName) // the old cluster's newest snapshot in that directory
@@ -112,6 +112,9 @@ func (o *restoreOptions) prepareInto(ctx context.Context) error {
 	}
 	if err := o.sharedService(ctx, c.set, old); err != nil {
 		return err
+	}
+	if old != nil && workload.SameStore(c.set, old) {
+		return refusef("the backup sidecars of StatefulSets %s and %s have the same store, in which the backups of %[2]s would supersede those of %[1]s: give %[2]s another --store-prefix", old.Name, into.name)
 	}
 	if old != nil && old.Spec.Replicas != nil {
 		adopted = cmp.Or(adopted, int(*old.Spec.Replicas))

@@ -24,7 +24,6 @@ func TestRestoreIntoFlags(t *testing.T) {
 		{"--into sts/main", "names the cluster itself", ExitRefused},
 		{"--into drill --fenced main-1", "--fenced does not work with --into", ExitError},
 		{"--into drill --allow-data-loss", "--allow-data-loss does not work with --into", ExitError},
-		{"--into drill --from backup", "--from=backup does not work with --into", ExitError},
 		{"--into drill other", "takes one cluster", ExitError},
 	} {
 		var stdout, stderr buffer
@@ -48,6 +47,7 @@ func TestRestoreIntoFrom(t *testing.T) {
 		"auto":             {v1alpha1.Restore{Source: v1alpha1.RestoreFromFile}, true, ""},
 		"member=main-1":    {v1alpha1.Restore{Source: v1alpha1.RestoreFromFile}, true, "main-1"},
 		"file=restore.go":  {v1alpha1.Restore{Source: v1alpha1.RestoreFromFile}, false, ""},
+		"backup":           {v1alpha1.Restore{Source: v1alpha1.RestoreFromBackup, BackupOf: "main"}, false, ""},
 		"archive=pvc-1":    {v1alpha1.Restore{Source: v1alpha1.RestoreFromArchive, ArchiveName: "pvc-1"}, false, ""},
 		"pvc/backups":      {v1alpha1.Restore{Source: v1alpha1.RestoreFromClaim, ClaimName: "backups", Path: "main"}, false, ""},
 		"pvc/backups/a":    {v1alpha1.Restore{Source: v1alpha1.RestoreFromClaim, ClaimName: "backups", Path: "a/main"}, false, ""},

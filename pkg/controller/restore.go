@@ -29,6 +29,7 @@ type restorer interface {
 	PlaceVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
 	RemoveWorkers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, all bool) error
 	ReleaseVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
+	cluster(ctx context.Context, key model.Key) (*model.Cluster, error)
 	// unfenced returns the members whose etcd answers at their fenced address.
 	unfenced(ctx context.Context, c *model.Cluster, data []v1alpha1.RestoreData) ([]string, error)
 }

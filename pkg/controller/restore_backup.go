@@ -2,7 +2,9 @@ package controller
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -11,14 +13,23 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
 // recordBackup records what the pod has found that has read the backup.
-func (p *pass) recordBackup() {
-	if p.t.Status.Restore == nil {
-		p.t.Status.Restore = &v1alpha1.TaskRestore{}
+func (p *pass) recordBackup(ctx context.Context, step roll.Step) error {
+	announced := p.c.Backups.Value
+	if of := p.r.Request.BackupOf; of != "" {
+		announced = model.Backups{}
+		c, err := p.restorer.cluster(ctx, model.Key{Kind: model.KindEtcd, Namespace: p.t.Namespace, Name: of})
+		if err == nil {
+			announced = c.Backups.Value
+		} else if !errors.Is(err, errNoCluster) {
+			return err
+		}
 	}
-	p.t.Status.Restore.Backup = storedBackup(p.r.BackupReader, p.c.Backups.Value)
+	p.restoreStatus().Backup = storedBackup(p.r.BackupReader, announced)
+	return p.saveStep(ctx, step)
 }
 
 func storedBackup(reader restore.Worker, announced model.Backups) *v1alpha1.RestoreBackup {

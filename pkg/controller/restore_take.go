@@ -26,8 +26,7 @@ func (p *pass) takeRestore(ctx context.Context, step roll.Step) error {
 	case restore.ReadBackup:
 		return do.ReadBackup(ctx, c, t)
 	case restore.RecordBackup:
-		p.recordBackup()
-		return p.saveStep(ctx, step)
+		return p.recordBackup(ctx, step)
 	case restore.CheckRebuild:
 		source := p.r.Source()
 		job := restore.Job{Layout: restore.Layout{Data: source.DataPath, WAL: source.WALPath}, Member: restore.Peer{Name: source.Member}}

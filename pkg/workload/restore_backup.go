@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -43,6 +45,39 @@ func backupSidecar(spec *corev1.PodSpec) *corev1.Container {
 	return &spec.Containers[i]
 }
 
+// SameStore says whether the backup sidecars of two StatefulSets save their snapshots in the same place.
+func SameStore(a, b *appsv1.StatefulSet) bool {
+	return storeOf(a) != "" && storeOf(a) == storeOf(b)
+}
+
+// storeOf is provider, container and prefix of a StatefulSet's store. Empty: it has none.
+func storeOf(set *appsv1.StatefulSet) string {
+	sidecar := backupSidecar(&set.Spec.Template.Spec)
+	if sidecar == nil {
+		return ""
+	}
+	flag := plainContainer(sidecar).Flag
+	container := flag("store-container")
+	for _, v := range sidecar.Env {
+		if v.Name == "STORAGE_CONTAINER" {
+			container = cmp.Or(container, v.Value)
+		}
+	}
+	return path.Join(flag("storage-provider"), container, flag("store-prefix"))
+}
+
+// backupSet is the StatefulSet whose sidecar reads the backup: the cluster's own, unless the task names another. Nil: it is gone, or has no store.
+func (c *Clients) backupSet(ctx context.Context, r *restoration) (set *manifest, err error) {
+	set = r.set
+	if of := r.t.Spec.Config.Restore.BackupOf; of != "" {
+		set, err = c.readSet(ctx, r.t.Namespace, of)
+	}
+	if err != nil || set == nil || storeOf(&set.set) == "" {
+		return nil, err
+	}
+	return set, nil
+}
+
 // scratch is the name of the claim to which the backup is restored.
 func scratch(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) string {
 	return restoreName(t, cluster.Key.Name, "scratch")
@@ -55,15 +90,19 @@ func (c *Clients) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1a
 	if err != nil {
 		return err
 	}
+	// The pod and its volume are like those of the members that have written the backup.
+	if r.set, err = c.backupSet(ctx, r); err != nil {
+		return err
+	}
+	if len(r.templates()) == 0 {
+		return fmt.Errorf("reading the backup for %s: StatefulSet %s/%s has no backup sidecar with a store, or no claims", cluster.Key.Resource(), t.Namespace, cmp.Or(t.Spec.Config.Restore.BackupOf, cluster.Key.Name))
+	}
 	pod, err := r.newPod("", roleSurvey, nil)
 	if err != nil {
 		return err
 	}
 	from := &r.set.set.Spec.Template
 	sidecar, templates := backupSidecar(&from.Spec), r.templates()
-	if sidecar == nil || len(templates) == 0 {
-		return fmt.Errorf("reading the backup of %s: StatefulSet %s/%s has no backup sidecar with a store any more", cluster.Key.Resource(), t.Namespace, cluster.Key.Name)
-	}
 	peer, err := c.peerOf(ctx, t.Namespace, &from.Spec, sidecar)
 	if err != nil {
 		return err

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -82,5 +83,27 @@ func TestBackupReader(t *testing.T) {
 	}
 	if w := read(corev1.PodStatus{Phase: corev1.PodSucceeded, ContainerStatuses: []corev1.ContainerStatus{{State: ended(0, "{}")}}}); !w.Done || w.Result != "{}" {
 		t.Errorf("it has ended: %+v", w)
+	}
+}
+
+func TestSameStore(t *testing.T) {
+	set := func(bucket string, args ...string) *appsv1.StatefulSet {
+		s := &appsv1.StatefulSet{}
+		s.Spec.Template.Spec.Containers = []corev1.Container{{Args: args, Env: []corev1.EnvVar{{Name: "STORAGE_CONTAINER", Value: bucket}}}}
+		return s
+	}
+	const s3 = "--storage-provider=S3"
+	for other, want := range map[*appsv1.StatefulSet]bool{
+		set("a", s3, "--store-prefix=main/"):                       true,
+		set("b", s3, "--store-prefix=main", "--store-container=a"): true,
+		set("a", s3, "--store-prefix=drill"):                       false,
+		set("b", s3, "--store-prefix=main"):                        false,
+	} {
+		if SameStore(set("a", s3, "--store-prefix=main"), other) != want {
+			t.Errorf("%s: want %t", storeOf(other), want)
+		}
+	}
+	if SameStore(set("a"), set("a")) {
+		t.Error("StatefulSets without a store have the same one")
 	}
 }

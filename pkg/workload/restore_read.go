@@ -56,9 +56,12 @@ func (c *Clients) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1
 		if p := s.Spec.PersistentVolumeClaimRetentionPolicy; p != nil {
 			o.Set.DeletesClaims = p.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
 		}
-		o.Store = backupSidecar(&s.Spec.Template.Spec) != nil
 	}
-	o.BackupReader = r.backupReader()
+	reads, err := c.backupSet(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	o.Store, o.BackupReader = reads != nil, r.backupReader()
 	if o.Archive, o.OtherCluster, err = c.unusableArchive(ctx, r); err != nil {
 		return nil, err
 	}

@@ -186,6 +186,11 @@ var ruleCases = map[string]ruleCase{
 		accepted: []string{"{}", "{spec: {config: {restore: {source: Survivor, verifyOnly: null}}}}"},
 		refused:  []string{"{spec: {config: {restore: {source: Survivor}}}}"},
 	},
+	"EtcdMemberTask spec.config.restore: backupOf may be set only if source is Backup": {
+		example:  "etcdmembertask-restore-into",
+		accepted: []string{"{}", "{spec: {config: {restore: {source: Survivor, backupOf: null}}}}"},
+		refused:  []string{"{spec: {config: {restore: {source: Survivor}}}}"},
+	},
 	"EtcdMemberTask spec.config.restore: claimName must be set if, and only if, source is Claim": {
 		example:  "etcdmembertask-restore-claim",
 		accepted: []string{"{}", "{spec: {config: {restore: {source: File, claimName: null, path: null}}}}"},

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/test/druid"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
@@ -123,6 +124,34 @@ func TestRestoreInto(t *testing.T) {
 	noError(t, err)
 	if *set.Spec.Replicas != 0 {
 		t.Errorf("the StatefulSet has %d replicas", *set.Spec.Replicas)
+	}
+}
+
+// TestRestoreIntoFromBackup has druid take a backup, and restores it to a StatefulSet while the Etcd serves.
+func TestRestoreIntoFromBackup(t *testing.T) {
+	t.Parallel()
+	r, p := startRollingDruid(t, druid.EtcdOptions{StorageClass: lab.ClassStandard, Backups: true})
+	r.lab.LoadImages(t, "agent")
+	old := p.Client(t)
+	_, err := old.Put(t.Context(), "before", "1")
+	noError(t, err)
+	if run := r.plugin(t, "snapshot", "main", "--to", "backup"); run.code != 0 {
+		t.Fatalf("%+v", run)
+	}
+	members, generation := peers(t, old), p.mustGet(t, statefulSets, p.Name).GetGeneration()
+
+	drill := r.newSet(t, "drill", 3)
+	r.plugin(t, "snapshot", "drill", "--to", "backup").contains(t, 3, "is not run by etcd-druid")
+	r.plugin(t, "restore", "gone", "--into", "drill", "--from", "backup", "--yes").contains(t, 3, "there is no StatefulSet gone")
+	r.restoreInto(t, "main", drill, "--from", "backup")
+	if value, _ := valueOf(t, drill.Client(t), "before"); value != "1" {
+		t.Errorf("the new cluster has %q", value)
+	}
+	if now := peers(t, drill.Client(t)); slices.ContainsFunc(now, func(one string) bool { return slices.Contains(members, one) }) {
+		t.Errorf("the new cluster has members %v, and the old one %v", now, members)
+	}
+	if !slices.Equal(peers(t, old), members) || p.mustGet(t, statefulSets, p.Name).GetGeneration() != generation {
+		t.Error("the old cluster has changed")
 	}
 }
 

@@ -147,6 +147,7 @@ const (
 // +kubebuilder:validation:XValidation:rule="!has(self.verifyOnly) || self.source == 'Backup'",message="verifyOnly may be set only if source is Backup"
 // +kubebuilder:validation:XValidation:rule="has(self.claimName) == (self.source == 'Claim')",message="claimName must be set if, and only if, source is Claim"
 // +kubebuilder:validation:XValidation:rule="!has(self.path) || self.source == 'Claim'",message="path may be set only if source is Claim"
+// +kubebuilder:validation:XValidation:rule="!has(self.backupOf) || self.source == 'Backup'",message="backupOf may be set only if source is Backup"
 type Restore struct {
 	// source is Survivor (the most advanced remaining member), Archive (an archive of an earlier task), Backup (the latest backup in
 	// the store of etcd-druid's sidecar), File (a snapshot file, which the client sends to a pod that the task creates) or Claim (a snapshot
@@ -156,6 +157,12 @@ type Restore struct {
 	// compareBackup has the latest backup in the store restored instead, if it is newer than the data of every member.
 	// +optional
 	CompareBackup *bool `json:"compareBackup,omitempty"`
+	// backupOf is another Etcd in the namespace of the task, whose latest backup is restored. Its sidecar reads the store, and it is not
+	// changed. The task's cluster must be a StatefulSet that has never had data.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	BackupOf string `json:"backupOf,omitempty"`
 	// verifyOnly ends the task when the backup was restored to a temporary volume and checked. The cluster may serve, and is not changed.
 	// +optional
 	VerifyOnly *bool `json:"verifyOnly,omitempty"`
@@ -168,7 +175,8 @@ type Restore struct {
 	// +kubebuilder:validation:MaxLength=253
 	ClaimName string `json:"claimName,omitempty"`
 	// path is the snapshot file on the claim, or a directory with those that 'kubectl etcdmember snapshot --to pvc/NAME' has saved: then
-	// the cluster's newest is restored. Default: the claim's root directory.
+	// the cluster's newest is restored. DIRECTORY/CLUSTER is the newest snapshot of that cluster in the directory. Default: the
+	// claim's root directory.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
