@@ -35,14 +35,17 @@ func Survey(ctx context.Context, root string) restore.Found {
 		return found
 	}
 	if errors.Is(err, datadir.ErrLocked) {
+		// An etcd that has started without a quorum answers nobody. Without its revision it could not be compared with a backup.
 		found.InUse = true
-		return found
+		if s, err = datadir.Peek(ctx, paths); err != nil {
+			return found
+		}
 	}
 	if err != nil {
 		found.Err = err.Error()
 		return found
 	}
-	found.Sound, found.ClusterID, found.MemberID = true, s.ClusterID.String(), s.MemberID.String()
+	found.Sound, found.ClusterID, found.MemberID = !found.InUse, s.ClusterID.String(), s.MemberID.String()
 	found.Term, found.Index, found.Revision, found.Size = s.Term, max(s.LastIndex, s.ConsistentIndex), s.Revision, s.DBSize
 	if s.LastIndex > s.ConsistentIndex {
 		found.Unapplied = int64(s.LastIndex - s.ConsistentIndex)

@@ -85,6 +85,12 @@ func Full(ctx context.Context, p Paths) (*Survey, error) {
 	return (&checker{ctx: ctx, open: openFile, paths: p}).check(true)
 }
 
+// Peek is Sanity for data that a running etcd has locked. It is for an etcd without a quorum, which applies nothing and may answer no client. An error
+// proves nothing about the data, which may have changed while it was read.
+func Peek(ctx context.Context, p Paths) (*Survey, error) {
+	return (&checker{ctx: ctx, open: openFile, paths: p, unlocked: true}).check(false)
+}
+
 // Hash returns what the HashKV call of a running member with this database returns: the hash of all revisions up to one (0: all), the compact
 // revision (-1: never compacted), and the revision. It reads member/snap/db, even if a received database will replace it or the log has further
 // entries. Hashes of two members can be compared if their revisions and their compact revisions are equal. Exception: a running member that has
@@ -108,6 +114,8 @@ type checker struct {
 	ctx   context.Context
 	open  opener
 	paths Paths
+	// unlocked: files are read although etcd has locked them.
+	unlocked bool
 }
 
 // openDatabase opens and locks a database. It returns nil if there is none.

@@ -257,6 +257,10 @@ func TestLocked(t *testing.T) {
 	if _, err := Full(t.Context(), m.paths); !errors.Is(err, ErrLocked) {
 		t.Errorf("with the database open: %v", err)
 	}
+	m.store.Commit()
+	if s, err := Peek(t.Context(), m.paths); err != nil || s.Revision != m.store.Rev() {
+		t.Errorf("without the locks: %+v, %v", s, err)
+	}
 	if _, _, _, err := Hash(t.Context(), m.paths, 0); !errors.Is(err, ErrLocked) {
 		t.Error(err)
 	}

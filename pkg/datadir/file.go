@@ -45,6 +45,9 @@ func (c *checker) openIfExists(path string) (file, error) {
 
 // lock calls try until the lock is free, for lockTimeout at most.
 func (c *checker) lock(path string, try func() error) error {
+	if c.unlocked {
+		return nil
+	}
 	for deadline := time.Now().Add(lockTimeout); ; {
 		err := try()
 		switch {
