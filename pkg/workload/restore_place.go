@@ -84,6 +84,9 @@ func (c *Clients) place(ctx context.Context, r *restoration, template *corev1.Pe
 	if err != nil {
 		return false, fmt.Errorf("reading volume %s with the restored data of %s: %w", volume, member, err)
 	}
+	if ref := pv.Spec.ClaimRef; pv.Status.Phase == corev1.VolumeBound && ref != nil && ref.Name == standIn(r.t, name) {
+		return false, nil // its claim is gone, but the admission policy lets only a released volume be reserved
+	}
 	if err := c.reserve(ctx, pv, r.t.Namespace, name, standIn(r.t, name)); err != nil {
 		return false, err
 	}
