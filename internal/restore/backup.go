@@ -125,7 +125,7 @@ func (v *View) chosenBackup(d *v1alpha1.RestoreData) string {
 	case d != nil:
 		text += fmt.Sprintf("; it is newer than the data of %s, revision %d", d.Member, d.Revision)
 	default:
-		text += "; nothing newer was ever published"
+		text += "; nothing newer was ever published, and any later writes are lost"
 	}
 	return text + v.found()
 }
@@ -141,4 +141,23 @@ func (v *View) besides() string {
 		return fmt.Sprintf("; the backup has revision %d", v.Announced)
 	}
 	return ""
+}
+
+// backedUpWithin is how long the task waits for the first backup of a cluster that serves again.
+const backedUpWithin = 3 * time.Minute
+
+// restored ends a restoration. The sidecar takes a full snapshot by itself, because the revisions after its last one are compacted. Until then the store has
+// only the old cluster.
+func (v *View) restored() *roll.Decision {
+	backup := ""
+	switch {
+	case !v.Druid || !v.Store:
+	case v.BackedUp:
+		backup = ", and has a new full backup"
+	case v.Desired != v1alpha1.DesiredAborted && v.Now.Sub(v.LastStep) < backedUpWithin:
+		return wait(0, v1alpha1.TaskReasonStarting, "the cluster serves; waiting for the first full snapshot of its backup sidecar")
+	default:
+		backup = fmt.Sprintf(", but has no backup yet: run 'kubectl etcdmember snapshot %s --to backup'", v.Cluster)
+	}
+	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: "the cluster is restored" + backup + ". Restart programs that watch keys or hold leases, such as API servers and controllers. The old volumes are kept"}
 }

@@ -2,6 +2,7 @@ package restore
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -140,4 +141,25 @@ func TestVerifyBackup(t *testing.T) {
 			t.Errorf("%s: %s", d.Kind, d.Message)
 		}
 	})
+}
+
+// TestFirstBackup: the task waits for a backup of the restored cluster, with druid released, and says so if there is none.
+func TestFirstBackup(t *testing.T) {
+	w := withStore(oneSurvivor(), 150)
+	w.Druid, w.LastStep = true, w.Now
+	if _, d := w.run(t); d.Kind != roll.Wait || !strings.Contains(d.Message, "first full snapshot") || w.Suspended {
+		t.Fatalf("%+v, suspended %t", d, w.Suspended)
+	}
+	for words, change := range map[string]func(v *View){
+		"and has a new full backup": func(v *View) { v.BackedUp = true },
+		"but has no backup yet":     func(v *View) { v.Now = v.Now.Add(backedUpWithin) },
+		"snapshot main --to backup": func(v *View) { v.Desired = v1alpha1.DesiredAborted },
+		"is restored. Restart":      func(v *View) { v.Store = false },
+	} {
+		v := w.View
+		change(&v)
+		if d := Decide(v); d.Reason != v1alpha1.TaskReasonSucceeded || !strings.Contains(d.Message, words) {
+			t.Errorf("want %q: %+v", words, d)
+		}
+	}
 }

@@ -339,7 +339,7 @@ func (v *View) after() *roll.Decision {
 	case v.Druid && v.Suspended:
 		return act(roll.ReleaseDruid, "", "", "resume etcd-druid's reconciliation")
 	}
-	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: "the cluster is restored. Restart programs that watch keys or hold leases, such as API servers and controllers. The old volumes are kept"}
+	return v.restored()
 }
 
 func (v *View) allServe() *roll.Decision {

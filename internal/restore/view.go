@@ -73,6 +73,9 @@ type View struct {
 	Identified bool
 	// Announced is the last revision in the backup by the sidecar's Leases. 0: unknown.
 	Announced int64
+	// BackedUp: the sidecar has announced a full snapshot of the restored cluster. LastStep is when the last step was recorded.
+	BackedUp bool
+	LastStep time.Time
 }
 
 // Live is what a member answers.

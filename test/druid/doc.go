@@ -20,7 +20,8 @@
 //     member is a learner, and have its old ID until long after that.
 //   - EtcdOpsTasks for snapshots, one at a time.
 //   - Full and delta snapshots in a store of provider Local, in the sidecar's own format, and the subcommand that restores them.
-//   - While no cluster answers, data that is older than the latest snapshot is not started.
+//   - A leader that starts saves the writes since the last snapshot, or a full snapshot if these are compacted.
+//   - In a cluster of one, data that is older than the latest snapshot is not started.
 //   - Component protection ([Protect]), as a policy instead of a webhook.
 //   - Pods with druid's two containers: `etcd` starts etcd when `backup-restore` has made its data directory ready, and is ready by a
 //     linearizable read every two seconds. Where the directory is empty and the member is listed, the latter removes it, adds it as a
@@ -30,6 +31,7 @@
 //
 //   - The sidecar restores a backup only by its subcommand `restore`: a cluster of one that loses its volume is empty then. Old snapshots are
 //     never deleted, and there are no compaction jobs.
+//   - While no cluster answers, the real sidecar asks for one for more than a minute before it lets etcd start.
 //   - A damaged database, a volume of another cluster, and how the process before ended are not looked at.
 //   - Peer TLS is what the Etcd had when it was created: turning it on takes druid several rounds, which are not replayed. The sidecar and
 //     the wrapper serve without TLS, whatever the Etcd says. The real wrapper serves https as soon as there is spec.etcd.clientUrlTls, and the

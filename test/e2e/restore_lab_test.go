@@ -332,6 +332,8 @@ func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
 	}
 	if task := r.lastTask(t); task.Status.Restore.FromBackup == nil || !*task.Status.Restore.FromBackup {
 		t.Errorf("the backup was not restored: %+v", task.Status.Restore)
+	} else if !strings.Contains(task.Status.Message, "has a new full backup") {
+		t.Error(task.Status.Message)
 	}
 	p.wellSaid(t)
 	r.finish(t, w)

@@ -46,6 +46,8 @@ type sidecar struct {
 	pod, namespace string
 	leases         coordinationv1.LeaseInterface
 	local          *etcd.Client
+	// caughtUp: as the leader it has saved what was written before it started.
+	caughtUp bool
 
 	mu    sync.Mutex
 	state string
@@ -210,6 +212,9 @@ func (s *sidecar) prepare(ctx context.Context) (map[string]any, error) {
 	valid := isFile(filepath.Join(s.dataDir, "member", "snap", "db")) && isFile(filepath.Join(s.dataDir, "member", "wal"))
 	if len(set.peerURLs) == 1 {
 		log.Printf("a single member; its data directory is valid: %t", valid)
+		if valid {
+			return set.all, s.behind(ctx)
+		}
 		return set.all, s.empty(valid)
 	}
 	cluster, err := s.connect(s.service)
@@ -271,9 +276,6 @@ func (s *sidecar) prepare(ctx context.Context) (map[string]any, error) {
 // second cluster.
 func (s *sidecar) alone(ctx context.Context, set settings, valid bool, why error) error {
 	if valid {
-		if err := s.behind(ctx); err != nil {
-			return err
-		}
 		log.Printf("the cluster does not answer; member %s has its data: %v", set.name, why)
 		return nil
 	}

@@ -3,12 +3,14 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"log"
 	"strconv"
 	"strings"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -138,6 +140,12 @@ func (s *sidecar) elect(ctx context.Context) error {
 	if !status.IsLeader() || s.fullLease == "" {
 		return nil
 	}
+	if !s.caughtUp {
+		if _, err := s.snapshot(ctx, s.deltaLease); err != nil {
+			return err
+		}
+		s.caughtUp = true
+	}
 	for lease, period := range map[string]time.Duration{s.fullLease: 24 * time.Hour, s.deltaLease: s.deltaPeriod} {
 		l, err := s.leases.Get(ctx, lease, metav1.GetOptions{})
 		if err != nil {
@@ -163,7 +171,11 @@ func (s *sidecar) snapshot(ctx context.Context, lease string) (int64, error) {
 	if lease == s.fullLease {
 		save = s.saveFull
 	}
-	if err := save(ctx, status.Revision); err != nil {
+	err = save(ctx, status.Revision)
+	if errors.Is(err, rpctypes.ErrCompacted) && lease != s.fullLease { // as after a restoration
+		return s.snapshot(ctx, s.fullLease)
+	}
+	if err != nil {
 		return 0, err
 	}
 	return status.Revision, s.patchLease(ctx, lease, strconv.FormatInt(status.Revision, 10), nil)

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"go.etcd.io/etcd/client/pkg/v3/transport"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
@@ -131,9 +130,6 @@ func (s *sidecar) saveDelta(ctx context.Context, revision int64) error {
 	}
 	start := all[len(all)-1].last + 1
 	events, err := s.writes(ctx, start, revision)
-	if errors.Is(err, rpctypes.ErrCompacted) {
-		return s.saveFull(ctx, revision)
-	}
 	if err != nil {
 		return err
 	}
@@ -181,8 +177,7 @@ func (s *sidecar) writes(ctx context.Context, from, to int64) (events []event, e
 	return nil, fmt.Errorf("reading the writes since revision %d: %w", from, context.Cause(ctx))
 }
 
-// behind refuses data that is older than the latest snapshot. The real sidecar removes such a member from the cluster, so that it joins anew: as long as no
-// cluster answers it tries again.
+// behind refuses data that is older than the latest snapshot. The real sidecar checks that only in a cluster of one, and replaces such data by the backup.
 func (s *sidecar) behind(ctx context.Context) error {
 	all, err := s.store.list()
 	if err != nil || len(all) == 0 {
@@ -197,7 +192,7 @@ func (s *sidecar) behind(ctx context.Context) error {
 		newest += int64(found.LastIndex - found.ConsistentIndex)
 	}
 	if latest := all[len(all)-1].last; newest < latest {
-		return fmt.Errorf("the data has revision %d, and the latest snapshot %d: removing the member needs a cluster that answers", newest, latest)
+		return fmt.Errorf("the data has revision %d, and the latest snapshot %d: the real sidecar would restore the backup", newest, latest)
 	}
 	return nil
 }
