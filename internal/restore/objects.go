@@ -1,6 +1,10 @@
 package restore
 
-import "time"
+import (
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
 
 // Objects is what exists in Kubernetes of the cluster and of its restoration.
 type Objects struct {
@@ -80,4 +84,6 @@ type Worker struct {
 	NoRoom  bool
 	Node    string
 	Created time.Time
+	// Announced is the last snapshot by the sidecar's Leases when the pod was created, if it reads the backup.
+	Announced model.Snapshot
 }

@@ -19,7 +19,7 @@ import (
 type restorer interface {
 	ReadRestore(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) (*restore.Objects, error)
 	SurveyData(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) error
-	ReadBackup(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
+	ReadBackup(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, announced model.Snapshot) error
 	CheckRebuild(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error
 	StopMembers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error
 	StartMembers(ctx context.Context, c *model.Cluster, setUID string, replicas int) error

@@ -13,26 +13,49 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// recordBackup records what the pod has found that has read the backup.
-func (p *pass) recordBackup(ctx context.Context, step roll.Step) error {
-	announced := p.c.Backups.Value
+// announced is the last snapshot of the backup, by the Leases that its sidecar renews with each one.
+func (p *pass) announced(ctx context.Context) (last model.Snapshot, err error) {
+	c := p.c
 	if of := p.r.Request.BackupOf; of != "" {
-		announced = model.Backups{}
-		c, err := p.restorer.cluster(ctx, model.Key{Kind: model.KindEtcd, Namespace: p.t.Namespace, Name: of})
-		if err == nil {
-			announced = c.Backups.Value
-		} else if !errors.Is(err, errNoCluster) {
-			return err
-		}
+		c, err = p.restorer.cluster(ctx, model.Key{Kind: model.KindEtcd, Namespace: p.t.Namespace, Name: of})
 	}
-	p.restoreStatus().Backup = storedBackup(p.r.BackupReader, announced)
-	return p.saveStep(ctx, step)
+	if errors.Is(err, errNoCluster) {
+		return last, nil
+	}
+	if err != nil {
+		return last, err
+	}
+	return lastSnapshot(c.Backups.Value), nil
 }
 
-func storedBackup(reader restore.Worker, announced model.Backups) *v1alpha1.RestoreBackup {
+func lastSnapshot(b model.Backups) model.Snapshot {
+	last := model.Snapshot{Time: b.Full.Time, Revision: max(b.Full.Revision, b.Delta.Revision)}
+	if b.Delta.Time.After(last.Time) {
+		last.Time = b.Delta.Time // it checks for writes even if there are none
+	}
+	return last
+}
+
+// readBackup has a pod read the backup, and notes on it what the store must have by now.
+func (p *pass) readBackup(ctx context.Context) error {
+	announced, err := p.announced(ctx)
+	if err != nil {
+		return err
+	}
+	return p.restorer.ReadBackup(ctx, p.c, p.t, announced)
+}
+
+// recordBackup records what the pod has found that has read the backup.
+func (p *pass) recordBackup() {
+	p.restoreStatus().Backup = storedBackup(p.r.BackupReader)
+	if found := (restore.Found{}); p.r.Request.BackupOf == "" && json.Unmarshal([]byte(p.r.BackupReader.Result), &found) == nil {
+		p.recordVersion(found.Version) // no member may be left to tell it
+	}
+}
+
+func storedBackup(reader restore.Worker) *v1alpha1.RestoreBackup {
 	b := &v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataUnknown}
 	found := restore.Found{}
 	switch {
@@ -54,26 +77,19 @@ func storedBackup(reader restore.Worker, announced model.Backups) *v1alpha1.Rest
 	case found.Sound:
 		b.State, b.Revision, b.Keys = v1alpha1.RestoreDataSound, found.Revision, found.Keys
 		b.DBSize = resource.NewQuantity(found.Size, resource.BinarySI)
-		b.TakenAt, b.Message = complete(found.Revision, reader, announced)
+		b.TakenAt, b.Message = complete(found.Revision, reader.Announced)
 	}
 	b.Message = truncate(b.Message, 1024)
 	return b
 }
 
-// complete says up to when a backup has all writes, or which later snapshots are missing in the store, by the Leases that the sidecar renews with each snapshot.
-func complete(revision int64, reader restore.Worker, announced model.Backups) (until *metav1.Time, missing string) {
-	last := announced.Full
-	if announced.Delta.Time.After(last.Time) {
-		last.Time = announced.Delta.Time // it checks for writes even if there are none
-	}
-	last.Revision = max(last.Revision, announced.Delta.Revision)
+// complete says up to when a backup has all writes, or which snapshots are missing in the store, by the last one that was announced before it was read.
+func complete(revision int64, last model.Snapshot) (until *metav1.Time, missing string) {
 	switch {
+	case revision < last.Revision:
+		return nil, fmt.Sprintf("the sidecar has announced snapshots up to revision %d, and the later ones are missing in the store", last.Revision)
 	case last.Time.IsZero() || last.Revision == 0:
 		return nil, ""
-	case revision >= last.Revision:
-		return &metav1.Time{Time: last.Time}, ""
-	case last.Time.Before(reader.Created):
-		return nil, fmt.Sprintf("the sidecar has announced snapshots up to revision %d, and the later ones are missing in the store", last.Revision)
 	}
-	return nil, "" // that snapshot was taken while the backup was read
+	return &metav1.Time{Time: last.Time}, ""
 }

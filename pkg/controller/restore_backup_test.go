@@ -27,7 +27,7 @@ func TestStoredBackup(t *testing.T) {
 		{"it is complete", restore.Worker{Done: true, Result: sound}, announced(20, began.Add(-time.Minute)), v1alpha1.RestoreDataSound, "", began.Add(-time.Minute)},
 		{"nothing was written since the full snapshot", restore.Worker{Done: true, Result: sound}, announced(0, began), v1alpha1.RestoreDataSound, "", began},
 		{"the last snapshot is missing", restore.Worker{Done: true, Result: sound}, announced(30, began.Add(-time.Minute)), v1alpha1.RestoreDataSound, "up to revision 30", time.Time{}},
-		{"another snapshot was taken meanwhile", restore.Worker{Done: true, Result: sound}, announced(30, began.Add(time.Minute)), v1alpha1.RestoreDataSound, "", time.Time{}},
+		{"another snapshot was taken meanwhile", restore.Worker{Done: true, Result: sound}, announced(15, began), v1alpha1.RestoreDataSound, "", began},
 		{"there are no Leases", restore.Worker{Done: true, Result: sound}, model.Backups{}, v1alpha1.RestoreDataSound, "", time.Time{}},
 		{"the store is empty", restore.Worker{Done: true, Result: `{"empty":true}`}, model.Backups{}, v1alpha1.RestoreDataLost, "no full snapshot", time.Time{}},
 		{"a page is damaged", restore.Worker{Done: true, Result: `{"corrupt":"page 7"}`}, model.Backups{}, v1alpha1.RestoreDataCorrupt, "page 7", time.Time{}},
@@ -36,8 +36,8 @@ func TestStoredBackup(t *testing.T) {
 		{"it takes too long", restore.Worker{}, model.Backups{}, v1alpha1.RestoreDataUnknown, "in time", time.Time{}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			c.reader.Created = began
-			b := storedBackup(c.reader, c.announced)
+			c.reader.Announced = lastSnapshot(c.announced)
+			b := storedBackup(c.reader)
 			if b.State != c.state || !strings.Contains(b.Message, c.words) || c.words == "" && b.Message != "" {
 				t.Errorf("%s: %s", b.State, b.Message)
 			}

@@ -24,9 +24,10 @@ func (p *pass) takeRestore(ctx context.Context, step roll.Step) error {
 		p.recordSurvey(step.UID == "stopped=true")
 		return p.saveStep(ctx, step)
 	case restore.ReadBackup:
-		return do.ReadBackup(ctx, c, t)
+		return p.readBackup(ctx)
 	case restore.RecordBackup:
-		return p.recordBackup(ctx, step)
+		p.recordBackup()
+		return p.saveStep(ctx, step)
 	case restore.CheckRebuild:
 		source := p.r.Source()
 		job := restore.Job{Layout: restore.Layout{Data: source.DataPath, WAL: source.WALPath}, Member: restore.Peer{Name: source.Member}}

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -23,6 +24,9 @@ import (
 
 // roleBackup is the pod that reads the latest backup.
 const roleBackup = "backup"
+
+// annotationAnnounced has revision and Unix time of the last snapshot before that pod was created. Later the Leases no longer tell: they are renewed meanwhile.
+const annotationAnnounced = "etcdmember.github.io/announced-snapshot"
 
 // sidecarServes is the subcommand with which the backup sidecar runs beside a member, and sidecarRestores the one that only reads the store.
 const (
@@ -85,7 +89,7 @@ func scratch(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) string {
 
 // ReadBackup creates a pod in which the cluster's own backup sidecar restores the latest backup to a new volume, and the agent then checks the data. The
 // sidecar has its own credentials and volumes, so that every store that it knows works. It writes nothing to the store.
-func (c *Clients) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
+func (c *Clients) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, announced model.Snapshot) error {
 	r, err := c.restoration(ctx, cluster, t)
 	if err != nil {
 		return err
@@ -112,6 +116,7 @@ func (c *Clients) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1a
 		return fmt.Errorf("creating claim %s/%s for the restored backup: %w", t.Namespace, claim.Name, err)
 	}
 	pod.ObjectMeta = restoreMeta(t, restoreName(t, cluster.Key.Name, roleBackup), roleBackup, "")
+	pod.Annotations = map[string]string{annotationAnnounced: fmt.Sprint(announced.Revision, announced.Time.Unix())}
 	r.identify(pod)
 	// The sidecar does not restore to a directory with data, as after a failure.
 	pod.Spec.RestartPolicy = corev1.RestartPolicyNever
@@ -228,6 +233,10 @@ func (r *restoration) backupReader() restore.Worker {
 	}
 	pod := &r.workers[i]
 	w := r.worker(pod)
+	var revision, at int64
+	if _, err := fmt.Sscan(pod.Annotations[annotationAnnounced], &revision, &at); err == nil {
+		w.Announced = model.Snapshot{Revision: revision, Time: time.Unix(at, 0)}
+	}
 	all := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
 	if slices.ContainsFunc(all, func(s corev1.ContainerStatus) bool { return s.State.Running != nil }) {
 		w.Message = ""
@@ -256,7 +265,7 @@ func lastWords(log string) string {
 			continue
 		}
 		if text, err := strconv.Unquote(m[2]); err == nil {
-			return text
+			return strings.TrimSpace(text)
 		}
 		return m[2]
 	}

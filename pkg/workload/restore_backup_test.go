@@ -84,6 +84,10 @@ func TestBackupReader(t *testing.T) {
 	if w := read(corev1.PodStatus{Phase: corev1.PodSucceeded, ContainerStatuses: []corev1.ContainerStatus{{State: ended(0, "{}")}}}); !w.Done || w.Result != "{}" {
 		t.Errorf("it has ended: %+v", w)
 	}
+	pod.Annotations = map[string]string{annotationAnnounced: "1336 1000000000"}
+	if a := read(corev1.PodStatus{}).Announced; a.Revision != 1336 || a.Time.Unix() != 1e9 {
+		t.Errorf("announced: %+v", a)
+	}
 }
 
 func TestSameStore(t *testing.T) {
