@@ -25,6 +25,9 @@ func Find(roots ...string) (datadir.Paths, error) {
 				if errors.Is(err, fs.ErrPermission) && entry != nil && entry.IsDir() && entry.Name() == "lost+found" {
 					return fs.SkipDir
 				}
+				if errors.Is(err, fs.ErrNotExist) && path != root {
+					return nil // a temporary directory of the member's pod, which may run
+				}
 				return err
 			}
 			if !entry.IsDir() {
@@ -33,8 +36,8 @@ func Find(roots ...string) (datadir.Paths, error) {
 				}
 				return nil
 			}
-			// Copies that are kept aside are in directories with a dot.
-			if path != root && strings.HasPrefix(entry.Name(), ".") || depth(root, path) > maxDepth {
+			// Copies that are kept aside are in directories with a dot. In DIR.part etcd-druid's sidecar restores a backup, again and again if that is damaged.
+			if path != root && (strings.HasPrefix(entry.Name(), ".") || strings.HasSuffix(entry.Name(), ".part")) || depth(root, path) > maxDepth {
 				return fs.SkipDir
 			}
 			if entry.Name() == "snap" && filepath.Base(filepath.Dir(path)) == "member" {
