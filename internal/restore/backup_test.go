@@ -163,3 +163,12 @@ func TestFirstBackup(t *testing.T) {
 		}
 	}
 }
+
+// TestSuperseded: whoever restores another source is told that there is a backup.
+func TestSuperseded(t *testing.T) {
+	w := withStore(newWorld(bad("main-0", v1alpha1.RestoreDataLost)), 150)
+	w.Request.Source, w.Request.CompareBackup, w.Announced, w.Druid = v1alpha1.RestoreFromArchive, nil, 150, true
+	if _, d := w.run(t); !strings.Contains(d.Message, "supersedes the backup, which has revision 150") {
+		t.Error(d.Message)
+	}
+}

@@ -24,6 +24,9 @@ func (v *View) choice(d *v1alpha1.RestoreData) string {
 		if d != nil {
 			text += fmt.Sprintf("; later writes are lost, although %s has data of revision %d", d.Member, d.Revision)
 		}
+		if v.Store && v.Announced > 0 {
+			text += fmt.Sprintf("; it supersedes the backup, which has revision %d and may have later writes (--from backup)", v.Announced)
+		}
 		return text + v.found()
 	}
 	text := fmt.Sprintf("the data of %s is the newest: revision %d", d.Member, d.Revision)
