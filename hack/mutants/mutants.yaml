@@ -996,3 +996,10 @@ mutants:
   new: 'r := v.Refused; r != nil && v.Replicas > 0'
   tests:
   - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: another cluster's backup replaces data
+  file: internal/restore/backup.go
+  old: '!v.Fresh():'
+  new: 'false:'
+  tests:
+  - {package: ./internal/restore, run: '^TestBackupOf$'}
