@@ -1012,6 +1012,13 @@ spec:
                     required:
                     - state
                     type: object
+                  confirmedRevision:
+                    description: confirmedRevision is the revision of the member's
+                      data whose restoration was confirmed. Older data is not restored
+                      in its place.
+                    format: int64
+                    minimum: 0
+                    type: integer
                   data:
                     description: data lists the members' data, as it was found on
                       their volumes.
@@ -1206,6 +1213,11 @@ spec:
                     format: int32
                     minimum: 1
                     type: integer
+                  scaledToZero:
+                    description: scaledToZero says that the StatefulSet had no replicas.
+                      replicas is the number of members then, which start only with
+                      restored data.
+                    type: boolean
                   setUID:
                     description: setUID is the UID of that StatefulSet.
                     maxLength: 64

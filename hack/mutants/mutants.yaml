@@ -1003,3 +1003,24 @@ mutants:
   new: 'false:'
   tests:
   - {package: ./internal/restore, run: '^TestBackupOf$'}
+- rule: 8
+  description: older data is restored than was confirmed
+  file: internal/restore/guard.go
+  old: 'last(source) < v.ConfirmedRevision'
+  new: 'false'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 7
+  description: data that could not be read counts as lost
+  file: internal/restore/guard.go
+  old: 'd.State == v1alpha1.RestoreDataUnknown &&'
+  new: 'false &&'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: data is restored that was read before the members ran again
+  file: internal/restore/fence.go
+  old: '(serves || read)'
+  new: '(serves && read)'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}

@@ -141,9 +141,12 @@ func moveLog(from, to string) error {
 
 // syncAll writes all files below a directory to the disk.
 func syncAll(root string) error {
-	return filepath.WalkDir(root, func(path string, _ os.DirEntry, err error) error {
+	return filepath.WalkDir(root, func(path string, entry os.DirEntry, err error) error {
 		if err != nil {
 			return err
+		}
+		if entry.IsDir() && entry.Name() == "lost+found" { // only root may read it
+			return filepath.SkipDir
 		}
 		return disk.Sync(path)
 	})

@@ -45,6 +45,9 @@ func (v *View) decide() *roll.Decision {
 		return v.verify()
 	}
 	if d := v.unsupported(); d != nil {
+		if v.Recorded { // an end would leave some members with new data, and others with old
+			d.Kind = roll.Wait
+		}
 		return d
 	}
 	if v.Desired == v1alpha1.DesiredAborted && !v.Recorded {
@@ -53,12 +56,12 @@ func (v *View) decide() *roll.Decision {
 	switch {
 	case v.Replicas == 0:
 		return v.before()
-	case v.Recorded && v.placed() && !v.Set.Gated:
+	case v.Recorded && (v.Started || v.placed()) && !v.Set.Gated:
 		return v.after()
 	case v.Desired == v1alpha1.DesiredPaused && !v.Recorded:
 		return wait(0, v1alpha1.TaskReasonPaused, "paused; the members are stopped")
 	case !v.Set.Gated:
-		return act(StopMembers, "", v.Set.UID, "stop the members again, because the StatefulSet was replaced")
+		return v.ungated()
 	default:
 		return v.stopped()
 	}
@@ -82,7 +85,7 @@ func (v *View) unsupported() *roll.Decision {
 
 // before decides while the members are as they were found.
 func (v *View) before() *roll.Decision {
-	if v.Restarted {
+	if v.Started {
 		return v.restarted()
 	}
 	for _, m := range v.Members {
@@ -146,52 +149,13 @@ func (v *View) before() *roll.Decision {
 
 // restarted decides after the members were started with the data that they had.
 func (v *View) restarted() *roll.Decision {
+	if v.Set.Replicas == 0 { // the step was recorded, and not taken
+		return act(StartMembers, "", v.Set.UID, "start the members with the data that they have")
+	}
 	if d := v.allServe(); d != nil {
 		return d
 	}
 	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: "the members serve again with the data that they had: nothing was restored, and nothing is lost"}
-}
-
-// survey has the data of each member read. stopped: that counts only which was read after all members were stopped.
-func (v *View) survey(stopped bool) *roll.Decision {
-	var missing, waiting, done []string
-	complete := true
-	for _, m := range v.Members {
-		if d := v.data(m.Name); d != nil && (!stopped || isTrue(d.Stopped)) {
-			continue
-		}
-		complete = false
-		switch {
-		case !m.hasVolume() || m.Unreadable != "" || !stopped && v.Live[m.Name].Answers:
-			done = append(done, m.Name) // there is nothing to read, or it tells by itself
-		case !m.Reader.Exists:
-			missing = append(missing, m.Name)
-		case m.Reader.Done, v.Now.Sub(m.Reader.Created) > readWithin:
-			done = append(done, m.Name)
-		default:
-			waiting = append(waiting, strings.TrimSuffix(m.Name+": "+m.Reader.Message, ": "))
-		}
-	}
-	switch {
-	case complete:
-		if v.readers() {
-			return act(RemoveWorkers, "", "", "delete the pods that have read the data")
-		}
-		return nil
-	case len(missing) > 0:
-		return act(SurveyData, "", strings.Join(missing, ","), "read the data of %s", strings.Join(missing, ", "))
-	case len(waiting) > 0:
-		return wait(0, v1alpha1.TaskReasonSurveying, "reading the members' data: %s", strings.Join(waiting, "; "))
-	}
-	return act(RecordSurvey, "", fmt.Sprintf("stopped=%t", stopped), "record the state of the data of %s", strings.Join(done, ", "))
-}
-
-func (v *View) readers() bool {
-	return slices.ContainsFunc(v.Members, func(m Member) bool { return m.Reader.Exists })
-}
-
-func (m *Member) hasVolume() bool {
-	return len(m.Claims) > 0 && !slices.ContainsFunc(m.Claims, func(c Claim) bool { return c.Volume == "" })
 }
 
 // stopped decides while the StatefulSet has no members.
@@ -212,6 +176,9 @@ func (v *View) stopped() *roll.Decision {
 			}
 			return act(ForgetPod, m.Name, m.Pod.UID, "delete the pod of %s, whose node is out of service", m.Name)
 		}
+		if !m.Pod.Deleting {
+			return act(StopMembers, "", v.Set.UID, "stop %s, which still runs", m.Name)
+		}
 		return wait(0, v1alpha1.TaskReasonStopping, "the pod of %s is stopping", m.Name)
 	}
 	if v.Elsewhere() {
@@ -221,6 +188,9 @@ func (v *View) stopped() *roll.Decision {
 		return d
 	}
 	if d := v.unusable(); d != nil {
+		return d
+	}
+	if d := v.asConfirmed(); d != nil {
 		return d
 	}
 	return v.rebuild(v.Source().Member)
@@ -275,6 +245,8 @@ func (v *View) rebuild(source string) *roll.Decision {
 	switch {
 	case !maker.Exists && v.Request.Source == v1alpha1.RestoreFromFile:
 		return v.fileGone()
+	case !maker.Exists && slices.ContainsFunc(v.Members, func(m Member) bool { return m.Maker.Exists }):
+		return act(RemoveWorkers, "", "", "delete the pods that copy the new data: the pod that sent it is gone")
 	case !maker.Exists && v.Elsewhere():
 		return v.receive()
 	case !maker.Exists:

@@ -98,10 +98,13 @@ func (w *world) take(s roll.Step) {
 		})
 		w.Left = true
 	case StopMembers:
+		if w.Replicas == 0 && !w.Elsewhere() {
+			w.ConfirmedRevision = w.Source().Revision
+		}
 		w.Replicas, w.Set.Replicas, w.Set.Gated = len(w.Members), 0, true
 		each(func(m *Member) { m.Pod = Pod{} })
 	case StartMembers:
-		w.Restarted = w.Replicas == 0
+		w.Started = true
 		w.Set.Replicas, w.Set.Gated = len(w.Members), false
 		each(func(m *Member) { w.Live[m.Name] = Live{Answers: true, Serves: true} })
 	case RebuildSource:

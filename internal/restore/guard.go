@@ -29,7 +29,28 @@ func (v *View) guard() *roll.Decision {
 	if d := v.passedOver(); d != nil {
 		return d
 	}
+	if d := v.unread(); d != nil {
+		return d
+	}
 	return v.noRoom()
+}
+
+// unread refuses to put a backup, a snapshot or a kept volume in the place of data that could not be read, unless the loss is accepted.
+func (v *View) unread() *roll.Decision {
+	for _, d := range v.Data {
+		if d.State == v1alpha1.RestoreDataUnknown && v.Elsewhere() && !isTrue(v.Request.AllowDataLoss) {
+			return refuse(7, v1alpha1.TaskReasonNewerData, "the data of %s is unknown (%s), and may have later writes than %s: make it readable, or accept the loss with --allow-data-loss", d.Member, d.Message, v.origin())
+		}
+	}
+	return nil
+}
+
+// asConfirmed refuses if, by what was read after the members were stopped, more would be lost than a person has agreed to.
+func (v *View) asConfirmed() *roll.Decision {
+	if source := v.Source(); last(source) < v.ConfirmedRevision {
+		return refuse(8, v1alpha1.TaskReasonNewerData, "revision %d was confirmed, and the data that can be read now, that of %s, has only %d%s: run the command again", v.ConfirmedRevision, source.Member, source.Revision, v.found())
+	}
+	return v.passedOver()
 }
 
 // passedOver refuses if a member has newer data than what is to be restored, unless the loss is accepted.

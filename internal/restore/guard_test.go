@@ -230,3 +230,23 @@ func TestImage(t *testing.T) {
 		}
 	}
 }
+
+// TestUnread: a backup takes the place of data that nobody could read only if the loss is accepted.
+func TestUnread(t *testing.T) {
+	for accepted, reason := range map[bool]string{false: v1alpha1.TaskReasonNewerData, true: v1alpha1.TaskReasonFinishNotConfirmed} {
+		w := withStore(newWorld(bad("main-0", v1alpha1.RestoreDataUnknown)), 10)
+		w.Request.AllowDataLoss = &accepted
+		if _, d := w.run(t); d.Reason != reason {
+			t.Errorf("%s: %s", d.Reason, d.Message)
+		}
+	}
+}
+
+// TestAbandonedCluster: data from before an earlier restoration has higher terms, and is older.
+func TestAbandonedCluster(t *testing.T) {
+	later := sound("main-2", 2, 50)
+	later.ClusterID, later.Revision = "c2", 1_000_002_050
+	if got := (&View{Data: []v1alpha1.RestoreData{sound("main-0", 40, 1000), later}}).Source(); got.Member != "main-2" {
+		t.Errorf("%+v", got)
+	}
+}

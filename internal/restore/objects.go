@@ -53,7 +53,8 @@ type Pod struct {
 	Lost, Fenced  bool
 	Node, Address string
 	// Gated: it was created while the members were stopped, and can never start.
-	Gated bool
+	Gated    bool
+	Deleting bool
 }
 
 // Claim is a claim of a member, and the volume that is to take its place.

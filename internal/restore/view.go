@@ -33,7 +33,7 @@ const (
 	PlaceVolumes roll.Name = "PlaceVolumes"
 )
 
-// readWithin is how long a pod may take to read a member's data. After that the data is unknown, for example because its node is dead.
+// readWithin is how long a pod may take to begin reading a member's data. After that the data is unknown, for example because its node is dead.
 const readWithin = 3 * time.Minute
 
 // View is everything that a decision depends on.
@@ -56,8 +56,10 @@ type View struct {
 	FromBackup bool
 	// Recorded: the task has recorded the volumes with the new data, of all members. From then on it only goes forward.
 	Recorded bool
-	// Restarted: the task has started the members with the data that they had.
-	Restarted bool
+	// Started: the task has recorded the step that starts the members.
+	Started bool
+	// ConfirmedRevision is that of the source when the members were stopped.
+	ConfirmedRevision int64
 	// Refused is why the task has begun to give back what it holds. Nil: it has not.
 	Refused *v1alpha1.RestoreRefusal
 	// Unfenced are the members that answer at the address of a pod that was deleted without its kubelet.
@@ -125,6 +127,9 @@ func usable(d *v1alpha1.RestoreData) bool {
 
 // newer says whether data has later entries. A member that was removed lacks what came after that.
 func newer(a, b *v1alpha1.RestoreData) bool {
+	if a.ClusterID != b.ClusterID && a.ClusterID != "" && b.ClusterID != "" {
+		return last(a) > last(b) // a restored cluster counts terms from 1 again, and only its revisions are higher
+	}
 	if isTrue(a.Removed) != isTrue(b.Removed) {
 		return isTrue(b.Removed)
 	}

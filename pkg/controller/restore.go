@@ -26,6 +26,7 @@ type restorer interface {
 	ForceDeletePod(ctx context.Context, namespace, pod, uid string) error
 	RebuildSource(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error
 	RebuildTargets(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, address string, jobs []restore.Job) error
+	RetainRestored(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
 	PlaceVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
 	RemoveWorkers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, all bool) error
 	ReleaseVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
@@ -96,7 +97,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	}
 	if st.Restore != nil {
 		v.Data, v.Stored, v.FromBackup = st.Restore.Data, st.Restore.Backup, ptr.Deref(st.Restore.FromBackup, false)
-		v.Refused = st.Restore.Refusal
+		v.Refused, v.ConfirmedRevision = st.Restore.Refusal, st.Restore.ConfirmedRevision
 		if st.Restore.Replicas != nil {
 			v.Replicas = int(*st.Restore.Replicas)
 		}
@@ -104,7 +105,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	v.Recorded = len(st.Members) > 0 && !slices.ContainsFunc(st.Members, func(m v1alpha1.TaskMemberStatus) bool {
 		return len(m.Claims) == 0 || slices.ContainsFunc(m.Claims, func(c v1alpha1.TaskClaim) bool { return c.NewVolume == "" })
 	})
-	v.Restarted = v.Replicas == 0 && slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(restore.StartMembers) })
+	v.Started = slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(restore.StartMembers) })
 	if e := st.Evidence; e != nil {
 		v.Compared, v.Unequal = e.HashRevision != 0 || e.Difference != "", e.Difference
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -41,6 +42,8 @@ func (p *pass) takeRestore(ctx context.Context, step roll.Step) error {
 		replicas := p.r.Replicas
 		if replicas == 0 {
 			replicas = len(p.r.Members)
+		} else if !p.r.Recorded && ptr.Deref(t.Status.Restore.ScaledToZero, false) {
+			replicas = 0 // as it was: members without data would found a cluster
 		}
 		return do.StartMembers(ctx, c, step.UID, replicas)
 	case restore.ForgetPod:
@@ -95,6 +98,12 @@ func (p *pass) stopMembers(ctx context.Context, step roll.Step) error {
 	if r.Replicas == nil {
 		replicas := int32(max(p.r.Set.Replicas, len(p.r.Members)))
 		r.Replicas, r.SetUID = &replicas, v1alpha1.UID(step.UID)
+		if p.r.Set.Replicas == 0 {
+			r.ScaledToZero = new(true)
+		}
+		if !p.r.Elsewhere() {
+			r.ConfirmedRevision = p.r.Source().Revision
+		}
 		p.recordFences()
 		if err := p.saveStep(ctx, step); err != nil {
 			return err
@@ -154,6 +163,9 @@ func (p *pass) jobsElsewhere() []restore.Job {
 
 // recordVolumes records the members' old and new volumes. With that the restoration only goes forward.
 func (p *pass) recordVolumes(ctx context.Context, step roll.Step) error {
+	if err := p.restorer.RetainRestored(ctx, p.c, p.t); err != nil {
+		return err
+	}
 	now := metav1.NewTime(p.now())
 	for _, m := range p.r.Members {
 		i := slices.IndexFunc(p.t.Status.Members, func(s v1alpha1.TaskMemberStatus) bool { return s.Name == m.Name })

@@ -26,6 +26,22 @@ const placeWithin = 10 * time.Second
 // placeAgain is how long it waits for other controllers between two changes.
 const placeAgain = 200 * time.Millisecond
 
+// RetainRestored retains the volumes with the new data. Their claims belong to the task, and are deleted with it.
+func (c *Clients) RetainRestored(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
+	r, err := c.restoration(ctx, cluster, t)
+	if err != nil {
+		return err
+	}
+	for i := range r.claims {
+		if claim := &r.claims[i]; claim.Labels[v1alpha1.LabelRestoreRole] == roleVolume {
+			if err := c.retainLeft(ctx, claim); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
 // PlaceVolumes gives the claims of a stopped member the volumes with its restored data. The old volumes are retained.
 func (c *Clients) PlaceVolumes(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error {
 	r := &restoration{cluster: cluster, t: t}

@@ -171,7 +171,7 @@ func (c *Clients) createClaims(ctx context.Context, r *restoration) error {
 			if r.claim(name) != nil {
 				continue
 			}
-			claim := &corev1.PersistentVolumeClaim{ObjectMeta: restoreMeta(r.t, name, "volume", m.Name), Spec: *template.Spec.DeepCopy()}
+			claim := &corev1.PersistentVolumeClaim{ObjectMeta: restoreMeta(r.t, name, roleVolume, m.Name), Spec: *template.Spec.DeepCopy()}
 			err := c.selectNode(ctx, claim, r.dataNode(m.Name))
 			if err == nil {
 				_, err = c.core.PersistentVolumeClaims(r.t.Namespace).Create(ctx, claim, createOptions())

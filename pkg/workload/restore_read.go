@@ -18,12 +18,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Roles of the pods that restore a cluster.
+// Roles of the pods and claims that restore a cluster.
 const (
 	roleSurvey = "survey"
 	roleCheck  = "check"
 	roleSource = "source"
 	roleTarget = "target"
+	roleVolume = "volume"
 )
 
 // restoration is what exists of a cluster and its restoration, as it was read.
@@ -193,6 +194,7 @@ func (r *restoration) member(name string) restore.Member {
 	m := restore.Member{Name: name}
 	if pod := r.pod(r.podName(name)); pod != nil {
 		m.Pod = restore.Pod{Exists: true, UID: string(pod.UID), Node: pod.Spec.NodeName, Address: pod.Status.PodIP, Gated: slices.Contains(pod.Spec.SchedulingGates, gate)}
+		m.Pod.Deleting = pod.DeletionTimestamp != nil
 		m.Pod.Lost, m.Pod.Fenced = r.lost(pod.Spec.NodeName)
 	}
 	if r.set != nil {
@@ -265,7 +267,6 @@ func (r *restoration) lost(name string) (lost, fenced bool) {
 func (r *restoration) worker(pod *corev1.Pod) restore.Worker {
 	w := restore.Worker{Exists: true, Created: pod.CreationTimestamp.Time, Address: pod.Status.PodIP, Node: pod.Spec.NodeName, Ready: ready(pod)}
 	for _, c := range pod.Status.ContainerStatuses {
-		w.Failures = int(c.RestartCount)
 		switch {
 		case c.State.Terminated != nil:
 			w.Done, w.Result = c.State.Terminated.ExitCode == 0, c.State.Terminated.Message
@@ -284,9 +285,13 @@ func (r *restoration) worker(pod *corev1.Pod) restore.Worker {
 		}
 	}
 	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		w.Failures = max(w.Failures, int(c.RestartCount))
 		if waits := c.State.Waiting; w.Message == "" && waits != nil && waits.Message != "" { // for example for its image
 			w.Message = fmt.Sprintf("pod %s: %s", pod.Name, waits.Message)
 		}
+	}
+	if pod.Status.Phase == corev1.PodFailed && pod.DeletionTimestamp == nil { // the kubelet has evicted or rejected it, and does not try again
+		w.Failures, w.Message = restore.MaxFailures, cmp.Or(pod.Status.Message, w.Message, pod.Status.Reason)
 	}
 	if w.Message == "" && !w.Done && !w.Ready && !mounted(pod) {
 		var unbound *corev1.PersistentVolumeClaim

@@ -15,6 +15,13 @@ type TaskRestore struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	Replicas *int32 `json:"replicas,omitempty"`
+	// scaledToZero says that the StatefulSet had no replicas. replicas is the number of members then, which start only with restored data.
+	// +optional
+	ScaledToZero *bool `json:"scaledToZero,omitempty"`
+	// confirmedRevision is the revision of the member's data whose restoration was confirmed. Older data is not restored in its place.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	ConfirmedRevision int64 `json:"confirmedRevision,omitempty"`
 	// setUID is the UID of that StatefulSet.
 	// +optional
 	SetUID UID `json:"setUID,omitempty"`

@@ -21,6 +21,8 @@ status:
   restore:
     source: main-0
     replicas: 3
+    scaledToZero: true
+    confirmedRevision: 98765
     version: "3.6"
     refusal: {reason: NoRoom, message: the new volume is too small, rule: 4}
     setUID: 0d3b0a5c-6a57-4f9b-8f3a-3f6e6a3f9f11

@@ -1,0 +1,66 @@
+package restore
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// until takes steps until one of that name was taken.
+func (w *world) until(t *testing.T, name roll.Name) {
+	t.Helper()
+	for d := Decide(w.View); d.Kind == roll.Act; d = Decide(w.View) {
+		if w.take(d.Step); d.Step.Name == name {
+			return
+		}
+	}
+	t.Fatalf("step %s is not taken", name)
+}
+
+// TestDisturbed changes the world after a step, and wants the steps that follow to begin so, and the task to end or wait for that reason.
+func TestDisturbed(t *testing.T) {
+	const givenBack = "SurveyData, RecordSurvey, RemoveWorkers, StartMembers, CleanUp"
+	for _, c := range []struct {
+		name          string
+		after         roll.Name
+		change        func(w *world)
+		steps, reason string
+		kind          roll.Kind
+	}{
+		{"the confirmed data can't be read any more, but older data can", StopMembers, func(w *world) {
+			w.on["main-1"], w.on["main-2"] = sound("main-1", 2, 5), bad("main-2", v1alpha1.RestoreDataUnknown)
+		}, givenBack, v1alpha1.TaskReasonNewerData, roll.Refuse},
+		{"newer data than the requested turns up", StopMembers, func(w *world) {
+			w.Request.Member, w.on["main-1"] = "main-2", sound("main-1", 7, 999)
+		}, givenBack, v1alpha1.TaskReasonNewerData, roll.Refuse},
+		{"the gate was not set", StopMembers, func(w *world) { w.Set.Gated = false }, "StopMembers", v1alpha1.TaskReasonSucceeded, roll.Done},
+		{"the gate was not set, and a quorum is back", StopMembers, func(w *world) {
+			w.Set.Gated, w.Live["main-2"] = false, Live{Answers: true, Serves: true}
+		}, "CleanUp", v1alpha1.TaskReasonNewerData, roll.Refuse},
+		{"a pod was not deleted", StopMembers, func(w *world) { w.Members[0].Pod = Pod{Exists: true, Node: "node"} }, "StopMembers", v1alpha1.TaskReasonSucceeded, roll.Done},
+		{"the gate is removed after the data was read", RebuildTargets, func(w *world) { w.Set.Gated = false }, "CleanUp", v1alpha1.TaskReasonNewerData, roll.Refuse},
+		{"the pod that sends the data is deleted", RebuildTargets, func(w *world) { w.Members[2].Maker = Worker{} },
+			"RemoveWorkers, RebuildSource main-2, RebuildTargets", v1alpha1.TaskReasonSucceeded, roll.Done},
+		{"the StatefulSet is deleted while volumes are placed", PlaceVolumes, func(w *world) { w.Set = Set{} }, "", v1alpha1.TaskReasonNoStatefulSet, roll.Wait},
+		{"a restored member gets another volume", StartMembers, func(w *world) { w.Members[1].Claims[0].Volume = "fresh" }, "CompareHashes", v1alpha1.TaskReasonSucceeded, roll.Done},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := oneSurvivor()
+			w.until(t, c.after)
+			c.change(w)
+			if steps, d := w.run(t); !strings.HasPrefix(strings.Join(steps, ", "), c.steps) || d.Kind != c.kind || d.Reason != c.reason {
+				t.Errorf("%q, then %s, %s: %s", steps, d.Kind, d.Reason, d.Message)
+			}
+		})
+	}
+}
+
+// TestStartNotTaken: the controller crashes between recording that it starts sound members and scaling the StatefulSet.
+func TestStartNotTaken(t *testing.T) {
+	w := newWorld(sound("main-0", 7, 100))
+	w.Set.Replicas, w.Started = 0, true
+	steps, d := w.run(t)
+	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "nothing is lost", "StartMembers")
+}

@@ -1,0 +1,58 @@
+package restore
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// survey has the data of each member read. stopped: that counts only which was read after all members were stopped.
+func (v *View) survey(stopped bool) *roll.Decision {
+	var missing, waiting, done []string
+	complete := true
+	for _, m := range v.Members {
+		if d := v.data(m.Name); d != nil && (!stopped || isTrue(d.Stopped)) {
+			continue
+		}
+		complete = false
+		switch {
+		case !m.hasVolume() || m.Unreadable != "" || !stopped && v.Live[m.Name].Answers:
+			done = append(done, m.Name) // there is nothing to read, or it tells by itself
+		case !m.Reader.Exists:
+			missing = append(missing, m.Name)
+		case m.Reader.Done, v.overdue(m.Reader):
+			done = append(done, m.Name)
+		default:
+			waiting = append(waiting, strings.TrimSuffix(m.Name+": "+m.Reader.Message, ": "))
+		}
+	}
+	switch {
+	case complete:
+		if v.readers() {
+			return act(RemoveWorkers, "", "", "delete the pods that have read the data")
+		}
+		return nil
+	case len(missing) > 0:
+		return act(SurveyData, "", strings.Join(missing, ","), "read the data of %s", strings.Join(missing, ", "))
+	case len(waiting) > 0:
+		return wait(0, v1alpha1.TaskReasonSurveying, "reading the members' data: %s", strings.Join(waiting, "; "))
+	}
+	return act(RecordSurvey, "", fmt.Sprintf("stopped=%t", stopped), "record the state of the data of %s", strings.Join(done, ", "))
+}
+
+// overdue says that nobody waits any longer for a pod that reads data. One that runs has more time: a large database on a slow volume takes minutes.
+func (v *View) overdue(reader Worker) bool {
+	age := v.Now.Sub(reader.Created)
+	return age > readWithin && !reader.Ready || age > 10*readWithin
+}
+
+func (v *View) readers() bool {
+	return slices.ContainsFunc(v.Members, func(m Member) bool { return m.Reader.Exists })
+}
+
+func (m *Member) hasVolume() bool {
+	return len(m.Claims) > 0 && !slices.ContainsFunc(m.Claims, func(c Claim) bool { return c.Volume == "" })
+}
