@@ -72,7 +72,8 @@ var (
 	// assigned is a value after the name of a secret. Group 1 is the value.
 	assigned = pattern(`(?i)` + secretName + `[\w-]*\\?["']?\s*[:=：]\s*((?:bearer |basic )?(?:\\?"(?:[^"\\]|\\.)*"|'[^']*'|[^\s,;}\]]+))`)
 	// given is a secret without a colon or an equals sign after its name: the value of an option, what follows a user, and a token.
-	given = pattern(`(?i)(?:\s|^)--?[\w-]*` + secretName + `[\w-]*\s+([^\s-]\S*)|(?:\s|^)(?:--user|-u)(?:\s+|=)[^\s:]+:([^\s/]\S*)|\b(?:root|admin|user)[:/]([0-9]{5,})|\bbearer\s+([^\s"',;]*[0-9][^\s"',;]*)`)
+	given = pattern(`(?i)(?:\s|^)--?[\w-]*` + secretName + `[\w-]*\s+("[^"]*"|'[^']*'|[^\s-]\S*)|(?:\s|^)(?:--user|-u|user\s+add)(?:\s+|=)[^\s:]+:([^\s/]\S*)` +
+		`|\b(?:echo|printf)\s+([^|;&\n]*[^|;&\s])\s*\|[^|;&\n]*(?:` + secretName + `|user\s+add)|(?:^|[\s"'=])root:([^\s"'@]+)(?:$|[\s"'])|\b(?:root|admin|user)[:/]([0-9]{5,})|\bbearer\s+([^\s"',;]*[0-9][^\s"',;]*)`)
 	// short is the value of an option of one letter, which does not say what it is: a long number, or anything but a path after -p.
 	short = pattern(`(?:^|[\s"'\[,])-(?:[pP](?:["']?[\s,]+|=)("[^"/]+"|'[^'/]+'|[^\s"'/-][^\s"';\]]*)|[a-zA-Z][\s"',=]*([0-9]{4,}[0-9-]*))`)
 	// digits is a word that can be a password of digits, also in groups or after its number in a list. Dates, times and addresses are none.

@@ -123,10 +123,8 @@ func (r *Redactor) fields(field string, from map[string]any) map[string]any {
 			all[name] = r.tree(field, v)
 		case secret:
 			all[r.Field(name)] = r.within(name, v)
-		case field == "labels" || field == "Labels" || field == "matchLabels":
-			all[r.Field(name)] = r.each(v, r.Text)
-		case field == "annotations" && ourAnnotations().MatchString(name):
-			all[r.Field(name)] = r.each(v, r.Text)
+		case field == "labels", field == "Labels", field == "matchLabels", field == "annotations" && ourAnnotations().MatchString(name):
+			all[r.Field(name)] = r.option(name, v)
 		case field == "annotations", field == "data", field == "stringData", field == "binaryData":
 			all[r.Field(name)] = r.remove(v)
 		case field == "env" && name == "name":
@@ -177,13 +175,17 @@ func (r *Redactor) remove(v any) any {
 func (r *Redactor) options(from map[string]any) map[string]any {
 	all := make(map[string]any, len(from))
 	for name, v := range from {
-		if isSecret(name) {
-			all[r.Field(name)] = r.remove(v)
-		} else {
-			all[r.Field(name)] = r.each(v, r.Text)
-		}
+		all[r.Field(name)] = r.option(name, v)
 	}
 	return all
+}
+
+// option returns a value with a free name. The name of a secret removes it, unless it names an object, such as a Secret.
+func (r *Redactor) option(name string, v any) any {
+	if text, _ := v.(string); isSecret(name) && !(strings.HasSuffix(name, "-secret") && r.has(text)) {
+		return r.remove(v)
+	}
+	return r.each(v, r.Text)
 }
 
 // isSecret reports whether something is the name of a secret.
