@@ -62,7 +62,7 @@ mutants:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
   description: the kubelet restarts a member that defragments
-  file: pkg/roll/defragment_rules.go
+  file: pkg/roll/rules_defragment.go
   old: needs > patience
   new: needs > 3*patience
   tests:
@@ -191,7 +191,7 @@ mutants:
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 3
-  description: whoever lags behind may lead
+  description: a member that lags behind may lead
   file: pkg/roll/next.go
   old: 'return m.Wanted && m.healthy() && len(s.otherAlarms(m)) == 0 }'
   new: 'return m.Wanted && m.Listed == Voter && len(s.otherAlarms(m)) == 0 }'
@@ -205,7 +205,7 @@ mutants:
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 3
-  description: whoever is told to lead need not be able to
+  description: the member that is told to lead need not be able to
   file: pkg/roll/move_leader.go
   old: 'o != leader && o.well() && (to'
   new: 'o != leader && (to'

@@ -44,7 +44,7 @@ func (p *Procedure) checkUnused(ctx context.Context, set *appsv1.StatefulSet) er
 		}
 	}
 	if !p.Unattended {
-		return nil // Whoever adopts knows whose pods and claims these are.
+		return nil // The user who adopts knows whose pods and claims these are.
 	}
 	return p.checkNoneOlder(ctx, set, templates)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/archive"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // dataChecker finds out whether etcd can start with the data on the volume, and keeps data aside that it can't use.
@@ -151,7 +152,7 @@ func (d *dataChecker) compare(ctx context.Context, s *situation) error {
 	d.log.Info("Compared the keys", "revision", revision, "alike", alike, "different", others, "voters", voters, "took", time.Since(begun).Round(time.Millisecond).String())
 	s.compared = &comparison{}
 	for _, names := range others {
-		if len(names) > voters/2 {
+		if len(names) >= model.Quorum(voters) {
 			s.compared.against = fmt.Sprintf("the keys up to revision %d differ from those of %s", revision, strings.Join(names, " and "))
 		} else {
 			d.log.Error(nil, "Other members have other keys: find out which are right, see docs/findings/HashesDiffer.md", "members", names, "revision", revision)

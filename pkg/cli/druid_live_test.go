@@ -194,7 +194,7 @@ func (c askedCluster) row(name string) (role string, is health.MemberHealth) {
 	default:
 		role = "Follower"
 	}
-	if !m.serves() || alarmed { // whoever raises an alarm says that its data is in danger
+	if !m.serves() || alarmed { // a member that raises an alarm says that its data is in danger
 		return role, health.MemberUnhealthy
 	}
 	return role, health.MemberHealthy

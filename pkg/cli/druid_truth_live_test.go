@@ -179,7 +179,7 @@ func (c askedCluster) leader(t *testing.T) string {
 	return leader
 }
 
-// quorum counts: the voters of the membership, those of them that serve, and how many are needed. Where nobody has told the
+// quorum counts: the voters of the membership, those of them that serve, and how many are needed. Where no member has reported the
 // membership, it is all members that are wanted.
 func (c askedCluster) quorum(t *testing.T, wanted int) (voters, serving, needed int) {
 	t.Helper()

@@ -78,7 +78,7 @@ func TestNewTask(t *testing.T) {
 	}
 }
 
-// TestLarger: whoever mistypes a size is told that the volumes become smaller.
+// TestLarger: a user who mistypes a size is told that the volumes become smaller.
 func TestLarger(t *testing.T) {
 	c := &model.Cluster{Members: []model.Member{{}, {Claim: model.Known(model.Claim{Name: "data-main-1", Requested: 350 << 20}, model.SourceClaim, time.Time{})}}}
 	for size, want := range map[int64]bool{300 << 20: true, 350 << 20: false, 400 << 20: false} {

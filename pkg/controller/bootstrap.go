@@ -45,7 +45,7 @@ type FoundingReconciler = BootstrapReconciler
 
 // BootstrapReconciler gives the members of a new StatefulSet their bootstrap permits, once, if its annotation
 // v1alpha1.AnnotationBootstrap requests that and nothing says that a cluster of that name exists or existed. It also writes the
-// ID of the new cluster into the bootstrap record, whoever created that.
+// ID of the new cluster into the bootstrap record, also if the plugin created that.
 type BootstrapReconciler struct {
 	cache   client.Reader
 	live    client.Reader

@@ -58,7 +58,7 @@ func ClusterConditions(c model.Cluster, now time.Time) []metav1.Condition {
 	}
 	// Judge has no rows for more than mostMissing missing members.
 	unknown := max(wanted-up-down, 0)
-	quorum := wanted/2 + 1
+	quorum := model.Quorum(wanted)
 	message := fmt.Sprintf("%d of %d desired members are healthy voters, quorum is %d", up, wanted, quorum)
 	if len(not) > 0 {
 		message += "; the others: " + strings.Join(not, ", ")

@@ -21,7 +21,7 @@ var pageSections = []string{"What it means", "How it is detected", "What to do",
 
 var severityWords = []Severity{Critical, Warning, Notice}
 
-// TestEveryCodeHasAPage: whoever is woken by a finding finds out what to do.
+// TestEveryCodeHasAPage: an operator who is woken by a finding finds out what to do.
 func TestEveryCodeHasAPage(t *testing.T) {
 	codes := codesInSource(t)
 	files, err := filepath.Glob(docsDir + "/*.md")

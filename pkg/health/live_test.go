@@ -154,7 +154,7 @@ func TestLive(t *testing.T) {
 			})),
 			verdict: Degraded, reason: PodMissing, quorum: "Held 2/3 2", health: "HHU", leader: "etcd-main-0", codes: "PodMissing MemberNotAsked DruidDisagrees",
 		},
-		"authentication is on, and Status is for root: whoever serves is healthy": {
+		"authentication is on, and Status is for root: a member that serves is healthy": {
 			cluster: asked(1, live(0, func(l *model.Live) {
 				l.Refused, l.Err, l.ListErr, l.List = true, "permission denied", "permission denied", nil
 			})),

@@ -78,8 +78,8 @@ func (j *judge) boundQuorum() {
 			j.unjudged = append(j.unjudged, m.Name)
 		}
 	}
-	q.Needed = q.Voters/2 + 1
-	least := surely/2 + 1
+	q.Needed = model.Quorum(q.Voters)
+	least := model.Quorum(surely)
 	if n := j.sources(); n > 0 {
 		j.quorumWithSources(n, least)
 		return
@@ -118,7 +118,7 @@ func (j *judge) exactQuorum() {
 			j.unjudged = append(j.unjudged, m.Name)
 		}
 	}
-	q.Needed = q.Voters/2 + 1
+	q.Needed = model.Quorum(q.Voters)
 	if n := j.sources(); n > 0 {
 		j.quorumWithSources(n, q.Needed)
 		return

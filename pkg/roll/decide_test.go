@@ -53,7 +53,7 @@ func TestStuckPod(t *testing.T) {
 	}
 }
 
-// TestPlanChangesNothing: whoever has a plan made still has the View that it was made of.
+// TestPlanChangesNothing: the caller of Plan still has the View that it was made of.
 func TestPlanChangesNothing(t *testing.T) {
 	read := func() roll.View {
 		v, err := shape("task rollVolumes renew proved\nmembers 3 wal\nmember main-1 begun claim=dying")

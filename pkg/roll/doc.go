@@ -5,7 +5,7 @@
 // what Decide returns, and the plugin prints what Plan returns. The files:
 //
 //   - rules.go has the safety rules, in the order in which they are asked. Those of one procedure are in rules_upgrade.go,
-//     defragment_rules.go and replace_member.go.
+//     rules_defragment.go and replace_member.go.
 //   - procedure.go chooses the procedure of a task: replace_pods.go, replace_volumes.go, replace_member.go, grow_volumes.go,
 //     upgrade.go, defragment.go, move_leader.go, archive_data.go.
 //   - decide.go has the order of a decision; next.go chooses the next member; prepare.go prepares storage and StatefulSet; stop.go

@@ -34,7 +34,7 @@ func TypeOf(c v1alpha1.TaskConfig) Type {
 }
 
 // Look makes a View of what was observed of a cluster: of its objects and of what its members said just now, of its workload,
-// and of what the task has recorded. What nobody has told is not known in the View, either.
+// and of what the task has recorded. What no source has reported is unknown in the View.
 func Look(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, now time.Time) View {
 	v := View{Now: now, Wanted: c.Wanted.Or(0), Task: lookTask(t), External: External(c)}
 	l := looker{View: &v, cluster: c, workload: w, task: t}

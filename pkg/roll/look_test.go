@@ -372,7 +372,7 @@ func TestLook(t *testing.T) {
 		"hashes are equal":                 {volumes, func(o *observed) { o.t.Status.Evidence = &v1alpha1.TaskEvidence{Hash: "ab"} }, want{"compared": true, "unequal": ""}},
 		"hashes differ":                    {volumes, func(o *observed) { o.t.Status.Evidence = &v1alpha1.TaskEvidence{Difference: "x"} }, want{"compared": true, "unequal": "x"}},
 		"hashes are not compared":          {volumes, func(o *observed) { o.t.Status.Evidence = &v1alpha1.TaskEvidence{} }, want{"compared": false}},
-		"whoever was told to lead, leads":  {v1alpha1.TaskConfig{MoveLeader: &v1alpha1.MoveLeader{}}, func(o *observed) { o.step(roll.TransferLeader); o.t.Status.Steps[0].Object = "main-2" }, want{"to": "main-2"}},
+		"the requested leader leads":       {v1alpha1.TaskConfig{MoveLeader: &v1alpha1.MoveLeader{}}, func(o *observed) { o.step(roll.TransferLeader); o.t.Status.Steps[0].Object = "main-2" }, want{"to": "main-2"}},
 		"nobody was told":                  {v1alpha1.TaskConfig{MoveLeader: &v1alpha1.MoveLeader{}}, func(o *observed) {}, want{"to": ""}},
 		"the transfer of a roll is no aim": {volumes, func(o *observed) { o.step(roll.TransferLeader); o.t.Status.Steps[0].Object = "main-2" }, want{"to": ""}},
 	} {

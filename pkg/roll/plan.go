@@ -188,7 +188,7 @@ func (h hopeful) passes(reason string, m *Member) bool {
 	}
 }
 
-// rejoin makes a member what it is to become.
+// rejoin gives a member its state after the task.
 func (h hopeful) rejoin(m *Member) {
 	h.Now = h.Now.Add(stuckAfter)
 	if !m.Pod.Exists || m.Pod.Terminating {

@@ -9,7 +9,8 @@ import (
 )
 
 // A rule returns nil, or what to do instead: wait, refuse, or another step first. m is the member concerned; nil: the whole cluster.
-// The numbers of the rules are those of the package's documentation. rules_upgrade.go has those about versions of etcd.
+// The numbers of the rules are those of the package's documentation. Those that only one procedure needs are in rules_upgrade.go,
+// rules_defragment.go and replace_member.go.
 type rule func(s *state, m *Member) *Decision
 
 // Preflight: asked whenever no member is past its point of no return, so also between two members. All objections are reported together.
@@ -160,16 +161,6 @@ func noKnownBadVersion(s *state, _ *Member) *Decision {
 	for _, m := range s.Members {
 		if why := KnownBad(m.Version); m.Wanted && why != "" {
 			return refuse(10, v1alpha1.TaskReasonKnownBadVersion, "%s runs etcd %s: %s", m.Name, m.Version, why)
-		}
-	}
-	return nil
-}
-
-// Rule 4: defragmentation writes a copy, which must fit the volume. It is as large as what compaction leaves.
-func roomToDefragment(s *state, _ *Member) *Decision {
-	for i := range s.Members {
-		if m := &s.Members[i]; !s.compacts() && m.Task && m.Record.Phase == v1alpha1.TaskMemberPending && m.worth(s.Task.MinimumFree) && m.Free >= 0 && m.Free < room(m.DBInUse) {
-			return noRoom(m)
 		}
 	}
 	return nil

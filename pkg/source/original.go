@@ -30,7 +30,7 @@ func (c *Server) keep(raw []byte) {
 	}
 	answer, err := generic(raw)
 	if err != nil {
-		return // whoever needs the answer reports that
+		return // the caller that needs the answer reports that
 	}
 	apiVersion, _ := answer["apiVersion"].(string)
 	kind, _ := answer["kind"].(string)

@@ -1,7 +1,6 @@
 package source
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -13,10 +12,11 @@ import (
 // address; numbered ones are in the order of the addresses.
 func (c *cluster) external(addresses []string) {
 	c.External = addresses
+	numbered := slices.Collect(model.PodNames(c.Key.Name, 0, len(addresses)))
 	for i, address := range addresses {
 		name := c.Key.Name + "-" + address
-		if numbered := fmt.Sprintf("%s-%d", c.Key.Name, i); c.byPod[name] == nil && c.byPod[numbered] != nil {
-			name = numbered
+		if c.byPod[name] == nil && c.byPod[numbered[i]] != nil {
+			name = numbered[i]
 		}
 		c.member(name).Address = address
 	}

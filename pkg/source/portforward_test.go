@@ -58,7 +58,7 @@ func goroutines() map[string]string {
 	return found
 }
 
-// noLeak fails unless all goroutines that a test begins in this code end. It is to be called before anything is begun.
+// noLeak fails unless all goroutines that a test begins in this code end. Call it first.
 func noLeak(t *testing.T) {
 	t.Helper()
 	before := goroutines()

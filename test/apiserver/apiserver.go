@@ -163,7 +163,7 @@ func Metric(t testing.TB, text string, parts ...string) float64 {
 var given sync.Map
 
 // FreePort is an address on this machine that nobody listens on. The kernel takes ports from 32768 on for connections, and could take
-// one of those before whoever asked for it listens.
+// one of those before the caller listens.
 func FreePort(t testing.TB) string {
 	t.Helper()
 	for range 100 {

@@ -196,7 +196,7 @@ func transportSecurity(ca, dir string) map[string]any {
 
 const statefulSetComponent = "etcd-statefulset"
 
-// statefulSet is the StatefulSet as it is to be, with this many replicas. All of its spec is set each time, the claim template too.
+// statefulSet is the desired StatefulSet, with this many replicas. All of its spec is set each time, the claim template too.
 func (e *etcd) statefulSet(o Options, set *appsv1.StatefulSet, replicas int32) component {
 	return e.set(set, e.Name, statefulSetComponent, func() {
 		set.Spec = appsv1.StatefulSetSpec{

@@ -293,7 +293,7 @@ func (op *Operator) sync(ctx context.Context, e *etcd) error {
 	return op.syncStatefulSet(ctx, e)
 }
 
-// syncStatefulSet makes the StatefulSet what it is to be. One that has vanished while there are pods is made with as many replicas as
+// syncStatefulSet updates the StatefulSet to the desired one. One that has vanished while there are pods is made with as many replicas as
 // there are members in the Etcd's status, so that it adopts them; the next time it gets as many as are wanted.
 func (op *Operator) syncStatefulSet(ctx context.Context, e *etcd) error {
 	set, replicas, adopt := &appsv1.StatefulSet{}, e.Spec.Replicas, false

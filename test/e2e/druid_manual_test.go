@@ -49,7 +49,7 @@ func TestDruidStandInManual(t *testing.T) {
 		p.WaitReady(t)
 		p.wellSaid(t)
 	})
-	t.Run("what is suspended waits, whoever asks", func(t *testing.T) {
+	t.Run("what is suspended waits, despite requests", func(t *testing.T) {
 		if err := p.patchEtcd(t, `{"metadata":{"annotations":{"druid.gardener.cloud/operation":"reconcile","druid.gardener.cloud/suspend-etcd-spec-reconcile":""}},"spec":{"labels":{"asked":"in-vain"}}}`); err != nil {
 			t.Fatal(err)
 		}

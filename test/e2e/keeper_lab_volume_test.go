@@ -74,7 +74,7 @@ func TestKeeperVolume(t *testing.T) {
 		k.wantSequence(t, victim, begun, "New:VolumeMismatch")
 		k.lab.Exec(t, "cmp", filepath.Join(dir, ".etcdmember", "state.json"), kept)
 
-		// Whoever accepts it has not looked whose data it is.
+		// The user who accepts it has not looked whose data it is.
 		annotate(t, `"`+volume+`"`)
 		k.wantWaiting(t, victim, v1alpha1.ReasonVolumeMismatch, "the data belongs to member ")
 		k.runsNoEtcd(t, victim)

@@ -34,7 +34,7 @@ func (r *rollingCluster) succeeds(t *testing.T, config string, change ...func(*v
 	return task
 }
 
-// wantLeaderLast checks in what order members were worked on, and that whoever led at the beginning had handed that over before.
+// wantLeaderLast checks in what order members were worked on, and that the first leader had handed that over before.
 func wantLeaderLast(t *testing.T, task *v1alpha1.EtcdMemberTask, leader string, names ...roll.Name) {
 	t.Helper()
 	order, moved := steps(task, names...), steps(task, roll.TransferLeader)

@@ -89,7 +89,7 @@ func (b *runbook) stopNode(ts *testscript.TestScript, pods []string) {
 	}
 }
 
-// issue writes a new certificate of etcd's servers to files, as whoever issues certificates does.
+// issue writes a new certificate of etcd's servers to files, as a certificate manager does.
 func (b *runbook) issue(ts *testscript.TestScript, args []string) {
 	if len(args) != 1 {
 		ts.Fatalf("usage: issue DURATION")

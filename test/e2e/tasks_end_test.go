@@ -106,7 +106,7 @@ func testTaskEnds(t *testing.T, s *apiServer) {
 					t.Errorf("stdout (-want +got):\n%s", d)
 				}
 			}
-			// Whoever comes later sees the same.
+			// A later command sees the same.
 			later := s.plugin(t, "rollout", "status", "main", "-n", ns).masked()
 			if later.code != c.code || later.stdout != r.stdout {
 				t.Errorf("rollout status says %+v, and the command said %+v", later, r)

@@ -62,7 +62,7 @@ func testRollout(t *testing.T, s *apiServer) {
 	obey(v1alpha1.DesiredPaused, `{phase: Paused, reason: Paused, message: the task is paused}`)
 	s.plugin(t, "rollout", "pause", "main", "-n", ns, "--timeout=30s").contains(t, 0, printed("paused"))
 
-	// What is under way is shown by whoever shows the cluster.
+	// What is under way is shown by every command that shows the cluster.
 	r := s.plugin(t, "status", "main", "-n", ns)
 	r.contains(t, 0, "\n"+arg+": Paused, 1 of 3 members done, at EvictPod main-1 (Paused)\n")
 	s.plugin(t, "describe", "main-0", "-n", ns).contains(t, 0, "Task:              "+name+": Paused, 1 of 3 members done")

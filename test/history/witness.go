@@ -55,7 +55,7 @@ func (w *Witness) look(now time.Time) {
 // Ran is for how long the machine ran between two times, which are not before the Witness was started. Whatever must happen within
 // a while is judged by that.
 func (w *Witness) Ran(begin, end time.Time) time.Duration {
-	w.look(time.Now()) // Whoever asks may have woken up first.
+	w.look(time.Now()) // The caller may have woken up first.
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	length := end.Sub(begin)

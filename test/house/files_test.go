@@ -12,6 +12,13 @@ import (
 // maxLines is how long a source file may be. Split a longer one by subject; under 400 lines is the aim.
 const maxLines = 600
 
+// TestRulesAreShort: a reviewer reads the safety rules in one sitting.
+func TestRulesAreShort(t *testing.T) {
+	if lines := strings.Count(read(t, "../../pkg/roll/rules.go"), "\n"); lines > 350 {
+		t.Errorf("pkg/roll/rules.go has %d lines, and 350 is the limit", lines)
+	}
+}
+
 // TestFilesAreShort: each source file, tests included, can be read in one sitting. Generated files do not count.
 func TestFilesAreShort(t *testing.T) {
 	generated := regexp.MustCompile(`(?m)^// Code generated .* DO NOT EDIT\.$`)

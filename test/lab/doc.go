@@ -1,6 +1,6 @@
 // Package lab gives tests a real Kubernetes with real etcd in it, on this machine, and faults to do to them.
 //
-// Mocks agree with whoever wrote them. What this project must not get wrong, such as quorum arithmetic under a stale cache, a claim
+// Mocks agree with their author. What this project must not get wrong, such as quorum arithmetic under a stale cache, a claim
 // that is bound while it is being deleted, a port-forward that hangs, a disk that is full, is decided by Kubernetes and
 // etcd themselves, so tests run against these.
 //

@@ -91,7 +91,7 @@ func attach(ctx context.Context) (*Lab, error) {
 }
 
 // start has the lab's own command start it: what runs in the sandbox is that command's executable, which a test's is not.
-// Several packages' tests may do this at once; the command waits for whoever was first.
+// Several packages' tests may do this at once; the command waits for the first.
 func start(ctx context.Context) error {
 	if err := host.Check(); err != nil {
 		return err

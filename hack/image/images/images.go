@@ -76,7 +76,7 @@ func Cache(dir string, s Spec) (Archive, error) {
 	return archive, Write(archive.Path, s)
 }
 
-// Write makes an archive at path, which whoever reads it sees wholly or not at all.
+// Write makes an archive at path, which readers see wholly or not at all.
 func Write(path string, s Spec) error {
 	ref, err := name.NewTag(s.Ref)
 	if err != nil {

@@ -27,7 +27,7 @@ func TestMicroTime(t *testing.T) {
 		}
 	}
 
-	// Without a time there is none, whoever asks.
+	// Without a time there is none, for any caller.
 	var none *MicroTime
 	now := NewMicroTime(time.Date(2026, 12, 17, 8, 34, 40, 123456000, time.UTC))
 	if !none.IsZero() || !none.Equal(nil) || none.Equal(&now) || now.Equal(none) || none.Before(&now) || now.Before(none) {

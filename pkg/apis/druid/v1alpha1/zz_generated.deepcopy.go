@@ -1185,6 +1185,11 @@ func (in *TaskRestore) DeepCopyInto(out *TaskRestore) {
 		*out = new(int32)
 		**out = **in
 	}
+	if in.ScaledToZero != nil {
+		in, out := &in.ScaledToZero, &out.ScaledToZero
+		*out = new(bool)
+		**out = **in
+	}
 	if in.Data != nil {
 		in, out := &in.Data, &out.Data
 		*out = make([]RestoreData, len(*in))

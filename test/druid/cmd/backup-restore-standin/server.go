@@ -125,7 +125,7 @@ func (s *sidecar) handler(ctx context.Context) http.Handler {
 		defer s.mu.Unlock()
 		fmt.Fprint(w, s.state)
 		if s.state == initSuccessful || s.state == initFailed {
-			s.state = initNew // whoever reads that it is over has taken note of it
+			s.state = initNew // a client that reads that it is over has taken note of it
 		}
 	})
 	mux.HandleFunc("GET /config", func(w http.ResponseWriter, _ *http.Request) {

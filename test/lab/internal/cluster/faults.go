@@ -13,7 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/control"
 )
 
-// healTimeout is for undoing a fault: that must not fail because whoever asked for it was in a hurry.
+// healTimeout is for undoing a fault: that must not fail because the caller was in a hurry.
 const healTimeout = 30 * time.Second
 
 // stopGrace is for a component that was told to end. The API server would wait a minute for its watches to end.

@@ -153,7 +153,7 @@ func takeUp(path string, leave int64) error {
 	return nil
 }
 
-// corrupt damages a file on a pod's volume in place, under the feet of whoever has it open.
+// corrupt damages a file on a pod's volume in place, even while it is open.
 func (m *Manager) corrupt(ctx context.Context, f control.Fault) error {
 	if f.Corruption == nil || !filepath.IsLocal(f.Corruption.Path) {
 		return errors.New("a corruption needs the path of a file in the volume")

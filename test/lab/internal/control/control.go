@@ -83,7 +83,7 @@ type Fault struct {
 	Leave int64 `json:"leave,omitempty"`
 	// Corruption says how Corrupt does it.
 	Corruption *Corruption `json:"corruption,omitempty"`
-	// For heals the fault by itself after that time, even if whoever asked for it is gone by then.
+	// For heals the fault by itself after that time, even if the caller is gone by then.
 	For   time.Duration `json:"for,omitempty"`
 	Since time.Time     `json:"since,omitzero"`
 }

@@ -30,7 +30,7 @@ func Serve(socket string, h Handler) error {
 	if err != nil {
 		return fmt.Errorf("opening the control socket: %w", err)
 	}
-	// Whoever may write to it may do to the cluster what root may.
+	// A user who may write to it may do to the cluster what root may.
 	if err := os.Chmod(socket, 0o600); err != nil {
 		return fmt.Errorf("protecting the control socket: %w", err)
 	}
@@ -47,7 +47,7 @@ func Serve(socket string, h Handler) error {
 	mux.HandleFunc("POST /faults", func(w http.ResponseWriter, r *http.Request) {
 		var f Fault
 		if read(w, r, &f) {
-			// What was begun is carried through even if whoever asked for it has gone.
+			// What was begun is carried through even if the caller has gone.
 			f, err := h.Inject(context.WithoutCancel(r.Context()), f)
 			answer(w, f, err)
 		}

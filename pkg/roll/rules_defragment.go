@@ -34,3 +34,13 @@ func livenessProbeWaits(s *state, _ *Member) *Decision {
 	}
 	return nil
 }
+
+// Rule 4: defragmentation writes a copy, which must fit the volume. It is as large as what compaction leaves.
+func roomToDefragment(s *state, _ *Member) *Decision {
+	for i := range s.Members {
+		if m := &s.Members[i]; !s.compacts() && m.Task && m.Record.Phase == v1alpha1.TaskMemberPending && m.worth(s.Task.MinimumFree) && m.Free >= 0 && m.Free < room(m.DBInUse) {
+			return noRoom(m)
+		}
+	}
+	return nil
+}
