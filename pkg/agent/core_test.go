@@ -445,3 +445,27 @@ func TestForeignDefinition(t *testing.T) {
 	c.see(o, now)
 	wantPlan(t, c, now, "clusterID")
 }
+
+// TestRaftIndexIsHeldBack: the commit index can be ahead of the disk, so only one that a read has confirmed is published.
+func TestRaftIndexIsHeldBack(t *testing.T) {
+	for name, tc := range map[string]struct {
+		look func(*observation)
+		want int64
+	}{
+		"the read succeeds":           {func(*observation) {}, 99},
+		"the read fails":              {func(o *observation) { o.readErr = errRead }, 11},
+		"another member's read fails": {func(o *observation) { o.readErr, o.status.MemberID = errRead, 0xa2 }, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c, o := publishing(t, stageFollower)
+			now := t0.Add(2 * time.Second)
+			look := with(answers(now, stageFollower), tc.look)
+			look.status.RaftTerm, look.status.RaftIndex, look.status.RaftAppliedIndex = 4, 99, 98
+			c.observe(look)
+			want := v1alpha1.RaftStatus{Term: 4, Index: tc.want, AppliedIndex: 98}
+			if got := apply(t, c, o, now).Status.Raft; got == nil || *got != want {
+				t.Errorf("raft is %+v: want %+v", got, want)
+			}
+		})
+	}
+}

@@ -1,6 +1,8 @@
 package controller
 
 import (
+	"context"
+	"encoding/json"
 	"fmt"
 	"testing"
 	"time"
@@ -11,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
@@ -226,6 +229,60 @@ func TestObserverOfNobody(t *testing.T) {
 		}
 		if writes.writer.n == 0 {
 			t.Errorf("%s: it is True/Serving for ever: the observer writes no more, and the reconciler of publishers looks at agents alone", name)
+		}
+	}
+}
+
+// keepsStatus is a client that applies a status to one EtcdMember.
+type keepsStatus struct {
+	client.Client
+	member *v1alpha1.EtcdMember
+}
+
+func (c keepsStatus) Status() client.SubResourceWriter { return statusKeeper{member: c.member} }
+
+type statusKeeper struct {
+	client.SubResourceWriter
+	member *v1alpha1.EtcdMember
+}
+
+func (k statusKeeper) Apply(_ context.Context, applied runtime.ApplyConfiguration, _ ...client.SubResourceApplyOption) error {
+	raw, err := json.Marshal(applied)
+	if err != nil {
+		return err
+	}
+	k.member.Status = v1alpha1.EtcdMemberStatus{}
+	return json.Unmarshal(raw, k.member)
+}
+
+// TestObserverHoldsRaftIndexBack: the commit index can be ahead of the disk, so it is published only once the next sample's read has succeeded.
+func TestObserverHoldsRaftIndexBack(t *testing.T) {
+	m := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main-0"}}
+	r := &ObserverReconciler{Heartbeats: &Heartbeats{}, client: keepsStatus{member: m}, samples: map[types.NamespacedName]memberSample{}}
+	r.Heartbeats.init()
+	for _, c := range []struct {
+		name, id        string
+		serves          bool
+		committed, want int64
+	}{
+		{"the first sample", "a", true, 10, 0},
+		{"the read confirms the sample before", "a", true, 20, 10},
+		{"the read fails", "a", false, 30, 10},
+		{"it fails again, which is published", "a", false, 40, 10},
+		{"it succeeds again", "a", true, 50, 40},
+		{"another member", "b", true, 60, 0},
+	} {
+		now := time.Now()
+		f := &model.Member{
+			Live: model.Known(model.Live{Serves: c.serves, Leader: "a"}, model.SourceLive, now),
+			ID:   model.Known(c.id, model.SourceLive, now), RaftIndex: model.Known(c.committed, model.SourceLive, now),
+		}
+		m.Status.PublishedAt = nil // A new index alone is not worth a write.
+		if err := r.publish(t.Context(), m, f); err != nil {
+			t.Fatal(err)
+		}
+		if got := m.Status.Raft; got == nil || got.Index != c.want {
+			t.Errorf("%s: raft is %+v, want index %d", c.name, got, c.want)
 		}
 	}
 }
