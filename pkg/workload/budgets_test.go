@@ -1,12 +1,15 @@
 package workload
 
 import (
+	"net/http"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -56,5 +59,40 @@ func TestOfSet(t *testing.T) {
 		if got := ofSet(p, set, selector); got != c.want {
 			t.Errorf("%s: %v", name, got)
 		}
+	}
+}
+
+// TestBudgetWithJob: the pod of a compaction Job loosens the cluster's budget only until it has finished.
+func TestBudgetWithJob(t *testing.T) {
+	set := &aManifest(t, anEtcdSet).set
+	for name, c := range map[string]struct {
+		label    string
+		phase    corev1.PodPhase
+		expected int32
+		want     model.Budget
+	}{
+		"pending":      {"etcd", corev1.PodPending, 4, model.Budget{Spare: 2, Other: "compact"}},
+		"running":      {"etcd", corev1.PodRunning, 4, model.Budget{Spare: 2, Other: "compact"}},
+		"succeeded":    {"etcd", corev1.PodSucceeded, 4, model.Budget{Spare: 1}},
+		"failed":       {"etcd", corev1.PodFailed, 4, model.Budget{Spare: 1}},
+		"not selected": {"web", corev1.PodRunning, 3, model.Budget{Spare: 1}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			clients := answering(t, func(*http.Request) any {
+				return policyv1.PodDisruptionBudgetList{Items: []policyv1.PodDisruptionBudget{{
+					Spec:   policyv1.PodDisruptionBudgetSpec{Selector: set.Spec.Selector, MinAvailable: new(intstr.FromInt32(2))},
+					Status: policyv1.PodDisruptionBudgetStatus{ExpectedPods: c.expected},
+				}}}
+			})
+			job := []metav1.OwnerReference{{Kind: "Job", Name: "main-compactor", Controller: new(true)}}
+			pods := model.Known([]corev1.Pod{
+				{ObjectMeta: metav1.ObjectMeta{Name: "compact", Labels: map[string]string{"app": c.label}, OwnerReferences: job}, Status: corev1.PodStatus{Phase: c.phase}},
+				{ObjectMeta: metav1.ObjectMeta{Name: "main-1", Labels: set.Spec.Template.Labels}, Status: corev1.PodStatus{Phase: corev1.PodRunning}},
+			}, model.SourceWorkload, metav1.Now().Time)
+			got, err := clients.readBudgets(t.Context(), &model.Cluster{Key: model.Key{Namespace: "ns"}}, set, pods)
+			if err != nil || len(got.Value) != 1 || got.Value[0] != c.want {
+				t.Errorf("%+v, %v; want %+v", got.Value, err, c.want)
+			}
+		})
 	}
 }

@@ -1,6 +1,8 @@
 package workload
 
 import (
+	"encoding/json"
+	"net/http"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -8,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // TestChangedByTask: druid is asked to reconcile what the task has changed, and nobody else's change.
@@ -31,5 +34,47 @@ func TestChangedByTask(t *testing.T) {
 		if got := changedByTask(etcd, task); got != c.want {
 			t.Errorf("%s: %v", name, got)
 		}
+	}
+}
+
+// TestReleaseAsksToReconcile: druid does not reconcile the task's size by itself. The write that releases it asks for that, so that no crash comes between.
+func TestReleaseAsksToReconcile(t *testing.T) {
+	for name, c := range map[string]struct {
+		generation int64
+		ours       string
+		want       any
+	}{
+		"the task's size":                {5, v1alpha1.AnnotationDruidSuspend, "reconcile"},
+		"nothing has changed":            {4, v1alpha1.AnnotationDruidSuspend, nil},
+		"somebody else has suspended it": {5, v1alpha1.AnnotationDruidUnprotected, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			task := rollVolumes(v1alpha1.RollVolumes{Size: quantity("20Gi")})
+			etcd := parse(t, `{apiVersion: druid.gardener.cloud/v1alpha1, kind: Etcd, metadata: {name: main, namespace: ns}, spec: {storageCapacity: 20Gi}, status: {observedGeneration: 4}}`)
+			etcd.SetGeneration(c.generation)
+			etcd.SetAnnotations(map[string]string{
+				v1alpha1.AnnotationDruidSuspend: "true", v1alpha1.AnnotationDruidUnprotected: "true",
+				v1alpha1.AnnotationSuspendedBy: string(task.UID), v1alpha1.AnnotationSuspendedWith: c.ours,
+			})
+			var patch struct {
+				Metadata struct{ Annotations map[string]any }
+			}
+			clients := answering(t, func(r *http.Request) any {
+				if r.Method == http.MethodPatch {
+					patch.Metadata.Annotations = nil
+					if err := json.NewDecoder(r.Body).Decode(&patch); err != nil {
+						t.Error(err)
+					}
+				}
+				return etcd.Object
+			})
+			if err := clients.Release(t.Context(), &model.Cluster{Key: model.Key{Namespace: "ns", Kind: model.KindEtcd, Name: "main"}}, nil, task); err != nil {
+				t.Fatal(err)
+			}
+			got := patch.Metadata.Annotations
+			if _, released := got[c.ours]; !released || got["druid.gardener.cloud/operation"] != c.want {
+				t.Errorf("it writes %v, want operation %v", got, c.want)
+			}
+		})
 	}
 }
