@@ -5,7 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/yaml"
 )
 
@@ -79,5 +81,22 @@ func TestNamespaceOfOthers(t *testing.T) {
 	}
 	if _, err := Objects("nonsense", Options{}); err == nil {
 		t.Error("an unknown part is no error")
+	}
+}
+
+// TestAdminMayNameEtcdAsOwner: adopt of an Etcd needs this right where the API server enforces owner permissions, as OpenShift does.
+func TestAdminMayNameEtcdAsOwner(t *testing.T) {
+	var role rbacv1.ClusterRole
+	for _, obj := range all(t, Options{Namespace: "ops", ControllerImage: "r.example/c:v1", AgentImage: "r.example/a:v1"}) {
+		if obj.GetKind() == "ClusterRole" && obj.GetName() == "etcdmember-admin" {
+			if err := runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, &role); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	if !slices.ContainsFunc(role.Rules, func(r rbacv1.PolicyRule) bool {
+		return slices.Contains(r.APIGroups, "druid.gardener.cloud") && slices.Contains(r.Resources, "etcds/finalizers") && slices.Contains(r.Verbs, "update")
+	}) {
+		t.Errorf("etcdmember-admin may not update etcds/finalizers: %v", role.Rules)
 	}
 }
