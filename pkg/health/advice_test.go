@@ -25,6 +25,7 @@ func TestAdviceDoesNoHarm(t *testing.T) {
 	noLease := at(1, func(m *model.Member) {
 		m.Lease, m.LeaseRole, m.NoLease = model.Fact[time.Time]{}, model.Fact[string]{}, true
 	})
+	older := at(1, func(m *model.Member) { m.Version.Value = "3.6.16" })
 	const reconcile = "operation=reconcile"
 	for name, c := range map[string]struct {
 		cluster model.Cluster
@@ -37,6 +38,10 @@ func TestAdviceDoesNoHarm(t *testing.T) {
 		"a pod has ended, and there is no set to make it anew":  {druid(3, gone, pod(2, func(p *model.Pod) { p.Phase = "Failed" })), PodNotRunning, "kubectl delete", "delete no pod"},
 		"a Lease is missing, and a change waits":                {druid(3, noLease, etcd(func(e *model.Etcd) { e.Generation = 9 })), LeaseMissing, "annotate", "no change of the Etcd is pending"},
 		"a change waits, and a member is down":                  {druid(3, pod(2, unready(time.Hour)), etcd(func(e *model.Etcd) { e.Generation = 9 })), SpecNotReconciled, "annotate", "when all members are healthy"},
+		"a change waits, and druid takes a snapshot first":      {druid(3, etcd(func(e *model.Etcd) { e.Generation = 9 })), SpecNotReconciled, "snapshot", reconcile},
+		"a change waits, and druid skips the snapshot":          {druid(3, etcd(func(e *model.Etcd) { e.Generation, e.SkipsSnapshot = 9, true })), SpecNotReconciled, "when all members", "take a full snapshot first, since druid takes none (annotation druid.gardener.cloud/skip-spec-update-snapshot); then reconcile"},
+		"versions are mixed, so there is a way back":            {cluster(3, older), VersionsMixed, "druid", "go back to the old version while one member still runs it"},
+		"versions are mixed while druid upgrades etcd":          {asked(3, older), VersionsMixed, "go back", "wait some minutes: a newer druid upgrades etcd by itself"},
 		"one holds this, and one holds that":                    {asked(2, hash(0, 7, 100, 50), hash(1, 8, 100, 50)), HashesDiffer, "the majority's", "no majority"},
 		"two hold this, and one holds that":                     {asked(3, hash(0, 7, 100, 50), hash(1, 8, 100, 50), hash(2, 7, 100, 50)), HashesDiffer, "no majority", "the majority's"},
 		"the set is missing, and a Lease with it":               {druid(3, gone, short, noLease), LeaseMissing, "annotate", "do not reconcile"},
