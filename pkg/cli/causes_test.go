@@ -45,7 +45,7 @@ func TestCauses(t *testing.T) {
 			[]string{"CRITICAL RolloutFails: the rollout is about to replace payments-etcd-1, and quorum is then lost", "3.6.4-hardened", "flag provided but not defined: -enable-v2", `"partition":2`, "kubectl rollout undo"},
 			[]string{"restart nothing else until all have revision", "0 of 3"}},
 		{"sidecar", "sts/logistics-etcd", plain, 1,
-			[]string{"3 of 3 voters ready", "CRITICAL ContainerNotReady", "container backup has not been ready for 22m", "exit code 1: fatal: upload s3://logistics-etcd-backup: AccessDenied", "do not restart etcd"},
+			[]string{"3 of 3 voters ready", "CRITICAL ContainerNotReady: clients are cut off", "container backup has not been ready for 22m", "exit code 1: fatal: upload s3://logistics-etcd-backup: AccessDenied", "do not restart etcd"},
 			[]string{"quorum is lost", "quorum may be lost"}},
 		{"sidecar-image", "etcd/main", "2026-12-21T15:23:21Z", 1,
 			[]string{"container backup-restore, which prepares etcd's start, can't start, since its image registry.example/etcdbrctl:v0.44.0 can't be used", "kubectl describe pod main-0 "},

@@ -157,6 +157,7 @@ func (j *judge) claimTrouble(m model.Member) string {
 
 // containersReady reports containers that make pods unready although etcd serves: most Services then send them no clients.
 func (j *judge) containersReady() {
+	const unless = " (unless their Service publishes unready pods)" // Services are not read.
 	names, example := map[string][]string{}, map[string]MemberReport{}
 	ready := 0
 	for _, m := range j.report.Members {
@@ -181,9 +182,9 @@ func (j *judge) containersReady() {
 		message := fmt.Sprintf("container %s has not been ready%s in %s: %s", name, j.lasted(m.PodState.Value.ReadySince), strings.Join(names[name], ", "), state)
 		advice := "do not restart etcd, and read that container's log: kubectl logs " + m.Pod + " -c " + name + option + j.inNamespace()
 		if ready == 0 {
-			j.find(ContainerNotReady, Critical, "", "clients reach etcd only through a Service that publishes unready pods, although etcd "+works+": "+message, advice)
+			j.find(ContainerNotReady, Critical, "", "clients are cut off although etcd "+works+", since no pod is ready"+unless+": "+message, advice)
 		} else {
-			j.find(ContainerNotReady, Warning, "", "some pods get clients only through a Service that publishes unready pods, although etcd "+works+": "+message, advice)
+			j.find(ContainerNotReady, Warning, "", "clients are cut off from some members although etcd "+works+unless+": "+message, advice)
 		}
 		j.brief("container " + name + " keeps pods unready: " + strings.Join(names[name], ", "))
 	}
