@@ -63,7 +63,7 @@ func (j *judge) youngClaims() {
 		j.find(ClaimYoung, Warning, "", message+": a quorum started without data at the same time, and only "+kept+" can have kept it", "compare the data with what clients expect: writes that "+kept+" had not received are lost")
 		j.brief("a quorum started without data " + age(j.Now, last) + " ago")
 	case copied || len(old) > 0 || len(young) < wanted:
-		j.find(ClaimYoung, Notice, "", message+": it started without data, which it gets from the others", "check with --live that it has caught up")
+		j.copiedData(young, message)
 	case backups && !b.Full.Time.IsZero():
 		j.find(ClaimYoung, Warning, "", message+": it started without data. If it has restored the last backup, later writes are lost", "compare its data with what clients expect, and look for the old volume: "+j.releasedVolumes())
 		j.brief("started without its data " + age(j.Now, last) + " ago")
@@ -80,6 +80,21 @@ func (j *judge) youngClaims() {
 		j.find(ClaimYoung, Critical, "", message+": it started without data, and "+backup+": what it held before is gone", "stop what writes to it, delete nothing, and look for the old volume: "+j.releasedVolumes())
 		j.brief("started without its data " + age(j.Now, last) + " ago (" + backup + ")")
 	}
+}
+
+// copiedData reports members that get their data from the others. Only a linearizable read shows that one has caught up; pod and Lease do not.
+// The message says so, since the advice is left out for files.
+func (j *judge) copiedData(young []string, message string) {
+	unverified := slices.ContainsFunc(j.report.Members, func(m MemberReport) bool {
+		published := m.Basis == model.SourceAgent || m.Basis == model.SourceObserver
+		read := m.Basis == model.SourceLive || published && m.Published.Value.After(m.Claim.Value.Created)
+		return slices.Contains(young, m.Name) && (!read || m.Health != MemberHealthy)
+	})
+	if unverified {
+		j.find(ClaimYoung, Notice, "", message+": it started without data, and whether it has caught up with the others is not verified", "check with --live that it has caught up")
+		return
+	}
+	j.find(ClaimYoung, Notice, "", message+": it started without data, and has caught up with the others", "")
 }
 
 // oneByOne reports whether claims were replaced one after the other, as a roll of volumes does: each member could then copy the data. Claims

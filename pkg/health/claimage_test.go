@@ -65,3 +65,34 @@ func TestClaimsRestored(t *testing.T) {
 		t.Errorf("findings %v", r.Findings)
 	}
 }
+
+// TestCaughtUp: that a member with a new claim has caught up is verified only by a read from it.
+func TestCaughtUp(t *testing.T) {
+	renewed := func(c *model.Cluster) {
+		c.Members[0].Claim = by(model.SourceClaim, model.Claim{Phase: "Bound", Created: now.Add(-190 * 24 * time.Hour)})
+		c.Members[1].Claim = by(model.SourceClaim, model.Claim{Phase: "Bound", Created: now.Add(-time.Hour)})
+	}
+	const verified, unverified, ask = "and has caught up with the others", "is not verified", "check with --live that it has caught up"
+	for name, tc := range map[string]struct {
+		cluster         model.Cluster
+		offline         bool
+		message, advice string
+	}{
+		"pod and Lease":             {druid(3, renewed), false, unverified, ask},
+		"pod and Lease in files":    {druid(3, renewed), true, unverified, ""},
+		"it answers a read":         {asked(3, renewed), false, verified, ""},
+		"its agent's read works":    {cluster(3, renewed), false, verified, ""},
+		"its agent's read fails":    {cluster(3, renewed, at(1, notServing("ReadFailed"))), false, unverified, ask},
+		"a read of the old volume":  {cluster(3, renewed, claim(1, func(c *model.Claim) { c.Created = now })), false, unverified, ask},
+		"a read of another cluster": {asked(3, renewed, at(1, func(m *model.Member) { m.ClusterID.Value = "c2" })), false, unverified, ask},
+		"its agent is gone":         {cluster(3, renewed, at(1, publisherGone)), false, unverified, ask},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := Judge(tc.cluster, Options{Now: now, Offline: tc.offline})
+			i := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.Code == ClaimYoung })
+			if i < 0 || !strings.HasSuffix(r.Findings[i].Message, tc.message) || r.Findings[i].Advice != tc.advice {
+				t.Errorf("findings %v", r.Findings)
+			}
+		})
+	}
+}
