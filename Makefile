@@ -157,7 +157,8 @@ runbooks: ## Follow every page of docs/runbooks on the lab, with the commands th
 .PHONY: bench
 bench: build ## Measure the budgets against their rivals, in one run; brings up the lab
 	@$(LAB) up
-	ETCDMEMBER_LAB=1 go test -run '^$$' -bench . -benchtime 10x -timeout 60m ./test/bench/...
+	ETCDMEMBER_LAB=1 go test -run '^$$' -bench 'Version|Status' -benchtime 10x -timeout 60m ./test/bench/...
+	ETCDMEMBER_LAB=1 go test -run '^$$' -bench 'ControllerIdle|Restore' -benchtime 1x -timeout 60m ./test/bench/...
 
 # The duration of each fuzz target.
 FUZZTIME ?= 30s

@@ -24,7 +24,7 @@ import (
 const placeWithin = 10 * time.Second
 
 // placeAgain is how long it waits for other controllers between two changes.
-const placeAgain = 200 * time.Millisecond
+const placeAgain = 50 * time.Millisecond
 
 // RetainRestored retains the volumes with the new data. Their claims belong to the task, and are deleted with it.
 func (c *Clients) RetainRestored(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {

@@ -2041,6 +2041,7 @@ spec:
                       message:
                         description: message explains it.
                         maxLength: 4096
+                        minLength: 1
                         type: string
                       reason:
                         description: reason is the one that the task ends with.
@@ -2050,7 +2051,7 @@ spec:
                       rule:
                         description: rule is the number of the safety rule.
                         format: int32
-                        minimum: 0
+                        minimum: 1
                         type: integer
                     required:
                     - reason

@@ -59,11 +59,12 @@ type RestoreRefusal struct {
 	Reason string `json:"reason,omitempty"`
 	// message explains it.
 	// +optional
+	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	Message string `json:"message,omitempty"`
 	// rule is the number of the safety rule.
 	// +optional
-	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Minimum=1
 	Rule int32 `json:"rule,omitempty"`
 }
 
