@@ -3,6 +3,7 @@ package report
 import (
 	"encoding/json"
 	"errors"
+	"os"
 	"reflect"
 	"regexp"
 	"strings"
@@ -60,6 +61,21 @@ func TestText(t *testing.T) {
 	} {
 		if got := plain(r.Text(from)); got != want {
 			t.Errorf("%q became %q, want %q", from, got, want)
+		}
+	}
+}
+
+// TestOwnReasonsStay: a timeline in a report says why each thing has happened.
+func TestOwnReasonsStay(t *testing.T) {
+	for _, file := range []string{"etcdmember_state.go", "task_reasons.go"} {
+		text, err := os.ReadFile("../../pkg/apis/druid/v1alpha1/" + file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, reason := range regexp.MustCompile(`= "([A-Za-z]+)"`).FindAllStringSubmatch(string(text), -1) {
+			if NewRedactor().Text(reason[1]) != reason[1] {
+				t.Errorf("%s is removed: add its words to words.txt", reason[1])
+			}
 		}
 	}
 }

@@ -99,6 +99,7 @@ func (o *readOptions) mayMean(name string, cluster, member bool) {
 // says so.
 func (o *readOptions) missing() error {
 	var names []string
+	onlyEtcds := true
 	for _, a := range o.clusters {
 		if slices.ContainsFunc(o.found, a.matches) {
 			continue
@@ -110,11 +111,15 @@ func (o *readOptions) missing() error {
 			return fmt.Errorf("can't check whether etcd cluster %s exists%s: %w%s", model.Key{Kind: a.kind, Name: a.name}.Argument(), o.where(), err, hint(err))
 		}
 		names = append(names, model.Key{Kind: a.kind, Name: a.name}.Argument())
+		onlyEtcds = onlyEtcds && a.kind == model.KindEtcd
 	}
 	if len(names) == 0 {
 		return nil
 	}
 	what := "no etcd cluster " + strings.Join(names, ", ") + o.where()
+	if onlyEtcds {
+		return fmt.Errorf("%s: no Etcd of etcd-druid has that name; leave out etcd/ to find a StatefulSet, too", what)
+	}
 	if len(o.Files) > 0 {
 		return fmt.Errorf("%s: no Etcd, EtcdMember or StatefulSet has that name", what)
 	}

@@ -43,7 +43,7 @@ func (j *judge) youngClaims() {
 		old, oldServes = append(old, m.Name), oldServes || m.ready()
 	}
 	for _, task := range sortedKeys(restored) {
-		j.find(ClaimYoung, Notice, "", "EtcdMemberTask "+task+" has restored the data of "+strings.Join(restored[task], ", "), "compare it with what clients expect; the volumes from before are kept: "+j.releasedVolumes())
+		j.find(ClaimYoung, Notice, "", "EtcdMemberTask "+task+" has restored the data of "+strings.Join(restored[task], ", "), "compare it with what clients expect; the volumes from before are kept: kubectl etcdmember archive list "+j.report.Key.Argument()+j.inNamespace())
 	}
 	if len(young) == 0 {
 		return
