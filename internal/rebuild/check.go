@@ -2,6 +2,7 @@ package rebuild
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"os"
@@ -10,7 +11,6 @@ import (
 	"syscall"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
@@ -47,8 +47,8 @@ func (p Programs) check(ctx context.Context, minor string) error {
 	return ctx.Err()
 }
 
-// checkSnapshot fails if a snapshot file is damaged, or if its data does not fit.
-func (p *Pod) checkSnapshot(file string) error {
+// removeChecksum verifies a snapshot, and makes a database of it.
+func removeChecksum(file string) error {
 	f, err := os.Open(file)
 	if err != nil {
 		return fmt.Errorf("reading the snapshot: %w", err)
@@ -61,31 +61,20 @@ func (p *Pod) checkSnapshot(file string) error {
 	if err := etcd.VerifySnapshot(f); err != nil {
 		return fmt.Errorf("%w: %w", ErrFinal, err)
 	}
-	return p.room(restore.Room(0) + info.Size())
+	return os.Truncate(file, info.Size()-sha256.Size)
 }
 
-// checkRoom fails if a member's data can't be restored on the new volume.
-func (p *Pod) checkRoom(from datadir.Paths) error {
-	size, err := sizeOf(from)
-	if err != nil {
-		return err
+// checkRoom fails unless copies of the files, and a log, fit on the new volume.
+func (p *Pod) checkRoom(files ...string) error {
+	var size int64
+	for _, file := range files {
+		info, err := os.Stat(file)
+		if err != nil {
+			return fmt.Errorf("reading the size of the data: %w", err)
+		}
+		size += info.Size()
 	}
 	return p.room(restore.Room(size))
-}
-
-// sizeOf is the size of a member's files in bytes.
-func sizeOf(p datadir.Paths) (size int64, err error) {
-	for _, pattern := range []string{"snap/db", "snap/*.snap.db"} {
-		files, _ := filepath.Glob(filepath.Join(p.Data, "member", pattern))
-		for _, file := range files {
-			info, err := os.Stat(file)
-			if err != nil {
-				return 0, fmt.Errorf("reading the size of the data: %w", err)
-			}
-			size += info.Size()
-		}
-	}
-	return size, nil
 }
 
 // room fails if the new volume has too little space.

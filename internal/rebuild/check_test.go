@@ -52,12 +52,12 @@ func TestTruncatedSnapshot(t *testing.T) {
 	data := make([]byte, 8192)
 	sum := sha256.Sum256(data)
 	data = append(data, sum[:]...)
-	p, file := &Pod{New: t.TempDir()}, filepath.Join(t.TempDir(), "snapshot.db")
+	file := filepath.Join(t.TempDir(), "snapshot.db")
 	for size, want := range map[int]error{len(data): nil, len(data) - 1: ErrFinal, 4096: ErrFinal, 0: ErrFinal} {
 		if err := os.WriteFile(file, data[:size], 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if err := p.checkSnapshot(file); !errors.Is(err, want) {
+		if err := removeChecksum(file); !errors.Is(err, want) {
 			t.Errorf("%d bytes: %v", size, err)
 		}
 	}

@@ -76,28 +76,47 @@ func revisionOf(file string) (last int64, err error) {
 	return last, nil
 }
 
-// createEmpty creates a database that has only the buckets that etcdutl writes to.
-func createEmpty(file string) error {
-	return update(file, func(tx *bbolt.Tx) error {
-		for _, name := range []string{"key", "meta", "cluster", "members", "members_removed"} {
-			if _, err := tx.CreateBucketIfNotExists([]byte(name)); err != nil {
-				return err
-			}
-		}
-		return nil
+// copyOutline copies all that etcdutl reads or changes: the last revision of the keys, which is added, and all other buckets, which are replaced.
+func copyOutline(from, to string) error {
+	err := view(from, func(in *bbolt.Tx) error {
+		return update(to, func(out *bbolt.Tx) error {
+			return in.ForEach(func(name []byte, source *bbolt.Bucket) error {
+				keys := string(name) == "key"
+				if !keys && out.Bucket(name) != nil {
+					if err := out.DeleteBucket(name); err != nil {
+						return err
+					}
+				}
+				bucket, err := out.CreateBucketIfNotExists(name)
+				if err != nil {
+					return err
+				}
+				if !keys {
+					return source.ForEach(bucket.Put)
+				}
+				if revision, value := source.Cursor().Last(); revision != nil {
+					return bucket.Put(revision, value)
+				}
+				return nil
+			})
+		})
 	})
+	if err != nil {
+		return fmt.Errorf("copying membership and revision from %s to %s: %w", from, to, err)
+	}
+	return nil
 }
 
 // disarmOthers deletes the alarms CORRUPT of all members but the one whose data this is. etcdutl keeps them, and the new cluster would refuse writes
 // because of data that it does not have.
 func disarmOthers(file string, own etcd.ID) error {
 	bucket := []byte("alarm")
-	var others [][]byte
-	err := view(file, func(tx *bbolt.Tx) error {
+	err := update(file, func(tx *bbolt.Tx) error {
 		if tx.Bucket(bucket) == nil {
 			return nil
 		}
-		return tx.Bucket(bucket).ForEach(func(key, _ []byte) error {
+		var others [][]byte
+		err := tx.Bucket(bucket).ForEach(func(key, _ []byte) error {
 			var a pb.AlarmMember
 			if err := proto.Unmarshal(key, &a); err != nil {
 				return err
@@ -108,15 +127,11 @@ func disarmOthers(file string, own etcd.ID) error {
 			}
 			return nil
 		})
+		for _, key := range others {
+			err = errors.Join(err, tx.Bucket(bucket).Delete(key))
+		}
+		return err
 	})
-	if err == nil && len(others) > 0 {
-		err = update(file, func(tx *bbolt.Tx) (err error) {
-			for _, key := range others {
-				err = errors.Join(err, tx.Bucket(bucket).Delete(key))
-			}
-			return err
-		})
-	}
 	if err != nil {
 		return fmt.Errorf("deleting the alarms of former members: %w", err)
 	}

@@ -106,7 +106,11 @@ func (p *Pod) once(ctx context.Context, build func(work string) error) (made res
 			return made, "", err
 		}
 	}
-	s, err := datadir.Full(ctx, to)
+	check := datadir.Sanity // every page of a member's data was checked before it was copied
+	if p.Job.Upload || p.Job.Snapshot {
+		check = datadir.Full
+	}
+	s, err := check(ctx, to)
 	if err != nil {
 		return made, "", fmt.Errorf("checking the restored data: %w", err)
 	}
@@ -124,7 +128,7 @@ func (p *Pod) database(ctx context.Context, work string) (Database, error) {
 	if p.Job.Upload || p.Job.Snapshot {
 		file, err := p.snapshot(ctx, work)
 		if err == nil {
-			err = p.checkSnapshot(file)
+			err = removeChecksum(file)
 		}
 		return Database{File: file}, err
 	}
@@ -136,27 +140,34 @@ func (p *Pod) database(ctx context.Context, work string) (Database, error) {
 		}
 		from = pathsOf(p.Old, found.Layout)
 	}
-	if err := p.checkRoom(from); err != nil {
+	received, _ := filepath.Glob(filepath.Join(from.Data, "member", "snap", "*.snap.db"))
+	if err := p.checkRoom(append(received, databaseIn(from.Data))...); err != nil {
 		return Database{}, err
 	}
 	return Replay(ctx, Source{Paths: from, Etcd: p.Programs.Etcd, Work: work})
 }
 
-// snapshot finds the snapshot file, or receives it.
+// snapshot copies the snapshot file to the work directory, or receives it there.
 func (p *Pod) snapshot(ctx context.Context, work string) (string, error) {
+	file := filepath.Join(work, "snapshot.db")
 	if p.Job.Snapshot {
-		file, err := snapshots.Find(filepath.Join(p.Old, restore.ArchiveDir, filepath.Join("/", p.Job.Path)), p.Job.Cluster)
+		kept, err := snapshots.Find(filepath.Join(p.Old, restore.ArchiveDir, filepath.Join("/", p.Job.Path)), p.Job.Cluster)
 		if err != nil {
 			return "", fmt.Errorf("%w: %w", ErrFinal, err)
 		}
-		return file, nil
+		if err := p.checkRoom(kept); err != nil {
+			return "", err
+		}
+		return file, copyFile(ctx, kept, file)
 	}
 	listener, err := net.Listen("tcp", transfer.UploadAddress)
 	if err != nil {
 		return "", fmt.Errorf("listening for the snapshot file: %w", err)
 	}
-	file := filepath.Join(work, "snapshot.db")
-	return file, transfer.Receive(ctx, listener, file)
+	if err := transfer.Receive(ctx, listener, file); err != nil {
+		return "", err
+	}
+	return file, p.checkRoom()
 }
 
 // target is the pod's member. Peer URLs that the job does not have follow from the membership in the database.

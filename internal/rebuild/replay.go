@@ -36,24 +36,25 @@ type Source struct {
 	Work string
 }
 
-// Replay returns a database with every write that the source's log holds: its own if that lacks none, or else one in the work directory.
+// Replay makes a database in the work directory with every write that the source's log holds.
 func Replay(ctx context.Context, s Source) (Database, error) {
 	found, err := datadir.Sanity(ctx, s.Paths)
 	if err != nil {
 		return Database{}, fmt.Errorf("reading the data to restore: %w", err)
 	}
+	if err := os.RemoveAll(s.Work); err != nil {
+		return Database{}, fmt.Errorf("emptying the directory for the copy: %w", err)
+	}
+	copied := Database{databaseIn(s.Work), found.MemberID}
 	// etcd can't start with the data of a member that was removed, which got no entries after its removal.
 	if slices.Contains(found.Removed, found.MemberID) || !found.Received && found.ConsistentIndex >= found.LastIndex {
-		return Database{databaseIn(s.Data), found.MemberID}, nil
+		return copied, copyFiles(ctx, filepath.Dir(databaseIn(s.Data)), filepath.Dir(copied.File))
 	}
-	return Database{databaseIn(s.Work), found.MemberID}, s.replayCopy(ctx, found.LastIndex)
+	return copied, s.replayCopy(ctx, found.LastIndex)
 }
 
 // replayCopy makes a database in the work directory that has all entries up to the last.
 func (s *Source) replayCopy(ctx context.Context, last uint64) error {
-	if err := os.RemoveAll(s.Work); err != nil {
-		return fmt.Errorf("emptying the directory for the copy: %w", err)
-	}
 	if err := copyData(ctx, s.Paths, s.Work); err != nil {
 		return err
 	}

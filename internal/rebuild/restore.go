@@ -39,7 +39,7 @@ type Target struct {
 	Published int64
 }
 
-// Database is a member's database, or a snapshot whose checksum was verified.
+// Database is a copy of a member's database, on the new volume.
 type Database struct {
 	File string
 	// Of is the member that has written it. 0: unknown.
@@ -49,7 +49,7 @@ type Database struct {
 // stagingDir is where data is made, in the data directory. It appears in its place complete or not at all.
 const stagingDir = ".restoring"
 
-// Restore makes the data of the first member of a new cluster.
+// Restore makes the data of the first member of a new cluster. It changes the database, and moves it.
 func Restore(ctx context.Context, from Database, t Target) error {
 	last, err := revisionOf(from.File)
 	if err != nil {
@@ -59,31 +59,26 @@ func Restore(ctx context.Context, from Database, t Target) error {
 	if err == nil && from.Of != 0 {
 		err = disarmOthers(databaseIn(staging), from.Of)
 	}
+	if err == nil {
+		err = copyOutline(databaseIn(staging), from.File)
+	}
 	if err != nil {
 		return err
 	}
-	return t.place(staging)
+	return t.place(staging, from.File)
 }
 
-// Replicate makes the data of a further member of a copy of the first one's database, which it moves. New members differ only in their logs, so
-// etcdutl makes the log beside an empty database, and the real one is not written again.
+// Replicate makes the data of a further member of a copy of the first one's database, which it moves. New members differ only in their logs.
 func Replicate(ctx context.Context, database string, t Target) error {
-	empty := database + ".empty"
-	defer os.Remove(empty)
-	if err := createEmpty(empty); err != nil {
-		return fmt.Errorf("creating an empty database: %w", err)
-	}
-	staging, err := t.stage(ctx, empty)
+	staging, err := t.stage(ctx, database)
 	if err != nil {
 		return err
 	}
-	if err := os.Rename(database, databaseIn(staging)); err != nil {
-		return fmt.Errorf("placing the restored database: %w", err)
-	}
-	return t.place(staging)
+	return t.place(staging, database)
 }
 
-// stage has etcdutl make the member's data of a database, and returns its directory.
+// stage has etcdutl make the member's data of the outline of a database, and returns its directory. Of the database itself it would write a
+// whole copy, to change a few entries.
 func (t *Target) stage(ctx context.Context, database string, flags ...string) (string, error) {
 	staging := filepath.Join(t.Data, stagingDir)
 	if err := os.RemoveAll(staging); err != nil {
@@ -92,9 +87,14 @@ func (t *Target) stage(ctx context.Context, database string, flags ...string) (s
 	if err := os.MkdirAll(t.Data, 0o700); err != nil {
 		return "", fmt.Errorf("making the data directory: %w", err)
 	}
+	outline := database + ".outline"
+	defer os.Remove(outline)
+	if err := copyOutline(database, outline); err != nil {
+		return "", err
+	}
 	output := &tail{}
 	command := exec.CommandContext(ctx, t.Etcdutl, append([]string{
-		"snapshot", "restore", database, "--skip-hash-check", "--data-dir=" + staging, "--name=" + t.Name, "--initial-cluster-token=" + t.Token,
+		"snapshot", "restore", outline, "--skip-hash-check", "--data-dir=" + staging, "--name=" + t.Name, "--initial-cluster-token=" + t.Token,
 		"--initial-advertise-peer-urls=" + strings.Join(t.PeerURLs, ","), "--initial-cluster=" + initialCluster(t.Members),
 	}, flags...)...)
 	command.Stdout, command.Stderr = output, output
@@ -104,11 +104,11 @@ func (t *Target) stage(ctx context.Context, database string, flags ...string) (s
 	return staging, nil
 }
 
-// place moves restored data to where etcd expects it. The database comes last: without it etcd has no data.
-func (t *Target) place(staging string) error {
+// place moves the staged data, with that database, to where etcd expects it. The database comes last: without it etcd has no data.
+func (t *Target) place(staging, database string) error {
 	member := filepath.Join(staging, "member")
-	var err error
-	if t.WAL != "" {
+	err := os.Rename(database, databaseIn(staging))
+	if err == nil && t.WAL != "" {
 		err = moveLog(filepath.Join(member, "wal"), t.WAL)
 	}
 	to := filepath.Join(t.Data, "member")

@@ -21,6 +21,13 @@ func Decide(v View) roll.Decision {
 	return *d
 }
 
+// Unasked returns the next step if it only concerns the task's own pods, for a View without the members' answers. A member without a quorum takes seconds
+// to give none.
+func Unasked(v View) (d roll.Decision, ok bool) {
+	d = *v.decide()
+	return d, v.Begun && v.Replicas == 0 && (d.Step.Name == RemoveWorkers || d.Step.Name == CheckRebuild || d.Reason == v1alpha1.TaskReasonProvingStorage)
+}
+
 // Refusal is why the task ends without a restoration; nil: it does not. It must be recorded with the next step, which deletes the pods that show it.
 func (v *View) Refusal() *v1alpha1.RestoreRefusal {
 	d := v.decide()

@@ -346,3 +346,18 @@ func TestPeers(t *testing.T) {
 		t.Errorf("URLs that do not follow from a name: %+v", all)
 	}
 }
+
+// TestUnasked: no step that reads or changes the cluster is taken without the members' answers.
+func TestUnasked(t *testing.T) {
+	w := oneSurvivor()
+	var steps []string
+	for d := Decide(w.View); d.Kind == roll.Act; d = Decide(w.View) {
+		if own, ok := Unasked(w.View); ok {
+			steps = append(steps, own.Step.String())
+		}
+		w.take(d.Step)
+	}
+	if !slices.Equal(steps, []string{"RemoveWorkers", "CheckRebuild main-2"}) {
+		t.Errorf("%q", steps)
+	}
+}

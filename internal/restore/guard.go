@@ -6,11 +6,12 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// Room is how much space a new volume must have for a database of that size: for a copy, for the new data, and for two segments of a log.
-func Room(database int64) int64 { return 2*database + 128<<20 }
+// Room is how much space a new volume must have for a database of that size: as much as any member that copies one.
+func Room(database int64) int64 { return model.CopyRoom(database) }
 
 // Newest is the highest revision that clients or backups can know.
 func (v *View) Newest() int64 {

@@ -58,9 +58,40 @@ func (p *pass) restore(ctx context.Context, c *model.Cluster) (time.Duration, er
 		return p.end(ctx, v1alpha1.TaskRejected, d.Reason, sentence(d))
 	}
 	if d.Kind == roll.Done && p.r.Recorded {
+		if err := p.restorer.ReleaseVolumes(ctx, c, p.t); err != nil {
+			return 0, err
+		}
 		p.finishMembers()
 	}
-	return p.carryOut(ctx, d)
+	return p.carryOutRestore(ctx, d)
+}
+
+// restoreUnasked returns the next step of a restoration if it does not depend on what the members answer. Errors are left to the full observation.
+func (p *pass) restoreUnasked(ctx context.Context) (roll.Decision, bool) {
+	if r := p.t.Status.Restore; r == nil || r.Replicas != nil {
+		return roll.Decision{}, false
+	}
+	c, err := p.restorer.cluster(ctx, keyOf(p.t.Namespace, p.t.Spec.ClusterRef))
+	if err != nil {
+		return roll.Decision{}, false
+	}
+	objects, err := p.restorer.ReadRestore(ctx, c, p.t)
+	if err != nil {
+		return roll.Decision{}, false
+	}
+	p.c, p.r = c, restoreView(p.t, c, objects, p.now())
+	return restore.Unasked(p.r)
+}
+
+// hurryFor is how long after a step of a restoration its effect is looked for more often: the cluster is down meanwhile.
+const hurryFor = 5 * time.Second
+
+func (p *pass) carryOutRestore(ctx context.Context, d roll.Decision) (time.Duration, error) {
+	again, err := p.carryOut(ctx, d)
+	if steps := p.t.Status.Steps; err == nil && again == lookAgain && len(steps) > 0 && p.now().Sub(steps[len(steps)-1].RecordedAt.Time) < hurryFor {
+		again = afterStep
+	}
+	return again, err
 }
 
 // restoreStatus is the restoration's part of the task's status.

@@ -84,7 +84,7 @@ func (p *pass) takeRestore(ctx context.Context, step roll.Step) error {
 	case restore.RemoveWorkers:
 		return do.RemoveWorkers(ctx, c, t, false)
 	case restore.CleanUp:
-		return errors.Join(do.ReleaseVolumes(ctx, c, t), do.RemoveWorkers(ctx, c, t, true))
+		return do.RemoveWorkers(ctx, c, t, true)
 	case restore.PlaceVolumes:
 		return do.PlaceVolumes(ctx, c, t, step.Member)
 	default:

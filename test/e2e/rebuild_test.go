@@ -7,12 +7,14 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"syscall"
 	"testing"
 	"time"
 
+	"go.etcd.io/bbolt"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
@@ -164,6 +166,53 @@ func TestRebuildAlarmed(t *testing.T) {
 	c.startAll()
 	_, err = c.client(c.members...).Put(t.Context(), "key", "value")
 	must(t, err)
+}
+
+// TestRebuildAsEtcdutl: the database in which only a few entries were changed has the same contents as the one that etcdutl restores as a whole.
+func TestRebuildAsEtcdutl(t *testing.T) {
+	t.Parallel()
+	for set := range snapshotsOften {
+		c := newRawCluster(t, set)
+		c.startAll()
+		client := c.client(c.members...)
+		lease := mustGet[*clientv3.LeaseGrantResponse](t)(client.Grant(t.Context(), 600))
+		for _, op := range []clientv3.Op{clientv3.OpPut("a", "1"), clientv3.OpPut("b", "2", clientv3.WithLease(lease.ID)), clientv3.OpDelete("a")} {
+			mustGet[clientv3.OpResponse](t)(client.Do(t.Context(), op))
+		}
+		mustGet[*clientv3.AuthRoleAddResponse](t)(client.RoleAdd(t.Context(), "reader"))
+		must(t, client.Close())
+		for _, m := range c.members {
+			c.stop(m, syscall.SIGKILL)
+		}
+		database, err := rebuild.Replay(t.Context(), rebuild.Source{Paths: c.newest().paths, Etcd: apiserver.Binary(t, set, "etcd"), Work: filepath.Join(c.dir, "work")})
+		must(t, err)
+		whole, ours, etcdutl := filepath.Join(c.dir, "whole"), filepath.Join(c.dir, "ours"), apiserver.Binary(t, set, "etcdutl")
+		must(t, exec.Command(etcdutl, "snapshot", "restore", database.File, "--skip-hash-check", "--data-dir="+whole, "--bump-revision=1000000000", "--mark-compacted").Run())
+		member := rebuild.Member{Name: "default", PeerURLs: []string{"http://localhost:2380"}} // etcdutl's defaults
+		must(t, rebuild.Restore(t.Context(), database, rebuild.Target{
+			Paths: datadir.Paths{Data: ours}, Member: member, Members: []rebuild.Member{member}, Token: "etcd-cluster", Etcdutl: etcdutl,
+		}))
+		if got, want := entriesOf(t, ours), entriesOf(t, whole); !slices.Equal(got, want) || len(got) < 8 {
+			t.Errorf("%s:\n%q, want\n%q", set, got, want)
+		}
+	}
+}
+
+// entriesOf lists all buckets of a data directory's database, with their keys and values.
+func entriesOf(t *testing.T, data string) (all []string) {
+	t.Helper()
+	db := mustGet[*bbolt.DB](t)(bbolt.Open(filepath.Join(data, "member", "snap", "db"), 0, &bbolt.Options{ReadOnly: true}))
+	defer db.Close()
+	must(t, db.View(func(tx *bbolt.Tx) error {
+		return tx.ForEach(func(name []byte, bucket *bbolt.Bucket) error {
+			all = append(all, string(name))
+			return bucket.ForEach(func(key, value []byte) error {
+				all = append(all, string(key)+"="+string(value))
+				return nil
+			})
+		})
+	}))
+	return all
 }
 
 // startAll starts all members, and waits until they serve.

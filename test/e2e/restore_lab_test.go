@@ -60,6 +60,10 @@ func (r *rollingCluster) restore(t *testing.T, source, id string, args ...string
 			t.Errorf("claim %s is not a new one: volume %s, %s", name, claim.Spec.VolumeName, claim.Status.Phase)
 		}
 		r.wantRetained(t, task, before[name])
+		volume := mustGet[*corev1.PersistentVolume](t)(r.lab.Client().CoreV1().PersistentVolumes().Get(t.Context(), claim.Spec.VolumeName, metav1.GetOptions{}))
+		if policy := volume.Spec.PersistentVolumeReclaimPolicy; policy != corev1.PersistentVolumeReclaimDelete {
+			t.Errorf("the new volume of %s has policy %s, not that of its class", name, policy)
+		}
 	}
 	r.wantNothingLeft(t, task)
 	pods := mustGet[*corev1.PodList](t)(r.lab.Client().CoreV1().Pods(r.namespace()).List(t.Context(), metav1.ListOptions{LabelSelector: v1alpha1.LabelRestoreOf}))

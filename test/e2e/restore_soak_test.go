@@ -120,21 +120,19 @@ func TestRestoreRefusals(t *testing.T) {
 	noError(t, err)
 	data := mustGet[[]byte](t)(io.ReadAll(stream.Snapshot))
 	noError(t, errors.Join(stream.Snapshot.Close(), os.WriteFile(foreign, data, 0o600), os.WriteFile(truncated, data[:len(data)/2], 0o600)))
-	client := r.etcd.Client(t)
-	for i := range 55 { // twice that, and a log, do not fit in 256 MiB
-		_, err := client.Put(t.Context(), fmt.Sprint(i), strings.Repeat("x", 1<<20))
-		noError(t, err)
-	}
 	survivor := r.etcd.Leader(t)
 	r.corrupt(t, lab.DBPath, r.followers(t)...)
 	pod := r.etcd.GetPod(t, survivor).UID
 	newer, _ := r.lab.EtcdImage(t, lab.Etcd37)
-	r.refused(t, "NoRoom")
 	r.refused(t, "the image has etcd 3.7, and the cluster is of etcd 3.6", "--image", newer)
 	r.refused(t, "the image has etcd 3.7", "--image", newer, "--from", "file="+foreign, "--allow-data-loss")
 	r.refused(t, "the snapshot is of another cluster", "--from", "file="+foreign, "--allow-data-loss")
 	r.refused(t, "the snapshot is incomplete", "--from", "file="+truncated, "--allow-data-loss")
 	r.refused(t, "NotFenced", "--fenced", survivor)
+	smaller := filepath.Join(t.TempDir(), "smaller.json")
+	noError(t, os.WriteFile(smaller, []byte(strings.ReplaceAll(r.lab.Kubectl(t, "get", "sts/main", "-n", r.namespace(), "-o", "json"), `"256Mi"`, `"100Mi"`)), 0o600))
+	r.lab.Kubectl(t, "replace", "--force", "--cascade=orphan", "-f", smaller)
+	r.refused(t, "NoRoom")
 	r.wantNothingLeft(t, r.lastTask(t))
 	if r.etcd.GetPod(t, survivor).UID != pod {
 		t.Errorf("%s was stopped", survivor)
