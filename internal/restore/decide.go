@@ -21,11 +21,12 @@ func Decide(v View) roll.Decision {
 	return *d
 }
 
-// Unasked returns the next step if it only concerns the task's own pods, for a View without the members' answers. A member without a quorum takes seconds
-// to give none.
+// Unasked returns the next step for a View without the members' answers, if it only waits or concerns the task's own pods. Asking a member that has
+// no quorum takes seconds.
 func Unasked(v View) (d roll.Decision, ok bool) {
 	d = *v.decide()
-	return d, v.Begun && v.Replicas == 0 && (d.Step.Name == RemoveWorkers || d.Step.Name == CheckRebuild || d.Reason == v1alpha1.TaskReasonProvingStorage)
+	harmless := []string{string(RemoveWorkers), string(CheckRebuild), v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonFinishNotConfirmed}
+	return d, v.Begun && v.Replicas == 0 && slices.Contains(harmless, d.Reason)
 }
 
 // Refusal is why the task ends without a restoration; nil: it does not. It must be recorded with the next step, which deletes the pods that show it.
@@ -258,8 +259,6 @@ func (v *View) rebuild(source string) *roll.Decision {
 		return v.receive()
 	case !maker.Exists:
 		return act(RebuildSource, source, "", "make a new cluster of the data of %s, with every write of its log", source)
-	case !maker.Ready:
-		return wait(0, v1alpha1.TaskReasonRebuilding, "%s", strings.TrimSuffix("making the new data of "+source+": "+maker.Message, ": "))
 	}
 	var missing, waiting []string
 	for _, m := range v.Members {
@@ -272,8 +271,10 @@ func (v *View) rebuild(source string) *roll.Decision {
 		}
 	}
 	switch {
-	case len(missing) > 0:
+	case len(missing) > 0 && maker.Address != "": // their volumes are provisioned while the source works
 		return act(RebuildTargets, "", maker.Address, "make the new data of %s", strings.Join(missing, ", "))
+	case !maker.Ready || len(missing) > 0:
+		return wait(0, v1alpha1.TaskReasonRebuilding, "%s", strings.TrimSuffix("making the new data of "+source+": "+maker.Message, ": "))
 	case len(waiting) > 0:
 		return wait(0, v1alpha1.TaskReasonRebuilding, "copying the new data to the members' new volumes: %s", strings.Join(waiting, "; "))
 	}

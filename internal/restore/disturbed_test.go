@@ -41,6 +41,7 @@ func TestDisturbed(t *testing.T) {
 		}, "CleanUp", v1alpha1.TaskReasonNewerData, roll.Refuse},
 		{"a pod was not deleted", StopMembers, func(w *world) { w.Members[0].Pod = Pod{Exists: true, Node: "node"} }, "StopMembers", v1alpha1.TaskReasonSucceeded, roll.Done},
 		{"the gate is removed after the data was read", RebuildTargets, func(w *world) { w.Set.Gated = false }, "CleanUp", v1alpha1.TaskReasonNewerData, roll.Refuse},
+		{"the source still works", RebuildSource, func(w *world) { w.Members[2].Maker.Ready = false }, "RebuildTargets", v1alpha1.TaskReasonRebuilding, roll.Wait},
 		{"the pod that sends the data is deleted", RebuildTargets, func(w *world) { w.Members[2].Maker = Worker{} },
 			"RemoveWorkers, RebuildSource main-2, RebuildTargets", v1alpha1.TaskReasonSucceeded, roll.Done},
 		{"the StatefulSet is deleted while volumes are placed", PlaceVolumes, func(w *world) { w.Set = Set{} }, "", v1alpha1.TaskReasonNoStatefulSet, roll.Wait},

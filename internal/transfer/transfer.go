@@ -15,6 +15,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"syscall"
 	"time"
 )
 
@@ -61,7 +62,7 @@ func Serve(ctx context.Context, listener net.Listener, config *tls.Config, file 
 	return nil
 }
 
-// Fetch writes the file that is served at host:port to another file. TLS and the announced length prove that it is complete.
+// Fetch writes the file that is served at host:port to another file, and waits until it is. TLS and the announced length prove that it is complete.
 func Fetch(ctx context.Context, address string, config *tls.Config, file string) error {
 	fail := func(err error) error { return fmt.Errorf("fetching the snapshot from %s: %w", address, err) }
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+address+path, nil)
@@ -71,6 +72,10 @@ func Fetch(ctx context.Context, address string, config *tls.Config, file string)
 	client := &http.Client{Transport: &http.Transport{TLSClientConfig: config, ResponseHeaderTimeout: idle}}
 	defer client.CloseIdleConnections()
 	answer, err := client.Do(request)
+	for errors.Is(err, syscall.ECONNREFUSED) { // the other side listens when it has the file
+		time.Sleep(200 * time.Millisecond)
+		answer, err = client.Do(request)
+	}
 	if err != nil {
 		return fail(err)
 	}
