@@ -89,7 +89,7 @@ const hurryFor = 5 * time.Second
 func (p *pass) carryOutRestore(ctx context.Context, d roll.Decision) (time.Duration, error) {
 	again, err := p.carryOut(ctx, d)
 	if steps := p.t.Status.Steps; err == nil && again == lookAgain && len(steps) > 0 && p.now().Sub(steps[len(steps)-1].RecordedAt.Time) < hurryFor {
-		again = afterStep
+		again /= 5
 	}
 	return again, err
 }

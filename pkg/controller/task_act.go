@@ -14,7 +14,7 @@ const (
 	// atOnce is for a step that only changes the record.
 	atOnce = time.Millisecond
 	// afterStep is how soon the effect of a step is looked for.
-	afterStep = 200 * time.Millisecond
+	afterStep = 50 * time.Millisecond
 )
 
 // act takes a step: it records it, makes sure that the API server has kept the record, and only then carries it out (rule 6).
@@ -31,6 +31,7 @@ func (p *pass) act(ctx context.Context, step roll.Step) (time.Duration, error) {
 	case step.Name == roll.KeepManifest:
 		return p.keepManifest(ctx, step)
 	}
+	refused := t.Status.Reason == v1alpha1.TaskReasonEvictionRefused
 	repeated := p.recordStep(step, now)
 	if err := p.saveStep(ctx, step); err != nil {
 		return 0, err
@@ -44,7 +45,7 @@ func (p *pass) act(ctx context.Context, step roll.Step) (time.Duration, error) {
 			return lookAgain, err
 		}
 	}
-	return p.carryOutStep(ctx, step, repeated)
+	return p.carryOutStep(ctx, step, repeated && !refused) // what was refused has not been carried out before
 }
 
 // saveStep saves the task's status while a step is taken.

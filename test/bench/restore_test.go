@@ -41,6 +41,7 @@ func BenchmarkRestore(b *testing.B) {
 	access := []string{"--kubeconfig=" + l.Kubeconfig(), "-n", namespace}
 	run(b, plugin, "crd", "install", access[0])
 	e := l.StartEtcd(b, namespace, lab.EtcdOptions{Size: "6Gi", QuotaBytes: 4 << 30})
+	b.Cleanup(func() { discardVolumes(b, l, namespace) })
 	fillWith(b, e.Client(b), restoredMiB)
 	run(b, append([]string{plugin, "adopt", "main"}, access...)...)
 	startInside(b, l, namespace, controller, "--namespaces="+namespace, "--agent-image=etcdmember.local/agent:dev", "--metrics-bind-address=0", "--health-probe-bind-address=0")
@@ -71,6 +72,18 @@ func BenchmarkRestore(b *testing.B) {
 	b.ReportMetric(equal.Seconds()/float64(b.N), "restored-s")
 	b.ReportMetric(rival.Seconds()/float64(b.N), "etcdutl-s")
 	b.ReportMetric(first.Seconds()/rival.Seconds(), "time-ratio")
+}
+
+// discardVolumes has the volumes deleted that restorations have kept: they are large, and outlive their namespace.
+func discardVolumes(b *testing.B, l *lab.Lab, namespace string) {
+	ctx := context.Background()
+	names, err := l.TryKubectl(ctx, "get", "pv", "-o", `jsonpath={.items[?(@.spec.claimRef.namespace=="`+namespace+`")].metadata.name}`)
+	if err == nil {
+		_, err = l.TryKubectl(ctx, append([]string{"patch", "pv", "-p", `{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}`}, strings.Fields(names)...)...)
+	}
+	if err != nil {
+		b.Error(err)
+	}
 }
 
 // fillWith writes keys of that size together. Each is small, because etcd keeps thousands of the last writes in memory.
