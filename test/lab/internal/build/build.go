@@ -137,7 +137,6 @@ func (b Builder) Own(ctx context.Context, pkg, out string) error {
 	}
 	defer os.RemoveAll(dir)
 	tmp := filepath.Join(dir, filepath.Base(out))
-	_ = os.Link(out, tmp) // if it is there and current, the go command does not link it again
 	if err := goBuild(ctx, b.Root, tmp, pkg, "-s -w"); err != nil {
 		return err
 	}
