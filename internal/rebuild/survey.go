@@ -53,8 +53,10 @@ func Survey(ctx context.Context, root string) restore.Found {
 	if needed := restore.Room(s.DBSize); needed > capacity(paths.Data) {
 		found.Needed = needed
 	}
-	if version, err := valueOf(databaseIn(paths.Data), "cluster", "clusterVersion"); err == nil {
-		found.Version = restore.Minor(string(version))
+	if !found.InUse { // bbolt would wait for the lock in vain
+		if version, err := valueOf(databaseIn(paths.Data), "cluster", "clusterVersion"); err == nil {
+			found.Version = restore.Minor(string(version))
+		}
 	}
 	found.Removed = slices.Contains(s.Removed, s.MemberID)
 	for _, m := range s.Members {

@@ -14,7 +14,7 @@ func (v *View) survey(stopped bool) *roll.Decision {
 	var missing, waiting, done []string
 	complete := true
 	for _, m := range v.Members {
-		if d := v.data(m.Name); d != nil && (!stopped || isTrue(d.Stopped)) {
+		if d := DataOf(v.Data, m.Name); d != nil && (!stopped || isTrue(d.Stopped)) {
 			continue
 		}
 		complete = false

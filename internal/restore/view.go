@@ -89,12 +89,13 @@ type Live struct {
 	Why      string
 }
 
-func (v *View) data(member string) *v1alpha1.RestoreData {
-	i := slices.IndexFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.Member == member })
+// DataOf finds the data of a member. Nil: none is recorded.
+func DataOf(all []v1alpha1.RestoreData, member string) *v1alpha1.RestoreData {
+	i := slices.IndexFunc(all, func(d v1alpha1.RestoreData) bool { return d.Member == member })
 	if i < 0 {
 		return nil
 	}
-	return &v.Data[i]
+	return &all[i]
 }
 
 func isTrue(b *bool) bool { return b != nil && *b }
@@ -102,7 +103,7 @@ func isTrue(b *bool) bool { return b != nil && *b }
 // Source is the member's data to restore: what the request names, or the newest. Nil: there is none.
 func (v *View) Source() *v1alpha1.RestoreData {
 	if v.Request.Member != "" {
-		if d := v.data(v.Request.Member); d != nil && usable(d) {
+		if d := DataOf(v.Data, v.Request.Member); d != nil && usable(d) {
 			return d
 		}
 		return nil

@@ -151,7 +151,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		v.Published = max(v.Published, m.Revision.Value)
 		v.Identified = v.Identified || m.ClusterID.Value != "" || m.Revision.Value > 0
 	}
-	v.Announced = max(c.Backups.Value.Full.Revision, c.Backups.Value.Delta.Revision)
+	v.Announced = lastSnapshot(c.Backups.Value).Revision
 	v.Published = max(v.Published, v.Announced)
 	if v.Recorded && st.Restore != nil && len(st.Steps) > 0 {
 		v.BackedUp, v.LastStep = c.Backups.Value.Full.Revision > st.Restore.PublishedRevision, st.Steps[len(st.Steps)-1].RecordedAt.Time

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -12,8 +13,8 @@ import (
 func (p *pass) recordFences() {
 	data := p.restoreStatus().Data
 	for _, m := range p.r.Members {
-		if i := slices.IndexFunc(data, func(d v1alpha1.RestoreData) bool { return d.Member == m.Name }); i >= 0 && m.Pod.Lost && m.Pod.Address != "" {
-			data[i].FencedAddress = m.Pod.Address
+		if d := restore.DataOf(data, m.Name); d != nil && m.Pod.Lost && m.Pod.Address != "" {
+			d.FencedAddress = m.Pod.Address
 		}
 	}
 }

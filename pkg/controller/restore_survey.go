@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"slices"
 
 	"golang.org/x/mod/semver"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -22,19 +21,19 @@ func (p *pass) recordSurvey(stopped bool) {
 		p.recordVersion(p.c.Members[i].Version.Value)
 	}
 	for _, m := range p.r.Members {
-		i := slices.IndexFunc(r.Data, func(d v1alpha1.RestoreData) bool { return d.Member == m.Name })
-		if i >= 0 && (!stopped || ptr.Deref(r.Data[i].Stopped, false)) {
+		before := restore.DataOf(r.Data, m.Name)
+		if before != nil && (!stopped || ptr.Deref(before.Stopped, false)) {
 			continue
 		}
 		data := p.dataOf(m)
 		if stopped {
 			data.Stopped = &stopped
 		}
-		if i < 0 {
+		if before == nil {
 			r.Data = append(r.Data, data)
 		} else {
-			data.FencedAddress = r.Data[i].FencedAddress
-			r.Data[i] = data
+			data.FencedAddress = before.FencedAddress
+			*before = data
 		}
 	}
 }

@@ -171,8 +171,8 @@ func (p *pass) recordVolumes(ctx context.Context, step roll.Step) error {
 		i := slices.IndexFunc(p.t.Status.Members, func(s v1alpha1.TaskMemberStatus) bool { return s.Name == m.Name })
 		to := &p.t.Status.Members[i]
 		to.Phase, to.StartedAt, to.Claims = v1alpha1.TaskMemberInProgress, &now, nil
-		if j := slices.IndexFunc(p.r.Data, func(d v1alpha1.RestoreData) bool { return d.Member == m.Name }); j >= 0 {
-			to.OldID = p.r.Data[j].MemberID
+		if d := restore.DataOf(p.r.Data, m.Name); d != nil {
+			to.OldID = d.MemberID
 		}
 		for _, claim := range m.Claims {
 			if claim.NewVolume == "" {

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
@@ -38,8 +39,8 @@ func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 		r.MemberID = st.Members[i].OldID
 	}
 	if st.Restore != nil {
-		if i := slices.IndexFunc(st.Restore.Data, func(d v1alpha1.RestoreData) bool { return d.Member == a.Member }); i >= 0 {
-			r.ClusterID, r.Revision = st.Restore.Data[i].ClusterID, st.Restore.Data[i].Revision
+		if d := restore.DataOf(st.Restore.Data, a.Member); d != nil {
+			r.ClusterID, r.Revision = d.ClusterID, d.Revision
 		}
 	}
 	return r

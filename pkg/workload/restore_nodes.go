@@ -79,8 +79,8 @@ func besideMember(of corev1.ResourceRequirements) corev1.ResourceRequirements {
 // dataNode is where a member's data was read. Empty: nowhere.
 func (r *restoration) dataNode(member string) string {
 	if st := r.t.Status.Restore; st != nil {
-		if i := slices.IndexFunc(st.Data, func(d v1alpha1.RestoreData) bool { return d.Member == member }); i >= 0 {
-			return st.Data[i].Node
+		if d := restore.DataOf(st.Data, member); d != nil {
+			return d.Node
 		}
 	}
 	return ""

@@ -28,7 +28,6 @@ type Daemon struct {
 	Argv []string
 	// Argv0, if set, is what the program sees as its own name.
 	Argv0 string
-	Env   []string
 }
 
 // Status of a daemon.
@@ -88,7 +87,7 @@ func (g *Group) launch(r *running) error {
 		cmd.Args[0] = r.Argv0
 	}
 	// Memory is cheaper here than processor time, which tests wait for.
-	cmd.Env = append(append(os.Environ(), "GOGC=400"), r.Env...)
+	cmd.Env = append(os.Environ(), "GOGC=400")
 	cmd.Stdout, cmd.Stderr = log, log
 	if err := cmd.Start(); err != nil {
 		return fmt.Errorf("starting %s: %w", r.Name(), err)
