@@ -1,4 +1,4 @@
-// Package disk makes changes of files survive a power failure.
+// Package disk writes large files, and makes changes of files survive a power failure.
 package disk
 
 import (

@@ -13,6 +13,8 @@ import (
 	"syscall"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -48,18 +50,28 @@ func Replay(ctx context.Context, s Source) (Database, error) {
 	copied := Database{databaseIn(s.Work), found.MemberID}
 	// etcd can't start with the data of a member that was removed, which got no entries after its removal.
 	if slices.Contains(found.Removed, found.MemberID) || !found.Received && found.ConsistentIndex >= found.LastIndex {
-		return copied, copyFiles(ctx, filepath.Dir(databaseIn(s.Data)), filepath.Dir(copied.File))
+		return copied, s.copyDatabase(ctx)
 	}
 	return copied, s.replayCopy(ctx, found.LastIndex)
 }
 
+// copyDatabase copies the database and etcd's snapshots beside it.
+func (s *Source) copyDatabase(ctx context.Context) error {
+	return copyFiles(ctx, filepath.Dir(databaseIn(s.Data)), filepath.Dir(databaseIn(s.Work)))
+}
+
 // replayCopy makes a database in the work directory that has all entries up to the last.
 func (s *Source) replayCopy(ctx context.Context, last uint64) error {
-	if err := copyData(ctx, s.Paths, s.Work); err != nil {
-		return err
-	}
-	log := filepath.Join(s.Work, "member", "wal")
-	if err := commitAll(log); err != nil {
+	log := logOf(datadir.Paths{Data: s.Work})
+	copies, copying := errgroup.WithContext(ctx)
+	copies.Go(func() error { return s.copyDatabase(copying) })
+	copies.Go(func() error {
+		if err := copyFiles(copying, logOf(s.Paths), log); err != nil {
+			return err
+		}
+		return commitAll(log)
+	})
+	if err := copies.Wait(); err != nil {
 		return err
 	}
 	if err := s.apply(ctx); err != nil {

@@ -1,6 +1,7 @@
 package rebuild
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"math"
@@ -93,13 +94,12 @@ func capacity(dir string) int64 {
 	return int64(fs.Blocks) * int64(fs.Bsize)
 }
 
+// logOf is the directory of the log.
+func logOf(p datadir.Paths) string { return cmp.Or(p.WAL, filepath.Join(p.Data, "member", "wal")) }
+
 // written is when the log was last written to.
 func written(p datadir.Paths) (last time.Time) {
-	dir := p.WAL
-	if dir == "" {
-		dir = filepath.Join(p.Data, "member", "wal")
-	}
-	files, _ := filepath.Glob(filepath.Join(dir, "*.wal"))
+	files, _ := filepath.Glob(filepath.Join(logOf(p), "*.wal"))
 	for _, file := range files {
 		if info, err := os.Stat(file); err == nil && info.ModTime().After(last) {
 			last = info.ModTime()

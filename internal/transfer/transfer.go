@@ -1,7 +1,6 @@
 package transfer
 
 import (
-	"bufio"
 	"context"
 	"crypto/sha256"
 	"crypto/tls"
@@ -17,6 +16,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/disk"
 )
 
 const (
@@ -83,22 +84,10 @@ func Fetch(ctx context.Context, address string, config *tls.Config, file string)
 	if answer.StatusCode != http.StatusOK {
 		return fail(fmt.Errorf("the answer is %s", answer.Status))
 	}
-	if err := write(file, answer.Body); err != nil {
+	if err := disk.Write(ctx, file, answer.Body); err != nil {
 		return fail(err)
 	}
 	return nil
-}
-
-// write writes a body to a file.
-func write(file string, body io.Reader) error {
-	out, err := os.OpenFile(file, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
-	if err != nil {
-		return err
-	}
-	// TLS delivers 16 KiB at a time. The file's own ReadFrom is hidden, which would write each of these.
-	buffer := bufio.NewWriterSize(struct{ io.Writer }{out}, 1<<20)
-	_, err = buffer.ReadFrom(body)
-	return errors.Join(err, buffer.Flush(), out.Close())
 }
 
 // A pod receives a snapshot file at UploadAddress. Only a port-forward reaches it, which takes a right of its own.
@@ -140,7 +129,7 @@ func Receive(ctx context.Context, listener net.Listener, file string) error {
 func receive(r *http.Request, file string) error {
 	part := file + ".part"
 	sum := sha256.New()
-	if err := write(part, io.TeeReader(r.Body, sum)); err != nil {
+	if err := disk.Write(r.Context(), part, io.TeeReader(r.Body, sum)); err != nil {
 		return err
 	}
 	if got, want := hex.EncodeToString(sum.Sum(nil)), r.Header.Get(sumHeader); got != want {

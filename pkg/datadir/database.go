@@ -203,7 +203,6 @@ func (r revision) compare(o revision) int {
 type keyChecker struct {
 	any  bool
 	last revision
-	kv   mvccpb.KeyValue
 }
 
 func (c *keyChecker) element(b *boltFile, key, value []byte) error {
@@ -219,11 +218,12 @@ func (c *keyChecker) element(b *boltFile, key, value []byte) error {
 	if len(value) == 0 {
 		return nil
 	}
-	if err := proto.Unmarshal(value, &c.kv); err != nil {
+	modified, err := modRevision(value)
+	if err != nil {
 		return b.corrupt("revision %d.%d has an unreadable value: %v", r.main, r.sub, err)
 	}
-	if !r.tombstone && c.kv.GetModRevision() != r.main {
-		return b.corrupt("revision %d.%d has the value of revision %d", r.main, r.sub, c.kv.GetModRevision())
+	if !r.tombstone && modified != r.main {
+		return b.corrupt("revision %d.%d has the value of revision %d", r.main, r.sub, modified)
 	}
 	return nil
 }

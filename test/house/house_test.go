@@ -26,7 +26,7 @@ var mayImport = map[string][]string{
 	"internal/bootstrap":        {"pkg/apis", "pkg/model"},
 	"internal/manifests":        {"config"},
 	"internal/disk":             {},
-	"internal/transfer":         {},
+	"internal/transfer":         {"internal/disk"},
 	"internal/restore":          {"pkg/apis", "pkg/model", "pkg/roll"},
 	"internal/rebuild":          {"internal/disk", "pkg/etcd", "pkg/datadir", "internal/restore", "internal/snapshots", "internal/transfer"},
 	"internal/snapshots":        {"internal/disk", "pkg/etcd"},

@@ -1,0 +1,47 @@
+package disk
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"io"
+	"os"
+)
+
+const (
+	// blockSize is the size of one write. TLS delivers only 16 KiB at a time.
+	blockSize = 1 << 20
+	// writebackSize is after how many bytes the disk begins to write. Smaller files, such as segments of etcd's log, may be deleted before.
+	writebackSize = 64 << 20
+)
+
+// Write writes a large file, and fails when the context ends. The disk works meanwhile, so that little is left for Sync, which is still needed.
+func Write(ctx context.Context, path string, from io.Reader) error {
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	if err != nil {
+		return err
+	}
+	buffer := bufio.NewWriterSize(&writer{ctx: ctx, file: f}, blockSize)
+	if _, err = buffer.ReadFrom(from); err == nil {
+		err = buffer.Flush()
+	}
+	return errors.Join(err, f.Close())
+}
+
+type writer struct {
+	ctx   context.Context
+	file  *os.File
+	dirty int
+}
+
+func (w *writer) Write(p []byte) (int, error) {
+	if err := w.ctx.Err(); err != nil {
+		return 0, err
+	}
+	n, err := w.file.Write(p)
+	if w.dirty += n; w.dirty >= writebackSize {
+		startWriteback(w.file)
+		w.dirty = 0
+	}
+	return n, err
+}

@@ -1,0 +1,41 @@
+package disk
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"testing/iotest"
+)
+
+func TestWrite(t *testing.T) {
+	data := make([]byte, writebackSize+blockSize+1)
+	_, _ = rand.NewChaCha8([32]byte{}).Read(data)
+	path := filepath.Join(t.TempDir(), "db")
+	for _, size := range []int{len(data), blockSize, 1, 0} { // each replaces a longer file
+		if err := Write(t.Context(), path, iotest.HalfReader(bytes.NewReader(data[:size]))); err != nil {
+			t.Fatal(err)
+		}
+		if got, err := os.ReadFile(path); err != nil || !bytes.Equal(got, data[:size]) {
+			t.Errorf("wrote %d bytes, and read %d other ones: %v", size, len(got), err)
+		}
+	}
+}
+
+func TestWriteFails(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "db")
+	broken := io.MultiReader(strings.NewReader("half"), iotest.ErrReader(io.ErrUnexpectedEOF))
+	if err := Write(t.Context(), path, broken); !errors.Is(err, io.ErrUnexpectedEOF) {
+		t.Errorf("a connection that breaks: %v", err)
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if err := Write(ctx, path, strings.NewReader("all")); !errors.Is(err, context.Canceled) {
+		t.Errorf("a context that has ended: %v", err)
+	}
+}
