@@ -14,6 +14,8 @@ type caretaker struct {
 	etcd   *etcd.Client
 	volume *volumeGuard
 	peers  *peers
+	// promoted is signalled after the promotion.
+	promoted chan<- struct{}
 	// membersAt is when the membership was last recorded.
 	membersAt time.Time
 }
@@ -35,6 +37,9 @@ func (c *caretaker) tend(ctx context.Context, check *check) {
 			why := err.Error()
 			c.core.setUnpromoted(why)
 			c.log.V(1).Info("Not promoted yet", "why", why)
+		} else {
+			c.awaitPromotion(ctx)
+			signal(c.promoted)
 		}
 		return
 	}

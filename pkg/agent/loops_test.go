@@ -22,8 +22,9 @@ import (
 // world is an etcd and an API server in virtual time: what outages of minutes do to the loops can't be had from real
 // ones in a unit test. Real ones are in test/e2e.
 type world struct {
-	t  *testing.T
-	mu sync.Mutex
+	promoted chan struct{}
+	t        *testing.T
+	mu       sync.Mutex
 
 	// The member.
 	look  func(time.Time) *observation
@@ -210,10 +211,10 @@ func role(s stage) func(time.Time) *observation {
 // run runs all loops against a world, in virtual time, while the script plays.
 func run(t *testing.T, memberName string, script func(w *world)) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{t: t, look: role(stageFollower), core: &core{version: "v1", memberFacts: memberFacts{looked: time.Now()}}}
+		w := &world{t: t, promoted: make(chan struct{}, 1), look: role(stageFollower), core: &core{version: "v1", memberFacts: memberFacts{looked: time.Now()}}}
 		wake, lost, m, log := make(chan struct{}, 1), make(chan struct{}, 1), newMetrics(), testLog(t)
 		loops := []func(context.Context){
-			(&observer{core: w.core, etcd: w, metrics: m, log: log, interval: 2 * time.Second, wake: wake}).run,
+			(&observer{core: w.core, etcd: w, metrics: m, log: log, interval: 2 * time.Second, wake: wake, promoted: w.promoted}).run,
 			(&follower{core: w.core, api: w, log: log, pod: "main-0", name: memberName, wake: wake, lost: lost}).run,
 			(&publisher{core: w.core, api: w, metrics: m, log: log, wake: wake, gone: func() { signal(lost) }}).run,
 			(&heartbeat{core: w.core, api: w, metrics: m, log: log, holder: "main-0_uid"}).run,
@@ -259,6 +260,23 @@ func TestWaitsForItsEtcdMember(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestReadyAtPromotion(t *testing.T) {
+	run(t, "", func(w *world) {
+		w.is(role(stageLearner))
+		w.create("uid-1")
+		pass(time.Minute + time.Second)
+		w.is(role(stageFollower))
+		if serves, _ := w.core.serves(); serves {
+			t.Fatal("a learner serves")
+		}
+		signal(w.promoted)
+		pass(100 * time.Millisecond)
+		if serves, why := w.core.serves(); !serves {
+			t.Errorf("it waits for the next poll: %s", why)
+		}
+	})
 }
 
 func TestIdleHour(t *testing.T) {

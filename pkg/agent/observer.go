@@ -37,6 +37,8 @@ type observer struct {
 	fileSystem func() (*fileSystem, error)
 	// wake is signalled after each poll.
 	wake chan<- struct{}
+	// promoted asks for a poll at once. Until the pod is ready, its PodDisruptionBudget holds up a roll.
+	promoted <-chan struct{}
 
 	// What is not requested by every poll, and when it last was.
 	membersAt, quotaAt, fileSystemAt time.Time
@@ -65,6 +67,8 @@ func (o *observer) run(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-ticker.C:
+		case <-o.promoted:
+			ticker.Reset(o.interval)
 		}
 	}
 }

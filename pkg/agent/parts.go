@@ -26,6 +26,8 @@ type parts struct {
 	news, act chan struct{}
 	// history is signalled when the member's transitions have changed.
 	history chan struct{}
+	// promoted is signalled when the agent has made its member a voter.
+	promoted chan struct{}
 }
 
 func (p *parts) add(loops ...func(context.Context)) { p.loops = append(p.loops, loops...) }
@@ -33,13 +35,13 @@ func (p *parts) add(loops ...func(context.Context)) { p.loops = append(p.loops, 
 // newParts makes what both modes have.
 func newParts(config Config, client, hash *etcd.Client, api *kube, log logr.Logger) *parts {
 	p := &parts{api: api, etcd: client, metrics: newMetrics(), log: log,
-		news: make(chan struct{}, 1), act: make(chan struct{}, 1), history: make(chan struct{}, 1)}
+		news: make(chan struct{}, 1), act: make(chan struct{}, 1), history: make(chan struct{}, 1), promoted: make(chan struct{}, 1)}
 	p.core = newCore(config.DataDir != "", p.history)
 	p.actor = &actor{core: p.core, etcd: client, hash: hash, log: log.WithName("action"), publish: p.news,
 		finder: &finder{tls: othersTLS(config.Etcd.TLS), log: log.WithName("cluster")}}
 
 	wake, lost := make(chan struct{}, 1), make(chan struct{}, 1)
-	o := &observer{core: p.core, etcd: client, metrics: p.metrics, log: log.WithName("observer"), interval: config.PollInterval, wake: wake}
+	o := &observer{core: p.core, etcd: client, metrics: p.metrics, log: log.WithName("observer"), interval: config.PollInterval, wake: wake, promoted: p.promoted}
 	f := &follower{core: p.core, api: api, log: log.WithName("follower"), pod: config.PodName, name: config.MemberName, wake: p.news, lost: lost}
 	w := &publisher{core: p.core, api: api, metrics: p.metrics, log: log.WithName("publisher"), wake: wake, gone: func() { signal(lost) }}
 	h := &heartbeat{core: p.core, api: api, metrics: p.metrics, log: log.WithName("heartbeat"), holder: config.PodName + "_" + config.PodUID}
@@ -69,5 +71,7 @@ func (p *parts) newSupervisor(config Config, command *etcdproc.Command, version 
 	}
 	m.record.load()
 	p.add(func(ctx context.Context) { m.record.saveTransitions(ctx, p.history) })
-	return newSupervisor(m, p.etcd, p.actor, config.Keep, version, p.act)
+	s := newSupervisor(m, p.etcd, p.actor, config.Keep, version, p.act)
+	s.caretaker.promoted = p.promoted
+	return s
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -64,6 +65,14 @@ func (c *caretaker) catchUp(ctx context.Context, applied, committed uint64) (pro
 		applied = now.RaftAppliedIndex
 	}
 	return false, nil
+}
+
+// awaitPromotion waits, for a second at most, until the member itself has applied its promotion, which the leader does first.
+func (c *caretaker) awaitPromotion(ctx context.Context) {
+	_ = wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, time.Second, true, func(ctx context.Context) (bool, error) {
+		s, err := c.etcd.Status(ctx)
+		return err == nil && !s.Learner, err
+	})
 }
 
 // restored notes that a learner has become a voter, and so has all data.
