@@ -27,6 +27,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
+	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
 )
 
@@ -177,7 +178,7 @@ func agentEventually(t *testing.T, within time.Duration, what string, check func
 			late = true
 			ctx, cancel = context.WithTimeout(t.Context(), lastLook)
 			defer cancel()
-		case <-time.After(100 * time.Millisecond):
+		case <-time.After(lab.Pause(begun)):
 		}
 	}
 }

@@ -47,8 +47,10 @@ func (r *rollingCluster) desire(t *testing.T, name string, what v1alpha1.TaskDes
 func (r *rollingCluster) reaches(t *testing.T, name, what string, is func(*v1alpha1.EtcdMemberTask) bool) *v1alpha1.EtcdMemberTask {
 	t.Helper()
 	begun, last := time.Now(), ""
+	latest, stop := r.watchTask(t, name)
+	defer stop()
 	for time.Since(begun) < rollWithin {
-		task := r.task(t.Context(), t, name)
+		task := latest()
 		if task == nil {
 			time.Sleep(100 * time.Millisecond)
 			continue

@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -19,6 +20,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/apimachinery/pkg/watch"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/history"
@@ -224,12 +227,40 @@ func (r *rollingCluster) task(ctx context.Context, t testing.TB, name string) *v
 	return task
 }
 
+// watchTask returns a function for the task as it is now, or nil. Reading it all the time would keep the API server busy.
+func (r *rollingCluster) watchTask(t *testing.T, name string) (latest func() *v1alpha1.EtcdMemberTask, stop func()) {
+	ctx, stop := context.WithCancel(t.Context())
+	var last atomic.Pointer[unstructured.Unstructured]
+	go wait.UntilWithContext(ctx, func(ctx context.Context) {
+		w, err := r.dynamic.Resource(v1alpha1.EtcdMemberTaskResource).Namespace(r.namespace()).Watch(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + name})
+		if err != nil {
+			return // some tests stop the API server
+		}
+		defer w.Stop()
+		for e := range w.ResultChan() {
+			if e.Type == watch.Added || e.Type == watch.Modified {
+				last.Store(e.Object.(*unstructured.Unstructured))
+			}
+		}
+	}, time.Second)
+	var task *v1alpha1.EtcdMemberTask
+	return func() *v1alpha1.EtcdMemberTask {
+		if u := last.Swap(nil); u != nil {
+			task = &v1alpha1.EtcdMemberTask{}
+			convert(t, u, task)
+		}
+		return task
+	}, stop
+}
+
 // follow waits for a task's end, and tells of each change. see is called at each.
 func (r *rollingCluster) follow(t *testing.T, name string, within time.Duration, see func(*v1alpha1.EtcdMemberTask)) *v1alpha1.EtcdMemberTask {
 	t.Helper()
 	begun, last := time.Now(), ""
+	latest, stop := r.watchTask(t, name)
+	defer stop()
 	for {
-		task := r.task(t.Context(), t, name)
+		task := latest()
 		if task != nil {
 			if now := fmt.Sprintf("%s %s %s: %s", task.Status.Phase, task.Status.Step, task.Status.Reason, task.Status.Message); now != last {
 				t.Logf("%6.1fs %s", time.Since(begun).Seconds(), now)

@@ -18,6 +18,7 @@ import (
 
 // TestUsage reads the keys of a real etcd of each version: from the member, from its snapshot, and from its database after it has stopped. All say the same.
 func TestUsage(t *testing.T) {
+	t.Parallel()
 	for _, set := range []string{"etcd35", "etcd36", "etcd37"} {
 		t.Run(set, func(t *testing.T) {
 			t.Parallel()

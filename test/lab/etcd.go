@@ -208,7 +208,7 @@ func (e *Etcd) WaitReady(t testing.TB) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), readyTimeout)
 	defer cancel()
-	for {
+	for begun := time.Now(); ; {
 		set, err := e.lab.client.AppsV1().StatefulSets(e.Namespace).Get(ctx, e.Name, metav1.GetOptions{})
 		if err == nil && set.Status.ObservedGeneration >= set.Generation && set.Status.ReadyReplicas == int32(e.Replicas) && set.Status.Replicas == int32(e.Replicas) {
 			return
@@ -220,7 +220,7 @@ func (e *Etcd) WaitReady(t testing.TB) {
 		select {
 		case <-ctx.Done():
 			t.Fatalf("etcd %s/%s: %d of %d members are ready after %s (%v)", e.Namespace, e.Name, ready, e.Replicas, readyTimeout, err)
-		case <-time.After(100 * time.Millisecond):
+		case <-time.After(Pause(begun)):
 		}
 	}
 }

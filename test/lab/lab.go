@@ -201,3 +201,8 @@ func (l *Lab) LoadImages(t testing.TB, names ...string) {
 		}
 	}
 }
+
+// Pause is the time until a test that has waited since then asks again. It grows, because each question takes processor time from what the test waits for.
+func Pause(begun time.Time) time.Duration {
+	return min(100*time.Millisecond+time.Since(begun)/5, 500*time.Millisecond)
+}
