@@ -1024,3 +1024,31 @@ mutants:
   new: '(serves && read)'
   tests:
   - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a pod that was deleted by force counts as stopped
+  file: internal/restore/fence.go
+  old: 'node := m.UnfencedDisk'
+  new: 'node := ""'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a removed member counts for a quorum
+  file: internal/restore/view.go
+  old: 'usable(d) && !isTrue(d.Removed)'
+  new: 'usable(d)'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a backup replaces writes that came after the survey
+  file: internal/restore/guard.go
+  old: 'v.NewestAtRebuild == 0 ||'
+  new: 'true ||'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 7
+  description: other data is restored when the confirmed data is unreadable
+  file: internal/restore/guard.go
+  old: 'DataOf(v.Data, v.ConfirmedMember)'
+  new: 'DataOf(v.Data, "")'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}

@@ -40,7 +40,7 @@ func (v *View) choice(d *v1alpha1.RestoreData) string {
 		text += ", last written " + d.WrittenAt.UTC().Format("2006-01-02 15:04:05") + " UTC"
 	}
 	switch {
-	case v.Published > d.Revision && d.State == v1alpha1.RestoreDataSound:
+	case v.Published > d.Revision:
 		text += fmt.Sprintf("; revision %d was published, so that up to %d later writes may be lost", v.Published, v.Published-d.Revision)
 	case v.Published > 0:
 		text += "; nothing newer was ever published"
@@ -87,7 +87,7 @@ func (v *View) receive() *roll.Decision {
 	case !first.Maker.Exists && file:
 		return act(RebuildSource, first.Name, "", "create a pod that receives the snapshot file")
 	case !first.Maker.Exists:
-		return act(RebuildSource, first.Name, "", "make a new cluster of %s", v.origin())
+		return act(RebuildSource, first.Name, "", "make a new cluster from %s", v.origin())
 	case !first.Maker.Ready && file:
 		return wait(0, v1alpha1.TaskReasonAwaitingFile, "%s", strings.TrimSuffix("waiting for the snapshot file: "+first.Maker.Message, ": "))
 	case !first.Maker.Ready:

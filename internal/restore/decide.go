@@ -21,12 +21,14 @@ func Decide(v View) roll.Decision {
 	return *d
 }
 
-// Unasked returns the next step for a View without the members' answers, if it only waits or concerns the task's own pods. Asking a member that has
+// Unasked returns the next step for a View without the members' answers, if it only waits or concerns the task's own pods, or nil. Asking a member that has
 // no quorum takes seconds.
-func Unasked(v View) (d roll.Decision, ok bool) {
-	d = *v.decide()
+func Unasked(v View) *roll.Decision {
 	harmless := []string{string(RemoveWorkers), string(CheckRebuild), v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonFinishNotConfirmed}
-	return d, v.Begun && v.Replicas == 0 && slices.Contains(harmless, d.Reason)
+	if d := v.decide(); v.Begun && v.Replicas == 0 && slices.Contains(harmless, d.Reason) {
+		return d
+	}
+	return nil
 }
 
 // Refusal is why the task ends without a restoration; nil: it does not. It must be recorded with the next step, which deletes the pods that show it.
@@ -42,7 +44,7 @@ func (v *View) decide() *roll.Decision {
 	if v.Replicas > 0 && !v.Set.Gated {
 		for _, m := range v.Members {
 			if m.Pod.Gated {
-				return act(ForgetPod, m.Name, m.Pod.UID, "delete the pod of %s: somebody scaled the StatefulSet up while the members were stopped, and it can't start", m.Name)
+				return act(ForgetPod, m.Name, m.Pod.UID, "delete the pod of %s: the StatefulSet was scaled up while the members were stopped, and it can't start", m.Name)
 			}
 		}
 	}
@@ -258,7 +260,7 @@ func (v *View) rebuild(source string) *roll.Decision {
 	case !maker.Exists && v.Elsewhere():
 		return v.receive()
 	case !maker.Exists:
-		return act(RebuildSource, source, "", "make a new cluster of the data of %s, with every write of its log", source)
+		return act(RebuildSource, source, "", "make a new cluster from the data of %s, with every write of its log", source)
 	}
 	var missing, waiting []string
 	for _, m := range v.Members {

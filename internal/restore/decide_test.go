@@ -99,7 +99,7 @@ func (w *world) take(s roll.Step) {
 		w.Left = true
 	case StopMembers:
 		if w.Replicas == 0 && !w.Elsewhere() {
-			w.ConfirmedRevision = w.Source().Revision
+			w.ConfirmedMember, w.ConfirmedRevision = w.Source().Member, w.Source().Revision
 		}
 		w.Replicas, w.Set.Replicas, w.Set.Gated = len(w.Members), 0, true
 		each(func(m *Member) { m.Pod = Pod{} })
@@ -108,7 +108,7 @@ func (w *world) take(s roll.Step) {
 		w.Set.Replicas, w.Set.Gated = len(w.Members), false
 		each(func(m *Member) { w.Live[m.Name] = Live{Answers: true, Serves: true} })
 	case RebuildSource:
-		w.FromBackup = w.RestoresBackup()
+		w.FromBackup, w.NewestAtRebuild = w.RestoresBackup(), cmp.Or(w.NewestAtRebuild, w.Newest())
 		each(func(m *Member) {
 			if m.Name == s.Member {
 				m.Maker = cmp.Or(w.failing[s.Name], Worker{Exists: true, Ready: true, Address: "10.0.0.1"})
@@ -352,7 +352,7 @@ func TestUnasked(t *testing.T) {
 	w := oneSurvivor()
 	var steps []string
 	for d := Decide(w.View); d.Kind == roll.Act; d = Decide(w.View) {
-		if own, ok := Unasked(w.View); ok {
+		if own := Unasked(w.View); own != nil {
 			steps = append(steps, own.Step.String())
 		}
 		w.take(d.Step)

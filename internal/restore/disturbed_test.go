@@ -32,6 +32,9 @@ func TestDisturbed(t *testing.T) {
 		{"the confirmed data can't be read any more, but older data can", StopMembers, func(w *world) {
 			w.on["main-1"], w.on["main-2"] = sound("main-1", 2, 5), bad("main-2", v1alpha1.RestoreDataUnknown)
 		}, givenBack, v1alpha1.TaskReasonNewerData, roll.Refuse},
+		{"the confirmed data can't be read any more, and another database has applied more", StopMembers, func(w *world) {
+			w.on["main-1"], w.on["main-2"] = sound("main-1", 7, 101), bad("main-2", v1alpha1.RestoreDataUnknown)
+		}, givenBack, v1alpha1.TaskReasonNewerData, roll.Refuse},
 		{"newer data than the requested turns up", StopMembers, func(w *world) {
 			w.Request.Member, w.on["main-1"] = "main-2", sound("main-1", 7, 999)
 		}, givenBack, v1alpha1.TaskReasonNewerData, roll.Refuse},
@@ -64,4 +67,14 @@ func TestStartNotTaken(t *testing.T) {
 	w.Set.Replicas, w.Started = 0, true
 	steps, d := w.run(t)
 	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "nothing is lost", "StartMembers")
+}
+
+// TestWrittenSince: the quorum returns and is lost again while the task waits for the confirmation of a backup.
+func TestWrittenSince(t *testing.T) {
+	w := withStore(oneSurvivor(), 260)
+	w.Announced, w.Published = 260, 260
+	w.until(t, RebuildSource)
+	w.Published = 300
+	steps, d := w.run(t)
+	want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNewerData, "has reached revision 300", "CleanUp")
 }

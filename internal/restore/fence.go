@@ -7,12 +7,16 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// unfenced says which member may still run where nobody can see it.
+// unfenced says which member may still run on an unreachable node.
 func (v *View) unfenced() *roll.Decision {
 	for _, m := range v.Members {
-		if m.Pod.Exists && m.Pod.Lost && !m.Pod.Fenced && !slices.Contains(v.Request.Fenced, m.Name) {
+		node := m.UnfencedDisk
+		if m.Pod.Exists && m.Pod.Lost && !m.Pod.Fenced {
+			node = m.Pod.Node
+		}
+		if node != "" && !slices.Contains(v.Request.Fenced, m.Name) {
 			return wait(8, v1alpha1.TaskReasonNotFenced, "node %s can't be reached, so that %s may still run there: switch the node off, then taint it with %s or give --fenced %s",
-				m.Pod.Node, m.Name, "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", m.Name)
+				node, m.Name, "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", m.Name)
 		}
 	}
 	return nil

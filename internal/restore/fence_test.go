@@ -41,3 +41,15 @@ func TestFenceBreaks(t *testing.T) {
 		}
 	}
 }
+
+// TestForceDeletedPod: deleting a pod by force stops nothing on a node that is cut off.
+func TestForceDeletedPod(t *testing.T) {
+	w := oneSurvivor()
+	w.Members[1].Pod, w.Members[1].UnfencedDisk = Pod{Exists: true}, "node-1"
+	steps, d := w.run(t)
+	want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNotFenced, "node node-1 can't be reached")
+	w.Request.Fenced = []string{"main-1"}
+	if _, d := w.run(t); d.Reason != v1alpha1.TaskReasonSucceeded {
+		t.Errorf("%s: %s", d.Reason, d.Message)
+	}
+}

@@ -33,7 +33,18 @@ func (v *View) guard() *roll.Decision {
 	if d := v.unread(); d != nil {
 		return d
 	}
+	if d := v.writtenSince(); d != nil {
+		return d
+	}
 	return v.noRoom()
+}
+
+// writtenSince refuses if the cluster had a quorum again while the task waited. Data that is not the source is not read a second time.
+func (v *View) writtenSince() *roll.Decision {
+	if v.NewestAtRebuild == 0 || v.Published <= v.NewestAtRebuild || isTrue(v.Request.AllowDataLoss) {
+		return nil
+	}
+	return refuse(8, v1alpha1.TaskReasonNewerData, "the cluster has reached revision %d since its data was read, and had %d: run the command again", v.Published, v.NewestAtRebuild)
 }
 
 // unread refuses to put a backup, a snapshot or a kept volume in the place of data that could not be read, unless the loss is accepted.
@@ -51,10 +62,14 @@ func (v *View) asConfirmed() *roll.Decision {
 	if source := v.Source(); last(source) < v.ConfirmedRevision {
 		return refuse(8, v1alpha1.TaskReasonNewerData, "revision %d was confirmed, and the data that can be read now, that of %s, has only %d%s: run the command again", v.ConfirmedRevision, source.Member, source.Revision, v.found())
 	}
+	// Its log may have had more than its revision tells.
+	if d := DataOf(v.Data, v.ConfirmedMember); d != nil && d.State == v1alpha1.RestoreDataUnknown {
+		return refuse(7, v1alpha1.TaskReasonNewerData, "the data of %s was confirmed, and can't be read now (%s): run the command again", d.Member, d.Message)
+	}
 	return v.passedOver()
 }
 
-// passedOver refuses if a member has newer data than what is to be restored, unless the loss is accepted.
+// passedOver refuses if a member has newer data than the source, unless the loss is accepted.
 func (v *View) passedOver() *roll.Decision {
 	best := v.newest()
 	if best == nil || isTrue(v.Request.AllowDataLoss) {

@@ -39,6 +39,8 @@ type Member struct {
 	PeerURLs []string
 	// Claims are those that its pod mounts, that of its data first.
 	Claims []Claim
+	// UnfencedDisk is the node of its local volume, if that can't be reached and is not out of service. A pod that was deleted by force may still run there.
+	UnfencedDisk string
 	// Unreadable says why no pod can mount its volumes now. Empty: no reason is known.
 	Unreadable string
 	// Reader reads its old data, Checker tries its new volume and etcd's programs, and Maker makes its new data.

@@ -58,8 +58,11 @@ type View struct {
 	Recorded bool
 	// Started: the task has recorded the step that starts the members.
 	Started bool
-	// ConfirmedRevision is that of the source when the members were stopped.
+	// ConfirmedMember was the source when the members were stopped, and ConfirmedRevision its revision.
+	ConfirmedMember   string
 	ConfirmedRevision int64
+	// NewestAtRebuild is what Newest was when the new data was begun. 0: it was not.
+	NewestAtRebuild int64
 	// Refused is why the task has begun to give back what it holds. Nil: it has not.
 	Refused *v1alpha1.RestoreRefusal
 	// Unfenced are the members that answer at the address of a pod that was deleted without its kubelet.
@@ -126,15 +129,15 @@ func usable(d *v1alpha1.RestoreData) bool {
 	return d.State == v1alpha1.RestoreDataSound || d.State == v1alpha1.RestoreDataInUse
 }
 
-// newer says whether data has later entries. A member that was removed lacks what came after that.
+// newer says whether data has later entries. Of two with the same, one that was removed is older: etcd can't apply its log.
 func newer(a, b *v1alpha1.RestoreData) bool {
 	if a.ClusterID != b.ClusterID && a.ClusterID != "" && b.ClusterID != "" {
 		return last(a) > last(b) // a restored cluster counts terms from 1 again, and only its revisions are higher
 	}
-	if isTrue(a.Removed) != isTrue(b.Removed) {
-		return isTrue(b.Removed)
+	if order := cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index)); order != 0 {
+		return order > 0
 	}
-	return cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index)) > 0
+	return isTrue(b.Removed) && !isTrue(a.Removed)
 }
 
 // startable are the members that can serve together with the data that they have, and quorum is how many are needed.

@@ -66,18 +66,18 @@ func (p *pass) restore(ctx context.Context, c *model.Cluster) (time.Duration, er
 	return p.carryOutRestore(ctx, d)
 }
 
-// restoreUnasked returns the next step of a restoration if it does not depend on what the members answer. Errors are left to the full observation.
-func (p *pass) restoreUnasked(ctx context.Context) (roll.Decision, bool) {
+// restoreUnasked returns the next step of a restoration if it does not depend on what the members answer, or nil. Errors are left to the full observation.
+func (p *pass) restoreUnasked(ctx context.Context) *roll.Decision {
 	if r := p.t.Status.Restore; r == nil || r.Replicas != nil {
-		return roll.Decision{}, false
+		return nil
 	}
 	c, err := p.restorer.cluster(ctx, keyOf(p.t.Namespace, p.t.Spec.ClusterRef))
 	if err != nil {
-		return roll.Decision{}, false
+		return nil
 	}
 	objects, err := p.restorer.ReadRestore(ctx, c, p.t)
 	if err != nil {
-		return roll.Decision{}, false
+		return nil
 	}
 	p.c, p.r = c, restoreView(p.t, c, objects, p.now())
 	return restore.Unasked(p.r)
@@ -129,6 +129,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	if st.Restore != nil {
 		v.Data, v.Stored, v.FromBackup = st.Restore.Data, st.Restore.Backup, ptr.Deref(st.Restore.FromBackup, false)
 		v.Refused, v.ConfirmedRevision = st.Restore.Refusal, st.Restore.ConfirmedRevision
+		v.ConfirmedMember, v.NewestAtRebuild = st.Restore.Source, st.Restore.PublishedRevision
 		if st.Restore.Replicas != nil {
 			v.Replicas = int(*st.Restore.Replicas)
 		}

@@ -102,7 +102,7 @@ func (p *pass) stopMembers(ctx context.Context, step roll.Step) error {
 			r.ScaledToZero = new(true)
 		}
 		if !p.r.Elsewhere() {
-			r.ConfirmedRevision = p.r.Source().Revision
+			r.Source, r.ConfirmedRevision = p.r.Source().Member, p.r.Source().Revision
 		}
 		p.recordFences()
 		if err := p.saveStep(ctx, step); err != nil {

@@ -180,8 +180,8 @@ func (p *pass) look(ctx context.Context) (time.Duration, error) {
 		// Somebody has changed the lock by hand. Two tasks must never work on one cluster.
 		return lookAgainPending, p.save(ctx, v1alpha1.TaskWaiting, t.Status.Step, v1alpha1.TaskReasonLockLost, fmt.Sprintf("the cluster's lock names task %s: abort one of the two", other.name))
 	}
-	if d, ok := p.restoreUnasked(ctx); ok {
-		return p.carryOutRestore(ctx, d)
+	if d := p.restoreUnasked(ctx); d != nil {
+		return p.carryOutRestore(ctx, *d)
 	}
 	c, w, err := e.hands.observe(ctx, t)
 	if errors.Is(err, errNoCluster) && t.Spec.Desired == v1alpha1.DesiredAborted {

@@ -117,13 +117,20 @@ func (r *restoration) diskNode(member string) string {
 	return ""
 }
 
+// lostDisk is the node of a member's local volume if it can't be reached, and whether it is out of service for certain.
+func (r *restoration) lostDisk(member string) (node string, fenced bool) {
+	node = r.diskNode(member)
+	// A volume names its node by a label, which need not be its name: only a node that was found counts.
+	if lost, fenced := r.lost(node); lost && r.nodes[node] != nil {
+		return node, fenced
+	}
+	return "", false
+}
+
 // unreadable says why no other pod can mount a member's volumes now, so that nobody waits for one.
 func (r *restoration) unreadable(m *restore.Member) string {
-	// A volume names its node by a label, which need not be its name: only a node that was found counts.
-	if node := r.diskNode(m.Name); r.nodes[node] != nil {
-		if lost, _ := r.lost(node); lost {
-			return fmt.Sprintf("its volume is on node %s, which can't be reached", node)
-		}
+	if node, _ := r.lostDisk(m.Name); node != "" {
+		return fmt.Sprintf("its volume is on node %s, which can't be reached", node)
 	}
 	for _, c := range m.Claims {
 		if claim := r.claim(c.Name); claim != nil && m.Pod.Node != "" && slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteOncePod) {

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -280,9 +279,11 @@ func (c *Clients) ReleaseVolumes(ctx context.Context, cluster *model.Cluster, t 
 	return nil
 }
 
-// reclaimPolicy is that of a class's volumes. Retain, if the class is gone.
+// reclaimPolicy is that of a class's volumes. Retain, if they have none or it is gone.
 func (c *Clients) reclaimPolicy(ctx context.Context, class string) (corev1.PersistentVolumeReclaimPolicy, error) {
-	var found *storagev1.StorageClass
+	if class == "" {
+		return corev1.PersistentVolumeReclaimRetain, nil
+	}
 	found, err := c.storage.StorageClasses().Get(ctx, class, metav1.GetOptions{})
 	switch {
 	case apierrors.IsNotFound(err):

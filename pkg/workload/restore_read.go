@@ -222,6 +222,9 @@ func (r *restoration) member(name string) restore.Member {
 			m.Maker = r.worker(w)
 		}
 	}
+	if node, fenced := r.lostDisk(name); !fenced {
+		m.UnfencedDisk = node
+	}
 	m.Unreadable = r.unreadable(&m)
 	return m
 }

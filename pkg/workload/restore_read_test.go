@@ -32,3 +32,10 @@ func TestWorkerEvicted(t *testing.T) {
 		t.Errorf("%+v", w)
 	}
 }
+
+// TestNoStorageClass: volumes that were created by hand may have none.
+func TestNoStorageClass(t *testing.T) {
+	if policy, err := (&Clients{}).reclaimPolicy(t.Context(), ""); err != nil || policy != corev1.PersistentVolumeReclaimRetain {
+		t.Errorf("%s, %v", policy, err)
+	}
+}

@@ -72,6 +72,9 @@ func TestRestoreKilled(t *testing.T) {
 	if task.Status.Phase != v1alpha1.TaskSucceeded || task.Status.Restore.Source != "main-2" {
 		t.Fatalf("%+v", task.Status)
 	}
+	if kills < seen*3/4 { // two steps can follow each other faster than a kill
+		t.Error("the controller was not killed after most steps")
+	}
 	unchanged()
 	r.etcd.WaitReady(t)
 	r.finish(t, w)
@@ -178,6 +181,7 @@ func TestRestoreFenced(t *testing.T) {
 	// Now the node is switched off.
 	container := strings.TrimPrefix(lost.Status.ContainerStatuses[0].ContainerID, "containerd://")
 	r.lab.Exec(t, "ctr", "--address", "/run/"+lost.Spec.NodeName+"/containerd.sock", "-n", "k8s.io", "tasks", "kill", "-s", "KILL", container)
-	r.restore(t, survivor, id)
+	r.refused(t, "NotFenced") // its pod is gone, which proves nothing
+	r.restore(t, survivor, id, "--fenced", lost.Name)
 	r.finish(t, w)
 }
