@@ -17,6 +17,8 @@ import (
 // ErrNoRoom says that the new volume is too small. It is final.
 var ErrNoRoom = errors.New("there is no room")
 
+const requestMore = "request more in the StatefulSet's volumeClaimTemplates"
+
 // Check fails if the source's pod would lack its programs, or room. It needs no old data, so that it can run while the members do.
 func (p *Pod) Check(ctx context.Context) error {
 	if err := p.Programs.check(ctx, p.Job.Version); err != nil {
@@ -90,7 +92,7 @@ func (p *Pod) room(needed int64) error {
 		return fmt.Errorf("reading the free space of the new volume: %w", err)
 	}
 	if free := int64(fs.Bavail) * int64(fs.Bsize); free < needed {
-		return fmt.Errorf("%w: %w: the new volume has %d MiB free, and the restoration needs %d MiB: request more in the StatefulSet's volumeClaimTemplates", ErrFinal, ErrNoRoom, free>>20, needed>>20)
+		return fmt.Errorf("%w: %w: the new volume has %d MiB free, and the restoration needs %d MiB: %s", ErrFinal, ErrNoRoom, free>>20, needed>>20, requestMore)
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -19,6 +20,10 @@ func TestRoom(t *testing.T) {
 	}
 	if err := p.room(1 << 62); !errors.Is(err, ErrFinal) || !errors.Is(err, ErrNoRoom) || !strings.Contains(err.Error(), "request more in the StatefulSet's volumeClaimTemplates") {
 		t.Error(err)
+	}
+	p.Job.Token = "new"
+	if _, _, err := p.once(t.Context(), func(string) error { return syscall.ENOSPC }); !errors.Is(err, ErrFinal) || !errors.Is(err, ErrNoRoom) {
+		t.Errorf("the volume fills up: %v", err)
 	}
 }
 

@@ -12,7 +12,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/disk"
 )
 
-// copyFiles copies the files of a directory, without its directories and what etcd only prepares.
+// isData says whether etcd reads a file when it starts. A failed defragmentation or transfer leaves others, as large as the database.
+func isData(name string) bool {
+	return name == "db" || strings.HasSuffix(name, ".snap") || strings.HasSuffix(name, ".snap.db") || strings.HasSuffix(name, ".wal")
+}
+
+// copyFiles copies etcd's data in a directory.
 func copyFiles(ctx context.Context, from, to string) error {
 	if err := os.MkdirAll(to, 0o700); err != nil {
 		return fmt.Errorf("copying %s: %w", from, err)
@@ -22,7 +27,7 @@ func copyFiles(ctx context.Context, from, to string) error {
 		return fmt.Errorf("copying %s: %w", from, err)
 	}
 	for _, f := range files {
-		if f.Type().IsRegular() && !strings.HasSuffix(f.Name(), ".tmp") {
+		if f.Type().IsRegular() && isData(f.Name()) {
 			if err := copyFile(ctx, filepath.Join(from, f.Name()), filepath.Join(to, f.Name())); err != nil {
 				return err
 			}

@@ -3,5 +3,5 @@
 //
 // A member's database lacks what etcd has not applied yet, and its log may not know that its last entries are committed. So Replay copies the data,
 // marks the whole log as committed, and has etcd apply it as a cluster of one on loopback. That etcd never serves clients: members that joined one
-// started by --force-new-cluster had other data. Restore makes the first new member's data of its database, and Replicate that of each other one.
+// started by --force-new-cluster had other data. Restore creates the first member's data from that database, and Replicate the others'.
 package rebuild

@@ -9,7 +9,9 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"syscall"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/disk"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/transfer"
@@ -102,7 +104,9 @@ func (p *Pod) once(ctx context.Context, build func(work string) error) (made res
 		return made, "", fmt.Errorf("making a work directory on the new volume: %w", err)
 	}
 	if token, _ := os.ReadFile(filepath.Join(to.Data, tokenFile)); string(token) != p.Job.Token {
-		if err := build(work); err != nil {
+		if err := build(work); errors.Is(err, syscall.ENOSPC) {
+			return made, "", fmt.Errorf("%w: %w: %w: %s", ErrFinal, ErrNoRoom, err, requestMore)
+		} else if err != nil {
 			return made, "", err
 		}
 	}
@@ -117,13 +121,22 @@ func (p *Pod) once(ctx context.Context, build func(work string) error) (made res
 	if !slices.ContainsFunc(s.Members, func(m etcd.Member) bool { return m.ID == s.MemberID }) {
 		return made, "", fmt.Errorf("%w: the restored database does not list member %s", ErrFinal, s.MemberID)
 	}
-	if err := os.WriteFile(filepath.Join(to.Data, tokenFile), []byte(p.Job.Token), 0o600); err != nil {
+	if err := markComplete(to.Data, p.Job.Token); err != nil {
 		return made, "", fmt.Errorf("marking the restored data as complete: %w", err)
 	}
 	return restore.Made{ClusterID: s.ClusterID.String(), MemberID: s.MemberID.String(), Revision: s.Revision}, to.Data, nil
 }
 
-// database gets what is to be restored.
+// markComplete writes the token so that it survives a power failure.
+func markComplete(dir, token string) error {
+	part := filepath.Join(dir, workDir, tokenFile)
+	if err := errors.Join(os.WriteFile(part, []byte(token), 0o600), disk.Sync(part)); err != nil {
+		return err
+	}
+	return errors.Join(os.Rename(part, filepath.Join(dir, tokenFile)), disk.Sync(dir))
+}
+
+// database copies the source to the work directory.
 func (p *Pod) database(ctx context.Context, work string) (Database, error) {
 	if p.Job.Upload || p.Job.Snapshot {
 		file, err := p.snapshot(ctx, work)

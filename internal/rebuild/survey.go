@@ -12,6 +12,8 @@ import (
 	"syscall"
 	"time"
 
+	"go.etcd.io/etcd/server/v3/storage/wal"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 )
@@ -48,10 +50,13 @@ func Survey(ctx context.Context, root string) restore.Found {
 	}
 	found.Sound, found.ClusterID, found.MemberID = !found.InUse, s.ClusterID.String(), s.MemberID.String()
 	found.Term, found.Index, found.Revision, found.Size = s.Term, max(s.LastIndex, s.ConsistentIndex), s.Revision, s.DBSize
+	needed := restore.Room(s.DBSize)
 	if s.LastIndex > s.ConsistentIndex {
+		// The log is copied, too. Room has its last segment.
+		needed += int64(len(segments(paths))-1) * wal.SegmentSizeBytes
 		found.Unapplied = int64(s.LastIndex - s.ConsistentIndex)
 	}
-	if needed := restore.Room(s.DBSize); needed > capacity(paths.Data) {
+	if needed > capacity(paths.Data) {
 		found.Needed = needed
 	}
 	if !found.InUse { // bbolt would wait for the lock in vain
@@ -97,10 +102,15 @@ func capacity(dir string) int64 {
 // logOf is the directory of the log.
 func logOf(p datadir.Paths) string { return cmp.Or(p.WAL, filepath.Join(p.Data, "member", "wal")) }
 
+// segments are the files of the log.
+func segments(p datadir.Paths) []string {
+	files, _ := filepath.Glob(filepath.Join(logOf(p), "*.wal"))
+	return files
+}
+
 // written is when the log was last written to.
 func written(p datadir.Paths) (last time.Time) {
-	files, _ := filepath.Glob(filepath.Join(logOf(p), "*.wal"))
-	for _, file := range files {
+	for _, file := range segments(p) {
 		if info, err := os.Stat(file); err == nil && info.ModTime().After(last) {
 			last = info.ModTime()
 		}

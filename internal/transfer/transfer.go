@@ -70,7 +70,7 @@ func Fetch(ctx context.Context, address string, config *tls.Config, file string)
 	if err != nil {
 		return fail(err)
 	}
-	client := &http.Client{Transport: &http.Transport{TLSClientConfig: config, ResponseHeaderTimeout: idle}}
+	client := &http.Client{Transport: &http.Transport{TLSClientConfig: config, DialContext: dialIdle}}
 	defer client.CloseIdleConnections()
 	answer, err := client.Do(request)
 	for errors.Is(err, syscall.ECONNREFUSED) { // the other side listens when it has the file
@@ -88,6 +88,24 @@ func Fetch(ctx context.Context, address string, config *tls.Config, file string)
 		return fail(err)
 	}
 	return nil
+}
+
+// idleConn fails when nothing arrives. TCP does not notice a sender whose disk hangs.
+type idleConn struct{ net.Conn }
+
+func (c idleConn) Read(p []byte) (int, error) {
+	if err := c.SetReadDeadline(time.Now().Add(idle)); err != nil {
+		return 0, err
+	}
+	return c.Conn.Read(p)
+}
+
+func dialIdle(ctx context.Context, network, address string) (net.Conn, error) {
+	conn, err := (&net.Dialer{Timeout: idle}).DialContext(ctx, network, address)
+	if err != nil {
+		return nil, err
+	}
+	return idleConn{conn}, nil
 }
 
 // A pod receives a snapshot file at UploadAddress. Only a port-forward reaches it, which takes a right of its own.

@@ -2,11 +2,14 @@ package transfer
 
 import (
 	"context"
+	"errors"
+	"io"
 	"net"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -120,4 +123,20 @@ func TestTransfer(t *testing.T) {
 	if err := <-done; err != nil {
 		t.Error(err)
 	}
+}
+
+// TestIdle: a slow sender may take any time, and a silent one may not.
+func TestIdle(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		near, far := net.Pipe()
+		go func() {
+			for range 3 {
+				time.Sleep(idle - time.Second)
+				_, _ = far.Write([]byte("x"))
+			}
+		}()
+		if got, err := io.ReadAll(idleConn{near}); string(got) != "xxx" || !errors.Is(err, os.ErrDeadlineExceeded) {
+			t.Errorf("%q, %v", got, err)
+		}
+	})
 }

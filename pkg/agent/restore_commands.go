@@ -1,6 +1,8 @@
 package agent
 
 import (
+	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -77,10 +79,12 @@ func (r *restorer) source(c *cobra.Command, _ []string) error {
 	if err := r.read(); err != nil {
 		return err
 	}
-	return r.fail(r.pod.RunSource(c.Context(), r.address, func(m restore.Made, dir string) error {
+	err := r.pod.RunSource(c.Context(), r.address, func(m restore.Made, dir string) error {
 		fmt.Fprintf(c.OutOrStdout(), "restored revision %d as member %s of cluster %s; sending it to the other members' pods\n", m.Revision, m.MemberID, m.ClusterID)
 		return r.mark(dir)
-	}))
+	})
+	// It sends until its pod is deleted. After exit code 0 the kubelet would not start it again.
+	return r.fail(cmp.Or(err, context.Cause(c.Context())))
 }
 
 func (r *restorer) target(c *cobra.Command, _ []string) error {
