@@ -884,14 +884,14 @@ mutants:
   - {package: ./pkg/workload, run: '^TestChangeImage$'}
 - rule: 5
   description: a pod is deleted by force while its node may be alive
-  file: pkg/roll/replace_member.go
+  file: pkg/roll/rules_replace.go
   old: 'case !p.Fenced && !s.Task.Fenced:'
   new: 'case !p.Fenced && !s.Task.Fenced && s.Wanted == 1:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: a member that answers is taken for dead
-  file: pkg/roll/replace_member.go
+  file: pkg/roll/rules_replace.go
   old: 'case m.Answers:'
   new: 'case m.Answers && s.Wanted == 1:'
   tests:

@@ -121,7 +121,7 @@ func (v *View) chosenBackup(d *v1alpha1.RestoreData) string {
 	case missing > 0 && d != nil && d.Revision == newest:
 		text += fmt.Sprintf("; %s has %d later revisions, which are lost", d.Member, missing)
 	case missing > 0:
-		text += fmt.Sprintf("; revision %d was published, so that up to %d later writes are lost", newest, missing)
+		text += fmt.Sprintf("; revision %d was published, so up to %d later writes are lost", newest, missing)
 	case d != nil:
 		text += fmt.Sprintf("; it is newer than the data of %s, revision %d", d.Member, d.Revision)
 	default:

@@ -41,7 +41,7 @@ func (v *View) choice(d *v1alpha1.RestoreData) string {
 	}
 	switch {
 	case v.Published > d.Revision:
-		text += fmt.Sprintf("; revision %d was published, so that up to %d later writes may be lost", v.Published, v.Published-d.Revision)
+		text += fmt.Sprintf("; revision %d was published, so up to %d later writes may be lost", v.Published, v.Published-d.Revision)
 	case v.Published > 0:
 		text += "; nothing newer was ever published"
 	}

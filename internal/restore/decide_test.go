@@ -179,7 +179,7 @@ func TestRestoreNewest(t *testing.T) {
 	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataCorrupt), sound("main-2", 7, 100))
 	w.Published = 250
 	steps, d := w.run(t)
-	want(t, steps, d, roll.Wait, v1alpha1.TaskReasonFinishNotConfirmed, "the data of main-2 is the newest: revision 200; revision 250 was published, so that up to 50 later writes may be lost (main-0: lost, it is lost; main-1: corrupt, it is corrupt)",
+	want(t, steps, d, roll.Wait, v1alpha1.TaskReasonFinishNotConfirmed, "the data of main-2 is the newest: revision 200; revision 250 was published, so up to 50 later writes may be lost (main-0: lost, it is lost; main-1: corrupt, it is corrupt)",
 		"SurveyData", "RecordSurvey", "RemoveWorkers", "CheckRebuild main-2")
 	w.Confirmed = true
 	steps, d = w.run(t)

@@ -4,7 +4,7 @@
 // How a restoration goes:
 //
 //  1. Survey. A pod reads the data of each member that does not answer. Nothing is stopped or changed.
-//  2. Choose. If a quorum of members has sound data, nothing needs to be restored. Else the newest log is the source.
+//  2. Choose. If a quorum of members has sound data, nothing needs to be restored. Else the source is the newest log or backup, or what the task names.
 //  3. Check. A pod tries a new volume and etcd's programs. Then a person confirms the choice (spec.finish).
 //  4. Stop. The StatefulSet is scaled to zero, and its template gets a scheduling gate, so that nobody starts a member by scaling it up.
 //  5. Rebuild. A pod beside the source's volume makes a database with every write of its log, and each member gets a new volume with the data of a new

@@ -129,7 +129,7 @@ func (o *snapshotOptions) saveOnClaim(ctx context.Context, c *model.Cluster) err
 func (o *snapshotOptions) snapshots(ctx context.Context, client dynamic.Interface, c *model.Cluster) (*workload.Snapshots, error) {
 	claim, err := client.Resource(corev1.SchemeGroupVersion.WithResource("persistentvolumeclaims")).Namespace(c.Key.Namespace).Get(ctx, o.claim.name, metav1.GetOptions{})
 	if err != nil {
-		return nil, explain(err, "read claim %s in namespace %s, on which the snapshots are to be saved", o.claim.name, c.Key.Namespace)
+		return nil, explain(err, "read claim %s in namespace %s for the snapshots", o.claim.name, c.Key.Namespace)
 	}
 	endpoints := clientURLs(c)
 	if len(endpoints) == 0 {

@@ -42,7 +42,7 @@ func (m Match) Found() bool { return m.Kind != EntryOfOtherID && m.Kind != Entry
 // keeps its name whatever its peer URL is, so a peer URL alone never contradicts a name.
 func MatchEntry(entry Listed, members []*Member) Match {
 	find := func(is func(*Member) bool) int { return slices.IndexFunc(members, is) }
-	// answers: the member has told its ID itself. If that is not the entry's, neither name nor host make it the same member.
+	// answers: the member has reported its ID itself. If that is not the entry's, neither name nor host make it the same member.
 	answers := func(m *Member) bool { return m.ID.Source == SourceLive }
 
 	if i := find(func(m *Member) bool { return answers(m) && m.ID.Value == entry.ID }); i >= 0 {

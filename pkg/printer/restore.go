@@ -23,7 +23,7 @@ func WriteRestoreData(w io.Writer, t *v1alpha1.EtcdMemberTask) error {
 		if d.WrittenAt != nil {
 			written = d.WrittenAt.UTC().Format("2006-01-02 15:04:05")
 		}
-		table.Rows = append(table.Rows, []string{d.Member, string(d.State), log, revision, written, cmp.Or(d.Message, unknown)})
+		table.Rows = append(table.Rows, []string{d.Member, string(d.State), log, revision, written, cmp.Or(d.Message, "<none>")})
 	}
 	if b := r.Backup; b != nil {
 		table.Rows = append(table.Rows, []string{"(backup)", string(b.State), unknown, backupRevision(b), takenAt(b), backupDetails(b)})

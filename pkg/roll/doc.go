@@ -4,8 +4,7 @@
 // Look turns observed facts into a View, Decide returns the next step, and Plan simulates a task to its end. The controller carries out
 // what Decide returns, and the plugin prints what Plan returns. The files:
 //
-//   - rules.go has the safety rules, in the order in which they are asked. Those of one procedure are in rules_upgrade.go,
-//     rules_defragment.go and replace_member.go.
+//   - rules.go has the safety rules, in the order in which they are asked. rules_*.go have further preflight checks from its lists.
 //   - procedure.go chooses the procedure of a task: replace_pods.go, replace_volumes.go, replace_member.go, grow_volumes.go,
 //     upgrade.go, defragment.go, move_leader.go, archive_data.go.
 //   - decide.go has the order of a decision; next.go chooses the next member; prepare.go prepares storage and StatefulSet; stop.go

@@ -9,8 +9,8 @@ import (
 )
 
 // A rule returns nil, or what to do instead: wait, refuse, or another step first. m is the member concerned; nil: the whole cluster.
-// The numbers of the rules are those of the package's documentation. Those that only one procedure needs are in rules_upgrade.go,
-// rules_defragment.go and replace_member.go.
+// The numbers of the rules are those of the package's documentation. The lists below name all rules. Preflight checks of etcd's versions,
+// of defragmentation and of a broken member are in rules_upgrade.go, rules_defragment.go and rules_replace.go.
 type rule func(s *state, m *Member) *Decision
 
 // Preflight: asked whenever no member is past its point of no return, so also between two members. All objections are reported together.
@@ -19,6 +19,9 @@ var (
 	beforeVolumes    = []rule{singleMemberKeepsData, notTwoMembers, statefulSetCanBeRecreated, readinessProbe, disruptionBudget, volumesCanBeMade, noKnownBadVersion, versionsNotMixed}
 	beforeGrowth     = []rule{statefulSetCanBeRecreated, volumesCanBeMade}
 	beforeDefragment = []rule{singleMemberMayStop, notTwoMembers, roomToDefragment, livenessProbeWaits, defragmentationSafe}
+	beforeUpgrade    = slices.Concat(beforePods, []rule{allMembersInTask, templateCanChange, oneMinorVersion, readyForVersion, flagsRemain, noDowngrade})
+	// beforeReplace has neither a recent backup nor the size of the volume: the member is lost already, and waiting makes nothing safer.
+	beforeReplace = []rule{othersHoldQuorum, statefulSetCanBeRecreated, readinessProbe, disruptionBudget, nodeFenced, volumesCanBeMade, noKnownBadVersion, versionsNotMixed}
 )
 
 // Asked in this order right before a step; the first objection counts.

@@ -14,9 +14,6 @@ import (
 
 // The rules that only concern versions of etcd. They have the shape of those in rules.go.
 
-// beforeUpgrade is asked like the other lists of preflight.
-var beforeUpgrade = slices.Concat(beforePods, []rule{allMembersInTask, templateCanChange, oneMinorVersion, readyForVersion, flagsRemain, noDowngrade})
-
 // Rule 2: no member stays behind with the old version.
 func allMembersInTask(s *state, _ *Member) *Decision {
 	for _, m := range s.Members {

@@ -146,9 +146,9 @@ func (c *Clients) needManifest(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 	name := v1alpha1.BootstrapRecordName(t.Spec.ClusterRef)
 	switch {
 	case m == nil:
-		return nil, fmt.Errorf("there is no manifest of the StatefulSet in key %s of ConfigMap %s/%s: somebody has deleted it", manifestKey(t), t.Namespace, name)
+		return nil, fmt.Errorf("there is no manifest of the StatefulSet in key %s of ConfigMap %s/%s: it was deleted", manifestKey(t), t.Namespace, name)
 	case t.Status.Workload != nil && t.Status.Workload.OldSetUID != "" && m.setUID != string(t.Status.Workload.OldSetUID):
-		return nil, fmt.Errorf("the manifest in key %s of ConfigMap %s/%s is of a StatefulSet with UID %s, but the task recorded %s: somebody has changed it", manifestKey(t), t.Namespace, name, m.setUID, t.Status.Workload.OldSetUID)
+		return nil, fmt.Errorf("the manifest in key %s of ConfigMap %s/%s is of a StatefulSet with UID %s, but the task recorded %s: it was changed", manifestKey(t), t.Namespace, name, m.setUID, t.Status.Workload.OldSetUID)
 	}
 	return m, nil
 }
@@ -165,7 +165,7 @@ func (c *Clients) KeepManifest(ctx context.Context, cluster *model.Cluster, t *v
 	case m == nil:
 		return nil, fmt.Errorf("storing the manifest of StatefulSet %s/%s: there is none", namespace, name)
 	case m.setUID != setUID:
-		return nil, fmt.Errorf("storing the manifest of StatefulSet %s/%s: its UID is %s and no longer %s: somebody has deleted it and created it again", namespace, name, m.setUID, setUID)
+		return nil, fmt.Errorf("storing the manifest of StatefulSet %s/%s: its UID is %s and no longer %s: it was deleted and created again", namespace, name, m.setUID, setUID)
 	case m.object.GetDeletionTimestamp() != nil:
 		return nil, fmt.Errorf("storing the manifest of StatefulSet %s/%s: it is being deleted", namespace, name)
 	case t.UID == "":

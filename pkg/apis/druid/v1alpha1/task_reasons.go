@@ -188,7 +188,7 @@ const (
 	TaskReasonQuorumPossible = "QuorumPossible"
 	// TaskReasonNoSource: no member has data that can be restored.
 	TaskReasonNoSource = "NoSource"
-	// TaskReasonNewerData: a member has data that may be newer than what is to be restored.
+	// TaskReasonNewerData: a member has data that may be newer than the source.
 	TaskReasonNewerData = "NewerData"
 	// TaskReasonNoStore: no backup sidecar with a store runs beside the members.
 	TaskReasonNoStore = "NoStore"
