@@ -22,6 +22,7 @@
 //   - Full and delta snapshots in a store of provider Local, in the sidecar's own format, and the subcommand that restores them.
 //   - A leader that starts saves the writes since the last snapshot, or a full snapshot if these are compacted.
 //   - In a cluster of one, data that is older than the latest snapshot is not started.
+//   - A member whose database can't be opened is removed and joins again. While no cluster answers, that is tried without end.
 //   - Component protection ([Protect]), as a policy instead of a webhook.
 //   - Pods with druid's two containers: `etcd` starts etcd when `backup-restore` has made its data directory ready, and is ready by a
 //     linearizable read every two seconds. Where the directory is empty and the member is listed, the latter removes it, adds it as a
@@ -32,7 +33,7 @@
 //   - The sidecar restores a backup only by its subcommand `restore`: a cluster of one that loses its volume is empty then. Old snapshots are
 //     never deleted, and there are no compaction jobs.
 //   - While no cluster answers, the real sidecar asks for one for more than a minute before it lets etcd start.
-//   - A damaged database, a volume of another cluster, and how the process before ended are not looked at.
+//   - Damaged pages of a database, a volume of another cluster, and how the process before ended are not looked at.
 //   - Peer TLS is what the Etcd had when it was created: turning it on takes druid several rounds, which are not replayed. The sidecar and
 //     the wrapper serve without TLS, whatever the Etcd says. The real wrapper serves https as soon as there is spec.etcd.clientUrlTls, and the
 //     probe that druid writes uses http unless there is spec.backup.tls: with only the former, no pod is ever ready.

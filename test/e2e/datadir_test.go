@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"sync"
 	"syscall"
@@ -21,20 +20,6 @@ import (
 	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 )
-
-// fromEnvironment is a number that a longer run can change.
-func fromEnvironment(t *testing.T, name string, otherwise uint64) uint64 {
-	t.Helper()
-	text := os.Getenv(name)
-	if text == "" {
-		return otherwise
-	}
-	n, err := strconv.ParseUint(text, 10, 64)
-	if err != nil {
-		t.Fatalf("%s: %v", name, err)
-	}
-	return n
-}
 
 // rawCluster is a real etcd of three members, whose processes and data are the test's alone.
 type rawCluster struct {
@@ -220,15 +205,15 @@ var snapshotsOften = map[string][]string{
 // that there are two kinds; the soak has all versions.
 func TestDataDirAfterKill(t *testing.T) {
 	t.Parallel()
-	seed := fromEnvironment(t, "ETCDMEMBER_SEED", 1)
-	kills := int(fromEnvironment(t, "ETCDMEMBER_KILLS", 6))
+	seed := number(t, "SEED", 1)
+	kills := int(number(t, "ETCDMEMBER_KILLS", 6))
 	for set, args := range snapshotsOften {
 		if set == "etcd36" && !soaking() {
 			continue
 		}
 		t.Run(set, func(t *testing.T) {
 			t.Parallel()
-			t.Logf("ETCDMEMBER_SEED=%d ETCDMEMBER_KILLS=%d", seed, kills)
+			t.Logf("SEED=%d ETCDMEMBER_KILLS=%d", seed, kills)
 			r := rand.New(rand.NewPCG(seed, uint64(len(set))))
 			seen := map[string]int{}
 			check := func(m *rawMember) datadir.Contents {

@@ -116,6 +116,29 @@ func (p *druidPods) wellSaid(t *testing.T) {
 	})
 }
 
+// wantNothingToChange has druid reconcile, and wants the StatefulSet to stay as it is.
+func (p *druidPods) wantNothingToChange(t *testing.T) {
+	t.Helper()
+	before := p.mustGet(t, statefulSets, p.Name).GetGeneration()
+	noError(t, p.patchEtcd(t, `{"metadata":{"annotations":{"`+druid.AnnotationOperation+`":"reconcile"}}}`))
+	p.says(t, "druid has reconciled", func(said) bool { return p.mustGet(t, etcds, p.Name).GetAnnotations()[druid.AnnotationOperation] == "" })
+	p.wellSaid(t)
+	if now := p.mustGet(t, statefulSets, p.Name).GetGeneration(); now != before {
+		t.Errorf("druid has changed the StatefulSet from generation %d to %d", before, now)
+	}
+}
+
+// unprotected makes a change that druid's component protection would deny.
+func (p *druidPods) unprotected(t *testing.T, change func()) {
+	t.Helper()
+	annotate := func(value string) {
+		noError(t, p.patchEtcd(t, `{"metadata":{"annotations":{"`+druid.AnnotationUnprotected+`":`+value+`}}}`))
+	}
+	annotate(`""`)
+	change()
+	annotate("null")
+}
+
 // snapshot has druid take a snapshot now, full or delta.
 func (p *druidPods) snapshot(t *testing.T, kind string) {
 	t.Helper()

@@ -62,7 +62,8 @@ func (c *rawCluster) newest() *rawMember {
 // acknowledged is lost, and the old data is as it was.
 func TestRebuild(t *testing.T) {
 	t.Parallel()
-	seed := fromEnvironment(t, "ETCDMEMBER_SEED", 1)
+	seed := number(t, "SEED", uint64(time.Now().UnixNano()))
+	t.Logf("SEED=%d", seed)
 	kills := 2
 	if soaking() {
 		kills = int(number(t, "KILLS", 200)+2) / 3 // for each of three versions

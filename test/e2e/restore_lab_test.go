@@ -22,16 +22,25 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
-// clusterID is that of the running etcd.
-func (r *rollingCluster) clusterID(t *testing.T) string {
+// druidDatabase is where druid has the database on a volume.
+const druidDatabase = "new.etcd/member/snap/db"
+
+// identity is what a restore changes of a cluster.
+type identity struct {
+	cluster  string
+	revision int64
+}
+
+// identity is that of the running etcd.
+func (r *rollingCluster) identity(t *testing.T) identity {
 	t.Helper()
 	s, err := r.asker(t, r.etcd.Leader(t)).Status(t.Context())
 	noError(t, err)
-	return s.ClusterID.String()
+	return identity{s.ClusterID.String(), s.Revision}
 }
 
 // restore runs the command, and wants a new cluster with the data of that member, on new volumes. The old ones are kept.
-func (r *rollingCluster) restore(t *testing.T, source, id string, args ...string) {
+func (r *rollingCluster) restore(t *testing.T, source string, id identity, args ...string) {
 	t.Helper()
 	if r.life != nil {
 		r.life.expectRestored()
@@ -44,8 +53,8 @@ func (r *rollingCluster) restore(t *testing.T, source, id string, args ...string
 		t.Fatalf("exit code %d", run.code)
 	}
 	r.etcd.WaitReady(t)
-	if now := r.clusterID(t); now == id {
-		t.Errorf("the cluster ID is still %s", now)
+	if now := r.identity(t); now.cluster == id.cluster || now.revision < id.revision+1_000_000 {
+		t.Errorf("the cluster is %+v, and was %+v", now, id)
 	}
 	r.wantEqual(t)
 	task := r.lastTask(t)
@@ -144,7 +153,7 @@ func TestRestore(t *testing.T) {
 		r.refused(t, "QuorumHolds")
 	})
 	t.Run("two of three volumes are lost, and the controller is killed again and again", func(t *testing.T) {
-		id, w := r.clusterID(t), r.write(t)
+		id, w := r.identity(t), r.write(t)
 		time.Sleep(2 * time.Second)
 		survivor := r.etcd.Leader(t) // it has every write that was acknowledged
 		// Both at once, or the cluster would replace one of them.
@@ -183,7 +192,7 @@ func TestRestore(t *testing.T) {
 		r.killedAndCorrupt(t)
 	}
 	t.Run("all are corrupt, and the volume of an earlier restoration is left", func(t *testing.T) {
-		id := r.clusterID(t)
+		id := r.identity(t)
 		r.corrupt(t, lab.DBPath, r.etcd.Pods()...)
 		unchanged := r.unchanged(t, kept)
 		r.restore(t, "", id, "--from", "archive="+kept)
@@ -194,7 +203,7 @@ func TestRestore(t *testing.T) {
 
 func (r *rollingCluster) killedAndCorrupt(t *testing.T) {
 	t.Run("all are killed, and two are corrupt", func(t *testing.T) {
-		id, w := r.clusterID(t), r.write(t)
+		id, w := r.identity(t), r.write(t)
 		time.Sleep(2 * time.Second)
 		survivor := r.etcd.Leader(t)
 		r.corrupt(t, lab.DBPath, r.followers(t)...)
@@ -209,7 +218,7 @@ func (r *rollingCluster) killedAndCorrupt(t *testing.T) {
 func TestRestorePlain(t *testing.T) {
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd36)
-	id, w := r.clusterID(t), r.write(t)
+	id, w := r.identity(t), r.write(t)
 	time.Sleep(2 * time.Second)
 	survivor := r.etcd.Leader(t)
 	r.corrupt(t, lab.DBPath, r.followers(t)...)
@@ -235,10 +244,10 @@ func TestRestorePlain(t *testing.T) {
 	r.finish(t, w)
 
 	t.Run("scaled to zero, with sound data", func(t *testing.T) {
-		id, w := r.clusterID(t), r.write(t)
+		id, w := r.identity(t), r.write(t)
 		time.Sleep(time.Second)
-		w.stop()
 		r.etcd.Scale(t, 0)
+		w.stop()
 		run := r.plugin(t, "restore", "main", "--yes")
 		t.Logf("restore:\n%s%s", run.stderr, run.stdout)
 		if run.code != 0 || !strings.Contains(run.stdout, "nothing was restored, and nothing is lost") {
@@ -246,8 +255,8 @@ func TestRestorePlain(t *testing.T) {
 		}
 		r.etcd.Replicas = 3
 		r.etcd.WaitReady(t)
-		if now := r.clusterID(t); now != id {
-			t.Errorf("the cluster ID is %s, and was %s", now, id)
+		if now := r.identity(t); now.cluster != id.cluster {
+			t.Errorf("the cluster ID is %s, and was %s", now.cluster, id.cluster)
 		}
 		r.finish(t, w)
 	})
@@ -261,6 +270,7 @@ func TestRestoreDruid(t *testing.T) {
 		t.Run("two are corrupt", func(t *testing.T) { r.restoreSurvivor(t, p) })
 	}
 	r.restoreBackup(t, p)
+	p.wantNothingToChange(t)
 	for name := range p.mustGet(t, etcds, p.Name).GetAnnotations() {
 		if strings.Contains(name, "suspend") {
 			t.Errorf("the Etcd still has annotation %s", name)
@@ -269,10 +279,10 @@ func TestRestoreDruid(t *testing.T) {
 }
 
 func (r *rollingCluster) restoreSurvivor(t *testing.T, p *druidPods) {
-	id, w := r.clusterID(t), startWriter(t, p.Client(t), 50*time.Millisecond)
+	id, w := r.identity(t), startWriter(t, p.Client(t), 50*time.Millisecond)
 	time.Sleep(2 * time.Second)
 	survivor := r.etcd.Leader(t)
-	r.corrupt(t, "new.etcd/member/snap/db", r.followers(t)...)
+	r.corrupt(t, druidDatabase, r.followers(t)...)
 	w.stop()
 	r.restore(t, survivor, id)
 	p.wellSaid(t)
@@ -281,7 +291,7 @@ func (r *rollingCluster) restoreSurvivor(t *testing.T, p *druidPods) {
 
 // restoreBackup loses all volumes, after the backup was verified with and without a gap.
 func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
-	id, w := r.clusterID(t), startWriter(t, p.Client(t), 50*time.Millisecond)
+	id, w := r.identity(t), startWriter(t, p.Client(t), 50*time.Millisecond)
 	for _, kind := range []string{"full", "delta"} {
 		time.Sleep(500 * time.Millisecond)
 		p.snapshot(t, kind)
@@ -310,18 +320,18 @@ func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
 	for _, pod := range p.Pods() {
 		faults = append(faults, r.lab.Crash(t, r.namespace(), pod, lab.EtcdContainer))
 	}
-	unprotected := func(value string) {
-		noError(t, p.patchEtcd(t, `{"metadata":{"annotations":{"`+druid.AnnotationUnprotected+`":`+value+`}}}`))
-	}
-	unprotected(`""`)
-	for i := range p.Pods() {
-		r.etcd.LoseClaim(t, i)
-	}
-	unprotected("null")
+	p.unprotected(t, func() {
+		for i := range p.Pods() {
+			r.etcd.LoseClaim(t, i)
+		}
+	})
 	for _, f := range faults {
 		f.Heal(t)
 	}
-	if soaking() { // with the gap above, another way to the same refusal
+	if soaking() { // 'backup verify' above reads it in the same way
+		r.lab.Exec(t, "mv", first, aside)
+		r.refused(t, "BackupUnusable", "--from", "backup")
+		r.lab.Exec(t, "mv", aside, first)
 		last := deltas[len(deltas)-1]
 		r.lab.Exec(t, "cp", "-p", last, aside)
 		r.lab.Exec(t, "truncate", "-s", "-7", last)
@@ -347,7 +357,7 @@ func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
 func TestRestoreFile(t *testing.T) {
 	t.Parallel()
 	r := startRolling(t, lab.EtcdOptions{Replicas: 1})
-	id, w := r.clusterID(t), r.write(t)
+	id, w := r.identity(t), r.write(t)
 	time.Sleep(2 * time.Second)
 	w.stop()
 	r.snapshotsOnClaim(t)
@@ -361,7 +371,7 @@ func TestRestoreFile(t *testing.T) {
 	r.restore(t, "", id, "--from", "file="+file)
 	r.finish(t, w)
 
-	id = r.clusterID(t)
+	id = r.identity(t)
 	r.etcd.LoseClaim(t, 0)
 	r.restore(t, "", id, "--from", "pvc/"+snapshotClaim)
 	r.finish(t, w)

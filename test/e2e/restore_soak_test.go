@@ -103,7 +103,7 @@ func TestRestoreMounts(t *testing.T) {
 	})
 	remove()
 	provisionOn("node2")
-	id, w := r.clusterID(t), r.write(t)
+	id, w := r.identity(t), r.write(t)
 	time.Sleep(2 * time.Second)
 	survivor := r.etcd.Leader(t)
 	r.corrupt(t, lab.DBPath, r.followers(t)...)
@@ -148,7 +148,7 @@ func TestRestoreFenced(t *testing.T) {
 		oneInEachZone(set)
 		set.Spec.Template.Spec.TopologySpreadConstraints[0].NodeTaintsPolicy = new(corev1.NodeInclusionPolicyHonor)
 	})
-	id, w := r.clusterID(t), r.write(t)
+	id, w := r.identity(t), r.write(t)
 	time.Sleep(2 * time.Second)
 	survivor, followers := r.etcd.Leader(t), r.followers(t)
 	if r.etcd.GetPod(t, followers[0]).Spec.NodeName == r.etcd.GetPod(t, r.controller).Spec.NodeName {

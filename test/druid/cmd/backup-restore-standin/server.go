@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"go.etcd.io/bbolt"
+	bolterrors "go.etcd.io/bbolt/errors"
 	coordinationv1 "k8s.io/client-go/kubernetes/typed/coordination/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/yaml"
@@ -210,6 +212,8 @@ func (s *sidecar) prepare(ctx context.Context) (map[string]any, error) {
 		return nil, err
 	}
 	valid := isFile(filepath.Join(s.dataDir, "member", "snap", "db")) && isFile(filepath.Join(s.dataDir, "member", "wal"))
+	corrupt := valid && isCorrupt(filepath.Join(s.dataDir, "member", "snap", "db"))
+	valid = valid && !corrupt
 	if len(set.peerURLs) == 1 {
 		log.Printf("a single member; its data directory is valid: %t", valid)
 		if valid {
@@ -224,6 +228,9 @@ func (s *sidecar) prepare(ctx context.Context) (map[string]any, error) {
 	defer cluster.Close()
 	log.Printf("Checking if member %s is part of a running cluster", set.name)
 	_, members, err := cluster.MemberList(ctx, etcd.Linearizable)
+	if err != nil && corrupt {
+		return nil, fmt.Errorf("can't remove member %s, whose data is corrupt: %w", set.name, err)
+	}
 	if err != nil {
 		return set.all, s.alone(ctx, set, valid, err)
 	}
@@ -299,6 +306,15 @@ func (s *sidecar) empty(valid bool) error {
 		return fmt.Errorf("removing the data directory: %w", err)
 	}
 	return nil
+}
+
+// isCorrupt says whether bbolt can't open a database that no other process has locked.
+func isCorrupt(path string) bool {
+	db, err := bbolt.Open(path, 0, &bbolt.Options{ReadOnly: true, Timeout: time.Second})
+	if err == nil {
+		_ = db.Close()
+	}
+	return err != nil && !errors.Is(err, bolterrors.ErrTimeout)
 }
 
 // isFile says whether there is something at a path.
