@@ -39,6 +39,9 @@ const nodeParameter = "node"
 // smallest is what a file system needs for itself and its journal.
 const smallest = 16 << 20
 
+// large volumes read and write the machine's disk directly, as a real one does. Else their data is in memory twice: in their files, and in their image.
+const large = 2 << 30
+
 // The file systems of the classes. A mounted ext4 can be grown only with CAP_SYS_RESOURCE, which many a container and CI
 // lacks; a mounted XFS can be grown by any root.
 const (
@@ -180,6 +183,11 @@ func (v loopVolumes) create(ctx context.Context, volume, fs string, size int64) 
 	if err := run(ctx, "mount", "-o", "loop", image, mount); err != nil {
 		return err
 	}
+	if size >= large {
+		if err := v.losetup(ctx, volume, "--direct-io=on"); err != nil {
+			klog.FromContext(ctx).Info("The volume is cached twice", "volume", volume, "err", err)
+		}
+	}
 	// A folder that only root may read makes an etcd without root stumble, and no other provisioner leaves one.
 	if err := os.Remove(filepath.Join(mount, "lost+found")); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return fmt.Errorf("emptying volume %s: %w", volume, err)
@@ -213,7 +221,15 @@ func (v loopVolumes) grow(ctx context.Context, volume string, size int64) error 
 			return err
 		}
 	}
-	out, err := exec.CommandContext(ctx, "losetup", "--noheadings", "--output", "NAME", "--associated", image).Output()
+	if err := v.losetup(ctx, volume, "--set-capacity"); err != nil {
+		return err
+	}
+	return run(ctx, "xfs_growfs", "-d", v.mount(volume))
+}
+
+// losetup changes the loop device of a volume.
+func (v loopVolumes) losetup(ctx context.Context, volume, flag string) error {
+	out, err := exec.CommandContext(ctx, "losetup", "--noheadings", "--output", "NAME", "--associated", v.image(volume)).Output()
 	if err != nil {
 		return fmt.Errorf("finding the loop device of volume %s: %w", volume, err)
 	}
@@ -221,10 +237,7 @@ func (v loopVolumes) grow(ctx context.Context, volume string, size int64) error 
 	if device == "" || strings.Contains(device, "\n") {
 		return fmt.Errorf("volume %s has loop devices %q, not one", volume, device)
 	}
-	if err := run(ctx, "losetup", "--set-capacity", device); err != nil {
-		return err
-	}
-	return run(ctx, "xfs_growfs", "-d", v.mount(volume))
+	return run(ctx, "losetup", flag, device)
 }
 
 func truncate(path string, size int64) error {
