@@ -25,7 +25,7 @@ func Decide(v View) roll.Decision {
 // no quorum takes seconds.
 func Unasked(v View) *roll.Decision {
 	harmless := []string{string(RemoveWorkers), string(CheckRebuild), v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonFinishNotConfirmed}
-	if d := v.decide(); v.Begun && v.Replicas == 0 && slices.Contains(harmless, d.Reason) {
+	if d := v.decide(); v.Begun && v.Replicas == 0 && slices.Contains(harmless, d.Reason) || d.Reason == v1alpha1.TaskReasonStopping {
 		return d
 	}
 	return nil

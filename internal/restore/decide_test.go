@@ -360,4 +360,10 @@ func TestUnasked(t *testing.T) {
 	if !slices.Equal(steps, []string{"RemoveWorkers", "CheckRebuild main-2"}) {
 		t.Errorf("%q", steps)
 	}
+	w = oneSurvivor()
+	w.until(t, StopMembers)
+	w.Members[2].Pod = Pod{Exists: true, Node: "node", Deleting: true}
+	if d := Unasked(w.View); d == nil || d.Kind != roll.Wait {
+		t.Errorf("while a member stops: %+v", d)
+	}
 }

@@ -68,7 +68,7 @@ func (p *pass) restore(ctx context.Context, c *model.Cluster) (time.Duration, er
 
 // restoreUnasked returns the next step of a restoration if it does not depend on what the members answer, or nil. Errors are left to the full observation.
 func (p *pass) restoreUnasked(ctx context.Context) *roll.Decision {
-	if r := p.t.Status.Restore; r == nil || r.Replicas != nil {
+	if r := p.t.Status.Restore; r == nil || r.Replicas != nil && p.t.Status.Step != string(restore.StopMembers) {
 		return nil
 	}
 	c, err := p.restorer.cluster(ctx, keyOf(p.t.Namespace, p.t.Spec.ClusterRef))

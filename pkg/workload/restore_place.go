@@ -229,7 +229,11 @@ func (c *Clients) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *
 	}
 	for i := range r.workers {
 		if p := &r.workers[i]; p.DeletionTimestamp == nil {
-			if err := c.core.Pods(p.Namespace).Delete(ctx, p.Name, metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &p.UID}}); err != nil && !apierrors.IsNotFound(err) {
+			options := metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &p.UID}}
+			if p.Labels[v1alpha1.LabelRestoreRole] == roleSurvey && r.worker(p).Done {
+				options.GracePeriodSeconds = new(int64) // it has only read, and has ended: the cluster need not wait for its kubelet
+			}
+			if err := c.core.Pods(p.Namespace).Delete(ctx, p.Name, options); err != nil && !apierrors.IsNotFound(err) {
 				return fmt.Errorf("deleting pod %s/%s: %w", p.Namespace, p.Name, err)
 			}
 		}
