@@ -46,7 +46,7 @@ func newHands(cfg *rest.Config, dialer etcd.Dialer) (*clusterHands, error) {
 	if h.server, err = source.NewServer(cfg); err != nil {
 		return nil, err
 	}
-	if h.live, err = source.NewLive(cfg, source.LiveOptions{InCluster: true, Dialer: dialer}); err != nil {
+	if h.live, err = source.NewLive(cfg, source.LiveOptions{InCluster: true, Dialer: dialer, KeepTLS: keepTLS}); err != nil {
 		return nil, err
 	}
 	if h.byAddress, err = source.NewLive(cfg, source.LiveOptions{Dialer: dialer}); err != nil {
@@ -62,9 +62,11 @@ func (h *clusterHands) observe(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 		return nil, nil, err
 	}
 	// Objects first, members after them: a member that answers now was not removed before.
-	w, err := h.Read(ctx, c, t)
-	if err != nil {
-		return nil, nil, err
+	var w *model.Workload
+	if t.Spec.Config.Restore == nil { // a restoration reads its own objects
+		if w, err = h.Read(ctx, c, t); err != nil {
+			return nil, nil, err
+		}
 	}
 	return c, w, h.live.Ask(ctx, []*model.Cluster{c})
 }
