@@ -32,9 +32,10 @@ var controllers = []string{
 
 func (m *Manager) kubernetes(component string, args ...string) proc.Daemon {
 	return proc.Daemon{
-		Name:  component,
-		Argv:  append([]string{filepath.Join(m.c.Kubernetes, "k8s")}, args...),
-		Argv0: component,
+		Name:     component,
+		Argv:     append([]string{filepath.Join(m.c.Kubernetes, "k8s")}, args...),
+		Argv0:    component,
+		Parallel: component == "kube-apiserver",
 	}
 }
 

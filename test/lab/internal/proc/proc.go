@@ -28,6 +28,8 @@ type Daemon struct {
 	Argv []string
 	// Argv0, if set, is what the program sees as its own name.
 	Argv0 string
+	// Parallel lets it use all processors. The others have little to do, and would spend much of their time on waking threads.
+	Parallel bool
 }
 
 // Status of a daemon.
@@ -88,6 +90,9 @@ func (g *Group) launch(r *running) error {
 	}
 	// Memory is cheaper here than processor time, which tests wait for.
 	cmd.Env = append(os.Environ(), "GOGC=400")
+	if !r.Parallel {
+		cmd.Env = append(cmd.Env, "GOMAXPROCS=1")
+	}
 	cmd.Stdout, cmd.Stderr = log, log
 	if err := cmd.Start(); err != nil {
 		return fmt.Errorf("starting %s: %w", r.Name(), err)
