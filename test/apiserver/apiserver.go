@@ -124,6 +124,9 @@ func StartProgram(t testing.TB, path, name string, args ...string) {
 	cmd := &exec.Cmd{Path: path, Args: append([]string{name}, args...), Stdout: &log, Stderr: &log, SysProcAttr: DieWithParent()}
 	// It lives for as long as a test, so that collecting garbage is mostly a waste of processor time.
 	cmd.Env = append(os.Environ(), "GOGC=400")
+	if name == "controller" {
+		cmd.Env = nil // its memory is measured
+	}
 	if err := cmd.Start(); err != nil {
 		t.Fatalf("can't start %s: %v", name, err)
 	}
