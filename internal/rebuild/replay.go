@@ -48,7 +48,7 @@ func Replay(ctx context.Context, s Source) (Database, error) {
 		return Database{}, fmt.Errorf("emptying the directory for the copy: %w", err)
 	}
 	copied := Database{databaseIn(s.Work), found.MemberID}
-	// etcd can't start with the data of a member that was removed, which got no entries after its removal.
+	// etcd can't start with the data of a member that was removed. Its database has all entries up to the removal.
 	if slices.Contains(found.Removed, found.MemberID) || !found.Received && found.ConsistentIndex >= found.LastIndex {
 		return copied, s.copyDatabase(ctx)
 	}

@@ -51,7 +51,9 @@ func Survey(ctx context.Context, root string) restore.Found {
 	found.Sound, found.ClusterID, found.MemberID = !found.InUse, s.ClusterID.String(), s.MemberID.String()
 	found.Term, found.Index, found.Revision, found.Size = s.Term, max(s.LastIndex, s.ConsistentIndex), s.Revision, s.DBSize
 	needed := restore.Room(s.DBSize)
-	if s.LastIndex > s.ConsistentIndex {
+	if found.Removed = slices.Contains(s.Removed, s.MemberID); found.Removed {
+		found.Term, found.Index = cmp.Or(s.ConsistentTerm, s.Term), s.ConsistentIndex // Replay takes only its database
+	} else if s.LastIndex > s.ConsistentIndex {
 		// The log is copied, too. Room has its last segment.
 		needed += int64(len(segments(paths))-1) * wal.SegmentSizeBytes
 		found.Unapplied = int64(s.LastIndex - s.ConsistentIndex)
@@ -64,7 +66,6 @@ func Survey(ctx context.Context, root string) restore.Found {
 			found.Version = restore.Minor(string(version))
 		}
 	}
-	found.Removed = slices.Contains(s.Removed, s.MemberID)
 	for _, m := range s.Members {
 		if !m.Learner {
 			found.Voters = append(found.Voters, restore.Voter{ID: m.ID.String(), Peer: restore.Peer{Name: m.Name, PeerURLs: m.PeerURLs}})

@@ -176,14 +176,14 @@ func (v *View) stopped() *roll.Decision {
 	if v.Recorded {
 		return v.place()
 	}
+	if d := v.unfenced(); d != nil {
+		return d
+	}
 	for _, m := range v.Members {
 		if !m.Pod.Exists || m.Pod.Node == "" { // a pod behind the gate has no node
 			continue
 		}
 		if m.Pod.Lost {
-			if d := v.unfenced(); d != nil {
-				return d
-			}
 			return act(ForgetPod, m.Name, m.Pod.UID, "delete the pod of %s, whose node is out of service", m.Name)
 		}
 		if !m.Pod.Deleting {

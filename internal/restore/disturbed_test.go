@@ -42,6 +42,7 @@ func TestDisturbed(t *testing.T) {
 		{"the gate was not set, and a quorum is back", StopMembers, func(w *world) {
 			w.Set.Gated, w.Live["main-2"] = false, Live{Answers: true, Serves: true}
 		}, "CleanUp", v1alpha1.TaskReasonNewerData, roll.Refuse},
+		{"a node is cut off, and its pod is deleted by force", StopMembers, func(w *world) { w.Members[0].UnfencedDisk = "node" }, "", v1alpha1.TaskReasonNotFenced, roll.Wait},
 		{"a pod was not deleted", StopMembers, func(w *world) { w.Members[0].Pod = Pod{Exists: true, Node: "node"} }, "StopMembers", v1alpha1.TaskReasonSucceeded, roll.Done},
 		{"the gate is removed after the data was read", RebuildTargets, func(w *world) { w.Set.Gated = false }, "CleanUp", v1alpha1.TaskReasonNewerData, roll.Refuse},
 		{"the source still works", RebuildSource, func(w *world) { w.Members[2].Maker.Ready = false }, "RebuildTargets", v1alpha1.TaskReasonRebuilding, roll.Wait},
@@ -72,8 +73,11 @@ func TestStartNotTaken(t *testing.T) {
 // TestWrittenSince: the quorum returns and is lost again while the task waits for the confirmation of a backup.
 func TestWrittenSince(t *testing.T) {
 	w := withStore(oneSurvivor(), 260)
-	w.Announced, w.Published = 260, 260
+	w.Announced, w.Published = 250, 250
 	w.until(t, RebuildSource)
+	if w.Published = 260; Decide(w.View).Step.Name != StopMembers {
+		t.Errorf("the backup has every write: %+v", Decide(w.View))
+	}
 	w.Published = 300
 	steps, d := w.run(t)
 	want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNewerData, "has reached revision 300", "CleanUp")

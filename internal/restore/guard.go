@@ -44,6 +44,9 @@ func (v *View) writtenSince() *roll.Decision {
 	if v.NewestAtRebuild == 0 || v.Published <= v.NewestAtRebuild || isTrue(v.Request.AllowDataLoss) {
 		return nil
 	}
+	if v.RestoresBackup() && v.Published <= v.Stored.Revision {
+		return nil // it was only published late
+	}
 	return refuse(8, v1alpha1.TaskReasonNewerData, "the cluster has reached revision %d since its data was read, and had %d: run the command again", v.Published, v.NewestAtRebuild)
 }
 
@@ -63,8 +66,8 @@ func (v *View) asConfirmed() *roll.Decision {
 		return refuse(8, v1alpha1.TaskReasonNewerData, "revision %d was confirmed, and the data that can be read now, that of %s, has only %d%s: run the command again", v.ConfirmedRevision, source.Member, source.Revision, v.found())
 	}
 	// Its log may have had more than its revision tells.
-	if d := DataOf(v.Data, v.ConfirmedMember); d != nil && d.State == v1alpha1.RestoreDataUnknown {
-		return refuse(7, v1alpha1.TaskReasonNewerData, "the data of %s was confirmed, and can't be read now (%s): run the command again", d.Member, d.Message)
+	if d := DataOf(v.Data, v.ConfirmedMember); d != nil && !usable(d) && !isTrue(v.Request.AllowDataLoss) {
+		return refuse(7, v1alpha1.TaskReasonNewerData, "the data of %s was confirmed, and can't be used now (%s): try again, or accept the loss with --from member=%s --allow-data-loss", d.Member, d.Message, v.Source().Member)
 	}
 	return v.passedOver()
 }

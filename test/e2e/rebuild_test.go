@@ -259,7 +259,7 @@ func TestRebuildRemoved(t *testing.T) {
 	must(t, os.MkdirAll(filepath.Join(old, "data"), 0o700))
 	must(t, os.Rename(survivor.paths.Data, filepath.Join(old, "data", survivor.name)))
 	found := rebuild.Survey(t.Context(), old)
-	if !found.Sound || !found.Removed || found.Layout.Data != "data/"+survivor.name || len(found.Voters) != 2 {
+	if !found.Sound || !found.Removed || found.Unapplied != 0 || found.Layout.Data != "data/"+survivor.name || len(found.Voters) != 2 {
 		t.Fatalf("%+v", found)
 	}
 	var peers []restore.Peer
