@@ -63,12 +63,13 @@ func (c *core) amend(now time.Time, change func(*v1alpha1.EtcdMemberStatus)) {
 	c.noteStale(now)
 }
 
-// forgetMember drops what was true of data that is gone. The cluster ID stays: the member was in that cluster.
+// forgetMember drops what was true of data that is gone. The cluster ID stays: the member was in that cluster. So does the revision:
+// clients have seen it, and a restored cluster must begin above it.
 func (c *core) forgetMember(now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	k := &c.known
-	k.ID, k.Revision, k.Raft, k.DBSize, k.DBSizeInUse, k.DBSizeQuota, k.PeerTLSEnabled, k.Alarms, k.Version = "", 0, nil, nil, nil, nil, nil, nil, ""
+	k.ID, k.Raft, k.DBSize, k.DBSizeInUse, k.DBSizeQuota, k.PeerTLSEnabled, k.Alarms, k.Version = "", nil, nil, nil, nil, nil, nil, ""
 	c.noteStale(now)
 }
 

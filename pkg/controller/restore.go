@@ -149,7 +149,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		v.Live[m.Name] = restore.Live{
 			Answers: live.Err == "" && m.Live.Known(), Serves: live.Serves, NotAsked: live.NotAsked && !unstarted, Why: cmp.Or(live.Err, live.ServeErr),
 		}
-		v.Published = max(v.Published, m.Revision.Value)
+		v.Published = max(v.Published, m.Revision.Value, m.LostRevision)
 		v.Identified = v.Identified || m.ClusterID.Value != "" || m.Revision.Value > 0
 	}
 	v.Announced = lastSnapshot(c.Backups.Value).Revision

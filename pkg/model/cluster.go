@@ -173,6 +173,8 @@ type Member struct {
 	DBSize, DBSizeInUse, DBSizeQuota Fact[int64]
 	// Revision is the store's revision.
 	Revision Fact[int64]
+	// LostRevision is the last published revision of data that the member no longer has. 0: none.
+	LostRevision int64
 	// RaftTerm, RaftIndex and RaftAppliedIndex are as the member itself reports them.
 	RaftTerm, RaftIndex, RaftAppliedIndex Fact[int64]
 	// Version is the version of the running etcd.

@@ -590,7 +590,7 @@ spec:
               revision:
                 description: |-
                   revision is the revision of the member's store at publishedAt. A new revision alone does not cause a publication, so
-                  the value can be minutes old.
+                  the value can be minutes old. A member that has lost its data has no id, and keeps its last revision until it has data again.
                 format: int64
                 minimum: 0
                 type: integer

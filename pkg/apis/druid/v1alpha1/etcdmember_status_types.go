@@ -47,7 +47,7 @@ type EtcdMemberStatus struct {
 	// +optional
 	DBSizeQuota *resource.Quantity `json:"dbSizeQuota,omitempty"`
 	// revision is the revision of the member's store at publishedAt. A new revision alone does not cause a publication, so
-	// the value can be minutes old.
+	// the value can be minutes old. A member that has lost its data has no id, and keeps its last revision until it has data again.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Revision int64 `json:"revision,omitempty"`
