@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -100,13 +101,13 @@ func TestRestoreStaleSurvivor(t *testing.T) {
 	leader, followers := r.etcd.Leader(t), r.followers(t)
 	stale := r.claims(t)[r.etcd.Claim(r.ordinal(followers[0]))].Spec.VolumeName
 	id := r.identity(t)
-	down := r.lab.Crash(t, r.namespace(), followers[0], lab.EtcdContainer)
-	r.lab.Kubectl(t, "wait", "-n", r.namespace(), "--for=condition=Ready=False", "--timeout=2m", "pod/"+followers[0])
+	down := r.lab.Freeze(t, r.namespace(), followers[0], lab.EtcdContainer)
 	w := r.write(t, leader)
 	time.Sleep(3 * time.Second)
 	w.stop()
 	r.snapshotBy(t, leader)
 	r.corrupt(t, druidDatabase, leader, followers[1])
+	r.lab.Kill(t, r.namespace(), followers[0], lab.EtcdContainer, syscall.SIGKILL) // with the entries that wait in its sockets
 	down.Heal(t)
 	r.restore(t, "", id)
 	r.finish(t, w)
