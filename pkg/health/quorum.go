@@ -186,7 +186,7 @@ func (j *judge) quorumFinding() {
 		if len(j.unjudged) > 0 {
 			who = ": " + strings.Join(j.unjudged, ", ")
 		}
-		j.find(QuorumUnknown, Critical, "", fmt.Sprintf("quorum may be lost: %d of at most %d voters healthy, %d needed, %d unknown%s", r.Quorum.Healthy, r.Quorum.Voters, r.Quorum.Needed, r.Quorum.Unknown, who), j.orRebuild("find out whether the unknown members serve"))
+		j.find(QuorumUnknown, Critical, "", fmt.Sprintf("quorum may be lost: %d of at most %d voters healthy, %d needed, %d unknown%s", r.Quorum.Healthy, r.Quorum.Voters, r.Quorum.Needed, r.Quorum.Unknown, who), j.orRebuild("find out whether the unknown members serve; --live asks them"))
 	}
 }
 
