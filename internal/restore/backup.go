@@ -143,21 +143,27 @@ func (v *View) besides() string {
 	return ""
 }
 
-// backedUpWithin is how long the task waits for the first backup of a cluster that serves again.
+// backedUpWithin is how long the task waits for the first backup of a cluster that serves again, and for druid's status.
 const backedUpWithin = 3 * time.Minute
 
 // restored ends a restoration. The sidecar takes a full snapshot by itself, because the revisions after its last one are compacted. Until then the store has
 // only the old cluster.
 func (v *View) restored() *roll.Decision {
-	backup := ""
+	backup, patient := "", v.Desired != v1alpha1.DesiredAborted && v.Now.Sub(v.LastStep) < backedUpWithin
 	switch {
 	case !v.Druid || !v.Store:
 	case v.BackedUp:
 		backup = ", and has a new full backup"
-	case v.Desired != v1alpha1.DesiredAborted && v.Now.Sub(v.LastStep) < backedUpWithin:
+	case patient:
 		return wait(0, v1alpha1.TaskReasonStarting, "the cluster serves; waiting for the first full snapshot of its backup sidecar")
 	default:
 		backup = fmt.Sprintf(", but has no backup yet: run 'kubectl etcdmember snapshot %s --to backup'", v.Cluster)
+	}
+	if v.StatusLags && patient {
+		return wait(0, v1alpha1.TaskReasonStarting, "the cluster serves; waiting until etcd-druid's Leases and conditions show the new members")
+	}
+	if v.StatusLags {
+		backup += ". Its status does not show that yet: see 'kubectl etcdmember doctor " + v.Cluster + " --live'"
 	}
 	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: "the cluster is restored" + backup + ". Restart programs that watch keys or hold leases, such as API servers and controllers. The old volumes are kept"}
 }

@@ -154,6 +154,7 @@ func TestFirstBackup(t *testing.T) {
 		"and has a new full backup": func(v *View) { v.BackedUp = true },
 		"but has no backup yet":     func(v *View) { v.Now = v.Now.Add(backedUpWithin) },
 		"snapshot main --to backup": func(v *View) { v.Desired = v1alpha1.DesiredAborted },
+		"does not show that yet":    func(v *View) { v.StatusLags, v.Now = true, v.Now.Add(backedUpWithin) },
 		"is restored. Restart":      func(v *View) { v.Store = false },
 	} {
 		v := w.View
@@ -162,9 +163,13 @@ func TestFirstBackup(t *testing.T) {
 			t.Errorf("want %q: %+v", words, d)
 		}
 	}
+	w.BackedUp, w.StatusLags = true, true
+	if d := Decide(w.View); d.Kind != roll.Wait || !strings.Contains(d.Message, "Leases and conditions") {
+		t.Errorf("while druid shows the old members: %+v", d)
+	}
 }
 
-// TestSuperseded: whoever restores another source is told that there is a backup.
+// TestSuperseded: a user who restores another source is told that there is a backup.
 func TestSuperseded(t *testing.T) {
 	w := withStore(newWorld(bad("main-0", v1alpha1.RestoreDataLost)), 150)
 	w.Request.Source, w.Request.CompareBackup, w.Announced, w.Druid = v1alpha1.RestoreFromArchive, nil, 150, true

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -324,9 +325,15 @@ func (v *View) after() *roll.Decision {
 	return v.restored()
 }
 
+// sidecarsSearch is how long it is normal that restored members of etcd-druid do not answer.
+const sidecarsSearch = 2 * time.Minute
+
 func (v *View) allServe() *roll.Decision {
 	for _, m := range v.Members {
 		if l := v.Live[m.Name]; !l.Serves {
+			if v.Druid && !l.Answers && v.Now.Sub(v.LastStep) < sidecarsSearch {
+				l.Why = "etcd-druid's sidecar first looks for a running cluster, for more than a minute"
+			}
 			return wait(0, v1alpha1.TaskReasonStarting, "%s", strings.TrimSuffix(m.Name+" does not serve yet: "+l.Why, ": "))
 		}
 	}

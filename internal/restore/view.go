@@ -81,6 +81,8 @@ type View struct {
 	// BackedUp: the sidecar has announced a full snapshot of the restored cluster. LastStep is when the last step was recorded.
 	BackedUp bool
 	LastStep time.Time
+	// StatusLags: the status of the Etcd or of an EtcdMember does not show the restored members yet.
+	StatusLags bool
 }
 
 // Live is what a member answers.

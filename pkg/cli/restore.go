@@ -84,7 +84,7 @@ func (r *restoreFlags) add(fs *pflag.FlagSet) {
 	fs.StringSliceVar(&r.fenced, "fenced", nil, "members whose nodes can't be reached, and whose etcd you know to be stopped for good")
 	fs.BoolVar(&r.allowLoss, "allow-data-loss", false, "restore what --from names although a member has data that may be newer")
 	fs.StringVar(&r.target.name, "into", "", "restore to this StatefulSet, which has never had data, and only read CLUSTER; default of --from: a snapshot that is taken of CLUSTER")
-	fs.StringVar(&r.image, "image", "", "image with the programs etcd and etcdutl of the cluster's minor version; default: that of the pods' etcd container")
+	fs.StringVar(&r.image, "image", "", "image with the programs etcd and etcdutl of the cluster's minor version; default: that of the pods' etcd container, or gcr.io/etcd-development/etcd for etcd-druid's wrapper")
 }
 
 func (r *restoreFlags) config(*pflag.FlagSet) (v1alpha1.TaskConfig, error) {

@@ -156,6 +156,23 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	v.Published = max(v.Published, v.Announced)
 	if v.Recorded && st.Restore != nil && len(st.Steps) > 0 {
 		v.BackedUp, v.LastStep = c.Backups.Value.Full.Revision > st.Restore.PublishedRevision, st.Steps[len(st.Steps)-1].RecordedAt.Time
+		v.StatusLags = v.Druid && statusLags(c)
 	}
 	return v
+}
+
+// statusLags says whether the status of an Etcd or its EtcdMembers has yet to show the members that answer. A missing Lease is not waited for:
+// it returns only when druid reconciles the spec.
+func statusLags(c *model.Cluster) bool {
+	if slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.NoLease }) {
+		return false
+	}
+	for _, kind := range []string{"Ready", "AllMembersReady"} {
+		if condition, _ := c.Etcd.Value.Condition(kind); condition.Status != string(metav1.ConditionTrue) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(c.Members, func(m model.Member) bool {
+		return m.EtcdStatus.Value.ID != m.ID.Value || m.Ready.Known() && m.Ready.Value.Status != string(metav1.ConditionTrue)
+	})
 }

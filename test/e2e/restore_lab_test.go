@@ -341,6 +341,11 @@ func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
 
 	leases := p.leases(t)
 	r.restore(t, "", id)
+	if s, err := p.said(t.Context()); err != nil || s.condition("AllMembersReady") != "True AllMembersReady" || !slices.ContainsFunc(r.lastTask(t).Status.Members, func(m v1alpha1.TaskMemberStatus) bool {
+		return string(m.NewID) == s.Members[0].ID
+	}) {
+		t.Errorf("the command has ended before druid shows the new members: %+v, %v", s, err)
+	}
 	if now := p.leases(t); !maps.Equal(now, leases) {
 		t.Errorf("the members' Leases are others: a member without one would begin an empty cluster: %v, before %v", now, leases)
 	}
