@@ -33,16 +33,16 @@ func Survey(ctx context.Context, root string) restore.Found {
 		return found
 	}
 	s, err := datadir.Full(ctx, paths)
+	locked := errors.Is(err, datadir.ErrLocked)
+	if locked {
+		s, err = peek(ctx, paths)
+	}
 	if corrupt := (*datadir.CorruptError)(nil); errors.As(err, &corrupt) {
 		found.Corrupt = err.Error()
 		return found
 	}
-	if errors.Is(err, datadir.ErrLocked) {
-		// An etcd that has started without a quorum answers nobody. Without its revision it could not be compared with a backup.
-		found.InUse = true
-		if s, err = datadir.Peek(ctx, paths); err != nil {
-			return found
-		}
+	if found.InUse = locked; locked && err != nil {
+		return found
 	}
 	if err != nil {
 		found.Err = err.Error()
@@ -72,6 +72,20 @@ func Survey(ctx context.Context, root string) restore.Found {
 		}
 	}
 	return found
+}
+
+// peek reads locked data. An etcd that has started without a quorum answers nobody, and one that fails on corrupt data has the lock meanwhile, too.
+// Data that changes while it is read can look corrupt, but not twice in the same place.
+func peek(ctx context.Context, paths datadir.Paths) (*datadir.Survey, error) {
+	s, first := datadir.Peek(ctx, paths)
+	if first == nil {
+		return s, nil
+	}
+	s, err := datadir.Peek(ctx, paths)
+	if err != nil && err.Error() != first.Error() {
+		return nil, datadir.ErrLocked
+	}
+	return s, err
 }
 
 // layoutOf is where the data is below the root.

@@ -85,10 +85,10 @@ func Full(ctx context.Context, p Paths) (*Survey, error) {
 	return (&checker{ctx: ctx, open: openFile, paths: p}).check(true)
 }
 
-// Peek is Sanity for data that a running etcd has locked. It is for an etcd without a quorum, which applies nothing and may answer no client. An error
+// Peek is Full for data that a running etcd has locked. It is for an etcd without a quorum, which applies nothing and may answer no client. An error
 // proves nothing about the data, which may have changed while it was read.
 func Peek(ctx context.Context, p Paths) (*Survey, error) {
-	return (&checker{ctx: ctx, open: openFile, paths: p, unlocked: true}).check(false)
+	return (&checker{ctx: ctx, open: openFile, paths: p, unlocked: true}).check(true)
 }
 
 // Hash returns what the HashKV call of a running member with this database returns: the hash of all revisions up to one (0: all), the compact

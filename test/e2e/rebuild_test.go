@@ -320,3 +320,32 @@ func TestRebuildRemoved(t *testing.T) {
 		t.Errorf("%v, %v", got, err)
 	}
 }
+
+// TestSurveyLocked: corrupt data does not count for a quorum just because a process has its lock.
+func TestSurveyLocked(t *testing.T) {
+	t.Parallel()
+	c := newRawCluster(t, "etcd37")
+	c.startAll()
+	m := c.members[0]
+	client := c.client(m)
+	for _, key := range []string{"first", "last"} {
+		mustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), key, "value"))
+	}
+	must(t, client.Close())
+	c.stop(m, syscall.SIGTERM)
+	root := t.TempDir()
+	must(t, os.Rename(m.paths.Data, filepath.Join(root, "data")))
+	db := mustGet[*bbolt.DB](t)(bbolt.Open(filepath.Join(root, "data", "member", "snap", "db"), 0, nil))
+	defer db.Close()
+	if found := rebuild.Survey(t.Context(), root); !found.InUse || found.Revision != 3 {
+		t.Errorf("sound: %+v", found)
+	}
+	must(t, db.Update(func(tx *bbolt.Tx) error {
+		keys := tx.Bucket([]byte("key"))
+		first, _ := keys.Cursor().First()
+		return keys.Put(first, []byte{0xff})
+	}))
+	if found := rebuild.Survey(t.Context(), root); found.InUse || found.Corrupt == "" {
+		t.Errorf("corrupt: %+v", found)
+	}
+}
