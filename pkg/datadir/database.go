@@ -218,9 +218,9 @@ func (c *keyChecker) element(b *boltFile, key, value []byte) error {
 	if len(value) == 0 {
 		return nil
 	}
-	modified, err := modRevision(value)
-	if err != nil {
-		return b.corrupt("revision %d.%d has an unreadable value: %v", r.main, r.sub, err)
+	modified, ok := modRevision(value)
+	if !ok {
+		return b.corrupt("revision %d.%d has an unreadable value", r.main, r.sub)
 	}
 	if !r.tombstone && modified != r.main {
 		return b.corrupt("revision %d.%d has the value of revision %d", r.main, r.sub, modified)
@@ -252,7 +252,7 @@ func hashDatabase(b *boltFile, rev int64) (hash uint32, compactRevision, hashRev
 			return nil
 		}
 		if err := proto.Unmarshal(value, &kv); err != nil {
-			return b.corrupt("revision %d.%d has an unreadable value: %v", r.main, r.sub, err)
+			return b.corrupt("revision %d.%d has an unreadable value", r.main, r.sub)
 		}
 		current[string(kv.GetKey())] = r
 		return nil

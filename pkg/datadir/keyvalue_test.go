@@ -21,11 +21,11 @@ func TestModRevision(t *testing.T) {
 		data = data[:len(data)-r.IntN(2)*r.IntN(len(data))]
 		var want mvccpb.KeyValue
 		wantErr := proto.Unmarshal(data, &want)
-		got, err := modRevision(data)
-		if (err == nil) != (wantErr == nil) || err == nil && got != want.GetModRevision() {
-			t.Fatalf("%x: got %d, %v; want %d, %v", data, got, err, want.GetModRevision(), wantErr)
+		got, ok := modRevision(data)
+		if ok != (wantErr == nil) || ok && got != want.GetModRevision() {
+			t.Fatalf("%x: got %d, %v; want %d, %v", data, got, ok, want.GetModRevision(), wantErr)
 		}
-		if err != nil {
+		if !ok {
 			refused++
 		}
 	}
