@@ -21,29 +21,29 @@ mutants:
 - rule: 1
   description: one healthy voter too few is enough
   file: pkg/roll/rules.go
-  old: 'case healthy < q:'
-  new: 'case healthy+1 < q:'
+  old: 's.healthyWithout(m) < s.Membership.Quorum(), wait'
+  new: 's.healthyWithout(m)+1 < s.Membership.Quorum(), wait'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
   description: the member that is to go counts, too
-  file: pkg/roll/rules.go
-  old: "\t\tcase o.Name == m.Name:\n\t\tcase o.healthy():"
-  new: "\t\tcase o.healthy():"
+  file: pkg/roll/member.go
+  old: 'return v.healthyVoters() - 1'
+  new: 'return v.healthyVoters()'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
   description: a member counts whose claim is being deleted
-  file: pkg/roll/member.go
+  file: pkg/roll/rules.go
   old: '!m.ClaimsUnknown && !m.dying()'
   new: '!m.ClaimsUnknown'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 1
   description: a member counts that lags behind
-  file: pkg/roll/member.go
-  old: m.Votes && m.Serves && !m.Unknown
-  new: m.Votes && !m.Unknown
+  file: pkg/roll/rules.go
+  old: 'm.Votes && m.Serves && !m.Unknown'
+  new: 'm.Votes && !m.Unknown'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
@@ -55,16 +55,16 @@ mutants:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 1
   description: a pod is not asked for where etcd is known to be sick
-  file: pkg/roll/replace_pods.go
-  old: "\tif d := s.ask(beforeDisruption, m); d != nil {\n"
-  new: "\tif d := s.ask(beforeDisruption, m); d != nil && m.healthy() {\n"
+  file: pkg/roll/rules.go
+  old: 'slices.Concat(beforeDisruption, []rule{leadershipMoved})'
+  new: '[]rule{func(s *state, m *Member) *Decision { if !m.healthy() { return nil }; return s.ask(beforeDisruption, m) }, leadershipMoved}'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
   description: the kubelet restarts a member that defragments
-  file: pkg/roll/rules_defragment.go
-  old: needs > patience
-  new: needs > 3*patience
+  file: pkg/roll/rules.go
+  old: '> patience,'
+  new: '> 3*patience,'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 
@@ -72,50 +72,50 @@ mutants:
 - rule: 2
   description: a learner that was never started is none
   file: pkg/roll/rules.go
-  old: 'case o.Listed == Learner || o.Listed == UnstartedLearner:'
-  new: 'case o.Listed == Learner:'
+  old: '{m.Listed == Learner || m.Listed == UnstartedLearner,'
+  new: '{m.Listed == Learner,'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 2
   description: a member that was never started holds up nothing
   file: pkg/roll/rules.go
-  old: "\tcase o.Listed == Unstarted:\n"
-  new: "\tcase o.Listed == Unstarted && !o.Task:\n"
+  old: '{m.Listed == Unstarted,'
+  new: '{m.Listed == Unstarted && !m.Task,'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^rollPods$/^5$'}
 - rule: 2
   description: another member's claim may be dying
   file: pkg/roll/rules.go
-  old: 'case o.Listed != NotListed && o.dying():'
-  new: 'case o.Listed == NotListed && o.dying():'
+  old: '{m.Listed != NotListed && m.dying(),'
+  new: '{m.Listed == NotListed && m.dying(),'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^rollPods$/^5$'}
 - rule: 2
   description: two members are without data, of which one has a volume
   file: pkg/roll/rules.go
-  old: '!o.healthy() && o.fresh():'
-  new: '!o.healthy() && o.fresh() && o.Listed != Voter:'
+  old: '!m.healthy() && m.fresh(),'
+  new: '!m.healthy() && m.fresh() && m.Listed != Voter,'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
   description: two members are without data, of which one has no volume
   file: pkg/roll/rules.go
-  old: 'case o.Wanted && (o.unbound() ||'
-  new: 'case o.Wanted && ('
+  old: '{m.Wanted && (m.unbound() ||'
+  new: '{m.Wanted && ('
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
   description: strangers are welcome
   file: pkg/roll/rules.go
-  old: 'case len(mem.Strangers) > 0:'
-  new: 'case len(mem.Strangers) > mem.Voters:'
+  old: 'len(s.Membership.Strangers) > 0'
+  new: 'len(s.Membership.Strangers) > s.Membership.Voters'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 2
   description: somebody else is at work
   file: pkg/roll/rules.go
-  old: "func membershipSettled(s *state, _ *Member) *Decision {\n\tswitch mem := &s.Membership; {\n"
-  new: "func membershipSettled(s *state, m *Member) *Decision {\n\tif m != nil {\n\t\ts = &state{View: &View{Membership: s.Membership}}\n\t}\n\tswitch mem := &s.Membership; {\n"
+  old: '{s.Operation != "",'
+  new: '{s.Operation != "" && m == nil,'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 2
@@ -200,8 +200,8 @@ mutants:
 - rule: 3
   description: a follower that has become the leader is not put off
   file: pkg/roll/rules.go
-  old: 'to == nil && !s.past(m) && s.othersPending(m) {'
-  new: 'to == nil && s.past(m) && s.othersPending(m) {'
+  old: '{!s.past(m) && s.othersPending(m),'
+  new: '{s.past(m) && s.othersPending(m),'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 3
@@ -251,8 +251,8 @@ mutants:
 - rule: 4
   description: a dying claim goes with the pod that is rolled
   file: pkg/roll/rules.go
-  old: 'case c.Terminating && !s.proc.replacesData:'
-  new: 'case c.Terminating && s.proc.disruptsNone:'
+  old: '{m.dying() && !s.proc.replacesData,'
+  new: '{m.dying() && s.proc.disruptsNone,'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 4
@@ -265,8 +265,8 @@ mutants:
 - rule: 4
   description: a stale backup is fresh
   file: pkg/roll/rules.go
-  old: 'case st.NoBackup != "":'
-  new: 'case st.NoBackup != "" && s.Task.Begun:'
+  old: '{s.Storage.NoBackup != "",'
+  new: '{s.Storage.NoBackup != "" && s.Task.Begun,'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 4
@@ -309,36 +309,36 @@ mutants:
 - rule: 5
   description: two budgets are fine
   file: pkg/roll/rules.go
-  old: 'case len(w.Budgets) > 1:'
-  new: 'case len(w.Budgets) > 2:'
+  old: '{len(w.Budgets) > 1,'
+  new: '{len(w.Budgets) > 2,'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: a budget may let a quorum go
   file: pkg/roll/rules.go
-  old: 'case w.Spare > tolerable:'
-  new: 'case w.Spare > model.Quorum(s.Wanted):'
+  old: '{w.Spare > s.tolerable(),'
+  new: '{w.Spare > model.Quorum(s.Wanted),'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: a pod is removed that no set makes again
-  file: pkg/roll/replace_pods.go
-  old: "\tcase SetPresent:\n\tcase SetUnknown:"
-  new: "\tcase SetPresent, SetAbsent:\n\tcase SetUnknown:"
+  file: pkg/roll/rules.go
+  old: ', waitNoSet}'
+  new: ' && s.Workload.Set != SetAbsent, waitNoSet}'
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 5
   description: pods may be managed in order
   file: pkg/roll/rules.go
-  old: "\tcase !w.Parallel:\n"
-  new: "\tcase !w.Parallel && s.Wanted < 3:\n"
+  old: '{!w.Parallel,'
+  new: '{!w.Parallel && s.Wanted < 3,'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: the budget is not asked for where the file system wants a new pod
   file: pkg/roll/grow_volumes.go
-  old: 'disruptionBudget}, m); d != nil {'
-  new: 'disruptionBudget}, m); d != nil && s.Wanted < 3 {'
+  old: 's.ask(beforeRestart, m); d != nil {'
+  new: 's.ask(beforeRestart, m); d != nil && s.Wanted < 3 {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
@@ -451,8 +451,8 @@ mutants:
 - rule: 6
   description: a soak is no soak
   file: pkg/roll/rules.go
-  old: '< s.Task.Soak:'
-  new: '< s.Task.Soak/100:'
+  old: '< s.Task.Soak,'
+  new: '< s.Task.Soak/100,'
   tests:
   - {package: ./pkg/roll, run: '^(TestSoak|TestStuckPod)$'}
 - rule: 6
@@ -474,38 +474,38 @@ mutants:
 - rule: 7
   description: a membership that is not known is empty
   file: pkg/roll/rules.go
-  old: "\tcase !mem.Known:\n"
-  new: "\tcase !mem.Known && mem.Why != \"\":\n"
+  old: '{!s.Membership.Known, wait'
+  new: '{!s.Membership.Known && s.Membership.Why != "", wait'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 7
   description: it does not matter who leads, if nobody knows
   file: pkg/roll/rules.go
-  old: 'case s.Membership.Leader == "":'
-  new: 'case s.Membership.Leader == "" && m.Why != "":'
+  old: '{s.Membership.Leader == "",'
+  new: '{s.Membership.Leader == "" && m.Why != "",'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 7
   description: a pod that could not be read is none
-  file: pkg/roll/procedure.go
-  old: "\tcase m.Pod.Unknown:\n"
-  new: "\tcase m.Pod.Unknown && m.Unknown:\n"
+  file: pkg/roll/rules.go
+  old: '{m.Pod.Unknown,'
+  new: '{m.Pod.Unknown && m.Unknown,'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 7
   description: claims that could not be read are none
-  file: pkg/roll/procedure.go
-  old: "\tcase m.ClaimsUnknown:\n"
-  new: "\tcase m.ClaimsUnknown && m.Unknown:\n"
+  file: pkg/roll/rules.go
+  old: '{m.ClaimsUnknown,'
+  new: '{m.ClaimsUnknown && m.Unknown,'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 7
   description: nobody adds members again
   file: pkg/roll/rules.go
-  old: "\tcase s.Workload.Keeper == \"\":"
-  new: "\tcase s.Workload.Keeper == \"\" && !s.Storage.Renew && s.Workload.Druid:"
+  old: '{s.Workload.Keeper == "",'
+  new: '{s.Workload.Keeper == "" && !s.Storage.Renew && s.Workload.Druid,'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 7
@@ -531,7 +531,7 @@ mutants:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 7
   description: how much is in use of a database need not be known
-  file: pkg/roll/defragment.go
+  file: pkg/roll/rules.go
   old: 'm.healthy() && (m.DB < 0 || m.DBInUse < 0)'
   new: 'm.healthy() && (m.DB < 0)'
   tests:
@@ -548,15 +548,15 @@ mutants:
 - rule: 8
   description: a split cluster is rolled
   file: pkg/roll/rules.go
-  old: "\tcase mem.Split != \"\":\n"
-  new: "\tcase mem.Split != \"\" && !s.Task.Begun:\n"
+  old: ", waitSplitCluster},\n\t\t{s.Operation"
+  new: " && !s.Task.Begun, waitSplitCluster},\n\t\t{s.Operation"
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 8
   description: a member is done that belongs to another cluster
   file: pkg/roll/rules.go
-  old: "\tcase s.Membership.Split != \"\":\n"
-  new: "\tcase s.Membership.Split != \"\" && s.Task.Type != RollVolumes:\n"
+  old: ", waitSplitCluster},\n\t\t{s.proc"
+  new: " && s.Task.Type != RollVolumes, waitSplitCluster},\n\t\t{s.proc"
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 8
@@ -590,8 +590,8 @@ mutants:
 - rule: 8
   description: a member with another volume and its old ID is done
   file: pkg/roll/rules.go
-  old: 'm.Record.OldID != "" && m.ID == m.Record.OldID:'
-  new: 'm.Record.OldID == "" && m.ID == m.Record.OldID:'
+  old: 'm.Record.OldID != "" && m.ID == m.Record.OldID,'
+  new: 'm.Record.OldID == "" && m.ID == m.Record.OldID,'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 
@@ -599,36 +599,36 @@ mutants:
 - rule: 9
   description: leave to stop a single member is leave to destroy its data
   file: pkg/roll/rules.go
-  old: "\tif s.Wanted == 1 {\n"
-  new: "\tif s.Wanted == 1 && !s.Task.AllowDowntime {\n"
+  old: ', refuseOnlyCopy'
+  new: ' && !s.Task.AllowDowntime, refuseOnlyCopy'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 9
   description: a single member is stopped to defragment it
   file: pkg/roll/rules.go
-  old: "\tif s.Wanted == 1 && !s.Task.AllowDowntime {\n"
-  new: "\tif s.Wanted == 1 && !s.Task.AllowDowntime && s.Task.Type == RollPods {\n"
+  old: ', refuseDowntime'
+  new: ' && s.Task.Type == RollPods, refuseDowntime'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 9
   description: a single member is stopped for its file system
-  file: pkg/roll/grow_volumes.go
-  old: "\tif s.Wanted == 1 && !s.Task.AllowDowntime {"
-  new: "\tif s.Wanted == 1 && !s.Task.AllowDowntime && !m.Pod.Ready {"
+  file: pkg/roll/rules.go
+  old: ', waitRestartByHand'
+  new: ' && !m.Pod.Ready, waitRestartByHand'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 9
   description: leave to stop a single member is leave to stop one of three
-  file: pkg/roll/next.go
-  old: 'return s.Wanted == 1 && s.Task.AllowDowntime && !s.proc.replacesData'
-  new: 'return s.Task.AllowDowntime && !s.proc.replacesData'
+  file: pkg/roll/rules.go
+  old: '{s.Wanted == 1 && s.Task.AllowDowntime &&'
+  new: '{s.Task.AllowDowntime &&'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 9
   description: a single member loses a claim that is being deleted
   file: pkg/roll/rules.go
-  old: 'case c.Terminating && !s.proc.replacesData:'
-  new: 'case c.Terminating && !s.proc.replacesData && s.Wanted > 1:'
+  old: ', waitClaimGoesWithPod'
+  new: ' && s.Wanted > 1, waitClaimGoesWithPod'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 
@@ -657,8 +657,8 @@ mutants:
 - rule: 10
   description: a bad version does no harm in a member that is not rolled
   file: pkg/roll/rules.go
-  old: 'KnownBad(m.Version); m.Wanted && why != ""'
-  new: 'KnownBad(m.Version); m.Task && why != ""'
+  old: 'm.Wanted && KnownBad('
+  new: 'm.Task && KnownBad('
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
@@ -736,8 +736,8 @@ mutants:
 - rule: 5
   description: a claim is deleted that another pod holds
   file: pkg/roll/rules.go
-  old: 'case c.Held != "" && !c.Terminating && s.proc.replacesData:'
-  new: 'case c.Held != "" && !c.Terminating && s.proc.replacesData && s.Wanted < 3:'
+  old: ', waitClaimHeld'
+  new: ' && s.Wanted < 3, waitClaimHeld'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 4
@@ -765,7 +765,7 @@ mutants:
 # Upgrades of etcd
 - rule: 6
   description: nobody is asked before the last member is upgraded
-  file: pkg/roll/upgrade.go
+  file: pkg/roll/rules.go
   old: 's.Task.Finish || sameMinor(m.Version,'
   new: 's.Task.Finish || m.Version != "" || sameMinor(m.Version,'
   tests:
@@ -828,44 +828,44 @@ mutants:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: a minor version is skipped
-  file: pkg/roll/rules_upgrade.go
-  old: 'case steps > 1:'
-  new: 'case steps > 2:'
+  file: pkg/roll/rules.go
+  old: 's.minorsBehind(m) > 1'
+  new: 's.minorsBehind(m) > 2'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: an upgrade goes back one minor version
-  file: pkg/roll/rules_upgrade.go
-  old: 'case steps < 0:'
-  new: 'case steps < -1:'
+  file: pkg/roll/rules.go
+  old: 's.minorsBehind(m) < 0'
+  new: 's.minorsBehind(m) < -1'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: the new version does not know a flag
-  file: pkg/roll/rules_upgrade.go
-  old: 'if removedIn('
-  new: 'if s.Wanted == 1 && removedIn('
+  file: pkg/roll/rules.go
+  old: ', refuseRemovedFlags'
+  new: ' && s.Wanted == 1, refuseRemovedFlags'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: members with different versions get new volumes
-  file: pkg/roll/rules_upgrade.go
-  old: 'case !sameMinor(m.Version, first.Version):'
-  new: 'case s.Wanted == 1:'
+  file: pkg/roll/rules.go
+  old: '!sameMinor(m.Version, first.Version)'
+  new: 's.Wanted == 1'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: a minor version begins before etcd has completed the last one
-  file: pkg/roll/rules_upgrade.go
-  old: '&& !sameMinor(m.StorageVersion, m.Version) {'
-  new: '&& m.StorageVersion == "" {'
+  file: pkg/roll/rules.go
+  old: '!sameMinor(m.StorageVersion, m.Version)'
+  new: 'm.StorageVersion == ""'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
   description: an upgrade begins during a downgrade
-  file: pkg/roll/rules_upgrade.go
-  old: 'if m.Downgrade != "" {'
-  new: 'if m.Downgrade != "" && s.Wanted == 1 {'
+  file: pkg/roll/rules.go
+  old: ', refuseDuringDowngrade'
+  new: ' && s.Wanted == 1, refuseDuringDowngrade'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
@@ -884,16 +884,16 @@ mutants:
   - {package: ./pkg/workload, run: '^TestChangeImage$'}
 - rule: 5
   description: a pod is deleted by force while its node may be alive
-  file: pkg/roll/rules_replace.go
-  old: 'case !p.Fenced && !s.Task.Fenced:'
-  new: 'case !p.Fenced && !s.Task.Fenced && s.Wanted == 1:'
+  file: pkg/roll/rules.go
+  old: ', refuseNotFenced'
+  new: ' && s.Wanted == 1, refuseNotFenced'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: a member that answers is taken for dead
-  file: pkg/roll/rules_replace.go
-  old: 'case m.Answers:'
-  new: 'case m.Answers && s.Wanted == 1:'
+  file: pkg/roll/rules.go
+  old: ', refuseStillAnswers'
+  new: ' && s.Wanted == 1, refuseStillAnswers'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 8

@@ -34,7 +34,7 @@ func (s *state) keepData() *Decision {
 		if !m.Task {
 			continue
 		}
-		if d := s.known(m); d != nil {
+		if d := observed(s, m); d != nil {
 			return d
 		}
 		if len(m.Claims) == 0 {

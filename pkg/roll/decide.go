@@ -111,7 +111,7 @@ func (s *state) fromMemberToMember(m *Member) *Decision {
 // preflight asks the rules of the procedure. It reports all problems together, because each repair may restart the pods.
 func (s *state) preflight() *Decision {
 	if s.Scaling {
-		return wait(2, v1alpha1.TaskReasonOtherOperation, "%s", s.Operation)
+		return waitOtherOperation(s, nil)
 	}
 	if d := s.checkMembers(); d != nil {
 		return d
@@ -152,7 +152,7 @@ func (s *state) checkMembers() *Decision {
 // finish ends a task whose members are all done.
 func (s *state) finish() *Decision {
 	for i := range s.Members {
-		if m := &s.Members[i]; m.Task && m.Record.Phase == v1alpha1.TaskMemberPending {
+		if m := &s.Members[i]; m.pending() {
 			return wait(0, v1alpha1.TaskReasonMemberPending, "%s %s", m.Name, s.trouble(m))
 		}
 	}

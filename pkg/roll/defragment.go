@@ -2,6 +2,7 @@ package roll
 
 import (
 	"fmt"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -9,21 +10,13 @@ import (
 // defragment has members rewrite their databases, one at a time, since a member does not answer meanwhile.
 var defragment = procedure{
 	asksMember: true,
+	needsSizes: true,
 	cures:      "NOSPACE",
 	before:     beforeDefragment,
 	prepare:    (*state).compact,
 	conclude:   (*state).disarm,
 	skips: func(m *Member) string {
 		return fmt.Sprintf("the database of %s has %s, so there is little to free", m.Name, m.content())
-	},
-	known: func(s *state, m *Member) *Decision {
-		switch {
-		case m.healthy() && (m.DB < 0 || m.DBInUse < 0): // one that does not answer is waited for, and not its size
-			return wait(7, v1alpha1.TaskReasonSizeNotKnown, "the size in use of the database of %s is unknown", m.Name)
-		case m.worth(s.Task.MinimumFree) && m.Free < 0:
-			return wait(7, v1alpha1.TaskReasonRoomNotKnown, "the free space on the volume of %s is unknown: only an agent reports it", m.Name)
-		}
-		return nil
 	},
 	due: func(s *state, m *Member) bool {
 		return m.DB < 0 || m.DBInUse < 0 || m.worth(s.Task.MinimumFree) // what is not known may be
@@ -42,9 +35,9 @@ var defragment = procedure{
 			// stops the member.
 			return refuse(0, v1alpha1.TaskReasonNotDefragmented, "the database of %s was defragmented and still has %s", m.Name, m.content())
 		case m.Free < room(m.DBInUse):
-			return asWait(noRoom(m))
+			return asWait(refuseNoRoom(s, m))
 		}
-		if d := s.mayRemove(m); d != nil {
+		if d := s.ask(beforeStop, m); d != nil {
 			return d
 		}
 		if m.DBInUse == 0 {
@@ -78,6 +71,15 @@ func (m *Member) worth(minimum float64) bool {
 // room is what defragmentation needs on the volume: a copy of what is in use, and a tenth more for what is written meanwhile.
 func room(inUse int64) int64 { return inUse + inUse/10 + 1<<20 }
 
-func noRoom(m *Member) *Decision {
-	return refuse(4, v1alpha1.TaskReasonNoRoom, "the volume of %s has %s free, and defragmentation needs %s for a copy of the data", m.Name, bytes(m.Free), bytes(room(m.DBInUse)))
+// willDefragment reports whether the member is still to be defragmented. Before a compaction that is unknown, as is the size of the copy.
+func (s *state) willDefragment(m *Member) bool {
+	return !s.compacts() && m.pending() && m.worth(s.Task.MinimumFree)
+}
+
+// slowDefragmentation is how many bytes a second etcd copies at least. On slow volumes it is less than a tenth of what local disks do.
+const slowDefragmentation = 50 << 20
+
+// defragmentationTime is how long the member may need to defragment.
+func (m *Member) defragmentationTime() time.Duration {
+	return time.Duration(m.DBInUse/slowDefragmentation) * time.Second
 }

@@ -4,9 +4,11 @@
 // Look turns observed facts into a View, Decide returns the next step, and Plan simulates a task to its end. The controller carries out
 // what Decide returns, and the plugin prints what Plan returns. The files:
 //
-//   - rules.go has the safety rules, in the order in which they are asked. rules_*.go have further preflight checks from its lists.
+//   - rules.go has the safety rules of all types of tasks, and the order in which they are asked. ask.go evaluates them, objections*.go
+//     have their reasons and messages, and versions.go the table of etcd's versions.
 //   - procedure.go chooses the procedure of a task: replace_pods.go, replace_volumes.go, replace_member.go, grow_volumes.go,
-//     upgrade.go, defragment.go, move_leader.go, archive_data.go.
+//     upgrade.go, defragment.go, move_leader.go, archive_data.go. A procedure is an order of steps, such as retain the volume, then delete
+//     its claim. It waits until each step has had its effect, and asks the rules before every step that disrupts a member.
 //   - decide.go has the order of a decision; next.go chooses the next member; prepare.go prepares storage and StatefulSet; stop.go
 //     pauses and aborts.
 //   - view.go has the View, look*.go make it.

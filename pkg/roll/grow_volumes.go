@@ -7,7 +7,7 @@ var growVolumes = procedure{
 	disruptsNone: true,
 	remakesSet:   true,
 	before:       beforeGrowth,
-	due:          func(_ *state, m *Member) bool { return m.wrongClaims() },
+	due:          func(_ *state, m *Member) bool { return m.wrongClaim() != nil },
 	past:         podReplaced,
 	advance:      growClaims,
 }
@@ -37,10 +37,7 @@ func growClaims(s *state, m *Member) *Decision {
 
 // restartForFileSystem replaces a member's pod, under the rules for replacing pods.
 func (s *state) restartForFileSystem(m *Member) *Decision {
-	if s.Wanted == 1 && !s.Task.AllowDowntime {
-		return wait(9, v1alpha1.TaskReasonSingleMember, "the volume is expanded, and its file system grows when the only member's pod restarts: restart it when downtime is acceptable")
-	}
-	if d := s.ask([]rule{readinessProbe, disruptionBudget}, m); d != nil {
+	if d := s.ask(beforeRestart, m); d != nil {
 		return asWait(d)
 	}
 	return s.removePod(m)

@@ -1,16 +1,11 @@
 package roll
 
 import (
-	"slices"
 	"strings"
-)
 
-// healthy says that a member counts for the quorum (rule 1): it votes by its own word and by that of the others, it has
-// answered a linearizable read, and nobody is about to take its pod or its data away. What is not known is not healthy.
-func (m *Member) healthy() bool {
-	return m.Listed == Voter && m.Answers && m.Votes && m.Serves && !m.Unknown &&
-		m.Pod.Exists && !m.Pod.Unknown && !m.Pod.Terminating && !m.ClaimsUnknown && !m.dying()
-}
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
 
 // well says that a member is healthy and raises no alarm, so that it can lead.
 func (m *Member) well() bool { return m.healthy() && len(m.Alarms) == 0 }
@@ -91,12 +86,7 @@ func (m *Member) trouble() string {
 }
 
 func (m *Member) claim(name string) *Claim {
-	for i := range m.Claims {
-		if m.Claims[i].Name == name {
-			return &m.Claims[i]
-		}
-	}
-	return nil
+	return firstOf(m.Claims, func(c *Claim) bool { return c.Name == name })
 }
 
 // old sorts the member's claims: those from before the task that nobody has touched, those that are being deleted, be they new
@@ -118,18 +108,52 @@ func (m *Member) old() (intact, dying []Claim, absent int) {
 	return intact, dying, absent
 }
 
-// wrongClaims reports whether a claim is not as the task requests.
-func (m *Member) wrongClaims() bool {
-	return slices.ContainsFunc(m.Claims, func(c Claim) bool { return !c.Right })
+// wrongClaim is a claim that is not as the task requests. Nil: none.
+func (m *Member) wrongClaim() *Claim {
+	return firstOf(m.Claims, func(c *Claim) bool { return !c.Right })
 }
 
-func (v *View) member(name string) *Member {
-	for i := range v.Members {
-		if v.Members[i].Name == name {
-			return &v.Members[i]
+// heldClaim is a claim that another object would keep if it were deleted. Nil: none.
+func (m *Member) heldClaim() *Claim {
+	return firstOf(m.Claims, func(c *Claim) bool { return c.Held != "" && !c.Terminating })
+}
+
+// pending reports whether the task names the member and has not begun with it.
+func (m *Member) pending() bool { return m.Task && m.Record.Phase == v1alpha1.TaskMemberPending }
+
+// reportsVersion reports whether the member is desired and has just returned its version.
+func (m *Member) reportsVersion() bool { return m.Wanted && m.Answers && m.Version != "" }
+
+// firstOf points to the first item that matches. Nil: none does.
+func firstOf[T any](items []T, matches func(*T) bool) *T {
+	for i := range items {
+		if matches(&items[i]) {
+			return &items[i]
 		}
 	}
 	return nil
+}
+
+func (v *View) find(matches func(*Member) bool) *Member { return firstOf(v.Members, matches) }
+
+func (v *View) member(name string) *Member {
+	return v.find(func(m *Member) bool { return m.Name == name })
+}
+
+// otherDown is a listed member other than m that does not answer. Nil: none.
+func (v *View) otherDown(m *Member) *Member {
+	return v.find(func(o *Member) bool { return o.Name != m.Name && o.Listed != NotListed && !o.Answers })
+}
+
+// tolerable is how many of the desired members can be down while the others are a quorum.
+func (v *View) tolerable() int { return v.Wanted - model.Quorum(v.Wanted) }
+
+// healthyWithout is the number of healthy voters other than m.
+func (v *View) healthyWithout(m *Member) int {
+	if m.healthy() {
+		return v.healthyVoters() - 1
+	}
+	return v.healthyVoters()
 }
 
 func (v *View) healthyVoters() int {

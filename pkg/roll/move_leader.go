@@ -26,11 +26,11 @@ func (s *state) transferLeadership() *Decision {
 	}
 	leader := s.member(s.Membership.Leader)
 	if leader == nil {
-		return wait(7, v1alpha1.TaskReasonLeaderNotKnown, "no healthy member reports itself as leader")
+		return waitLeaderUnknown(s, nil)
 	}
 	for i := range s.Members {
 		if o := &s.Members[i]; o != leader && o.well() && (to == "" || o.Name == to) {
-			return act(Step{Name: TransferLeader, Member: leader.Name, To: o.Name}, "transfer leadership from %s to %s", leader.Name, o.Name)
+			return transferTo(o)(s, leader)
 		}
 	}
 	if to != "" {

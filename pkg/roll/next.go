@@ -31,7 +31,7 @@ func (s *state) next() *Decision {
 		if !s.open(m) {
 			continue
 		}
-		if d := s.known(m); d != nil {
+		if d := observed(s, m); d != nil {
 			return d
 		}
 		if s.due(m) || s.proc.newTemplate && !m.healthy() {
@@ -68,9 +68,9 @@ func (s *state) begin(m *Member) *Decision {
 	}
 	switch {
 	case s.proc.asksMember && !m.healthy():
-		return wait(7, v1alpha1.TaskReasonMemberUnhealthy, "%s %s", m.Name, m.trouble())
+		return waitUnhealthy(s, m)
 	case s.leads(m) && s.heir(m) == nil && !s.doomed(m):
-		return s.noHeir(m)
+		return waitNoHeir(s, m)
 	}
 	return begin
 }
@@ -140,10 +140,6 @@ func (s *state) heir(m *Member) *Member {
 	return nil
 }
 
-func (s *state) noHeir(m *Member) *Decision {
-	return wait(3, v1alpha1.TaskReasonNoHeir, "%s is the leader, and no other voter can take over: it must be healthy, without alarms, and done or not part of the task", m.Name)
-}
-
 // anyFit is any other member that can lead.
 func (s *state) anyFit(m *Member) *Member {
 	for i := range s.Members {
@@ -165,11 +161,6 @@ func (s *state) otherAlarms(m *Member) []string {
 // othersPending reports whether another member is not done.
 func (s *state) othersPending(m *Member) bool {
 	return slices.ContainsFunc(s.Members, func(o Member) bool {
-		return o.Name != m.Name && o.Task && o.Record.Phase == v1alpha1.TaskMemberPending && s.due(&o)
+		return o.Name != m.Name && o.pending() && s.due(&o)
 	})
-}
-
-// onlyMemberMayStop is rule 9's exception to rules 1 and 3: a single member may be stopped, but not lose its data.
-func (s *state) onlyMemberMayStop() bool {
-	return s.Wanted == 1 && s.Task.AllowDowntime && !s.proc.replacesData
 }

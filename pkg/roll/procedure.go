@@ -1,10 +1,6 @@
 package roll
 
-import (
-	"fmt"
-
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-)
+import "fmt"
 
 // procedure is how a task changes its members. It is chosen once for each decision: rules and steps ask for its traits, and never for
 // the type of the task.
@@ -23,12 +19,12 @@ type procedure struct {
 	remakesSet bool
 	// asksMember: the member itself does the work, so it must be healthy.
 	asksMember bool
+	// needsSizes: the size of a member's database and the free space of its volume must be known.
+	needsSizes bool
 	// cures is the alarm that the task clears, and which does not hold it up.
 	cures string
 	// before are the rules that are asked before a task begins and before each further member.
 	before []rule
-	// known tells what the procedure must know of a member and does not. Nil: nothing but its pod and its claims.
-	known rule
 	// once is the only step of a task that has no members in progress.
 	once func(s *state) *Decision
 	// skips says why nothing is done to a member that is not due. Nil: it is as requested.
@@ -73,38 +69,15 @@ type state struct {
 	proc *procedure
 }
 
-// ask returns the first refusal of the rules.
-func (s *state) ask(rules []rule, m *Member) *Decision {
-	for _, r := range rules {
-		if d := r(s, m); d != nil {
-			return d
-		}
-	}
-	return nil
-}
-
 func (s *state) past(m *Member) bool { return s.proc.past(s, m) }
 func (s *state) due(m *Member) bool  { return s.proc.due(s, m) }
 
 // advance is the next step of the member that the task is at.
 func (s *state) advance(m *Member) *Decision {
-	if d := s.known(m); d != nil {
+	if d := observed(s, m); d != nil {
 		return d
 	}
 	return s.proc.advance(s, m)
-}
-
-// known tells what a step on the member must know of it, and could not be read (rule 7).
-func (s *state) known(m *Member) *Decision {
-	switch {
-	case m.Pod.Unknown:
-		return wait(7, v1alpha1.TaskReasonPodNotRead, "the pod of %s could not be read", m.Name)
-	case m.ClaimsUnknown:
-		return wait(7, v1alpha1.TaskReasonClaimsNotRead, "the claims of %s could not be read", m.Name)
-	case s.proc.known != nil:
-		return s.proc.known(s, m)
-	}
-	return nil
 }
 
 func wait(rule int, reason, message string, args ...any) *Decision {
@@ -126,8 +99,4 @@ func asWait(d *Decision) *Decision {
 		d.Kind = Wait
 	}
 	return d
-}
-
-func splitCluster(m *Membership) *Decision {
-	return wait(8, v1alpha1.TaskReasonSplitCluster, "members belong to different clusters, which a task cannot repair: %s", m.Split)
 }

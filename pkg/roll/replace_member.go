@@ -18,11 +18,8 @@ var replaceMember = procedure{
 // forgetPod deletes a pod whose node is out of service. Only the kubelet could end it otherwise, and the StatefulSet creates no new one
 // until then.
 func (s *state) forgetPod(m *Member) *Decision {
-	if d := s.unfenced(m); d != nil {
+	if d := s.ask(beforeForce, m); d != nil {
 		return asWait(d)
-	}
-	if d := s.ask(beforeDisruption, m); d != nil {
-		return d
 	}
 	return act(Step{Name: ForceDeletePod, Member: m.Name, UID: m.Pod.UID}, "delete the pod of %s without its kubelet, because node %s is out of service", m.Name, m.Pod.Node)
 }

@@ -30,28 +30,13 @@ func podReplaced(_ *state, m *Member) bool {
 // removePod evicts a member's pod, or deletes it if it is not ready. An eviction counts against the disruption budget, so a drain can't
 // take a second member (rule 5).
 func (s *state) removePod(m *Member) *Decision {
-	switch s.Workload.Set {
-	case SetPresent:
-	case SetUnknown:
-		return wait(7, v1alpha1.TaskReasonWorkloadNotRead, "the StatefulSet that recreates the pod of %s could not be read", m.Name)
-	default:
-		return wait(5, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to recreate the pod of %s: restore it", m.Name)
-	}
-	if d := s.mayRemove(m); d != nil {
+	if d := s.ask(beforeEviction, m); d != nil {
 		return d
 	}
 	if m.Pod.Ready {
 		return act(Step{Name: EvictPod, Member: m.Name, UID: m.Pod.UID}, "evict the pod of %s", m.Name)
 	}
 	return act(Step{Name: DeletePod, Member: m.Name, UID: m.Pod.UID}, "delete the pod of %s, which is not ready", m.Name)
-}
-
-// mayRemove asks the rules for disrupting a member now, after it has given up leadership.
-func (s *state) mayRemove(m *Member) *Decision {
-	if d := s.ask(beforeDisruption, m); d != nil {
-		return d
-	}
-	return leadershipMoved(s, m)
 }
 
 // podMissing waits until the StatefulSet has recreated the member's pod.

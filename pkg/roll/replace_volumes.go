@@ -19,7 +19,7 @@ var replaceVolumes = procedure{
 	remakesSet:   true,
 	before:       beforeVolumes,
 	due: func(s *state, m *Member) bool {
-		return s.Storage.Renew || m.dying() || m.wrongClaims()
+		return s.Storage.Renew || m.dying() || m.wrongClaim() != nil
 	},
 	past: func(_ *state, m *Member) bool {
 		for name, uid := range m.Record.OldClaims {
@@ -42,7 +42,7 @@ func replaceClaims(s *state, m *Member) *Decision {
 	}
 	switch {
 	case len(intact) > 0:
-		if d := s.mayRemove(m); d != nil {
+		if d := s.ask(beforeStop, m); d != nil {
 			return d
 		}
 		c := intact[0]

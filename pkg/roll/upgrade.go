@@ -88,7 +88,7 @@ func (s *state) changeImage() *Decision {
 // seen waits until the StatefulSet's controller has observed the template: until then it is unknown which pods are outdated.
 func (s *state) seen() *Decision {
 	if !s.Workload.Seen {
-		return wait(7, v1alpha1.TaskReasonTemplateNotSeen, "the StatefulSet's controller has not observed the latest change, so it is unknown which pods are outdated")
+		return waitTemplateUnseen(s, nil)
 	}
 	return nil
 }
@@ -112,7 +112,7 @@ func (s *state) restoreImage() *Decision {
 		return d
 	}
 	for i := range s.Members {
-		if d := s.known(&s.Members[i]); d != nil {
+		if d := observed(s, &s.Members[i]); d != nil {
 			return d
 		}
 	}
@@ -132,10 +132,7 @@ func upgradePod(s *state, m *Member) *Decision {
 	case m.Pod.Terminating:
 		return s.podTerminating(m)
 	case !m.Pod.Current:
-		if d := s.mayRemove(m); d != nil {
-			return d
-		}
-		if d := s.confirmed(m); d != nil {
+		if d := s.ask(beforeNewImage, m); d != nil {
 			return d
 		}
 		return s.removePod(m)
@@ -143,22 +140,6 @@ func upgradePod(s *state, m *Member) *Decision {
 		return wait(7, v1alpha1.TaskReasonWrongVersion, "%s runs etcd %s with the new image, and not %s: abort the task, and correct --image or --version", m.Name, cmp.Or(m.Version, "of an unknown version"), s.Task.Image.Version)
 	}
 	return s.finishMember(m)
-}
-
-// confirmed waits until a person has agreed to upgrade the last member: soon after that the cluster version rises (etcd's version
-// monitor), and the old image no longer starts.
-func (s *state) confirmed(m *Member) *Decision {
-	if s.proc.undoes || s.Task.Finish || sameMinor(m.Version, s.Task.Image.Version) {
-		return nil
-	}
-	for i := range s.Members {
-		if o := &s.Members[i]; o.Name != m.Name && s.old(o) {
-			return nil
-		}
-	}
-	d := wait(6, v1alpha1.TaskReasonFinishNotConfirmed, "%s is the last member with etcd %s, and there is no way back to the old image after its upgrade, nor after a restart of its pod: test the cluster, then run 'kubectl etcdmember rollout finish CLUSTER', or go back with 'rollout abort'", m.Name, cmp.Or(m.Version, "of the old version"))
-	d.Step = Step{Name: AwaitFinish, Member: m.Name, Message: "wait until you confirm with 'rollout finish CLUSTER': after the last member there is no way back to the old image"}
-	return d
 }
 
 // proveVersion proves that the upgrade is complete for etcd itself.
@@ -199,6 +180,37 @@ func (s *state) halfUpgraded() bool {
 // unguarded reports whether the StatefulSet's controller would replace pods by itself during an upgrade.
 func (s *state) unguarded() bool {
 	return s.halfUpgraded() && s.Workload.Set == SetPresent && s.Workload.RollingUpdate && s.anyOutdated()
+}
+
+// minorsBehind is how many minor versions lie between the member's version and the new one.
+func (v *View) minorsBehind(m *Member) int {
+	return minorNumber(v.Task.Image.Version) - minorNumber(m.Version)
+}
+
+// removedFlags are the flags of the pod template that the new version does not know.
+func (v *View) removedFlags() (flags []string) {
+	for _, f := range v.Workload.Template.Flags {
+		if removedIn(minorOf(v.Task.Image.Version), f) {
+			flags = append(flags, "--"+f)
+		}
+	}
+	return flags
+}
+
+// Notes say what a plan can't check, and what a person should do before.
+func Notes(v View) []string {
+	if v.Task.Type != Upgrade || v.Workload.Druid {
+		return nil
+	}
+	notes := []string{"the task takes no snapshot: save one first with 'kubectl etcdmember snapshot CLUSTER --to FILE'"}
+	to := minorOf(v.Task.Image.Version)
+	if ask := minorSteps[to].ask; ask != "" && slices.ContainsFunc(v.Members, func(m Member) bool { return m.Version != "" && minorOf(m.Version) != to }) {
+		notes = append(notes, ask)
+	}
+	if from := v.Workload.Template.Elsewhere; from != "" {
+		notes = append(notes, fmt.Sprintf("etcd may have more settings in %s, which can't be checked for %s", from, cmp.Or(to, "the new version")))
+	}
+	return notes
 }
 
 // takeUpgrade does to the View what a step of an upgrade does.

@@ -41,11 +41,11 @@ func badDefragmentation(version string) string {
 	return ""
 }
 
-// addsNobody reports whether that version refuses to add a member, even a learner, while any voter is down (etcd#21641, fixed in
+// addsNobody reports whether the member's version refuses to add a member, even a learner, while any voter is down (etcd#21641, fixed in
 // 3.5.30 and 3.6.11).
-func addsNobody(version string) bool {
-	v := "v" + version
-	return version != "" && semver.IsValid(v) && (semver.Compare(v, "v3.5.30") < 0 || semver.Compare(v, "v3.6.0") >= 0 && semver.Compare(v, "v3.6.11") < 0)
+func (m *Member) addsNobody() bool {
+	v := "v" + m.Version
+	return semver.IsValid(v) && (semver.Compare(v, "v3.5.30") < 0 || semver.Compare(v, "v3.6.0") >= 0 && semver.Compare(v, "v3.6.11") < 0)
 }
 
 // minorSteps are the upgrades to a minor version from the one before.
@@ -67,6 +67,18 @@ var minorSteps = map[string]struct {
 		ask:     "whether there are keys in the v2 store is unknown: check the data directory of each member with 'etcdutl check v2store'",
 	},
 	"3.7": {oldest: "3.6.11", removed: []string{"experimental-*", "discovery", "discovery-proxy"}},
+}
+
+// knownTarget reports whether minorSteps has the upgrade to a version.
+func knownTarget(version string) bool {
+	_, known := minorSteps[minorOf(version)]
+	return known
+}
+
+// patchTooOld reports whether a newer patch release is needed before the upgrade to the next minor version.
+func patchTooOld(from, to string) bool {
+	oldest := minorSteps[minorOf(to)].oldest
+	return oldest != "" && semver.Compare("v"+from, "v"+oldest) < 0
 }
 
 // removedIn reports whether a minor version does not know a flag that the one before it knows.
