@@ -365,7 +365,7 @@ mutants:
 - rule: 5
   description: a claim that all pods mount is rolled as the member's
   file: pkg/source/pod.go
-  old: 'if claim == v.Value.Name.Value+"-"+o.Metadata.Name.Value {'
+  old: 'if claim == model.ClaimName(v.Value.Name.Value, o.Metadata.Name.Value) {'
   new: 'if claim != "" {'
   tests:
   - {package: ./pkg/source, run: '^TestClaimsBesideData$'}

@@ -83,7 +83,7 @@ func (p *Procedure) checkNoneOlder(ctx context.Context, set *appsv1.StatefulSet,
 			return err
 		}
 		for _, t := range templates {
-			if err := check(claimResource, t+"-"+pod); err != nil {
+			if err := check(claimResource, model.ClaimName(t, pod)); err != nil {
 				return err
 			}
 		}
@@ -120,7 +120,7 @@ func (c Cluster) ScaledAway(templates []string, start, replicas int) []string {
 	var claims []string
 	for pod := range model.PodNames(c.Key.Name, start+replicas, v1alpha1.MaxInitialMembers-replicas) {
 		for _, t := range templates {
-			claims = append(claims, t+"-"+pod)
+			claims = append(claims, model.ClaimName(t, pod))
 		}
 	}
 	return claims

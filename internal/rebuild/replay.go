@@ -62,11 +62,11 @@ func (s *Source) copyDatabase(ctx context.Context) error {
 
 // replayCopy makes a database in the work directory that has all entries up to the last.
 func (s *Source) replayCopy(ctx context.Context, last uint64) error {
-	log := logOf(datadir.Paths{Data: s.Work})
+	log := datadir.Paths{Data: s.Work}.WALDir()
 	copies, copying := errgroup.WithContext(ctx)
 	copies.Go(func() error { return s.copyDatabase(copying) })
 	copies.Go(func() error {
-		if err := copyFiles(copying, logOf(s.Paths), log); err != nil {
+		if err := copyFiles(copying, s.Paths.WALDir(), log); err != nil {
 			return err
 		}
 		return commitAll(log)

@@ -114,12 +114,9 @@ func capacity(dir string) int64 {
 	return int64(fs.Blocks) * int64(fs.Bsize)
 }
 
-// logOf is the directory of the log.
-func logOf(p datadir.Paths) string { return cmp.Or(p.WAL, filepath.Join(p.Data, "member", "wal")) }
-
 // segments are the files of the log.
 func segments(p datadir.Paths) []string {
-	files, _ := filepath.Glob(filepath.Join(logOf(p), "*.wal"))
+	files, _ := filepath.Glob(filepath.Join(p.WALDir(), "*.wal"))
 	return files
 }
 

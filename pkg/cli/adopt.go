@@ -10,6 +10,7 @@ import (
 	"k8s.io/client-go/dynamic"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
@@ -159,19 +160,19 @@ func (o *adoptOptions) carryOut(ctx context.Context, plans []*adoptPlan) error {
 
 // plan checks all clusters before anything is written.
 func (o *adoptOptions) plan(ctx context.Context) ([]*adoptPlan, error) {
-	var clusters []*workloadCluster
+	var clusters []*clusterSpec
 	for _, arg := range o.args {
 		c, err := resolveCluster(ctx, o.client, o.namespace, arg)
 		if err != nil {
 			return nil, err
 		}
-		if c.replicas < 0 || c.replicas > mostReplicas {
-			return nil, fmt.Errorf("can't adopt %s in namespace %s: it requests %d replicas, and an etcd cluster has %d at most; correct spec.replicas first", c, o.namespace, c.replicas, mostReplicas)
+		if c.replicas < 0 || c.replicas > model.MaxReplicas {
+			return nil, fmt.Errorf("can't adopt %s in namespace %s: it requests %d replicas, and an etcd cluster has %d at most; correct spec.replicas first", c, o.namespace, c.replicas, model.MaxReplicas)
 		}
 		if c.standIn != "" {
 			o.say("%s belongs to %s, which is adopted", c.standIn, c)
 		}
-		if !slices.ContainsFunc(clusters, func(d *workloadCluster) bool { return d.kind == c.kind && d.name == c.name }) {
+		if !slices.ContainsFunc(clusters, func(d *clusterSpec) bool { return d.kind == c.kind && d.name == c.name }) {
 			clusters = append(clusters, c)
 		}
 	}

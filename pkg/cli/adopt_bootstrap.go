@@ -27,7 +27,7 @@ func bootstrapError(err error) error {
 }
 
 // planBootstrap checks whether a cluster may be bootstrapped: never where anything says that it exists or existed.
-func (o *adoptOptions) planBootstrap(ctx context.Context, c *workloadCluster) (*bootstrap.Procedure, error) {
+func (o *adoptOptions) planBootstrap(ctx context.Context, c *clusterSpec) (*bootstrap.Procedure, error) {
 	switch {
 	case c.kind != model.KindStatefulSet:
 		return nil, refusef("%s in namespace %s is bootstrapped by etcd-druid: --bootstrap is for StatefulSets that no Etcd owns; adopt it without", c, o.namespace)

@@ -29,8 +29,8 @@ var (
 // String names the argument as kubectl does.
 func (a clusterArg) String() string { return model.Key{Kind: a.kind, Name: a.name}.Resource() }
 
-// workloadCluster is what the workload of a cluster requests: the spec of an Etcd or a StatefulSet.
-type workloadCluster struct {
+// clusterSpec is what the workload of a cluster requests: the spec of an Etcd or a StatefulSet.
+type clusterSpec struct {
 	clusterArg
 	replicas int
 	// start is the ordinal of the first pod.
@@ -51,23 +51,16 @@ type workloadCluster struct {
 type member struct{ name, pod string }
 
 // members are the desired members.
-func (c *workloadCluster) members() []member {
+func (c *clusterSpec) members() []member {
 	var out []member
 	for pod := range model.PodNames(c.name, c.start, c.replicas) {
-		name := pod
-		if c.prefix != "" {
-			name = c.prefix + "-" + pod
-		}
-		out = append(out, member{name: name, pod: pod})
+		out = append(out, member{name: model.MemberName(c.prefix, pod), pod: pod})
 	}
 	return out
 }
 
-// mostReplicas is far more than any etcd cluster has, and few enough for a mistyped number to do no harm.
-const mostReplicas = 100
-
 // resolveCluster finds the cluster that an argument names.
-func resolveCluster(ctx context.Context, c dynamic.Interface, namespace string, arg clusterArg) (*workloadCluster, error) {
+func resolveCluster(ctx context.Context, c dynamic.Interface, namespace string, arg clusterArg) (*clusterSpec, error) {
 	if arg.kind != model.KindStatefulSet {
 		etcd, err := getEtcd(ctx, c, namespace, arg)
 		if etcd != nil || err != nil {
@@ -102,7 +95,7 @@ func resolveCluster(ctx context.Context, c dynamic.Interface, namespace string, 
 		etcd.standIn = clusterArg{model.KindStatefulSet, arg.name}.String()
 		return etcd, nil
 	}
-	out := &workloadCluster{clusterArg: clusterArg{model.KindStatefulSet, arg.name}, set: set, replicas: 1, looksLikeEtcd: looksLikeEtcd(set.Spec.Template.Spec)}
+	out := &clusterSpec{clusterArg: clusterArg{model.KindStatefulSet, arg.name}, set: set, replicas: 1, looksLikeEtcd: looksLikeEtcd(set.Spec.Template.Spec)}
 	if set.Spec.Replicas != nil {
 		out.replicas = int(*set.Spec.Replicas)
 	}
@@ -113,7 +106,7 @@ func resolveCluster(ctx context.Context, c dynamic.Interface, namespace string, 
 }
 
 // getEtcd reads an Etcd; nil: there is none. It needs only four fields, so this project does not import etcd-druid's types.
-func getEtcd(ctx context.Context, c dynamic.Interface, namespace string, arg clusterArg) (*workloadCluster, error) {
+func getEtcd(ctx context.Context, c dynamic.Interface, namespace string, arg clusterArg) (*clusterSpec, error) {
 	obj, err := c.Resource(etcdResource).Namespace(namespace).Get(ctx, arg.name, metav1.GetOptions{})
 	switch {
 	case apierrors.IsNotFound(err), meta.IsNoMatchError(err):
@@ -123,7 +116,7 @@ func getEtcd(ctx context.Context, c dynamic.Interface, namespace string, arg clu
 	case err != nil:
 		return nil, explain(err, "read etcd.%s/%s in namespace %s", v1alpha1.GroupName, arg.name, namespace)
 	}
-	out := &workloadCluster{clusterArg: clusterArg{model.KindEtcd, arg.name}, looksLikeEtcd: true}
+	out := &clusterSpec{clusterArg: clusterArg{model.KindEtcd, arg.name}, looksLikeEtcd: true}
 	replicas, found, err1 := unstructured.NestedInt64(obj.Object, "spec", "replicas")
 	prefix, _, err2 := unstructured.NestedString(obj.Object, "spec", "memberNamePrefix")
 	if err := errors.Join(err1, err2); err != nil {

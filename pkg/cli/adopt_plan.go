@@ -31,7 +31,7 @@ type inventory struct {
 
 // adoptPlan is what to change for one cluster.
 type adoptPlan struct {
-	cluster *workloadCluster
+	cluster *clusterSpec
 	// apply are the objects to apply.
 	apply []adoptItem
 	// bootstrap is nil without --bootstrap.
@@ -74,7 +74,7 @@ func (o *adoptOptions) list(ctx context.Context) (*inventory, error) {
 }
 
 // newAdoptPlan plans the changes for a cluster, or returns why it can't be adopted.
-func newAdoptPlan(c *workloadCluster, namespace string, there *inventory, prune bool) (*adoptPlan, error) {
+func newAdoptPlan(c *clusterSpec, namespace string, there *inventory, prune bool) (*adoptPlan, error) {
 	p := &adoptPlan{cluster: c}
 	if problems := utilvalidation.IsDNS1123Label(c.name); len(problems) > 0 {
 		return nil, fmt.Errorf("can't adopt %s in namespace %s: its name would be a label's value and a part of its pods' names: %s", c, namespace, strings.Join(problems, ", "))
@@ -128,7 +128,7 @@ func sortedNames(objects map[string]*unstructured.Unstructured) []string {
 }
 
 // refersTo reports whether an EtcdMember belongs to the cluster.
-func refersTo(m *unstructured.Unstructured, c *workloadCluster) bool {
+func refersTo(m *unstructured.Unstructured, c *clusterSpec) bool {
 	kind, _, _ := unstructured.NestedString(m.Object, "spec", "clusterRef", "kind")
 	name, _, _ := unstructured.NestedString(m.Object, "spec", "clusterRef", "name")
 	return kind == string(c.kind) && name == c.name
@@ -140,7 +140,7 @@ func isHeartbeat(lease *unstructured.Unstructured) bool {
 }
 
 // validateMember checks names early, before the API server would reject one of several members.
-func validateMember(c *workloadCluster, namespace string, m member) error {
+func validateMember(c *clusterSpec, namespace string, m member) error {
 	problems := utilvalidation.IsDNS1123Label(m.name)
 	if len(problems) == 0 {
 		problems = utilvalidation.IsDNS1123Label(m.pod)
@@ -152,7 +152,7 @@ func validateMember(c *workloadCluster, namespace string, m member) error {
 }
 
 // checkMember refuses an EtcdMember of that name that belongs to another cluster or pod.
-func checkMember(c *workloadCluster, namespace string, m member, before *unstructured.Unstructured) error {
+func checkMember(c *clusterSpec, namespace string, m member, before *unstructured.Unstructured) error {
 	if before == nil {
 		return nil
 	}
@@ -175,7 +175,7 @@ func checkMember(c *workloadCluster, namespace string, m member, before *unstruc
 
 // checkLease refuses a Lease that has the name of a heartbeat but is something else, such as etcd-druid's Lease of a member whose
 // name begins with etcdmember-.
-func checkLease(c *workloadCluster, namespace string, lease *unstructured.Unstructured) error {
+func checkLease(c *clusterSpec, namespace string, lease *unstructured.Unstructured) error {
 	if lease == nil || isHeartbeat(lease) && lease.GetLabels()[v1alpha1.LabelPartOf] == c.name {
 		return nil
 	}
@@ -185,7 +185,7 @@ func checkLease(c *workloadCluster, namespace string, lease *unstructured.Unstru
 }
 
 // newMember is the EtcdMember to apply.
-func newMember(c *workloadCluster, namespace string, m member, before *unstructured.Unstructured) *unstructured.Unstructured {
+func newMember(c *clusterSpec, namespace string, m member, before *unstructured.Unstructured) *unstructured.Unstructured {
 	obj := &unstructured.Unstructured{Object: map[string]any{
 		"spec": map[string]any{
 			"clusterRef": map[string]any{"kind": string(c.kind), "name": c.name},
@@ -198,7 +198,7 @@ func newMember(c *workloadCluster, namespace string, m member, before *unstructu
 }
 
 // newHeartbeatLease is the Lease to apply. It has the same owner as its EtcdMember, which itself owns nothing.
-func newHeartbeatLease(c *workloadCluster, namespace string, m member, before *unstructured.Unstructured) *unstructured.Unstructured {
+func newHeartbeatLease(c *clusterSpec, namespace string, m member, before *unstructured.Unstructured) *unstructured.Unstructured {
 	obj := &unstructured.Unstructured{Object: map[string]any{}}
 	obj.SetGroupVersionKind(leaseKind)
 	setMeta(obj, c, namespace, v1alpha1.HeartbeatLeaseName(m.name), v1alpha1.ComponentHeartbeat, before)
@@ -207,7 +207,7 @@ func newHeartbeatLease(c *workloadCluster, namespace string, m member, before *u
 }
 
 // setMeta sets name, labels and owner. An existing object keeps the label that says who created it.
-func setMeta(obj *unstructured.Unstructured, c *workloadCluster, namespace, name, component string, before *unstructured.Unstructured) {
+func setMeta(obj *unstructured.Unstructured, c *clusterSpec, namespace, name, component string, before *unstructured.Unstructured) {
 	obj.SetNamespace(namespace)
 	obj.SetName(name)
 	labels := map[string]string{

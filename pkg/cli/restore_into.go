@@ -129,8 +129,8 @@ func (o *restoreOptions) prepareInto(ctx context.Context) error {
 }
 
 // adoptNew creates the EtcdMembers of a new cluster, which can be scaled to zero: then as many as etcd's flags name, or else that many.
-func (o *adoptOptions) adoptNew(ctx context.Context, c *workloadCluster, number int, there *inventory) error {
-	if c.replicas = cmp.Or(c.replicas, workload.InitialMembers(c.set), number); c.replicas <= 0 || c.replicas > mostReplicas {
+func (o *adoptOptions) adoptNew(ctx context.Context, c *clusterSpec, number int, there *inventory) error {
+	if c.replicas = cmp.Or(c.replicas, workload.InitialMembers(c.set), number); c.replicas <= 0 || c.replicas > model.MaxReplicas {
 		return fmt.Errorf("the number of members of %s in namespace %s is unknown: set etcd's --initial-cluster in its template, or spec.replicas if the agent runs its members, which then wait", c, o.namespace)
 	}
 	p, err := newAdoptPlan(c, o.namespace, there, false)

@@ -37,9 +37,9 @@ type taskOptions struct {
 	taskFlags []string
 
 	// chosen are the named members. If it is empty, the selector applies.
-	chosen    []string
-	config    v1alpha1.TaskConfig
-	workloads *workload.Clients
+	chosen          []string
+	config          v1alpha1.TaskConfig
+	workloadClients *workload.Clients
 }
 
 func newTaskOptions(f *Factory, kind *taskType) taskOptions {
@@ -121,7 +121,7 @@ func (o *taskOptions) completeCluster(arg string) error {
 	if err != nil {
 		return err
 	}
-	o.workloads, err = workload.NewClients(cfg)
+	o.workloadClients, err = workload.NewClients(cfg)
 	return err
 }
 
@@ -280,7 +280,7 @@ func (o *taskOptions) simulate(ctx context.Context, c *model.Cluster, t *v1alpha
 			Message: fmt.Sprintf("EtcdMemberTask %s (%s) on %s has not finished; follow it with 'kubectl etcdmember rollout status task/%s -n %s', or end it with rollout abort", other.Name, other.Type, c.Key.Argument(), other.Name, t.Namespace),
 		}, now), nil, nil
 	}
-	w, err := o.workloads.Read(ctx, c, t)
+	w, err := o.workloadClients.Read(ctx, c, t)
 	if err != nil {
 		return printer.TaskPlan{}, nil, fmt.Errorf("can't read the workload of %s in namespace %s: %w%s", c.Key.Resource(), c.Key.Namespace, err, hint(err))
 	}

@@ -18,9 +18,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// mostReplicas is far more than any etcd cluster has, and few enough for a mistyped number to do no harm.
-const mostReplicas = 100
-
 // clusterSpec is what the workload of a cluster requests: the spec of an Etcd or a StatefulSet.
 type clusterSpec struct {
 	key model.Key
@@ -48,11 +45,7 @@ type memberName struct{ name, pod string }
 func (spec *clusterSpec) members() []memberName {
 	out := make([]memberName, 0, spec.replicas)
 	for pod := range model.PodNames(spec.key.Name, spec.start, spec.replicas) {
-		name := pod
-		if spec.prefix != "" {
-			name = spec.prefix + "-" + pod
-		}
-		out = append(out, memberName{name: name, pod: pod})
+		out = append(out, memberName{name: model.MemberName(spec.prefix, pod), pod: pod})
 	}
 	return out
 }
@@ -115,8 +108,8 @@ func readSpec(ctx context.Context, c client.Reader, key model.Key) (*clusterSpec
 	default:
 		return nil, fmt.Errorf("%w: there are no clusters of kind %q", errNotUnderstood, key.Kind)
 	}
-	if spec.replicas < 0 || spec.replicas > mostReplicas {
-		return spec, fmt.Errorf("%s in namespace %s: %w: it requests %d replicas, and an etcd cluster has %d at most", key.Resource(), key.Namespace, errNotUnderstood, spec.replicas, mostReplicas)
+	if spec.replicas < 0 || spec.replicas > model.MaxReplicas {
+		return spec, fmt.Errorf("%s in namespace %s: %w: it requests %d replicas, and an etcd cluster has %d at most", key.Resource(), key.Namespace, errNotUnderstood, spec.replicas, model.MaxReplicas)
 	}
 	return spec, nil
 }

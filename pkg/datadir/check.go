@@ -21,13 +21,13 @@ func (c *checker) check(full bool) (*Survey, error) {
 	if contents != Present {
 		return nil, fmt.Errorf("%s: %w", c.paths.Data, ErrNoData)
 	}
-	names, err := names(c.paths.wal())
+	names, err := names(c.paths.WALDir())
 	if err != nil {
 		return nil, err
 	}
-	segments := segmentsOf(c.paths.wal(), names)
+	segments := segmentsOf(c.paths.WALDir(), names)
 	if len(segments) == 0 {
-		return nil, &CorruptError{PartWAL, c.paths.wal(), "there is a member's data, but no log"}
+		return nil, &CorruptError{PartWAL, c.paths.WALDir(), "there is a member's data, but no log"}
 	}
 
 	path := c.paths.database()
@@ -43,7 +43,7 @@ func (c *checker) check(full bool) (*Survey, error) {
 	if err != nil {
 		return nil, err
 	}
-	log, err := c.scanWAL(c.paths.wal(), segments)
+	log, err := c.scanWAL(c.paths.WALDir(), segments)
 	if err != nil {
 		return nil, err
 	}

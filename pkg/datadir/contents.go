@@ -45,7 +45,7 @@ func Look(p Paths) (Contents, error) {
 }
 
 func (c *checker) look() (Contents, error) {
-	log, err := names(c.paths.wal())
+	log, err := names(c.paths.WALDir())
 	if err != nil {
 		return 0, err
 	}
@@ -60,7 +60,7 @@ func (c *checker) look() (Contents, error) {
 		var foreign []string
 		for _, name := range data {
 			// File systems, storage systems and this project use names with a dot.
-			if path := filepath.Join(c.paths.Data, name); !strings.HasPrefix(name, ".") && name != "lost+found" && !strings.HasPrefix(c.paths.wal()+"/", path+"/") {
+			if path := filepath.Join(c.paths.Data, name); !strings.HasPrefix(name, ".") && name != "lost+found" && !strings.HasPrefix(c.paths.WALDir()+"/", path+"/") {
 				foreign = append(foreign, name)
 			}
 		}

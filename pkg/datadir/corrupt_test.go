@@ -72,7 +72,7 @@ func TestCorrupt(t *testing.T) {
 		}), PartDatabase, PartDatabase},
 		"a database of zeros": {database(func(b []byte) []byte { clear(b); return b }), PartDatabase, PartDatabase},
 
-		"no log": {func(t *testing.T, p Paths) { must(t, os.RemoveAll(p.wal())) }, PartWAL, PartWAL},
+		"no log": {func(t *testing.T, p Paths) { must(t, os.RemoveAll(p.WALDir())) }, PartWAL, PartWAL},
 		"a segment missing in the middle": {func(t *testing.T, p Paths) {
 			files := logFiles(t, p)
 			must(t, os.Remove(files[len(files)/2]))

@@ -20,7 +20,8 @@ func (p Paths) member() string   { return filepath.Join(p.Data, "member") }
 func (p Paths) snap() string     { return filepath.Join(p.member(), "snap") }
 func (p Paths) database() string { return filepath.Join(p.snap(), "db") }
 
-func (p Paths) wal() string {
+// WALDir is the directory of the log: WAL, or else the default one below Data.
+func (p Paths) WALDir() string {
 	if p.WAL != "" {
 		return p.WAL
 	}

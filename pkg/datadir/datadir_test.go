@@ -197,12 +197,12 @@ func TestLook(t *testing.T) {
 		"a new database": {fresh, Empty},
 		"a new database, a log not ready": {func(t *testing.T) Paths {
 			p := fresh(t)
-			write(t, p.wal()+".tmp/0000000000000000-0000000000000000.wal", nil)
+			write(t, p.WALDir()+".tmp/0000000000000000-0000000000000000.wal", nil)
 			return p
 		}, Empty},
 		"a log": {func(t *testing.T) Paths {
 			p := fresh(t)
-			write(t, p.wal()+"/0000000000000000-0000000000000000.wal", nil)
+			write(t, p.WALDir()+"/0000000000000000-0000000000000000.wal", nil)
 			return p
 		}, Present},
 		"only a log, elsewhere": {func(t *testing.T) Paths {
@@ -211,7 +211,7 @@ func TestLook(t *testing.T) {
 			write(t, p.WAL+"/0000000000000000-0000000000000000.wal", nil)
 			return p
 		}, Present},
-		"a database that has applied something, no log": {func(t *testing.T) Paths { p := typical(t).close(); must(t, os.RemoveAll(p.wal())); return p }, Present},
+		"a database that has applied something, no log": {func(t *testing.T) Paths { p := typical(t).close(); must(t, os.RemoveAll(p.WALDir())); return p }, Present},
 		"a new database, and a snapshot": {func(t *testing.T) Paths {
 			p := fresh(t)
 			write(t, filepath.Join(p.snap(), "0000000000000002-0000000000000009.snap"), nil)

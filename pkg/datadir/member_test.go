@@ -62,7 +62,7 @@ func newMember(t testing.TB, p Paths, voters int) *member {
 	m.be.ForceCommit()
 	metadata, err := proto.Marshal(&etcdserverpb.Metadata{NodeID: proto.Uint64(selfID), ClusterID: proto.Uint64(clusterID)})
 	must(t, err)
-	m.wal, err = wal.Create(zap.NewNop(), p.wal(), metadata)
+	m.wal, err = wal.Create(zap.NewNop(), p.WALDir(), metadata)
 	must(t, err)
 	for i := range voters {
 		m.log(1)
@@ -220,10 +220,10 @@ func edit(t testing.TB, path string, change func(b []byte) []byte) {
 // logFiles are the log's files, in order.
 func logFiles(t testing.TB, p Paths) []string {
 	t.Helper()
-	all, err := names(p.wal())
+	all, err := names(p.WALDir())
 	must(t, err)
 	var paths []string
-	for _, s := range segmentsOf(p.wal(), all) {
+	for _, s := range segmentsOf(p.WALDir(), all) {
 		paths = append(paths, s.path)
 	}
 	return paths

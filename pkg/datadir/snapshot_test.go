@@ -69,9 +69,9 @@ func TestSnapshotFiles(t *testing.T) {
 	newest, oldest := filepath.Base(files[1]), filepath.Base(files[0])
 	// purged leaves of the log what is needed from the newest snapshot on.
 	purged := func(p Paths) {
-		all, err := names(p.wal())
+		all, err := names(p.WALDir())
 		must(t, err)
-		segments := segmentsOf(p.wal(), all)
+		segments := segmentsOf(p.WALDir(), all)
 		for i, s := range segments[:len(segments)-1] {
 			if segments[i+1].index <= 303 {
 				must(t, os.Remove(s.path))

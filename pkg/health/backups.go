@@ -57,7 +57,7 @@ func (j *judge) leaderPod() string {
 			return m.Pod
 		}
 	}
-	return j.report.Key.Name + "-0"
+	return model.PodName(j.report.Key.Name, 0)
 }
 
 // restorePoints sets when the newest snapshot was taken that each member can be restored from.

@@ -62,7 +62,7 @@ func (j *judge) apart(clusters map[string][]string) {
 			most = id
 		}
 	}
-	if 2*len(clusters[most]) <= total {
+	if len(clusters[most]) < model.Quorum(total) {
 		most = ""
 	}
 	for i := range j.report.Members {
@@ -116,7 +116,7 @@ func (j *judge) strangers() bool {
 	}
 	for _, i := range serving {
 		m := &j.report.Members[i]
-		if n := len(views[listText(m.Live.Value.List)]); n < most || 2*n <= len(serving) {
+		if n := len(views[listText(m.Live.Value.List)]); n < most || n < model.Quorum(len(serving)) {
 			m.Health, m.Reason, m.Message = MemberUnhealthy, string(ClusterSplit), "its member list differs from that of other healthy members"
 		}
 	}

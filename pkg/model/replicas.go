@@ -6,12 +6,29 @@ import (
 	"strings"
 )
 
+// MaxReplicas is far more than any etcd cluster has, and few enough for a mistyped number to do no harm.
+const MaxReplicas = 100
+
+// PodName is the name of a workload's pod.
+func PodName(workload string, ordinal int) string { return workload + "-" + strconv.Itoa(ordinal) }
+
+// MemberName is the name of the member in a pod. prefix is an Etcd's spec.memberNamePrefix, or empty.
+func MemberName(prefix, pod string) string {
+	if prefix == "" {
+		return pod
+	}
+	return prefix + "-" + pod
+}
+
+// ClaimName is the name of the claim that a StatefulSet creates for a pod from a claim template.
+func ClaimName(template, pod string) string { return template + "-" + pod }
+
 // PodNames yields the names of the pods that a workload requests: WORKLOAD-ORDINAL for each replica, from the first
 // ordinal on. The names are made one by one, so a mistyped number of replicas costs no memory.
 func PodNames(workload string, firstOrdinal, replicas int) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for i := range replicas {
-			if !yield(workload + "-" + strconv.Itoa(firstOrdinal+i)) {
+			if !yield(PodName(workload, firstOrdinal+i)) {
 				return
 			}
 		}

@@ -108,7 +108,7 @@ func (l *looker) member(from *model.Member) Member {
 	}
 	if l.Task.Type == Replace && l.workload != nil && !m.ClaimsUnknown {
 		for _, t := range l.workload.ClaimTemplates {
-			if name := t.Name + "-" + from.Pod; m.claim(name) == nil {
+			if name := model.ClaimName(t.Name, from.Pod); m.claim(name) == nil {
 				m.Missing = append(m.Missing, name)
 			}
 		}

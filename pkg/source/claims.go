@@ -100,7 +100,7 @@ func (b *builder) claim(c *cluster, m *model.Member, p *podObject, templates []s
 		m.Unclaimed = len(claims) == 0 && p.Spec.Value.Volumes.Bad == ""
 	} else {
 		for _, t := range templates {
-			claims = append(claims, podClaim{t, t + "-" + m.Pod})
+			claims = append(claims, podClaim{t, model.ClaimName(t, m.Pod)})
 		}
 	}
 	for i, c1 := range claims {
@@ -144,7 +144,7 @@ func (b *builder) looseClaims(c *cluster, templates []string) {
 			used[other.Name] = true
 		}
 		for _, t := range templates {
-			used[t+"-"+m.Pod] = true
+			used[model.ClaimName(t, m.Pod)] = true
 		}
 	}
 	for _, o := range b.claimsOf[c.Key.Namespace] {

@@ -122,9 +122,7 @@ func (c *cluster) add(m *model.Member) {
 // memberName is the name of the member in a pod: that of the pod, after the Etcd's spec.memberNamePrefix.
 func (c *cluster) memberName(pod string) string {
 	if c.etcd != nil {
-		if prefix := c.etcd.Spec.Value.MemberNamePrefix.Value; prefix != "" {
-			return prefix + "-" + pod
-		}
+		return model.MemberName(c.etcd.Spec.Value.MemberNamePrefix.Value, pod)
 	}
 	return pod
 }

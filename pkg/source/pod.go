@@ -133,7 +133,7 @@ func (o *podObject) usedClaims() []podClaim {
 		if claim := v.Value.Claim.Value.Name.Value; claim != "" {
 			volumes = append(volumes, v.Value.Name.Value)
 			claims[v.Value.Name.Value] = claim
-			if claim == v.Value.Name.Value+"-"+o.Metadata.Name.Value {
+			if claim == model.ClaimName(v.Value.Name.Value, o.Metadata.Name.Value) {
 				made = append(made, v.Value.Name.Value)
 			}
 		}

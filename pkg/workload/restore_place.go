@@ -54,7 +54,7 @@ func (c *Clients) PlaceVolumes(ctx context.Context, cluster *model.Cluster, t *v
 	err = wait.PollUntilContextTimeout(ctx, placeAgain, placeWithin, true, func(ctx context.Context) (bool, error) {
 		all := true
 		for _, template := range r.templates() {
-			name := template.Name + "-" + r.podName(member)
+			name := model.ClaimName(template.Name, r.podName(member))
 			if err := errors.Join(c.readClaim(ctx, r, name), c.readClaim(ctx, r, standIn(t, name))); err != nil {
 				return false, err
 			}
@@ -75,7 +75,7 @@ func (c *Clients) PlaceVolumes(ctx context.Context, cluster *model.Cluster, t *v
 // place makes one change towards a member's claim with its new volume, and reports whether it has it. The order matters: no volume is ever without Retain
 // while it has no claim.
 func (c *Clients) place(ctx context.Context, r *restoration, template *corev1.PersistentVolumeClaim, member string) (bool, error) {
-	name := template.Name + "-" + r.podName(member)
+	name := model.ClaimName(template.Name, r.podName(member))
 	volume := r.newVolume(member, name)
 	if volume == "" {
 		return false, fmt.Errorf("placing the restored data of %s: the new volume for claim %s/%s is unknown", member, r.t.Namespace, name)
@@ -260,7 +260,7 @@ func (c *Clients) ReleaseVolumes(ctx context.Context, cluster *model.Cluster, t 
 	policies := map[string]corev1.PersistentVolumeReclaimPolicy{}
 	for _, named := range t.Spec.Members {
 		for _, template := range claimTemplates(&r.set.set) {
-			name := template.Name + "-" + r.podName(named.Name)
+			name := model.ClaimName(template.Name, r.podName(named.Name))
 			claim := r.claim(name)
 			if claim == nil || claim.Spec.VolumeName == "" || claim.Spec.VolumeName != r.newVolume(named.Name, name) || claim.Spec.StorageClassName == nil {
 				continue

@@ -167,7 +167,7 @@ func (c *Clients) RebuildTargets(ctx context.Context, cluster *model.Cluster, t 
 func (c *Clients) createClaims(ctx context.Context, r *restoration) error {
 	for _, m := range r.t.Spec.Members {
 		for _, template := range r.templates() {
-			name := standIn(r.t, template.Name+"-"+r.podName(m.Name))
+			name := standIn(r.t, model.ClaimName(template.Name, r.podName(m.Name)))
 			if r.claim(name) != nil {
 				continue
 			}
@@ -221,7 +221,7 @@ func (c *Clients) createCertificate(ctx context.Context, t *v1alpha1.EtcdMemberT
 // mount mounts a member's claims, each below the name of its template. claim changes their names.
 func (r *restoration) mount(pod *corev1.Pod, member, dir string, claim func(string) string) {
 	for _, template := range claimTemplates(&r.set.set) {
-		mountClaim(pod, template.Name, claim(template.Name+"-"+r.podName(member)), dir)
+		mountClaim(pod, template.Name, claim(model.ClaimName(template.Name, r.podName(member))), dir)
 	}
 }
 

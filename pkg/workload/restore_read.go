@@ -102,7 +102,7 @@ func (c *Clients) restoration(ctx context.Context, cluster *model.Cluster, t *v1
 			return nil, fmt.Errorf("reading pod %s/%s: %w", t.Namespace, r.podName(named.Name), err)
 		}
 		for _, template := range r.templates() {
-			if err := c.readClaim(ctx, r, template.Name+"-"+r.podName(named.Name)); err != nil {
+			if err := c.readClaim(ctx, r, model.ClaimName(template.Name, r.podName(named.Name))); err != nil {
 				return nil, err
 			}
 		}
@@ -201,7 +201,7 @@ func (r *restoration) member(name string) restore.Member {
 		m.PeerURLs = peerURLsOf(etcdContainer(&r.set.set.Spec.Template.Spec), r.podName(name), r.t.Namespace)
 	}
 	for _, template := range r.templates() {
-		claim := restore.Claim{Name: template.Name + "-" + r.podName(name), Requested: template.Spec.Resources.Requests.Storage().Value()}
+		claim := restore.Claim{Name: model.ClaimName(template.Name, r.podName(name)), Requested: template.Spec.Resources.Requests.Storage().Value()}
 		if now := r.claim(claim.Name); now != nil {
 			claim.UID, claim.Volume = string(now.UID), now.Spec.VolumeName
 		}

@@ -28,7 +28,7 @@ func (c *Clients) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1
 	}
 	for _, named := range t.Spec.Members {
 		for _, template := range claimTemplates(&r.set.set) {
-			if claim := r.claim(template.Name + "-" + r.podName(named.Name)); claim != nil {
+			if claim := r.claim(model.ClaimName(template.Name, r.podName(named.Name))); claim != nil {
 				if err := c.retainLeft(ctx, claim); err != nil {
 					return err
 				}
