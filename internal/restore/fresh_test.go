@@ -59,7 +59,7 @@ func TestBackupOf(t *testing.T) {
 		"which the backup of old would replace":                              func(w *world) { w.on["main-0"] = bad("main-0", v1alpha1.RestoreDataCorrupt) },
 		"NotSupported: the peer URLs":                                        func(w *world) { w.Members[0].PeerURLs = nil },
 		"NoStore: there is no StatefulSet old":                               func(w *world) { w.Store = false },
-		"BackupUnusable":                                                     func(w *world) { w.inStore.State = v1alpha1.RestoreDataCorrupt },
+		v1alpha1.TaskReasonBackupUnusable:                                    func(w *world) { w.inStore.State = v1alpha1.RestoreDataCorrupt },
 	} {
 		w := withStore(newWorld(bad("main-0", v1alpha1.RestoreDataLost)), 90)
 		w.Request.Source, w.Request.BackupOf, w.Request.AllowDataLoss = v1alpha1.RestoreFromBackup, "old", new(true)

@@ -35,7 +35,7 @@ func followed() *v1alpha1.EtcdMemberTask {
 	t.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: "StatefulSet", Name: "main"}
 	t.Spec.Config.RollPods = &v1alpha1.RollPods{}
 	t.Spec.Members = []v1alpha1.TaskMember{{Name: "main-0"}, {Name: "main-1"}}
-	t.Status.Phase, t.Status.Reason, t.Status.Message, t.Status.StartedAt = v1alpha1.TaskWaiting, "Rejoining", "main-1 is a learner\x1b[2J", at(0)
+	t.Status.Phase, t.Status.Reason, t.Status.Message, t.Status.StartedAt = v1alpha1.TaskWaiting, v1alpha1.TaskReasonRejoining, "main-1 is a learner\x1b[2J", at(0)
 	t.Status.Members = []v1alpha1.TaskMemberStatus{
 		{Name: "main-0", Phase: "Done", StartedAt: at(0), FinishedAt: at(1), OldPodUID: "a", NewPodUID: "b"}, {Name: "main-1", Phase: "InProgress", StartedAt: at(1), OldPodUID: "c"},
 	}

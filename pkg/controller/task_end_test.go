@@ -59,7 +59,7 @@ func TestFailedTask(t *testing.T) {
 		}
 	}
 	s.until("finished", func() bool { return s.task.Status.Phase.Finished() })
-	if s.task.Status.Phase != v1alpha1.TaskFailed || s.task.Status.Reason != "SetRecreated" {
+	if s.task.Status.Phase != v1alpha1.TaskFailed || s.task.Status.Reason != v1alpha1.TaskReasonSetRecreated {
 		t.Errorf("%s: %s: %s", s.task.Status.Phase, s.task.Status.Reason, s.task.Status.Message)
 	}
 	s.wantQuiet()
@@ -100,7 +100,7 @@ func TestNotAfterPasses(t *testing.T) {
 	if err != nil || s.task.Status.Phase != v1alpha1.TaskPending || again <= 0 {
 		t.Fatalf("%s: %s, and again after %s (%v)", s.task.Status.Phase, s.task.Status.Message, again, err)
 	}
-	if _, err := e.pass(t.Context(), "ns", s.task.Name); err != nil || s.task.Status.Reason != "Expired" || s.locked != "" {
+	if _, err := e.pass(t.Context(), "ns", s.task.Name); err != nil || s.task.Status.Reason != v1alpha1.TaskReasonExpired || s.locked != "" {
 		t.Errorf("%s: %s (%v)", s.task.Status.Phase, s.task.Status.Message, err)
 	}
 }
@@ -118,7 +118,7 @@ func TestClusterGone(t *testing.T) {
 	s.until("begun", func() bool { return s.task.Status.StartedAt != nil })
 	e := s.executor()
 	e.hands = goneCluster{s}
-	if _, err := e.pass(t.Context(), "ns", s.task.Name); err == nil || s.task.Status.Reason != "NotObserved" {
+	if _, err := e.pass(t.Context(), "ns", s.task.Name); err == nil || s.task.Status.Reason != v1alpha1.TaskReasonNotObserved {
 		t.Errorf("%s: %s: %v", s.task.Status.Phase, s.task.Status.Reason, err)
 	}
 	s.task.Spec.Desired = v1alpha1.DesiredAborted
@@ -158,7 +158,7 @@ func TestEtcdDeletedInARoll(t *testing.T) {
 				}
 				s.clock = s.clock.Add(time.Second)
 			}
-			if s.task.Status.Phase != v1alpha1.TaskFailed || s.task.Status.Reason != "ClusterGone" || len(s.task.Finalizers) > 0 {
+			if s.task.Status.Phase != v1alpha1.TaskFailed || s.task.Status.Reason != v1alpha1.TaskReasonClusterGone || len(s.task.Finalizers) > 0 {
 				t.Errorf("%s: %s: %s; held by %v", s.task.Status.Phase, s.task.Status.Reason, s.task.Status.Message, s.task.Finalizers)
 			}
 		})

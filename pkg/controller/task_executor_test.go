@@ -324,7 +324,7 @@ func TestSentDeletion(t *testing.T) {
 			s.pods["main-2"].stopping = 2
 		}
 	}
-	if _, err := e.pass(t.Context(), "ns", s.task.Name); err != nil || s.task.Status.Reason != "LookedAgain" {
+	if _, err := e.pass(t.Context(), "ns", s.task.Name); err != nil || s.task.Status.Reason != v1alpha1.TaskReasonLookedAgain {
 		t.Fatalf("it is %s: %s: %s (%v)", s.task.Status.Phase, s.task.Status.Reason, s.task.Status.Message, err)
 	}
 	if steps := s.task.Status.Steps; steps[len(steps)-1].Name != "OrphanSet" {

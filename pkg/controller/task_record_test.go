@@ -31,7 +31,7 @@ func TestNotRecorded(t *testing.T) {
 	for range simLimit {
 		again, err := e.pass(t.Context(), "ns", s.task.Name)
 		if err != nil {
-			if again < lookAgain || s.task.Status.Reason != "CantGoOn" || !strings.Contains(s.task.Status.Message, "not valid") {
+			if again < lookAgain || s.task.Status.Reason != v1alpha1.TaskReasonCantGoOn || !strings.Contains(s.task.Status.Message, "not valid") {
 				t.Errorf("%v: again after %s; told is %s: %s", err, again, s.task.Status.Reason, s.task.Status.Message)
 			}
 			return

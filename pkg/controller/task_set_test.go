@@ -120,7 +120,7 @@ func TestManifestDeleted(t *testing.T) {
 	before := copyClaims(s.claims)
 	s.until("deleted", func() bool { return s.set == nil })
 	s.manifest = nil
-	s.until("told", func() bool { return s.task.Status.Reason == "ManifestLost" })
+	s.until("told", func() bool { return s.task.Status.Reason == v1alpha1.TaskReasonManifestLost })
 	s.set = &simSet{uid: s.uid("set"), class: "fast", strategy: "RollingUpdate", management: "Parallel", size: 1024 * mega}
 	s.run(simLimit)
 	s.wantEnd(before, "fast", 1024*mega)

@@ -21,7 +21,7 @@ func TestStalled(t *testing.T) {
 	}{
 		"waits for a member": {v1alpha1.TaskWaiting, v1alpha1.TaskReasonMemberUnhealthy, time.Hour, true},
 		"has just begun":     {v1alpha1.TaskWaiting, v1alpha1.TaskReasonMemberUnhealthy, time.Minute, false},
-		"is paused":          {v1alpha1.TaskPaused, "Paused", time.Hour, false},
+		"is paused":          {v1alpha1.TaskPaused, v1alpha1.TaskReasonPaused, time.Hour, false},
 		"is to be confirmed": {v1alpha1.TaskWaiting, v1alpha1.TaskReasonFinishNotConfirmed, time.Hour, false},
 		"has ended":          {v1alpha1.TaskFailed, v1alpha1.TaskReasonStepFailed, time.Hour, false},
 	} {

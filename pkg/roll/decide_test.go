@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
@@ -19,8 +20,8 @@ func TestSoak(t *testing.T) {
 		kind  roll.Kind
 		want  string
 	}{
-		"just begun":     {"", 0, roll.Wait, "Soaking"},
-		"not quite":      {"", soak - time.Millisecond, roll.Wait, "Soaking"},
+		"just begun":     {"", 0, roll.Wait, v1alpha1.TaskReasonSoaking},
+		"not quite":      {"", soak - time.Millisecond, roll.Wait, v1alpha1.TaskReasonSoaking},
 		"long enough":    {"", soak, roll.Act, "FinishMember"},
 		"it was away":    {" lagging", soak, roll.Act, "RestartSoak"},
 		"it is a voter?": {" learner", soak, roll.Act, "RestartSoak"},
@@ -41,7 +42,7 @@ func TestSoak(t *testing.T) {
 
 // TestStuckPod: a pod that waits for a claim that nobody makes is deleted, but not before its set had time to make the claim.
 func TestStuckPod(t *testing.T) {
-	for age, want := range map[time.Duration]string{30 * time.Second: "ClaimMissing", 30*time.Second + 1: "DeletePod"} {
+	for age, want := range map[time.Duration]string{30 * time.Second: v1alpha1.TaskReasonClaimMissing, 30*time.Second + 1: "DeletePod"} {
 		v, err := shape("task rollVolumes renew proved\nmember main-1 begun claim=none pod=pending down")
 		if err != nil {
 			t.Fatal(err)
@@ -77,7 +78,7 @@ func TestDefragmenting(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if d := roll.Decide(v); d.Reason != "Defragmenting" {
+	if d := roll.Decide(v); d.Reason != v1alpha1.TaskReasonDefragmenting {
 		t.Errorf("it is %s, %s: %s", d.Kind, d.Reason, d.Message)
 	}
 }
@@ -89,7 +90,7 @@ func TestOlderTemplate(t *testing.T) {
 		t.Fatal(err)
 	}
 	v.Members[1].Pod.Current = false
-	if d := roll.Decide(v); d.Kind != roll.Refuse || d.Reason != "WrongRevision" {
+	if d := roll.Decide(v); d.Kind != roll.Refuse || d.Reason != v1alpha1.TaskReasonWrongRevision {
 		t.Errorf("it is %s, %s: %s", d.Kind, d.Reason, d.Message)
 	}
 }

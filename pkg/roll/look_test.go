@@ -400,9 +400,9 @@ func TestEtcdGone(t *testing.T) {
 		want string
 	}{
 		"it is there":            {&mine, "CreateSet"},
-		"it is being deleted":    {&deleting, "ClusterGone"},
-		"it is gone":             {nil, "ClusterGone"},
-		"it is gone, and anew":   {&another, "ClusterGone"},
+		"it is being deleted":    {&deleting, v1alpha1.TaskReasonClusterGone},
+		"it is gone":             {nil, v1alpha1.TaskReasonClusterGone},
+		"it is gone, and anew":   {&another, v1alpha1.TaskReasonClusterGone},
 		"it can't be read today": {&model.Etcd{}, "CreateSet"}, // which looks at the owner, too
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -424,7 +424,7 @@ func TestEtcdGone(t *testing.T) {
 				t.Errorf("%+v, want %s", d, c.want)
 			}
 			o.t.Spec.Desired = v1alpha1.DesiredAborted
-			if d := roll.Decide(roll.Look(o.c, o.w, o.t, now)); (d.Reason == "Aborted") != (c.want == "ClusterGone") {
+			if d := roll.Decide(roll.Look(o.c, o.w, o.t, now)); (d.Reason == v1alpha1.TaskReasonAborted) != (c.want == v1alpha1.TaskReasonClusterGone) {
 				t.Errorf("aborted: %+v", d)
 			}
 		})
@@ -435,7 +435,7 @@ func TestEtcdGone(t *testing.T) {
 func TestTemplateNotSeen(t *testing.T) {
 	o := observe(v1alpha1.TaskConfig{RollPods: &v1alpha1.RollPods{}})
 	o.c.Set.Value.Generation, o.c.Set.Value.ObservedGeneration = 2, 1
-	if steps, end := roll.Plan(roll.Look(o.c, o.w, o.t, now)); len(steps) > 0 || end.Kind != roll.Wait || end.Reason != "TemplateNotSeen" {
+	if steps, end := roll.Plan(roll.Look(o.c, o.w, o.t, now)); len(steps) > 0 || end.Kind != roll.Wait || end.Reason != v1alpha1.TaskReasonTemplateNotSeen {
 		t.Errorf("%v %+v", steps, end)
 	}
 }
@@ -482,19 +482,19 @@ func TestWithoutSet(t *testing.T) {
 		change func(o *observed)
 		want   string
 	}{
-		"it was never there":              {rollVolumes("fast", ""), func(*observed) {}, "NoStatefulSet"},
-		"it was never there, for pods":    {v1alpha1.TaskConfig{RollPods: &v1alpha1.RollPods{}}, func(*observed) {}, "NoStatefulSet"},
+		"it was never there":              {rollVolumes("fast", ""), func(*observed) {}, v1alpha1.TaskReasonNoStatefulSet},
+		"it was never there, for pods":    {v1alpha1.TaskConfig{RollPods: &v1alpha1.RollPods{}}, func(*observed) {}, v1alpha1.TaskReasonNoStatefulSet},
 		"this task has deleted it":        {rollVolumes("fast", ""), func(o *observed) { o.kept("set-1", ""); o.step(roll.OrphanSet) }, "CreateSet"},
-		"and what was kept of it is lost": {rollVolumes("fast", ""), func(o *observed) { o.kept("set-1", ""); o.step(roll.OrphanSet, roll.RemoveProof); o.w.Manifest = nil }, "ManifestLost"},
+		"and what was kept of it is lost": {rollVolumes("fast", ""), func(o *observed) { o.kept("set-1", ""); o.step(roll.OrphanSet, roll.RemoveProof); o.w.Manifest = nil }, v1alpha1.TaskReasonManifestLost},
 		"while a member is in progress": {renew(rollVolumes("", "")), func(o *observed) {
 			o.t.Status.StartedAt = &metav1.Time{Time: now}
 			o.t.Status.Members = []v1alpha1.TaskMemberStatus{{Name: "main-1", Phase: v1alpha1.TaskMemberInProgress, Claims: []v1alpha1.TaskClaim{{Name: "data-main-1", OldUID: "old"}}}}
-		}, "NoStatefulSet"},
+		}, v1alpha1.TaskReasonNoStatefulSet},
 		"while a member in progress has no pod": {renew(rollVolumes("", "")), func(o *observed) {
 			o.t.Status.StartedAt = &metav1.Time{Time: now}
 			o.t.Status.Members = []v1alpha1.TaskMemberStatus{{Name: "main-1", Phase: v1alpha1.TaskMemberInProgress, Claims: []v1alpha1.TaskClaim{{Name: "data-main-1", OldUID: "old"}}}}
 			o.c.Members[1].PodState, o.c.Members[1].NoPod = model.Fact[model.Pod]{}, true
-		}, "NoStatefulSet"},
+		}, v1alpha1.TaskReasonNoStatefulSet},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := observe(c.config)

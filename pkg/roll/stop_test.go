@@ -3,22 +3,23 @@ package roll_test
 import (
 	"testing"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
 // TestWhereItStops: a task that is to pause says where it stands, and one that must not stop yet says when it will (rule 6).
 func TestWhereItStops(t *testing.T) {
 	for _, c := range []struct{ name, shape, kind, reason, message string }{
-		{"before anything", "task rollVolumes renew paused", "Wait", "Paused", "the task is paused before main-1: resume or abort it"},
-		{"before the next member", "task rollVolumes renew paused proved\nmember main-1 done", "Wait", "Paused", "the task is paused before main-2: resume or abort it"},
-		{"before a point of no return", "task rollVolumes renew paused proved\nmember main-1 begun", "Wait", "Paused", "the task is paused before the point of no return of main-1: resume or abort it"},
-		{"past it", "task rollVolumes renew paused proved\nmember main-1 begun pod=none down claim=new", "Wait", "PodMissing",
+		{"before anything", "task rollVolumes renew paused", "Wait", v1alpha1.TaskReasonPaused, "the task is paused before main-1: resume or abort it"},
+		{"before the next member", "task rollVolumes renew paused proved\nmember main-1 done", "Wait", v1alpha1.TaskReasonPaused, "the task is paused before main-2: resume or abort it"},
+		{"before a point of no return", "task rollVolumes renew paused proved\nmember main-1 begun", "Wait", v1alpha1.TaskReasonPaused, "the task is paused before the point of no return of main-1: resume or abort it"},
+		{"past it", "task rollVolumes renew paused proved\nmember main-1 begun pod=none down claim=new", "Wait", v1alpha1.TaskReasonPodMissing,
 			"the StatefulSet has not recreated the pod of main-1 yet; the task pauses after main-1 is a healthy voter again"},
-		{"past it, to be aborted", "task rollVolumes renew aborted proved\nmember main-1 begun pod=none down claim=new", "Wait", "PodMissing",
+		{"past it, to be aborted", "task rollVolumes renew aborted proved\nmember main-1 begun pod=none down claim=new", "Wait", v1alpha1.TaskReasonPodMissing,
 			"the StatefulSet has not recreated the pod of main-1 yet; the task ends after main-1 is a healthy voter again"},
-		{"not to stop", "task rollVolumes renew proved\nmember main-1 begun pod=none down claim=new", "Wait", "PodMissing",
+		{"not to stop", "task rollVolumes renew proved\nmember main-1 begun pod=none down claim=new", "Wait", v1alpha1.TaskReasonPodMissing,
 			"the StatefulSet has not recreated the pod of main-1 yet"},
-		{"without its set", "task rollVolumes renew paused proved\nset orphaned state=Deleting", "Wait", "SetDeleting",
+		{"without its set", "task rollVolumes renew paused proved\nset orphaned state=Deleting", "Wait", v1alpha1.TaskReasonSetDeleting,
 			"the StatefulSet is being deleted; the task pauses after the StatefulSet is recreated"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

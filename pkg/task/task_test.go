@@ -300,7 +300,7 @@ func TestStalled(t *testing.T) {
 	if !PickedUp(&task) || Stalled(&task) != "" {
 		t.Error("a task that waits is not stalled")
 	}
-	task.Status.Conditions = []metav1.Condition{{Type: "Stalled", Status: "True", Reason: "QuorumAtRisk", Message: "no progress for longer than 30m"}}
+	task.Status.Conditions = []metav1.Condition{{Type: "Stalled", Status: "True", Reason: v1alpha1.TaskReasonQuorumAtRisk, Message: "no progress for longer than 30m"}}
 	if Stalled(&task) != "no progress for longer than 30m" {
 		t.Error(Stalled(&task))
 	}

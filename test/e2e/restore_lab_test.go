@@ -150,7 +150,7 @@ func TestRestore(t *testing.T) {
 	var kept string // the volume with what that has written
 
 	t.Run("a quorum holds", func(t *testing.T) {
-		r.refused(t, "QuorumHolds")
+		r.refused(t, v1alpha1.TaskReasonQuorumHolds)
 	})
 	t.Run("two of three volumes are lost, and the controller is killed again and again", func(t *testing.T) {
 		id, w := r.identity(t), r.write(t)
@@ -225,7 +225,7 @@ func TestRestorePlain(t *testing.T) {
 	w.stop()
 	older := filepath.Join(t.TempDir(), "older.db")
 	noError(t, os.WriteFile(older, []byte("it is refused before anybody reads it"), 0o600))
-	r.refused(t, "NewerData", "--from", "file="+older)
+	r.refused(t, v1alpha1.TaskReasonNewerData, "--from", "file="+older)
 	ctx, stop := context.WithCancel(t.Context())
 	scaled := make(chan struct{})
 	go func() {
@@ -330,12 +330,12 @@ func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
 	}
 	if soaking() { // 'backup verify' above reads it in the same way
 		r.lab.Exec(t, "mv", first, aside)
-		r.refused(t, "BackupUnusable", "--from", "backup")
+		r.refused(t, v1alpha1.TaskReasonBackupUnusable, "--from", "backup")
 		r.lab.Exec(t, "mv", aside, first)
 		last := deltas[len(deltas)-1]
 		r.lab.Exec(t, "cp", "-p", last, aside)
 		r.lab.Exec(t, "truncate", "-s", "-7", last)
-		r.refused(t, "BackupUnusable", "--from", "backup")
+		r.refused(t, v1alpha1.TaskReasonBackupUnusable, "--from", "backup")
 		r.lab.Exec(t, "mv", aside, last)
 	}
 
@@ -372,7 +372,7 @@ func TestRestoreFile(t *testing.T) {
 	_, err = r.patientAsker(t, "main-0").Snapshot(t.Context(), out)
 	noError(t, errors.Join(err, out.Close()))
 	r.etcd.LoseClaim(t, 0)
-	r.refused(t, "NoSource")
+	r.refused(t, v1alpha1.TaskReasonNoSource)
 	r.restore(t, "", id, "--from", "file="+file)
 	r.finish(t, w)
 

@@ -131,11 +131,11 @@ func TestRestoreRefusals(t *testing.T) {
 	r.refused(t, "the image has etcd 3.7", "--image", newer, "--from", "file="+foreign, "--allow-data-loss")
 	r.refused(t, "the snapshot is of another cluster", "--from", "file="+foreign, "--allow-data-loss")
 	r.refused(t, "the snapshot is incomplete", "--from", "file="+truncated, "--allow-data-loss")
-	r.refused(t, "NotFenced", "--fenced", survivor)
+	r.refused(t, v1alpha1.TaskReasonNotFenced, "--fenced", survivor)
 	smaller := filepath.Join(t.TempDir(), "smaller.json")
 	noError(t, os.WriteFile(smaller, []byte(strings.ReplaceAll(r.lab.Kubectl(t, "get", "sts/main", "-n", r.namespace(), "-o", "json"), `"256Mi"`, `"100Mi"`)), 0o600))
 	r.lab.Kubectl(t, "replace", "--force", "--cascade=orphan", "-f", smaller)
-	r.refused(t, "NoRoom")
+	r.refused(t, v1alpha1.TaskReasonNoRoom)
 	r.wantNothingLeft(t, r.lastTask(t))
 	if r.etcd.GetPod(t, survivor).UID != pod {
 		t.Errorf("%s was stopped", survivor)
@@ -161,7 +161,7 @@ func TestRestoreFenced(t *testing.T) {
 	r.corrupt(t, lab.DBPath, followers[1])
 	w.stop()
 	r.lab.Kubectl(t, "wait", "--for=condition=Ready=Unknown", "--timeout=2m", "node/"+lost.Spec.NodeName)
-	r.refused(t, "NotFenced")
+	r.refused(t, v1alpha1.TaskReasonNotFenced)
 
 	before := r.claims(t)
 	task := r.follow(t, r.askRestore(t, lost.Name).Name, rollWithin, func(task *v1alpha1.EtcdMemberTask) {
@@ -181,7 +181,7 @@ func TestRestoreFenced(t *testing.T) {
 	// Now the node is switched off.
 	container := strings.TrimPrefix(lost.Status.ContainerStatuses[0].ContainerID, "containerd://")
 	r.lab.Exec(t, "ctr", "--address", "/run/"+lost.Spec.NodeName+"/containerd.sock", "-n", "k8s.io", "tasks", "kill", "-s", "KILL", container)
-	r.refused(t, "NotFenced") // its pod is gone, which proves nothing
+	r.refused(t, v1alpha1.TaskReasonNotFenced) // its pod is gone, which proves nothing
 	r.restore(t, survivor, id, "--fenced", lost.Name)
 	r.finish(t, w)
 }

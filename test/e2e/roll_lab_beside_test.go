@@ -271,7 +271,7 @@ func besideKills(t *testing.T) {
 		down := r.crash(t, victim)
 		r.desire(t, task.Name, v1alpha1.DesiredRun)
 		r.reaches(t, task.Name, "it waits for "+victim, func(task *v1alpha1.EtcdMemberTask) bool {
-			return task.Status.Phase == v1alpha1.TaskWaiting && (task.Status.Reason == "QuorumAtRisk" || task.Status.Reason == "NewVolume") && strings.Contains(task.Status.Message, victim)
+			return task.Status.Phase == v1alpha1.TaskWaiting && (task.Status.Reason == v1alpha1.TaskReasonQuorumAtRisk || task.Status.Reason == v1alpha1.TaskReasonNewVolume) && strings.Contains(task.Status.Message, victim)
 		})
 		time.Sleep(3 * time.Second) // What does not happen has no event to wait for.
 		down.Heal(t)

@@ -98,7 +98,7 @@ func TestRollDruid(t *testing.T) {
 	}
 	t.Run("another class is refused", func(t *testing.T) {
 		task := r.follow(t, r.ask(t, `{"rollVolumes": {"storageClassName": "lab-expandable"}}`, ofEtcd).Name, settled, nil)
-		if task.Status.Phase != v1alpha1.TaskRejected || task.Status.Reason != "Immutable" {
+		if task.Status.Phase != v1alpha1.TaskRejected || task.Status.Reason != v1alpha1.TaskReasonImmutable {
 			t.Errorf("the task is %s: %s: %s", task.Status.Phase, task.Status.Reason, task.Status.Message)
 		}
 	})
@@ -120,7 +120,7 @@ func TestRollDruid(t *testing.T) {
 			t.Fatal(err)
 		}
 		task := r.follow(t, r.ask(t, `{"rollVolumes": {"size": "512Mi", "soak": "1s"}}`, ofEtcd).Name, settled, nil)
-		if task.Status.Phase != v1alpha1.TaskRejected || task.Status.Reason != "StatusMembersShort" || !strings.Contains(task.Status.Message, "2 of 3 members") {
+		if task.Status.Phase != v1alpha1.TaskRejected || task.Status.Reason != v1alpha1.TaskReasonStatusMembersShort || !strings.Contains(task.Status.Message, "2 of 3 members") {
 			t.Errorf("the task is %s: %s: %s", task.Status.Phase, task.Status.Reason, task.Status.Message)
 		}
 		if now, err := sets.Get(t.Context(), p.Name, metav1.GetOptions{}); err != nil || now.UID != set.UID {

@@ -72,22 +72,22 @@ func TestRollRefused(t *testing.T) {
 	})
 
 	t.Run("the storage class is missing", func(t *testing.T) {
-		r.wantRejected(t, `{"rollVolumes":{"storageClassName":"no-such-class"}}`, "StorageClassMissing", "StorageClass no-such-class does not exist (safety rule 7)")
+		r.wantRejected(t, `{"rollVolumes":{"storageClassName":"no-such-class"}}`, v1alpha1.TaskReasonStorageClassMissing, "StorageClass no-such-class does not exist (safety rule 7)")
 	})
 	t.Run("too small", func(t *testing.T) {
-		r.wantRejected(t, `{"rollVolumes":{"size":"16Mi"}}`, "TooSmall", " 16Mi")
+		r.wantRejected(t, `{"rollVolumes":{"size":"16Mi"}}`, v1alpha1.TaskReasonTooSmall, " 16Mi")
 	})
 	t.Run("a type that is not built", func(t *testing.T) {
-		r.wantRejected(t, `{"snapshot":{"type":"Full"}}`, "NotSupported", "this version of the controller does not support tasks of this type")
-		r.wantRejected(t, `{"rollVolumes":{"renew":true,"archive":{"mode":"KeepAside"}}}`, "NotSupported", "archive mode KeepAside is not supported yet")
+		r.wantRejected(t, `{"snapshot":{"type":"Full"}}`, v1alpha1.TaskReasonNotSupported, "this version of the controller does not support tasks of this type")
+		r.wantRejected(t, `{"rollVolumes":{"renew":true,"archive":{"mode":"KeepAside"}}}`, v1alpha1.TaskReasonNotSupported, "archive mode KeepAside is not supported yet")
 	})
 	t.Run("too late", func(t *testing.T) {
-		r.wantRejected(t, renew(1), "Expired", "the task has not started by ", func(task *v1alpha1.EtcdMemberTask) {
+		r.wantRejected(t, renew(1), v1alpha1.TaskReasonExpired, "the task has not started by ", func(task *v1alpha1.EtcdMemberTask) {
 			task.Spec.NotAfter = &metav1.Time{Time: time.Now().Add(-time.Minute)}
 		})
 	})
 	t.Run("another member of the name", func(t *testing.T) {
-		r.wantRejected(t, renew(1), "MemberReplaced", "EtcdMember main-1 has UID ", func(task *v1alpha1.EtcdMemberTask) {
+		r.wantRejected(t, renew(1), v1alpha1.TaskReasonMemberReplaced, "EtcdMember main-1 has UID ", func(task *v1alpha1.EtcdMemberTask) {
 			task.Spec.Members[1].UID = "00000000-0000-0000-0000-000000000000"
 		})
 	})
@@ -100,11 +100,11 @@ func TestRollRefused(t *testing.T) {
 			noError(t, err)
 		}
 		again("second")
-		r.wantRejected(t, renew(1), "TwoDisruptionBudgets", "PodDisruptionBudgets main and second select the same pods")
+		r.wantRejected(t, renew(1), v1alpha1.TaskReasonTwoDisruptionBudgets, "PodDisruptionBudgets main and second select the same pods")
 		for _, name := range []string{"main", "second"} {
 			noError(t, budgets.Delete(ctx, name, metav1.DeleteOptions{}))
 		}
-		r.wantRejected(t, renew(1), "NoDisruptionBudget", "create one with maxUnavailable: 1")
+		r.wantRejected(t, renew(1), v1alpha1.TaskReasonNoDisruptionBudget, "create one with maxUnavailable: 1")
 		again("main")
 		agentEventually(t, settled, "the budget counts", func(ctx context.Context) error {
 			b, err := budgets.Get(ctx, "main", metav1.GetOptions{})
@@ -143,12 +143,12 @@ func TestRollRefused(t *testing.T) {
 			}
 			return nil
 		})
-		if want := "task " + runs.Name + " is not finished on StatefulSet main: one at a time"; other.Status.Reason != "OtherTask" || other.Status.Message != want || other.Status.StartedAt != nil {
+		if want := "task " + runs.Name + " is not finished on StatefulSet main: one at a time"; other.Status.Reason != v1alpha1.TaskReasonOtherTask || other.Status.Message != want || other.Status.StartedAt != nil {
 			t.Errorf("the other is %s: %s; want OtherTask: %s", other.Status.Reason, other.Status.Message, want)
 		}
 		// A third person is told the same.
 		third := r.ask(t, renew(1))
-		if third = r.follow(t, third.Name, settled, nil); third.Status.Phase != v1alpha1.TaskRejected || third.Status.Reason != "OtherTask" {
+		if third = r.follow(t, third.Name, settled, nil); third.Status.Phase != v1alpha1.TaskRejected || third.Status.Reason != v1alpha1.TaskReasonOtherTask {
 			t.Errorf("the third is %s, %s: %s", third.Status.Phase, third.Status.Reason, third.Status.Message)
 		}
 		agentEventually(t, settled, "it is stalled", func(ctx context.Context) error {
@@ -156,7 +156,7 @@ func TestRollRefused(t *testing.T) {
 			if task == nil || !meta.IsStatusConditionTrue(task.Status.Conditions, v1alpha1.ConditionStalled) {
 				return errNotYet
 			}
-			if c := meta.FindStatusCondition(task.Status.Conditions, v1alpha1.ConditionStalled); task.Status.Phase != v1alpha1.TaskWaiting || c.Reason != "ProvingStorage" || !strings.HasPrefix(c.Message, "no progress for longer than 10s: in zone ") || !strings.Contains(c.Message, " has no volume yet") {
+			if c := meta.FindStatusCondition(task.Status.Conditions, v1alpha1.ConditionStalled); task.Status.Phase != v1alpha1.TaskWaiting || c.Reason != v1alpha1.TaskReasonProvingStorage || !strings.HasPrefix(c.Message, "no progress for longer than 10s: in zone ") || !strings.Contains(c.Message, " has no volume yet") {
 				return fmt.Errorf("%s: %s: %s", task.Status.Phase, c.Reason, c.Message)
 			}
 			return nil
@@ -203,7 +203,7 @@ func TestRollRefused(t *testing.T) {
 			return err
 		})
 		again := r.follow(t, restored.Name, settled, nil)
-		if again.UID == restored.UID || again.Status.Phase != v1alpha1.TaskRejected || again.Status.Reason != "MemberReplaced" || !strings.Contains(again.Status.Message, "a task that is restored from a backup does not run again") {
+		if again.UID == restored.UID || again.Status.Phase != v1alpha1.TaskRejected || again.Status.Reason != v1alpha1.TaskReasonMemberReplaced || !strings.Contains(again.Status.Message, "a task that is restored from a backup does not run again") {
 			t.Errorf("it is %s, %s: %s", again.Status.Phase, again.Status.Reason, again.Status.Message)
 		}
 		r.serving(t, "the members serve on")
@@ -298,7 +298,7 @@ func TestRollGitOps(t *testing.T) {
 	}
 	switch task.Status.Phase {
 	case v1alpha1.TaskFailed:
-		if task.Status.Reason != "SetRecreated" || !strings.Contains(task.Status.Message, "such as a GitOps tool") {
+		if task.Status.Reason != v1alpha1.TaskReasonSetRecreated || !strings.Contains(task.Status.Message, "such as a GitOps tool") {
 			t.Errorf("it has failed: %s: %s", task.Status.Reason, task.Status.Message)
 		}
 		// Between two looks of the tool the task may have replaced members, and finished each.

@@ -62,17 +62,17 @@ func testTaskEnds(t *testing.T, s *apiServer) {
 		)},
 		{"failed", []told{
 			{begun, []string{evict}},
-			{end("Failed", "WrongRevision"), []string{"error: task/main-roll-pods-GEN in namespace failed: Failed (WrongRevision): it is as it is"}},
+			{end("Failed", v1alpha1.TaskReasonWrongRevision), []string{"error: task/main-roll-pods-GEN in namespace failed: Failed (WrongRevision): it is as it is"}},
 		}, 1, ""},
-		{"aborted", []told{{end("Aborted", "Aborted"), []string{"error: task/main-roll-pods-GEN in namespace aborted: Aborted: it is as it is"}}}, 1, ""},
+		{"aborted", []told{{end("Aborted", v1alpha1.TaskReasonAborted), []string{"error: task/main-roll-pods-GEN in namespace aborted: Aborted: it is as it is"}}}, 1, ""},
 		{"rejected", []told{
 			{busy, []string{"Pending (ExecutorBusy): another executor"}},
-			{end("Rejected", "OtherTask"), []string{"error: task/main-roll-pods-GEN in namespace rejected: Rejected (OtherTask): it is as it is"}},
+			{end("Rejected", v1alpha1.TaskReasonOtherTask), []string{"error: task/main-roll-pods-GEN in namespace rejected: Rejected (OtherTask): it is as it is"}},
 		}, 3, ""},
 		{"paused", []told{
 			{begun, []string{evict}},
 			{`{phase: Paused, reason: Paused, message: "the task is paused: resume it, or abort it"}`, []string{"Paused: the task is paused: resume it, or abort it"}},
-			{end("Succeeded", "Succeeded"), nil},
+			{end("Succeeded", v1alpha1.TaskReasonSucceeded), nil},
 		}, 0, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -117,7 +117,7 @@ func testTaskEnds(t *testing.T, s *apiServer) {
 	t.Run("-o json", func(t *testing.T) {
 		ns := rollable(t, s, "ends-json")
 		name := s.ask(t, ns)
-		if err := s.report(t.Context(), ns, name, end("Succeeded", "Succeeded")); err != nil {
+		if err := s.report(t.Context(), ns, name, end("Succeeded", v1alpha1.TaskReasonSucceeded)); err != nil {
 			t.Fatal(err)
 		}
 		r := s.plugin(t, "rollout", "status", "task/"+name, "-n", ns, "-o", "json")

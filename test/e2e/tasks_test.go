@@ -66,7 +66,7 @@ func TestTasks(t *testing.T) {
 		}
 		r = s.plugin(t, "plan", "roll-pods", "main", "-n", ns, "-o", "json")
 		var p printer.TaskPlan
-		if err := json.Unmarshal([]byte(r.stdout), &p); err != nil || r.code != 3 || p.End.Rule != 5 || p.End.Reason != "OrderedReady" {
+		if err := json.Unmarshal([]byte(r.stdout), &p); err != nil || r.code != 3 || p.End.Rule != 5 || p.End.Reason != v1alpha1.TaskReasonOrderedReady {
 			t.Errorf("%v: %+v", err, r)
 		}
 		if tasks := s.tasks(t, ns); len(tasks) != 0 {
