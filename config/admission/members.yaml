@@ -41,7 +41,7 @@ spec:
     expression: >-
       request.operation == 'CREATE' && has(object.spec.action) ||
       request.operation == 'UPDATE' && object.spec.?action != oldObject.spec.?action
-  - name: founds
+  - name: bootstraps
     expression: >-
       request.operation == 'CREATE' && has(object.spec.bootstrap) ||
       request.operation == 'UPDATE' && object.spec.?bootstrap != oldObject.spec.?bootstrap
@@ -57,7 +57,7 @@ spec:
   - expression: "!variables.acts || variables.rights.check('act').allowed()"
     reason: Forbidden
     message: to set, change or remove spec.action of an EtcdMember requires the verb act on etcdmembers.druid.gardener.cloud, as in ClusterRole etcdmember-restorer
-  - expression: "!variables.founds || variables.rights.check('bootstrap').allowed()"
+  - expression: "!variables.bootstraps || variables.rights.check('bootstrap').allowed()"
     reason: Forbidden
     message: to set or remove spec.bootstrap of an EtcdMember, the permit to bootstrap a cluster, requires the verb bootstrap on etcdmembers.druid.gardener.cloud, as in ClusterRole etcdmember-restorer
   - expression: "!variables.accepts || variables.rights.check('act').allowed()"

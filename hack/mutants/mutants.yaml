@@ -1,4 +1,4 @@
-# Small breaks of the design's safety rules, each of which a test must find. `make mutants` proves that. There are three for each
+# Small breaks of the safety rules in pkg/roll/doc.go, each of which a test must find. `make mutants` proves that. There are three for each
 # rule at least.
 #
 # - rule: 1                             # which rule it breaks
@@ -400,7 +400,7 @@ mutants:
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 6
-  description: what is to be aborted begins another member
+  description: an aborted task begins another member
   file: pkg/roll/decide.go
   old: 'if s.Task.Desired != v1alpha1.DesiredRun && !s.proc.undoes && !s.between(m) {'
   new: 'if s.Task.Desired != v1alpha1.DesiredRun && !s.proc.undoes && !s.between(m) && (m != nil || s.Task.Desired != v1alpha1.DesiredAborted) {'

@@ -173,7 +173,7 @@ func (p *Procedure) RecordExisting(ctx context.Context, refusal error, now time.
 
 func (p *Procedure) dryRun() bool { return p.Simulate || len(p.Writer.DryRun) > 0 }
 
-// previewPermit is Writer.Permit for a dry run in which the EtcdMember does not exist, or nothing is to be sent.
+// previewPermit is Writer.Permit for a dry run in which the EtcdMember does not exist, or that sends nothing.
 func (p *Procedure) previewPermit(ctx context.Context, c Cluster, record, member *unstructured.Unstructured) (after *unstructured.Unstructured, given bool, err error) {
 	if err := c.CheckMember(member, record); err != nil {
 		return nil, false, err

@@ -12,6 +12,6 @@
 //  6. Place. One member after the other gets its new volume under the name of its old claim. The old volume is kept.
 //  7. Start all members, and compare their data.
 //
-// All members start with the same data and the full membership, so that none has to join, and nobody has to add members. Until a quorum of them has
+// All members start with the same data and the full membership, so that none has to be added or to join. Until a quorum of them has
 // its new volume, no new cluster can serve; and as the old cluster has no quorum either, two clusters never serve at the same time.
 package restore

@@ -1,3 +1,3 @@
 // Package transfer sends a snapshot from one pod to others. Both sides have the same certificate with its key, from a Secret that exists only for one
-// restoration, and trust no other.
+// restore, and trust no other. Send and Receive upload a file from the plugin to a pod, without that certificate.
 package transfer

@@ -2,7 +2,8 @@
 //
 // In sidecar mode another program starts etcd, and the agent only observes it. In run mode the agent starts etcd: it checks the data,
 // decides how the member enters its cluster, and carries out spec.action. cmd/etcdmember-agent calls NewCommand; programs that embed an
-// agent call Run. CheckTransitions judges a published history.
+// agent call Run. CheckTransitions judges a published history. The program's other commands copy it into a pod (install), and do the work of
+// the pods for restores and snapshots.
 //
 //	observer    asks etcd and the file system every poll interval
 //	core        what is known, and what to publish of it; no I/O, takes the time as an argument

@@ -13,7 +13,7 @@ import (
 
 var t0 = time.Date(2026, 12, 1, 6, 0, 0, 0, time.UTC)
 
-// graph is the transition graph written out by hand, from DEP-04's table "Reason Codes" and the design's additions. The
+// graph is the transition graph written out by hand, from DEP-04's table "Reason Codes" and this project's additions. The
 // code builds it by rule; here it is a table, so that an edge that appears or disappears by mistake is seen.
 // Columns are the stage gone to; a letter is the first reason (see letters), a dot no edge.
 const graph = `

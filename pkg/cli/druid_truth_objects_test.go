@@ -178,7 +178,7 @@ func (c captured) member(t *testing.T, name string) seen {
 	return s
 }
 
-// unremarkable says that there is nothing in the objects of a cluster that anybody would have to be told of.
+// unremarkable says that the objects of a cluster show nothing to report.
 func (c captured) unremarkable(t *testing.T, etcd string) bool {
 	t.Helper()
 	e := c["Etcd"][etcd]

@@ -172,7 +172,7 @@ func TestPast(t *testing.T) {
 	}
 }
 
-// TestFollowOutage: a task is followed through an outage of the API server, which is told of once.
+// TestFollowOutage: a task is followed through an outage of the API server, which is reported once.
 func TestFollowOutage(t *testing.T) {
 	task := followed()
 	task.UID = "u"
@@ -252,7 +252,7 @@ func TestFollowRefused(t *testing.T) {
 	}
 }
 
-// TestFollowHung: a server that does not answer is told of, and does not leave on the screen what was true before.
+// TestFollowHung: a server that does not answer is reported, and does not leave on the screen what was true before.
 func TestFollowHung(t *testing.T) {
 	t.Parallel()
 	s := listserver.Start(t, "")

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestMistyped: a command that is not there is told of, with what may be meant, also where its flags are none of ours.
+// TestMistyped: a command that is not there is reported, with what may be meant, also where its flags are none of ours.
 func TestMistyped(t *testing.T) {
 	for args, want := range map[string]string{
 		"roll-volume main --storage-class x":   `unknown command "roll-volume" for "kubectl etcdmember"; did you mean roll-volumes? see 'kubectl etcdmember --help'`,

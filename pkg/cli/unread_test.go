@@ -67,7 +67,7 @@ func plugin(ctx context.Context, kubeconfig string, stdout, stderr *buffer, args
 	return Main(ctx, f, append([]string{"--kubeconfig", kubeconfig}, args...))
 }
 
-// TestNotReadIsNotAbsent: where something can't be read that could have told of a cluster, nobody says that it is not there.
+// TestNotReadIsNotAbsent: a cluster is not reported as absent if objects that could show it can't be read.
 func TestNotReadIsNotAbsent(t *testing.T) {
 	tests := map[string]struct {
 		objects string
@@ -81,15 +81,15 @@ func TestNotReadIsNotAbsent(t *testing.T) {
 			refused: []string{"etcdmembers", "etcds", "statefulsets", "leases"}, args: "status main",
 			code: 2, stderr: "error: can't list EtcdMembers in namespace ns: etcdmembers is refused; request the permission from an administrator",
 		},
-		"EtcdMembers could have told": {
+		"EtcdMembers are unread": {
 			objects: aSet, refused: []string{"etcdmembers"}, args: "status nosuch",
 			code: 2, stderr: "error: can't check whether etcd cluster nosuch exists in namespace ns: can't list EtcdMembers in namespace ns: etcdmembers is refused; request the permission from an administrator",
 		},
-		"Etcds could have told": {
+		"Etcds are unread": {
 			objects: aSet, refused: []string{"etcds"}, args: "status nosuch",
 			code: 2, stderr: "error: can't check whether etcd cluster nosuch exists in namespace ns: can't list Etcds in namespace ns: etcds is refused; request the permission from an administrator",
 		},
-		"StatefulSets could have told": {
+		"StatefulSets are unread": {
 			objects: anEtcd, refused: []string{"statefulsets"}, args: "status sts/nosuch",
 			code: 2, stderr: "error: can't check whether etcd cluster sts/nosuch exists in namespace ns: can't list StatefulSets in namespace ns: statefulsets is refused; request the permission from an administrator",
 		},

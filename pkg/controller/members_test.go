@@ -62,6 +62,6 @@ func TestHibernatedBeforeBootstrap(t *testing.T) {
 	r := &MembersReconciler{cache: none, live: none, client: deletions}
 	_, err := r.prune(t.Context(), spec, member(""))
 	if deletions.n != 0 {
-		t.Errorf("the EtcdMember is deleted, and with it the permit that nobody has used: %v", err)
+		t.Errorf("the EtcdMember is deleted, and with it the unused permit: %v", err)
 	}
 }

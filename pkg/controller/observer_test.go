@@ -172,7 +172,7 @@ func TestObservedIsBelieved(t *testing.T) {
 }
 
 func TestMajority(t *testing.T) {
-	founders := []string{"a", "b", "c"}
+	initial := []string{"a", "b", "c"}
 	for _, c := range []struct {
 		ids  map[string]v1alpha1.EtcdID
 		want v1alpha1.EtcdID
@@ -183,7 +183,7 @@ func TestMajority(t *testing.T) {
 		{map[string]v1alpha1.EtcdID{"a": "2", "b": "1", "c": "1"}, "1"},
 		{map[string]v1alpha1.EtcdID{"a": "1", "d": "1", "e": "1"}, ""},
 	} {
-		if got := majority(founders, c.ids); got != c.want {
+		if got := majority(initial, c.ids); got != c.want {
 			t.Errorf("%v: %q, want %q", c.ids, got, c.want)
 		}
 	}

@@ -35,7 +35,7 @@ func TestTaskLock(t *testing.T) {
 			t.Errorf("%s: %+v, %v", what, other, err)
 		}
 	}
-	lock("nobody has it", first, "", nil)
+	lock("it is free", first, "", nil)
 	lock("an unfinished task has it", second, "first", nil)
 	first.Status.Phase = v1alpha1.TaskSucceeded
 	lock("a finished one has it, and holds its members", second, "", errLockBusy)

@@ -45,7 +45,7 @@ func (s *sim) risen() {
 	if serving == all && updated == all && !s.rose {
 		s.rose = true
 		if !s.lostPod && (s.task.Spec.Finish == nil || !*s.task.Spec.Finish) {
-			s.violate("the last member was upgraded, and nobody has agreed")
+			s.violate("the last member was upgraded without confirmation")
 		}
 	}
 }

@@ -19,11 +19,11 @@ func TestStalled(t *testing.T) {
 		after  time.Duration
 		want   bool
 	}{
-		"waits for a member": {v1alpha1.TaskWaiting, v1alpha1.TaskReasonMemberUnhealthy, time.Hour, true},
-		"has just begun":     {v1alpha1.TaskWaiting, v1alpha1.TaskReasonMemberUnhealthy, time.Minute, false},
-		"is paused":          {v1alpha1.TaskPaused, v1alpha1.TaskReasonPaused, time.Hour, false},
-		"is to be confirmed": {v1alpha1.TaskWaiting, v1alpha1.TaskReasonFinishNotConfirmed, time.Hour, false},
-		"has ended":          {v1alpha1.TaskFailed, v1alpha1.TaskReasonStepFailed, time.Hour, false},
+		"waits for a member":  {v1alpha1.TaskWaiting, v1alpha1.TaskReasonMemberUnhealthy, time.Hour, true},
+		"has just begun":      {v1alpha1.TaskWaiting, v1alpha1.TaskReasonMemberUnhealthy, time.Minute, false},
+		"is paused":           {v1alpha1.TaskPaused, v1alpha1.TaskReasonPaused, time.Hour, false},
+		"awaits confirmation": {v1alpha1.TaskWaiting, v1alpha1.TaskReasonFinishNotConfirmed, time.Hour, false},
+		"has ended":           {v1alpha1.TaskFailed, v1alpha1.TaskReasonStepFailed, time.Hour, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			task := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(created)},

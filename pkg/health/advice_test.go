@@ -189,7 +189,7 @@ func TestAdviceForFullDatabase(t *testing.T) {
 	}
 }
 
-// TestAdviceForFilesWithoutPods: what files do not have can exist, so nothing is to be created for it.
+// TestAdviceForFilesWithoutPods: what files do not have can exist, so no advice creates it.
 func TestAdviceForFilesWithoutPods(t *testing.T) {
 	for name, c := range map[string]model.Cluster{
 		"nothing but the StatefulSet": cluster(0, func(c *model.Cluster) { c.Wanted = known(3) }),

@@ -52,7 +52,7 @@ func TestClusterConditions(t *testing.T) {
 		{"one down and one silent", 3, []model.Member{leader, down("main-1"), silent("main-2")}, "Unknown/MembersUnknown", "False/NotAllMembersReady"},
 		{"two down", 3, []model.Member{leader, down("main-1"), down("main-2")}, "False/QuorumLost", "False/NotAllMembersReady"},
 		{"a learner does not vote", 3, []model.Member{leader, down("main-1"), member("main-2", "Starting", "Learner", "False")}, "False/QuorumLost", "False/NotAllMembersReady"},
-		{"nobody has published", 3, []model.Member{never("main-0"), never("main-1"), never("main-2")}, "Unknown/MembersUnknown", "Unknown/MembersUnknown"},
+		{"nothing is published", 3, []model.Member{never("main-0"), never("main-1"), never("main-2")}, "Unknown/MembersUnknown", "Unknown/MembersUnknown"},
 		{"one has no EtcdMember", 3, []model.Member{leader, follower("main-1")}, "True/Quorate", "Unknown/MembersUnknown"},
 		{"two have none", 3, []model.Member{leader}, "Unknown/MembersUnknown", "Unknown/MembersUnknown"},
 		{"who is not wanted does not count", 3, []model.Member{leader, down("main-1"), down("main-2"), follower("main-3"), follower("main-4")}, "False/QuorumLost", "False/NotAllMembersReady"},

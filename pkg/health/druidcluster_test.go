@@ -103,7 +103,7 @@ func claim(i int, f func(*model.Claim)) func(*model.Cluster) {
 	return at(i, func(m *model.Member) { f(&m.Claim.Value) })
 }
 
-// situation is a cluster and what is to be said of it.
+// situation is a cluster and the expected report.
 type situation struct {
 	cluster model.Cluster
 	verdict Verdict

@@ -91,7 +91,7 @@ func TestVerdict(t *testing.T) {
 			verdict: Unknown, reason: QuorumUnknown, quorum: QuorumIsUnknown, health: "???",
 			codes: "QuorumUnknown PublisherGone PublisherGone PublisherGone NoLeaderKnown",
 		},
-		"nobody has published yet": {
+		"nothing is published yet": {
 			cluster: cluster(3, at(0, neverPublished), at(1, neverPublished), at(2, neverPublished)),
 			verdict: Unknown, reason: QuorumUnknown, quorum: QuorumIsUnknown, health: "???",
 			codes: "QuorumUnknown NeverPublished NeverPublished NeverPublished NoLeaderKnown",

@@ -23,7 +23,7 @@ func TestTaskAdvice(t *testing.T) {
 	}
 }
 
-// TestTasks: a task that is not finished is told of, and only one that makes no progress is worth more than a notice.
+// TestTasks: a task that is not finished is reported, and only one that makes no progress is worth more than a notice.
 func TestTasks(t *testing.T) {
 	for _, c := range []struct {
 		what     string

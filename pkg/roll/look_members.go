@@ -143,7 +143,7 @@ func (l *looker) alarmsOf(m *model.Member) []string {
 	return alarms
 }
 
-// dead are the reasons for which a container waits that won't pass by themselves (DEP-07).
+// dead are the reasons for which a container waits that won't pass by themselves.
 var dead = map[string]bool{
 	"CrashLoopBackOff": true, "RunContainerError": true, "ImagePullBackOff": true, "ErrImagePull": true, "CreateContainerConfigError": true,
 }

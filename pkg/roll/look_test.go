@@ -233,7 +233,7 @@ func TestLook(t *testing.T) {
 			o.w.Classes.Value["slow"] = model.StorageClass{Name: "slow", Static: true}
 		}, want{"novolume": "StorageClass slow has no provisioner, and its available volumes are unknown: allow the controller to list persistentvolumes"}},
 
-		// What volumes are to be.
+		// The desired state of volumes.
 		"another class": {volumes, func(o *observed) {}, want{
 			"expand": false, "right": false, "wrong": "the class of claim template data is slow, not fast", "missing": "",
 			"main-1.claim.right": false, "main-1.claim.wrong": "its class is slow, not fast"}},
@@ -270,11 +270,11 @@ func TestLook(t *testing.T) {
 			o.t.Status.StartedAt = &metav1.Time{Time: now.Add(-3 * time.Hour)}
 			o.c.Members[1].Claim.Value.Created = now.Add(-2 * time.Hour)
 		}, want{"main-1.claim.fresh": true, "main-0.claim.fresh": false, "begun": true}},
-		"a claim that is deleted":      {volumes, func(o *observed) { o.c.Members[1].Claim.Value.Deleting = now }, want{"main-1.claim.dying": true}},
-		"a volume that is retained":    {volumes, func(o *observed) { o.c.Members[1].Claim.Value.ReclaimPolicy = "Retain" }, want{"main-1.claim.retained": true}},
-		"a volume that was not read":   {volumes, func(o *observed) { o.c.Members[1].Claim.Value.ReclaimPolicy = "" }, want{"main-1.claim.retained": false, "main-1.claim.volume": "pv-main-1"}},
-		"a volume that is lost":        {volumes, func(o *observed) { o.c.Members[1].Claim.Value.Phase = "Lost" }, want{"main-1.claim.bound": false, "main-1.claim.volume": ""}},
-		"a volume that is to be bound": {volumes, func(o *observed) { o.c.Members[1].Claim.Value.Phase = "Pending" }, want{"main-1.claim.bound": false, "main-1.claim.volume": "pv-main-1"}},
+		"a claim that is deleted":        {volumes, func(o *observed) { o.c.Members[1].Claim.Value.Deleting = now }, want{"main-1.claim.dying": true}},
+		"a volume that is retained":      {volumes, func(o *observed) { o.c.Members[1].Claim.Value.ReclaimPolicy = "Retain" }, want{"main-1.claim.retained": true}},
+		"a volume that was not read":     {volumes, func(o *observed) { o.c.Members[1].Claim.Value.ReclaimPolicy = "" }, want{"main-1.claim.retained": false, "main-1.claim.volume": "pv-main-1"}},
+		"a volume that is lost":          {volumes, func(o *observed) { o.c.Members[1].Claim.Value.Phase = "Lost" }, want{"main-1.claim.bound": false, "main-1.claim.volume": ""}},
+		"a volume that is not bound yet": {volumes, func(o *observed) { o.c.Members[1].Claim.Value.Phase = "Pending" }, want{"main-1.claim.bound": false, "main-1.claim.volume": "pv-main-1"}},
 		"a WAL of its own, of another class": {volumes, func(o *observed) { wal(o, "slow") }, want{
 			"main-1.claims": 2, "main-1.wal.right": false, "main-1.wal.wrong": "its class is slow, not fast"}},
 		"a WAL's size is its own": {bigger, func(o *observed) { elastic(o); wal(o, "elastic") }, want{"main-1.wal.right": true, "expand": true}},

@@ -13,7 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// target is what claims are to be. size is that of the data's.
+// target is the desired state of claims. size is that of the data claim.
 type target struct {
 	class, attributes string
 	size              int64

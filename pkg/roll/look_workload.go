@@ -28,7 +28,7 @@ func (l *looker) set() {
 		return
 	}
 	if e, ok := c.Etcd.Get(); ok {
-		// With its component protection on, druid's webhook would deny what is to be deleted.
+		// With its component protection on, druid's webhook would deny the deletions.
 		w.Druid, w.StatusMembers, w.Suspended = true, e.StatusMembers, e.Suspended && e.ProtectionDisabled
 		w.SuspendedByUs = e.SuspendedBy != "" && e.SuspendedBy == string(l.task.UID)
 		r := l.task.Spec.Config.RollVolumes
@@ -63,7 +63,7 @@ func (l *looker) set() {
 	for _, b := range l.workload.Budgets.Or(nil) {
 		w.Budgets, w.Spare, w.BudgetUser = append(w.Budgets, b.Name), b.Spare, b.Other
 	}
-	// Budgets are found by the set's pods. Where that is gone, it is what is to be told, and not that they were not found.
+	// Budgets are found by the set's pods. If the set is gone, report that instead of missing budgets.
 	if rolls && w.Set != SetAbsent && !l.workload.Budgets.Known() {
 		l.Unread = "the PodDisruptionBudgets could not be read"
 	}

@@ -89,8 +89,8 @@ func (m *Member) claim(name string) *Claim {
 	return firstOf(m.Claims, func(c *Claim) bool { return c.Name == name })
 }
 
-// old sorts the member's claims: those from before the task that nobody has touched, those that are being deleted, be they new
-// ones that somebody else deletes, and how many of those from before are gone without a successor.
+// old sorts the member's claims: unchanged ones from before the task, old or new ones that are being deleted, and the number of old
+// ones that are gone without a successor.
 func (m *Member) old() (intact, dying []Claim, absent int) {
 	for _, c := range m.Claims {
 		switch {
@@ -166,7 +166,7 @@ func (v *View) healthyVoters() int {
 	return n
 }
 
-// trouble says why a member is not healthy. Where the membership is not known, nobody is known to be out of it.
+// trouble says why a member is not healthy. If the member list is unknown, it does not call the member unlisted.
 func (v *View) trouble(m *Member) string {
 	if t := m.trouble(); t != unlisted || v.Membership.Known {
 		return t

@@ -113,7 +113,7 @@ func waitLeaderUnknown(*state, *Member) *Decision {
 }
 
 func waitCannotRejoin(s *state, m *Member) *Decision {
-	down, old := s.otherDown(m), s.find((*Member).addsNobody)
+	down, old := s.otherDown(m), s.find((*Member).addsOnlyIfAllUp)
 	return wait(10, v1alpha1.TaskReasonKnownBadVersion, "%s %s, and etcd %s of %s adds no member while another one is down (etcd#21641), so %s could not rejoin: bring %s back, or upgrade to 3.5.30, 3.6.11 or newer first",
 		down.Name, down.trouble(), old.Version, old.Name, m.Name, down.Name)
 }

@@ -289,7 +289,7 @@ func quorumWithout(s *state, m *Member) *Decision {
 
 // Rule 10: some versions of etcd add no member while another one is down, so m could not join again.
 func canRejoin(s *state, m *Member) *Decision {
-	return cases{{s.proc.replacesData && !s.past(m) && s.otherDown(m) != nil && s.find((*Member).addsNobody) != nil, waitCannotRejoin}}.decide(s, m)
+	return cases{{s.proc.replacesData && !s.past(m) && s.otherDown(m) != nil && s.find((*Member).addsOnlyIfAllUp) != nil, waitCannotRejoin}}.decide(s, m)
 }
 
 // Rule 3: a member gives up leadership before it is stopped, to one that the task will not stop.

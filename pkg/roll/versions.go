@@ -41,9 +41,9 @@ func badDefragmentation(version string) string {
 	return ""
 }
 
-// addsNobody reports whether the member's version refuses to add a member, even a learner, while any voter is down (etcd#21641, fixed in
+// addsOnlyIfAllUp reports whether the member's version refuses to add a member, even a learner, while any voter is down (etcd#21641, fixed in
 // 3.5.30 and 3.6.11).
-func (m *Member) addsNobody() bool {
+func (m *Member) addsOnlyIfAllUp() bool {
 	v := "v" + m.Version
 	return semver.IsValid(v) && (semver.Compare(v, "v3.5.30") < 0 || semver.Compare(v, "v3.6.0") >= 0 && semver.Compare(v, "v3.6.11") < 0)
 }

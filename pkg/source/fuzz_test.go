@@ -94,14 +94,14 @@ func FuzzNumbers(f *testing.F) {
 		if all.s.Value < 0 || all.n.Value < 0 {
 			t.Errorf("%s is read as size %d and number %d", b, all.s.Value, all.n.Value)
 		}
-		// What is not there is no value, and what is there is a value or is told of.
+		// What is not there is no value, and what is there is a value or is reported.
 		for name, got := range map[string]struct{ ok, zero, told bool }{
 			"size":   {all.s.OK, all.s.Value == 0, all.s.Bad != ""},
 			"number": {all.n.OK, all.n.Value == 0, all.n.Bad != ""},
 			"time":   {all.i.OK, time.Time(all.i.Value).IsZero(), all.i.Bad != ""},
 		} {
 			if null := isNull(b); (null && (got.ok || got.told)) || (!null && got.ok == got.told) {
-				t.Errorf("%s as a %s: ok %v, told of %v", b, name, got.ok, got.told)
+				t.Errorf("%s as a %s: ok %v, reported %v", b, name, got.ok, got.told)
 			}
 			if !got.ok && !got.zero {
 				t.Errorf("%s as a %s is refused, and yet read", b, name)

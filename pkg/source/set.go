@@ -35,7 +35,7 @@ type Set struct {
 	podsRead, claimsRead      map[model.Key]bool
 	// budgetsRead says that the set has all PodDisruptionBudgets.
 	budgetsRead bool
-	// podsOnNode are the pods on a node that is to be drained. podsOnNodeErr says why they could not be read.
+	// podsOnNode are the pods on the node to drain. podsOnNodeErr says why they could not be read.
 	podsOnNode    []podObject
 	podsOnNodeErr error
 	// discover says that Clusters also finds clusters by their containers.

@@ -36,7 +36,7 @@ func TestEtcdID(t *testing.T) {
 			t.Errorf("%s: got %q, ok %v; want %q", in, l.Value, l.OK, want)
 		}
 		if (l.Bad != "") != (want == "" && in != "null") {
-			t.Errorf("%s: told of as %q", in, l.Bad)
+			t.Errorf("%s: reported as %q", in, l.Bad)
 		}
 	}
 }

@@ -313,6 +313,6 @@ func TestStalled(t *testing.T) {
 		t.Error("condition Stalled is False")
 	}
 	if fresh := asked("a", 0, "", false); PickedUp(&fresh) {
-		t.Error("nobody has looked at it")
+		t.Error("no controller has observed it")
 	}
 }

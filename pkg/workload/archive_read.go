@@ -23,7 +23,7 @@ import (
 const (
 	// mountWithin is how long a kept volume may take to be mounted, and removeWithin how long the deletion of what has read it.
 	mountWithin, removeWithin = 3 * time.Minute, time.Minute
-	// tellAfter is how long nobody is told what the pod waits for.
+	// tellAfter is how long the pod may wait before the reason is reported.
 	tellAfter = 15 * time.Second
 	// readWithin is how long a pod may read a kept volume, in seconds.
 	readWithin = 3600
@@ -65,7 +65,7 @@ func (r *archiveReading) meta() metav1.ObjectMeta {
 	return metav1.ObjectMeta{Name: r.name, Labels: map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy, v1alpha1.LabelComponent: v1alpha1.ComponentArchiveReader}}
 }
 
-// pod is like those that read the data of a cluster that is to be restored.
+// pod is like those that read a cluster's data for a restore.
 func (r *archiveReading) pod(ctx context.Context, a model.Archive, agent string) (*corev1.Pod, error) {
 	set, err := r.readSet(ctx, a.Cluster.Namespace, a.Cluster.Name)
 	if err != nil {

@@ -138,7 +138,7 @@ func (c *Clients) prove(ctx context.Context, wanted *manifest, t *v1alpha1.EtcdM
 	return nil
 }
 
-// proofCommand exists in no image. The kubelet reports that only after it has mounted all volumes, which is what is to be proven.
+// proofCommand exists in no image. The kubelet reports that only after it has mounted all volumes, which proves that they mount.
 // So no image needs a program for it, and no program can write to the volumes.
 const proofCommand = "/etcdmember-storage-proof"
 

@@ -168,7 +168,7 @@ func TestProofOnOldVolume(t *testing.T) {
 		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "proof", UID: "u", CreationTimestamp: metav1.NewTime(now)},
 			Spec: corev1.PersistentVolumeClaimSpec{VolumeName: "pv"}}
 		if err := clients.removeProofClaim(t.Context(), claim); err != nil || patched != c.patched {
-			t.Errorf("%s: the volume is to be deleted: %v (%v)", name, patched, err)
+			t.Errorf("%s: the volume will be deleted: %v (%v)", name, patched, err)
 		}
 		server.Close()
 	}

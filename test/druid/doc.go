@@ -37,7 +37,7 @@
 //   - Peer TLS is what the Etcd had when it was created: turning it on takes druid several rounds, which are not replayed. The sidecar and
 //     the wrapper serve without TLS, whatever the Etcd says. The real wrapper serves https as soon as there is spec.etcd.clientUrlTls, and the
 //     probe that druid writes uses http unless there is spec.backup.tls: with only the former, no pod is ever ready.
-//   - Scaling to fewer members (DEP-08), scaling to zero with a snapshot before it, upgrades of etcd, selectors of older versions.
+//   - Scaling to fewer members, scaling to zero with a snapshot before it, upgrades of etcd, selectors of older versions.
 //   - The webhook denies in words of its own; the policy denies in the API server's, see [Protect].
 //   - Several druids, leader election, metrics. Reads are never stale, as druid's, from a cache, may be for a moment.
 package druid

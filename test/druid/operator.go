@@ -50,7 +50,7 @@ type Operator struct {
 	done   chan error
 	stop   sync.Once
 	err    error
-	// failures are what was last told of each Etcd.
+	// failures are the last reported error of each Etcd.
 	failures sync.Map
 }
 
@@ -191,7 +191,7 @@ func (c codedError) Error() string {
 
 func (c codedError) Unwrap() error { return c.cause }
 
-// reconcileEtcd reconciles an Etcd's spec if that is to be done now, and its status always.
+// reconcileEtcd reconciles an Etcd's spec if that is due, and its status always.
 func (op *Operator) reconcileEtcd(ctx context.Context, r reconcile.Request) (reconcile.Result, error) {
 	e, err := op.get(ctx, r.Name)
 	if apierrors.IsNotFound(err) {
@@ -234,7 +234,7 @@ func (op *Operator) get(ctx context.Context, name string) (*etcd, error) {
 	return parseEtcd(o)
 }
 
-// reconcileSpec makes an Etcd's objects what they are to be, and records how that went.
+// reconcileSpec brings an Etcd's objects to their desired state, and records how that went.
 func (op *Operator) reconcileSpec(ctx context.Context, e *etcd, runID string) error {
 	record := func(state, description string, failed ...lastError) error {
 		return op.patchStatus(ctx, e.Name, func(st *etcdStatus) {

@@ -194,7 +194,7 @@ func TestAdmission(t *testing.T) {
 		{"agent takes its own action away", ordinary, patch(members, "main-0", action), noMember, "etcdmember-members"},
 		{"agent creates by a wildcard", greedy, create(members, memberWith(t, "new-0")), noMember, "etcdmember-members"},
 		{"agent deletes by a wildcard", greedy, remove(members, "main-0"), noMember, "etcdmember-members"},
-		{"agent founds by a wildcard", greedy, patch(members, "main-1", `{"spec":{"bootstrap":{"permit":"p","initialCluster":["main-1"]}}}`), noMember, "etcdmember-members"},
+		{"agent bootstraps by a wildcard", greedy, patch(members, "main-1", `{"spec":{"bootstrap":{"permit":"p","initialCluster":["main-1"]}}}`), noMember, "etcdmember-members"},
 		{"agent as it is meant to be", agent, patch(members, "main-0", action), "cannot patch resource", ""},
 		{"a pipeline creates", pipeline, create(members, memberWith(t, "new-0")), "", ""},
 		{"a pipeline deletes", pipeline, remove(members, "main-0"), "", ""},
@@ -212,11 +212,11 @@ func TestAdmission(t *testing.T) {
 		{"a person acts", s.as(t, "actor"), patch(members, "main-0", action), "", ""},
 		{"a person accepts a volume", s.as(t, "actor"), patch(members, "main-0", accept), "", ""},
 		{"a restorer acts", s.as(t, "restorer"), patch(members, "main-0", action), "", ""},
-		{"a person founds without the right", s.as(t, "actor"), patch(members, "main-1", `{"spec":{"bootstrap":{"permit":"p","initialCluster":["main-1"]}}}`), needsBoot, "etcdmember-members"},
+		{"a person bootstraps without the right", s.as(t, "actor"), patch(members, "main-1", `{"spec":{"bootstrap":{"permit":"p","initialCluster":["main-1"]}}}`), needsBoot, "etcdmember-members"},
 		{"a person takes a permit away", s.as(t, "adopter"), patch(members, "main-0", `{"spec":{"bootstrap":null}}`), needsBoot, "etcdmember-members"},
 		{"a person creates with a permit", s.as(t, "adopter"), create(members, memberWith(t, "new-0", withPermit)), needsBoot, "etcdmember-members"},
 		{"a pipeline creates with a permit", pipeline, create(members, memberWith(t, "new-0", withPermit)), needsBoot, "etcdmember-members"},
-		{"a restorer founds", s.as(t, "restorer"), patch(members, "main-1", `{"spec":{"bootstrap":{"permit":"p","initialCluster":["main-1"]}}}`), "", ""},
+		{"a restorer bootstraps", s.as(t, "restorer"), patch(members, "main-1", `{"spec":{"bootstrap":{"permit":"p","initialCluster":["main-1"]}}}`), "", ""},
 		{"a permit that is there already is in nobody's way", s.as(t, "adopter"), patch(members, "main-0", `{"metadata":{"labels":{"a":"b"}}}`), "", ""},
 
 		// Heartbeats.

@@ -105,7 +105,7 @@ func TestAdoptBootstrap(t *testing.T) {
 	}
 
 	t.Run("bootstraps once", func(t *testing.T) {
-		ns := prepared(t, "founds")
+		ns := prepared(t, "bootstraps")
 		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap", "--dry-run=client").want(t, 0, bootstrapped(" (dry run)", "main-0", "main-1", "main-2"), bootstrapping(ns, three))
 		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap", "--dry-run=server").want(t, 0, bootstrapped(" (server dry run)", "main-0", "main-1", "main-2"), bootstrapping(ns, three))
 		s.wantNames(t, ns, v1alpha1.EtcdMemberResource)
@@ -354,7 +354,7 @@ func TestAdoptBootstrap(t *testing.T) {
 		s.wantNames(t, ns, configMaps)
 	})
 
-	t.Run("a cluster that serves, and that nobody has adopted", func(t *testing.T) {
+	t.Run("a cluster that serves, and that is not adopted", func(t *testing.T) {
 		ns := s.namespace(t, "serves")
 		s.in(t, ns, statefulSets, statefulSet(t, "main", image, func(o *unstructured.Unstructured) {
 			containers, _, _ := unstructured.NestedSlice(o.Object, "spec", "template", "spec", "containers")
@@ -434,7 +434,7 @@ func TestAdoptBootstrap(t *testing.T) {
 			}
 		}
 		bind("adopter", "etcdmember-admin")
-		bind("founder", "etcdmember-admin", "etcdmember-restorer")
+		bind("bootstrapper", "etcdmember-admin", "etcdmember-restorer")
 		eventually(t, settled, func() error {
 			if r := s.plugin(t, "adopt", "main", "-n", ns, "--as=adopter", "--dry-run=server"); r.code != 0 {
 				return fmt.Errorf("%+v", r)
@@ -447,8 +447,8 @@ func TestAdoptBootstrap(t *testing.T) {
 			t.Errorf("%+v", r)
 		}
 		s.wantNames(t, ns, configMaps)
-		s.plugin(t, "adopt", "main", "-n", ns, "--as=founder", "--bootstrap").want(t, 0, bootstrapped("", "main-0", "main-1", "main-2"), bootstrapping(ns, three))
-		if by, _, _ := unstructured.NestedString(s.get(t, ns, configMaps, record).Object, "data", "createdBy"); by != "founder" {
+		s.plugin(t, "adopt", "main", "-n", ns, "--as=bootstrapper", "--bootstrap").want(t, 0, bootstrapped("", "main-0", "main-1", "main-2"), bootstrapping(ns, three))
+		if by, _, _ := unstructured.NestedString(s.get(t, ns, configMaps, record).Object, "data", "createdBy"); by != "bootstrapper" {
 			t.Errorf("made by %q", by)
 		}
 		// It is left as it was by who may adopt, and not give permits.

@@ -15,7 +15,7 @@ import (
 
 // controllerFounds: permits by annotation alone, and never twice.
 func (s *apiServer) controllerFounds(t *testing.T) {
-	ns := s.namespace(t, "founded")
+	ns := s.namespace(t, "bootstrapped")
 	s.in(t, ns, statefulSets, keptSet(t, "main", 3, withBootstrap))
 	complete := func(namespace string) *unstructured.Unstructured {
 		t.Helper()

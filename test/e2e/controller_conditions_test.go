@@ -68,7 +68,7 @@ func (s *apiServer) controllerJudges(t *testing.T) {
 	s.publishAs(t, ns, "main-2", unservingStatus("a2"))
 	want("True/Quorate", "False/NotAllMembersReady")
 
-	// An agent goes. It is told of its member, and of its cluster.
+	// An agent is lost. That is reported for its member and for its cluster.
 	beat("main-1", false)
 	s.wantCondition(t, ns, "main-1", v1alpha1.ConditionReady, "Unknown/PublisherLost")
 	want("Unknown/MembersUnknown", "False/NotAllMembersReady")

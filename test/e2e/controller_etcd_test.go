@@ -256,7 +256,7 @@ func TestControllerObserves(t *testing.T) {
 		t.Errorf("nothing has changed significantly, and it was written")
 	}
 
-	// Its certificates are in a Secret that nobody has let the controller read.
+	// Its certificates are in a Secret that the controller may not read.
 	s.wantCondition(t, secret, "main-0", v1alpha1.ConditionReady, "Unknown/PermissionDenied")
 	if st := s.memberOf(t, secret, "main-0").Status; st.State != "" || st.ID != "" {
 		t.Errorf("of a member that was not asked it is published: %+v", st)

@@ -137,7 +137,7 @@ func (d dump) newest(t *testing.T) time.Time {
 				walk(key, inner)
 			}
 		case string:
-			// A deletionTimestamp is when something is to be gone by.
+			// A deletionTimestamp is the deadline of a deletion.
 			if at, err := time.Parse(time.RFC3339, v); err == nil && key != "deletionTimestamp" && at.After(newest) {
 				newest = at
 			}

@@ -382,7 +382,7 @@ var (
 // askLive is the advice to ask the members themselves.
 var askLive = regexp.MustCompile(`(; or|, or)? ?(ask etcd( now)?|find the leader) with --live|; --live asks them`)
 
-// masked is a document without what a server sets anew: UIDs, when objects were created or are to be gone by, and how long
+// masked is a document without what a server sets anew: UIDs, when objects were created or must be gone, and how long
 // ago that is.
 func masked(t *testing.T, document string) any {
 	t.Helper()

@@ -49,7 +49,7 @@ func testKeeperDisputes(t *testing.T, p *processes) {
 	for range 3 {
 		c.add(story)
 	}
-	c.wantServing(t, 60*time.Second, "three founders serve")
+	c.wantServing(t, 60*time.Second, "three initial members serve")
 	client := c.connect(t, c.members[1].client)
 	defer client.Close()
 	put := func(key, value string) {

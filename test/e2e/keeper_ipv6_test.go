@@ -43,7 +43,7 @@ func testKeeperIPv6(t *testing.T, p *processes) {
 	for range 3 {
 		add()
 	}
-	c.wantServing(t, 60*time.Second, "three founders serve")
+	c.wantServing(t, 60*time.Second, "three initial members serve")
 	w := c.startWriter(t)
 	m := c.members[2]
 	before := c.idOfMember(t, m)

@@ -20,7 +20,7 @@ import (
 // may have EtcdMembers on the lab meanwhile. IDLE is for how many seconds, 600 unless given.
 func TestKeeperIdle(t *testing.T) {
 	k := startKeeperPods(t, lab.EtcdOptions{})
-	time.Sleep(20 * time.Second) // What follows the founding is published.
+	time.Sleep(20 * time.Second) // What follows the bootstrap is published.
 	within := time.Duration(number(t, "IDLE", 600)) * time.Second
 
 	control, err := clientv3.New(clientv3.Config{

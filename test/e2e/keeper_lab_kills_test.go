@@ -60,7 +60,7 @@ func TestKeeperKills(t *testing.T) {
 	k := &killing{random: rand.New(rand.NewPCG(seed, 0)), hits: map[string]map[string]int{}}
 	begun := time.Now()
 	for i := range 1 + kills/20 {
-		t.Run(fmt.Sprint("founding ", i+1), k.founding)
+		t.Run(fmt.Sprint("bootstrap ", i+1), k.bootstrap)
 	}
 	k.keeperPods = startKeeperPods(t, lab.EtcdOptions{Size: "2Gi", AgentArgs: []string{"--keep-aside=100"}})
 	k.fill(t)
@@ -164,8 +164,8 @@ func (k *killing) round(t *testing.T, target string) {
 	}
 }
 
-// founding kills while a cluster is founded.
-func (k *killing) founding(t *testing.T) {
+// bootstrap kills while a cluster is bootstrapped.
+func (k *killing) bootstrap(t *testing.T) {
 	k = &killing{keeperPods: startKeeperPods(t, lab.EtcdOptions{NoWait: true}), random: k.random, hits: k.hits}
 	type strike struct {
 		pod, what string
@@ -183,9 +183,9 @@ func (k *killing) founding(t *testing.T) {
 	for _, s := range strikes {
 		k.seen(t, s.pod, s.at)
 	}
-	k.serving(t, "all founders serve")
+	k.serving(t, "all initial members serve")
 	for _, s := range strikes {
-		t.Logf("while founding: %s of %s in %s", s.what, s.pod, k.count(s.pod, s.what, s.at))
+		t.Logf("during bootstrap: %s of %s in %s", s.what, s.pod, k.count(s.pod, s.what, s.at))
 	}
 	k.wantEqual(t)
 }

@@ -15,15 +15,15 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// testKeeperSurvivor: a cluster that nobody has published has lost two of three volumes, and somebody founds it anew. Neither while the third
-// is away, nor when it is back with its data, is a second cluster founded beside it.
+// testKeeperSurvivor: an unpublished cluster has lost two of three volumes, and somebody bootstraps it anew. Neither while the third
+// is away, nor when it is back with its data, is a second cluster bootstrapped beside it.
 func testKeeperSurvivor(t *testing.T, p *processes) {
 	c := newKeeperCluster(t, p, "survivor")
 	c.adopt(t, 3, true)
 	for range 3 {
 		c.add(t)
 	}
-	c.wantServing(t, 60*time.Second, "three founders serve")
+	c.wantServing(t, 60*time.Second, "three initial members serve")
 	for _, m := range c.members {
 		m.stop(syscall.SIGKILL)
 	}

@@ -243,7 +243,7 @@ func testKeeper(t *testing.T, p *processes) {
 			m.start()
 		}
 		for _, m := range c.members {
-			agentEventually(t, settled, m.name+" founds nothing", func(ctx context.Context) error {
+			agentEventually(t, settled, m.name+" bootstraps nothing", func(ctx context.Context) error {
 				object, err := c.get(ctx, m.name)
 				if err != nil {
 					return err

@@ -354,7 +354,7 @@ func (c *liveCluster) rights(t *testing.T) {
 	}
 	as := func(user string) answer { return c.ask(t, patiently, "--as="+user+"-"+c.Namespace) }
 	for _, user := range []string{"all", "create"} {
-		// What else this user may not read is told of, and is of no interest here.
+		// What else this user may not read is reported, and is of no interest here.
 		if a := as(user); a.Quorum.Healthy != 3 || a.member(c.Pod(0)).Live == nil || a.member(c.Pod(0)).ID == "" || (user == "all" && a.Verdict != "Healthy") {
 			t.Errorf("%s: %+v", user, a)
 		}

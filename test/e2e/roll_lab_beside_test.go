@@ -34,13 +34,13 @@ func of(members ...string) func(*v1alpha1.EtcdMemberTask) {
 	}
 }
 
-// desire says what is to become of a task.
+// desire sets spec.desired of a task.
 func (r *rollingCluster) desire(t *testing.T, name string, what v1alpha1.TaskDesired) {
 	t.Helper()
 	_, err := r.dynamic.Resource(v1alpha1.EtcdMemberTaskResource).Namespace(r.namespace()).
 		Patch(t.Context(), name, types.MergePatchType, fmt.Appendf(nil, `{"spec":{"desired":%q}}`, what), metav1.PatchOptions{})
 	noError(t, err)
-	t.Logf("task %s is to be %s", name, what)
+	t.Logf("task %s: desired is %s", name, what)
 }
 
 // reaches waits until a task is so far, which must be before it is finished.
@@ -141,7 +141,7 @@ func (r *rollingCluster) lastDown(t *testing.T, pod string) time.Time {
 // wantStill checks that between these times nothing was done that disrupts a member, but to the one that is excepted.
 func wantStill(t *testing.T, task *v1alpha1.EtcdMemberTask, from, to time.Time, but string) {
 	t.Helper()
-	t.Logf("nothing is to be disrupted from %s to %s", from.Format(clock), to.Format(clock))
+	t.Logf("nothing may be disrupted from %s to %s", from.Format(clock), to.Format(clock))
 	for _, s := range task.Status.Steps {
 		if roll.Name(s.Name).Disrupts() && s.RecordedAt.After(from) && s.RecordedAt.Time.Before(to) && (but == "" || s.Member != but) {
 			t.Errorf("step %d, %s %s, was taken at %s", s.Number, s.Name, s.Member, s.RecordedAt.Format(clock))

@@ -77,7 +77,7 @@ func testTaskEnds(t *testing.T, s *apiServer) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			ns := rollable(t, s, c.name)
-			// Each status is written once the command has told of the one before.
+			// Each status is written once the command has reported the one before.
 			next, sign := 0, " created"
 			r := invocation{kubeconfig: s.kubeconfig, onStderr: func(text string) {
 				if next == len(c.told) || !strings.Contains(text, sign) {

@@ -30,7 +30,7 @@ func TestTasks(t *testing.T) {
 		}
 	}
 
-	// Nobody picks this one up. That is told of after half a minute, while the rest is tested.
+	// Nobody picks this one up. That is reported after half a minute, while the rest is tested.
 	ns := rollable(t, s, "nobody")
 	lonely := make(chan run, 1)
 	go func() {

@@ -44,7 +44,7 @@ func TestWitness(t *testing.T) {
 		t.Errorf("a busy machine ran for %s of 10s", got)
 	}
 
-	// Nobody has looked since it went on.
+	// It was not sampled since it went on.
 	late := &Witness{awake: begun}
 	if got := late.Ran(begun, begun.Add(10*time.Second)); got != blink {
 		t.Errorf("it ran for %s: want %s", got, blink)

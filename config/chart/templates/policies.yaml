@@ -119,7 +119,7 @@ spec:
     message: to set, change or remove spec.action of an EtcdMember requires the verb
       act on etcdmembers.druid.gardener.cloud, as in ClusterRole etcdmember-restorer
     reason: Forbidden
-  - expression: '!variables.founds || variables.rights.check(''bootstrap'').allowed()'
+  - expression: '!variables.bootstraps || variables.rights.check(''bootstrap'').allowed()'
     message: to set or remove spec.bootstrap of an EtcdMember, the permit to bootstrap
       a cluster, requires the verb bootstrap on etcdmembers.druid.gardener.cloud,
       as in ClusterRole etcdmember-restorer
@@ -141,7 +141,7 @@ spec:
     name: acts
   - expression: request.operation == 'CREATE' && has(object.spec.bootstrap) || request.operation
       == 'UPDATE' && object.spec.?bootstrap != oldObject.spec.?bootstrap
-    name: founds
+    name: bootstraps
   - expression: request.operation == 'CREATE' && object.metadata.?annotations[?'druid.gardener.cloud/accept-volume'].hasValue()
       || request.operation == 'UPDATE' && object.metadata.?annotations[?'druid.gardener.cloud/accept-volume']
       != oldObject.metadata.?annotations[?'druid.gardener.cloud/accept-volume']

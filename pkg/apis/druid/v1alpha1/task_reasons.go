@@ -165,7 +165,7 @@ const (
 
 // The versions of etcd, or the pod template, are not as an upgrade or a roll of volumes needs them.
 const (
-	// TaskReasonFinishNotConfirmed: the last member is to be upgraded, after which there is no way back, and spec.finish is not set.
+	// TaskReasonFinishNotConfirmed: the upgrade of the last member can't be undone, and spec.finish is not set.
 	TaskReasonFinishNotConfirmed = "FinishNotConfirmed"
 	// TaskReasonWrongVersion: the upgrade skips a minor version or goes back, or a new member runs another version than expected.
 	TaskReasonWrongVersion    = "WrongVersion"

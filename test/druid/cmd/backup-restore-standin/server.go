@@ -53,7 +53,7 @@ type sidecar struct {
 
 	mu    sync.Mutex
 	state string
-	// config is what etcd is to be started with.
+	// config is etcd's configuration.
 	config map[string]any
 }
 
@@ -204,7 +204,7 @@ func (s *sidecar) settings() (settings, error) {
 	return set, nil
 }
 
-// prepare makes the data directory ready, and returns what etcd is to be started with. A member that is listed but has no data is removed,
+// prepare makes the data directory ready, and returns etcd's configuration. A member that is listed but has no data is removed,
 // and joins anew as a learner; one that is not listed joins.
 func (s *sidecar) prepare(ctx context.Context) (map[string]any, error) {
 	set, err := s.settings()
