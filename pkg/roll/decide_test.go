@@ -146,3 +146,17 @@ func TestFailsAndTells(t *testing.T) {
 		t.Errorf("it is %s, %s: %s", d.Kind, d.Reason, d.Message)
 	}
 }
+
+// TestNoHeir: the leader keeps its pod if only members that the workload no longer requests could take over.
+func TestNoHeir(t *testing.T) {
+	v, err := shape("task rollPods begun\nmember main-0 begun")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i := 1; i < len(v.Members); i++ {
+		v.Members[i].Wanted, v.Members[i].Task = false, false
+	}
+	if d := roll.Decide(v); d.Kind != roll.Wait || d.Reason != v1alpha1.TaskReasonNoHeir {
+		t.Errorf("it is %s, %s: %s; want a wait for another leader", d.Kind, d.Reason, d.Message)
+	}
+}
