@@ -129,15 +129,34 @@ SEED  ?=
 ROLL_KILLS ?= 1000
 
 # Tests that take too long for every change, and tests that try more versions, sizes or variants here than in 'make test'.
-SOAK_TESTS := ^(TestKeeper(Idle|Kills|Versions|Hibernate)|TestAPIOutage|TestAgentAPIOutage|TestDataDirAfterKill|TestRoll(Soak|Kills|Volumes|Druid|Beside)|TestLiveOldVersions|TestEtcdOfEachVersion|TestCorruptFile|TestRebuild|TestRestore.*|TestReplaceLost)$$
+# Those of soak-alone measure, or stop a part of the lab. The others mostly wait for their clusters, so they share the lab.
+SOAK_ALONE  := ^Test(KeeperIdle|RollSoak|APIOutage|AgentAPIOutage|RestoreFenced)$$
+SOAK_KILLS  := ^Test(Keeper|Roll)Kills$$
+SOAK_MATRIX := ^Test(Keeper(Versions|Hibernate)|DataDirAfterKill|Roll(Volumes|Druid|Beside)|LiveOldVersions|EtcdOfEachVersion|CorruptFile|Rebuild|Restore.*|ReplaceLost)$$
 
-.PHONY: soak
-soak: build ## Kill members KILLS (200) times, restore clusters that were killed as often, kill the controller after each step of a roll, kill ROLL_KILLS (1000) processes during rolls, take the API server away for a minute, measure idle members, try all versions and sizes; brings up the lab
+# soak-part runs go test with more arguments, and prints results and figures.
+define soak-part
+	@mkdir -p bin; echo "==> $@: the whole output is in bin/$@.log"
+	@ETCDMEMBER_LAB=1 SOAK=1 KILLS='$(KILLS)' ROLL_KILLS='$(ROLL_KILLS)' SEED='$(SEED)' ETCDMEMBER_KILLS=20 go test -tags soak -count=1 -v -timeout 240m -p 1 $(1) 2>&1 \
+		| tee bin/$@.log | grep --line-buffered -E '^(---|ok|FAIL|PASS|panic)|_(kills|idle|outage|soak)_test.go' | grep --line-buffered -vE ': (after|all members serve)|is seen|: *[0-9.]+s (Pending|Running|Waiting)'
+endef
+
+.PHONY: soak soak-kills soak-matrix soak-alone soak-lab
+soak: ## Run soak-kills and soak-matrix side by side, then soak-alone; each brings up the lab
+	$(call step,soak,$(MAKE) --no-print-directory -k -j2 soak-kills soak-matrix; shared=$$?; $(MAKE) --no-print-directory soak-alone && [ $$shared = 0 ])
+
+soak-kills: soak-lab ## Kill members KILLS (200) times, and ROLL_KILLS (1000) processes during rolls
+	$(call soak-part,-parallel 2 -run '$(SOAK_KILLS)' ./test/e2e)
+
+soak-matrix: soak-lab ## Try all versions, sizes and kinds of restore; restore clusters that were killed KILLS (200) times
+	$(call soak-part,-parallel 2 -run '$(SOAK_MATRIX)' -skip '$(SOAK_ALONE)' ./test/e2e ./test/lab)
+
+soak-alone: soak-lab ## Measure idle members and a roll, kill the controller after each step, take the API server and a node away
+	$(call soak-part,-parallel 1 -run '$(SOAK_ALONE)' ./test/e2e)
+
+soak-lab:
 	@$(LAB) up
 	@$(LAB) build etcd34 etcd35 etcd36
-	@echo "==> soak: the whole output is in bin/soak.log"
-	@ETCDMEMBER_LAB=1 SOAK=1 KILLS='$(KILLS)' ROLL_KILLS='$(ROLL_KILLS)' SEED='$(SEED)' ETCDMEMBER_KILLS=20 go test -tags soak -count=1 -v -timeout 240m -p 1 -parallel 1 -run '$(SOAK_TESTS)' ./test/e2e/ ./test/lab/ 2>&1 \
-		| tee bin/soak.log | grep --line-buffered -E '^(---|ok|FAIL|PASS|panic)|_(kills|idle|outage|soak)_test.go' | grep --line-buffered -vE ': (after|all members serve)|is seen|: *[0-9.]+s (Pending|Running|Waiting)'
 
 .PHONY: test-chart
 test-chart: bin/tools/helm ## Package the Helm chart, push it to a registry, and install, upgrade and uninstall it from there with Helm itself

@@ -16,6 +16,7 @@ import (
 // TestRollKills rolls volumes from one class to the other and back, and meanwhile kills the controller, etcd and agents at random
 // moments, ROLL_KILLS times in all: each roll succeeds, and no acknowledged write is lost. SEED repeats a run's choices.
 func TestRollKills(t *testing.T) {
+	t.Parallel()
 	kills, seed := int(number(t, "ROLL_KILLS", 1000)), number(t, "SEED", uint64(time.Now().UnixNano()))
 	t.Logf("SEED=%d ROLL_KILLS=%d", seed, kills)
 	r := startRolling(t, lab.EtcdOptions{StorageClass: lab.ClassStandard, Size: "384Mi"})
