@@ -21,8 +21,8 @@ mutants:
 - rule: 1
   description: one healthy voter too few is enough
   file: pkg/roll/rules.go
-  old: 's.healthyWithout(m) < s.Membership.Quorum(), wait'
-  new: 's.healthyWithout(m)+1 < s.Membership.Quorum(), wait'
+  old: 'v.healthyWithout(m) <'
+  new: 'v.healthyWithout(m)+1 <'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1

@@ -101,7 +101,8 @@ func TaskGlance(t model.MemberTask) string {
 
 const unknown = "<unknown>"
 
-// memberColumns are the columns of the table. Wide ones are printed only with -o wide.
+// memberColumns are the columns of the table. Wide ones are printed only with -o wide. Add a new one at the end, because
+// scripts read them by position.
 var memberColumns = []struct {
 	name  string
 	wide  bool

@@ -4,11 +4,10 @@
 // Look turns observed facts into a View, Decide returns the next step, and Plan simulates a task to its end. The controller carries out
 // what Decide returns, and the plugin prints what Plan returns. The files:
 //
-//   - rules.go has the safety rules of all types of tasks, and the order in which they are asked. ask.go evaluates them, objections*.go
-//     have their reasons and messages, and versions.go the table of etcd's versions.
+//   - rules.go has the safety rules: when a task may begin, disrupt a member, and go on to the next. ask.go evaluates them,
+//     objections*.go have their results, and versions.go the table of etcd's versions.
 //   - procedure.go chooses the procedure of a task: replace_pods.go, replace_volumes.go, replace_member.go, grow_volumes.go,
-//     upgrade.go, defragment.go, move_leader.go, archive_data.go. A procedure is an order of steps, such as retain the volume, then delete
-//     its claim. It waits until each step has had its effect, and asks the rules before every step that disrupts a member.
+//     upgrade.go, defragment.go, move_leader.go, archive_data.go.
 //   - decide.go has the order of a decision; next.go chooses the next member; prepare.go prepares storage and StatefulSet; stop.go
 //     pauses and aborts.
 //   - view.go has the View, look*.go make it.
@@ -28,4 +27,9 @@
 //  8. Lost quorum, split clusters and wrong volumes are never repaired automatically.
 //  9. A single member is not stopped without permission, and its data never deleted.
 //  10. Known-bad versions of etcd are refused.
+//
+// Where a rule is an order of steps, it is kept where the steps are chosen: one member at a time and the leader last (next.go), retain a
+// volume before its claim is deleted (replace_volumes.go), evict a ready pod (replace_pods.go), recreate the StatefulSet only once
+// (prepare.go), pause and abort (stop.go). Procedures also check what a single step of theirs needs and whether it had its effect, and
+// decide.go that the cluster is still there and that the members' data are equal at the end.
 package roll

@@ -7,10 +7,12 @@ import (
 )
 
 // A rule returns nil, or what to do instead: wait, refuse, or another step first. m is the member concerned; nil: the whole cluster.
-// Of a rule's cases, the first that holds decides. doc.go has the numbers of the rules, and objections*.go the reasons and messages.
+// All conditions of a rule's cases are evaluated, and the first that holds decides (ask.go). objections*.go have the results, view.go
+// explains the fields, and doc.go the numbers of the rules and what the order of steps ensures.
 type rule func(s *state, m *Member) *Decision
 
-// Preflight: asked whenever no member is past its point of no return, so also between two members. All refusals are reported together.
+// Preflight: asked whenever no member is past its point of no return, so also between two members. All refusals are reported together;
+// once the task has begun it waits instead. Moving the leader and archiving disrupt no member, and have no preflight.
 var (
 	beforePods       = []rule{enoughMembers, statefulSetReplacesPods, readinessProbe, disruptionBudget}
 	beforeVolumes    = []rule{enoughMembers, statefulSetCanBeRecreated, readinessProbe, disruptionBudget, volumesCanBeMade, each(noKnownBadVersion), each(versionsNotMixed)}
@@ -25,7 +27,7 @@ var (
 var (
 	beforeHarmless    = []rule{membershipSettled, others(settled), quorumNow}                            // a step that disrupts no member
 	beforeClusterWide = slices.Concat(beforeHarmless, []rule{each(reachable)})                           // such a step on every member
-	beforeDisruption  = []rule{membershipSettled, others(settled), claimsFree, quorumWithout, canRejoin} // the task begins with m
+	beforeDisruption  = []rule{membershipSettled, others(settled), claimsFree, quorumWithout, canRejoin} // m is disrupted next
 	beforeStop        = slices.Concat(beforeDisruption, []rule{leadershipMoved})                         // m loses its claim, or defragments
 	beforeEviction    = slices.Concat([]rule{podComesBack}, beforeStop)                                  // m loses its pod
 	beforeForce       = slices.Concat([]rule{nodeFenced}, beforeDisruption)                              // m loses its pod without its kubelet
@@ -40,6 +42,9 @@ func (m *Member) healthy() bool {
 	return m.Listed == Voter && m.Answers && m.Votes && m.Serves && !m.Unknown &&
 		m.Pod.Exists && !m.Pod.Unknown && !m.Pod.Terminating && !m.ClaimsUnknown && !m.dying()
 }
+
+// Rule 1: the quorum is that of the current member list, m included, and m may never come back.
+func (v *View) neededForQuorum(m *Member) bool { return v.healthyWithout(m) < v.Membership.Quorum() }
 
 // Rule 9: a single member never loses its data, and is not stopped without permission. Rule 1: the quorum of two members is two.
 func enoughMembers(s *state, m *Member) *Decision {
@@ -60,7 +65,7 @@ func othersHoldQuorum(s *state, _ *Member) *Decision {
 		{s.Wanted == 1, refuseNoOtherCopy},
 		{s.Wanted == 2 && m.healthy(), refuseTwoMembers},
 		{!s.Membership.Known, refuseQuorumUnproven},
-		{s.healthyWithout(m) < s.Membership.Quorum(), refuseNoQuorumWithout},
+		{s.neededForQuorum(m), refuseNoQuorumWithout},
 	}.decide(s, m)
 }
 
@@ -278,11 +283,11 @@ func claimsFree(s *state, m *Member) *Decision {
 	}.decide(s, m)
 }
 
-// Rule 1: without m, the healthy voters still are a quorum of the current member list, m included. Rule 7: the leader is known.
+// Rule 1: without m, the healthy voters still are a quorum. Rule 7: the leader is known.
 func quorumWithout(s *state, m *Member) *Decision {
 	return cases{
 		{s.Wanted == 1 && s.Task.AllowDowntime && !s.proc.replacesData, pass}, // rule 9's exception
-		{s.healthyWithout(m) < s.Membership.Quorum(), waitNoQuorumWithout},
+		{s.neededForQuorum(m), waitNoQuorumWithout},
 		{s.Membership.Leader == "", waitLeaderUnknown},
 	}.decide(s, m)
 }
@@ -292,7 +297,7 @@ func canRejoin(s *state, m *Member) *Decision {
 	return cases{{s.proc.replacesData && !s.past(m) && s.otherDown(m) != nil && s.find((*Member).addsOnlyIfAllUp) != nil, waitCannotRejoin}}.decide(s, m)
 }
 
-// Rule 3: a member gives up leadership before it is stopped, to one that the task will not stop.
+// Rule 3: a member gives up leadership before it is stopped, if possible to one that the task will not stop.
 func leadershipMoved(s *state, m *Member) *Decision {
 	heir, fit := s.heir(m), s.anyFit(m)
 	return cases{
