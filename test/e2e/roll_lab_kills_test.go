@@ -28,7 +28,7 @@ func TestRollKills(t *testing.T) {
 		ctx, stop := context.WithCancel(t.Context())
 		var killer sync.WaitGroup
 		killer.Go(func() { done += k.storm(ctx, t, r, kills-done) })
-		task = r.follow(t, task.Name, 30*time.Minute, nil) // up to 15 minutes beside the rest of the soak
+		task = r.follow(t, task.Name, 20*time.Minute, nil)
 		stop()
 		killer.Wait()
 		r.wantRolled(t, task, before, class, "384Mi")
