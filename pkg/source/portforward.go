@@ -54,6 +54,10 @@ type tunnel struct {
 	// kill breaks the connection at once. Nil: not possible.
 	kill     func()
 	requests atomic.Int64
+	// closing is set by Close.
+	closing atomic.Bool
+	// unacknowledged counts the streams that are being created, or that could not be.
+	unacknowledged atomic.Int64
 }
 
 // openTunnel begins to open a tunnel, and returns at once. Until it is open, the context can cancel it.
@@ -187,9 +191,15 @@ func upgradeSPDY(ctx context.Context, config *rest.Config, at *url.URL) (httpstr
 
 // Close closes the tunnel. It does not wait for that.
 func (t *tunnel) Close() {
+	t.closing.Store(true)
 	go func() {
 		<-t.opened
-		if t.conn != nil {
+		switch {
+		case t.conn == nil:
+		case t.kill != nil && t.unacknowledged.Load() > 0:
+			// An orderly close would wait forever for a stream that was created while the connection broke.
+			t.kill()
+		default:
 			part(t.conn, t.kill)
 		}
 	}()
@@ -250,8 +260,7 @@ func (t *tunnel) stream(ctx context.Context, kind string, port int, id int64) <-
 	headers.Set(headerRequestID, strconv.FormatInt(id, 10))
 	acknowledged, result := make(chan created), make(chan created, 1)
 	go func() {
-		// CreateStream has no context, and waits up to 30 s.
-		stream, err := t.conn.CreateStream(headers)
+		stream, err := t.create(headers)
 		select {
 		case acknowledged <- created{stream, err}:
 		case <-ctx.Done():
@@ -269,6 +278,31 @@ func (t *tunnel) stream(ctx context.Context, kind string, port int, id int64) <-
 		}
 	}()
 	return result
+}
+
+// create makes a stream, and waits up to 30 s for its acknowledgement. It makes none on a connection that has ended:
+// the SPDY library would keep that stream, and never close the socket.
+func (t *tunnel) create(headers http.Header) (httpstream.Stream, error) {
+	// Counted first: either Close sees this stream, or this stream sees Close.
+	t.unacknowledged.Add(1)
+	if t.closing.Load() || t.ended() {
+		return nil, io.EOF
+	}
+	stream, err := t.conn.CreateStream(headers)
+	if err == nil {
+		t.unacknowledged.Add(-1)
+	}
+	return stream, err
+}
+
+// ended reports whether the tunnel's connection was closed, by either side.
+func (t *tunnel) ended() bool {
+	select {
+	case <-t.conn.CloseChan():
+		return true
+	default:
+		return false
+	}
 }
 
 // drop closes streams.
@@ -374,10 +408,8 @@ func (c *forwardedConn) Read(p []byte) (int, error) {
 		if failure := c.Failure(); failure != nil {
 			return n, failure
 		}
-		select {
-		case <-c.tunnel.conn.CloseChan():
+		if c.tunnel.ended() {
 			return n, fmt.Errorf("the port-forward to %s was closed: %w", c.tunnel.subject, io.ErrUnexpectedEOF)
-		default:
 		}
 	}
 	return n, err

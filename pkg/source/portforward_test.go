@@ -153,6 +153,18 @@ func waitForEver(ctx context.Context) (httpstream.Connection, func(), error) {
 	return nil, nil, ctx.Err()
 }
 
+// tunnelOver opens a tunnel over a socket. Only a tunnel by websocket can kill its socket.
+func tunnelOver(t *testing.T, pod string, socket net.Conn, canKill bool) *tunnel {
+	t.Helper()
+	return startTunnel(t.Context(), "pod ns/"+pod, func(context.Context) (httpstream.Connection, func(), error) {
+		conn, err := httpspdy.NewClientConnection(&frames{Conn: socket})
+		if !canKill {
+			return conn, nil, err
+		}
+		return conn, func() { _ = socket.Close() }, err
+	})
+}
+
 // to opens a tunnel to a kubelet past all API servers.
 func to(t *testing.T, k *kubelet) *tunnel {
 	t.Helper()
@@ -162,10 +174,7 @@ func to(t *testing.T, k *kubelet) *tunnel {
 	if err != nil {
 		t.Fatal(err)
 	}
-	tunnel := startTunnel(t.Context(), "pod ns/main-0", func(context.Context) (httpstream.Connection, func(), error) {
-		conn, err := httpspdy.NewClientConnection(&frames{Conn: near})
-		return conn, func() { _ = near.Close() }, err
-	})
+	tunnel := tunnelOver(t, "main-0", near, true)
 	t.Cleanup(func() {
 		tunnel.Close()
 		_ = server.Close()
@@ -341,13 +350,7 @@ func silentTunnel(t *testing.T, canKill bool) *tunnel {
 	near, far := net.Pipe()
 	go func() { _, _ = io.Copy(io.Discard, far) }()
 	t.Cleanup(func() { _ = far.Close() })
-	return startTunnel(t.Context(), "pod ns/unacknowledged", func(context.Context) (httpstream.Connection, func(), error) {
-		conn, err := httpspdy.NewClientConnection(&frames{Conn: near})
-		if !canKill {
-			return conn, nil, err
-		}
-		return conn, func() { _ = near.Close() }, err
-	})
+	return tunnelOver(t, "unacknowledged", near, canKill)
 }
 
 // TestUnacknowledged: a kubelet that has stopped holds nobody up, nor the tunnel open, be it by websocket or by SPDY, of which
@@ -372,12 +375,10 @@ func TestUnacknowledged(t *testing.T) {
 
 // TestStuckNetwork: nor does a network that takes no more data.
 func TestStuckNetwork(t *testing.T) {
+	noLeak(t)
 	near, far := net.Pipe() // without a reader, a pipe takes nothing
 	t.Cleanup(func() { _ = far.Close() })
-	tunnel := startTunnel(t.Context(), "pod ns/main-0", func(context.Context) (httpstream.Connection, func(), error) {
-		conn, err := httpspdy.NewClientConnection(&frames{Conn: near})
-		return conn, func() { _ = near.Close() }, err
-	})
+	tunnel := tunnelOver(t, "main-0", near, true)
 	<-tunnel.opened // It is what comes afterwards that may not take long.
 	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
 	defer cancel()
@@ -389,6 +390,49 @@ func TestStuckNetwork(t *testing.T) {
 	case <-tunnel.conn.CloseChan():
 	case <-time.After(inTime):
 		t.Error("the tunnel is not closed")
+	}
+}
+
+// closable is a connection that records its Close.
+type closable struct {
+	net.Conn
+	closed atomic.Bool
+}
+
+func (c *closable) Close() error {
+	c.closed.Store(true)
+	return c.Conn.Close()
+}
+
+// TestDialAfterHangUp: gRPC dials again when the API server has hung up. The socket must still be closed afterwards.
+func TestDialAfterHangUp(t *testing.T) {
+	for name, canKill := range map[string]bool{"websocket": true, "SPDY": false} {
+		t.Run(name, func(t *testing.T) {
+			noLeak(t)
+			near, far := net.Pipe()
+			socket := &closable{Conn: near}
+			server, err := httpspdy.NewServerConnection(far, (&kubelet{serve: echo}).stream)
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer server.Close()
+			tunnel := tunnelOver(t, "main-0", socket, canKill)
+			conn := dial(t, tunnel)
+			_ = far.Close()
+			if _, err := conn.Read(make([]byte, 1)); err == nil {
+				t.Fatal("a connection outlives its tunnel")
+			}
+			if _, err := tunnel.Dial(t.Context(), 2379); !errors.Is(err, io.EOF) {
+				t.Errorf("dialling: %v", err)
+			}
+			tunnel.Close()
+			eventually(t, func() error {
+				if !socket.closed.Load() {
+					return errors.New("the socket is still open")
+				}
+				return nil
+			})
+		})
 	}
 }
 
