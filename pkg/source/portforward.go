@@ -14,6 +14,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/moby/spdystream"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/portforward"
@@ -235,6 +236,10 @@ func (t *tunnel) Dial(ctx context.Context, port int) (*forwardedConn, error) {
 	// Both at once, since each takes a round trip to be acknowledged.
 	failures, data := t.stream(ctx, streamError, port, id), t.stream(ctx, streamData, port, id)
 	f, d := <-failures, <-data
+	if f.err == nil && errors.Is(d.err, spdystream.ErrReset) {
+		// The kubelet failed to connect before it acknowledged the stream. The error stream says why.
+		d = created{stream: resetStream{}}
+	}
 	if err := cmp.Or(f.err, d.err); err != nil {
 		for _, s := range []created{f, d} {
 			if s.err == nil {
@@ -245,6 +250,16 @@ func (t *tunnel) Dial(ctx context.Context, port int) (*forwardedConn, error) {
 	}
 	return t.connect(port, f.stream, d.stream), nil
 }
+
+// resetStream stands in for a stream that was reset before it was acknowledged, and behaves like one that was reset afterwards.
+type resetStream struct{}
+
+func (resetStream) Read([]byte) (int, error)    { return 0, io.EOF }
+func (resetStream) Write(p []byte) (int, error) { return len(p), nil }
+func (resetStream) Close() error                { return nil }
+func (resetStream) Reset() error                { return nil }
+func (resetStream) Headers() http.Header        { return nil }
+func (resetStream) Identifier() uint32          { return 0 }
 
 // created is a stream, or the error instead.
 type created struct {

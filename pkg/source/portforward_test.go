@@ -77,6 +77,8 @@ func noLeak(t *testing.T) {
 // kubelet is the other end of port-forwards: it pairs streams, and does with each pair as it is told.
 type kubelet struct {
 	serve func(data, failures httpstream.Stream)
+	// resetsEarly has it reset each data stream before it acknowledges it.
+	resetsEarly bool
 	// open is how many pairs it serves.
 	open atomic.Int32
 
@@ -86,6 +88,9 @@ type kubelet struct {
 }
 
 func (k *kubelet) stream(s httpstream.Stream, acknowledged <-chan struct{}) error {
+	if k.resetsEarly && s.Headers().Get("streamType") == "data" {
+		_ = s.Reset()
+	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	id := s.Headers().Get("requestID")
@@ -320,6 +325,24 @@ func TestForwardedRefusal(t *testing.T) {
 	// The next one is none the worse for it.
 	if _, err := dial(t, tunnel).Read(make([]byte, 1)); !errors.As(err, &failure) {
 		t.Errorf("a second one: %v", err)
+	}
+}
+
+// TestRefusalBeforeAcknowledgement: the kubelet connects while it acknowledges the streams, and a refusal can be quicker.
+func TestRefusalBeforeAcknowledgement(t *testing.T) {
+	route := &forwardRoute{port: 2379, tunnel: to(t, &kubelet{serve: refuse, resetsEarly: true})}
+	conn, err := route.Dial(t.Context(), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+	_, _ = io.WriteString(conn, "hello")
+	const want = "nothing listens on port 2379 of pod ns/main-0: connection refused"
+	if _, err := conn.Read(make([]byte, 1)); err == nil || err.Error() != want {
+		t.Errorf("reading: %v, want %q", err, want)
+	}
+	if ours, err := route.Failure(); ours || err == nil {
+		t.Errorf("ours: %t, %v: want a failure of the member", ours, err)
 	}
 }
 
