@@ -87,7 +87,7 @@ func (c Cluster) CheckMember(m, record *unstructured.Unstructured) error {
 	return nil
 }
 
-// Bootstrap is the permit as spec.bootstrap has it. Without a UID, as of a record that a dry run has not created, it names none.
+// Bootstrap is the permit as spec.bootstrap has it. It names no permit if the record has no UID, as in a dry run.
 func (c Cluster) Bootstrap(record *unstructured.Unstructured) map[string]any {
 	members := make([]any, 0, len(c.Members))
 	for _, m := range c.Members {

@@ -5,8 +5,8 @@ import (
 	"fmt"
 )
 
-// RefusedError is a bootstrap that must not happen: something says that the cluster exists or existed, or somebody else bootstraps
-// it now. Trying again changes nothing.
+// RefusedError is a bootstrap that must not happen: something says that the cluster exists or existed, or another client is bootstrapping
+// it. Trying again changes nothing.
 type RefusedError struct {
 	Err error
 	// Exists says that a member has reported a cluster: one exists or existed.

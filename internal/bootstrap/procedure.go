@@ -20,7 +20,7 @@ import (
 type Procedure struct {
 	Cluster
 	Writer Writer
-	// Unattended says that nobody confirms the bootstrap: an annotation requests it, and stays. So more is checked, and a cluster
+	// Unattended says that no user confirms the bootstrap: a permanent annotation requests it. So more is checked, and a cluster
 	// that is found gets a record.
 	Unattended bool
 	// Simulate writes nothing at all. Writer.DryRun leaves that to the API server.
@@ -46,7 +46,7 @@ func (p *Procedure) Check(ctx context.Context, set *appsv1.StatefulSet) error {
 		}
 	}
 	if _, err := p.checkMembers(ctx); err != nil || p.Record != nil {
-		return err // What runs although there is a record may be due to it: the bootstrap was interrupted.
+		return err // With a record, running pods may belong to this bootstrap, which was interrupted.
 	}
 	return p.checkUnused(ctx, set)
 }
@@ -163,10 +163,10 @@ func (p *Procedure) RecordExisting(ctx context.Context, refusal error, now time.
 		// The cluster's ID is added when a majority publishes it.
 		_, err = p.Writer.Create(ctx, p.Cluster, RecordOfExisting(p.Key, "", p.Writer.WhoAmI(ctx), now))
 		if IsRefused(err) {
-			return false, nil // somebody else has just created one
+			return false, nil // another client has just created one
 		}
 	default:
-		return false, nil // Nothing was begun, and nobody but the person who was refused would try again.
+		return false, nil // Nothing was begun, and only the user who was refused would try again.
 	}
 	return err == nil, err
 }

@@ -58,7 +58,7 @@ func (w Writer) Get(ctx context.Context, c Cluster) (*unstructured.Unstructured,
 	return record, nil
 }
 
-// Create creates the record, and refuses if somebody else has just done so.
+// Create creates the record, and refuses if another client has just done so.
 func (w Writer) Create(ctx context.Context, c Cluster, want *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	configMaps := w.Client.Resource(ConfigMapResource).Namespace(c.Key.Namespace)
 	made, err := configMaps.Create(ctx, want, metav1.CreateOptions{FieldManager: w.FieldManager, DryRun: w.DryRun})
@@ -142,7 +142,7 @@ func (w Writer) Permit(ctx context.Context, c Cluster, record, member *unstructu
 		case !apierrors.IsConflict(err) || apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict):
 			return nil, false, fmt.Errorf("can't give %s in namespace %s a bootstrap permit: %w", objectName(member), c.Key.Namespace, err)
 		}
-		// Its agent or somebody else has written it meanwhile.
+		// Its agent or another client has written it meanwhile.
 		now, err := members.Get(ctx, member.GetName(), metav1.GetOptions{})
 		switch {
 		case err != nil:

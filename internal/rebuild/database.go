@@ -121,7 +121,7 @@ func disarmOthers(file string, own etcd.ID) error {
 			if err := proto.Unmarshal(key, &a); err != nil {
 				return err
 			}
-			// ID 0 says that etcd could not tell which member is corrupt.
+			// ID 0 says that etcd could not determine which member is corrupt.
 			if id := etcd.ID(a.GetMemberID()); a.GetAlarm() == pb.AlarmType_CORRUPT && id != own && id != 0 {
 				others = append(others, slices.Clone(key))
 			}

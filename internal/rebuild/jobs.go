@@ -22,16 +22,16 @@ import (
 // ErrFinal says that another attempt would fail in the same way.
 var ErrFinal = errors.New("it can't be restored")
 
-// workDir is where a copy or a snapshot is, in the data directory that is made. Names with a dot are no data of etcd's.
+// workDir is where a copy or a snapshot is, in the data directory that is made. etcd ignores names that begin with a dot.
 const workDir = ".restore"
 
-// tokenFile, beside it, names the restoration that has completed the data. A volume that was provisioned by hand can have that of another.
+// tokenFile, beside it, names the restore that has completed the data. A volume that was provisioned by hand can have that of another.
 const tokenFile = ".restored"
 
 // Programs are those of the member's own minor version.
 type Programs struct{ Etcd, Etcdutl string }
 
-// Pod is what a pod of a restoration has: where old and new volumes are mounted, the certificate, and its job.
+// Pod is what a pod of a restore has: where old and new volumes are mounted, the certificate, and its job.
 type Pod struct {
 	Job      restore.Job
 	Programs Programs
@@ -42,7 +42,7 @@ type Pod struct {
 }
 
 // RunSource makes the data of the source's own new member, and then sends its database to the other pods until the context ends. made is called when the
-// member has its data, in that directory. The address is listened at only then: that says that it is there.
+// member has its data, in that directory. It listens at the address only after that, so an open port means that the data is ready.
 func (p *Pod) RunSource(ctx context.Context, address string, made func(restore.Made, string) error) error {
 	config, err := transfer.Config(p.Certificate)
 	if err != nil {
@@ -94,7 +94,7 @@ func (p *Pod) RunTarget(ctx context.Context, address string) (made restore.Made,
 	})
 }
 
-// once has the member's data made in an empty work directory, checks it, and returns its directory. Data that an earlier attempt has completed stays:
+// once creates the member's data in an empty work directory, checks it, and returns its directory. Data that an earlier attempt has completed stays:
 // other members may have a copy of it.
 func (p *Pod) once(ctx context.Context, build func(work string) error) (made restore.Made, dir string, err error) {
 	to := pathsOf(p.New, p.Job.Layout)

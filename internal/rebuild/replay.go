@@ -186,7 +186,7 @@ func (a *alone) stop() {
 	}
 }
 
-// freePorts returns two addresses on loopback that nobody listens on.
+// freePorts returns two unused addresses on loopback.
 func freePorts() (a, b string, err error) {
 	var addresses []string
 	for range 2 {

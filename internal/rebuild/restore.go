@@ -49,7 +49,7 @@ type Database struct {
 // stagingDir is where data is made, in the data directory. It appears in its place complete or not at all.
 const stagingDir = ".restoring"
 
-// Restore makes the data of the first member of a new cluster. It changes the database, and moves it.
+// Restore creates the data of the first member of a new cluster. It changes the database, and moves it.
 func Restore(ctx context.Context, from Database, t Target) error {
 	last, err := revisionOf(from.File)
 	if err != nil {
@@ -68,7 +68,7 @@ func Restore(ctx context.Context, from Database, t Target) error {
 	return t.place(staging, from.File)
 }
 
-// Replicate makes the data of a further member of a copy of the first one's database, which it moves. New members differ only in their logs.
+// Replicate creates the data of a further member from a copy of the first one's database, which it moves. New members differ only in their logs.
 func Replicate(ctx context.Context, database string, t Target) error {
 	staging, err := t.stage(ctx, database)
 	if err != nil {
@@ -77,7 +77,7 @@ func Replicate(ctx context.Context, database string, t Target) error {
 	return t.place(staging, database)
 }
 
-// stage has etcdutl make the member's data of the outline of a database, and returns its directory. Of the database itself it would write a
+// stage runs etcdutl on the outline of a database to create the member's data, and returns its directory. On the full database etcdutl would write a
 // whole copy, to change a few entries.
 func (t *Target) stage(ctx context.Context, database string, flags ...string) (string, error) {
 	staging := filepath.Join(t.Data, stagingDir)

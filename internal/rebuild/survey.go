@@ -74,8 +74,8 @@ func Survey(ctx context.Context, root string) restore.Found {
 	return found
 }
 
-// peek reads locked data. An etcd that has started without a quorum answers nobody, and one that fails on corrupt data has the lock meanwhile, too.
-// Data that changes while it is read can look corrupt, but not twice in the same place.
+// peek reads locked data. An etcd that has started without a quorum answers no request, and one that fails on corrupt data also holds the lock
+// until it exits. Data that changes while it is read can look corrupt, but not twice in the same place.
 func peek(ctx context.Context, paths datadir.Paths) (*datadir.Survey, error) {
 	s, first := datadir.Peek(ctx, paths)
 	if first == nil {
@@ -96,7 +96,7 @@ func layoutOf(root string, p datadir.Paths) restore.Layout {
 	return restore.Layout{Data: below(p.Data), WAL: below(p.WAL)}
 }
 
-// pathsOf is layoutOf backwards.
+// pathsOf is the inverse of layoutOf.
 func pathsOf(root string, l restore.Layout) datadir.Paths {
 	p := datadir.Paths{Data: filepath.Join(root, l.Data)}
 	if l.WAL != "" {

@@ -12,7 +12,7 @@ import (
 )
 
 // Redactor replaces what a report must not contain. The same text always gets the same marker, so that equal values can still be
-// recognised. The key of the markers is random and never stored: nobody can test guesses against them.
+// recognised. The key of the markers is random and never stored: guesses can't be tested against them.
 type Redactor struct {
 	key  [32]byte
 	kept map[string]bool

@@ -74,8 +74,8 @@ func (v *View) readBackup() *roll.Decision {
 	}
 }
 
-// needsBackup says whether the choice depends on the backup. If the sidecar has announced it as older than a member's data, it does not, and nobody has to
-// wait until it is read.
+// needsBackup says whether the choice depends on the backup. If the sidecar has announced it as older than a member's data, it does not, and the task need
+// not wait until it is read.
 func (v *View) needsBackup(source *v1alpha1.RestoreData) bool {
 	if v.Request.Source == v1alpha1.RestoreFromBackup {
 		return true
@@ -146,7 +146,7 @@ func (v *View) besides() string {
 // backedUpWithin is how long the task waits for the first backup of a cluster that serves again, and for druid's status.
 const backedUpWithin = 3 * time.Minute
 
-// restored ends a restoration. The sidecar takes a full snapshot by itself, because the revisions after its last one are compacted. Until then the store has
+// restored ends a restore. The sidecar takes a full snapshot by itself, because the revisions after its last one are compacted. Until then the store has
 // only the old cluster.
 func (v *View) restored() *roll.Decision {
 	backup, patient := "", v.Desired != v1alpha1.DesiredAborted && v.Now.Sub(v.LastStep) < backedUpWithin

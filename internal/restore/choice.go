@@ -76,7 +76,7 @@ func (v *View) origin() string {
 	}
 }
 
-// receive has a pod made that receives the snapshot file or reads what else is restored, makes the first member's new data of it, and sends it to the other
+// receive creates a pod that receives the snapshot file or reads another source, creates the first member's new data from it, and sends it to the other
 // members' pods later.
 func (v *View) receive() *roll.Decision {
 	if d := failed(v.Members[0].Name, v.Members[0].Maker); d != nil {

@@ -10,11 +10,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// Decide returns the next step of a restoration. It has no memory: after a crash at any point it leads on from what exists.
+// Decide returns the next step of a restore. It has no memory: after a crash at any point it continues from the observed state.
 func Decide(v View) roll.Decision {
 	d := v.decide()
 	if d.Kind == roll.Refuse && v.Begun && !v.Recorded {
-		// A task that fails gives back what it holds first.
+		// A task releases what it holds before it fails.
 		if back := v.abort(); back.Kind != roll.Done {
 			return *back
 		}
@@ -32,7 +32,7 @@ func Unasked(v View) *roll.Decision {
 	return nil
 }
 
-// Refusal is why the task ends without a restoration; nil: it does not. It must be recorded with the next step, which deletes the pods that show it.
+// Refusal is why the task ends without a restore; nil: it does not. It must be recorded with the next step, which deletes the pods that show it.
 func (v *View) Refusal() *v1alpha1.RestoreRefusal {
 	d := v.decide()
 	if d.Kind != roll.Refuse || !v.Begun || v.Recorded {
@@ -244,7 +244,7 @@ func (v *View) known(source *v1alpha1.RestoreData) *roll.Decision {
 	return nil
 }
 
-// rebuild has the new data of all members made.
+// rebuild decides the steps that create the new data of all members.
 func (v *View) rebuild(source string) *roll.Decision {
 	i := slices.IndexFunc(v.Members, func(m Member) bool { return m.Name == source })
 	maker := v.Members[i].Maker
@@ -340,7 +340,7 @@ func (v *View) allServe() *roll.Decision {
 	return nil
 }
 
-// abort gives back what the task holds. The members have their old volumes.
+// abort releases what the task holds. The members have their old volumes.
 func (v *View) abort() *roll.Decision {
 	switch {
 	case v.Replicas > 0 && v.Set.Gated:

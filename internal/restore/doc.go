@@ -1,12 +1,12 @@
 // Package restore decides the next step of restoring a cluster that has lost its quorum for good. It does no I/O. The types that the pods of a
-// restoration and the controller exchange are here, too.
+// restore and the controller exchange are here, too.
 //
-// How a restoration goes:
+// How a restore goes:
 //
 //  1. Survey. A pod reads the data of each member that does not answer. Nothing is stopped or changed.
 //  2. Choose. If a quorum of members has sound data, nothing needs to be restored. Else the source is the newest log or backup, or what the task names.
 //  3. Check. A pod tries a new volume and etcd's programs. Then a person confirms the choice (spec.finish).
-//  4. Stop. The StatefulSet is scaled to zero, and its template gets a scheduling gate, so that nobody starts a member by scaling it up.
+//  4. Stop. The StatefulSet is scaled to zero, and its template gets a scheduling gate, so that scaling it up starts no member.
 //  5. Rebuild. A pod beside the source's volume makes a database with every write of its log, and each member gets a new volume with the data of a new
 //     cluster. The old volumes are only read.
 //  6. Place. One member after the other gets its new volume under the name of its old claim. The old volume is kept.

@@ -22,7 +22,7 @@ func (v *View) unfenced() *roll.Decision {
 	return nil
 }
 
-// brokenFence says which member answers although it is said to be stopped for good. Its clients would stay with the old data. A task that can't go back
+// brokenFence says which member answers although it was declared fenced. Its clients would stay with the old data. A task that can't go back
 // any more waits.
 func (v *View) brokenFence() *roll.Decision {
 	for _, m := range v.Members {

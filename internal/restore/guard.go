@@ -65,7 +65,7 @@ func (v *View) asConfirmed() *roll.Decision {
 	if source := v.Source(); last(source) < v.ConfirmedRevision {
 		return refuse(8, v1alpha1.TaskReasonNewerData, "revision %d was confirmed, and the data that can be read now, that of %s, has only %d%s: run the command again", v.ConfirmedRevision, source.Member, source.Revision, v.found())
 	}
-	// Its log may have had more than its revision tells.
+	// Its log may have had more writes than its revision shows.
 	if d := DataOf(v.Data, v.ConfirmedMember); d != nil && !usable(d) && !isTrue(v.Request.AllowDataLoss) {
 		return refuse(7, v1alpha1.TaskReasonNewerData, "the data of %s was confirmed, and can't be used now (%s): try again, or accept the loss with --from member=%s --allow-data-loss", d.Member, d.Message, v.Source().Member)
 	}

@@ -45,7 +45,7 @@ type Found struct {
 	Revision int64  `json:"revision,omitempty"`
 	// Unapplied is how many entries at the end of the log the database has not applied.
 	Unapplied int64 `json:"unapplied,omitempty"`
-	// Keys is the number of keys, if they were to be counted.
+	// Keys is the number of keys, if a count was requested.
 	Keys int64 `json:"keys,omitempty"`
 	// Size of the database in bytes, and Needed the size of a volume to which it can be restored, if this one is smaller.
 	Size   int64 `json:"size,omitempty"`
@@ -60,13 +60,13 @@ type Found struct {
 	Version string `json:"version,omitempty"`
 }
 
-// Job is what a pod of a restoration is to do.
+// Job describes the work of a pod of a restore.
 type Job struct {
 	Layout Layout `json:"layout"`
 	// Member is the one whose data is made, and Members are all of the new cluster.
 	Member  Peer   `json:"member"`
 	Members []Peer `json:"members"`
-	// Upload: the snapshot is sent to the pod. Archive: it is made of a member's data on a volume, of which nothing else is known.
+	// Upload: the snapshot is sent to the pod. Archive: it is created from a member's data on a volume, of which nothing else is known.
 	Upload  bool `json:"upload,omitempty"`
 	Archive bool `json:"archive,omitempty"`
 	// Snapshot: it is a file on a volume, at Path, or the newest of the Cluster if that is a directory.

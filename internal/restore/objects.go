@@ -6,7 +6,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Objects is what exists in Kubernetes of the cluster and of its restoration.
+// Objects is what exists in Kubernetes of the cluster and of its restore.
 type Objects struct {
 	Set     Set
 	Members []Member
@@ -16,7 +16,7 @@ type Objects struct {
 	// Archive says why the requested kept volume can't be used. Empty: it can, or none is requested. OtherCluster: only because another cluster has used it.
 	Archive      string
 	OtherCluster bool
-	// Left says that pods, Secrets or claims of the restoration exist.
+	// Left says that pods, Secrets or claims of the restore exist.
 	Left bool
 }
 
@@ -59,7 +59,7 @@ type Pod struct {
 	Deleting bool
 }
 
-// Claim is a claim of a member, and the volume that is to take its place.
+// Claim is a claim of a member, and the volume that replaces its present one.
 type Claim struct {
 	Name, UID string
 	// Volume is what it is bound to. Empty: it does not exist, or has none.

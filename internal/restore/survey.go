@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// survey has the data of each member read. stopped: that counts only which was read after all members were stopped.
+// survey decides the steps that read each member's data. With stopped, it ignores what was read before all members were stopped.
 func (v *View) survey(stopped bool) *roll.Decision {
 	var missing, waiting, done []string
 	complete := true
@@ -20,7 +20,7 @@ func (v *View) survey(stopped bool) *roll.Decision {
 		complete = false
 		switch {
 		case !m.hasVolume() || m.Unreadable != "" || !stopped && v.Live[m.Name].Answers:
-			done = append(done, m.Name) // there is nothing to read, or it tells by itself
+			done = append(done, m.Name) // there is nothing to read, or the member reports its data itself
 		case !m.Reader.Exists:
 			missing = append(missing, m.Name)
 		case m.Reader.Done, v.overdue(m.Reader):
@@ -43,7 +43,8 @@ func (v *View) survey(stopped bool) *roll.Decision {
 	return act(RecordSurvey, "", fmt.Sprintf("stopped=%t", stopped), "record the state of the data of %s", strings.Join(done, ", "))
 }
 
-// overdue says that nobody waits any longer for a pod that reads data. One that runs has more time: a large database on a slow volume takes minutes.
+// overdue says that the task no longer waits for a pod that reads data. One that runs has more time: a large database on a slow volume takes
+// minutes.
 func (v *View) overdue(reader Worker) bool {
 	age := v.Now.Sub(reader.Created)
 	return age > readWithin && !reader.Ready || age > 10*readWithin

@@ -63,7 +63,7 @@ type View struct {
 	ConfirmedRevision int64
 	// NewestAtRebuild is what Newest was when the new data was begun. 0: it was not.
 	NewestAtRebuild int64
-	// Refused is why the task has begun to give back what it holds. Nil: it has not.
+	// Refused is why the task has begun to release what it holds. Nil: it has not.
 	Refused *v1alpha1.RestoreRefusal
 	// Unfenced are the members that answer at the address of a pod that was deleted without its kubelet.
 	Unfenced []string

@@ -19,8 +19,7 @@ const serverName = "restore.etcdmember"
 // rootUser is the user that etcd always permits everything, if authentication is on.
 const rootUser = "root"
 
-// NewCertificate makes a certificate that signs itself, for servers and for clients, which it proves to be the user root. Who has its key is trusted, and
-// nobody else.
+// NewCertificate makes a self-signed certificate for servers and clients, with the user root as its name. Only holders of its key are trusted.
 func NewCertificate(now time.Time) (cert, key []byte, err error) {
 	private, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {

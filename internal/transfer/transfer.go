@@ -49,7 +49,7 @@ func Config(dir string) (*tls.Config, error) {
 	}, nil
 }
 
-// Serve sends the file to everybody with the certificate, until the context ends.
+// Serve sends the file to every client with the certificate, until the context ends.
 func Serve(ctx context.Context, listener net.Listener, config *tls.Config, file string) error {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET "+path, func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, file) })
@@ -63,7 +63,8 @@ func Serve(ctx context.Context, listener net.Listener, config *tls.Config, file 
 	return nil
 }
 
-// Fetch writes the file that is served at host:port to another file, and waits until it is. TLS and the announced length prove that it is complete.
+// Fetch writes the file that is served at host:port to another file, and waits until the server listens. TLS and the announced length prove that it
+// is complete.
 func Fetch(ctx context.Context, address string, config *tls.Config, file string) error {
 	fail := func(err error) error { return fmt.Errorf("fetching the snapshot from %s: %w", address, err) }
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+address+path, nil)

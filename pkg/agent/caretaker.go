@@ -31,7 +31,7 @@ func (c *caretaker) tend(ctx context.Context, check *check) {
 	}
 	c.stamp(ctx, status)
 	if status.Learner {
-		// It may be promoted before the observer next looks.
+		// It may be promoted before the observer's next poll.
 		c.core.saw(stageLearner, time.Now())
 		if err := c.promote(ctx, status, check); err != nil {
 			why := err.Error()

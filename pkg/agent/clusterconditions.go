@@ -17,7 +17,7 @@ import (
 
 const (
 	// controllerLostAfter is how long the controller's Lease must stay unchanged until the controller counts as gone. A new one takes over
-	// within 15 s.
+	// within 20 s.
 	controllerLostAfter = 60 * time.Second
 	// watchControllerEvery is how often the agent checks, while its member is not ready.
 	watchControllerEvery = 20 * time.Second
@@ -42,7 +42,8 @@ type clusterConditionsAPI interface {
 }
 
 // conditionsGuard withdraws the cluster's conditions from its EtcdMember when the controller, which writes them, is gone: they would
-// stay True although the cluster has lost its quorum. A member that serves proves them right, so only one that does not checks.
+// stay True although the cluster has lost its quorum. A member that serves proves them right, so only the agent of a member that does not
+// serve checks.
 type conditionsGuard struct {
 	core  *core
 	api   clusterConditionsAPI

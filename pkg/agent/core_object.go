@@ -57,7 +57,7 @@ func (c *core) reread(object *v1alpha1.EtcdMember) {
 // join merges what is known with what an object has that the agent sees for the first time.
 func (c *core) join(object *v1alpha1.EtcdMember) {
 	if c.joined != "" && c.known.ID == "" && object.Status.ID == "" {
-		// A person has created the EtcdMember anew, for a member without data: what was published of the former one is given up.
+		// A user has recreated the EtcdMember, for a member without data: what was published of the former one is given up.
 		c.known.ClusterID, c.known.BootstrapPermitUsed = "", ""
 	}
 	if c.joined != "" && c.down != "" && object.Status.Raft == nil {

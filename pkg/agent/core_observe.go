@@ -12,7 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// startGrace is how long an etcd that the agent has started may take until it first answers. Until then no answer is no failure.
+// startGrace is how long an etcd that the agent has started may take until it first answers. Until then a missing answer is not a failure.
 const startGrace = 15 * time.Second
 
 // etcdState is what an agent that runs etcd knows of the process. In sidecar mode it stays empty.
@@ -23,7 +23,7 @@ type etcdState struct {
 	startedAt time.Time
 	// expected is the member that the agent has started. Zero: another program starts it, and any member may answer.
 	expected etcd.ID
-	// undecided says that the agent has not looked at its volume yet since it has started, or since etcd last ran: transitions and
+	// undecided says that the agent has not inspected its volume yet since it has started, or since etcd last ran: transitions and
 	// cluster are those that were published before.
 	undecided bool
 	// unpromoted is why the last attempt to promote this learner failed. Empty: there was none.
@@ -130,7 +130,7 @@ func (c *core) setDown(message string, now time.Time) {
 	c.noteStale(now)
 }
 
-// setUndecided records whether the next step of bring-up is still open, for want of a look at the volume.
+// setUndecided records whether the next step of bring-up is still open, because the volume was not inspected yet.
 func (c *core) setUndecided(undecided bool, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -38,7 +38,7 @@ type publication struct {
 	joined types.UID
 	// staleSince is since when the object differs significantly from what is known. Zero: it does not.
 	staleSince time.Time
-	// silent says that the heartbeat can't be renewed, for want of a right for example, so that the publisher counts as lost.
+	// silent says that the heartbeat can't be renewed, for example without the right, so that the publisher counts as lost.
 	silent bool
 	// refreshAt is when to publish even without a change.
 	refreshAt time.Time

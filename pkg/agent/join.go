@@ -61,7 +61,7 @@ func (j *joiner) isGone(ctx context.Context, members []etcd.Member, id etcd.ID) 
 	return nil
 }
 
-// change changes the membership through a member that has just confirmed it. The membership is then read anew, whatever the answer
+// change changes the membership through a member that has just confirmed it. The membership is then read again, whatever the answer
 // was. waiting is what the member waits for: etcd may refuse a change for as long as another member is down, which is logged once.
 func (j *joiner) change(ctx context.Context, s *situation, waiting, what string, call func(context.Context, *etcd.Client) error) error {
 	doing := strings.ToLower(what[:1]) + what[1:]

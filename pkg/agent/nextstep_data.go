@@ -30,7 +30,7 @@ func withData(s *situation) step {
 	}
 	bad, older := s.check.corrupt, ""
 	if bad == "" && s.changed != "" && s.check.survey.TornTail {
-		// A crash tears the end of a log, a clean exit does not. The missing entries may have been promised to others.
+		// A crash tears the end of a log, a clean exit does not. The member may have acknowledged the missing entries.
 		if bad = "the log's end is missing: " + why; s.alone {
 			// There are no others, and a person may have restored a snapshot of the volume, which looks like data after a crash.
 			bad, older = "", bad
@@ -70,8 +70,8 @@ func (s *situation) panics() string {
 // full says whether the data must be validated in full: etcd has not exited cleanly, or its files have changed since.
 func (s *situation) full() bool { return s.record.Clean == nil || s.changed != "" }
 
-// rolledBack says why the volume is in an older state than the member's published status, or is empty. The member has promised the missing
-// entries to others. Only the log counts: entries that the database has applied are not enough, and what is published was in the log.
+// rolledBack says why the volume is in an older state than the member's published status, or is empty. The member has acknowledged the
+// missing entries. Only the log counts: entries that the database has applied are not enough, and what is published was in the log.
 func (s *situation) rolledBack() string {
 	survey := s.check.survey
 	if s.promisedBy != idOf(survey.MemberID) || survey.LastIndex >= s.promised {

@@ -148,7 +148,7 @@ func join(s *situation) step {
 	}
 	for _, m := range s.cluster.members {
 		if m.Name == s.name || overlap(m.PeerURLs, s.peerURLs) {
-			// Its data is gone, and with it the entries that it has promised to keep. A new member has promised none.
+			// Its data is gone, and with it the entries that it has acknowledged. A new member has acknowledged none.
 			pending.do, pending.id = doRemove, m.ID
 			pending.message = fmt.Sprintf("member %s is this member from before it lost its data", m.ID)
 			return pending
@@ -156,7 +156,7 @@ func join(s *situation) step {
 	}
 	for _, m := range s.cluster.members {
 		if m.Learner {
-			// etcd allows one learner by default, and each more would copy the leader's data at the same time.
+			// etcd allows one learner by default, and each further one would copy the leader's data at the same time.
 			name := m.Name
 			if unstarted(m) {
 				name = "not started yet, at " + strings.Join(m.PeerURLs, " and ")

@@ -21,8 +21,8 @@ type parts struct {
 	log     logr.Logger
 	// loops run until the agent ends.
 	loops []func(context.Context)
-	// news is signalled when the core has learned something other than by an observation. It wakes the publisher and, by act, those who
-	// act on the EtcdMember.
+	// news is signalled when the core has learned something other than by an observation. It wakes the publisher and, by act, the components
+	// that act on the EtcdMember.
 	news, act chan struct{}
 	// history is signalled when the member's transitions have changed.
 	history chan struct{}

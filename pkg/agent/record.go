@@ -193,7 +193,7 @@ func newRecordFile(dataDir string) *recordFile {
 
 func (f *recordFile) path() string { return filepath.Join(f.dir, "state.json") }
 
-// errRecordBroken is that the record can't be parsed. A person must then say whose volume it is.
+// errRecordBroken says that the record can't be parsed. A person must then say whose volume it is.
 var errRecordBroken = errors.New("the agent's record can't be parsed")
 
 // read returns an empty record if there is none.

@@ -11,7 +11,7 @@ import (
 	"github.com/go-logr/logr"
 )
 
-// errForeign is that nothing is written to a volume that is another member's.
+// errForeign refuses a write to another member's volume.
 var errForeign = errors.New("the volume is another member's")
 
 // recordStore is the record on the member's volume and its copy in memory. It is safe for concurrent use.
@@ -33,8 +33,8 @@ type recordStore struct {
 	foreign bool
 }
 
-// load reads the record, and has core continue from it. While the record can't be read, nobody knows whose volume this is, and a
-// person must decide.
+// load reads the record, and has core continue from it. While the record can't be read, the volume's owner is unknown, and a person must
+// decide.
 func (s *recordStore) load() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -29,7 +29,7 @@ type restorer struct {
 	keys        bool
 }
 
-// newRestoreCommand returns the commands that run in the pods of a restoration. People use "kubectl etcdmember restore".
+// newRestoreCommand returns the commands that run in the pods of a restore. People use "kubectl etcdmember restore".
 func newRestoreCommand() *cobra.Command {
 	r := &restorer{}
 	root := &cobra.Command{

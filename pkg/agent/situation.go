@@ -11,7 +11,7 @@ import (
 )
 
 // Bring-up repeats one question: which is the next step in this situation? nextStep answers it without I/O, and the supervisor does the
-// step. Only the volume, the API and the membership keep facts between two steps, so that after a crash the same question leads on.
+// step. Only the volume, the API and the membership keep facts between two steps, so that after a crash bring-up continues where it was.
 
 // situation is what the next step depends on. Fields that are nil are not known yet.
 type situation struct {
@@ -111,7 +111,7 @@ type cluster struct {
 	trouble string
 }
 
-// look brings the situation up to date with what is known without asking anybody.
+// look brings the situation up to date with what is known without any request.
 func (s *supervisor) look() *situation {
 	sit := &s.sit
 	sit.name, sit.peerURLs, sit.version = s.command.Name, s.command.AdvertisePeers, s.data.version

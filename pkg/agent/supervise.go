@@ -156,7 +156,7 @@ func (r *etcdRun) pass(received os.Signal) {
 func (r *etcdRun) check() {
 	object := r.object()
 	if why := r.volume.mismatch(object); why != r.mismatch {
-		// It is known only now because the API server was away when etcd was started. To stop a member that serves would be worse.
+		// It is known only now because the API server was unavailable when etcd was started. To stop a member that serves would be worse.
 		r.mismatch = why
 		r.log.Error(nil, "The volume belongs to another member by its marker: etcd will not start on it again", "why", why)
 	}

@@ -217,7 +217,7 @@ func (s *supervisor) waitAnew(ctx context.Context, sit *situation, why string) {
 	s.wait(ctx, why)
 	sit.cluster = nil
 	if sit.alone {
-		// A member that is alone has nobody to ask: only the list shows EtcdMembers that were created after its own.
+		// A member that is alone has no other member to ask: only the list shows EtcdMembers that were created after its own.
 		s.peers.refresh(ctx)
 	}
 	s.data.dropIfChanged(sit)

@@ -75,7 +75,7 @@ func buildEdges() []edge {
 		{stageNew, stageFollower, []string{v1alpha1.ReasonMemberObserved}},
 		{stageNew, stageLeader, []string{v1alpha1.ReasonMemberObserved}},
 		{stageRestoration, stageFollower, []string{v1alpha1.ReasonMemberObserved}},
-		// A restoration that fails leaves an empty member.
+		// A restore that fails leaves an empty member.
 		{stageRestoration, stageNew, []string{v1alpha1.ReasonDBValidationFailed, v1alpha1.ReasonDBCorruptionDetected}},
 	}
 	for _, s := range stages {

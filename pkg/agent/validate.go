@@ -95,7 +95,7 @@ func (d *dataChecker) validate(ctx context.Context, s *situation, full bool, wai
 // setAside keeps data aside that etcd can't use, on the same volume. The order of the two records matters if the agent ends in between.
 func (d *dataChecker) setAside(s *situation, todo step) error {
 	if *s.contents == datadir.Present {
-		// The member had a log, so it may have promised entries to others. Without them it can be neither an initial member nor the learner that was
+		// The member had a log, so it may have acknowledged entries. Without them it can be neither an initial member nor the learner that was
 		// added before: etcd panics if the leader knows more of its log than it has.
 		if err := d.record.change(func(r *record) { r.Bootstrap, r.Joining = nil, "" }); err != nil {
 			return err
@@ -114,9 +114,9 @@ func (d *dataChecker) setAside(s *situation, todo step) error {
 	return nil
 }
 
-// compare compares the keys with those of the other voters, at one revision. A difference alone does not say who is wrong: this
-// member is, only if a majority of all voters agrees on other keys. etcd's own check at its start (InitialCorruptCheck) blames the member
-// that starts.
+// compare compares the keys with those of the other voters, at one revision. A difference alone does not say which member is wrong: this
+// one is wrong only if a majority of all voters agrees on other keys. etcd's own check at its start (InitialCorruptCheck) blames the member that
+// starts.
 func (d *dataChecker) compare(ctx context.Context, s *situation) error {
 	begun := time.Now()
 	d.core.setDown("the keys are being compared with the other members'", begun)

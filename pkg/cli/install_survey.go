@@ -19,7 +19,7 @@ type installItem struct {
 	kind manifests.Kind
 	// want is the object to apply. live is the present one, and nil if there is none.
 	want, live *unstructured.Unstructured
-	// keep is set for an object that is left as it is: a namespace that somebody else has created.
+	// keep is set for an object that is left as it is: a namespace that this command has not created.
 	keep bool
 	// after is what the API server would make of it.
 	after *unstructured.Unstructured

@@ -223,14 +223,14 @@ func (o *restoreOptions) run(ctx context.Context) error {
 	if t.Status.Phase.Finished() {
 		return errors.Join(printTask(o.Factory, o.results, t), endError(t))
 	}
-	// On a terminal the progress, which has the message, is gone. The end of the message names the command for a task that nobody follows.
+	// On a terminal the progress, which has the message, is gone. The end of the message names the command for a task that no command follows.
 	found, _, _ := strings.Cut(t.Status.Message, ". To ")
 	fmt.Fprintln(o.ErrOut, printer.Sanitize(found))
 	if o.planOnly {
 		if err := o.abort(ctx, t); err != nil {
 			return err
 		}
-		// Until it has deleted its pods and claims, the restoration that follows would be rejected.
+		// Until it has deleted its pods and claims, the restore that follows would be rejected.
 		if _, err := o.followUntil(ctx, t); err != nil || *o.results.flags.OutputFormat == "" {
 			return err
 		}

@@ -35,7 +35,7 @@ type intoOptions struct {
 	member, temporary string
 }
 
-// configInto changes the configuration of a restoration to one into a new cluster.
+// configInto changes the configuration of a restore to one into a new cluster.
 func (r *restoreFlags) configInto(flags v1alpha1.Restore) (v1alpha1.TaskConfig, error) {
 	for name, given := range map[string]bool{"fenced": len(r.fenced) > 0, "allow-data-loss": r.allowLoss} {
 		if given {

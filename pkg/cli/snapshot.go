@@ -204,7 +204,7 @@ func (o *snapshotOptions) save(ctx context.Context, c *model.Cluster, m *model.M
 	return size, publish(file.Name(), o.to)
 }
 
-// publish gives a whole file its name, unless somebody has created a file of that name meanwhile.
+// publish gives a whole file its name, unless another process has created a file of that name meanwhile.
 func publish(part, to string) error {
 	err := os.Link(part, to)
 	if err == nil || errors.Is(err, fs.ErrExist) {

@@ -47,7 +47,7 @@ func newRecordMeta() *metav1.PartialObjectMetadata {
 // of members and StatefulSets, and with nothing else. Without namespaces it holds those of all.
 //
 // A manager with another cache works as well, if that keeps the names of field managers in metadata.managedFields of EtcdMembers:
-// they tell the reconcilers what they own.
+// the reconcilers read there what they own.
 func CacheOptions(namespaces []string) cache.Options {
 	o := cache.Options{
 		DefaultTransform: strip,

@@ -42,7 +42,7 @@ func (r *MembersReconciler) ensure(ctx context.Context, spec *clusterSpec, m mem
 	if learner := joinsAsLearner(m, before, others); learner {
 		want.SetAnnotations(map[string]string{v1alpha1.AnnotationCreateAsLearner: "true"})
 	} else if before != nil && before.Annotations[v1alpha1.AnnotationCreateAsLearner] != "" && votes(before) {
-		// The member votes now, no matter who has set the annotation.
+		// The member votes now, whichever client has set the annotation.
 		if err := r.removeAnnotation(ctx, before); err != nil {
 			return err
 		}

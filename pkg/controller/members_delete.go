@@ -75,8 +75,8 @@ func awaitsBootstrap(members []v1alpha1.EtcdMember) bool {
 		!slices.ContainsFunc(members, func(m v1alpha1.EtcdMember) bool { return m.Status.ClusterID != "" })
 }
 
-// gone deletes the EtcdMembers of a workload that is gone for good. A missing StatefulSet is not while it has pods or claims: it
-// may be created again around them.
+// gone deletes the EtcdMembers of a workload that is gone for good. A missing StatefulSet does not count as gone while it has pods or
+// claims: it may be recreated and adopt them.
 func (r *MembersReconciler) gone(ctx context.Context, key model.Key, members []v1alpha1.EtcdMember) (reconcile.Result, error) {
 	if len(members) == 0 {
 		return reconcile.Result{}, nil
@@ -153,7 +153,7 @@ func (r *MembersReconciler) claimsThere(ctx context.Context, members []v1alpha1.
 	return false, nil
 }
 
-// delete deletes an EtcdMember and its Lease if they are as they were read, no task needs them, and nobody else manages them.
+// delete deletes an EtcdMember and its Lease if they are as they were read, no task needs them, and no other controller manages them.
 func (r *MembersReconciler) delete(ctx context.Context, about client.Object, m *v1alpha1.EtcdMember, tasks []v1alpha1.EtcdMemberTask, why string) error {
 	if about == nil {
 		about = m

@@ -15,7 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// restorer makes the changes that the steps of a restoration consist of. Each method is idempotent.
+// restorer makes the changes that the steps of a restore consist of. Each method is idempotent.
 type restorer interface {
 	ReadRestore(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) (*restore.Objects, error)
 	SurveyData(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) error
@@ -35,7 +35,7 @@ type restorer interface {
 	unfenced(ctx context.Context, c *model.Cluster, data []v1alpha1.RestoreData) ([]string, error)
 }
 
-// restore decides the next step of a restoration, and takes it.
+// restore decides the next step of a restore, and takes it.
 func (p *pass) restore(ctx context.Context, c *model.Cluster) (time.Duration, error) {
 	objects, err := p.restorer.ReadRestore(ctx, c, p.t)
 	if err != nil {
@@ -66,7 +66,7 @@ func (p *pass) restore(ctx context.Context, c *model.Cluster) (time.Duration, er
 	return p.carryOutRestore(ctx, d)
 }
 
-// restoreUnasked returns the next step of a restoration if it does not depend on what the members answer, or nil. Errors are left to the full observation.
+// restoreUnasked returns the next step of a restore if it does not depend on what the members answer, or nil. Errors are left to the full observation.
 func (p *pass) restoreUnasked(ctx context.Context) *roll.Decision {
 	if r := p.t.Status.Restore; r == nil || r.Replicas != nil && p.t.Status.Step != string(restore.StopMembers) {
 		return nil
@@ -83,7 +83,7 @@ func (p *pass) restoreUnasked(ctx context.Context) *roll.Decision {
 	return restore.Unasked(p.r)
 }
 
-// hurryFor is how long after a step of a restoration its effect is looked for more often: the cluster is down meanwhile.
+// hurryFor is how long after a step of a restore its effect is checked more often: the cluster is down meanwhile.
 const hurryFor = 5 * time.Second
 
 func (p *pass) carryOutRestore(ctx context.Context, d roll.Decision) (time.Duration, error) {
@@ -94,7 +94,7 @@ func (p *pass) carryOutRestore(ctx context.Context, d roll.Decision) (time.Durat
 	return again, err
 }
 
-// restoreStatus is the restoration's part of the task's status.
+// restoreStatus is the restore's part of the task's status.
 func (p *pass) restoreStatus() *v1alpha1.TaskRestore {
 	if p.t.Status.Restore == nil {
 		p.t.Status.Restore = &v1alpha1.TaskRestore{}
@@ -117,7 +117,7 @@ func (p *pass) finishMembers() {
 	}
 }
 
-// restoreView is what a restoration's decisions depend on.
+// restoreView is what a restore's decisions depend on.
 func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.Objects, now time.Time) restore.View {
 	st := &t.Status
 	v := restore.View{

@@ -47,7 +47,7 @@ func (p *pass) readBackup(ctx context.Context) error {
 	return p.restorer.ReadBackup(ctx, p.c, p.t, announced)
 }
 
-// recordBackup records what the pod has found that has read the backup.
+// recordBackup records what the pod has found in the backup.
 func (p *pass) recordBackup() {
 	p.restoreStatus().Backup = storedBackup(p.r.BackupReader)
 	if found := (restore.Found{}); p.r.Request.BackupOf == "" && json.Unmarshal([]byte(p.r.BackupReader.Result), &found) == nil {

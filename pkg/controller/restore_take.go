@@ -15,7 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// takeRestore makes the changes that a step of a restoration consists of.
+// takeRestore makes the changes that a step of a restore consists of.
 func (p *pass) takeRestore(ctx context.Context, step roll.Step) error {
 	t, c, do := p.t, p.c, p.restorer
 	switch step.Name {
@@ -112,7 +112,7 @@ func (p *pass) stopMembers(ctx context.Context, step roll.Step) error {
 	return p.restorer.StopMembers(ctx, p.c, p.t, step.UID)
 }
 
-// jobs are what the pods of the members are to make.
+// jobs describe the work of the members' pods.
 func (p *pass) jobs() ([]restore.Job, error) {
 	if p.r.Elsewhere() {
 		return p.jobsElsewhere(), nil
@@ -161,7 +161,7 @@ func (p *pass) jobsElsewhere() []restore.Job {
 	return jobs
 }
 
-// recordVolumes records the members' old and new volumes. With that the restoration only goes forward.
+// recordVolumes records the members' old and new volumes. With that the restore only goes forward.
 func (p *pass) recordVolumes(ctx context.Context, step roll.Step) error {
 	if err := p.restorer.RetainRestored(ctx, p.c, p.t); err != nil {
 		return err

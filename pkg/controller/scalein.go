@@ -20,7 +20,7 @@ import (
 )
 
 // scaleIn removes the members that a StatefulSet no longer requests from etcd's membership, one at a time and the last ordinal
-// first, and then deletes their EtcdMembers. It leaves EtcdMembers that somebody else manages, and their members, alone.
+// first, and then deletes their EtcdMembers. It leaves EtcdMembers that another controller manages, and their members, alone.
 func (r *MembersReconciler) scaleIn(ctx context.Context, spec *clusterSpec, surplus []v1alpha1.EtcdMember, tasks []v1alpha1.EtcdMemberTask) (reconcile.Result, error) {
 	var ours []v1alpha1.EtcdMember
 	for _, m := range surplus {

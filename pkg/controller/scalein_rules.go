@@ -102,7 +102,7 @@ func unhealthy(m *model.Member, spec *clusterSpec, target *v1alpha1.EtcdMember) 
 }
 
 // entryOf finds a member that was scaled in in the member list; nil: it is not there. Everything else in the list must be a
-// desired member or one that was scaled in: nobody else may join meanwhile (rule 2).
+// desired member or one that was scaled in: no other member may join meanwhile (rule 2).
 func entryOf(list []model.Listed, desired map[string]string, target *v1alpha1.EtcdMember, surplus []v1alpha1.EtcdMember) (*model.Listed, *stall) {
 	gone := make([]*model.Member, 0, len(surplus))
 	for _, m := range surplus {

@@ -13,7 +13,7 @@ import (
 const (
 	// atOnce is for a step that only changes the record.
 	atOnce = time.Millisecond
-	// afterStep is how soon the effect of a step is looked for.
+	// afterStep is how soon the effect of a step is checked.
 	afterStep = 50 * time.Millisecond
 )
 

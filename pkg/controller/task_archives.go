@@ -16,8 +16,8 @@ import (
 // reasonNotLabelled is the reason of the Event for a kept volume without labels.
 const reasonNotLabelled = "ArchiveNotLabelled"
 
-// labelArchives writes on each volume that the task has kept whose data it has, because the task itself is deleted some day. The volumes are kept all
-// the same where that fails, for example because older admission policies deny it.
+// labelArchives labels each kept volume with its cluster and member, because the task itself is eventually deleted. The volumes are also kept if that
+// fails, for example because older admission policies deny it.
 func (p *pass) labelArchives(ctx context.Context) {
 	for _, a := range p.t.Status.Archives {
 		if a.Mode != v1alpha1.ArchiveRetainVolume {

@@ -62,7 +62,7 @@ type hands interface {
 	forceDeletePod(ctx context.Context, namespace, pod, uid string) error
 	// snapshotClaim takes a VolumeSnapshot of a claim, and returns its name.
 	snapshotClaim(ctx context.Context, t *v1alpha1.EtcdMemberTask, claim, uid string, r v1alpha1.ArchiveRecord) (string, error)
-	// labelArchive writes on a kept volume of the namespace whose data it has.
+	// labelArchive labels a kept volume of the namespace with its cluster and member.
 	labelArchive(ctx context.Context, namespace, volume string, r v1alpha1.ArchiveRecord) error
 	growClaim(ctx context.Context, namespace, name, uid string, size *resource.Quantity, attributesClass string) error
 
@@ -110,7 +110,7 @@ type executor struct {
 	tell func(t *v1alpha1.EtcdMemberTask, warning bool, reason, message string)
 	// observers watch the quorum while tasks run; nil in some tests.
 	observers *observers
-	// restorer makes the changes of restorations.
+	// restorer makes the changes of restores.
 	restorer restorer
 }
 
@@ -122,7 +122,7 @@ type pass struct {
 	// c is the cluster as just observed, and v the view of it that decisions are based on.
 	c *model.Cluster
 	v roll.View
-	// r is the view of a restoration.
+	// r is the view of a restore.
 	r restore.View
 }
 
@@ -177,7 +177,7 @@ func (p *pass) look(ctx context.Context) (time.Duration, error) {
 	} else if err != nil {
 		return 0, err
 	} else if other != nil {
-		// Somebody has changed the lock by hand. Two tasks must never work on one cluster.
+		// The lock was changed by hand. Two tasks must never work on one cluster.
 		return lookAgainPending, p.save(ctx, v1alpha1.TaskWaiting, t.Status.Step, v1alpha1.TaskReasonLockLost, fmt.Sprintf("the cluster's lock names task %s: abort one of the two", other.name))
 	}
 	if d := p.restoreUnasked(ctx); d != nil {
@@ -221,7 +221,7 @@ func (p *pass) carryOut(ctx context.Context, d roll.Decision) (time.Duration, er
 		} else if t.Status.StartedAt == nil {
 			again = lookAgainPending
 			if t.Spec.NotAfter != nil {
-				// notAfter may pass while the task waits, and no event tells of that.
+				// notAfter may pass while the task waits, and no event reports that.
 				again = max(min(again, t.Spec.NotAfter.Sub(p.now())+time.Second), lookAgain)
 			}
 		}

@@ -22,7 +22,7 @@ func (p *pass) finish(ctx context.Context, phase v1alpha1.TaskPhase, reason, mes
 		}
 	}
 	if p.v.Workload.Druid {
-		// Step ReleaseDruid does this too, but is not taken if somebody else has suspended or released the Etcd.
+		// Step ReleaseDruid does this too, but is not taken if another client has suspended or released the Etcd.
 		if err := p.takeBackCapacity(ctx); err != nil {
 			return 0, err
 		}

@@ -63,7 +63,7 @@ func (h *clusterHands) observe(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 	}
 	// Objects first, members after them: a member that answers now was not removed before.
 	var w *model.Workload
-	if t.Spec.Config.Restore == nil { // a restoration reads its own objects
+	if t.Spec.Config.Restore == nil { // a restore reads its own objects
 		if w, err = h.Read(ctx, c, t); err != nil {
 			return nil, nil, err
 		}

@@ -23,7 +23,7 @@ const (
 	membershipEvery = 2 * time.Second
 )
 
-// sample is what one look at a cluster has seen.
+// sample is the result of querying a cluster once.
 type sample struct {
 	// reads are how many voters answered a linearizable read, and voters how many did so within servedWithin: one slow answer on
 	// a busy network is no lost member.

@@ -65,7 +65,7 @@ func (p *pass) recordMember(step roll.Step, now time.Time) {
 	to, from := &t.Status.Members[i], &v.Members[j]
 	switch step.Name {
 	case roll.BeginMember:
-		// A member that was done begins again if somebody has deleted its new claim. Nothing of its former record holds then.
+		// A member that was done begins again if its new claim was deleted. Nothing of its former record holds then.
 		*to = v1alpha1.TaskMemberStatus{
 			Name: to.Name, Phase: v1alpha1.TaskMemberInProgress, StartedAt: &metav1.Time{Time: now},
 			OldID: v1alpha1.EtcdID(from.ID), OldPodUID: v1alpha1.UID(from.Pod.UID),
@@ -174,7 +174,7 @@ func (p *pass) recordKept(m *model.Member, step roll.Step, now time.Time) {
 		if claim.Volume == "" || claim.Phase == "Lost" {
 			continue // a lost claim still names its volume, which no longer exists
 		}
-		// Claims that somebody else has deleted go with the pod. Their volumes were retained before.
+		// Claims that another client has deleted disappear with the pod. Their volumes were retained before.
 		if claim.UID != step.UID && (claim.Deleting.IsZero() || claim.ReclaimPolicy != "Retain") {
 			continue
 		}

@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	// versionTimeout is how long to wait until the members agree on a new version: etcd looks every 4 seconds.
+	// versionTimeout is how long to wait until the members agree on a new version: etcd checks every 4 seconds.
 	versionTimeout = 20 * time.Second
 	versionPause   = 500 * time.Millisecond
 )

@@ -15,7 +15,7 @@ const (
 	PartSnapshot = "snapshot"
 )
 
-// CorruptError proves that data is damaged: etcd can't start with it, or would start without entries that it has promised to keep.
+// CorruptError proves that data is damaged: etcd can't start with it, or would start without entries that it has acknowledged.
 type CorruptError struct {
 	// Part is PartDatabase, PartWAL or PartSnapshot.
 	Part string

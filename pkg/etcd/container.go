@@ -66,7 +66,7 @@ func (c Container) IsMember() bool {
 	}
 }
 
-// MayBeMember says whether something speaks for a member, although the container's program does not show what it is.
+// MayBeMember says whether the container has signs of a member, although its program does not show what it is.
 func (c Container) MayBeMember() bool {
 	return !c.runsOther(c.Settings()) && (c.IsMember() || c.isNamedEtcd() || c.servesLikeEtcd())
 }

@@ -26,7 +26,7 @@ type TLSFiles struct {
 	// ServerName is the name that the member's certificate must have. Empty: the endpoint's host.
 	ServerName string
 	// AnyName accepts a certificate of the CA with any name. It is for connections that reach the right member by a name that its certificate lacks, such as the
-	// API server's port-forward. It requires CA: anybody can get a certificate of a public CA.
+	// API server's port-forward. It requires CA: a public CA issues certificates to any applicant.
 	AnyName bool
 }
 
@@ -63,9 +63,7 @@ type TLSPEM struct {
 	Cert, Key []byte
 	// ServerName is the name that the member's certificate must have. Empty: the endpoint's host.
 	ServerName string
-	// AnyName accepts whatever name the member's certificate has, as long as the CA vouches for it: where something else,
-	// such as the API server's port-forward, has already led to the right member, by a name that no certificate has. The
-	// CA must be given then: some certificate of a public CA everybody has.
+	// AnyName accepts a certificate of the CA with any name, and requires CA. See TLSFiles.AnyName.
 	AnyName bool
 }
 

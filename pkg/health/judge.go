@@ -11,7 +11,7 @@ import (
 // and message beside its condition. To add a finding, extend the check of its subject or add a check here; then add
 // its code to findings.go and its page to docs/findings.
 var (
-	// memberChecks look at one member. Before them live.go, published.go, pods.go or leases.go decides whether it
+	// memberChecks check one member. Before them live.go, published.go, pods.go or leases.go decides whether it
 	// serves.
 	memberChecks = []func(*judge, *MemberReport){
 		(*judge).volume,     // volumes.go: read-only, or the wrong one

@@ -90,8 +90,8 @@ func (j *judge) liveMember(m *MemberReport) vote {
 	}
 }
 
-// mayStart reports whether a silent member may have started and wait for a quorum: it was reached, no member serves, and it has not been ready since. An only
-// member waits for nobody.
+// mayStart reports whether a silent member may have started and wait for a quorum: it was reached, no member serves, and it has not been ready since. A
+// single member needs no other for a quorum.
 func (j *judge) mayStart(m model.Member) bool {
 	etcd := m.PodState.Value.Etcd
 	return j.report.Cluster.Wanted.Value != 1 && m.Live.Value.Reached && !j.someServe && !etcd.Ready && (etcd.Name == "" || etcd.State == "Running")

@@ -183,7 +183,8 @@ func (j *judge) compareLists(reference MemberReport) {
 	}
 }
 
-// waiting finds members that can't join because another is a learner: etcd allows one at a time. A voter that has never started blocks nobody.
+// waiting finds members that can't join because another is a learner: etcd allows one at a time. A voter that has never started blocks no
+// other member.
 func (j *judge) waiting() {
 	blocker := ""
 	for _, m := range j.report.Members {

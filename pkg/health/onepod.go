@@ -8,7 +8,7 @@ import (
 )
 
 // Some members need more memory or another setting to start. Kubernetes applies a new template to healthy members first, which can cost the quorum. So this
-// advice holds what replaces the pods, changes the template, and deletes only the pod that is down.
+// advice suspends what replaces the pods, changes the template, and deletes only the pod that is down.
 
 // moreMemory is for a container that was killed for memory.
 func (j *judge) moreMemory(m model.Member) string {

@@ -11,7 +11,7 @@ import (
 )
 
 // Advice that several findings share. Each must work in the state that it is given for: a template that is changed makes Kubernetes
-// replace healthy pods first, and a pod on an emptyDir takes its data along.
+// replace healthy pods first, and a pod on an emptyDir loses its data when it is deleted.
 
 // restart is advice to restart or recreate pods, unless that loses their data.
 func (j *judge) restart(advice string) string {

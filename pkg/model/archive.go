@@ -53,7 +53,7 @@ type Archive struct {
 
 // ArchivedData is what a pod has read on a kept volume.
 type ArchivedData struct {
-	// Sound: etcd can start with the data, and so can a restoration. Otherwise Problem says why not.
+	// Sound: etcd can start with the data, and so can a restore. Otherwise Problem says why not.
 	Sound   bool
 	Problem string
 	// Unread: the data could not be judged, which proves nothing about it.

@@ -63,7 +63,7 @@ func (u *Usage) of(prefix string) *PrefixUsage {
 	return p
 }
 
-// Prefixes returns all prefixes, the largest first, and the sum of those that were too many to tell apart.
+// Prefixes returns all prefixes, the largest first, and the sum of those that were too many to count separately.
 func (u *Usage) Prefixes() (largest []PrefixUsage, others PrefixUsage) {
 	for _, p := range u.prefixes {
 		largest = append(largest, *p)

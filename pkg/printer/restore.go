@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// WriteRestoreData prints the data that a restoration has found.
+// WriteRestoreData prints the data that a restore has found.
 func WriteRestoreData(w io.Writer, t *v1alpha1.EtcdMemberTask) error {
 	r := t.Status.Restore
 	if r == nil || len(r.Data) == 0 {

@@ -193,7 +193,7 @@ func memberTable(r health.Report, o StatusOptions) *Table {
 				cells[i] = "" // its own cluster has it
 			}
 		}
-		// Without headers only its position tells what a column is.
+		// Without headers only its position identifies a column.
 		if !filled && !o.Wide && !o.NoHeaders {
 			continue
 		}

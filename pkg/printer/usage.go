@@ -32,7 +32,7 @@ type KeyUsage struct {
 	// The database also has old versions of keys and free pages.
 	DBSizeBytes      *int64 `json:"dbSizeBytes,omitempty"`
 	DBSizeInUseBytes *int64 `json:"dbSizeInUseBytes,omitempty"`
-	// Prefixes are all prefixes, the largest first. OtherPrefixes is the sum of those that were too many to tell apart.
+	// Prefixes are all prefixes, the largest first. OtherPrefixes is the sum of those that were too many to count separately.
 	Prefixes      []PrefixUsage `json:"prefixes"`
 	OtherPrefixes *PrefixUsage  `json:"otherPrefixes,omitempty"`
 }

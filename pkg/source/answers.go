@@ -57,7 +57,7 @@ func (m *asked) ask(ctx context.Context, credentials *credentials, details bool)
 	wg.Go(func() {
 		_, readErr = m.client.LinearizableRead(ctx)
 		if etcd.IsNoLeader(readErr) {
-			// The leader has just changed, or is lost. A second request tells which.
+			// The leader has just changed, or is lost. A second request shows which.
 			_, readErr = m.client.LinearizableRead(ctx)
 		}
 	})

@@ -92,7 +92,7 @@ type archiveSet struct {
 	snapshots []volumeSnapshotObject
 	tasks     []keepingTask
 	clusters  []model.Cluster
-	// hidden says that volumes can't be listed, so that only tasks tell of them.
+	// hidden says that volumes can't be listed, so that they are known only from tasks.
 	hidden bool
 }
 
@@ -246,7 +246,7 @@ func (s *archiveSet) snapshot(o *volumeSnapshotObject) model.Archive {
 	return a
 }
 
-// told are the archives that tasks tell of, which may have been deleted since.
+// told are the archives that tasks have recorded, which may have been deleted since.
 func (s *archiveSet) told() []model.Archive {
 	var all []model.Archive
 	for i := range s.tasks {

@@ -73,7 +73,8 @@ func (m *asked) peerCertificate(ctx context.Context, id etcd.ID, list []etcd.Mem
 	return nil
 }
 
-// shown reads a server's certificate. It ends the handshake where ours would be sent: the server then sees a closed connection, and logs no warning.
+// shown reads a server's certificate. It ends the handshake where ours would be sent: the server then sees a closed connection. Only older versions
+// of etcd log a warning about that.
 func shown(ctx context.Context, conn net.Conn, host string) *x509.Certificate {
 	defer conn.Close()
 	var seen *x509.Certificate

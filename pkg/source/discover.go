@@ -83,7 +83,7 @@ func (d *discovery) add(s *Set, o *ReadOptions) error {
 	return nil
 }
 
-// anyContainer reports whether a container of a pod is what it is asked for. workload is the name of what runs the pod.
+// anyContainer reports whether a container of a pod matches the predicate. workload is the name of what runs the pod.
 func anyContainer(cs []lax[container], workload string, labels map[string]string, is func(etcd.Container) bool) bool {
 	names := []string{workload, labels["app"], labels["component"], labels["app.kubernetes.io/name"], labels["app.kubernetes.io/component"]}
 	return slices.ContainsFunc(cs, func(c lax[container]) bool {
@@ -93,7 +93,7 @@ func anyContainer(cs []lax[container], workload string, labels map[string]string
 	})
 }
 
-// runs reports whether a container of the pod is what it is asked for.
+// runs reports whether a container of the pod matches the predicate.
 func (o *podObject) runs(is func(etcd.Container) bool) bool {
 	workload, ofSet := podSet(o)
 	if !ofSet {

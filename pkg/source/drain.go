@@ -26,7 +26,7 @@ func (c *Server) ReadDrain(ctx context.Context, s *Set, namespace, node string) 
 	return nil
 }
 
-// podsOn reads the pods on a node. They are kept apart: of a cluster that is not known yet they would be a part.
+// podsOn reads the pods on a node. They are kept separately, because they may be only some of the pods of a cluster that is not known yet.
 func (r *causeReading) podsOn(ctx context.Context, namespace, node string) {
 	r.once("pods/"+node, func() {
 		raw, err := r.get(ctx, namespace, "pods", "", map[string]string{"fieldSelector": "spec.nodeName=" + node})

@@ -32,7 +32,7 @@ func (c *MemberClient) Usage(ctx context.Context, depth int, progress func(*mode
 			return r.usage, err
 		}
 		progress(r.usage)
-		// As much rest as work, so that a member that is slow because it is busy gets more of it.
+		// Pause as long as the page took, so that a busy member gets longer pauses.
 		rest := max(time.Since(began), time.Duration(size)*time.Second/bytesPerSecond)
 		select {
 		case <-ctx.Done():

@@ -34,7 +34,7 @@ func init() {
 	}
 }
 
-// of returns version, commit and its date, as far as the build tells them. This module may be a dependency of the program.
+// of returns version, commit and its date, as far as the build information has them. This module may be a dependency of the program.
 func of(build *debug.BuildInfo) (version, commit, date string) {
 	ours := &build.Main
 	for _, m := range build.Deps {

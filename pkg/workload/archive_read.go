@@ -159,7 +159,7 @@ func (r *archiveReading) result(ctx context.Context, uid types.UID) (data *model
 	return data, err
 }
 
-// resultOf is what a pod has found that has ended.
+// resultOf is the result of a pod that has ended.
 func resultOf(pod *corev1.Pod) (*model.ArchivedData, error) {
 	message := cmp.Or(pod.Status.Message, pod.Status.Reason)
 	for _, c := range pod.Status.ContainerStatuses {

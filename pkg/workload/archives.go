@@ -17,7 +17,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// LabelArchive writes on a retained volume whose data it has. It does nothing if the volume is gone, or is no longer one of the namespace.
+// LabelArchive labels a retained volume with the cluster and member that its data belongs to. It does nothing if the volume is gone, or is
+// no longer one of the namespace.
 func (c *Clients) LabelArchive(ctx context.Context, namespace, name string, r v1alpha1.ArchiveRecord) error {
 	record, err := json.Marshal(r)
 	if err != nil {

@@ -77,7 +77,7 @@ func (c *Clients) suspendedBy(ctx context.Context, cluster *model.Cluster, t *v1
 }
 
 // Suspend stops etcd-druid's reconciliation and protection of the cluster's objects. It returns the annotations that this task
-// has set, now or before a crash; Release must not remove those that somebody else has set. It takes over what a former task has
+// has set, now or before a crash; Release must not remove those that another client has set. It takes over what a former task has
 // left behind, since a cluster never has two tasks.
 func (c *Clients) Suspend(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (annotations []string, err error) {
 	subject := fmt.Sprintf("suspending Etcd %s/%s", cluster.Key.Namespace, cluster.Key.Name)

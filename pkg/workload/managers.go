@@ -105,8 +105,8 @@ func returned(kept, set *manifest) ([]metav1.ManagedFieldsEntry, error) {
 }
 
 // giveBack returns the fields of a StatefulSet that was created again to their former managers. Otherwise their next server-side
-// apply would conflict, and fields that they remove from their manifest would stay for ever. A StatefulSet that somebody else has
-// created is left as it is.
+// apply would conflict, and fields that they remove from their manifest would stay for ever. A StatefulSet that another client has created
+// is left as it is.
 func (c *Clients) giveBack(ctx context.Context, kept *manifest, namespace, name string) error {
 	err := onConflict(func() error {
 		set, err := c.readSet(ctx, namespace, name)

@@ -110,7 +110,7 @@ func (c *Clients) readNodeStates(ctx context.Context, cluster *model.Cluster, t 
 	return model.Known(nodes, model.SourceNode, time.Now()), nil
 }
 
-// stateOf is what a node tells of the pods on it.
+// stateOf is the state of a node, as far as it concerns its pods.
 func stateOf(node *corev1.Node) model.Node {
 	state := model.Node{OutOfService: slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == corev1.TaintNodeOutOfService })}
 	for _, c := range node.Status.Conditions {

@@ -25,7 +25,8 @@ import (
 // roleBackup is the pod that reads the latest backup.
 const roleBackup = "backup"
 
-// annotationAnnounced has revision and Unix time of the last snapshot before that pod was created. Later the Leases no longer tell: they are renewed meanwhile.
+// annotationAnnounced has revision and Unix time of the last snapshot before that pod was created. The Leases do not keep these values: they are renewed
+// meanwhile.
 const annotationAnnounced = "etcdmember.github.io/announced-snapshot"
 
 // sidecarServes is the subcommand with which the backup sidecar runs beside a member, and sidecarRestores the one that only reads the store.

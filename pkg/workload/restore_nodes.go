@@ -28,7 +28,7 @@ func (r *restoration) makers() *metav1.LabelSelector {
 	}}
 }
 
-// affinity has the restored data made where the members may run: on the same nodes, and as far apart.
+// affinity schedules the pods that create the restored data where the members may run: on the same nodes, and as far apart.
 func (r *restoration) affinity(from *corev1.Affinity) *corev1.Affinity {
 	if from == nil {
 		return nil
@@ -127,7 +127,7 @@ func (r *restoration) lostDisk(member string) (node string, fenced bool) {
 	return "", false
 }
 
-// unreadable says why no other pod can mount a member's volumes now, so that nobody waits for one.
+// unreadable says why no other pod can mount a member's volumes now, so that the task does not wait for one.
 func (r *restoration) unreadable(m *restore.Member) string {
 	if node, _ := r.lostDisk(m.Name); node != "" {
 		return fmt.Sprintf("its volume is on node %s, which can't be reached", node)

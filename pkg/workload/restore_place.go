@@ -168,7 +168,7 @@ func released(pv *corev1.PersistentVolume) bool {
 	return (pv.Status.Phase == corev1.VolumeReleased || pv.Status.Phase == corev1.VolumeAvailable) && pv.Spec.PersistentVolumeReclaimPolicy == corev1.PersistentVolumeReclaimRetain
 }
 
-// borrow creates a claim for a kept volume of this namespace, so that a pod can read it. The volume is kept on.
+// borrow creates a claim for a kept volume of this namespace, so that a pod can read it. The volume stays retained.
 func (c *Clients) borrow(ctx context.Context, r *restoration, volume string) (claim string, err error) {
 	name := restoreName(r.t, volume, "archive")
 	if r.claim(name) != nil {
@@ -220,7 +220,7 @@ func (c *Clients) claimVolume(ctx context.Context, r *restoration, template *cor
 	return nil
 }
 
-// RemoveWorkers deletes the pods of a restoration. With all, the claims that no member has got are deleted, too, with their volumes. The Secret
+// RemoveWorkers deletes the pods of a restore. With all, the claims that no member has got are deleted, too, with their volumes. The Secret
 // goes with the task: deleting it would take a right to delete any.
 func (c *Clients) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, all bool) error {
 	r, err := c.restoration(ctx, cluster, t)

@@ -92,7 +92,7 @@ func (c *Clients) CheckRebuild(ctx context.Context, cluster *model.Cluster, t *v
 	return c.createPod(ctx, pod)
 }
 
-// prepared reads a restoration, and creates its claims and its certificate if they are missing.
+// prepared reads a restore, and creates its claims and its certificate if they are missing.
 func (c *Clients) prepared(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*restoration, error) {
 	r, err := c.restoration(ctx, cluster, t)
 	if err != nil {
@@ -144,7 +144,7 @@ func (c *Clients) archiveClaim(ctx context.Context, r *restoration) (string, err
 	}
 }
 
-// RebuildTargets creates the pods that make the new data of the other members, of the database at the address.
+// RebuildTargets creates the pods that make the new data of the other members, from the database at the address.
 func (c *Clients) RebuildTargets(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, address string, jobs []restore.Job) error {
 	r, err := c.prepared(ctx, cluster, t)
 	if err != nil {

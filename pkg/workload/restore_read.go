@@ -27,7 +27,7 @@ const (
 	roleVolume = "volume"
 )
 
-// restoration is what exists of a cluster and its restoration, as it was read.
+// restoration is what exists of a cluster and its restore, as it was read.
 type restoration struct {
 	set          *manifest
 	pods         []corev1.Pod
@@ -41,7 +41,7 @@ type restoration struct {
 	agentImage   string
 }
 
-// ReadRestore reads what exists of a cluster and of its restoration.
+// ReadRestore reads what exists of a cluster and of its restore.
 func (c *Clients) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*restore.Objects, error) {
 	r, err := c.restoration(ctx, cluster, t)
 	if err != nil {

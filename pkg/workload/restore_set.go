@@ -16,7 +16,7 @@ import (
 
 const gatesPath = "/spec/template/spec/schedulingGates"
 
-// StopMembers scales a StatefulSet to zero. Its template gets a scheduling gate, so that no member starts if somebody scales it up. First the members'
+// StopMembers scales a StatefulSet to zero. Its template gets a scheduling gate, so that no member starts if it is scaled up. First the members'
 // volumes are retained: their data must survive whatever happens to the claims.
 func (c *Clients) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error {
 	r, err := c.restoration(ctx, cluster, t)

@@ -58,7 +58,7 @@ func (s *Snapshots) Job() *batchv1.Job {
 	return &batchv1.Job{TypeMeta: metav1.TypeMeta{APIVersion: "batch/v1", Kind: "Job"}, ObjectMeta: meta, Spec: spec}
 }
 
-// CronJob takes snapshots by schedule, one at a time. It goes with the claim: a StatefulSet that a task creates anew must not take it along.
+// CronJob takes snapshots by schedule, one at a time. The claim owns it, so that it survives when a task recreates the StatefulSet.
 func (s *Snapshots) CronJob(schedule string) *batchv1.CronJob {
 	meta := s.meta()
 	meta.Name = CronJobName(s.Cluster)

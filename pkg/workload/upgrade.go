@@ -218,7 +218,7 @@ func (c *Clients) changeContainer(ctx context.Context, cluster *model.Cluster, t
 	if sameUpgraded(is, next) {
 		return nil
 	}
-	// The test of the strategy: if pods are replaced by others than the task, they are not to get another image.
+	// The test of the strategy: if pods are replaced by others than the task, they must not get another image.
 	patch := append(containerPatch(setUID, at, is, next), operation{"test", "/spec/updateStrategy/type", string(appsv1.OnDeleteStatefulSetStrategyType)})
 	if _, err = c.dynamic.Resource(setResource).Namespace(namespace).Patch(ctx, name, types.JSONPatchType, jsonPatch(patch...), patchOptions()); err != nil {
 		return fail(err)
