@@ -29,6 +29,7 @@ func (l *looker) members() {
 		m.Wanted, m.Task = l.cluster.IsDesired(from.Pod), named[from.Name]
 		m.Record = record(records[from.Name], m.Task)
 		m.Corrupt = l.corrupt(from.ID.Or(""), m.Record.OldID)
+		l.node(&m)
 		l.Members = append(l.Members, m)
 	}
 	unseen := func(name string, wanted bool, pod Pod) {
@@ -165,7 +166,7 @@ func (l *looker) pod(m *model.Member) Pod {
 		return Pod{Unknown: !m.NoPod}
 	}
 	p := Pod{
-		Exists: true, UID: from.UID, Ready: from.Ready == "True", Terminating: !from.Deleting.IsZero(),
+		Exists: true, UID: from.UID, Node: from.Node, Ready: from.Ready == "True", Terminating: !from.Deleting.IsZero(),
 		Pending: from.Phase == "Pending", Message: cmp.Or(from.Message, from.Reason, stuck(from.Etcd)), Age: l.Now.Sub(from.Created), Class: PodAlive,
 	}
 	switch c := from.Etcd; {
@@ -178,12 +179,16 @@ func (l *looker) pod(m *model.Member) Pod {
 		p.Current = set.UpdateRevision != "" && from.RevisionHash == set.UpdateRevision
 		p.Owned = from.OwnerUID == set.UID
 	}
-	if p.Node = from.Node; p.Node != "" && l.workload != nil && l.workload.Nodes.Known() {
+	return p
+}
+
+// node adds the state of the pod's node. Only the nodes of the task's members are read, so no other one may count as deleted.
+func (l *looker) node(m *Member) {
+	if p := &m.Pod; m.Task && p.Node != "" && l.workload != nil && l.workload.Nodes.Known() {
 		node, exists := l.workload.Nodes.Value[p.Node]
 		p.Fenced = !exists || node.OutOfService
 		p.Lost = p.Fenced || node.Ready == "Unknown"
 	}
-	return p
 }
 
 // freshVolume is how old an agent's word may be of what is left on a volume: it gives it every five minutes, as long as it lives.

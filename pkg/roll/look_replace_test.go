@@ -27,6 +27,10 @@ func TestLookReplace(t *testing.T) {
 		"nodes can't be read":         {func(o *observed) { o.c.Members[2].PodState.Value.Node = "n" }, func(_ roll.View, m *roll.Member) bool { return !m.Pod.Lost }},
 		"no node yet":                 {func(o *observed) { on(o, "", map[string]model.Node{}) }, func(_ roll.View, m *roll.Member) bool { return !m.Pod.Lost }},
 		"a person says so":            {func(o *observed) { o.t.Spec.Config.Replace.Fenced = new(true) }, func(v roll.View, _ *roll.Member) bool { return v.Task.Fenced }},
+		"the node of another member is not read": {func(o *observed) {
+			on(o, "n", map[string]model.Node{"n": {Ready: "True"}})
+			o.c.Members[0].PodState.Value.Node = "other"
+		}, func(v roll.View, _ *roll.Member) bool { return !v.Members[0].Pod.Lost && !v.Members[0].Pod.Fenced }},
 		"its claim is missing": {lostClaim, func(_ roll.View, m *roll.Member) bool {
 			return len(m.Claims) == 0 && slices.Equal(m.Missing, []string{"data-main-2"})
 		}},
