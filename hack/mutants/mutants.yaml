@@ -72,22 +72,22 @@ mutants:
 - rule: 2
   description: a learner that was never started is none
   file: pkg/roll/rules.go
-  old: '{m.Listed == Learner || m.Listed == UnstartedLearner,'
-  new: '{m.Listed == Learner,'
+  old: 'when(m.Listed == Learner || m.Listed == UnstartedLearner,'
+  new: 'when(m.Listed == Learner,'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 2
   description: a member that was never started holds up nothing
   file: pkg/roll/rules.go
-  old: '{m.Listed == Unstarted,'
-  new: '{m.Listed == Unstarted && !m.Task,'
+  old: 'when(m.Listed == Unstarted,'
+  new: 'when(m.Listed == Unstarted && !m.Task,'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^rollPods$/^5$'}
 - rule: 2
   description: another member's claim may be dying
   file: pkg/roll/rules.go
-  old: '{m.Listed != NotListed && m.dying(),'
-  new: '{m.Listed == NotListed && m.dying(),'
+  old: 'when(m.Listed != NotListed && m.dying(),'
+  new: 'when(m.Listed == NotListed && m.dying(),'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^rollPods$/^5$'}
 - rule: 2
@@ -100,8 +100,8 @@ mutants:
 - rule: 2
   description: two members are without data, of which one has no volume
   file: pkg/roll/rules.go
-  old: '{m.Wanted && (m.unbound() ||'
-  new: '{m.Wanted && ('
+  old: 'when(m.Wanted && (m.unbound() ||'
+  new: 'when(m.Wanted && ('
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
@@ -114,8 +114,8 @@ mutants:
 - rule: 2
   description: somebody else is at work
   file: pkg/roll/rules.go
-  old: '{s.Operation != "",'
-  new: '{s.Operation != "" && m == nil,'
+  old: 'when(s.Operation != "",'
+  new: 'when(s.Operation != "" && m == nil,'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 2
@@ -127,16 +127,16 @@ mutants:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
   description: a new template that fails is followed by the next pod
-  file: pkg/roll/next.go
-  old: 'm.Task && m.Pod.Current && !m.healthy() {'
-  new: 'm.Task && m.Pod.Current && m.dying() {'
+  file: pkg/roll/rules.go
+  old: 'm.Pod.Current && !m.healthy(),'
+  new: 'm.Pod.Current && m.dying(),'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
   description: the alarm of another member that the task does not cure
   file: pkg/roll/next.go
   old: 'return a == s.proc.cures })'
-  new: 'return a == s.proc.cures || s.proc.cures != "" })'
+  new: 'return a == "NOSPACE" || s.proc.cures != "" })'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
@@ -155,9 +155,9 @@ mutants:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 2
   description: a set gets its strategy back, and replaces pods while a member is down
-  file: pkg/roll/prepare.go
-  old: "m.Wanted && !m.healthy() {\n\t\t\treturn wait(2, v1alpha1.TaskReasonOtherRevision"
-  new: "m.Wanted && !m.healthy() && m.Pod.Ready {\n\t\t\treturn wait(2, v1alpha1.TaskReasonOtherRevision"
+  file: pkg/roll/rules.go
+  old: ', waitUnhealthyBeforeRollout'
+  new: ' && m.Pod.Ready, waitUnhealthyBeforeRollout'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
@@ -200,8 +200,8 @@ mutants:
 - rule: 3
   description: a follower that has become the leader is not put off
   file: pkg/roll/rules.go
-  old: '{!s.past(m) && s.othersPending(m),'
-  new: '{s.past(m) && s.othersPending(m),'
+  old: 'when(!s.past(m) && s.othersPending(m),'
+  new: 'when(s.past(m) && s.othersPending(m),'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 3
@@ -251,8 +251,8 @@ mutants:
 - rule: 4
   description: a dying claim goes with the pod that is rolled
   file: pkg/roll/rules.go
-  old: '{m.dying() && !s.proc.replacesData,'
-  new: '{m.dying() && s.proc.disruptsNone,'
+  old: 'when(m.dying() && !s.proc.replacesData,'
+  new: 'when(m.dying() && s.proc.disruptsNone,'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 4
@@ -265,8 +265,8 @@ mutants:
 - rule: 4
   description: a stale backup is fresh
   file: pkg/roll/rules.go
-  old: '{s.Storage.NoBackup != "",'
-  new: '{s.Storage.NoBackup != "" && s.Task.Begun,'
+  old: 'when(s.Storage.NoBackup != "",'
+  new: 'when(s.Storage.NoBackup != "" && s.Task.Begun,'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 4
@@ -309,29 +309,29 @@ mutants:
 - rule: 5
   description: two budgets are fine
   file: pkg/roll/rules.go
-  old: '{len(w.Budgets) > 1,'
-  new: '{len(w.Budgets) > 2,'
+  old: 'when(len(w.Budgets) > 1,'
+  new: 'when(len(w.Budgets) > 2,'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: a budget may let a quorum go
   file: pkg/roll/rules.go
-  old: '{w.Spare > s.tolerable(),'
-  new: '{w.Spare > model.Quorum(s.Wanted),'
+  old: 'when(w.Spare > s.tolerable(),'
+  new: 'when(w.Spare > model.Quorum(s.Wanted),'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: a pod is removed that no set makes again
   file: pkg/roll/rules.go
-  old: ', waitNoSet}'
-  new: ' && s.Workload.Set != SetAbsent, waitNoSet}'
+  old: ', waitNoSet)'
+  new: ' && s.Workload.Set != SetAbsent, waitNoSet)'
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 5
   description: pods may be managed in order
   file: pkg/roll/rules.go
-  old: '{!w.Parallel,'
-  new: '{!w.Parallel && s.Wanted < 3,'
+  old: 'when(!w.Parallel,'
+  new: 'when(!w.Parallel && s.Wanted < 3,'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
@@ -350,9 +350,9 @@ mutants:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 5
   description: the set is deleted before it has adopted its pods
-  file: pkg/roll/prepare.go
-  old: "\t\tif m.Wanted && !m.Pod.Owned {\n"
-  new: "\t\tif m.Wanted && !m.Pod.Owned && !m.Pod.Exists {\n"
+  file: pkg/roll/rules.go
+  old: ', waitNotAdopted'
+  new: ' && !m.Pod.Exists, waitNotAdopted'
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 5
@@ -408,16 +408,16 @@ mutants:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 6
   description: a set is deleted once more
-  file: pkg/roll/prepare.go
-  old: '(w.SetUID != w.OldSetUID && (w.Orphaned || w.OldSetUID != "") || !w.Orphaned && s.proc.replacesData && s.anyBegun())'
-  new: '(!w.Orphaned && s.proc.replacesData && s.anyBegun())'
+  file: pkg/roll/rules.go
+  old: '(w.SetUID != w.OldSetUID &&'
+  new: '(false &&'
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 6
   description: a set is deleted that somebody made again during the roll
-  file: pkg/roll/prepare.go
-  old: 'w.OldSetUID != "") || !w.Orphaned && s.proc.replacesData && s.anyBegun()) {'
-  new: 'w.OldSetUID != "")) {'
+  file: pkg/roll/rules.go
+  old: 's.anyBegun(),'
+  new: 'false,'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 6
@@ -474,38 +474,38 @@ mutants:
 - rule: 7
   description: a membership that is not known is empty
   file: pkg/roll/rules.go
-  old: '{!s.Membership.Known, wait'
-  new: '{!s.Membership.Known && s.Membership.Why != "", wait'
+  old: 'when(!s.Membership.Known, wait'
+  new: 'when(!s.Membership.Known && s.Membership.Why != "", wait'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 7
   description: it does not matter who leads, if nobody knows
   file: pkg/roll/rules.go
-  old: '{s.Membership.Leader == "",'
-  new: '{s.Membership.Leader == "" && m.Why != "",'
+  old: 'when(s.Membership.Leader == "",'
+  new: 'when(s.Membership.Leader == "" && m.Why != "",'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 7
   description: a pod that could not be read is none
   file: pkg/roll/rules.go
-  old: '{m.Pod.Unknown,'
-  new: '{m.Pod.Unknown && m.Unknown,'
+  old: 'when(m.Pod.Unknown,'
+  new: 'when(m.Pod.Unknown && m.Unknown,'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 7
   description: claims that could not be read are none
   file: pkg/roll/rules.go
-  old: '{m.ClaimsUnknown,'
-  new: '{m.ClaimsUnknown && m.Unknown,'
+  old: 'when(m.ClaimsUnknown,'
+  new: 'when(m.ClaimsUnknown && m.Unknown,'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 7
   description: nobody adds members again
   file: pkg/roll/rules.go
-  old: '{s.Workload.Keeper == "",'
-  new: '{s.Workload.Keeper == "" && !s.Storage.Renew && s.Workload.Druid,'
+  old: 'when(s.Workload.Keeper == "",'
+  new: 'when(s.Workload.Keeper == "" && !s.Storage.Renew && s.Workload.Druid,'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 7
@@ -525,8 +525,8 @@ mutants:
 - rule: 7
   description: budgets that could not be read are none
   file: pkg/roll/look_workload.go
-  old: "\tif rolls && w.Set != SetAbsent && !l.workload.Budgets.Known() {"
-  new: "\tif rolls && w.Set != SetAbsent && !l.workload.Budgets.Known() && len(w.Budgets) > 0 {"
+  old: "\tif rolls && w.Set != SetAbsent && !l.objects.Budgets.Known() {"
+  new: "\tif rolls && w.Set != SetAbsent && !l.objects.Budgets.Known() && len(w.Budgets) > 0 {"
   tests:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 7
@@ -548,15 +548,15 @@ mutants:
 - rule: 8
   description: a split cluster is rolled
   file: pkg/roll/rules.go
-  old: ", waitSplitCluster},\n\t\t{s.Operation"
-  new: " && !s.Task.Begun, waitSplitCluster},\n\t\t{s.Operation"
+  old: ", waitSplitCluster).\n\t\twhen(s.Operation"
+  new: " && !s.Task.Begun, waitSplitCluster).\n\t\twhen(s.Operation"
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 8
   description: a member is done that belongs to another cluster
   file: pkg/roll/rules.go
-  old: ", waitSplitCluster},\n\t\t{s.proc"
-  new: " && s.Task.Type != RollVolumes, waitSplitCluster},\n\t\t{s.proc"
+  old: ", waitSplitCluster).\n\t\twhen(s.proc"
+  new: " && s.Task.Type != RollVolumes, waitSplitCluster).\n\t\twhen(s.proc"
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 8
@@ -569,8 +569,8 @@ mutants:
 - rule: 8
   description: the task goes on with another cluster
   file: pkg/roll/look_membership.go
-  old: began != "" && clusters[began] == nil
-  new: began != "" && clusters[began] != nil
+  old: 'clusters[began] == nil'
+  new: 'slices.Collect(maps.Keys(clusters))[0] < began'
   tests:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 8
@@ -583,8 +583,8 @@ mutants:
 - rule: 8
   description: data that differs is a success
   file: pkg/roll/decide.go
-  old: "\tif s.Task.Unequal != \"\" {"
-  new: "\tif s.Task.Unequal != \"\" && !s.Task.Compared {"
+  old: 'dataEqual(s, nil); d != nil'
+  new: 'dataEqual(s, nil); d != nil && !s.Task.Compared'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 8
@@ -620,8 +620,8 @@ mutants:
 - rule: 9
   description: leave to stop a single member is leave to stop one of three
   file: pkg/roll/rules.go
-  old: '{s.Wanted == 1 && s.Task.AllowDowntime &&'
-  new: '{s.Task.AllowDowntime &&'
+  old: 'when(s.Wanted == 1 && s.Task.AllowDowntime &&'
+  new: 'when(s.Task.AllowDowntime &&'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 9
@@ -814,9 +814,9 @@ mutants:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 1
   description: an upgrade begins while a member is down
-  file: pkg/roll/upgrade.go
-  old: 'if m := &s.Members[i]; !m.healthy() {'
-  new: 'if m := &s.Members[i]; !m.healthy() && s.Wanted == 1 {'
+  file: pkg/roll/rules.go
+  old: ', waitUnhealthyBeforeUpgrade'
+  new: ' && s.Wanted == 1, waitUnhealthyBeforeUpgrade'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
@@ -899,8 +899,8 @@ mutants:
 - rule: 8
   description: the alarm of a corrupt member is disarmed while the data differs
   file: pkg/roll/decide.go
-  old: "\tif s.Task.Unequal != \"\" {\n\t\treturn refuse(8, v1alpha1.TaskReasonDataDiffers"
-  new: "\tif s.Task.Unequal != \"\" && s.proc.conclude == nil {\n\t\treturn refuse(8, v1alpha1.TaskReasonDataDiffers"
+  old: 'dataEqual(s, nil); d != nil'
+  new: 'dataEqual(s, nil); d != nil && s.proc.conclude == nil'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 4
@@ -918,7 +918,7 @@ mutants:
   tests:
   - {package: ./pkg/cli, run: '^TestArchiveDeleteRefused$'}
 
-# Restorations
+# Restores
 - rule: 8
   description: a cluster that serves is restored
   file: internal/restore/decide.go
@@ -927,14 +927,14 @@ mutants:
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 7
-  description: a member that could not be asked counts as down for a restoration
+  description: a member that could not be asked counts as down for a restore
   file: internal/restore/decide.go
   old: 'l.NotAsked && m.Pod.Exists'
   new: 'false && l.NotAsked && m.Pod.Exists'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
-  description: a restoration needs no confirmation
+  description: a restore needs no confirmation
   file: internal/restore/decide.go
   old: 'if !v.Confirmed {'
   new: 'if false {'
@@ -955,14 +955,14 @@ mutants:
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
-  description: a fenced member may answer before a restoration
+  description: a fenced member may answer before a restore
   file: internal/restore/fence.go
   old: 'fenced && v.Live[m.Name].Answers'
   new: 'fenced && false'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
-  description: a fenced member may answer during a restoration
+  description: a fenced member may answer during a restore
   file: internal/restore/fence.go
   old: 'slices.Contains(v.Unfenced, m.Name)'
   new: 'false'
@@ -983,7 +983,7 @@ mutants:
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 6
-  description: a restoration is aborted while volumes are placed
+  description: a restore is aborted while volumes are placed
   file: internal/restore/decide.go
   old: 'v1alpha1.DesiredAborted && !v.Recorded'
   new: 'v1alpha1.DesiredAborted'

@@ -10,26 +10,29 @@ func (s *state) ask(rules []rule, m *Member) *Decision {
 	return nil
 }
 
-// cases is a rule's decision table. Unlike in a switch, all conditions are evaluated, so none may rely on an earlier one being false.
-type cases []struct {
-	holds bool
-	then  rule
-}
+// when begins a chain of conditions, whose value is the result of the first one that holds. Nil: none holds.
+// Unlike in a switch, all conditions are evaluated, so none may rely on an earlier one being false.
+func when(holds bool, then rule) rule { return rule(nil).when(holds, then) }
 
-// decide returns the result of the first case that holds. Nil: none holds.
-func (cs cases) decide(s *state, m *Member) *Decision {
-	for _, c := range cs {
-		if c.holds {
-			return c.then(s, m)
-		}
+func (r rule) when(holds bool, then rule) rule {
+	if r == nil && holds {
+		return then
 	}
-	return nil
+	return r
 }
 
-// otherwise is the condition of a last case.
+// decide ends a chain of conditions.
+func (r rule) decide(s *state, m *Member) *Decision {
+	if r == nil {
+		return nil
+	}
+	return r(s, m)
+}
+
+// otherwise is the condition of the end of a chain.
 const otherwise = true
 
-// pass ends a table without an objection.
+// pass ends a chain without an objection.
 func pass(*state, *Member) *Decision { return nil }
 
 // each asks a rule of every member, inTask of the task's members, and others of all but the member concerned.

@@ -167,8 +167,8 @@ func (s *state) finish() *Decision {
 		}
 		return act(Step{Name: CompareHashes}, "compare the members' data hashes at one revision")
 	}
-	if s.Task.Unequal != "" {
-		return refuse(8, v1alpha1.TaskReasonDataDiffers, "%s", s.Task.Unequal)
+	if d := dataEqual(s, nil); d != nil {
+		return d
 	}
 	if s.proc.conclude != nil {
 		if d := s.proc.conclude(s); d != nil {

@@ -29,7 +29,6 @@
 //  10. Known-bad versions of etcd are refused.
 //
 // Where a rule is an order of steps, it is kept where the steps are chosen: one member at a time and the leader last (next.go), retain a
-// volume before its claim is deleted (replace_volumes.go), evict a ready pod (replace_pods.go), recreate the StatefulSet only once
-// (prepare.go), pause and abort (stop.go). Procedures also check what a single step of theirs needs and whether it had its effect, and
-// decide.go that the cluster is still there and that the members' data are equal at the end.
+// volume before its claim is deleted (replace_volumes.go), evict a ready pod (replace_pods.go), pause and abort (stop.go). Procedures also
+// check what a single step of theirs needs and whether it had its effect, and decide.go that the cluster and its members are still there.
 package roll

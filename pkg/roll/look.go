@@ -37,7 +37,7 @@ func TypeOf(c v1alpha1.TaskConfig) Type {
 // and of what the task has recorded. What no source has reported is unknown in the View.
 func Look(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, now time.Time) View {
 	v := View{Now: now, Wanted: c.Wanted.Or(0), Task: lookTask(t), External: External(c)}
-	l := looker{View: &v, cluster: c, workload: w, task: t}
+	l := looker{View: &v, cluster: c, objects: w, task: t}
 	l.members()
 	l.membership()
 	l.set()
@@ -57,9 +57,9 @@ func External(c *model.Cluster) string {
 // looker makes a View.
 type looker struct {
 	*View
-	cluster  *model.Cluster
-	workload *model.Workload
-	task     *v1alpha1.EtcdMemberTask
+	cluster *model.Cluster
+	objects *model.Workload
+	task    *v1alpha1.EtcdMemberTask
 }
 
 func lookTask(t *v1alpha1.EtcdMemberTask) Task {

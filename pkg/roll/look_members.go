@@ -107,8 +107,8 @@ func (l *looker) member(from *model.Member) Member {
 			m.Claims = append(m.Claims, l.claim(claim, false, from.PodState.Value.Created))
 		}
 	}
-	if l.Task.Type == Replace && l.workload != nil && !m.ClaimsUnknown {
-		for _, t := range l.workload.ClaimTemplates {
+	if l.Task.Type == Replace && l.objects != nil && !m.ClaimsUnknown {
+		for _, t := range l.objects.ClaimTemplates {
 			if name := model.ClaimName(t.Name, from.Pod); m.claim(name) == nil {
 				m.Missing = append(m.Missing, name)
 			}
@@ -184,8 +184,8 @@ func (l *looker) pod(m *model.Member) Pod {
 
 // node adds the state of the pod's node. Only the nodes of the task's members are read, so no other one may count as deleted.
 func (l *looker) node(m *Member) {
-	if p := &m.Pod; m.Task && p.Node != "" && l.workload != nil && l.workload.Nodes.Known() {
-		node, exists := l.workload.Nodes.Value[p.Node]
+	if p := &m.Pod; m.Task && p.Node != "" && l.objects != nil && l.objects.Nodes.Known() {
+		node, exists := l.objects.Nodes.Value[p.Node]
 		p.Fenced = !exists || node.OutOfService
 		p.Lost = p.Fenced || node.Ready == "Unknown"
 	}

@@ -34,8 +34,8 @@ func (l *looker) target() target {
 		t.size = e.StorageCapacity
 		return t
 	}
-	if l.workload != nil && len(l.workload.ClaimTemplates) > 0 {
-		t.size = l.workload.ClaimTemplates[0].Size
+	if l.objects != nil && len(l.objects.ClaimTemplates) > 0 {
+		t.size = l.objects.ClaimTemplates[0].Size
 	}
 	return t
 }
@@ -53,8 +53,8 @@ func (l *looker) claim(from model.Claim, data bool, pod time.Time) Claim {
 	if l.Task.Type == Archive {
 		l.archived(&c)
 	}
-	if l.workload != nil {
-		c.Held = l.workload.ClaimUsers[from.Name]
+	if l.objects != nil {
+		c.Held = l.objects.ClaimUsers[from.Name]
 	}
 	if from.Finalizer != "" {
 		c.Held = cmp.Or(c.Held, "finalizer "+from.Finalizer)
@@ -130,13 +130,13 @@ const freshBackup = time.Hour
 func (l *looker) storage() {
 	r := l.task.Spec.Config.RollVolumes
 	switch {
-	case l.workload == nil:
+	case l.objects == nil:
 	case l.Task.Type == Replace:
 		l.replacement()
-	case l.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && !l.workload.Snapshots.Known():
+	case l.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && !l.objects.Snapshots.Known():
 		l.Storage.Unsupported = "this Kubernetes has no VolumeSnapshots, or the controller has no right to list them"
 	}
-	if r == nil || l.workload == nil {
+	if r == nil || l.objects == nil {
 		return
 	}
 	s, want := &l.Storage, l.target()
@@ -145,7 +145,7 @@ func (l *looker) storage() {
 		s.Unsupported = fmt.Sprintf("archive mode %s is not supported yet: omit it, and the old volumes are retained", r.Archive.Mode)
 	}
 	l.class(want)
-	s.Expand = l.expand(want, l.workload.Classes.Value)
+	s.Expand = l.expand(want, l.objects.Classes.Value)
 	if l.task.Status.Workload != nil && l.task.Status.Workload.Method != "" {
 		s.Expand = l.task.Status.Workload.Method == v1alpha1.VolumesExpanded
 	}
@@ -156,13 +156,13 @@ func (l *looker) storage() {
 // class looks whether the class of the new volumes exists, and has one if it can't make them.
 func (l *looker) class(want target) {
 	s := &l.Storage
-	classes, read := l.workload.Classes.Get()
+	classes, read := l.objects.Classes.Get()
 	if !read {
 		l.Unread = cmp.Or(l.Unread, "the StorageClasses could not be read")
 	}
 	class := want.class
-	if len(l.workload.ClaimTemplates) > 0 {
-		class = cmp.Or(class, l.workload.ClaimTemplates[0].StorageClass)
+	if len(l.objects.ClaimTemplates) > 0 {
+		class = cmp.Or(class, l.objects.ClaimTemplates[0].StorageClass)
 	}
 	found, ok := classes[class]
 	if read && !ok {
@@ -177,8 +177,8 @@ func (l *looker) class(want target) {
 // otherwise, and its zone may be what is lost.
 func (l *looker) replacement() {
 	want := target{}
-	if len(l.workload.ClaimTemplates) > 0 {
-		want.size = l.workload.ClaimTemplates[0].Size
+	if len(l.objects.ClaimTemplates) > 0 {
+		want.size = l.objects.ClaimTemplates[0].Size
 	}
 	l.class(want)
 	l.proof()
@@ -195,10 +195,10 @@ func (l *looker) archived(c *Claim) {
 		return slices.ContainsFunc(l.task.Status.Archives, func(a v1alpha1.TaskArchive) bool { return a.Location == name })
 	}
 	c.Kept = recorded(c.Volume)
-	if l.workload == nil {
+	if l.objects == nil {
 		return
 	}
-	if s, taken := l.workload.Snapshots.Value[c.Name]; taken && recorded(s.Name) {
+	if s, taken := l.objects.Snapshots.Value[c.Name]; taken && recorded(s.Name) {
 		c.Snapshot, c.SnapshotMessage = SnapshotPending, s.Message
 		if s.Ready {
 			c.Snapshot = SnapshotReady
@@ -236,7 +236,7 @@ func (l *looker) immutable(want target) string {
 // proof is how far the test volumes are.
 func (l *looker) proof() {
 	s, removed := &l.Storage, l.recorded(RemoveProof)
-	switch p := l.workload.Proof; {
+	switch p := l.objects.Proof; {
 	case !p.Left:
 		// A test volume without a provisioner would use up one that a member needs: it binds no other claim afterwards.
 		l.Task.Proved = removed || s.Static

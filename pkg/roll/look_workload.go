@@ -40,14 +40,14 @@ func (l *looker) set() {
 		w.OldSetUID = string(kept.OldSetUID)
 	}
 	rolls := l.Task.Type == RollPods || l.renews() || l.Task.Type == Upgrade
-	if l.workload == nil {
+	if l.objects == nil {
 		w.Spare = -1
 		if rolls {
 			l.Unread = "the workload could not be read"
 		}
 		return
 	}
-	manifest := l.workload.Manifest
+	manifest := l.objects.Manifest
 	w.Kept = manifest != nil && !manifest.Stale && kept != nil && manifest.SetUID == string(kept.OldSetUID)
 	if kept != nil && l.holds() {
 		held, own := w.Set == SetPresent && !w.RollingUpdate, kept.UpdateStrategy != "" && kept.UpdateStrategy != "OnDelete"
@@ -55,16 +55,16 @@ func (l *looker) set() {
 		// held the set all the same, its owner had changed it meanwhile.
 		w.StrategyHeld, w.StrategyLost = held && own && manifest != nil, held && (own && manifest == nil || !own && l.recorded(HoldStrategy))
 	}
-	if l.workload.Template != nil {
-		w.Template = *l.workload.Template
+	if l.objects.Template != nil {
+		w.Template = *l.objects.Template
 	}
-	w.Keeper, w.ReadinessProbe, w.LearnersReady = l.keeper(), l.workload.ReadinessProbe, l.workload.LearnersReady
-	w.LivenessPatience = l.workload.LivenessPatience
-	for _, b := range l.workload.Budgets.Or(nil) {
+	w.Keeper, w.ReadinessProbe, w.LearnersReady = l.keeper(), l.objects.ReadinessProbe, l.objects.LearnersReady
+	w.LivenessPatience = l.objects.LivenessPatience
+	for _, b := range l.objects.Budgets.Or(nil) {
 		w.Budgets, w.Spare, w.BudgetUser = append(w.Budgets, b.Name), b.Spare, b.Other
 	}
 	// Budgets are found by the set's pods. If the set is gone, report that instead of missing budgets.
-	if rolls && w.Set != SetAbsent && !l.workload.Budgets.Known() {
+	if rolls && w.Set != SetAbsent && !l.objects.Budgets.Known() {
 		l.Unread = "the PodDisruptionBudgets could not be read"
 	}
 	w.Wrong = l.wrongTemplates()
@@ -74,15 +74,15 @@ func (l *looker) set() {
 // keeper is what adds a member to the cluster again after it lost its data. The backup sidecar knows that it was a member only by its
 // Lease: without one, and with an empty store, it would start a new cluster.
 func (l *looker) keeper() string {
-	if l.workload.Keeper != model.KeeperBackupSidecar {
-		return string(l.workload.Keeper)
+	if l.objects.Keeper != model.KeeperBackupSidecar {
+		return string(l.objects.Keeper)
 	}
 	for i := range l.cluster.Members {
 		if m := &l.cluster.Members[i]; l.cluster.IsDesired(m.Pod) && !m.LeaseRole.Known() {
 			return ""
 		}
 	}
-	return string(l.workload.Keeper)
+	return string(l.objects.Keeper)
 }
 
 // gone says why the Etcd is not, or is not to be any more, that the task was begun on. Its etcd's cluster ID does not tell: druid
@@ -128,7 +128,7 @@ func (l *looker) wrongTemplates() string {
 	}
 	want := l.target()
 	var wrong []string
-	for i, t := range l.workload.ClaimTemplates {
+	for i, t := range l.objects.ClaimTemplates {
 		if want.class != "" && t.StorageClass != want.class {
 			wrong = append(wrong, fmt.Sprintf("the class of claim template %s is %s, not %s", t.Name, cmp.Or(t.StorageClass, "none"), want.class))
 		}

@@ -44,11 +44,8 @@ func (s *state) next() *Decision {
 	}
 	queue := s.queue()
 	if s.proc.newTemplate && (len(queue) == 0 || queue[0].well()) {
-		// The new template may be the reason why this member is not healthy. The next one would fail, too.
-		for i := range s.Members {
-			if m := &s.Members[i]; m.Task && m.Pod.Current && !m.healthy() {
-				return wait(2, v1alpha1.TaskReasonUpdatedPodUnhealthy, "%s runs the new template, and %s", m.Name, s.trouble(m))
-			}
+		if d := s.ask(beforeNewTemplate, nil); d != nil {
+			return d
 		}
 	}
 	if len(queue) == 0 {
@@ -63,14 +60,8 @@ func (s *state) begin(m *Member) *Decision {
 	if s.proc.disruptsNone && (m.Listed != NotListed || !s.Membership.Known) {
 		return begin
 	}
-	if d := s.ask(beforeDisruption, m); d != nil {
+	if d := s.ask(beforeMember, m); d != nil {
 		return d
-	}
-	switch {
-	case s.proc.asksMember && !m.healthy():
-		return waitUnhealthy(s, m)
-	case s.leads(m) && s.heir(m) == nil && !s.doomed(m):
-		return waitNoHeir(s, m)
 	}
 	return begin
 }

@@ -89,6 +89,30 @@ func waitUnhealthy(_ *state, m *Member) *Decision {
 	return wait(7, v1alpha1.TaskReasonMemberUnhealthy, "%s %s", m.Name, m.trouble())
 }
 
+func refuseSetRecreated(s *state, _ *Member) *Decision {
+	return refuse(6, v1alpha1.TaskReasonSetRecreated, "the StatefulSet was recreated during the task with other settings (%s): update the manifest where it is managed, such as a GitOps tool, and start a new task", s.Workload.Wrong)
+}
+
+func waitPodBeforeOrphaning(_ *state, m *Member) *Decision {
+	return wait(2, v1alpha1.TaskReasonPodMissing, "%s has no pod, and would not get one while the StatefulSet is recreated", m.Name)
+}
+
+func waitNotAdopted(_ *state, m *Member) *Decision {
+	return wait(5, v1alpha1.TaskReasonAdopting, "the StatefulSet has not yet adopted the pod of %s", m.Name)
+}
+
+func waitUnhealthyBeforeUpgrade(s *state, m *Member) *Decision {
+	return wait(1, v1alpha1.TaskReasonMemberUnhealthy, "before an upgrade all members must be healthy, but %s %s", m.Name, s.trouble(m))
+}
+
+func waitUnhealthyBeforeRollout(s *state, m *Member) *Decision {
+	return wait(2, v1alpha1.TaskReasonOtherRevision, "the StatefulSet's template was changed, and its own update strategy would replace pods at once while %s %s: repair that member, undo the change, or set updateStrategy yourself", m.Name, s.trouble(m))
+}
+
+func waitUpdatedPodUnhealthy(s *state, m *Member) *Decision {
+	return wait(2, v1alpha1.TaskReasonUpdatedPodUnhealthy, "%s runs the new template, and %s", m.Name, s.trouble(m))
+}
+
 func waitClaimGoesWithPod(_ *state, m *Member) *Decision {
 	return wait(4, v1alpha1.TaskReasonClaimTerminating, "a claim of %s is being deleted, and its data would be lost with the pod: use roll-volumes for this member", m.Name)
 }
@@ -170,4 +194,8 @@ func beginSoak(_ *state, m *Member) *Decision {
 
 func waitSoaking(s *state, m *Member) *Decision {
 	return wait(0, v1alpha1.TaskReasonSoaking, "%s is a healthy voter, and must stay one for %s", m.Name, s.Task.Soak)
+}
+
+func refuseDataDiffers(s *state, _ *Member) *Decision {
+	return refuse(8, v1alpha1.TaskReasonDataDiffers, "%s", s.Task.Unequal)
 }

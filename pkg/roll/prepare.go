@@ -25,10 +25,8 @@ func (s *state) curedByGrowth(d *Decision) bool {
 // prepare is the next step before members can be changed. Nil: storage and StatefulSet are ready.
 func (s *state) prepare() *Decision {
 	w := &s.Workload
-	// Rule 6: deleting a StatefulSet again could delete its pods (kubernetes#131284). That includes one that was as requested when the
-	// first member began, and differs now. While volumes are expanded it may differ all the time.
-	if w.Set == SetPresent && !w.Right && (w.SetUID != w.OldSetUID && (w.Orphaned || w.OldSetUID != "") || !w.Orphaned && s.proc.replacesData && s.anyBegun()) {
-		return refuse(6, v1alpha1.TaskReasonSetRecreated, "the StatefulSet was recreated during the task with other settings (%s): update the manifest where it is managed, such as a GitOps tool, and start a new task", w.Wrong)
+	if d := setDeletedOnce(s, nil); d != nil {
+		return d
 	}
 	if w.Druid && !w.Suspended {
 		return s.harmless(Step{Name: SuspendDruid}, "suspend etcd-druid's reconciliation of the cluster")
@@ -85,23 +83,10 @@ func (s *state) prepareSet() *Decision {
 
 // orphanSet deletes the StatefulSet without its pods, after each pod exists and is adopted, and the manifest is saved.
 func (s *state) orphanSet() *Decision {
-	w := &s.Workload
-	if d := s.ask(beforeHarmless, s.first()); d != nil {
+	if d := s.ask(beforeOrphaning, s.first()); d != nil {
 		return d
 	}
-	for i := range s.Members {
-		m := &s.Members[i]
-		if m.Task && m.Pod.Exists && m.Pod.Lost {
-			return s.forgetPod(m)
-		}
-		if m.Wanted && (!m.Pod.Exists || m.Pod.Terminating) {
-			return wait(2, v1alpha1.TaskReasonPodMissing, "%s has no pod, and would not get one while the StatefulSet is recreated", m.Name)
-		}
-		if m.Wanted && !m.Pod.Owned {
-			// kubernetes#131284: the StatefulSet may have been created just now.
-			return wait(5, v1alpha1.TaskReasonAdopting, "the StatefulSet has not yet adopted the pod of %s", m.Name)
-		}
-	}
+	w := &s.Workload
 	switch {
 	case w.StrategyHeld:
 		return s.restore() // the saved manifest must have the original strategy
@@ -138,19 +123,17 @@ func (s *state) hold() *Decision {
 }
 
 // restore restores the StatefulSet's own update strategy. If its template was changed during the task, its controller then replaces the
-// pods, so all members must be healthy first.
+// pods.
 func (s *state) restore() *Decision {
 	if d := s.adopted(); d != nil {
+		return d
+	}
+	if d := s.ask(beforeOwnStrategy, nil); d != nil {
 		return d
 	}
 	step := Step{Name: RestoreStrategy, UID: s.Workload.SetUID}
 	if !s.anyOutdated() {
 		return act(step, "restore the StatefulSet's update strategy")
-	}
-	for i := range s.Members {
-		if m := &s.Members[i]; m.Wanted && !m.healthy() {
-			return wait(2, v1alpha1.TaskReasonOtherRevision, "the StatefulSet's template was changed, and its own update strategy would replace pods at once while %s %s: repair that member, undo the change, or set updateStrategy yourself", m.Name, s.trouble(m))
-		}
 	}
 	return act(step, "restore the StatefulSet's update strategy, which then replaces pods because the template was changed")
 }

@@ -68,8 +68,11 @@ func (s *state) changeImage() *Decision {
 		return s.seen()
 	case i.Recorded && (i.Changed || t.State != model.TemplateOld || t.Foreign):
 		return wait(6, v1alpha1.TaskReasonTemplateChanged, "the StatefulSet's pod template was changed during the upgrade, and not by the task: undo that, or abort the task")
-	case s.Task.Unequal != "":
-		return refuse(8, v1alpha1.TaskReasonDataDiffers, "%s", s.Task.Unequal)
+	}
+	if d := dataEqual(s, nil); d != nil {
+		return d
+	}
+	switch {
 	case !i.Compared:
 		return s.checkAll()
 	case i.needsLog(s.Members) && !i.Logged:
@@ -93,14 +96,12 @@ func (s *state) seen() *Decision {
 	return nil
 }
 
-// checkAll compares the data of all members before the first change, when all must be healthy.
+// checkAll compares the data of all members before the first change.
 func (s *state) checkAll() *Decision {
-	for i := range s.Members {
-		if m := &s.Members[i]; !m.healthy() {
-			return wait(1, v1alpha1.TaskReasonMemberUnhealthy, "before an upgrade all members must be healthy, but %s %s", m.Name, s.trouble(m))
-		}
+	if d := s.ask(beforeFirstImage, s.first()); d != nil {
+		return d
 	}
-	return s.harmless(Step{Name: CheckHashes}, "compare the members' data hashes before the upgrade")
+	return act(Step{Name: CheckHashes}, "compare the members' data hashes before the upgrade")
 }
 
 // restoreImage takes the new image back from the StatefulSet, and ends the task if no pod has it. Nil: some have.

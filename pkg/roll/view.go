@@ -243,7 +243,7 @@ type Record struct {
 	Defragmented int
 }
 
-// Workload is what runs the pods.
+// Workload is the state of the StatefulSet or Etcd that runs the pods, as the rules need it. Look derives it from model.Workload.
 type Workload struct {
 	// Gone says why the cluster of the task no longer exists. Only Set is known then.
 	Gone string

@@ -12,13 +12,13 @@ import (
 // maxLines is how long a source file may be. Split a longer one by subject; under 400 lines is the aim.
 const maxLines = 600
 
-// TestRulesAreShort: one file has all tables and lists of safety rules, and a reviewer reads it in one sitting.
+// TestRulesAreShort: one file has all conditions and lists of safety rules, and a reviewer reads it in one sitting.
 func TestRulesAreShort(t *testing.T) {
 	const rules = root + "/pkg/roll/rules.go"
 	if lines := strings.Count(read(t, rules), "\n"); lines > 350 {
 		t.Errorf("%s has %d lines, and 350 is the limit", rules, lines)
 	}
-	rule := regexp.MustCompile(`\[\]rule\{|\bcases\{`)
+	rule := regexp.MustCompile(`\[\]rule\{|\breturn when\(`)
 	for _, path := range files(t, ".go") {
 		if filepath.Dir(path) == filepath.Dir(rules) && path != rules && rule.MatchString(read(t, path)) {
 			t.Errorf("%s has a rule or a list of rules: move it to %s", path, rules)
