@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -60,8 +61,8 @@ func (p *Procedure) checkPodsNotReady(set *appsv1.StatefulSet) error {
 	if p.Unattended {
 		advice = p.HowToOverrule()
 	}
-	return refusef("%d pods of %s in namespace %s are ready, so they may serve a cluster already, and no bootstrap permit was given: %s",
-		set.Status.ReadyReplicas, p.Key.Resource(), p.Key.Namespace, advice)
+	return refusef("%s in namespace %s has %s and may serve a cluster already, so no bootstrap permit was given: %s",
+		p.Key.Resource(), p.Key.Namespace, plural.Of(set.Status.ReadyReplicas, "ready pod"), advice)
 }
 
 // checkNoneOlder refuses a StatefulSet that has an older pod or claim: another one had its name, and they may hold that one's data.

@@ -92,7 +92,7 @@ func (p *Pod) room(needed int64) error {
 		return fmt.Errorf("reading the free space of the new volume: %w", err)
 	}
 	if free := int64(fs.Bavail) * int64(fs.Bsize); free < needed {
-		return fmt.Errorf("%w: %w: the new volume has %d MiB free, and the restoration needs %d MiB: %s", ErrFinal, ErrNoRoom, free>>20, needed>>20, requestMore)
+		return fmt.Errorf("%w: %w: the new volume has %d MiB free, and the restore needs %d MiB: %s", ErrFinal, ErrNoRoom, free>>20, needed>>20, requestMore)
 	}
 	return nil
 }

@@ -82,7 +82,7 @@ func Replicate(ctx context.Context, database string, t Target) error {
 func (t *Target) stage(ctx context.Context, database string, flags ...string) (string, error) {
 	staging := filepath.Join(t.Data, stagingDir)
 	if err := os.RemoveAll(staging); err != nil {
-		return "", fmt.Errorf("deleting what an interrupted restoration has left: %w", err)
+		return "", fmt.Errorf("deleting what an interrupted restore has left: %w", err)
 	}
 	if err := os.MkdirAll(t.Data, 0o700); err != nil {
 		return "", fmt.Errorf("making the data directory: %w", err)

@@ -87,7 +87,7 @@ func ReadArchive(r *bufio.Reader) (all []Facts, whole error, err error) {
 			continue
 		}
 		if file.Size > maxFacts {
-			return nil, nil, fmt.Errorf("%s in it has %d bytes, and %d are the limit", file.Name, file.Size, maxFacts)
+			return nil, nil, fmt.Errorf("%s in it has %d bytes, and the limit is %d", file.Name, file.Size, maxFacts)
 		}
 		facts, err := ParseFacts(files)
 		if err != nil {

@@ -70,7 +70,7 @@ func TestReadArchive(t *testing.T) {
 		"cut off":                 {raw: whole.Bytes()[:100], err: "it is cut off: copy it again"},
 		"only the beginning":      {raw: whole.Bytes()[:5], err: "it is cut off: copy it again"},
 		"damaged":                 {raw: damaged, cutOff: "checksum"},
-		"too large":               {raw: bomb.Bytes(), err: "bytes, and 268435456 are the limit"},
+		"too large":               {raw: bomb.Bytes(), err: "bytes, and the limit is 268435456"},
 		"another archive":         {raw: archive(t, file("a", "b")), err: "not one of 'kubectl etcdmember report'"},
 		"a compressed file":       {raw: gzipped(t, strings.Repeat("kind: Pod\n", 100)), err: "not one of 'kubectl etcdmember report'"},
 		"outside":                 {raw: archive(t, file("../x", ""), file("r/"+FactsFile, string(facts))), err: `outside of its folder`},

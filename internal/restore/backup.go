@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
@@ -25,7 +26,7 @@ func (v *View) verify() *roll.Decision {
 	case v.Desired == v1alpha1.DesiredAborted:
 		return v.abort()
 	case !v.Set.Exists:
-		return refuse(8, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet, whose backup sidecar reads the backup: create it again from its manifest, with replicas: 0")
+		return refuse(8, v1alpha1.TaskReasonNoStatefulSet, "the StatefulSet does not exist, and its backup sidecar is needed to read the backup: create it again from its manifest, with replicas: 0")
 	case !v.Store:
 		return v.noStore()
 	}
@@ -100,7 +101,7 @@ func (v *View) RestoresBackup() bool {
 
 // backup describes the backup.
 func (v *View) backup() string {
-	text := fmt.Sprintf("revision %d, %d keys", v.Stored.Revision, v.Stored.Keys)
+	text := fmt.Sprintf("revision %d, %s", v.Stored.Revision, plural.Of(v.Stored.Keys, "key"))
 	if t := v.Stored.TakenAt; t != nil {
 		text += ", with all writes until " + t.UTC().Format("2006-01-02 15:04:05") + " UTC"
 	}
@@ -121,7 +122,7 @@ func (v *View) chosenBackup(d *v1alpha1.RestoreData) string {
 	case missing > 0 && d != nil && d.Revision == newest:
 		text += fmt.Sprintf("; %s has %d later revisions, which are lost", d.Member, missing)
 	case missing > 0:
-		text += fmt.Sprintf("; revision %d was published, so up to %d later writes are lost", newest, missing)
+		text += fmt.Sprintf("; revision %d was published, so the restore loses up to %s", newest, plural.Of(missing, "later write"))
 	case d != nil:
 		text += fmt.Sprintf("; it is newer than the data of %s, revision %d", d.Member, d.Revision)
 	default:

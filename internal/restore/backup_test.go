@@ -47,7 +47,7 @@ func TestChoice(t *testing.T) {
 		{"the backup is older, and its Lease is unreadable", withStore(survivor(), 150), nil,
 			"the data of main-2 is the newest: revision 200; the backup has revision 150", [][]string{surveyed, readBack, checked}, false},
 		{"the backup is newer", withStore(survivor(), 260), func(w *world) { w.Announced, w.Published = 260, 270 },
-			"the backup can be restored: revision 260, 7 keys, with all writes until 2001-09-09 01:46:40 UTC; revision 270 was published, so up to 10 later writes are lost", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
+			"the backup can be restored: revision 260, 7 keys, with all writes until 2001-09-09 01:46:40 UTC; revision 270 was published, so the restore loses up to 10 later writes", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
 		{"the log may have more than the backup", withStore(survivor(), 205), func(w *world) {
 			w.Announced = 205
 			d := w.on["main-2"]

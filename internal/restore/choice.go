@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
@@ -41,7 +42,7 @@ func (v *View) choice(d *v1alpha1.RestoreData) string {
 	}
 	switch {
 	case v.Published > d.Revision:
-		text += fmt.Sprintf("; revision %d was published, so up to %d later writes may be lost", v.Published, v.Published-d.Revision)
+		text += fmt.Sprintf("; revision %d was published, so up to %s may be lost", v.Published, plural.Of(v.Published-d.Revision, "later write"))
 	case v.Published > 0:
 		text += "; nothing newer was ever published"
 	}

@@ -81,7 +81,7 @@ func (v *View) decide() *roll.Decision {
 func (v *View) unsupported() *roll.Decision {
 	switch {
 	case v.Request.Archive.Mode != v1alpha1.ArchiveRetainVolume:
-		return refuse(7, v1alpha1.TaskReasonNotSupported, "a restoration keeps the old data on its volumes (archive mode %s)", v1alpha1.ArchiveRetainVolume)
+		return refuse(7, v1alpha1.TaskReasonNotSupported, "a restore keeps the old data on its volumes (archive mode %s)", v1alpha1.ArchiveRetainVolume)
 	case !v.Set.Exists:
 		return refuse(8, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet: create it again from its manifest, with replicas: 0")
 	case slices.ContainsFunc(v.Members, func(m Member) bool { return len(m.Claims) == 0 }):

@@ -50,7 +50,7 @@ func newWorld(data ...v1alpha1.RestoreData) *world {
 	return w
 }
 
-// oneSurvivor is a confirmed restoration of a cluster in which only main-2 has data.
+// oneSurvivor is a confirmed restore of a cluster in which only main-2 has data.
 func oneSurvivor() *world {
 	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
 	w.Confirmed = true

@@ -12,7 +12,7 @@ import (
 
 // TestGuard: newer data is never passed over by mistake, and nothing is stopped for what can't succeed. The survivor has revision 200.
 func TestGuard(t *testing.T) {
-	const restored = 1_000_000_200 // revisions after an earlier restoration
+	const restored = 1_000_000_200 // revisions after an earlier restore
 	elsewhere := func(source v1alpha1.RestoreSource) func(w *world) {
 		return func(w *world) {
 			w.Request.Source = source
@@ -38,9 +38,9 @@ func TestGuard(t *testing.T) {
 			d.Unapplied = 1
 			w.on["main-2"] = d
 		}, v1alpha1.TaskReasonNewerData, "may have later writes", readBack},
-		{"a second restoration, from an older snapshot file", elsewhere(v1alpha1.RestoreFromFile), v1alpha1.TaskReasonNewerData, "later writes than the snapshot file", nil},
-		{"a second restoration, from an older snapshot on a claim", elsewhere(v1alpha1.RestoreFromClaim), v1alpha1.TaskReasonNewerData, "later writes than the snapshot on claim", nil},
-		{"a second restoration, from the volume that the first one has kept", elsewhere(v1alpha1.RestoreFromArchive), v1alpha1.TaskReasonNewerData, "later writes than the data of volume", nil},
+		{"a second restore, from an older snapshot file", elsewhere(v1alpha1.RestoreFromFile), v1alpha1.TaskReasonNewerData, "later writes than the snapshot file", nil},
+		{"a second restore, from an older snapshot on a claim", elsewhere(v1alpha1.RestoreFromClaim), v1alpha1.TaskReasonNewerData, "later writes than the snapshot on claim", nil},
+		{"a second restore, from the volume that the first one has kept", elsewhere(v1alpha1.RestoreFromArchive), v1alpha1.TaskReasonNewerData, "later writes than the data of volume", nil},
 		{"another member is newer than the requested one", func(w *world) {
 			older := sound("main-1", 7, 90)
 			older.ClusterID = "c0" // or both could serve together
@@ -242,7 +242,7 @@ func TestUnread(t *testing.T) {
 	}
 }
 
-// TestAbandonedCluster: data from before an earlier restoration has higher terms, and is older.
+// TestAbandonedCluster: data from before an earlier restore has higher terms, and is older.
 func TestAbandonedCluster(t *testing.T) {
 	later := sound("main-2", 2, 50)
 	later.ClusterID, later.Revision = "c2", 1_000_002_050

@@ -34,7 +34,7 @@ func left(t *testing.T, dir string) (names []string) {
 // TestDeleteOld: only old snapshots of this cluster are deleted, and never the newest.
 func TestDeleteOld(t *testing.T) {
 	dir, at := t.TempDir(), time.Date(2026, 12, 21, 2, 0, 0, 0, time.UTC)
-	one, two, three := fileName("main", at, 900), fileName("main", at.Add(time.Hour), 1000), fileName("main", at.Add(24*time.Hour), 7) // after a restoration
+	one, two, three := fileName("main", at, 900), fileName("main", at.Add(time.Hour), 1000), fileName("main", at.Add(24*time.Hour), 7) // after a restore
 	others := []string{fileName("main-2", at, 5), "main.db", "main-copy.db", "main-x.part"}
 	write(t, dir, append(others, three, one, two)...)
 	for _, c := range []struct {

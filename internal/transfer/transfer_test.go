@@ -106,7 +106,7 @@ func TestTransfer(t *testing.T) {
 	if got, err := os.ReadFile(to); err != nil || string(got) != content {
 		t.Errorf("%d bytes arrived, %v", len(got), err)
 	}
-	// The key of another restoration is worth nothing.
+	// The key of another restore is worth nothing.
 	other, err := Config(certificate(t))
 	if err != nil {
 		t.Fatal(err)

@@ -38,7 +38,7 @@ func (e *FullError) Error() string {
 		return "the data must be kept aside, but no copies are allowed (--keep-aside=0): allow one"
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "%d copies of data are kept aside already, and the maximum is %d: remove one that is not needed", len(e.Kept), e.Max)
+	fmt.Fprintf(&b, "the limit of copies of data that are kept aside is reached (%d of %d): remove one that is not needed", len(e.Kept), e.Max)
 	for _, k := range e.Kept {
 		fmt.Fprintf(&b, "; %s (%d MiB", k.Path, k.Bytes>>20)
 		for _, path := range k.Elsewhere {

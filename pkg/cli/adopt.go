@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -206,7 +207,7 @@ func (o *adoptOptions) confirmPruneAll(ctx context.Context, p *adoptPlan) error 
 	if n == 0 || o.dryRun != dryRunNone {
 		return nil
 	}
-	o.say("%s in namespace %s is hibernated (spec.replicas is 0): %s will be deleted", p.cluster, o.namespace, plural(n, "EtcdMember"))
+	o.say("%s in namespace %s is hibernated (spec.replicas is 0): %s will be deleted", p.cluster, o.namespace, plural.Of(n, "EtcdMember"))
 	return confirm(ctx, o.factory, o.yes, "delete all EtcdMembers of "+p.cluster.name, p.cluster.name)
 }
 

@@ -179,7 +179,7 @@ func checkLease(c *clusterSpec, namespace string, lease *unstructured.Unstructur
 	if lease == nil || isHeartbeat(lease) && lease.GetLabels()[v1alpha1.LabelPartOf] == c.name {
 		return nil
 	}
-	return refusef("%s in namespace %s is no heartbeat of %s, so nothing was changed: it has labels %s=%q and %s=%q; "+
+	return refusef("%s in namespace %s is not a heartbeat of %s, so nothing was changed: it has labels %s=%q and %s=%q; "+
 		"delete it first if it is unused", objectName(lease), namespace, c,
 		v1alpha1.LabelComponent, lease.GetLabels()[v1alpha1.LabelComponent], v1alpha1.LabelPartOf, lease.GetLabels()[v1alpha1.LabelPartOf])
 }

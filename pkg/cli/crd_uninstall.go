@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
@@ -165,7 +166,7 @@ func (o *crdUninstallOptions) checkEmpty(ctx context.Context, c *unstructured.Un
 		return nil
 	}
 	return refusef("%s still has %s in %s, which would be deleted too, so nothing was changed; "+
-		"see 'kubectl get %s -A', and delete them first", crdName(c.GetName()), plural(total, "object"), namespaces(counts), c.GetName())
+		"see 'kubectl get %s -A', and delete them first", crdName(c.GetName()), plural.Of(total, "object"), namespaces(counts), c.GetName())
 }
 
 // namespaces lists the counts of up to ten namespaces.
@@ -179,7 +180,7 @@ func namespaces(counts map[string]int) string {
 	words := make([]string, 0, len(names))
 	for i, ns := range names {
 		if i == most {
-			words = append(words, plural(len(names)-most, "more namespace"))
+			words = append(words, plural.Of(len(names)-most, "more namespace"))
 			break
 		}
 		words = append(words, fmt.Sprintf("%s (%d)", ns, counts[ns]))
@@ -195,7 +196,7 @@ func (o *crdUninstallOptions) confirm(ctx context.Context, live []*unstructured.
 	for _, c := range live {
 		fmt.Fprintln(o.factory.ErrOut, printer.Sanitize(fmt.Sprintf("%s will be deleted from %s", crdName(c.GetName()), o.target.where)))
 	}
-	return confirm(ctx, o.factory, o.yes, "delete "+plural(len(live), "CustomResourceDefinition"), o.target.word)
+	return confirm(ctx, o.factory, o.yes, "delete "+plural.Of(len(live), "CustomResourceDefinition"), o.target.word)
 }
 
 // delete deletes a CustomResourceDefinition if it has not changed since it was checked.

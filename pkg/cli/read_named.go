@@ -86,8 +86,10 @@ func (o *readOptions) mayMean(name string, cluster, member bool) {
 	if kind, n, err := parseClusterArg(name); cluster && err == nil && kind != model.KindEtcd {
 		sets = append(sets, n)
 	}
-	if i := strings.LastIndexByte(name, '-'); member && i > 0 && i < len(name)-1 && strings.Trim(name[i+1:], "0123456789") == "" && !strings.Contains(name, "/") {
-		sets = append(sets, name[:i])
+	if i := strings.LastIndexByte(name, '-'); member && i > 0 && !strings.Contains(name, "/") {
+		if _, isPod := model.Ordinal(name[:i], name); isPod {
+			sets = append(sets, name[:i])
+		}
 	}
 	if o.perhaps == nil {
 		o.perhaps = map[string][]string{}

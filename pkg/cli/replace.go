@@ -17,7 +17,7 @@ func newReplaceType() *taskType {
 		long: `Give one member that does not work a new volume, while the others hold the quorum. The member can be corrupt, have lost its claim or its
 volume, be on a dead node, or be left half added in the member list. It copies the data from the others as a learner, and votes again in the end.
 
-Its old volume is kept, if there is one. The command refuses if the others are no quorum without the member. For members that work, use
+Its old volume is kept, if there is one. The command refuses if the other members do not form a quorum. For members that work, use
 'roll-volumes CLUSTER MEMBER --renew'.
 
 If the member's node can't be reached, its etcd may still run there. Switch the node off first, and confirm it with taint

@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/internal/report"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -211,7 +212,7 @@ func (o *reportOptions) finish(ctx context.Context, facts report.Facts, kubernet
 	if o.to == "-" {
 		out = o.ErrOut
 	}
-	fmt.Fprintln(out, printer.Sanitize(fmt.Sprintf("saved a report of %s to %s, %d KiB; look through it before you publish it", plural(len(facts.Clusters), "cluster"), o.to, (size+1023)/1024)))
+	fmt.Fprintln(out, printer.Sanitize(fmt.Sprintf("saved a report of %s to %s, %d KiB; look through it before you publish it", plural.Of(len(facts.Clusters), "cluster"), o.to, (size+1023)/1024)))
 	for _, gap := range o.gaps {
 		o.warn("the report lacks %s", gap)
 	}

@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/internal/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -151,7 +152,7 @@ not confirm; 124 --timeout expired, and the task continues; 130 interrupted.`,
 	if planOnly {
 		cmd.GroupID = ""
 		cmd.Short = "Plan: " + kind.short
-		cmd.Long = `Read the data of a cluster's members, and show what a restoration would do and what it would lose. Nothing is stopped or changed: an
+		cmd.Long = `Read the data of a cluster's members, and show what a restore would do and what it would lose. Nothing is stopped or changed: an
 EtcdMemberTask has pods read the volumes, and is aborted then.
 
 Exit codes: 0 the cluster can be restored; 2 an error; 3 a safety rule refuses it, for example because the cluster has a quorum.`
@@ -298,8 +299,8 @@ func restoredMembers(c *model.Cluster) ([]v1alpha1.TaskMember, error) {
 		}
 	}
 	if len(members) < c.Wanted.Value || len(members) == 0 {
-		return nil, fmt.Errorf("%s in namespace %s has %d members and %d EtcdMembers; create them with 'kubectl etcdmember adopt %s -n %s'",
-			c.Key.Argument(), c.Key.Namespace, c.Wanted.Value, len(members), c.Key.Argument(), c.Key.Namespace)
+		return nil, fmt.Errorf("%s in namespace %s has %s and %s; create them with 'kubectl etcdmember adopt %s -n %s'",
+			c.Key.Argument(), c.Key.Namespace, plural.Of(c.Wanted.Value, "member"), plural.Of(len(members), "EtcdMember"), c.Key.Argument(), c.Key.Namespace)
 	}
 	return members, nil
 }

@@ -19,9 +19,9 @@ func newRolloutFinishCommand(f *Factory) *cobra.Command {
 	o := &finishOptions{newTaskChange(f)}
 	cmd := &cobra.Command{
 		Use:   "finish CLUSTER|task/NAME",
-		Short: "Confirm the last part of an upgrade, or a restoration",
+		Short: "Confirm the last part of an upgrade, or a restore",
 		Long: `Let a task do what can't be undone, and follow it until it ends. An upgrade to the next minor version changes its last member: after that the
-old image of etcd no longer starts, so test the cluster first. A restoration stops all members, and restores the data that it has named.
+old image of etcd no longer starts, so test the cluster first. A restore stops all members, and restores the data that it has named.
 
 Exit codes: 0 the task succeeded; 1 it failed or was aborted; 2 an error; 124 --timeout expired, and the task continues;
 130 interrupted, and the task continues.`,
@@ -57,7 +57,7 @@ func finishNeeded(t *v1alpha1.EtcdMemberTask) (bool, error) {
 	typ, _ := task.TypeOf(t.Spec.Config)
 	switch {
 	case typ != task.Upgrade && typ != task.Restore:
-		return false, fmt.Errorf("task/%s in namespace %s is neither an upgrade nor a restoration, and needs no confirmation", t.Name, t.Namespace)
+		return false, fmt.Errorf("task/%s in namespace %s is neither an upgrade nor a restore, and needs no confirmation", t.Name, t.Namespace)
 	case t.Status.Phase.Finished():
 		return false, exitWith(ExitFindings, fmt.Errorf("task/%s in namespace %s has ended: %s", t.Name, t.Namespace, printer.PhaseLine(t)))
 	case t.Spec.Desired == v1alpha1.DesiredAborted:

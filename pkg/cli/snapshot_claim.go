@@ -160,7 +160,7 @@ func (o *snapshotOptions) agentImage(ctx context.Context, key model.Key) (string
 		return "", err
 	}
 	if image = cmp.Or(image, version.AgentImage()); image == "" {
-		return "", errors.New("the cluster's pods have no agent, whose image would save the snapshot: name it with --agent-image")
+		return "", errors.New("the agent's image is needed to save the snapshot, and the cluster's pods have no agent: set --agent-image")
 	}
 	return image, nil
 }

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/bootstrap"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -24,7 +25,7 @@ func (o *uninstallOptions) printPlan(ctx context.Context, in *installation) {
 	o.say("Will stay:")
 	o.say("  etcd with its data, volumes and backups")
 	if !o.all {
-		o.say("  %s, %s, their CustomResourceDefinitions, ClusterRoles and policies, which agents need; --all deletes them", plural(len(in.members), "EtcdMember"), plural(len(in.tasks), "EtcdMemberTask"))
+		o.say("  %s, %s, their CustomResourceDefinitions, ClusterRoles and policies, which agents need; --all deletes them", plural.Of(len(in.members), "EtcdMember"), plural.Of(len(in.tasks), "EtcdMemberTask"))
 	}
 	if in.usedBy != "" {
 		o.say("  namespace %s, because it also has %s", o.namespace, in.usedBy)
@@ -56,7 +57,7 @@ func (in *installation) deleted() []string {
 			counts[obj.GetNamespace()]++
 		}
 		if len(counts) > 0 {
-			lines = append(lines, fmt.Sprintf("%s and %s, in %s", plural(len(in.members), "EtcdMember"), plural(len(in.tasks), "EtcdMemberTask"), namespaces(counts)))
+			lines = append(lines, fmt.Sprintf("%s and %s, in %s", plural.Of(len(in.members), "EtcdMember"), plural.Of(len(in.tasks), "EtcdMemberTask"), namespaces(counts)))
 		}
 	}
 	if in.namespace != nil {

@@ -127,7 +127,7 @@ func TestUsageOfSnapshot(t *testing.T) {
 		t.Fatal(err)
 	}
 	code, stdout, stderr := withoutKubernetes(t, NodePKI{}, "status", "--snapshot", path)
-	if code != 0 || !strings.HasPrefix(stdout, path+": 1 keys with 100 at revision 9; database ") || !strings.Contains(stdout, "\n/registry/pods/ ") {
+	if code != 0 || !strings.HasPrefix(stdout, path+": 1 key with 100 at revision 9; database ") || !strings.Contains(stdout, "\n/registry/pods/ ") {
 		t.Errorf("%d\n%s\n%s", code, stdout, stderr)
 	}
 	code, stdout, stderr = withoutKubernetes(t, NodePKI{}, "status", "--snapshot", path, "-o", "json")

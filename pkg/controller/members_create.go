@@ -84,7 +84,7 @@ func (r *MembersReconciler) heartbeatLease(ctx context.Context, spec *clusterSpe
 	case err != nil:
 		return nil, false, fmt.Errorf("reading Lease %s: %w", leaseName, err)
 	case lease.Labels[v1alpha1.LabelComponent] != v1alpha1.ComponentHeartbeat || lease.Labels[v1alpha1.LabelPartOf] != spec.key.Name:
-		r.notOurs(spec, lease, fmt.Sprintf("Lease %s is no heartbeat of %s and is left alone, so member %s has no heartbeat; delete the Lease if it is unused", leaseName.Name, spec.key.Resource(), m.name))
+		r.notOurs(spec, lease, fmt.Sprintf("Lease %s is not a heartbeat of %s and is left alone, so member %s has no heartbeat; delete the Lease if it is unused", leaseName.Name, spec.key.Resource(), m.name))
 		return nil, true, nil
 	}
 	return lease, false, nil

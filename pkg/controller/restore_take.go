@@ -43,7 +43,7 @@ func (p *pass) takeRestore(ctx context.Context, step roll.Step) error {
 		if replicas == 0 {
 			replicas = len(p.r.Members)
 		} else if !p.r.Recorded && ptr.Deref(t.Status.Restore.ScaledToZero, false) {
-			replicas = 0 // as it was: members without data would found a cluster
+			replicas = 0 // as it was: members without data would bootstrap a cluster
 		}
 		return do.StartMembers(ctx, c, step.UID, replicas)
 	case restore.ForgetPod:

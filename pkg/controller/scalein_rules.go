@@ -45,7 +45,7 @@ func noQuorum(spec *clusterSpec, target *v1alpha1.EtcdMember, voters int) *stall
 	if voters == 2 {
 		return stuck(reasonNoQuorum, "with 2 voters both are needed to remove one; scale out again, and then at once: etcdctl member remove %s && kubectl scale", target.Status.ID)
 	}
-	return stuck(reasonNoQuorum, "the %d desired members are no quorum of %d voters; scale out again, and in by fewer at once", spec.replicas, voters)
+	return stuck(reasonNoQuorum, "the desired members (%d) are not a quorum of %d voters; scale out again, then scale in by fewer members", spec.replicas, voters)
 }
 
 // agreedList returns the names of the desired members by their IDs, and the member list on which they agree. Each of them must be

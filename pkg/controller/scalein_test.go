@@ -106,8 +106,8 @@ func TestRemoval(t *testing.T) {
 		{"four to three", 3, 4, nil, "a3", "", ""},
 		{"it is gone already", 3, 3, nil, "", "", ""},
 		{"two to one: no quorum without it", 1, 2, nil, "", reasonNoQuorum, "then at once: etcdctl member remove"},
-		{"three to one", 1, 3, nil, "", reasonNoQuorum, "no quorum of 3 voters"},
-		{"five to two", 2, 5, nil, "", reasonNoQuorum, "no quorum of 5 voters"},
+		{"three to one", 1, 3, nil, "", reasonNoQuorum, "not a quorum of 3 voters"},
+		{"five to two", 2, 5, nil, "", reasonNoQuorum, "not a quorum of 5 voters"},
 		{"a wanted member does not answer", 3, 4, func(c *model.Cluster) { live(c, 1).Err = "no answer" }, "", reasonNotHealthy, "main-1 does not answer"},
 		{"a wanted member can't be asked", 3, 4, func(c *model.Cluster) { live(c, 1).Err, live(c, 1).NotAsked = "forbidden", true }, "", reasonCantAsk, "forbidden"},
 		{"a wanted member's name is not resolved", 3, 4, func(c *model.Cluster) {

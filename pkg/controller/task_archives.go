@@ -24,7 +24,7 @@ func (p *pass) labelArchives(ctx context.Context) {
 			continue
 		}
 		if err := p.hands.labelArchive(ctx, p.t.Namespace, a.Location, p.archiveRecord(a)); err != nil {
-			p.tell(p.t, true, reasonNotLabelled, fmt.Sprintf("volume %s is kept, and has no labels that say whose data it has: %v", a.Location, err))
+			p.tell(p.t, true, reasonNotLabelled, fmt.Sprintf("volume %s is kept, but could not be labelled with its cluster and member: %v", a.Location, err))
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -67,7 +68,7 @@ func (j *judge) containerState(c model.Container) string {
 		text = fmt.Sprintf("ended%s with exit code %d%s", j.ago(last.Time), last.ExitCode, because(last.Reason, ""))
 	}
 	if c.Restarts > 0 {
-		text += fmt.Sprintf(", restarted %d times", c.Restarts)
+		text += ", restarted " + plural.Of(c.Restarts, "time")
 	}
 	return text
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -48,7 +49,7 @@ func (j *judge) liveMember(m *MemberReport) vote {
 		case etcd.Name != "" && etcd.State != "Running":
 			message += "; its container " + j.containerState(etcd)
 		case etcd.Restarts > 0 && !etcd.Since.IsZero():
-			message += fmt.Sprintf("; its container started %s ago, and was restarted %d times", age(j.Now, etcd.Since), etcd.Restarts)
+			message += fmt.Sprintf("; its container started %s ago, and was restarted %s", age(j.Now, etcd.Since), plural.Of(etcd.Restarts, "time"))
 		}
 		if j.mayStart(m.Member) {
 			message += "; after a start etcd answers only when it has reached a quorum"

@@ -86,7 +86,7 @@ func TestTwoNodesGone(t *testing.T) {
 		verdict Verdict
 		message string
 	}{
-		"both are silent":         {gone(onNode("Unknown", false)), Unknown, "quorum is lost unless members still run on b and c, which do not report: 0 of at most 3 voters healthy, 2 needed"},
+		"both are silent":         {gone(onNode("Unknown", false)), Unknown, "quorum is lost unless members still run on b and c (not reporting): 0 of at most 3 voters healthy, 2 needed"},
 		"one is out of service":   {gone(onNode("Unknown", false), onNode("Unknown", true)), Unhealthy, "quorum is lost: 0 of 3"},
 		"both are out of service": {gone(onNode("Unknown", true)), Unhealthy, "quorum is lost: 0 of 3"},
 		"both were deleted":       {gone(deleted), Unhealthy, "quorum is lost: 0 of 3"},

@@ -26,10 +26,10 @@ func (j *judge) alarmProbes() {
 		j.find(ProbeFailsOnAlarm, Critical, "", "alarm NOSPACE is raised, and makes the liveness probe fail: the kubelet restarts members again and again", later)
 		j.brief("the liveness probe fails while NOSPACE is raised")
 	case startup != "" && full:
-		j.find(ProbeFailsOnAlarm, Warning, "", "alarm NOSPACE is raised, and makes the startup probe fail: a member that restarts now is restarted for ever", later)
+		j.find(ProbeFailsOnAlarm, Warning, "", "alarm NOSPACE is raised, and makes the startup probe fail: a member that restarts now stays in a restart loop", later)
 		j.brief("the startup probe fails while NOSPACE is raised")
 	case liveness == model.FailsOnAlarm:
-		j.find(ProbeFailsOnAlarm, Warning, "", "the liveness probe requests /health, which fails on every member while an alarm is raised: one full database has all members restarted for ever", change)
+		j.find(ProbeFailsOnAlarm, Warning, "", "the liveness probe requests /health, which fails on every member while an alarm is raised: one full database puts all members in a restart loop", change)
 		j.brief("one full database would have all members restarted")
 	case liveness == model.MayFailOnAlarm:
 		j.find(ProbeFailsOnAlarm, Notice, "", "the liveness probe runs 'etcdctl endpoint health', which fails on every member while an alarm is raised or quorum is lost: all members are then restarted again and again", change)

@@ -178,7 +178,7 @@ func (j *judge) quorumFinding() {
 			return // NotProven says all that is known
 		}
 		if nodes := j.silentNodes(); len(nodes) > 0 {
-			j.find(QuorumUnknown, Critical, "", fmt.Sprintf("quorum is lost unless members still run on %s, which do not report: %d of at most %d voters healthy, %d needed", strings.Join(nodes, " and "), r.Quorum.Healthy, r.Quorum.Voters, r.Quorum.Needed),
+			j.find(QuorumUnknown, Critical, "", fmt.Sprintf("quorum is lost unless members still run on %s (not reporting): %d of at most %d voters healthy, %d needed", strings.Join(nodes, " and "), r.Quorum.Healthy, r.Quorum.Voters, r.Quorum.Needed),
 				j.orRebuild("find out whether these machines are off, and restart no other member until then"))
 			return
 		}

@@ -125,12 +125,12 @@ func TestAlarmProbes(t *testing.T) {
 		want    string
 	}{
 		"none":                         {asked(3, full), ""},
-		"/health":                      {asked(3, probes(model.FailsOnAlarm, "")), "Warning : the liveness probe requests /health, which fails on every member while an alarm is raised: one full database has all members restarted for ever | let the probe request /livez"},
+		"/health":                      {asked(3, probes(model.FailsOnAlarm, "")), "Warning : the liveness probe requests /health, which fails on every member while an alarm is raised: one full database puts all members in a restart loop | let the probe request /livez"},
 		"/health, and full":            {asked(3, probes(model.FailsOnAlarm, model.FailsOnAlarm), full), "Critical : alarm NOSPACE is raised, and makes the liveness probe fail: the kubelet restarts members again and again | first end the alarm: kubectl etcdmember defrag etcd/etcd-main --compact --disarm -n shoot; after that, let the probe request /livez"},
 		"etcdctl":                      {asked(3, probes(model.MayFailOnAlarm, "")), "Notice : the liveness probe runs 'etcdctl endpoint health', which fails on every member while an alarm is raised or quorum is lost: all members are then restarted again and again"},
 		"etcdctl, and full":            {asked(3, probes(model.MayFailOnAlarm, ""), full), "Critical : "},
 		"at the start alone":           {asked(3, probes("", model.FailsOnAlarm)), ""},
-		"at the start alone, and full": {asked(3, probes("", model.FailsOnAlarm), full), "Warning : alarm NOSPACE is raised, and makes the startup probe fail: a member that restarts now is restarted for ever"},
+		"at the start alone, and full": {asked(3, probes("", model.FailsOnAlarm), full), "Warning : alarm NOSPACE is raised, and makes the startup probe fail: a member that restarts now stays in a restart loop"},
 		"another member says it":       {asked(3, probes(model.FailsOnAlarm, ""), live(0, func(l *model.Live) { l.Alarms = []model.Alarm{{MemberID: "a2", Type: "NOSPACE"}} })), "Critical : "},
 		"of the template, by its event": {druid(3, func(c *model.Cluster) { c.Set.Value.Template.Liveness = model.MayFailOnAlarm }, at(0, func(m *model.Member) {
 			m.PodState.Value.Trouble.Message = "Readiness probe failed: Active Alarm(s): NOSPACE"

@@ -3,6 +3,7 @@ package health
 import (
 	"fmt"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -30,7 +31,7 @@ func (j *judge) workload() {
 		if s.Replicas < n {
 			severity = Warning // the pods with the highest ordinals are being removed
 		}
-		j.find(ReplicasDiffer, severity, "", fmt.Sprintf("the StatefulSet has %d replicas, and the Etcd specifies %d", s.Replicas, n), "wait for druid to reconcile; if it does not, check its last operation: kubectl get etcd "+r.Key.Name+" -o yaml"+j.inNamespace())
+		j.find(ReplicasDiffer, severity, "", fmt.Sprintf("the StatefulSet has %s, and the Etcd specifies %d", plural.Of(s.Replicas, "replica"), n), "wait for druid to reconcile; if it does not, check its last operation: kubectl get etcd "+r.Key.Name+" -o yaml"+j.inNamespace())
 	}
 	j.rollout(s)
 	j.createsInOrder(s)

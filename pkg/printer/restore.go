@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -63,5 +64,5 @@ func backupDetails(b *v1alpha1.RestoreBackup) string {
 	if b.State != v1alpha1.RestoreDataSound {
 		return b.Message
 	}
-	return cmp.Or(b.Message, fmt.Sprintf("%d keys", b.Keys))
+	return cmp.Or(b.Message, plural.Of(b.Keys, "key"))
 }

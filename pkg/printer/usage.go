@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"unicode/utf8"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -116,7 +117,7 @@ func WriteKeyUsage(w io.Writer, d KeyUsage, o StatusOptions) error {
 		t.Rows = append(t.Rows, p.row())
 	}
 	if others.Keys > 0 {
-		others.Prefix = fmt.Sprintf("(%d others)", left)
+		others.Prefix = "(" + plural.Of(left, "other") + ")"
 		if d.OtherPrefixes != nil {
 			others.Prefix = "(others)"
 		}
@@ -163,7 +164,7 @@ func (d *KeyUsage) glance(o StatusOptions) string {
 			text += " -n " + d.Metadata.Namespace
 		}
 	}
-	keys := fmt.Sprintf("%d keys", d.Keys)
+	keys := plural.Of(d.Keys, "key")
 	if !d.Complete {
 		text += ": PARTIAL"
 		if d.TotalKeys != nil {

@@ -134,7 +134,7 @@ func TestEndpointsTLS(t *testing.T) {
 	}{
 		"right":                  {url: "https://n1:2379", given: good},
 		"plain":                  {url: "http://plain:2379", given: good},
-		"http, and it uses TLS":  {url: "http://n1:2379", given: good, err: "it may use TLS, whose URLs begin with https:// and need --cacert, --cert and --key"},
+		"http, and it uses TLS":  {url: "http://n1:2379", given: good, err: "if it uses TLS, use https:// with --cacert, --cert and --key"},
 		"https, and it has none": {url: "https://plain:2379", given: good, err: "it does not use TLS, so its URL begins with http://"},
 		"another name":           {url: "https://alias:2379", given: good, err: "certificate is valid for n1, not alias: use a name or address that is in it"},
 		"another CA":             {url: "https://n1:2379", given: etcd.TLSPEM{CA: other.Cert, Cert: client.Cert, Key: client.Key}, err: "--cacert names another"},

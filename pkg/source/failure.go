@@ -65,7 +65,7 @@ func (m *asked) failed(ctx context.Context, err error, credentials *credentials)
 		}
 	case credentials.byURL && credentials.tls == nil && strings.Contains(text, "error reading server preface"):
 		m.live.NotAsked = true
-		m.live.Err += ": it may use TLS, whose URLs begin with https:// and need --cacert, --cert and --key, or this is its port for other members"
+		m.live.Err += ": if it uses TLS, use https:// with --cacert, --cert and --key; otherwise this may be its peer port"
 	case credentials.byURL && strings.Contains(text, "handshake failed: EOF"):
 		m.live.NotAsked = true // etcd closes such a connection without a word
 		m.live.Err += ": it may not use TLS; then its URL begins with http://"

@@ -39,7 +39,7 @@ func FromObjects(at time.Time, objects ...runtime.Object) (*Set, error) {
 		case *unstructured.Unstructured:
 			s.addObject(typeMeta{APIVersion: o.GetAPIVersion(), Kind: o.GetKind()}, raw, o.GetKind()+" "+o.GetNamespace()+"/"+o.GetName())
 		default:
-			return nil, fmt.Errorf("%T tells nothing of etcd members", o)
+			return nil, fmt.Errorf("objects of type %T have no facts about etcd members", o)
 		}
 	}
 	return s, nil

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 )
 
 // once removes duplicates. Files can have the same object from several dumps, and two lists of a server can overlap.
@@ -123,12 +125,8 @@ func (r *repeated) either(one, several string) string {
 
 // subject names the first object, and counts the others.
 func (r *repeated) subject(kind string) string {
-	switch r.n {
-	case 1:
+	if r.n == 1 {
 		return kind + " " + r.first
-	case 2:
-		return fmt.Sprintf("%s %s and 1 other", kind, r.first)
-	default:
-		return fmt.Sprintf("%s %s and %d others", kind, r.first, r.n-1)
 	}
+	return fmt.Sprintf("%s %s and %s", kind, r.first, plural.Of(r.n-1, "other"))
 }

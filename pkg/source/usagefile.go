@@ -99,7 +99,7 @@ func (r *fileReading) read(ctx context.Context, tx *bbolt.Tx) error {
 	}
 	keys := tx.Bucket([]byte("key"))
 	if keys == nil {
-		return fmt.Errorf("%s is a database of another program than etcd: it has no keys of etcd", r.path)
+		return fmt.Errorf("%s is not an etcd database: it has no bucket with keys", r.path)
 	}
 	r.usage.DBSize = tx.Size()
 	if err := r.keys(ctx, keys); err != nil {

@@ -150,7 +150,7 @@ func TestFileUsageRefuses(t *testing.T) {
 		{write("half", content[:len(content)/2]), "is truncated: it has"},
 		{write("start", content[:3*os.Getpagesize()]), "is truncated: it has"},
 		{write("damaged", damaged), "is damaged"},
-		{foreign, "is a database of another program than etcd"},
+		{foreign, "is not an etcd database"},
 		{locked.Path(), "is in use by a running etcd"},
 	} {
 		u, err := FileUsage(t.Context(), tc.path, 0, nothing)

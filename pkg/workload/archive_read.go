@@ -47,7 +47,7 @@ func (c *Clients) ReadArchive(ctx context.Context, a model.Archive, agent string
 		return nil, fmt.Errorf("reading PersistentVolume %s: %w", a.Name, err)
 	}
 	if phase := kept.Status.Phase; string(kept.UID) != a.UID || phase != corev1.VolumeReleased && phase != corev1.VolumeAvailable {
-		return nil, fmt.Errorf("PersistentVolume %s is %s, or was created anew: only a volume that no claim uses can be read", a.Name, phase)
+		return nil, fmt.Errorf("PersistentVolume %s is %s, or was recreated: only a volume that no claim uses can be read", a.Name, phase)
 	}
 	r := &archiveReading{Clients: c, name: shorten(a.Name, "-verify"), namespace: a.Cluster.Namespace, tell: tell}
 	pod, err := r.pod(ctx, a, agent)
@@ -72,9 +72,9 @@ func (r *archiveReading) pod(ctx context.Context, a model.Archive, agent string)
 		return nil, err
 	}
 	if set == nil {
-		return nil, fmt.Errorf("there is no StatefulSet %s/%s, which says how etcd runs that can read the data: create it, with replicas: 0", a.Cluster.Namespace, a.Cluster.Name)
+		return nil, fmt.Errorf("StatefulSet %s/%s does not exist, and its pod template is needed to read the data: create it with replicas: 0", a.Cluster.Namespace, a.Cluster.Name)
 	}
-	like := &restoration{set: set, cluster: &model.Cluster{Key: a.Cluster}, t: &v1alpha1.EtcdMemberTask{}}
+	like := &restoreObjects{set: set, cluster: &model.Cluster{Key: a.Cluster}, t: &v1alpha1.EtcdMemberTask{}}
 	like.t.Spec.Config.Restore = &v1alpha1.Restore{}
 	if from := &set.set.Spec.Template.Spec; agent == "" && etcdContainer(from) != nil {
 		agent = agentImage(from, etcdContainer(from))

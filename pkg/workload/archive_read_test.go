@@ -56,7 +56,7 @@ func TestReadArchive(t *testing.T) {
 		t.Errorf("changes %v, want %v", changes, want)
 	}
 	archive.Cluster.Name = "gone"
-	if _, err := c.ReadArchive(t.Context(), archive, "agent:v1", func(string) {}); err == nil || !strings.Contains(err.Error(), "there is no StatefulSet ns/gone") {
+	if _, err := c.ReadArchive(t.Context(), archive, "agent:v1", func(string) {}); err == nil || !strings.Contains(err.Error(), "StatefulSet ns/gone does not exist") {
 		t.Error(err)
 	}
 }
@@ -87,7 +87,7 @@ func TestLostClaim(t *testing.T) {
 	for phase, volume := range map[corev1.PersistentVolumeClaimPhase]string{corev1.ClaimBound: "pv", corev1.ClaimLost: ""} {
 		claim := corev1.PersistentVolumeClaim{Spec: corev1.PersistentVolumeClaimSpec{VolumeName: "pv"}, Status: corev1.PersistentVolumeClaimStatus{Phase: phase}}
 		claim.Name = "data-main-0"
-		if got := (&restoration{claims: []corev1.PersistentVolumeClaim{claim}}).claim(claim.Name).Spec.VolumeName; got != volume {
+		if got := (&restoreObjects{claims: []corev1.PersistentVolumeClaim{claim}}).claim(claim.Name).Spec.VolumeName; got != volume {
 			t.Errorf("%s: volume %q, want %q", phase, got, volume)
 		}
 	}

@@ -72,7 +72,7 @@ func storeOf(set *appsv1.StatefulSet) string {
 }
 
 // backupSet is the StatefulSet whose sidecar reads the backup: the cluster's own, unless the task names another. Nil: it is gone, or has no store.
-func (c *Clients) backupSet(ctx context.Context, r *restoration) (set *manifest, err error) {
+func (c *Clients) backupSet(ctx context.Context, r *restoreObjects) (set *manifest, err error) {
 	set = r.set
 	if of := r.t.Spec.Config.Restore.BackupOf; of != "" {
 		set, err = c.readSet(ctx, r.t.Namespace, of)
@@ -91,7 +91,7 @@ func scratch(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) string {
 // ReadBackup creates a pod in which the cluster's own backup sidecar restores the latest backup to a new volume, and the agent then checks the data. The
 // sidecar has its own credentials and volumes, so that every store that it knows works. It writes nothing to the store.
 func (c *Clients) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, announced model.Snapshot) error {
-	r, err := c.restoration(ctx, cluster, t)
+	r, err := c.readRestoreObjects(ctx, cluster, t)
 	if err != nil {
 		return err
 	}
@@ -141,7 +141,7 @@ func (c *Clients) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1a
 
 // identify gives a pod what the members' pods have that lets them use a store without a Secret, or reach it: the account, and labels for network policies and
 // cloud identities. Labels by which the StatefulSet, Services and budgets select pods are left out.
-func (r *restoration) identify(pod *corev1.Pod) {
+func (r *restoreObjects) identify(pod *corev1.Pod) {
 	from := &r.set.set.Spec.Template
 	pod.Spec.ServiceAccountName = from.Spec.ServiceAccountName
 	for name, value := range from.Labels {
@@ -227,7 +227,7 @@ func firstPeer(config string) (first restore.Peer) {
 }
 
 // backupReader is the state of the pod that reads the backup.
-func (r *restoration) backupReader() restore.Worker {
+func (r *restoreObjects) backupReader() restore.Worker {
 	i := slices.IndexFunc(r.workers, func(p corev1.Pod) bool { return p.Labels[v1alpha1.LabelRestoreRole] == roleBackup })
 	if i < 0 {
 		return restore.Worker{}

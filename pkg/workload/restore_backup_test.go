@@ -70,7 +70,7 @@ func TestBackupReader(t *testing.T) {
 	}
 	read := func(status corev1.PodStatus) restore.Worker {
 		pod.Status = status
-		return (&restoration{workers: []corev1.Pod{pod}}).backupReader()
+		return (&restoreObjects{workers: []corev1.Pod{pod}}).backupReader()
 	}
 	if w := read(corev1.PodStatus{Phase: corev1.PodPending, InitContainerStatuses: []corev1.ContainerStatus{{State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}}); w.Done || w.Message != "" {
 		t.Errorf("it restores: %+v", w)

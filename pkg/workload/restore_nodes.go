@@ -21,7 +21,7 @@ import (
 const annotationSelectedNode = "volume.kubernetes.io/selected-node"
 
 // makers selects the pods that make the new data.
-func (r *restoration) makers() *metav1.LabelSelector {
+func (r *restoreObjects) makers() *metav1.LabelSelector {
 	return &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{
 		{Key: v1alpha1.LabelRestoreOf, Operator: metav1.LabelSelectorOpIn, Values: []string{string(r.t.UID)}},
 		{Key: v1alpha1.LabelRestoreRole, Operator: metav1.LabelSelectorOpIn, Values: []string{roleSource, roleTarget}},
@@ -29,7 +29,7 @@ func (r *restoration) makers() *metav1.LabelSelector {
 }
 
 // affinity schedules the pods that create the restored data where the members may run: on the same nodes, and as far apart.
-func (r *restoration) affinity(from *corev1.Affinity) *corev1.Affinity {
+func (r *restoreObjects) affinity(from *corev1.Affinity) *corev1.Affinity {
 	if from == nil {
 		return nil
 	}
@@ -49,7 +49,7 @@ func (r *restoration) affinity(from *corev1.Affinity) *corev1.Affinity {
 }
 
 // spread spreads the new volumes as the members must be spread. A member whose volume is in the wrong zone could never start.
-func (r *restoration) spread() []corev1.TopologySpreadConstraint {
+func (r *restoreObjects) spread() []corev1.TopologySpreadConstraint {
 	all := slices.Clone(r.set.set.Spec.Template.Spec.TopologySpreadConstraints)
 	for i := range all {
 		all[i].LabelSelector, all[i].MatchLabelKeys = r.makers(), nil
@@ -77,7 +77,7 @@ func besideMember(of corev1.ResourceRequirements) corev1.ResourceRequirements {
 }
 
 // dataNode is where a member's data was read. Empty: nowhere.
-func (r *restoration) dataNode(member string) string {
+func (r *restoreObjects) dataNode(member string) string {
 	if st := r.t.Status.Restore; st != nil {
 		if d := restore.DataOf(st.Data, member); d != nil {
 			return d.Node
@@ -110,7 +110,7 @@ func (c *Clients) selectNode(ctx context.Context, claim *corev1.PersistentVolume
 }
 
 // diskNode is the only node on which a member's volume can be used. Empty: there are others, or that is unknown.
-func (r *restoration) diskNode(member string) string {
+func (r *restoreObjects) diskNode(member string) string {
 	if i := slices.IndexFunc(r.cluster.Members, func(m model.Member) bool { return m.Name == member }); i >= 0 {
 		return r.cluster.Members[i].Claim.Value.Node
 	}
@@ -118,7 +118,7 @@ func (r *restoration) diskNode(member string) string {
 }
 
 // lostDisk is the node of a member's local volume if it can't be reached, and whether it is out of service for certain.
-func (r *restoration) lostDisk(member string) (node string, fenced bool) {
+func (r *restoreObjects) lostDisk(member string) (node string, fenced bool) {
 	node = r.diskNode(member)
 	// A volume names its node by a label, which need not be its name: only a node that was found counts.
 	if lost, fenced := r.lost(node); lost && r.nodes[node] != nil {
@@ -128,7 +128,7 @@ func (r *restoration) lostDisk(member string) (node string, fenced bool) {
 }
 
 // unreadable says why no other pod can mount a member's volumes now, so that the task does not wait for one.
-func (r *restoration) unreadable(m *restore.Member) string {
+func (r *restoreObjects) unreadable(m *restore.Member) string {
 	if node, _ := r.lostDisk(m.Name); node != "" {
 		return fmt.Sprintf("its volume is on node %s, which can't be reached", node)
 	}

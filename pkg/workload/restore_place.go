@@ -27,7 +27,7 @@ const placeAgain = 50 * time.Millisecond
 
 // RetainRestored retains the volumes with the new data. Their claims belong to the task, and are deleted with it.
 func (c *Clients) RetainRestored(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
-	r, err := c.restoration(ctx, cluster, t)
+	r, err := c.readRestoreObjects(ctx, cluster, t)
 	if err != nil {
 		return err
 	}
@@ -43,7 +43,7 @@ func (c *Clients) RetainRestored(ctx context.Context, cluster *model.Cluster, t 
 
 // PlaceVolumes gives the claims of a stopped member the volumes with its restored data. The old volumes are retained.
 func (c *Clients) PlaceVolumes(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error {
-	r := &restoration{cluster: cluster, t: t}
+	r := &restoreObjects{cluster: cluster, t: t}
 	var err error
 	if r.set, err = c.readSet(ctx, t.Namespace, cluster.Key.Name); err != nil {
 		return err
@@ -74,7 +74,7 @@ func (c *Clients) PlaceVolumes(ctx context.Context, cluster *model.Cluster, t *v
 
 // place makes one change towards a member's claim with its new volume, and reports whether it has it. The order matters: no volume is ever without Retain
 // while it has no claim.
-func (c *Clients) place(ctx context.Context, r *restoration, template *corev1.PersistentVolumeClaim, member string) (bool, error) {
+func (c *Clients) place(ctx context.Context, r *restoreObjects, template *corev1.PersistentVolumeClaim, member string) (bool, error) {
 	name := model.ClaimName(template.Name, r.podName(member))
 	volume := r.newVolume(member, name)
 	if volume == "" {
@@ -109,7 +109,7 @@ func (c *Clients) place(ctx context.Context, r *restoration, template *corev1.Pe
 }
 
 // vacate deletes a claim whose volume stays. A claim without a volume has no data.
-func (c *Clients) vacate(ctx context.Context, r *restoration, claim *corev1.PersistentVolumeClaim) error {
+func (c *Clients) vacate(ctx context.Context, r *restoreObjects, claim *corev1.PersistentVolumeClaim) error {
 	if err := c.retainLeft(ctx, claim); err != nil {
 		return err
 	}
@@ -135,7 +135,7 @@ func (c *Clients) reserve(ctx context.Context, pv *corev1.PersistentVolume, name
 
 // unusableArchive says why the kept volume that the task names can't be restored. Empty: it can, or the task has it already, or names none.
 // other: only because its data is another cluster's.
-func (c *Clients) unusableArchive(ctx context.Context, r *restoration) (why string, other bool, err error) {
+func (c *Clients) unusableArchive(ctx context.Context, r *restoreObjects) (why string, other bool, err error) {
 	volume := r.t.Spec.Config.Restore.ArchiveName
 	if volume == "" || r.t.Status.Restore != nil && r.t.Status.Restore.Replicas != nil || r.claim(restoreName(r.t, volume, "archive")) != nil {
 		return "", false, nil
@@ -169,7 +169,7 @@ func released(pv *corev1.PersistentVolume) bool {
 }
 
 // borrow creates a claim for a kept volume of this namespace, so that a pod can read it. The volume stays retained.
-func (c *Clients) borrow(ctx context.Context, r *restoration, volume string) (claim string, err error) {
+func (c *Clients) borrow(ctx context.Context, r *restoreObjects, volume string) (claim string, err error) {
 	name := restoreName(r.t, volume, "archive")
 	if r.claim(name) != nil {
 		return name, nil
@@ -198,7 +198,7 @@ func (c *Clients) borrow(ctx context.Context, r *restoration, volume string) (cl
 }
 
 // claimVolume creates the claim as the StatefulSet's controller would, but for that volume.
-func (c *Clients) claimVolume(ctx context.Context, r *restoration, template *corev1.PersistentVolumeClaim, name string, pv *corev1.PersistentVolume) error {
+func (c *Clients) claimVolume(ctx context.Context, r *restoreObjects, template *corev1.PersistentVolumeClaim, name string, pv *corev1.PersistentVolume) error {
 	labels := maps.Clone(template.Labels)
 	if labels == nil {
 		labels = map[string]string{}
@@ -223,7 +223,7 @@ func (c *Clients) claimVolume(ctx context.Context, r *restoration, template *cor
 // RemoveWorkers deletes the pods of a restore. With all, the claims that no member has got are deleted, too, with their volumes. The Secret
 // goes with the task: deleting it would take a right to delete any.
 func (c *Clients) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, all bool) error {
-	r, err := c.restoration(ctx, cluster, t)
+	r, err := c.readRestoreObjects(ctx, cluster, t)
 	if err != nil {
 		return err
 	}
@@ -253,7 +253,7 @@ func (c *Clients) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *
 
 // ReleaseVolumes gives the volumes that the task has made the reclaim policy of their storage class again. Others keep theirs.
 func (c *Clients) ReleaseVolumes(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
-	r, err := c.restoration(ctx, cluster, t)
+	r, err := c.readRestoreObjects(ctx, cluster, t)
 	if err != nil || r.set == nil {
 		return err
 	}

@@ -54,7 +54,7 @@ func restoreMeta(t *v1alpha1.EtcdMemberTask, name, role, member string) metav1.O
 
 // SurveyData creates a pod for each member that reads its data. Existing pods stay.
 func (c *Clients) SurveyData(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) error {
-	r, err := c.restoration(ctx, cluster, t)
+	r, err := c.readRestoreObjects(ctx, cluster, t)
 	if err != nil {
 		return err
 	}
@@ -93,8 +93,8 @@ func (c *Clients) CheckRebuild(ctx context.Context, cluster *model.Cluster, t *v
 }
 
 // prepared reads a restore, and creates its claims and its certificate if they are missing.
-func (c *Clients) prepared(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*restoration, error) {
-	r, err := c.restoration(ctx, cluster, t)
+func (c *Clients) prepared(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*restoreObjects, error) {
+	r, err := c.readRestoreObjects(ctx, cluster, t)
 	if err != nil {
 		return nil, err
 	}
@@ -133,7 +133,7 @@ func (c *Clients) RebuildSource(ctx context.Context, cluster *model.Cluster, t *
 }
 
 // archiveClaim is the claim with what is restored, if that is no member's data.
-func (c *Clients) archiveClaim(ctx context.Context, r *restoration) (string, error) {
+func (c *Clients) archiveClaim(ctx context.Context, r *restoreObjects) (string, error) {
 	switch from := r.t.Spec.Config.Restore; from.Source {
 	case v1alpha1.RestoreFromArchive:
 		return c.borrow(ctx, r, from.ArchiveName)
@@ -164,7 +164,7 @@ func (c *Clients) RebuildTargets(ctx context.Context, cluster *model.Cluster, t 
 }
 
 // createClaims creates the claims for the new data of all members. A quota that forbids one then does so before the members are stopped.
-func (c *Clients) createClaims(ctx context.Context, r *restoration) error {
+func (c *Clients) createClaims(ctx context.Context, r *restoreObjects) error {
 	for _, m := range r.t.Spec.Members {
 		for _, template := range r.templates() {
 			name := standIn(r.t, model.ClaimName(template.Name, r.podName(m.Name)))
@@ -185,7 +185,7 @@ func (c *Clients) createClaims(ctx context.Context, r *restoration) error {
 }
 
 // createMaker creates the pod that makes a member's new data.
-func (c *Clients) createMaker(ctx context.Context, r *restoration, pod *corev1.Pod, member string) error {
+func (c *Clients) createMaker(ctx context.Context, r *restoreObjects, pod *corev1.Pod, member string) error {
 	pod.Spec.TopologySpreadConstraints = r.spread()
 	r.mount(pod, member, newDir, func(claim string) string { return standIn(r.t, claim) })
 	pod.Spec.Volumes = append(pod.Spec.Volumes, corev1.Volume{Name: certificateVolume, VolumeSource: corev1.VolumeSource{
@@ -219,7 +219,7 @@ func (c *Clients) createCertificate(ctx context.Context, t *v1alpha1.EtcdMemberT
 }
 
 // mount mounts a member's claims, each below the name of its template. claim changes their names.
-func (r *restoration) mount(pod *corev1.Pod, member, dir string, claim func(string) string) {
+func (r *restoreObjects) mount(pod *corev1.Pod, member, dir string, claim func(string) string) {
 	for _, template := range claimTemplates(&r.set.set) {
 		mountClaim(pod, template.Name, claim(model.ClaimName(template.Name, r.podName(member))), dir)
 	}
@@ -235,7 +235,7 @@ func mountClaim(pod *corev1.Pod, as, claim, dir string) {
 }
 
 // newPod is a pod with the programs of the agent and of etcd, which runs as etcd does.
-func (r *restoration) newPod(member, role string, job *restore.Job) (*corev1.Pod, error) {
+func (r *restoreObjects) newPod(member, role string, job *restore.Job) (*corev1.Pod, error) {
 	if r.set == nil {
 		return nil, fmt.Errorf("restoring %s: there is no StatefulSet", r.cluster.Key.Resource())
 	}
@@ -295,7 +295,7 @@ func (r *restoration) newPod(member, role string, job *restore.Job) (*corev1.Pod
 }
 
 // layout is where etcd's container has its data.
-func (r *restoration) layout(runs *corev1.Container) restore.Layout {
+func (r *restoreObjects) layout(runs *corev1.Container) restore.Layout {
 	var volumes []string
 	for _, template := range claimTemplates(&r.set.set) {
 		volumes = append(volumes, template.Name)

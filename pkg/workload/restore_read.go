@@ -27,8 +27,8 @@ const (
 	roleVolume = "volume"
 )
 
-// restoration is what exists of a cluster and its restore, as it was read.
-type restoration struct {
+// restoreObjects is what exists of a cluster and its restore, as it was read.
+type restoreObjects struct {
 	set          *manifest
 	pods         []corev1.Pod
 	claims       []corev1.PersistentVolumeClaim
@@ -43,7 +43,7 @@ type restoration struct {
 
 // ReadRestore reads what exists of a cluster and of its restore.
 func (c *Clients) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*restore.Objects, error) {
-	r, err := c.restoration(ctx, cluster, t)
+	r, err := c.readRestoreObjects(ctx, cluster, t)
 	if err != nil {
 		return nil, err
 	}
@@ -78,8 +78,8 @@ func (c *Clients) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1
 // gate is the scheduling gate of a StatefulSet whose members are stopped.
 var gate = corev1.PodSchedulingGate{Name: v1alpha1.RestoreGate}
 
-func (c *Clients) restoration(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*restoration, error) {
-	r := &restoration{cluster: cluster, t: t, agentImage: c.AgentImage, nodes: map[string]*corev1.Node{}}
+func (c *Clients) readRestoreObjects(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*restoreObjects, error) {
+	r := &restoreObjects{cluster: cluster, t: t, agentImage: c.AgentImage, nodes: map[string]*corev1.Node{}}
 	var err error
 	if r.set, err = c.readSet(ctx, t.Namespace, cluster.Key.Name); err != nil {
 		return nil, err
@@ -116,7 +116,7 @@ func (c *Clients) restoration(ctx context.Context, cluster *model.Cluster, t *v1
 }
 
 // templates are those of the members' claims.
-func (r *restoration) templates() []corev1.PersistentVolumeClaim {
+func (r *restoreObjects) templates() []corev1.PersistentVolumeClaim {
 	if r.set == nil {
 		return nil
 	}
@@ -124,7 +124,7 @@ func (r *restoration) templates() []corev1.PersistentVolumeClaim {
 }
 
 // readClaim reads a claim again.
-func (c *Clients) readClaim(ctx context.Context, r *restoration, name string) error {
+func (c *Clients) readClaim(ctx context.Context, r *restoreObjects, name string) error {
 	r.claims = slices.DeleteFunc(r.claims, func(p corev1.PersistentVolumeClaim) bool { return p.Name == name })
 	claim, err := c.core.PersistentVolumeClaims(r.t.Namespace).Get(ctx, name, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
@@ -138,7 +138,7 @@ func (c *Clients) readClaim(ctx context.Context, r *restoration, name string) er
 }
 
 // readNodes reads the nodes of the members' pods, or else of their volumes.
-func (c *Clients) readNodes(ctx context.Context, r *restoration) error {
+func (c *Clients) readNodes(ctx context.Context, r *restoreObjects) error {
 	for _, named := range r.t.Spec.Members {
 		name := r.diskNode(named.Name)
 		if pod := r.pod(r.podName(named.Name)); pod != nil {
@@ -162,7 +162,7 @@ func (c *Clients) readNodes(ctx context.Context, r *restoration) error {
 }
 
 // podName is the name of a member's pod.
-func (r *restoration) podName(member string) string {
+func (r *restoreObjects) podName(member string) string {
 	for i := range r.cluster.Members {
 		if m := &r.cluster.Members[i]; m.Name == member && m.Pod != "" {
 			return m.Pod
@@ -171,7 +171,7 @@ func (r *restoration) podName(member string) string {
 	return member
 }
 
-func (r *restoration) pod(name string) *corev1.Pod {
+func (r *restoreObjects) pod(name string) *corev1.Pod {
 	i := slices.IndexFunc(r.pods, func(p corev1.Pod) bool { return p.Name == name })
 	if i < 0 {
 		return nil
@@ -179,7 +179,7 @@ func (r *restoration) pod(name string) *corev1.Pod {
 	return &r.pods[i]
 }
 
-func (r *restoration) claim(name string) *corev1.PersistentVolumeClaim {
+func (r *restoreObjects) claim(name string) *corev1.PersistentVolumeClaim {
 	i := slices.IndexFunc(r.claims, func(p corev1.PersistentVolumeClaim) bool { return p.Name == name })
 	if i < 0 {
 		return nil
@@ -190,7 +190,7 @@ func (r *restoration) claim(name string) *corev1.PersistentVolumeClaim {
 	return &r.claims[i]
 }
 
-func (r *restoration) member(name string) restore.Member {
+func (r *restoreObjects) member(name string) restore.Member {
 	m := restore.Member{Name: name}
 	if pod := r.pod(r.podName(name)); pod != nil {
 		m.Pod = restore.Pod{Exists: true, UID: string(pod.UID), Node: pod.Spec.NodeName, Address: pod.Status.PodIP, Gated: slices.Contains(pod.Spec.SchedulingGates, gate)}
@@ -230,7 +230,7 @@ func (r *restoration) member(name string) restore.Member {
 }
 
 // newVolume is the volume for a claim: that of the claim that stands in for it, or the one that the task has recorded.
-func (r *restoration) newVolume(member, claim string) string {
+func (r *restoreObjects) newVolume(member, claim string) string {
 	for _, m := range r.t.Status.Members {
 		for _, c := range m.Claims {
 			if m.Name == member && c.Name == claim && c.NewVolume != "" {
@@ -245,7 +245,7 @@ func (r *restoration) newVolume(member, claim string) string {
 }
 
 // lost says whether a node can't be reached, and whether it is out of service for certain.
-func (r *restoration) lost(name string) (lost, fenced bool) {
+func (r *restoreObjects) lost(name string) (lost, fenced bool) {
 	node := r.nodes[name]
 	if name == "" || r.nodesUnknown {
 		return false, false
@@ -267,7 +267,7 @@ func (r *restoration) lost(name string) (lost, fenced bool) {
 }
 
 // worker reads the state of a pod that does a part of the work.
-func (r *restoration) worker(pod *corev1.Pod) restore.Worker {
+func (r *restoreObjects) worker(pod *corev1.Pod) restore.Worker {
 	w := restore.Worker{Exists: true, Created: pod.CreationTimestamp.Time, Address: pod.Status.PodIP, Node: pod.Spec.NodeName, Ready: ready(pod)}
 	for _, c := range pod.Status.ContainerStatuses {
 		switch {

@@ -18,7 +18,7 @@ func TestWorkerFails(t *testing.T) {
 		waits := corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}}
 		for _, s := range []corev1.ContainerStatus{{RestartCount: 1, State: ended}, {RestartCount: 1, State: waits, LastTerminationState: ended}} {
 			pod := &corev1.Pod{Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{s}}}
-			if w := (&restoration{}).worker(pod); w.Done || w.Failures != want.Failures || w.Message != want.Message {
+			if w := (&restoreObjects{}).worker(pod); w.Done || w.Failures != want.Failures || w.Message != want.Message {
 				t.Errorf("%s: %+v", result, w)
 			}
 		}
@@ -28,7 +28,7 @@ func TestWorkerFails(t *testing.T) {
 // TestWorkerEvicted: the kubelet does not restart a pod that it has evicted.
 func TestWorkerEvicted(t *testing.T) {
 	pod := &corev1.Pod{Status: corev1.PodStatus{Phase: corev1.PodFailed, Reason: "Evicted", Message: "The node was low on resource: memory."}}
-	if w := (&restoration{}).worker(pod); w.Failures != restore.MaxFailures || w.Message != pod.Status.Message {
+	if w := (&restoreObjects{}).worker(pod); w.Failures != restore.MaxFailures || w.Message != pod.Status.Message {
 		t.Errorf("%+v", w)
 	}
 }

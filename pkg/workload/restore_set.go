@@ -19,7 +19,7 @@ const gatesPath = "/spec/template/spec/schedulingGates"
 // StopMembers scales a StatefulSet to zero. Its template gets a scheduling gate, so that no member starts if it is scaled up. First the members'
 // volumes are retained: their data must survive whatever happens to the claims.
 func (c *Clients) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error {
-	r, err := c.restoration(ctx, cluster, t)
+	r, err := c.readRestoreObjects(ctx, cluster, t)
 	if err != nil {
 		return err
 	}
@@ -47,7 +47,7 @@ func (c *Clients) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1
 }
 
 // stopPods deletes the members' pods. With podManagementPolicy OrderedReady the StatefulSet's controller would wait until the others are ready.
-func (c *Clients) stopPods(ctx context.Context, r *restoration) error {
+func (c *Clients) stopPods(ctx context.Context, r *restoreObjects) error {
 	for _, named := range r.t.Spec.Members {
 		pod := r.pod(r.podName(named.Name))
 		if pod == nil || pod.DeletionTimestamp != nil {

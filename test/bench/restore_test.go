@@ -74,7 +74,7 @@ func BenchmarkRestore(b *testing.B) {
 	b.ReportMetric(first.Seconds()/rival.Seconds(), "time-ratio")
 }
 
-// discardVolumes has the volumes deleted that restorations have kept: they are large, and outlive their namespace.
+// discardVolumes has the volumes deleted that restores have kept: they are large, and outlive their namespace.
 func discardVolumes(b *testing.B, l *lab.Lab, namespace string) {
 	ctx := context.Background()
 	names, err := l.TryKubectl(ctx, "get", "pv", "-o", `jsonpath={.items[?(@.spec.claimRef.namespace=="`+namespace+`")].metadata.name}`)

@@ -362,7 +362,7 @@ func TestAdoptBootstrap(t *testing.T) {
 			set(t, o, containers, "spec", "template", "spec", "containers")
 		}))
 		s.merge(t, ns, statefulSets, "main", `{"status":{"replicas":3,"readyReplicas":2}}`, "status")
-		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap").want(t, 3, "", lines("error: 2 pods of statefulset.apps/main in namespace serves are ready, so they may serve a cluster already, and no bootstrap permit was given: adopt it without --bootstrap"))
+		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap").want(t, 3, "", lines("error: statefulset.apps/main in namespace serves has 2 ready pods and may serve a cluster already, so no bootstrap permit was given: adopt it without --bootstrap"))
 		s.wantNames(t, ns, v1alpha1.EtcdMemberResource)
 		s.wantNames(t, ns, configMaps)
 		if r := s.plugin(t, "adopt", "main", "-n", ns); r.code != 0 {

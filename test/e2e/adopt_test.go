@@ -282,7 +282,7 @@ func TestAdopt(t *testing.T) {
 
 		s.in(t, ns, leases, parse(t, `{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: etcdmember-events-1, labels: {app.kubernetes.io/component: etcd-member-lease, app.kubernetes.io/part-of: etcdmember-events}}}`))
 		s.plugin(t, "adopt", "events", "-n", ns).want(t, 3, "",
-			lines(`error: lease.coordination.k8s.io/etcdmember-events-1 in namespace foreign is no heartbeat of statefulset.apps/events, so nothing was changed: it has labels app.kubernetes.io/component="etcd-member-lease" and app.kubernetes.io/part-of="etcdmember-events"; delete it first if it is unused`))
+			lines(`error: lease.coordination.k8s.io/etcdmember-events-1 in namespace foreign is not a heartbeat of statefulset.apps/events, so nothing was changed: it has labels app.kubernetes.io/component="etcd-member-lease" and app.kubernetes.io/part-of="etcdmember-events"; delete it first if it is unused`))
 		s.wantNames(t, ns, leases, "etcdmember-events-1")
 	})
 

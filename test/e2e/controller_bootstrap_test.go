@@ -13,8 +13,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// controllerFounds: permits by annotation alone, and never twice.
-func (s *apiServer) controllerFounds(t *testing.T) {
+// controllerBootstraps: permits by annotation alone, and never twice.
+func (s *apiServer) controllerBootstraps(t *testing.T) {
 	ns := s.namespace(t, "bootstrapped")
 	s.in(t, ns, statefulSets, keptSet(t, "main", 3, withBootstrap))
 	complete := func(namespace string) *unstructured.Unstructured {

@@ -160,7 +160,7 @@ func TestController(t *testing.T) {
 
 	t.Run("bootstrap", func(t *testing.T) {
 		t.Parallel()
-		s.controllerFounds(t)
+		s.controllerBootstraps(t)
 	})
 
 	t.Run("scaling out", func(t *testing.T) {

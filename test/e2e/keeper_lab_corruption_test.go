@@ -128,7 +128,7 @@ func testCorruptFollower(t *testing.T) {
 		{what: "a log that is cut, and no more copies may be kept", before: []string{wayUnclean}, damage: func(t *testing.T) {
 			k.lab.CorruptAndKill(t, k.namespace(), victim, lab.Corruption{Kind: lab.CorruptTruncate, Path: lab.WALPath})
 		}, after: func(t *testing.T) {
-			k.wantWaiting(t, victim, v1alpha1.ReasonDBCorruptionDetected, "3 copies of data are kept aside already, and the maximum is 3")
+			k.wantWaiting(t, victim, v1alpha1.ReasonDBCorruptionDetected, "the limit of copies of data that are kept aside is reached (3 of 3)")
 			k.wantCondition(t, victim, v1alpha1.ConditionDataCorrupt, metav1.ConditionTrue, "its end is lost")
 			k.runsNoEtcd(t, victim)
 			k.lab.Exec(t, "rm", "-r", filepath.Join(k.dataDir(t, victim), ".etcdmember", "aside", k.aside(t, victim)[0]))

@@ -18,7 +18,7 @@ import (
 func TestKeeperScale(t *testing.T) {
 	t.Parallel()
 	k := startKeeperPods(t, lab.EtcdOptions{Replicas: 1})
-	k.wantSequence(t, "main-0", time.Time{}, "New:NewSingleNodeClusterCreated", wayFounded)
+	k.wantSequence(t, "main-0", time.Time{}, "New:NewSingleNodeClusterCreated", wayBootstrapped)
 
 	for _, replicas := range []int{3, 5} {
 		t.Run(fmt.Sprint("to ", replicas), func(t *testing.T) {

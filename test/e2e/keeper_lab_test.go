@@ -330,7 +330,7 @@ func (k *keeperPods) wantAnotherID(t *testing.T, name string, old v1alpha1.EtcdI
 
 // The stages of DEP-04's ways.
 const (
-	wayFounded      = "Started/Leader:ClusterFounded"
+	wayBootstrapped = "Started/Leader:ClusterFounded"
 	wayPending      = "Starting/PendingLearner:WaitingToJoinAsLearner"
 	wayLearner      = "Starting/Learner:JoinedAsLearner"
 	wayPromoted     = "Started/Follower:PromotedAsVotingMember"

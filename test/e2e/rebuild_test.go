@@ -122,7 +122,7 @@ func (c *rawCluster) rebuild(set, token string) {
 		Paths: source, Etcd: apiserver.Binary(c.t, set, "etcd"), Work: filepath.Join(c.t.TempDir(), "work"),
 	})
 	must(c.t, err)
-	published := old.Revision + 5000 // as of a line that an earlier restoration has ended
+	published := old.Revision + 5000 // as of a line that an earlier restore has ended
 	var all []rebuild.Member
 	for _, m := range c.members {
 		all = append(all, rebuild.Member{Name: m.name, PeerURLs: []string{m.peer}})

@@ -191,7 +191,7 @@ func TestRestore(t *testing.T) {
 	if soaking() { // TestRestorePlain does the same
 		r.killedAndCorrupt(t)
 	}
-	t.Run("all are corrupt, and the volume of an earlier restoration is left", func(t *testing.T) {
+	t.Run("all are corrupt, and the volume of an earlier restore is left", func(t *testing.T) {
 		id := r.identity(t)
 		r.corrupt(t, lab.DBPath, r.etcd.Pods()...)
 		unchanged := r.unchanged(t, kept)

@@ -43,7 +43,7 @@ func testTaskEnds(t *testing.T, s *apiServer) {
 			{waiting, []string{"Waiting (Rejoining): main-0 is a learner, which does not vote yet"}},
 			{stalled, []string{"stalled: no progress for longer than 30m"}},
 			{done, []string{"main-0: done in 1m5s (2 of 3 members done)", "main-1: skipped, nothing to do (2 of 3 members done)"}},
-			{end("Succeeded", "Succeeded"), nil},
+			{end("Succeeded", v1alpha1.TaskReasonSucceeded), nil},
 		}, 0, lines(
 			"task/main-roll-pods-GEN on sts/main: Succeeded after 90s. it is as it is",
 			"MEMBER   PHASE     TOOK     POD-UID",

@@ -1057,12 +1057,12 @@ spec:
                       permanently, from the newest data of its members.
                     properties:
                       allowDataLoss:
-                        description: allowDataLoss permits a restoration although
-                          a member has data that may be newer than the source.
+                        description: allowDataLoss permits a restore although a member
+                          has data that may be newer than the source.
                         type: boolean
                       archive:
                         description: archive configures how the data of every old
-                          member is kept before the restoration.
+                          member is kept before the restore.
                         properties:
                           mode:
                             description: |-
@@ -1374,7 +1374,7 @@ spec:
               finish:
                 description: |-
                   finish permits what can't be undone. An upgrade to the next minor version may change the last member, after which the old
-                  image no longer works. A restoration may stop the members and restore the data that status.restore names. Without it the task
+                  image no longer works. A restore may stop the members and restore the data that status.restore names. Without it the task
                   waits there. It can be set while the task runs.
                 type: boolean
               members:
@@ -1862,7 +1862,7 @@ spec:
                     type: object
                   confirmedRevision:
                     description: confirmedRevision is the revision of the member's
-                      data whose restoration was confirmed. Older data is not restored
+                      data whose restore was confirmed. Older data is not restored
                       in its place.
                     format: int64
                     minimum: 0
@@ -1895,8 +1895,8 @@ spec:
                           x-kubernetes-int-or-string: true
                         fencedAddress:
                           description: fencedAddress is the IP address of the member's
-                            pod, if its node could not be reached. The restoration
-                            stops if the member answers there.
+                            pod, if its node could not be reached. The restore stops
+                            if the member answers there.
                           maxLength: 64
                           type: string
                         index:
@@ -2036,7 +2036,7 @@ spec:
                     type: integer
                   refusal:
                     description: refusal is why the task gives back what it holds,
-                      and then ends without a restoration.
+                      and then ends without a restore.
                     properties:
                       message:
                         description: message explains it.

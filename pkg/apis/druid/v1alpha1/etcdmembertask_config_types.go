@@ -122,7 +122,7 @@ type Archive struct {
 	VolumeSnapshotClassName string `json:"volumeSnapshotClassName,omitempty"`
 }
 
-// RestoreSource is the source of a restoration: Survivor, Archive, Backup, File or Claim.
+// RestoreSource is the source of a restore: Survivor, Archive, Backup, File or Claim.
 // +kubebuilder:validation:Enum=Survivor;Archive;Backup;File;Claim
 type RestoreSource string
 
@@ -139,7 +139,7 @@ const (
 	RestoreFromClaim RestoreSource = "Claim"
 )
 
-// Restore configures the restoration of a cluster that has lost its quorum permanently.
+// Restore configures the restore of a cluster that has lost its quorum permanently.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.archiveName) == (self.source == 'Archive')",message="archiveName must be set if, and only if, source is Archive"
 // +kubebuilder:validation:XValidation:rule="!has(self.member) || self.source == 'Survivor'",message="member may be set only if source is Survivor"
@@ -166,7 +166,7 @@ type Restore struct {
 	// verifyOnly ends the task when the backup was restored to a temporary volume and checked. The cluster may serve, and is not changed.
 	// +optional
 	VerifyOnly *bool `json:"verifyOnly,omitempty"`
-	// allowDataLoss permits a restoration although a member has data that may be newer than the source.
+	// allowDataLoss permits a restore although a member has data that may be newer than the source.
 	// +optional
 	AllowDataLoss *bool `json:"allowDataLoss,omitempty"`
 	// claimName is the PersistentVolumeClaim with the snapshot file, in the namespace of the task.
@@ -203,7 +203,7 @@ type Restore struct {
 	// +kubebuilder:validation:items:MinLength=1
 	// +kubebuilder:validation:items:MaxLength=63
 	Fenced []string `json:"fenced,omitempty"`
-	// archive configures how the data of every old member is kept before the restoration.
+	// archive configures how the data of every old member is kept before the restore.
 	// +required
 	Archive Archive `json:"archive,omitzero"`
 }

@@ -18,7 +18,7 @@ type TaskRestore struct {
 	// scaledToZero says that the StatefulSet had no replicas. replicas is the number of members then, which start only with restored data.
 	// +optional
 	ScaledToZero *bool `json:"scaledToZero,omitempty"`
-	// confirmedRevision is the revision of the member's data whose restoration was confirmed. Older data is not restored in its place.
+	// confirmedRevision is the revision of the member's data whose restore was confirmed. Older data is not restored in its place.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ConfirmedRevision int64 `json:"confirmedRevision,omitempty"`
@@ -45,7 +45,7 @@ type TaskRestore struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=16
 	Version string `json:"version,omitempty"`
-	// refusal is why the task gives back what it holds, and then ends without a restoration.
+	// refusal is why the task gives back what it holds, and then ends without a restore.
 	// +optional
 	Refusal *RestoreRefusal `json:"refusal,omitempty"`
 }
@@ -134,7 +134,7 @@ type RestoreData struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Node string `json:"node,omitempty"`
-	// fencedAddress is the IP address of the member's pod, if its node could not be reached. The restoration stops if the member answers there.
+	// fencedAddress is the IP address of the member's pod, if its node could not be reached. The restore stops if the member answers there.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	FencedAddress string `json:"fencedAddress,omitempty"`

@@ -94,7 +94,7 @@ type EtcdMemberTaskSpec struct {
 	// +optional
 	AllowDowntime *bool `json:"allowDowntime,omitempty"`
 	// finish permits what can't be undone. An upgrade to the next minor version may change the last member, after which the old
-	// image no longer works. A restoration may stop the members and restore the data that status.restore names. Without it the task
+	// image no longer works. A restore may stop the members and restore the data that status.restore names. Without it the task
 	// waits there. It can be set while the task runs.
 	// +optional
 	Finish *bool `json:"finish,omitempty"`
