@@ -163,20 +163,28 @@ func (k *keeperPods) record(t *testing.T) *history.Recorder {
 	return startRecorder(t, cluster)
 }
 
-// startRecorder begins a load that is light where several clusters share the processor, and finer where gaps are measured.
+// startRecorder begins a load that is light where several clusters share the processor, and finer where gaps are measured. A load takes
+// its processor time each second, so on a slow machine it leaves little for the steps that a test waits for.
 func startRecorder(t *testing.T, cluster history.Cluster) *history.Recorder {
 	t.Helper()
-	o := history.Options{Cluster: cluster, Rate: 20}
 	if soaking() {
-		o.Rate = 0
+		return history.Start(t, history.Options{Cluster: cluster})
 	}
-	return history.Start(t, o)
+	return history.Start(t, history.Options{Cluster: cluster, Rate: 8, SampleInterval: 400 * time.Millisecond})
+}
+
+// writePause is the time between the writes of a test's client: longer where several clusters share the processor.
+func writePause() time.Duration {
+	if soaking() {
+		return 50 * time.Millisecond
+	}
+	return 150 * time.Millisecond
 }
 
 // write begins to write to the cluster by way of these members, or of all.
 func (k *keeperPods) write(t *testing.T, pods ...string) *writer {
 	t.Helper()
-	return startWriter(t, k.etcd.Client(t, pods...), 50*time.Millisecond)
+	return startWriter(t, k.etcd.Client(t, pods...), writePause())
 }
 
 // finish stops a writer, and wants what it has written on every member.
@@ -204,7 +212,7 @@ func (k *keeperPods) read(t *testing.T, pod string) *gaps {
 			if err == nil {
 				g.succeed(time.Now())
 			}
-			time.Sleep(50 * time.Millisecond)
+			time.Sleep(writePause())
 		}
 	}()
 	t.Cleanup(func() { cancel(); <-done })

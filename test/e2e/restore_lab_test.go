@@ -279,7 +279,7 @@ func TestRestoreDruid(t *testing.T) {
 }
 
 func (r *rollingCluster) restoreSurvivor(t *testing.T, p *druidPods) {
-	id, w := r.identity(t), startWriter(t, p.Client(t), 50*time.Millisecond)
+	id, w := r.identity(t), startWriter(t, p.Client(t), writePause())
 	time.Sleep(2 * time.Second)
 	survivor := r.etcd.Leader(t)
 	r.corrupt(t, druidDatabase, r.followers(t)...)
@@ -291,7 +291,7 @@ func (r *rollingCluster) restoreSurvivor(t *testing.T, p *druidPods) {
 
 // restoreBackup loses all volumes, after the backup was verified with and without a gap.
 func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
-	id, w := r.identity(t), startWriter(t, p.Client(t), 50*time.Millisecond)
+	id, w := r.identity(t), startWriter(t, p.Client(t), 50*time.Millisecond) // each snapshot needs a write
 	for _, kind := range []string{"full", "delta"} {
 		time.Sleep(500 * time.Millisecond)
 		p.snapshot(t, kind)

@@ -41,6 +41,8 @@ type Options struct {
 	Watchers int
 	// Rate is the operations of all writers and registers together, per second. 50 unless given.
 	Rate float64
+	// SampleInterval is how often each member is asked for the leader and the membership. 100 ms unless given.
+	SampleInterval time.Duration
 	// MaxOperations bounds what is remembered, about half a kilobyte each. Then the load ends, and Check says so. 200,000 unless
 	// given, which is more than an hour.
 	MaxOperations int
@@ -64,6 +66,9 @@ func (o *Options) complete(t testing.TB) {
 	}
 	if o.Rate == 0 {
 		o.Rate = 50
+	}
+	if o.SampleInterval == 0 {
+		o.SampleInterval = 100 * time.Millisecond
 	}
 	if o.MaxOperations == 0 {
 		o.MaxOperations = 200_000
@@ -157,7 +162,7 @@ func Start(t testing.TB, o Options) *Recorder {
 			_ = c.Close() // its context has ended, which it reports as an error
 		}
 	})
-	r.sampler = StartSampler(t, o.Cluster)
+	r.sampler = StartSampler(t, o.Cluster, o.SampleInterval)
 	for i := range o.Watchers {
 		w := newWatcher(fmt.Sprintf("watcher-%d", i), o.Cluster, r.prefix, i)
 		w.restless = i%2 == 1

@@ -11,9 +11,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// sampleInterval is how often each member is asked. Both questions are answered from memory.
-const sampleInterval = 100 * time.Millisecond
-
 // sample is what one member said of itself, and, if it leads, of the membership.
 type sample struct {
 	at       time.Duration
@@ -114,8 +111,8 @@ type Sampler struct {
 	sampled Sampled
 }
 
-// StartSampler begins to ask each member every 100 ms, until Stop or the end of the test.
-func StartSampler(t testing.TB, cluster Cluster) *Sampler {
+// StartSampler begins to ask each member at that interval, until Stop or the end of the test.
+func StartSampler(t testing.TB, cluster Cluster, interval time.Duration) *Sampler {
 	t.Helper()
 	members, closeAll, err := cluster.askers(time.Second)
 	if err != nil {
@@ -125,7 +122,7 @@ func StartSampler(t testing.TB, cluster Cluster) *Sampler {
 	s := &Sampler{started: time.Now(), cancel: cancel}
 	for endpoint, client := range members {
 		s.loops.Go(func() {
-			ticks := time.NewTicker(sampleInterval)
+			ticks := time.NewTicker(interval)
 			defer ticks.Stop()
 			for ctx.Err() == nil {
 				s.ask(ctx, endpoint, client)
