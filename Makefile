@@ -88,7 +88,7 @@ fmt: bin/tools/golangci-lint ## Format Go files
 
 .PHONY: test-unit
 test-unit: ## Run the tests that need neither root nor a cluster
-	$(call step,unit tests,go test ./cmd/... ./config/... ./hack/... ./internal/... ./pkg/... ./test/druid ./test/house/... ./test/krew/... ./test/times)
+	$(call step,unit tests,go test ./cmd/... ./config/... ./hack/... ./internal/... ./pkg/... ./test/druid ./test/frugal ./test/house/... ./test/krew/... ./test/times)
 
 # These tests inject faults that only the lab can. Elsewhere they fail with a message that says so.
 NEEDS_LAB := ^(TestThread|TestRunbooks|TestRoll(Beside|Refused|GitOps|Tasks|Upgrade|Plain)|TestAPIOutage|TestTaskCommands|TestWorkload|TestControllerLab|TestDruidStandIn|TestDruidStandInManual|TestAgent|TestAgentOlderEtcd|TestEndpointsWithoutAPIServer|TestListOf34|TestLive|TestLiveMembership|TestLiveOldVersions|TestRestore(Plain|Druid|File)?|TestKeeper(Scale|LostClaim|Corruption|Hibernate|Kills|Volume|Versions|Tokens))$$

@@ -22,6 +22,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/etcdmember/kubectl-etcdmember/test/frugal"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
 )
 
@@ -124,10 +125,14 @@ func StartProgram(t testing.TB, path, name string, args ...string) {
 	cmd := &exec.Cmd{Path: path, Args: append([]string{name}, args...), Stdout: &log, Stderr: &log, SysProcAttr: DieWithParent()}
 	// It lives for as long as a test, so that collecting garbage is mostly a waste of processor time.
 	cmd.Env = append(os.Environ(), "GOGC=400")
-	if name == "controller" {
-		cmd.Env = nil // its memory is measured
+	start := frugal.Start
+	switch name {
+	case "controller":
+		cmd.Env, start = nil, (*exec.Cmd).Start // its memory and processor time are measured
+	case "etcd":
+		cmd.Env = frugal.Environ()
 	}
-	if err := cmd.Start(); err != nil {
+	if err := start(cmd); err != nil {
 		t.Fatalf("can't start %s: %v", name, err)
 	}
 	t.Cleanup(func() {

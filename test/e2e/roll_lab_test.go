@@ -24,6 +24,7 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/test/frugal"
 	"github.com/etcdmember/kubectl-etcdmember/test/history"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
@@ -98,6 +99,7 @@ func (r *rollingCluster) startController(t *testing.T) {
 		}
 		c := &d.Spec.Template.Spec.Containers[0]
 		c.Args = append(slices.DeleteFunc(c.Args, func(a string) bool { return a == "--leader-elect" }), "--namespaces="+ns)
+		c.Env = append(c.Env, frugal.PodEnv()...)
 		if _, err := client.AppsV1().Deployments(ns).Create(ctx, d, create); err != nil {
 			t.Fatal(err)
 		}

@@ -14,6 +14,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/frugal"
 )
 
 // ErrUnknown is returned for a daemon that does not exist.
@@ -94,7 +96,7 @@ func (g *Group) launch(r *running) error {
 		cmd.Env = append(cmd.Env, "GOMAXPROCS=1")
 	}
 	cmd.Stdout, cmd.Stderr = log, log
-	if err := cmd.Start(); err != nil {
+	if err := frugal.Start(cmd); err != nil {
 		return fmt.Errorf("starting %s: %w", r.Name(), err)
 	}
 	r.cmd, r.gone = cmd, make(chan struct{})

@@ -1,0 +1,29 @@
+// Package frugal makes the programs that tests start use less processor time. Dozens of them share two cores, and would spend a third
+// of their time on waking threads and collecting small heaps.
+package frugal
+
+import (
+	"flag"
+	"os"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// PodEnv is the environment for a small Go program, such as a member of etcd. In the soak it runs in parallel, so that races can show,
+// and in benchmarks, so that it runs as it would for users.
+func PodEnv() []corev1.EnvVar {
+	env := []corev1.EnvVar{{Name: "GOGC", Value: "400"}}
+	if bench := flag.Lookup("test.bench"); os.Getenv("SOAK") == "1" || bench != nil && bench.Value.String() != "" {
+		return env
+	}
+	return append(env, corev1.EnvVar{Name: "GOMAXPROCS", Value: "1"})
+}
+
+// Environ is this process's environment with PodEnv, for such a program on this machine.
+func Environ() []string {
+	env := os.Environ()
+	for _, v := range PodEnv() {
+		env = append(env, v.Name+"="+v.Value)
+	}
+	return env
+}

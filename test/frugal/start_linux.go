@@ -1,0 +1,24 @@
+package frugal
+
+import (
+	"os/exec"
+	"runtime"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// timerSlack is how late a timer may fire. Go's monitor thread sleeps for 20 µs at a time, which Linux extends by only 50 µs by default.
+const timerSlack = 2 * time.Millisecond
+
+// Start starts a command whose timers, and those of its descendants, may fire up to 2 ms late.
+func Start(cmd *exec.Cmd) error {
+	// The slack belongs to a thread, and a child inherits that of the thread that starts it. If it can't be set, time is all that is lost.
+	runtime.LockOSThread()
+	defer runtime.UnlockOSThread()
+	if before, err := unix.PrctlRetInt(unix.PR_GET_TIMERSLACK, 0, 0, 0, 0); err == nil {
+		_ = unix.Prctl(unix.PR_SET_TIMERSLACK, uintptr(timerSlack), 0, 0, 0)
+		defer func() { _ = unix.Prctl(unix.PR_SET_TIMERSLACK, uintptr(before), 0, 0, 0) }()
+	}
+	return cmd.Start()
+}
