@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/test/history"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
@@ -26,7 +27,8 @@ func TestKeeperLostClaim(t *testing.T) {
 				victim = k.followers(t)[0]
 			}
 			others := slices.DeleteFunc(k.etcd.Pods(), func(pod string) bool { return pod == victim })
-			r := k.record(t)
+			// Not the light load: a sample must fall into the short time between the removal and the promotion.
+			r := history.Start(t, history.Options{Cluster: k.endpoints(t), Rate: 20})
 			reads := map[string]*gaps{}
 			for _, pod := range others {
 				reads[pod] = k.read(t, pod)

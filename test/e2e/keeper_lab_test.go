@@ -156,11 +156,17 @@ func (k *keeperPods) wantEqual(t *testing.T) {
 // record begins to load the cluster by way of all members, and to record what clients see of it.
 func (k *keeperPods) record(t *testing.T) *history.Recorder {
 	t.Helper()
+	return startRecorder(t, k.endpoints(t))
+}
+
+// endpoints says how a recorder reaches all members.
+func (k *keeperPods) endpoints(t *testing.T) history.Cluster {
+	t.Helper()
 	cluster := history.Cluster{TLS: k.etcd.TLSConfig(t), Dialer: k.lab.Dial}
 	for _, pod := range k.etcd.Pods() {
 		cluster.Endpoints = append(cluster.Endpoints, k.etcd.Endpoint(pod))
 	}
-	return startRecorder(t, cluster)
+	return cluster
 }
 
 // startRecorder begins a load that is light where several clusters share the processor, and finer where gaps are measured. A load takes

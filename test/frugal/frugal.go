@@ -10,7 +10,7 @@ import (
 )
 
 // PodEnv is the environment for a small Go program, such as a member of etcd. In the soak it runs in parallel, so that races can show,
-// and in benchmarks, so that it runs as it would for users.
+// and in benchmarks.
 func PodEnv() []corev1.EnvVar {
 	env := []corev1.EnvVar{{Name: "GOGC", Value: "400"}}
 	if bench := flag.Lookup("test.bench"); os.Getenv("SOAK") == "1" || bench != nil && bench.Value.String() != "" {
