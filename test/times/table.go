@@ -27,6 +27,22 @@ type row struct {
 	parallel          bool
 	spans             []span
 	running           bool
+	// paused: it waits for its turn.
+	paused   bool
+	parent   *row
+	subtests []*row
+}
+
+// update starts or stops the clock of a test and its parents. A test whose unfinished subtests all wait for their turn waits, too.
+func (r *row) update(at time.Time) {
+	for ; r != nil; r = r.parent {
+		unfinished := slices.ContainsFunc(r.subtests, func(sub *row) bool { return sub.result == "" })
+		if r.result != "" || r.paused || unfinished && !slices.ContainsFunc(r.subtests, func(sub *row) bool { return sub.running }) {
+			r.stop(at)
+		} else {
+			r.start(at)
+		}
+	}
 }
 
 func (r *row) start(at time.Time) {
@@ -68,7 +84,13 @@ func newTable(least time.Duration) *table { return &table{least: least, rows: ma
 func (t *table) row(pkg, name string) *row {
 	key := pkg + " " + name
 	if t.rows[key] == nil {
-		t.rows[key] = &row{pkg: pkg[strings.LastIndexByte(pkg, '/')+1:], name: name}
+		r := &row{pkg: pkg[strings.LastIndexByte(pkg, '/')+1:], name: name}
+		if i := strings.LastIndexByte(name, '/'); i > 0 {
+			if r.parent = t.rows[pkg+" "+name[:i]]; r.parent != nil {
+				r.parent.subtests = append(r.parent.subtests, r)
+			}
+		}
+		t.rows[key] = r
 	}
 	return t.rows[key]
 }
@@ -103,18 +125,16 @@ func (t *table) see(e event) {
 	}
 	r := t.row(e.Package, e.Test)
 	switch e.Action {
-	case "start", "run":
-		r.start(e.Time)
+	case "start", "run", "cont":
+		r.paused = false
 	case "pause":
-		r.stop(e.Time)
-		r.parallel = true
-	case "cont":
-		r.start(e.Time)
+		r.paused, r.parallel = true, true
 	case "pass", "fail", "skip":
-		r.start(e.Time)
-		r.stop(e.Time)
 		r.result = e.Action
+	default:
+		return
 	}
+	r.update(e.Time)
 }
 
 func (t *table) readSamples(from io.Reader) error {

@@ -41,3 +41,20 @@ not an event
 		t.Errorf("(-want +got):\n%s", d)
 	}
 }
+
+// TestWaitingSubtests: the time in which a test's subtests wait behind other tests is not its own.
+func TestWaitingSubtests(t *testing.T) {
+	tab := newTable(0)
+	for _, e := range []struct {
+		second       int64
+		action, test string
+	}{
+		{0, "run", "T"}, {2, "run", "T/a"}, {2, "pause", "T/a"}, {2, "run", "T/b"}, {2, "pause", "T/b"},
+		{100, "cont", "T/a"}, {103, "pass", "T/a"}, {200, "cont", "T/b"}, {204, "pass", "T/b"}, {205, "pass", "T"},
+	} {
+		tab.see(event{Time: time.Unix(e.second, 0), Action: e.action, Package: "p", Test: e.test})
+	}
+	if got := tab.row("p", "T").wall(); got != 10*time.Second {
+		t.Errorf("the test took %s, want 10s: 2 before its subtests, 3 and 4 in them, 1 after them", got)
+	}
+}
