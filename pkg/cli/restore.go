@@ -50,15 +50,16 @@ func newRestoreType(flags *restoreFlags) *taskType {
 		short: "Restore a cluster that has lost its quorum for good",
 		long: `Restore a cluster that has lost its quorum for good, from the newest data that its members have.
 
-First the data of all members is read; nothing is stopped or changed. If enough of it is sound for a quorum, the command refuses: have the
-members start as they are. It does that itself if the StatefulSet is scaled to zero, after your confirmation. Otherwise it shows what it would
-restore and what that lacks. After your confirmation all members are stopped, each gets a new volume with the data of a new cluster, and they
+First the data of all members is read; nothing is stopped or changed. If the members with sound data are a quorum, they only need to start: the
+command offers to scale up a StatefulSet that is scaled to zero, and refuses in other cases. If they are not, it shows what it would
+restore and which writes are missing. After your confirmation all members are stopped, each gets a new volume with the data of a new cluster, and they
 start together. The old volumes are kept.
 
 If etcd-druid's sidecar has announced a backup that is newer than the data of every member, that is restored. It is read before anything is stopped.
 What is older than the data of a member is restored only with --allow-data-loss.
 
-With --into the data is restored to another, new StatefulSet. CLUSTER is only read, and may serve, or be gone if --from names a volume, a claim or a file.`,
+With --into the data is restored to another, new StatefulSet. CLUSTER is only read, and can keep serving. It need not exist if --from names
+a volume, a claim or a file.`,
 		example: `  # Read the members' data, confirm, and restore the newest
   kubectl etcdmember restore main
 

@@ -20,11 +20,13 @@ func newRolloutFinishCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "finish CLUSTER|task/NAME",
 		Short: "Confirm the last part of an upgrade, or a restore",
-		Long: `Let a task do what can't be undone, and follow it until it ends. An upgrade to the next minor version changes its last member: after that the
-old image of etcd no longer starts, so test the cluster first. A restore stops all members, and restores the data that it has named.
+		Long: `Confirm a task that waits before a step that can't be undone, and follow it until it ends.
 
-Exit codes: 0 the task succeeded; 1 it failed or was aborted; 2 an error; 124 --timeout expired, and the task continues;
-130 interrupted, and the task continues.`,
+An upgrade to the next minor version changes its last member: after that the old image of etcd no longer starts, so test the cluster first.
+A restore stops all members, and restores the data that it has named.
+
+Exit codes: 0 the task succeeded; 1 it failed or was aborted; 2 an error; 3 it was rejected; 124 --timeout expired, and the task
+continues; 130 interrupted, and the task continues.`,
 		Example: `  kubectl etcdmember rollout finish main`,
 	}
 	o.addTo(cmd, o.run)
