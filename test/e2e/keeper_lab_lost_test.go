@@ -28,7 +28,11 @@ func TestKeeperLostClaim(t *testing.T) {
 			}
 			others := slices.DeleteFunc(k.etcd.Pods(), func(pod string) bool { return pod == victim })
 			// Not the light load: a sample must fall into the short time between the removal and the promotion.
-			r := history.Start(t, history.Options{Cluster: k.endpoints(t), Rate: 20})
+			load := history.Options{Cluster: k.endpoints(t)}
+			if !soaking() {
+				load.Rate = 20
+			}
+			r := history.Start(t, load)
 			reads := map[string]*gaps{}
 			for _, pod := range others {
 				reads[pod] = k.read(t, pod)
