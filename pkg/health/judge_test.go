@@ -191,6 +191,10 @@ func TestVerdict(t *testing.T) {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.Alarms = known([]string{"NOSPACE"}) })),
 			verdict: Degraded, reason: AlarmRaised, quorum: QuorumHeld, health: "HHH", leader: "main-0", codes: "AlarmRaised",
 		},
+		"alarm NOSPACE comes before the nearly full database of an earlier member": {
+			cluster: cluster(3, at(0, func(m *model.Member) { m.DBSize = m.DBSizeQuota }), at(2, func(m *model.Member) { m.Alarms = known([]string{"NOSPACE"}) })),
+			verdict: Degraded, reason: AlarmRaised, quorum: QuorumHeld, health: "HHH", leader: "main-0", codes: "AlarmRaised DatabaseNearQuota",
+		},
 		"alarm NOSPACE on all, as agents publish it: they vote all the same": {
 			cluster: cluster(3, at(0, alarmed), at(1, alarmed), at(2, alarmed)),
 			verdict: Degraded, reason: AlarmRaised, quorum: QuorumHeld, health: "UUU", leader: "main-0", codes: "AlarmRaised AlarmRaised AlarmRaised",

@@ -116,14 +116,16 @@ func (j *judge) why(causes []Finding) string {
 	return strings.Join(parts, "; ")
 }
 
-// leads orders findings of equal severity: first those that decide the verdict.
+// leads orders findings of equal severity: first those that decide the verdict, then an alarm, which stops the writes of all members.
 func leads(c Code) int {
 	switch c {
 	case ClusterSplit, DuplicateMemberID:
-		return 3
+		return 4
 	case DataCorrupt:
-		return 2
+		return 3
 	case QuorumLost, QuorumUnknown:
+		return 2
+	case AlarmRaised:
 		return 1
 	default:
 		return 0
