@@ -71,6 +71,8 @@ func TestRunbookShape(t *testing.T) {
 		{"a: and what else\n", "a: …", true},
 		{"b: and what else\n", "a: …", false},
 		{"a: and what else (Reason). More\n", "a: … (Reason)…", true},
+		{"leader main-0; main-0, main-2: raises alarm NOSPACE; 2 more\n", "leader main-0; main-2…: raises alarm NOSPACE…", true},
+		{"leader main-0; main-1: raises alarm NOSPACE\n", "leader main-0; main-2…: raises alarm NOSPACE…", true},
 		{"", "", true},
 		{"something\n", "", false},
 		{"task/main-roll-pods-x7k2p created\n", "task/main-roll-pods-ab2cd created", true},
