@@ -137,6 +137,8 @@ func (b Builder) Own(ctx context.Context, pkg, out string) error {
 	}
 	defer os.RemoveAll(dir)
 	tmp := filepath.Join(dir, filepath.Base(out))
+	// The go command links only if its output is missing or stale, and then replaces the file instead of writing to it.
+	_ = os.Link(out, tmp)
 	if err := goBuild(ctx, b.Root, tmp, pkg, "-s -w"); err != nil {
 		return err
 	}
