@@ -36,7 +36,8 @@ demo: ## Show an etcd of three processes within 5 minutes; then, in the lab (or 
 	$(call step,demo,PATH="$(CURDIR)/bin:$$PATH" go run ./test/demo)
 
 .PHONY: test
-test: test-unit test-lab ## Run every test; brings up the lab (or uses KUBECONFIG)
+test: ## Run every test; brings up the lab (or uses KUBECONFIG)
+	@$(MAKE) --no-print-directory -j2 test-unit test-lab
 
 ##@ Build
 
@@ -94,7 +95,11 @@ test-unit: ## Run the tests that need neither root nor a cluster
 NEEDS_LAB := ^(TestThread|TestRunbooks|TestRoll(Beside|Refused|GitOps|Tasks|Upgrade|Plain)|TestAPIOutage|TestTaskCommands|TestWorkload|TestControllerLab|TestDruidStandIn|TestDruidStandInManual|TestAgent|TestAgentOlderEtcd|TestEndpointsWithoutAPIServer|TestListOf34|TestLive|TestLiveMembership|TestLiveOldVersions|TestRestore(Plain|Druid|File)?|TestKeeper(Scale|LostClaim|Corruption|Hibernate|Kills|Volume|Versions|Tokens))$$
 
 # Most of the time a test waits for its cluster, so that several share the processor. More of them would wait for each other.
-LAB_TESTS := -p 1 -parallel 4 -count=1 -timeout 75m ./test/lab/... ./test/history/... ./test/embed ./test/e2e/...
+# The first minutes in this order leave the processor mostly idle, and 'make test' runs the unit tests meanwhile.
+LAB_TESTS := -p 1 -parallel 4 -count=1 -timeout 75m ./test/history/... ./test/embed ./test/e2e/... ./test/lab/...
+
+# The timer slack of test/frugal, for the rest of a command line: the tests themselves, and what they run.
+FRUGAL := echo 2000000 2>/dev/null >/proc/self/timerslack_ns;
 
 # What failed, once more and in short, since the lab's own messages stand between failures.
 FAILED_TESTS = echo "==> what failed; the whole output is in bin/test-lab.log"; grep -E -A 5 '^ *--- FAIL|^panic:' bin/test-lab.log | cut -c 1-500 | tail -n 80;
@@ -105,7 +110,7 @@ ifeq ($(and $(KUBECONFIG),$(if $(filter 1,$(ETCDMEMBER_LAB)),,own)),)
 	@$(LAB) up
 	@$(LAB) build etcd34 etcd35 etcd36
 	@mkdir -p bin
-	$(call step,lab tests,go test $(LAB_TESTS) 2>&1 | tee bin/test-lab.log || { $(FAILED_TESTS) false; })
+	$(call step,lab tests,$(FRUGAL) go test $(LAB_TESTS) 2>&1 | tee bin/test-lab.log || { $(FAILED_TESTS) false; })
 else
 	@$(LAB) build k8s etcd35 etcd36 etcd37
 	@echo "==> on the cluster of KUBECONFIG; left out, since they need the lab: the lab's own tests, and $(NEEDS_LAB)"
@@ -116,7 +121,7 @@ endif
 test-times: ## Run the tests on the lab, and print how long each takes and how busy the machine is meanwhile
 	@$(LAB) up
 	@$(LAB) build etcd34 etcd35 etcd36
-	@go run ./test/times go test -json $(LAB_TESTS)
+	@$(FRUGAL) go run ./test/times go test -json $(LAB_TESTS)
 
 .PHONY: mutants
 mutants: ## Break each safety rule in several ways, and expect a test to fail each time
@@ -129,10 +134,12 @@ SEED  ?=
 ROLL_KILLS ?= 1000
 
 # Tests that take too long for every change, and tests that try more versions, sizes or variants here than in 'make test'.
-# Those of soak-alone measure, or stop a part of the lab. The others mostly wait for their clusters, so they share the lab.
+# Those of soak-alone measure, or stop a part of the lab. Those of soak-rolls fill a slow machine with their clients' load.
+# The others mostly wait for their clusters, so they share the lab.
 SOAK_ALONE  := ^Test(KeeperIdle|RollSoak|APIOutage|AgentAPIOutage|RestoreFenced)$$
 SOAK_KILLS  := ^Test(Keeper|Roll)Kills$$
-SOAK_MATRIX := ^Test(Keeper(Versions|Hibernate)|DataDirAfterKill|Roll(Volumes|Druid|Beside)|LiveOldVersions|EtcdOfEachVersion|CorruptFile|Rebuild|Restore.*|ReplaceLost)$$
+SOAK_ROLLS  := ^TestRoll(Volumes|Druid|Beside|Upgrade)$$
+SOAK_MATRIX := ^Test(Keeper(Versions|Hibernate)|DataDirAfterKill|Kinds|LiveOldVersions|EtcdOfEachVersion|CorruptFile|Rebuild|Restore.*|ReplaceLost)$$
 
 # soak-part runs go test with more arguments, and prints results and figures.
 define soak-part
@@ -141,15 +148,18 @@ define soak-part
 		| tee bin/$@.log | grep --line-buffered -E '^(---|ok|FAIL|PASS|panic)|_(kills|idle|outage|soak)_test.go' | grep --line-buffered -vE ': (after|all members serve)|is seen|: *[0-9.]+s (Pending|Running|Waiting)'
 endef
 
-.PHONY: soak soak-kills soak-matrix soak-alone soak-lab
-soak: ## Run soak-kills and soak-matrix side by side, then soak-alone; each brings up the lab
-	$(call step,soak,$(MAKE) --no-print-directory -k -j2 soak-kills soak-matrix; shared=$$?; $(MAKE) --no-print-directory soak-alone && [ $$shared = 0 ])
+.PHONY: soak soak-kills soak-matrix soak-rolls soak-alone soak-lab
+soak: ## Run soak-kills and soak-matrix side by side, then soak-rolls and soak-alone; each brings up the lab
+	$(call step,soak,$(MAKE) --no-print-directory -k -j2 soak-kills soak-matrix; shared=$$?; $(MAKE) --no-print-directory -k -j1 soak-rolls soak-alone && [ $$shared = 0 ])
 
 soak-kills: soak-lab ## Kill members KILLS (200) times, and ROLL_KILLS (1000) processes during rolls
 	$(call soak-part,-parallel 2 -run '$(SOAK_KILLS)' ./test/e2e)
 
 soak-matrix: soak-lab ## Try all versions, sizes and kinds of restore; restore clusters that were killed KILLS (200) times
 	$(call soak-part,-parallel 2 -run '$(SOAK_MATRIX)' -skip '$(SOAK_ALONE)' ./test/e2e ./test/lab)
+
+soak-rolls: soak-lab ## Roll and upgrade clusters of all sizes under full load, beside all kinds of trouble
+	$(call soak-part,-parallel 2 -run '$(SOAK_ROLLS)' ./test/e2e)
 
 soak-alone: soak-lab ## Measure idle members and a roll, kill the controller after each step, take the API server and a node away
 	$(call soak-part,-parallel 1 -run '$(SOAK_ALONE)' ./test/e2e)

@@ -34,7 +34,7 @@ func testAPIReadable(t *testing.T, s *apiServer) {
 	scheme := runtime.NewScheme()
 	utilruntime.Must(v1alpha1.AddToScheme(scheme))
 	decoder := serializer.NewCodecFactory(scheme).UniversalDeserializer()
-	taken, refused := 0, 0
+	taken, refused, tried := 0, 0, map[string]bool{}
 	for _, example := range examples(t) {
 		kind := example.GetKind()
 		resource := s.dynamic.Resource(kinds[kind].resource).Namespace(namespace)
@@ -46,6 +46,12 @@ func testAPIReadable(t *testing.T, s *apiServer) {
 			if len(path) == 0 || path[0] == "metadata" || path[0] == "kind" || path[0] == "apiVersion" {
 				return
 			}
+			// A field that several examples have is tried in the first. Its type is the same in all.
+			field := kind + " " + path.generic()
+			if tried[field] && !soaking() {
+				return
+			}
+			tried[field] = true
 			odd := oddValues[node.Type]
 			if node.XIntOrString {
 				odd = append(oddValues["string"], oddValues["integer"]...)
@@ -70,5 +76,5 @@ func testAPIReadable(t *testing.T, s *apiServer) {
 	if taken < 100 || refused < 100 {
 		t.Errorf("%d values were taken and %d refused: the test does not see the schema", taken, refused)
 	}
-	t.Logf("%d values taken, %d refused", taken, refused)
+	t.Logf("%d fields: %d values taken, %d refused", len(tried), taken, refused)
 }

@@ -114,11 +114,11 @@ func (r *rollingCluster) upgrade(t *testing.T, from, to, spec string, change ...
 	return task
 }
 
-// TestRollUpgrade upgrades a cluster with a writer by two minor versions, and goes back once.
+// TestRollUpgrade upgrades a cluster with a writer, and goes back once. The soak goes on to the next minor version.
 func TestRollUpgrade(t *testing.T) {
 	t.Parallel()
 	r := startRolling(t, lab.EtcdOptions{Version: lab.Etcd35})
-	r.lab.LoadImages(t, "etcd:"+lab.Etcd36, "etcd:"+lab.Etcd37)
+	r.lab.LoadImages(t, "etcd:"+lab.Etcd36)
 	claims, writer := r.claims(t), r.write(t)
 
 	t.Run("go back before the last member", func(t *testing.T) {
@@ -141,17 +141,20 @@ func TestRollUpgrade(t *testing.T) {
 		r.wantHistory(t, recorder, 1)
 		r.wantEqual(t)
 	})
-	t.Run("3.6 to 3.7, decided in advance", func(t *testing.T) {
-		recorder, leader := r.record(t), r.etcd.Leader(t)
-		task := r.upgrade(t, lab.Etcd36, lab.Etcd37, "", func(task *v1alpha1.EtcdMemberTask) { task.Spec.Finish = new(true) })
-		if task.Status.Phase != v1alpha1.TaskSucceeded {
-			t.Fatalf("the task has ended as %s: %s", task.Status.Phase, task.Status.Message)
-		}
-		wantLeaderLast(t, task, leader, roll.EvictPod)
-		r.wantVersion(t, lab.Etcd37)
-		r.wantHistory(t, recorder, 1)
-		r.wantEqual(t)
-	})
+	if soaking() { // TestRollPlain does the same without agents
+		t.Run("3.6 to 3.7, decided in advance", func(t *testing.T) {
+			r.lab.LoadImages(t, "etcd:"+lab.Etcd37)
+			recorder, leader := r.record(t), r.etcd.Leader(t)
+			task := r.upgrade(t, lab.Etcd36, lab.Etcd37, "", func(task *v1alpha1.EtcdMemberTask) { task.Spec.Finish = new(true) })
+			if task.Status.Phase != v1alpha1.TaskSucceeded {
+				t.Fatalf("the task has ended as %s: %s", task.Status.Phase, task.Status.Message)
+			}
+			wantLeaderLast(t, task, leader, roll.EvictPod)
+			r.wantVersion(t, lab.Etcd37)
+			r.wantHistory(t, recorder, 1)
+			r.wantEqual(t)
+		})
+	}
 	for name, c := range r.claims(t) {
 		if c.UID != claims[name].UID {
 			t.Errorf("claim %s was replaced", name)
