@@ -137,8 +137,12 @@ func (b Builder) Own(ctx context.Context, pkg, out string) error {
 	}
 	defer os.RemoveAll(dir)
 	tmp := filepath.Join(dir, filepath.Base(out))
-	// The go command links only if its output is missing or stale, and then replaces the file instead of writing to it.
-	_ = os.Link(out, tmp)
+	// The go command links only if its output is missing or stale. A hard link would be cheaper, but overlayfs refuses to rename it back.
+	if last, err := os.ReadFile(out); err == nil {
+		if err := os.WriteFile(tmp, last, 0o755); err != nil {
+			return fmt.Errorf("copying %s: %w", out, err)
+		}
+	}
 	if err := goBuild(ctx, b.Root, tmp, pkg, "-s -w"); err != nil {
 		return err
 	}
