@@ -52,10 +52,10 @@ func number(t *testing.T, name string, otherwise uint64) uint64 {
 }
 
 // TestKeeperKills kills etcd, its agent, or both, in every stage of a member's life, and wants the cluster back each time: one
-// cluster, one leader, no write lost. KILLS says how often, and SEED repeats a run's choices.
+// cluster, one leader, no write lost. KILLS says how often (by default once in each stage), and SEED repeats a run's choices.
 func TestKeeperKills(t *testing.T) {
 	t.Parallel()
-	kills, seed := int(number(t, "KILLS", 10)), number(t, "SEED", uint64(time.Now().UnixNano()))
+	kills, seed := int(number(t, "KILLS", uint64(len(killTargets)))), number(t, "SEED", uint64(time.Now().UnixNano()))
 	t.Logf("SEED=%d KILLS=%d", seed, kills)
 	k := &killing{random: rand.New(rand.NewPCG(seed, 0)), hits: map[string]map[string]int{}}
 	begun := time.Now()

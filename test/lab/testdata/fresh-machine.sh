@@ -15,6 +15,7 @@ mount --rbind /dev dev
 cp "$lab" usr/local/bin/lab
 printf '#!/bin/sh\nexit 0\n' > usr/sbin/policy-rc.d
 chmod +x usr/sbin/policy-rc.d
+rm -f var/lib/man-db/auto-update # indexing manual pages takes ten seconds
 cat > tmp/inside.sh <<'INSIDE'
 set -eu
 cd "$1"
