@@ -53,21 +53,13 @@ func (i invocation) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// building is held while a command is built.
-var building sync.Mutex
-
-// buildCommand puts a command of the project into a directory, and returns its path. All tests share one binary, since linking takes seconds.
+// buildCommand builds a command of the project into a directory, and returns its path.
 func buildCommand(t *testing.T, dir, name string) string {
 	t.Helper()
-	building.Lock()
-	defer building.Unlock()
-	shared, err := filepath.Abs("../../bin/test/" + name)
-	noError(t, err)
-	if out, err := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", shared, "../../cmd/"+name).CombinedOutput(); err != nil {
+	path := filepath.Join(dir, name)
+	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", path, "../../cmd/"+name).CombinedOutput(); err != nil {
 		t.Fatalf("building %s: %v\n%s", name, err, out)
 	}
-	path := filepath.Join(dir, name)
-	noError(t, os.Symlink(shared, path))
 	return path
 }
 
