@@ -128,6 +128,7 @@ func (k *killing) round(t *testing.T, target string) {
 			undo = func() { k.act(t, brought, "null") }
 			break
 		}
+		k.running(t, victim)
 		k.lab.CorruptAndKill(t, k.namespace(), victim, lab.Corruption{Kind: lab.CorruptFlip})
 		undo = func() {
 			k.lab.Exec(t, "find", filepath.Join(k.dataDir(t, brought), ".etcdmember", "aside"), "-mindepth", "1", "-delete")
@@ -152,14 +153,14 @@ func (k *killing) round(t *testing.T, target string) {
 			}
 		}
 	}
-	at, killed := k.strike(t, victim, what)
+	s, killed := k.strike(t, victim, what)
 	undo()
 	if killed {
-		k.seen(t, victim, at)
+		k.seen(t, s)
 	}
 	k.serving(t, "all members serve again")
 	if killed {
-		stage := k.count(victim, what, at)
+		stage := k.count(s)
 		t.Logf("kill %d: %s of %s in %s (on the way to %s, delay %s, bystander %t)", k.n, what, victim, stage, target, delay.Round(time.Millisecond), bystander)
 	}
 }
@@ -167,72 +168,74 @@ func (k *killing) round(t *testing.T, target string) {
 // bootstrap kills while a cluster is bootstrapped.
 func (k *killing) bootstrap(t *testing.T) {
 	k = &killing{keeperPods: startKeeperPods(t, lab.EtcdOptions{NoWait: true}), random: k.random, hits: k.hits}
-	type strike struct {
-		pod, what string
-		at        time.Time
-	}
 	k.running(t, k.etcd.Pod(k.random.IntN(3)))
 	var strikes []strike
 	for range 3 {
 		time.Sleep(time.Duration(k.random.Int64N(int64(1500 * time.Millisecond))))
 		pod, what := k.etcd.Pod(k.random.IntN(3)), killables[k.random.IntN(len(killables))]
-		if at, killed := k.strike(t, pod, what); killed {
-			strikes = append(strikes, strike{pod, what, at})
+		if s, killed := k.strike(t, pod, what); killed {
+			strikes = append(strikes, s)
 		}
 	}
 	for _, s := range strikes {
-		k.seen(t, s.pod, s.at)
+		k.seen(t, s)
 	}
 	k.serving(t, "all initial members serve")
 	for _, s := range strikes {
-		t.Logf("during bootstrap: %s of %s in %s", s.what, s.pod, k.count(s.pod, s.what, s.at))
+		t.Logf("during bootstrap: %s of %s in %s", s.what, s.pod, k.count(s))
 	}
 	k.wantEqual(t)
 }
 
+// strike is one kill. The signal arrived between from and until, and the member may have changed its stage in that time.
+type strike struct {
+	pod, what   string
+	from, until time.Time
+}
+
 // count counts a kill, by the stage that the member was in.
-func (k *killing) count(pod, what string, at time.Time) (stage string) {
+func (k *killing) count(s strike) (stage string) {
 	stage = "nothing published yet"
-	for _, transition := range k.life.of(pod) {
-		if !transition.TransitionTime.After(at) {
+	for _, transition := range k.life.of(s.pod) {
+		if !transition.TransitionTime.After(s.from) {
 			stage, _, _ = strings.Cut(stageOf(transition), ":")
 		}
 	}
 	if k.hits[stage] == nil {
 		k.hits[stage] = map[string]int{}
 	}
-	k.hits[stage][what]++
+	k.hits[stage][s.what]++
 	k.n++
 	return stage
 }
 
 // seen waits until it is published that a member was killed.
-func (k *killing) seen(t *testing.T, pod string, at time.Time) {
+func (k *killing) seen(t *testing.T, s strike) {
 	t.Helper()
 	agentEventually(t, settled, "the kill is seen", func(ctx context.Context) error {
-		m, err := k.get(ctx, pod)
-		if err == nil && agentReady(m) == "True/Serving" && !m.Status.Transitions[len(m.Status.Transitions)-1].TransitionTime.After(at) {
+		m, err := k.get(ctx, s.pod)
+		if err == nil && agentReady(m) == "True/Serving" && !m.Status.Transitions[len(m.Status.Transitions)-1].TransitionTime.After(s.until) {
 			err = errNotYet
 		}
 		return err
 	})
 }
 
-// strike kills something of a pod, and says when. It is false if there was nothing: a container that is between two lives.
-func (k *killing) strike(t *testing.T, pod, what string) (time.Time, bool) {
+// strike kills something of a pod. It is false if there was nothing: a container that is between two lives.
+func (k *killing) strike(t *testing.T, pod, what string) (strike, bool) {
 	t.Helper()
 	programs := map[string][]string{"etcd": {lab.EtcdProgram}, "agent": {lab.AgentProgram}}[what]
-	at := time.Now()
+	from := time.Now()
 	err := k.lab.TryKill(t.Context(), k.namespace(), pod, lab.EtcdContainer, syscall.SIGKILL, programs...)
 	if err != nil && what == "etcd" {
 		// No etcd runs in this stage: its keeper is what can be killed.
-		at = time.Now()
+		from = time.Now()
 		err = k.lab.TryKill(t.Context(), k.namespace(), pod, lab.EtcdContainer, syscall.SIGKILL, lab.AgentProgram)
 	}
 	if err != nil {
 		t.Logf("nothing to kill: %v", err)
 	}
-	return at, err == nil
+	return strike{pod, what, from, time.Now()}, err == nil
 }
 
 var memberState = regexp.MustCompile(`(?m)^etcdmember_agent_member_state\{state="([^"]*)",substate="([^"]*)"\} 1$`)
