@@ -127,6 +127,7 @@ func (s *apiServer) controllerConfig(t *testing.T, pod string) *rest.Config {
 	return cfg
 }
 
+// logController gives controller-runtime a logger. Without one it prints a stack trace, which looks like a crash.
 var logController = sync.OnceFunc(func() { ctrllog.SetLogger(klog.Background().V(2)) })
 
 // startController runs a controller in this process until the test ends, or stop is called.
