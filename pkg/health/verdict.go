@@ -125,7 +125,7 @@ func leads(c Code) int {
 		return 3
 	case QuorumLost, QuorumUnknown:
 		return 2
-	case AlarmRaised:
+	case AlarmRaised, AlarmOfRemovedMember:
 		return 1
 	default:
 		return 0
