@@ -13,8 +13,9 @@ PKG     := github.com/etcdmember/kubectl-etcdmember
 LDFLAGS := -s -w -X $(PKG)/pkg/version.Version=$(VERSION) -X $(PKG)/pkg/version.Commit=$(COMMIT) -X $(PKG)/pkg/version.Date=$(DATE)
 
 # All builds have the same settings, so that they share the build cache. The lab's images need static binaries.
+# 'make verify' runs vet, so 'go test' need not analyze all libraries again.
 export CGO_ENABLED := 0
-export GOFLAGS     := -trimpath
+export GOFLAGS     := -trimpath -vet=off
 
 # Compilers, linters and tests spend less time on garbage. Benchmarks keep the default.
 verify test-unit test-lab test-times mutants demo: export GOGC := 400
@@ -37,7 +38,8 @@ demo: ## Show an etcd of three processes within 5 minutes; then, in the lab (or 
 
 .PHONY: test
 test: ## Run every test; brings up the lab (or uses KUBECONFIG)
-	@$(MAKE) --no-print-directory -j2 test-unit test-lab
+	@rm -f bin/test-unit.log bin/test-lab.log
+	@$(MAKE) --no-print-directory -j2 test-unit test-lab || { $(call failed-tests,bin/test-unit.log bin/test-lab.log) false; }
 
 ##@ Build
 
@@ -89,7 +91,8 @@ fmt: bin/tools/golangci-lint ## Format Go files
 
 .PHONY: test-unit
 test-unit: ## Run the tests that need neither root nor a cluster
-	$(call step,unit tests,go test ./cmd/... ./config/... ./hack/... ./internal/... ./pkg/... ./test/druid ./test/frugal ./test/house/... ./test/krew/... ./test/times)
+	@mkdir -p bin
+	$(call step,unit tests,go test ./cmd/... ./config/... ./hack/... ./internal/... ./pkg/... ./test/druid ./test/frugal ./test/house/... ./test/krew/... ./test/times 2>&1 | tee bin/test-unit.log)
 
 # These tests inject faults that only the lab can. Elsewhere they fail with a message that says so.
 NEEDS_LAB := ^(TestThread|TestRunbooks|TestRoll(Beside|Refused|GitOps|Tasks|Upgrade|Plain)|TestAPIOutage|TestTaskCommands|TestWorkload|TestControllerLab|TestDruidStandIn|TestDruidStandInManual|TestAgent|TestAgentOlderEtcd|TestEndpointsWithoutAPIServer|TestListOf34|TestLive|TestLiveMembership|TestLiveOldVersions|TestRestore(Plain|Druid|File)?|TestKeeper(Scale|LostClaim|Corruption|Hibernate|Kills|Volume|Versions|Tokens))$$
@@ -101,8 +104,9 @@ LAB_TESTS := -p 1 -parallel 4 -count=1 -timeout 75m ./test/history/... ./test/em
 # The timer slack of test/frugal, for the rest of a command line: the tests themselves, and what they run.
 FRUGAL := echo 2000000 2>/dev/null >/proc/self/timerslack_ns;
 
-# What failed, once more and in short, since the lab's own messages stand between failures.
-FAILED_TESTS = echo "==> what failed; the whole output is in bin/test-lab.log"; grep -E -A 5 '^ *--- FAIL|^panic:' bin/test-lab.log | cut -c 1-500 | tail -n 80;
+# failed-tests repeats the failures of some logs in short, since other output stands between and after them.
+failed-tests = for log in $(1); do grep -qs '^FAIL' $$log || continue; echo "==> what failed; the whole output is in $$log"; \
+	grep -E -A 5 '^ *--- FAIL|^panic:|^FAIL.*failed]' $$log | cut -c 1-500 | tail -n 80; done;
 
 .PHONY: test-lab
 test-lab: ## Run the tests on the lab, or, with KUBECONFIG, those that a cluster of your own can pass
@@ -110,7 +114,7 @@ ifeq ($(and $(KUBECONFIG),$(if $(filter 1,$(ETCDMEMBER_LAB)),,own)),)
 	@$(LAB) up
 	@$(LAB) build etcd34 etcd35 etcd36
 	@mkdir -p bin
-	$(call step,lab tests,$(FRUGAL) go test $(LAB_TESTS) 2>&1 | tee bin/test-lab.log || { $(FAILED_TESTS) false; })
+	$(call step,lab tests,$(FRUGAL) go test $(LAB_TESTS) 2>&1 | tee bin/test-lab.log)
 else
 	@$(LAB) build k8s etcd35 etcd36 etcd37
 	@echo "==> on the cluster of KUBECONFIG; left out, since they need the lab: the lab's own tests, and $(NEEDS_LAB)"
