@@ -82,7 +82,7 @@ func (j *judge) reconciliation(e model.Etcd) {
 			message += fmt.Sprintf(": %s: %s", e.LastErrors[n-1].Code, e.LastErrors[n-1].Description)
 		}
 		advice := "read druid's errors: kubectl get etcd " + j.report.Key.Name + " -o jsonpath='{.status.lastErrors}'" + j.inNamespace()
-		if strings.Contains(message, "updates to statefulset spec") {
+		if n := len(e.LastErrors); n > 0 && e.LastErrors[n-1].ClaimTemplatesRefused() {
 			advice = "the claim template of a StatefulSet can't be changed: restore the old storageCapacity, or roll the volumes"
 		}
 		j.find(ReconcileFailed, Warning, "", message, advice)

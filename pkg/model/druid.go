@@ -1,6 +1,9 @@
 package model
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // Etcd has the facts of druid's Etcd about itself and its cluster.
 type Etcd struct {
@@ -74,6 +77,13 @@ type Operation struct {
 type Error struct {
 	Code, Description string
 	Time              time.Time
+}
+
+// ClaimTemplatesRefused reports whether the API server refused to change the claim templates of the StatefulSet. Before Kubernetes 1.37
+// it did not say which of the immutable fields differs.
+func (e Error) ClaimTemplatesRefused() bool {
+	return strings.Contains(e.Description, "is invalid: spec.volumeClaimTemplates: Invalid value") ||
+		strings.Contains(e.Description, "updates to statefulset spec")
 }
 
 // EtcdStatusMember is an entry in Etcd.status.members.

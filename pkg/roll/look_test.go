@@ -197,7 +197,17 @@ func TestLook(t *testing.T) {
 		"druid has scaled": {pods, func(o *observed) {
 			o.druid(model.Etcd{LastOperation: model.Operation{State: "Succeeded"}, Conditions: []model.Condition{{Type: "ScaleOperationComplete", Status: "True", Reason: "NoScaleOperation"}}})
 		}, want{"operation": ""}},
-		"the capacity was changed first":                  {bigger, func(o *observed) { o.druid(refusedCapacity("20Gi")) }, want{"operation": "", "capacity": true}},
+		"the capacity was changed first": {bigger, func(o *observed) { o.druid(refusedCapacity("20Gi")) }, want{"operation": "", "capacity": true}},
+		"the capacity was changed first, on Kubernetes 1.37": {bigger, func(o *observed) {
+			e := refusedCapacity("20Gi")
+			e.LastErrors[0].Description = `StatefulSet.apps "main" is invalid: spec.volumeClaimTemplates: Invalid value: [{"name":"main"}]: field is immutable`
+			o.druid(e)
+		}, want{"operation": "", "capacity": true}},
+		"the capacity was changed first, and another immutable field": {bigger, func(o *observed) {
+			e := refusedCapacity("20Gi")
+			e.LastErrors[0].Description = `StatefulSet.apps "main" is invalid: [spec.volumeClaimTemplates: Invalid value: [{"name":"main"}]: field is immutable, spec.serviceName: Invalid value: "peer": field is immutable]`
+			o.druid(e)
+		}, want{"operation": "etcd-druid's last operation (Reconcile) is Error: "}},
 		"the capacity was changed first, to another size": {bigger, func(o *observed) { o.druid(refusedCapacity("16Gi")) }, want{"operation": "etcd-druid's last operation (Reconcile) is Error: "}},
 		"the capacity was changed first, and that is not all": {bigger, func(o *observed) {
 			e := refusedCapacity("20Gi")

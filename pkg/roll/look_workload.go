@@ -192,7 +192,7 @@ func (l *looker) curesDruid(e model.Etcd) bool {
 	return l.Task.Type == RollVolumes && l.Workload.Wrong != "" && e.StorageCapacity == l.target().size &&
 		e.LastOperation.State == "Error" && len(e.LastErrors) > 0 &&
 		!slices.ContainsFunc(e.LastErrors, func(err model.Error) bool {
-			return err.Code != "ERR_SYNC_STATEFULSET" || !strings.Contains(err.Description, "updates to statefulset spec")
+			return err.Code != "ERR_SYNC_STATEFULSET" || !err.ClaimTemplatesRefused()
 		})
 }
 

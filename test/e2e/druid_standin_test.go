@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/druid"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
@@ -258,6 +259,15 @@ func (p *druidPods) moreStorage(t *testing.T) {
 			if err := json.Unmarshal(text, &want); err != nil {
 				t.Fatal(err)
 			}
+		}
+	}
+	// The end of a description is the API server's, and differs between its versions. The plugin must understand each.
+	for _, s := range []said{want, failed} {
+		for i, e := range s.LastErrors {
+			if !(model.Error{Code: e.Code, Description: e.Description}).ClaimTemplatesRefused() {
+				t.Errorf("this is not taken for a refused claim template: %s", e.Description)
+			}
+			s.LastErrors[i].Description, _, _ = strings.Cut(e.Description, " is invalid: ")
 		}
 	}
 	if d := cmp.Diff(want.LastErrors, failed.LastErrors); d != "" {
