@@ -3,6 +3,7 @@ package lab_test
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -32,7 +33,11 @@ func TestVolumesGrow(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		if got := c.Status.Capacity[corev1.ResourceStorage]; got.Cmp(want) != 0 || len(c.Status.Conditions) > 0 {
+		// Condition Unused says only whether a pod uses the claim.
+		resizing := slices.ContainsFunc(c.Status.Conditions, func(c corev1.PersistentVolumeClaimCondition) bool {
+			return c.Type != corev1.PersistentVolumeClaimUnused
+		})
+		if got := c.Status.Capacity[corev1.ResourceStorage]; got.Cmp(want) != 0 || resizing {
 			return fmt.Errorf("it has %s and conditions %v", got.String(), c.Status.Conditions)
 		}
 		return nil
