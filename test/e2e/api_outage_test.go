@@ -66,11 +66,11 @@ func startLedAnew(t *testing.T) *ledAnew {
 	t.Helper()
 	k := &ledAnew{keeperPods: startKeeperPods(t, lab.EtcdOptions{}), writes: map[string]int{}}
 	k.oldLeader, k.newLeader = k.etcd.Leader(t), k.followers(t)[0]
-	target, err := k.asker(t, k.newLeader).Status(t.Context())
+	target, err := k.patientAsker(t, k.newLeader).Status(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	k.target, k.leading = target.MemberID, k.asker(t, k.oldLeader)
+	k.target, k.leading = target.MemberID, k.patientAsker(t, k.oldLeader)
 	for _, pod := range k.etcd.Pods() {
 		k.writes[pod] = agentMetric(t, k.agentMetrics(t, pod), "writes_total", `kind="status"`)
 	}

@@ -131,7 +131,8 @@ func (k *killing) round(t *testing.T, target string) {
 		k.running(t, victim)
 		k.lab.CorruptAndKill(t, k.namespace(), victim, lab.Corruption{Kind: lab.CorruptFlip})
 		undo = func() {
-			k.lab.Exec(t, "find", filepath.Join(k.dataDir(t, brought), ".etcdmember", "aside"), "-mindepth", "1", "-delete")
+			// The kill may have come before anything was kept aside.
+			k.lab.Exec(t, "sh", "-c", `rm -rf "$0"/*`, filepath.Join(k.dataDir(t, brought), ".etcdmember", "aside"))
 		}
 		delay /= 5
 	default:

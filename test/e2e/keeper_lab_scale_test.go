@@ -25,7 +25,7 @@ func TestKeeperScale(t *testing.T) {
 			before := k.etcd.Replicas
 			var stranger etcdclient.ID
 			if replicas == 3 {
-				learner, err := k.asker(t, "main-0").AddLearner(t.Context(), []string{"https://nobody.example:2380"})
+				learner, err := k.patientAsker(t, "main-0").AddLearner(t.Context(), []string{"https://nobody.example:2380"})
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -38,7 +38,7 @@ func TestKeeperScale(t *testing.T) {
 				for _, pod := range added {
 					k.wantWaiting(t, pod, "WaitingToJoinAsLearner", "one learner at a time: waiting until "+stranger.String()+" (not started yet, at https://nobody.example:2380) is promoted")
 				}
-				if err := k.asker(t, "main-0").RemoveMember(t.Context(), stranger); err != nil {
+				if err := k.patientAsker(t, "main-0").RemoveMember(t.Context(), stranger); err != nil {
 					t.Fatal(err)
 				}
 			}

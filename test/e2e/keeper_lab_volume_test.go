@@ -59,7 +59,7 @@ func TestKeeperVolume(t *testing.T) {
 		begun := time.Now()
 		down := k.crash(t, victim)
 		k.lab.Exec(t, "mv", dir, dir+".own")
-		k.lab.Exec(t, "cp", "-a", k.dataDir(t, other), dir)
+		k.lab.Exec(t, "cp", "-aT", k.dataDir(t, other), dir)
 		kept := dir + ".state.json"
 		k.lab.Exec(t, "cp", filepath.Join(dir, ".etcdmember", "state.json"), kept)
 		down.Heal(t)
@@ -83,7 +83,7 @@ func TestKeeperVolume(t *testing.T) {
 
 		down = k.crash(t, victim)
 		k.lab.Exec(t, "rm", "-r", dir)
-		k.lab.Exec(t, "mv", dir+".own", dir)
+		k.lab.Exec(t, "mv", "-T", dir+".own", dir)
 		down.Heal(t)
 		same(t)
 		k.wantSequence(t, victim, begun, "New:VolumeMismatch", wayUnclean, "New:VolumeMismatch", wayUnclean, wayFollowsAgain)

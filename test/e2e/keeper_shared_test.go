@@ -176,6 +176,7 @@ func wantEqualHashes(t *testing.T, members map[string]*etcdclient.Client) {
 type gaps struct {
 	witness    *history.Witness
 	mu         sync.Mutex
+	successes  int
 	last       time.Time
 	longest    time.Duration
 	begin, end time.Time
@@ -188,6 +189,7 @@ func (g *gaps) succeed(at time.Time) {
 		g.see(at)
 	}
 	g.last = at
+	g.successes++
 }
 
 // see takes into account that nothing has succeeded since the last time.
@@ -248,6 +250,24 @@ func startWriter(t *testing.T, client *clientv3.Client, interval time.Duration) 
 	}()
 	t.Cleanup(func() { cancel(); <-w.done; _ = client.Close() })
 	return w
+}
+
+// writeFor lets it write for a while, and longer if needed until a write that began in this time is acknowledged.
+func (w *writer) writeFor(t *testing.T, d time.Duration) {
+	t.Helper()
+	count := func() int {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		return w.successes
+	}
+	want := count() + 2 // the first may have begun earlier
+	time.Sleep(d)
+	agentEventually(t, settled, "a write is acknowledged", func(context.Context) error {
+		if count() < want {
+			return errNotYet
+		}
+		return nil
+	})
 }
 
 // stop ends the writing.

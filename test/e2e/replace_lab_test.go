@@ -63,7 +63,7 @@ func TestReplace(t *testing.T) {
 		member, client := r.followers(t)[0], r.etcd.Client(t)
 		_, err := client.Put(t.Context(), "before", "1")
 		noError(t, err)
-		s, err := r.asker(t, member).Status(t.Context())
+		s, err := r.patientAsker(t, member).Status(t.Context())
 		noError(t, err)
 		alarm := &pb.AlarmRequest{Action: pb.AlarmRequest_ACTIVATE, MemberID: uint64(s.MemberID), Alarm: pb.AlarmType_CORRUPT}
 		_, err = pb.NewMaintenanceClient(client.ActiveConnection()).Alarm(t.Context(), alarm)

@@ -34,7 +34,7 @@ type identity struct {
 // identity is that of the running etcd.
 func (r *rollingCluster) identity(t *testing.T) identity {
 	t.Helper()
-	s, err := r.asker(t, r.etcd.Leader(t)).Status(t.Context())
+	s, err := r.patientAsker(t, r.etcd.Leader(t)).Status(t.Context())
 	noError(t, err)
 	return identity{s.ClusterID.String(), s.Revision}
 }
@@ -58,7 +58,7 @@ func (r *rollingCluster) restore(t *testing.T, source string, id identity, args 
 	}
 	r.wantEqual(t)
 	task := r.lastTask(t)
-	if now, err := r.asker(t, r.etcd.Leader(t)).Status(t.Context()); err != nil || now.Revision < task.Status.Restore.PublishedRevision+1_000_000_000 {
+	if now, err := r.patientAsker(t, r.etcd.Leader(t)).Status(t.Context()); err != nil || now.Revision < task.Status.Restore.PublishedRevision+1_000_000_000 {
 		t.Errorf("the restored cluster has %+v, %v, and revision %d was published", now, err, task.Status.Restore.PublishedRevision)
 	}
 	if task.Status.Restore.Source != source {
@@ -154,7 +154,7 @@ func TestRestore(t *testing.T) {
 	})
 	t.Run("two of three volumes are lost, and the controller is killed again and again", func(t *testing.T) {
 		id, w := r.identity(t), r.write(t)
-		time.Sleep(2 * time.Second)
+		w.writeFor(t, 2*time.Second)
 		survivor := r.etcd.Leader(t) // it has every write that was acknowledged
 		// Both at once, or the cluster would replace one of them.
 		var faults []*lab.Fault
@@ -204,7 +204,7 @@ func TestRestore(t *testing.T) {
 func (r *rollingCluster) killedAndCorrupt(t *testing.T) {
 	t.Run("all are killed, and two are corrupt", func(t *testing.T) {
 		id, w := r.identity(t), r.write(t)
-		time.Sleep(2 * time.Second)
+		w.writeFor(t, 2*time.Second)
 		survivor := r.etcd.Leader(t)
 		r.corrupt(t, lab.DBPath, r.followers(t)...)
 		r.lab.Kill(t, r.namespace(), survivor, lab.EtcdContainer, syscall.SIGKILL)
@@ -219,7 +219,7 @@ func TestRestorePlain(t *testing.T) {
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd36)
 	id, w := r.identity(t), r.write(t)
-	time.Sleep(2 * time.Second)
+	w.writeFor(t, 2*time.Second)
 	survivor := r.etcd.Leader(t)
 	r.corrupt(t, lab.DBPath, r.followers(t)...)
 	w.stop()
@@ -245,7 +245,7 @@ func TestRestorePlain(t *testing.T) {
 
 	t.Run("scaled to zero, with sound data", func(t *testing.T) {
 		id, w := r.identity(t), r.write(t)
-		time.Sleep(time.Second)
+		w.writeFor(t, time.Second)
 		r.etcd.Scale(t, 0)
 		w.stop()
 		run := r.plugin(t, "restore", "main", "--yes")
@@ -293,10 +293,10 @@ func (r *rollingCluster) restoreSurvivor(t *testing.T, p *druidPods) {
 func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
 	id, w := r.identity(t), startWriter(t, p.Client(t), 50*time.Millisecond) // each snapshot needs a write
 	for _, kind := range []string{"full", "delta"} {
-		time.Sleep(500 * time.Millisecond)
+		w.writeFor(t, 500*time.Millisecond)
 		p.snapshot(t, kind)
 	}
-	time.Sleep(500 * time.Millisecond)
+	w.writeFor(t, 500*time.Millisecond)
 	w.stop()
 	p.snapshot(t, "delta")
 
@@ -363,7 +363,7 @@ func TestRestoreFile(t *testing.T) {
 	t.Parallel()
 	r := startRolling(t, lab.EtcdOptions{Replicas: 1})
 	id, w := r.identity(t), r.write(t)
-	time.Sleep(2 * time.Second)
+	w.writeFor(t, 2*time.Second)
 	w.stop()
 	r.snapshotsOnClaim(t)
 	file := filepath.Join(t.TempDir(), "main.db")

@@ -126,9 +126,11 @@ func (r *rollingCluster) away(t *testing.T, task *v1alpha1.EtcdMemberTask) (away
 // lastDown asks a member until it answers a linearizable read, and returns when it was last seen not to.
 func (r *rollingCluster) lastDown(t *testing.T, pod string) time.Time {
 	t.Helper()
-	client, last := r.asker(t, pod), time.Now() // which connects again within a second: the member may not be there for long
+	last := time.Now()
 	agentEventually(t, settled, pod+" serves again", func(ctx context.Context) error {
-		asked := time.Now()
+		// A new client each time: one that has failed waits before it connects again, while the member may already serve.
+		client, asked := r.asker(t, pod), time.Now()
+		defer client.Close()
 		_, _, err := client.MemberList(ctx, etcdclient.Linearizable)
 		if err != nil {
 			last = asked

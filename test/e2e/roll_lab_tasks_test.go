@@ -48,7 +48,7 @@ func (r *rollingCluster) sizes(t *testing.T) map[string]int64 {
 	t.Helper()
 	sizes := map[string]int64{}
 	for _, pod := range r.etcd.Pods() {
-		s, err := r.asker(t, pod).Status(t.Context())
+		s, err := r.patientAsker(t, pod).Status(t.Context())
 		noError(t, err)
 		sizes[pod] = s.DBSize
 	}

@@ -56,7 +56,7 @@ func (r *rollingCluster) versions(t *testing.T) map[string]string {
 	t.Helper()
 	versions := map[string]string{}
 	for _, pod := range r.etcd.Pods() {
-		s, err := r.asker(t, pod).Status(t.Context())
+		s, err := r.patientAsker(t, pod).Status(t.Context())
 		noError(t, err)
 		versions[pod] = s.Version
 	}

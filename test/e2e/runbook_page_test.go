@@ -49,7 +49,7 @@ const pageFile = "page"
 func newRunbook(t *testing.T, name, namespace, kubeconfig, answer string) *runbook {
 	t.Helper()
 	b := &runbook{t: t, file: runbooks + name + ".txtar", in: namespace, kubeconfig: kubeconfig, answer: answer, parts: map[string][]example{}}
-	b.names = map[string]string{"registry.example/": "etcdmember.local/"}
+	b.names = map[string]string{"registry.example/": "etcdmember.local/", "--live": "--live " + patiently}
 	var err error
 	b.archive, err = txtar.ParseFile(b.file)
 	noError(t, err)
