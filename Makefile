@@ -111,7 +111,7 @@ failed-tests = for log in $(1); do grep -qs '^FAIL' $$log || continue; echo "==>
 .PHONY: test-lab
 test-lab: ## Run the tests on the lab, or, with KUBECONFIG, those that a cluster of your own can pass
 ifeq ($(and $(KUBECONFIG),$(if $(filter 1,$(ETCDMEMBER_LAB)),,own)),)
-	@$(LAB) up
+	@nice -n 19 $(LAB) build etcd36 & $(LAB) up; code=$$?; wait; exit $$code # the build uses the time in which the lab waits
 	@$(LAB) build etcd34 etcd35 etcd36
 	@mkdir -p bin
 	$(call step,lab tests,$(FRUGAL) go test $(LAB_TESTS) 2>&1 | tee bin/test-lab.log)
@@ -209,8 +209,11 @@ fuzz: ## Run every fuzz target, each for FUZZTIME (30s)
 
 ##@ Verify
 
+# verify-tidy mostly waits for downloads, so it runs beside the linters. verify-generated writes sources, so it runs alone.
 .PHONY: verify
-verify: verify-lint verify-public-api verify-generated verify-tidy ## Check format, code, API types, the public API, generated files and modules
+verify: ## Check format, code, API types, the public API, generated files and modules
+	@$(MAKE) --no-print-directory -j2 verify-lint verify-tidy
+	@$(MAKE) --no-print-directory -j1 verify-public-api verify-generated
 
 .PHONY: verify-lint
 verify-lint: bin/tools/golangci-lint
@@ -218,7 +221,7 @@ verify-lint: bin/tools/golangci-lint
 
 # One linter for all, with the versions that its module pins. Its results are kept in the user's cache directory.
 bin/tools/golangci-lint: $(wildcard hack/tools/golangci-lint/*)
-	$(call step,building golangci-lint,go build -C $(<D) -o $(CURDIR)/$@ .)
+	$(call step,building golangci-lint,go build -C $(<D) -ldflags=-w -o $(CURDIR)/$@ .)
 
 .PHONY: verify-generated
 verify-generated:

@@ -7,10 +7,12 @@ package main
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"go/types"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -46,7 +48,7 @@ func check(base string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	now, err := load(".", "./pkg/...")
+	now, err := load(".", nil, "./pkg/...")
 	if err != nil {
 		return nil, err
 	}
@@ -97,17 +99,29 @@ func loadCommit(commit string) (map[string]*types.Package, error) {
 	if out, err := tar.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("checking out %s: %w: %s", commit, err, out)
 	}
-	return load(dir, "./pkg/...")
+	// With today's versions the libraries are already compiled. The commit's own are needed only if it does not build with those.
+	if modfile, err := filepath.Abs("go.mod"); err == nil {
+		if all, err := load(dir, []string{"-modfile=" + modfile}, "./pkg/..."); err == nil {
+			return all, nil
+		}
+	}
+	return load(dir, nil, "./pkg/...")
 }
 
 // load returns what packages export, by import path. It comes from the build cache where nothing has changed.
-func load(dir string, patterns ...string) (map[string]*types.Package, error) {
-	loaded, err := packages.Load(&packages.Config{Mode: packages.NeedName | packages.NeedTypes, Dir: dir}, patterns...)
+func load(dir string, flags []string, patterns ...string) (map[string]*types.Package, error) {
+	loaded, err := packages.Load(&packages.Config{Mode: packages.NeedName | packages.NeedTypes, Dir: dir, BuildFlags: flags}, patterns...)
 	if err != nil {
 		return nil, fmt.Errorf("loading %s: %w", strings.Join(patterns, " "), err)
 	}
-	if packages.PrintErrors(loaded) > 0 {
-		return nil, fmt.Errorf("loading %s: they can't be compiled", strings.Join(patterns, " "))
+	var problems []error
+	for p := range packages.Postorder(loaded) {
+		for _, problem := range p.Errors {
+			problems = append(problems, problem)
+		}
+	}
+	if len(problems) > 0 {
+		return nil, fmt.Errorf("loading %s: they can't be compiled: %w", strings.Join(patterns, " "), errors.Join(problems...))
 	}
 	all := map[string]*types.Package{}
 	for _, p := range loaded {
@@ -140,7 +154,7 @@ func compare(before, now map[string]*types.Package) ([]string, error) {
 		for _, m := range moved {
 			homes = append(homes, m.home)
 		}
-		found, err := load(".", homes...)
+		found, err := load(".", nil, homes...)
 		if err != nil {
 			return nil, err
 		}
