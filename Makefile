@@ -23,6 +23,8 @@ verify test-unit test-lab test-times mutants demo: export GOGC := 400
 BINARIES := $(notdir $(wildcard cmd/*))
 GO_FILES := $(shell git ls-files -co --exclude-standard '*.go' 2>/dev/null | grep -v zz_generated)
 LAB      := go run ./test/lab/cmd/lab
+# 'go tool' ignores -trimpath, and would compile the standard library and the Kubernetes libraries a second time.
+CONTROLLER_GEN := go run sigs.k8s.io/controller-tools/cmd/controller-gen
 
 # step runs a command, and prints its name and how long it took.
 define step
@@ -76,8 +78,8 @@ bin/tools/helm: $(wildcard hack/tools/helm/go.*)
 
 .PHONY: generate
 generate: ## Regenerate deepcopy, CRDs, the Helm chart, the command reference and the runbooks
-	go tool controller-gen object paths=./pkg/apis/...
-	go tool controller-gen crd:maxDescLen=1024 paths=./pkg/apis/... output:crd:dir=config/crd
+	$(CONTROLLER_GEN) object paths=./pkg/apis/...
+	$(CONTROLLER_GEN) crd:maxDescLen=1024 paths=./pkg/apis/... output:crd:dir=config/crd
 	go run ./hack/schema config/crd/*.yaml
 	go run ./hack/chart config/chart
 	go run ./hack/docs docs/reference
