@@ -1,7 +1,6 @@
 package house
 
 import (
-	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -29,12 +28,9 @@ func TestSharedLibraries(t *testing.T) {
 // clientModules are the modules, with their versions, from which the module in dir builds client-go's clients.
 func clientModules(t *testing.T, dir string) []string {
 	t.Helper()
-	// The cache of test results knows only the files that the test itself looks at.
-	if _, err := os.Stat(filepath.Join("../..", dir, "go.mod")); err != nil {
-		t.Fatal(err)
-	}
+	read(t, filepath.Join(root, dir, "go.mod")) // the cache of test results knows only the files that the test itself reads
 	cmd := exec.CommandContext(t.Context(), "go", "list", "-deps", "-f", "{{with .Module}}{{.}}{{end}}", "k8s.io/client-go/kubernetes/scheme", "k8s.io/client-go/rest")
-	cmd.Dir = filepath.Join("../..", dir)
+	cmd.Dir = filepath.Join(root, dir)
 	var problem strings.Builder
 	cmd.Stderr = &problem
 	out, err := cmd.Output()
