@@ -77,13 +77,14 @@ func (j *judge) reconciliation(e model.Etcd) {
 	switch {
 	case e.LastOperation.State == "Error":
 		message, brief := "druid failed to reconcile the Etcd", "druid failed to reconcile the Etcd"
-		if n := len(e.LastErrors); n > 0 {
-			brief += ": " + e.LastErrors[n-1].Code
-			message += fmt.Sprintf(": %s: %s", e.LastErrors[n-1].Code, e.LastErrors[n-1].Description)
-		}
 		advice := "read druid's errors: kubectl get etcd " + j.report.Key.Name + " -o jsonpath='{.status.lastErrors}'" + j.inNamespace()
-		if n := len(e.LastErrors); n > 0 && e.LastErrors[n-1].ClaimTemplatesRefused() {
-			advice = "the claim template of a StatefulSet can't be changed: restore the old storageCapacity, or roll the volumes"
+		if n := len(e.LastErrors); n > 0 {
+			last := e.LastErrors[n-1]
+			brief += ": " + last.Code
+			message += fmt.Sprintf(": %s: %s", last.Code, last.Description)
+			if last.ClaimTemplatesRefused() {
+				advice = "the claim template of a StatefulSet can't be changed: restore the old storageCapacity, or roll the volumes"
+			}
 		}
 		j.find(ReconcileFailed, Warning, "", message, advice)
 		j.brief(brief)

@@ -127,13 +127,12 @@ func (s *apiServer) controllerConfig(t *testing.T, pod string) *rest.Config {
 	return cfg
 }
 
-// logController gives controller-runtime a logger. Without one it prints a stack trace, which looks like a crash.
-var logController = sync.OnceFunc(func() { ctrllog.SetLogger(klog.Background().V(2)) })
+// Without a logger controller-runtime prints a stack trace, which looks like a crash.
+func init() { ctrllog.SetLogger(klog.Background().V(2)) }
 
 // startController runs a controller in this process until the test ends, or stop is called.
 func startController(t *testing.T, cfg *rest.Config, m controller.ManagerOptions, o controller.Options) (stop func()) {
 	t.Helper()
-	logController()
 	m.MetricsAddress, m.ProbeAddress = "0", "0"
 	mgr, err := controller.NewManager(cfg, m)
 	if err != nil {

@@ -28,7 +28,6 @@ type druidPods struct {
 
 func startDruidPods(t *testing.T, o druid.Options, e druid.EtcdOptions) *druidPods {
 	t.Helper()
-	logController()
 	l := lab.Get(t)
 	p := &druidPods{lab: l, druid: druid.OnLab(t, l, l.Namespace(t), o)}
 	var err error
