@@ -33,12 +33,17 @@ type Set struct {
 	Links map[string]string
 	// Stamp are further linker flags, of the version "v1.2.3".
 	Stamp func(version string) []string
+	// NoInlining are modules that are compiled without inlining, which is a fifth faster. Little of the run time may be spent in
+	// them, and the project may not import them, or they would be compiled twice.
+	NoInlining []string
 }
 
 // The sets that can be built from Go modules.
 var (
 	Kubernetes = Set{Name: "k8s", Pin: "k8s.io/kubernetes", Packages: map[string]string{"k8s": "."},
-		Links: map[string]string{"kubectl": "k8s"}, Stamp: kubernetesStamp}
+		Links: map[string]string{"kubectl": "k8s"}, Stamp: kubernetesStamp,
+		NoInlining: []string{"k8s.io/kubernetes", "k8s.io/apiserver", "k8s.io/kube-aggregator", "k8s.io/kubectl", "k8s.io/kubelet",
+			"k8s.io/cri-api", "k8s.io/dynamic-resource-allocation", "k8s.io/metrics", "github.com/google/cadvisor"}}
 	CoreDNS = Set{Name: "coredns", Pin: "github.com/coredns/coredns", Packages: map[string]string{"coredns": "."}}
 	Etcd35  = etcd("etcd35")
 	Etcd36  = etcd("etcd36")
@@ -102,7 +107,11 @@ func (b Builder) Build(ctx context.Context, s Set) (Built, error) {
 	if s.Stamp != nil {
 		ldflags = append(ldflags, s.Stamp(version)...)
 	}
-	key, err := hashOf(dir, append(append(ldflags, runtime.Version(), runtime.GOARCH), sortedKeys(s.Links)...))
+	flags := []string{"-ldflags=" + strings.Join(ldflags, " ")}
+	for _, module := range s.NoInlining {
+		flags = append(flags, "-gcflags="+module+"/...=-l -dwarf=false")
+	}
+	key, err := hashOf(dir, slices.Concat(flags, []string{runtime.Version(), runtime.GOARCH}, sortedKeys(s.Links)))
 	if err != nil {
 		return Built{}, err
 	}
@@ -110,7 +119,7 @@ func (b Builder) Build(ctx context.Context, s Set) (Built, error) {
 	built := Built{Dir: filepath.Join(b.Layout.Binaries(), s.Name+"-"+plain+"-"+key), Version: plain}
 	err = b.cached(ctx, built.Dir, s.Name+" "+plain, func(tmp string) error {
 		for _, name := range sortedKeys(s.Packages) {
-			if err := goBuild(ctx, dir, filepath.Join(tmp, name), s.Packages[name], strings.Join(ldflags, " ")); err != nil {
+			if err := goBuild(ctx, dir, filepath.Join(tmp, name), s.Packages[name], flags...); err != nil {
 				return err
 			}
 		}
@@ -143,7 +152,7 @@ func (b Builder) Own(ctx context.Context, pkg, out string) error {
 			return fmt.Errorf("copying %s: %w", out, err)
 		}
 	}
-	if err := goBuild(ctx, b.Root, tmp, pkg, "-s -w"); err != nil {
+	if err := goBuild(ctx, b.Root, tmp, pkg, "-ldflags=-s -w"); err != nil {
 		return err
 	}
 	if err := os.Rename(tmp, out); err != nil {
@@ -187,9 +196,9 @@ func (b Builder) cached(ctx context.Context, dir, what string, fill func(tmp str
 	return nil
 }
 
-func goBuild(ctx context.Context, dir, out, pkg, ldflags string) error {
+func goBuild(ctx context.Context, dir, out, pkg string, flags ...string) error {
 	// The same CGO_ENABLED and -trimpath everywhere, else the go command's cache holds everything twice.
-	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags", ldflags, "-o", out, pkg)
+	cmd := exec.CommandContext(ctx, "go", slices.Concat([]string{"build", "-trimpath", "-o", out}, flags, []string{pkg})...)
 	cmd.Dir = dir
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux", "GOFLAGS=", "GOWORK=off")
 	var output bytes.Buffer
