@@ -3,7 +3,7 @@ version: "2"
 
 run:
   build-tags: [soak] # the long tests too
-  relative-path-mode: cfg
+  relative-path-mode: gomod
 
 linters:
   default: none
@@ -27,7 +27,11 @@ linters:
       require-specific: true
     staticcheck:
       # Correctness (SA), simplifications (S) and the style checks (ST) that staticcheck itself has on. The quick fixes (QF) are suggestions.
-      checks: ["SA*", "S1*", "ST1*", "-ST1000", "-ST1003", "-ST1016", "-ST1020", "-ST1021", "-ST1022", "-ST1023"]
+      checks: [
+        "SA*", "S1*", "ST1*", "-ST1000", "-ST1003", "-ST1016", "-ST1020", "-ST1021", "-ST1022", "-ST1023",
+        # These analyze every function of every library, which takes longer than all other linters. 'make soak-lint' deletes the next line.
+        "-SA4017", "-SA4018", "-SA4023", "-SA5012", "-S1011", # slow
+      ]
 
     custom:
       kubeapilinter:

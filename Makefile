@@ -18,7 +18,7 @@ export CGO_ENABLED := 0
 export GOFLAGS     := -trimpath -vet=off
 
 # Compilers, linters and tests spend less time on garbage. Benchmarks keep the default.
-verify test-unit test-lab test-times mutants demo: export GOGC := 400
+verify test-unit test-lab lab-binaries test-times soak-lint mutants demo: export GOGC := 400
 
 BINARIES := $(notdir $(wildcard cmd/*))
 GO_FILES := $(shell git ls-files -co --exclude-standard '*.go' 2>/dev/null | grep -v zz_generated)
@@ -38,10 +38,11 @@ demo: ## Show an etcd of three processes within 5 minutes; then, in the lab (or 
 	$(call step,building the plugin,$(MAKE) --no-print-directory bin/kubectl-etcdmember)
 	$(call step,demo,PATH="$(CURDIR)/bin:$$PATH" go run ./test/demo)
 
+# The unit tests start after the builds, so that they use the processor while the lab starts and its first tests wait.
 .PHONY: test
-test: ## Run every test; brings up the lab (or uses KUBECONFIG)
-	@rm -f bin/test-unit.log bin/test-lab.log
-	@$(MAKE) --no-print-directory -j2 test-unit test-lab || { $(call failed-tests,bin/test-unit.log bin/test-lab.log) false; }
+test: lab-binaries ## Run every test; brings up the lab (or uses KUBECONFIG)
+	@rm -f bin/test-unit.log
+	@$(MAKE) --no-print-directory -j2 -o lab-binaries test-unit test-lab || { $(call failed-tests,bin/test-unit.log) false; }
 
 ##@ Build
 
@@ -106,22 +107,26 @@ LAB_TESTS := -p 1 -parallel 4 -count=1 -timeout 75m ./test/history/... ./test/em
 # The timer slack of test/frugal, for the rest of a command line: the tests themselves, and what they run.
 FRUGAL := echo 2000000 2>/dev/null >/proc/self/timerslack_ns;
 
-# failed-tests repeats the failures of some logs in short, since other output stands between and after them.
-failed-tests = for log in $(1); do grep -qs '^FAIL' $$log || continue; echo "==> what failed; the whole output is in $$log"; \
-	grep -E -A 5 '^ *--- FAIL|^panic:|^FAIL.*failed]' $$log | cut -c 1-500 | tail -n 80; done;
+# failed-tests repeats the failures of a log in short, since other output stands between and after them.
+failed-tests = grep -qs '^FAIL' $(1) && echo "==> what failed; the whole output is in $(1)" && \
+	grep -E -A 5 '^ *--- FAIL|^panic:|^FAIL.*failed]' $(1) | cut -c 1-500 | tail -n 80;
 
 .PHONY: test-lab
-test-lab: ## Run the tests on the lab, or, with KUBECONFIG, those that a cluster of your own can pass
+test-lab: lab-binaries ## Run the tests on the lab, or, with KUBECONFIG, those that a cluster of your own can pass
 ifeq ($(and $(KUBECONFIG),$(if $(filter 1,$(ETCDMEMBER_LAB)),,own)),)
-	@nice -n 19 $(LAB) build etcd36 & $(LAB) up; code=$$?; wait; exit $$code # the build uses the time in which the lab waits
-	@$(LAB) build etcd34 etcd35 etcd36
+	@$(LAB) up
+	@$(LAB) build etcd34
 	@mkdir -p bin
-	$(call step,lab tests,$(FRUGAL) go test $(LAB_TESTS) 2>&1 | tee bin/test-lab.log)
+	$(call step,lab tests,$(FRUGAL) go test $(LAB_TESTS) 2>&1 | tee bin/test-lab.log || { $(call failed-tests,bin/test-lab.log) false; })
 else
-	@$(LAB) build k8s etcd35 etcd36 etcd37
 	@echo "==> on the cluster of KUBECONFIG; left out, since they need the lab: the lab's own tests, and $(NEEDS_LAB)"
 	$(call step,tests on your cluster,go test -count=1 -timeout 75m -skip '$(NEEDS_LAB)' ./test/history/... ./test/embed ./test/e2e/...)
 endif
+
+# The second build uses the time in which the first downloads and links.
+.PHONY: lab-binaries
+lab-binaries:
+	@nice -n 19 $(LAB) build etcd35 etcd36 & $(LAB) build k8s etcd37; code=$$?; wait $$! && exit $$code
 
 .PHONY: test-times
 test-times: ## Run the tests on the lab, and print how long each takes and how busy the machine is meanwhile
@@ -154,9 +159,9 @@ define soak-part
 		| tee bin/$@.log | grep --line-buffered -E '^(---|ok|FAIL|PASS|panic)|_(kills|idle|outage|soak)_test.go' | grep --line-buffered -vE ': (after|all members serve)|is seen|: *[0-9.]+s (Pending|Running|Waiting)'
 endef
 
-.PHONY: soak soak-kills soak-matrix soak-rolls soak-alone soak-lab
-soak: ## Run soak-kills and soak-matrix side by side, then soak-rolls and soak-alone; each brings up the lab
-	$(call step,soak,$(MAKE) --no-print-directory -k -j2 soak-kills soak-matrix; shared=$$?; $(MAKE) --no-print-directory -k -j1 soak-rolls soak-alone && [ $$shared = 0 ])
+.PHONY: soak soak-kills soak-matrix soak-rolls soak-alone soak-lint soak-lab
+soak: ## Run soak-kills and soak-matrix side by side, then soak-rolls, soak-alone and soak-lint; brings up the lab
+	$(call step,soak,$(MAKE) --no-print-directory -k -j2 soak-kills soak-matrix; shared=$$?; $(MAKE) --no-print-directory -k -j1 soak-rolls soak-alone soak-lint && [ $$shared = 0 ])
 
 soak-kills: soak-lab ## Kill members KILLS (200) times, and ROLL_KILLS (1000) processes during rolls
 	$(call soak-part,-parallel 2 -run '$(SOAK_KILLS)' ./test/e2e)
@@ -169,6 +174,10 @@ soak-rolls: soak-lab ## Roll and upgrade clusters of all sizes under full load, 
 
 soak-alone: soak-lab ## Measure idle members and a roll, kill the controller after each step, take the API server and a node away
 	$(call soak-part,-parallel 1 -run '$(SOAK_ALONE)' ./test/e2e)
+
+soak-lint: bin/tools/golangci-lint ## Run the linters with the slow checks of staticcheck, too
+	@sed '/# slow$$/d' .golangci.yml >bin/golangci.yml
+	$(call step,linters with slow checks,$< run --config bin/golangci.yml)
 
 soak-lab:
 	@$(LAB) up
@@ -222,8 +231,9 @@ verify-lint: bin/tools/golangci-lint
 	$(call step,linters and format,$< run || { echo "'make fmt' repairs the format"; false; })
 
 # One linter for all, with the versions that its module pins. Its results are kept in the user's cache directory.
+# Most of the linters on github.com never run here, and compile faster without inlining.
 bin/tools/golangci-lint: $(wildcard hack/tools/golangci-lint/*)
-	$(call step,building golangci-lint,go build -C $(<D) -ldflags=-w -o $(CURDIR)/$@ .)
+	$(call step,building golangci-lint,go build -C $(<D) -gcflags='github.com/...=-l -dwarf=false' -ldflags=-w -o $(CURDIR)/$@ .)
 
 .PHONY: verify-generated
 verify-generated:
