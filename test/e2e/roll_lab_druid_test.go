@@ -48,7 +48,7 @@ func startRollingDruid(t *testing.T, e druid.EtcdOptions) (*rollingCluster, *dru
 func ofEtcd(task *v1alpha1.EtcdMemberTask) { task.Spec.ClusterRef.Kind = "Etcd" }
 
 // TestRollDruid rolls the volumes of an Etcd to another size, for which its StatefulSet is made anew while druid is suspended. The
-// soak also makes them anew as they are.
+// soak also makes them anew as they are, and completes a change of the Etcd at which druid has failed.
 func TestRollDruid(t *testing.T) {
 	t.Parallel()
 	r, p := startRollingDruid(t, druid.EtcdOptions{StorageClass: lab.ClassStandard})
@@ -59,13 +59,22 @@ func TestRollDruid(t *testing.T) {
 		}
 		return startRecorder(t, cluster)
 	}
-	type druidRoll struct{ name, config, size string }
-	rolls := []druidRoll{{"another size", `{"rollVolumes": {"size": "384Mi", "soak": "1s"}}`, "384Mi"}}
+	type druidRoll struct {
+		name, config, size string
+		etcdFirst          bool
+	}
+	rolls := []druidRoll{{name: "another size", config: `{"rollVolumes": {"size": "384Mi", "soak": "1s"}}`, size: "384Mi"}}
 	if soaking() {
-		rolls = append(rolls, druidRoll{"anew", `{"rollVolumes": {"renew": true, "soak": "1s"}}`, "384Mi"})
+		rolls = append(rolls,
+			druidRoll{name: "anew", config: `{"rollVolumes": {"renew": true, "soak": "1s"}}`, size: "384Mi"},
+			druidRoll{name: "storageCapacity was changed first", config: `{"rollVolumes": {"size": "448Mi", "soak": "1s"}}`, size: "448Mi", etcdFirst: true})
 	}
 	for _, roll := range rolls {
 		t.Run(roll.name, func(t *testing.T) {
+			if roll.etcdFirst {
+				noError(t, p.patchEtcd(t, `{"spec":{"storageCapacity":"`+roll.size+`"}}`))
+				p.says(t, "druid fails to change the claim template", func(s said) bool { return s.LastOperation.State == "Error" })
+			}
 			before, recorder := r.claims(t), record()
 			suspended := false
 			task := r.follow(t, r.ask(t, roll.config, ofEtcd).Name, 8*time.Minute, func(*v1alpha1.EtcdMemberTask) {
