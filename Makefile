@@ -13,12 +13,12 @@ PKG     := github.com/etcdmember/kubectl-etcdmember
 LDFLAGS := -s -w -X $(PKG)/pkg/version.Version=$(VERSION) -X $(PKG)/pkg/version.Commit=$(COMMIT) -X $(PKG)/pkg/version.Date=$(DATE)
 
 # All builds have the same settings, so that they share the build cache. The lab's images need static binaries.
-# 'make verify' runs vet, so 'go test' need not analyze all libraries again.
+# 'make verify' runs vet, so 'go test' need not analyze all libraries again. Debug information would be stripped, and takes an eighth of the time.
 export CGO_ENABLED := 0
-export GOFLAGS     := -trimpath -vet=off
+export GOFLAGS     := -trimpath -vet=off -gcflags=all=-dwarf=false
 
 # Compilers, linters and tests spend less time on garbage. Benchmarks keep the default.
-verify test-unit test-lab lab-binaries test-times soak-lint mutants demo: export GOGC := 400
+verify test-unit test-lab lab-ready test-times soak-lint mutants demo: export GOGC := 400
 
 BINARIES := $(notdir $(wildcard cmd/*))
 GO_FILES := $(shell git ls-files -co --exclude-standard '*.go' 2>/dev/null | grep -v zz_generated)
@@ -38,11 +38,11 @@ demo: ## Show an etcd of three processes within 5 minutes; then, in the lab (or 
 	$(call step,building the plugin,$(MAKE) --no-print-directory bin/kubectl-etcdmember)
 	$(call step,demo,PATH="$(CURDIR)/bin:$$PATH" go run ./test/demo)
 
-# The unit tests start after the builds, so that they use the processor while the lab starts and its first tests wait.
+# The unit tests start when the lab is up, so that they use the processor while its first tests wait.
 .PHONY: test
-test: lab-binaries ## Run every test; brings up the lab (or uses KUBECONFIG)
+test: lab-ready ## Run every test; brings up the lab (or uses KUBECONFIG)
 	@rm -f bin/test-unit.log
-	@$(MAKE) --no-print-directory -j2 -o lab-binaries test-unit test-lab || { $(call failed-tests,bin/test-unit.log) false; }
+	@$(MAKE) --no-print-directory -j2 -o lab-ready test-unit test-lab || { $(call failed-tests,bin/test-unit.log) false; }
 
 ##@ Build
 
@@ -111,11 +111,12 @@ FRUGAL := echo 2000000 2>/dev/null >/proc/self/timerslack_ns;
 failed-tests = grep -qs '^FAIL' $(1) && echo "==> what failed; the whole output is in $(1)" && \
 	grep -E -A 5 '^ *--- FAIL|^panic:|^FAIL.*failed]' $(1) | cut -c 1-500 | tail -n 80;
 
+# OWN_CLUSTER is not empty if tests use the cluster of KUBECONFIG instead of the lab.
+OWN_CLUSTER := $(and $(KUBECONFIG),$(if $(filter 1,$(ETCDMEMBER_LAB)),,own))
+
 .PHONY: test-lab
-test-lab: lab-binaries ## Run the tests on the lab, or, with KUBECONFIG, those that a cluster of your own can pass
-ifeq ($(and $(KUBECONFIG),$(if $(filter 1,$(ETCDMEMBER_LAB)),,own)),)
-	@$(LAB) up
-	@$(LAB) build etcd34
+test-lab: lab-ready ## Run the tests on the lab, or, with KUBECONFIG, those that a cluster of your own can pass
+ifndef OWN_CLUSTER
 	@mkdir -p bin
 	$(call step,lab tests,$(FRUGAL) go test $(LAB_TESTS) 2>&1 | tee bin/test-lab.log || { $(call failed-tests,bin/test-lab.log) false; })
 else
@@ -123,15 +124,14 @@ else
 	$(call step,tests on your cluster,go test -count=1 -timeout 75m -skip '$(NEEDS_LAB)' ./test/history/... ./test/embed ./test/e2e/...)
 endif
 
-# The second build uses the time in which the first downloads and links.
-.PHONY: lab-binaries
-lab-binaries:
-	@nice -n 19 $(LAB) build etcd35 etcd36 & $(LAB) build k8s etcd37; code=$$?; wait $$! && exit $$code
+# The builds in the background use the time in which the other command downloads, links and waits for the lab.
+.PHONY: lab-ready
+lab-ready:
+	@nice -n 19 $(LAB) build etcd35 etcd36 & $(LAB) $(if $(OWN_CLUSTER),build k8s etcd37,up); code=$$?; wait $$! && exit $$code
+	@$(if $(OWN_CLUSTER),,$(LAB) build etcd34)
 
 .PHONY: test-times
-test-times: ## Run the tests on the lab, and print how long each takes and how busy the machine is meanwhile
-	@$(LAB) up
-	@$(LAB) build etcd34 etcd35 etcd36
+test-times: lab-ready ## Run the tests on the lab, and print how long each takes and how busy the machine is meanwhile
 	@$(FRUGAL) go run ./test/times go test -json $(LAB_TESTS)
 
 .PHONY: mutants
@@ -147,7 +147,7 @@ ROLL_KILLS ?= 1000
 # Tests that take too long for every change, and tests that try more versions, sizes or variants here than in 'make test'.
 # Those of soak-alone measure, or stop a part of the lab. Those of soak-rolls fill a slow machine with their clients' load.
 # The others mostly wait for their clusters, so they share the lab.
-SOAK_ALONE  := ^Test(KeeperIdle|RollSoak|APIOutage|AgentAPIOutage|RestoreFenced)$$
+SOAK_ALONE  := ^Test(KeeperIdle|RollSoak|APIOutage|AgentAPIOutage|APIServerStops|RestoreFenced)$$
 SOAK_KILLS  := ^Test(Keeper|Roll)Kills$$
 SOAK_ROLLS  := ^TestRoll(Volumes|Druid|Beside|Upgrade)$$
 SOAK_MATRIX := ^Test(Keeper(Versions|Hibernate)|DataDirAfterKill|Kinds|LiveOldVersions|EtcdOfEachVersion|CorruptFile|Rebuild|Restore.*|ReplaceLost)$$
@@ -173,7 +173,7 @@ soak-rolls: soak-lab ## Roll and upgrade clusters of all sizes under full load, 
 	$(call soak-part,-parallel 2 -run '$(SOAK_ROLLS)' ./test/e2e)
 
 soak-alone: soak-lab ## Measure idle members and a roll, kill the controller after each step, take the API server and a node away
-	$(call soak-part,-parallel 1 -run '$(SOAK_ALONE)' ./test/e2e)
+	$(call soak-part,-parallel 1 -run '$(SOAK_ALONE)' ./test/e2e ./test/lab)
 
 soak-lint: bin/tools/golangci-lint ## Run the linters with the slow checks of staticcheck, too
 	@sed '/# slow$$/d' .golangci.yml >bin/golangci.yml

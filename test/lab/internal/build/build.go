@@ -109,7 +109,7 @@ func (b Builder) Build(ctx context.Context, s Set) (Built, error) {
 	}
 	flags := []string{"-ldflags=" + strings.Join(ldflags, " ")}
 	for _, module := range s.NoInlining {
-		flags = append(flags, "-gcflags="+module+"/...=-l -dwarf=false")
+		flags = append(flags, "-gcflags="+module+"/...=-dwarf=false -l")
 	}
 	key, err := hashOf(dir, slices.Concat(flags, []string{runtime.Version(), runtime.GOARCH}, sortedKeys(s.Links)))
 	if err != nil {
@@ -197,8 +197,8 @@ func (b Builder) cached(ctx context.Context, dir, what string, fill func(tmp str
 }
 
 func goBuild(ctx context.Context, dir, out, pkg string, flags ...string) error {
-	// The same CGO_ENABLED and -trimpath everywhere, else the go command's cache holds everything twice.
-	cmd := exec.CommandContext(ctx, "go", slices.Concat([]string{"build", "-trimpath", "-o", out}, flags, []string{pkg})...)
+	// The same CGO_ENABLED and flags as in the Makefile, else the go command's cache holds everything twice.
+	cmd := exec.CommandContext(ctx, "go", slices.Concat([]string{"build", "-trimpath", "-gcflags=all=-dwarf=false", "-o", out}, flags, []string{pkg})...)
 	cmd.Dir = dir
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux", "GOFLAGS=", "GOWORK=off")
 	var output bytes.Buffer
