@@ -179,9 +179,9 @@ soak-lint: bin/tools/golangci-lint ## Run the linters with the slow checks of st
 	@sed '/# slow$$/d' .golangci.yml >bin/golangci.yml
 	$(call step,linters with slow checks,$< run --config bin/golangci.yml)
 
-soak-lab:
-	@$(LAB) up
-	@$(LAB) build etcd34 etcd35 etcd36
+# The soak uses the lab even with KUBECONFIG.
+soak-lab: OWN_CLUSTER :=
+soak-lab: lab-ready
 
 .PHONY: test-chart
 test-chart: bin/tools/helm ## Package the Helm chart, push it to a registry, and install, upgrade and uninstall it from there with Helm itself
