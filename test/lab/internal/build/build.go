@@ -34,15 +34,18 @@ type Set struct {
 	// Stamp are further linker flags, of the version "v1.2.3".
 	Stamp func(version string) []string
 	// NoInlining are modules that are compiled without inlining, which is a fifth faster. Little of the run time may be spent in
-	// them, and the project may not import them, or they would be compiled twice.
+	// them, and the project may not import them, or they would be compiled twice. kubectl keeps its inlining: it is the rival in benchmarks.
 	NoInlining []string
 }
+
+// noDWARF is the compiler's flag that the Makefile sets, too. With other flags, the go command's cache holds everything twice.
+const noDWARF = "-dwarf=false"
 
 // The sets that can be built from Go modules.
 var (
 	Kubernetes = Set{Name: "k8s", Pin: "k8s.io/kubernetes", Packages: map[string]string{"k8s": "."},
 		Links: map[string]string{"kubectl": "k8s"}, Stamp: kubernetesStamp,
-		NoInlining: []string{"k8s.io/kubernetes", "k8s.io/apiserver", "k8s.io/kube-aggregator", "k8s.io/kubectl", "k8s.io/kubelet",
+		NoInlining: []string{"k8s.io/kubernetes", "k8s.io/apiserver", "k8s.io/kube-aggregator", "k8s.io/kubelet",
 			"k8s.io/cri-api", "k8s.io/dynamic-resource-allocation", "k8s.io/metrics", "github.com/google/cadvisor"}}
 	CoreDNS = Set{Name: "coredns", Pin: "github.com/coredns/coredns", Packages: map[string]string{"coredns": "."}}
 	Etcd35  = etcd("etcd35")
@@ -109,7 +112,7 @@ func (b Builder) Build(ctx context.Context, s Set) (Built, error) {
 	}
 	flags := []string{"-ldflags=" + strings.Join(ldflags, " ")}
 	for _, module := range s.NoInlining {
-		flags = append(flags, "-gcflags="+module+"/...=-dwarf=false -l")
+		flags = append(flags, "-gcflags="+module+"/...="+noDWARF+" -l")
 	}
 	key, err := hashOf(dir, slices.Concat(flags, []string{runtime.Version(), runtime.GOARCH}, sortedKeys(s.Links)))
 	if err != nil {
@@ -197,8 +200,8 @@ func (b Builder) cached(ctx context.Context, dir, what string, fill func(tmp str
 }
 
 func goBuild(ctx context.Context, dir, out, pkg string, flags ...string) error {
-	// The same CGO_ENABLED and flags as in the Makefile, else the go command's cache holds everything twice.
-	cmd := exec.CommandContext(ctx, "go", slices.Concat([]string{"build", "-trimpath", "-gcflags=all=-dwarf=false", "-o", out}, flags, []string{pkg})...)
+	// CGO_ENABLED and the flags are the same as in the Makefile.
+	cmd := exec.CommandContext(ctx, "go", slices.Concat([]string{"build", "-trimpath", "-gcflags=all=" + noDWARF, "-o", out}, flags, []string{pkg})...)
 	cmd.Dir = dir
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux", "GOFLAGS=", "GOWORK=off")
 	var output bytes.Buffer
