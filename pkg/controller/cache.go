@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"sync"
 
@@ -90,6 +91,7 @@ func stripMember(in any) (any, error) {
 	if m, ok := in.(*v1alpha1.EtcdMember); ok {
 		managed := m.ManagedFields
 		stripMeta(m)
+		m.ManagedFields = slices.Grow(m.ManagedFields, len(managed))
 		for _, e := range managed {
 			m.ManagedFields = append(m.ManagedFields, metav1.ManagedFieldsEntry{Manager: e.Manager, Operation: e.Operation, Subresource: e.Subresource})
 		}

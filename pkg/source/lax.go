@@ -32,7 +32,7 @@ func (l *lax[T]) UnmarshalJSON(b []byte) error {
 		*text, l.OK = string(b[1:len(b)-1]), true
 		return nil
 	}
-	if err := json.Unmarshal(b, &l.Value); err != nil {
+	if err := unmarshalValid(b, &l.Value); err != nil {
 		if flag, is := any(&l.Value).(*bool); is {
 			if *flag, err = strconv.ParseBool(strings.Trim(string(b), `"`)); err == nil { // some programs write all values as strings
 				l.OK = true
@@ -45,6 +45,14 @@ func (l *lax[T]) UnmarshalJSON(b []byte) error {
 	}
 	l.OK = true
 	return nil
+}
+
+// unmarshalValid is json.Unmarshal for a value that is valid JSON. A type that parses itself needs no decoder.
+func unmarshalValid(b []byte, to any) error {
+	if u, is := to.(json.Unmarshaler); is {
+		return u.UnmarshalJSON(b)
+	}
+	return json.Unmarshal(b, to)
 }
 
 // isPlainString reports whether a valid JSON value is a string that is written as it is meant.
@@ -131,7 +139,7 @@ type instant time.Time
 
 func (v *instant) UnmarshalJSON(b []byte) error {
 	var t time.Time
-	err := json.Unmarshal(b, &t)
+	err := t.UnmarshalJSON(b)
 	if err != nil {
 		const date = len("2006-01-02")
 		text := strings.Trim(string(b), `"`)
