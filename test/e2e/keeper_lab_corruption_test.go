@@ -17,7 +17,7 @@ import (
 )
 
 // fill writes enough that a database has pages to be damaged, and a value that can be recognized. It waits until that is on every
-// member's disk: a commit is complete when something of the next one is there.
+// member's disk.
 func (k *keeperPods) fill(t *testing.T) {
 	t.Helper()
 	client := k.etcd.Client(t)
@@ -33,16 +33,11 @@ func (k *keeperPods) fill(t *testing.T) {
 		return err
 	})
 	k.etcd.WaitWritten(t, soundValue)
-	if _, err := client.Put(t.Context(), "fill/end", lastValue); err != nil {
-		t.Fatal(err)
-	}
-	k.etcd.WaitWritten(t, lastValue)
 }
 
 const (
 	soundValue   = "a-sound-value"
 	anotherValue = "another-value"
-	lastValue    = "the-last-value"
 )
 
 // oldSelf watches a member whose data is bad: until it is another member, no client must be answered, and its pod must not be ready.

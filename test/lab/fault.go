@@ -2,6 +2,7 @@ package lab
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -148,8 +149,19 @@ func (l *Lab) CorruptClaim(t testing.TB, namespace, claim string, c Corruption) 
 	l.inject(t, control.Fault{Kind: control.Corrupt, Namespace: namespace, Claim: claim, Corruption: ofDB(c)})
 }
 
-// WaitWritten waits until a value is in the database's file of every member: each commits a moment after it has acknowledged.
+// WaitWritten waits until every member reads a value from its database's file: each commits a moment after it has acknowledged,
+// and answers from memory until that commit has ended. It writes a key of its own, whose commit starts only then.
 func (e *Etcd) WaitWritten(t testing.TB, value string) {
+	t.Helper()
+	e.waitInFiles(t, value)
+	later := rand.Text()
+	if _, err := e.Client(t).Put(t.Context(), "lab/written", later); err != nil {
+		t.Fatalf("writing after %q: %v", value, err)
+	}
+	e.waitInFiles(t, later)
+}
+
+func (e *Etcd) waitInFiles(t testing.TB, value string) {
 	t.Helper()
 	for i := range e.Replicas {
 		file := filepath.Join(e.lab.VolumeOf(t, e.Namespace, e.Claim(i)).Path, DBPath)

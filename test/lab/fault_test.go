@@ -267,9 +267,6 @@ func testCorruptValue(t *testing.T, l *lab.Lab, e *lab.Etcd) {
 	bad := e.Pod(1)
 	c := e.Client(t)
 	e.WaitWritten(t, "a-sound-value")
-	// Until its commit has ended, etcd answers with the value from memory. The next commit starts only then.
-	e.Etcdctl(t, "put", "later", "a-later-value")
-	e.WaitWritten(t, "a-later-value")
 	// The read goes to the file, past the index of keys, so that it shows at once. A commit at that moment writes the sound value again.
 	eventually(t, settled, "the corrupt member answers", func() error {
 		l.CorruptDB(t, e.Namespace, bad, lab.Corruption{Kind: lab.CorruptValue, From: []byte("a-sound-value"), To: []byte("another-value")})
