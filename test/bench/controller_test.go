@@ -19,6 +19,8 @@ const (
 	settles = 10 * time.Minute
 	// idle is for how long it is watched then.
 	idle = 2 * time.Minute
+	// scrapes is how often its metrics are read in a row at the end, to tell their cost from that of being idle.
+	scrapes = 5
 )
 
 // BenchmarkControllerIdle is what the controller costs that keeps 10,000 members to which nothing happens but that their agents
@@ -52,6 +54,12 @@ func BenchmarkControllerIdle(b *testing.B) {
 		b.ReportMetric((after.requests-before.requests)/minutes, "requests/min")
 		b.ReportMetric(lists(b, s)-listed, "lists")
 		b.ReportMetric((after.cpu-before.cpu)/minutes/60, "CPUs")
+		var scraped usage
+		for range scrapes {
+			scraped = c.read(b)
+		}
+		b.ReportMetric((scraped.cpu-after.cpu)/scrapes, "CPU-s/scrape")
+		b.ReportMetric(scraped.memory/(1<<20), "MiB-scraped")
 		fmt.Fprintf(os.Stderr, "empty %+v, full %+v, after %s idle %+v\n", empty, full, time.Since(begun).Round(time.Second), after)
 	}
 }
