@@ -49,7 +49,7 @@ var ruleCases = map[string]ruleCase{
 		accepted: []string{"{spec: {action: null}}", "{}"},
 		refused:  []string{"{spec: {action: {id: b}}}"},
 	},
-	"EtcdMember spec: bootstrap may be added or removed, not changed: a permit is for one founding of one cluster": {
+	"EtcdMember spec: bootstrap may be added or removed, not changed: a permit bootstraps one cluster, once": {
 		example:  "etcdmember-archive",
 		old:      "{}",
 		accepted: []string{"{spec: {bootstrap: null}}", "{}"},

@@ -210,7 +210,7 @@ func TestRollRefused(t *testing.T) {
 	})
 	t.Run("pods in order", func(t *testing.T) {
 		r.deleteAndMake(t, func(set *appsv1.StatefulSet) { set.Spec.PodManagementPolicy = appsv1.OrderedReadyPodManagement })
-		r.wantRejected(t, `{"rollPods":{}}`, "OrderedReady", "change it to Parallel, as roll-volumes does (safety rule 5)")
+		r.wantRejected(t, `{"rollPods":{}}`, v1alpha1.TaskReasonOrderedReady, "change it to Parallel, as roll-volumes does (safety rule 5)")
 	})
 
 	for name, c := range r.claims(t) {

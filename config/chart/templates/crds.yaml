@@ -241,8 +241,8 @@ spec:
             - podName
             type: object
             x-kubernetes-validations:
-            - message: 'bootstrap may be added or removed, not changed: a permit is
-                for one founding of one cluster'
+            - message: 'bootstrap may be added or removed, not changed: a permit bootstraps
+                one cluster, once'
               rule: '!has(oldSelf.bootstrap) || !has(self.bootstrap) || self.bootstrap
                 == oldSelf.bootstrap'
           status:

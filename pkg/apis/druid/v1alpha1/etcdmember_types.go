@@ -56,7 +56,7 @@ type EtcdMemberList struct {
 
 // EtcdMemberSpec identifies the member, and holds its bootstrap permit and its current action.
 //
-// +kubebuilder:validation:XValidation:rule="!has(oldSelf.bootstrap) || !has(self.bootstrap) || self.bootstrap == oldSelf.bootstrap",message="bootstrap may be added or removed, not changed: a permit is for one founding of one cluster"
+// +kubebuilder:validation:XValidation:rule="!has(oldSelf.bootstrap) || !has(self.bootstrap) || self.bootstrap == oldSelf.bootstrap",message="bootstrap may be added or removed, not changed: a permit bootstraps one cluster, once"
 type EtcdMemberSpec struct {
 	// clusterRef names the Etcd or StatefulSet, in the same namespace, that runs the cluster's pods. Immutable.
 	// +required
