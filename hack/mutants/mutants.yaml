@@ -1033,28 +1033,28 @@ mutants:
 # Restores
 - rule: 8
   description: a cluster that serves is restored
-  file: internal/restore/decide.go
+  file: internal/restore/before.go
   old: 'if v.Live[m.Name].Serves {'
   new: 'if false {'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 7
   description: a member that could not be asked counts as down for a restore
-  file: internal/restore/decide.go
+  file: internal/restore/before.go
   old: 'l.NotAsked && m.Pod.Exists'
   new: 'false && l.NotAsked && m.Pod.Exists'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
   description: a restore needs no confirmation
-  file: internal/restore/decide.go
+  file: internal/restore/before.go
   old: 'if !v.Confirmed {'
   new: 'if false {'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
   description: a quorum of sound members is restored
-  file: internal/restore/decide.go
+  file: internal/restore/choose.go
   old: 'len(names) >= quorum &&'
   new: 'len(names) > quorum &&'
   tests:
