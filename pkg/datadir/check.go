@@ -74,11 +74,7 @@ func (c *checker) check(full bool) (*Survey, error) {
 	s.Commit, s.VoteTerm = log.state.GetCommit(), log.state.GetTerm()
 	s.SnapshotIndex, s.TornTail = start.index, log.torn
 	s.V2Request = log.v2After(log.newest()) // etcd since 3.7 starts there
-	s.ConsistentIndex, s.ConsistentTerm = db.index, db.term
-	s.Revision, s.CompactRevision = db.revision(), db.compactRevision()
-	s.DBSize, s.DBSizeInUse = db.size, db.sizeInUse
-	s.StorageVersion = db.storageVersion
-	s.Members, s.Removed = db.members, db.removed
+	db.describe(s)
 	return s, nil
 }
 

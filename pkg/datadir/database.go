@@ -52,6 +52,15 @@ func (d *database) compactRevision() int64 { return max(d.scheduled, d.finished)
 // revision is that of etcd's store after it has read the database (mvcc.store.restore).
 func (d *database) revision() int64 { return max(1, d.last, d.scheduled, d.finished) }
 
+// describe adds the facts of the database to a survey.
+func (d *database) describe(s *Survey) {
+	s.ConsistentIndex, s.ConsistentTerm = d.index, d.term
+	s.Revision, s.CompactRevision = d.revision(), d.compactRevision()
+	s.DBSize, s.DBSizeInUse = d.size, d.sizeInUse
+	s.StorageVersion = d.storageVersion
+	s.Members, s.Removed = d.members, d.removed
+}
+
 // readDatabase reads all buckets but that of the keys, of which it reads the last key. The time does not depend on the database's size.
 func readDatabase(b *boltFile) (*database, error) {
 	d := newDatabase(b)

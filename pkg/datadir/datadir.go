@@ -92,6 +92,26 @@ func Peek(ctx context.Context, p Paths) (*Survey, error) {
 	return (&checker{ctx: ctx, open: openFile, paths: p, unlocked: true}).check(true)
 }
 
+// CheckFile checks every page of a database file and every revision of its keys, without writing to it. The file may be a snapshot, whose checksum proves
+// only that it is what the member has read from its disk. The facts of a log are zero. Errors are those of Full.
+func CheckFile(ctx context.Context, path string) (*Survey, error) {
+	b, err := (&checker{ctx: ctx, open: openFile}).openDatabase(path)
+	if err != nil {
+		return nil, err
+	}
+	if b == nil {
+		return nil, fmt.Errorf("%s: %w", path, ErrNoData)
+	}
+	defer b.file.Close()
+	db, err := checkDatabase(b)
+	if err != nil {
+		return nil, err
+	}
+	s := &Survey{OneMetaPage: b.oneMeta}
+	db.describe(s)
+	return s, nil
+}
+
 // Hash returns what the HashKV call of a running member with this database returns: the hash of all revisions up to one (0: all), the compact
 // revision (-1: never compacted), and the revision. It reads member/snap/db, even if a received database will replace it or the log has further
 // entries. Hashes of two members can be compared if their revisions and their compact revisions are equal. Exception: a running member that has

@@ -2150,6 +2150,43 @@ spec:
                     description: fromBackup says that the backup is restored, and
                       not a member's data.
                     type: boolean
+                  made:
+                    description: 'made describes the new data. It is recorded together
+                      with the new volumes. Absent: the agent in the task''s pods
+                      is too old to report it.'
+                    properties:
+                      alarms:
+                        description: alarms are those that the data has kept, such
+                          as "CORRUPT of main-1". The cluster refuses writes until
+                          they are disarmed.
+                        items:
+                          maxLength: 300
+                          type: string
+                        maxItems: 8
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      clusterID:
+                        description: clusterID is the ID of the new cluster.
+                        maxLength: 16
+                        minLength: 1
+                        pattern: ^[0-9a-f]{1,16}$
+                        type: string
+                      keys:
+                        description: 'keys is the number of keys at that revision,
+                          as they were counted in the source. Absent: there are none.'
+                        format: int64
+                        minimum: 0
+                        type: integer
+                      revision:
+                        description: revision is its first revision. All earlier ones
+                          are compacted.
+                        format: int64
+                        minimum: 1
+                        type: integer
+                    required:
+                    - clusterID
+                    - revision
+                    type: object
                   publishedRevision:
                     description: publishedRevision is the highest revision that any
                       member, snapshot or backup was known to have. Those of the restored
@@ -2195,6 +2232,13 @@ spec:
                     maxLength: 64
                     minLength: 1
                     type: string
+                  snapshotOwner:
+                    description: 'snapshotOwner is the ID of the user as whom a snapshot
+                      on a claim is read, because etcd''s user may not. Absent: etcd''s
+                      user reads it.'
+                    format: int64
+                    minimum: 1
+                    type: integer
                   source:
                     description: source is the member whose data is restored.
                     maxLength: 63

@@ -66,6 +66,9 @@ const (
 	// AnnotationHarmlessPreStop with value "true", on a StatefulSet, declares that the preStop hooks of its pods neither remove a member nor
 	// delete data. Without it, tasks stop no pod whose hook they can't read.
 	AnnotationHarmlessPreStop = "etcdmember.github.io/harmless-prestop"
+	// AnnotationEtcdFlags, on a StatefulSet, declares flags that etcd gets in a way that tasks can't read, such as from a script in the image.
+	// Tasks use --data-dir, --wal-dir and --initial-advertise-peer-urls. $(HOSTNAME) and the container's variables are replaced.
+	AnnotationEtcdFlags = "etcdmember.github.io/etcd-flags"
 )
 
 // Annotations and finalizers of an EtcdMember.

@@ -41,6 +41,13 @@ type TaskRestore struct {
 	// fromBackup says that the backup is restored, and not a member's data.
 	// +optional
 	FromBackup *bool `json:"fromBackup,omitempty"`
+	// made describes the new data. It is recorded together with the new volumes. Absent: the agent in the task's pods is too old to report it.
+	// +optional
+	Made *RestoreMade `json:"made,omitempty"`
+	// snapshotOwner is the ID of the user as whom a snapshot on a claim is read, because etcd's user may not. Absent: etcd's user reads it.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	SnapshotOwner int64 `json:"snapshotOwner,omitempty"`
 	// version is the cluster's minor version of etcd, such as 3.6. Absent: unknown.
 	// +optional
 	// +kubebuilder:validation:MaxLength=16
@@ -48,6 +55,27 @@ type TaskRestore struct {
 	// refusal is why the task gives back what it holds, and then ends without a restore.
 	// +optional
 	Refusal *RestoreRefusal `json:"refusal,omitempty"`
+}
+
+// RestoreMade is the data that every member of the restored cluster starts with.
+type RestoreMade struct {
+	// clusterID is the ID of the new cluster.
+	// +required
+	ClusterID EtcdID `json:"clusterID,omitempty"`
+	// revision is its first revision. All earlier ones are compacted.
+	// +required
+	// +kubebuilder:validation:Minimum=1
+	Revision int64 `json:"revision,omitempty"`
+	// keys is the number of keys at that revision, as they were counted in the source. Absent: there are none.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Keys int64 `json:"keys,omitempty"`
+	// alarms are those that the data has kept, such as "CORRUPT of main-1". The cluster refuses writes until they are disarmed.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MaxLength=300
+	Alarms []string `json:"alarms,omitempty"`
 }
 
 // RestoreRefusal is why nothing is restored.

@@ -204,6 +204,8 @@ const (
 	TaskReasonQuorumPossible = "QuorumPossible"
 	// TaskReasonNoSource: no member has data that can be restored.
 	TaskReasonNoSource = "NoSource"
+	// TaskReasonDataDirNotKnown: it is unknown where on its volumes a member looks for its data.
+	TaskReasonDataDirNotKnown = "DataDirNotKnown"
 	// TaskReasonNewerData: a member has data that may be newer than the source.
 	TaskReasonNewerData = "NewerData"
 	// TaskReasonNoStore: no backup sidecar with a store runs beside the members.
