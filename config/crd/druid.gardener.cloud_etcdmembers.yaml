@@ -548,6 +548,13 @@ spec:
                     x-kubernetes-validations:
                     - message: samplingInterval must not be negative
                       rule: duration(self) >= duration('0s')
+                  schemaVersion:
+                    description: schemaVersion is the version of this schema that
+                      the publisher was built for. Publishers for version 1 leave
+                      it out.
+                    format: int32
+                    minimum: 1
+                    type: integer
                   type:
                     description: type is Agent for the agent in the member's pod,
                       and Observer for the controller's observer.

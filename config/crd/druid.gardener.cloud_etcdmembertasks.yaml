@@ -493,6 +493,11 @@ spec:
                         maxItems: 32
                         type: array
                         x-kubernetes-list-type: set
+                      sameRepository:
+                        description: |-
+                          sameRepository has the task rejected unless image is of the same repository as the present one. A user without the verb anyImage on
+                          etcdmembertasks must set it.
+                        type: boolean
                       setFlags:
                         description: setFlags are flags of etcd to set or replace,
                           as NAME=VALUE without dashes.
@@ -1483,6 +1488,13 @@ spec:
                       is kept, as CONFIGMAP/KEY, in the cluster's namespace.
                     maxLength: 512
                     minLength: 1
+                    type: string
+                  manifestHash:
+                    description: manifestHash is the SHA-256 of that manifest, without
+                      its update strategy. A manifest with another hash was changed,
+                      and is not used.
+                    maxLength: 64
+                    minLength: 64
                     type: string
                   method:
                     description: |-

@@ -180,7 +180,7 @@ func (c *Clients) replaceCopier(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 	// The controller's own image comes first: the members' agent may be too old to copy.
 	agent := cmp.Or(c.AgentImage, w.agentImage())
 	if agent == "" {
-		return fmt.Errorf("copying the volumes of pod %s/%s: the image of the agent is unknown: start the controller with --agent-image", t.Namespace, m.Pod)
+		return fmt.Errorf("copying the volumes of pod %s/%s: %w", t.Namespace, m.Pod, ErrNoAgentImage)
 	}
 	if gone, err := c.removeCopier(ctx, t, m, ""); !gone {
 		return err

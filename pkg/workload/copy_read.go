@@ -215,6 +215,9 @@ func copierState(pod *corev1.Pod, member model.HeldPod) model.Copier {
 			s.Pending = fmt.Sprintf("pod %s: %s", pod.Name, waits.Message)
 		}
 	}
+	if why := CannotStart(pod, time.Now()); why != "" {
+		s.Failures, s.Failure, s.Final = max(s.Failures, 1), why, true
+	}
 	evicted := finished(pod) && s.Completed == ""
 	if evicted {
 		s.Failures, s.Failure = max(s.Failures, 1), cmp.Or(pod.Status.Message, s.Failure, pod.Status.Reason)

@@ -154,8 +154,7 @@ func (c *Clients) joinWorkers(ctx context.Context, t *v1alpha1.EtcdMemberTask) (
 		return nil, w, "", fmt.Errorf("reading StatefulSet %s/%s: %w", t.Namespace, m.set.Name, err)
 	}
 	if agent = cmp.Or(c.AgentImage, w.agentImage()); agent == "" {
-		return nil, w, "", fmt.Errorf("preparing new volumes for StatefulSet %s/%s: the image of the agent is unknown: start the controller with --agent-image",
-			t.Namespace, m.set.Name)
+		return nil, w, "", fmt.Errorf("preparing new volumes for StatefulSet %s/%s: %w", t.Namespace, m.set.Name, ErrNoAgentImage)
 	}
 	return &m.set, w, agent, nil
 }

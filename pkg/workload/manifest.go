@@ -172,7 +172,8 @@ func (c *Clients) KeepManifest(ctx context.Context, cluster *model.Cluster, t *v
 		return nil, fmt.Errorf("storing the manifest of StatefulSet %s/%s: the task has no UID", namespace, name)
 	case t.Spec.Config.Upgrade == nil && m.ownsClaims():
 		// A bug in the garbage collector (kubernetes#131284) could then delete the data of all members, and not only their pods.
-		return nil, fmt.Errorf("StatefulSet %s/%s can't be created again safely, because its claims are deleted with it: set spec.persistentVolumeClaimRetentionPolicy.whenDeleted to Retain, at least until this task has finished", namespace, name)
+		return nil, unsafeError{fmt.Errorf("StatefulSet %s/%s can't be created again safely, because its claims are deleted with it: "+
+			"set spec.persistentVolumeClaimRetentionPolicy.whenDeleted to Retain, at least until this task has finished", namespace, name)}
 	}
 	if t.Spec.Config.Upgrade != nil {
 		err = c.dryRunImage(ctx, m, t)

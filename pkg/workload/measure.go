@@ -43,7 +43,7 @@ func (c *Clients) MeasureVolume(ctx context.Context, cluster *model.Cluster, t *
 func measuringPod(w workers, agent string, t *v1alpha1.EtcdMemberTask, m *model.Member) (*corev1.Pod, error) {
 	switch {
 	case agent == "":
-		return nil, errors.New("the image of the agent is unknown: start the controller with --agent-image")
+		return nil, ErrNoAgentImage
 	case m == nil || m.PodState.Value.Node == "" || m.Claim.Value.Name == "":
 		return nil, errors.New("its node or its claim is unknown")
 	}

@@ -234,7 +234,7 @@ func (r *restoreObjects) newPod(member, role string, job *restore.Job) (*corev1.
 	}
 	agent, runs := cmp.Or(r.agentImage, r.builder.agentImage()), r.builder.etcd
 	if agent == "" {
-		return nil, fmt.Errorf("restoring %s: the image of the agent is unknown: start the controller with --agent-image", r.cluster.Key.Resource())
+		return nil, fmt.Errorf("restoring %s: %w", r.cluster.Key.Resource(), ErrNoAgentImage)
 	}
 	pod := r.builder.agentPod(restoreMeta(r.t, restoreName(r.t, r.podName(member), role), role, member), "restore", agent, "restore", role)
 	pod.Spec.RestartPolicy, pod.Spec.Affinity = corev1.RestartPolicyOnFailure, r.affinity(r.set.set.Spec.Template.Spec.Affinity)

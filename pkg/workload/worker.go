@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -144,14 +145,16 @@ type Outcome struct {
 	Message string
 }
 
-// OutcomeOf judges a pod that is not restarted by its own container: with an injected sidecar the pod's phase stays Running.
+// OutcomeOf judges a pod that is not restarted by its own container: with an injected sidecar the pod's phase stays Running. One that can't start
+// has failed.
 func OutcomeOf(pod *corev1.Pod) Outcome {
 	if ended := ownStatus(pod).State.Terminated; ended != nil {
 		message := cmp.Or(strings.TrimSpace(ended.Message), pod.Status.Message, pod.Status.Reason, ended.Reason)
 		return Outcome{Ended: true, Succeeded: ended.ExitCode == 0, Message: message}
 	}
 	if pod.Status.Phase != corev1.PodFailed {
-		return Outcome{}
+		why := CannotStart(pod, time.Now())
+		return Outcome{Ended: why != "", Message: why}
 	}
 	for _, s := range pod.Status.InitContainerStatuses {
 		if ended := s.State.Terminated; ended != nil && ended.ExitCode != 0 {

@@ -551,6 +551,13 @@ spec:
                     x-kubernetes-validations:
                     - message: samplingInterval must not be negative
                       rule: duration(self) >= duration('0s')
+                  schemaVersion:
+                    description: schemaVersion is the version of this schema that
+                      the publisher was built for. Publishers for version 1 leave
+                      it out.
+                    format: int32
+                    minimum: 1
+                    type: integer
                   type:
                     description: type is Agent for the agent in the member's pod,
                       and Observer for the controller's observer.
@@ -1341,6 +1348,11 @@ spec:
                         maxItems: 32
                         type: array
                         x-kubernetes-list-type: set
+                      sameRepository:
+                        description: |-
+                          sameRepository has the task rejected unless image is of the same repository as the present one. A user without the verb anyImage on
+                          etcdmembertasks must set it.
+                        type: boolean
                       setFlags:
                         description: setFlags are flags of etcd to set or replace,
                           as NAME=VALUE without dashes.
@@ -2331,6 +2343,13 @@ spec:
                       is kept, as CONFIGMAP/KEY, in the cluster's namespace.
                     maxLength: 512
                     minLength: 1
+                    type: string
+                  manifestHash:
+                    description: manifestHash is the SHA-256 of that manifest, without
+                      its update strategy. A manifest with another hash was changed,
+                      and is not used.
+                    maxLength: 64
+                    minLength: 64
                     type: string
                   method:
                     description: |-

@@ -27,6 +27,13 @@ const (
 	ComponentTaskLock = "etcd-member-task-lock"
 )
 
+// SchemaVersion is the version of the schema of both CustomResourceDefinitions, which they have in AnnotationSchemaVersion. It rises with each
+// release that changes the schema. The controller's Deployment has the annotation too.
+const (
+	SchemaVersion           = 2
+	AnnotationSchemaVersion = "etcdmember.github.io/schema-version"
+)
+
 // Field managers of server-side apply. Each writer has its own, so that its fields can be identified and released.
 const (
 	// FieldManagerCLI is the plugin's default. The flag --field-manager changes it.

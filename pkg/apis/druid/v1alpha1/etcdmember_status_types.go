@@ -330,6 +330,10 @@ type Publisher struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Version string `json:"version,omitempty"`
+	// schemaVersion is the version of this schema that the publisher was built for. Publishers for version 1 leave it out.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	SchemaVersion int32 `json:"schemaVersion,omitempty"`
 	// samplingInterval is how often an observer reads the member. States that last for less time can be missed.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s')",message="samplingInterval must not be negative"

@@ -279,6 +279,10 @@ type Upgrade struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	Image string `json:"image,omitempty"`
+	// sameRepository has the task rejected unless image is of the same repository as the present one. A user without the verb anyImage on
+	// etcdmembertasks must set it.
+	// +optional
+	SameRepository *bool `json:"sameRepository,omitempty"`
 	// version is the version of etcd in the image, for example 3.6.12. Default: the version in the image's tag.
 	// +optional
 	// +kubebuilder:validation:Pattern=`^3\.[0-9]{1,3}\.[0-9]{1,3}$`

@@ -287,6 +287,11 @@ type TaskWorkload struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	Manifest string `json:"manifest,omitempty"`
+	// manifestHash is the SHA-256 of that manifest, without its update strategy. A manifest with another hash was changed, and is not used.
+	// +optional
+	// +kubebuilder:validation:MinLength=64
+	// +kubebuilder:validation:MaxLength=64
+	ManifestHash string `json:"manifestHash,omitempty"`
 	// method is Replace if the members rejoin with empty volumes, Copy if their volumes are copied, and Expand if these grow in place.
 	// It is chosen when the task starts.
 	// +optional

@@ -31,6 +31,10 @@ const (
 	TaskReasonMemberDeleted = "MemberDeleted"
 	// TaskReasonNotAMember: the workload does not request the member that the task names.
 	TaskReasonNotAMember = "NotAMember"
+	// TaskReasonNoAccess: the controller can't reach members whose pods are ready, or can't log in to them.
+	TaskReasonNoAccess = "NoAccess"
+	// TaskReasonDenied: the controller can't create or change what the task needs, because of a right, a quota, a policy or a missing image.
+	TaskReasonDenied = "Denied"
 )
 
 // The task waits for what a step does, which needs no action.
@@ -190,6 +194,10 @@ const (
 	TaskReasonVersionsMixed = "VersionsMixed"
 	// TaskReasonFlagsRemoved: the new version does not know flags that etcd is started with.
 	TaskReasonFlagsRemoved = "FlagsRemoved"
+	// TaskReasonOtherRepository: spec.config.upgrade.sameRepository is set, and the image is of another repository.
+	TaskReasonOtherRepository = "OtherRepository"
+	// TaskReasonSnapshotCountNotKnown: it is unknown after how many entries of the log the members write a snapshot.
+	TaskReasonSnapshotCountNotKnown = "SnapshotCountNotKnown"
 	// TaskReasonDowngradeEnabled: etcd is prepared for a downgrade.
 	TaskReasonDowngradeEnabled = "DowngradeEnabled"
 	// TaskReasonTemplateChanged: the StatefulSet's pod template was changed during the upgrade, and not by the task.
