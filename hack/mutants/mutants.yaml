@@ -1033,7 +1033,7 @@ mutants:
 # Restores
 - rule: 8
   description: a cluster that serves is restored
-  file: internal/restore/before.go
+  file: internal/restore/choose.go
   old: 'if v.Live[m.Name].Serves {'
   new: 'if false {'
   tests:

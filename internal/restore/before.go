@@ -14,9 +14,9 @@ func (v *View) before() *roll.Decision {
 		if l := v.Live[m.Name]; l.NotAsked && m.Pod.Exists && !m.Pod.Lost {
 			return wait(7, v1alpha1.TaskReasonNotObserved, "%s could not be asked whether it serves: %s", m.Name, l.Why)
 		}
-		if v.Live[m.Name].Serves {
-			return refuse(8, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with 'kubectl etcdmember replace MEMBER'", m.Name)
-		}
+	}
+	if d := v.quorumHolds(); d != nil {
+		return d
 	}
 	if d := v.unfenced(); d != nil {
 		return refuse(8, d.Reason, "%s", d.Message)

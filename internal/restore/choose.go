@@ -41,3 +41,13 @@ func (v *View) choose() *roll.Decision {
 	}
 	return nil
 }
+
+// quorumHolds refuses to restore a cluster that serves.
+func (v *View) quorumHolds() *roll.Decision {
+	for _, m := range v.Members {
+		if v.Live[m.Name].Serves {
+			return refuse(8, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with 'kubectl etcdmember replace MEMBER'", m.Name)
+		}
+	}
+	return nil
+}
