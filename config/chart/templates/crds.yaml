@@ -2008,6 +2008,11 @@ spec:
                     items:
                       description: RestoreData is the data of a member.
                       properties:
+                        alarmed:
+                          description: alarmed says that the state is Corrupt only
+                            because alarm CORRUPT is raised for the member. Such data
+                            is restored if the member is named.
+                          type: boolean
                         clusterID:
                           description: clusterID is the ID of the cluster that the
                             data belongs to.
@@ -2040,6 +2045,10 @@ spec:
                           format: int64
                           minimum: 0
                           type: integer
+                        learner:
+                          description: learner says that the member does not vote,
+                            by its own data.
+                          type: boolean
                         member:
                           description: member is the member's name.
                           maxLength: 63
@@ -2070,6 +2079,12 @@ spec:
                             new volume must be usable there.
                           maxLength: 253
                           type: string
+                        origin:
+                          description: 'origin is a checksum of the first request
+                            in the log. It differs between clusters that were bootstrapped
+                            with the same IDs. Absent: unknown.'
+                          maxLength: 16
+                          type: string
                         removed:
                           description: removed says that the member was removed from
                             its cluster, by its own data.
@@ -2080,6 +2095,10 @@ spec:
                           format: int64
                           minimum: 0
                           type: integer
+                        served:
+                          description: served says that the member had a quorum when
+                            its data was first read.
+                          type: boolean
                         state:
                           description: state is Sound, Corrupt, Lost, InUse or Unknown.
                           enum:
@@ -2107,6 +2126,10 @@ spec:
                           format: int64
                           minimum: 0
                           type: integer
+                        v2Keys:
+                          description: v2Keys says that keys were written with etcd's
+                            v2 API. They are not restored.
+                          type: boolean
                         voters:
                           description: voters is the membership in the data.
                           items:

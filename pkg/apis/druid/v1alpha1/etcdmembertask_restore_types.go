@@ -128,11 +128,11 @@ type RestoreDataState string
 const (
 	// RestoreDataSound: etcd can start with it.
 	RestoreDataSound RestoreDataState = "Sound"
-	// RestoreDataCorrupt: etcd can't.
+	// RestoreDataCorrupt: etcd can't, or has raised alarm CORRUPT for it.
 	RestoreDataCorrupt RestoreDataState = "Corrupt"
 	// RestoreDataLost: there is no volume, or nothing on it.
 	RestoreDataLost RestoreDataState = "Lost"
-	// RestoreDataInUse: the member runs, without a quorum. Its data is read when it is stopped.
+	// RestoreDataInUse: the member runs. Its data is read when it is stopped.
 	RestoreDataInUse RestoreDataState = "InUse"
 	// RestoreDataUnknown: it could not be read.
 	RestoreDataUnknown RestoreDataState = "Unknown"
@@ -197,6 +197,22 @@ type RestoreData struct {
 	// removed says that the member was removed from its cluster, by its own data.
 	// +optional
 	Removed *bool `json:"removed,omitempty"`
+	// learner says that the member does not vote, by its own data.
+	// +optional
+	Learner *bool `json:"learner,omitempty"`
+	// alarmed says that the state is Corrupt only because alarm CORRUPT is raised for the member. Such data is restored if the member is named.
+	// +optional
+	Alarmed *bool `json:"alarmed,omitempty"`
+	// served says that the member had a quorum when its data was first read.
+	// +optional
+	Served *bool `json:"served,omitempty"`
+	// v2Keys says that keys were written with etcd's v2 API. They are not restored.
+	// +optional
+	V2Keys *bool `json:"v2Keys,omitempty"`
+	// origin is a checksum of the first request in the log. It differs between clusters that were bootstrapped with the same IDs. Absent: unknown.
+	// +optional
+	// +kubebuilder:validation:MaxLength=16
+	Origin string `json:"origin,omitempty"`
 	// dataPath and walPath are where the data is on the member's volumes, below the names of the claim templates.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024

@@ -784,6 +784,26 @@ func (in *RestoreData) DeepCopyInto(out *RestoreData) {
 		*out = new(bool)
 		**out = **in
 	}
+	if in.Learner != nil {
+		in, out := &in.Learner, &out.Learner
+		*out = new(bool)
+		**out = **in
+	}
+	if in.Alarmed != nil {
+		in, out := &in.Alarmed, &out.Alarmed
+		*out = new(bool)
+		**out = **in
+	}
+	if in.Served != nil {
+		in, out := &in.Served, &out.Served
+		*out = new(bool)
+		**out = **in
+	}
+	if in.V2Keys != nil {
+		in, out := &in.V2Keys, &out.V2Keys
+		*out = new(bool)
+		**out = **in
+	}
 	if in.Voters != nil {
 		in, out := &in.Voters, &out.Voters
 		*out = make([]RestoreVoter, len(*in))
