@@ -53,9 +53,9 @@ spec:
           at most one unfinished task: a second one is Rejected.\n\n\tPending ──▶
           Running ◀──▶ Waiting ──▶ Succeeded | Failed | Aborted\n\t   │          ▲
           └─▶ Paused ─┘\n\t   └────────▶ Rejected\n\nThe spec is immutable except
-          for spec.desired and spec.finish. A task that misses its progress deadline
-          gets condition Stalled and does\nnot end, because an end would allow another
-          task on a half-changed cluster."
+          for spec.desired, spec.finish and spec.force. A task that misses its progress
+          deadline gets condition Stalled and does\nnot end, because an end would
+          allow another task on a half-changed cluster."
         properties:
           apiVersion:
             description: |-
@@ -76,7 +76,7 @@ spec:
             type: object
           spec:
             description: spec is the requested operation. It is immutable except for
-              spec.desired and spec.finish.
+              spec.desired, spec.finish and spec.force.
             properties:
               allowDowntime:
                 description: |-
@@ -548,6 +548,11 @@ spec:
                   image no longer works. A restore may stop the members and restore the data that status.restore names. Without it the task
                   waits there. It can be set while the task runs.
                 type: boolean
+              force:
+                description: |-
+                  force ends an aborted task without waiting for its members. It gives back what it can, and lists the rest in status.left.
+                  A member is released only onto its valid volume. It can be set while the task runs.
+                type: boolean
               members:
                 description: |-
                   members lists the members that the task works on, with the UIDs that they had when the task was created. If an
@@ -609,6 +614,9 @@ spec:
             - message: 'a task that replaces a member has exactly one: replace one
                 at a time'
               rule: '!has(self.config.replace) || size(self.members) == 1'
+            - message: force requires desired Aborted
+              rule: '!has(self.force) || !self.force || has(self.desired) && self.desired
+                == ''Aborted'''
             - message: 'spec is immutable but for desired and finish: create another
                 task'
               rule: self.clusterRef == oldSelf.clusterRef && self.members == oldSelf.members
@@ -703,7 +711,7 @@ spec:
               conditions:
                 description: |-
                   conditions are Stalled (the progress deadline was missed), Reconciling (the task is unfinished), Ready (the task
-                  has succeeded) and Verified (False if the members could not be asked for the result).
+                  has succeeded) and Verified (False if the members could not be asked for the result, Unknown while that is tried).
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -836,6 +844,45 @@ spec:
                 format: date-time
                 pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                 type: string
+              gaveUpAt:
+                description: |-
+                  gaveUpAt is when the task stopped working towards its result, because spec.force is set or the result can't be verified.
+                  From then on it only gives back what it holds.
+                format: date-time
+                pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                type: string
+              left:
+                description: left lists what a task that gave up could not complete
+                  or give back.
+                items:
+                  description: TaskLeftover is something that a task has left to a
+                    person.
+                  properties:
+                    error:
+                      description: error is how the last attempt has failed. It is
+                        absent if there was no error.
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                    message:
+                      description: message says what is left, and how to go on.
+                      maxLength: 2048
+                      minLength: 1
+                      type: string
+                    name:
+                      description: name identifies it within the task.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                  required:
+                  - message
+                  - name
+                  type: object
+                maxItems: 64
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
               members:
                 description: members is the progress for each member.
                 items:

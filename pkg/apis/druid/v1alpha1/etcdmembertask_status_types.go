@@ -41,7 +41,7 @@ func (p TaskPhase) Finished() bool {
 // EtcdMemberTaskStatus is the progress of a task. The task's executor writes it.
 type EtcdMemberTaskStatus struct {
 	// conditions are Stalled (the progress deadline was missed), Reconciling (the task is unfinished), Ready (the task
-	// has succeeded) and Verified (False if the members could not be asked for the result).
+	// has succeeded) and Verified (False if the members could not be asked for the result, Unknown while that is tried).
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -72,6 +72,16 @@ type EtcdMemberTaskStatus struct {
 	// finishedAt is when the task ended.
 	// +optional
 	FinishedAt *metav1.Time `json:"finishedAt,omitempty"`
+	// gaveUpAt is when the task stopped working towards its result, because spec.force is set or the result can't be verified.
+	// From then on it only gives back what it holds.
+	// +optional
+	GaveUpAt *MicroTime `json:"gaveUpAt,omitempty"`
+	// left lists what a task that gave up could not complete or give back.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=64
+	Left []TaskLeftover `json:"left,omitempty"`
 	// clusterID is the ID of the etcd cluster on which the task started. The task stops if its members report another ID.
 	// +optional
 	ClusterID EtcdID `json:"clusterID,omitempty"`
@@ -101,6 +111,25 @@ type EtcdMemberTaskStatus struct {
 	// restore is what a task of type restore has found, and what it restores.
 	// +optional
 	Restore *TaskRestore `json:"restore,omitempty"`
+}
+
+// TaskLeftover is something that a task has left to a person.
+type TaskLeftover struct {
+	// name identifies it within the task.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=256
+	Name string `json:"name,omitempty"`
+	// message says what is left, and how to go on.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=2048
+	Message string `json:"message,omitempty"`
+	// error is how the last attempt has failed. It is absent if there was no error.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=1024
+	Error string `json:"error,omitempty"`
 }
 
 // TaskMemberPhase is the progress of a task with one member: Pending, InProgress, Done or Skipped.

@@ -10,7 +10,7 @@ import (
 //	   │          ▲ └─▶ Paused ─┘
 //	   └────────▶ Rejected
 //
-// The spec is immutable except for spec.desired and spec.finish. A task that misses its progress deadline gets condition Stalled and does
+// The spec is immutable except for spec.desired, spec.finish and spec.force. A task that misses its progress deadline gets condition Stalled and does
 // not end, because an end would allow another task on a half-changed cluster.
 //
 // +genclient
@@ -34,7 +34,7 @@ type EtcdMemberTask struct {
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec is the requested operation. It is immutable except for spec.desired and spec.finish.
+	// spec is the requested operation. It is immutable except for spec.desired, spec.finish and spec.force.
 	// +required
 	Spec EtcdMemberTaskSpec `json:"spec,omitzero"`
 	// status is the progress of the operation. Only the executor that holds the cluster's task Lease writes it.
@@ -54,6 +54,7 @@ type EtcdMemberTaskList struct {
 // EtcdMemberTaskSpec is the requested operation.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.config.replace) || size(self.members) == 1",message="a task that replaces a member has exactly one: replace one at a time"
+// +kubebuilder:validation:XValidation:rule="!has(self.force) || !self.force || has(self.desired) && self.desired == 'Aborted'",message="force requires desired Aborted"
 // +kubebuilder:validation:XValidation:rule="self.clusterRef == oldSelf.clusterRef && self.members == oldSelf.members && self.config == oldSelf.config && has(self.notAfter) == has(oldSelf.notAfter) && (!has(self.notAfter) || self.notAfter == oldSelf.notAfter) && has(self.progressDeadline) == has(oldSelf.progressDeadline) && (!has(self.progressDeadline) || self.progressDeadline == oldSelf.progressDeadline) && has(self.ttlAfterFinished) == has(oldSelf.ttlAfterFinished) && (!has(self.ttlAfterFinished) || self.ttlAfterFinished == oldSelf.ttlAfterFinished) && has(self.allowDowntime) == has(oldSelf.allowDowntime) && (!has(self.allowDowntime) || self.allowDowntime == oldSelf.allowDowntime)",message="spec is immutable but for desired and finish: create another task"
 type EtcdMemberTaskSpec struct {
 	// clusterRef names the cluster, in the task's namespace.
@@ -98,6 +99,10 @@ type EtcdMemberTaskSpec struct {
 	// waits there. It can be set while the task runs.
 	// +optional
 	Finish *bool `json:"finish,omitempty"`
+	// force ends an aborted task without waiting for its members. It gives back what it can, and lists the rest in status.left.
+	// A member is released only onto its valid volume. It can be set while the task runs.
+	// +optional
+	Force *bool `json:"force,omitempty"`
 }
 
 // TaskDesired is what a user requests of a task that exists: Run, Paused or Aborted.

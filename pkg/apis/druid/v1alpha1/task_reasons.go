@@ -11,6 +11,10 @@ const (
 	TaskReasonDeleted = "Deleted"
 	// TaskReasonNamespaceDeleted: the namespace is being deleted.
 	TaskReasonNamespaceDeleted = "NamespaceDeleted"
+	// TaskReasonForced: the task was aborted with spec.force.
+	TaskReasonForced = "Forced"
+	// TaskReasonNotVerified: the members could not be asked for the result of the task.
+	TaskReasonNotVerified = "NotVerified"
 )
 
 // Why a task was rejected before its first step.
@@ -234,4 +238,12 @@ const (
 	TaskReasonStarting = "Starting"
 	// TaskReasonClaimsDeleted: the StatefulSet deletes its claims when it is scaled in.
 	TaskReasonClaimsDeleted = "ClaimsDeleted"
+	// TaskReasonTryingTransfer: pods try the members' new volumes, and connect to each other.
+	TaskReasonTryingTransfer = "TryingTransfer"
+	// TaskReasonNoTransfer: these pods can't connect to each other.
+	TaskReasonNoTransfer = "NoTransfer"
+	// TaskReasonUnschedulable: no node fits a member's new volume and its rules of placement.
+	TaskReasonUnschedulable = "Unschedulable"
+	// TaskReasonNotRestored: a member runs with other data than the task has made for it.
+	TaskReasonNotRestored = "NotRestored"
 )
