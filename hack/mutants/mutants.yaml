@@ -1331,11 +1331,74 @@ mutants:
   - {package: ./internal/executor, run: '^TestJoinFaults$/^an_abort/^corrupt'}
 - rule: 7
   description: directories are guessed from one peer's
-  file: pkg/roll/join_prepare.go
-  old: 'if a.layoutFor(m) != b.layoutFor(m) {'
-  new: 'if false {'
+  file: internal/layout/layout.go
+  old: 'w.Pod, pod) != l })'
+  new: 'w.Pod, pod) != l && false })'
   tests:
-  - {package: ./internal/executor, run: '^TestJoin(TriedFirst|GivenUp)$'}
+  - {package: ./internal/layout, run: '^TestOf$'}
+- rule: 7
+  description: restored data goes where a script says, although a volume contradicts it
+  file: internal/layout/layout.go
+  old: 'declared.Data != "" && !contradicted:'
+  new: 'declared.Data != "" || contradicted && false:'
+  tests:
+  - {package: ./internal/layout, run: '^TestOf$'}
+- rule: 7
+  description: restored data goes to a directory with the ordinal of the survivor
+  file: internal/layout/layout.go
+  old: 'len(witnesses) > 1 || first.Pod'
+  new: 'len(witnesses) > 0 || first.Pod'
+  tests:
+  - {package: ./internal/restore, run: '^TestDirectoriesUnknown$'}
+- rule: 11
+  description: restored data goes beside the subPath
+  file: internal/launch/pod.go
+  old: 'path.Join(m.SubPath, env'
+  new: 'path.Join(env'
+  tests:
+  - {package: ./internal/launch, run: '^TestRead$'}
+- rule: 11
+  description: restored data goes to the same directory for all members
+  file: internal/executor/restore_actions.go
+  old: 'e.view.LayoutOf(job.Member.Name)'
+  new: 'e.view.LayoutOf(job.Members[0].Name)'
+  tests:
+  - {package: ./internal/executor, run: '^TestJobsOfEachMember$'}
+- rule: 13
+  description: restored data has no known directory, and the members are stopped
+  file: internal/restore/guard.go
+  old: 'cmp.Or(v.unlocated(), '
+  new: 'cmp.Or(nil, '
+  tests:
+  - {package: ./internal/restore, run: '^TestDirectoriesUnknown$'}
+- rule: 11
+  description: restored data of two clusters is recorded
+  file: internal/restore/stopped.go
+  old: 'v.unlocated(), v.madeDiffers())'
+  new: 'v.unlocated())'
+  tests:
+  - {package: ./internal/restore, run: '^TestPodsMakeTwoClusters$'}
+- rule: 13
+  description: restored data is of a snapshot whose pages were not checked
+  file: internal/rebuild/snapshot.go
+  old: 'datadir.CheckFile(ctx, file)'
+  new: 'os.Stat(file)'
+  tests:
+  - {package: ./test/e2e/process, run: '^TestRebuildSnapshot$/^with_a_damaged_page$'}
+- rule: 13
+  description: restored data is of a newer etcd
+  file: internal/rebuild/check.go
+  old: '> 0 && data != "3.6"'
+  new: '> 1 && data != "3.6"'
+  tests:
+  - {package: ./test/e2e/process, run: '^TestRebuildSnapshot$/^of_a_newer_etcd$'}
+- rule: 14
+  description: restored data is awaited a second time after a failure
+  file: internal/rebuild/snapshot.go
+  old: 'err == nil || !received {'
+  new: 'err == nil || received {'
+  tests:
+  - {package: ./test/e2e/process, run: '^TestRebuildSnapshot$/^that_is_sent,_and_fails$'}
 - rule: 13
   description: a member is stopped before its new volumes were tested
   file: pkg/roll/join_prepare.go

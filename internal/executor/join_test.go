@@ -171,8 +171,8 @@ func TestJoinTriedFirst(t *testing.T) {
 			delete(s.join.layouts, "main-1")
 			delete(s.join.layouts, "main-2")
 		},
-		"do not follow from those of main-0 (data/0) and main-2 (data/2)": func(s *sim) {
-			s.join.layouts = map[string]model.DataLayout{"main-0": {Data: "data/0"}, "main-2": {Data: "data/2"}}
+		"do not follow from those of main-0 (data/a) and main-2 (data/b)": func(s *sim) {
+			s.join.layouts = map[string]model.DataLayout{"main-0": {Data: "data/a"}, "main-2": {Data: "data/b"}}
 		},
 	} {
 		s := newJoinSim(t, func(s *sim, _ *simPod) { change(s) })

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -43,6 +44,7 @@ func (e *restoreEngine) actions() map[roll.Name]func(context.Context, roll.Step)
 		restore.ForgetPod:      e.forgetPod,
 		restore.RebuildSource:  e.rebuildSource,
 		restore.RebuildTargets: e.rebuildTargets,
+		restore.ReadAsOwner:    e.readAsOwner,
 		restore.RecordVolumes:  e.recordVolumes,
 		restore.RemoveWorkers:  func(ctx ctx, _ step) error { return r.RemoveWorkers(ctx, c, t, false) },
 		restore.CleanUp:        func(ctx ctx, _ step) error { return r.RemoveWorkers(ctx, c, t, true) },
@@ -52,7 +54,11 @@ func (e *restoreEngine) actions() map[roll.Name]func(context.Context, roll.Step)
 
 func (e *restoreEngine) checkRebuild(ctx context.Context, _ roll.Step) error {
 	source := e.view.Source()
-	job := restore.Job{Layout: restore.Layout{Data: source.DataPath, WAL: source.WALPath}, Member: restore.Peer{Name: source.Member}}
+	layout, err := e.view.LayoutOf(source.Member)
+	if err != nil {
+		return err
+	}
+	job := restore.Job{Layout: layout, Member: restore.Peer{Name: source.Member}}
 	if source.DBSize != nil {
 		job.Size = source.DBSize.Value()
 	}
@@ -129,33 +135,46 @@ func (e *restoreEngine) stopMembers(ctx context.Context, step roll.Step) error {
 	return e.restorer.StopMembers(ctx, e.c, e.t, step.UID)
 }
 
+func (e *restoreEngine) readAsOwner(ctx context.Context, step roll.Step) (err error) {
+	if e.t.Status.Restore.SnapshotOwner, err = strconv.ParseInt(step.Argument, 10, 64); err != nil {
+		return err
+	}
+	if err := e.saveStep(ctx, step); err != nil {
+		return err
+	}
+	return e.restorer.RemoveWorkers(ctx, e.c, e.t, false)
+}
+
 // jobs describe the work of the members' pods.
 func (e *restoreEngine) jobs() ([]restore.Job, error) {
-	if e.view.Elsewhere() {
-		return e.jobsElsewhere(), nil
+	job, err := e.commonJob()
+	if err != nil {
+		return nil, err
 	}
-	source := e.view.Source()
-	if source == nil {
-		return nil, errors.New("no member has data that can be restored")
-	}
-	peers, ok := e.view.Peers(source)
-	if !ok {
-		return nil, fmt.Errorf("the peer URLs of the members do not follow from the data of %s", source.Member)
-	}
-	published := e.t.Status.Restore.PublishedRevision
-	jobs := make([]restore.Job, 0, len(peers))
-	for _, peer := range peers {
-		jobs = append(jobs, restore.Job{
-			Layout: restore.Layout{Data: source.DataPath, WAL: source.WALPath}, Member: peer, Members: peers,
-			Token: string(e.t.UID), Former: string(source.ClusterID), Published: published,
-		})
+	var jobs []restore.Job
+	for _, job.Member = range job.Members {
+		if job.Layout, err = e.view.LayoutOf(job.Member.Name); err != nil {
+			return nil, fmt.Errorf("the directories of %s are unknown: %w", job.Member.Name, err)
+		}
+		jobs = append(jobs, job)
 	}
 	return jobs, nil
 }
 
-// jobsElsewhere are those for a snapshot, a backup or a kept volume, whose membership only the pods know. The data belongs where that of any member was found.
-func (e *restoreEngine) jobsElsewhere() []restore.Job {
+// commonJob is what the jobs of all members have in common. The membership of a snapshot, a backup or a kept volume is known only to the pods.
+func (e *restoreEngine) commonJob() (restore.Job, error) {
 	job := restore.Job{Token: string(e.t.UID), Published: e.t.Status.Restore.PublishedRevision}
+	if !e.view.Elsewhere() {
+		source, ok := e.view.Source(), false
+		if source == nil {
+			return job, errors.New("no member has data that can be restored")
+		}
+		if job.Members, ok = e.view.Peers(source); !ok {
+			return job, fmt.Errorf("the peer URLs of the members do not follow from the data of %s", source.Member)
+		}
+		job.From, job.Former = restore.Layout{Data: source.DataPath, WAL: source.WALPath}, string(source.ClusterID)
+		return job, nil
+	}
 	switch from := e.view.Request; from.Source {
 	case v1alpha1.RestoreFromFile:
 		job.Upload = true
@@ -166,16 +185,11 @@ func (e *restoreEngine) jobsElsewhere() []restore.Job {
 	}
 	for _, d := range e.view.Data {
 		if d.DataPath != "" {
-			job.Layout, job.Former = restore.Layout{Data: d.DataPath, WAL: d.WALPath}, string(d.ClusterID)
+			job.Former = string(d.ClusterID)
 		}
 	}
 	job.Members = e.view.PeersElsewhere()
-	var jobs []restore.Job
-	for _, m := range job.Members {
-		job.Member = m
-		jobs = append(jobs, job)
-	}
-	return jobs
+	return job, nil
 }
 
 // recordVolumes records the members' old and new volumes. With that the restore only goes forward.
@@ -184,6 +198,7 @@ func (e *restoreEngine) recordVolumes(ctx context.Context, step roll.Step) error
 		return err
 	}
 	now := metav1.NewTime(e.now())
+	e.t.Status.Restore.Made = e.view.Reported()
 	for _, m := range e.view.Members {
 		i := slices.IndexFunc(e.t.Status.Members, func(s v1alpha1.TaskMemberStatus) bool { return s.Name == m.Name })
 		to := &e.t.Status.Members[i]

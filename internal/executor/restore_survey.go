@@ -45,6 +45,9 @@ func (e *restoreEngine) dataOf(m restore.Member) v1alpha1.RestoreData {
 		data.ClusterID, data.MemberID = v1alpha1.EtcdID(c.ClusterID.Value), v1alpha1.EtcdID(c.ID.Value)
 		data.Node, data.DBSize = m.Pod.Node, resource.NewQuantity(c.DBSize.Value, resource.BinarySI)
 		data.Term, data.Index, data.Revision = c.RaftTerm.Value, c.RaftIndex.Value, c.Revision.Value
+		if found := (restore.Found{}); json.Unmarshal([]byte(m.Reader.Result), &found) == nil {
+			data.DataPath, data.WALPath = found.Layout.Data, found.Layout.WAL
+		}
 		for _, listed := range c.Live.Value.List {
 			if !listed.Learner && listed.Name != "" { // unnamed ones have never started
 				data.Voters = append(data.Voters, v1alpha1.RestoreVoter{Name: listed.Name, ID: v1alpha1.EtcdID(listed.ID), PeerURLs: listed.PeerURLs})

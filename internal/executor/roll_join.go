@@ -50,10 +50,10 @@ func (e *rollEngine) locateData(ctx context.Context, step roll.Step) error {
 	return e.actuator.StartLocator(ctx, e.t, podOf(e.c, step.Argument), pod.Node)
 }
 
-// recordLayout records the directories that were found on the volumes of the member step.Argument, as the step's member has them.
+// recordLayout records the member's directories, and the owner of the files that were found on the volumes of the member step.Argument.
 func (e *rollEngine) recordLayout(step roll.Step, _ time.Time) {
-	from := e.view.Members[slices.IndexFunc(e.view.Members, func(m roll.Member) bool { return m.Name == step.Argument })]
-	l, to := from.Locator.Layout.Renamed(from.Name, step.Member), beingCopied(e.t).Join
+	l, _ := e.view.Layout(step.Member, step.Argument) // the step is decided only if they are known
+	to := beingCopied(e.t).Join
 	to.DataDir, to.WALDir, to.User, to.Group = l.Data, l.WAL, int64(l.UID), int64(l.GID)
 }
 

@@ -2,7 +2,6 @@ package rebuild
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"os"
@@ -10,8 +9,9 @@ import (
 	"path/filepath"
 	"syscall"
 
+	"golang.org/x/mod/semver"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
 // ErrNoRoom says that the new volume is too small. It is final.
@@ -49,21 +49,22 @@ func (p Programs) check(ctx context.Context, minor string) error {
 	return ctx.Err()
 }
 
-// removeChecksum verifies a snapshot, and makes a database of it.
-func removeChecksum(file string) error {
-	f, err := os.Open(file)
+// checkVersion fails if etcd would refuse to start with a database, because a newer one has written it. etcdutl restores it all the same.
+func (p Programs) checkVersion(ctx context.Context, database string) error {
+	stored, err := valueOf(database, "meta", "storageVersion")
 	if err != nil {
-		return fmt.Errorf("reading the snapshot: %w", err)
+		return err
 	}
-	defer f.Close()
-	info, err := f.Stat()
+	out, err := exec.CommandContext(ctx, p.Etcd, "--version").Output()
 	if err != nil {
-		return fmt.Errorf("reading the snapshot: %w", err)
+		return fmt.Errorf("asking %s for its version: %w", p.Etcd, err)
 	}
-	if err := etcd.VerifySnapshot(f); err != nil {
-		return fmt.Errorf("%w: %w", ErrFinal, err)
+	data, program := restore.Minor(string(stored)), restore.Minor(string(out))
+	// 3.5 does not know storage versions, and reads the data of 3.6.
+	if semver.Compare("v"+data, "v"+program) > 0 && data != "3.6" {
+		return fmt.Errorf("%w: the data is of etcd %s, and etcd %s can't start with it: give the members an image of etcd %[2]s first", ErrFinal, data, program)
 	}
-	return os.Truncate(file, info.Size()-sha256.Size)
+	return nil
 }
 
 // checkRoom fails unless copies of the files, and a log, fit on the new volume.

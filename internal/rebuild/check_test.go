@@ -22,7 +22,7 @@ func TestRoom(t *testing.T) {
 		t.Error(err)
 	}
 	p.Job.Token = "new"
-	if _, _, err := p.once(t.Context(), func(string) error { return syscall.ENOSPC }); !errors.Is(err, ErrFinal) || !errors.Is(err, ErrNoRoom) {
+	if _, _, err := p.once(t.Context(), func(string, *restore.Made) error { return syscall.ENOSPC }); !errors.Is(err, ErrFinal) || !errors.Is(err, ErrNoRoom) {
 		t.Errorf("the volume fills up: %v", err)
 	}
 }

@@ -9,10 +9,6 @@ import (
 	"time"
 
 	"go.etcd.io/bbolt"
-	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
-	"google.golang.org/protobuf/proto"
-
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
 // revisionSize is the length of a revision in the database. That of a deletion has one byte more.
@@ -103,37 +99,6 @@ func copyOutline(from, to string) error {
 	})
 	if err != nil {
 		return fmt.Errorf("copying membership and revision from %s to %s: %w", from, to, err)
-	}
-	return nil
-}
-
-// disarmOthers deletes the alarms CORRUPT of all members but the one whose data this is. etcdutl keeps them, and the new cluster would refuse writes
-// because of data that it does not have.
-func disarmOthers(file string, own etcd.ID) error {
-	bucket := []byte("alarm")
-	err := update(file, func(tx *bbolt.Tx) error {
-		if tx.Bucket(bucket) == nil {
-			return nil
-		}
-		var others [][]byte
-		err := tx.Bucket(bucket).ForEach(func(key, _ []byte) error {
-			var a pb.AlarmMember
-			if err := proto.Unmarshal(key, &a); err != nil {
-				return err
-			}
-			// ID 0 says that etcd could not determine which member is corrupt.
-			if id := etcd.ID(a.GetMemberID()); a.GetAlarm() == pb.AlarmType_CORRUPT && id != own && id != 0 {
-				others = append(others, slices.Clone(key))
-			}
-			return nil
-		})
-		for _, key := range others {
-			err = errors.Join(err, tx.Bucket(bucket).Delete(key))
-		}
-		return err
-	})
-	if err != nil {
-		return fmt.Errorf("deleting the alarms of former members: %w", err)
 	}
 	return nil
 }

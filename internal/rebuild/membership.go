@@ -9,7 +9,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 )
 
-// addURLs gives the job's members the peer URLs that follow from the membership in a snapshot.
+// addURLs gives the job's members the peer URLs of their settings, or else those that follow from the membership in a snapshot. It fails if
+// that is another cluster's.
 func (p *Pod) addURLs(file string) error {
 	voters, err := membersOf(file)
 	if err != nil {
@@ -23,6 +24,9 @@ func (p *Pod) addURLs(file string) error {
 			if restore.Foreign(u, m.Name, p.Job.Namespace, p.Job.Service) {
 				return fmt.Errorf("%w: the snapshot is of another cluster, with members %v", ErrFinal, voters)
 			}
+		}
+		if len(m.Advertised) > 0 {
+			m.PeerURLs = m.Advertised
 		}
 		return nil
 	}

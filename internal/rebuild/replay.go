@@ -52,7 +52,7 @@ func Replay(ctx context.Context, s Source) (Database, error) {
 	if slices.Contains(found.Removed, found.MemberID) || !found.Received && found.ConsistentIndex >= found.LastIndex {
 		return copied, s.copyDatabase(ctx)
 	}
-	return copied, s.replayCopy(ctx, found.LastIndex)
+	return copied, s.replayCopy(ctx, found.MemberID, found.LastIndex)
 }
 
 // copyDatabase copies the database and etcd's snapshots beside it.
@@ -61,7 +61,7 @@ func (s *Source) copyDatabase(ctx context.Context) error {
 }
 
 // replayCopy makes a database in the work directory that has all entries up to the last.
-func (s *Source) replayCopy(ctx context.Context, last uint64) error {
+func (s *Source) replayCopy(ctx context.Context, member etcd.ID, last uint64) error {
 	log := datadir.Paths{Data: s.Work}.WALDir()
 	copies, copying := errgroup.WithContext(ctx)
 	copies.Go(func() error { return s.copyDatabase(copying) })
@@ -69,7 +69,7 @@ func (s *Source) replayCopy(ctx context.Context, last uint64) error {
 		if err := copyFiles(copying, s.Paths.WALDir(), log); err != nil {
 			return err
 		}
-		return commitAll(log)
+		return commitAll(log, member)
 	})
 	if err := copies.Wait(); err != nil {
 		return err
@@ -203,7 +203,7 @@ func freePorts() (a, b string, err error) {
 // tail keeps the end of a program's output.
 type tail struct{ bytes.Buffer }
 
-const maxTail = 8 << 10
+const maxTail = 64 << 10
 
 func (t *tail) Write(p []byte) (int, error) {
 	t.Buffer.Write(p)
@@ -213,8 +213,12 @@ func (t *tail) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// last is the last line.
+// last is the line that says why the program has ended: that of a panic, which a stack follows, or else the last.
 func (t *tail) last() string {
+	if _, after, panicked := strings.Cut("\n"+t.String(), "\npanic: "); panicked {
+		line, _, _ := strings.Cut(after, "\n")
+		return "panic: " + line
+	}
 	lines := strings.Split(strings.TrimSpace(t.String()), "\n")
 	return lines[len(lines)-1]
 }

@@ -55,10 +55,10 @@ func Restore(ctx context.Context, from Database, t Target) error {
 	if err != nil {
 		return err
 	}
-	staging, err := t.stage(ctx, from.File, fmt.Sprintf("--bump-revision=%d", bump+max(0, t.Published-last)), "--mark-compacted")
-	if err == nil && from.Of != 0 {
-		err = disarmOthers(databaseIn(staging), from.Of)
+	if err := disarmOthers(from.File, from.Of); err != nil {
+		return err
 	}
+	staging, err := t.stage(ctx, from.File, fmt.Sprintf("--bump-revision=%d", bump+max(0, t.Published-last)), "--mark-compacted")
 	if err == nil {
 		err = copyOutline(databaseIn(staging), from.File)
 	}

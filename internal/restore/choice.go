@@ -19,7 +19,7 @@ func (v *View) choice(d *v1alpha1.RestoreData) string {
 		if v.Request.Source != v1alpha1.RestoreFromFile {
 			text = "etcd can start with " + v.origin()
 		}
-		if v.Fresh() {
+		if text += keptAlarms(v.Reported()); v.Fresh() {
 			return text + "; this cluster has never had data"
 		}
 		if d != nil {

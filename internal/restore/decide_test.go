@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
@@ -44,7 +45,8 @@ func newWorld(data ...v1alpha1.RestoreData) *world {
 		w.on[d.Member] = d
 		w.Members = append(w.Members, Member{
 			Name: d.Member, Pod: Pod{Exists: true, UID: "pod-" + d.Member, Node: "node-" + d.Member},
-			Claims: []Claim{{Name: "data-" + d.Member, UID: "claim-" + d.Member, Volume: "old-" + d.Member}},
+			Declared: model.DeclaredLayout{DataLayout: model.DataLayout{Data: "data/data"}, Certain: true},
+			Claims:   []Claim{{Name: "data-" + d.Member, UID: "claim-" + d.Member, Volume: "old-" + d.Member}},
 		})
 	}
 	return w

@@ -12,16 +12,18 @@ func (v *View) Fresh() bool {
 		!slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.State != v1alpha1.RestoreDataLost })
 }
 
-// PeersElsewhere are the members of the new cluster if no member's data is restored. Those of a fresh cluster have the peer URLs of their own settings. For
-// others, and if the settings can't be read, the pods derive them from the membership in the snapshot, and so refuse that of another cluster.
-func (v *View) PeersElsewhere() (all []Peer) {
-	own := v.Fresh() && !slices.ContainsFunc(v.Members, func(m Member) bool { return len(m.PeerURLs) == 0 })
-	for _, m := range v.Members {
-		p := Peer{Name: m.Name}
-		if own {
-			p.PeerURLs = m.PeerURLs
+// PeersElsewhere are the members of the new cluster if no member's data is restored. Unless the cluster is fresh and its settings can be read, they have no
+// peer URLs: the pods then derive some from the membership in the snapshot, and so refuse that of another cluster.
+func (v *View) PeersElsewhere() []Peer {
+	all := v.peers()
+	for i := range all {
+		switch {
+		case !v.advertised():
+		case v.Fresh():
+			all[i].PeerURLs = v.Members[i].PeerURLs
+		default:
+			all[i].Advertised = v.Members[i].PeerURLs
 		}
-		all = append(all, p)
 	}
 	return all
 }

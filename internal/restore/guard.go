@@ -1,6 +1,7 @@
 package restore
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -39,7 +40,7 @@ func (v *View) guard() *roll.Decision {
 	if d := v.writtenSince(); d != nil {
 		return d
 	}
-	return v.noRoom()
+	return cmp.Or(v.unlocated(), v.noRoom())
 }
 
 // unknownHook refuses to stop a pod whose preStop hook may delete data. One that only removes its member fails, because there is no quorum.

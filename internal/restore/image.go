@@ -1,6 +1,7 @@
 package restore
 
 import (
+	"path"
 	"regexp"
 	"strings"
 	"sync"
@@ -25,3 +26,12 @@ var minorVersion = sync.OnceValue(func() *regexp.Regexp { return regexp.MustComp
 
 // Minor is MAJOR.MINOR of the first version in a text.
 func Minor(text string) string { return minorVersion().FindString(text) }
+
+// MinorOfImage is the minor version of etcd that an image's tag names. Empty: it names none.
+func MinorOfImage(image string) string {
+	name, _, _ := strings.Cut(path.Base(image), "@")
+	if _, tag, _ := strings.Cut(name, ":"); strings.HasPrefix(strings.TrimPrefix(tag, "v"), "3.") {
+		return Minor(tag)
+	}
+	return ""
+}

@@ -5,6 +5,12 @@ import "time"
 // ArchiveDir is the directory, beside those of claim templates, where a volume is mounted that is no member's.
 const ArchiveDir = "archive"
 
+// FetchedFile is the name of the copy of a snapshot that was read as its owner.
+const FetchedFile = "snapshot.db"
+
+// PodUIDVariable has the UID of the source's pod, which tells a restart of its container from a new pod.
+const PodUIDVariable = "POD_UID"
+
 // Layout says where on its volumes a member's data is: paths that begin with the name of the claim template.
 type Layout struct {
 	// Data is etcd's --data-dir.
@@ -17,6 +23,10 @@ type Layout struct {
 type Peer struct {
 	Name     string   `json:"name"`
 	PeerURLs []string `json:"peerURLs"`
+	// Pod is the name of its pod, if that is another.
+	Pod string `json:"pod,omitempty"`
+	// Advertised are the URLs of its settings. It gets them if PeerURLs is empty, after the stored membership has shown that the data is this cluster's.
+	Advertised []string `json:"advertised,omitempty"`
 }
 
 // Voter is a member that votes.
@@ -62,7 +72,9 @@ type Found struct {
 
 // Job describes the work of a pod of a restore.
 type Job struct {
+	// Layout is where the new data goes. From is where the source has its own, if that is a member's. Zero: in the same place.
 	Layout Layout `json:"layout"`
+	From   Layout `json:"from,omitzero"`
 	// Member is the one whose data is made, and Members are all of the new cluster.
 	Member  Peer   `json:"member"`
 	Members []Peer `json:"members"`
@@ -98,4 +110,10 @@ type Made struct {
 	ClusterID string `json:"clusterID,omitempty"`
 	MemberID  string `json:"memberID,omitempty"`
 	Revision  int64  `json:"revision,omitempty"`
+	// Source: the pod is the source's. Only that counts the keys, and lists the alarms that the data has kept, with commas between them.
+	Source bool   `json:"source,omitempty"`
+	Keys   int64  `json:"keys,omitempty"`
+	Alarms string `json:"alarms,omitempty"`
+	// Owner is the user who may read the snapshot, if the pod has failed because its own may not. 0: no other user, or only root.
+	Owner int64 `json:"owner,omitempty"`
 }

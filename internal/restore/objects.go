@@ -37,6 +37,9 @@ type Member struct {
 	Pod  Pod
 	// PeerURLs are those that its container's settings advertise. Empty: they can't be read there.
 	PeerURLs []string
+	// PodName differs from Name if the members' names have a prefix. Declared is what its container's settings say about its directories.
+	PodName  string
+	Declared model.DeclaredLayout
 	// Claims are those that its pod mounts, that of its data first.
 	Claims []Claim
 	// UnfencedDisk is the node of its local volume, if that can't be reached and is not out of service. A pod that was deleted by force may still run there.
@@ -83,6 +86,8 @@ type Worker struct {
 	Result, Address string
 	// Message is what it waits for, or how it has failed last.
 	Message string
+	// Made is what it has reported, if it makes new data.
+	Made Made
 	// Failures is how often it has failed.
 	Failures int
 	// NoRoom: it has failed because its volume is too small.

@@ -1,7 +1,9 @@
 package restore
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -54,6 +56,8 @@ func failed(member string, w Worker) *roll.Decision {
 	switch {
 	case w.Failures < MaxFailures:
 		return nil
+	case w.Made.Owner > 0:
+		return actWith(ReadAsOwner, strconv.FormatInt(w.Made.Owner, 10), "read the snapshot as its owner, user %d", w.Made.Owner)
 	case w.NoRoom:
 		return refuse(4, v1alpha1.TaskReasonNoRoom, "the new data of %s can't be made: %s", member, w.Message)
 	}
@@ -91,6 +95,9 @@ func (v *View) rebuild(source string) *roll.Decision {
 		if d := failed(v.Members[j].Name, v.Members[j].Maker); d != nil {
 			return d
 		}
+	}
+	if d := cmp.Or(v.unlocated(), v.madeDiffers()); d != nil {
+		return d
 	}
 	switch {
 	case !maker.Exists && v.Request.Source == v1alpha1.RestoreFromFile:

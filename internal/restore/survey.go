@@ -19,7 +19,7 @@ func (v *View) survey(stopped bool) *roll.Decision {
 		}
 		complete = false
 		switch {
-		case !m.hasVolume() || m.Unreadable != "" || !stopped && v.Live[m.Name].Answers:
+		case !m.hasVolume() || m.Unreadable != "" || !stopped && v.Live[m.Name].Answers && !m.mustLocate():
 			done = append(done, m.Name) // there is nothing to read, or the member reports its data itself
 		case !m.Reader.Exists:
 			missing = append(missing, m.Name)

@@ -1,27 +1,31 @@
 package restore
 
 import (
+	"cmp"
+	"maps"
 	"net/url"
 	"slices"
 	"strings"
 )
 
-// URLsOf are a member's peer URLs by a membership. If that lacks the member, they follow from another one's, in which only the name differs. all are the
-// names of the members: the one in the membership can be another, or missing.
+// URLsOf are a member's peer URLs by a membership. If that lacks the member, they follow from another one's, in which only the name of the member or of
+// its pod differs. all are the members of the cluster: the name in the membership can be another, or missing.
 func URLsOf(member string, all []Peer, voters []Peer) []string {
-	var names []string
-	for _, p := range all {
-		names = append(names, p.Name)
-	}
 	for _, v := range voters {
 		if v.Name == member {
 			return v.PeerURLs
 		}
 	}
+	pod, own := member, map[string]string{} // own has the member's counterpart of each name
+	if i := slices.IndexFunc(all, func(p Peer) bool { return p.Name == member && p.Pod != "" }); i >= 0 {
+		pod = all[i].Pod
+	}
+	for _, p := range all {
+		own[p.Name], own[p.Pod] = member, pod
+	}
 	for _, v := range voters {
-		joined := strings.Join(v.PeerURLs, ",")
-		name := ""
-		for _, n := range append(slices.Clone(names), v.Name) {
+		joined, name := strings.Join(v.PeerURLs, ","), ""
+		for _, n := range append(slices.Sorted(maps.Keys(own)), v.Name) {
 			if len(n) > len(name) && strings.Contains(joined, n) { // main-10, rather than main-1
 				name = n
 			}
@@ -31,7 +35,7 @@ func URLsOf(member string, all []Peer, voters []Peer) []string {
 		}
 		urls := slices.Clone(v.PeerURLs)
 		for i := range urls {
-			urls[i] = strings.ReplaceAll(urls[i], name, member)
+			urls[i] = strings.ReplaceAll(urls[i], name, cmp.Or(own[name], member))
 		}
 		return urls
 	}

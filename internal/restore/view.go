@@ -59,6 +59,8 @@ type View struct {
 	FromBackup bool
 	// Recorded: the task has recorded the volumes with the new data, of all members. From then on it only goes forward.
 	Recorded bool
+	// Made is what the task has recorded of that data. Nil: nothing.
+	Made *v1alpha1.RestoreMade
 	// Started: the task has recorded the step that starts the members.
 	Started bool
 	// ConfirmedMember was the source when the members were stopped, and ConfirmedRevision its revision.
@@ -171,22 +173,4 @@ func votes(d *v1alpha1.RestoreData, voters []v1alpha1.RestoreVoter) bool {
 // Elsewhere says that a snapshot, a backup or a kept volume is restored, and not a member's data.
 func (v *View) Elsewhere() bool {
 	return v.Request.Source != v1alpha1.RestoreFromSurvivor || v.RestoresBackup()
-}
-
-// Peers are the members of the new cluster: the present ones, with the peer URLs of the source's membership. ok is false if no URL of a member follows from
-// those.
-func (v *View) Peers(source *v1alpha1.RestoreData) (all []Peer, ok bool) {
-	var voters []Peer
-	for _, voter := range source.Voters {
-		voters = append(voters, Peer{Name: voter.Name, PeerURLs: voter.PeerURLs})
-	}
-	for _, m := range v.Members {
-		all = append(all, Peer{Name: m.Name})
-	}
-	for i := range all {
-		if all[i].PeerURLs = URLsOf(all[i].Name, all, voters); len(all[i].PeerURLs) == 0 {
-			return nil, false
-		}
-	}
-	return all, true
 }

@@ -115,14 +115,18 @@ const (
 	UploadAddress = "127.0.0.1:2379"
 )
 
-// Receive writes the first complete file that a client sends.
+// Receive writes the first complete file that a client sends. It fails if the volume is full, which another attempt would not change.
 func Receive(ctx context.Context, listener net.Listener, file string) error {
 	received := make(chan struct{})
 	var once sync.Once
+	var full error
 	mux := http.NewServeMux()
 	mux.HandleFunc("PUT "+path, func(w http.ResponseWriter, r *http.Request) {
 		if err := receive(r, file); err != nil {
 			http.Error(w, err.Error(), http.StatusBadRequest)
+			if errors.Is(err, syscall.ENOSPC) {
+				once.Do(func() { full = errors.Join(err, os.RemoveAll(file+".part")); close(received) })
+			}
 			return
 		}
 		w.WriteHeader(http.StatusNoContent)
@@ -141,7 +145,8 @@ func Receive(ctx context.Context, listener net.Listener, file string) error {
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 		return fmt.Errorf("receiving the snapshot file: %w", err)
 	}
-	return ctx.Err()
+	once.Do(func() {}) // no handler writes after this
+	return errors.Join(full, ctx.Err())
 }
 
 // receive writes a file if it has the checksum that is announced.

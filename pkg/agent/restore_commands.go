@@ -7,11 +7,13 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/rebuild"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -31,7 +33,7 @@ type restorer struct {
 
 // newRestoreCommand returns the commands that run in the pods of a restore. People use "kubectl etcdmember restore".
 func newRestoreCommand() *cobra.Command {
-	r := &restorer{}
+	r := &restorer{pod: rebuild.Pod{Upload: transfer.UploadAddress}}
 	root := &cobra.Command{
 		Use:    "restore",
 		Short:  "Do the work of a pod that restores a cluster; the controller starts these pods",
@@ -51,6 +53,7 @@ func newRestoreCommand() *cobra.Command {
 	root.AddCommand(
 		survey,
 		&cobra.Command{Use: "check", Short: "Check etcd's programs, and the room on a new volume", Args: cobra.NoArgs, RunE: r.check},
+		&cobra.Command{Use: "fetch DIR", Short: "Copy a snapshot on a claim to DIR, for another user", Args: cobra.ExactArgs(1), RunE: r.fetch},
 		&cobra.Command{Use: "source", Short: "Restore a member's data or a snapshot, and send the database to other pods", Args: cobra.NoArgs, RunE: r.source},
 		&cobra.Command{Use: "target", Short: "Make a member's data of the database that another pod sends", Args: cobra.NoArgs, RunE: r.target},
 	)
@@ -75,14 +78,40 @@ func (r *restorer) check(c *cobra.Command, _ []string) error {
 	return r.fail(r.pod.Check(c.Context()))
 }
 
+func (r *restorer) fetch(c *cobra.Command, args []string) error {
+	if err := r.read(); err != nil {
+		return err
+	}
+	return r.fail(r.pod.Fetch(c.Context(), args[0]))
+}
+
+// errReported ends the source's container with an exit code after which the kubelet starts it again.
+var errReported = errors.New("the container ends once in order to report the restored data, and then sends it")
+
+// report ends every other run of the source with its result, because Kubernetes shows only that of a container that has ended. So while the source
+// sends, its last result is the report.
+func (r *restorer) report(made restore.Made, dir string) error {
+	reported, pod := filepath.Join(dir, ".reported"), os.Getenv(restore.PodUIDVariable)
+	if by, err := os.ReadFile(reported); err == nil && string(by) == pod {
+		return os.Remove(reported)
+	}
+	return cmp.Or(r.write(made), os.WriteFile(reported, []byte(pod), 0o600), errReported)
+}
+
 func (r *restorer) source(c *cobra.Command, _ []string) error {
 	if err := r.read(); err != nil {
 		return err
 	}
 	err := r.pod.RunSource(c.Context(), r.address, func(m restore.Made, dir string) error {
 		fmt.Fprintf(c.OutOrStdout(), "restored revision %d as member %s of cluster %s; sending it to the other members' pods\n", m.Revision, m.MemberID, m.ClusterID)
-		return r.mark(dir)
+		if err := r.mark(dir); err != nil {
+			return err
+		}
+		return r.report(m, dir)
 	})
+	if errors.Is(err, errReported) {
+		return err
+	}
 	// It sends until its pod is deleted. After exit code 0 the kubelet would not start it again.
 	return r.fail(cmp.Or(err, context.Cause(c.Context())))
 }
@@ -135,5 +164,9 @@ func (r *restorer) fail(err error) error {
 		return nil
 	}
 	text := err.Error()
-	return errors.Join(err, r.write(restore.Made{Err: text[:min(len(text), maxResult/2)], Final: errors.Is(err, rebuild.ErrFinal), NoRoom: errors.Is(err, rebuild.ErrNoRoom)}))
+	made := restore.Made{Err: text[:min(len(text), maxResult/2)], Final: errors.Is(err, rebuild.ErrFinal), NoRoom: errors.Is(err, rebuild.ErrNoRoom)}
+	if denied := (*rebuild.OwnerError)(nil); errors.As(err, &denied) {
+		made.Owner = denied.Owner
+	}
+	return errors.Join(err, r.write(made))
 }

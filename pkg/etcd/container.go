@@ -198,6 +198,8 @@ func (c Container) volumeOf(setting *regexp.Regexp, volumes []string) (volume st
 
 // DataPaths returns where the data directory and the WAL directory are, as VOLUME/PATH. Empty: that is unknown, or it depends on the pod. Without a WAL
 // directory of its own, wal is empty, too.
+//
+// Deprecated: it knows neither the subPath of a mount nor the pod, so the paths can be wrong.
 func (c Container) DataPaths(volumes []string) (data, wal string) {
 	of := func(setting *regexp.Regexp) string {
 		m := setting.FindStringSubmatch(c.Settings())

@@ -33,6 +33,15 @@ func (l DataLayout) Renamed(from, to string) DataLayout {
 	return l
 }
 
+// DeclaredLayout is what the settings of a member's pod say about its directories.
+type DeclaredLayout struct {
+	DataLayout
+	// Certain says that neither a script nor the image can override the settings.
+	Certain bool
+	// Why explains an empty layout.
+	Why string
+}
+
 // JoinJob says how to prepare the new volumes of a member that joins.
 type JoinJob struct {
 	// Layout is zero if a keeper starts the member on empty volumes, so that they only have to be mounted.
@@ -54,4 +63,6 @@ type Locator struct {
 	Exists, Ended, Found bool
 	Layout               DataLayout
 	Message              string
+	// Declared is known without a pod.
+	Declared DeclaredLayout
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/layout"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -15,8 +16,8 @@ import (
 // ownVolumeWithin is how long the member's own volumes may take to be read. They may be what is broken.
 const ownVolumeWithin = time.Minute
 
-// locateData is the next step until the member's directories are known. They are read from volumes, because a script, the image or a
-// configuration file may override the flags. The member's own volumes count first; else two peers must agree (rule 7). Nil: they are known.
+// locateData is the next step until the member's directories are known. Volumes are always read, because they show who owns the files: the
+// member's own, or else those of two peers. Nil: they are known.
 func locateData(s *state, m *Member) *Decision {
 	if !s.proc.joins || m.Join.Located {
 		return nil
@@ -24,7 +25,7 @@ func locateData(s *state, m *Member) *Decision {
 	peers := s.locatorPeers(m)
 	switch own := m.Locator; {
 	case own.Found:
-		return recordLayout(m, m)
+		return s.recordLayout(m, m)
 	case slices.ContainsFunc(peers, func(o *Member) bool { return o.Locator.Exists }):
 	case !own.Exists && m.mountable():
 		return locateOn(m, m)
@@ -48,12 +49,7 @@ func locateData(s *state, m *Member) *Decision {
 			return abandonJoin(m, fmt.Sprintf("its directories could not be read from its own volumes, nor from those of %s: %s", o.Name, l.Message))
 		}
 	}
-	a, b := peers[0], peers[1]
-	if a.layoutFor(m) != b.layoutFor(m) {
-		return abandonJoin(m, fmt.Sprintf("its directories could not be read from its own volumes, and do not follow from those of %s (%s) and %s (%s)",
-			a.Name, a.Locator.Layout, b.Name, b.Locator.Layout))
-	}
-	return recordLayout(m, a)
+	return s.recordLayout(m, peers[0])
 }
 
 // locatorPeers are the two other members whose volumes are read, or fewer.
@@ -71,9 +67,16 @@ func (m *Member) mountable() bool {
 	return m.Pod.Exists && !m.Pod.Pending && !m.Pod.Lost && len(m.Missing) == 0 && !m.unbound() && !m.dying()
 }
 
-// layoutFor is the layout that was found on the member's volumes, as another member would have it.
-func (m *Member) layoutFor(other *Member) model.DataLayout {
-	return m.Locator.Layout.Renamed(m.Name, other.Name)
+// Layout returns where a member has its files, by the settings of the pods and by what their locators have found. The owner is that of the files of from.
+func (v *View) Layout(member, from string) (model.DataLayout, error) {
+	var all []layout.Member
+	for i := range v.Members {
+		m := &v.Members[i]
+		all = append(all, layout.Member{Pod: m.Name, Declared: m.Locator.Declared, Found: m.Locator.Layout})
+	}
+	l, err := layout.Of(member, all)
+	l.UID, l.GID = v.member(from).Locator.Layout.UID, v.member(from).Locator.Layout.GID
+	return l, err
 }
 
 func locateOn(m, on *Member) *Decision {
@@ -81,9 +84,13 @@ func locateOn(m, on *Member) *Decision {
 		"look up etcd's directories on the volumes of %s, and try the right to change the member list", on.Name)
 }
 
-func recordLayout(m, from *Member) *Decision {
+func (s *state) recordLayout(m, from *Member) *Decision {
+	l, err := s.Layout(m.Name, from.Name)
+	if err != nil && from.Locator.Layout.Data != "" { // the locators of a plan find no paths
+		return abandonJoin(m, fmt.Sprintf("its directories are unknown: %v: %s", err, layout.Advice))
+	}
 	return act(Step{Name: RecordLayout, Member: m.Name, Argument: from.Name}, "note where on its volumes %s has its files%s", m.Name,
-		prefixed(": ", from.layoutFor(m).String()))
+		prefixed(": ", l.String()))
 }
 
 func waitForLocator(on *Member) *Decision {

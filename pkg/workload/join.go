@@ -14,6 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -51,14 +52,26 @@ func (c *Clients) StartLocator(ctx context.Context, t *v1alpha1.EtcdMemberTask, 
 	return c.createWorker(ctx, w, pod)
 }
 
-// ReadLocators returns the state of a task's locators, by the pod whose volumes they read.
+// ReadLocators returns the state of a task's locators, by the pod whose volumes they read, and what the settings of each pod declare.
 func (c *Clients) ReadLocators(ctx context.Context, t *v1alpha1.EtcdMemberTask) (map[string]model.Locator, error) {
-	pods, err := c.locators(ctx, t)
+	m, err := c.setOrManifest(ctx, &model.Cluster{Key: model.Key{Namespace: t.Namespace, Name: t.Spec.ClusterRef.Name}}, t)
+	if err != nil {
+		return nil, err
+	}
+	first := int(ptr.Deref(m.set.Spec.Ordinals, appsv1.StatefulSetOrdinals{}).Start)
+	settings, err := c.readSettings(ctx, &m.set, slices.Collect(model.PodNames(m.set.Name, first, int(ptr.Deref(m.set.Spec.Replicas, 1)))))
+	if err != nil {
+		return nil, err
+	}
 	found := map[string]model.Locator{}
+	for pod, s := range settings {
+		found[pod] = model.Locator{Declared: s.Layout}
+	}
+	pods, err := c.locators(ctx, t)
 	for i := range pods {
 		pod := &pods[i]
 		o := OutcomeOf(pod)
-		l := model.Locator{Exists: true, Ended: o.Ended, Message: o.Message}
+		l := model.Locator{Exists: true, Ended: o.Ended, Message: o.Message, Declared: settings[pod.Annotations[annotationLocates]].Layout}
 		if l.Found = o.Succeeded && json.Unmarshal([]byte(o.Message), &l.Layout) == nil && l.Layout.Data != ""; !o.Ended && !mounted(pod) {
 			l.Message = pending(pod, nil, nil)
 		}

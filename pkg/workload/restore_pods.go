@@ -82,9 +82,6 @@ func (c *Clients) CheckRebuild(ctx context.Context, cluster *model.Cluster, t *v
 	if err != nil {
 		return err
 	}
-	if templates := r.templates(); job.Layout.Data == "" && len(templates) > 0 {
-		job.Layout.Data = templates[0].Name // the member runs, so its volume was not read
-	}
 	pod, err := r.newPod(job.Member.Name, roleCheck, &job)
 	if err != nil {
 		return err
@@ -112,12 +109,20 @@ func (c *Clients) RebuildSource(ctx context.Context, cluster *model.Cluster, t *
 	if err != nil {
 		return err
 	}
+	asked, owner := job, ptr.Deref(t.Status.Restore, v1alpha1.TaskRestore{}).SnapshotOwner
+	if owner > 0 {
+		job.Path = restore.FetchedFile
+	}
 	pod, err := r.newPod(job.Member.Name, roleSource, &job)
 	if err != nil {
 		return err
 	}
 	pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, fmt.Sprintf("--address=:%d", transferPort))
 	switch {
+	case owner > 0:
+		if err := mountAsOwner(pod, t.Spec.Config.Restore.ClaimName, owner, asked); err != nil {
+			return err
+		}
 	case job.Archive || job.Snapshot:
 		claim, err := c.archiveClaim(ctx, r)
 		if err != nil {
@@ -127,6 +132,9 @@ func (c *Clients) RebuildSource(ctx context.Context, cluster *model.Cluster, t *
 	case !job.Upload:
 		r.mount(pod, job.Member.Name, oldDir, func(claim string) string { return claim })
 	}
+	pod.Spec.Containers[0].Env = append(pod.Spec.Containers[0].Env, corev1.EnvVar{
+		Name: restore.PodUIDVariable, ValueFrom: &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{FieldPath: "metadata.uid"}},
+	})
 	pod.Spec.Containers[0].ReadinessProbe = &corev1.Probe{
 		ProbeHandler:  corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(transferPort)}},
 		PeriodSeconds: 1,
@@ -246,13 +254,7 @@ func (r *restoreObjects) newPod(member, role string, job *restore.Job) (*corev1.
 	if job != nil {
 		version := ptr.Deref(r.t.Status.Restore, v1alpha1.TaskRestore{}).Version
 		if work.Image = cmp.Or(r.t.Spec.Config.Restore.Image, restore.Image(runs.Image, version)); work.Image != runs.Image {
-			job.Version = version
-		}
-		if job.Layout.Data == "" {
-			// No member's data was found: the container says where it belongs.
-			if job.Layout = r.layout(runs); job.Layout.Data == "" {
-				return nil, fmt.Errorf("restoring %s: etcd's --data-dir can't be read in its container's command or variables", r.cluster.Key.Resource())
-			}
+			job.Version = cmp.Or(version, restore.MinorOfImage(runs.Image))
 		}
 		job.Namespace, job.Service = r.t.Namespace, r.set.set.Spec.ServiceName
 		text, err := json.Marshal(job)
@@ -262,17 +264,4 @@ func (r *restoreObjects) newPod(member, role string, job *restore.Job) (*corev1.
 		work.Args = append(work.Args, "--job="+string(text))
 	}
 	return pod, nil
-}
-
-// layout is where etcd's container has its data.
-func (r *restoreObjects) layout(runs *corev1.Container) restore.Layout {
-	var volumes []string
-	for _, template := range claimTemplates(&r.set.set) {
-		volumes = append(volumes, template.Name)
-	}
-	data, wal := plainContainer(runs).DataPaths(volumes)
-	if sidecar := backupSidecar(&r.set.set.Spec.Template.Spec); data == "" && sidecar != nil {
-		data, wal = plainContainer(sidecar).DataPaths(volumes) // etcd-druid's wrapper gets them from it
-	}
-	return restore.Layout{Data: data, WAL: wal}
 }

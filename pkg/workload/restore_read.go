@@ -3,7 +3,6 @@ package workload
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -74,7 +73,7 @@ func (c *Clients) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1
 	for i := range r.claims {
 		o.Left = o.Left || r.claims[i].Labels[v1alpha1.LabelRestoreOf] == string(t.UID)
 	}
-	return o, nil
+	return o, c.addSettings(ctx, r.set, o.Members)
 }
 
 // gate is the scheduling gate of a StatefulSet whose members are stopped.
@@ -193,7 +192,7 @@ func (r *restoreObjects) claim(name string) *corev1.PersistentVolumeClaim {
 }
 
 func (r *restoreObjects) member(name string) restore.Member {
-	m := restore.Member{Name: name}
+	m := restore.Member{Name: name, PodName: r.podName(name)}
 	if pod := r.pod(r.podName(name)); pod != nil {
 		m.Pod = restore.Pod{Exists: true, UID: string(pod.UID), Node: pod.Spec.NodeName, Address: pod.Status.PodIP, Gated: slices.Contains(pod.Spec.SchedulingGates, gate)}
 		m.Pod.Deleting = pod.DeletionTimestamp != nil
@@ -201,9 +200,6 @@ func (r *restoreObjects) member(name string) restore.Member {
 			m.Pod.Hooks = stopHooks(pod, &r.set.set)
 		}
 		m.Pod.Lost, m.Pod.Fenced = r.lost(pod.Spec.NodeName)
-	}
-	if r.set != nil {
-		m.PeerURLs = peerURLsOf(etcdContainer(&r.set.set.Spec.Template.Spec), r.podName(name), r.t.Namespace)
 	}
 	for _, template := range r.templates() {
 		claim := restore.Claim{Name: model.ClaimName(template.Name, r.podName(name)), Requested: template.Spec.Resources.Requests.Storage().Value()}
@@ -283,13 +279,6 @@ func (r *restoreObjects) worker(pod *corev1.Pod) restore.Worker {
 	case own.LastTerminationState.Terminated != nil:
 		w.Message = own.LastTerminationState.Terminated.Message
 	}
-	made := restore.Made{}
-	if json.Unmarshal([]byte(w.Message), &made) == nil && made.Err != "" {
-		w.Message, w.NoRoom = made.Err, made.NoRoom
-		if made.Final {
-			w.Failures = restore.MaxFailures
-		}
-	}
 	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		if c.Name == own.Name || c.Name == installContainer {
 			w.Failures = max(w.Failures, int(c.RestartCount))
@@ -298,6 +287,7 @@ func (r *restoreObjects) worker(pod *corev1.Pod) restore.Worker {
 			w.Message = fmt.Sprintf("pod %s: %s", pod.Name, waits.Message)
 		}
 	}
+	readMade(&w, pod)
 	if pod.Status.Phase == corev1.PodFailed && pod.DeletionTimestamp == nil { // the kubelet has evicted or rejected it, and does not try again
 		w.Failures, w.Message = restore.MaxFailures, cmp.Or(pod.Status.Message, w.Message, pod.Status.Reason)
 	}

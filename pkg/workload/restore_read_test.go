@@ -39,3 +39,15 @@ func TestNoStorageClass(t *testing.T) {
 		t.Errorf("%s, %v", policy, err)
 	}
 }
+
+// TestSourceReports: the source's container has ended once with its result, and runs again.
+func TestSourceReports(t *testing.T) {
+	ended := &corev1.ContainerStateTerminated{ExitCode: 1, Message: `{"source":true,"clusterID":"c2","revision":9,"keys":4}`}
+	status := corev1.ContainerStatus{
+		RestartCount: 1, State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}, LastTerminationState: corev1.ContainerState{Terminated: ended},
+	}
+	w := (&restoreObjects{}).worker(&corev1.Pod{Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{status}}})
+	if w.Failures != 0 || w.Message != "" || w.Made != (restore.Made{Source: true, ClusterID: "c2", Revision: 9, Keys: 4}) {
+		t.Errorf("%+v", w)
+	}
+}

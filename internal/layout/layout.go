@@ -1,0 +1,111 @@
+// Package layout decides where on its volumes a member looks for its files. A task that prepares volumes must know that: etcd starts without data,
+// and founds a cluster, if they are anywhere else. It does no I/O.
+package layout
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Advice is the way out if Of fails.
+const Advice = "declare etcd's directories in annotation " + v1alpha1.AnnotationEtcdFlags + " of the StatefulSet, for example '--data-dir=/data/$(HOSTNAME)'"
+
+// Member is what is known of one member's directories.
+type Member struct {
+	Pod string
+	// Declared is what the settings of its pod say.
+	Declared model.DeclaredLayout
+	// Found is where files were found on its volumes. Zero: nowhere, or nothing has looked.
+	Found model.DataLayout
+	// LogMissing says that Found lacks the log's directory, because the log may be lost.
+	LogMissing bool
+}
+
+// Of returns the directories of the member with that pod, without their owner. In this order it takes settings that are certain, what was
+// found on its own volumes, settings that nothing found contradicts, and what follows from the volumes of the others.
+func Of(pod string, all []Member) (model.DataLayout, error) {
+	i := slices.IndexFunc(all, func(m Member) bool { return m.Pod == pod })
+	if i < 0 {
+		return model.DataLayout{}, fmt.Errorf("%s is no member's pod", pod)
+	}
+	own, witnesses := all[i], witnessesOf(all)
+	contradicted := slices.ContainsFunc(witnesses, Member.contradicts)
+	switch declared := own.Declared; {
+	case declared.Certain && declared.Data == "":
+		return model.DataLayout{}, errors.New(declared.Why)
+	case declared.Certain:
+		return declared.DataLayout, nil
+	case own.Found.Data != "" && !own.LogMissing:
+		return dirs(own.Found), nil
+	case declared.Data != "" && !contradicted:
+		return declared.DataLayout, nil
+	case len(witnesses) == 0:
+		return model.DataLayout{}, fmt.Errorf("%s, and no member's volume shows it", cmp.Or(declared.Why, "etcd's --data-dir is unknown"))
+	}
+	return byAnalogy(pod, witnesses)
+}
+
+// witnessesOf are the members with files. Those without a log count only if there are no others.
+func witnessesOf(all []Member) []Member {
+	found := slices.DeleteFunc(slices.Clone(all), func(m Member) bool { return m.Found.Data == "" })
+	if whole := slices.DeleteFunc(slices.Clone(found), func(m Member) bool { return m.LogMissing }); len(whole) > 0 {
+		return whole
+	}
+	return found
+}
+
+func (m Member) contradicts() bool {
+	return m.Declared.Data != "" && (m.Declared.Data != m.Found.Data || m.Declared.WAL != m.Found.WAL && !m.LogMissing)
+}
+
+func dirs(l model.DataLayout) model.DataLayout { return model.DataLayout{Data: l.Data, WAL: l.WAL} }
+
+// byAnalogy returns the directories if those of the witnesses differ only in their pods' names, or in their ordinals.
+func byAnalogy(pod string, witnesses []Member) (model.DataLayout, error) {
+	var seen []string
+	for _, w := range witnesses {
+		seen = append(seen, fmt.Sprintf("%s (%s)", w.Pod, w.Found))
+	}
+	// A single witness does not show whether a number in its path is the same for all members.
+	first := witnesses[0]
+	if len(witnesses) > 1 || first.Pod == pod || !hasNumber(first.Found.Renamed(first.Pod, "pod")) {
+		for _, rename := range []func(l model.DataLayout, from, to string) model.DataLayout{model.DataLayout.Renamed, renumbered} {
+			l := rename(dirs(first.Found), first.Pod, pod)
+			if !slices.ContainsFunc(witnesses, func(w Member) bool { return rename(dirs(w.Found), w.Pod, pod) != l }) {
+				return l, nil
+			}
+		}
+	}
+	return model.DataLayout{}, fmt.Errorf("they do not follow from those of %s", strings.Join(seen, " and "))
+}
+
+var number = regexp.MustCompile(`\d+`)
+
+func hasNumber(l model.DataLayout) bool {
+	_, data, _ := strings.Cut(l.Data, "/")
+	_, log, _ := strings.Cut(l.WAL, "/")
+	return number.MatchString(data + log)
+}
+
+// renumbered replaces the ordinal of one pod by that of another.
+func renumbered(l model.DataLayout, from, to string) model.DataLayout {
+	ordinal := func(pod string) string { return pod[strings.LastIndex(pod, "-")+1:] }
+	for _, dir := range []*string{&l.Data, &l.WAL} {
+		if template, below, ok := strings.Cut(*dir, "/"); ok {
+			*dir = template + "/" + number.ReplaceAllStringFunc(below, func(n string) string {
+				if n == ordinal(from) {
+					return ordinal(to)
+				}
+				return n
+			})
+		}
+	}
+	return l
+}

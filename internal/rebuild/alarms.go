@@ -1,0 +1,98 @@
+package rebuild
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.etcd.io/bbolt"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+)
+
+// maxAlarms is how many the task's status can list.
+const maxAlarms = 8
+
+var alarmBucket = []byte("alarm")
+
+// alarm is one in a database. ID 0 says that etcd could not determine which member is corrupt.
+type alarm struct {
+	key  []byte
+	kind pb.AlarmType
+	id   etcd.ID
+	// name is that of its member, if that is listed.
+	name   string
+	listed bool
+}
+
+// ofAnother says that the alarm is about data that is not in the database of member own. If that is unknown, it was one of the listed members.
+func (a alarm) ofAnother(own etcd.ID) bool {
+	return a.kind == pb.AlarmType_CORRUPT && a.id != 0 && a.id != own && (own != 0 || !a.listed)
+}
+
+func alarmsOf(tx *bbolt.Tx) (all []alarm, err error) {
+	if tx.Bucket(alarmBucket) == nil {
+		return nil, nil
+	}
+	err = tx.Bucket(alarmBucket).ForEach(func(key, _ []byte) error {
+		var stored pb.AlarmMember
+		if err := proto.Unmarshal(key, &stored); err != nil {
+			return err
+		}
+		a := alarm{key: slices.Clone(key), kind: stored.GetAlarm(), id: etcd.ID(stored.GetMemberID())}
+		if members := tx.Bucket([]byte("members")); members != nil {
+			var m restore.Peer
+			a.listed = json.Unmarshal(members.Get(fmt.Appendf(nil, "%x", uint64(a.id))), &m) == nil
+			a.name = m.Name
+		}
+		all = append(all, a)
+		return nil
+	})
+	return all, err
+}
+
+// disarmOthers deletes the alarms CORRUPT of members whose data this is not. etcdutl keeps them, and the new cluster would refuse writes because of data
+// that it does not have.
+func disarmOthers(file string, own etcd.ID) error {
+	err := update(file, func(tx *bbolt.Tx) error {
+		all, err := alarmsOf(tx)
+		for _, a := range all {
+			if a.ofAnother(own) {
+				err = errors.Join(err, tx.Bucket(alarmBucket).Delete(a.key))
+			}
+		}
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("deleting the alarms of former members: %w", err)
+	}
+	return nil
+}
+
+// keptAlarms names the alarms that disarmOthers leaves. The members' names are gone after the restore.
+func keptAlarms(from Database) (string, error) {
+	var names []string
+	err := view(from.File, func(tx *bbolt.Tx) error {
+		all, err := alarmsOf(tx)
+		for _, a := range all {
+			name := a.kind.String()
+			if a.kind == pb.AlarmType_CORRUPT && a.id != 0 {
+				name += fmt.Sprintf(" of %.63s", cmp.Or(a.name, a.id.String()))
+			}
+			if !a.ofAnother(from.Of) && !slices.Contains(names, name) && len(names) < maxAlarms {
+				names = append(names, name)
+			}
+		}
+		return err
+	})
+	if err != nil {
+		return "", fmt.Errorf("reading the alarms in %s: %w", from.File, err)
+	}
+	return strings.Join(names, ","), nil
+}
