@@ -1223,6 +1223,55 @@ mutants:
   tests:
   - {package: ./pkg/roll, run: '^TestCopyExhaustive$'}
 - rule: 13
+  description: an obstacle before the first step is waited for
+  file: pkg/roll/feasible.go
+  old: 'case s.Now.Sub(s.Task.Created) > ObstacleGrace &&'
+  new: 'case false &&'
+  tests:
+  - {package: ./internal/executor, run: '^TestRejectedWithinAMinute$'}
+- rule: 13
+  description: an obstacle gets no time to pass
+  file: pkg/roll/feasible.go
+  old: 's.Now.Sub(s.Task.Created) > ObstacleGrace && '
+  new: ''
+  tests:
+  - {package: ./internal/executor, run: '^TestRejectedWithinAMinute$'}
+- rule: 13
+  description: dropped traffic is no obstacle
+  file: pkg/roll/view_members.go
+  old: 'm.Unknown || !live.Reached'
+  new: 'm.Unknown'
+  tests:
+  - {package: ./internal/executor, run: '^TestRejectedWithinAMinute$'}
+- rule: 13
+  description: an obstacle that the dry runs find is ignored
+  file: pkg/roll/feasible.go
+  old: 'o := s.Tried'
+  new: 'o := Obstacle{}'
+  tests:
+  - {package: ./internal/executor, run: '^TestRejectedWithinAMinute$'}
+- rule: 13
+  description: an obstacle that was recorded is forgotten
+  file: pkg/roll/decide.go
+  old: 's.Task.GaveUp; o.Reason != ""'
+  new: 's.Task.GaveUp; false'
+  tests:
+  - {package: ./internal/executor, run: '^TestPreparationIsGivenUp$'}
+- rule: 13
+  description: an obstacle to the test volumes is waited for
+  file: pkg/roll/prepare.go
+  old: 's.Storage.CanaryLate &&'
+  new: 'false &&'
+  tests:
+  - {package: ./internal/executor, run: '^TestPreparationIsGivenUp$'}
+- rule: 13
+  description: an obstacle to pulling an image is waited for
+  file: pkg/workload/worker_start.go
+  old: 'now.Sub(since) > startRetriedFor'
+  new: 'now.Sub(since) > 1000*startRetriedFor'
+  tests:
+  - {package: ./pkg/workload, run: '^TestCannotStart$'}
+- rule: 13
   description: a member is stopped before it is held
   file: pkg/roll/copy_volumes.go
   old: 'case !c.Pod.Held || !c.GuardConfirmed || c.Pod.UID != m.Pod.UID:'

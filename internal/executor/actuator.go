@@ -12,6 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/live"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/workload"
@@ -23,6 +24,8 @@ type actuator interface {
 	joiner
 	// observe reads the cluster's objects, bypassing the cache, and queries its members.
 	observe(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*model.Cluster, *model.Workload, error)
+	// try finds out, without a change, whether the steps would be refused.
+	try(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, steps []roll.Step, leader string) error
 
 	Retain(ctx context.Context, namespace, claim, claimUID string) (volume string, size resource.Quantity, err error)
 	DeleteClaim(ctx context.Context, namespace, name, uid string) error

@@ -31,12 +31,12 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (ro
 	}
 	e.trackCopy(t)
 	e.hurry = heldDown(w.Copy)
-	return roll.Decide(e.view), nil
+	return e.decideAfterTrying(ctx), nil
 }
 
 func (e *rollEngine) action(name roll.Name) (action, bool) {
 	do, ok := e.actions()[name]
-	return do, ok
+	return e.givingUp(do), ok
 }
 
 // conclude removes what the task has stored, except for the volumes and archives that it keeps.

@@ -33,6 +33,7 @@ func (e *rollEngine) actions() map[roll.Name]action {
 
 		roll.CreateBudget: {execute: func(ctx ctx, _ step) error { return a.CreateBudget(ctx, c, t) }},
 		roll.DeleteBudget: {execute: func(ctx ctx, _ step) error { return a.DeleteBudget(ctx, t) }},
+		roll.GiveUp:       {}, // its record is all
 
 		roll.KeepManifest: {execute: e.keepManifest},
 		roll.OrphanSet:    {execute: func(ctx ctx, s step) error { return a.OrphanSet(ctx, c.Key.Name, s.UID, t) }},

@@ -25,6 +25,9 @@ type Planner struct {
 	}
 	// Now is the API server's clock.
 	Now func() time.Time
+	// Predict ends a plan with the refusal that the controller's last publications let expect. Otherwise that is only a note, since they are some
+	// seconds old, and the controller checks again.
+	Predict bool
 }
 
 // Plan builds the requested task, and simulates it on the observed state of the cluster. A safety rule that refuses it is no error, but the plan's end.
@@ -60,9 +63,19 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 		r.Method = v1alpha1.RollByCopy // so that the controller does what was reviewed, even if rejoining becomes possible
 	}
 	steps, end := roll.Plan(v)
+	var lacks roll.Obstacle
+	if v.Task.Type != roll.Archive && (end.Kind == roll.Wait || end.Kind == roll.Done && len(steps) > 0) {
+		lacks = controllerObstacle(c, now)
+	}
+	if lacks.Reason != "" && p.Predict {
+		steps, end = nil, roll.Decision{Kind: roll.Refuse, Rule: 13, Reason: lacks.Reason, Message: lacks.Message}
+	}
 	plan := document.NewTaskPlan(t, steps, end, now)
 	if end.Kind != roll.Refuse {
 		plan.Notes = roll.Notes(v)
+		if lacks.Reason != "" {
+			plan.Notes = append(plan.Notes, "the controller will reject the task, unless this has just been corrected: "+lacks.Message)
+		}
 		if pending := Pending(t); len(pending) > 0 {
 			plan.Notes = append(plan.Notes, "no EtcdMember exists yet for "+plural.Enumerate(pending)+
 				". The command creates the missing ones before the task, which does not affect etcd; a plan or a dry run does not.")

@@ -64,6 +64,7 @@ func newPlanTypeCommand(f *Factory, kind *taskType) *cobra.Command {
 
 // show prints the plan of a new task.
 func (o *taskOptions) show(ctx context.Context, output *outputFlags, document printers.ResourcePrinter) error {
+	o.planner.Predict = true
 	p, err := o.plan(ctx)
 	if err != nil {
 		return err

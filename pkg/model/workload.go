@@ -145,6 +145,8 @@ type Proof struct {
 	Incomplete bool
 	// Left says that a claim or a pod exists. Leaving says that all that exist are being deleted.
 	Left, Leaving bool
+	// Late says that they have had as long as a cloud needs to create and attach a volume.
+	Late bool
 	// Message says what they wait for.
 	Message string
 }

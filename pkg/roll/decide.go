@@ -14,7 +14,7 @@ func Decide(v View) Decision {
 	if s.proc == nil {
 		return *refuse(7, v1alpha1.TaskReasonNotSupported, "this version cannot carry out tasks of type %q", v.Task.Type)
 	}
-	d := s.withPod(s.withBudget(s.decide()))
+	d := s.orRejected(s.withPod(s.withBudget(s.decide())))
 	if d.Kind == Wait && d.Reason != v1alpha1.TaskReasonPaused {
 		d.Message += s.stopsLater()
 	}
@@ -51,6 +51,9 @@ func (s *state) decide() *Decision {
 		if d := s.proc.settle(s, m); d != nil {
 			return d
 		}
+	}
+	if o := s.Task.GaveUp; o.Reason != "" {
+		return refuse(13, o.Reason, "%s", o.Message)
 	}
 	if s.unguarded() {
 		return s.setOnDelete()

@@ -10,7 +10,7 @@
 //   - types.go has the procedure of each type of task: replace_pods.go, replace_volumes.go, copy_*.go, replace_member.go, join*.go,
 //     grow_volumes.go, upgrade.go, defragment.go, move_leader.go, archive_data.go.
 //   - decide.go has the order of a decision; next.go chooses the next member; prepare.go prepares storage and StatefulSet; stop.go
-//     pauses and aborts.
+//     pauses and aborts; feasible.go refuses what can't work.
 //   - view.go has the View, and view_*.go build it.
 //
 // docs/concepts.md lists the safety rules, by the numbers that code and messages use.

@@ -68,6 +68,9 @@ func (s *state) harmless(step Step, message string) *Decision {
 
 // proveStorage creates and mounts test volumes before a member depends on a new one.
 func (s *state) proveStorage() *Decision {
+	if c := s.Storage.Canary; s.Storage.CanaryLate && (c == CanaryWaiting || c == CanaryIncomplete) {
+		return giveUp(Obstacle{v1alpha1.TaskReasonProvingStorage, "the test volumes were not mounted in time: " + s.Storage.CanaryMessage})
+	}
 	switch s.Storage.Canary {
 	case CanaryNone, CanaryIncomplete:
 		return s.harmless(Step{Name: ProveStorage}, "create and mount a test volume in each zone")

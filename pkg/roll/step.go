@@ -145,6 +145,8 @@ const (
 	FinishMember Name = "FinishMember"
 	// CompareHashes compares the hashes of the members' data at one revision.
 	CompareHashes Name = "CompareHashes"
+	// GiveUp records why the task can't work. Step.Argument is the reason.
+	GiveUp Name = "GiveUp"
 	// ReleaseDruid resumes what SuspendDruid suspended.
 	ReleaseDruid Name = "ReleaseDruid"
 )
@@ -209,6 +211,12 @@ var stepTypes = map[Name]stepType{
 
 	CreateBudget: {traits: Remembered, simulate: simulateBudget},
 	DeleteBudget: {simulate: simulateNoBudget},
+
+	GiveUp: {
+		traits:   Remembered | takesArgument,
+		simulate: func(v *View, _ *Member, s Step) { v.Task.GaveUp = Obstacle{s.Argument, s.Message} },
+		recall:   func(t *Task, s v1alpha1.TaskStep) { t.GaveUp = Obstacle{s.Object, s.Message} },
+	},
 
 	KeepManifest: {traits: Unlisted, simulate: func(v *View, _ *Member, _ Step) {
 		w := &v.Workload

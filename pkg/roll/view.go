@@ -35,6 +35,8 @@ type View struct {
 	External string
 	// Unread says what the task needs and could not read. Empty: nothing.
 	Unread string
+	// Tried is what the controller's dry runs of the task's steps have found, before the first one.
+	Tried Obstacle
 }
 
 // Task is what is requested, and what is done of it.
@@ -44,6 +46,10 @@ type Task struct {
 	Desired v1alpha1.TaskDesired
 	// Begun: the first step was recorded. From then on the task waits, or fails, where it was refused before.
 	Begun bool
+	// Created is zero for a plan. Reason is that of the last decision, and GaveUp the obstacle that the task has recorded.
+	Created time.Time
+	Reason  string
+	GaveUp  Obstacle
 	// AllowDowntime permits stopping a single member.
 	AllowDowntime bool
 	// Soak is how long a member must be a healthy voter before the next one begins.
@@ -123,6 +129,8 @@ type Member struct {
 	Why            string
 	// Unknown: it could not be asked, so it may be healthy or down.
 	Unknown bool
+	// Unreached: it was asked, and the request did not reach it or was denied.
+	Unreached bool
 	// Serves: it answered a linearizable read, so it has applied everything that the leader had committed before.
 	Serves bool
 	// Alarms are its active alarms.
@@ -365,4 +373,6 @@ type Storage struct {
 	// Canary is the state of the test volumes. CanaryMessage says what they wait for.
 	Canary        Canary
 	CanaryMessage string
+	// CanaryLate: they have had as long as a cloud needs.
+	CanaryLate bool
 }

@@ -85,6 +85,7 @@ func (l *viewBuilder) member(from *model.Member) Member {
 		m.Why = live.Err
 		// Where the way to it is what failed, or it does not let us ask, nothing is known of it.
 		m.Unknown = live.NotAsked || live.Refused
+		m.Unreached = m.Unknown || !live.Reached
 	default:
 		m.Answers, m.Votes, m.Serves, m.Why = true, !live.Learner, live.Serves, live.ServeErr
 		m.ID, m.StorageVersion, m.Downgrade = from.ID.Or(""), live.StorageVersion, live.Downgrade

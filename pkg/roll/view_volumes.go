@@ -226,6 +226,7 @@ func noVolume(c model.StorageClass, size int64) string {
 // canary is how far the test volumes are.
 func (l *viewBuilder) canary() {
 	s, removed := &l.Storage, l.recorded(RemoveProof)
+	s.CanaryLate = l.objects.Proof.Late
 	switch p := l.objects.Proof; {
 	case !p.Left:
 		// A test volume without a provisioner would use up one that a member needs: it binds no other claim afterwards.
@@ -235,7 +236,7 @@ func (l *viewBuilder) canary() {
 	case removed:
 		s.Canary = CanaryMounted // its removal must be repeated
 	case p.Incomplete:
-		s.Canary = CanaryIncomplete
+		s.Canary, s.CanaryMessage = CanaryIncomplete, p.Message
 	case p.Pods > 0 && p.Mounted == p.Pods:
 		s.Canary = CanaryMounted
 	default:

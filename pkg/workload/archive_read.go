@@ -21,7 +21,7 @@ import (
 )
 
 const (
-	// mountWithin is how long a kept volume may take to be mounted, and removeWithin how long the deletion of what has read it.
+	// mountWithin is how long a volume may take to be mounted, and removeWithin how long the deletion of what has read a kept one.
 	mountWithin, removeWithin = 3 * time.Minute, time.Minute
 	// tellAfter is how long the pod may wait before the reason is reported.
 	tellAfter = 15 * time.Second

@@ -16,14 +16,18 @@ import (
 
 // CreateBudget creates a PodDisruptionBudget for the cluster's pods that allows one eviction at a time. The task owns it.
 func (c *Clients) CreateBudget(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
+	return c.createBudget(ctx, cluster, t, createOptions())
+}
+
+func (c *Clients) createBudget(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, options metav1.CreateOptions) error {
 	m, err := c.setOrManifest(ctx, cluster, t)
 	if err != nil {
 		return err
 	}
 	b := taskBudget(&m.set, t)
-	switch _, err := c.policy.PodDisruptionBudgets(t.Namespace).Create(ctx, b, createOptions()); {
+	switch _, err := c.policy.PodDisruptionBudgets(t.Namespace).Create(ctx, b, options); {
 	case apierrors.IsForbidden(err):
-		return fmt.Errorf("creating PodDisruptionBudget %s/%s: %w; run 'kubectl etcdmember install' to update the controller's role, "+
+		return fmt.Errorf("creating PodDisruptionBudget %s/%s: %w; if the controller lacks the right, run 'kubectl etcdmember install'; "+
 			"or create a budget with maxUnavailable: 1 yourself", t.Namespace, b.Name, err)
 	case err != nil && !apierrors.IsAlreadyExists(err):
 		return fmt.Errorf("creating PodDisruptionBudget %s/%s: %w", t.Namespace, b.Name, err)

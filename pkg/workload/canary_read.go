@@ -44,6 +44,7 @@ func (c *Clients) readCanary(ctx context.Context, t *v1alpha1.EtcdMemberTask) (m
 	volumes := map[string]*corev1.PersistentVolumeClaim{}
 	for i := range claims {
 		p.Pods = max(p.Pods, canaryPods(&claims[i]))
+		p.Late = p.Late || time.Since(claims[i].CreationTimestamp.Time) > mountWithin
 		if claims[i].Status.Phase != corev1.ClaimBound {
 			volumes[claims[i].Labels[v1alpha1.LabelProofPod]] = &claims[i]
 		}

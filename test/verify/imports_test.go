@@ -28,7 +28,7 @@ var mayImport = map[string][]string{
 	"internal/failure":          {},
 	"internal/kubeapi":          {},
 	"internal/document":         {"pkg/apis", "pkg/roll", "pkg/task"},
-	"internal/planner":          {"pkg/apis", "pkg/model", "pkg/roll", "pkg/task", "internal/document", "internal/failure", "internal/kubeapi", "internal/plural"},
+	"internal/planner":          {"pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "internal/document", "internal/failure", "internal/kubeapi", "internal/plural"},
 	"internal/taskclient":       {"pkg/apis", "pkg/roll", "pkg/task", "internal/kubeapi"},
 	"internal/adopt":            {"pkg/apis", "pkg/model", "internal/bootstrap", "internal/failure", "internal/kubeapi", "internal/plural"},
 	"internal/archives":         {"pkg/apis", "pkg/model", "internal/failure", "internal/kubeapi"},

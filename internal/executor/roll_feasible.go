@@ -1,0 +1,96 @@
+package executor
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/workload"
+)
+
+// Rule 13: the controller tries what a task needs before its first step, and gives up a preparation that keeps being refused.
+
+// decideAfterTrying is roll.Decide. Before the first step it tries the steps of the task's plan.
+func (e *rollEngine) decideAfterTrying(ctx context.Context) roll.Decision {
+	d := roll.Decide(e.view)
+	if d.Kind != roll.Act || e.view.Task.Begun {
+		return d
+	}
+	steps, _ := roll.Plan(e.view)
+	e.view.Tried = obstacleOf(e.actuator.try(ctx, e.c, e.t, steps, e.view.Membership.Leader))
+	return roll.Decide(e.view)
+}
+
+// obstacleOf returns the obstacle that an error shows, or none if the error may pass.
+func obstacleOf(err error) roll.Obstacle {
+	switch {
+	case workload.IsRefusal(err):
+		return roll.Obstacle{Reason: v1alpha1.TaskReasonDenied, Message: err.Error()}
+	case etcd.IsPermissionDenied(err):
+		return roll.Obstacle{Reason: v1alpha1.TaskReasonNoAccess, Message: "the controller needs a user of etcd with the role root: " + err.Error()}
+	}
+	return roll.Obstacle{}
+}
+
+func (h *clusterActuator) try(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, steps []roll.Step, leader string) error {
+	needs, root := needsOf(steps)
+	if err := h.Try(ctx, c, t, needs); err != nil || !root {
+		return err
+	}
+	return h.checkRoot(ctx, c, leader)
+}
+
+// needsOf returns what steps need of Kubernetes, and whether they need etcd's root.
+func needsOf(steps []roll.Step) (needs workload.Needs, root bool) {
+	for _, s := range steps {
+		switch s.Name {
+		case roll.CreateBudget:
+			needs.Budget = true
+		case roll.ProveStorage:
+			needs.TestPod = true
+		case roll.MeasureVolume, roll.LocateData:
+			needs.AgentPod = true
+		case roll.StartCopy, roll.PrepareVolumes:
+			needs.AgentPod, needs.Rebind = true, true
+		case roll.RetainVolume, roll.RetainCopy, roll.KeepVolume:
+			needs.Retain = true
+		case roll.EvictPod:
+			needs.Evict = cmp.Or(needs.Evict, s.Member)
+		case roll.CheckHashes, roll.CompareHashes, roll.DefragmentMember, roll.RemoveMember:
+			root = true
+		default:
+		}
+	}
+	return needs, root
+}
+
+// givingUp makes an action record the step GiveUp if it keeps being refused. The record is saved with the failure.
+func (e *rollEngine) givingUp(do action) action {
+	execute := do.execute
+	if execute == nil {
+		return do
+	}
+	do.execute = func(ctx context.Context, step roll.Step) error {
+		err := execute(ctx, step)
+		if o := obstacleOf(err); o.Reason != "" && roll.MayGiveUp(&e.view, step.Name) && e.now().Sub(e.lastStepAt()) > roll.ObstacleGrace {
+			o.Message = fmt.Sprintf("can't %s: %s", step.Message, o.Message)
+			e.markDone(roll.Decision{})
+			e.recordStep(roll.GiveUpStep(o), e.now())
+		}
+		return err
+	}
+	return do
+}
+
+// lastStepAt is when a task that has started recorded its last step.
+func (p *pass) lastStepAt() time.Time {
+	if steps := p.t.Status.Steps; len(steps) > 0 {
+		return steps[len(steps)-1].RecordedAt.Time
+	}
+	return p.t.Status.StartedAt.Time
+}
