@@ -140,6 +140,9 @@ func (p *pass) failed(ctx context.Context, step roll.Step, err error) (time.Dura
 		// Rule 5: the pod continues to serve.
 		reason = v1alpha1.TaskReasonEvictionRefused
 	}
+	if proves(step.Name) {
+		p.doubt(fmt.Sprintf("%s: %v", step.Message, err))
+	}
 	if e := p.save(ctx, v1alpha1.TaskWaiting, step.String(), reason, fmt.Sprintf("%s: %v", step.Message, err)); e != nil {
 		return 0, errors.Join(err, e)
 	}

@@ -43,7 +43,13 @@ func (p *pass) takeBackCapacity(ctx context.Context) error {
 	if !slices.ContainsFunc(p.t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.SetCapacity) }) {
 		return nil
 	}
-	return p.actuator.TakeBackCapacity(ctx, p.c, p.t)
+	return p.orLeave("storageCapacity", "set spec.storageCapacity of the Etcd to the size in its StatefulSet's claim template: etcd-druid can't change that",
+		p.actuator.TakeBackCapacity(ctx, p.c, p.t))
+}
+
+func (p *pass) forgetManifest(ctx context.Context) error {
+	return p.orLeave("manifest", "the ConfigMap that status.workload.manifest of the task names may still have that key, which nothing needs",
+		p.actuator.ForgetManifest(ctx, p.c, p.t))
 }
 
 // compareHashes records as evidence whether all members have the same data.

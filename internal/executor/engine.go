@@ -13,6 +13,8 @@ import (
 type engine interface {
 	// decide observes the cluster, and returns what the task does next. The cluster is in the pass afterwards.
 	decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (roll.Decision, error)
+	// unverifiable says why the members that it has just observed can't be asked for the task's result. Empty: they can, or it is too early.
+	unverifiable() string
 	// action returns what a step does.
 	action(name roll.Name) (action, bool)
 	// conclude gives back what is left of a task that has started, and returns its final phase. d is Done or Refuse.
@@ -56,7 +58,7 @@ func finalPhase(d roll.Decision) v1alpha1.TaskPhase {
 	switch {
 	case d.Kind == roll.Refuse:
 		return v1alpha1.TaskFailed
-	case d.Reason == v1alpha1.TaskReasonAborted:
+	case d.Reason == v1alpha1.TaskReasonAborted, d.Reason == v1alpha1.TaskReasonForced:
 		return v1alpha1.TaskAborted
 	default:
 		return v1alpha1.TaskSucceeded

@@ -172,14 +172,23 @@ func (p *pass) reconcile(ctx context.Context) (time.Duration, error) {
 		return idleInterval, nil
 	} else if err != nil {
 		return 0, err
+	} else if other != nil && forced(t) {
+		t.Status.GaveUpAt = new(v1alpha1.NewMicroTime(p.now()))
+		leave(t, "lock", "the task has given nothing back, because the cluster's lock names task "+other.name+": check the cluster when that has ended", nil)
+		return p.endGivenUp(ctx)
 	} else if other != nil {
 		// The lock was changed by hand. Two tasks must never work on one cluster.
-		return idleInterval, p.save(ctx, v1alpha1.TaskWaiting, t.Status.Step, v1alpha1.TaskReasonLockLost, fmt.Sprintf("the cluster's lock names task %s: abort one of the two", other.name))
+		return idleInterval, p.save(ctx, v1alpha1.TaskWaiting, t.Status.Step, v1alpha1.TaskReasonLockLost, fmt.Sprintf("the cluster's lock names task %s: abort one of the two with --force", other.name))
+	}
+	if err := p.obeyForce(ctx); err != nil {
+		return 0, err
 	}
 	d, err := p.engine.decide(ctx, t)
 	switch {
 	case errors.Is(err, errNoCluster) && t.Spec.Desired == v1alpha1.DesiredAborted:
 		return p.end(ctx, v1alpha1.TaskAborted, v1alpha1.TaskReasonAborted, "aborted; "+err.Error())
+	case err != nil && ctx.Err() == nil && gaveUp(t) && p.idle() > dutyWithin:
+		return p.unobserved(ctx, err)
 	case errors.As(err, &observeError{}):
 		// Rule 7: without a full observation nothing is done.
 		return idleInterval, errors.Join(err, p.save(ctx, waitingPhase(t), t.Status.Step, v1alpha1.TaskReasonNotObserved, err.Error()))
@@ -196,6 +205,12 @@ func (p *pass) reconcile(ctx context.Context) (time.Duration, error) {
 // carryOut ends the task, waits or takes a step, as decided.
 func (p *pass) carryOut(ctx context.Context, d roll.Decision) (time.Duration, error) {
 	t := p.t
+	switch {
+	case d.Kind == roll.Wait && d.Reason != v1alpha1.TaskReasonPaused:
+		p.doubt(p.engine.unverifiable())
+	case !proves(d.Step.Name) || !p.isLast(d.Step):
+		p.doubt("")
+	}
 	p.markDone(d)
 	switch d.Kind {
 	case roll.Refuse, roll.Done:
@@ -220,6 +235,9 @@ func (p *pass) carryOut(ctx context.Context, d roll.Decision) (time.Duration, er
 		}
 		return again, p.save(ctx, phase, t.Status.Step, d.Reason, sentence(d))
 	default: // roll.Act
+		if gaveUp(t) {
+			return p.tryDuty(ctx, d.Step)
+		}
 		return p.act(ctx, d.Step)
 	}
 }

@@ -2,6 +2,7 @@ package executor
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
@@ -14,7 +15,7 @@ import (
 // end writes the final status of a task.
 func (p *pass) end(ctx context.Context, phase v1alpha1.TaskPhase, reason, message string) (time.Duration, error) {
 	t := p.t
-	if err := p.sweep(ctx); err != nil {
+	if err := p.orLeave("sweep", fmt.Sprintf(roll.LeftUntilDeleted, "PodDisruptionBudget or pods"), p.sweep(ctx)); err != nil {
 		return 0, err
 	}
 	p.labelArchives(ctx)

@@ -1,7 +1,6 @@
 package executor
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -30,6 +29,11 @@ type restorer interface {
 	PlaceVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
 	RemoveWorkers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, all bool) error
 	ReleaseVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
+	TryTransfer(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, source, address string) error
+	EndTrial(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
+	HoldUnplaced(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
+	// countKeys returns how many keys a member has at a revision. known is false if that is compacted.
+	countKeys(ctx context.Context, c *model.Cluster, member string, revision int64) (keys int64, known bool, err error)
 	// cluster reads a cluster's objects, and query adds what its members answer.
 	cluster(ctx context.Context, key model.Key) (*model.Cluster, error)
 	query(ctx context.Context, c *model.Cluster) error
@@ -45,6 +49,9 @@ type restoreEngine struct {
 
 func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (roll.Decision, error) {
 	e.hurry = true
+	if gaveUp(t) {
+		return e.giveUp(ctx, t)
+	}
 	if d := e.decideUnasked(ctx, t); d != nil {
 		return *d, nil
 	}
@@ -70,6 +77,20 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 	return restore.Decide(e.view), nil
 }
 
+// giveUp decides without the members' answers.
+func (e *restoreEngine) giveUp(ctx context.Context, t *v1alpha1.EtcdMemberTask) (roll.Decision, error) {
+	c, err := e.restorer.cluster(ctx, task.Key(t))
+	if err == nil {
+		err = e.read(ctx, c, t)
+	}
+	if err != nil {
+		return roll.Decision{}, observeError{err}
+	}
+	return e.nextDuty(restore.Duties(e.view)), nil
+}
+
+func (e *restoreEngine) unverifiable() string { return e.view.Unverifiable() }
+
 // decideUnasked returns the next step if it does not depend on what the members answer, or nil. Errors are left to the full observation.
 func (e *restoreEngine) decideUnasked(ctx context.Context, t *v1alpha1.EtcdMemberTask) *roll.Decision {
 	if r := t.Status.Restore; r == nil || r.Replicas != nil && t.Status.Step != string(restore.StopMembers) {
@@ -92,20 +113,21 @@ func (e *restoreEngine) read(ctx context.Context, c *model.Cluster, t *v1alpha1.
 
 func (e *restoreEngine) action(name roll.Name) (action, bool) {
 	execute, ok := e.actions()[name]
-	return action{execute: execute}, ok
+	return action{execute: e.refusingIfDenied(execute)}, ok
 }
 
 func (e *restoreEngine) conclude(ctx context.Context, d roll.Decision) (v1alpha1.TaskPhase, error) {
-	if d.Kind == roll.Refuse && e.view.Replicas == 0 {
+	if d.Kind == roll.Refuse && e.view.Replicas == 0 && !e.view.Started {
 		return v1alpha1.TaskRejected, nil // Only data was read, and nothing of the cluster was changed.
 	}
-	if d.Kind == roll.Done && e.view.Recorded {
+	if finalPhase(d) == v1alpha1.TaskSucceeded && e.view.Recorded { // otherwise the new volumes stay retained
 		if err := e.restorer.ReleaseVolumes(ctx, e.c, e.t); err != nil {
 			return "", err
 		}
 		e.finishMembers()
+		e.setVerified(metav1.ConditionTrue, v1alpha1.TaskReasonSucceeded, "every member serves the restored data, and has accepted a write")
 	}
-	if err := e.actuator.ForgetManifest(ctx, e.c, e.t); err != nil {
+	if err := e.forgetManifest(ctx); err != nil {
 		return "", err
 	}
 	e.dropUsed()
@@ -142,13 +164,13 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		Objects: *objects, Now: now, Cluster: c.Key.Name, Desired: t.Spec.Desired, Begun: st.StartedAt != nil,
 		Confirmed: t.Spec.Finish != nil && *t.Spec.Finish, Request: *t.Spec.Config.Restore,
 		Druid: c.Key.Kind == model.KindEtcd, Suspended: st.Workload != nil && len(st.Workload.Suspended) > 0,
-		Live: map[string]restore.Live{},
+		Live: map[string]restore.Live{}, LastProgress: progress(t),
 	}
 	if st.Restore != nil {
 		v.Data, v.Stored, v.FromBackup = st.Restore.Data, st.Restore.Backup, ptr.Deref(st.Restore.FromBackup, false)
 		v.Refused, v.ConfirmedRevision = st.Restore.Refusal, st.Restore.ConfirmedRevision
-		v.Made = st.Restore.Made
 		v.ConfirmedMember, v.NewestAtRebuild = st.Restore.Source, st.Restore.PublishedRevision
+		v.Made = st.Restore.Made
 		if st.Restore.Replicas != nil {
 			v.Replicas = int(*st.Restore.Replicas)
 		}
@@ -157,17 +179,14 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		return len(m.Claims) == 0 || slices.ContainsFunc(m.Claims, func(c v1alpha1.TaskClaim) bool { return c.NewVolume == "" })
 	})
 	v.Started = slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(restore.StartMembers) })
+	v.Tried = slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(restore.EndTrial) })
+	v.Written = slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.ProbeWrites) && s.DoneAt != nil })
 	if e := st.Evidence; e != nil {
 		v.Compared, v.Unequal = e.HashRevision != 0 || e.Difference != "", e.Difference
 	}
 	for i := range c.Members {
 		m := &c.Members[i]
-		live := m.Live.Value
-		// A pod without an address runs nothing, for example because its volume is lost or can't be attached. Its name does not resolve.
-		unstarted := slices.ContainsFunc(objects.Members, func(o restore.Member) bool { return o.Name == m.Name && o.Pod.Exists && o.Pod.Address == "" })
-		v.Live[m.Name] = restore.Live{
-			Answers: live.Err == "" && m.Live.Known(), Serves: live.Serves, NotAsked: live.NotAsked && !unstarted, Why: cmp.Or(live.Err, live.ServeErr),
-		}
+		v.Live[m.Name] = answersOf(m, objects)
 		v.Published = max(v.Published, m.Revision.Value, m.LostRevision)
 		v.Identified = v.Identified || m.ClusterID.Value != "" || m.Revision.Value > 0
 	}

@@ -26,7 +26,12 @@ func (e *restoreEngine) actions() map[roll.Name]func(context.Context, roll.Step)
 	return map[roll.Name]func(ctx, step) error{
 		roll.SuspendDruid:  e.suspendDruid,
 		roll.ReleaseDruid:  e.releaseDruid,
-		roll.CompareHashes: e.compareHashes,
+		roll.CompareHashes: e.compareWithSource,
+		roll.ProbeWrites:   func(ctx ctx, _ step) error { return e.actuator.probeWrites(ctx, c, probeKey+string(t.UID)) },
+		roll.HoldMember:    func(ctx ctx, s step) error { return r.HoldUnplaced(ctx, c, t, s.Member) },
+
+		restore.TryTransfer: func(ctx ctx, s step) error { return r.TryTransfer(ctx, c, t, s.Member, s.Argument) },
+		restore.EndTrial:    func(ctx ctx, _ step) error { return r.EndTrial(ctx, c, t) },
 
 		restore.SurveyData: func(ctx ctx, s step) error { return r.SurveyData(ctx, c, t, strings.Split(s.Argument, ",")) },
 		restore.RecordSurvey: func(ctx ctx, s step) error {

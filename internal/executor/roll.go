@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -31,8 +30,13 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (ro
 	}
 	e.trackCopy(t)
 	e.hurry = heldDown(w.Copy)
+	if gaveUp(t) {
+		return e.nextDuty(roll.Duties(e.view, c.Key.Name)), nil
+	}
 	return e.decideAfterTrying(ctx), nil
 }
+
+func (e *rollEngine) unverifiable() string { return roll.Unverifiable(e.view) }
 
 func (e *rollEngine) action(name roll.Name) (action, bool) {
 	do, ok := e.actions()[name]
@@ -45,7 +49,7 @@ func (e *rollEngine) conclude(ctx context.Context, d roll.Decision) (v1alpha1.Ta
 		return s.Name == string(roll.OrphanSet) && s.Object == e.view.Workload.SetUID
 	})
 	if !deleted { // Otherwise the StatefulSet's deletion may still take effect, and then the manifest is the only copy of it.
-		if err := e.actuator.ForgetManifest(ctx, e.c, e.t); err != nil {
+		if err := e.forgetManifest(ctx); err != nil {
 			return "", err
 		}
 	}
@@ -59,10 +63,8 @@ func (e *rollEngine) conclude(ctx context.Context, d roll.Decision) (v1alpha1.Ta
 		e.dropUsed()
 	}
 	if e.view.Hibernated && e.view.Storage.Copy && finalPhase(d) == v1alpha1.TaskSucceeded {
-		meta.SetStatusCondition(&e.t.Status.Conditions, metav1.Condition{
-			Type: v1alpha1.ConditionVerified, Status: metav1.ConditionFalse, Reason: v1alpha1.TaskReasonHibernated, ObservedGeneration: e.t.Generation,
-			Message: "each copy was compared with its old volume; no member was asked for its ID, revision or hash",
-		})
+		e.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonHibernated,
+			"each copy was compared with its old volume; no member was asked for its ID, revision or hash")
 	}
 	return finalPhase(d), nil
 }

@@ -97,8 +97,8 @@ func (e *rollEngine) recordReplacedClaims() {
 	}
 }
 
-// leftHeld reports whether a task has ended without a volume that its member may start on.
+// leftHeld reports whether a task may have ended without a volume that its member may start on.
 func leftHeld(t *v1alpha1.EtcdMemberTask) bool {
 	return t.Status.Reason != v1alpha1.TaskReasonNamespaceDeleted &&
-		slices.ContainsFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.LeaveHeld) })
+		(len(t.Status.Left) > 0 || slices.ContainsFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.LeaveHeld) }))
 }

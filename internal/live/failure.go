@@ -16,7 +16,7 @@ import (
 func (m *query) failed(ctx context.Context, err error, credentials *credentials) {
 	m.live.Err = err.Error()
 	if etcd.IsPermissionDenied(err) {
-		m.live.Refused, m.live.Denied = true, true
+		m.live.Refused, m.live.Denied, m.live.LoginUnanswered = true, true, etcd.IsLoginUnanswered(err)
 		return
 	}
 	if ours, failure := m.route.Failure(); failure != nil {

@@ -10,13 +10,10 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/disk"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
-
-// bump is by how much revisions rise above the published ones: more than any client can have seen since. Kubernetes compares revisions as numbers, and
-// etcd-druid's sidecar takes the snapshot with the highest one for the latest.
-const bump int64 = 1_000_000_000
 
 // Member is a member of the new cluster.
 type Member struct {
@@ -58,7 +55,7 @@ func Restore(ctx context.Context, from Database, t Target) error {
 	if err := disarmOthers(from.File, from.Of); err != nil {
 		return err
 	}
-	staging, err := t.stage(ctx, from.File, fmt.Sprintf("--bump-revision=%d", bump+max(0, t.Published-last)), "--mark-compacted")
+	staging, err := t.stage(ctx, from.File, fmt.Sprintf("--bump-revision=%d", restore.Bump+max(0, t.Published-last)), "--mark-compacted")
 	if err == nil {
 		err = copyOutline(databaseIn(staging), from.File)
 	}

@@ -1,6 +1,7 @@
 package restore
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -8,35 +9,97 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// after decides when the restored members run.
+// Bump is by how much revisions rise above the published ones: more than any client can have seen since. Kubernetes compares revisions as numbers, and
+// etcd-druid's sidecar takes the snapshot with the highest one for the latest.
+const Bump int64 = 1_000_000_000
+
+// after decides when the restored members run. Rule 12: only what they answer proves the restore.
 func (v *View) after() *roll.Decision {
-	if d := v.allServe(); d != nil {
+	if d := cmp.Or(v.otherData(), v.allServe()); d != nil {
 		return d
 	}
-	switch {
-	case !v.Compared && len(v.Members) > 1:
-		return act(roll.CompareHashes, "", "", "compare the members' data hashes at one revision")
+	for _, m := range v.Members {
+		if l := v.Live[m.Name]; !l.Answers {
+			return wait(12, v1alpha1.TaskReasonNotObserved, "%s serves, but does not report its cluster and revision: %s", m.Name, l.Why)
+		}
+	}
+	switch alarms := v.alarms(); {
+	case !v.Compared:
+		return act(roll.CompareHashes, "", "", "count the members' keys, and compare their data hashes at one revision")
 	case v.Unequal != "":
-		return refuse(8, v1alpha1.TaskReasonDataDiffers, "%s", v.Unequal)
+		return refuse(12, v1alpha1.TaskReasonDataDiffers, "%s", v.Unequal)
+	case alarms != "":
+		return refuse(12, v1alpha1.TaskReasonAlarm, "the data is restored%s", keptAlarms(&v1alpha1.RestoreMade{Alarms: []string{alarms}}))
+	case !v.Written:
+		return act(roll.ProbeWrites, "", "", "write and delete a test key through each member")
 	case v.Left:
-		return act(CleanUp, "", "", "delete what the task has created for itself")
+		return cleanUp()
 	case v.Druid && v.Suspended:
-		return act(roll.ReleaseDruid, "", "", "resume etcd-druid's reconciliation")
+		return releaseDruid()
 	}
 	return v.restored()
+}
+
+// otherData fails the task if a member does not run with the data that was made for it. Without a record of that, only the raised revision is known.
+func (v *View) otherData() *roll.Decision {
+	const advice = "it does not use the restored data. Scale the StatefulSet to zero, so that no client writes to it, and check etcd's data directory and its mount"
+	made := cmp.Or(v.Made, &v1alpha1.RestoreMade{Revision: Bump})
+	for _, m := range v.Members {
+		switch l := v.Live[m.Name]; {
+		case !l.Answers:
+		case made.ClusterID != "" && l.ClusterID != string(made.ClusterID):
+			return refuse(12, v1alpha1.TaskReasonNotRestored, "%s is a member of cluster %s, and not of %s: %s", m.Name, l.ClusterID, made.ClusterID, advice)
+		case l.Revision < made.Revision:
+			return refuse(12, v1alpha1.TaskReasonNotRestored, "%s has revision %d, and not %d or more: %s", m.Name, l.Revision, made.Revision, advice)
+		}
+	}
+	return nil
+}
+
+// alarms are those that a member reports.
+func (v *View) alarms() string {
+	for _, m := range v.Members {
+		if alarms := v.Live[m.Name].Alarms; alarms != "" {
+			return alarms
+		}
+	}
+	return ""
 }
 
 // sidecarsSearch is how long it is normal that restored members of etcd-druid do not answer.
 const sidecarsSearch = 2 * time.Minute
 
+// allServe waits until all members serve. A pod that can't start comes first, because the others may only wait for it.
 func (v *View) allServe() *roll.Decision {
+	var first *roll.Decision
 	for _, m := range v.Members {
-		if l := v.Live[m.Name]; !l.Serves {
+		switch l := v.Live[m.Name]; {
+		case l.Serves:
+		case l.Stuck != "":
+			return wait(0, v1alpha1.TaskReasonStarting, "%s does not start: %s", m.Name, l.Stuck)
+		case first == nil:
 			if v.Druid && !l.Answers && v.Now.Sub(v.LastStep) < sidecarsSearch {
 				l.Why = "etcd-druid's sidecar first looks for a running cluster, for more than a minute"
 			}
-			return wait(0, v1alpha1.TaskReasonStarting, "%s", strings.TrimSuffix(m.Name+" does not serve yet: "+l.Why, ": "))
+			first = wait(0, v1alpha1.TaskReasonStarting, "%s", strings.TrimSuffix(m.Name+" does not serve yet: "+l.Why, ": "))
 		}
 	}
-	return nil
+	return first
+}
+
+// Unverifiable says why the members that the task has started can't be asked for the result. An aborted task also gives up on those that don't serve.
+// Empty: nothing is in the way, or they may still be starting.
+func (v *View) Unverifiable() string {
+	if !v.Started || v.Set.Gated {
+		return ""
+	}
+	for _, m := range v.Members {
+		if l := v.Live[m.Name]; l.Denied || l.NotAsked && l.Ready || l.Serves && !l.Answers {
+			return m.Name + " runs, but the controller can't ask it: " + l.Why
+		}
+	}
+	if d := v.allServe(); d != nil && v.Desired == v1alpha1.DesiredAborted {
+		return "the task was aborted, and " + d.Message
+	}
+	return ""
 }

@@ -1,6 +1,8 @@
 package restore
 
 import (
+	"cmp"
+
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
@@ -10,18 +12,13 @@ func (v *View) before() *roll.Decision {
 	if v.Started {
 		return v.restarted()
 	}
-	for _, m := range v.Members {
-		if l := v.Live[m.Name]; l.NotAsked && m.Pod.Exists && !m.Pod.Lost {
-			return wait(7, v1alpha1.TaskReasonNotObserved, "%s could not be asked whether it serves: %s", m.Name, l.Why)
-		}
-	}
-	if d := v.quorumHolds(); d != nil {
+	if d := cmp.Or(v.quorumHolds(), v.access()); d != nil {
 		return d
 	}
 	if d := v.unfenced(); d != nil {
 		return refuse(8, d.Reason, "%s", d.Message)
 	}
-	if d := v.brokenFence(); d != nil {
+	if d := cmp.Or(v.brokenFence(), v.podsStart()); d != nil {
 		return d
 	}
 	if d := v.survey(false); d != nil {
@@ -30,11 +27,15 @@ func (v *View) before() *roll.Decision {
 	if d := v.choose(); d != nil {
 		return d
 	}
+	if d := cmp.Or(v.claimsFree(), v.trial()); d != nil {
+		return d
+	}
 	if v.Desired == v1alpha1.DesiredPaused {
 		return wait(0, v1alpha1.TaskReasonPaused, "paused")
 	}
 	if !v.Confirmed {
-		return wait(8, v1alpha1.TaskReasonFinishNotConfirmed, "%s. To stop all members and restore this data, run: kubectl etcdmember rollout finish %s", v.choice(v.Source()), v.Cluster)
+		return wait(8, v1alpha1.TaskReasonFinishNotConfirmed, "%s%s. To stop all members and restore this data, run: kubectl etcdmember rollout finish %s",
+			v.choice(v.Source()), v.untried(), v.Cluster)
 	}
 	if v.Druid && !v.Suspended {
 		return act(roll.SuspendDruid, "", "", "suspend etcd-druid's reconciliation of the cluster")

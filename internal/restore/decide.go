@@ -1,6 +1,7 @@
 package restore
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -11,7 +12,7 @@ import (
 // Decide returns the next step of a restore. It has no memory: after a crash at any point it continues from the observed state.
 func Decide(v View) roll.Decision {
 	d := v.decide()
-	if d.Kind == roll.Refuse && v.Begun && !v.Recorded {
+	if d.Kind == roll.Refuse && v.Begun {
 		// A task releases what it holds before it fails.
 		if back := v.abort(); back.Kind != roll.Done {
 			return *back
@@ -23,7 +24,10 @@ func Decide(v View) roll.Decision {
 // Unasked returns the next step for a View without the members' answers, if it only waits or concerns the task's own pods, or nil. Asking a member that has
 // no quorum takes seconds.
 func Unasked(v View) *roll.Decision {
-	harmless := []string{string(RemoveWorkers), string(CheckRebuild), v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonFinishNotConfirmed}
+	harmless := []string{
+		string(RemoveWorkers), string(CheckRebuild), string(TryTransfer), string(EndTrial),
+		v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonTryingTransfer, v1alpha1.TaskReasonFinishNotConfirmed,
+	}
 	if d := v.decide(); v.Begun && v.Replicas == 0 && slices.Contains(harmless, d.Reason) || d.Reason == v1alpha1.TaskReasonStopping {
 		return d
 	}
@@ -33,7 +37,7 @@ func Unasked(v View) *roll.Decision {
 // Refusal is why the task ends without a restore; nil: it does not. It must be recorded with the next step, which deletes the pods that show it.
 func (v *View) Refusal() *v1alpha1.RestoreRefusal {
 	d := v.decide()
-	if d.Kind != roll.Refuse || !v.Begun || v.Recorded {
+	if d.Kind != roll.Refuse || !v.Begun {
 		return v.Refused
 	}
 	return &v1alpha1.RestoreRefusal{Reason: d.Reason, Message: d.Message, Rule: int32(d.Rule)}
@@ -42,8 +46,8 @@ func (v *View) Refusal() *v1alpha1.RestoreRefusal {
 func (v *View) decide() *roll.Decision {
 	if v.Replicas > 0 && !v.Set.Gated {
 		for _, m := range v.Members {
-			if m.Pod.Gated {
-				return act(ForgetPod, m.Name, m.Pod.UID, "delete the pod of %s: the StatefulSet was scaled up while the members were stopped, and it can't start", m.Name)
+			if m.Pod.Gated && !m.Pod.Held {
+				return forgetGated(&m)
 			}
 		}
 	}
@@ -72,7 +76,7 @@ func (v *View) decide() *roll.Decision {
 	case !v.Set.Gated:
 		return v.ungated()
 	default:
-		return v.stopped()
+		return cmp.Or(v.claimsFree(), v.stopped())
 	}
 }
 
@@ -92,17 +96,29 @@ func (v *View) unsupported() *roll.Decision {
 	return nil
 }
 
-// abort releases what the task holds. The members have their old volumes.
+// abort releases what the task holds. The members have their old volumes, or were started on their new ones.
 func (v *View) abort() *roll.Decision {
 	switch {
-	case v.Replicas > 0 && v.Set.Gated:
+	case v.Replicas > 0 && v.Set.Gated && !v.Recorded:
 		return act(StartMembers, "", v.Set.UID, "start the members with their old data")
 	case v.Left:
-		return act(CleanUp, "", "", "delete what the task has created for itself")
+		return cleanUp()
 	case v.Druid && v.Suspended:
-		return act(roll.ReleaseDruid, "", "", "resume etcd-druid's reconciliation")
+		return releaseDruid()
 	}
 	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonAborted, Message: "aborted; the members have the data that they had"}
+}
+
+func cleanUp() *roll.Decision {
+	return act(CleanUp, "", "", "delete what the task has created for itself")
+}
+
+func releaseDruid() *roll.Decision {
+	return act(roll.ReleaseDruid, "", "", "resume etcd-druid's reconciliation")
+}
+
+func forgetGated(m *Member) *roll.Decision {
+	return act(ForgetPod, m.Name, m.Pod.UID, "delete the pod of %s: the StatefulSet was scaled up while the members were stopped, and it can't start", m.Name)
 }
 
 func wait(rule int, reason, message string, args ...any) *roll.Decision {

@@ -37,7 +37,7 @@ func bad(member string, state v1alpha1.RestoreDataState) v1alpha1.RestoreData {
 func newWorld(data ...v1alpha1.RestoreData) *world {
 	w := &world{on: map[string]v1alpha1.RestoreData{}}
 	w.View = View{
-		Cluster: "main", Now: time.Unix(1e9, 0), Desired: v1alpha1.DesiredRun, Live: map[string]Live{},
+		Cluster: "main", Now: time.Unix(1e9, 0), LastProgress: time.Unix(1e9, 0), Desired: v1alpha1.DesiredRun, Live: map[string]Live{}, Tried: true,
 		Request: v1alpha1.Restore{Source: v1alpha1.RestoreFromSurvivor, Archive: v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume}},
 		Objects: Objects{Set: Set{Exists: true, UID: "set", Replicas: len(data)}},
 	}
@@ -108,7 +108,7 @@ func (w *world) take(s roll.Step) {
 	case StartMembers:
 		w.Started = true
 		w.Set.Replicas, w.Set.Gated = len(w.Members), false
-		each(func(m *Member) { w.Live[m.Name] = Live{Answers: true, Serves: true} })
+		each(func(m *Member) { w.Live[m.Name] = Live{Answers: true, Serves: true, ClusterID: "c2", Revision: Bump + 200} })
 	case RebuildSource:
 		w.FromBackup, w.NewestAtRebuild = w.RestoresBackup(), cmp.Or(w.NewestAtRebuild, w.Newest())
 		each(func(m *Member) {
@@ -134,6 +134,8 @@ func (w *world) take(s roll.Step) {
 		})
 	case roll.CompareHashes:
 		w.Compared = true
+	case roll.ProbeWrites:
+		w.Written = true
 	case roll.SuspendDruid:
 		w.Suspended = true
 	case roll.ReleaseDruid:
@@ -174,7 +176,7 @@ func want(t *testing.T, steps []string, d roll.Decision, kind roll.Kind, reason,
 
 var restored = []string{
 	"StopMembers", "SurveyData", "RecordSurvey", "RemoveWorkers", "RebuildSource main-2", "RebuildTargets", "RecordVolumes", "RemoveWorkers",
-	"PlaceVolumes main-0", "PlaceVolumes main-1", "PlaceVolumes main-2", "StartMembers", "CompareHashes", "CleanUp",
+	"PlaceVolumes main-0", "PlaceVolumes main-1", "PlaceVolumes main-2", "StartMembers", "CompareHashes", "ProbeWrites", "CleanUp",
 }
 
 func TestRestoreNewest(t *testing.T) {

@@ -27,7 +27,7 @@ func (v *View) unfenced() *roll.Decision {
 func (v *View) brokenFence() *roll.Decision {
 	for _, m := range v.Members {
 		fenced := m.Pod.Fenced || slices.Contains(v.Request.Fenced, m.Name)
-		if fenced && v.Live[m.Name].Answers || slices.Contains(v.Unfenced, m.Name) {
+		if l := v.Live[m.Name]; fenced && (l.Answers || l.Denied) || slices.Contains(v.Unfenced, m.Name) {
 			stop := refuse
 			if v.Recorded {
 				stop = wait
@@ -46,5 +46,9 @@ func (v *View) ungated() *roll.Decision {
 		return refuse(8, v1alpha1.TaskReasonNewerData, "the StatefulSet does not have the task's scheduling gate, so the members may have accepted writes since their data was read: "+
 			"suspend the tool that replaces it, and restore again if the cluster has no quorum")
 	}
-	return act(StopMembers, "", v.Set.UID, "stop the members again, because the StatefulSet was replaced")
+	return stopAgain(v.Set.UID)
+}
+
+func stopAgain(setUID string) *roll.Decision {
+	return act(StopMembers, "", setUID, "stop the members again, because the StatefulSet was replaced")
 }

@@ -48,6 +48,8 @@ type Member struct {
 	Unreadable string
 	// Reader reads its old data, Checker tries its new volume and etcd's programs, and Maker makes its new data.
 	Reader, Checker, Maker Worker
+	// Trial takes the place of its Maker before the members are stopped.
+	Trial Worker
 }
 
 // Pod is a member's pod.
@@ -60,6 +62,8 @@ type Pod struct {
 	// Gated: it was created while the members were stopped, and can never start.
 	Gated    bool
 	Deleting bool
+	// Held: a finalizer of a task keeps it, so that the member gets no other pod.
+	Held bool
 	// Hooks are its preStop hooks that are not harmless.
 	Hooks model.StopHooks
 }
@@ -73,6 +77,8 @@ type Claim struct {
 	NewVolume string
 	// Requested is the size of a new volume in bytes.
 	Requested int64
+	// Holder is another pod or a finalizer that keeps it when it is deleted. Empty: there is none.
+	Holder string
 }
 
 // Placed says that the claim has its new volume.
@@ -90,6 +96,8 @@ type Worker struct {
 	Made Made
 	// Failures is how often it has failed.
 	Failures int
+	// CannotStart: it won't run without a person's help. Unschedulable: no node fits it now.
+	CannotStart, Unschedulable bool
 	// NoRoom: it has failed because its volume is too small.
 	NoRoom  bool
 	Node    string

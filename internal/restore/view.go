@@ -75,6 +75,12 @@ type View struct {
 	// Compared: the restored members' data was compared. Unequal says how it differs.
 	Compared bool
 	Unequal  string
+	// Written: each has accepted a write.
+	Written bool
+	// Tried: pods have tried the new volumes, and the connection between them.
+	Tried bool
+	// LastProgress is when the task was created, or has recorded its last step.
+	LastProgress time.Time
 	// Live is what the members answer, by name.
 	Live map[string]Live
 	// Published is the highest revision that any member has ever published. 0: unknown.
@@ -97,6 +103,14 @@ type Live struct {
 	// NotAsked: it could not be asked, which proves nothing about it.
 	NotAsked bool
 	Why      string
+	// Denied: it has refused to report its status. LoginNeedsQuorum: only because it can't check the password without one.
+	Denied, LoginNeedsQuorum bool
+	// ClusterID, Revision and Alarms are in its status.
+	ClusterID, Alarms string
+	Revision          int64
+	// Ready: its pod is. Stuck says why etcd does not start there.
+	Ready bool
+	Stuck string
 }
 
 // DataOf finds the data of a member. Nil: none is recorded.

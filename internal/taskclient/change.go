@@ -4,12 +4,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -27,11 +27,30 @@ func (e *EndedError) Error() string {
 // SetDesired pauses, resumes or aborts a task.
 func (c Client) SetDesired(ctx context.Context, t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) (*v1alpha1.EtcdMemberTask, error) {
 	return c.patchSpec(ctx, t, specPatch{
-		field: "desired", value: fmt.Sprintf("%q", desired),
+		fields: fmt.Sprintf(`"desired":%q`, desired), field: "desired", value: string(desired),
 		needed: func(t *v1alpha1.EtcdMemberTask) (bool, error) { return desiredNeeded(t, desired) },
 		set:    func(t *v1alpha1.EtcdMemberTask) { t.Spec.Desired = desired },
 	})
 }
+
+// Force aborts a task without waiting for its members.
+func (c Client) Force(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error) {
+	t, err := c.patchSpec(ctx, t, specPatch{
+		fields: `"desired":"Aborted","force":true`, field: "force", value: "true",
+		needed: func(t *v1alpha1.EtcdMemberTask) (bool, error) {
+			_, err := desiredNeeded(t, v1alpha1.DesiredAborted)
+			return !t.Status.Phase.Finished() && !forced(t), err
+		},
+		set: func(t *v1alpha1.EtcdMemberTask) { t.Spec.Desired, t.Spec.Force = v1alpha1.DesiredAborted, new(true) },
+	})
+	if err == nil && !t.Status.Phase.Finished() && !forced(t) {
+		return nil, fmt.Errorf("task/%s in namespace %s is being aborted, but the installed version does not know --force: run 'kubectl etcdmember install', "+
+			"and then this command again", t.Name, t.Namespace)
+	}
+	return t, err
+}
+
+func forced(t *v1alpha1.EtcdMemberTask) bool { return ptr.Deref(t.Spec.Force, false) }
 
 func desiredNeeded(t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) (bool, error) {
 	switch {
@@ -48,7 +67,8 @@ func desiredNeeded(t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) (bo
 // Finish confirms a task that waits before a step that can't be undone.
 func (c Client) Finish(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error) {
 	return c.patchSpec(ctx, t, specPatch{
-		field: "finish", value: "true", needed: finishNeeded, set: func(t *v1alpha1.EtcdMemberTask) { t.Spec.Finish = new(true) },
+		fields: `"finish":true`, field: "finish", value: "true",
+		needed: finishNeeded, set: func(t *v1alpha1.EtcdMemberTask) { t.Spec.Finish = new(true) },
 	})
 }
 
@@ -67,8 +87,8 @@ func finishNeeded(t *v1alpha1.EtcdMemberTask) (bool, error) {
 
 // specPatch is a change of a field in a task's spec.
 type specPatch struct {
-	// field is its name, and value the new value as JSON.
-	field, value string
+	// fields are the members of the patch as JSON. field and value name the change in errors.
+	fields, field, value string
 	// needed reports whether the task must be changed, or why it can't be. set changes it, for a dry run.
 	needed func(*v1alpha1.EtcdMemberTask) (bool, error)
 	set    func(*v1alpha1.EtcdMemberTask)
@@ -86,14 +106,14 @@ func (c Client) patchSpec(ctx context.Context, t *v1alpha1.EtcdMemberTask, p spe
 			p.set(t)
 			return t, nil
 		}
-		patch := fmt.Sprintf(`{"metadata":{"uid":%q,"resourceVersion":%q},"spec":{%q:%s}}`, t.UID, t.ResourceVersion, p.field, p.value)
+		patch := fmt.Sprintf(`{"metadata":{"uid":%q,"resourceVersion":%q},"spec":{%s}}`, t.UID, t.ResourceVersion, p.fields)
 		obj, err := resource.Patch(ctx, t.Name, types.MergePatchType, []byte(patch),
 			metav1.PatchOptions{FieldManager: c.FieldManager, DryRun: c.DryRun.Options()})
 		if err == nil {
 			return Typed(obj)
 		}
 		if !apierrors.IsConflict(err) {
-			return nil, kubeapi.Explain(err, "set spec.%s of task/%s in namespace %s to %s", p.field, t.Name, t.Namespace, strings.Trim(p.value, `"`))
+			return nil, kubeapi.Explain(err, "set spec.%s of task/%s in namespace %s to %s", p.field, t.Name, t.Namespace, p.value)
 		}
 		uid := t.UID
 		if t, err = c.Get(ctx, t.Namespace, t.Name); err != nil {
@@ -116,9 +136,16 @@ func WhatNext(t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) string {
 		return name + " continues"
 	}
 	typ, _ := task.TypeOf(t.Spec.Config)
+	const orForce = "; if it can't, end it with 'kubectl etcdmember rollout abort --force'"
 	switch member, set := pastPointOfNoReturn(t); {
 	case t.Status.StartedAt == nil && desired == v1alpha1.DesiredAborted:
 		return name + " has not started; it ends as soon as a controller reads it"
+	case forced(t):
+		return name + " gives back what it can without waiting for its members; then it ends"
+	case t.Status.Restore != nil && len(t.Status.Members) > 0 && len(t.Status.Members[0].Claims) > 0:
+		return name + " has begun to replace the volumes, so it completes the restore" + orForce
+	case typ == task.Restore && desired == v1alpha1.DesiredAborted:
+		return name + " ends, and the members keep the data that they had"
 	case typ.OnAbort() != "" && desired == v1alpha1.DesiredAborted:
 		return name + " " + typ.OnAbort() + "; then it ends"
 	case t.Status.StartedAt == nil && t.Spec.NotAfter != nil:
@@ -127,7 +154,7 @@ func WhatNext(t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) string {
 	case t.Status.StartedAt == nil:
 		return name + " does not start until it is resumed"
 	case member != "":
-		return fmt.Sprintf("%s %s when %s, which it has disrupted, is a healthy voter again", name, ends, member)
+		return fmt.Sprintf("%s %s when %s, which it has disrupted, is a healthy voter again%s", name, ends, member, orForce)
 	case set:
 		return fmt.Sprintf("%s %s when the StatefulSet is restored", name, ends)
 	default:

@@ -91,6 +91,22 @@ func Fetch(ctx context.Context, address string, config *tls.Config, file string)
 	return nil
 }
 
+// Try connects to the server at host:port as Fetch would, and tries again until the context ends.
+func Try(ctx context.Context, address string, config *tls.Config) error {
+	dialer := &tls.Dialer{NetDialer: &net.Dialer{Timeout: 5 * time.Second}, Config: config}
+	for {
+		conn, err := dialer.DialContext(ctx, "tcp", address)
+		if err == nil {
+			return conn.Close()
+		}
+		select {
+		case <-ctx.Done():
+			return fmt.Errorf("connecting to %s: %w", address, err)
+		case <-time.After(200 * time.Millisecond):
+		}
+	}
+}
+
 // idleConn fails when nothing arrives. TCP does not notice a sender whose disk hangs.
 type idleConn struct{ net.Conn }
 

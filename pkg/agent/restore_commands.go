@@ -51,7 +51,7 @@ func newRestoreCommand() *cobra.Command {
 	survey := &cobra.Command{Use: "survey", Short: "Judge a member's data", Args: cobra.NoArgs, RunE: r.survey}
 	survey.Flags().BoolVar(&r.keys, "keys", false, "count the keys, too")
 	root.AddCommand(
-		survey,
+		survey, r.trialCommand(),
 		&cobra.Command{Use: "check", Short: "Check etcd's programs, and the room on a new volume", Args: cobra.NoArgs, RunE: r.check},
 		&cobra.Command{Use: "fetch DIR", Short: "Copy a snapshot on a claim to DIR, for another user", Args: cobra.ExactArgs(1), RunE: r.fetch},
 		&cobra.Command{Use: "source", Short: "Restore a member's data or a snapshot, and send the database to other pods", Args: cobra.NoArgs, RunE: r.source},

@@ -112,6 +112,9 @@ func whatFollows(t *v1alpha1.EtcdMemberTask) string {
 	case t.Status.Phase.Finished():
 		return "has ended meanwhile: " + task.PhaseLine(t)
 	case t.Spec.Desired == v1alpha1.DesiredAborted: // can't be changed back
+		if t.Status.Phase == v1alpha1.TaskWaiting && t.Status.ObservedGeneration == t.Generation && !ptr.Deref(t.Spec.Force, false) {
+			follow += "; end it without waiting: kubectl etcdmember rollout abort --force " + argument
+		}
 		return "is being aborted. " + follow
 	case t.Spec.Desired == v1alpha1.DesiredPaused && t.Status.Phase == v1alpha1.TaskPaused:
 		becomes, verb = "waits until it is resumed", "resume"

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"golang.org/x/term"
@@ -42,8 +44,8 @@ type taskFollower struct {
 	// last is the task as it was last printed, and drawn is the number of lines on the terminal.
 	last  *v1alpha1.EtcdMemberTask
 	drawn int
-	// waited is the line that says why the task waits, until another step or phase is printed.
-	waited string
+	// waited has the lines that have said why the task waits, without their numbers, until another step or phase is printed.
+	waited []string
 	// warned is true after the warning that no controller picks the task up. failure is the last read error.
 	warned  bool
 	failure string
@@ -153,7 +155,7 @@ func (w *taskFollower) changes(t *v1alpha1.EtcdMemberTask) {
 	for _, s := range t.Status.Steps {
 		if !printed[s.Number] {
 			w.printf("%s", printer.StepLine(s))
-			w.waited = ""
+			w.waited = nil
 		}
 	}
 	was := map[string]v1alpha1.TaskMemberPhase{}
@@ -171,14 +173,14 @@ func (w *taskFollower) changes(t *v1alpha1.EtcdMemberTask) {
 		}
 	}
 	// The steps show that the task is running.
-	if p := t.Status.Phase; p != "" && p != v1alpha1.TaskRunning && !p.Finished() && (p != last.Status.Phase || t.Status.Reason != last.Status.Reason) &&
-		(w.until == nil || !w.until(t)) {
-		// A task that retries a step is running for a moment each time, and then waits as before.
-		if line := printer.PhaseLine(t); line != w.waited {
+	if p := t.Status.Phase; p != "" && p != v1alpha1.TaskRunning && !p.Finished() && (w.until == nil || !w.until(t)) {
+		// A new cause is printed. A count that goes on is none, and neither are causes that take turns or a step that is retried.
+		line, before := printer.PhaseLine(t), printer.PhaseLine(last)
+		if cause := withoutCounts(line); cause != withoutCounts(before) && !slices.Contains(w.waited, cause) {
 			w.printf("%s", line)
-			w.waited = ""
-			if p == v1alpha1.TaskWaiting {
-				w.waited = line
+			w.waited = append(w.waited, cause)
+			if p != last.Status.Phase && p != v1alpha1.TaskWaiting {
+				w.waited = nil
 			}
 		}
 	}
@@ -186,6 +188,11 @@ func (w *taskFollower) changes(t *v1alpha1.EtcdMemberTask) {
 		w.printf("stalled: %s", why)
 	}
 }
+
+// counts matches numbers, durations and addresses, but not the ordinal in a member's name.
+var counts = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(^|[^\w-])\d[\w.]*`) })
+
+func withoutCounts(line string) string { return counts().ReplaceAllString(line, "$1#") }
 
 const (
 	// noWrap and wrap turn a terminal's line wrapping off and on. A page without wrapped lines can be drawn over.

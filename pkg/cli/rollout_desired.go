@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 
 	"github.com/spf13/cobra"
+	"golang.org/x/term"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/taskclient"
@@ -18,6 +20,8 @@ type desiredOptions struct {
 	taskChange
 	desired v1alpha1.TaskDesired
 	verb    string
+	// force and yes are flags of abort.
+	force, yes bool
 }
 
 func newRolloutPauseCommand(f *Factory) *cobra.Command {
@@ -48,8 +52,15 @@ member is a healthy voter again. Finished members keep their changes. To continu
 
 An upgrade is different: while a member still has the old image, the task takes all members back to it before it ends.
 
-Exit codes: 0 the task was aborted; 1 it ended in another way before; 2 an error; 124 --timeout expired; 130 interrupted.`,
-		Example: `  kubectl etcdmember rollout abort main`,
+With --force a task of any type ends without waiting for a member, and even if a step keeps failing. It gives up the cluster's lock and the
+suspension of etcd-druid, and releases each member that has its valid volume. The command prints what is left, and how to go on.
+
+Exit codes: 0 the task was aborted; 1 it ended in another way before; 2 an error; 3 you did not confirm --force; 124 --timeout expired;
+130 interrupted.`,
+		Example: `  kubectl etcdmember rollout abort main
+
+  # The member that the task waits for will not come back
+  kubectl etcdmember rollout abort main --force`,
 	})
 }
 
@@ -59,6 +70,10 @@ func newDesiredCommand(f *Factory, desired v1alpha1.TaskDesired, verb string, cm
 	fs := cmd.Flags()
 	fs.BoolVar(&o.wait, "wait", true, "wait until the task has reached this state")
 	fs.DurationVar(&o.timeout, "timeout", 0, "how long to wait; 0 sets no limit")
+	if desired == v1alpha1.DesiredAborted {
+		fs.BoolVar(&o.force, "force", false, "end the task without waiting for its members, and print what is left")
+		fs.BoolVarP(&o.yes, "yes", "y", false, "don't ask for confirmation, as --force does on a terminal")
+	}
 	return cmd
 }
 
@@ -68,7 +83,7 @@ func (o *desiredOptions) run(ctx context.Context, arg taskArg) error {
 	if err != nil {
 		return err
 	}
-	t, err = o.tasks().SetDesired(ctx, t, o.desired)
+	t, err = o.change(ctx, t)
 	if err != nil {
 		return err
 	}
@@ -93,7 +108,26 @@ func (o *desiredOptions) run(ctx context.Context, arg taskArg) error {
 				exitWith(ExitFindings, fmt.Errorf("task/%s ended before it could be %s: %s", t.Name, o.verb, printer.PhaseLine(t))))
 		}
 	}
+	if t.Status.Phase.Finished() && t.Status.Message != "" {
+		// The message says which member is not as it was.
+		fmt.Fprintln(o.ErrOut, printer.Sanitize(t.Status.Message))
+		printer.WriteLeft(o.ErrOut, t)
+	}
 	return errors.Join(o.results.Changed(obj, o.verb), o.results.flush())
+}
+
+// change sets the task's spec. A way out must work in any script, so only a terminal is asked to confirm --force.
+func (o *desiredOptions) change(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error) {
+	if !o.force {
+		return o.tasks().SetDesired(ctx, t, o.desired)
+	}
+	if in, ok := o.In.(*os.File); ok && term.IsTerminal(int(in.Fd())) && o.dryRun == kubeapi.DryRunNone && !t.Status.Phase.Finished() {
+		what := "end task/" + printer.Sanitize(t.Name) + ", which may leave a member stopped or unhealthy"
+		if err := confirm(ctx, o.Factory, o.yes, what, t.Spec.ClusterRef.Name); err != nil {
+			return nil, err
+		}
+	}
+	return o.tasks().Force(ctx, t)
 }
 
 // reached reports whether the task is in the desired state or has ended.

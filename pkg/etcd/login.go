@@ -77,6 +77,12 @@ func IsLearnerLogin(err error) bool {
 	return ok && errors.Is(login.Cause, errLearnerLogin)
 }
 
+// IsLoginUnanswered: no quorum has confirmed the login, so it is unknown whether the password is right.
+func IsLoginUnanswered(err error) bool {
+	login, ok := errors.AsType[*LoginError](err)
+	return ok && errors.Is(login.Cause, errLoginUnanswered)
+}
+
 // NeedsLogin reports whether the member has denied a call, such as LinearizableRead, for lack of a user: authentication is on, and no certificate
 // names one.
 func (c *Client) NeedsLogin() bool { return c.needsLogin.Load() }

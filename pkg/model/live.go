@@ -23,6 +23,8 @@ type Live struct {
 	Refused bool
 	// Denied says that it was etcd's authentication that refused the status, not TLS. The linearizable read needs no user, so Serves still counts.
 	Denied bool
+	// LoginUnanswered says that it was denied only because no quorum has confirmed the login.
+	LoginUnanswered bool
 	// NeedsLogin says that authentication is on, and that no client certificate names a user.
 	NeedsLogin bool
 	// Serves says that it has answered a linearizable read, which takes a quorum. ServeErr is why not. Both are empty

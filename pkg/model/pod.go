@@ -1,6 +1,9 @@
 package model
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // StatefulSet has the facts of the StatefulSet that runs a cluster's pods.
 type StatefulSet struct {
@@ -60,6 +63,19 @@ type Pod struct {
 	RevisionHash string
 	// OwnerUID is the UID of its StatefulSet. Empty: it has none.
 	OwnerUID string
+}
+
+// Stuck says why etcd does not start in the pod, if a container waits for a reason that won't pass by itself. Empty: none does.
+func (p *Pod) Stuck() string {
+	for _, c := range []Container{p.Init, p.Etcd} {
+		switch c.Reason {
+		case "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName": // the first two take turns
+			return strings.TrimSpace("image "+c.Image) + " can't be pulled"
+		case "CrashLoopBackOff", "RunContainerError", "CreateContainerError", "CreateContainerConfigError":
+			return "container " + c.Name + " is in " + c.Reason
+		}
+	}
+	return ""
 }
 
 // Container is a container in a pod.

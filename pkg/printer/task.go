@@ -35,6 +35,7 @@ func WriteTask(w io.Writer, t *v1alpha1.EtcdMemberTask, now time.Time) error {
 	b.Reset()
 	writeEvidence(&b, t.Status.Evidence)
 	writeKept(&b, t)
+	WriteLeft(&b, t)
 	return trimLines(w, strings.NewReader(b.String()))
 }
 
@@ -162,6 +163,20 @@ func writeKept(b *strings.Builder, t *v1alpha1.EtcdMemberTask) {
 			text += "  " + a.Size.String()
 		}
 		fmt.Fprintln(b, "  "+Sanitize(text))
+	}
+}
+
+// WriteLeft lists what a task that gave up has left to a person.
+func WriteLeft(w io.Writer, t *v1alpha1.EtcdMemberTask) {
+	if len(t.Status.Left) == 0 || !t.Status.Phase.Finished() {
+		return
+	}
+	fmt.Fprintln(w, "Left to do:")
+	for _, l := range t.Status.Left {
+		fmt.Fprintln(w, "  - "+Sanitize(l.Message))
+		if l.Error != "" {
+			fmt.Fprintln(w, "    The last attempt failed: "+Sanitize(l.Error))
+		}
 	}
 }
 

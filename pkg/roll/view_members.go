@@ -159,17 +159,6 @@ var dead = map[string]bool{
 	"CrashLoopBackOff": true, "RunContainerError": true, "ImagePullBackOff": true, "ErrImagePull": true, "CreateContainerConfigError": true,
 }
 
-// stuck says why a container does not start, where that won't pass by itself.
-func stuck(c model.Container) string {
-	switch {
-	case c.State != "Waiting" || !dead[c.Reason]:
-		return ""
-	case c.Reason == "ErrImagePull":
-		return "ImagePullBackOff" // the two take turns, and have one cause
-	}
-	return c.Reason
-}
-
 func (l *viewBuilder) pod(m *model.Member) Pod {
 	from, ok := m.PodState.Get()
 	if !ok {
@@ -177,7 +166,7 @@ func (l *viewBuilder) pod(m *model.Member) Pod {
 	}
 	p := Pod{
 		Exists: true, UID: from.UID, Node: from.Node, Ready: from.Ready == "True", Terminating: !from.Deleting.IsZero(),
-		Pending: from.Phase == "Pending", Message: cmp.Or(from.Message, from.Reason, stuck(from.Etcd)), Age: l.Now.Sub(from.Created), Class: PodAlive,
+		Pending: from.Phase == "Pending", Message: cmp.Or(from.Message, from.Reason, from.Stuck()), Age: l.Now.Sub(from.Created), Class: PodAlive,
 	}
 	switch c := from.Etcd; {
 	case c.State == "Terminated", c.State == "Waiting" && dead[c.Reason], from.Phase == "Failed", from.Phase == "Succeeded":

@@ -520,9 +520,12 @@ func TestWithoutSet(t *testing.T) {
 
 // TestWhyNotStarted: a person is told why a member's pod does not start, in words that do not change with each attempt.
 func TestWhyNotStarted(t *testing.T) {
-	for reason, want := range map[string]string{"ErrImagePull": "ImagePullBackOff", "ImagePullBackOff": "ImagePullBackOff", "CreateContainerConfigError": "CreateContainerConfigError", "PodInitializing": ""} {
+	const pull = "image etcd:x can't be pulled"
+	for reason, want := range map[string]string{
+		"ErrImagePull": pull, "ImagePullBackOff": pull, "CreateContainerConfigError": "container etcd is in CreateContainerConfigError", "PodInitializing": "",
+	} {
 		o := observe(rollVolumes("fast", ""))
-		o.c.Members[1].PodState.Value.Phase, o.c.Members[1].PodState.Value.Etcd = "Pending", model.Container{Name: "etcd", State: "Waiting", Reason: reason}
+		o.c.Members[1].PodState.Value.Phase, o.c.Members[1].PodState.Value.Etcd = "Pending", model.Container{Name: "etcd", Image: "etcd:x", State: "Waiting", Reason: reason}
 		if got := roll.NewView(o.c, o.w, o.t, now).Members[1].Pod.Message; got != want {
 			t.Errorf("%s is told as %q, want %q", reason, got, want)
 		}

@@ -44,12 +44,6 @@ func (c *Clients) createMemberPod(ctx context.Context, namespace, setName, setUI
 	if err != nil || index < 0 || index >= int(ptr.Deref(set.Spec.Replicas, 1)) {
 		return errors.New("it is not one of its replicas")
 	}
-	revision := revisionFor(set, index)
-	pod, err := c.podTemplateOf(ctx, namespace, revision)
-	if err != nil {
-		return err
-	}
-	var volumes []any
 	for _, template := range set.Spec.VolumeClaimTemplates {
 		claim := model.ClaimName(template.Name, name)
 		if found, err := c.findClaim(ctx, namespace, claim); err != nil {
@@ -57,7 +51,20 @@ func (c *Clients) createMemberPod(ctx context.Context, namespace, setName, setUI
 		} else if found == nil || found.DeletionTimestamp != nil {
 			return fmt.Errorf("claim %s is missing or being deleted", claim)
 		}
-		volumes = append(volumes, map[string]any{"name": template.Name, "persistentVolumeClaim": map[string]any{"claimName": claim}})
+	}
+	return c.createPodOf(ctx, set, name, revisionFor(set, index), nil)
+}
+
+// createPodOf creates a pod of a StatefulSet from a revision. change, which may be nil, sees it before that.
+func (c *Clients) createPodOf(ctx context.Context, set *appsv1.StatefulSet, name, revision string, change func(*unstructured.Unstructured) error) error {
+	namespace, setName := set.Namespace, set.Name
+	pod, err := c.podTemplateOf(ctx, namespace, revision)
+	if err != nil {
+		return err
+	}
+	var volumes []any
+	for _, template := range set.Spec.VolumeClaimTemplates {
+		volumes = append(volumes, map[string]any{"name": template.Name, "persistentVolumeClaim": map[string]any{"claimName": model.ClaimName(template.Name, name)}})
 	}
 	others, _, _ := unstructured.NestedSlice(pod.Object, "spec", "volumes")
 	for _, other := range others {
@@ -70,7 +77,7 @@ func (c *Clients) createMemberPod(ctx context.Context, namespace, setName, setUI
 	if labels == nil {
 		labels = map[string]string{}
 	}
-	labels[appsv1.StatefulSetPodNameLabel], labels[appsv1.PodIndexLabel], labels[appsv1.StatefulSetRevisionLabel] = name, strconv.Itoa(ordinal), revision
+	labels[appsv1.StatefulSetPodNameLabel], labels[appsv1.PodIndexLabel], labels[appsv1.StatefulSetRevisionLabel] = name, strings.TrimPrefix(name, setName+"-"), revision
 	pod.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Pod"))
 	pod.SetName(name)
 	pod.SetGenerateName(setName + "-")
@@ -80,6 +87,11 @@ func (c *Clients) createMemberPod(ctx context.Context, namespace, setName, setUI
 	pod.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "StatefulSet", Name: setName, UID: set.UID, Controller: new(true)}})
 	for field, value := range map[string]any{"hostname": name, "subdomain": set.Spec.ServiceName, "volumes": volumes} {
 		if err := unstructured.SetNestedField(pod.Object, value, "spec", field); err != nil {
+			return err
+		}
+	}
+	if change != nil {
+		if err := change(pod); err != nil {
 			return err
 		}
 	}

@@ -303,6 +303,11 @@ func claimUsers(cluster *model.Cluster, pods []corev1.Pod) map[string]string {
 			member[other.Name] = m.Pod
 		}
 	}
+	return otherUsers(member, pods)
+}
+
+// otherUsers is claimUsers for the names of the members' pods, by claim.
+func otherUsers(member map[string]string, pods []corev1.Pod) map[string]string {
 	var users map[string]string
 	for i := range pods {
 		p := &pods[i]

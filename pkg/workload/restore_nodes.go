@@ -9,6 +9,7 @@ import (
 	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -19,39 +20,55 @@ import (
 // annotationSelectedNode tells a provisioner on which node a volume will be used.
 const annotationSelectedNode = "volume.kubernetes.io/selected-node"
 
-// makers selects the pods that make the new data.
-func (r *restoreObjects) makers() *metav1.LabelSelector {
+// inPlaceOfMembers selects the pods that take the members' places together with a pod of that role.
+func (r *restoreObjects) inPlaceOfMembers(role string) *metav1.LabelSelector {
+	roles := []string{roleSource, roleTarget}
+	if role == roleTrial {
+		roles = []string{roleTrial}
+	}
 	return &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{
 		{Key: v1alpha1.LabelRestoreOf, Operator: metav1.LabelSelectorOpIn, Values: []string{string(r.t.UID)}},
-		{Key: v1alpha1.LabelRestoreRole, Operator: metav1.LabelSelectorOpIn, Values: []string{roleSource, roleTarget}},
+		{Key: v1alpha1.LabelRestoreRole, Operator: metav1.LabelSelectorOpIn, Values: roles},
 	}}
 }
 
-// affinity schedules the pods that create the restored data where the members may run: on the same nodes, and as far apart.
-func (r *restoreObjects) affinity(from *corev1.Affinity) *corev1.Affinity {
+// selectsMembers reports whether a rule of placement is about the members themselves, and not about other pods.
+func (r *restoreObjects) selectsMembers(s *metav1.LabelSelector) bool {
+	selector, err := metav1.LabelSelectorAsSelector(s)
+	return err == nil && selector.Matches(labels.Set(r.set.set.Spec.Template.Labels))
+}
+
+// affinity schedules a pod of that role where the members may run: on the same nodes, and as far apart.
+func (r *restoreObjects) affinity(role string) *corev1.Affinity {
+	from := r.set.set.Spec.Template.Spec.Affinity.DeepCopy()
 	if from == nil {
 		return nil
 	}
-	to := &corev1.Affinity{NodeAffinity: from.NodeAffinity.DeepCopy()}
+	from.PodAffinity = nil
 	if from.PodAntiAffinity == nil {
-		return to
+		return from
 	}
-	to.PodAntiAffinity = from.PodAntiAffinity.DeepCopy()
-	others := r.makers()
-	for i := range to.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution {
-		to.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution[i].LabelSelector = others
+	replace := func(term *corev1.PodAffinityTerm) {
+		if r.selectsMembers(term.LabelSelector) {
+			term.LabelSelector, term.MatchLabelKeys, term.MismatchLabelKeys = r.inPlaceOfMembers(role), nil, nil
+		}
 	}
-	for i := range to.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution {
-		to.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution[i].PodAffinityTerm.LabelSelector = others
+	for i := range from.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution {
+		replace(&from.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution[i])
 	}
-	return to
+	for i := range from.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution {
+		replace(&from.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution[i].PodAffinityTerm)
+	}
+	return from
 }
 
 // spread spreads the new volumes as the members must be spread. A member whose volume is in the wrong zone could never start.
-func (r *restoreObjects) spread() []corev1.TopologySpreadConstraint {
+func (r *restoreObjects) spread(role string) []corev1.TopologySpreadConstraint {
 	all := slices.Clone(r.set.set.Spec.Template.Spec.TopologySpreadConstraints)
 	for i := range all {
-		all[i].LabelSelector, all[i].MatchLabelKeys = r.makers(), nil
+		if r.selectsMembers(all[i].LabelSelector) {
+			all[i].LabelSelector, all[i].MatchLabelKeys = r.inPlaceOfMembers(role), nil
+		}
 	}
 	return all
 }

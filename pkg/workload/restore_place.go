@@ -6,10 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -225,4 +227,34 @@ func (c *Clients) reclaimPolicy(ctx context.Context, class string) (corev1.Persi
 		return corev1.PersistentVolumeReclaimDelete, nil
 	}
 	return *found.ReclaimPolicy, nil
+}
+
+// HoldUnplaced keeps a member stopped when the others start: its pod has a finalizer, and is being deleted. It is one of the StatefulSet's own, because a
+// foreign pod with that name would make the StatefulSet's controller fail before it creates the other pods.
+func (c *Clients) HoldUnplaced(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error {
+	r, err := c.readRestoreObjects(ctx, cluster, t)
+	if err != nil {
+		return err
+	}
+	name := r.podName(member)
+	switch pod := r.pod(name); {
+	case r.set == nil:
+		err = errors.New("there is no StatefulSet")
+	case pod == nil:
+		err = c.createPodOf(ctx, &r.set.set, name, r.set.set.Status.UpdateRevision, func(pod *unstructured.Unstructured) error {
+			pod.SetFinalizers([]string{v1alpha1.FinalizerHold})
+			return unstructured.SetNestedSlice(pod.Object, []any{map[string]any{"name": gate.Name}}, "spec", "schedulingGates")
+		})
+	case !slices.Contains(pod.Spec.SchedulingGates, gate):
+		err = errors.New("its pod was not stopped")
+	default:
+		err = c.patchFinalizer(ctx, pod, "finalizers")
+	}
+	if err == nil {
+		err = c.core.Pods(t.Namespace).Delete(ctx, name, metav1.DeleteOptions{})
+	}
+	if err != nil {
+		return fmt.Errorf("holding pod %s/%s: %w", t.Namespace, name, err)
+	}
+	return nil
 }

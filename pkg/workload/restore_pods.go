@@ -196,11 +196,15 @@ func (c *Clients) createClaims(ctx context.Context, r *restoreObjects) error {
 
 // createMaker creates the pod that makes a member's new data.
 func (c *Clients) createMaker(ctx context.Context, r *restoreObjects, pod *corev1.Pod, member string) error {
-	pod.Spec.TopologySpreadConstraints = r.spread()
+	pod.Spec.TopologySpreadConstraints = r.spread(pod.Labels[v1alpha1.LabelRestoreRole])
 	r.mount(pod, member, newDir, func(claim string) string { return standIn(r.t, claim) })
+	r.mountCertificate(pod)
+	return c.createWorker(ctx, r.builder, pod)
+}
+
+func (r *restoreObjects) mountCertificate(pod *corev1.Pod) {
 	secret := &corev1.SecretVolumeSource{SecretName: restoreName(r.t, r.t.Name, "certificate")}
 	addVolume(pod, certificateVolume, certificateDir, true, corev1.VolumeSource{Secret: secret})
-	return c.createWorker(ctx, r.builder, pod)
 }
 
 // createCertificate creates the Secret with the certificate by which the pods trust each other.
@@ -245,10 +249,10 @@ func (r *restoreObjects) newPod(member, role string, job *restore.Job) (*corev1.
 		return nil, fmt.Errorf("restoring %s: %w", r.cluster.Key.Resource(), ErrNoAgentImage)
 	}
 	pod := r.builder.agentPod(restoreMeta(r.t, restoreName(r.t, r.podName(member), role), role, member), "restore", agent, "restore", role)
-	pod.Spec.RestartPolicy, pod.Spec.Affinity = corev1.RestartPolicyOnFailure, r.affinity(r.set.set.Spec.Template.Spec.Affinity)
+	pod.Spec.RestartPolicy, pod.Spec.Affinity = corev1.RestartPolicyOnFailure, r.affinity(role)
 	work := &pod.Spec.Containers[0]
 	work.Image = cmp.Or(r.t.Spec.Config.Restore.Image, runs.Image)
-	if role != roleSurvey && role != roleCheck {
+	if role != roleSurvey && role != roleCheck && role != roleTrial {
 		work.Resources = *runs.Resources.DeepCopy()
 	}
 	if job != nil {

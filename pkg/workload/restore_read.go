@@ -3,8 +3,10 @@ package workload
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -21,6 +23,7 @@ import (
 const (
 	roleSurvey = "survey"
 	roleCheck  = "check"
+	roleTrial  = "trial"
 	roleSource = "source"
 	roleTarget = "target"
 	roleVolume = "volume"
@@ -73,7 +76,7 @@ func (c *Clients) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1
 	for i := range r.claims {
 		o.Left = o.Left || r.claims[i].Labels[v1alpha1.LabelRestoreOf] == string(t.UID)
 	}
-	return o, c.addSettings(ctx, r.set, o.Members)
+	return o, errors.Join(c.addSettings(ctx, r.set, o.Members), c.readHolders(ctx, r, o))
 }
 
 // gate is the scheduling gate of a StatefulSet whose members are stopped.
@@ -195,7 +198,7 @@ func (r *restoreObjects) member(name string) restore.Member {
 	m := restore.Member{Name: name, PodName: r.podName(name)}
 	if pod := r.pod(r.podName(name)); pod != nil {
 		m.Pod = restore.Pod{Exists: true, UID: string(pod.UID), Node: pod.Spec.NodeName, Address: pod.Status.PodIP, Gated: slices.Contains(pod.Spec.SchedulingGates, gate)}
-		m.Pod.Deleting = pod.DeletionTimestamp != nil
+		m.Pod.Deleting, m.Pod.Held = pod.DeletionTimestamp != nil, slices.Contains(pod.Finalizers, v1alpha1.FinalizerHold)
 		if r.set != nil {
 			m.Pod.Hooks = stopHooks(pod, &r.set.set)
 		}
@@ -219,6 +222,10 @@ func (r *restoreObjects) member(name string) restore.Member {
 			m.Reader = r.worker(w)
 		case roleCheck:
 			m.Checker = r.worker(w)
+		case roleTrial:
+			if w.DeletionTimestamp == nil {
+				m.Trial = r.worker(w)
+			}
 		default:
 			m.Maker = r.worker(w)
 		}
@@ -291,6 +298,10 @@ func (r *restoreObjects) worker(pod *corev1.Pod) restore.Worker {
 	if pod.Status.Phase == corev1.PodFailed && pod.DeletionTimestamp == nil { // the kubelet has evicted or rejected it, and does not try again
 		w.Failures, w.Message = restore.MaxFailures, cmp.Or(pod.Status.Message, w.Message, pod.Status.Reason)
 	}
+	if why := CannotStart(pod, time.Now()); why != "" {
+		w.CannotStart, w.Failures, w.Message = true, restore.MaxFailures, why
+	}
+	w.Unschedulable = unschedulable(pod)
 	if w.Message == "" && !w.Done && !w.Ready && !mounted(pod) {
 		var unbound *corev1.PersistentVolumeClaim
 		for _, v := range pod.Spec.Volumes {

@@ -1,0 +1,188 @@
+package executor
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
+)
+
+// Rule 14: a task gives up when a person forces it, or when it can't verify its result. Its engine then lists duties instead of deciding one
+// step. Each is tried for a while, and those that remain are the task's status.left.
+
+const (
+	// verifyWithin is how long a task tries to ask members that run for its result.
+	verifyWithin = 2 * time.Minute
+	// dutyWithin is how long a task that has given up tries each step.
+	dutyWithin = 30 * time.Second
+	// maxLeft is how many leftovers the schema allows.
+	maxLeft = 64
+)
+
+func forced(t *v1alpha1.EtcdMemberTask) bool { return ptr.Deref(t.Spec.Force, false) }
+
+func gaveUp(t *v1alpha1.EtcdMemberTask) bool { return t.Status.GaveUpAt != nil }
+
+// obeyForce records that a task has been forced to end.
+func (p *pass) obeyForce(ctx context.Context) error {
+	if !forced(p.t) || gaveUp(p.t) || p.t.Status.StartedAt == nil {
+		return nil
+	}
+	p.t.Status.GaveUpAt = new(v1alpha1.NewMicroTime(p.now()))
+	return p.save(ctx, v1alpha1.TaskRunning, p.t.Status.Step, v1alpha1.TaskReasonForced, "giving back what the task holds")
+}
+
+// proves reports whether a step only asks the members for the result of the task.
+func proves(step roll.Name) bool {
+	return step == roll.CompareHashes || step == roll.ProbeWrites || step == roll.ProveVersion
+}
+
+// doubt notes in condition Verified why the result can't be verified now, and gives up when that has lasted too long. Empty: nothing is in the way.
+func (p *pass) doubt(why string) {
+	st := &p.t.Status
+	was := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionVerified)
+	switch {
+	case gaveUp(p.t), why == "" && (was == nil || was.Status != metav1.ConditionUnknown):
+	case why == "":
+		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionVerified)
+	case was != nil && p.now().Sub(was.LastTransitionTime.Time) > verifyWithin:
+		st.GaveUpAt = new(v1alpha1.NewMicroTime(p.now()))
+		p.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonNotVerified, why)
+	default:
+		p.setVerified(metav1.ConditionUnknown, v1alpha1.TaskReasonNotVerified, why)
+	}
+}
+
+func (p *pass) setVerified(status metav1.ConditionStatus, reason, message string) {
+	meta.SetStatusCondition(&p.t.Status.Conditions, metav1.Condition{
+		Type: v1alpha1.ConditionVerified, Status: status, Reason: reason, Message: truncate(message, 1024),
+		ObservedGeneration: p.t.Generation, LastTransitionTime: metav1.NewTime(p.now()),
+	})
+}
+
+// nextDuty decides for a task that has given up: the first step that it has not tried in vain, or the end.
+func (p *pass) nextDuty(duties []roll.Duty) roll.Decision {
+	t, causes := p.t, map[string]error{}
+	for _, d := range duties {
+		switch tried := leftover(t, d.Name); {
+		case d.Step.Name != "" && tried == nil:
+			return roll.Decision{Kind: roll.Act, Step: d.Step, Reason: string(d.Step.Name), Message: d.Step.Message}
+		case d.Await && p.idle() < dutyWithin:
+			return roll.Decision{Kind: roll.Wait, Reason: v1alpha1.TaskReasonTemplateNotSeen, Message: "the StatefulSet's controller has not observed it yet"}
+		case tried != nil && tried.Error != "":
+			causes[d.Name] = errors.New(tried.Error)
+			causes[d.Step.Member] = cmp.Or(causes[d.Step.Member], causes[d.Name])
+		}
+	}
+	t.Status.Left = nil // what was given up may have been settled since
+	for _, d := range duties {
+		if d.Held != "" {
+			d.Left += ". " + p.howToRelease(podOf(p.c, d.Held))
+		}
+		if d.Left != "" {
+			leave(t, d.Name, d.Left, causes[d.Name])
+		}
+	}
+	return p.lastDecision()
+}
+
+// lastDecision ends a task that has given up.
+func (p *pass) lastDecision() roll.Decision {
+	if c := meta.FindStatusCondition(p.t.Status.Conditions, v1alpha1.ConditionVerified); c != nil && c.Status == metav1.ConditionFalse && !forced(p.t) {
+		return roll.Decision{Kind: roll.Refuse, Rule: 12, Reason: v1alpha1.TaskReasonNotVerified, Message: "the result could not be verified: " + c.Message}
+	}
+	p.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonForced, "the task has ended without asking the members for its result")
+	return roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonForced, Message: "aborted by force; finished members keep their changes"}
+}
+
+// howToRelease names the commands that undo the hold of a pod.
+func (p *pass) howToRelease(pod string) string {
+	t := p.t
+	text := fmt.Sprintf(`To release it: kubectl patch pod %s -n %s -p '{"metadata":{"$deleteFromPrimitiveList/finalizers":[%q]}}'`,
+		pod, t.Namespace, v1alpha1.FinalizerHold)
+	if t.Annotations[v1alpha1.AnnotationHeldClaims] != "" {
+		text += fmt.Sprintf(" && kubectl annotate etcdmembertask %s -n %s %s-", t.Name, t.Namespace, v1alpha1.AnnotationHeldClaims)
+	}
+	return text
+}
+
+// tryDuty takes the step of a duty, and takes it no more once it has had its time.
+func (p *pass) tryDuty(ctx context.Context, step roll.Step) (time.Duration, error) {
+	t, since := p.t, p.t.Status.GaveUpAt.Time
+	i := slices.IndexFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool {
+		return s.Name == string(step.Name) && s.Member == step.Member && !s.RecordedAt.Time.Before(since)
+	})
+	if i >= 0 {
+		since = t.Status.Steps[i].RecordedAt.Time
+	}
+	overdue := (i >= 0 || p.isLast(step)) && p.now().Sub(since) > dutyWithin
+	again, err := p.act(ctx, step)
+	if !overdue || ctx.Err() != nil || p.changed() { // the last: the step could not be recorded, so it was not tried
+		return again, err
+	}
+	leave(t, step.String(), "this was not done: "+step.Message, err)
+	return atOnce, p.saveStep(ctx, step)
+}
+
+// unobserved ends a task that has given up although its cluster can't be read. It can't know which volume is valid, so it releases no member.
+func (p *pass) unobserved(ctx context.Context, cause error) (time.Duration, error) {
+	t := p.t
+	t.Status.Left = nil
+	leave(t, "cluster", "the cluster could not be read, so the task has not given back what status.workload, status.members and status.restore record. "+
+		"Check the StatefulSet's replicas, updateStrategy and scheduling gates, and the pods for finalizer "+v1alpha1.FinalizerHold, cause)
+	if w := t.Status.Workload; w != nil && len(w.Suspended) > 0 {
+		err := errors.New("it would start the members that the task has stopped")
+		if r := t.Status.Restore; r == nil || r.Replicas == nil {
+			err = p.actuator.Release(ctx, &model.Cluster{Key: task.Key(t)}, w.Suspended, t)
+		}
+		_ = p.orLeave(string(roll.ReleaseDruid), roll.LeftSuspended, err)
+	}
+	return p.endGivenUp(ctx)
+}
+
+func (p *pass) endGivenUp(ctx context.Context) (time.Duration, error) {
+	d := p.lastDecision()
+	return p.end(ctx, finalPhase(d), d.Reason, sentence(d))
+}
+
+// orLeave returns an error, unless the task has given up: then the error must not keep it from ending.
+func (p *pass) orLeave(name, left string, err error) error {
+	if err == nil || !gaveUp(p.t) {
+		return err
+	}
+	leave(p.t, name, left, err)
+	return nil
+}
+
+func leave(t *v1alpha1.EtcdMemberTask, name, message string, err error) {
+	l := v1alpha1.TaskLeftover{Name: name, Message: truncate(message, 2048)}
+	if err != nil {
+		l.Error = truncate(err.Error(), 1024)
+	}
+	if leftover(t, name) == nil && len(t.Status.Left) < maxLeft {
+		t.Status.Left = append(t.Status.Left, l)
+	}
+}
+
+func leftover(t *v1alpha1.EtcdMemberTask, name string) *v1alpha1.TaskLeftover {
+	if i := slices.IndexFunc(t.Status.Left, func(l v1alpha1.TaskLeftover) bool { return l.Name == name }); i >= 0 {
+		return &t.Status.Left[i]
+	}
+	return nil
+}
+
+// idle is for how long a task that has given up has taken no new step.
+func (p *pass) idle() time.Duration {
+	return min(p.now().Sub(p.t.Status.GaveUpAt.Time), p.now().Sub(progress(p.t)))
+}

@@ -1,0 +1,96 @@
+package executor
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/workload"
+)
+
+// What a restore proves before it stops the members (rule 13), and after it has started them (rule 12).
+
+// answersOf is what a member answers, and what its pod says about its silence.
+func answersOf(m *model.Member, objects *restore.Objects) restore.Live {
+	live, pod := m.Live.Value, m.PodState.Value
+	l := restore.Live{
+		Answers: live.Err == "" && m.Live.Known(), Serves: live.Serves, NotAsked: live.NotAsked, Why: cmp.Or(live.Err, live.ServeErr),
+		Denied: live.Refused, LoginNeedsQuorum: live.LoginUnanswered, Ready: pod.Ready == "True", Stuck: pod.Stuck(),
+	}
+	if pod.Phase == "Pending" {
+		l.Stuck = cmp.Or(l.Stuck, pod.Message, pod.Trouble.Message)
+	}
+	switch unreached := live.Err != "" && live.Endpoint != "" && !live.Reached; {
+	case l.Answers:
+		var alarms []string
+		for _, a := range live.Alarms {
+			alarms = append(alarms, a.Type)
+		}
+		l.ClusterID, l.Revision, l.Alarms = m.ClusterID.Value, m.Revision.Value, strings.Join(slices.Compact(slices.Sorted(slices.Values(alarms))), " and ")
+	case slices.ContainsFunc(objects.Members, func(o restore.Member) bool { return o.Name == m.Name && o.Pod.Exists && o.Pod.Address == "" }):
+		l.NotAsked = false // a pod without an address runs nothing, for example because its volume can't be attached
+	case unreached && live.NotAsked:
+		l.NotAsked = l.Ready // most Services publish no name for a pod that is not ready, so neither clients nor peers find it
+	case unreached:
+		l.NotAsked = pod.Etcd.State == "Running" // its network would have accepted or refused the connection, so a policy drops it
+	}
+	return l
+}
+
+// refusingIfDenied makes a step that a right, a quota or a policy keeps denying the end of a restore that can still go back.
+func (e *restoreEngine) refusingIfDenied(execute func(context.Context, roll.Step) error) func(context.Context, roll.Step) error {
+	return func(ctx context.Context, step roll.Step) error {
+		err := execute(ctx, step)
+		if workload.IsRefusal(err) && !e.view.Recorded && e.view.Refused == nil && e.view.Desired != v1alpha1.DesiredAborted &&
+			e.now().Sub(e.lastStepAt()) > roll.ObstacleGrace {
+			e.restoreStatus().Refusal = &v1alpha1.RestoreRefusal{Reason: v1alpha1.TaskReasonDenied, Message: truncate(err.Error(), 4096), Rule: 13}
+		}
+		return err
+	}
+}
+
+// compareWithSource records as evidence whether each member has as many keys as the source had, and the same data as the others.
+func (e *restoreEngine) compareWithSource(ctx context.Context, step roll.Step) error {
+	made := e.view.Made
+	for i := 0; made != nil && i < len(e.view.Members); i++ {
+		name := e.view.Members[i].Name
+		keys, known, err := e.restorer.countKeys(ctx, e.c, name, made.Revision)
+		if err != nil {
+			return fmt.Errorf("counting the keys of %s: %w", name, err)
+		}
+		if known && keys != made.Keys {
+			e.t.Status.Evidence = &v1alpha1.TaskEvidence{
+				Difference: fmt.Sprintf("at revision %d %s has %d keys, and the source had %d", made.Revision, name, keys, made.Keys),
+			}
+			return e.saveStep(ctx, step)
+		}
+	}
+	return e.compareHashes(ctx, step)
+}
+
+func (h *clusterActuator) countKeys(ctx context.Context, c *model.Cluster, member string, revision int64) (keys int64, known bool, err error) {
+	m, err := h.member(c, member)
+	if err != nil {
+		return 0, false, err
+	}
+	client, err := h.live.Client(ctx, c, m)
+	if err != nil {
+		return 0, false, err
+	}
+	defer client.Close()
+	page, err := client.KeySizes(ctx, etcd.KeyRange{From: "\x00", End: etcd.NoEnd, Revision: revision, Limit: 1}, compareTimeout)
+	switch {
+	case etcd.IsCompacted(err):
+		return 0, false, nil // a client has compacted since, so only the cluster's ID ties it to the source
+	case err != nil:
+		return 0, false, err
+	}
+	return page.Count, true, nil
+}
