@@ -34,25 +34,44 @@ func left(t *testing.T, dir string) (names []string) {
 // TestDeleteOld: only old snapshots of this cluster are deleted, and never the newest.
 func TestDeleteOld(t *testing.T) {
 	dir, at := t.TempDir(), time.Date(2026, 12, 21, 2, 0, 0, 0, time.UTC)
-	one, two, three := fileName("main", at, 900), fileName("main", at.Add(time.Hour), 1000), fileName("main", at.Add(24*time.Hour), 7) // after a restore
-	others := []string{fileName("main-2", at, 5), "main.db", "main-copy.db", "main-x.part"}
+	one, two, three := fileName("main", at, 900), fileName("main", at.Add(time.Hour), 1000), fileName("main", at.Add(24*time.Hour), 1000)
+	others := []string{fileName("main-2", at, 5), "main.db", "main-copy.db", "main-events-123.part", "main-2-123.part", "main-123.part"}
 	write(t, dir, append(others, three, one, two)...)
 	for _, c := range []struct {
 		keep    int
 		deleted []string
 	}{{0, nil}, {3, nil}, {2, []string{one}}, {1, []string{two}}, {1, nil}} {
-		deleted, err := deleteOld(dir, "main", c.keep)
-		if err != nil || !slices.Equal(deleted, c.deleted) {
+		deleted, better, err := deleteOld(t.Context(), dir, "main", c.keep, contents{revision: 1000})
+		if err != nil || better != "" || !slices.Equal(deleted, c.deleted) {
 			t.Errorf("keep %d: deleted %v, %v", c.keep, deleted, err)
 		}
 	}
 	if err := deletePartial(dir, "main"); err != nil {
 		t.Fatal(err)
 	}
-	want := append(others[:3:3], three)
+	want := append(others[:5:5], three)
 	slices.Sort(want)
 	if got := left(t, dir); !slices.Equal(got, want) {
 		t.Errorf("left: %v, want %v", got, want)
+	}
+}
+
+// TestRevisionFallen: the snapshots of a cluster that has started empty displace only each other, and none is restored by default.
+func TestRevisionFallen(t *testing.T) {
+	dir, at := t.TempDir(), time.Now()
+	good, empty, last := fileName("main", at, 196), fileName("main", at.Add(time.Hour), 1), fileName("main", at.Add(2*time.Hour), 5)
+	write(t, dir, good, empty, last)
+	deleted, better, err := deleteOld(t.Context(), dir, "main", 1, contents{revision: 5, keys: 4})
+	if err != nil || better != good || !slices.Equal(deleted, []string{empty}) {
+		t.Errorf("deleted %v, better %q, %v", deleted, better, err)
+	}
+	for _, path := range []string{dir, filepath.Join(dir, "main")} {
+		if got, err := Find(path, "main"); err == nil || !strings.Contains(err.Error(), good) {
+			t.Errorf("%s: %s, %v", path, got, err)
+		}
+	}
+	if got, err := Find(filepath.Join(dir, last), "main"); err != nil || filepath.Base(got) != last {
+		t.Errorf("by its name: %s, %v", got, err)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"iter"
 	"os"
 	"path/filepath"
 	"strings"
@@ -37,6 +38,8 @@ type Saved struct {
 	Revision int64    `json:"revision"`
 	Size     int64    `json:"size"`
 	Deleted  []string `json:"deleted,omitempty"`
+	// Warnings name members whose snapshots were damaged, and an older snapshot that is better than this one.
+	Warnings []string `json:"warnings,omitempty"`
 }
 
 // Save saves a snapshot of a member that is up to date, reads it back, and then deletes old ones. If anything fails, these stay.
@@ -47,55 +50,76 @@ func (j *Job) Save(ctx context.Context) (*Saved, error) {
 	if err := deletePartial(j.Dir, j.Cluster); err != nil {
 		return nil, err
 	}
-	client, revision, err := j.member(ctx)
-	if err != nil {
-		return nil, err
+	var warnings, failures []string
+	for client, err := range j.members(ctx) {
+		if err != nil {
+			failures = append(failures, err.Error())
+			continue
+		}
+		done, has, err := j.saveFrom(ctx, client)
+		if damaged(err) {
+			warnings = append(warnings, fmt.Sprintf("the snapshot of %s is damaged, and so probably its database: %v", client.Endpoint(), err))
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		var better string
+		if done.Deleted, better, err = deleteOld(ctx, j.Dir, j.Cluster, j.Keep, has); better != "" {
+			warnings = append(warnings, "the cluster may have lost data: "+better+" has a higher revision or more than twice as many keys, and is kept")
+		}
+		done.Warnings = warnings
+		return done, err
 	}
-	defer client.Close()
+	return nil, fmt.Errorf("no member serves a snapshot: %s", strings.Join(append(warnings, failures...), "; "))
+}
+
+// saveFrom saves a member's snapshot. The file gets its name only after its checksum and all its pages were checked.
+func (j *Job) saveFrom(ctx context.Context, client *etcd.Client) (*Saved, contents, error) {
 	file, err := os.CreateTemp(j.Dir, j.Cluster+"-*"+partial)
 	if err != nil {
-		return nil, fmt.Errorf("saving a snapshot: %w", err)
+		return nil, contents{}, fmt.Errorf("saving a snapshot: %w", err)
 	}
 	defer os.Remove(file.Name())
 	size, err := client.Snapshot(ctx, file)
 	if err := errors.Join(err, file.Sync(), file.Close()); err != nil {
-		return nil, fmt.Errorf("saving a snapshot: %w", err)
+		return nil, contents{}, fmt.Errorf("saving a snapshot: %w", err)
 	}
 	if err := verify(file.Name(), size); err != nil {
-		return nil, err
+		return nil, contents{}, err
 	}
-	name := filepath.Join(j.Dir, fileName(j.Cluster, time.Now(), revision))
+	has, err := check(ctx, file.Name())
+	if err != nil {
+		return nil, contents{}, err
+	}
+	name := filepath.Join(j.Dir, fileName(j.Cluster, time.Now(), has.revision))
 	if err := errors.Join(os.Rename(file.Name(), name), disk.Sync(j.Dir)); err != nil {
-		return nil, fmt.Errorf("saving a snapshot: %w", err)
+		return nil, contents{}, fmt.Errorf("saving a snapshot: %w", err)
 	}
-	done := &Saved{File: name, Endpoint: client.Endpoint(), Revision: revision, Size: size}
-	done.Deleted, err = deleteOld(j.Dir, j.Cluster, j.Keep)
-	return done, err
+	return &Saved{File: name, Endpoint: client.Endpoint(), Revision: has.revision, Size: size}, has, nil
 }
 
-// member connects to a follower that serves, or else to the leader. A member without a quorum may lack the last writes, and is not asked.
-func (j *Job) member(ctx context.Context) (*etcd.Client, int64, error) {
-	var leader *etcd.Client
-	var revision int64
-	var failures []string
-	for _, endpoint := range j.Endpoints {
-		client, status, err := j.ask(ctx, endpoint)
-		switch {
-		case err != nil:
-			failures = append(failures, err.Error())
-		case !status.IsLeader():
-			if leader != nil {
-				_ = leader.Close()
+// members connects to each follower that serves, and then to the leader. A member without a quorum may lack the last writes, and is an error.
+func (j *Job) members(ctx context.Context) iter.Seq2[*etcd.Client, error] {
+	return func(yield func(*etcd.Client, error) bool) {
+		var leaders []*etcd.Client
+		for _, endpoint := range j.Endpoints {
+			client, status, err := j.ask(ctx, endpoint)
+			if err == nil {
+				defer client.Close()
 			}
-			return client, status.Revision, nil
-		default:
-			leader, revision = client, status.Revision
+			if err == nil && status.IsLeader() {
+				leaders = append(leaders, client)
+			} else if !yield(client, err) {
+				return
+			}
+		}
+		for _, client := range leaders {
+			if !yield(client, nil) {
+				return
+			}
 		}
 	}
-	if leader == nil {
-		return nil, 0, fmt.Errorf("no member serves a snapshot: %s", strings.Join(failures, "; "))
-	}
-	return leader, revision, nil
 }
 
 // ask connects to a member that has applied everything, votes, and is not corrupt.

@@ -16,7 +16,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/install"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/planner"
-	"github.com/etcdmember/kubectl-etcdmember/internal/snapshots"
+	"github.com/etcdmember/kubectl-etcdmember/internal/snapshotsource"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -73,7 +73,7 @@ func (f *Factory) installedAgentImage(ctx context.Context) string {
 
 // warnOfSecrets prints the commands that let the controller read the Secrets of a cluster, if it is known to lack that right.
 func (o *taskOptions) warnOfSecrets(ctx context.Context, c *model.Cluster) {
-	if err := snapshots.PodsCanLogIn(c); err != nil {
+	if err := snapshotsource.PodsCanLogIn(c); err != nil {
 		o.warn("the controller can't log in: %v", err)
 	}
 	secrets := slices.Compact([]string{c.Access.CASecret, c.Access.ClientSecret, c.Access.LoginSecret})

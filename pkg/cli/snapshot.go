@@ -8,15 +8,17 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/disk"
-	"github.com/etcdmember/kubectl-etcdmember/internal/snapshots"
+	"github.com/etcdmember/kubectl-etcdmember/internal/snapshotsource"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
 // snapshotOptions are the options of snapshot.
@@ -34,13 +36,14 @@ func newSnapshotCommand(f *Factory) *cobra.Command {
 		GroupID: groupOperate,
 		Short:   "Save a snapshot of a cluster's data to a file, a claim or its backup store",
 		Long: `Save a consistent snapshot of a cluster's data to a file, as 'etcdctl snapshot save' does, from one member: a follower that is up
-to date, if there is one. The file has a checksum, which is verified. It is complete or does not exist. It contains all keys, also Secrets: keep it safe.
+to date, if there is one. Its checksum and every page are verified; on standard output only the checksum. The file is complete or does not exist.
+It contains all keys, also Secrets: keep it safe.
 
 Without a quorum the snapshot is taken all the same, and may lack the last writes.
 
 With --to pvc/NAME a Job saves it on a PersistentVolumeClaim in the cluster's namespace; --schedule makes a CronJob of that. Each snapshot is read
-back. Only then those beyond --keep are deleted. This requires a quorum, and for you the right to create Jobs or CronJobs. 'restore --from pvc/NAME'
-restores the newest.
+back. Only then those beyond --keep are deleted, unless they have a higher revision or more than twice as many keys. This requires a quorum, and for
+you the right to create Jobs or CronJobs. 'restore --from pvc/NAME' restores the newest.
 
 With --to backup etcd-druid's sidecar saves a full snapshot in the cluster's store. The command creates an EtcdOpsTask, and follows it to its end.
 
@@ -131,13 +134,23 @@ func (o *readOptions) onlyCluster(ctx context.Context) (*model.Cluster, error) {
 	return &clusters[0], nil
 }
 
+var errDamaged = errors.New("its snapshot is damaged, and so probably its database")
+
+// checkPages reads every page and every key of a snapshot. Its checksum does not prove them: etcd sums whatever it reads from its disk.
+func checkPages(ctx context.Context, file string) error {
+	if _, err := source.FileUsage(ctx, file, 1, func(*model.Usage) {}); err != nil {
+		return fmt.Errorf("%w: %w", errDamaged, err)
+	}
+	return nil
+}
+
 // saveSnapshot saves a snapshot of a cluster in a file, or writes it to standard output for "-", and says so on result. member may be empty.
 func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member, to string, result io.Writer) error {
 	see := "kubectl etcdmember doctor " + c.Key.Argument() + " --live -n " + c.Key.Namespace
 	if o.flags.Changed("endpoints") {
 		see = "kubectl etcdmember doctor --endpoints " + strings.Join(o.live.Endpoints, ",")
 	}
-	m, err := snapshots.ChooseMember(c, member, see)
+	m, err := snapshotsource.ChooseMember(c, member, see)
 	if err != nil {
 		return err
 	}
@@ -154,7 +167,22 @@ func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member
 	if to == "-" {
 		err = write(o.Out)
 	} else {
-		err = disk.CreateFile(to, write)
+		err = disk.CreateFile(to, func(w io.Writer) error {
+			if err := write(w); err != nil {
+				return err
+			}
+			return checkPages(ctx, w.(*os.File).Name())
+		})
+	}
+	if errors.Is(err, errDamaged) && ctx.Err() == nil {
+		rest := *c
+		rest.Members = slices.DeleteFunc(slices.Clone(c.Members), func(other model.Member) bool { return other.Name == m.Name })
+		// A member without a quorum may have older data, so it does not take the place of one that serves.
+		if next, none := snapshotsource.ChooseMember(&rest, member, see); none == nil && next.Live.Value.Serves {
+			o.warn("%s: %v; trying %s", m.Name, err, next.Name)
+			return o.saveSnapshot(ctx, &rest, member, to, result)
+		}
+		err = fmt.Errorf("%w; name another member with --member, or save this one unchecked with --to -", err)
 	}
 	if err != nil {
 		return fmt.Errorf("can't save a snapshot of %s: %w", m.Name, cmp.Or(ctx.Err(), err))

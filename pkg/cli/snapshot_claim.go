@@ -23,7 +23,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kubeapi"
-	"github.com/etcdmember/kubectl-etcdmember/internal/snapshots"
+	"github.com/etcdmember/kubectl-etcdmember/internal/snapshotsource"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -133,11 +133,11 @@ func (o *snapshotOptions) snapshots(ctx context.Context, client dynamic.Interfac
 	if err != nil {
 		return nil, kubeapi.Explain(err, "read claim %s in namespace %s for the snapshots", o.claim.name, c.Key.Namespace)
 	}
-	if err := snapshots.PodsCanLogIn(c); err != nil {
+	if err := snapshotsource.PodsCanLogIn(c); err != nil {
 		return nil, err
 	}
-	endpoints := snapshots.ClientURLs(c)
-	if err := snapshots.DeniedBy(c); len(endpoints) == 0 && err != nil {
+	endpoints := snapshotsource.ClientURLs(c)
+	if err := snapshotsource.DeniedBy(c); len(endpoints) == 0 && err != nil {
 		return nil, fmt.Errorf("can't read the members' URLs: %w", err)
 	}
 	if len(endpoints) == 0 {
@@ -244,9 +244,13 @@ func (o *snapshotOptions) report(pod *corev1.Pod, job *unstructured.Unstructured
 		var saved struct {
 			File           string
 			Revision, Size int64
+			Warnings       []string
 		}
 		if err := json.Unmarshal([]byte(outcome.Message), &saved); err != nil {
 			return true, fmt.Errorf("pod %s has ended without a result: %w", pod.Name, err)
+		}
+		for _, warning := range saved.Warnings {
+			o.warn("%s", warning)
 		}
 		fmt.Fprintln(o.Out, printer.Sanitize(fmt.Sprintf("saved %d bytes, revision %d or later, to %s",
 			saved.Size, saved.Revision, claimPrefix+path.Join(o.claim.name, o.claim.dir, path.Base(saved.File)))))

@@ -3,6 +3,8 @@ package cli
 import (
 	"bytes"
 	"crypto/sha256"
+	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -11,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"go.etcd.io/bbolt"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
 )
@@ -20,6 +23,7 @@ type saving struct {
 	serving
 	requested atomic.Int32
 	both      chan struct{}
+	databases [2][]byte
 }
 
 func (s *saving) Snapshot(_ *pb.SnapshotRequest, stream pb.Maintenance_SnapshotServer) error {
@@ -31,9 +35,9 @@ func (s *saving) Snapshot(_ *pb.SnapshotRequest, stream pb.Maintenance_SnapshotS
 	case <-s.both:
 	case <-time.After(10 * time.Second):
 	}
-	data := bytes.Repeat([]byte{'a' + byte(n)}, 1<<20)
+	data := s.databases[n-1]
 	sum := sha256.Sum256(data)
-	for part := range slices.Chunk(append(data, sum[:]...), 1<<16) {
+	for part := range slices.Chunk(slices.Concat(data, sum[:]), 1<<16) {
 		if err := stream.Send(&pb.SnapshotResponse{Blob: part}); err != nil {
 			return err
 		}
@@ -41,10 +45,29 @@ func (s *saving) Snapshot(_ *pb.SnapshotRequest, stream pb.Maintenance_SnapshotS
 	return nil
 }
 
+// databaseOf is a database without keys that has a bucket of that name.
+func databaseOf(t *testing.T, bucket string) []byte {
+	file := filepath.Join(t.TempDir(), "db")
+	db, err := bbolt.Open(file, 0o600, &bbolt.Options{NoSync: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = db.Update(func(tx *bbolt.Tx) error {
+		_, keys := tx.CreateBucket([]byte("key"))
+		_, own := tx.CreateBucket([]byte(bucket))
+		return errors.Join(keys, own)
+	})
+	data, readErr := os.ReadFile(file)
+	if err := errors.Join(err, readErr, db.Close()); err != nil {
+		t.Fatal(err)
+	}
+	return data
+}
+
 // TestTwoSnapshots: of two commands that write to one file at the same time, one succeeds. The file is its snapshot, and nothing else is left.
 func TestTwoSnapshots(t *testing.T) {
 	l := listen(t)
-	s := &saving{both: make(chan struct{})}
+	s := &saving{both: make(chan struct{}), databases: [2][]byte{databaseOf(t, "one"), databaseOf(t, "two")}}
 	s.members = []*pb.Member{{ID: 0xa0, Name: "cp-1", ClientURLs: []string{"http://" + l.Addr().String()}}}
 	g := grpc.NewServer()
 	pb.RegisterKVServer(g, s)
@@ -70,11 +93,11 @@ func TestTwoSnapshots(t *testing.T) {
 	if one.code != 0 {
 		one, other = other, one
 	}
-	if one.code != 0 || !strings.HasPrefix(one.stdout, "saved 1048608 bytes of cp-1") || other.code != ExitError || other.stdout != "" || !strings.Contains(other.stderr, "file exists") {
+	if one.code != 0 || !strings.HasPrefix(one.stdout, fmt.Sprintf("saved %d bytes of cp-1", len(s.databases[0])+sha256.Size)) || other.code != ExitError || other.stdout != "" || !strings.Contains(other.stderr, "file exists") {
 		t.Errorf("%+v\n%+v", one, other)
 	}
 	got, err := os.ReadFile(to)
-	if err != nil || len(got) != 1<<20+sha256.Size || bytes.Count(got[:1<<20], got[:1]) != 1<<20 {
+	if err != nil || !bytes.HasPrefix(got, s.databases[0]) && !bytes.HasPrefix(got, s.databases[1]) {
 		t.Errorf("%d bytes of two snapshots: %v", len(got), err)
 	}
 	if left, err := os.ReadDir(dir); err != nil || len(left) != 1 {

@@ -1,4 +1,4 @@
-package snapshots
+package snapshotsource
 
 import (
 	"slices"
@@ -38,6 +38,7 @@ func TestChooseMember(t *testing.T) {
 		"one is corrupt":    {[]model.Member{member("m0", "a", "c", corrupt("b")), member("m1", "b", "c")}, "", "m0", ""},
 		"it is named":       {[]model.Member{member("m0", "a", "c", corrupt("b")), member("m1", "b", "c")}, "m1", "m1", ""},
 		"all are corrupt":   {[]model.Member{member("m0", "a", "c", corrupt("a", "b")), member("m1", "b", "c")}, "", "", "name it with --member"},
+		"any may be":        {[]model.Member{member("m0", "a", "c", corrupt("")), member("m1", "b", "c")}, "", "", "name it with --member"},
 		"two clusters":      {[]model.Member{member("m0", "a", "c"), member("m0", "a", "d")}, "", "", "different clusters"},
 		"nobody answers":    {nil, "", "", "no member of sts/main answers"},
 	} {

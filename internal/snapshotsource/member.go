@@ -1,4 +1,4 @@
-package snapshots
+package snapshotsource
 
 import (
 	"cmp"
@@ -31,7 +31,7 @@ func ChooseMember(c *model.Cluster, name, see string) (*model.Member, error) {
 	}
 	all = slices.DeleteFunc(all, func(m *model.Member) bool { return name == "" && corrupt(c, m) })
 	if len(all) == 0 {
-		return nil, fmt.Errorf("alarm CORRUPT is raised for all members that answer: to save the data of one nevertheless, name it with --member; see '%s'",
+		return nil, fmt.Errorf("alarm CORRUPT is raised for all members that answer, or names no member: to save the data of one nevertheless, name it with --member; see '%s'",
 			see)
 	}
 	rank := func(m *model.Member) int {
@@ -51,10 +51,12 @@ func ChooseMember(c *model.Cluster, name, see string) (*model.Member, error) {
 	}), nil
 }
 
-// corrupt reports whether any member has raised alarm CORRUPT for m.
+// corrupt reports whether any member has raised alarm CORRUPT for m, or without an ID: then etcd could not tell which member is corrupt.
 func corrupt(c *model.Cluster, m *model.Member) bool {
 	return slices.ContainsFunc(c.Members, func(other model.Member) bool {
-		return slices.Contains(other.Live.Value.Alarms, model.Alarm{MemberID: m.ID.Value, Type: etcd.AlarmCorrupt})
+		return slices.ContainsFunc(other.Live.Value.Alarms, func(a model.Alarm) bool {
+			return a.Type == etcd.AlarmCorrupt && (a.MemberID == m.ID.Value || a.MemberID == "")
+		})
 	})
 }
 

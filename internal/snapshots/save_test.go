@@ -1,0 +1,116 @@
+package snapshots
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/binary"
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"go.etcd.io/bbolt"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
+	"google.golang.org/grpc"
+	"google.golang.org/protobuf/proto"
+)
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// database has one write for each revision, to that many keys in turn.
+func database(t *testing.T, revision, keys int) []byte {
+	file := filepath.Join(t.TempDir(), "db")
+	db, err := bbolt.Open(file, 0o600, &bbolt.Options{NoSync: true, NoFreelistSync: true, PageSize: 4096})
+	must(t, err)
+	must(t, db.Update(func(tx *bbolt.Tx) error {
+		bucket, err := tx.CreateBucket([]byte("key"))
+		for r := 2; r <= revision && err == nil; r++ {
+			value, _ := proto.Marshal(&mvccpb.KeyValue{Key: fmt.Append(nil, "key", r%keys), ModRevision: int64(r), Value: bytes.Repeat([]byte("v"), 100)})
+			err = bucket.Put(append(binary.BigEndian.AppendUint64(nil, uint64(r)), "_\x00\x00\x00\x00\x00\x00\x00\x00"...), value)
+		}
+		return err
+	}))
+	must(t, db.Close())
+	content, err := os.ReadFile(file)
+	must(t, err)
+	return content
+}
+
+// follower sends its database with the right checksum, whatever is in it, as etcd does.
+type follower struct {
+	pb.UnimplementedKVServer
+	pb.UnimplementedMaintenanceServer
+	database []byte
+}
+
+func (*follower) Range(context.Context, *pb.RangeRequest) (*pb.RangeResponse, error) {
+	return &pb.RangeResponse{Header: &pb.ResponseHeader{}}, nil
+}
+
+func (*follower) Status(context.Context, *pb.StatusRequest) (*pb.StatusResponse, error) {
+	return &pb.StatusResponse{Header: &pb.ResponseHeader{MemberId: 1}, Leader: 2}, nil
+}
+
+func (f *follower) Snapshot(_ *pb.SnapshotRequest, stream pb.Maintenance_SnapshotServer) error {
+	sum := sha256.Sum256(f.database)
+	return stream.Send(&pb.SnapshotResponse{Blob: slices.Concat(f.database, sum[:])})
+}
+
+func serve(t *testing.T, database []byte) (endpoint string) {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	must(t, err)
+	server, f := grpc.NewServer(), &follower{database: database}
+	pb.RegisterKVServer(server, f)
+	pb.RegisterMaintenanceServer(server, f)
+	go func() { _ = server.Serve(listener) }()
+	t.Cleanup(server.Stop)
+	return "http://" + listener.Addr().String()
+}
+
+// TestSave: with --keep 1, a snapshot of 199 keys at revision 200 gives way only to one that is as good.
+func TestSave(t *testing.T) {
+	good, broken := database(t, 300, 150), database(t, 300, 150)
+	page := bytes.Index(broken, []byte("key77")) / 4096 * 4096
+	clear(broken[page : page+4096])
+	for name, c := range map[string]struct {
+		members [][]byte
+		stays   bool
+		files   int
+		words   string
+	}{
+		"it is sound":                  {[][]byte{good}, false, 1, ""},
+		"a page is zeroed":             {[][]byte{broken}, true, 1, "is damaged"},
+		"the next member's is sound":   {[][]byte{broken, good}, false, 1, "is damaged"},
+		"the revision has fallen":      {[][]byte{database(t, 150, 149)}, true, 2, "may have lost data"},
+		"an emptied cluster overtakes": {[][]byte{database(t, 300, 3)}, true, 2, "may have lost data"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			j := &Job{Cluster: "main", Dir: t.TempDir(), Keep: 1}
+			old := fileName("main", time.Now().Add(-time.Hour), 200)
+			must(t, os.WriteFile(filepath.Join(j.Dir, old), database(t, 200, 199), 0o600))
+			for _, m := range c.members {
+				j.Endpoints = append(j.Endpoints, serve(t, m))
+			}
+			saved, err := j.Save(t.Context())
+			said := fmt.Sprint(err)
+			if err == nil {
+				said = strings.Join(saved.Warnings, "; ")
+			}
+			files := left(t, j.Dir)
+			if slices.Contains(files, old) != c.stays || len(files) != c.files || !strings.Contains(said, c.words) || c.words == "" && said != "" {
+				t.Errorf("%v are left: %s", files, said)
+			}
+		})
+	}
+}
