@@ -101,6 +101,7 @@ const (
 	RolloutFails           Code = "RolloutFails"
 	StatefulSetWaits       Code = "StatefulSetWaits"
 	ProbeFailsOnAlarm      Code = "ProbeFailsOnAlarm"
+	BootstrapsAgain        Code = "BootstrapsAgain"
 	StatusMembersShort     Code = "StatusMembersShort"
 	SpecNotReconciled      Code = "SpecNotReconciled"
 	ReconcileFailed        Code = "ReconcileFailed"

@@ -34,7 +34,7 @@ func (j *judge) identity() {
 		}
 		j.splitFound, j.severalClusters = true, true
 		j.apart(clusters)
-		j.find(ClusterSplit, Critical, "", "members belong to different etcd clusters: "+strings.Join(parts, "; "), "change nothing until you know which cluster has the data; there is no automatic repair")
+		j.find(ClusterSplit, Critical, "", "members belong to different etcd clusters: "+strings.Join(parts, "; "), j.splitAdvice())
 	}
 	for _, id := range sortedKeys(ids) {
 		if names := ids[id]; len(names) > 1 {
@@ -42,6 +42,15 @@ func (j *judge) identity() {
 			j.splitFound = true
 		}
 	}
+}
+
+// splitAdvice must not favour the majority, which may have started empty.
+func (j *judge) splitAdvice() string {
+	const advice = "change nothing until you know which cluster has the data; there is no automatic repair"
+	if j.report.Unmanaged != "" {
+		return advice
+	}
+	return advice + ". To compare their data: kubectl etcdmember plan restore " + j.report.Key.Argument() + j.inNamespace()
 }
 
 // present reports whether an ID from this source is current.
@@ -121,7 +130,7 @@ func (j *judge) strangers() bool {
 		}
 	}
 	j.splitFound, j.severalClusters = true, true
-	j.find(ClusterSplit, Critical, "", "healthy members do not list each other, so there are several clusters with the same ID: "+strings.Join(parts, "; "), "change nothing until you know which cluster has the data; there is no automatic repair")
+	j.find(ClusterSplit, Critical, "", "healthy members do not list each other, so there are several clusters with the same ID: "+strings.Join(parts, "; "), j.splitAdvice())
 	return true
 }
 

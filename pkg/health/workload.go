@@ -35,4 +35,16 @@ func (j *judge) workload() {
 	}
 	j.rollout(s)
 	j.createsInOrder(s)
+	j.bootstrapsAgain(s)
+}
+
+// bootstrapsAgain reports a template whose members would form an empty cluster if a quorum of them lost their volumes. Until the cluster serves, they
+// may still need that for their first start.
+func (j *judge) bootstrapsAgain(s model.StatefulSet) {
+	if !s.Bootstraps || s.Replicas < 2 || j.report.Key.Kind != model.KindStatefulSet || len(j.report.Members) < s.Replicas || j.someDown() || j.onEmptyDir() {
+		return
+	}
+	j.find(BootstrapsAgain, Notice, "",
+		fmt.Sprintf("etcd starts with initial cluster state new: if %d members lose their volumes, they can form an empty cluster that accepts writes", model.Quorum(s.Replicas)),
+		j.changeTemplate("set --initial-cluster-state=existing in the template, which members with data ignore"))
 }

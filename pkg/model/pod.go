@@ -27,6 +27,8 @@ type StatefulSet struct {
 	Partition, MaxUnavailable int
 	// Template is the etcd container of the template, without its state.
 	Template Container
+	// Bootstraps says that its etcd begins a new cluster whenever it starts without data.
+	Bootstraps bool
 	// Trouble is the last warning that no pod could be created.
 	Trouble Event
 }

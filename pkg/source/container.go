@@ -1,6 +1,10 @@
 package source
 
 import (
+	"path"
+	"regexp"
+	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -78,6 +82,19 @@ func (c container) plain() etcd.Container {
 
 // settings is everything that configures the container's process, as one text.
 func (c container) settings() string { return c.plain().Settings() }
+
+var stateNew = regexp.MustCompile(`(?i)initial[-_]cluster[-_]state[=\s"']+new\b`)
+
+// bootstraps says that etcd starts with initial cluster state "new", which is its default. A script that names both states decides by itself, as the agent does.
+func (c container) bootstraps() bool {
+	plain := c.plain()
+	if settings := plain.Settings(); stateNew.MatchString(settings) {
+		return !strings.Contains(settings, "existing")
+	}
+	flags := plain.Flags()
+	return len(plain.Command) > 0 && path.Base(plain.Command[0]) == "etcd" && slices.Contains(flags, "initial-cluster") &&
+		!slices.Contains(flags, "initial-cluster-state") && !slices.Contains(flags, "config-file")
+}
 
 // etcdContainer finds the container that runs etcd.
 func etcdContainer(cs []lax[container]) (container, bool) {

@@ -238,6 +238,7 @@ func (o *statefulSetObject) set() model.StatefulSet {
 		Partition:      int(spec.UpdateStrategy.Value.RollingUpdate.Value.Partition.Value),
 		MaxUnavailable: max(1, int(spec.UpdateStrategy.Value.RollingUpdate.Value.MaxUnavailable.Value)),
 		Template:       runs.model(),
+		Bootstraps:     runs.bootstraps(),
 	}
 	if owner.Name != "" {
 		set.Owner = owner.Kind + "/" + owner.Name

@@ -157,7 +157,8 @@ func TestLive(t *testing.T) {
 				t.Errorf("%+v", m)
 			}
 		}
-		if a.Leader != c.Leader(t) || a.Quorum.State != "Held" || a.Quorum.Voters != 3 || a.Quorum.Healthy != 3 || len(a.Members) != 3 || len(a.Findings) != 0 {
+		if a.Leader != c.Leader(t) || a.Quorum.State != "Held" || a.Quorum.Voters != 3 || a.Quorum.Healthy != 3 || len(a.Members) != 3 ||
+			len(a.Findings) != 1 || a.Findings[0].Code != "BootstrapsAgain" {
 			t.Errorf("%+v", a)
 		}
 		if r := c.run(t, "doctor", e2e.Patiently); r.Code != 0 || r.Stderr != "" {
