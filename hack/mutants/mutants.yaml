@@ -1033,9 +1033,9 @@ mutants:
 # Restores
 - rule: 8
   description: a cluster that serves is restored
-  file: internal/restore/choose.go
-  old: 'if v.Live[m.Name].Serves {'
-  new: 'if false {'
+  file: internal/restore/split.go
+  old: 'case i < 0:'
+  new: 'case true:'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 7
@@ -1087,6 +1087,125 @@ mutants:
   new: 'true'
   tests:
   - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a serving cluster is restored once its data was read
+  file: internal/restore/split.go
+  old: 'len(v.Data) == 0 && v.maySplit()'
+  new: 'v.maySplit()'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a snapshot replaces a split cluster that serves
+  file: internal/restore/split.go
+  old: 'case v.split() && v.Request.Member == "":'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a restore chooses the side of a split
+  file: internal/restore/split.go
+  old: 'v.Request.Source == v1alpha1.RestoreFromSurvivor && v.Request.Member == ""'
+  new: 'false'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: the writes of another history are left out unasked
+  file: internal/restore/split.go
+  old: 'if v.hasWrites(h) {'
+  new: 'if false {'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: members of two histories make a quorum
+  file: internal/restore/view.go
+  old: 'best == nil || v.split()'
+  new: 'best == nil'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: equal IDs are one history
+  file: internal/restore/history.go
+  old: 'case differ(a.ClusterID, b.ClusterID), differ(a.Origin, b.Origin):'
+  new: 'case differ(a.ClusterID, b.ClusterID):'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a later term wins with a shorter log
+  file: internal/restore/history.go
+  old: 'case a.Term > b.Term:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: the named side of a split loses its last write
+  file: internal/restore/view.go
+  old: 'together(named, d) &&'
+  new: 'false &&'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: data with alarm CORRUPT is sound
+  file: internal/restore/history.go
+  old: 'slices.Contains(raised, "CORRUPT")'
+  new: 'slices.Contains(raised, "")'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a learner is restored before a voter
+  file: internal/restore/history.go
+  old: 'unless(a.Learner, b.Learner)'
+  new: '0'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: keys of the v2 API are dropped unasked
+  file: internal/restore/guard.go
+  old: 'isTrue(d.V2Keys) &&'
+  new: 'false &&'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 7
+  description: a backup that could not be read counts as damaged
+  file: internal/restore/backup.go
+  old: 'v.Stored.State == v1alpha1.RestoreDataUnknown:'
+  new: 'false:'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 7
+  description: a volume that is being attached counts as unreadable
+  file: internal/restore/survey.go
+  old: 'reader.Attaching &&'
+  new: 'false &&'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 4
+  description: the kept side of a split removes its members
+  file: internal/restore/split.go
+  old: 'm.Pod.Hooks.Removing != "" &&'
+  new: 'false &&'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 4
+  description: a snapshot of a lower revision displaces a better one
+  file: internal/snapshots/files.go
+  old: 'case revisionOf(name) > now.revision, old'
+  new: 'case old'
+  tests:
+  - {package: ./internal/snapshots, run: '^Test'}
+- rule: 4
+  description: an emptier snapshot displaces a better one
+  file: internal/snapshots/files.go
+  old: 's.keys > 2*than.keys'
+  new: 's.keys < 0'
+  tests:
+  - {package: ./internal/snapshots, run: '^Test'}
+- rule: 4
+  description: a damaged snapshot displaces a sound one
+  file: internal/snapshots/save.go
+  old: 'has, err := check(ctx, file.Name())'
+  new: 'has, err := contents{revision: 1 << 40, keys: 1 << 40}, error(nil)'
+  tests:
+  - {package: ./internal/snapshots, run: '^Test'}
 - rule: 4
   description: members are stopped before a new volume was tried
   file: internal/restore/guard.go

@@ -23,6 +23,7 @@ func answersOf(m *model.Member, objects *restore.Objects) restore.Live {
 	l := restore.Live{
 		Answers: live.Err == "" && m.Live.Known(), Serves: live.Serves, NotAsked: live.NotAsked, Why: cmp.Or(live.Err, live.ServeErr),
 		Denied: live.Refused, LoginNeedsQuorum: live.LoginUnanswered, Ready: pod.Ready == "True", Stuck: pod.Stuck(),
+		ClusterID: m.ClusterID.Value, Revision: m.Revision.Value, Listed: len(live.List),
 	}
 	if pod.Phase == "Pending" {
 		l.Stuck = cmp.Or(l.Stuck, pod.Message, pod.Trouble.Message)
@@ -33,7 +34,7 @@ func answersOf(m *model.Member, objects *restore.Objects) restore.Live {
 		for _, a := range live.Alarms {
 			alarms = append(alarms, a.Type)
 		}
-		l.ClusterID, l.Revision, l.Alarms = m.ClusterID.Value, m.Revision.Value, strings.Join(slices.Compact(slices.Sorted(slices.Values(alarms))), " and ")
+		l.Alarms = strings.Join(slices.Compact(slices.Sorted(slices.Values(alarms))), " and ")
 	case slices.ContainsFunc(objects.Members, func(o restore.Member) bool { return o.Name == m.Name && o.Pod.Exists && o.Pod.Address == "" }):
 		l.NotAsked = false // a pod without an address runs nothing, for example because its volume can't be attached
 	case unreached && live.NotAsked:

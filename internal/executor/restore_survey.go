@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // recordSurvey records what the pods have found, or what a running member answers.
@@ -20,59 +21,72 @@ func (e *restoreEngine) recordSurvey(stopped bool) {
 	for i := range e.c.Members {
 		e.recordVersion(e.c.Members[i].Version.Value)
 	}
+	alarms := map[string][]model.Alarm{}
 	for _, m := range e.view.Members {
 		before := restore.DataOf(r.Data, m.Name)
 		if before != nil && (!stopped || ptr.Deref(before.Stopped, false)) {
 			continue
 		}
-		data := e.dataOf(m)
-		if stopped {
-			data.Stopped = &stopped
-		}
+		data, known := e.dataOf(m)
+		data.Stopped, data.Served, alarms[m.Name] = onlyTrue(stopped), onlyTrue(e.view.Live[m.Name].Serves), known
 		if before == nil {
 			r.Data = append(r.Data, data)
 		} else {
-			data.FencedAddress = before.FencedAddress
+			data.FencedAddress, data.Served = before.FencedAddress, before.Served
 			*before = data
 		}
 	}
+	restore.MarkAlarms(r.Data, alarms)
 }
 
-func (e *restoreEngine) dataOf(m restore.Member) v1alpha1.RestoreData {
+// onlyTrue is an optional field that is left out if it is false.
+func onlyTrue(b bool) *bool {
+	if !b {
+		return nil
+	}
+	return &b
+}
+
+// dataOf is a member's data, and the alarms that it knows of.
+func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.Alarm) {
 	data := v1alpha1.RestoreData{Member: m.Name, State: v1alpha1.RestoreDataUnknown}
 	if c := e.c.Member(m.Name); e.view.Replicas == 0 && e.view.Live[m.Name].Answers && c != nil {
 		data.State, data.Message = v1alpha1.RestoreDataInUse, "it runs, without a quorum"
+		if c.Live.Value.Serves {
+			data.Message = "it serves"
+		}
 		data.ClusterID, data.MemberID = v1alpha1.EtcdID(c.ClusterID.Value), v1alpha1.EtcdID(c.ID.Value)
 		data.Node, data.DBSize = m.Pod.Node, resource.NewQuantity(c.DBSize.Value, resource.BinarySI)
 		data.Term, data.Index, data.Revision = c.RaftTerm.Value, c.RaftIndex.Value, c.Revision.Value
 		if found := (restore.Found{}); json.Unmarshal([]byte(m.Reader.Result), &found) == nil {
 			data.DataPath, data.WALPath = found.Layout.Data, found.Layout.WAL
 		}
+		data.Unapplied, data.Learner = max(0, data.Index-c.RaftAppliedIndex.Or(data.Index)), onlyTrue(c.Live.Value.Learner)
 		for _, listed := range c.Live.Value.List {
 			if !listed.Learner && listed.Name != "" { // unnamed ones have never started
 				data.Voters = append(data.Voters, v1alpha1.RestoreVoter{Name: listed.Name, ID: v1alpha1.EtcdID(listed.ID), PeerURLs: listed.PeerURLs})
 			}
 		}
-		return data
+		return data, c.Live.Value.Alarms
 	}
 	for _, claim := range m.Claims {
 		if claim.Volume == "" {
 			data.State, data.Message = v1alpha1.RestoreDataLost, fmt.Sprintf("claim %s has no volume", claim.Name)
-			return data
+			return data, nil
 		}
 	}
 	if !m.Reader.Done {
 		data.Message = truncate(cmp.Or(m.Unreadable, "it could not be read in time: "+m.Reader.Message), 1024)
-		return data
+		return data, nil
 	}
 	found := restore.Found{}
 	if err := json.Unmarshal([]byte(m.Reader.Result), &found); err != nil {
 		data.Message = truncate(fmt.Sprintf("the result of the pod that has read it is broken: %v", err), 1024)
-		return data
+		return data, nil
 	}
 	data.Node = m.Reader.Node
 	e.recordVersion(found.Version)
-	return foundData(data, &found)
+	return foundData(data, &found), found.Alarms
 }
 
 // foundData takes over what a pod has found.
@@ -101,9 +115,7 @@ func foundData(data v1alpha1.RestoreData, f *restore.Found) v1alpha1.RestoreData
 	if !f.Written.IsZero() {
 		data.WrittenAt = &metav1.Time{Time: f.Written}
 	}
-	if f.Removed {
-		data.Removed = &f.Removed
-	}
+	data.Removed, data.Learner, data.V2Keys, data.Origin = onlyTrue(f.Removed), onlyTrue(f.Learner), onlyTrue(f.V2Keys), truncate(f.Origin, 16)
 	for _, v := range f.Voters {
 		if v.Name == "" {
 			continue // it has never started

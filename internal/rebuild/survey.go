@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"math"
 	"os"
 	"path/filepath"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // Survey reads the data of the only member on the volumes below a directory, and judges it. It changes nothing.
@@ -66,7 +68,19 @@ func Survey(ctx context.Context, root string) restore.Found {
 			found.Version = restore.Minor(string(version))
 		}
 	}
+	found.V2Keys = s.V2Keys
+	if s.Origin != 0 {
+		found.Origin = fmt.Sprintf("%016x", s.Origin)
+	}
+	for _, a := range s.Alarms {
+		alarm := model.Alarm{Type: a.Type}
+		if a.Member != 0 {
+			alarm.MemberID = a.Member.String()
+		}
+		found.Alarms = append(found.Alarms, alarm)
+	}
 	for _, m := range s.Members {
+		found.Learner = found.Learner || m.Learner && m.ID == s.MemberID
 		if !m.Learner {
 			found.Voters = append(found.Voters, restore.Voter{ID: m.ID.String(), Peer: restore.Peer{Name: m.Name, PeerURLs: m.PeerURLs}})
 		}

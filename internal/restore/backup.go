@@ -84,6 +84,28 @@ func (v *View) needsBackup(source *v1alpha1.RestoreData) bool {
 	return isTrue(v.Request.CompareBackup) && v.Store && (source == nil || v.Announced == 0 || v.Announced > last(source))
 }
 
+// unreadBackup refuses to restore a member's data over a backup that may be newer, unless the loss is accepted: the restored cluster's backups
+// supersede it. The sidecar fails alike for a damaged backup and for a store that can't be reached.
+func (v *View) unreadBackup() *roll.Decision {
+	source := v.Source()
+	if v.Elsewhere() || source == nil || isTrue(v.Request.AllowDataLoss) {
+		return nil
+	}
+	switch {
+	case v.Stored != nil && v.Stored.State == v1alpha1.RestoreDataUnknown:
+		has := "may have later writes"
+		if v.Announced > 0 {
+			has = fmt.Sprintf("by its Leases has revision %d, which is later", v.Announced)
+		}
+		return refuse(7, v1alpha1.TaskReasonNewerData, "the backup could not be read (%s), and %s than the data of %s, which has revision %d: "+
+			"make it readable, or accept the loss with --allow-data-loss", v.Stored.Message, has, source.Member, source.Revision)
+	case v.Stored == nil && v.Store && v.Announced > last(source):
+		return refuse(8, v1alpha1.TaskReasonNewerData, "the backup has revision %d by its Leases, and the data of %s only %d: "+
+			"restore it with --from backup, or accept the loss with --allow-data-loss", v.Announced, source.Member, source.Revision)
+	}
+	return nil
+}
+
 // last is the highest revision that a member's data can have.
 func last(d *v1alpha1.RestoreData) int64 { return d.Revision + d.Unapplied }
 
@@ -103,7 +125,7 @@ func (v *View) RestoresBackup() bool {
 func (v *View) backup() string {
 	text := fmt.Sprintf("revision %d, %s", v.Stored.Revision, plural.Of(v.Stored.Keys, "key"))
 	if t := v.Stored.TakenAt; t != nil {
-		text += ", with all writes until " + t.UTC().Format("2006-01-02 15:04:05") + " UTC"
+		text += ", with all writes until " + utc(t.Time)
 	}
 	return text
 }

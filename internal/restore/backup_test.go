@@ -55,7 +55,7 @@ func TestChoice(t *testing.T) {
 			w.on["main-2"] = d
 		}, "the data of main-2 is the newest", [][]string{surveyed, checked}, false},
 		{"the newer backup can't be read", withStore(survivor(), 0), func(w *world) {
-			w.Announced, w.Published = 260, 260
+			w.Announced, w.Published, w.Request.AllowDataLoss = 260, 260, new(true)
 			w.inStore = v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataUnknown, Message: "no credentials"}
 		}, "up to 60 later writes may be lost; the backup can't be restored: no credentials", [][]string{surveyed, readBack, checked}, false},
 		{"the backup is requested", withStore(survivor(), 150), func(w *world) {

@@ -3,6 +3,7 @@ package restore
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -12,7 +13,7 @@ import (
 // choice says what is restored, and what is known to be missing in it.
 func (v *View) choice(d *v1alpha1.RestoreData) string {
 	if v.RestoresBackup() {
-		return v.chosenBackup(d)
+		return v.chosenBackup(d) + v.omitted()
 	}
 	if v.Elsewhere() {
 		text := "the snapshot file is complete, and etcd can start with it"
@@ -28,26 +29,33 @@ func (v *View) choice(d *v1alpha1.RestoreData) string {
 		if v.Store && v.Announced > 0 {
 			text += fmt.Sprintf("; it supersedes the backup, which has revision %d and may have later writes (--from backup)", v.Announced)
 		}
-		return text + v.found()
+		return text + v.omitted() + v.found()
 	}
 	text := fmt.Sprintf("the data of %s is the newest: revision %d", d.Member, d.Revision)
 	switch {
 	case d.Revision == 0:
-		return fmt.Sprintf("the data of %s is used by a running etcd, and its revision is known when that is stopped%s", d.Member, v.found())
-	case v.Request.Member != "":
+		return fmt.Sprintf("the data of %s is used by a running etcd, and its revision is known when that is stopped%s", d.Member, v.omitted()+v.found())
+	case v.Request.Member != "" || compareLogs(v.newest(), d) > 0:
 		text = fmt.Sprintf("the data of %s has revision %d", d.Member, d.Revision)
 	}
 	if d.WrittenAt != nil {
-		text += ", last written " + d.WrittenAt.UTC().Format("2006-01-02 15:04:05") + " UTC"
+		text += ", last written " + utc(d.WrittenAt.Time)
 	}
 	switch {
+	case v.split(): // published revisions may be those of either side
+		text += v.omitted()
 	case v.Published > d.Revision:
 		text += fmt.Sprintf("; revision %d was published, so up to %s may be lost", v.Published, plural.Of(v.Published-d.Revision, "later write"))
 	case v.Published > 0:
 		text += "; nothing newer was ever published"
 	}
+	if isTrue(d.V2Keys) {
+		text += "; its keys of the v2 API are lost"
+	}
 	return text + v.besides() + v.found()
 }
+
+func utc(t time.Time) string { return t.UTC().Format(time.DateTime) + " UTC" }
 
 // found lists the data of all members that can't be used.
 func (v *View) found() string {

@@ -9,6 +9,9 @@ import (
 
 // choose decides the steps that find the data to restore. Nil: it is found and checked, and no better data is passed over.
 func (v *View) choose() *roll.Decision {
+	if d := v.otherHistory(); d != nil {
+		return d
+	}
 	source := v.Source()
 	if names, quorum := v.startable(); len(names) >= quorum && source != nil {
 		if v.Set.Replicas == 0 && v.Confirmed {
@@ -38,16 +41,6 @@ func (v *View) choose() *roll.Decision {
 		return d
 	} else if d := v.check(source.Member); d != nil {
 		return d
-	}
-	return nil
-}
-
-// quorumHolds refuses to restore a cluster that serves.
-func (v *View) quorumHolds() *roll.Decision {
-	for _, m := range v.Members {
-		if v.Live[m.Name].Serves {
-			return refuse(8, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with 'kubectl etcdmember replace MEMBER'", m.Name)
-		}
 	}
 	return nil
 }

@@ -40,7 +40,8 @@ func (v *View) brokenFence() *roll.Decision {
 
 // ungated decides when the StatefulSet should have its scheduling gate, and does not: it was replaced, or the controller has crashed before it was set.
 func (v *View) ungated() *roll.Decision {
-	serves := slices.ContainsFunc(v.Members, func(m Member) bool { return v.Live[m.Name].Serves })
+	// One side of a split serves until it is stopped.
+	serves := !v.split() && slices.ContainsFunc(v.Members, func(m Member) bool { return v.Live[m.Name].Serves })
 	read := slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return isTrue(d.Stopped) })
 	if !v.Recorded && (serves || read) {
 		return refuse(8, v1alpha1.TaskReasonNewerData, "the StatefulSet does not have the task's scheduling gate, so the members may have accepted writes since their data was read: "+

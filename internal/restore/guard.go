@@ -28,19 +28,7 @@ func (v *View) guard() *roll.Decision {
 	if v.Archive != "" && !(v.OtherCluster && v.Fresh()) {
 		return refuse(8, v1alpha1.TaskReasonNoSource, "%s", v.Archive)
 	}
-	if d := v.unknownHook(); d != nil {
-		return d
-	}
-	if d := v.passedOver(); d != nil {
-		return d
-	}
-	if d := v.unread(); d != nil {
-		return d
-	}
-	if d := v.writtenSince(); d != nil {
-		return d
-	}
-	return cmp.Or(v.unlocated(), v.noRoom())
+	return cmp.Or(v.unknownHook(), v.removingHook(), v.passedOver(), v.unread(), v.unreadBackup(), v.v2Keys(), v.writtenSince(), v.unlocated(), v.noRoom())
 }
 
 // unknownHook refuses to stop a pod whose preStop hook may delete data. One that only removes its member fails, because there is no quorum.
@@ -64,11 +52,29 @@ func (v *View) writtenSince() *roll.Decision {
 	return refuse(8, v1alpha1.TaskReasonNewerData, "the cluster has reached revision %d since its data was read, and had %d: run the command again", v.Published, v.NewestAtRebuild)
 }
 
-// unread refuses to put a backup, a snapshot or a kept volume in the place of data that could not be read, unless the loss is accepted.
+// unread refuses to restore anything in the place of data that could not be read, unless the loss is accepted.
 func (v *View) unread() *roll.Decision {
+	than := v.origin()
+	if !v.Elsewhere() {
+		if v.Source() == nil {
+			return nil
+		}
+		than = "the data of " + v.Source().Member
+	}
 	for _, d := range v.Data {
-		if d.State == v1alpha1.RestoreDataUnknown && v.Elsewhere() && !isTrue(v.Request.AllowDataLoss) {
-			return refuse(7, v1alpha1.TaskReasonNewerData, "the data of %s is unknown (%s), and may have later writes than %s: make it readable, or accept the loss with --allow-data-loss", d.Member, d.Message, v.origin())
+		if d.State == v1alpha1.RestoreDataUnknown && !isTrue(v.Request.AllowDataLoss) {
+			return refuse(7, v1alpha1.TaskReasonNewerData, "the data of %s is unknown (%s), and may have later writes than %s: make it readable, or accept the loss with --allow-data-loss", d.Member, d.Message, than)
+		}
+	}
+	return nil
+}
+
+// v2Keys refuses to drop the keys of the v2 API, which are not in the database, unless the loss is accepted.
+func (v *View) v2Keys() *roll.Decision {
+	for _, d := range v.Data {
+		if isTrue(d.V2Keys) && !isTrue(v.Request.AllowDataLoss) && (v.Elsewhere() || v.Source() != nil) {
+			return refuse(8, v1alpha1.TaskReasonNewerData, "%s has keys of etcd's v2 API, which a restore does not keep: accept their loss with --allow-data-loss; "+
+				"they remain on the old volumes", d.Member)
 		}
 	}
 	return nil
@@ -80,10 +86,10 @@ func (v *View) asConfirmed() *roll.Decision {
 		return refuse(8, v1alpha1.TaskReasonNewerData, "revision %d was confirmed, and the data that can be read now, that of %s, has only %d%s: run the command again", v.ConfirmedRevision, source.Member, source.Revision, v.found())
 	}
 	// Its log may have had more writes than its revision shows.
-	if d := DataOf(v.Data, v.ConfirmedMember); d != nil && !usable(d) && !isTrue(v.Request.AllowDataLoss) {
+	if d := DataOf(v.Data, v.ConfirmedMember); d != nil && !usable(d) && d != v.Source() && !isTrue(v.Request.AllowDataLoss) {
 		return refuse(7, v1alpha1.TaskReasonNewerData, "the data of %s was confirmed, and can't be used now (%s): try again, or accept the loss with --from member=%s --allow-data-loss", d.Member, d.Message, v.Source().Member)
 	}
-	return v.passedOver()
+	return cmp.Or(v.otherHistory(), v.passedOver(), v.unread(), v.v2Keys())
 }
 
 // passedOver refuses if a member has newer data than the source, unless the loss is accepted.
@@ -101,7 +107,7 @@ func (v *View) passedOver() *roll.Decision {
 		than = fmt.Sprintf("the backup, which has revision %d", v.Stored.Revision)
 	case v.Elsewhere():
 		than = v.origin()
-	case source == nil || !newer(best, source):
+	case source == nil || compareLogs(best, source) <= 0:
 		return nil
 	default:
 		than = fmt.Sprintf("the data of %s, which has revision %d", source.Member, source.Revision)
@@ -109,6 +115,9 @@ func (v *View) passedOver() *roll.Decision {
 	has := fmt.Sprintf("%s has data of revision %d", best.Member, best.Revision)
 	if best.Revision == 0 {
 		has = "a running etcd uses the data of " + best.Member
+	}
+	if isTrue(best.Alarmed) {
+		has += " with alarm CORRUPT"
 	}
 	return refuse(8, v1alpha1.TaskReasonNewerData, "%s, and it may have later writes than %s: restore it with --from member=%s, or accept the loss with --allow-data-loss", has, than, best.Member)
 }

@@ -43,7 +43,7 @@ func TestGuard(t *testing.T) {
 		{"a second restore, from the volume that the first one has kept", elsewhere(v1alpha1.RestoreFromArchive), v1alpha1.TaskReasonNewerData, "later writes than the data of volume", nil},
 		{"another member is newer than the requested one", func(w *world) {
 			older := sound("main-1", 7, 90)
-			older.ClusterID = "c0" // or both could serve together
+			older.Removed = new(true) // or both could serve together
 			w.on["main-1"], w.Request.Member = older, "main-1"
 		}, v1alpha1.TaskReasonNewerData, "later writes than the data of main-1, which has revision 180", nil},
 		{"another cluster's volume", func(w *world) {
@@ -133,7 +133,7 @@ func TestForeign(t *testing.T) {
 // TestLostNode: the pod of a node that is out of service keeps its name and its claim. It is deleted by its UID, after its fence is proven.
 func TestLostNode(t *testing.T) {
 	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataUnknown), sound("main-2", 7, 100))
-	w.Confirmed = true
+	w.Confirmed, w.Request.AllowDataLoss = true, new(true)
 	w.Members[1].Pod.Lost, w.Members[1].Pod.Fenced = true, true
 	var forgotten []string
 	for d := Decide(w.View); d.Kind == roll.Act; d = Decide(w.View) {

@@ -1,6 +1,10 @@
 package restore
 
-import "time"
+import (
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
 
 // ArchiveDir is the directory, beside those of claim templates, where a volume is mounted that is no member's.
 const ArchiveDir = "archive"
@@ -64,6 +68,14 @@ type Found struct {
 	Written time.Time `json:"written,omitzero"`
 	// Removed: by its own data it was removed from the cluster.
 	Removed bool `json:"removed,omitempty"`
+	// Learner: by its own data it does not vote.
+	Learner bool `json:"learner,omitempty"`
+	// Origin is a checksum of the log's first request. Empty: the log no longer has it.
+	Origin string `json:"origin,omitempty"`
+	// Alarms are those of all members, as the database has applied them.
+	Alarms []model.Alarm `json:"alarms,omitempty"`
+	// V2Keys: keys were written with the v2 API.
+	V2Keys bool `json:"v2Keys,omitempty"`
 	// Voters are the membership without learners.
 	Voters []Voter `json:"voters,omitempty"`
 	// Version is the minor version of the cluster.

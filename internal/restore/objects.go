@@ -94,6 +94,8 @@ type Worker struct {
 	Message string
 	// Made is what it has reported, if it makes new data.
 	Made Made
+	// Attaching: it has a node, and waits for its volumes.
+	Attaching bool
 	// Failures is how often it has failed.
 	Failures int
 	// CannotStart: it won't run without a person's help. Unschedulable: no node fits it now.

@@ -23,7 +23,7 @@ func (v *View) survey(stopped bool) *roll.Decision {
 			done = append(done, m.Name) // there is nothing to read, or the member reports its data itself
 		case !m.Reader.Exists:
 			missing = append(missing, m.Name)
-		case m.Reader.Done, v.overdue(m.Reader):
+		case m.Reader.Done, v.overdue(m.Reader, m.Pod):
 			done = append(done, m.Name)
 		default:
 			waiting = append(waiting, strings.TrimSuffix(m.Name+": "+m.Reader.Message, ": "))
@@ -45,8 +45,11 @@ func (v *View) survey(stopped bool) *roll.Decision {
 
 // overdue says that the task no longer waits for a pod that reads data. One that runs has more time: a large database on a slow volume takes
 // minutes.
-func (v *View) overdue(reader Worker) bool {
+func (v *View) overdue(reader Worker, pod Pod) bool {
 	age := v.Now.Sub(reader.Created)
+	if reader.Attaching && !pod.Lost { // a pod on a lost node keeps its volume until it is deleted
+		return age > attachWithin
+	}
 	return age > readWithin && !reader.Ready || age > 10*readWithin
 }
 

@@ -1,7 +1,6 @@
 package restore
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -38,6 +37,9 @@ const WhileStopped = "stopped=true"
 
 // readWithin is how long a pod may take to begin reading a member's data. After that the data is unknown, for example because its node is dead.
 const readWithin = 3 * time.Minute
+
+// attachWithin is how long it may take if it waits for its volume. Kubernetes detaches one from a dead node only after 6 minutes.
+const attachWithin = 10 * time.Minute
 
 // View is everything that a decision depends on.
 type View struct {
@@ -105,9 +107,11 @@ type Live struct {
 	Why      string
 	// Denied: it has refused to report its status. LoginNeedsQuorum: only because it can't check the password without one.
 	Denied, LoginNeedsQuorum bool
-	// ClusterID, Revision and Alarms are in its status.
+	// ClusterID, Revision and Alarms are in its status. If it does not answer, the first two are what it has published last.
 	ClusterID, Alarms string
 	Revision          int64
+	// Listed is the length of its member list.
+	Listed int
 	// Ready: its pod is. Stuck says why etcd does not start there.
 	Ready bool
 	Stuck string
@@ -124,47 +128,52 @@ func DataOf(all []v1alpha1.RestoreData, member string) *v1alpha1.RestoreData {
 
 func isTrue(b *bool) bool { return b != nil && *b }
 
-// Source is the member's data to restore: what the request names, or the newest. Nil: there is none.
+// Source is the member's data to restore: what the request names, or the best. Nil: there is none.
 func (v *View) Source() *v1alpha1.RestoreData {
-	if v.Request.Member != "" {
-		if d := DataOf(v.Data, v.Request.Member); d != nil && usable(d) {
-			return d
+	if v.Request.Member == "" {
+		for _, h := range Histories(v.Data) {
+			if usable(h[0]) {
+				return h[0]
+			}
 		}
 		return nil
 	}
-	return v.newest()
-}
-
-// newest is the newest data that any member has.
-func (v *View) newest() *v1alpha1.RestoreData {
-	var best *v1alpha1.RestoreData
+	named := DataOf(v.Data, v.Request.Member)
+	if named == nil || !readable(named) {
+		return nil
+	}
+	// A member that serves stands for its side of a split. Another one of that side may have the last writes.
+	source := named
 	for i := range v.Data {
-		if d := &v.Data[i]; usable(d) && (best == nil || newer(d, best)) {
-			best = d
+		if d := &v.Data[i]; usable(named) && usable(d) && together(named, d) && compareLogs(d, source) > 0 {
+			source = d
 		}
 	}
-	return best
+	return source
 }
 
+// newest is the data with the last entry in the source's history, or else in the first. It may have an alarm. Nil: there is none.
+func (v *View) newest() *v1alpha1.RestoreData {
+	histories, source := Histories(v.Data), v.Source()
+	if len(histories) == 0 {
+		return nil
+	}
+	i := slices.IndexFunc(histories, func(h History) bool { return slices.Contains(h, source) })
+	return slices.MaxFunc(histories[max(i, 0)], compareLogs)
+}
+
+// usable data is restored without being named, and counts for a quorum.
 func usable(d *v1alpha1.RestoreData) bool {
 	return d.State == v1alpha1.RestoreDataSound || d.State == v1alpha1.RestoreDataInUse
 }
 
-// newer says whether data has later entries. Of two with the same, one that was removed is older: etcd can't apply its log.
-func newer(a, b *v1alpha1.RestoreData) bool {
-	if a.ClusterID != b.ClusterID && a.ClusterID != "" && b.ClusterID != "" {
-		return last(a) > last(b) // a restored cluster counts terms from 1 again, and only its revisions are higher
-	}
-	if order := cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index)); order != 0 {
-		return order > 0
-	}
-	return isTrue(b.Removed) && !isTrue(a.Removed)
-}
+// readable data can be restored.
+func readable(d *v1alpha1.RestoreData) bool { return usable(d) || isTrue(d.Alarmed) }
 
 // startable are the members that can serve together with the data that they have, and quorum is how many are needed.
 func (v *View) startable() (names []string, quorum int) {
 	best := v.Source()
-	if best == nil {
+	if best == nil || v.split() { // members of different histories crash, or diverge unnoticed
 		return nil, 1
 	}
 	voters := len(best.Voters)

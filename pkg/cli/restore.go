@@ -58,7 +58,8 @@ restore and which writes are missing. After your confirmation all members are st
 start together. The old volumes are kept.
 
 If etcd-druid's sidecar has announced a backup that is newer than the data of every member, that is restored. It is read before anything is stopped.
-What is older than the data of a member is restored only with --allow-data-loss.
+Data that may be newer than the source, or could not be read, is passed over only with --allow-data-loss. If the cluster is split,
+--from member=NAME names the side to keep; both sides are stopped.
 
 --from chooses the data:
   auto              the newest data of a member, or a newer backup
@@ -94,7 +95,7 @@ a volume, a claim or a file.`,
 func (r *restoreFlags) add(fs *pflag.FlagSet) {
 	fs.StringVar(&r.from, "from", "auto", "`SOURCE` of the data: auto, backup, member=NAME, archive=NAME, file=PATH or pvc/NAME[/FILE]")
 	fs.StringSliceVar(&r.fenced, "fenced", nil, fencedUsage+"; can be repeated")
-	fs.BoolVar(&r.allowLoss, "allow-data-loss", false, "restore what --from names although a member has data that may be newer")
+	fs.BoolVar(&r.allowLoss, "allow-data-loss", false, "restore although other data may be newer, could not be read, or belongs to the other side of a split")
 	fs.StringVar(&r.target.name, "into", "",
 		"restore to this StatefulSet, which has never had data, and only read CLUSTER; default of --from: a snapshot that is taken of CLUSTER")
 	fs.StringVar(&r.image, "image", "", "image with the programs etcd and etcdutl of the cluster's minor version; default: "+

@@ -74,6 +74,10 @@ func (c *checker) check(full bool) (*Survey, error) {
 	s.Commit, s.VoteTerm = log.state.GetCommit(), log.state.GetTerm()
 	s.SnapshotIndex, s.TornTail = start.index, log.torn
 	s.V2Request = log.v2After(log.newest()) // etcd since 3.7 starts there
+	s.V2Keys = log.v2KeysInSnapshot || log.v2Write > start.index
+	if log.origin.index <= max(s.Commit, db.index) {
+		s.Origin = log.origin.sum
+	}
 	db.describe(s)
 	return s, nil
 }
@@ -134,6 +138,7 @@ func (c *checker) newestFile(log *walScan) (position, error) {
 			return position{}, &ReadError{path, pathErr.Err}
 		}
 		if err == nil && s.GetMetadata().GetIndex() == w.index && s.GetMetadata().GetTerm() == w.term {
+			log.v2KeysInSnapshot = hasV2Keys(s.GetData())
 			return w.position, nil
 		}
 		if broken == nil {

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	"google.golang.org/protobuf/proto"
 
@@ -21,6 +22,7 @@ import (
 const (
 	bucketKey            = "key"
 	bucketMeta           = "meta"
+	bucketAlarm          = "alarm"
 	bucketMembers        = "members"
 	bucketMembersRemoved = "members_removed"
 
@@ -44,6 +46,7 @@ type database struct {
 	storageVersion      string
 	members             []etcd.Member
 	removed             []etcd.ID
+	alarms              []etcd.Alarm
 }
 
 // compactRevision is etcd's after its next start, when it finishes a scheduled compaction.
@@ -58,7 +61,7 @@ func (d *database) describe(s *Survey) {
 	s.Revision, s.CompactRevision = d.revision(), d.compactRevision()
 	s.DBSize, s.DBSizeInUse = d.size, d.sizeInUse
 	s.StorageVersion = d.storageVersion
-	s.Members, s.Removed = d.members, d.removed
+	s.Members, s.Removed, s.Alarms = d.members, d.removed, d.alarms
 }
 
 // readDatabase reads all buckets but that of the keys, of which it reads the last key. The time does not depend on the database's size.
@@ -118,7 +121,7 @@ func newDatabase(b *boltFile) *database {
 
 // wants says whether element reads a bucket.
 func (d *database) wants(name []byte) bool {
-	return slices.Contains([]string{bucketMeta, bucketMembers, bucketMembersRemoved}, string(name))
+	return slices.Contains([]string{bucketMeta, bucketAlarm, bucketMembers, bucketMembersRemoved}, string(name))
 }
 
 // element reads an element of a bucket other than that of the keys.
@@ -126,6 +129,12 @@ func (d *database) element(b *boltFile, bucket string, key, value []byte) error 
 	switch bucket {
 	case bucketMeta:
 		return d.metaElement(b, string(key), value)
+	case bucketAlarm:
+		var a etcdserverpb.AlarmMember
+		if err := proto.Unmarshal(key, &a); err != nil {
+			return b.corrupt("an alarm: %v", err)
+		}
+		d.alarms = append(d.alarms, etcd.Alarm{Member: etcd.ID(a.GetMemberID()), Type: a.GetAlarm().String()})
 	case bucketMembers:
 		m, err := parseMember(key, value)
 		if err != nil {

@@ -53,6 +53,13 @@ type Survey struct {
 	// V2Request is the last log entry with a request of the v2 API that the next start reads, 0 if there is none. etcd up to 3.5 writes them. etcd since
 	// 3.7 panics at them, until 3.6 has written a snapshot after them.
 	V2Request uint64
+	// V2Keys says that keys were written with the v2 API. They are in the log and its snapshots, not in the database. Some may have been deleted since.
+	V2Keys bool
+	// Origin is a checksum of the log's first request, which has a time in its ID. It tells clusters apart that were bootstrapped with the same flags,
+	// and so have the same IDs. 0: the log does not begin with entry 1, or has no committed request.
+	Origin uint64
+	// Alarms are those of all members, as the database has applied them.
+	Alarms []etcd.Alarm
 	// Revision is that of the key space.
 	Revision int64
 	// CompactRevision is where the key space is compacted, or will be directly after the next start; -1: never.

@@ -1,8 +1,12 @@
 package datadir
 
 import (
+	"encoding/json"
+	"strings"
+
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 )
 
@@ -15,6 +19,9 @@ func (s *walScan) noteV2(e *raftpb.Entry) {
 	s.v2 = s.v2[:n]
 	if e.GetType() == raftpb.EntryNormal && isV2(e.GetData()) {
 		s.v2 = append(s.v2, e.GetIndex())
+		if writesV2Key(e.GetData()) {
+			s.v2Write = e.GetIndex()
+		}
 	}
 }
 
@@ -36,4 +43,36 @@ func isV2(request []byte) bool {
 	}
 	var r etcdserverpb.InternalRaftRequest
 	return proto.Unmarshal(request, &r) != nil || r.GetID() == 0 && r.GetHeader() == nil
+}
+
+// v2KeysDir is the directory of the v2 store with the keys of clients. etcd keeps its membership in directory 0.
+const v2KeysDir = "1"
+
+// writesV2Key says whether a request of the v2 API sets a key of a client. etcd since 3.7 no longer has the type of these requests.
+func writesV2Key(request []byte) bool {
+	const methodField, pathField = 2, 3
+	fields := map[protowire.Number]string{}
+	for len(request) > 0 {
+		field, kind, size := protowire.ConsumeField(request)
+		if size < 0 {
+			return false
+		}
+		if kind == protowire.BytesType {
+			_, _, tag := protowire.ConsumeTag(request)
+			fields[field], _ = protowire.ConsumeString(request[tag:])
+		}
+		request = request[size:]
+	}
+	method := fields[methodField]
+	return (method == "PUT" || method == "POST") && strings.HasPrefix(fields[pathField], "/"+v2KeysDir+"/")
+}
+
+// hasV2Keys says whether the v2 store in a snapshot of the log has keys of clients.
+func hasV2Keys(store []byte) bool {
+	var s struct {
+		Root struct {
+			Children map[string]struct{ Children map[string]struct{} }
+		}
+	}
+	return json.Unmarshal(store, &s) == nil && len(s.Root.Children[v2KeysDir].Children) > 0
 }

@@ -70,6 +70,10 @@ type walScan struct {
 	runs []run
 	// v2 are the entries that etcd since 3.7 can't apply.
 	v2 []uint64
+	// v2Write is the last entry that writes a key of the v2 API. v2KeysInSnapshot: the snapshot that etcd starts from has some.
+	v2Write          uint64
+	v2KeysInSnapshot bool
+	origin           origin
 	// torn says that the last record is incomplete.
 	torn bool
 	// lastSize is the size of the last segment's file, and lastEnd the offset where the log ends in it.
@@ -185,6 +189,7 @@ func (s *walScan) record(i int, rec *walpb.Record, metadata *[]byte) error {
 			return err
 		}
 		s.noteV2(&e)
+		s.origin.note(&e)
 		if n := len(s.runs); n > 0 {
 			if r := &s.runs[n-1]; r.segment == i && r.term == e.GetTerm() && r.to+1 == e.GetIndex() {
 				r.to++

@@ -4,8 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
+	"strings"
+
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -16,7 +21,9 @@ func WriteRestoreData(w io.Writer, t *v1alpha1.EtcdMemberTask) error {
 		return nil
 	}
 	table := &Table{Header: []string{"MEMBER", "DATA", "TERM/INDEX", "REVISION", "LAST-WRITTEN", "DETAILS"}}
-	for _, d := range r.Data {
+	histories := restore.Histories(r.Data)
+	for i := range r.Data {
+		d := &r.Data[i]
 		log, revision, written := unknown, unknown, unknown
 		if d.Index > 0 {
 			log, revision = fmt.Sprintf("%d/%d", d.Term, d.Index), fmt.Sprint(d.Revision)
@@ -24,12 +31,30 @@ func WriteRestoreData(w io.Writer, t *v1alpha1.EtcdMemberTask) error {
 		if d.WrittenAt != nil {
 			written = d.WrittenAt.UTC().Format("2006-01-02 15:04:05")
 		}
-		table.Rows = append(table.Rows, []string{d.Member, string(d.State), log, revision, written, cmp.Or(d.Message, "<none>")})
+		table.Rows = append(table.Rows, []string{d.Member, string(d.State), log, revision, written, dataDetails(d, histories)})
 	}
 	if b := r.Backup; b != nil {
 		table.Rows = append(table.Rows, []string{"(backup)", string(b.State), unknown, backupRevision(b), takenAt(b), backupDetails(b)})
 	}
 	return table.Write(w)
+}
+
+// dataDetails has what decides about a member's data besides its numbers.
+func dataDetails(d *v1alpha1.RestoreData, histories []restore.History) string {
+	var details []string
+	add := func(applies bool, text string) {
+		if applies {
+			details = append(details, text)
+		}
+	}
+	for i, h := range histories {
+		add(len(histories) > 1 && slices.Contains(h, d), fmt.Sprintf("history %d of %d, cluster %s", i+1, len(histories), cmp.Or(string(d.ClusterID), unknown)))
+	}
+	add(ptr.Deref(d.Learner, false), "learner")
+	add(ptr.Deref(d.Removed, false), "removed from its cluster")
+	add(ptr.Deref(d.V2Keys, false), "has keys of the v2 API")
+	add(d.Message != "", d.Message)
+	return cmp.Or(strings.Join(details, "; "), "<none>")
 }
 
 // WriteBackup prints a backup that was read back.

@@ -66,6 +66,7 @@ func (c *Clients) SurveyData(ctx context.Context, cluster *model.Cluster, t *v1a
 			return err
 		}
 		r.mount(pod, member, oldDir, func(claim string) string { return claim })
+		spareLabels(pod, r.member(member).Pod)
 		if own := r.member(member).Pod; !own.Lost {
 			runOn(pod, own.Node) // most volumes can't be attached to a second node
 		}

@@ -312,6 +312,17 @@ func (r *restoreObjects) worker(pod *corev1.Pod) restore.Worker {
 			}
 		}
 		w.Message = pending(pod, unbound, r.warnings)
+		w.Attaching = w.Node != "" && !slices.ContainsFunc(pod.Status.InitContainerStatuses, func(s corev1.ContainerStatus) bool { return s.State.Waiting == nil })
 	}
 	return w
+}
+
+// spareLabels mounts the claims of a reading pod read-only at the claim, if the member's own pod has them too. The kubelet would otherwise give the
+// files the reader's SELinux level, and lock the member out. Without such a pod the node may have to replay the file system's journal.
+func spareLabels(reader *corev1.Pod, member restore.Pod) {
+	for _, v := range reader.Spec.Volumes {
+		if v.PersistentVolumeClaim != nil && member.Node != "" && !member.Lost {
+			v.PersistentVolumeClaim.ReadOnly = true
+		}
+	}
 }

@@ -32,6 +32,7 @@ func (r *rollingCluster) askRestore(t *testing.T, fenced ...string) *v1alpha1.Et
 	r.lab.LoadImages(t, "agent")
 	return r.ask(t, `{"restore": {"source": "Survivor", "archive": {"mode": "RetainVolume"}}}`, func(task *v1alpha1.EtcdMemberTask) {
 		task.Spec.Finish, task.Spec.Config.Restore.Fenced = new(true), fenced
+		task.Spec.Config.Restore.AllowDataLoss = new(len(fenced) > 0) // their volumes can't be read
 	})
 }
 
@@ -183,6 +184,7 @@ func TestRestoreFenced(t *testing.T) {
 	container := strings.TrimPrefix(lost.Status.ContainerStatuses[0].ContainerID, "containerd://")
 	r.lab.Exec(t, "ctr", "--address", "/run/"+lost.Spec.NodeName+"/containerd.sock", "-n", "k8s.io", "tasks", "kill", "-s", "KILL", container)
 	r.refused(t, v1alpha1.TaskReasonNotFenced) // its pod is gone, which proves nothing
-	r.restore(t, survivor, id, "--fenced", lost.Name)
+	r.refused(t, "the data of "+lost.Name+" is unknown", "--fenced", lost.Name)
+	r.restore(t, survivor, id, "--fenced", lost.Name, "--allow-data-loss")
 	r.finish(t, w)
 }

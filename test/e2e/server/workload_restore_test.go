@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"encoding/json"
+	"maps"
 	"strings"
 	"testing"
 	"time"
@@ -45,6 +46,28 @@ func testKeptVolume(t *testing.T, w *workloads) {
 	want("was not used in namespace " + w.namespace)
 	w.task.Spec.Config.Restore.ArchiveName = "none"
 	want("there is no volume none")
+}
+
+// testReadBeside: the kubelet relabels a volume for SELinux unless it is read-only at its claim, which would lock out a member that has a pod.
+func testReadBeside(t *testing.T, w *workloads) {
+	w.createFullSet(t)
+	w.runningPod(t, "main-1", corev1.ConditionFalse, nil)
+	w.clients.AgentImage = "agent:1"
+	w.task.Spec.Config = v1alpha1.TaskConfig{Restore: &v1alpha1.Restore{Source: v1alpha1.RestoreFromSurvivor}}
+	e2e.NoError(t, json.Unmarshal([]byte(`[{"name":"main-1"},{"name":"main-2"}]`), &w.task.Spec.Members))
+	e2e.NoError(t, w.clients.SurveyData(t.Context(), w.cluster, w.task, []string{"main-1", "main-2"}))
+	readers := e2e.MustGet[*corev1.PodList](t)(w.client.CoreV1().Pods(w.namespace).List(t.Context(), metav1.ListOptions{LabelSelector: v1alpha1.LabelRestoreOf}))
+	got := map[string]bool{}
+	for _, pod := range readers.Items {
+		for _, v := range pod.Spec.Volumes {
+			if claim := v.PersistentVolumeClaim; claim != nil {
+				got[claim.ClaimName] = claim.ReadOnly
+			}
+		}
+	}
+	if want := map[string]bool{"data-main-1": true, "wal-main-1": true, "data-main-2": false, "wal-main-2": false}; !maps.Equal(got, want) {
+		t.Errorf("read-only are %v, want %v", got, want)
+	}
 }
 
 // testPlaceVolumes: a member gets its restored volumes although the set is scaled up while its claims are deleted, which makes empty ones. The old volumes are

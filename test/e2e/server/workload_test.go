@@ -189,6 +189,7 @@ func TestWorkloadObjects(t *testing.T) {
 	t.Run("a set is made again", func(t *testing.T) { testSetMadeAgain(t, newWorkloads(t, s, "again")) })
 	t.Run("a set is held", func(t *testing.T) { testHoldStrategy(t, newWorkloads(t, s, "hold")) })
 	t.Run("a kept volume", func(t *testing.T) { testKeptVolume(t, newWorkloads(t, s, "kept")) })
+	t.Run("reading beside a member", func(t *testing.T) { testReadBeside(t, newWorkloads(t, s, "beside")) })
 	t.Run("restored volumes", func(t *testing.T) { testPlaceVolumes(t, newWorkloads(t, s, "placed")) })
 	t.Run("managers", func(t *testing.T) { testManagers(t, newWorkloads(t, s, "managers")) })
 	t.Run("records", func(t *testing.T) { testRecords(t, newWorkloads(t, s, "records")) })

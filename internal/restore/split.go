@@ -1,0 +1,148 @@
+package restore
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// split says that the members' data has several histories.
+func (v *View) split() bool { return len(Histories(v.Data)) > 1 }
+
+// serves says that a member has a quorum, or had one when its data was read.
+func (v *View) serves(member string) bool {
+	d := DataOf(v.Data, member)
+	return v.Live[member].Serves || d != nil && isTrue(d.Served)
+}
+
+// quorumHolds refuses to restore a cluster that serves, unless it is split and a person has named the side to keep.
+func (v *View) quorumHolds() *roll.Decision {
+	i := slices.IndexFunc(v.Members, func(m Member) bool { return v.serves(m.Name) })
+	switch {
+	case i < 0:
+		return nil
+	case len(v.Data) == 0 && v.maySplit():
+		return nil // the data decides, when it is read
+	case v.split() && v.Request.Member == "":
+		return v.nameSide()
+	case v.split():
+		return nil
+	}
+	doubt := ""
+	if j := slices.IndexFunc(v.Members, func(m Member) bool { return !v.serves(m.Name) }); j >= 0 && !slices.ContainsFunc(v.Data, served) {
+		doubt = fmt.Sprintf(". If those that serve have lost their volumes and may have started empty, first compare the data: "+
+			"kubectl etcdmember plan restore %s --from member=%s", v.Cluster, v.Members[j].Name)
+	}
+	return refuse(8, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with 'kubectl etcdmember replace MEMBER'%s",
+		v.Members[i].Name, doubt)
+}
+
+func served(d v1alpha1.RestoreData) bool { return isTrue(d.Served) }
+
+// maySplit says that the members that serve may not be the whole cluster, by what they and the others report or have published.
+func (v *View) maySplit() bool {
+	var serving Live
+	for _, m := range v.Members {
+		if l := v.Live[m.Name]; l.Serves && l.Revision >= serving.Revision {
+			serving = l
+		}
+	}
+	return slices.ContainsFunc(v.Members, func(m Member) bool {
+		l := v.Live[m.Name]
+		if l.Serves {
+			return differ(l.ClusterID, serving.ClusterID) || l.Listed != serving.Listed
+		}
+		return differ(l.ClusterID, serving.ClusterID) || l.Revision > serving.Revision || m.Name == v.Request.Member
+	})
+}
+
+// nameSide refuses to choose between histories. The number of members says nothing: those that have started empty are often the majority.
+func (v *View) nameSide() *roll.Decision {
+	histories := Histories(v.Data)
+	var sides []string
+	for _, h := range histories {
+		sides = append(sides, v.describe(h))
+	}
+	command := fmt.Sprintf("kubectl etcdmember restore %s --from member=%s", v.Cluster, histories[0][0].Member)
+	if slices.ContainsFunc(histories[1:], v.hasWrites) {
+		command += " --allow-data-loss"
+	}
+	return refuse(8, v1alpha1.TaskReasonSplitCluster, "the cluster is split, and its members have different histories: %s. Replace no member until you know "+
+		"which has your data. This keeps the one with the highest revision, and leaves out the writes of the rest: %s", strings.Join(sides, "; "), command)
+}
+
+// otherHistory refuses to leave out the writes of another history than the source's, unless a person has named the source and accepted the loss.
+func (v *View) otherHistory() *roll.Decision {
+	switch {
+	case !v.split():
+		return nil
+	case v.Request.Source == v1alpha1.RestoreFromSurvivor && v.Request.Member == "":
+		return v.nameSide()
+	case isTrue(v.Request.AllowDataLoss) || v.Request.Member != "" && v.Source() == nil:
+		return nil
+	}
+	for _, h := range v.leftOut() {
+		if v.hasWrites(h) {
+			return refuse(8, v1alpha1.TaskReasonNewerData, "the cluster is split, and the writes of %s would be left out: restore them with --from member=%s, "+
+				"or accept the loss with --allow-data-loss", v.describe(h), h[0].Member)
+		}
+	}
+	return nil
+}
+
+// leftOut are the histories of a split cluster that are not restored.
+func (v *View) leftOut() []History {
+	histories := Histories(v.Data)
+	if len(histories) < 2 {
+		return nil
+	}
+	return slices.DeleteFunc(histories, func(h History) bool { return !v.Elsewhere() && slices.Contains(h, v.Source()) })
+}
+
+// hasWrites says that clients have written to a history, or can until it is stopped. A new cluster has revision 1.
+func (v *View) hasWrites(h History) bool {
+	return slices.ContainsFunc(h, func(d *v1alpha1.RestoreData) bool { return last(d) != 1 || v.serves(d.Member) })
+}
+
+// describe names the members of a history, and how far it has come.
+func (v *View) describe(h History) string {
+	var names []string
+	var revision int64
+	serving := false
+	for _, d := range h {
+		names, revision, serving = append(names, d.Member), max(revision, d.Revision), serving || v.serves(d.Member)
+	}
+	slices.SortFunc(names, model.CompareNatural)
+	facts := fmt.Sprintf("revision %d", revision)
+	switch {
+	case serving:
+		facts += ", still accepting writes"
+	case h[0].WrittenAt != nil:
+		facts += ", last written " + utc(h[0].WrittenAt.Time)
+	}
+	return strings.Join(names, ", ") + " (" + facts + ")"
+}
+
+// omitted says which histories a restore leaves out.
+func (v *View) omitted() (text string) {
+	for _, h := range v.leftOut() {
+		text += "; all writes to the separate cluster of " + v.describe(h) + " are left out, and remain only on the old volumes"
+	}
+	return text
+}
+
+// removingHook refuses to stop the side that is kept if it has a quorum, and its pods would use that to remove their members.
+func (v *View) removingHook() *roll.Decision {
+	source := v.Source()
+	for _, m := range v.Members {
+		if d := DataOf(v.Data, m.Name); source != nil && d != nil && m.Pod.Hooks.Removing != "" && together(d, source) {
+			return refuse(4, v1alpha1.TaskReasonPreStopHook, "stopping the pod of %s would remove it from its cluster, by %s. That cluster has a quorum: "+
+				"keep it, and replace the data of the other members (see finding ClusterSplit)", m.Name, m.Pod.Hooks.Removing)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,30 @@
+package datadir
+
+import (
+	"hash/fnv"
+
+	"go.etcd.io/raft/v3/raftpb"
+)
+
+// origin finds the first request of a log. The entries before it, the first members and the first leader's empty entry, follow from etcd's flags.
+type origin struct {
+	// read is the last entry of the log's gapless beginning.
+	read uint64
+	// index and sum are those of the request. 0: none was found.
+	index, sum uint64
+}
+
+func (o *origin) note(e *raftpb.Entry) {
+	if e.GetIndex() <= o.index {
+		o.index, o.sum = 0, 0 // it was not committed, and another leader has replaced it
+	}
+	if o.index != 0 || e.GetIndex() > o.read+1 {
+		return
+	}
+	o.read = e.GetIndex()
+	if e.GetType() == raftpb.EntryNormal && len(e.GetData()) > 0 {
+		h := fnv.New64a()
+		_, _ = h.Write(e.GetData())
+		o.index, o.sum = e.GetIndex(), h.Sum64()
+	}
+}

@@ -1,0 +1,66 @@
+//go:build soak
+
+package cluster
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+)
+
+// TestRestoreSplit: after a restore, two members that lose their volumes form an empty cluster, which clients write to. The command that the refusal names
+// keeps the data of the third member, and the volumes of both sides.
+func TestRestoreSplit(t *testing.T) {
+	t.Parallel()
+	c := shapes.Start(t, shapes.Options{Kind: shapes.Plain})
+	c.StartController(t)
+	c.Lab.LoadImages(t, "agent")
+	pods := c.Pods()
+	template := strings.TrimSuffix(c.Claims(pods[0])[0], "-"+pods[0])
+	set := c.Lab.AttachEtcd(lab.Attachment{Name: c.Name, Namespace: c.Namespace, Replicas: c.Members, ClaimTemplate: template})
+	put := func(key, pod string) {
+		client := c.Client(t, pod)
+		e2e.WaitFor(t, e2e.Settled, pod+" accepts a write", func(ctx context.Context) error {
+			ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+			defer cancel()
+			_, err := client.Put(ctx, key, "value")
+			return err
+		})
+	}
+	put("kept", pods[2])
+	c.Plugin(t, "doctor", c.Ref).Contains(t, 0, "NOTICE BootstrapsAgain")
+	set.LoseClaim(t, 0)
+	set.LoseClaim(t, 1)
+	c.Plugin(t, "restore", c.Ref, "--yes").Contains(t, 0, "the cluster is restored")
+	c.WaitReady(t)
+
+	set.LoseClaim(t, 0)
+	set.LoseClaim(t, 1)
+	put("left out", pods[0])
+	volumes := []string{}
+	for _, pod := range pods {
+		volumes = append(volumes, c.Lab.Kubectl(t, "get", "pvc", "-n", c.Namespace, c.Claims(pod)[0], "-o", "jsonpath={.spec.volumeName}"))
+	}
+	c.Plugin(t, "doctor", c.Ref, "--live", e2e.Patiently).Contains(t, 1, "CRITICAL ClusterSplit", "plan restore "+c.Ref)
+	heal := []string{"restore", c.Name, "--from", "member=" + pods[2], "--allow-data-loss"}
+	c.Plugin(t, "plan", "restore", c.Ref).Contains(t, 3, "SplitCluster", "history 2 of 2", "kubectl etcdmember "+strings.Join(heal, " "))
+	c.Plugin(t, "restore", c.Name, "--from", "member="+pods[2], "--yes").Contains(t, 3, "NewerData", "would be left out")
+	c.Plugin(t, append(heal, "--yes")...).Contains(t, 0,
+		"all writes to the separate cluster of "+pods[0]+", "+pods[1]+" (revision 2, still accepting writes) are left out", "the cluster is restored")
+
+	c.WaitReady(t)
+	for _, pod := range pods {
+		got, err := c.Client(t, pod).Get(t.Context(), "k", clientv3.WithRange("m"))
+		if err != nil || len(got.Kvs) != 1 || string(got.Kvs[0].Key) != "kept" {
+			t.Errorf("%s: %v, %v", pod, got, err)
+		}
+	}
+	c.Plugin(t, "archive", "list").Contains(t, 0, volumes...)
+}

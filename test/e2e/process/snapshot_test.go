@@ -1,0 +1,60 @@
+package process
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/snapshots"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
+	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+)
+
+// TestSnapshotDamaged zeroes a page in the databases of both followers, which serve on. Their snapshots have the right checksum, and are not kept.
+func TestSnapshotDamaged(t *testing.T) {
+	t.Parallel()
+	c := startWhole(t, "etcd37")
+	client := c.client()
+	_, err := client.Put(t.Context(), "first", "the page to damage")
+	must(t, err)
+	c.writeKeys(40, c.members...)
+	c.quiet()
+	var endpoints []string
+	var leader, follower *rawMember
+	for _, m := range c.members {
+		endpoints = append(endpoints, m.client)
+		s, err := client.Status(t.Context(), m.client)
+		must(t, err)
+		if s.Leader == s.Header.MemberId {
+			leader = m
+			continue
+		}
+		follower = m
+		path := filepath.Join(m.paths.Data, "member", "snap", "db")
+		content, size := e2e.MustGet[[]byte](t)(os.ReadFile(path)), os.Getpagesize()
+		file := e2e.MustGet[*os.File](t)(os.OpenFile(path, os.O_WRONLY, 0))
+		for at := 0; at < len(content); at += size {
+			if bytes.Contains(content[at:at+size], []byte("the page to damage")) {
+				e2e.MustGet[int](t)(file.WriteAt(make([]byte, size), int64(at)))
+			}
+		}
+		must(t, file.Close())
+	}
+
+	file := filepath.Join(t.TempDir(), "etcd.db")
+	save := func(args ...string) e2e.Result {
+		args = append(args, "--endpoints", strings.Join(endpoints, ","), "--to", file, e2e.Patiently)
+		return e2e.Invocation{Kubeconfig: "/nonexistent/kubeconfig"}.Run(t, append([]string{"snapshot"}, args...)...)
+	}
+	save("--member", follower.name).Contains(t, 2, "its snapshot is damaged")
+	save().Contains(t, 0, follower.name+": its snapshot is damaged", "bytes of "+leader.name)
+	if keys, err := datadir.CountKeys(t.Context(), file); err != nil || keys != 41 {
+		t.Errorf("%d keys, %v", keys, err)
+	}
+	saved, err := (&snapshots.Job{Cluster: "main", Endpoints: endpoints, Dir: t.TempDir(), Keep: 1}).Save(t.Context())
+	if err != nil || saved.Endpoint != leader.client || len(saved.Warnings) != 2 {
+		t.Errorf("on a claim: %+v, %v", saved, err)
+	}
+}
