@@ -51,7 +51,11 @@ func testKeptVolume(t *testing.T, w *workloads) {
 // testReadBeside: the kubelet relabels a volume for SELinux unless it is read-only at its claim, which would lock out a member that has a pod.
 func testReadBeside(t *testing.T, w *workloads) {
 	w.createFullSet(t)
-	w.runningPod(t, "main-1", corev1.ConditionFalse, nil)
+	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: w.runningPod(t, "main-1", corev1.ConditionFalse, nil).Spec.NodeName}}
+	e2e.MustGet[*corev1.Node](t)(w.client.CoreV1().Nodes().Create(t.Context(), node, metav1.CreateOptions{}))
+	defer func() {
+		e2e.NoError(t, w.client.CoreV1().Nodes().Delete(t.Context(), node.Name, metav1.DeleteOptions{}))
+	}()
 	w.clients.AgentImage = "agent:1"
 	w.task.Spec.Config = v1alpha1.TaskConfig{Restore: &v1alpha1.Restore{Source: v1alpha1.RestoreFromSurvivor}}
 	e2e.NoError(t, json.Unmarshal([]byte(`[{"name":"main-1"},{"name":"main-2"}]`), &w.task.Spec.Members))
