@@ -67,7 +67,7 @@ func (p *Pod) RunSource(ctx context.Context, address string, made func(restore.M
 			return err
 		}
 		report.Source = true
-		if report.Keys, err = countKeys(ctx, from.File); err != nil {
+		if report.Keys, err = datadir.CountKeys(ctx, from.File); err != nil {
 			return err
 		}
 		if report.Alarms, err = keptAlarms(from); err != nil {

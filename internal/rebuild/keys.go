@@ -2,55 +2,12 @@ package rebuild
 
 import (
 	"context"
-	"fmt"
-	"hash/maphash"
-
-	"go.etcd.io/bbolt"
-	"google.golang.org/protobuf/encoding/protowire"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 )
 
 // CountKeys counts the keys in a member's database, without deleted ones.
 func CountKeys(ctx context.Context, root string, layout restore.Layout) (int64, error) {
-	return countKeys(ctx, databaseIn(pathsOf(root, layout).Data))
-}
-
-func countKeys(ctx context.Context, file string) (n int64, err error) {
-	err = view(file, func(tx *bbolt.Tx) error {
-		bucket := tx.Bucket([]byte("key"))
-		if bucket == nil {
-			return nil
-		}
-		// From the end, the first version of a key is the current one. Hashes take less memory than keys.
-		seed, seen := maphash.MakeSeed(), map[uint64]struct{}{}
-		cursor := bucket.Cursor()
-		for revision, value := cursor.Last(); revision != nil; revision, value = cursor.Prev() {
-			if len(value) == 0 {
-				continue // "etcdutl snapshot restore --bump-revision" writes one
-			}
-			// The key is the first field. Decoding the value too would read the whole database.
-			field, _, size := protowire.ConsumeTag(value)
-			key, read := protowire.ConsumeBytes(value[max(0, size):])
-			if field != 1 || read < 0 {
-				return fmt.Errorf("revision %x is unreadable", revision)
-			}
-			hash := maphash.Bytes(seed, key)
-			if _, newer := seen[hash]; newer {
-				continue
-			}
-			seen[hash] = struct{}{}
-			if len(revision) == revisionSize {
-				n++
-			}
-			if len(seen)%1024 == 0 && ctx.Err() != nil {
-				return ctx.Err()
-			}
-		}
-		return nil
-	})
-	if err != nil {
-		return 0, fmt.Errorf("counting the keys in %s: %w", file, err)
-	}
-	return n, nil
+	return datadir.CountKeys(ctx, databaseIn(pathsOf(root, layout).Data))
 }

@@ -4,33 +4,53 @@ import (
 	"context"
 	"fmt"
 	"hash/maphash"
+	"time"
 
-	"go.etcd.io/etcd/api/v3/mvccpb"
-	"google.golang.org/protobuf/proto"
+	"go.etcd.io/bbolt"
+	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// CountKeys counts the keys in a database file or a snapshot, without deleted ones. Errors are those of Full.
-func CountKeys(ctx context.Context, path string) (int64, error) {
-	b, err := (&checker{ctx: ctx, open: openFile}).openDatabase(path)
+// CountKeys counts the keys in a database file or a snapshot, without deleted ones. It trusts the pages, so check them first.
+func CountKeys(ctx context.Context, file string) (n int64, err error) {
+	db, err := bbolt.Open(file, 0, &bbolt.Options{ReadOnly: true, Timeout: time.Second})
 	if err != nil {
-		return 0, err
+		return 0, fmt.Errorf("counting the keys in %s: %w", file, err)
 	}
-	if b == nil {
-		return 0, fmt.Errorf("%s: %w", path, ErrNoData)
-	}
-	defer b.file.Close()
-	seed, keys := maphash.MakeSeed(), map[uint64]struct{}{} // hashes take less memory than keys
-	var kv mvccpb.KeyValue
-	err = b.eachKey(func(r revision, _, value []byte) error {
-		if err := proto.Unmarshal(value, &kv); err != nil {
-			return b.corrupt("revision %d.%d has an unreadable value", r.main, r.sub)
+	defer db.Close()
+	err = db.View(func(tx *bbolt.Tx) error {
+		bucket := tx.Bucket([]byte(bucketKey))
+		if bucket == nil {
+			return nil
 		}
-		if hash := maphash.Bytes(seed, kv.GetKey()); r.tombstone {
-			delete(keys, hash)
-		} else if len(value) > 0 {
-			keys[hash] = struct{}{}
+		// From the end, the first version of a key is the current one. Hashes take less memory than keys.
+		seed, seen := maphash.MakeSeed(), map[uint64]struct{}{}
+		cursor := bucket.Cursor()
+		for revision, value := cursor.Last(); revision != nil; revision, value = cursor.Prev() {
+			if len(value) == 0 {
+				continue // "etcdutl snapshot restore --bump-revision" writes one
+			}
+			// The key is the first field. Decoding the value too would read the whole database.
+			field, _, size := protowire.ConsumeTag(value)
+			key, read := protowire.ConsumeBytes(value[max(0, size):])
+			if field != 1 || read < 0 {
+				return fmt.Errorf("revision %x is unreadable", revision)
+			}
+			hash := maphash.Bytes(seed, key)
+			if _, newer := seen[hash]; newer {
+				continue
+			}
+			seen[hash] = struct{}{}
+			if len(revision) == revisionSize {
+				n++
+			}
+			if len(seen)%1024 == 0 && ctx.Err() != nil {
+				return ctx.Err()
+			}
 		}
 		return nil
 	})
-	return int64(len(keys)), err
+	if err != nil {
+		return 0, fmt.Errorf("counting the keys in %s: %w", file, err)
+	}
+	return n, nil
 }
