@@ -1206,6 +1206,20 @@ mutants:
   new: 'has, err := contents{revision: 1 << 40, keys: 1 << 40}, error(nil)'
   tests:
   - {package: ./internal/snapshots, run: '^Test'}
+- rule: 8
+  description: a named member supersedes a newer backup unasked
+  file: internal/restore/backup.go
+  old: 'v.Stored == nil && v.Store &&'
+  new: 'false &&'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 7
+  description: data that could not be read is passed over for another member
+  file: internal/restore/guard.go
+  old: 'if v.Source() == nil {'
+  new: 'if true {'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
 - rule: 4
   description: members are stopped before a new volume was tried
   file: internal/restore/guard.go
@@ -1534,7 +1548,7 @@ mutants:
   - {package: ./internal/executor, run: '^TestJobsOfEachMember$'}
 - rule: 13
   description: restored data has no known directory, and the members are stopped
-  file: internal/restore/guard.go
+  file: internal/restore/stopped.go
   old: 'cmp.Or(v.unlocated(), '
   new: 'cmp.Or(nil, '
   tests:

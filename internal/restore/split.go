@@ -32,16 +32,24 @@ func (v *View) quorumHolds() *roll.Decision {
 	case v.split():
 		return nil
 	}
-	doubt := ""
-	if j := slices.IndexFunc(v.Members, func(m Member) bool { return !v.serves(m.Name) }); j >= 0 && !slices.ContainsFunc(v.Data, served) {
-		doubt = fmt.Sprintf(". If those that serve have lost their volumes and may have started empty, first compare the data: "+
-			"kubectl etcdmember plan restore %s --from member=%s", v.Cluster, v.Members[j].Name)
-	}
 	return refuse(8, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with 'kubectl etcdmember replace MEMBER'%s",
-		v.Members[i].Name, doubt)
+		v.Members[i].Name, v.doubt())
 }
 
-func served(d v1alpha1.RestoreData) bool { return isTrue(d.Served) }
+// doubt says how to rule out that a member that does not serve has the only copy of the data. Those that have started empty can overtake it.
+func (v *View) doubt() string {
+	const unless = ". If those that serve have lost their volumes and may have started empty, first "
+	for _, m := range v.Members {
+		switch d := DataOf(v.Data, m.Name); {
+		case v.serves(m.Name):
+		case d == nil:
+			return unless + fmt.Sprintf("compare the data: kubectl etcdmember plan restore %s --from member=%s", v.Cluster, m.Name)
+		case readable(d) || d.State == v1alpha1.RestoreDataUnknown:
+			return unless + "scale the StatefulSet to zero, so that their logs can be compared too: kubectl etcdmember plan restore " + v.Cluster
+		}
+	}
+	return ""
+}
 
 // maySplit says that the members that serve may not be the whole cluster, by what they and the others report or have published.
 func (v *View) maySplit() bool {
