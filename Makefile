@@ -182,7 +182,7 @@ soak-rolls: soak-lab ## Roll and upgrade clusters of all sizes under full load, 
 	$(call soak-part,-parallel 2 -run '$(SOAK_ROLLS)' ./test/e2e/cluster)
 
 soak-shapes: soak-lab ## Give every command to every shape of cluster, and expect what docs/compatibility.md says
-	$(call soak-part,-parallel 2 -run '^TestShapes$$' ./test/e2e/cluster)
+	$(call soak-part,-parallel 2 -run '^TestShapes(Restore)?$$' ./test/e2e/cluster)
 
 soak-alone: soak-lab ## Measure idle members and a roll, kill the controller after each step, take the API server and a node away
 	$(call soak-part,-parallel 1 -run '$(SOAK_ALONE)' ./test/e2e/cluster ./test/lab)

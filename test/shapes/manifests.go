@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 	"text/template"
 
@@ -47,21 +48,7 @@ func (c *Cluster) startOdd(t *testing.T) {
 func (c *Cluster) startTLS(t *testing.T) {
 	c.Name, c.Service = "tenant-etcd", "tenant-etcd"
 	c.domain, c.claimTemplates, c.dbPath = "svc.cluster.local", []string{"data"}, "member/snap/db"
-	c.Secrets = []string{c.Name + "-certs", c.Name + "-root-client-certs"}
-	ca := e2e.MustGet[*pki.Authority](t)(pki.NewAuthority("etcd-ca"))
-	var names []string
-	for _, pod := range c.Pods() {
-		names = append(names, c.Host(pod))
-	}
-	issue := func(s pki.Subject) pki.Pair { return e2e.MustGet[pki.Pair](t)(ca.Issue(s)) }
-	server := issue(pki.Subject{CommonName: "etcd", Names: names, Server: true, Client: true})
-	peer := issue(pki.Subject{CommonName: "etcd", Names: names, Server: true, Client: true})
-	root := issue(pki.Subject{CommonName: "root", Client: true})
-	c.createSecret(t, c.Secrets[0], corev1.SecretTypeOpaque, map[string][]byte{
-		"ca.crt": ca.Cert, "ca.key": ca.Key, "server.pem": server.Cert, "server-key.pem": server.Key, "peer.pem": peer.Cert, "peer-key.pem": peer.Key,
-	})
-	c.createSecret(t, c.Secrets[1], corev1.SecretTypeTLS, map[string][]byte{corev1.TLSCertKey: root.Cert, corev1.TLSPrivateKeyKey: root.Key})
-	c.tls = &tls.Config{RootCAs: ca.Pool(), Certificates: []tls.Certificate{e2e.MustGet[tls.Certificate](t)(root.TLS())}}
+	c.issueCertificates(t)
 	c.install(t, manifest{file: "tls.yaml", image: c.Lab.Image(t, "etcd:"+lab.Etcd36), flags: asHelm})
 
 	// The original does this in a hook after the installation.
@@ -79,16 +66,28 @@ func (c *Cluster) startTLS(t *testing.T) {
 	})
 }
 
+func (c *Cluster) issueCertificates(t *testing.T) {
+	c.Secrets = []string{c.Name + "-certs", c.Name + "-root-client-certs"}
+	ca := e2e.MustGet[*pki.Authority](t)(pki.NewAuthority("etcd-ca"))
+	var names []string
+	for _, pod := range c.Pods() {
+		names = append(names, c.Host(pod))
+	}
+	issue := func(s pki.Subject) pki.Pair { return e2e.MustGet[pki.Pair](t)(ca.Issue(s)) }
+	server := issue(pki.Subject{CommonName: "etcd", Names: names, Server: true, Client: true})
+	peer := issue(pki.Subject{CommonName: "etcd", Names: names, Server: true, Client: true})
+	root := issue(pki.Subject{CommonName: "root", Client: true})
+	c.createSecret(t, c.Secrets[0], corev1.SecretTypeOpaque, map[string][]byte{
+		"ca.crt": ca.Cert, "ca.key": ca.Key, "server.pem": server.Cert, "server-key.pem": server.Key, "peer.pem": peer.Cert, "peer-key.pem": peer.Key,
+	})
+	c.createSecret(t, c.Secrets[1], corev1.SecretTypeTLS, map[string][]byte{corev1.TLSCertKey: root.Cert, corev1.TLSPrivateKeyKey: root.Key})
+	c.tls = &tls.Config{RootCAs: ca.Pool(), Certificates: []tls.Certificate{e2e.MustGet[tls.Certificate](t)(root.TLS())}}
+}
+
 func (c *Cluster) startChart(t *testing.T) {
 	c.Name, c.Service, c.Password = "test-etcd", "test-etcd-headless", cmp.Or(c.Password, PasswordFile)
 	c.domain, c.claimTemplates, c.dbPath = "svc.cluster.local", []string{"data"}, "data/member/snap/db"
-	key, _, err := pki.NewSigningKey()
-	e2e.NoError(t, err)
-	c.createSecret(t, c.Name+"-jwt-token", corev1.SecretTypeOpaque, map[string][]byte{"jwt-token.pem": key})
-	if c.Password != NoPassword {
-		c.RootPassword, c.Secrets = rand.Text(), []string{c.Name}
-		c.createSecret(t, c.Name, corev1.SecretTypeOpaque, map[string][]byte{"etcd-root-password": []byte(c.RootPassword)})
-	}
+	c.createChartSecrets(t)
 	c.install(t, chart{image: c.Lab.Image(t, "scripted-etcd")})
 	if c.Password == NoPassword {
 		return
@@ -102,6 +101,16 @@ func (c *Cluster) startChart(t *testing.T) {
 			return err
 		})
 	})
+}
+
+func (c *Cluster) createChartSecrets(t *testing.T) {
+	key, _, err := pki.NewSigningKey()
+	e2e.NoError(t, err)
+	c.createSecret(t, c.Name+"-jwt-token", corev1.SecretTypeOpaque, map[string][]byte{"jwt-token.pem": key})
+	if c.Password != NoPassword {
+		c.RootPassword, c.Secrets = cmp.Or(c.RootPassword, rand.Text()), []string{c.Name}
+		c.createSecret(t, c.Name, corev1.SecretTypeOpaque, map[string][]byte{"etcd-root-password": []byte(c.RootPassword)})
+	}
 }
 
 func (c *Cluster) install(t *testing.T, o owner) {
@@ -146,7 +155,8 @@ func (h chart) reconcile(t *testing.T, c *Cluster) error {
 	if err != nil {
 		t.Fatalf("rendering the chart: %v\n%s", err, &stderr)
 	}
-	return c.apply(t, objects, asHelm...)
+	release := strings.TrimSuffix(c.Name, "-etcd") // the engine always names it test
+	return c.apply(t, []byte(strings.NewReplacer("test-etcd", c.Name, "instance: test", "instance: "+release).Replace(string(objects))), asHelm...)
 }
 
 func render(t *testing.T, file string, values any) []byte {

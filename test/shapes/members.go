@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -164,7 +163,7 @@ func (c *Cluster) RestartPods(t *testing.T) {
 func (c *Cluster) Corrupt(t *testing.T, pod string) {
 	t.Helper()
 	frozen := c.Lab.Freeze(t, c.Namespace, pod, c.Container)
-	c.Lab.CorruptClaim(t, c.Namespace, c.Claims(pod)[0], lab.Corruption{Kind: lab.CorruptMeta, Path: strings.ReplaceAll(c.dbPath, "POD", pod)})
+	c.Damage(t, pod)
 	c.Lab.Kill(t, c.Namespace, pod, c.Container, syscall.SIGKILL)
 	frozen.Heal(t)
 }

@@ -1,0 +1,198 @@
+//go:build soak
+
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/history"
+	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+)
+
+// ledger writes new keys through a cluster's Service for the whole test, and keeps those that were acknowledged.
+type ledger struct {
+	mu   sync.Mutex
+	keys []string
+}
+
+// request sends one request by a new client, which resolves the Service and logs in again.
+func request(ctx context.Context, access history.Cluster, op clientv3.Op) (clientv3.OpResponse, error) {
+	client, err := access.Client(access.Endpoints...)
+	if err != nil {
+		return clientv3.OpResponse{}, err
+	}
+	defer client.Close()
+	ctx, cancel := context.WithTimeout(ctx, e2e.GiveUp)
+	defer cancel()
+	return client.Do(ctx, op)
+}
+
+func startLedger(t *testing.T, c *shapes.Cluster) *ledger {
+	l, done, access := &ledger{}, make(chan struct{}), c.ServiceAccess()
+	go func() {
+		defer close(done)
+		for i := 0; t.Context().Err() == nil; i++ {
+			key := fmt.Sprintf("ledger/%06d", i)
+			if _, err := request(t.Context(), access, clientv3.OpPut(key, key)); err == nil {
+				l.mu.Lock()
+				l.keys = append(l.keys, key)
+				l.mu.Unlock()
+			}
+			time.Sleep(200 * time.Millisecond)
+		}
+	}()
+	t.Cleanup(func() { <-done })
+	return l
+}
+
+func (l *ledger) acknowledged() []string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return slices.Clone(l.keys)
+}
+
+// grown waits for further writes, and returns all.
+func (l *ledger) grown(t *testing.T) []string {
+	t.Helper()
+	want := len(l.acknowledged()) + 3
+	e2e.WaitFor(t, e2e.Settled, "writes are acknowledged", func(context.Context) error {
+		if len(l.acknowledged()) < want {
+			return e2e.ErrNotYet
+		}
+		return nil
+	})
+	return l.acknowledged()
+}
+
+// wantKeys reads the keys through the Service, and from each member, since the Service may hide one.
+func wantKeys(t *testing.T, c *shapes.Cluster, keys []string) {
+	t.Helper()
+	all := []history.Cluster{c.ServiceAccess()}
+	for _, pod := range c.Pods() {
+		all = append(all, c.Access(pod))
+	}
+	for _, access := range all {
+		var got clientv3.OpResponse
+		e2e.WaitFor(t, e2e.Settled, access.Endpoints[0]+" answers", func(ctx context.Context) (err error) {
+			got, err = request(ctx, access, clientv3.OpGet("ledger/", clientv3.WithPrefix()))
+			return err
+		})
+		values := map[string]string{}
+		for _, kv := range got.Get().Kvs {
+			values[string(kv.Key)] = string(kv.Value)
+		}
+		if lost := slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return values[key] == key }); len(lost) > 0 {
+			t.Errorf("%s lacks %d of %d acknowledged writes, first %s", access.Endpoints[0], len(lost), len(keys), lost[0])
+		}
+	}
+	t.Logf("read %d acknowledged writes back from %s", len(keys), c.Name)
+}
+
+// shapeRestores is a shape that is restored in each way, one after the other.
+type shapeRestores struct {
+	*shapes.Cluster
+	twin       *shapes.Cluster
+	writes     *ledger
+	hibernated bool
+	// file is a snapshot, and held are the writes that were acknowledged before it.
+	file string
+	held []string
+}
+
+// TestShapesRestore restores each shape into a new cluster, from its only survivor, and from a file after all volumes were erased.
+func TestShapesRestore(t *testing.T) {
+	t.Parallel()
+	for _, row := range shapeRows {
+		t.Run(row.name, func(t *testing.T) {
+			t.Parallel()
+			s := &shapeRestores{Cluster: shapes.Start(t, row.options), hibernated: row.hibernated, file: filepath.Join(t.TempDir(), "snapshot.db")}
+			s.twin = s.Twin(t)
+			for _, c := range []*shapes.Cluster{s.Cluster, s.twin} {
+				if c.Kind == shapes.TLS {
+					c.Lab.Kubectl(t, "annotate", "-n", c.Namespace, c.Ref, v1alpha1.AnnotationCASecret+"="+c.Secrets[0], v1alpha1.AnnotationClientTLSSecret+"="+c.Secrets[1])
+				}
+			}
+			s.Secrets = slices.Concat(s.Secrets, s.twin.Secrets)
+			s.StartController(t)
+			s.Lab.LoadImages(t, "agent")
+			s.writes = startLedger(t, s.Cluster)
+			s.held = s.writes.grown(t)
+			s.Plugin(t, "snapshot", s.Ref, "--to", s.file, e2e.Patiently).Contains(t, 0)
+			if s.Kind != shapes.Druid {
+				s.Plugin(t, "adopt", s.Ref).Contains(t, 0)
+			}
+			_ = (s.Members == 1 || t.Run("survivor", s.fromSurvivor)) && t.Run("file", s.fromFile) && t.Run("into", s.into)
+		})
+	}
+}
+
+func (s *shapeRestores) restore(t *testing.T, args ...string) {
+	t.Helper()
+	if r := s.Plugin(t, append([]string{"restore", s.Ref, "--yes", "--timeout=10m", e2e.Patiently}, args...)...); r.Code != 0 {
+		t.Fatalf("exit code %d", r.Code)
+	}
+}
+
+// fromSurvivor erases one follower and damages the other, at once. The leader has every write that was acknowledged.
+func (s *shapeRestores) fromSurvivor(t *testing.T) {
+	leader := s.Leader(t)
+	others := slices.DeleteFunc(s.Pods(), func(pod string) bool { return pod == leader })
+	var frozen []*lab.Fault
+	for _, pod := range others {
+		frozen = append(frozen, s.Lab.Freeze(t, s.Namespace, pod, s.Container))
+	}
+	for i, pod := range others {
+		if !s.hibernated {
+			[]func(*testing.T, string){s.Erase, s.Damage}[i](t, pod)
+		}
+		s.Lab.Kill(t, s.Namespace, pod, s.Container, syscall.SIGKILL)
+	}
+	if s.hibernated {
+		s.Hibernate(t)
+		s.Erase(t, others[0])
+		s.Damage(t, others[1])
+	}
+	for _, f := range frozen {
+		f.Heal(t)
+	}
+	s.restore(t)
+	s.Wake(t)
+	wantKeys(t, s.Cluster, s.writes.grown(t))
+}
+
+// fromFile leaves no volume that shows where the data belongs. The owner stops the members first, or they would found an empty cluster.
+func (s *shapeRestores) fromFile(t *testing.T) {
+	s.Hibernate(t)
+	for _, pod := range s.Pods() {
+		s.Erase(t, pod)
+	}
+	before := len(s.writes.acknowledged())
+	s.restore(t, "--from", "file="+s.file)
+	s.Wake(t)
+	s.held = append(s.held, s.writes.grown(t)[before:]...)
+	wantKeys(t, s.Cluster, s.held)
+}
+
+func (s *shapeRestores) into(t *testing.T) {
+	args := []string{"--into", s.twin.Name}
+	if s.hibernated { // no member gives a snapshot
+		s.Plugin(t, "snapshot", s.Ref, "--to", s.file+".last", e2e.Patiently).Contains(t, 0)
+		s.Hibernate(t)
+		args = append(args, "--from", "file="+s.file+".last")
+	}
+	s.restore(t, args...)
+	s.twin.WaitRestored(t)
+	wantKeys(t, s.twin, s.held)
+}

@@ -1,0 +1,77 @@
+package shapes
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/history"
+	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+)
+
+// Twin creates a second cluster of this shape in the namespace, with no replicas and no data. That of a Druid is Plain.
+func (c *Cluster) Twin(t *testing.T) *Cluster {
+	t.Helper()
+	twin := *c
+	twin.Name, twin.Service, twin.Ref, twin.hibernated = "drill-etcd", "drill-etcd", "sts/drill-etcd", true
+	switch c.Kind {
+	case Chart:
+		twin.Service += "-headless"
+		twin.createChartSecrets(t)
+	case TLS:
+		twin.issueCertificates(t)
+	case Druid:
+		twin.Kind, twin.Prefix, twin.tls, twin.Secrets = Plain, "", nil, nil
+		twin.claimTemplates, twin.dbPath = []string{"etcd-data"}, "member/snap/db"
+		twin.owner = manifest{file: "plain.yaml", image: c.Lab.Image(t, "etcd:"+lab.Etcd37)}
+	case Plain, Odd:
+	}
+	twin.install(t, twin.owner)
+	return &twin
+}
+
+// WaitRestored waits until every member serves, after a restore has scaled a hibernated cluster up without its owner.
+func (c *Cluster) WaitRestored(t *testing.T) {
+	t.Helper()
+	c.hibernated = false
+	c.WaitReady(t)
+}
+
+// ServiceAccess says how clients reach the cluster through its Service, as root.
+func (c *Cluster) ServiceAccess() history.Cluster {
+	access, service := c.Access(c.Pods()[0]), c.Service
+	switch c.Kind {
+	case Chart:
+		service = c.Name
+	case Druid:
+		service = c.Name + "-client"
+	case TLS: // its certificate has only the pods' names
+		access.TLS = access.TLS.Clone()
+		access.TLS.ServerName = c.Host(c.Pods()[0])
+	case Plain, Odd:
+	}
+	access.Endpoints[0] = strings.Replace(access.Endpoints[0], c.Host(c.Pods()[0]), fmt.Sprintf("%s.%s.svc", service, c.Namespace), 1)
+	return access
+}
+
+// Erase deletes all files on a member's volumes. Its pod must be gone or frozen.
+func (c *Cluster) Erase(t *testing.T, pod string) {
+	t.Helper()
+	core := c.Lab.Client().CoreV1()
+	for _, name := range c.Claims(pod) {
+		claim := e2e.MustGet[*corev1.PersistentVolumeClaim](t)(core.PersistentVolumeClaims(c.Namespace).Get(t.Context(), name, metav1.GetOptions{}))
+		volume := e2e.MustGet[*corev1.PersistentVolume](t)(core.PersistentVolumes().Get(t.Context(), claim.Spec.VolumeName, metav1.GetOptions{}))
+		// A subPath stays while a pod has it mounted.
+		c.Lab.Exec(t, "find", volume.Spec.Local.Path, "-mindepth", "1", "!", "-name", "lost+found", "!", "-name", "etcd", "-delete")
+	}
+}
+
+// Damage makes a member's database unreadable. Its pod must be gone or frozen.
+func (c *Cluster) Damage(t *testing.T, pod string) {
+	t.Helper()
+	c.Lab.CorruptClaim(t, c.Namespace, c.Claims(pod)[0], lab.Corruption{Kind: lab.CorruptMeta, Path: strings.ReplaceAll(c.dbPath, "POD", pod)})
+}
