@@ -31,9 +31,9 @@ type alarm struct {
 	listed bool
 }
 
-// ofAnother says that the alarm is about data that is not in the database of member own. If that is unknown, it was one of the listed members.
-func (a alarm) ofAnother(own etcd.ID) bool {
-	return a.kind == pb.AlarmType_CORRUPT && a.id != 0 && a.id != own && (own != 0 || !a.listed)
+// ofAnother says that the alarm is about data that is not in the database. If its member is unknown, it was one of the listed ones.
+func (a alarm) ofAnother(d Database) bool {
+	return a.kind == pb.AlarmType_CORRUPT && a.id != 0 && a.id != d.Of && (d.Of != 0 || d.Unalarmed || !a.listed)
 }
 
 func alarmsOf(tx *bbolt.Tx) (all []alarm, err error) {
@@ -59,11 +59,11 @@ func alarmsOf(tx *bbolt.Tx) (all []alarm, err error) {
 
 // disarmOthers deletes the alarms CORRUPT of members whose data this is not. etcdutl keeps them, and the new cluster would refuse writes because of data
 // that it does not have.
-func disarmOthers(file string, own etcd.ID) error {
-	err := update(file, func(tx *bbolt.Tx) error {
+func disarmOthers(from Database) error {
+	err := update(from.File, func(tx *bbolt.Tx) error {
 		all, err := alarmsOf(tx)
 		for _, a := range all {
-			if a.ofAnother(own) {
+			if a.ofAnother(from) {
 				err = errors.Join(err, tx.Bucket(alarmBucket).Delete(a.key))
 			}
 		}
@@ -85,7 +85,7 @@ func keptAlarms(from Database) (string, error) {
 			if a.kind == pb.AlarmType_CORRUPT && a.id != 0 {
 				name += fmt.Sprintf(" of %.63s", cmp.Or(a.name, a.id.String()))
 			}
-			if !a.ofAnother(from.Of) && !slices.Contains(names, name) && len(names) < maxAlarms {
+			if !a.ofAnother(from) && !slices.Contains(names, name) && len(names) < maxAlarms {
 				names = append(names, name)
 			}
 		}

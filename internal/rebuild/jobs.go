@@ -155,8 +155,7 @@ func markComplete(dir, token string, made restore.Made) error {
 // database copies the source to the work directory.
 func (p *Pod) database(ctx context.Context, work string) (Database, error) {
 	if p.Job.Upload || p.Job.Snapshot {
-		file, err := p.snapshot(ctx, work)
-		return Database{File: file}, err
+		return p.snapshot(ctx, work)
 	}
 	from := pathsOf(p.Old, cmp.Or(p.Job.From, p.Job.Layout))
 	if p.Job.Archive {

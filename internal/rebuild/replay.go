@@ -47,7 +47,7 @@ func Replay(ctx context.Context, s Source) (Database, error) {
 	if err := os.RemoveAll(s.Work); err != nil {
 		return Database{}, fmt.Errorf("emptying the directory for the copy: %w", err)
 	}
-	copied := Database{databaseIn(s.Work), found.MemberID}
+	copied := Database{File: databaseIn(s.Work), Of: found.MemberID}
 	// etcd can't start with the data of a member that was removed. Its database has all entries up to the removal.
 	if slices.Contains(found.Removed, found.MemberID) || !found.Received && found.ConsistentIndex >= found.LastIndex {
 		return copied, s.copyDatabase(ctx)

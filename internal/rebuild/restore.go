@@ -41,6 +41,8 @@ type Database struct {
 	File string
 	// Of is the member that has written it. 0: unknown.
 	Of etcd.ID
+	// Unalarmed says that this member had no alarm CORRUPT.
+	Unalarmed bool
 }
 
 // stagingDir is where data is made, in the data directory. It appears in its place complete or not at all.
@@ -52,7 +54,7 @@ func Restore(ctx context.Context, from Database, t Target) error {
 	if err != nil {
 		return err
 	}
-	if err := disarmOthers(from.File, from.Of); err != nil {
+	if err := disarmOthers(from); err != nil {
 		return err
 	}
 	staging, err := t.stage(ctx, from.File, fmt.Sprintf("--bump-revision=%d", restore.Bump+max(0, t.Published-last)), "--mark-compacted")

@@ -1,6 +1,7 @@
 package rebuild
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -32,34 +33,36 @@ func (e *OwnerError) Unwrap() error { return e.error }
 
 // snapshot puts the database of the snapshot into the work directory. A checksum proves only that the file is what the member has read from its disk, and
 // bbolt panics at damaged pages, so all are checked before anything opens it.
-func (p *Pod) snapshot(ctx context.Context, work string) (string, error) {
-	file := filepath.Join(work, restore.FetchedFile)
+func (p *Pod) snapshot(ctx context.Context, work string) (d Database, err error) {
+	d.File = filepath.Join(work, "snapshot.db")
 	get := p.receive
 	if p.Job.Snapshot {
 		get = p.copySnapshot
 	}
-	if err := get(ctx, file); err != nil {
-		return "", err
+	if d.Unalarmed, err = get(ctx, d.File); err != nil {
+		return d, err
 	}
-	if err := removeChecksum(file); err != nil {
-		return "", err
+	if err := removeChecksum(d.File); err != nil {
+		return d, err
 	}
-	_, err := datadir.CheckFile(ctx, file)
+	_, err = datadir.CheckFile(ctx, d.File)
 	if corrupt := (*datadir.CorruptError)(nil); errors.As(err, &corrupt) {
-		return "", fmt.Errorf("%w: the snapshot is damaged: %s: restore another one", ErrFinal, corrupt.Detail)
+		return d, fmt.Errorf("%w: the snapshot is damaged: %s: restore another one", ErrFinal, corrupt.Detail)
 	}
-	return file, err
+	return d, err
 }
 
-func (p *Pod) copySnapshot(ctx context.Context, file string) error {
+// copySnapshot copies the snapshot on the claim. The Job that saves them there asks no member with alarm CORRUPT.
+func (p *Pod) copySnapshot(ctx context.Context, file string) (unalarmed bool, err error) {
 	kept, err := p.findSnapshot()
 	if err != nil {
-		return err
+		return false, err
 	}
 	if err := p.checkRoom(kept); err != nil {
-		return err
+		return false, err
 	}
-	return copyFile(ctx, kept, file)
+	name, _ := os.Readlink(kept)
+	return snapshots.SavedByJob(cmp.Or(name, kept)), copyFile(ctx, kept, file)
 }
 
 // findSnapshot returns the snapshot on the claim, if the pod may read it.
@@ -99,27 +102,29 @@ func (p *Pod) Fetch(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
-	file := filepath.Join(dir, restore.FetchedFile)
+	file := filepath.Join(dir, filepath.Base(kept))
 	if err := copyFile(ctx, kept, file); err != nil {
 		return err
 	}
-	return os.Chmod(file, 0o644)
+	// A link, because the file's name says who has saved it.
+	link := filepath.Join(dir, restore.FetchedFile)
+	return errors.Join(os.Chmod(file, 0o644), os.RemoveAll(link), os.Symlink(filepath.Base(file), link))
 }
 
 // receive waits for the snapshot file. It is sent only once, so a container that was restarted after it had arrived fails.
-func (p *Pod) receive(ctx context.Context, file string) error {
+func (p *Pod) receive(ctx context.Context, file string) (unalarmed bool, err error) {
 	if why, received := p.received(); received {
-		return errors.New(why)
+		return false, errors.New(why)
 	}
 	listener, err := net.Listen("tcp", p.Upload)
 	if err != nil {
-		return fmt.Errorf("listening for the snapshot file: %w", err)
+		return false, fmt.Errorf("listening for the snapshot file: %w", err)
 	}
-	if err := transfer.Receive(ctx, listener, file); err != nil {
-		return err
+	if unalarmed, err = transfer.Receive(ctx, listener, file); err != nil {
+		return false, err
 	}
 	const killed = "the container has ended while it restored the snapshot file: give it more memory if it was killed, and run the command again"
-	return errors.Join(p.noteReceived(killed), p.checkRoom())
+	return unalarmed, errors.Join(p.noteReceived(killed), p.checkRoom())
 }
 
 func (p *Pod) receivedFile() string {

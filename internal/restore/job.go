@@ -9,8 +9,8 @@ import (
 // ArchiveDir is the directory, beside those of claim templates, where a volume is mounted that is no member's.
 const ArchiveDir = "archive"
 
-// FetchedFile is the name of the copy of a snapshot that was read as its owner.
-const FetchedFile = "snapshot.db"
+// FetchedFile links to the copy of a snapshot that was read as its owner.
+const FetchedFile = ".fetched"
 
 // PodUIDVariable has the UID of the source's pod, which tells a restart of its container from a new pod.
 const PodUIDVariable = "POD_UID"

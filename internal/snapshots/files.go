@@ -73,6 +73,9 @@ func list(dir, cluster string) ([]string, error) {
 	return names, nil
 }
 
+// SavedByJob says whether a file has the name that a Job gives to a snapshot.
+func SavedByJob(file string) bool { return saved.MatchString(filepath.Base(file)) }
+
 // Find returns a snapshot file: path itself, or if that is a directory, the cluster's newest in it. DIRECTORY/NAME is the newest of the cluster of that name.
 func Find(path, cluster string) (string, error) {
 	info, err := os.Stat(path)

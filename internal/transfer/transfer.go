@@ -13,6 +13,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strconv"
 	"sync"
 	"syscall"
 	"time"
@@ -24,6 +25,8 @@ const (
 	path = "/snapshot"
 	// sumHeader has the file's SHA-256 in hexadecimal.
 	sumHeader = "X-Snapshot-SHA256"
+	// noAlarmHeader says that the snapshot is of a member without alarm CORRUPT.
+	noAlarmHeader = "X-Snapshot-Unalarmed"
 	// idle is how long a connection may transfer nothing.
 	idle = time.Minute
 )
@@ -132,7 +135,8 @@ const (
 )
 
 // Receive writes the first complete file that a client sends. It fails if the volume is full, which another attempt would not change.
-func Receive(ctx context.Context, listener net.Listener, file string) error {
+// unalarmed is what the client has passed to Send.
+func Receive(ctx context.Context, listener net.Listener, file string) (unalarmed bool, err error) {
 	received := make(chan struct{})
 	var once sync.Once
 	var full error
@@ -146,7 +150,7 @@ func Receive(ctx context.Context, listener net.Listener, file string) error {
 			return
 		}
 		w.WriteHeader(http.StatusNoContent)
-		once.Do(func() { close(received) })
+		once.Do(func() { unalarmed = r.Header.Get(noAlarmHeader) == "true"; close(received) })
 	})
 	server := &http.Server{Handler: mux, ReadHeaderTimeout: idle}
 	go func() {
@@ -159,10 +163,10 @@ func Receive(ctx context.Context, listener net.Listener, file string) error {
 		_ = server.Shutdown(end)
 	}()
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
-		return fmt.Errorf("receiving the snapshot file: %w", err)
+		return false, fmt.Errorf("receiving the snapshot file: %w", err)
 	}
 	once.Do(func() {}) // no handler writes after this
-	return errors.Join(full, ctx.Err())
+	return unalarmed, errors.Join(full, ctx.Err())
 }
 
 // receive writes a file if it has the checksum that is announced.
@@ -178,8 +182,9 @@ func receive(r *http.Request, file string) error {
 	return os.Rename(part, file)
 }
 
-// Send sends a file to a pod that receives one, by a connection that the dialer opens.
-func Send(ctx context.Context, dial func(context.Context, string, string) (net.Conn, error), file string) error {
+// Send sends a file to a pod that receives one, by a connection that the dialer opens. unalarmed says that it is known to be of a member without
+// alarm CORRUPT.
+func Send(ctx context.Context, dial func(context.Context, string, string) (net.Conn, error), file string, unalarmed bool) error {
 	sum, err := sumOf(file)
 	if err != nil {
 		return err
@@ -194,6 +199,7 @@ func Send(ctx context.Context, dial func(context.Context, string, string) (net.C
 		return err
 	}
 	request.Header.Set(sumHeader, sum)
+	request.Header.Set(noAlarmHeader, strconv.FormatBool(unalarmed))
 	client := &http.Client{Transport: &http.Transport{DialContext: dial}}
 	defer client.CloseIdleConnections()
 	answer, err := client.Do(request)

@@ -39,7 +39,7 @@ func TestUpload(t *testing.T) {
 		t.Fatal(err)
 	}
 	done := make(chan error, 1)
-	go func() { done <- Receive(t.Context(), listener, to) }()
+	go func() { _, err := Receive(t.Context(), listener, to); done <- err }()
 	dials := 0
 	dial := func(ctx context.Context, _, _ string) (net.Conn, error) {
 		conn, err := new(net.Dialer).DialContext(ctx, "tcp", listener.Addr().String())
@@ -49,13 +49,13 @@ func TestUpload(t *testing.T) {
 		}
 		return conn, err
 	}
-	if err := Send(t.Context(), dial, file); err == nil {
+	if err := Send(t.Context(), dial, file, false); err == nil {
 		t.Error("a broken transfer has succeeded")
 	}
 	if _, err := os.Stat(to); err == nil {
 		t.Error("a part of the file counts as the file")
 	}
-	if err := Send(t.Context(), dial, file); err != nil {
+	if err := Send(t.Context(), dial, file, false); err != nil {
 		t.Fatal(err)
 	}
 	if err := <-done; err != nil {

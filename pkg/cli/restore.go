@@ -314,7 +314,7 @@ func (o *restoreOptions) send(ctx context.Context, t *v1alpha1.EtcdMemberTask) e
 			fmt.Fprintln(o.ErrOut, printer.Sanitize("sending "+o.restore.file+" to pod "+pod.GetName()))
 			err := transfer.Send(ctx, func(ctx context.Context, _, _ string) (net.Conn, error) {
 				return live.DialPod(ctx, cfg, t.Namespace, pod.GetName(), transfer.UploadPort)
-			}, o.restore.file)
+			}, o.restore.file, o.restore.target.unalarmed())
 			if err == nil {
 				return nil
 			}

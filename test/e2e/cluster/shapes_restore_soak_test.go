@@ -13,6 +13,9 @@ import (
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
@@ -195,4 +198,41 @@ func (s *shapeRestores) into(t *testing.T) {
 	s.restore(t, args...)
 	s.twin.WaitRestored(t)
 	wantKeys(t, s.twin, s.held)
+}
+
+// TestRestoreSharedClaim restores a snapshot that only another user may read, on a volume whose owners the kubelet leaves as they are.
+func TestRestoreSharedClaim(t *testing.T) {
+	t.Parallel()
+	s := &shapeRestores{Cluster: shapes.Start(t, shapes.Options{Kind: shapes.Plain, Members: 1})}
+	s.StartController(t)
+	s.Lab.LoadImages(t, "agent")
+	dir, core := "/tmp/"+s.Namespace, s.Lab.Client().CoreV1()
+	s.Lab.Exec(t, "mkdir", "-m", "777", dir)
+	shared, size := []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany}, corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("128Mi")}
+	e2e.MustGet[*corev1.PersistentVolume](t)(core.PersistentVolumes().Create(t.Context(), &corev1.PersistentVolume{
+		ObjectMeta: metav1.ObjectMeta{Name: s.Namespace},
+		Spec: corev1.PersistentVolumeSpec{
+			AccessModes: shared, Capacity: size, PersistentVolumeSource: corev1.PersistentVolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: dir}},
+		},
+	}, metav1.CreateOptions{}))
+	t.Cleanup(func() {
+		_ = core.PersistentVolumes().Delete(context.WithoutCancel(t.Context()), s.Namespace, metav1.DeleteOptions{})
+	})
+	e2e.MustGet[*corev1.PersistentVolumeClaim](t)(core.PersistentVolumeClaims(s.Namespace).Create(t.Context(), &corev1.PersistentVolumeClaim{
+		ObjectMeta: metav1.ObjectMeta{Name: "shared"},
+		Spec: corev1.PersistentVolumeClaimSpec{
+			AccessModes: shared, Resources: corev1.VolumeResourceRequirements{Requests: size}, StorageClassName: new(""), VolumeName: s.Namespace,
+		},
+	}, metav1.CreateOptions{}))
+	held := startLedger(t, s.Cluster).grown(t)
+	s.Plugin(t, "adopt", s.Ref).Contains(t, 0)
+	s.Plugin(t, "snapshot", s.Ref, "--to", "pvc/shared", e2e.Patiently).Contains(t, 0)
+	s.Lab.Exec(t, "chown", "-R", "65532:65532", dir)
+	s.Lab.Exec(t, "chmod", "-R", "go=", dir)
+	s.Hibernate(t)
+	s.Erase(t, s.Pods()[0])
+	s.restore(t, "--from", "pvc/shared")
+	s.Wake(t)
+	wantKeys(t, s.Cluster, held)
+	s.Lab.Exec(t, "rm", "-r", dir)
 }

@@ -179,6 +179,21 @@ func fromSnapshot(t *testing.T, set string, snapshot []byte) restoredMember {
 	return r
 }
 
+// fromUpload sends the snapshot once, as soon as the pod listens.
+func fromUpload(t *testing.T, snapshot []byte, unalarmed bool) restoredMember {
+	r, file := newRestoredMember(t, "etcd37", restore.Job{Upload: true}), filepath.Join(t.TempDir(), "s.db")
+	must(t, os.WriteFile(file, snapshot, 0o600))
+	dial := func(ctx context.Context, network, _ string) (net.Conn, error) {
+		return new(net.Dialer).DialContext(ctx, network, r.pod.Upload)
+	}
+	go func() {
+		for transfer.Send(t.Context(), dial, file, unalarmed) != nil && t.Context().Err() == nil {
+			time.Sleep(50 * time.Millisecond)
+		}
+	}()
+	return r
+}
+
 // damaged returns a snapshot with a valid checksum, in which the pages with that text are zeros.
 func damaged(snapshot []byte, text string) []byte {
 	database := slices.Clone(snapshot[:len(snapshot)-sha256.Size])
@@ -225,19 +240,12 @@ func TestRebuildSnapshot(t *testing.T) {
 		fromSnapshot(t, "etcd35", snapshotOf(t, older)).want("a", "c")
 	})
 	t.Run("that is sent, and fails", func(t *testing.T) {
-		r, file := newRestoredMember(t, "etcd37", restore.Job{Upload: true}), filepath.Join(t.TempDir(), "s.db")
+		r := fromUpload(t, snapshot, false)
 		r.pod.Job.Members = []restore.Peer{{Name: "another", PeerURLs: []string{"http://another:2380"}}} // etcdutl fails
 		r.pod.Job.Member.PeerURLs = r.pod.Job.Member.Advertised
-		must(t, os.WriteFile(file, snapshot, 0o600))
-		failure := make(chan error)
-		go func() { _, err := r.make(); failure <- err }()
-		e2e.Eventually(t, e2e.Settled, func() error {
-			return transfer.Send(t.Context(), func(ctx context.Context, network, _ string) (net.Conn, error) {
-				return new(net.Dialer).DialContext(ctx, network, r.pod.Upload)
-			}, file)
-		})
-		wantFinal(t, <-failure, "restoring the snapshot with")
-		_, err := r.make() // the restarted container awaits no second file
+		_, err := r.make()
+		wantFinal(t, err, "restoring the snapshot with")
+		_, err = r.make() // the restarted container awaits no second file
 		wantFinal(t, err, "restoring the snapshot with")
 	})
 	t.Run("with alarms", func(t *testing.T) {
@@ -253,6 +261,17 @@ func TestRebuildSnapshot(t *testing.T) {
 		raise(e2e.MustGet[*clientv3.StatusResponse](t)(client.Status(t.Context(), c.members[0].client)).Header.MemberId)
 		if made, err := fromSnapshot(t, "etcd37", snapshotOf(t, c)).make(); err != nil || made.Alarms != "CORRUPT of m0" {
 			t.Errorf("the alarm of a member: %v, %+v", err, made)
+		}
+		// Neither the Job nor --into takes a snapshot of the member that has the alarm.
+		saved := fromSnapshot(t, "etcd37", snapshotOf(t, c))
+		saved.pod.Job.Path = "main-20260101T000000Z-r7.db"
+		dir := filepath.Join(saved.pod.Old, restore.ArchiveDir)
+		must(t, os.Rename(filepath.Join(dir, "s.db"), filepath.Join(dir, saved.pod.Job.Path)))
+		for _, r := range []restoredMember{saved, fromUpload(t, snapshotOf(t, c), true)} {
+			made, restored := r.want("a", "c")
+			if _, err := restored.Put(t.Context(), "d", "1"); err != nil || made.Alarms != "" {
+				t.Errorf("the alarm of another member: %v, %+v", err, made)
+			}
 		}
 	})
 }
