@@ -58,7 +58,7 @@ func (c *Cluster) ServiceAccess() history.Cluster {
 	return access
 }
 
-// Erase deletes all files on a member's volumes. Its pod must be gone or frozen.
+// Erase deletes all files on a member's volumes. Its etcd must not run.
 func (c *Cluster) Erase(t *testing.T, pod string) {
 	t.Helper()
 	core := c.Lab.Client().CoreV1()
@@ -70,7 +70,7 @@ func (c *Cluster) Erase(t *testing.T, pod string) {
 	}
 }
 
-// Damage makes a member's database unreadable. Its pod must be gone or frozen.
+// Damage makes a member's database unreadable. Its etcd must not run.
 func (c *Cluster) Damage(t *testing.T, pod string) {
 	t.Helper()
 	c.Lab.CorruptClaim(t, c.Namespace, c.Claims(pod)[0], lab.Corruption{Kind: lab.CorruptMeta, Path: strings.ReplaceAll(c.dbPath, "POD", pod)})

@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
@@ -20,7 +19,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/history"
-	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
 )
 
@@ -152,24 +150,15 @@ func (s *shapeRestores) restore(t *testing.T, args ...string) {
 func (s *shapeRestores) fromSurvivor(t *testing.T) {
 	leader := s.Leader(t)
 	others := slices.DeleteFunc(s.Pods(), func(pod string) bool { return pod == leader })
-	var frozen []*lab.Fault
+	// Their containers stay down, or an empty member might join again.
 	for _, pod := range others {
-		frozen = append(frozen, s.Lab.Freeze(t, s.Namespace, pod, s.Container))
-	}
-	for i, pod := range others {
-		if !s.hibernated {
-			[]func(*testing.T, string){s.Erase, s.Damage}[i](t, pod)
-		}
-		s.Lab.Kill(t, s.Namespace, pod, s.Container, syscall.SIGKILL)
+		s.Lab.Crash(t, s.Namespace, pod, s.Container)
 	}
 	if s.hibernated {
 		s.Hibernate(t)
-		s.Erase(t, others[0])
-		s.Damage(t, others[1])
 	}
-	for _, f := range frozen {
-		f.Heal(t)
-	}
+	s.Erase(t, others[0])
+	s.Damage(t, others[1])
 	s.restore(t)
 	s.Wake(t)
 	wantKeys(t, s.Cluster, s.writes.grown(t))
