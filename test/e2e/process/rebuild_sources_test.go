@@ -168,7 +168,14 @@ func TestRebuildOwnRemoval(t *testing.T) {
 
 func snapshotOf(t *testing.T, c *rawCluster) []byte {
 	var file bytes.Buffer
-	e2e.MustGet[int64](t)(c.asker(c.members[0]).Snapshot(t.Context(), &file))
+	e2e.WaitFor(t, e2e.Settled, "etcd has written its storage version", func(ctx context.Context) error {
+		file.Reset()
+		_, err := c.asker(c.members[0]).Snapshot(ctx, &file)
+		if err == nil && !bytes.Contains(file.Bytes(), []byte("storageVersion")) {
+			err = e2e.ErrNotYet
+		}
+		return err
+	})
 	return file.Bytes()
 }
 
