@@ -1563,8 +1563,8 @@ mutants:
 - rule: 13
   description: restored data is of a snapshot whose pages were not checked
   file: internal/rebuild/snapshot.go
-  old: 'datadir.CheckFile(ctx, file)'
-  new: 'os.Stat(file)'
+  old: 'datadir.CheckFile(ctx, d.File)'
+  new: 'os.Stat(d.File)'
   tests:
   - {package: ./test/e2e/process, run: '^TestRebuildSnapshot$/^with_a_damaged_page$'}
 - rule: 13
