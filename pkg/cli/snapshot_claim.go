@@ -100,7 +100,15 @@ func (o *snapshotOptions) saveOnClaim(ctx context.Context, c *model.Cluster) err
 	if err != nil {
 		return err
 	}
-	s, err := o.snapshots(ctx, client, c)
+	cfg, err := o.RESTConfig()
+	if err != nil {
+		return err
+	}
+	clients, err := workload.NewClients(cfg)
+	if err != nil {
+		return err
+	}
+	s, err := o.snapshots(ctx, client, clients, c)
 	if err != nil {
 		return err
 	}
@@ -123,11 +131,11 @@ func (o *snapshotOptions) saveOnClaim(ctx context.Context, c *model.Cluster) err
 		return errors.Join(o.claim.results.Changed(job, "created"), o.claim.results.flush())
 	}
 	fmt.Fprintf(o.ErrOut, "%s created\n", printer.Sanitize(kubeapi.ObjectName(job)))
-	return o.followJob(ctx, client, job)
+	return o.followJob(ctx, clients, job)
 }
 
 // snapshots says what the pods need to know.
-func (o *snapshotOptions) snapshots(ctx context.Context, client dynamic.Interface, c *model.Cluster) (*workload.Snapshots, error) {
+func (o *snapshotOptions) snapshots(ctx context.Context, client dynamic.Interface, clients *workload.Clients, c *model.Cluster) (*workload.Snapshots, error) {
 	claim, err := client.Resource(corev1.SchemeGroupVersion.WithResource("persistentvolumeclaims")).Namespace(c.Key.Namespace).Get(ctx, o.claim.name,
 		metav1.GetOptions{})
 	if err != nil {
@@ -143,14 +151,6 @@ func (o *snapshotOptions) snapshots(ctx context.Context, client dynamic.Interfac
 	if len(endpoints) == 0 {
 		return nil, fmt.Errorf("no member of %s answers with a client URL that other pods can reach: see 'kubectl etcdmember doctor %s --live -n %s'",
 			c.Key.Argument(), c.Key.Argument(), c.Key.Namespace)
-	}
-	cfg, err := o.RESTConfig()
-	if err != nil {
-		return nil, err
-	}
-	clients, err := workload.NewClients(cfg)
-	if err != nil {
-		return nil, err
 	}
 	image, err := clients.AgentImageOf(ctx, c.Key)
 	if err != nil {
@@ -208,38 +208,34 @@ func (o *snapshotOptions) scheduleSnapshots(ctx context.Context, client dynamic.
 }
 
 // followJob waits until the Job has ended, and prints what its pod says.
-func (o *snapshotOptions) followJob(ctx context.Context, client dynamic.Interface, job *unstructured.Unstructured) error {
-	pods := client.Resource(corev1.SchemeGroupVersion.WithResource("pods")).Namespace(job.GetNamespace())
-	for {
-		list, err := pods.List(ctx, metav1.ListOptions{LabelSelector: batchv1.JobNameLabel + "=" + job.GetName()})
-		if err != nil {
-			return kubeapi.Explain(err, "list the pods of Job %s in namespace %s", job.GetName(), job.GetNamespace())
-		}
-		for i := range list.Items {
-			pod := &corev1.Pod{}
-			if err := runtime.DefaultUnstructuredConverter.FromUnstructured(list.Items[i].Object, pod); err != nil {
-				return fmt.Errorf("reading pod %s: %w", list.Items[i].GetName(), err)
-			}
-			if ended, err := o.report(pod, job); ended {
-				return err
-			}
+func (o *snapshotOptions) followJob(ctx context.Context, clients *workload.Clients, job *unstructured.Unstructured) error {
+	for told := ""; ; {
+		outcome, err := clients.AwaitJob(ctx, job.GetNamespace(), job.GetName(), o.serverNow())
+		switch {
+		case ctx.Err() != nil:
+			fmt.Fprintf(o.ErrOut, "interrupted; Job %s continues\n", printer.Sanitize(job.GetName()))
+			return ctx.Err()
+		case err != nil:
+			return kubeapi.Explain(err, "follow the snapshot")
+		case outcome.Ended:
+			return o.report(outcome, job)
+		case outcome.Message != "" && outcome.Message != told:
+			told = outcome.Message
+			fmt.Fprintln(o.ErrOut, printer.Sanitize("waiting: "+told))
 		}
 		select {
 		case <-ctx.Done():
-			fmt.Fprintf(o.ErrOut, "interrupted; Job %s continues\n", printer.Sanitize(job.GetName()))
-			return ctx.Err()
 		case <-time.After(followInterval):
 		}
 	}
 }
 
-// report prints the result of a pod that has ended.
-func (o *snapshotOptions) report(pod *corev1.Pod, job *unstructured.Unstructured) (ended bool, err error) {
-	outcome := workload.OutcomeOf(pod)
+// report prints the result of a Job that has ended.
+func (o *snapshotOptions) report(outcome workload.Outcome, job *unstructured.Unstructured) error {
 	switch {
 	case outcome.Succeeded:
 		if *o.claim.results.flags.OutputFormat != "" {
-			return true, errors.Join(o.claim.results.Changed(job, "created"), o.claim.results.flush())
+			return errors.Join(o.claim.results.Changed(job, "created"), o.claim.results.flush())
 		}
 		var saved struct {
 			File           string
@@ -247,18 +243,16 @@ func (o *snapshotOptions) report(pod *corev1.Pod, job *unstructured.Unstructured
 			Warnings       []string
 		}
 		if err := json.Unmarshal([]byte(outcome.Message), &saved); err != nil {
-			return true, fmt.Errorf("pod %s has ended without a result: %w", pod.Name, err)
+			return fmt.Errorf("the pod of Job %s has ended without a result: %w", job.GetName(), err)
 		}
 		for _, warning := range saved.Warnings {
 			o.warn("%s", warning)
 		}
 		fmt.Fprintln(o.Out, printer.Sanitize(fmt.Sprintf("saved %d bytes, revision %d or later, to %s",
 			saved.Size, saved.Revision, claimPrefix+path.Join(o.claim.name, o.claim.dir, path.Base(saved.File)))))
-		return true, nil
-	case outcome.Ended:
-		lines := strings.Split(outcome.Message, "\n")
-		return true, fmt.Errorf("can't save a snapshot: %s", strings.TrimPrefix(lines[len(lines)-1], "error: "))
+		return nil
 	default:
-		return false, nil
+		lines := strings.Split(outcome.Message, "\n")
+		return fmt.Errorf("can't save a snapshot: %s", strings.TrimPrefix(lines[len(lines)-1], "error: "))
 	}
 }
