@@ -18,6 +18,12 @@ type joiner struct{ *localMember }
 
 // add adds this member as a learner, and remembers its ID.
 func (j *joiner) add(ctx context.Context, s *startupState, waiting string) error {
+	// A preStop hook may have removed the member for good, and runs before the agent gets a signal. Without the API server the member joins.
+	read, cancel := context.WithTimeout(ctx, callTimeout)
+	defer cancel()
+	if pod, err := j.api.GetPod(read, j.pod); err == nil && pod.DeletionTimestamp != nil {
+		return errors.New("its pod is being deleted, so it does not join: that would leave a learner without a pod")
+	}
 	return j.change(ctx, s, waiting, "Joining as a learner", func(ctx context.Context, c *etcd.Client) error {
 		m, err := c.AddLearner(ctx, j.command.AdvertisePeers)
 		if err != nil {

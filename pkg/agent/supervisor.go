@@ -26,6 +26,7 @@ type memberAPI interface {
 	ListMembers(ctx context.Context) ([]v1alpha1.EtcdMember, error)
 	GetMember(ctx context.Context, name string) (*v1alpha1.EtcdMember, string, error)
 	GetConfigMap(ctx context.Context, name string) (*corev1.ConfigMap, error)
+	GetPod(ctx context.Context, name string) (*corev1.Pod, error)
 }
 
 // localMember is what the jobs of an agent that runs etcd have in common.

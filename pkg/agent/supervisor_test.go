@@ -29,7 +29,10 @@ import (
 type clusterAPI struct {
 	mu      sync.Mutex
 	members []v1alpha1.EtcdMember
+	pod     corev1.Pod
 }
+
+func (a *clusterAPI) GetPod(context.Context, string) (*corev1.Pod, error) { return &a.pod, nil }
 
 func (a *clusterAPI) ListMembers(context.Context) ([]v1alpha1.EtcdMember, error) {
 	a.mu.Lock()
