@@ -100,12 +100,17 @@ func returned(kept, set *manifest) ([]metav1.ManagedFieldsEntry, error) {
 // apply would conflict, and fields that they remove from their manifest would stay for ever. A StatefulSet that another client has created
 // is left as it is.
 func (c *Clients) giveBack(ctx context.Context, kept *manifest, namespace, name string) error {
+	return c.changeManagers(ctx, namespace, name, func(set *manifest) ([]metav1.ManagedFieldsEntry, error) { return returned(kept, set) })
+}
+
+// changeManagers gives a StatefulSet the field managers that change returns, unless these are nil.
+func (c *Clients) changeManagers(ctx context.Context, namespace, name string, change func(*manifest) ([]metav1.ManagedFieldsEntry, error)) error {
 	err := onConflict(func() error {
 		set, err := c.readSet(ctx, namespace, name)
 		if err != nil || set == nil {
 			return err
 		}
-		managers, err := returned(kept, set)
+		managers, err := change(set)
 		if err != nil || managers == nil {
 			return err
 		}
@@ -122,4 +127,23 @@ func (c *Clients) giveBack(ctx context.Context, kept *manifest, namespace, name 
 		return fmt.Errorf("returning the fields of StatefulSet %s/%s to their managers: %w", namespace, name, err)
 	}
 	return nil
+}
+
+// disownReplicas gives up the fields by which a restore stops the members. A patch takes a field from its owner, whose next server-side apply of
+// another number of replicas would conflict. A refusal must not keep the members' start from counting.
+func (c *Clients) disownReplicas(ctx context.Context, namespace, name string) error {
+	taken := fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "replicas"), fieldpath.MakePathOrDie("spec", "template", "spec", "schedulingGates"))
+	err := c.changeManagers(ctx, namespace, name, func(set *manifest) (managers []metav1.ManagedFieldsEntry, err error) {
+		managers = set.object.GetManagedFields()
+		ours := slices.IndexFunc(managers, isOurs)
+		if ours < 0 {
+			return nil, nil
+		}
+		managers[ours], err = owning(managers[ours], ownedBy(managers[ours]).RecursiveDifference(taken))
+		return managers, err
+	})
+	if IsRefusal(err) {
+		return nil
+	}
+	return err
 }

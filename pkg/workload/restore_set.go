@@ -79,7 +79,10 @@ func (c *Clients) StartMembers(ctx context.Context, cluster *model.Cluster, setU
 			operations = append(operations, operation{"replace", gatesPath, others})
 		}
 	}
-	return c.patchSet(ctx, set, jsonPatch(operations...), "starting the members")
+	if err := c.patchSet(ctx, set, jsonPatch(operations...), "starting the members"); err != nil {
+		return err
+	}
+	return c.disownReplicas(ctx, cluster.Key.Namespace, cluster.Key.Name)
 }
 
 func (c *Clients) patchSet(ctx context.Context, set *manifest, patch []byte, what string) error {
