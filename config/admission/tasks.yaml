@@ -1,6 +1,8 @@
 # To create, pause, resume or abort an EtcdMemberTask requires the verb of its type, in addition to the right to write EtcdMemberTasks. So a
 # user who may roll pods may not necessarily restore a cluster. To delete an unfinished one aborts it, and requires the same. The verb on etcdmembertasks is the name of the field in spec.config:
 # rollPods, rollVolumes, archive, restore, defragment, moveLeader, snapshot, upgrade or replace.
+#
+# An image gets the members' data and keys, and a claim may be anyone's. To choose one requires the verb anyImage or anyClaim.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -39,6 +41,16 @@ spec:
       'to create, pause, resume, abort or delete an EtcdMemberTask of type ' + variables.types.join(', ') + ' requires the verb ' + variables.types.join(', ') +
       ' on etcdmembertasks.druid.gardener.cloud' + (variables.pod == '' ? '' : ' by name, because a wildcard does not count for a pod\'s token') + '; see ClusterRoles etcdmember-operator and etcdmember-restorer'
     message: an EtcdMemberTask requires the verb of its type on etcdmembertasks.druid.gardener.cloud
+  # spec.config is immutable. The controller rejects an upgrade with sameRepository whose image is of another repository.
+  - expression: >-
+      request.operation != 'CREATE' || !object.spec.config.?restore.?image.hasValue() &&
+      (!has(object.spec.config.upgrade) || object.spec.config.upgrade.?sameRepository.orValue(false)) ||
+      variables.rights.check('anyImage').allowed()
+    reason: Forbidden
+    message: to name the image of a restore, or to upgrade without spec.config.upgrade.sameRepository, requires the verb anyImage on etcdmembertasks.druid.gardener.cloud
+  - expression: request.operation != 'CREATE' || !object.spec.config.?restore.?claimName.hasValue() || variables.rights.check('anyClaim').allowed()
+    reason: Forbidden
+    message: to restore from a claim requires the verb anyClaim on etcdmembertasks.druid.gardener.cloud
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -10,4 +10,6 @@ resources:
 - admin.yaml
 - live.yaml
 - operator.yaml
+- operator-restricted.yaml
 - restorer.yaml
+- restorer-restricted.yaml

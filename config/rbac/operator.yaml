@@ -1,5 +1,5 @@
-# For operators: EtcdMemberTasks of the types that lose no data. It is not part of a built-in role: bind it in the clusters' namespace. To
-# restore or bootstrap clusters requires etcdmember-restorer.
+# etcdmember-operator-restricted, and upgrades to any image, which then runs with the members' data, keys and token. It is not part of a built-in
+# role: bind it in the clusters' namespace. To restore or bootstrap clusters requires etcdmember-restorer.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -13,7 +13,7 @@ rules:
 # The types of tasks, which the policies in config/admission require as verbs.
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembertasks]
-  verbs: [rollPods, rollVolumes, archive, defragment, moveLeader, snapshot, upgrade, replace]
+  verbs: [rollPods, rollVolumes, archive, defragment, moveLeader, snapshot, upgrade, replace, anyImage]
 # For "snapshot --to backup".
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdopstasks]

@@ -1,6 +1,6 @@
 # For the few users who restore and bootstrap clusters: EtcdMemberTasks of type restore, "kubectl etcdmember adopt --bootstrap", and actions
 # of single members (spec.action). Each can destroy a cluster if it is used on the wrong one. It is not part of a built-in role: bind it in
-# the clusters' namespace, together with etcdmember-admin.
+# the clusters' namespace, together with etcdmember-admin. A restore may run any image, and read any claim of the namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -17,7 +17,7 @@ rules:
 # Verbs that the policies in config/admission require.
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembertasks]
-  verbs: [restore]
+  verbs: [restore, anyImage, anyClaim]
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembers]
   verbs: [bootstrap, act]

@@ -300,6 +300,13 @@ mutants:
 
 # Rule 5
 - rule: 5
+  description: a kept manifest that was edited is used
+  file: pkg/workload/manifest.go
+  old: 'w.ManifestHash != m.hash()'
+  new: 'false'
+  tests:
+  - {package: ./pkg/workload, run: '^TestEditedManifest$'}
+- rule: 5
   description: a ready pod is deleted
   file: pkg/roll/replace_pods.go
   old: "\tif m.Pod.Ready {\n"
@@ -745,6 +752,13 @@ mutants:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 
 # Rule 10
+- rule: 10
+  description: a rejected value of a flag is not noticed
+  file: pkg/roll/upgrade.go
+  old: 'slices.Concat(v.Workload.Template.Flags, v.Workload.Template.Settings)'
+  new: 'v.Workload.Template.Flags'
+  tests:
+  - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: 3.5.19 persists promotions
   file: pkg/roll/versions.go
@@ -1355,6 +1369,13 @@ mutants:
   new: 'case r.Released:'
   tests:
   - {package: ./pkg/roll, run: '^TestCopyExhaustive$'}
+- rule: 13
+  description: an image of another repository is taken
+  file: pkg/roll/rules_versions.go
+  old: 's.Workload.Template.Repository != ""'
+  new: 'false'
+  tests:
+  - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 13
   description: an obstacle before the first step is waited for
   file: pkg/roll/feasible.go

@@ -18,24 +18,23 @@ const (
 	versionPause   = 500 * time.Millisecond
 )
 
-// growLog sends all requests to one member: their entries are in the log of each.
+// mostEntries is above the default of --snapshot-count before 3.6, which configuration files of that time have.
+const mostEntries = 110_000
+
+// growLog adds n entries at a time, until each member has written a snapshot.
 func (h *clusterActuator) growLog(ctx context.Context, c *model.Cluster, n int) error {
+	members := map[string]*etcd.Client{}
 	for i := range c.Members {
-		m := &c.Members[i]
-		if !m.Live.Value.Serves {
-			continue
+		if m := &c.Members[i]; c.IsDesired(m.Pod) {
+			client, err := h.live.Client(ctx, c, m)
+			if err != nil {
+				return err
+			}
+			defer client.Close()
+			members[m.Name] = client.Client
 		}
-		client, err := h.live.Client(ctx, c, m)
-		if err != nil {
-			return err
-		}
-		defer client.Close()
-		if err := client.GrowLog(ctx, n); err != nil {
-			return fmt.Errorf("adding %d entries to the log: %w", n, err)
-		}
-		return nil
 	}
-	return fmt.Errorf("adding entries to the log: no member serves")
+	return etcd.ForceRaftSnapshots(ctx, members, n, max(2*n, mostEntries))
 }
 
 func (h *clusterActuator) proveVersion(ctx context.Context, c *model.Cluster, version string) error {

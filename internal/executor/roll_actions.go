@@ -138,7 +138,7 @@ func (e *rollEngine) keepManifest(ctx context.Context, step roll.Step) error {
 		return err
 	}
 	w := e.t.Status.Workload
-	w.OldSetUID, w.Manifest, w.UpdateStrategy = kept.OldSetUID, kept.Manifest, kept.UpdateStrategy
+	w.OldSetUID, w.Manifest, w.ManifestHash, w.UpdateStrategy = kept.OldSetUID, kept.Manifest, kept.ManifestHash, kept.UpdateStrategy
 	return nil
 }
 

@@ -3,6 +3,7 @@ package executor
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -31,6 +32,8 @@ func obstacleOf(err error) roll.Obstacle {
 	switch {
 	case workload.IsRefusal(err):
 		return roll.Obstacle{Reason: v1alpha1.TaskReasonDenied, Message: err.Error()}
+	case errors.Is(err, etcd.ErrNoRaftSnapshot):
+		return roll.Obstacle{Reason: v1alpha1.TaskReasonSnapshotCountNotKnown, Message: err.Error()}
 	case etcd.IsPermissionDenied(err):
 		return roll.Obstacle{Reason: v1alpha1.TaskReasonNoAccess, Message: "the controller needs a user of etcd with the role root: " + err.Error()}
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -19,6 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/workload"
 )
 
 // taskCommand is a command that creates a task: it shows the plan, asks for confirmation, creates the task and follows it.
@@ -230,6 +232,11 @@ func (o *taskCommand) tasks() taskclient.Client {
 // create creates the task, or returns what a dry run would create.
 func (o *taskCommand) create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*unstructured.Unstructured, error) {
 	obj, err := o.tasks().Create(ctx, t)
+	if u := t.Spec.Config.Upgrade; u != nil && workload.IsDenied(err) && strings.Contains(err.Error(), "anyImage") {
+		// Only then, because the CustomResourceDefinitions of earlier releases do not have the field.
+		u.SameRepository = new(true)
+		obj, err = o.tasks().Create(ctx, t)
+	}
 	if ctx.Err() != nil && errors.Is(err, taskclient.ErrMayExist) { // the error of an interrupted command is not printed
 		fmt.Fprintf(o.ErrOut, "%v; %s\n", taskclient.ErrMayExist, taskclient.SeeHistory(t))
 	}

@@ -58,6 +58,17 @@ func (c Container) Flag(name string) string {
 	return value
 }
 
+// FlagAnywhere is Flag, but also reads shell commands. There the value may have variables that only the shell knows.
+func (c Container) FlagAnywhere(name string) string {
+	inScript := regexp.MustCompile(`(?:^|\s)(?:--?` + regexp.QuoteMeta(name) + `[=\s]+|` + regexp.QuoteMeta(FlagVariable(name)) + `=)["']?([^\s"';&|]+)`)
+	for _, word := range slices.Concat(c.Command, c.Args) {
+		if m := inScript.FindStringSubmatch(word); m != nil && isScript(word) {
+			return m[1]
+		}
+	}
+	return c.Flag(name)
+}
+
 // FlagVariable is the name of the variable that sets a flag, such as ETCD_DATA_DIR.
 func FlagVariable(flag string) string {
 	return envPrefix + strings.ReplaceAll(strings.ToUpper(flag), "-", "_")
@@ -103,6 +114,13 @@ func without(words, names []string) []string {
 		}
 	}
 	return kept
+}
+
+// MayRunAgent reports whether the container has any sign of etcdmember-agent, other than installing it.
+func (c Container) MayRunAgent() bool {
+	words := slices.Concat(c.Command, c.Args)
+	first := len(words) > 0 && (words[0] == "sidecar" || words[0] == "run")
+	return first || !slices.Contains(words, "install") && (c.Name == "agent" || strings.Contains(c.Image+strings.Join(words, " "), "etcdmember"))
 }
 
 // ofEtcd are the words for etcd itself: with the agent, those after the dashes.

@@ -21,6 +21,8 @@ const (
 	// fsyncMetric and commitMetric are histograms in seconds.
 	fsyncMetric  = "etcd_disk_wal_fsync_duration_seconds"
 	commitMetric = "etcd_disk_backend_commit_duration_seconds"
+	// snapshotsMetric counts the snapshots of the raft log that the process has saved, in etcd since 3.0.
+	snapshotsMetric = "etcd_debugging_snap_save_total_duration_seconds_count"
 	// maxMetrics bounds how much of a member's metrics is read. They have about 100 KiB.
 	maxMetrics = 8 << 20
 )
@@ -34,6 +36,8 @@ type Metrics struct {
 	Quota int64
 	// Fsync is the time to make entries of its log durable, and Commit that of a transaction of its database.
 	Fsync, Commit Latency
+	// Snapshots is how many snapshots of its raft log it has written to disk since it started.
+	Snapshots int64
 }
 
 // Latency says how long something has taken since the member started.
@@ -121,6 +125,8 @@ func parseMetrics(text io.Reader) (Metrics, error) {
 			if bytes, err := strconv.ParseFloat(value, 64); err == nil && bytes > 0 && bytes < 1<<63 {
 				m.Quota = int64(bytes)
 			}
+		case name == snapshotsMetric:
+			m.Snapshots, _ = strconv.ParseInt(value, 10, 64)
 		case strings.HasPrefix(name, fsyncMetric):
 			fsync.add(strings.TrimPrefix(name, fsyncMetric), value)
 		case strings.HasPrefix(name, commitMetric):

@@ -71,6 +71,10 @@ type Template struct {
 	Elsewhere string
 	// SnapshotCount is the value of that flag now. Empty: the default, or unknown.
 	SnapshotCount string
+	// Settings are those of Flags whose values a version of etcd may reject, as NAME=VALUE.
+	Settings []string
+	// Repository is that of the present image, if the upgrade must stay within it and would not. Empty: the image is permitted.
+	Repository string
 }
 
 // Keeper is what adds a member again after it has lost its data, so that it rejoins. The word means nothing else: an agent that only observes is none.

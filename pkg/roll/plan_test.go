@@ -493,6 +493,10 @@ func shapeWorkload(v *roll.View, subject, key, value string) error {
 		w.Template.Foreign = true
 	case "set flags":
 		w.Template.Flags = strings.Split(value, ",")
+	case "set settings":
+		w.Template.Settings = strings.Split(strings.ReplaceAll(value, ":", "="), ",")
+	case "set repository":
+		w.Template.Repository = value
 	case "set unchangeable":
 		w.Template.Problem = value
 	case "set held":

@@ -91,7 +91,7 @@ func (s *state) prepareSet() *Decision {
 	case w.Set == SetDeleting:
 		return wait(0, v1alpha1.TaskReasonSetDeleting, "the StatefulSet is being deleted")
 	case w.Set == SetAbsent:
-		return wait(8, v1alpha1.TaskReasonManifestLost, "this task deleted the StatefulSet, and the manifest that it kept is missing: restore one of them")
+		return wait(8, v1alpha1.TaskReasonManifestLost, "this task deleted the StatefulSet, and the manifest that it kept is missing or was changed: restore one of them")
 	case !w.Right:
 		return s.orphanSet()
 	}

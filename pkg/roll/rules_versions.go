@@ -33,6 +33,7 @@ func noneLeftBehind(s *state, m *Member) *Decision {
 // Rules 6 and 7: image and flags can be changed, and nothing else changes with them.
 func templateCanChange(s *state, m *Member) *Decision {
 	return when(s.Workload.Set != SetPresent, pass).
+		when(s.Workload.Template.Repository != "", refuseOtherRepository).
 		when(s.Workload.Template.Problem != "", refuseTemplateUnsupported).
 		when(!s.Task.Image.Recorded && s.Workload.Template.State != model.TemplateNew && s.anyOutdated(), refuseEarlierChange).decide(s, m)
 }

@@ -192,7 +192,7 @@ func (v *View) minorsBehind(m *Member) int {
 
 // removedFlags are the flags of the pod template that the new version does not know.
 func (v *View) removedFlags() (flags []string) {
-	for _, f := range v.Workload.Template.Flags {
+	for _, f := range slices.Concat(v.Workload.Template.Flags, v.Workload.Template.Settings) {
 		if removedIn(minorOf(v.Task.Image.Version), f) {
 			flags = append(flags, "--"+f)
 		}

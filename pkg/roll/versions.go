@@ -52,7 +52,7 @@ func (m *Member) addsOnlyIfAllUp() bool {
 var minorSteps = map[string]struct {
 	// oldest is the oldest patch release from which it is safe. Empty: any.
 	oldest string
-	// removed are the flags that the new version does not know. A star at the end stands for the rest of the name.
+	// removed are the flags that the new version does not know, or NAME=VALUE if it rejects one value. A star at the end stands for the rest.
 	removed []string
 	// ask is what neither etcd's status nor the pod template tells.
 	ask string
@@ -63,7 +63,7 @@ var minorSteps = map[string]struct {
 	},
 	"3.6": {
 		oldest:  "3.5.32",
-		removed: []string{"enable-v2", "experimental-enable-v2v3", "proxy", "proxy-*"},
+		removed: []string{"enable-v2", "experimental-enable-v2v3", "proxy", "proxy-*", "v2-deprecation=not-yet", "discovery-fallback=proxy"},
 		ask:     "whether there are keys in the v2 store is unknown: check the data directory of each member with 'etcdutl check v2store'",
 	},
 	"3.7": {oldest: "3.6.11", removed: []string{"experimental-*", "discovery", "discovery-proxy"}},

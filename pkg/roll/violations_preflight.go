@@ -199,6 +199,11 @@ func waitStorageVersion(_ *state, m *Member) *Decision {
 	return wait(10, v1alpha1.TaskReasonVersionsMixed, "%s runs etcd %s, and its storage version is %s: the upgrade to %s is not complete", m.Name, m.Version, cmp.Or(m.StorageVersion, "unknown"), minorOf(m.Version))
 }
 
+func refuseOtherRepository(s *state, _ *Member) *Decision {
+	return refuse(0, v1alpha1.TaskReasonOtherRepository, "the image is not of repository %s: another one requires the verb anyImage on etcdmembertasks, "+
+		"which ClusterRole etcdmember-operator has", s.Workload.Template.Repository)
+}
+
 func refuseRemovedFlags(s *state, _ *Member) *Decision {
 	return refuse(10, v1alpha1.TaskReasonFlagsRemoved, "etcd %s does not know %s: remove them in the same change with --remove-flag, and set their successors with --set-flag", minorOf(s.Task.Image.Version), strings.Join(s.removedFlags(), ", "))
 }

@@ -2,6 +2,8 @@ package workload
 
 import (
 	"context"
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -112,6 +114,22 @@ func decode(text string) (*manifest, error) {
 	return newManifest(object, uid)
 }
 
+// hash identifies a manifest without its update strategy, which HoldStrategy stores again, and which the task records by itself.
+func (m *manifest) hash() string {
+	object := m.clean()
+	unstructured.RemoveNestedField(object.Object, "spec", "updateStrategy")
+	text, _ := json.Marshal(object.Object) // it was parsed from JSON, and the keys are sorted
+	sum := sha256.Sum256(text)
+	return hex.EncodeToString(sum[:])
+}
+
+// changedFor reports whether a stored manifest is not the one that the task has recorded. Others may write its ConfigMap, and could have the
+// controller run any pod. Tasks of earlier releases have no hash.
+func (m *manifest) changedFor(t *v1alpha1.EtcdMemberTask) bool {
+	w := t.Status.Workload
+	return w != nil && w.ManifestHash != "" && w.ManifestHash != m.hash()
+}
+
 func manifestKey(t *v1alpha1.EtcdMemberTask) string {
 	return v1alpha1.ManifestKeyPrefix + string(t.UID)
 }
@@ -137,8 +155,18 @@ func (c *Clients) readManifest(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 	return m, nil
 }
 
-// needManifest reads the manifest that is stored for a task, and fails if there is none.
+// needManifest reads the manifest that is stored for a task, and fails if there is none or it was changed.
 func (c *Clients) needManifest(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*manifest, error) {
+	m, err := c.needStrategy(ctx, t)
+	if err == nil && m.changedFor(t) {
+		return nil, fmt.Errorf("the manifest in key %s of ConfigMap %s/%s was changed since the task stored it, and is not used",
+			manifestKey(t), t.Namespace, v1alpha1.BootstrapRecordName(t.Spec.ClusterRef))
+	}
+	return m, err
+}
+
+// needStrategy is needManifest for a caller that does not use the templates.
+func (c *Clients) needStrategy(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*manifest, error) {
 	m, err := c.readManifest(ctx, t)
 	if err != nil {
 		return nil, err
@@ -192,7 +220,7 @@ func (c *Clients) KeepManifest(ctx context.Context, cluster *model.Cluster, t *v
 		return nil, fmt.Errorf("storing the manifest of StatefulSet %s/%s in ConfigMap %s: %w", namespace, name, record, err)
 	}
 	return &v1alpha1.TaskWorkload{
-		OldSetUID: v1alpha1.UID(setUID), Manifest: record + "/" + manifestKey(t), UpdateStrategy: m.strategy(),
+		OldSetUID: v1alpha1.UID(setUID), Manifest: record + "/" + manifestKey(t), ManifestHash: m.hash(), UpdateStrategy: m.strategy(),
 	}, nil
 }
 

@@ -137,3 +137,18 @@ func TestChangedBeforeOrphan(t *testing.T) {
 		}
 	}
 }
+
+// TestEditedManifest: the hash survives storing and HoldStrategy, but no change of the templates.
+func TestEditedManifest(t *testing.T) {
+	set, task := aManifest(t, anEtcdSet), upgradeTask(v1alpha1.Upgrade{})
+	task.Status.Workload.ManifestHash = set.hash()
+	text, err := set.encode()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for edit, want := range map[[2]string]bool{{`"RollingUpdate"`, `"OnDelete"`}: false, {`"helper"`, `"other"`}: true} {
+		if m, err := decode(replaced(t, text, edit[0], edit[1])); err != nil || m.changedFor(task) != want {
+			t.Errorf("%v: want %t: %v", edit, want, err)
+		}
+	}
+}

@@ -47,6 +47,9 @@ func (c *Clients) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.
 		if kept != nil {
 			w.Manifest = &model.Manifest{SetUID: kept.setUID, UpdateStrategy: kept.strategy(), Stale: staleManifest(kept, set)}
 		}
+		if kept != nil && kept.changedFor(t) {
+			kept, w.Manifest.Stale = nil, true // the task stores it again, if it still can
+		}
 	}
 	if upgrade != nil && set != nil {
 		w.Template = readTemplate(set, kept, upgrade)

@@ -259,7 +259,7 @@ func (c *Clients) CreateSet(ctx context.Context, cluster *model.Cluster, t *v1al
 
 // RestoreStrategy restores a StatefulSet's update strategy from its manifest. strategy is its type, as the task has recorded it.
 func (c *Clients) RestoreStrategy(ctx context.Context, namespace, name, uid, strategy string, t *v1alpha1.EtcdMemberTask) error {
-	m, err := c.needManifest(ctx, t)
+	m, err := c.needStrategy(ctx, t)
 	if err != nil {
 		return fmt.Errorf("restoring the update strategy of StatefulSet %s/%s to %s: %w", namespace, name, strategy, err)
 	}

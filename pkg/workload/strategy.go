@@ -39,7 +39,7 @@ func (c *Clients) HoldStrategy(ctx context.Context, cluster *model.Cluster, t *v
 			return fmt.Errorf("storing the update strategy of StatefulSet %s/%s: %w", namespace, name, err)
 		}
 	}
-	if _, err := c.needManifest(ctx, t); err != nil {
+	if _, err := c.needStrategy(ctx, t); err != nil {
 		return fmt.Errorf("setting the update strategy of StatefulSet %s/%s to OnDelete: the former one could not be restored: %w", namespace, name, err)
 	}
 	kept, _, err := unstructured.NestedMap(m.object.Object, "spec", "updateStrategy")

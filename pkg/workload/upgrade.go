@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -113,8 +114,20 @@ func readTemplate(set, kept *manifest, u *v1alpha1.Upgrade) *model.Template {
 		t.State = model.TemplateOther
 	}
 	t.Foreign = kept != nil && !reflect.DeepEqual(templateWith(kept, was, at), templateWith(set, was, at)) || !sameRest(is, was)
+	if present, _ := was["image"].(string); ptr.Deref(u.SameRepository, false) && repositoryOf(present) != repositoryOf(u.Image) {
+		t.Repository = repositoryOf(present)
+	}
 	readFlags(t, set, requested)
 	return t
+}
+
+// repositoryOf is the name of an image without its tag and digest.
+func repositoryOf(image string) string {
+	name, _, _ := strings.Cut(image, "@")
+	if tag := strings.LastIndex(name, ":"); tag > strings.LastIndex(name, "/") {
+		return name[:tag]
+	}
+	return name
 }
 
 // sameRest reports whether two containers are equal in what an upgrade does not change.
@@ -141,7 +154,7 @@ func templateWith(m *manifest, container map[string]any, at int) map[string]any 
 // readFlags reads which flags etcd has after the upgrade, and where it may have others.
 func readFlags(t *model.Template, set *manifest, requested map[string]any) {
 	now := etcdContainer(&set.set.Spec.Template.Spec)
-	t.SnapshotCount = plainContainer(now).Flag("snapshot-count")
+	t.SnapshotCount = plainContainer(now).FlagAnywhere("snapshot-count")
 	next := plainContainer(now)
 	next.Command, _, _ = unstructured.NestedStringSlice(requested, "command")
 	next.Args, _, _ = unstructured.NestedStringSlice(requested, "args")
@@ -152,7 +165,12 @@ func readFlags(t *model.Template, set *manifest, requested map[string]any) {
 		next.Env = append(next.Env, fmt.Sprintf("%v=%v", v["name"], v["value"]))
 	}
 	t.Flags = next.Flags()
-	switch file := next.Flag("config-file"); {
+	for _, name := range []string{"v2-deprecation", "discovery-fallback"} {
+		if value := next.FlagAnywhere(name); value != "" {
+			t.Settings = append(t.Settings, name+"="+value)
+		}
+	}
+	switch file := next.FlagAnywhere("config-file"); {
 	case file != "":
 		t.Elsewhere = "configuration file " + file
 	case len(now.EnvFrom) > 0:

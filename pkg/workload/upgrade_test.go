@@ -136,3 +136,30 @@ func TestChangeImage(t *testing.T) {
 		t.Errorf("after all was taken back (-want +got):\n%s", d)
 	}
 }
+
+func TestUpgradeWithinRepository(t *testing.T) {
+	for images, want := range map[[2]string]string{
+		{"r.example:5000/etcd:v3.6.1", "r.example:5000/etcd:v3.7.3@sha256:0a"}: "",
+		{"r.example:5000/etcd", "r.example:5000/etcd:v3.7.3"}:                  "",
+		{"r.example:5000/etcd", "r.example:5001/etcd"}:                         "r.example:5000/etcd",
+		{"etcd:v3.6.1", "etcd:5000/other:v3.7.3"}:                              "etcd",
+		{"r.example/etcd@sha256:0a", "r.example/etcd2:v3.7.3"}:                 "r.example/etcd",
+	} {
+		set := aManifest(t, replaced(t, anEtcdSet, "image: etcd:1", `image: "`+images[0]+`"`))
+		if got := readTemplate(set, nil, &v1alpha1.Upgrade{Image: images[1], SameRepository: new(true)}).Repository; got != want {
+			t.Errorf("%v: %q, want %q", images, got, want)
+		}
+		if got := readTemplate(set, nil, &v1alpha1.Upgrade{Image: images[1]}).Repository; got != "" {
+			t.Errorf("%v is refused without sameRepository", images)
+		}
+	}
+}
+
+func TestValuesInShellCommand(t *testing.T) {
+	set := aManifest(t, replaced(t, anEtcdSet, "[/agent/etcdmember-agent, run, --, /usr/local/bin/etcd, --data-dir=/var/etcd/db/x, --wal-dir=/wal]",
+		`[sh, -c, "ETCD_DISCOVERY_FALLBACK=proxy exec etcd --snapshot-count '100000' --v2-deprecation=not-yet"]`))
+	got := readTemplate(set, nil, &v1alpha1.Upgrade{Image: "etcd:2"})
+	if got.SnapshotCount != "100000" || strings.Join(got.Settings, " ") != "v2-deprecation=not-yet discovery-fallback=proxy" {
+		t.Errorf("%+v", got)
+	}
+}

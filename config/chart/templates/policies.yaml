@@ -506,6 +506,16 @@ spec:
       ? '''' : '' by name, because a wildcard does not count for a pod\''s token'')
       + ''; see ClusterRoles etcdmember-operator and etcdmember-restorer'''
     reason: Forbidden
+  - expression: request.operation != 'CREATE' || !object.spec.config.?restore.?image.hasValue()
+      && (!has(object.spec.config.upgrade) || object.spec.config.upgrade.?sameRepository.orValue(false))
+      || variables.rights.check('anyImage').allowed()
+    message: to name the image of a restore, or to upgrade without spec.config.upgrade.sameRepository,
+      requires the verb anyImage on etcdmembertasks.druid.gardener.cloud
+    reason: Forbidden
+  - expression: request.operation != 'CREATE' || !object.spec.config.?restore.?claimName.hasValue()
+      || variables.rights.check('anyClaim').allowed()
+    message: to restore from a claim requires the verb anyClaim on etcdmembertasks.druid.gardener.cloud
+    reason: Forbidden
   variables:
   - expression: request.userInfo.?extra[?'authentication.kubernetes.io/pod-name'][?0].orValue('')
     name: pod

@@ -456,6 +456,92 @@ rules:
   - snapshot
   - upgrade
   - replace
+  - anyImage
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdopstasks
+  verbs:
+  - create
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembers
+  - etcds
+  - etcdopstasks
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - coordination.k8s.io
+  resources:
+  - leases
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - apps
+  resources:
+  - statefulsets
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  - persistentvolumeclaims
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - policy
+  resources:
+  - poddisruptionbudgets
+  verbs:
+  - list
+- apiGroups:
+  - storage.k8s.io
+  resources:
+  - storageclasses
+  verbs:
+  - get
+  - list
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-operator-restricted
+rules:
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembertasks
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - update
+  - delete
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembertasks
+  verbs:
+  - rollPods
+  - rollVolumes
+  - archive
+  - defragment
+  - moveLeader
+  - snapshot
+  - upgrade
+  - replace
 - apiGroups:
   - druid.gardener.cloud
   resources:
@@ -544,6 +630,8 @@ rules:
   - etcdmembertasks
   verbs:
   - restore
+  - anyImage
+  - anyClaim
 - apiGroups:
   - druid.gardener.cloud
   resources:
@@ -565,4 +653,33 @@ rules:
   - persistentvolumeclaims
   verbs:
   - get
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-restorer-restricted
+rules:
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembertasks
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - update
+  - delete
+  - restore
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembers
+  verbs:
+  - get
+  - list
+  - watch
 {{- end }}

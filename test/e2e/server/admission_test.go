@@ -317,6 +317,7 @@ func TestAdmission(t *testing.T) {
 
 	cases = append(cases, copyCases(t, s, executor, greedy)...)
 	cases = append(cases, joinCases(t, s)...)
+	cases = append(cases, restrictedCases(t, s)...)
 
 	a := newAdmission(t, s)
 	a.apply(t, "")

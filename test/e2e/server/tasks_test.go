@@ -282,5 +282,13 @@ func TestTasks(t *testing.T) {
 		s.plugin(t, "move-leader", "main", "-n", ns, "--yes", "--as=eve").Contains(t, 2, "error: can't create a task of type moveLeader in namespace rights: ",
 			"to create, pause, resume, abort or delete an EtcdMemberTask of type moveLeader requires the verb moveLeader on etcdmembertasks.druid.gardener.cloud; see ClusterRoles etcdmember-operator and etcdmember-restorer",
 			"; request the permission from an administrator")
+		s.bind(t, ns, "user:restricted", "etcdmember-operator-restricted", "etcdmember-live")
+		e2e.Eventually(t, e2e.Settled, func() error {
+			r := s.plugin(t, "upgrade", "main", "-n", ns, "--image=registry.example/etcd:v3.7.3", "--dry-run=server", "-o", "yaml", "--as=restricted")
+			if r.Code != 0 || !strings.Contains(r.Stdout, "sameRepository: true") {
+				return fmt.Errorf("%+v", r)
+			}
+			return nil
+		})
 	})
 }

@@ -51,6 +51,7 @@ func testSetMadeAgain(t *testing.T, w *workloads) {
 	for range 2 {
 		kept = e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.KeepManifest(ctx, w.cluster, w.task, uid))
 		want := &v1alpha1.TaskWorkload{OldSetUID: v1alpha1.UID(uid), Manifest: "etcdmember-statefulset-main/manifest-" + string(w.task.UID), UpdateStrategy: "RollingUpdate"}
+		want.ManifestHash = kept.ManifestHash // testChangedManifest checks it
 		if d := cmp.Diff(want, kept); d != "" {
 			t.Fatalf("kept (-want +got):\n%s", d)
 		}
@@ -58,7 +59,7 @@ func testSetMadeAgain(t *testing.T, w *workloads) {
 	w.task.Status.Workload = kept
 	// It was changed meanwhile: the newest is kept.
 	w.merge(t, w.namespace, e2e.StatefulSets, "main", `{"metadata":{"annotations":{"note":"c"}}}`)
-	e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.KeepManifest(ctx, w.cluster, w.task, uid))
+	w.task.Status.Workload = e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.KeepManifest(ctx, w.cluster, w.task, uid))
 	old = w.set(t)
 
 	e2e.NoError(t, w.clients.OrphanSet(ctx, "main", otherUID, w.task))

@@ -192,6 +192,9 @@ func TestWorkloadObjects(t *testing.T) {
 	t.Run("reading beside a member", func(t *testing.T) { testReadBeside(t, newWorkloads(t, s, "beside")) })
 	t.Run("restored volumes", func(t *testing.T) { testPlaceVolumes(t, newWorkloads(t, s, "placed")) })
 	t.Run("managers", func(t *testing.T) { testManagers(t, newWorkloads(t, s, "managers")) })
+	t.Run("a changed manifest", func(t *testing.T) { testChangedManifest(t, newWorkloads(t, s, "changed")) })
+	t.Run("applied after tasks", func(t *testing.T) { testAppliedAfterTasks(t, newWorkloads(t, s, "applied")) })
+	t.Run("dry runs", func(t *testing.T) { testTry(t, newWorkloads(t, s, "tried")) })
 	t.Run("records", func(t *testing.T) { testRecords(t, newWorkloads(t, s, "records")) })
 	t.Run("facts", func(t *testing.T) { testWorkloadFacts(t, newWorkloads(t, s, "facts")) })
 	t.Run("druid", func(t *testing.T) {

@@ -1,0 +1,40 @@
+package etcd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+)
+
+// ErrNoRaftSnapshot says that a member is not known to have written a snapshot of its raft log.
+var ErrNoRaftSnapshot = errors.New("no snapshot of the raft log is proven")
+
+// ForceRaftSnapshots adds batches of entries to the log until the metrics of each member show that it has written a snapshot to disk. How many
+// that takes depends on --snapshot-count, which a file or a script may set. It gives up when it has added most entries.
+func ForceRaftSnapshots(ctx context.Context, members map[string]*Client, batch, most int) error {
+	before := map[string]int64{}
+	for added := 0; ; added += batch {
+		behind := ""
+		for name, client := range members {
+			m, err := client.Metrics(ctx)
+			if err != nil {
+				return fmt.Errorf("%w for %s: %w", ErrNoRaftSnapshot, name, err)
+			}
+			if added == 0 {
+				before[name] = m.Snapshots
+			}
+			if m.Snapshots <= before[name] {
+				behind = name
+			}
+		}
+		switch {
+		case behind == "":
+			return nil
+		case added >= most:
+			return fmt.Errorf("%w for %s after %d entries: lower its --snapshot-count to 10000, and roll the pods", ErrNoRaftSnapshot, behind, added)
+		}
+		if err := members[behind].GrowLog(ctx, batch); err != nil {
+			return fmt.Errorf("adding %d entries to the log: %w", batch, err)
+		}
+	}
+}

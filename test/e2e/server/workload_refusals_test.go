@@ -1,0 +1,100 @@
+package server
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/bootstrap"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/workload"
+	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+)
+
+// testChangedManifest: no StatefulSet and no container is made from a manifest that somebody has edited in its ConfigMap.
+func testChangedManifest(t *testing.T, w *workloads) {
+	const record = "etcdmember-statefulset-main"
+	ctx, uid, key := t.Context(), string(w.createFullSet(t).GetUID()), "manifest-"+string(w.task.UID)
+	edit := func(from, to string) {
+		text := strings.Replace(bootstrap.Data(w.get(t, w.namespace, e2e.ConfigMaps, record))[key], from, to, 1)
+		w.merge(t, w.namespace, e2e.ConfigMaps, record, fmt.Sprintf(`{"data":{%q:%q}}`, key, text))
+	}
+	w.task.Status.Workload = e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.KeepManifest(ctx, w.cluster, w.task, uid))
+	edit(`"etcd:1"`, `"other:1"`)
+	e2e.WantError(t, w.clients.RestoreImage(ctx, w.cluster, w.task, uid), "was changed since the task stored it")
+	edit(`"other:1"`, `"etcd:1"`)
+	e2e.NoError(t, w.clients.OrphanSet(ctx, "main", uid, w.task))
+	w.collectOrphan(t)
+
+	edit(`"etcd:1"`, `"other:1"`)
+	e2e.WantError(t, w.clients.CreateSet(ctx, w.cluster, w.task), "was changed since the task stored it")
+	w.wantNames(t, w.namespace, e2e.StatefulSets)
+	if read := e2e.MustGet[*model.Workload](t)(w.clients.Read(ctx, w.cluster, w.task)); !read.Manifest.Stale || len(read.ClaimTemplates) > 0 {
+		t.Errorf("%+v", read)
+	}
+	edit(`"other:1"`, `"etcd:1"`)
+	e2e.NoError(t, w.clients.CreateSet(ctx, w.cluster, w.task))
+}
+
+// testAppliedAfterTasks: Helm applies new values without a conflict after a roll of volumes, and after a restore.
+func testAppliedAfterTasks(t *testing.T, w *workloads) {
+	ctx := t.Context()
+	apply := func(changes ...string) *unstructured.Unstructured {
+		t.Helper()
+		source := e2e.ParseObject(t, strings.NewReplacer(changes...).Replace(fullSet))
+		return e2e.MustGet[*unstructured.Unstructured](t)(w.Dynamic.Resource(e2e.StatefulSets).Namespace(w.namespace).
+			Apply(ctx, "main", source, metav1.ApplyOptions{FieldManager: "helm"}))
+	}
+	uid := string(apply().GetUID())
+	w.task.Status.Workload = e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.KeepManifest(ctx, w.cluster, w.task, uid))
+	w.task.Status.Workload.Method = v1alpha1.VolumesCopied
+	e2e.NoError(t, w.clients.OrphanSet(ctx, "main", uid, w.task))
+	w.collectOrphan(t)
+	e2e.NoError(t, w.clients.CreateSet(ctx, w.cluster, w.task))
+	uid = string(w.set(t).GetUID())
+	e2e.NoError(t, w.clients.RestoreStrategy(ctx, w.namespace, "main", uid, "RollingUpdate", w.task))
+	apply("slow", "fast", "3Gi", "25Gi")
+
+	w.task.Spec.Config = v1alpha1.TaskConfig{Restore: &v1alpha1.Restore{Source: v1alpha1.RestoreFromSurvivor}}
+	e2e.NoError(t, w.clients.StopMembers(ctx, w.cluster, w.task, uid))
+	e2e.NoError(t, w.clients.StartMembers(ctx, w.cluster, uid, 3))
+	apply("slow", "fast", "3Gi", "25Gi", "replicas: 3", "replicas: 5")
+}
+
+// testTry: the dry runs create nothing, fit a LimitRange, and name what the namespace or the roles refuse.
+func testTry(t *testing.T, w *workloads) {
+	ctx := t.Context()
+	w.in(t, w.namespace, e2e.StatefulSets, e2e.ParseObject(t, strings.Replace(fullSet, "        image: etcd:1\n",
+		"        image: etcd:1\n        resources: {requests: {cpu: 500m, memory: 512Mi}, limits: {cpu: 1, memory: 1Gi}}\n", 1)))
+	w.account(t, w.namespace, "main")
+	w.in(t, w.namespace, corev1.SchemeGroupVersion.WithResource("limitranges"), e2e.ParseObject(t, `{apiVersion: v1, kind: LimitRange, metadata: {name: strict},
+		spec: {limits: [{type: Container, min: {cpu: 50m, memory: 64Mi}, maxLimitRequestRatio: {cpu: 4, memory: 2}}]}}`))
+	refused := func(clients *workload.Clients, needs workload.Needs, words string) {
+		t.Helper()
+		e2e.Eventually(t, e2e.Settled, func() error { // admission reads from caches
+			if err := clients.Try(ctx, w.cluster, w.task, needs); !workload.IsRefusal(err) || !strings.Contains(err.Error(), words) {
+				return fmt.Errorf("%+v: want %q: %w", needs, words, err)
+			}
+			return nil
+		})
+	}
+	refused(w.clients, workload.Needs{AgentPod: true}, "--agent-image")
+	w.clients.AgentImage = "agent:1"
+	for _, needs := range []workload.Needs{{AgentPod: true, Budget: true, Rebind: true}, {TestPod: true}} {
+		e2e.Eventually(t, e2e.Settled, func() error { return w.clients.Try(ctx, w.cluster, w.task, needs) })
+	}
+	w.wantNames(t, w.namespace, podResource)
+	w.wantNames(t, w.namespace, disruptionBudgets)
+
+	w.allow(t, "only-reads", `[{"apiGroups": ["*"], "resources": ["*"], "verbs": ["get", "list"]}]`)
+	refused(w.clientsAs(t, "only-reads"), workload.Needs{Budget: true}, "creating PodDisruptionBudget")
+	refused(w.clientsAs(t, "only-reads"), workload.Needs{Rebind: true}, "requires the verb rebind")
+	w.merge(t, "", corev1.SchemeGroupVersion.WithResource("namespaces"), w.namespace,
+		`{"metadata":{"labels":{"pod-security.kubernetes.io/enforce":"restricted"}}}`)
+	refused(w.clients, workload.Needs{AgentPod: true}, "refuses the task's short-lived pods: pods")
+}
