@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strconv"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -21,6 +22,8 @@ type Controller struct {
 	Namespace, ServiceAccount string
 	// AgentImage is the image of its short-lived pods. It may be empty.
 	AgentImage string
+	// SchemaVersion is that of the CustomResourceDefinitions which it was installed with.
+	SchemaVersion int
 }
 
 // FindController returns the installed controller, or nil if there is none.
@@ -34,7 +37,10 @@ func FindController(ctx context.Context, client dynamic.Interface) (*Controller,
 		return nil, err
 	}
 	account, _, _ := unstructured.NestedString(obj.Object, "spec", "template", "spec", "serviceAccountName")
-	return &Controller{Namespace: obj.GetNamespace(), ServiceAccount: cmp.Or(account, "default"), AgentImage: manifests.AgentImage(obj)}, nil
+	version, _ := strconv.Atoi(obj.GetAnnotations()[schemaVersionAnnotation]) // version 1 had no annotation
+	return &Controller{
+		Namespace: obj.GetNamespace(), ServiceAccount: cmp.Or(account, "default"), AgentImage: manifests.AgentImage(obj), SchemaVersion: max(1, version),
+	}, nil
 }
 
 // MayReadSecret asks the API server whether the controller may read a Secret. That requires the right to create LocalSubjectAccessReviews.

@@ -10,11 +10,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // schemaVersionAnnotation marks this plugin's CustomResourceDefinitions, however they were installed, and holds the version of the
 // schema. Markers of the API types set it.
-const schemaVersionAnnotation = "etcdmember.github.io/schema-version"
+const schemaVersionAnnotation = v1alpha1.AnnotationSchemaVersion
 
 // crdState describes who owns a CustomResourceDefinition in a cluster.
 type crdState int

@@ -1,17 +1,21 @@
 package install
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"os"
+	"os/exec"
+	"reflect"
+	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // builtinSchemas are the schemas of the built-in CustomResourceDefinitions by kind.
@@ -64,56 +68,51 @@ func TestSchemaIsExplained(t *testing.T) {
 	}
 }
 
-// TestSchemaVersion keeps a schema that a release has from changing under its version: an older plugin would take the new
-// one for its own. testdata/schema-versions.txt has the versions that releases have, with the hash of their schemas.
+// TestSchemaVersion keeps a schema that a release has from changing under its version: an older plugin would take the new one for its own, and
+// downgrade it. The releases are the tags, and the commits whose public API is kept.
 func TestSchemaVersion(t *testing.T) {
 	all, err := BuiltinCRDs(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	version := ownerOf(all[0]).version
-	hash := sha256.New()
-	for _, c := range all {
-		owner := ownerOf(c)
-		if owner.state != crdOurs || owner.version != version || version == 0 {
-			t.Fatalf("%s has schema version %d and %s has %d: both have the same, which counts from 1", c.GetName(), owner.version, all[0].GetName(), version)
-		}
-		spec, _, _ := unstructured.NestedMap(c.Object, "spec")
-		withoutDescriptions(spec)
-		data, err := json.Marshal(spec) // sorts the keys
+	git := func(args ...string) []byte {
+		out, err := exec.CommandContext(t.Context(), "git", args...).Output()
 		if err != nil {
-			t.Fatal(err)
+			t.Skipf("the history is needed: git %s: %v", strings.Join(args, " "), err)
 		}
-		hash.Write(data)
+		return out
 	}
-	sum := hex.EncodeToString(hash.Sum(nil))
+	controller, err := os.ReadFile("../../config/controller/deployment.yaml")
+	if want := fmt.Sprintf(`%s: "%d"`, v1alpha1.AnnotationSchemaVersion, v1alpha1.SchemaVersion); err != nil || !strings.Contains(string(controller), want) {
+		t.Errorf("the controller's Deployment needs the annotation %s: %v", want, err)
+	}
+	tool, err := os.ReadFile("../../hack/tools/apidiff/main.go")
+	releases := regexp.MustCompile(`\b[0-9a-f]{40}\b`).FindAllString(string(tool), -1)
+	if len(releases) == 0 {
+		t.Fatalf("apidiff names no release: %v", err)
+	}
+	for _, release := range append(releases, strings.Fields(string(git("tag", "--list", "v*")))...) {
+		for _, now := range all {
+			then := &unstructured.Unstructured{}
+			plural, group, _ := strings.Cut(now.GetName(), ".")
+			if err := yaml.Unmarshal(git("show", release+":config/crd/"+group+"_"+plural+".yaml"), then); err != nil {
+				t.Fatal(err)
+			}
+			switch version, released := ownerOf(now).version, ownerOf(then).version; {
+			case version != v1alpha1.SchemaVersion || released == 0 || released > version:
+				t.Errorf("%s has schema version %d, package v1alpha1 %d, and release %.7s %d", now.GetName(), version, v1alpha1.SchemaVersion, release, released)
+			case released == version && !reflect.DeepEqual(schemaOf(now), schemaOf(then)):
+				t.Errorf("%s has changed since release %.7s: raise %s of both types to %d", now.GetName(), release, schemaVersionAnnotation, version+1)
+			}
+		}
+	}
+}
 
-	const file = "testdata/schema-versions.txt"
-	data, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for line := range strings.Lines(string(data)) {
-		if strings.HasPrefix(line, "#") {
-			continue
-		}
-		released, want, ok := strings.Cut(strings.TrimSpace(line), " ")
-		n, err := strconv.Atoi(released)
-		if !ok || err != nil {
-			t.Fatalf("%s: can't understand %q", file, line)
-		}
-		if n > version {
-			t.Errorf("schema version %d is released already, and the types are at %d", n, version)
-		}
-		if n == version && sum != want {
-			t.Errorf("the schema has changed, and a release has schema version %d: raise etcdmember.github.io/schema-version at both types to %d", version, version+1)
-		}
-	}
-	if os.Getenv("RECORD_SCHEMA_VERSION") != "" && !strings.Contains(string(data), "\n"+strconv.Itoa(version)+" ") {
-		if err := os.WriteFile(file, append(data, []byte(strconv.Itoa(version)+" "+sum+"\n")...), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
+// schemaOf is the spec of a CustomResourceDefinition without its descriptions.
+func schemaOf(crd *unstructured.Unstructured) map[string]any {
+	spec, _, _ := unstructured.NestedMap(crd.Object, "spec")
+	withoutDescriptions(spec)
+	return spec
 }
 
 // withoutDescriptions takes descriptions away, but not fields of that name.

@@ -54,6 +54,9 @@ func TestObjects(t *testing.T) {
 			}
 		}
 		if obj.GetKind() == "Deployment" {
+			if strings.Contains(string(text), "runAsUser") {
+				t.Error("the Deployment fixes its user, which OpenShift refuses")
+			}
 			for _, line := range []string{"image: r.example/c:v1\n", "- --agent-image=r.example/a:v1\n"} {
 				if strings.Count(string(text), line) != 1 {
 					t.Errorf("the Deployment does not have %q once:\n%s", line, text)

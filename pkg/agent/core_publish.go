@@ -124,6 +124,9 @@ func (c *core) published(draft, result *v1alpha1.EtcdMember, now time.Time) (los
 	c.refreshAt = now.Add(jitter(refreshInterval))
 	c.staleSince = time.Time{}
 	c.noteStale(now)
+	if slices.ContainsFunc(result.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == v1alpha1.FieldManagerObserver }) {
+		return "" // The status still has what the controller has observed, until that sees the agent.
+	}
 	return significant(&draft.Status, &result.Status)
 }
 
@@ -176,7 +179,7 @@ func (c *core) status(now time.Time) *v1alpha1.EtcdMemberStatus {
 		s.ObservedGeneration = c.object.Status.ObservedGeneration
 	}
 	s.PublishedAt = new(v1alpha1.NewMicroTime(now.UTC().Truncate(time.Microsecond)))
-	s.PublishedBy = &v1alpha1.Publisher{Type: v1alpha1.PublisherAgent, Version: c.version}
+	s.PublishedBy = &v1alpha1.Publisher{Type: v1alpha1.PublisherAgent, Version: c.version, SchemaVersion: v1alpha1.SchemaVersion}
 	s.Conditions = []metav1.Condition{c.readyCondition(now)}
 	if c.files != nil {
 		status, reason, message := metav1.ConditionFalse, reasonWritable, "the data volume's file system can be written to"

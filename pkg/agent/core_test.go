@@ -417,6 +417,17 @@ func TestLongMessagesAreCut(t *testing.T) {
 	}
 }
 
+// TestFieldsOfTheObserver: what the controller has published before the agent's first start is no sign of another definition.
+func TestFieldsOfTheObserver(t *testing.T) {
+	c, _ := publishing(t, stageFollower)
+	draft, _ := c.draft(t0)
+	result := draft.DeepCopy()
+	draft.Status.ID, result.ManagedFields = "", []metav1.ManagedFieldsEntry{{Manager: v1alpha1.FieldManagerObserver}}
+	if lost := c.published(draft, result, t0); lost != "" || draft.Status.PublishedBy.SchemaVersion != v1alpha1.SchemaVersion {
+		t.Errorf("lost is %q; published by %+v", lost, draft.Status.PublishedBy)
+	}
+}
+
 // TestForeignDefinition: a server that does not keep what is published is not written to again and again, but at once when
 // something changes.
 func TestForeignDefinition(t *testing.T) {

@@ -60,7 +60,7 @@ func (o *doctorOptions) complete(args []string) error {
 	if err := o.statusOptions.complete(args); err != nil {
 		return err
 	}
-	o.allPods = true
+	o.allPods, o.withController = true, true
 	return nil
 }
 

@@ -33,6 +33,8 @@ type readOptions struct {
 	candidates map[string][]string
 	// allPods reads pods, claims and volumes also for members that publish their status.
 	allPods bool
+	// withController also reads the Deployment of the installed controller.
+	withController bool
 	// hibernated finds the members of a cluster that is scaled to zero by their claims.
 	hibernated bool
 	// found are the clusters that were read, before --selector applies.
@@ -194,8 +196,15 @@ func (o *readOptions) read(ctx context.Context) ([]health.Report, error) {
 	if err != nil {
 		return nil, err
 	}
+	schema := 0
+	if o.withController && o.server != nil && len(clusters) > 0 {
+		if c, _ := o.controller(ctx); c != nil {
+			schema = c.SchemaVersion
+		}
+	}
 	var reports []health.Report
 	for i := range clusters {
+		clusters[i].ControllerSchema = schema
 		r := health.Judge(clusters[i], o.judgementOf(clusters[i].Key, judgement))
 		clusters[i].Members = nil // the report has them
 		// The verdict above considers all members. The selector only hides some of them.

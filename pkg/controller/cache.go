@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"sync"
 
@@ -118,6 +119,10 @@ func stripStatefulSet(in any) (any, error) {
 	stripMeta(s)
 	var containers []corev1.Container
 	var volumes []corev1.Volume
+	var sidecars []corev1.Container
+	if hasAgentIn(s) {
+		sidecars = []corev1.Container{{Name: "agent"}} // enough for hasAgentIn
+	}
 	for _, c := range s.Spec.Template.Spec.Containers {
 		if !mentionsEtcd(c) {
 			continue
@@ -133,12 +138,20 @@ func stripStatefulSet(in any) (any, error) {
 		}
 		containers = append(containers, kept)
 	}
-	s.Spec.Template = corev1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: containers, Volumes: volumes}}
+	s.Spec.Template = corev1.PodTemplateSpec{Spec: corev1.PodSpec{InitContainers: sidecars, Containers: containers, Volumes: volumes}}
 	for i, t := range s.Spec.VolumeClaimTemplates {
 		s.Spec.VolumeClaimTemplates[i] = corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: t.Name}}
 	}
 	s.Status.Conditions = nil
 	return s, nil
+}
+
+// hasAgentIn reports whether the pod template may have the agent.
+func hasAgentIn(s *appsv1.StatefulSet) bool {
+	spec := &s.Spec.Template.Spec
+	return slices.ContainsFunc(slices.Concat(spec.InitContainers, spec.Containers), func(c corev1.Container) bool {
+		return etcd.Container{Name: c.Name, Image: c.Image, Command: c.Command, Args: c.Args}.MayRunAgent()
+	})
 }
 
 func mentionsEtcd(c corev1.Container) bool {

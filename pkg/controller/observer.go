@@ -82,7 +82,8 @@ func (r *ObserverReconciler) SetupWithManager(mgr manager.Manager) error {
 	err := builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmember-observer").
 		Watches(&v1alpha1.EtcdMember{}, toCluster, builder.WithPredicates(predicate.Funcs{
 			UpdateFunc: func(e event.UpdateEvent) bool {
-				return e.ObjectOld.GetUID() != e.ObjectNew.GetUID() || publishedBy(e.ObjectOld) != publishedBy(e.ObjectNew)
+				return e.ObjectOld.GetUID() != e.ObjectNew.GetUID() || publishedBy(e.ObjectOld) != publishedBy(e.ObjectNew) ||
+					agentLost(e.ObjectOld) != agentLost(e.ObjectNew)
 			},
 		})).
 		WithOptions(controller.TypedOptions[model.Key]{MaxConcurrentReconciles: 8}).
@@ -101,10 +102,14 @@ func (r *ObserverReconciler) Reconcile(ctx context.Context, key model.Key) (reco
 	}
 	r.forget(key, members)
 	var mine []*v1alpha1.EtcdMember
+	var idle reconcile.Result
 	for i := range members {
 		m := &members[i]
+		if agentLost(m) {
+			idle.RequeueAfter = r.Interval // the template may lose the agent later
+		}
 		switch {
-		case !r.hasAgent(m):
+		case !r.hasAgent(m), r.agentRemoved(ctx, key, m):
 			mine = append(mine, m)
 		case manages(m, v1alpha1.FieldManagerObserver, "status"):
 			// Release our fields: those that the agent also writes stay, and the others would never be updated again.
@@ -115,7 +120,7 @@ func (r *ObserverReconciler) Reconcile(ctx context.Context, key model.Key) (reco
 		}
 	}
 	if len(mine) == 0 {
-		return reconcile.Result{}, nil
+		return idle, nil
 	}
 	spec, err := readSpec(ctx, r.cache, key)
 	if ignoreNotUnderstood(err) != nil {
@@ -221,8 +226,11 @@ func (r *ObserverReconciler) publish(ctx context.Context, m *v1alpha1.EtcdMember
 	} else if publishedBy(m) == v1alpha1.PublisherObserver {
 		r.Heartbeats.sampled(name, now) // The published status says that it does not answer.
 	}
-	if !believe {
-		return nil
+	if !believe || publishedBy(m) == v1alpha1.PublisherAgent && f.Live.Value.Err != "" && !f.Live.Value.Denied {
+		return nil // A removed agent's status stays while the member does not answer: it may be all that tells of its data.
+	}
+	if err := r.dropAgentStatus(ctx, m); err != nil {
+		return err
 	}
 	f.RaftIndex.Value = logged
 	want := observed(m, f, ready, r.Interval, now)
@@ -359,7 +367,9 @@ func observed(m *v1alpha1.EtcdMember, f *model.Member, ready metav1.Condition, i
 	s.Conditions = []metav1.Condition{ready}
 	at := v1alpha1.NewMicroTime(now)
 	s.PublishedAt = &at
-	s.PublishedBy = &v1alpha1.Publisher{Type: v1alpha1.PublisherObserver, Version: clip(version.Version, 64), SamplingInterval: &metav1.Duration{Duration: interval}}
+	s.PublishedBy = &v1alpha1.Publisher{
+		Type: v1alpha1.PublisherObserver, Version: clip(version.Version, 64), SchemaVersion: v1alpha1.SchemaVersion, SamplingInterval: &metav1.Duration{Duration: interval},
+	}
 	return s
 }
 

@@ -1,6 +1,7 @@
 package health
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -11,9 +12,12 @@ import (
 func (j *judge) possible(advice string) string {
 	const live, logs = "--live", "read etcd's log: kubectl logs "
 	impossible := func(action string) bool {
+		if strings.HasSuffix(action, "ask etcd with --live") && slices.ContainsFunc(j.report.Cluster.Members, func(m model.Member) bool { return m.Live.Known() }) {
+			return true // that was just done
+		}
 		return j.Offline && strings.Contains(action, live) || j.report.Unmanaged == model.ByEndpoints && (strings.Contains(action, live) || strings.Contains(action, "kubectl "))
 	}
-	if !impossible(advice) {
+	if !impossible(advice) && !slices.ContainsFunc(strings.Split(advice, "; "), impossible) {
 		return advice
 	}
 	var left []string

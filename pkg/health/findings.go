@@ -50,6 +50,8 @@ const (
 	PeerTLSMixed        Code = "PeerTLSMixed"
 	VersionsMixed       Code = "VersionsMixed"
 	HeartbeatInFuture   Code = "HeartbeatInFuture"
+	AgentOutdated       Code = "AgentOutdated"
+	ControllerOutdated  Code = "ControllerOutdated"
 	Unreadable          Code = "Unreadable"
 	WantedMembersUnsure Code = "WantedMembersUnsure"
 

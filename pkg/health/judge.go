@@ -44,6 +44,7 @@ var (
 		(*judge).tasks,           // tasks.go: EtcdMemberTasks
 		(*judge).backups,         // backups.go: snapshots that are late
 		(*judge).schedule,        // schedule.go: scheduled snapshots that are late
+		(*judge).ownVersions,     // outdated.go: agents and controllers of earlier releases
 		(*judge).problems,        // judge.go: what could not be read
 		(*judge).quorum,          // quorum.go: voters that serve
 		(*judge).disagreements,   // druid.go: conditions that contradict the verdict

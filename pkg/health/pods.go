@@ -49,7 +49,7 @@ func (j *judge) seenMember(m *MemberReport) vote {
 		return j.unreadyMember(m)
 	case j.report.Key.Kind == model.KindEtcd:
 		return j.leaseMember(m)
-	case pod.ReadsWhenReady && (!m.HasEtcdMember || observerDenied(m.Member)):
+	case pod.ReadsWhenReady && (!m.HasEtcdMember || observerDenied(m.Member) || awaitsObserver(m.Member)):
 		m.set(MemberHealthy, "", "")
 		return voteUp
 	}

@@ -38,6 +38,10 @@ func (j *judge) publishedMember(m *MemberReport) vote {
 	case seen && j.stopped(m.Member):
 		m.set(MemberStopped, string(Hibernated), "the desired number of members is 0, and it has no pod")
 		return voteUnknown
+	case awaitsObserver(m.Member):
+		m.Basis, m.Role = model.SourcePod, j.leaseRole(m.Member)
+		j.find(NeverPublished, Notice, m.Name, "is judged by its pod, which has no agent: the controller has published no status for it yet", checkController)
+		return j.seenMember(m)
 	case seen:
 		m.Basis = model.SourcePod
 		m.Role = j.leaseRole(m.Member)
@@ -59,6 +63,13 @@ func (j *judge) publishedMember(m *MemberReport) vote {
 	m.Basis = m.Published.Source
 	j.notPublished(m.Member, why, message, voteUnknown)
 	return voteUnknown
+}
+
+const checkController = "check etcdmember-controller: kubectl get pods -A -l app.kubernetes.io/name=etcdmember-controller; or ask etcd with --live"
+
+// awaitsObserver reports whether only the controller could publish the member's status, and has not done so.
+func awaitsObserver(m model.Member) bool {
+	return m.HasEtcdMember && m.PodState.Value.NoAgent && !m.Published.Known() && !m.Ready.Known()
 }
 
 // gone reports whether the pod that the member's status describes has ended.
@@ -111,7 +122,7 @@ func (j *judge) freshness(m model.Member) (fresh bool, reason Code, message stri
 func (j *judge) notPublished(m model.Member, why Code, message string, v vote) {
 	advice := "check its pod and the agent in it: kubectl get pod " + m.Pod + j.inNamespace()
 	if m.Heartbeat.Source == model.SourceObserver {
-		advice = "check etcdmember-controller: kubectl get pods -A -l app.kubernetes.io/name=etcdmember-controller; or ask etcd with --live"
+		advice = checkController
 	}
 	if m.NoHeartbeat {
 		advice = "create it: kubectl etcdmember adopt " + j.report.Key.Argument() + j.inNamespace()

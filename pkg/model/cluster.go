@@ -93,6 +93,8 @@ type Cluster struct {
 	Tasks []Task
 	// MemberTasks are the unfinished EtcdMemberTasks on the cluster, oldest first.
 	MemberTasks []MemberTask
+	// ControllerSchema is the version of the API's schema that the installed controller was built for. 0: unknown.
+	ControllerSchema int
 	// Problems say what could not be read.
 	Problems []Problem
 }
@@ -200,6 +202,8 @@ type Member struct {
 	NoHeartbeat bool
 	// Published is when the status was last published.
 	Published Fact[time.Time]
+	// PublisherSchema is the version of the API's schema that its publisher was built for. 0: unknown.
+	PublisherSchema int
 
 	// Lease is when druid's backup sidecar last renewed the member's Lease. Known and zero: never, or the time can't
 	// be parsed.

@@ -57,6 +57,8 @@ type Pod struct {
 	// Init is the init container that has not succeeded yet, and Other a container beside etcd's that is not ready. Their names are empty
 	// if there is none.
 	Init, Other Container
+	// NoAgent says that none of its containers runs the agent.
+	NoAgent bool
 	// EmptyDir says that etcd's data is on an emptyDir: it is lost with the pod.
 	EmptyDir bool
 	// Trouble is the last warning about the pod.

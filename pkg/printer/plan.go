@@ -67,7 +67,7 @@ func PlanGlance(p TaskPlan) string {
 	if task.Type(p.Type).Has(task.NotByMember) {
 		text += " the cluster"
 	} else {
-		text += " " + strings.Join(names, ", ")
+		text = strings.TrimSuffix(text, " a member of") + " " + strings.Join(names, ", ")
 	}
 	if settings := settings(p); settings != "" {
 		text += " (" + settings + ")"

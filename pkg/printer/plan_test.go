@@ -27,3 +27,12 @@ func TestPlannedUIDs(t *testing.T) {
 		t.Errorf("%v: %q", err, &out)
 	}
 }
+
+func TestGlanceOfReplace(t *testing.T) {
+	replace := &v1alpha1.EtcdMemberTask{Spec: v1alpha1.EtcdMemberTaskSpec{
+		Members: []v1alpha1.TaskMember{{Name: "main-1"}}, Config: v1alpha1.TaskConfig{Replace: &v1alpha1.Replace{}},
+	}}
+	if got := PlanGlance(NewTaskPlan(replace, nil, roll.Decision{}, time.Time{})); !strings.Contains(got, ": replace main-1") {
+		t.Error(got)
+	}
+}

@@ -151,6 +151,9 @@ func (b *builder) etcdMembers() {
 			continue
 		}
 		c := b.cluster(b.resolve(clusterKey(o)))
+		if b.agentRemoved(c, o) {
+			o = &memberObject{Metadata: o.Metadata, Spec: o.Spec}
+		}
 		m, problems := member(o)
 		if o.Spec.Value.PodName.Value == "" {
 			m.Pod = c.podName(m.Name)
@@ -167,6 +170,16 @@ func (b *builder) etcdMembers() {
 		}
 		c.add(&m)
 	}
+}
+
+// agentRemoved reports whether a member's status is that of an agent which its present pod does not have. Of a pod that is not ready the old
+// status may be all that tells of its data.
+func (b *builder) agentRemoved(c *cluster, o *memberObject) bool {
+	st := o.Status.Value
+	return publisher(st) == model.SourceAgent && slices.ContainsFunc(b.podsOf[c.Key.Namespace+"/"+c.Key.Name], func(p *podObject) bool {
+		newer := time.Time(p.Metadata.CreationTimestamp.Value).After(time.Time(st.PublishedAt.Value))
+		return newer && p.Metadata.Name.Value == o.Spec.Value.PodName.Value && p.pod().NoAgent && p.pod().Etcd.Ready
+	})
 }
 
 // workload adds the facts from the Etcd and the StatefulSet.

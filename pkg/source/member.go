@@ -36,6 +36,9 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 	}
 	bad(&r, "status.publishedBy.samplingInterval", st.PublishedBy.Value.SamplingInterval)
 	m.SamplingInterval = time.Duration(st.PublishedBy.Value.SamplingInterval.Value)
+	if by := st.PublishedBy.Value; by.Version.OK {
+		m.PublisherSchema = max(1, int(by.SchemaVersion.Value))
+	}
 	m.ID = text(&r, "status.id", st.ID)
 	m.ClusterID = text(&r, "status.clusterID", st.ClusterID)
 	m.State = text(&r, "status.state", st.State)

@@ -128,6 +128,8 @@ type memberStatus struct {
 	PublishedAt lax[instant] `json:"publishedAt"`
 	PublishedBy lax[struct {
 		Type             lax[string]   `json:"type"`
+		Version          lax[string]   `json:"version"`
+		SchemaVersion    lax[number]   `json:"schemaVersion"`
 		SamplingInterval lax[duration] `json:"samplingInterval"`
 	}] `json:"publishedBy"`
 }

@@ -6,6 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -92,6 +93,9 @@ func (o *podObject) containers(p *model.Pod) {
 	}
 	runs, ok := etcdContainer(spec.Containers.Value)
 	if ok {
+		p.NoAgent = !slices.ContainsFunc(slices.Concat(spec.Containers.Value, spec.InitContainers.Value), func(c lax[container]) bool {
+			return etcd.Container{Name: c.Value.Name.Value, Image: c.Value.Image.Value, Command: c.Value.Command.Value, Args: c.Value.Args.Value}.MayRunAgent()
+		})
 		p.Etcd, p.ReadsWhenReady = runs.model(), runs.Readiness.Value.reads()
 		p.EmptyDir = o.emptyDir(runs)
 	}

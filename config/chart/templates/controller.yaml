@@ -151,6 +151,8 @@ spec:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  annotations:
+    etcdmember.github.io/schema-version: "2"
   labels:
     app.kubernetes.io/name: etcdmember-controller
     app.kubernetes.io/part-of: kubectl-etcdmember

@@ -257,6 +257,18 @@ func TestControllerObserves(t *testing.T) {
 		t.Errorf("nothing has changed significantly, and it was written")
 	}
 
+	// The template has no agent, so one that has published and is lost was removed. What only it knew goes, except for its permit.
+	s.publishAs(t, ns, "main-0", strings.Replace(votingStatus("a1", "Leader"), "{", `{"volume":{"claimUID":"old"},"bootstrapPermitUsed":"used",`, 1))
+	e2e.Eventually(t, e2e.Settled, func() error {
+		now := s.memberOf(t, ns, "main-0").Status
+		if by := now.PublishedBy; by.Type != v1alpha1.PublisherObserver || by.SchemaVersion != v1alpha1.SchemaVersion || now.ID != st.ID ||
+			now.Volume != nil || now.BootstrapPermitUsed != "used" {
+			return fmt.Errorf("after the agent was removed: %+v", now)
+		}
+		return nil
+	})
+	s.wantCondition(t, ns, "main-0", v1alpha1.ConditionClusterReady, "True/Quorate")
+
 	// Its certificates are in a Secret that the controller may not read.
 	s.wantCondition(t, secret, "main-0", v1alpha1.ConditionReady, "Unknown/PermissionDenied")
 	if st := s.memberOf(t, secret, "main-0").Status; st.State != "" || st.ID != "" {
@@ -273,7 +285,7 @@ func TestControllerObserves(t *testing.T) {
 
 	// An agent takes over: what only the observer had is gone.
 	e2e.Eventually(t, e2e.Settled, func() error {
-		s.publishAs(t, ns, "main-0", votingStatus("a1", "Leader"))
+		s.publishAs(t, ns, "main-0", strings.Replace(votingStatus("a1", "Leader"), "{", `{"bootstrapPermitUsed":"used",`, 1))
 		m := s.memberOf(t, ns, "main-0")
 		if slices.ContainsFunc(m.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == v1alpha1.FieldManagerObserver }) {
 			return errors.New("the observer has not given up what it has published")

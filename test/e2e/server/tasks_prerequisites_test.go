@@ -83,6 +83,14 @@ func testSecretGrant(t *testing.T, s *apiServer) {
 	if c, err := install.FindController(t.Context(), s.Dynamic); err != nil || c == nil || c.AgentImage != "registry.example/agent:v1" {
 		t.Errorf("the installed controller is %+v: %v", c, err)
 	}
+	const outdated = "ControllerOutdated"
+	if r := s.plugin(t, "doctor", "main", "-n", ns); strings.Contains(r.Stdout, outdated) {
+		t.Error(r.Stdout)
+	}
+	s.kubectl(t, t.TempDir(), "annotate", "deployment", "-n", "ops", "etcdmember-controller", v1alpha1.AnnotationSchemaVersion+"-").Contains(t, 0)
+	if r := s.plugin(t, "doctor", "main", "-n", ns); !strings.Contains(r.Stdout, outdated) {
+		t.Errorf("with the Deployment of an earlier release: %s", r.Stdout)
+	}
 	said := plan()
 	commands := regexp.MustCompile(`(?m)^  kubectl (.*)$`).FindAllStringSubmatch(said, -1)
 	if !strings.Contains(said, warning) || len(commands) != 2 {

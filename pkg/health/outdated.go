@@ -1,0 +1,34 @@
+package health
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// ownVersions names the agents and the controller that were built for an older schema than this program.
+func (j *judge) ownVersions() {
+	old := func(schema int) bool { return schema > 0 && schema < v1alpha1.SchemaVersion }
+	var agents []string
+	controller := old(j.report.ControllerSchema)
+	for _, m := range j.report.Members {
+		switch {
+		case !old(m.PublisherSchema):
+		case m.Published.Source == model.SourceAgent:
+			agents = append(agents, m.Name)
+		case m.Published.Source == model.SourceObserver:
+			controller = true
+		}
+	}
+	older := fmt.Sprintf("is of a release before schema version %d", v1alpha1.SchemaVersion)
+	if len(agents) > 0 {
+		j.find(AgentOutdated, Notice, "", "the agent of "+strings.Join(agents, ", ")+" "+older,
+			"set the new image of the agent in the pod template, and run kubectl etcdmember roll-pods "+j.report.Key.Argument()+j.inNamespace())
+	}
+	if controller {
+		j.find(ControllerOutdated, Notice, "", "etcdmember-controller "+older+": it lacks newer tasks and safety checks",
+			"upgrade it: kubectl etcdmember install, or helm upgrade")
+	}
+}
