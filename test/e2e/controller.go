@@ -78,6 +78,8 @@ type ControllerOptions struct {
 	Watches string
 	// Secrets are those that it may read there.
 	Secrets []string
+	// AgentImage replaces the image of its short-lived pods.
+	AgentImage string
 }
 
 // StartController runs this checkout's controller with the rights that config/controller gives it, and returns the name of its pod.
@@ -121,6 +123,9 @@ func StartController(t *testing.T, l *lab.Lab, o ControllerOptions) (pod string)
 		Convert(t, obj, d)
 		c := &d.Spec.Template.Spec.Containers[0]
 		c.Args = append(slices.DeleteFunc(c.Args, func(a string) bool { return a == "--leader-elect" }), "--namespaces="+o.Watches)
+		if o.AgentImage != "" {
+			c.Args = append(c.Args, "--agent-image="+o.AgentImage)
+		}
 		c.Env = append(c.Env, lowcpu.PodEnv()...)
 		must(client.AppsV1().Deployments(o.Namespace).Create(ctx, d, create))
 	}

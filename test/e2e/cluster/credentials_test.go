@@ -91,11 +91,7 @@ func (c credentialsRun) wantStatus(t *testing.T, verdict, says string, args ...s
 func (c credentialsRun) snapshotOnClaim(t *testing.T) {
 	t.Helper()
 	c.Lab.LoadImages(t, "agent")
-	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: snapshotClaim}}
-	claim.Spec.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}
-	claim.Spec.Resources.Requests = corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("256Mi")}
-	_, err := c.Lab.Client().CoreV1().PersistentVolumeClaims(c.Namespace).Create(t.Context(), claim, metav1.CreateOptions{})
-	e2e.NoError(t, err)
+	c.createSnapshotClaim(t)
 	c.Plugin(t, "snapshot", c.Ref, "--to", "pvc/"+snapshotClaim, "--agent-image", lab.AgentImage, "--schedule", "0 0 1 1 *", e2e.Patiently).Contains(t, 0)
 	c.Lab.Kubectl(t, "create", "job", "-n", c.Namespace, "now", "--from=cronjob/"+c.Name+"-snapshots")
 	e2e.WaitFor(t, e2e.Settled, "the Job has saved a snapshot", func(ctx context.Context) error {
@@ -116,4 +112,13 @@ func (c credentialsRun) restoreAfterLoss(t *testing.T) {
 	c.wantStatus(t, "Unhealthy", "a login needs a quorum", "--live")
 	c.Plugin(t, "restore", c.Ref, "--yes", "--timeout=5m").Contains(t, 0)
 	c.wantStatus(t, "Healthy", "leader "+c.Name, "--hash", e2e.Patiently)
+}
+
+func (c credentialsRun) createSnapshotClaim(t *testing.T) {
+	t.Helper()
+	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: snapshotClaim}}
+	claim.Spec.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}
+	claim.Spec.Resources.Requests = corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("256Mi")}
+	_, err := c.Lab.Client().CoreV1().PersistentVolumeClaims(c.Namespace).Create(t.Context(), claim, metav1.CreateOptions{})
+	e2e.NoError(t, err)
 }
