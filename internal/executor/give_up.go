@@ -24,8 +24,8 @@ import (
 const (
 	// verifyWithin is how long a task tries to ask members that run for its result.
 	verifyWithin = 2 * time.Minute
-	// dutyWithin is how long a task that has given up tries each step.
-	dutyWithin = 30 * time.Second
+	// dutyWithin is how long a task that has given up tries each step, and dutyFailsFor how long if it fails.
+	dutyWithin, dutyFailsFor = 30 * time.Second, 10 * time.Second
 	// maxLeft is how many leftovers the schema allows.
 	maxLeft = 64
 )
@@ -126,8 +126,9 @@ func (p *pass) tryDuty(ctx context.Context, step roll.Step) (time.Duration, erro
 	if i >= 0 {
 		since = t.Status.Steps[i].RecordedAt.Time
 	}
-	overdue := (i >= 0 || p.isLast(step)) && p.now().Sub(since) > dutyWithin
+	repeated, tried := i >= 0 || p.isLast(step), p.now().Sub(since)
 	again, err := p.act(ctx, step)
+	overdue := repeated && (tried > dutyWithin || err != nil && tried > dutyFailsFor)
 	if !overdue || ctx.Err() != nil || p.changed() { // the last: the step could not be recorded, so it was not tried
 		return again, err
 	}

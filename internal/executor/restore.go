@@ -178,6 +178,9 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	v.Recorded = len(st.Members) > 0 && !slices.ContainsFunc(st.Members, func(m v1alpha1.TaskMemberStatus) bool {
 		return len(m.Claims) == 0 || slices.ContainsFunc(m.Claims, func(c v1alpha1.TaskClaim) bool { return c.NewVolume == "" })
 	})
+	if e := c.Etcd.Value; e.SuspendedBy != "" && e.SuspendedBy == string(t.UID) && e.Suspended {
+		v.Suspended = true // also if the controller has crashed before it recorded that
+	}
 	v.Started = slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(restore.StartMembers) })
 	v.Tried = slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(restore.EndTrial) })
 	v.Written = slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.ProbeWrites) && s.DoneAt != nil })

@@ -22,7 +22,7 @@ func (s *sim) claim(name, uid string) *simClaim {
 func (s *sim) Retain(_ context.Context, _, claim, uid string) (volume string, size resource.Quantity, err error) {
 	err = s.call(func() error {
 		if c := s.claim(claim, uid); c != nil {
-			s.retained[c.volume] = true
+			volume, s.retained[c.volume] = c.volume, true
 		}
 		return nil
 	})

@@ -92,7 +92,7 @@ func (s *sim) copyState(m workload.Move) *model.Copy {
 }
 
 func (s *sim) ReadCopy(_ context.Context, _ *v1alpha1.EtcdMemberTask, m workload.Move) (state *model.Copy, err error) {
-	err = s.call(func() error { state = s.copyState(m); return nil })
+	err = s.count(func() error { state = s.copyState(m); return nil })
 	return state, err
 }
 

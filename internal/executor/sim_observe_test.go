@@ -13,7 +13,7 @@ func (s *sim) observe(_ context.Context, t *v1alpha1.EtcdMemberTask) (c *model.C
 	if s.onObserve != nil {
 		s.onObserve(s.calls)
 	}
-	err = s.call(func() error {
+	err = s.count(func() error {
 		c, w = s.look()
 		if m := beingCopied(t); m != nil {
 			w.Copy = s.copyState(moveOf(m, m.Name))

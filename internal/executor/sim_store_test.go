@@ -14,19 +14,19 @@ import (
 type simStore struct{ *sim }
 
 func (s *sim) readTask(_ context.Context, _, _ string) (t *v1alpha1.EtcdMemberTask, err error) {
-	err = s.call(func() error { t = s.task.DeepCopy(); return nil })
+	err = s.count(func() error { t = s.task.DeepCopy(); return nil })
 	return t, err
 }
 
 func (s simStore) task(ctx context.Context, namespace, name string) (*v1alpha1.EtcdMemberTask, error) {
 	if s.sim.task == nil {
-		return nil, s.call(func() error { return nil })
+		return nil, s.count(func() error { return nil })
 	}
 	return s.readTask(ctx, namespace, name)
 }
 
 func (s simStore) saveStatus(_ context.Context, t *v1alpha1.EtcdMemberTask) (saved *v1alpha1.EtcdMemberTask, err error) {
-	err = s.call(func() error {
+	err = s.count(func() error {
 		if err := s.same(t); err != nil {
 			return err
 		}
@@ -39,7 +39,7 @@ func (s simStore) saveStatus(_ context.Context, t *v1alpha1.EtcdMemberTask) (sav
 }
 
 func (s simStore) member(_ context.Context, _, name string) (m *v1alpha1.EtcdMember, err error) {
-	err = s.call(func() error {
+	err = s.count(func() error {
 		if o := s.objects[name]; o != nil {
 			m = o.DeepCopy()
 		}
@@ -61,7 +61,7 @@ func (s simStore) same(t *v1alpha1.EtcdMemberTask) error {
 }
 
 func (s simStore) setTaskFinalizer(_ context.Context, t *v1alpha1.EtcdMemberTask, set bool) error {
-	return s.call(func() error {
+	return s.count(func() error {
 		if set == (len(t.Finalizers) > 0) || set && t.DeletionTimestamp != nil {
 			return nil
 		}
@@ -78,7 +78,7 @@ func (s simStore) setTaskFinalizer(_ context.Context, t *v1alpha1.EtcdMemberTask
 }
 
 func (s simStore) setMemberFinalizer(_ context.Context, m *v1alpha1.EtcdMember, set bool) error {
-	return s.call(func() error {
+	return s.count(func() error {
 		o := s.objects[m.Name]
 		if o == nil || o.UID != m.UID || set && o.DeletionTimestamp != nil {
 			return nil
@@ -99,7 +99,7 @@ func finalizers(set bool) []string {
 }
 
 func (s simStore) lock(_ context.Context, t *v1alpha1.EtcdMemberTask) (*taskRef, error) {
-	return nil, s.call(func() error {
+	return nil, s.count(func() error {
 		if s.lockBusy || s.locked != "" && s.holder != s.me && s.ticks-s.renewed <= int(lockDuration/time.Second) {
 			return errLockBusy
 		}
@@ -109,9 +109,9 @@ func (s simStore) lock(_ context.Context, t *v1alpha1.EtcdMemberTask) (*taskRef,
 }
 
 func (s simStore) unlock(context.Context, *v1alpha1.EtcdMemberTask) error {
-	return s.call(func() error { s.locked = ""; return nil })
+	return s.count(func() error { s.locked = ""; return nil })
 }
 
 func (s simStore) remove(context.Context, *v1alpha1.EtcdMemberTask) error {
-	return s.call(func() error { s.sim.task = nil; return nil })
+	return s.count(func() error { s.sim.task = nil; return nil })
 }

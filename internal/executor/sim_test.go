@@ -3,6 +3,8 @@ package executor
 import (
 	"errors"
 	"fmt"
+	"runtime"
+	"strings"
 	"testing"
 	"time"
 
@@ -106,6 +108,7 @@ type sim struct {
 	hibernated, waking bool
 	copy               simCopy
 	join               *simJoin
+	restore            *simRestore
 	intent             model.ClaimIntent
 
 	task    *v1alpha1.EtcdMemberTask
@@ -142,6 +145,8 @@ type sim struct {
 	deletedUIDs   map[string]bool
 	// onCall is called before each call, and onObserve before each observation, to cause faults.
 	onCall, onObserve func(n int)
+	// change makes the calls of an actuator that change something, if it is not nil.
+	change func(method string, effect func() error) error
 }
 
 var errCrash = errors.New("planted crash")
@@ -223,7 +228,7 @@ func (s *sim) quorum() bool {
 
 // watch checks the safety rules.
 func (s *sim) watch() {
-	if s.storm != nil {
+	if s.storm != nil || s.restore != nil {
 		return
 	}
 	s.waking = s.waking && !s.quorum()
@@ -251,6 +256,10 @@ func (s *sim) watch() {
 func (s *sim) tick() {
 	s.clock = s.clock.Add(time.Second)
 	s.ticks++
+	if s.restore != nil {
+		s.restore.tick()
+		return
+	}
 	if s.proof > 0 {
 		s.proof++
 	}
@@ -391,8 +400,18 @@ func (s *sim) allServe() bool {
 	return all == serving
 }
 
-// call counts a call, and fails it if planned.
+// call is a call of the actuator.
 func (s *sim) call(effect func() error) error {
+	if s.change == nil {
+		return s.count(effect)
+	}
+	caller, _, _, _ := runtime.Caller(1)
+	name := runtime.FuncForPC(caller).Name()
+	return s.count(func() error { return s.change(name[strings.LastIndexByte(name, '.')+1:], effect) })
+}
+
+// count counts a call, and fails it if planned.
+func (s *sim) count(effect func() error) error {
 	if s.dead {
 		return errCrash
 	}

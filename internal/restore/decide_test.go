@@ -108,7 +108,9 @@ func (w *world) take(s roll.Step) {
 	case StartMembers:
 		w.Started = true
 		w.Set.Replicas, w.Set.Gated = len(w.Members), false
-		each(func(m *Member) { w.Live[m.Name] = Live{Answers: true, Serves: true, ClusterID: "c2", Revision: Bump + 200} })
+		each(func(m *Member) {
+			w.Live[m.Name] = Live{Answers: true, Serves: true, ClusterID: "c2", Revision: Bump + 200}
+		})
 	case RebuildSource:
 		w.FromBackup, w.NewestAtRebuild = w.RestoresBackup(), cmp.Or(w.NewestAtRebuild, w.Newest())
 		each(func(m *Member) {

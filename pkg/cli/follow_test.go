@@ -349,3 +349,20 @@ func TestFollowRetries(t *testing.T) {
 		task.Status.Steps = append(task.Status.Steps, v1alpha1.TaskStep{Number: int32(2 + step), Name: "EvictPod", Member: "main-2"})
 	}
 }
+
+// TestFollowCause: without a terminal a wait shows its cause when that changes, but neither each count nor causes that take turns.
+func TestFollowCause(t *testing.T) {
+	var out bytes.Buffer
+	w := newFollower(&out)
+	w.redraw = false
+	const starting, pull = "main-1 has a pod that has not started", "main-1 has a pod that has not started: image etcd can't be pulled"
+	for _, message := range []string{starting, pull, starting, pull, "main-1 has 3 of 200 MiB, 1m5s left", "main-1 has 50 of 200 MiB, 40s left", "main-2 has 3 of 200 MiB, 1m5s left"} {
+		task := followed()
+		task.Status.Members, task.Status.Steps, task.Status.Message = nil, nil, message
+		w.printProgress(task)
+	}
+	want := []string{starting, pull, "main-1 has 3 of 200 MiB, 1m5s left", "main-2 has 3 of 200 MiB, 1m5s left"}
+	if d := cmp.Diff("Waiting (Rejoining): "+strings.Join(want, "\nWaiting (Rejoining): ")+"\n", out.String()); d != "" {
+		t.Errorf("(-want +got):\n%s", d)
+	}
+}

@@ -83,6 +83,7 @@ func (o *desiredOptions) run(ctx context.Context, arg taskArg) error {
 	if err != nil {
 		return err
 	}
+	wasFinished := t.Status.Phase.Finished()
 	t, err = o.change(ctx, t)
 	if err != nil {
 		return err
@@ -108,7 +109,7 @@ func (o *desiredOptions) run(ctx context.Context, arg taskArg) error {
 				exitWith(ExitFindings, fmt.Errorf("task/%s ended before it could be %s: %s", t.Name, o.verb, printer.PhaseLine(t))))
 		}
 	}
-	if t.Status.Phase.Finished() && t.Status.Message != "" {
+	if t.Status.Phase.Finished() && (!wasFinished || o.force) {
 		// The message says which member is not as it was.
 		fmt.Fprintln(o.ErrOut, printer.Sanitize(t.Status.Message))
 		printer.WriteLeft(o.ErrOut, t)

@@ -3,12 +3,14 @@ package server
 import (
 	"encoding/json"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -107,4 +109,16 @@ func testRollout(t *testing.T, s *apiServer) {
 	}
 	s.plugin(t, "rollout", "history", "other", "-n", ns).Contains(t, 2, "error: no etcd cluster other in namespace rollout")
 	s.plugin(t, "rollout", "history", "main", "--no-headers", "-n", ns).Contains(t, 0, first)
+
+	// The last task is being aborted, and does not end.
+	arg = "task/" + name
+	report(`{phase: Waiting, reason: Rejoining, startedAt: "2026-12-01T12:00:00Z"}`)
+	s.plugin(t, "rollout", "abort", "main", "-n", ns, "--force", "--yes", "--wait=false").Contains(t, 0, arg+" gives back what it can without waiting")
+	if !slices.ContainsFunc(s.tasks(t, ns), func(task v1alpha1.EtcdMemberTask) bool { return task.Name == name && ptr.Deref(task.Spec.Force, false) }) {
+		t.Error("spec.force is not set")
+	}
+	report(`{phase: Aborted, reason: Forced, message: aborted by force, left: [{name: main-1, message: main-1 is a learner, error: no quorum}]}`)
+	left := []string{"Left to do:\n  - main-1 is a learner\n    The last attempt failed: no quorum\n"}
+	s.plugin(t, "rollout", "abort", arg, "-n", ns, "--force").Contains(t, 0, left...)
+	s.plugin(t, "rollout", "status", arg, "-n", ns).Contains(t, 1, left...)
 }

@@ -1,0 +1,116 @@
+package executor
+
+import (
+	"strings"
+	"testing"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// TestRestoreIsProven: a restore succeeds only by what every member answers (rule 12), and always ends and gives the cluster back.
+func TestRestoreIsProven(t *testing.T) {
+	answers := func(change func(*model.Member)) func(*sim) {
+		return func(s *sim) {
+			s.restore.answer = func(m *model.Member) {
+				if m.Name == "main-1" {
+					change(m)
+				}
+			}
+		}
+	}
+	denies := func(method string) func(*sim) { return func(s *sim) { s.change = breakdowns["is denied"](s, method) } }
+	for name, c := range map[string]struct {
+		change        func(*sim)
+		reason, words string
+	}{
+		"all is well":     {func(*sim) {}, v1alpha1.TaskReasonSucceeded, "the cluster is restored"},
+		"another cluster": {answers(func(m *model.Member) { m.ClusterID.Value = "c1" }), v1alpha1.TaskReasonNotRestored, "main-1 is a member of cluster c1, and not of c2"},
+		"no data":         {answers(func(m *model.Member) { m.Revision.Value = 1 }), v1alpha1.TaskReasonNotRestored, "main-1 has revision 1, and not 1000001000"},
+		"a key is lost":   {func(s *sim) { s.restore.keys-- }, v1alpha1.TaskReasonDataDiffers, "has 19 keys, and the source had 20"},
+		"an alarm": {
+			answers(func(m *model.Member) { m.Live.Value.Alarms = []model.Alarm{{Type: "NOSPACE"}} }), v1alpha1.TaskReasonAlarm, "it has alarm NOSPACE",
+		},
+		"no write is accepted": {denies("probeWrites"), v1alpha1.TaskReasonNotVerified, "write and delete a test key"},
+		"hashes are denied":    {denies("compare"), v1alpha1.TaskReasonNotVerified, errForGood.Error()},
+		"no password": {
+			answers(func(m *model.Member) { m.Live.Value.Err, m.Live.Value.Refused = "user name is empty", true }), v1alpha1.TaskReasonNotVerified, "user name is empty",
+		},
+		"a name is missing in the certificate": {
+			answers(func(m *model.Member) {
+				m.Live.Value = model.Live{Err: "x509", Endpoint: "e", NotAsked: true, Reached: true}
+			}), v1alpha1.TaskReasonNotVerified, "x509",
+		},
+		"a policy drops the packets": {answers(func(m *model.Member) {
+			m.Live.Value, m.PodState.Value.Etcd.State = model.Live{Err: "timed out", Endpoint: "e"}, "Running"
+		}), v1alpha1.TaskReasonNotVerified, "main-1 runs, but the controller can't ask it: timed out"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newRestoreSim(t)
+			c.change(s)
+			if !s.passes(s.executor(), 200) {
+				t.Fatalf("it does not end: %s", s.left())
+			}
+			s.wantVerdict(c.reason, c.words)
+			if r := s.restore; r.Left || r.Set.Gated || c.reason == v1alpha1.TaskReasonSucceeded && !s.probed {
+				t.Errorf("left: %t, gated: %t, a write was tried: %t", r.Left, r.Set.Gated, s.probed)
+			}
+		})
+	}
+}
+
+// TestRestoredMemberDoesNotStart: the task waits and names the cause, until it is aborted.
+func TestRestoredMemberDoesNotStart(t *testing.T) {
+	s := newRestoreSim(t)
+	s.restore.stuck = "main-1"
+	if s.passes(s.executor(), 200) || s.task.Status.Message != "main-1 does not start: image etcd:typo can't be pulled" {
+		t.Errorf("%s: %s", s.task.Status.Phase, s.left())
+	}
+	s.abort()
+	s.passes(s.executor(), 200)
+	s.wantVerdict(v1alpha1.TaskReasonNotVerified, "can't be pulled")
+}
+
+// TestRestoreDenied: a pod that the namespace does not admit ends the task within a minute, before any member is stopped.
+func TestRestoreDenied(t *testing.T) {
+	s := newRestoreSim(t)
+	s.change = func(method string, effect func() error) error {
+		if method == "TryTransfer" {
+			return apierrors.NewForbidden(schema.GroupResource{Resource: "pods"}, "trial", errForGood)
+		}
+		return effect()
+	}
+	ended := s.passes(s.executor(), 60)
+	if st := s.task.Status; !ended || st.Phase != v1alpha1.TaskRejected || st.Reason != v1alpha1.TaskReasonDenied || !strings.Contains(st.Message, "is forbidden") ||
+		s.recorded(restore.StopMembers) || s.restore.Left {
+		t.Errorf("%s, %s: %s", st.Phase, st.Reason, st.Message)
+	}
+}
+
+// TestSilence: whether a member that does not answer is down, or may serve others.
+func TestSilence(t *testing.T) {
+	var (
+		timeout    = model.Live{Err: "timed out", Endpoint: "e"}
+		unresolved = model.Live{Err: "no such host", Endpoint: "e", NotAsked: true}
+		running    = model.Pod{Etcd: model.Container{State: "Running"}}
+	)
+	for name, c := range map[string]struct {
+		live     model.Live
+		pod      model.Pod
+		notAsked bool
+	}{
+		"a running member times out":       {timeout, running, true},
+		"one that has crashed":             {timeout, model.Pod{}, false},
+		"one that refuses the connection":  {model.Live{Err: "refused", Endpoint: "e", Reached: true}, running, false},
+		"a ready pod has no name":          {unresolved, model.Pod{Ready: "True"}, true},
+		"a pod that is not ready has none": {unresolved, running, false},
+	} {
+		if got := answersOf(&model.Member{Live: known(c.live), PodState: known(c.pod)}, &restore.Objects{}).NotAsked; got != c.notAsked {
+			t.Errorf("%s: not asked is %t", name, got)
+		}
+	}
+}

@@ -1,0 +1,234 @@
+package executor
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+const (
+	restoredRevision = restore.Bump + simRevision
+	restoredKeys     = 20
+)
+
+// simRestore is an Etcd that has lost its quorum: only main-2 has data. It takes the place of sim's pods and claims.
+type simRestore struct {
+	restorer // calls that only other sources need are missing
+	s        *sim
+	restore.Objects
+	// answer changes what a restored member answers, and keys is how many it has. stuck is a member whose image can't be pulled.
+	answer func(m *model.Member)
+	keys   int64
+	stuck  string
+}
+
+func newRestoreSim(t testing.TB) *sim {
+	s := newSim(t, 3, v1alpha1.TaskConfig{Restore: &v1alpha1.Restore{
+		Source: v1alpha1.RestoreFromSurvivor, CompareBackup: new(true), Archive: v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume},
+	}})
+	s.druid, s.task.Spec.Finish, s.task.Spec.ClusterRef.Kind = true, new(true), "Etcd"
+	r := &simRestore{s: s, keys: restoredKeys, answer: func(*model.Member) {}}
+	r.Set, r.Store = restore.Set{Exists: true, UID: "set", Replicas: 3}, true
+	for _, named := range s.task.Spec.Members {
+		s.objects[named.Name].Spec.ClusterRef.Kind = "Etcd"
+		r.Members = append(r.Members, restore.Member{
+			Name: named.Name, Declared: model.DeclaredLayout{DataLayout: model.DataLayout{Data: "data/etcd"}, Certain: true},
+			Claims: []restore.Claim{{Name: "data-" + named.Name, UID: s.uid("claim"), Volume: s.claims["data-"+named.Name].volume}},
+		})
+	}
+	s.restore = r
+	r.tick()
+	return s
+}
+
+// tick is the StatefulSet's controller. Once a claim has been replaced, no member may start on an old volume.
+func (r *simRestore) tick() {
+	replaced := slices.ContainsFunc(r.Members, func(m restore.Member) bool { return m.Claims[0].Placed() })
+	r.each(func(m *restore.Member) {
+		if m.Pod.Exists || r.Set.Replicas == 0 {
+			return
+		}
+		if m.Pod = (restore.Pod{Exists: true, UID: r.s.uid("pod"), Gated: r.Set.Gated}); r.Set.Gated {
+			return
+		}
+		m.Pod.Node, m.Pod.Address = "node-"+m.Name, "192.0.2.1"
+		if replaced && !m.Claims[0].Placed() {
+			r.s.violate("%s starts on its old volume", m.Name)
+		}
+	})
+	unplaced := slices.ContainsFunc(r.Members, func(m restore.Member) bool { return !m.Claims[0].Placed() && !m.Pod.Held })
+	if replaced && unplaced && !r.s.etcd.suspended {
+		r.s.violate("etcd-druid may start a member on its old volume")
+	}
+}
+
+func (r *simRestore) each(do func(m *restore.Member)) {
+	for i := range r.Members {
+		do(&r.Members[i])
+	}
+}
+
+func (r *simRestore) member(name string) *restore.Member {
+	return &r.Members[slices.IndexFunc(r.Members, func(m restore.Member) bool { return m.Name == name })]
+}
+
+func (r *simRestore) runsRestored(m *restore.Member) bool {
+	return m.Pod.Node != "" && m.Claims[0].Placed() && m.Name != r.stuck
+}
+
+func (r *simRestore) cluster(context.Context, model.Key) (*model.Cluster, error) {
+	if r.s.onObserve != nil {
+		r.s.onObserve(r.s.calls)
+	}
+	c := &model.Cluster{Key: model.Key{Namespace: "ns", Kind: model.KindEtcd, Name: "main"}}
+	c.Etcd = known(model.Etcd{UID: "etcd", Suspended: r.s.etcd.suspended, SuspendedBy: r.s.etcd.by})
+	c.Backups = known(model.Backups{Full: model.Snapshot{Revision: simRevision + 1}})
+	r.each(func(m *restore.Member) {
+		pod := model.Pod{Ready: map[bool]string{true: "True"}[r.runsRestored(m)]}
+		if m.Name == r.stuck {
+			pod.Etcd = model.Container{Image: "etcd:typo", State: "Waiting", Reason: "ErrImagePull"}
+		}
+		c.Members = append(c.Members, model.Member{
+			Name: m.Name, Pod: m.Name, NoLease: true, PodState: known(pod), Claim: known(model.Claim{Volume: m.Claims[0].Volume}),
+		})
+		if r.runsRestored(m) {
+			c.Backups.Value.Full.Revision = restoredRevision
+		}
+	})
+	return c, r.s.count(func() error { return nil })
+}
+
+func (r *simRestore) query(_ context.Context, c *model.Cluster) error {
+	for i := range c.Members {
+		m := &c.Members[i]
+		if m.Live = known(model.Live{Err: "connection refused", Reached: true}); r.runsRestored(r.member(m.Name)) {
+			m.Live, m.ClusterID, m.Revision = known(model.Live{Serves: true, Reached: true}), known("c2"), known(restoredRevision)
+			r.answer(m)
+		}
+	}
+	return nil
+}
+
+func (r *simRestore) unfenced(context.Context, *model.Cluster, []v1alpha1.RestoreData) ([]string, error) {
+	return nil, nil
+}
+
+func (r *simRestore) ReadRestore(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask) (*restore.Objects, error) {
+	o := r.Objects
+	o.Members = slices.Clone(o.Members)
+	for i := range o.Members {
+		o.Members[i].Claims = slices.Clone(o.Members[i].Claims)
+	}
+	return &o, nil
+}
+
+// ended is a pod that has ended with a result.
+func (r *simRestore) ended(result restore.Found) restore.Worker {
+	text, _ := json.Marshal(result)
+	r.Left = true
+	return restore.Worker{Exists: true, Done: true, Result: string(text), Created: r.s.clock}
+}
+
+func (r *simRestore) SurveyData(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, members []string) error {
+	return r.s.call(func() error {
+		sound := restore.Found{Sound: true, ClusterID: "c1", Term: 2, Index: 9, Revision: simRevision, Layout: restore.Layout{Data: "data/etcd"}}
+		r.each(func(m *restore.Member) {
+			sound.Voters = append(sound.Voters, restore.Voter{Peer: restore.Peer{Name: m.Name, PeerURLs: []string{"https://" + m.Name + ".peer:2380"}}})
+		})
+		for _, name := range members {
+			r.member(name).Reader = r.ended(map[bool]restore.Found{true: sound, false: {Empty: true}}[name == "main-2"])
+		}
+		return nil
+	})
+}
+
+func (r *simRestore) ReadBackup(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, model.Snapshot) error {
+	return r.s.call(func() error { r.BackupReader = r.ended(restore.Found{Sound: true, Revision: 1}); return nil })
+}
+
+func (r *simRestore) CheckRebuild(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, job restore.Job) error {
+	return r.s.call(func() error { r.member(job.Member.Name).Checker = r.ended(restore.Found{}); return nil })
+}
+
+func (r *simRestore) TryTransfer(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, source, _ string) error {
+	return r.s.call(func() error {
+		r.each(func(m *restore.Member) {
+			if source == "" || m.Name == source {
+				m.Trial = restore.Worker{Exists: true, Ready: true, Address: "192.0.2.2"}
+			}
+		})
+		return nil
+	})
+}
+
+func (r *simRestore) EndTrial(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask) error {
+	return r.s.call(func() error { r.each(func(m *restore.Member) { m.Trial = restore.Worker{} }); return nil })
+}
+
+func (r *simRestore) StopMembers(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, string) error {
+	return r.s.call(func() error {
+		r.Set.Replicas, r.Set.Gated = 0, true
+		r.each(func(m *restore.Member) { m.Pod, r.s.retained[m.Claims[0].Volume] = restore.Pod{}, true })
+		return nil
+	})
+}
+
+func (r *simRestore) StartMembers(_ context.Context, _ *model.Cluster, _ string, replicas int) error {
+	return r.s.call(func() error { r.Set.Replicas, r.Set.Gated = replicas, false; return nil })
+}
+
+func (r *simRestore) RebuildSource(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, job restore.Job) error {
+	return r.s.call(func() error {
+		made := restore.Made{Source: true, ClusterID: "c2", Revision: restoredRevision, Keys: restoredKeys}
+		r.member(job.Member.Name).Maker = restore.Worker{Exists: true, Ready: true, Address: "192.0.2.2", Made: made}
+		return nil
+	})
+}
+
+func (r *simRestore) RebuildTargets(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, string, []restore.Job) error {
+	return r.s.call(func() error {
+		r.each(func(m *restore.Member) {
+			if m.Claims[0].NewVolume = "new-" + m.Name; !m.Maker.Exists {
+				m.Maker = r.ended(restore.Found{})
+			}
+		})
+		return nil
+	})
+}
+
+func (r *simRestore) RetainRestored(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask) error {
+	return r.s.call(func() error { return nil })
+}
+
+func (r *simRestore) PlaceVolumes(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, member string) error {
+	return r.s.call(func() error { c := &r.member(member).Claims[0]; c.Volume = c.NewVolume; return nil })
+}
+
+func (r *simRestore) HoldUnplaced(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, member string) error {
+	return r.s.call(func() error {
+		r.member(member).Pod = restore.Pod{Exists: true, Gated: true, Held: true, Deleting: true}
+		return nil
+	})
+}
+
+func (r *simRestore) RemoveWorkers(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, all bool) error {
+	return r.s.call(func() error {
+		var none restore.Worker
+		r.each(func(m *restore.Member) { m.Reader, m.Checker, m.Maker, m.Trial = none, none, none, none })
+		r.BackupReader, r.Left = none, r.Left && !all
+		return nil
+	})
+}
+
+func (r *simRestore) ReleaseVolumes(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask) error {
+	return r.s.call(func() error { return nil })
+}
+
+func (r *simRestore) countKeys(context.Context, *model.Cluster, string, int64) (int64, bool, error) {
+	return r.keys, true, r.s.call(func() error { return nil })
+}

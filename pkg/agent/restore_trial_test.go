@@ -1,0 +1,56 @@
+package agent
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/transfer"
+)
+
+// TestTrial: a pod listens only if it has reached its peer. Otherwise it fails for good, and names the label that a network policy must allow.
+func TestTrial(t *testing.T) {
+	dir := t.TempDir()
+	cert, key, err := transfer.NewCertificate(time.Now())
+	err = errors.Join(err, os.WriteFile(filepath.Join(dir, transfer.CertFile), cert, 0o600), os.WriteFile(filepath.Join(dir, transfer.KeyFile), key, 0o600))
+	config, configErr := transfer.Config(dir)
+	if err := errors.Join(err, configErr); err != nil {
+		t.Fatal(err)
+	}
+	listen := func() net.Listener {
+		l, err := net.Listen("tcp", "127.0.0.1:0")
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { _ = l.Close() })
+		return l
+	}
+	// own is taken, so that the command ends when it tries to listen there.
+	silent, serving, own := listen(), listen(), listen()
+	go func() { _ = transfer.Serve(t.Context(), serving, config, os.DevNull) }()
+	for _, c := range []struct {
+		peer          net.Listener
+		within, words string
+		final         bool
+	}{
+		{silent, "100ms", "allow this port between pods with the label app.kubernetes.io/component=etcd-restore", true},
+		{serving, "1m", "address already in use", false},
+	} {
+		result, cmd := filepath.Join(t.TempDir(), "result"), newRestoreCommand()
+		cmd.SilenceErrors, cmd.SilenceUsage = true, true
+		cmd.SetArgs([]string{"trial", "--certificate", dir, "--result", result, "--address", own.Addr().String(), "--peer", c.peer.Addr().String(), "--within", c.within})
+		err := cmd.ExecuteContext(context.WithoutCancel(t.Context()))
+		text, _ := os.ReadFile(result)
+		var made restore.Made
+		if json.Unmarshal(text, &made) != nil || err == nil || made.Final != c.final || !strings.Contains(made.Err, c.words) {
+			t.Errorf("want %q: %v; the result is %s", c.words, err, text)
+		}
+	}
+}
