@@ -1054,9 +1054,9 @@ mutants:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 7
   description: a member that could not be asked counts as down for a restore
-  file: internal/restore/before.go
-  old: 'l.NotAsked && m.Pod.Exists'
-  new: 'false && l.NotAsked && m.Pod.Exists'
+  file: internal/restore/trial.go
+  old: '(l.NotAsked ||'
+  new: '(false ||'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
@@ -1083,8 +1083,8 @@ mutants:
 - rule: 8
   description: a fenced member may answer before a restore
   file: internal/restore/fence.go
-  old: 'fenced && v.Live[m.Name].Answers'
-  new: 'fenced && false'
+  old: '(l.Answers || l.Denied)'
+  new: 'l.Denied'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
@@ -1311,6 +1311,113 @@ mutants:
   new: 'DataOf(v.Data, "")'
   tests:
   - {package: ./internal/restore, run: '^Test'}
+
+# Verifying a restore, trying it first, and ending tasks
+- rule: 12
+  description: a restored member may be of another cluster
+  file: internal/restore/after.go
+  old: 'l.ClusterID != string(made.ClusterID)'
+  new: 'false'
+  tests:
+  - {package: ./internal/executor, run: '^TestRestoreIsProven$'}
+- rule: 12
+  description: a restored member may lack the raised revision
+  file: internal/restore/after.go
+  old: 'l.Revision < made.Revision'
+  new: 'false'
+  tests:
+  - {package: ./internal/executor, run: '^TestRestoreIsProven$'}
+- rule: 12
+  description: a restored member may lack keys
+  file: internal/executor/restore_proof.go
+  old: 'known && keys != made.Keys'
+  new: 'known && keys < 0'
+  tests:
+  - {package: ./internal/executor, run: '^TestRestoreIsProven$'}
+- rule: 12
+  description: a restored cluster need not accept a write
+  file: internal/restore/after.go
+  old: 'case !v.Written:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/executor, run: '^TestRestoreIsProven$'}
+- rule: 12
+  description: a member that denies its status counts as verified
+  file: internal/restore/after.go
+  old: 'l := v.Live[m.Name]; !l.Answers {'
+  new: 'l := v.Live[m.Name]; false {'
+  tests:
+  - {package: ./internal/executor, run: '^TestRestoreIsProven$'}
+- rule: 13
+  description: a member that denies the controller is stopped
+  file: internal/restore/trial.go
+  old: 'l.Denied && !l.LoginNeedsQuorum'
+  new: 'false'
+  tests:
+  - {package: ./internal/restore, run: '^TestTriedBeforeTheStop$'}
+- rule: 13
+  description: members are stopped although a pod holds a claim
+  file: internal/restore/before.go
+  old: 'cmp.Or(v.claimsFree(), v.trial())'
+  new: 'v.trial()'
+  tests:
+  - {package: ./internal/restore, run: '^TestTriedBeforeTheStop$'}
+- rule: 13
+  description: members are stopped before zones and transfer are tried
+  file: internal/restore/trial.go
+  old: 'v.Tried || len(v.Members) == 1'
+  new: 'true'
+  tests:
+  - {package: ./internal/restore, run: '^TestTriedBeforeTheStop$'}
+- rule: 7
+  description: blocked traffic counts as a dead member
+  file: internal/executor/restore_proof.go
+  old: 'l.NotAsked = pod.Etcd.State == "Running"'
+  new: 'l.NotAsked = false'
+  tests:
+  - {package: ./internal/executor, run: '^TestSilence$'}
+- rule: 14
+  description: a failed restore keeps etcd-druid suspended
+  file: internal/restore/decide.go
+  old: 'd.Kind == roll.Refuse && v.Begun {'
+  new: 'd.Kind == roll.Refuse && v.Begun && !v.Recorded {'
+  tests:
+  - {package: ./internal/executor, run: '^TestRestoreIsProven$'}
+- rule: 14
+  description: a task that cannot verify its result never ends
+  file: internal/executor/give_up.go
+  old: 'case was != nil && p.now()'
+  new: 'case false && p.now()'
+  tests:
+  - {package: ./internal/executor, run: '^TestRollNotVerified$'}
+- rule: 14
+  description: a forced task repeats a failing step for ever
+  file: internal/executor/give_up.go
+  old: 'if !overdue ||'
+  new: 'if true || !overdue ||'
+  tests:
+  - {package: ./internal/executor, run: '^TestEveryTaskEnds$/^restore$'}
+- rule: 11
+  description: a forced task releases a member without its volume
+  file: internal/executor/roll_join.go
+  old: 'len(t.Status.Left) > 0 ||'
+  new: 'false ||'
+  tests:
+  - {package: ./internal/executor, run: '^TestEveryTaskEnds$/^one_member_of_druid$'}
+- rule: 11
+  description: a forced restore starts a member on its old volume
+  file: internal/restore/give_up.go
+  old: 'mayStart && m.Pod.Held'
+  new: 'mayStart'
+  tests:
+  - {package: ./internal/executor, run: '^TestEveryTaskEnds$/^restore$'}
+- rule: 2
+  description: a forced upgrade lets the StatefulSet replace pods
+  file: pkg/roll/give_up.go
+  old: '!w.Seen || oldImage || s.anyOutdated()'
+  new: '!w.Seen || oldImage'
+  tests:
+  - {package: ./internal/executor, run: '^TestForcedUpgrade$'}
 
 # Copying volumes
 - rule: 11

@@ -3,6 +3,7 @@
 // at any point loses nothing.
 //
 //   - executor.go has the pass; admit.go, act.go and finish.go its parts; record.go, status.go and store.go what it writes.
+//   - give_up.go ends a task that is forced, or that can't verify its result.
 //   - engine.go has what differs between types of task. roll*.go is the engine for package roll's decisions, restore*.go for those of
 //     internal/restore. Each has one table of what its steps do: roll_actions.go and restore_actions.go.
 //   - actuator*.go make the calls to Kubernetes and etcd.

@@ -248,6 +248,22 @@ func TestForcedUpgrade(t *testing.T) {
 	}
 }
 
+// TestForcedRestoreReleases: a held member is released if it gets its volume before the task has ended.
+func TestForcedRestoreReleases(t *testing.T) {
+	s := newRestoreSim(t)
+	s.change = breakdowns["is denied"](s, "PlaceVolumes")
+	s.onObserve = func(int) {
+		if m := s.restore.member("main-0"); m.Pod.Held {
+			m.Claims[0].Volume = m.Claims[0].NewVolume
+		}
+	}
+	s.passes(s.executor(), 30)
+	s.force()
+	if !s.passes(s.executor(), 100) || !s.restore.runsRestored(s.restore.member("main-0")) || !s.restore.member("main-1").Pod.Held || len(s.violations) > 0 {
+		t.Errorf("%s\nviolations: %q", s.left(), s.violations)
+	}
+}
+
 // lostLock is a store whose lock names another task.
 type lostLock struct{ simStore }
 

@@ -32,6 +32,7 @@ type restorer interface {
 	TryTransfer(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, source, address string) error
 	EndTrial(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
 	HoldUnplaced(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
+	ReleasePlaced(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
 	// countKeys returns how many keys a member has at a revision. known is false if that is compacted.
 	countKeys(ctx context.Context, c *model.Cluster, member string, revision int64) (keys int64, known bool, err error)
 	// cluster reads a cluster's objects, and query adds what its members answer.

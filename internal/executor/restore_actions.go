@@ -28,6 +28,7 @@ func (e *restoreEngine) actions() map[roll.Name]func(context.Context, roll.Step)
 		roll.ReleaseDruid:  e.releaseDruid,
 		roll.CompareHashes: e.compareWithSource,
 		roll.ProbeWrites:   func(ctx ctx, _ step) error { return e.actuator.probeWrites(ctx, c, probeKey+string(t.UID)) },
+		roll.ReleaseMember: func(ctx ctx, s step) error { return r.ReleasePlaced(ctx, c, t, s.Member) },
 		roll.HoldMember:    func(ctx ctx, s step) error { return r.HoldUnplaced(ctx, c, t, s.Member) },
 
 		restore.TryTransfer: func(ctx ctx, s step) error { return r.TryTransfer(ctx, c, t, s.Member, s.Argument) },

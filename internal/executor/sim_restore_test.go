@@ -216,6 +216,10 @@ func (r *simRestore) HoldUnplaced(_ context.Context, _ *model.Cluster, _ *v1alph
 	})
 }
 
+func (r *simRestore) ReleasePlaced(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, member string) error {
+	return r.s.call(func() error { r.member(member).Pod = restore.Pod{}; return nil })
+}
+
 func (r *simRestore) RemoveWorkers(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, all bool) error {
 	return r.s.call(func() error {
 		var none restore.Worker

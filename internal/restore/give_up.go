@@ -65,6 +65,9 @@ func (v *View) placeOrHold() (all []roll.Duty, mayStart bool) {
 		}
 		lacks := roll.Duty{Name: m.Name, Left: m.Name + " " + m.lacks()}
 		switch {
+		case m.Pod.Held && m.placed(): // the StatefulSet's controller has created the claim for which the volume was reserved
+			all = append(all, roll.DutyOf(act(roll.ReleaseMember, m.Name, "", "let %s start on its new volumes", m.Name), ""))
+			fallthrough
 		case m.Pod.Held:
 			lacks.Held = m.Name
 		case v.Set.Gated && m.holder() == "":

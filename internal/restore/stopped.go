@@ -127,7 +127,7 @@ func (v *View) rebuild(source string) *roll.Decision {
 	case len(waiting) > 0:
 		return wait(0, v1alpha1.TaskReasonRebuilding, "copying the new data to the members' new volumes: %s", strings.Join(waiting, "; "))
 	}
-	return act(RecordVolumes, "", "", "record the volumes with the new data; from now on the task can't be aborted")
+	return act(RecordVolumes, "", "", "record the volumes with the new data; from now on the members don't return to their old data")
 }
 
 // place gives each member its new volumes, and starts them.

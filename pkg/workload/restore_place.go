@@ -258,3 +258,21 @@ func (c *Clients) HoldUnplaced(ctx context.Context, cluster *model.Cluster, t *v
 	}
 	return nil
 }
+
+// ReleasePlaced undoes HoldUnplaced. It fails unless each claim of the member is bound to its new volume (safety rule 11).
+func (c *Clients) ReleasePlaced(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error {
+	r, err := c.readRestoreObjects(ctx, cluster, t)
+	if err != nil {
+		return err
+	}
+	pod := r.pod(r.podName(member))
+	if pod == nil {
+		return nil
+	}
+	for _, claim := range r.member(member).Claims {
+		if !hasVolume(r.claim(claim.Name), claim.NewVolume) {
+			return fmt.Errorf("pod %s/%s is not released: claim %s is not bound to volume %s", t.Namespace, pod.Name, claim.Name, claim.NewVolume)
+		}
+	}
+	return c.patchFinalizer(ctx, pod, "$deleteFromPrimitiveList/finalizers")
+}

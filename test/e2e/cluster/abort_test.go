@@ -16,8 +16,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
-// denyBinding has a policy deny creating a claim with the name of a volume, until the function that it returns is called.
-func (r *rollingCluster) denyBinding(t *testing.T, claim string) (allow func()) {
+// protectClaim has a policy deny deleting a claim, until the function that it returns is called.
+func (r *rollingCluster) protectClaim(t *testing.T, claim string) (allow func()) {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "policy.yaml")
 	e2e.NoError(t, os.WriteFile(file, fmt.Appendf(nil, `
@@ -27,8 +27,8 @@ metadata: {name: %[1]s}
 spec:
   matchConstraints:
     namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %[1]s}}
-    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [persistentvolumeclaims]}]
-  validations: [{expression: "object.metadata.name != '%[2]s' || !has(object.spec.volumeName)", message: no static volumes}]
+    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [DELETE], resources: [persistentvolumeclaims]}]
+  validations: [{expression: "oldObject.metadata.name != '%[2]s'", message: it is protected}]
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -61,20 +61,12 @@ func TestAbortForced(t *testing.T) {
 	w.WriteFor(t, time.Second)
 	followers := r.followers(t)
 	held, claim := followers[0], r.etcd.Claim(r.ordinal(followers[0]))
-	allow := r.denyBinding(t, claim)
+	allow := r.protectClaim(t, claim)
 	r.corrupt(t, lab.DBPath, followers...)
 	w.Stop()
-	if run := r.plugin(t, "restore", "main", "--yes", "--timeout=1s"); run.Code != 124 || !strings.Contains(run.Stderr, "is being aborted") {
-		t.Errorf("before the confirmation: %+v", run)
-	}
-	if run := r.plugin(t, "rollout", "status", "main"); !strings.Contains(run.Stdout, "Aborted") {
-		t.Fatalf("the task is not aborted, as the command has said: %+v", run)
-	}
-	r.wantNothingLeft(t, r.lastTask(t))
-
 	task := r.ask(t, `{"restore": {"source": "Survivor", "archive": {"mode": "RetainVolume"}}}`, func(task *v1alpha1.EtcdMemberTask) { task.Spec.Finish = new(true) })
 	r.reaches(t, task.Name, "it is stuck", func(task *v1alpha1.EtcdMemberTask) bool {
-		return strings.Contains(task.Status.Message, "no static volumes")
+		return strings.Contains(task.Status.Message, "it is protected")
 	})
 	run := r.plugin(t, "rollout", "abort", "main", "--force", "--timeout=3m")
 	t.Logf("abort:\n%s%s", run.Stderr, run.Stdout)
@@ -91,18 +83,18 @@ func TestAbortForced(t *testing.T) {
 		return nil
 	})
 	if pod := r.etcd.GetPod(t, held); pod.Spec.NodeName != "" {
-		t.Fatalf("%s has started without its volume", held)
+		t.Fatalf("%s has started on its old volume", held)
 	}
 
 	allow()
 	docs := string(e2e.MustGet[[]byte](t)(os.ReadFile("../../../docs/rolls.md")))
 	recipe := regexp.MustCompile("(?s)### A member that stays stopped.*?```sh\n(.*?)```").FindStringSubmatch(docs)[1]
-	e2e.WaitFor(t, e2e.Settled, "the claim is created", func(ctx context.Context) error { // the policy stays in force for a moment
+	e2e.WaitFor(t, e2e.Settled, "the claim is replaced", func(ctx context.Context) error { // the policy stays in force for a moment
 		return r.shell(ctx, strings.NewReplacer("CLAIM", claim, "VOLUME", left[1]).Replace(recipe))
 	})
 	e2e.NoError(t, r.shell(t.Context(), "kubectl wait --for=jsonpath={.status.phase}=Bound pvc/"+claim+" && "+left[2]))
 	r.etcd.WaitReady(t)
 	r.wantEqual(t)
-	r.wantNothingLeft(t, r.lastTask(t))
+	r.wantNothingLeft(t, task)
 	r.finish(t, w)
 }
