@@ -32,8 +32,8 @@ func TestDisturbed(t *testing.T) {
 		{"the confirmed data can't be read any more, but older data can", StopMembers, func(w *world) {
 			w.on["main-1"], w.on["main-2"] = sound("main-1", 2, 5), bad("main-2", v1alpha1.RestoreDataUnknown)
 		}, givenBack, v1alpha1.TaskReasonNewerData, roll.Refuse},
-		{"the confirmed data can't be read any more, and another database has applied more", StopMembers, func(w *world) {
-			w.on["main-1"], w.on["main-2"] = sound("main-1", 7, 101), bad("main-2", v1alpha1.RestoreDataUnknown)
+		{"the confirmed data is corrupt now, and another database has applied more", StopMembers, func(w *world) {
+			w.on["main-1"], w.on["main-2"] = sound("main-1", 7, 101), bad("main-2", v1alpha1.RestoreDataCorrupt)
 		}, givenBack, v1alpha1.TaskReasonNewerData, roll.Refuse},
 		{"the confirmed member has older data now", StopMembers, func(w *world) { w.on["main-2"] = sound("main-2", 2, 5) }, givenBack, v1alpha1.TaskReasonNewerData, roll.Refuse},
 		{"newer data than the requested turns up", StopMembers, func(w *world) {
