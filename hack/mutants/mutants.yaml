@@ -1649,8 +1649,15 @@ mutants:
 - rule: 7
   description: restored data goes where a script says, although a volume contradicts it
   file: internal/layout/layout.go
-  old: 'declared.Data != "" && !contradicted:'
-  new: 'declared.Data != "" || contradicted && false:'
+  old: '&& contrary < 0:'
+  new: ':'
+  tests:
+  - {package: ./internal/layout, run: '^TestOf$'}
+- rule: 7
+  description: restored data goes where the flags say, although a volume contradicts them
+  file: internal/layout/layout.go
+  old: '&& contrary >= 0:'
+  new: '&& false:'
   tests:
   - {package: ./internal/layout, run: '^TestOf$'}
 - rule: 7
@@ -1676,9 +1683,9 @@ mutants:
   - {package: ./internal/executor, run: '^TestJobsOfEachMember$'}
 - rule: 13
   description: restored data has no known directory, and the members are stopped
-  file: internal/restore/stopped.go
-  old: 'cmp.Or(v.unlocated(), '
-  new: 'cmp.Or(nil, '
+  file: internal/restore/guard.go
+  old: 'v.unlocated(), '
+  new: ''
   tests:
   - {package: ./internal/restore, run: '^TestDirectoriesUnknown$'}
 - rule: 11

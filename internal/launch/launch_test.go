@@ -118,7 +118,7 @@ func TestRead(t *testing.T) {
 func TestAnnotation(t *testing.T) {
 	p := podOf(t, `{command: [etcd, --config-file=/secret/e.yaml], volumeMounts: [{name: data, mountPath: /data, subPath: etcd}]}`)
 	p.Set.Annotations = map[string]string{v1alpha1.AnnotationEtcdFlags: "--data-dir=/data/$(HOSTNAME) --initial-advertise-peer-urls http://$(POD):1"}
-	if got := summary(Read(p)); got != "data/etcd/main-2! http://main-2:1" {
+	if got := summary(Read(p)); got != "data/etcd/main-2! http://main-2:1" || !Read(p).Layout.Annotated {
 		t.Error(got)
 	}
 }

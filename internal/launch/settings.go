@@ -61,7 +61,9 @@ func Read(p Pod) Settings {
 		}
 	}
 	maps.Copy(f, declared)
-	return Settings{Layout: p.layout(f, env, certain), PeerURLs: peerURLs(f[flagPeerURLs])}
+	layout := p.layout(f, env, certain)
+	layout.Annotated = declared[flagDataDir] != ""
+	return Settings{Layout: layout, PeerURLs: peerURLs(f[flagPeerURLs])}
 }
 
 // flagsOf returns the flags that etcd has with these arguments and the shell's variables. With defaults, a missing data directory is etcd's default.

@@ -29,22 +29,26 @@ type Member struct {
 }
 
 // Of returns the directories of the member with that pod, without their owner. In this order it takes settings that are certain, what was
-// found on its own volumes, settings that nothing found contradicts, and what follows from the volumes of the others.
+// found on its own volumes, settings that nothing found contradicts, and what follows from the volumes of the others. It fails if a volume contradicts
+// certain settings, unless a person has declared these.
 func Of(pod string, all []Member) (model.DataLayout, error) {
 	i := slices.IndexFunc(all, func(m Member) bool { return m.Pod == pod })
 	if i < 0 {
 		return model.DataLayout{}, fmt.Errorf("%s is no member's pod", pod)
 	}
 	own, witnesses := all[i], witnessesOf(all)
-	contradicted := slices.ContainsFunc(witnesses, Member.contradicts)
+	contrary := slices.IndexFunc(witnesses, Member.contradicts)
 	switch declared := own.Declared; {
 	case declared.Certain && declared.Data == "":
 		return model.DataLayout{}, errors.New(declared.Why)
+	case declared.Certain && !declared.Annotated && contrary >= 0: // the template was changed since, or a webhook changes the pods
+		w := witnesses[contrary]
+		return model.DataLayout{}, fmt.Errorf("the settings of %s name %s, and its files are in %s", w.Pod, w.Declared.DataLayout, w.Found)
 	case declared.Certain:
 		return declared.DataLayout, nil
 	case own.Found.Data != "" && !own.LogMissing:
 		return dirs(own.Found), nil
-	case declared.Data != "" && !contradicted:
+	case declared.Data != "" && contrary < 0:
 		return declared.DataLayout, nil
 	case len(witnesses) == 0:
 		return model.DataLayout{}, fmt.Errorf("%s, and no member's volume shows it", cmp.Or(declared.Why, "etcd's --data-dir is unknown"))

@@ -7,7 +7,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// member has directories as "DATA" or "DATA WAL". Declared ones that end in "!" are certain, and found ones that end in "?" may lack the log.
+// member has directories as "DATA" or "DATA WAL". Declared ones that end in "!" are certain, those in "!!" annotated, and found ones in "?" lack the log.
 func member(pod, declared, found string) Member {
 	parse := func(text string) model.DataLayout {
 		data, log, _ := strings.Cut(strings.TrimRight(text, "!?"), " ")
@@ -15,7 +15,9 @@ func member(pod, declared, found string) Member {
 	}
 	return Member{
 		Pod: pod, Found: parse(found), LogMissing: strings.HasSuffix(found, "?"),
-		Declared: model.DeclaredLayout{DataLayout: parse(declared), Certain: strings.HasSuffix(declared, "!"), Why: "unreadable"},
+		Declared: model.DeclaredLayout{
+			DataLayout: parse(declared), Certain: strings.HasSuffix(declared, "!"), Annotated: strings.HasSuffix(declared, "!!"), Why: "unreadable",
+		},
 	}
 }
 
@@ -28,7 +30,8 @@ func TestOf(t *testing.T) {
 	}{
 		{"nothing is known", [3]string{}, [3]string{}, "error: unreadable, and no member's volume shows it"},
 		{"settings alone", [3]string{"d/a"}, [3]string{}, "d/a"},
-		{"certain settings before old data", [3]string{"d/new!"}, [3]string{"d/old"}, "d/new"},
+		{"certain settings that a volume contradicts", [3]string{"d/new!"}, [3]string{"d/old"}, "error: the settings of main-0 name d/new, and its files are in d/old"},
+		{"the annotation before all else", [3]string{"d/new!!"}, [3]string{"d/old"}, "d/new"},
 		{"certainly on no claim", [3]string{"!"}, [3]string{"d/old"}, "error: unreadable"},
 		{"own data before a script", [3]string{"d/a"}, [3]string{"d/b l"}, "d/b and l"},
 		{"own data without its log", [3]string{"d/a l"}, [3]string{"d/a?"}, "d/a and l"},

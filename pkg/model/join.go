@@ -36,8 +36,8 @@ func (l DataLayout) Renamed(from, to string) DataLayout {
 // DeclaredLayout is what the settings of a member's pod say about its directories.
 type DeclaredLayout struct {
 	DataLayout
-	// Certain says that neither a script nor the image can override the settings.
-	Certain bool
+	// Certain says that neither a script nor the image can override the settings. Annotated: a person has declared them.
+	Certain, Annotated bool
 	// Why explains an empty layout.
 	Why string
 }
