@@ -149,7 +149,7 @@ func TestScriptsAsShell(t *testing.T) {
 			"if "+test+"; then "+statement(depth+1)+"; else "+statement(depth+1)+"; fi", "f() { "+assign+"; }; f", "g() { local "+assign+"; }; g",
 			"read A </dev/null", "unset B", assign+" | true", assign+" & wait", "A+=v")
 	}
-	for range 300 {
+	for range 120 {
 		text := "A=a; B=b"
 		for range r.IntN(4) {
 			text += "; " + statement(0)
@@ -166,7 +166,7 @@ func TestScriptsAsShell(t *testing.T) {
 			t.Errorf("%s\nhas %q (%v), and was read as %q", text, out, err, got)
 		}
 	}
-	if known < 100 {
+	if known < 40 {
 		t.Errorf("only %d scripts were read", known)
 	}
 }

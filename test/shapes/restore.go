@@ -1,7 +1,9 @@
 package shapes
 
 import (
+	"context"
 	"fmt"
+	"net"
 	"strings"
 	"testing"
 
@@ -49,12 +51,12 @@ func (c *Cluster) ServiceAccess() history.Cluster {
 		service = c.Name
 	case Druid:
 		service = c.Name + "-client"
-	case TLS: // its certificate has only the pods' names
-		access.TLS = access.TLS.Clone()
-		access.TLS.ServerName = c.Host(c.Pods()[0])
-	case Plain, Odd:
+	case Plain, TLS, Odd:
 	}
-	access.Endpoints[0] = strings.Replace(access.Endpoints[0], c.Host(c.Pods()[0]), fmt.Sprintf("%s.%s.svc", service, c.Namespace), 1)
+	// The endpoint keeps a pod's name, since a certificate may have no other.
+	access.Dialer = func(ctx context.Context, _ string) (net.Conn, error) {
+		return c.Lab.Dial(ctx, fmt.Sprintf("%s.%s.svc:2379", service, c.Namespace))
+	}
 	return access
 }
 

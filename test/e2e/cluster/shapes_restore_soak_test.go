@@ -80,13 +80,13 @@ func (l *ledger) grown(t *testing.T) []string {
 // wantKeys reads the keys through the Service, and from each member, since the Service may hide one.
 func wantKeys(t *testing.T, c *shapes.Cluster, keys []string) {
 	t.Helper()
-	all := []history.Cluster{c.ServiceAccess()}
+	all := map[string]history.Cluster{"the Service": c.ServiceAccess()}
 	for _, pod := range c.Pods() {
-		all = append(all, c.Access(pod))
+		all[pod] = c.Access(pod)
 	}
-	for _, access := range all {
+	for name, access := range all {
 		var got clientv3.OpResponse
-		e2e.WaitFor(t, e2e.Settled, access.Endpoints[0]+" answers", func(ctx context.Context) (err error) {
+		e2e.WaitFor(t, e2e.Settled, name+" answers", func(ctx context.Context) (err error) {
 			got, err = request(ctx, access, clientv3.OpGet("ledger/", clientv3.WithPrefix()))
 			return err
 		})
@@ -95,7 +95,7 @@ func wantKeys(t *testing.T, c *shapes.Cluster, keys []string) {
 			values[string(kv.Key)] = string(kv.Value)
 		}
 		if lost := slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return values[key] == key }); len(lost) > 0 {
-			t.Errorf("%s lacks %d of %d acknowledged writes, first %s", access.Endpoints[0], len(lost), len(keys), lost[0])
+			t.Errorf("%s lacks %d of %d acknowledged writes, first %s", name, len(lost), len(keys), lost[0])
 		}
 	}
 	t.Logf("read %d acknowledged writes back from %s", len(keys), c.Name)
