@@ -78,7 +78,7 @@ linters:
         text: 'notimestamp: .*Snapshot\.Timestamp|nobools: .*EtcdMemberStatus\.PeerTLSEnabled'
       # A property of a mount, a permission and a request each have two values.
       - linters: [kubeapilinter]
-        text: 'nobools: .*(Volume\.ReadOnly|EtcdMemberTaskSpec\.(AllowDowntime|Finish)|RollVolumes\.(Renew|KeepTemplate)|TaskWorkload\.KeepTemplate|Defragment\.Disarm|Replace\.Fenced|RestoreData\.(Stopped|Removed)|Restore\.(CompareBackup|VerifyOnly|AllowDataLoss|FromBackup|ScaledToZero))'
+        text: 'nobools: .*(Volume\.ReadOnly|EtcdMemberTaskSpec\.(AllowDowntime|Finish|Force)|RollVolumes\.(Renew|KeepTemplate)|TaskWorkload\.KeepTemplate|Defragment\.Disarm|Replace\.Fenced|RestoreData\.(Stopped|Removed)|Restore\.(CompareBackup|VerifyOnly|AllowDataLoss|FromBackup|ScaledToZero))'
       # People write and read durations, in kubectl's own notation. CEL bounds those that are written.
       - linters: [kubeapilinter]
         text: 'nodurations: .*(Soak|ProgressDeadline|TTLAfterFinished|CompactAfter|SamplingInterval|LongestGap|LongestUnobserved)'

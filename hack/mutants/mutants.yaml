@@ -1410,7 +1410,7 @@ mutants:
   old: 'mayStart && m.Pod.Held'
   new: 'mayStart'
   tests:
-  - {package: ./internal/executor, run: '^TestEveryTaskEnds$/^restore$'}
+  - {package: ./internal/executor, run: '^TestForcedRestoreCannotHold$'}
 - rule: 2
   description: a forced upgrade lets the StatefulSet replace pods
   file: pkg/roll/give_up.go

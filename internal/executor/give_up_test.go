@@ -264,6 +264,22 @@ func TestForcedRestoreReleases(t *testing.T) {
 	}
 }
 
+// TestForcedRestoreCannotHold: if a member with its old volume can't be held, none is started, and etcd-druid stays suspended.
+func TestForcedRestoreCannotHold(t *testing.T) {
+	s := newRestoreSim(t)
+	s.until("one is placed", func() bool { return s.restore.member("main-0").Claims[0].Placed() })
+	s.change = func(method string, effect func() error) error {
+		if method == "PlaceVolumes" || method == "HoldUnplaced" {
+			return errForGood
+		}
+		return effect()
+	}
+	s.force()
+	if !s.passes(s.executor(), 100) || !s.restore.Set.Gated || len(s.violations) > 0 || !strings.Contains(s.left(), "only when each claim has its new volume") {
+		t.Errorf("%s\nviolations: %q", s.left(), s.violations)
+	}
+}
+
 // lostLock is a store whose lock names another task.
 type lostLock struct{ simStore }
 

@@ -18,8 +18,7 @@ const (
 
 // simRestore is an Etcd that has lost its quorum: only main-2 has data. It takes the place of sim's pods and claims.
 type simRestore struct {
-	restorer // calls that only other sources need are missing
-	s        *sim
+	s *sim
 	restore.Objects
 	// answer changes what a restored member answers, and keys is how many it has. stuck is a member whose image can't be pulled.
 	answer func(m *model.Member)
