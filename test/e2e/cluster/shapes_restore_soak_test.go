@@ -19,6 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/history"
+	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
 )
 
@@ -215,7 +216,7 @@ func TestRestoreSharedClaim(t *testing.T) {
 	}, metav1.CreateOptions{}))
 	held := startLedger(t, s.Cluster).grown(t)
 	s.Plugin(t, "adopt", s.Ref).Contains(t, 0)
-	s.Plugin(t, "snapshot", s.Ref, "--to", "pvc/shared", e2e.Patiently).Contains(t, 0)
+	s.Plugin(t, "snapshot", s.Ref, "--to", "pvc/shared", "--agent-image", lab.AgentImage, e2e.Patiently).Contains(t, 0)
 	s.Lab.Exec(t, "chown", "-R", "65532:65532", dir)
 	s.Lab.Exec(t, "chmod", "-R", "go=", dir)
 	s.Hibernate(t)
