@@ -13,7 +13,9 @@ func (v *View) choose() *roll.Decision {
 		return d
 	}
 	source := v.Source()
-	if names, quorum := v.startable(); len(names) >= quorum && source != nil {
+	// Starting the members in place of the requested snapshot would report success with other data, which may be that of an empty cluster.
+	wantsSnapshot := v.Request.Source != v1alpha1.RestoreFromSurvivor && (v.Set.Replicas == 0 || isTrue(v.Request.AllowDataLoss))
+	if names, quorum := v.startable(); len(names) >= quorum && source != nil && !wantsSnapshot {
 		if v.Set.Replicas == 0 && v.Confirmed {
 			return act(StartMembers, "", v.Set.UID, "start the members: %s have sound data, which is a quorum, so that nothing is lost", strings.Join(names, ", "))
 		}

@@ -256,6 +256,21 @@ func TestRestoreStarted(t *testing.T) {
 	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "nothing is lost", "StartMembers")
 }
 
+// TestSnapshotOverSoundData: the members have lost their volumes and bootstrapped an empty cluster, whose data is sound.
+func TestSnapshotOverSoundData(t *testing.T) {
+	for _, accepted := range []bool{false, true} {
+		w := newWorld(sound("main-0", 2, 1), sound("main-1", 2, 1), sound("main-2", 2, 1))
+		w.Set.Replicas, w.Confirmed, w.Request.Source, w.Request.AllowDataLoss = 0, true, v1alpha1.RestoreFromFile, &accepted
+		for i := range w.Members {
+			w.Members[i].Pod = Pod{}
+		}
+		steps, d := w.run(t)
+		if slices.Contains(steps, "RebuildSource main-0") != accepted || (d.Reason == v1alpha1.TaskReasonNewerData) == accepted {
+			t.Errorf("the loss is accepted: %t; the steps are %q, and the end is %+v", accepted, steps, d)
+		}
+	}
+}
+
 // TestRestoreAborted aborts after each step. Before the volumes are recorded the members get their old data back, after that the task goes on.
 func TestRestoreAborted(t *testing.T) {
 	for after := range restored {
