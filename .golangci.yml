@@ -78,7 +78,7 @@ linters:
         text: 'notimestamp: .*Snapshot\.Timestamp|nobools: .*EtcdMemberStatus\.PeerTLSEnabled'
       # A property of a mount, a permission and a request each have two values.
       - linters: [kubeapilinter]
-        text: 'nobools: .*(Volume\.ReadOnly|EtcdMemberTaskSpec\.(AllowDowntime|Finish|Force)|RollVolumes\.(Renew|KeepTemplate)|TaskWorkload\.KeepTemplate|Defragment\.Disarm|Replace\.Fenced|RestoreData\.(Stopped|Removed)|Restore\.(CompareBackup|VerifyOnly|AllowDataLoss|FromBackup|ScaledToZero))'
+        text: 'nobools: .*(Volume\.ReadOnly|EtcdMemberTaskSpec\.(AllowDowntime|Finish|Force)|RollVolumes\.(Renew|KeepTemplate)|TaskWorkload\.KeepTemplate|Defragment\.Disarm|Upgrade\.SameRepository|Replace\.Fenced|RestoreData\.(Stopped|Removed|Learner|Alarmed|Served|V2Keys)|Restore\.(CompareBackup|VerifyOnly|AllowDataLoss|FromBackup|ScaledToZero))'
       # People write and read durations, in kubectl's own notation. CEL bounds those that are written.
       - linters: [kubeapilinter]
         text: 'nodurations: .*(Soak|ProgressDeadline|TTLAfterFinished|CompactAfter|SamplingInterval|LongestGap|LongestUnobserved)'
@@ -87,7 +87,7 @@ linters:
         text: 'optionalfields: .*(EtcdMemberStatus|Snapshot|Restoration|Defragmentation|Volume|Transition|MemberActionStatus|Publisher|EtcdMemberTaskStatus|TaskMemberStatus|TaskStep|TaskArchive|TaskEvidence|TaskRestore|RestoreData|RestoreBackup)\.\w+ has a valid zero value \(""\)'
       # These count from 1, or 0 says the same as an absent field.
       - linters: [kubeapilinter]
-        text: 'optionalfields: .*(RestoreBackup\.Keys|RestoreData\.Unapplied|ObservedGeneration|Revision|EndRevision|Term|Index|AppliedIndex|HashRevision) has a valid zero value \(0\)'
+        text: 'optionalfields: .*(Restore(Backup|Made)\.Keys|RestoreData\.Unapplied|ObservedGeneration|Revision|EndRevision|Term|Index|AppliedIndex|HashRevision) has a valid zero value \(0\)'
       # A pointer says whether a struct is there, whatever fields it requires today.
       - linters: [kubeapilinter]
         text: 'optionalfields: .*does not allow the zero value\. (It must have the omitzero tag|The field does not need to be a pointer)'
