@@ -54,7 +54,7 @@ func (p *Pod) snapshot(ctx context.Context, work string) (d Database, err error)
 
 // copySnapshot copies the snapshot on the claim. The Job that saves them there asks no member with alarm CORRUPT.
 func (p *Pod) copySnapshot(ctx context.Context, file string) (unalarmed bool, err error) {
-	kept, err := p.findSnapshot()
+	kept, err := p.findSnapshot(ctx)
 	if err != nil {
 		return false, err
 	}
@@ -66,9 +66,9 @@ func (p *Pod) copySnapshot(ctx context.Context, file string) (unalarmed bool, er
 }
 
 // findSnapshot returns the snapshot on the claim, if the pod may read it.
-func (p *Pod) findSnapshot() (string, error) {
+func (p *Pod) findSnapshot(ctx context.Context) (string, error) {
 	path := filepath.Join(p.Old, restore.ArchiveDir, filepath.Join("/", p.Job.Path))
-	kept, err := snapshots.Find(path, p.Job.Cluster)
+	kept, err := snapshots.Find(ctx, path, p.Job.Cluster)
 	if err == nil {
 		var f *os.File
 		if f, err = os.Open(kept); err == nil {
@@ -95,7 +95,7 @@ func (p *Pod) findSnapshot() (string, error) {
 
 // Fetch copies the snapshot on the claim to a directory of the pod, so that another user can read it.
 func (p *Pod) Fetch(ctx context.Context, dir string) error {
-	kept, err := p.findSnapshot()
+	kept, err := p.findSnapshot(ctx)
 	if owner := (*OwnerError)(nil); errors.As(err, &owner) {
 		return owner.error // no third user is tried
 	}

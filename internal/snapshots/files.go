@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"sync"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
@@ -48,13 +49,35 @@ func ahead(names []string) string {
 }
 
 // newest is the last of a cluster's snapshots in a directory, unless an earlier one may be the better.
-func newest(dir string, names []string) (string, error) {
+func newest(ctx context.Context, dir string, names []string) (string, error) {
 	last := names[len(names)-1]
 	if better := ahead(names); better != "" {
 		return "", fmt.Errorf("the newest snapshot, %s, has a lower revision than %s, so the cluster has lost data in between or was created again: "+
 			"name the file to restore, as in --from pvc/NAME/FILE", last, better)
 	}
+	// Counting the keys of all would take as long as restoring each. Those that deleteOld has spared are the oldest.
+	read := sync.OnceValues(func() (contents, error) { return check(ctx, filepath.Join(dir, last)) })
+	for _, better := range slices.Compact([]string{largest(dir, names), names[0]}) {
+		if better == last {
+			continue
+		}
+		if now, err := read(); err == nil && fuller(ctx, filepath.Join(dir, better), now) {
+			return "", fmt.Errorf("the newest snapshot, %s, has less than half the keys of %s, so the cluster may have started empty in between: "+
+				"name the file to restore, as in --from pvc/NAME/FILE", last, better)
+		}
+	}
 	return filepath.Join(dir, last), nil
+}
+
+// largest is the last of the largest snapshots.
+func largest(dir string, names []string) (name string) {
+	var most int64
+	for _, n := range names {
+		if info, err := os.Stat(filepath.Join(dir, n)); err == nil && info.Size() >= most {
+			name, most = n, info.Size()
+		}
+	}
+	return name
 }
 
 // list returns the names of a cluster's snapshots, the newest last.
@@ -77,7 +100,7 @@ func list(dir, cluster string) ([]string, error) {
 func SavedByJob(file string) bool { return saved.MatchString(filepath.Base(file)) }
 
 // Find returns a snapshot file: path itself, or if that is a directory, the cluster's newest in it. DIRECTORY/NAME is the newest of the cluster of that name.
-func Find(path, cluster string) (string, error) {
+func Find(ctx context.Context, path, cluster string) (string, error) {
 	info, err := os.Stat(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		dir, name := filepath.Split(path)
@@ -88,7 +111,7 @@ func Find(path, cluster string) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		return newest(dir, names)
+		return newest(ctx, dir, names)
 	}
 	if err != nil {
 		return "", fmt.Errorf("looking for a snapshot: %w", err)
@@ -103,7 +126,7 @@ func Find(path, cluster string) (string, error) {
 	if len(names) == 0 {
 		return "", fmt.Errorf("there is no snapshot %s-*.db in directory %s of the claim", cluster, filepath.Base(path))
 	}
-	return newest(path, names)
+	return newest(ctx, path, names)
 }
 
 // deleteOld deletes all but the last keep snapshots of a cluster; 0 keeps all. It spares those that are better than the one just saved, and returns the last

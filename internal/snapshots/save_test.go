@@ -111,6 +111,9 @@ func TestSave(t *testing.T) {
 			if slices.Contains(files, old) != c.stays || len(files) != c.files || !strings.Contains(said, c.words) || c.words == "" && said != "" {
 				t.Errorf("%v are left: %s", files, said)
 			}
+			if found, err := Find(t.Context(), j.Dir, "main"); (c.files == 2) != (err != nil && strings.Contains(err.Error(), old)) {
+				t.Errorf("a restore takes %q: %v", found, err)
+			}
 		})
 	}
 }
