@@ -50,6 +50,9 @@ func Survey(ctx context.Context, root string) restore.Found {
 		found.Err = err.Error()
 		return found
 	}
+	if found.Empty = !locked && s.LastIndex == 0 && s.ConsistentIndex == 0 && s.Revision <= 1; found.Empty {
+		return found // etcd has started on an empty volume, and was stopped before its first entry
+	}
 	found.Sound, found.ClusterID, found.MemberID = !found.InUse, s.ClusterID.String(), s.MemberID.String()
 	found.Term, found.Index, found.Revision, found.Size = s.Term, max(s.LastIndex, s.ConsistentIndex), s.Revision, s.DBSize
 	needed := restore.Room(s.DBSize)

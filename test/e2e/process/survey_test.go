@@ -14,6 +14,9 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.etcd.io/etcd/server/v3/storage/wal"
+	"go.uber.org/zap"
+	"google.golang.org/protobuf/proto"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/rebuild"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -169,4 +172,21 @@ func TestSurveyV2Keys(t *testing.T) {
 	want("in the log", true)
 	c.writeKeys(90, m)
 	want("in a snapshot", true)
+}
+
+// TestSurveyBeforeFirstEntry: a member that has started on an empty volume, and has no log entry yet, does not count for a quorum.
+func TestSurveyBeforeFirstEntry(t *testing.T) {
+	t.Parallel()
+	c := newRawCluster(t, "etcd37")
+	m := c.members[0]
+	c.start(m)
+	e2e.Eventually(t, e2e.Settled, func() error { _, err := os.Stat(m.paths.WALDir()); return err })
+	c.stop(m, syscall.SIGKILL)
+	// The moment between the log's creation and its first entry is too short to hit.
+	must(t, os.RemoveAll(m.paths.WALDir()))
+	log := e2e.MustGet[*wal.WAL](t)(wal.Create(zap.NewNop(), m.paths.WALDir(), e2e.MustGet[[]byte](t)(proto.Marshal(&pb.Metadata{NodeID: new(uint64(1)), ClusterID: new(uint64(2))}))))
+	must(t, log.Close())
+	if found := rebuild.Survey(t.Context(), m.paths.Data); !found.Empty || found.Sound {
+		t.Errorf("%+v", found)
+	}
 }
