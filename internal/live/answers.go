@@ -73,6 +73,7 @@ func (m *query) ask(ctx context.Context, credentials *credentials, details bool)
 		m.takeStatus()
 	} else {
 		m.failed(ctx, statusErr, credentials)
+		m.doubtPort(credentials)
 	}
 	switch {
 	case listErr == nil:

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -75,6 +76,13 @@ func (m *query) failed(ctx context.Context, err error, credentials *credentials)
 	case credentials.guessed && strings.Contains(text, "error reading server preface"):
 		m.live.NotAsked = true
 		m.live.Err += ": it may use TLS, of which its workload says nothing; on the command line give --cacert, and --cert and --key where it asks for them"
+	}
+}
+
+// doubtPort adds how to declare the port if a ready pod refuses the connection, and its workload has no client URL.
+func (m *query) doubtPort(credentials *credentials) {
+	if credentials.guessed && !credentials.byURL && m.PodState.Value.Ready == "True" && strings.Contains(m.live.Err, "connection refused") {
+		m.live.Err += ": if it has another port, annotate the StatefulSet with " + v1alpha1.AnnotationEtcdFlags + "=--advertise-client-urls=http://HOST:PORT"
 	}
 }
 

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"encoding/json"
 	"testing"
 
@@ -27,6 +28,10 @@ func TestSecretsOfStatefulSet(t *testing.T) {
 		"a key that is left out":   {container: mounted, volume: `secret: {secretName: s, items: [{key: k, path: else}]}`},
 		"a projected Secret":       {container: mounted, volume: `projected: {sources: [{configMap: {name: c}}, {secret: {name: s}}]}`, want: password("root")},
 		"one of two Secrets":       {container: mounted, volume: `projected: {sources: [{secret: {name: s}}, {secret: {name: t}}]}`},
+		"a port for clients":       {container: `ports: [{name: tcp-client, containerPort: 4001}]`, want: model.Access{Port: 4001}},
+		"a declared port": {
+			annotations: `etcdmember.github.io/etcd-flags: "--advertise-client-urls=http://main:4001"`, want: model.Access{Port: 4001, TLSKnown: true},
+		},
 		"a file that is no Secret": {container: mounted, volume: `emptyDir: {}`},
 		"a mount of a single file": {
 			container: file + `volumeMounts: [{name: v, mountPath: /etc/secrets/root, subPath: k}]`, volume: `secret: {secretName: s}`, want: password("k"),
@@ -57,7 +62,7 @@ func TestSecretsOfStatefulSet(t *testing.T) {
 			}
 		}
 		typedStatefulSet(&typed, &fromServer)
-		if test.want.Port = defaultClientPort; fromFile.access() != test.want || fromServer.access() != test.want {
+		if test.want.Port = cmp.Or(test.want.Port, defaultClientPort); fromFile.access() != test.want || fromServer.access() != test.want {
 			t.Errorf("%s: from a file %+v, from a server %+v, want %+v", name, fromFile.access(), fromServer.access(), test.want)
 		}
 	}

@@ -296,7 +296,7 @@ func (o *statefulSetObject) access() model.Access {
 	}
 	a.LoginSecret, a.LoginKey = o.Spec.Value.Template.Value.Spec.Value.rootPassword(c)
 	o.Metadata.addAnnotatedPassword(&a)
-	if m := clientURL.FindStringSubmatch(c.settings()); m != nil {
+	if m := clientURL.FindStringSubmatch(o.Metadata.Annotations.Value[v1alpha1.AnnotationEtcdFlags] + "\n" + c.settings()); m != nil {
 		a.TLS, a.TLSKnown = strings.EqualFold(m[1], "https"), true
 		if port, err := strconv.Atoi(m[2]); err == nil {
 			a.Port = port
@@ -304,7 +304,7 @@ func (o *statefulSetObject) access() model.Access {
 		return a
 	}
 	for _, p := range c.Ports.Value {
-		if p.Value.Name.Value == "client" && p.Value.ContainerPort.OK {
+		if name := p.Value.Name.Value; p.Value.ContainerPort.OK && (name == "client" || a.Port == defaultClientPort && strings.Contains(name, "client")) {
 			a.Port = int(p.Value.ContainerPort.Value)
 		}
 	}
