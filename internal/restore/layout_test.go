@@ -121,3 +121,13 @@ func TestSnapshotOfAnotherUser(t *testing.T) {
 		t.Errorf("%s: %s", d.Reason, d.Message)
 	}
 }
+
+func TestURLsOfSingleMember(t *testing.T) {
+	stored := []Peer{{Name: "default", PeerURLs: []string{"http://localhost:2380"}}}
+	if got := URLsOf("solo-0", []Peer{{Name: "solo-0"}}, stored); !slices.Equal(got, stored[0].PeerURLs) {
+		t.Errorf("one member: %v", got)
+	}
+	if got := URLsOf("main-0", []Peer{{Name: "main-0"}, {Name: "main-1"}}, stored); got != nil {
+		t.Errorf("two members would share %v", got)
+	}
+}

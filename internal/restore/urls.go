@@ -39,6 +39,9 @@ func URLsOf(member string, all []Peer, voters []Peer) []string {
 		}
 		return urls
 	}
+	if len(all) == 1 && len(voters) == 1 { // a single member has no peers, and often etcd's default name and URL
+		return voters[0].PeerURLs
+	}
 	return nil
 }
 
