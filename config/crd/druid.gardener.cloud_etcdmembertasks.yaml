@@ -1082,6 +1082,13 @@ spec:
                       maxLength: 64
                       minLength: 1
                       type: string
+                    oldRevision:
+                      description: oldRevision is the member's revision when the task
+                        began with it. A member that keeps its data must report at
+                        least this one afterwards.
+                      format: int64
+                      minimum: 0
+                      type: integer
                     phase:
                       description: phase is Pending, InProgress, Done, or Skipped
                         if the member needs no change.

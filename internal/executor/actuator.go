@@ -152,7 +152,9 @@ func (h *clusterActuator) readCluster(ctx context.Context, key model.Key, hibern
 	if key.Kind == model.KindStatefulSet {
 		named = append(named, key)
 	}
-	set, err := h.server.Read(ctx, source.ReadOptions{Namespace: key.Namespace, StatefulSets: named, Pods: true, Volumes: true, Hibernated: hibernated, Now: time.Now})
+	set, err := h.server.Read(ctx, source.ReadOptions{
+		Namespace: key.Namespace, StatefulSets: named, Pods: true, Volumes: true, Causes: true, Hibernated: hibernated, Now: time.Now,
+	})
 	if err != nil {
 		return nil, fmt.Errorf("reading %s %s/%s: %w", key.Kind, key.Namespace, key.Name, err)
 	}

@@ -145,3 +145,38 @@ func asDruid(s *sim) {
 		m.Spec.ClusterRef.Kind = "Etcd"
 	}
 }
+
+// TestDataLostWithPod: the roll fails if a member returns with an older revision, and restarts no other.
+func TestDataLostWithPod(t *testing.T) {
+	h := hindered{sim: newSim(t, 3, rollsPods())}
+	withoutBudget(h.sim)
+	h.sees = func(c *model.Cluster, _ *model.Workload) {
+		for i := range c.Members {
+			if m := &c.Members[i]; m.PodState.Value.RevisionHash == h.revision {
+				m.Revision.Value = 1
+			}
+		}
+	}
+	st := h.runFor(5 * time.Minute)
+	evictions := slices.DeleteFunc(slices.Clone(st.Steps), func(s v1alpha1.TaskStep) bool { return s.Name != string(roll.EvictPod) })
+	if st.Phase != v1alpha1.TaskFailed || st.Reason != v1alpha1.TaskReasonDataNotKept || len(evictions) != 1 {
+		t.Errorf("%s (%s): %s; steps: %v", st.Phase, st.Reason, st.Message, st.Steps)
+	}
+}
+
+// TestMissingPodHasCause: the wait names what denies the pod.
+func TestMissingPodHasCause(t *testing.T) {
+	h := hindered{sim: newSim(t, 3, rollsPods())}
+	withoutBudget(h.sim)
+	h.sees = func(c *model.Cluster, _ *model.Workload) {
+		c.Set.Value.Trouble.Message = "exceeded quota: full"
+		for i := range c.Members {
+			if m := &c.Members[i]; m.PodState.Value.RevisionHash == h.revision {
+				m.PodState, m.NoPod, m.Live = model.Fact[model.Pod]{}, true, known(model.Live{Err: "no pod"})
+			}
+		}
+	}
+	if st := h.runFor(time.Minute); st.Reason != v1alpha1.TaskReasonPodMissing || !strings.Contains(st.Message, "exceeded quota: full") {
+		t.Errorf("%s (%s): %s", st.Phase, st.Reason, st.Message)
+	}
+}

@@ -48,6 +48,9 @@ func (s *state) podMissing(m *Member) *Decision {
 	if s.Workload.Set == SetAbsent {
 		return s.unsteady(m, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to recreate the pod of %s: restore it", m.Name)
 	}
+	if denied := s.Workload.Denied; denied != "" {
+		return s.unsteady(m, v1alpha1.TaskReasonPodMissing, "the StatefulSet has not recreated the pod of %s yet; its last warning: %s", m.Name, denied)
+	}
 	return s.unsteady(m, v1alpha1.TaskReasonPodMissing, "the StatefulSet has not recreated the pod of %s yet", m.Name)
 }
 

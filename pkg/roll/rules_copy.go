@@ -16,9 +16,10 @@ func readyToStop(s *state, m *Member) *Decision {
 		when(!s.asleep() && !m.healthy(), waitUnhealthy).decide(s, m)
 }
 
-// Rule 12: on the copy the member is who it was, and has all that it had.
+// Rule 12: on the copy the member is who it was, and has all that it had. A new pod has lost data that a start script kept on no volume.
 func keptItsData(s *state, m *Member) *Decision {
-	return when(!s.proc.copies, pass).
+	return when(s.proc.newTemplate && m.Revision < m.Record.Revision, refuseLostWithPod).
+		when(!s.proc.copies, pass).
 		when(m.Record.OldID != "" && m.ID != m.Record.OldID, refuseOtherID).
 		when(m.Revision < m.Record.Revision, refuseOlderRevision).decide(s, m)
 }

@@ -251,10 +251,11 @@ type Record struct {
 	VotingSince time.Time
 	// Defragmented is how often its defragmentation was started.
 	Defragmented int
-
-	// The rest is only for a copy. Volumes are the member's, by claim. Revision is the one that it had before it was stopped.
-	Volumes  map[string]Volumes
+	// Revision is the one that it had before it was stopped.
 	Revision int64
+
+	// The rest is only for a copy. Volumes are the member's, by claim.
+	Volumes map[string]Volumes
 	// Released: it may start on the new volumes. Failure says why the copy was given up, and Discarded that it was deleted.
 	Released, Discarded bool
 	Failure             string
@@ -295,6 +296,8 @@ type Workload struct {
 	Wrong string
 	// Seen: its controller has observed the latest spec. Parallel, RollingUpdate: its pod management policy and update strategy.
 	Seen, Parallel, RollingUpdate bool
+	// Denied is the last warning that its controller could not create a pod.
+	Denied string
 	// StrategyHeld: the task set its update strategy to OnDelete, and must restore it. StrategyLost: the original one was not saved.
 	StrategyHeld, StrategyLost bool
 	// ClaimTemplates is how many claims a member needs.

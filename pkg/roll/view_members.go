@@ -55,7 +55,7 @@ func (l *viewBuilder) members() {
 }
 
 func record(s v1alpha1.TaskMemberStatus, named bool) Record {
-	r := Record{Phase: s.Phase, OldID: string(s.OldID), OldPod: string(s.OldPodUID), Defragmented: int(ptr.Deref(s.Defragmentations, 0))}
+	r := Record{Phase: s.Phase, OldID: string(s.OldID), OldPod: string(s.OldPodUID), Revision: s.OldRevision, Defragmented: int(ptr.Deref(s.Defragmentations, 0))}
 	if r.Phase == "" && named {
 		r.Phase = v1alpha1.TaskMemberPending
 	}
@@ -70,7 +70,7 @@ func record(s v1alpha1.TaskMemberStatus, named bool) Record {
 		r.Volumes[c.Name] = Volumes{Old: c.OldVolume, New: c.NewVolume, OldPolicy: c.OldReclaimPolicy, NewPolicy: c.NewReclaimPolicy}
 	}
 	if c := s.Copy; c != nil {
-		r.Revision, r.Released, r.Failure = c.Revision, c.ReleasedAt != nil, c.Failure
+		r.Revision, r.Released, r.Failure = max(r.Revision, c.Revision), c.ReleasedAt != nil, c.Failure
 	}
 	return r
 }

@@ -20,7 +20,7 @@ func (l *viewBuilder) set() {
 			w.Set = SetDeleting
 		}
 		w.Parallel, w.RollingUpdate = set.PodManagement == "Parallel", set.UpdateStrategy != "OnDelete"
-		w.Seen = set.ObservedGeneration >= set.Generation
+		w.Seen, w.Denied = set.ObservedGeneration >= set.Generation, set.Trouble.Message
 	} else if c.NoSet {
 		w.Set = SetAbsent
 	}

@@ -29,3 +29,8 @@ func refuseOtherID(_ *state, m *Member) *Decision {
 func refuseOlderRevision(_ *state, m *Member) *Decision {
 	return refuse(12, v1alpha1.TaskReasonDataNotKept, "%s has revision %d on the copy, and had %d%s", m.Name, m.Revision, m.Record.Revision, oldVolumesKept)
 }
+
+func refuseLostWithPod(_ *state, m *Member) *Decision {
+	return refuse(12, v1alpha1.TaskReasonDataNotKept, "%s has revision %d in its new pod, and had %d: stop its clients, check that etcd's data directory is on "+
+		"its claim, and restore a snapshot", m.Name, m.Revision, m.Record.Revision)
+}

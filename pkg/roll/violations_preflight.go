@@ -101,7 +101,7 @@ func refuseNotFenced(_ *state, m *Member) *Decision {
 }
 
 func refuseNoClaim(_ *state, m *Member) *Decision {
-	return refuse(4, v1alpha1.TaskReasonNoClaims, "%s has no PersistentVolumeClaim to replace", m.Name)
+	return refuse(4, v1alpha1.TaskReasonNoClaims, "%s has no PersistentVolumeClaim to replace: it is missing, or etcd's data directory is on none", m.Name)
 }
 
 func refuseStorageUnsupported(s *state, _ *Member) *Decision {

@@ -159,6 +159,10 @@ type TaskMemberStatus struct {
 	// newID is the member's ID after the task. A member that gets an empty volume rejoins with a new ID.
 	// +optional
 	NewID EtcdID `json:"newID,omitempty"`
+	// oldRevision is the member's revision when the task began with it. A member that keeps its data must report at least this one afterwards.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	OldRevision int64 `json:"oldRevision,omitempty"`
 	// oldPodUID is the UID of the pod before the task.
 	// +optional
 	OldPodUID UID `json:"oldPodUID,omitempty"`
