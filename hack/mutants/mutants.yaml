@@ -1465,10 +1465,24 @@ mutants:
 - rule: 12
   description: a member may have an older revision on the copy
   file: pkg/roll/rules_copy.go
-  old: 'm.Revision < m.Record.Revision'
-  new: 'm.Revision+1 < m.Record.Revision'
+  old: 'when(m.Revision < m.Record.Revision'
+  new: 'when(m.Revision+1 < m.Record.Revision'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
+- rule: 12
+  description: a member may have lost its data with its pod
+  file: pkg/roll/rules_copy.go
+  old: 's.proc.newTemplate && m.Revision < m.Record.Revision'
+  new: 'false'
+  tests:
+  - {package: ./internal/executor, run: '^TestDataLostWithPod$'}
+- rule: 14
+  description: a restore waits for the members of a hibernated cluster
+  file: internal/restore/after.go
+  old: 'return v.Hibernated || v.Set.Replicas == 0 && !v.Set.Gated'
+  new: 'return false'
+  tests:
+  - {package: ./internal/executor, run: '^TestRestoreHibernated$'}
 - rule: 12
   description: a member is done as soon as it is released
   file: pkg/roll/copy_volumes.go

@@ -105,6 +105,11 @@ func (e *restoreEngine) decideUnasked(ctx context.Context, t *v1alpha1.EtcdMembe
 
 // read builds the view from the cluster and the objects that only a restore needs.
 func (e *restoreEngine) read(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
+	for _, named := range t.Spec.Members {
+		if c.Member(named.Name) == nil { // the cluster is scaled to zero, and the member has no EtcdMember
+			c.Members = append(c.Members, model.Member{Name: named.Name, Pod: podNamed(c.Key.Name, named.Name)})
+		}
+	}
 	objects, err := e.restorer.ReadRestore(ctx, c, t)
 	if err == nil {
 		e.c, e.view = c, restoreView(t, c, objects, e.now())
@@ -126,7 +131,12 @@ func (e *restoreEngine) conclude(ctx context.Context, d roll.Decision) (v1alpha1
 			return "", err
 		}
 		e.finishMembers()
-		e.setVerified(metav1.ConditionTrue, v1alpha1.TaskReasonSucceeded, "every member serves the restored data, and has accepted a write")
+		if e.view.Asleep() && !e.view.Written {
+			e.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonHibernated, "the pods that have made the members' data have reported one cluster ID and "+
+				"revision; no member was asked")
+		} else {
+			e.setVerified(metav1.ConditionTrue, v1alpha1.TaskReasonSucceeded, "every member serves the restored data, and has accepted a write")
+		}
 	}
 	if err := e.forgetManifest(ctx); err != nil {
 		return "", err
@@ -167,6 +177,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		Druid: c.Key.Kind == model.KindEtcd, Suspended: st.Workload != nil && len(st.Workload.Suspended) > 0,
 		Live: map[string]restore.Live{}, LastProgress: progress(t),
 	}
+	v.Hibernated = v.Druid && c.Wanted.Or(-1) == 0
 	if st.Restore != nil {
 		v.Data, v.Stored, v.FromBackup = st.Restore.Data, st.Restore.Backup, ptr.Deref(st.Restore.FromBackup, false)
 		v.Refused, v.ConfirmedRevision = st.Restore.Refusal, st.Restore.ConfirmedRevision
@@ -190,7 +201,11 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	}
 	for i := range c.Members {
 		m := &c.Members[i]
-		v.Live[m.Name] = answersOf(m, objects)
+		live := answersOf(m, objects)
+		if m.NoPod {
+			live.Stuck = c.Set.Value.Trouble.Message
+		}
+		v.Live[m.Name] = live
 		v.Published = max(v.Published, m.Revision.Value, m.LostRevision)
 		v.Identified = v.Identified || m.ClusterID.Value != "" || m.Revision.Value > 0
 	}

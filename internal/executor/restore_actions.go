@@ -73,9 +73,12 @@ func (e *restoreEngine) checkRebuild(ctx context.Context, _ roll.Step) error {
 
 func (e *restoreEngine) startMembers(ctx context.Context, step roll.Step) error {
 	replicas := e.view.Replicas
-	if replicas == 0 {
+	switch {
+	case e.view.Hibernated:
+		replicas = 0
+	case replicas == 0:
 		replicas = len(e.view.Members)
-	} else if !e.view.Recorded && ptr.Deref(e.t.Status.Restore.ScaledToZero, false) {
+	case !e.view.Recorded && ptr.Deref(e.t.Status.Restore.ScaledToZero, false):
 		replicas = 0 // as it was: members without data would bootstrap a cluster
 	}
 	return e.restorer.StartMembers(ctx, e.c, step.UID, replicas)

@@ -5,11 +5,13 @@ import (
 	"testing"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
 // TestRestoreIsProven: a restore succeeds only by what every member answers (rule 12), and always ends and gives the cluster back.
@@ -73,6 +75,26 @@ func TestRestoredMemberDoesNotStart(t *testing.T) {
 	s.abort()
 	s.passes(s.executor(), 200)
 	s.wantVerdict(v1alpha1.TaskReasonNotVerified, "can't be pulled")
+}
+
+// TestRestoreHibernated: whenever the Etcd is hibernated, the members get their volumes, and the task ends without starting them.
+func TestRestoreHibernated(t *testing.T) {
+	for _, after := range []roll.Name{"", restore.StopMembers, restore.PlaceVolumes, restore.StartMembers} {
+		s := newRestoreSim(t)
+		s.restore.stuck = "main-1"
+		s.onObserve = func(int) { s.restore.hibernated = after == "" || s.recorded(after) }
+		if !s.passes(s.executor(), 200) {
+			t.Fatalf("after %q it does not end: %s", after, s.left())
+		}
+		r, st := s.restore, s.task.Status
+		verified := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionVerified)
+		if st.Phase != v1alpha1.TaskSucceeded || verified == nil || verified.Reason != v1alpha1.TaskReasonHibernated {
+			t.Errorf("after %q: %s, %v", after, st.Phase, verified)
+		}
+		if r.Left || r.Set.Gated || s.etcd.suspended || !r.Members[1].Claims[0].Placed() || after != restore.StartMembers && r.Set.Replicas != 0 {
+			t.Errorf("after %q: %+v, suspended: %t", after, r.Objects, s.etcd.suspended)
+		}
+	}
 }
 
 // TestRestoreDenied: a pod that the namespace does not admit ends the task within a minute, before any member is stopped.

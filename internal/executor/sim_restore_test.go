@@ -24,6 +24,8 @@ type simRestore struct {
 	answer func(m *model.Member)
 	keys   int64
 	stuck  string
+	// hibernated: the Etcd has no replicas.
+	hibernated bool
 }
 
 func newRestoreSim(t testing.TB) *sim {
@@ -86,6 +88,9 @@ func (r *simRestore) cluster(context.Context, model.Key) (*model.Cluster, error)
 	}
 	c := &model.Cluster{Key: model.Key{Namespace: "ns", Kind: model.KindEtcd, Name: "main"}}
 	c.Etcd = known(model.Etcd{UID: "etcd", Suspended: r.s.etcd.suspended, SuspendedBy: r.s.etcd.by})
+	if r.hibernated {
+		c.Wanted = known(0)
+	}
 	c.Backups = known(model.Backups{Full: model.Snapshot{Revision: simRevision + 1}})
 	r.each(func(m *restore.Member) {
 		pod := model.Pod{Ready: map[bool]string{true: "True"}[r.runsRestored(m)]}

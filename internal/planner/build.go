@@ -123,9 +123,33 @@ func existing(c *model.Cluster) []v1alpha1.TaskMember {
 // RestoredMembers are all members that a task can name: those of the cluster, also if it is scaled to zero. Some may be Pending.
 func RestoredMembers(c *model.Cluster) ([]v1alpha1.TaskMember, error) {
 	members := existing(withPending(c))
+	if c.Wanted.Or(-1) == 0 {
+		return stoppedMembers(c, members)
+	}
 	if len(members) < c.Wanted.Value || len(members) == 0 {
 		return nil, fmt.Errorf("%s in namespace %s has %s and %s; create them with 'kubectl etcdmember adopt %s -n %s'",
 			c.Key.Argument(), c.Key.Namespace, plural.Of(c.Wanted.Value, "member"), plural.Of(len(members), "EtcdMember"), c.Key.Argument(), c.Key.Namespace)
+	}
+	return members, nil
+}
+
+// stoppedMembers are the members of a cluster that is scaled to zero. The controller deletes the EtcdMembers that it has created, one by one as
+// their pods end, so the claims count as well. Those that a person has adopted stay, and exclude claims that are left from scaling in.
+func stoppedMembers(c *model.Cluster, members []v1alpha1.TaskMember) ([]v1alpha1.TaskMember, error) {
+	lacking := func() string {
+		for pod := range model.PodNames(c.Key.Name, c.FirstOrdinal, max(len(members), 1)) {
+			if !slices.ContainsFunc(members, func(m v1alpha1.TaskMember) bool { return c.Member(m.Name).Pod == pod }) {
+				return pod
+			}
+		}
+		return ""
+	}
+	if c.Key.Kind == model.KindEtcd || lacking() != "" || slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.PodState.Known() }) {
+		members = task.HibernatedMembers(c, func(model.Member) bool { return true })
+	}
+	if pod := lacking(); pod != "" {
+		return nil, failure.Refusef("%s in namespace %s is scaled to zero, and pod %s has neither an EtcdMember nor a claim, so its members are unknown: "+
+			"scale it to its size, and run the command again", c.Key.Argument(), c.Key.Namespace, pod)
 	}
 	return members, nil
 }

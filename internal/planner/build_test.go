@@ -1,6 +1,7 @@
 package planner
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -27,5 +28,46 @@ func TestBuildForHibernatedCluster(t *testing.T) {
 	_, err = Build(c, Request{Config: v1alpha1.TaskConfig{Replace: &v1alpha1.Replace{}}, Members: []string{"main-0"}})
 	if err == nil || !strings.Contains(err.Error(), "is hibernated") {
 		t.Errorf("replace is answered with: %v", err)
+	}
+}
+
+// TestRestoredMembersAtZero: a restore never takes the EtcdMembers that the controller has not deleted yet for the whole cluster.
+func TestRestoredMembersAtZero(t *testing.T) {
+	// Each letter is a member: m has an EtcdMember, c a claim, b both, p also a pod, and - nothing.
+	for _, test := range []struct {
+		kind          model.Kind
+		members, want string
+	}{
+		{model.KindEtcd, "ccb", "claim claim claim"},
+		{model.KindEtcd, "bcc", "claim claim claim"},
+		{model.KindEtcd, "cmc", "claim member claim"},
+		{model.KindEtcd, "--c", "pod main-0 has neither"},
+		{model.KindEtcd, "", "pod main-0 has neither"},
+		{model.KindStatefulSet, "bbbcc", "member member member"},
+		{model.KindStatefulSet, "cbb", "claim claim claim"},
+		{model.KindStatefulSet, "pcc", "claim claim claim"},
+	} {
+		c := &model.Cluster{Key: model.Key{Kind: test.kind, Name: "main"}, Wanted: model.Known(0, model.SourceWorkload, time.Time{})}
+		for i, has := range test.members {
+			m := model.Member{Name: fmt.Sprint("seed-main-", i), Pod: fmt.Sprint("main-", i)}
+			if strings.ContainsRune("mbp", has) {
+				m.UID = "member"
+			}
+			if strings.ContainsRune("cbp", has) {
+				m.Claim = model.Known(model.Claim{UID: "claim"}, model.SourceClaim, time.Time{})
+			}
+			if has == 'p' {
+				m.PodState = model.Known(model.Pod{}, model.SourcePod, time.Time{})
+			}
+			c.Members = append(c.Members, m)
+		}
+		members, err := RestoredMembers(c)
+		var uids []string
+		for _, m := range members {
+			uids = append(uids, string(m.UID))
+		}
+		if got := strings.Join(uids, " "); got != test.want && (err == nil || !strings.Contains(err.Error(), test.want)) {
+			t.Errorf("%s %s: %s, %v", test.kind, test.members, got, err)
+		}
 	}
 }

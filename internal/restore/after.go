@@ -15,6 +15,10 @@ const Bump int64 = 1_000_000_000
 
 // after decides when the restored members run. Rule 12: only what they answer proves the restore.
 func (v *View) after() *roll.Decision {
+	if v.Asleep() {
+		return cmp.Or(v.release(), &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: "the members have the restored data; " +
+			"the cluster is scaled to zero, so none was asked. When it runs again, check it with 'kubectl etcdmember doctor " + v.Cluster + " --live --hash'. The old volumes are kept"})
+	}
 	if d := cmp.Or(v.otherData(), v.allServe()); d != nil {
 		return d
 	}
@@ -32,13 +36,12 @@ func (v *View) after() *roll.Decision {
 		return refuse(12, v1alpha1.TaskReasonAlarm, "the data is restored%s", keptAlarms(&v1alpha1.RestoreMade{Alarms: []string{alarms}}))
 	case !v.Written:
 		return act(roll.ProbeWrites, "", "", "write and delete a test key through each member")
-	case v.Left:
-		return cleanUp()
-	case v.Druid && v.Suspended:
-		return releaseDruid()
 	}
-	return v.restored()
+	return cmp.Or(v.release(), v.restored())
 }
+
+// Asleep says that the owner wants no members, so that none will answer. The task removes its gate and sets the replicas in one patch.
+func (v *View) Asleep() bool { return v.Hibernated || v.Set.Replicas == 0 && !v.Set.Gated }
 
 // otherData fails the task if a member does not run with the data that was made for it. Without a record of that, only the raised revision is known.
 func (v *View) otherData() *roll.Decision {
@@ -90,7 +93,7 @@ func (v *View) allServe() *roll.Decision {
 // Unverifiable says why the members that the task has started can't be asked for the result. An aborted task also gives up on those that don't serve.
 // Empty: nothing is in the way, or they may still be starting.
 func (v *View) Unverifiable() string {
-	if !v.Started || v.Set.Gated {
+	if !v.Started || v.Set.Gated || v.Asleep() {
 		return ""
 	}
 	for _, m := range v.Members {

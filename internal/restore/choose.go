@@ -16,6 +16,9 @@ func (v *View) choose() *roll.Decision {
 	// Starting the members in place of the requested snapshot would report success with other data, which may be that of an empty cluster.
 	wantsSnapshot := v.Request.Source != v1alpha1.RestoreFromSurvivor && (v.Set.Replicas == 0 || isTrue(v.Request.AllowDataLoss))
 	if names, quorum := v.startable(); len(names) >= quorum && source != nil && !wantsSnapshot {
+		if v.Hibernated {
+			return refuse(8, v1alpha1.TaskReasonQuorumPossible, "%s have sound data, which is a quorum: wake the cluster up instead, so that nothing is lost", strings.Join(names, ", "))
+		}
 		if v.Set.Replicas == 0 && v.Confirmed {
 			return act(StartMembers, "", v.Set.UID, "start the members: %s have sound data, which is a quorum, so that nothing is lost", strings.Join(names, ", "))
 		}

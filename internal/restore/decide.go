@@ -98,15 +98,21 @@ func (v *View) unsupported() *roll.Decision {
 
 // abort releases what the task holds. The members have their old volumes, or were started on their new ones.
 func (v *View) abort() *roll.Decision {
-	switch {
-	case v.Replicas > 0 && v.Set.Gated && !v.Recorded:
+	if v.Replicas > 0 && v.Set.Gated && !v.Recorded {
 		return act(StartMembers, "", v.Set.UID, "start the members with their old data")
+	}
+	return cmp.Or(v.release(), &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonAborted, Message: "aborted; the members have the data that they had"})
+}
+
+// release decides the last steps of every restore. Nil: they are taken.
+func (v *View) release() *roll.Decision {
+	switch {
 	case v.Left:
 		return cleanUp()
 	case v.Druid && v.Suspended:
 		return releaseDruid()
 	}
-	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonAborted, Message: "aborted; the members have the data that they had"}
+	return nil
 }
 
 func cleanUp() *roll.Decision {

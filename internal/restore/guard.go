@@ -28,7 +28,16 @@ func (v *View) guard() *roll.Decision {
 	if v.Archive != "" && !(v.OtherCluster && v.Fresh()) {
 		return refuse(8, v1alpha1.TaskReasonNoSource, "%s", v.Archive)
 	}
-	return cmp.Or(v.unknownHook(), v.removingHook(), v.passedOver(), v.unread(), v.unreadBackup(), v.v2Keys(), v.writtenSince(), v.unlocated(), v.noRoom())
+	return cmp.Or(v.unknownHook(), v.removingHook(), v.passedOver(), v.unread(), v.unreadBackup(), v.v2Keys(), v.writtenSince(), v.unnamed(), v.unlocated(), v.noRoom())
+}
+
+// unnamed refuses to restore a part of a hibernated cluster. A member that has lost its claim has left no trace but in the data of the others.
+func (v *View) unnamed() *roll.Decision {
+	if source := v.Source(); v.Hibernated && source != nil && len(source.Voters) > len(v.Members) {
+		return refuse(7, v1alpha1.TaskReasonMemberMissing, "the data of %s lists %d voters, and the hibernated cluster has claims of only %d: wake it up, "+
+			"and run the command again", source.Member, len(source.Voters), len(v.Members))
+	}
+	return nil
 }
 
 // unknownHook refuses to stop a pod whose preStop hook may delete data. One that only removes its member fails, because there is no quorum.

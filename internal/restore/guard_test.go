@@ -253,3 +253,11 @@ func TestAbandonedCluster(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 }
+
+func TestHibernatedWithoutClaims(t *testing.T) {
+	w := newWorld(sound("main-0", 7, 100))
+	w.Hibernated, w.Set.Replicas, w.Confirmed = true, 0, true
+	if _, d := w.run(t); d.Reason != v1alpha1.TaskReasonMemberMissing || w.Replicas != 0 {
+		t.Errorf("%s: %s", d.Reason, d.Message)
+	}
+}

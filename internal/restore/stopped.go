@@ -142,6 +142,9 @@ func (v *View) place() *roll.Decision {
 			return act(PlaceVolumes, m.Name, "", "give %s its new volume, and keep the old one", m.Name)
 		}
 	}
+	if v.Hibernated {
+		return act(StartMembers, "", v.Set.UID, "remove the scheduling gate; the restored members start when the cluster wakes up")
+	}
 	return act(StartMembers, "", v.Set.UID, "start the restored members")
 }
 

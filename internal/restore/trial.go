@@ -39,6 +39,9 @@ func (v *View) access() *roll.Decision {
 
 // untried says that the controller's access to the members is not proven, as the end of a sentence.
 func (v *View) untried() string {
+	if v.Hibernated {
+		return "; the cluster stays hibernated, so no member is asked for the result"
+	}
 	if slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.State == v1alpha1.RestoreDataInUse && d.Revision > 0 }) {
 		return ""
 	}

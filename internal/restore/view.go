@@ -53,6 +53,8 @@ type View struct {
 	Request          v1alpha1.Restore
 	// Druid: etcd-druid runs the StatefulSet. Suspended: the task has suspended that.
 	Druid, Suspended bool
+	// Hibernated: the Etcd has no replicas. Its members can't start, because etcd-druid's configuration then names none.
+	Hibernated bool
 	// Record is what the task has recorded. Replicas is its number of replicas; 0: the members were not stopped.
 	Replicas int
 	Data     []v1alpha1.RestoreData

@@ -86,7 +86,7 @@ var types = []typeInfo{
 		in: func(c config) bool { return c.Archive != nil }, validate: func(c config, bad report) { validateArchive("config.archive", *c.Archive, bad) },
 	},
 	{
-		typ: Restore, command: "restore", does: "restore", traits: WholeCluster | ReplacesVolumes | NeedsFinish,
+		typ: Restore, command: "restore", does: "restore", traits: WholeCluster | WhileStopped | ReplacesVolumes | NeedsFinish,
 		in:       func(c config) bool { return c.Restore != nil },
 		validate: func(c config, bad report) { validateArchive("config.restore.archive", c.Restore.Archive, bad) },
 	},

@@ -158,7 +158,11 @@ func (s *shapeRestores) fromSurvivor(t *testing.T) {
 	if s.hibernated {
 		s.Hibernate(t)
 	}
-	s.Erase(t, others[0])
+	if s.Kind == shapes.TLS { // its peers are hidden while they are not ready, so an empty member bootstraps between two kills, and gets the log
+		s.Damage(t, others[0])
+	} else {
+		s.Erase(t, others[0])
+	}
 	s.Damage(t, others[1])
 	s.restore(t)
 	s.Wake(t)
@@ -170,6 +174,14 @@ func (s *shapeRestores) fromFile(t *testing.T) {
 	s.Hibernate(t)
 	for _, pod := range s.Pods() {
 		s.Erase(t, pod)
+	}
+	if s.Kind == shapes.Druid {
+		e2e.WaitFor(t, e2e.Settled, "the controller has deleted the EtcdMembers", func(context.Context) error {
+			if s.Lab.Kubectl(t, "get", "etcdmembers", "-n", s.Namespace, "-o", "name") != "" {
+				return e2e.ErrNotYet
+			}
+			return nil
+		})
 	}
 	before := len(s.writes.acknowledged())
 	s.restore(t, "--from", "file="+s.file)
