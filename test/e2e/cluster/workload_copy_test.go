@@ -301,8 +301,9 @@ func TestWorkloadCopyOrdered(t *testing.T) {
 		e2e.NoError(t, w.clients.CreateMemberPod(t.Context(), peer.Namespace, "main", set, peer.Name))
 	}
 	created := w.etcd.GetPod(t, peer.Name)
-	// The API server names the volume of the token at random, and adds it last.
+	// The API server names the volume of the token at random, and adds it last. It adds the zone when the pod is scheduled.
 	essence := func(p *corev1.Pod) []any {
+		delete(p.Labels, corev1.LabelTopologyZone)
 		return []any{p.Labels, p.Spec.Hostname, p.Spec.Subdomain, p.Spec.Volumes[0], p.Spec.Containers[0].Args, metav1.GetControllerOf(p).UID}
 	}
 	if d := cmp.Diff(essence(peer), essence(created)); d != "" || created.ManagedFields[0].Manager != v1alpha1.FieldManagerController {

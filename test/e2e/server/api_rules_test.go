@@ -148,6 +148,11 @@ var ruleCases = map[string]ruleCase{
 		accepted: []string{"{spec: {desired: Aborted}}"},
 		refused:  []string{"{spec: {desired: Run}}", "{spec: {desired: Paused}}", "{spec: {desired: null}}"},
 	},
+	"EtcdMemberTask spec: force requires desired Aborted": {
+		example:  "etcdmembertask-snapshot",
+		accepted: []string{"{spec: {desired: Aborted, force: true}}", "{spec: {force: false}}"},
+		refused:  []string{"{spec: {force: true}}", "{spec: {desired: Paused, force: true}}"},
+	},
 	"EtcdMemberTask spec.progressDeadline: progressDeadline must be at least 10s": {
 		example:  "etcdmembertask-snapshot",
 		accepted: []string{"{spec: {progressDeadline: 10s}}", "{}"},

@@ -35,6 +35,13 @@ func servingAt(t *testing.T, scheme string) func(*unstructured.Unstructured) {
 	}
 }
 
+// withAgentInstalled shows in a template that its pods have agents. Otherwise the observer takes over from one that is silent.
+func withAgentInstalled(t *testing.T) func(*unstructured.Unstructured) {
+	return func(o *unstructured.Unstructured) {
+		set(t, o, []any{map[string]any{"name": "agent", "image": "agent:dev", "args": []any{"sidecar"}}}, "spec", "template", "spec", "initContainers")
+	}
+}
+
 // dialPods connects to where the members of pods really serve, by their pods' names.
 func dialPods(clientURL func(pod string) string) etcdclient.Dialer {
 	return func(ctx context.Context, address string) (net.Conn, error) {
@@ -93,7 +100,7 @@ func testControllerEtcd(t *testing.T, p *processes) {
 	}
 
 	t.Run("bootstrapped by an annotation", func(t *testing.T) {
-		s.in(t, ns, e2e.StatefulSets, keptSet(t, "main", 3, withBootstrap, servingAt(t, "http")))
+		s.in(t, ns, e2e.StatefulSets, keptSet(t, "main", 3, withBootstrap, servingAt(t, "http"), withAgentInstalled(t)))
 		for range 3 {
 			c.add(story)
 		}

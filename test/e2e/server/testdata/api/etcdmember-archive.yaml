@@ -101,6 +101,7 @@ status:
   publishedBy:
     type: Observer
     version: v0.1.0
+    schemaVersion: 3
     samplingInterval: 10s
   conditions:
   - type: Ready

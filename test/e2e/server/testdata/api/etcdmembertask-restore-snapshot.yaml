@@ -17,8 +17,15 @@ spec:
       archive:
         mode: VolumeSnapshot
         volumeSnapshotClassName: snapshots
+  desired: Aborted
+  force: true
 status:
+  gaveUpAt: "2026-12-01T10:05:00.000000Z"
+  left:
+  - {name: main-0, message: it has no pod, error: exceeded quota}
   restore:
+    snapshotOwner: 65532
+    made: {clusterID: cdf818194e3a8c33, revision: 1000098765, keys: 12, alarms: [NOSPACE]}
     source: main-0
     replicas: 3
     scaledToZero: true
@@ -43,6 +50,11 @@ status:
       writtenAt: "2026-12-01T10:00:00Z"
       stopped: true
       removed: false
+      learner: false
+      alarmed: false
+      served: true
+      v2Keys: false
+      origin: 0123456789abcdef
       dataPath: data/new.etcd
       walPath: wal/new.wal
       voters:

@@ -41,6 +41,7 @@ status:
     phase: InProgress
     oldID: 8211f1d0f64f3269
     newID: 9b07d41409fb93
+    oldRevision: 98765
     oldPodUID: p1
     newPodUID: p2
     claims:
@@ -67,6 +68,7 @@ status:
     etcdUID: e1
     oldSetUID: s1
     manifest: etcdmember-statefulset-main/task-1
+    manifestHash: 0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
     method: Replace
     keepTemplate: true
     updateStrategy: RollingUpdate

@@ -12,6 +12,7 @@ spec:
   config:
     upgrade:
       image: registry.k8s.io/etcd:3.7.3-0
+      sameRepository: true
       version: 3.7.3
       setFlags: [feature-gates=InitialCorruptCheck=true]
       removeFlags: [experimental-initial-corrupt-check]
