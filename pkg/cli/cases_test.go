@@ -1,0 +1,99 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"sigs.k8s.io/yaml"
+)
+
+// situation is a file testdata/cases/NAME.case: what doctor must say about the files in testdata/cases/NAME.
+type situation struct {
+	// Args follow 'doctor'. File is given to -f, and is relative to the folder. Empty: the whole folder.
+	Args []string `json:"args"`
+	File string   `json:"file"`
+	// Now is when the files were written. The answer must be right with and without it.
+	Now  string `json:"now"`
+	Code int    `json:"code"`
+	// Want are parts that any right answer has, Not are parts that would mislead or harm, and Once are parts that it has exactly once. They
+	// are looked for in both output streams, whatever the line breaks. First are parts of the first line.
+	Want  []string `json:"want"`
+	Not   []string `json:"not"`
+	Once  []string `json:"once"`
+	First []string `json:"first"`
+
+	name string
+}
+
+func (s situation) path() string { return filepath.Join("testdata", "cases", s.name, s.File) }
+
+func situations(t *testing.T) []situation {
+	t.Helper()
+	files, err := filepath.Glob("testdata/cases/*.case")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no cases: %v", err)
+	}
+	var all []situation
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s := situation{name: strings.TrimSuffix(filepath.Base(file), ".case")}
+		if err := yaml.UnmarshalStrict(text, &s); err != nil {
+			t.Fatalf("%s: %v", file, err)
+		}
+		if len(s.Want)+len(s.Once)+len(s.First) == 0 {
+			t.Fatalf("%s wants nothing", file)
+		}
+		all = append(all, s)
+	}
+	return all
+}
+
+// TestCases runs doctor on situations that were written from public reports, or captured from etcd-druid.
+func TestCases(t *testing.T) {
+	for _, s := range situations(t) {
+		t.Run(s.name, func(t *testing.T) {
+			args := slices.Concat([]string{"doctor", "-f", s.path()}, s.Args)
+			s.check(t, args)
+			if s.Now != "" {
+				s.check(t, append(args, "--now", s.Now))
+			}
+		})
+	}
+}
+
+func (s situation) check(t *testing.T, args []string) {
+	t.Helper()
+	got := here(t, args...)
+	answer := strings.Join(strings.Fields(got.stdout+got.stderr), " ")
+	first, _, _ := strings.Cut(got.stdout, "\n")
+	if got.code != s.Code {
+		t.Errorf("exit code %d, want %d", got.code, s.Code)
+	}
+	for _, part := range s.Want {
+		if !strings.Contains(answer, part) {
+			t.Errorf("the answer does not have %q", part)
+		}
+	}
+	for _, part := range s.Not {
+		if strings.Contains(answer, part) {
+			t.Errorf("the answer has %q", part)
+		}
+	}
+	for _, part := range s.Once {
+		if n := strings.Count(strings.Join(strings.Fields(strings.TrimPrefix(got.stdout, first)+got.stderr), " "), part); n != 1 {
+			t.Errorf("below its first line the answer has %q %d times, want once", part, n)
+		}
+	}
+	for _, part := range s.First {
+		if !strings.Contains(first, part) {
+			t.Errorf("the first line does not have %q", part)
+		}
+	}
+	t.Logf("%s\n%s%s", strings.Join(args, " "), got.stdout, got.stderr)
+}
