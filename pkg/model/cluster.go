@@ -223,6 +223,10 @@ type Member struct {
 	// PodState is the pod. NoPod says that it does not exist.
 	PodState Fact[Pod]
 	NoPod    bool
+	// Logs are those of its pod's containers. A server is asked only for those of containers that fail or have restarted.
+	Logs []Log
+	// Events are the warnings about its pod and the kubelet's kills of its containers, and NodeEvents the warnings about its node. The oldest is first.
+	Events, NodeEvents []Event
 	// Budgets are the PodDisruptionBudgets that select its pod. They are read only for a drain.
 	Budgets Fact[[]PodBudget]
 	// Node is the node that its pod runs on. NoNode says that the node no longer exists.

@@ -61,6 +61,8 @@ type Pod struct {
 	NoAgent bool
 	// EmptyDir says that etcd's data is on an emptyDir: it is lost with the pod.
 	EmptyDir bool
+	// FSGroup is the group to which the kubelet gives its volumes. 0: none.
+	FSGroup int64
 	// Trouble is the last warning about the pod.
 	Trouble Event
 	// RevisionHash is label controller-revision-hash: the revision of the template that it was created from.
@@ -100,6 +102,16 @@ type Container struct {
 	Probed bool
 	// Liveness and Startup say whether these probes, which restart the container, fail while etcd's alarm NOSPACE is raised.
 	Liveness, Startup AlarmProbe
+	// StartLimit is how long these probes let it take to start. 0: it has neither. StartupProbe is a startup probe, in JSON, that checks the same and
+	// waits much longer.
+	StartLimit   time.Duration
+	StartupProbe string
+	// User is the ID that it runs as. 0: root, or that of its image.
+	User int64
+	// Bitnami says that Bitnami's scripts start etcd in it. They add a member that has no data to its cluster.
+	Bitnami bool
+	// LeavesOnStop says that its preStop hook removes the member from the cluster.
+	LeavesOnStop bool
 }
 
 // AlarmProbe says whether a probe fails while etcd's alarm NOSPACE is raised. Empty: it does not, or there is none.
@@ -119,12 +131,16 @@ type Termination struct {
 	ExitCode        int
 	// Time is when it ended. Zero: it never has.
 	Time time.Time
+	// Started is when that run began. Zero: unknown.
+	Started time.Time
 }
 
 // Event is a warning that Kubernetes has recorded about an object, perhaps many times.
 type Event struct {
 	Reason, Message string
 	First, Last     time.Time
+	// Container is the container that it is about. Empty: none, or unknown.
+	Container string
 }
 
 // Node is a node of Kubernetes.

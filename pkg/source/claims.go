@@ -66,6 +66,7 @@ func (b *builder) pod(c *cluster, m *model.Member, o *podObject) {
 	p := o.pod()
 	p.Trouble = b.lastWarning("Pod", c.Key.Namespace, m.Pod, p.UID, "")
 	m.PodState = model.Known(p, model.SourcePod, b.readAt)
+	m.Events, m.NodeEvents = b.warningsAbout("Pod", c.Key.Namespace, m.Pod, p.UID), b.warningsAbout("Node", "", p.Node, "")
 	m.Budgets = b.budgetsOf(o)
 	if !m.HasEtcdMember {
 		m.Created = p.Created

@@ -49,7 +49,7 @@ func (s *Set) Clusters(statefulSets ...model.Key) []model.Cluster {
 		model.SortMembers(c.Members)
 		clusters = append(clusters, c.Cluster)
 	}
-	return s.withReported(clusters)
+	return s.withLogs(s.withReported(clusters))
 }
 
 // builder assembles clusters from the objects of a set.

@@ -1,8 +1,11 @@
 package source
 
 import (
+	"slices"
+	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -28,6 +31,7 @@ type involved struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
 	UID       string `json:"uid"`
+	FieldPath string `json:"fieldPath"`
 }
 
 type eventSeries struct {
@@ -48,6 +52,9 @@ func (o *eventObject) event() model.Event {
 	if e.Message == "" {
 		e.Message = o.Note.Value
 	}
+	if _, name, ok := strings.Cut(o.about().FieldPath, "{"); ok {
+		e.Container = strings.TrimSuffix(name, "}")
+	}
 	return e
 }
 
@@ -60,17 +67,32 @@ func firstSet(ts ...lax[instant]) time.Time {
 	return time.Time{}
 }
 
-// lastWarning is the last warning about an object. reason selects the warnings; empty: all.
-func (b *builder) lastWarning(kind, namespace, name, uid, reason string) model.Event {
-	var last model.Event
+// mostEvents is how many events about one object are kept.
+const mostEvents = 20
+
+// warningsAbout are the last warnings about an object, the oldest first. That a probe has a container killed is only a normal event, and counts too.
+func (b *builder) warningsAbout(kind, namespace, name, uid string) []model.Event {
+	var all []model.Event
 	for _, o := range b.eventsOf[kind+"/"+namespace+"/"+name] {
 		about, e := o.about(), o.event()
-		if o.Type.Value != "Warning" || reason != "" && e.Reason != reason || uid != "" && about.UID != "" && uid != about.UID {
-			continue
-		}
-		if !e.Last.Before(last.Last) {
-			last = e
+		killed := e.Reason == killing && strings.Contains(e.Message, " probe")
+		if (o.Type.Value == "Warning" || killed) && (uid == "" || about.UID == "" || uid == about.UID) {
+			e.Message = logs.Quote(e.Message)
+			all = append(all, e)
 		}
 	}
-	return last
+	slices.SortStableFunc(all, func(a, b model.Event) int { return a.Last.Compare(b.Last) })
+	return all[max(0, len(all)-mostEvents):]
+}
+
+const killing = "Killing"
+
+// lastWarning is the last warning about an object. reason selects the warnings; empty: all.
+func (b *builder) lastWarning(kind, namespace, name, uid, reason string) model.Event {
+	for _, e := range slices.Backward(b.warningsAbout(kind, namespace, name, uid)) {
+		if e.Reason == reason || reason == "" && e.Reason != killing {
+			return e
+		}
+	}
+	return model.Event{}
 }

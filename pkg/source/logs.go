@@ -1,16 +1,53 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strconv"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // LogOf names the log of a container, or that of its run before the last restart.
 type LogOf struct {
 	Namespace, Pod, Container string
 	Previous                  bool
+}
+
+// addLog adds a log, of which only the last logs.MaxBytes matter. It replaces an earlier one of the same run, and keeps only a few kilobytes.
+func (s *Set) addLog(of LogOf, text []byte) {
+	s.putLog(of, model.Log{Entries: logs.Parse(string(text[max(0, len(text)-logs.MaxBytes-1):]))})
+}
+
+// addUnreadLog notes why a log could not be read.
+func (s *Set) addUnreadLog(of LogOf, why string) { s.putLog(of, model.Log{Unread: logs.Quote(why)}) }
+
+func (s *Set) putLog(of LogOf, log model.Log) {
+	if s.logs == nil {
+		s.logs = map[string][]model.Log{}
+	}
+	log.Container, log.Previous = of.Container, of.Previous
+	pod := of.Namespace + "/" + of.Pod
+	others := slices.DeleteFunc(s.logs[pod], func(l model.Log) bool { return l.Container == of.Container && l.Previous == of.Previous })
+	s.logs[pod] = append(others, log)
+}
+
+// withLogs gives members the logs of their pods. Members from a report keep those that they were judged by.
+func (s *Set) withLogs(clusters []model.Cluster) []model.Cluster {
+	for _, c := range clusters {
+		for i := range c.Members {
+			if m := &c.Members[i]; len(m.Logs) == 0 {
+				m.Logs = slices.SortedFunc(slices.Values(s.logs[c.Key.Namespace+"/"+m.Pod]), func(a, b model.Log) int {
+					return cmp.Compare(a.Container+strconv.FormatBool(a.Previous), b.Container+strconv.FormatBool(b.Previous))
+				})
+			}
+		}
+	}
+	return clusters
 }
 
 // Log reads the last lines of a log, and of these at most a number of bytes.

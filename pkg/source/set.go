@@ -26,6 +26,8 @@ type Set struct {
 	events       []eventObject
 	budgets      []budgetObject
 	cronJobs     []cronJobObject
+	// logs are by NAMESPACE/POD.
+	logs map[string][]model.Log
 
 	// Problems say what could not be read of the whole set.
 	Problems []model.Problem

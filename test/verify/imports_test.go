@@ -20,7 +20,7 @@ var mayImport = map[string][]string{
 	"config/monitoring":         {}, // tests only
 	"pkg/model":                 {},
 	"internal/membership":       {"pkg/model"},
-	"pkg/health":                {"pkg/apis", "pkg/model", "internal/plural"},
+	"pkg/health":                {"pkg/apis", "pkg/model", "internal/logs", "internal/plural"},
 	"pkg/roll":                  {"pkg/apis", "pkg/model", "pkg/task", "internal/membership", "internal/layout"},
 	"pkg/roll/internal/oracle":  {}, // it checks roll's decisions independently
 	"pkg/task":                  {"pkg/apis", "pkg/model"},
@@ -37,6 +37,7 @@ var mayImport = map[string][]string{
 	"internal/manifests":        {"config"},
 	"internal/layout":           {"pkg/apis", "pkg/model"},
 	"internal/launch":           {"pkg/apis", "pkg/model", "pkg/etcd"},
+	"internal/logs":             {"pkg/model"},
 	"internal/plural":           {},
 	"internal/disk":             {},
 	"internal/transfer":         {"internal/disk"},
@@ -52,7 +53,7 @@ var mayImport = map[string][]string{
 	"internal/report":           {"pkg/model"},
 	"internal/restclient":       {},
 	"internal/live":             {"pkg/apis", "pkg/model", "pkg/etcd", "internal/restclient"},
-	"pkg/source":                {"pkg/apis", "pkg/model", "pkg/etcd", "internal/report", "internal/plural", "internal/live", "internal/restclient"},
+	"pkg/source":                {"pkg/apis", "pkg/model", "pkg/etcd", "internal/logs", "internal/report", "internal/plural", "internal/live", "internal/restclient"},
 	"pkg/workload":              {"pkg/apis", "pkg/model", "pkg/etcd", "internal/bootstrap", "internal/restore", "internal/transfer", "internal/launch"},
 	"pkg/archive":               {"internal/disk", "pkg/apis", "pkg/model", "pkg/etcd"},
 	"pkg/printer":               {"pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "internal/plural", "internal/document", "internal/restore"},

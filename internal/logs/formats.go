@@ -1,0 +1,175 @@
+package logs
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// parser reads a log line by line.
+type parser struct {
+	entries []model.LogEntry
+	// skipping says that a usage text or a stack trace has begun. It lasts until a line has the format of a logger.
+	skipping bool
+}
+
+var (
+	colour = pattern(`\x1b\[[0-9;]*[a-zA-Z]`)
+	// envelope is what 'kubectl logs --prefix --timestamps' and the files of container runtimes have before a line.
+	envelope = pattern(`^(?:\[pod/\S+\] )?(?:(\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)) (?:std(?:out|err) [FP] )?)?`)
+	// textFormats have the groups time, level and text.
+	textFormats = []func() *regexp.Regexp{
+		pattern(`^(\d{4}-\d\d-\d\d [\d:.]+) ([CEWNIDT]) \| (.*)`),                                        // capnslog: etcd up to 3.4
+		pattern(`^(?:[\w-]+ +)?(\d\d:\d\d:\d\d\.\d+) +([A-Z]+) *==> ?(.*)`),                              // Bitnami's scripts
+		pattern(`^(\d{4}-\d\d-\d\dT\S+)\t([A-Za-z]+)\t(?:[\w.-]+\t)?(?:\S+\.go:\d+\t)?(.*)`),             // zap's console format
+		pattern(`^(?:raft)?(\d{4}/\d\d/\d\d [\d:.]+) \[?(DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL)[]:] (.*)`), // raft in etcd 3.4, gRPC
+		pattern(`^()([IWEF])\d{4} [\d:.]+ +\d+ \S+\] (.*)`),                                              // klog
+		pattern(`^()\[?(DEBUG|INFO|WARN(?:ING)?)[]:] *(?:\d{4}/\d\d/\d\d [\d:.]+ )?(.*)`),                // gRPC, scripts
+	}
+	logfmtField = pattern(`([\w-]+)=("(?:[^"\\]|\\.)*"?|\S*)`)
+	jsonField   = pattern(`"([\w-]+)": ?("(?:[^"\\]|\\.)*"?)`)
+
+	// fatal is the first line of a crash of a Go program, or of its complaint about a flag.
+	fatal = pattern(`^(?:panic: |fatal error: |SIG[A-Z]+: |flag provided but not defined|flag needs an argument|bad flag syntax|invalid (?:boolean )?value .* for |` +
+		`(?:Error: )?unknown (?:shorthand )?flag|(?i:fatal\b))`)
+	// appendix begins a usage text or a stack trace. The end of a log can also begin within one.
+	appendix = pattern(`^(?:[Uu]sage(?: of \S+)?:|goroutine \d+ |runtime stack:|\s+--?[a-z][\w-]+(?: '.*| \S+)?$|\s+\S+\.(?:go|s):\d+)`)
+	// failure is a word by which a line without a level is an error.
+	failure = pattern(`(?i)\b(?:error|err|fail(?:s|ed|ure)?|cannot|can't|could not|couldn't|unable|denied|refused|invalid|not (?:found|permitted|set)|no such|no space|` +
+		`read-only file|unbound variable|bad (?:substitution|address)|illegal|unexpected|unknown|timed out|segmentation fault|killed|must|missing|can only be run)\b`)
+)
+
+func (p *parser) add(line string) {
+	line = colour().ReplaceAllString(strings.TrimRight(strings.TrimPrefix(line, "\ufeff"), " \r"), "")
+	around := envelope().FindStringSubmatch(line)
+	line = line[len(around[0]):]
+	e, logged := entry(strings.TrimSpace(line))
+	switch {
+	case logged:
+		p.skipping = false
+	case fatal().MatchString(line):
+		e, p.skipping = model.LogEntry{Level: model.LogFatal, Text: strings.TrimSuffix(line, " [recovered]")}, false
+	case appendix().MatchString(line), p.skipping:
+		p.skipping = true
+		return
+	case failure().MatchString(line) && !strings.HasPrefix(line, "+") && !strings.HasPrefix(line, "\t") && !strings.HasPrefix(line, "    "): // a shell's trace, a continuation
+		e = model.LogEntry{Level: model.LogError, Text: line}
+	default:
+		e = model.LogEntry{Text: line}
+	}
+	if e.Time.IsZero() {
+		e.Time = parseTime(around[1])
+	}
+	if strings.TrimSpace(e.Text) != "" {
+		p.entries = append(p.entries, e)
+	}
+}
+
+// entry reads a line in the format of a logger.
+func entry(line string) (model.LogEntry, bool) {
+	if strings.HasPrefix(line, "{") || strings.Contains(line, `"msg":"`) || strings.Contains(line, `","error":"`) {
+		if fields := jsonFields(line); fields["msg"]+fields["message"]+fields["error"] != "" {
+			return structured(fields), true
+		}
+	}
+	if strings.Contains(line, "level=") && strings.Contains(line, "msg=") {
+		return structured(matchedFields(logfmtField(), line)), true
+	}
+	for _, format := range textFormats {
+		if m := format().FindStringSubmatch(line); m != nil {
+			text, rest, _ := strings.Cut(m[3], "\t{")
+			fields := jsonFields("{" + rest)
+			fields["ts"], fields["level"], fields["msg"] = m[1], m[2], text
+			return structured(fields), true
+		}
+	}
+	return model.LogEntry{}, false
+}
+
+// jsonFields returns the fields of a line of JSON. The kubelet cuts a termination message anywhere, so it also finds the strings in a part of one.
+func jsonFields(line string) map[string]string {
+	var all map[string]any
+	if json.Unmarshal([]byte(line), &all) != nil {
+		return matchedFields(jsonField(), line)
+	}
+	fields := map[string]string{}
+	for name, v := range all {
+		switch v := v.(type) {
+		case string:
+			fields[name] = v
+		case float64:
+			fields[name] = strconv.FormatFloat(v, 'f', -1, 64)
+		case []any:
+			fields[name] = fmt.Sprint(v)
+		}
+	}
+	return fields
+}
+
+func matchedFields(field *regexp.Regexp, line string) map[string]string {
+	fields := map[string]string{}
+	for _, m := range field.FindAllStringSubmatch(line, -1) {
+		text, err := strconv.Unquote(m[2])
+		if err != nil {
+			text = strings.Trim(m[2], `"`)
+		}
+		fields[m[1]] = text
+	}
+	return fields
+}
+
+// details are the fields that say what an error is about. Others can have keys and values of etcd, and are left out.
+var details = []string{
+	"path", "data-dir", "dir", "snapshot-file-path", "address", "url", "remote-peer-url", "host", "server-name", "ip-addresses", "dns-names", "remote-peer-id", "took", "clock-drift",
+	"current-server-version", "determined-cluster-version", "local-member-cluster-id", "remote-peer-cluster-id", "environment-variable", "signal", "alarm",
+}
+
+// structured makes a message of the fields of zap or logrus.
+func structured(fields map[string]string) model.LogEntry {
+	text := cmp.Or(fields["msg"], fields["message"])
+	if why := cmp.Or(fields["error"], fields["err"], fields["reason"]); why != "" && !strings.Contains(text, why) {
+		text = strings.TrimPrefix(text+": "+why, ": ")
+	}
+	var about []string
+	for _, name := range details {
+		if v := fields[name]; v != "" && v != "[]" && !strings.Contains(text, v) {
+			about = append(about, name+"="+v)
+		}
+	}
+	if len(about) > 0 {
+		text += " (" + strings.Join(about, ", ") + ")"
+	}
+	e := model.LogEntry{Text: text, Time: parseTime(cmp.Or(fields["ts"], fields["time"]))}
+	switch strings.ToLower(cmp.Or(fields["level"], fields["severity"])) {
+	case "fatal", "panic", "dpanic", "c", "f":
+		e.Level = model.LogFatal
+	case "error", "e":
+		e.Level = model.LogError
+	case "warn", "warning", "w":
+		e.Level = model.LogWarning
+	case "":
+		if fields["error"] != "" { // the beginning of the line is cut off
+			e.Level = model.LogWarning
+		}
+	}
+	return e
+}
+
+// parseTime reads a time with a date. Without a zone it is UTC, as in nearly all containers.
+func parseTime(text string) time.Time {
+	for _, layout := range []string{time.RFC3339, "2006-01-02T15:04:05Z0700", time.DateTime, "2006/01/02 15:04:05"} {
+		if t, err := time.Parse(layout, text); err == nil {
+			return t.UTC()
+		}
+	}
+	if seconds, err := strconv.ParseFloat(text, 64); err == nil && seconds > 1e9 && seconds < 1e10 {
+		return time.Unix(int64(seconds), 0).UTC()
+	}
+	return time.Time{}
+}

@@ -1,0 +1,71 @@
+package logs
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+const (
+	// MaxLines and MaxBytes are how much of the end of a log is looked at.
+	MaxLines, MaxBytes = 500, 256 << 10
+	// perLevel is how many different messages of each level are kept, so that a flood of warnings does not push out an error.
+	perLevel = 25
+	// maxText is the length of a message in characters. Errors are wrapped from the inside, so a longer one loses its middle and keeps its end.
+	maxText = 600
+)
+
+// Parse returns the last messages of a log, oldest first.
+func Parse(log string) []model.LogEntry {
+	var p parser
+	for _, line := range tail(log) {
+		p.add(line)
+	}
+	var kept []model.LogEntry
+	at, count := map[string]int{}, map[model.LogLevel]int{}
+	for _, e := range slices.Backward(p.entries) {
+		kind := kindOf(e)
+		if i, seen := at[kind]; seen {
+			kept[i].Repeats++
+		} else if count[e.Level]++; count[e.Level] <= perLevel {
+			at[kind] = len(kept)
+			e.Text = Quote(e.Text)
+			kept = append(kept, e)
+		}
+	}
+	slices.Reverse(kept)
+	return kept
+}
+
+// tail returns the last lines.
+func tail(log string) []string {
+	if len(log) > MaxBytes {
+		log = log[len(log)-MaxBytes:]
+		if _, whole, _ := strings.Cut(log, "\n"); strings.TrimSpace(whole) != "" {
+			log = whole
+		}
+	}
+	lines := strings.Split(strings.TrimRight(log, "\r\n"), "\n")
+	return lines[max(0, len(lines)-MaxLines):]
+}
+
+// kindOf is equal for messages that differ only in their numbers.
+func kindOf(e model.LogEntry) string {
+	return string(rune('a'+e.Level)) + strings.Map(func(r rune) rune {
+		if unicode.IsDigit(r) {
+			return -1
+		}
+		return r
+	}, e.Text)
+}
+
+// Quote makes a message of another program fit to be shown: one line of limited length, without secrets.
+func Quote(text string) string {
+	text = strings.Join(strings.Fields(withoutSecrets(strings.ToValidUTF8(text, "?"))), " ")
+	if runes := []rune(text); len(runes) > maxText {
+		text = string(runes[:maxText/2-3]) + " … " + string(runes[len(runes)-maxText/2:])
+	}
+	return text
+}
