@@ -63,6 +63,14 @@ type Cluster struct {
 	// Unmanaged says how the members were found if neither an Etcd nor a StatefulSet runs them. Nothing requests a number of them then. Empty: one
 	// does.
 	Unmanaged Unmanaged
+	// Owner is what runs the pods of an Unmanaged cluster, as KIND/NAME. Empty: nothing does, or kubelets do.
+	Owner string
+	// Outside says where etcd runs if the cluster is NotInPods.
+	Outside Outside
+	// PodlessNodes are the control-plane nodes on which a cluster of static pods has no pod.
+	PodlessNodes []string
+	// Zones is the number of zones that nodes are known to be in.
+	Zones int
 	// Members are all known members, sorted by name with numbers in their natural order.
 	Members []Member
 	// Etcd is druid's Etcd. NoEtcd says that the cluster belongs to druid, and its Etcd does not exist.
@@ -109,7 +117,18 @@ const (
 	OwnPods Unmanaged = "pods without a StatefulSet"
 	// ByEndpoints are members at client URLs. Nothing is known of their pods, if they have any.
 	ByEndpoints Unmanaged = "endpoints"
+	// NotInPods is an etcd that nodes run by themselves, as with k3s, or that only its clients name.
+	NotInPods Unmanaged = "outside of pods"
 )
+
+// Outside describes an etcd that runs in none of the pods that were read.
+type Outside struct {
+	// Sign says what shows that it exists.
+	Sign string
+	// Endpoints are its client URLs, and CA, Cert and Key the files for them on the machine of Sign. Empty: unknown.
+	Endpoints     []string
+	CA, Cert, Key string
+}
 
 // MemberTask is an EtcdMemberTask.
 type MemberTask struct {
@@ -232,6 +251,10 @@ type Member struct {
 	// Node is the node that its pod runs on. NoNode says that the node no longer exists.
 	Node   Fact[Node]
 	NoNode bool
+	// VolumeNodes are some of the nodes on which its volume can be used, if its pod has no node yet.
+	VolumeNodes []Node
+	// AttachedTo is another node than its pod's that still has its volume. Its Name is empty if none is known to.
+	AttachedTo Node
 	// Claim is the claim of the member's data. NoClaim says that the claim does not exist, and Unclaimed that the pod
 	// keeps its data on no claim.
 	Claim              Fact[Claim]

@@ -157,4 +157,6 @@ type Claim struct {
 	NoNode     bool
 	// RestoredBy is the EtcdMemberTask that has restored the data on it. Empty: none has.
 	RestoredBy string
+	// Trouble is the last warning about the claim.
+	Trouble Event
 }

@@ -31,6 +31,8 @@ type Live struct {
 	// for a learner, which does not answer such reads.
 	Serves   bool
 	ServeErr string
+	// Proxy says that it is etcd's gRPC proxy, and no member.
+	Proxy bool
 	// Learner says that it reports itself as a learner.
 	Learner bool
 	// Leader is the ID of the leader that it reports. Empty: it knows none.

@@ -29,6 +29,8 @@ type StatefulSet struct {
 	Template Container
 	// Bootstraps says that its etcd begins a new cluster whenever it starts without data.
 	Bootstraps bool
+	// ClaimSize is what the template of the data's claims requests, in bytes. 0: unknown.
+	ClaimSize int64
 	// Trouble is the last warning that no pod could be created.
 	Trouble Event
 }
@@ -69,6 +71,17 @@ type Pod struct {
 	RevisionHash string
 	// OwnerUID is the UID of its StatefulSet. Empty: it has none.
 	OwnerUID string
+	// NoVolume says that etcd's data is in the container's own file system: every restart loses it.
+	NoVolume bool
+	// Peers are the names in etcd's --initial-cluster. Alone says that its flags certainly start a cluster of one.
+	Peers []string
+	Alone bool
+	// Proxy says that it runs etcd's gRPC proxy or gateway, and no member.
+	Proxy bool
+	// Restarted are its containers that have restarted and run again.
+	Restarted []Container
+	// Gates are the readiness gates and scheduling gates that hold it.
+	Gates []string
 }
 
 // Stuck says why etcd does not start in the pod, if a container waits for a reason that won't pass by itself. Empty: none does.
@@ -150,6 +163,19 @@ type Node struct {
 	Since time.Time
 	// OutOfService says that it has taint node.kubernetes.io/out-of-service: its pods are deleted without its kubelet.
 	OutOfService bool
+	// Name is its name, and Zone its label topology.kubernetes.io/zone.
+	Name, Zone string
+	// Troubles are its conditions that report a problem, such as DiskPressure, or Ready if that is False.
+	Troubles []Condition
+	// Leaving says that it is cordoned, or that an autoscaler is about to remove it, and LeavingSince since when. Zero: unknown.
+	Leaving      bool
+	LeavingSince time.Time
+	// Taints are the keys of the taints that keep new pods off it.
+	Taints []string
+	// ClockAhead is how far its clock is ahead of those of most nodes; negative: behind. 0: it is not, or that is unknown.
+	ClockAhead time.Duration
+	// Voter is what k3s and RKE2 report of the node's member of etcd.
+	Voter Condition
 }
 
 // PodBudget is a PodDisruptionBudget that selects a pod.
@@ -158,4 +184,6 @@ type PodBudget struct {
 	// Allowed is how many pods it lets be evicted now. Unready says that it lets this one be evicted while it is not ready.
 	Allowed int
 	Unready bool
+	// Never says that it allows no eviction even while all its pods are ready.
+	Never bool
 }
