@@ -35,7 +35,7 @@ func ParseFacts(r io.Reader) (Facts, error) {
 	var syntax *json.SyntaxError
 	switch f := p.facts; {
 	case p.from.failure != nil:
-		return Facts{}, explain(p.from.failure)
+		return Facts{}, p.from.failure
 	case errors.As(err, &syntax), errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
 		return Facts{}, errNotJSON
 	case err == nil && (f.Kind != Kind || f.APIVersion == ""), f.APIVersion != "" && f.APIVersion != APIVersion:
@@ -137,4 +137,25 @@ func (p *parser) value(to any) error {
 		return fmt.Errorf("can't read the facts: %w", err)
 	}
 	return nil
+}
+
+// limited fails after a number of bytes, where io.LimitedReader ends as if there were no more.
+type limited struct {
+	io.Reader
+	left     int64
+	exceeded error
+	// failure is the error of the Reader, other than its end.
+	failure error
+}
+
+func (l *limited) Read(p []byte) (int, error) {
+	if l.left <= 0 {
+		return 0, l.exceeded
+	}
+	n, err := l.Reader.Read(p[:min(int64(len(p)), l.left)])
+	l.left -= int64(n)
+	if err != nil && !errors.Is(err, io.EOF) {
+		l.failure = err
+	}
+	return n, err
 }

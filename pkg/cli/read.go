@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -75,7 +76,7 @@ func (o *readOptions) addFlags(fs *pflag.FlagSet) {
 	fs.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "read all namespaces, and ignore --namespace")
 	fs.StringVarP(&o.Selector, "selector", "l", "", "show only members with these labels; the verdict still considers all members")
 	fs.StringSliceVarP(&o.Files, "filename", "f",
-		nil, "read objects or a report from files, directories, or '-' for standard input, without a connection to a cluster")
+		nil, "read objects, logs or a report from files, directories, archives, or '-' for standard input, without a connection to a cluster")
 	fs.StringVar(&o.At, "now", "", "with -f, the time for which ages are calculated (RFC 3339); default: the newest time in the files")
 	fs.Int64Var(&o.ChunkSize, "chunk-size", o.ChunkSize, "number of objects to read per request; 0 reads all at once")
 }
@@ -229,7 +230,9 @@ func (o *readOptions) judgementOf(key model.Key, j health.Options) health.Option
 
 func (o *readOptions) set(ctx context.Context) (*source.Set, health.Options, error) {
 	if len(o.Files) > 0 {
-		set, err := source.ReadFilesAndKeep(o.Files, interruptible(ctx, o.In), o.sink)
+		set, err := source.ReadFilesWith(o.Files, interruptible(ctx, o.In), source.FileOptions{
+			Names: o.setNames(), Namespace: o.namespace, DefaultNamespace: cmp.Or(o.namespace, "default"), Keep: o.sink,
+		})
 		if err != nil {
 			return nil, health.Options{}, err
 		}

@@ -75,6 +75,18 @@ func (o *readOptions) statefulSets() []model.Key {
 	return keys
 }
 
+// setNames returns the names of all StatefulSets that the arguments may name, as clusters or by a member.
+func (o *readOptions) setNames() []string {
+	var names []string
+	for _, key := range o.statefulSets() {
+		names = append(names, key.Name)
+	}
+	for _, sets := range o.candidates {
+		names = append(names, sets...)
+	}
+	return names
+}
+
 // discovers reports whether to find clusters that no EtcdMember, Etcd or argument names. Static pods have no kind that an argument could have.
 func (o *readOptions) discovers() bool {
 	return len(o.clusters) == 0 || o.drain != "" || slices.ContainsFunc(o.clusters, func(a clusterArg) bool { return a.kind == "" })

@@ -48,6 +48,9 @@ func (b *builder) podsAndClaims(c *cluster) {
 			continue
 		}
 		p := pods[m.Pod]
+		if p != nil && b.at.IsZero() && p.isManifest() {
+			continue
+		}
 		if p == nil {
 			m.NoPod = c.PodsRead
 		} else {

@@ -1,174 +1,195 @@
 package source
 
 import (
-	"bufio"
 	"bytes"
-	"cmp"
-	"errors"
+	"encoding/json"
 	"fmt"
 	"io"
-	"io/fs"
-	"os"
-	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/dump"
 	"github.com/etcdmember/kubectl-etcdmember/internal/report"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// ReadFiles reads objects from files, from all .yaml, .yml and .json files below directories, and from stdin for "-". It also reads reports, as
-// archives or folders. What can't be read is a problem of the Set. It returns an error if a name does not exist or has no objects at all.
+// FileOptions say what a caller needs of files.
+type FileOptions struct {
+	// Names are those of StatefulSets that run etcd, even if nothing in them shows it.
+	Names []string
+	// Namespace is that of a log whose path names only a pod, if several namespaces have a pod of that name.
+	Namespace string
+	// DefaultNamespace is that of objects that name none, as in manifests.
+	DefaultNamespace string
+	// Keep is given each object of the Set, as it is in the files. It may be nil.
+	Keep ObjectSink
+}
+
+// ReadFiles reads objects, reports and logs from files, from folders and archives, and from stdin for "-". What can't be read is a problem of the Set.
+// It returns an error if a name does not exist or has nothing that can be read. Of large dumps it leaves out workloads and pods without a sign of etcd.
 func ReadFiles(names []string, stdin io.Reader) (*Set, error) {
-	return ReadFilesAndKeep(names, stdin, nil)
+	return ReadFilesWith(names, stdin, FileOptions{})
 }
 
 // ReadFilesAndKeep also gives an ObjectSink each object, as it is in the files.
 func ReadFilesAndKeep(names []string, stdin io.Reader, keep ObjectSink) (*Set, error) {
-	s := &Set{discover: true, keep: keep}
-	for _, name := range names {
-		if name == "-" {
-			if err := s.decode(stdin, "standard input"); err != nil {
-				return nil, err
-			}
-			continue
-		}
-		if strings.Contains(name, "://") {
-			return nil, fmt.Errorf("can't read %s: -f takes files and directories, and contacts no server; fetch it first", name)
-		}
-		info, err := os.Stat(name)
-		if err != nil {
-			return nil, fmt.Errorf("can't read files: %w", err)
-		}
-		if info.IsDir() {
-			// The name can be a link. Links below it are not followed, so that none leads in a circle.
-			err = s.readTree(name + string(filepath.Separator))
-		} else {
-			err = s.readFile(name)
-		}
-		if err != nil {
-			return nil, err
-		}
-	}
-	return s, nil
+	return ReadFilesWith(names, stdin, FileOptions{Keep: keep})
 }
 
-// readTree reads a directory. A bad file in it is a problem, and the others are still read.
-func (s *Set) readTree(root string) error {
-	found := 0
-	err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
-		if err != nil {
-			s.unread(path, err)
-			if d != nil && d.IsDir() {
-				return fs.SkipDir
-			}
-			return nil
-		}
-		if d.IsDir() {
-			if !isReportFolder(path) {
-				return nil
-			}
-			found++
-			if err := s.readFile(filepath.Join(path, report.FactsFile)); err != nil {
-				s.unread(path, err)
-			}
-			return fs.SkipDir // its other files are for people
-		}
-		switch filepath.Ext(path) {
-		case ".yaml", ".yml", ".json":
-		case ".gz", ".tgz", ".tar":
-			if !isReport(path) {
-				return nil
-			}
-		default:
-			return nil
-		}
-		// A file that is not regular may never end, or block until something writes to it. Links can lead to files,
-		// for example in a volume.
-		if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
-			s.unread(path, fmt.Errorf("skipped: it is not a regular file; name it as an argument of -f to read it"))
-			return nil
-		}
-		found++
-		if err := s.readFile(path); err != nil {
-			s.unread(path, err)
-		}
-		return nil
-	})
-	if err != nil {
-		return fmt.Errorf("can't read directory %s: %w", root, err)
+// ReadFilesWith is ReadFiles with options.
+func ReadFilesWith(names []string, stdin io.Reader, o FileOptions) (*Set, error) {
+	f := newFileSink(o)
+	if err := dump.Read(names, stdin, f); err != nil {
+		return nil, err
 	}
-	if found == 0 && len(s.Problems) == 0 {
-		return fmt.Errorf("there are no .yaml, .yml or .json files below %s", root)
+	return f.finish(), nil
+}
+
+// What is kept of files.
+const (
+	// otherBytes and otherLogs are how much is kept that has no sign of etcd. So nothing is left out of a dump of ordinary size.
+	otherBytes, otherLogs = 2 << 20, 200
+	// maxKept is the size of all that is kept, as JSON without spaces. Nothing counts as less than minKept, which it takes in memory.
+	maxKept, minKept = 512 << 20, 1 << 10
+)
+
+// fileSink fills a Set from files.
+type fileSink struct {
+	set *Set
+	FileOptions
+	// signs are texts of which a workload or pod that runs etcd has at least one.
+	signs [][]byte
+	// The budgets that are left.
+	otherBytes, otherLogs, kept int
+	// newest is the newest event that was left out. It can show when the files were written.
+	newest  []eventObject
+	logs    []savedLog
+	compact bytes.Buffer
+}
+
+func newFileSink(o FileOptions) *fileSink {
+	f := &fileSink{set: &Set{discover: true, keep: o.Keep, namespace: o.DefaultNamespace}, FileOptions: o, otherBytes: otherBytes, otherLogs: otherLogs, kept: maxKept}
+	for _, sign := range slices.Concat(etcdSigns, o.Names) {
+		f.signs = append(f.signs, []byte(sign))
+	}
+	return f
+}
+
+// etcdSigns are what etcd.Container looks for.
+var etcdSigns = []string{"etcd", "ETCD", "Etcd", "-urls", "_URLS", "_urls", "2379", "2380", "2381"}
+
+func (f *fileSink) hasSign(text []byte) bool {
+	return slices.ContainsFunc(f.signs, func(sign []byte) bool { return bytes.Contains(text, sign) })
+}
+
+// Skips skips pods and their templates without a sign of etcd.
+func (f *fileSink) Skips(text []byte) bool {
+	return f.otherBytes <= 0 && (bytes.Contains(text, []byte(`"containers":`)) || bytes.Contains(text, []byte("  containers:\n"))) && !f.hasSign(text)
+}
+
+// bundled matches the paths of must-gather and of support bundles, which have many objects twice.
+var bundled = regexp.MustCompile(`(^|[/\\])(cluster-resources|cluster-scoped-resources|namespaces[/\\][^/\\]+[/\\](pods|core|apps))[/\\]`)
+
+func (f *fileSink) Object(t dump.Type, raw []byte, from string) error {
+	s := f.set
+	if t.Kind == report.Kind {
+		s.addReport(raw, from)
+		return f.count(len(raw))
+	}
+	if !slices.Contains(readKinds, t.Kind) {
+		s.addObject(typeMeta(t), raw, from) // it may be mistyped
+		return nil
+	}
+	f.compact.Reset()
+	if json.Compact(&f.compact, raw) == nil { // each level of an object is scanned once more
+		raw = f.compact.Bytes()
+	}
+	s.bundle = s.bundle || bundled.MatchString(from)
+	if f.isOther(t, raw) {
+		if f.otherBytes <= 0 {
+			f.leaveOut(t, raw)
+			return nil
+		}
+		f.otherBytes -= len(raw)
+	}
+	s.addObject(typeMeta(t), raw, from)
+	return f.count(len(raw))
+}
+
+func (f *fileSink) count(size int) error {
+	if f.kept -= max(size, minKept); f.kept < 0 {
+		return fmt.Errorf("the files have more than %d MiB that may concern etcd, which is the limit: %s", maxKept>>20, dump.Advice)
 	}
 	return nil
+}
+
+// isOther reports whether an object has nothing to do with etcd. A seed's API servers name etcd in their flags, and are among its largest pods.
+func (f *fileSink) isOther(t dump.Type, raw []byte) bool {
+	switch t.Kind {
+	case "Event":
+		return !f.hasSign(raw) && bytes.Contains(raw, []byte(`"type":"Normal"`)) && !bytes.Contains(raw, []byte(" probe"))
+	case "StatefulSet", "Deployment", "CronJob":
+		return !f.hasSign(raw)
+	case "Pod":
+		var p struct {
+			Metadata objectMeta   `json:"metadata"`
+			Spec     lax[podSpec] `json:"spec"`
+		}
+		return !f.hasSign(raw) || json.Unmarshal(raw, &p) == nil && !f.concernsEtcd(&podObject{Metadata: p.Metadata, Spec: p.Spec})
+	default:
+		return false
+	}
+}
+
+// concernsEtcd reports whether a pod may run etcd or one of its tools, or uses the claim of a member.
+func (f *fileSink) concernsEtcd(p *podObject) bool {
+	return f.isNamed(p.Metadata.Name.Value) || p.static() ||
+		slices.ContainsFunc(p.Spec.Value.Volumes.Value, func(v lax[podVolume]) bool { return f.isNamed(v.Value.Claim.Value.Name.Value) }) ||
+		p.runs(func(c etcd.Container) bool {
+			return f.isNamed(c.Name+" "+c.Image+" "+strings.Join(c.Command[:min(1, len(c.Command))], "")) || c.MayBeMember()
+		})
+}
+
+// isNamed reports whether a name has that of etcd, or one that the caller has given.
+func (f *fileSink) isNamed(name string) bool {
+	return strings.Contains(name, "etcd") || slices.ContainsFunc(f.Names, func(given string) bool { return strings.Contains(name, given) })
+}
+
+func (f *fileSink) leaveOut(t dump.Type, raw []byte) {
+	var e eventObject
+	if t.Kind == "Event" && json.Unmarshal(raw, &e) == nil && (len(f.newest) == 0 || e.event().Last.After(f.newest[0].event().Last)) {
+		f.newest = append(f.newest[:0], e)
+	}
+}
+
+// Checkpoint relies on the lists of a Set only growing while files are read.
+func (f *fileSink) Checkpoint() func() {
+	set, other, kept := *f.set, f.otherBytes, f.kept
+	return func() { *f.set, f.otherBytes, f.kept = set, other, kept }
+}
+
+func (f *fileSink) Report(facts report.Facts) { f.set.addFacts(facts) }
+
+// maxProblems is how many problems with single objects are told.
+const maxProblems = 100
+
+func (f *fileSink) Problem(subject string, err error, unread bool) {
+	if unread {
+		f.set.unread(subject, err)
+	} else if len(f.set.Problems) < maxProblems {
+		f.set.problem(subject, err)
+	}
+}
+
+func (f *fileSink) finish() *Set {
+	f.set.events = append(f.set.events, f.newest...)
+	f.addLogs()
+	return f.set
 }
 
 // unread adds the problem of a file that can't be read. Any cluster could be in it.
 func (s *Set) unread(path string, err error) {
 	s.problem(path, err)
 	s.unlist(kindEtcdMember, fmt.Errorf("%s was not read: %w", path, err))
-}
-
-func (s *Set) readFile(name string) error {
-	f, err := os.Open(name)
-	if err != nil {
-		return fmt.Errorf("can't read files: %w", err)
-	}
-	defer f.Close()
-	return s.decode(f, name)
-}
-
-// decode reads a stream of YAML or JSON documents, or a report. After an error, the objects before it are kept.
-func (s *Set) decode(in io.Reader, from string) error {
-	r := bufio.NewReader(in)
-	if report.IsArchive(r) {
-		return s.readReport(r, from)
-	}
-	if by := report.Compression(r); by != "" {
-		return fmt.Errorf("can't read %s: it is compressed by %s: unpack it, and name its folder", from, by)
-	}
-	data, err := io.ReadAll(r)
-	if err != nil {
-		return fmt.Errorf("can't read %s: %w", from, err)
-	}
-	text, lost, err := plainText(data)
-	if err != nil {
-		return fmt.Errorf("%s is neither YAML nor JSON: %w", from, err)
-	}
-	if lost {
-		s.problem(from, errors.New("it is not in UTF-8, so its letters beyond ASCII are lost; no name in Kubernetes has any"))
-	}
-	if filepath.Base(from) == report.FactsFile {
-		// The search for documents would parse all of it several times, before anything is refused.
-		facts, err := report.ParseFacts(bytes.NewReader(text))
-		if err != nil {
-			return fmt.Errorf("can't read %s: %w", from, err)
-		}
-		s.addFacts(facts)
-		return nil
-	}
-	n := 0
-	for _, d := range documents(text) {
-		values, err := d.values()
-		for _, raw := range values {
-			n++
-			if err := s.addJSON(raw, numbered(from, n)); err != nil {
-				return cmp.Or(d.explain(from), err)
-			}
-		}
-		if err != nil {
-			return cmp.Or(d.explain(from), fmt.Errorf("%s is neither YAML nor JSON: %w", numbered(from, n+1), err))
-		}
-	}
-	if n == 0 {
-		return fmt.Errorf("%s is empty", from)
-	}
-	return nil
-}
-
-// numbered names a document of a file.
-func numbered(from string, n int) string {
-	if n == 1 {
-		return from
-	}
-	return fmt.Sprintf("%s, document %d", from, n)
 }

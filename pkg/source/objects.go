@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/report"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -45,6 +44,11 @@ type ownerReference struct {
 
 // key identifies the object among those of its kind.
 func (m objectMeta) key() string { return m.Namespace.Value + "/" + m.Name.Value }
+
+// stored reports whether the object is from an API server. A manifest has nothing of what that adds.
+func (m objectMeta) stored() bool {
+	return m.UID.Value != "" || m.ResourceVersion.Value != "" || m.CreationTimestamp.OK || m.Generation.Value > 0
+}
 
 // controller is the owner that manages the object. Zero: it has none.
 func (m objectMeta) controller() ownerReference {
@@ -157,56 +161,8 @@ func (c condition) model() model.Condition {
 	}
 }
 
-// addJSON adds one object, or a list of objects. from names their origin in errors. Objects of other kinds are
-// skipped.
-func (s *Set) addJSON(raw []byte, from string) error {
-	var head struct {
-		typeMeta
-		Items []json.RawMessage `json:"items"`
-	}
-	if raw[0] != '{' {
-		return fmt.Errorf("%s is not an object of Kubernetes: it is %.40s", from, raw)
-	}
-	if err := json.Unmarshal(raw, &head); err != nil {
-		return fmt.Errorf("%s is not an object of Kubernetes: %w", from, err)
-	}
-	if itemKind, isList := strings.CutSuffix(head.Kind, "List"); isList && head.Items != nil {
-		for i, item := range head.Items {
-			// Items of a typed list need not repeat their type; those of kind List do.
-			var t typeMeta
-			where := fmt.Sprintf("%s, item %d", from, i+1)
-			if err := json.Unmarshal(item, &t); err != nil {
-				s.problem(where, fmt.Errorf("not an object of Kubernetes: %w", err))
-				continue
-			}
-			if t.Kind == "" {
-				t = typeMeta{APIVersion: head.APIVersion, Kind: itemKind}
-			}
-			if strings.HasSuffix(t.Kind, "List") {
-				if err := s.addJSON(item, where); err != nil {
-					s.problem(where, err)
-				}
-				continue
-			}
-			s.addObject(t, item, where)
-		}
-		return nil
-	}
-	if head.Kind == "" && head.Items != nil {
-		return fmt.Errorf("%s is cut off: it has items, but not the kind that kubectl writes after them; save it again", from)
-	}
-	if head.Kind == "" {
-		return fmt.Errorf("%s is not an object of Kubernetes: it has no kind", from)
-	}
-	s.addObject(head.typeMeta, raw, from)
-	return nil
-}
-
+// addObject adds an object. from names its origin in errors. Objects of other kinds are skipped.
 func (s *Set) addObject(t typeMeta, raw []byte, from string) {
-	if t.Kind == report.Kind {
-		s.addReport(raw, from)
-		return
-	}
 	switch group := t.group(); {
 	case t.Kind == kindEtcdMember && group == groupDruid:
 		add(s, &s.members, raw, from)

@@ -43,6 +43,9 @@ func onceEach[T any](s *Set, kind string, objects []T, meta func(*T) (*objectMet
 	var copies, alike, different repeated
 	for i := range objects {
 		m, written := meta(&objects[i])
+		if m.Namespace.Value == "" && kind != "PersistentVolume" {
+			m.Namespace.Value = s.namespace
+		}
 		key := m.key()
 		j, again := at[key]
 		if !again || !m.Name.OK {
@@ -52,10 +55,13 @@ func onceEach[T any](s *Set, kind string, objects []T, meta func(*T) (*objectMet
 		}
 		old, oldWritten := meta(&kept[j])
 		newer := false
-		if m.UID.OK && old.UID.OK && m.UID.Value != old.UID.Value {
+		switch {
+		case m.stored() != old.stored(): // a manifest, and the object that was made of it
+			newer = m.stored()
+		case m.UID.OK && old.UID.OK && m.UID.Value != old.UID.Value:
 			different.add(key)
 			newer = time.Time(m.CreationTimestamp.Value).After(time.Time(old.CreationTimestamp.Value))
-		} else {
+		default:
 			order := m.compare(old)
 			if order == 0 {
 				order = written.Compare(oldWritten)
@@ -74,10 +80,10 @@ func onceEach[T any](s *Set, kind string, objects []T, meta func(*T) (*objectMet
 	if !s.at.IsZero() {
 		return kept
 	}
-	if copies.n > 0 {
+	if copies.n > 0 && !s.bundle {
 		s.problem(copies.subject(kind), fmt.Errorf("%s; the newest is used", copies.either("it is in the files more than once", "each is in the files more than once")))
 	}
-	if alike.n > 0 {
+	if alike.n > 0 && !s.bundle {
 		s.problem(alike.subject(kind), fmt.Errorf("%s, without metadata.resourceVersion to tell the newest; the first is used", alike.either("it is in the files more than once", "each is in the files more than once")))
 	}
 	if different.n > 0 {

@@ -1,12 +1,7 @@
 package source
 
 import (
-	"bufio"
 	"bytes"
-	"errors"
-	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"time"
 
@@ -53,21 +48,6 @@ func (s *Set) withReported(clusters []model.Cluster) []model.Cluster {
 	return clusters
 }
 
-// readReport reads the archive of a report.
-func (s *Set) readReport(r *bufio.Reader, from string) error {
-	reports, cutOff, err := report.ReadArchive(r)
-	if err != nil {
-		return fmt.Errorf("can't read %s: %w", from, err)
-	}
-	if cutOff != nil {
-		s.problem(from, fmt.Errorf("the facts are complete, but other files are missing: %w", cutOff))
-	}
-	for _, r := range reports {
-		s.addFacts(r)
-	}
-	return nil
-}
-
 // addReport adds the facts of an unpacked report.
 func (s *Set) addReport(raw []byte, from string) {
 	facts, err := report.ParseFacts(bytes.NewReader(raw))
@@ -81,23 +61,4 @@ func (s *Set) addReport(raw []byte, from string) {
 func (s *Set) addFacts(f report.Facts) {
 	s.reports = append(s.reports, f)
 	s.Problems = append(s.Problems, f.Problems...)
-}
-
-// isReportFolder reports whether a folder is an unpacked report.
-func isReportFolder(path string) bool {
-	_, err := os.Stat(filepath.Join(path, report.FactsFile))
-	return !errors.Is(err, os.ErrNotExist)
-}
-
-// isReport reports whether a file is the archive of a report.
-func isReport(path string) bool {
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
-		return false
-	}
-	f, err := os.Open(path)
-	if err != nil {
-		return false
-	}
-	defer f.Close()
-	return report.IsReport(f)
 }

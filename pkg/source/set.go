@@ -50,6 +50,10 @@ type Set struct {
 	at time.Time
 	// reports are the facts of clusters that were read before, from reports.
 	reports []report.Facts
+	// namespace is that of objects in files that name none, as in manifests.
+	namespace string
+	// bundle says that the files are from a tool that saves objects in several places.
+	bundle bool
 	// keep is given each object that is read from files. It may be nil.
 	keep ObjectSink
 	// unlisted are the lists that could not be read, and that could have clusters.

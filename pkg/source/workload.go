@@ -263,6 +263,9 @@ func (o *statefulSetObject) hasAll(found int) bool {
 	if o == nil || o.Status.Value.ObservedGeneration.Value < o.Metadata.Generation.Value {
 		return false
 	}
+	if found == 0 && !o.Metadata.stored() {
+		return false // Go programs render manifests with a status of zeros
+	}
 	r := o.Status.Value.Replicas
 	return r.OK && int(r.Value) == found
 }

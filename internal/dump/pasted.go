@@ -1,8 +1,7 @@
-package source
+package dump
 
 import (
 	"bytes"
-	"fmt"
 	"regexp"
 )
 
@@ -26,18 +25,18 @@ var (
 )
 
 // explain says why a document can't be read, if it has a text that people take for a dump. Nil: it does not.
-func (d document) explain(from string) error {
+func explain(from string, text []byte, firstLine int) *fault {
 	for _, p := range pasted {
-		if p.text.Match(d.text) {
-			return fmt.Errorf("%s has %s, and no objects: save them with 'kubectl get %s -A -o yaml', and those of etcd-druid with 'kubectl get etcds -A -o yaml'", from, p.is, dumpKinds)
+		if p.text.Match(text) {
+			return faultOf(from, "has %s, and no objects: save them with 'kubectl get %s -A -o yaml', and those of etcd-druid with 'kubectl get etcds -A -o yaml'", p.is, dumpKinds)
 		}
 	}
-	line := func(at []int) int { return d.line + bytes.Count(d.text[:at[0]], []byte("\n")) }
-	if at := command.FindIndex(d.text); at != nil {
-		return fmt.Errorf("%s is neither YAML nor JSON: line %d is a command; remove it", from, line(at))
+	line := func(at []int) int { return firstLine + bytes.Count(text[:at[0]], []byte("\n")) }
+	if at := command.FindIndex(text); at != nil {
+		return faultOf(from, "is neither YAML nor JSON: line %d is a command; remove it", line(at))
 	}
-	if at := tabbed.FindIndex(d.text); at != nil {
-		return fmt.Errorf("%s is neither YAML nor JSON: line %d begins with a tab, and YAML allows only spaces there; save the objects again", from, line(at))
+	if at := tabbed.FindIndex(text); at != nil {
+		return faultOf(from, "is neither YAML nor JSON: line %d begins with a tab, and YAML allows only spaces there; save the objects again", line(at))
 	}
 	return nil
 }

@@ -1,0 +1,193 @@
+package dump
+
+import (
+	"archive/tar"
+	"archive/zip"
+	"bytes"
+	"compress/bzip2"
+	"compress/flate"
+	"compress/gzip"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strings"
+)
+
+const (
+	// maxPacked is the number of archives and compressions within each other. An archive can contain itself.
+	maxPacked = 6
+	// maxZip is for a zip archive that is not a file on a disk. Its index is at its end, so it is read into memory.
+	maxZip = 128 << 20
+)
+
+// otherCompressions are the first bytes of archives that can't be read.
+var otherCompressions = map[string]string{"xz": "\xfd7zXZ\x00", "zstd": "\x28\xb5\x2f\xfd", "7z": "7z\xbc\xaf\x27\x1c", "rar": "Rar!\x1a\x07"}
+
+var bzip2Magic = regexp.MustCompile(`^BZh[1-9]1AY&SY`)
+
+// unpack reads a file that is compressed or an archive. magic is its beginning, in has all of it, and origin is what in reads from.
+func (r *reader) unpack(f file, magic []byte, in, origin io.Reader) (packed bool, err error) {
+	var read func() error
+	switch {
+	case bytes.HasPrefix(magic, []byte{0x1f, 0x8b}):
+		read = func() error {
+			text, err := gzip.NewReader(in)
+			if err != nil {
+				return unreadable(f.name, err)
+			}
+			f.size = 0
+			return r.file(f, text)
+		}
+	case bzip2Magic.Match(magic):
+		read = func() error {
+			f.size = 0
+			return r.file(f, bzip2.NewReader(in))
+		}
+	case len(magic) >= 262 && string(magic[257:262]) == "ustar" && bytes.IndexByte(magic[:257], 0) >= 0:
+		read = func() error { return r.archive(f, func(a *archive) error { return a.tar(in) }) }
+	case bytes.HasPrefix(magic, []byte("PK\x03\x04")), bytes.HasPrefix(magic, []byte("PK\x05\x06")):
+		read = func() error { return r.archive(f, func(a *archive) error { return a.zip(in, origin) }) }
+	default:
+		for by, begin := range otherCompressions {
+			if bytes.HasPrefix(magic, []byte(begin)) {
+				return true, faultOf(f.name, "is compressed by %s: unpack it, and name its folder", by)
+			}
+		}
+		return false, nil
+	}
+	if f.packed++; f.packed > maxPacked {
+		return true, faultOf(f.name, "is packed more than %d times: unpack it, and name its folder", maxPacked)
+	}
+	return true, read()
+}
+
+// archive is an archive that is being read.
+type archive struct {
+	*reader
+	of file
+	// danger is about the first file that is dangerous to unpack.
+	danger *fault
+}
+
+// archive reads an archive. If it is damaged, the complete files before that place count.
+func (r *reader) archive(f file, read func(*archive) error) error {
+	a := &archive{reader: r, of: f}
+	objects, reports := r.objects, r.reports
+	err := read(a)
+	switch {
+	case a.danger != nil && (r.reports > reports || r.objects == objects): // a report has no such file, so somebody has changed it
+		return a.danger
+	case a.danger != nil:
+		r.sink.Problem(f.name, fmt.Errorf("it %w", a.danger.predicate), false)
+	}
+	switch {
+	case err == nil:
+	case r.objects == objects:
+		return unreadable(f.name, err)
+	default:
+		r.sink.Problem(f.name, fmt.Errorf("some of its files %w", unreadable(f.name, err).predicate), r.reports == reports)
+	}
+	return nil
+}
+
+// inner is a file in the archive.
+func (a *archive) inner(name string, size int64) file {
+	name = path.Clean(strings.ReplaceAll(name, `\`, "/")) // as Windows PowerShell writes them
+	if !filepath.IsLocal(name) && a.danger == nil {
+		a.danger = faultOf(a.of.name, "has the file %.80q, which would be written outside of its folder: do not unpack it", name)
+	}
+	// Most archives have one folder at the top.
+	return file{name: a.of.name + "/" + name, size: size, depth: a.of.depth + max(0, strings.Count(name, "/")-1), packed: a.of.packed}
+}
+
+func (a *archive) tar(in io.Reader) error {
+	for files := tar.NewReader(in); a.end == nil; {
+		h, err := files.Next()
+		if errors.Is(err, io.EOF) {
+			_, err := io.Copy(io.Discard, in) // gzip has its checksum at the end
+			return err
+		}
+		if err != nil && !errors.Is(err, tar.ErrInsecurePath) {
+			return err
+		}
+		f := a.inner(h.Name, h.Size)
+		if h.Typeflag == tar.TypeSymlink && a.danger == nil && (path.IsAbs(h.Linkname) || !filepath.IsLocal(path.Join(path.Dir(h.Name), h.Linkname))) {
+			a.danger = faultOf(a.of.name, "has the link %.80q to %.80q, which is outside of its folder: do not unpack it", h.Name, h.Linkname)
+		}
+		if h.Typeflag != tar.TypeReg || !a.fits(h.Size) {
+			continue // what a link leads to is read under its own name
+		}
+		content := &counted{from: files} // its bytes are counted with those of the archive
+		a.entry(f, func(f file) error {
+			if err := a.file(f, content); content.failure == nil {
+				return err
+			}
+			return nil // it is a fault of the archive
+		})
+		if content.failure != nil {
+			return content.failure
+		}
+	}
+	return nil
+}
+
+func (a *archive) zip(in, origin io.Reader) error {
+	var whole io.ReaderAt
+	size := a.of.size
+	if onDisk, ok := origin.(*os.File); ok && size > 0 {
+		whole = onDisk
+	} else {
+		all, err := io.ReadAll(io.LimitReader(in, maxZip+1))
+		if err != nil {
+			return err
+		}
+		if len(all) > maxZip {
+			return fmt.Errorf("a zip archive of more than %d MiB must be a file of its own: save it, and name that file", maxZip>>20)
+		}
+		whole, size = bytes.NewReader(all), int64(len(all))
+	}
+	files, err := zip.NewReader(whole, size)
+	if errors.Is(err, zip.ErrFormat) {
+		return io.ErrUnexpectedEOF // it begins as one, and has no index
+	}
+	if err != nil && !errors.Is(err, zip.ErrInsecurePath) {
+		return err
+	}
+	for _, z := range files.File {
+		a.tree.noteReport(a.inner(z.Name, 0).name)
+	}
+	for _, z := range files.File {
+		if !z.Mode().IsRegular() || a.end != nil {
+			continue
+		}
+		a.entry(a.inner(z.Name, z.FileInfo().Size()), func(f file) error {
+			content, err := z.Open()
+			if err != nil {
+				return unreadable(f.name, err)
+			}
+			defer content.Close()
+			return a.file(f, content)
+		})
+	}
+	return nil
+}
+
+// explainUnpacking says what to do about an error from reading an archive.
+func explainUnpacking(err error) error {
+	var corrupt flate.CorruptInputError
+	var structural bzip2.StructuralError
+	switch {
+	case errors.As(err, &corrupt), errors.As(err, &structural), errors.Is(err, tar.ErrHeader), errors.Is(err, gzip.ErrHeader), errors.Is(err, zip.ErrFormat):
+		return errors.New("it is damaged: copy it again")
+	case errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, io.EOF):
+		return errors.New("it is cut off: copy it again")
+	case errors.Is(err, gzip.ErrChecksum), errors.Is(err, zip.ErrChecksum):
+		return errors.New("it is damaged, its checksum is wrong: copy it again")
+	default:
+		return err
+	}
+}

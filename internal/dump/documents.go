@@ -1,0 +1,230 @@
+package dump
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"unicode/utf8"
+)
+
+// scanner reads text line by line, and a long line in parts.
+type scanner struct {
+	from *bufio.Reader
+	// line is what is left of the current line or part. begins says that it begins a line, and continues that the next part does not.
+	line              []byte
+	begins, continues bool
+	number            int
+	err               error
+}
+
+// peek returns what is left of the current line, or the next one. Empty: the text has ended.
+func (s *scanner) peek() []byte {
+	if len(s.line) == 0 && s.err == nil {
+		s.line, s.err = s.from.ReadSlice('\n')
+		if s.begins = !s.continues; s.begins {
+			s.number++
+		}
+		if s.continues = errors.Is(s.err, bufio.ErrBufferFull); s.continues {
+			s.err = nil
+		}
+	}
+	return s.line
+}
+
+func (s *scanner) take(n int) { s.line, s.begins = s.line[n:], false }
+
+// skipLine takes the current line with all its parts.
+func (s *scanner) skipLine() {
+	for s.take(len(s.line)); s.continues && len(s.peek()) > 0; {
+		s.take(len(s.line))
+	}
+}
+
+// isMark reports whether a line is between documents: YAML's own marks, the fences of Markdown, and what kubectl and Helm print beside objects.
+func isMark(line []byte) bool {
+	switch line[0] {
+	case '-', '.':
+		return (begins(line, "---") || begins(line, "...")) && (len(line) == 3 || bytes.IndexByte([]byte(" \t\n"), line[3]) >= 0)
+	case '`', '~', '=', 'C', 'N':
+		return begins(line, "```") || begins(line, "~~~") || begins(line, logBegins) || begins(line, "Cluster info dumped to ") || string(line) == helmNotes
+	default:
+		return false
+	}
+}
+
+func begins(line []byte, text string) bool {
+	return len(line) >= len(text) && string(line[:len(text)]) == text
+}
+
+// helmNotes begins the prose after the objects of 'helm install --dry-run', and helmHeader matches what Helm prints before objects.
+const helmNotes = "NOTES:\n"
+
+var helmHeader = regexp.MustCompile(`^(Pulled: \S+\nDigest: |NAME: .*\nLAST DEPLOYED: )`)
+
+// nextDocument reads the marks, comments and logs before a document, and reports whether there is one.
+func (r *reader) nextDocument(f file, s *scanner) bool {
+	for r.end == nil {
+		line := s.peek()
+		switch text := bytes.TrimSpace(line); {
+		case len(line) == 0, string(line) == helmNotes:
+			return false
+		case begins(line, logBegins):
+			r.logSection(f, s)
+		case len(text) == 0, text[0] == '#', line[0] == '%': // for example %YAML 1.2
+			s.skipLine()
+		case !s.begins || !isMark(line):
+			return true
+		case line[0] == '-':
+			s.take(len("---")) // the document can begin in the same line
+		default:
+			s.skipLine()
+		}
+	}
+	return false
+}
+
+// document reads one document. It ends at a mark, or at a second apiVersion at the start of a line, since 'kubectl get -o yaml >> FILE' writes no mark.
+type document struct {
+	*scanner
+	typed bool
+	// text is its beginning, up to one byte more than limit.
+	text  []byte
+	limit int
+	// zero says that it has a zero byte, which ends it.
+	zero bool
+}
+
+func (d *document) Read(p []byte) (int, error) {
+	n := 0
+	for n < len(p) && !d.zero {
+		line := d.peek()
+		typed := d.begins && begins(line, "apiVersion:")
+		if len(line) == 0 || d.begins && isMark(line) || typed && d.typed {
+			break
+		}
+		d.typed = d.typed || typed
+		copied := copy(p[n:], line)
+		d.take(copied)
+		n += copied
+	}
+	d.zero = d.zero || bytes.IndexByte(p[:n], 0) >= 0
+	d.text = append(d.text, p[:min(n, d.limit+1-len(d.text))]...)
+	if n == 0 && len(p) > 0 {
+		return 0, io.EOF
+	}
+	return n, nil
+}
+
+// whole reads the rest of the document, and returns all of it if it is small enough.
+func (d *document) whole() ([]byte, bool) {
+	_, _ = io.CopyN(io.Discard, d, int64(d.limit+1-len(d.text))) // it fails only at its end
+	return d.text, len(d.text) <= d.limit
+}
+
+// parser reads the documents of one file.
+type parser struct {
+	*reader
+	file string
+	// n is the number of values that were read, and undo takes back the objects of the current one.
+	n    int
+	undo func()
+	// lost says that the file has an unknown encoding, of which only the letters of ASCII can be read.
+	lost bool
+}
+
+// documents reads a stream of YAML or JSON documents. After an error, the documents before it are kept.
+func (r *reader) documents(f file, s *scanner) error {
+	p := &parser{reader: r, file: f.name}
+	logs := r.logs
+	for r.nextDocument(f, s) {
+		if err := p.document(s); err != nil {
+			return err
+		}
+	}
+	if p.lost {
+		r.sink.Problem(f.name, errors.New("it is not in UTF-8, so its letters beyond ASCII are lost; no name in Kubernetes has any"), false)
+	}
+	if p.n == 0 && r.logs == logs {
+		return foreign(f.name, "is empty")
+	}
+	return nil
+}
+
+// from names the value that is being read.
+func (p *parser) from() string {
+	if p.n == 0 {
+		return p.file
+	}
+	return fmt.Sprintf("%s, document %d", p.file, p.n+1)
+}
+
+// checkpoint begins a value.
+func (p *parser) checkpoint() {
+	undo, objects := p.sink.Checkpoint(), p.objects
+	p.undo = func() { undo(); p.objects = objects }
+}
+
+// valid returns a text in UTF-8.
+func (p *parser) valid(text []byte) []byte {
+	if utf8.Valid(text) {
+		return text
+	}
+	p.lost = true
+	return bytes.ToValidUTF8(text, []byte(string(utf8.RuneError)))
+}
+
+// document reads a document as a stream. That fails for YAML that begins with a brace, or whose items refer to each other: it is then parsed as a whole.
+func (p *parser) document(s *scanner) error {
+	d, line, first := &document{scanner: s, limit: int(p.piece)}, s.number, p.n
+	p.checkpoint()
+	var err error
+	if c := bytes.TrimSpace(s.peek())[0]; c == '{' || c == '[' {
+		err = p.jsonValues(d)
+	} else {
+		err = p.yamlStream(d, line)
+	}
+	if s.err != nil && !errors.Is(s.err, io.EOF) {
+		p.undo() // what was read of the document can look complete
+		return unreadable(p.file, s.err)
+	}
+	if err == nil && !d.zero {
+		return nil
+	}
+	p.undo()
+	text, small := d.whole()
+	var bad *fault
+	switch {
+	case p.end != nil:
+		return p.end
+	case d.zero:
+		return faultOf(p.file, "is neither YAML nor JSON: it has zero bytes: either it is not a text file, or parts of it have different encodings, "+
+			"as Windows PowerShell's >> appends UTF-16; save each part in a file of its own")
+	case errors.Is(err, errPiece):
+		return faultOf(p.from(), "has more than %d MiB in one piece, which is the limit for an object: save it again with 'kubectl get -o json' or '-o yaml'", p.piece>>20)
+	case errors.Is(err, io.ErrUnexpectedEOF):
+		err = fmt.Errorf("%w: it is cut off", err)
+	case !errors.As(err, &bad) && small && p.n == first:
+		if err = p.yamlWhole(text, line); err == nil {
+			return nil
+		}
+		p.undo()
+	}
+	// A large dump has all kinds of text in its values.
+	if known := explain(p.file, text, line); known != nil && small {
+		return known
+	}
+	if errors.As(err, &bad) {
+		return bad
+	}
+	var syntax *json.SyntaxError
+	if errors.As(err, &syntax) && !small {
+		err = fmt.Errorf("%w, in or before line %d", err, s.number)
+	}
+	return faultOf(p.from(), "is neither YAML nor JSON: %w", err)
+}
+
+var errPiece = errors.New("too much text in one piece")
