@@ -2,6 +2,9 @@
 # would replace a second pod at once, without checking etcd, and quorum can be lost before the task notices. Only the controller, which has the
 # verb control on etcdmembertasks, may set it back.
 #
+# A restore keeps the members of an Etcd down by a scheduling gate. If the Etcd's annotations are replaced, etcd-druid would remove the gate before the
+# task can suspend it again, and members would start on a mix of old and restored volumes.
+#
 # The policy is evaluated for each EtcdMemberTask in the StatefulSet's namespace. If tasks can't be read, StatefulSets stay writable.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -21,12 +24,25 @@ spec:
       operations: [UPDATE]
       resources: [statefulsets]
   matchConditions:
-  - name: leaves-on-delete
-    expression: oldObject.spec.?updateStrategy.?type.orValue('') == 'OnDelete' && object.spec.?updateStrategy.?type.orValue('') != 'OnDelete'
-  validations:
-  - expression: >-
+  - name: leaves-on-delete-or-loses-gates
+    expression: >-
+      oldObject.spec.?updateStrategy.?type.orValue('') == 'OnDelete' && object.spec.?updateStrategy.?type.orValue('') != 'OnDelete' ||
+      has(oldObject.spec.template.spec.schedulingGates)
+  variables:
+  - name: free
+    expression: >-
       params.spec.clusterRef.name != request.name || !(params.?status.?phase.orValue('') in ['Running', 'Waiting', 'Paused']) ||
       authorizer.group('druid.gardener.cloud').resource('etcdmembertasks').namespace(request.namespace).check('control').allowed()
+  validations:
+  - expression: >-
+      params.spec.clusterRef.kind != 'Etcd' || !oldObject.spec.template.spec.?schedulingGates.orValue([]).exists(g, g.name == 'etcdmember.github.io/restore') ||
+      object.spec.template.spec.?schedulingGates.orValue([]).exists(g, g.name == 'etcdmember.github.io/restore') || variables.free
+    reason: Forbidden
+    messageExpression: >-
+      'the members of StatefulSet ' + request.name + ' must stay stopped until EtcdMemberTask ' + params.metadata.name + ' has restored their data'
+    message: the members must stay stopped until the EtcdMemberTask that restores the cluster has finished
+  - expression: >-
+      oldObject.spec.?updateStrategy.?type.orValue('') != 'OnDelete' || object.spec.?updateStrategy.?type.orValue('') == 'OnDelete' || variables.free
     reason: Forbidden
     messageExpression: >-
       'updateStrategy of StatefulSet ' + request.name + ' must stay OnDelete until EtcdMemberTask ' + params.metadata.name +

@@ -533,10 +533,38 @@ mutants:
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 6
+  description: a set is deleted again right after the task has created it
+  file: pkg/roll/druid.go
+  old: 's.Now.Sub(w.RecreatedAt) < recreateAfter'
+  new: 'false'
+  tests:
+  - {package: ./internal/executor, run: '^TestSizePutBackAndEnd$'}
+- rule: 6
+  description: an Etcd is hibernated while a member has no data
+  file: pkg/roll/view_druid.go
+  old: 'wanted == 0 && set.Replicas > 0 ||'
+  new: ''
+  tests:
+  - {package: ./internal/executor, run: '^TestHibernationDuringRoll$'}
+- rule: 6
+  description: a roll goes on without the annotations that were removed from the Etcd
+  file: pkg/roll/decide.go
+  old: 'd := s.regainDruid(); d != nil'
+  new: 'd := s.regainDruid(); false'
+  tests:
+  - {package: ./internal/executor, run: '^TestAnnotationsReplaced$'}
+- rule: 11
+  description: a restore trusts its record of the suspension
+  file: internal/restore/decide.go
+  old: 'if v.SuspensionLost {'
+  new: 'if false {'
+  tests:
+  - {package: ./internal/executor, run: '^TestAnnotationsReplacedInRestore$'}
+- rule: 6
   description: a set is deleted that somebody made again during the roll
   file: pkg/roll/rules_workload.go
-  old: 's.anyBegun(),'
-  new: 'false,'
+  old: 's.anyBegun() &&'
+  new: 'false &&'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 6
@@ -1563,8 +1591,8 @@ mutants:
 - rule: 13
   description: the new claim templates are first tried after the members have moved
   file: pkg/roll/copy_volumes.go
-  old: 'case !w.Right && w.OldSetUID == "":'
-  new: 'case false:'
+  old: '!w.Right && w.OldSetUID == "" {'
+  new: 'w == nil {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 14

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/utils/ptr"
-
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -16,8 +14,8 @@ import (
 
 func (p *pass) suspendDruid(ctx context.Context, step roll.Step) error {
 	suspend := p.actuator.Suspend
-	if ptr.Deref(p.t.Status.Workload.KeepTemplate, false) {
-		suspend = p.actuator.Unprotect // druid has nothing to undo, so the shoot's reconciliation need not wait
+	if step.Name == roll.UnprotectDruid {
+		suspend = p.actuator.Unprotect
 	}
 	set, err := suspend(ctx, p.c, p.t)
 	if err != nil {

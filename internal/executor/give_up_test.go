@@ -67,6 +67,7 @@ func walkedTasks() map[string]func(testing.TB) *sim {
 	for name, change := range joinSims {
 		all["join, "+name] = func(t testing.TB) *sim { return newJoinSim(t, change) }
 	}
+	all["size put back"] = newPutBack
 	abortAt := func(name string, step roll.Name) {
 		build := all[name]
 		all[name+", aborted"] = func(t testing.TB) *sim {

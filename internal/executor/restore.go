@@ -193,6 +193,9 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	if e := c.Etcd.Value; e.SuspendedBy != "" && e.SuspendedBy == string(t.UID) && e.Suspended {
 		v.Suspended = true // also if the controller has crashed before it recorded that
 	}
+	if e, known := c.Etcd.Get(); known {
+		v.SuspensionLost = v.Suspended && !(e.Suspended && e.ProtectionDisabled) && e.Deleting.IsZero()
+	}
 	v.Started = slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(restore.StartMembers) })
 	v.Tried = slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(restore.EndTrial) })
 	v.Written = slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.ProbeWrites) && s.DoneAt != nil })

@@ -25,11 +25,13 @@ func (e *rollEngine) actions() map[roll.Name]action {
 	)
 	a, c, t, ns := e.actuator, e.c, e.t, e.t.Namespace
 	return map[roll.Name]action{
-		roll.SuspendDruid: {execute: e.suspendDruid},
-		roll.ReleaseDruid: {execute: e.releaseDruid},
-		roll.SetCapacity:  {execute: func(ctx ctx, _ step) error { return a.SetCapacity(ctx, c, *t.Spec.Config.RollVolumes.Size) }},
-		roll.ProveStorage: {execute: func(ctx ctx, _ step) error { return a.ProveStorage(ctx, c, t) }},
-		roll.RemoveProof:  {execute: func(ctx ctx, _ step) error { return a.RemoveProof(ctx, c, t) }},
+		roll.SuspendDruid:   {execute: e.suspendDruid},
+		roll.UnprotectDruid: {execute: e.suspendDruid},
+		roll.YieldTemplate:  {execute: e.yieldTemplate},
+		roll.ReleaseDruid:   {execute: e.releaseDruid},
+		roll.SetCapacity:    {execute: func(ctx ctx, _ step) error { return a.SetCapacity(ctx, c, *t.Spec.Config.RollVolumes.Size) }},
+		roll.ProveStorage:   {execute: func(ctx ctx, _ step) error { return a.ProveStorage(ctx, c, t) }},
+		roll.RemoveProof:    {execute: func(ctx ctx, _ step) error { return a.RemoveProof(ctx, c, t) }},
 
 		roll.CreateBudget: {execute: func(ctx ctx, _ step) error { return a.CreateBudget(ctx, c, t) }},
 		roll.DeleteBudget: {execute: func(ctx ctx, _ step) error { return a.DeleteBudget(ctx, t) }},
@@ -139,6 +141,16 @@ func (e *rollEngine) keepManifest(ctx context.Context, step roll.Step) error {
 	}
 	w := e.t.Status.Workload
 	w.OldSetUID, w.Manifest, w.ManifestHash, w.UpdateStrategy = kept.OldSetUID, kept.Manifest, kept.ManifestHash, kept.UpdateStrategy
+	return nil
+}
+
+// yieldTemplate forgets the StatefulSet that the task began with, so that the present one can be recreated with the Etcd's size.
+func (e *rollEngine) yieldTemplate(ctx context.Context, _ roll.Step) error {
+	if err := e.actuator.ForgetManifest(ctx, e.c, e.t); err != nil {
+		return err
+	}
+	w := e.t.Status.Workload
+	w.KeepTemplate, w.OldSetUID, w.Manifest, w.ManifestHash = new(true), "", "", ""
 	return nil
 }
 

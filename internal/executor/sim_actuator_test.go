@@ -192,7 +192,7 @@ func (s *sim) Suspend(_ context.Context, _ *model.Cluster, t *v1alpha1.EtcdMembe
 			s.etcd.suspended, s.etcd.by = true, string(t.UID)
 		}
 		if s.etcd.by == string(t.UID) {
-			set = []string{"suspend"}
+			set = []string{v1alpha1.AnnotationDruidSuspend, v1alpha1.AnnotationDruidUnprotected}
 		}
 		return nil
 	})
@@ -200,7 +200,7 @@ func (s *sim) Suspend(_ context.Context, _ *model.Cluster, t *v1alpha1.EtcdMembe
 }
 
 func (s *sim) Unprotect(_ context.Context, _ *model.Cluster, t *v1alpha1.EtcdMemberTask) ([]string, error) {
-	return []string{"unprotect"}, s.call(func() error { s.etcd.by = string(t.UID); return nil })
+	return []string{v1alpha1.AnnotationDruidUnprotected}, s.call(func() error { s.etcd.by = string(t.UID); return nil })
 }
 
 func (s *sim) Release(_ context.Context, _ *model.Cluster, _ []string, t *v1alpha1.EtcdMemberTask) error {
@@ -216,6 +216,9 @@ func (s *sim) SetCapacity(_ context.Context, _ *model.Cluster, size resource.Qua
 	return s.call(func() error {
 		if !s.etcd.suspended {
 			s.violate("the Etcd is changed, and etcd-druid is not suspended")
+		}
+		if s.etcd.pinned {
+			return errors.New("the API server has stored another size")
 		}
 		s.etcd.capacity = size.Value()
 		return nil

@@ -56,6 +56,9 @@ func (s *sim) look() (*model.Cluster, *model.Workload) {
 		c.Etcd = known(model.Etcd{UID: "etcd", Generation: 1, ObservedGeneration: 1, Suspended: s.etcd.suspended, ProtectionDisabled: s.etcd.suspended || s.etcd.by != "", SuspendedBy: s.etcd.by, StatusMembers: wanted,
 			LastOperation: model.Operation{State: "Succeeded"}, StorageCapacity: s.etcd.capacity, StorageClass: "slow"})
 	}
+	if w.SizePinned = s.etcd.pinned; s.etcd.sleeps {
+		c.Wanted, c.Etcd.Value.StatusMembers = known(0), 0
+	}
 	from := s.set
 	if s.set != nil {
 		c.Set = known(model.StatefulSet{UID: s.set.uid, Replicas: wanted, UpdateRevision: s.revision, CurrentRevision: s.revision,

@@ -87,7 +87,7 @@ func (r *simRestore) cluster(context.Context, model.Key) (*model.Cluster, error)
 		r.s.onObserve(r.s.calls)
 	}
 	c := &model.Cluster{Key: model.Key{Namespace: "ns", Kind: model.KindEtcd, Name: "main"}}
-	c.Etcd = known(model.Etcd{UID: "etcd", Suspended: r.s.etcd.suspended, SuspendedBy: r.s.etcd.by})
+	c.Etcd = known(model.Etcd{UID: "etcd", Suspended: r.s.etcd.suspended, ProtectionDisabled: r.s.etcd.suspended, SuspendedBy: r.s.etcd.by})
 	if r.hibernated {
 		c.Wanted = known(0)
 	}

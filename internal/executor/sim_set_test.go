@@ -90,6 +90,9 @@ func (s *sim) CreateSet(_ context.Context, _ *model.Cluster, t *v1alpha1.EtcdMem
 		if r.Size != nil {
 			made.size = r.Size.Value()
 		}
+		if t.Status.Workload.KeepTemplate != nil {
+			made.class, made.size = manifest.class, s.etcd.capacity
+		}
 		s.set = &made
 		return nil
 	})

@@ -102,6 +102,8 @@ type sim struct {
 		suspended, foreign bool
 		by                 string
 		capacity           int64
+		// pinned: a webhook keeps its capacity. putBack: another writer has changed it. sleeps: it requests no members.
+		pinned, putBack, sleeps bool
 	}
 
 	// hibernated: the workload has no replicas. waking: it had none, and has had no quorum since.
@@ -247,7 +249,7 @@ func (s *sim) watch() {
 	if without > 1 {
 		s.violate("%d members without data", without)
 	}
-	if s.orphaned > 1 {
+	if s.orphaned > 1 && !s.etcd.putBack {
 		s.violate("the set was orphan-deleted %d times", s.orphaned)
 	}
 }
@@ -260,6 +262,7 @@ func (s *sim) tick() {
 		s.restore.tick()
 		return
 	}
+	s.tickDruid()
 	if s.proof > 0 {
 		s.proof++
 	}

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/resource"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kubeapi"
@@ -63,6 +65,9 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 		r.Method = v1alpha1.RollByCopy // so that the controller does what was reviewed, even if rejoining becomes possible
 	}
 	steps, end := roll.Plan(v)
+	if r := t.Spec.Config.RollVolumes; r != nil && r.Size == nil && v.Workload.SizeDiffers && end.Kind != roll.Refuse {
+		r.Size = resource.NewQuantity(v.Storage.Size, resource.BinarySI) // so that it stays, even if the Etcd's size is put back
+	}
 	var lacks roll.Obstacle
 	if v.Task.Type != roll.Archive && (end.Kind == roll.Wait || end.Kind == roll.Done && len(steps) > 0) {
 		lacks = controllerObstacle(c, now)

@@ -11,6 +11,9 @@ import (
 
 // Decide returns the next step of a restore. It has no memory: after a crash at any point it continues from the observed state.
 func Decide(v View) roll.Decision {
+	if v.SuspensionLost {
+		return *roll.SuspendAgain()
+	}
 	d := v.decide()
 	if d.Kind == roll.Refuse && v.Begun {
 		// A task releases what it holds before it fails.

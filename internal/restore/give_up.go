@@ -13,6 +13,9 @@ import (
 // answer.
 func Duties(v View) []roll.Duty {
 	var all []roll.Duty
+	if v.SuspensionLost {
+		all = append(all, roll.DutyOf(roll.SuspendAgain(), ""))
+	}
 	mayStart := true
 	switch {
 	case v.Replicas > 0 && !v.Set.Exists:

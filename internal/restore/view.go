@@ -55,6 +55,8 @@ type View struct {
 	Druid, Suspended bool
 	// Hibernated: the Etcd has no replicas. Its members can't start, because etcd-druid's configuration then names none.
 	Hibernated bool
+	// SuspensionLost: somebody has removed the task's annotations from the Etcd since.
+	SuspensionLost bool
 	// Record is what the task has recorded. Replicas is its number of replicas; 0: the members were not stopped.
 	Replicas int
 	Data     []v1alpha1.RestoreData

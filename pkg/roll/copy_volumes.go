@@ -67,12 +67,13 @@ func (s *state) asleep() bool { return s.Hibernated && s.proc.copies }
 
 // prepareCopy is the next step before a member begins. Saving the manifest also tries the new templates by a dry run (rule 13).
 func (s *state) prepareCopy() *Decision {
-	switch w := &s.Workload; {
-	case !s.anythingToDo():
+	if !s.anythingToDo() {
 		return nil
-	case w.Druid && !w.Suspended:
-		return s.suspendDruid()
-	case !w.Right && w.OldSetUID == "":
+	}
+	if d := s.unprotectDruid(); d != nil {
+		return d
+	}
+	if w := &s.Workload; !w.Right && w.OldSetUID == "" {
 		return s.harmless(Step{Name: KeepManifest, UID: w.SetUID}, "save the StatefulSet's manifest, and try its new claim templates by a dry run")
 	}
 	return nil

@@ -14,6 +14,9 @@ func Decide(v View) Decision {
 	if s.proc == nil {
 		return *refuse(7, v1alpha1.TaskReasonNotSupported, "this version cannot carry out tasks of type %q", v.Task.Type)
 	}
+	if s.yields = v.Task.Desired != v1alpha1.DesiredAborted && s.endsForHibernation(); s.yields {
+		v.Task.Desired = v1alpha1.DesiredAborted
+	}
 	d := s.orRejected(s.withPod(s.withBudget(s.decide())))
 	if d.Kind == Wait && d.Reason != v1alpha1.TaskReasonPaused {
 		d.Message += s.stopsLater()
@@ -46,6 +49,9 @@ func (s *state) decide() *Decision {
 	if w := &s.Workload; w.Set == SetAbsent && w.Orphaned && w.Kept {
 		// Rule 6: without the StatefulSet no pod comes back, so nothing else is checked first.
 		return act(Step{Name: CreateSet}, "recreate the StatefulSet with the new claim templates; it adopts the running pods")
+	}
+	if d := s.regainDruid(); d != nil {
+		return d
 	}
 	if m != nil && s.proc.settle != nil {
 		if d := s.proc.settle(s, m); d != nil {

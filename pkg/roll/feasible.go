@@ -66,7 +66,7 @@ func NoAccess(member, why string) Obstacle {
 // MayGiveUp reports whether a task ends if that step keeps being refused. That is so while it only prepares: afterwards a person decides
 // whether to remove the cause or to abort.
 func MayGiveUp(v *View, step Name) bool {
-	preparing := []Name{SuspendDruid, CreateBudget, ProveStorage, KeepManifest, SetCapacity, TransferLeader, GrowLog}
+	preparing := []Name{SuspendDruid, UnprotectDruid, CreateBudget, ProveStorage, KeepManifest, SetCapacity, TransferLeader, GrowLog}
 	return step == MeasureVolume || slices.Contains(preparing, step) && !v.anyBegun() && !v.Task.Image.Recorded && !v.Workload.Orphaned
 }
 

@@ -41,6 +41,9 @@ func Duties(v View, cluster string) []Duty {
 	if s.betweenSets() {
 		all = append(all, s.missingSet())
 	}
+	if d := s.regainDruid(); d != nil && s.Workload.SuspendedByUs {
+		all = append(all, DutyOf(d, ""))
+	}
 	for i := range s.Members {
 		if m := &s.Members[i]; m.Record.Phase == v1alpha1.TaskMemberInProgress {
 			all = append(all, s.unfinished(m, cluster)...)

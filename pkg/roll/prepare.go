@@ -29,21 +29,17 @@ func (s *state) prepare() *Decision {
 	if d := setDeletedOnce(s, nil); d != nil {
 		return d
 	}
-	if w.Druid && !w.Suspended {
-		return s.suspendDruid()
+	free := s.suspendDruid
+	if s.Storage.KeepTemplate && w.Right && !s.proc.replacesData { // the StatefulSet stays as it is
+		free = s.unprotectDruid
+	}
+	if d := free(); d != nil {
+		return d
 	}
 	if s.proc.replacesData && !s.Task.Proved {
 		return s.proveStorage()
 	}
 	return s.prepareSet()
-}
-
-// suspendDruid lets the task change druid's objects. While the templates stay, druid may go on reconciling.
-func (s *state) suspendDruid() *Decision {
-	if s.Storage.KeepTemplate {
-		return s.harmless(Step{Name: SuspendDruid}, "turn off etcd-druid's protection of the cluster's objects; its reconciliation continues")
-	}
-	return s.harmless(Step{Name: SuspendDruid}, "suspend etcd-druid's reconciliation of the cluster")
 }
 
 // recordIntent notes on the workload how its claims differ from the templates. Nil: it says so already.
@@ -114,6 +110,8 @@ func (s *state) orphanSet() *Decision {
 	switch {
 	case w.StrategyHeld:
 		return s.restoreStrategy() // the saved manifest must have the original strategy
+	case w.Druid && !w.CapacitySet && w.SizePinned && !s.proc.replacesData:
+		return yieldTemplate("an admission webhook overwrites spec.storageCapacity of the Etcd")
 	case w.Druid && !w.CapacitySet:
 		return act(Step{Name: SetCapacity}, "set spec.storageCapacity of the Etcd")
 	case !w.Kept || w.OldSetUID == "":

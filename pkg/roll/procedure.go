@@ -50,6 +50,8 @@ type procedure struct {
 type state struct {
 	*View
 	proc *procedure
+	// yields: nobody has aborted the task, but it ends as if, because the cluster is hibernated.
+	yields bool
 }
 
 func (s *state) pastPointOfNoReturn(m *Member) bool { return s.proc.pastPointOfNoReturn(s, m) }

@@ -57,7 +57,7 @@ func setDeletedOnce(s *state, m *Member) *Decision {
 	w := &s.Workload
 	return when(w.Set != SetPresent || w.Right, pass).
 		when(w.SetUID != w.OldSetUID && (w.Orphaned || w.OldSetUID != ""), refuseSetRecreated).
-		when(!w.Orphaned && s.proc.replacesData && s.anyBegun(), refuseSetRecreated).decide(s, m)
+		when(!w.Orphaned && s.proc.replacesData && s.anyBegun() && w.YieldedAt.IsZero(), refuseSetRecreated).decide(s, m)
 }
 
 // Rules 2 and 5: no pod is created while there is no StatefulSet, and one that is not adopted yet could be deleted with it.

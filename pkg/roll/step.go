@@ -39,6 +39,10 @@ type Name string
 const (
 	// SuspendDruid suspends etcd-druid's reconciliation of the cluster.
 	SuspendDruid Name = "SuspendDruid"
+	// UnprotectDruid only turns off etcd-druid's protection of the cluster's objects.
+	UnprotectDruid Name = "UnprotectDruid"
+	// YieldTemplate gives up the requested size for the claim template, which gets that of the Etcd. The claims keep the requested one.
+	YieldTemplate Name = "YieldTemplate"
 	// CreateBudget creates a PodDisruptionBudget that the task owns, if no other one selects the pods. DeleteBudget deletes it.
 	CreateBudget Name = "CreateBudget"
 	DeleteBudget Name = "DeleteBudget"
@@ -203,8 +207,18 @@ type stepType struct {
 
 // stepTypes has every step.
 var stepTypes = map[Name]stepType{
-	SuspendDruid: {simulate: func(v *View, _ *Member, _ Step) { v.Workload.Suspended, v.Workload.SuspendedByUs = true, true }},
-	ReleaseDruid: {simulate: func(v *View, _ *Member, _ Step) { v.Workload.Suspended, v.Workload.SuspendedByUs = false, false }},
+	SuspendDruid:   {simulate: func(v *View, _ *Member, _ Step) { v.Workload.Suspended, v.Workload.SuspendedByUs = true, true }},
+	UnprotectDruid: {simulate: func(v *View, _ *Member, _ Step) { v.Workload.Unprotected, v.Workload.SuspendedByUs = true, true }},
+	ReleaseDruid: {simulate: func(v *View, _ *Member, _ Step) {
+		w := &v.Workload
+		w.Suspended, w.Unprotected, w.SuspendedByUs, w.HadSuspended, w.HadUnprotected = false, false, false, false, false
+	}},
+	YieldTemplate: {traits: Acknowledged | Remembered, simulate: func(v *View, _ *Member, _ Step) {
+		w := &v.Workload
+		v.Storage.KeepTemplate, v.Storage.Intent.Size = true, v.Storage.Size
+		w.YieldedAt, w.Right, w.CapacitySet, w.Orphaned, w.Kept, w.OldSetUID = v.Now, !w.SizeDiffers, true, false, false, ""
+	}},
+
 	SetCapacity:  {traits: Remembered, simulate: func(v *View, _ *Member, _ Step) { v.Workload.CapacitySet = true }},
 	ProveStorage: {simulate: func(v *View, _ *Member, _ Step) { v.Storage.Canary = CanaryMounted }},
 	RemoveProof:  {traits: Remembered, simulate: func(v *View, _ *Member, _ Step) { v.Storage.Canary, v.Task.Proved = CanaryNone, true }},
@@ -228,7 +242,7 @@ var stepTypes = map[Name]stepType{
 	CreateSet: {traits: Remembered, simulate: func(v *View, _ *Member, _ Step) {
 		w := &v.Workload
 		w.Set, w.SetUID = SetPresent, newUID
-		w.Right, w.Wrong, w.Parallel, w.Seen = true, "", true, true
+		w.Right, w.Wrong, w.Parallel, w.Seen, w.SizeDiffers = true, "", true, true, false
 		w.StrategyHeld, w.RollingUpdate = w.RollingUpdate, false
 	}},
 	HoldStrategy:    {traits: Remembered, simulate: func(v *View, _ *Member, _ Step) { v.Workload.StrategyHeld, v.Workload.RollingUpdate = true, false }},

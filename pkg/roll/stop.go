@@ -1,6 +1,7 @@
 package roll
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -88,16 +89,19 @@ func (s *state) abort() *Decision {
 	if d := s.cleanUp(); d != nil {
 		return d
 	}
-	message := "aborted; finished members keep their changes"
+	message, left := "aborted; finished members keep their changes", ""
 	if m, _ := s.current(); s.proc.holds {
-		message += s.leftOfJoin(m)
+		left = s.leftOfJoin(m)
 	} else if m != nil && m.Record.Released && !m.healthy() && !s.asleep() {
-		message += "; " + m.Name + " has its new volumes, and " + s.unhealthyReason(m) + oldVolumesKept
+		left = "; " + m.Name + " has its new volumes, and " + s.unhealthyReason(m) + oldVolumesKept
+	}
+	if s.yields {
+		return s.hibernated(left + s.stays())
 	}
 	if s.proc.undoes {
 		message = "aborted; all members have the old image"
 	}
-	return &Decision{Kind: Done, Reason: v1alpha1.TaskReasonAborted, Message: message + s.stays()}
+	return &Decision{Kind: Done, Reason: v1alpha1.TaskReasonAborted, Message: message + left + s.stays()}
 }
 
 // cleanUp is the next step that gives back what the task holds. Nil: it holds nothing.
@@ -108,11 +112,8 @@ func (s *state) cleanUp() *Decision {
 	if s.Workload.StrategyHeld {
 		return s.restoreStrategy()
 	}
-	if s.Workload.SuspendedByUs && s.Storage.KeepTemplate {
-		return act(Step{Name: ReleaseDruid}, "turn on etcd-druid's protection of the cluster's objects again")
-	}
-	if s.Workload.SuspendedByUs {
-		return act(Step{Name: ReleaseDruid}, "resume etcd-druid's reconciliation of the cluster")
+	if d := cmp.Or(s.followEtcd(), s.releaseDruid()); d != nil {
+		return d
 	}
 	if s.Workload.OwnBudget {
 		return act(Step{Name: DeleteBudget}, "delete the task's PodDisruptionBudget")
@@ -123,7 +124,7 @@ func (s *state) cleanUp() *Decision {
 // stays says what a task could not give back, as the end of a sentence.
 func (s *state) stays() string {
 	if !s.Workload.StrategyLost {
-		return ""
+		return s.ofDruid()
 	}
-	return "; the StatefulSet's updateStrategy stays OnDelete, because the original one was not saved"
+	return "; the StatefulSet's updateStrategy stays OnDelete, because the original one was not saved" + s.ofDruid()
 }

@@ -203,9 +203,12 @@ func (v *View) removedFlags() (flags []string) {
 // Notes say what a plan can't check, and what a person should do before.
 func Notes(v View) []string {
 	if v.Task.Type == RollVolumes {
-		return volumeNotes(&v)
+		return append(volumeNotes(&v), druidNotes(v)...)
 	}
-	if v.Task.Type != Upgrade || v.Workload.Druid {
+	if v.Workload.Druid {
+		return druidNotes(v)
+	}
+	if v.Task.Type != Upgrade {
 		return nil
 	}
 	notes := []string{"the task takes no snapshot: save one first with 'kubectl etcdmember snapshot CLUSTER --to FILE'"}

@@ -15,8 +15,8 @@ type View struct {
 	Task Task
 	// Wanted is the desired number of members. 0: unknown, or none.
 	Wanted int
-	// Hibernated: it is known to be 0.
-	Hibernated bool
+	// Hibernated: it is known to be 0. Hibernating: the Etcd requests 0, and Wanted is what its StatefulSet still has.
+	Hibernated, Hibernating bool
 	// Members are the desired ones and all others that are known, in natural order.
 	Members []Member
 	// Membership is etcd's member list, as its voters return it.
@@ -284,6 +284,12 @@ type Workload struct {
 	CapacitySet   bool
 	// SuspendedByUs: this task suspended it, and must resume it.
 	SuspendedByUs bool
+	// Unprotected: others may change druid's objects. HadSuspended and HadUnprotected: the task has recorded that it set these annotations.
+	Unprotected, HadSuspended, HadUnprotected bool
+	// SizeDiffers: the Etcd requests another size than the claim template. SizePinned: it would not take the task's.
+	SizeDiffers, SizePinned bool
+	// RecreatedAt is when the task last created the StatefulSet, and YieldedAt when it left the claim template to druid. Zero: never.
+	RecreatedAt, YieldedAt time.Time
 	// Set is the state of the StatefulSet.
 	Set SetState
 	// SetUID is its UID, and OldSetUID the recorded one from before the task. Orphaned: the task recorded its deletion.

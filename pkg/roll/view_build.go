@@ -22,7 +22,9 @@ func NewView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, no
 }
 
 func buildView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, now time.Time, copies bool) View {
+	hibernates, c := c.Wanted.Or(-1) == 0, asItRuns(c, t)
 	v := View{Now: now, Wanted: c.Wanted.Or(0), Hibernated: c.Wanted.Or(-1) == 0, Task: taskOf(t), External: External(c)}
+	v.Hibernating = hibernates && !v.Hibernated
 	l := viewBuilder{View: &v, cluster: c, objects: w, task: t}
 	l.method(copies)
 	l.joinMethod()

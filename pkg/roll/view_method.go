@@ -68,6 +68,8 @@ func (l *viewBuilder) fixedTemplate() string {
 		return "spec.storageClass of an Etcd is immutable (it is " + cmp.Or(e.StorageClass, "the default") + ")"
 	case l.objects.SizePinned:
 		return "an admission webhook overwrites spec.storageCapacity of the Etcd"
+	case want.size == l.templateSize() && want.size != l.druidSize():
+		return "spec.storageCapacity of the Etcd was put back"
 	case l.task.Spec.Config.RollVolumes.Size == nil && l.cluster.ClaimIntent.Size > 0:
 		return "the claims have another size than the Etcd on purpose"
 	}
@@ -86,7 +88,7 @@ func (l *viewBuilder) intent(want target) (i model.ClaimIntent) {
 		if want.attributes != t.AttributesClass {
 			i.AttributesClass = want.attributes
 		}
-		if n == 0 && want.size != t.Size {
+		if n == 0 && want.size != l.druidSize() {
 			i.Size = want.size
 		}
 	}

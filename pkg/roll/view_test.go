@@ -173,6 +173,22 @@ func TestLook(t *testing.T) {
 		"a failed operation, before a task that does not cure it": {volumes, func(o *observed) {
 			o.druid(model.Etcd{LastOperation: model.Operation{Type: "Reconcile", State: "Error"}})
 		}, want{"operation": "etcd-druid's last operation (Reconcile) is Error: "}},
+		"a retry that druid has left standing": {volumes, func(o *observed) {
+			o.druid(model.Etcd{LastOperation: model.Operation{Type: "Reconcile", State: "Requeue", Time: now.Add(-61 * time.Second)}})
+		}, want{"operation": ""}},
+		"a retry that is due": {volumes, func(o *observed) {
+			o.druid(model.Etcd{LastOperation: model.Operation{Type: "Reconcile", State: "Requeue", Time: now.Add(-10 * time.Second)}})
+		}, want{"operation": "etcd-druid's last operation (Reconcile) is Requeue: "}},
+		"an old error that druid is still asked to retry": {volumes, func(o *observed) {
+			o.druid(model.Etcd{LastOperation: model.Operation{Type: "Reconcile", State: "Error", Time: now.Add(-time.Hour)}, ReconcileAsked: true})
+		}, want{"operation": "etcd-druid's last operation (Reconcile) is Error: "}},
+		"an error before the replacement of a broken member": {v1alpha1.TaskConfig{Replace: &v1alpha1.Replace{}}, func(o *observed) {
+			o.druid(model.Etcd{LastOperation: model.Operation{Type: "Reconcile", State: "Error", Time: now}, ReconcileAsked: true})
+			o.silent(2, model.Live{Err: "x"})
+		}, want{"operation": ""}},
+		"an error before the replacement of a healthy member": {v1alpha1.TaskConfig{Replace: &v1alpha1.Replace{}}, func(o *observed) {
+			o.druid(model.Etcd{LastOperation: model.Operation{Type: "Reconcile", State: "Error", Time: now}, ReconcileAsked: true})
+		}, want{"operation": "etcd-druid's last operation (Reconcile) is Error: "}},
 		"a failed operation, suspended by us": {volumes, func(o *observed) {
 			o.druid(model.Etcd{LastOperation: model.Operation{Type: "Reconcile", State: "Error"}, Suspended: true, SuspendedBy: "task-1"})
 		}, want{"operation": ""}},
@@ -208,7 +224,7 @@ func TestLook(t *testing.T) {
 			e.LastErrors[0].Description = `StatefulSet.apps "main" is invalid: [spec.volumeClaimTemplates: Invalid value: [{"name":"main"}]: field is immutable, spec.serviceName: Invalid value: "peer": field is immutable]`
 			o.druid(e)
 		}, want{"operation": "etcd-druid's last operation (Reconcile) is Error: "}},
-		"the capacity was changed first, to another size": {bigger, func(o *observed) { o.druid(refusedCapacity("16Gi")) }, want{"operation": "etcd-druid's last operation (Reconcile) is Error: "}},
+		"the capacity was changed first, to another size": {bigger, func(o *observed) { o.druid(refusedCapacity("16Gi")) }, want{"operation": ""}},
 		"the capacity was changed first, and that is not all": {bigger, func(o *observed) {
 			e := refusedCapacity("20Gi")
 			e.LastErrors = append(e.LastErrors, model.Error{Code: "ERR_SYNC_SERVICE"})

@@ -144,7 +144,8 @@ func (l *viewBuilder) storage() {
 	}
 	s, want := &l.Storage, l.target()
 	s.Size, s.Intent, s.RecordedIntent = want.size, l.intent(want), l.cluster.ClaimIntent
-	if s.KeepTemplate && !s.Copy && !s.Expand && l.wrongTemplates() != "" {
+	rejoins := !s.Copy && !s.Expand && !l.membersFinished()
+	if s.KeepTemplate && rejoins && (l.wrongTemplates() != "" || l.Workload.SizeDiffers) {
 		s.Immutable = cmp.Or(l.fixedTemplate(), "the claim templates are to be kept") + ", and a member that rejoins gets its claims from them: use --method copy"
 	}
 	if r.Archive != nil && r.Archive.Mode != v1alpha1.ArchiveRetainVolume {

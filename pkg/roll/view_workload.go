@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -28,13 +27,9 @@ func (l *viewBuilder) set() {
 		return
 	}
 	if e, ok := c.Etcd.Get(); ok {
-		// With its component protection on, druid's webhook would deny the deletions.
-		w.Druid, w.StatusMembers, w.Suspended = true, e.StatusMembers, (e.Suspended || l.Storage.KeepTemplate) && e.ProtectionDisabled
-		w.SuspendedByUs = e.SuspendedBy != "" && e.SuspendedBy == string(l.task.UID)
-		r := l.task.Spec.Config.RollVolumes
-		w.CapacitySet = r == nil || r.Size == nil || e.StorageCapacity == l.target().size
+		l.druid(e)
 	}
-	w.Orphaned = l.recorded(OrphanSet)
+	l.recreation()
 	kept := l.task.Status.Workload
 	if kept != nil {
 		w.OldSetUID = string(kept.OldSetUID)
@@ -74,8 +69,25 @@ func (l *viewBuilder) set() {
 	}
 	if !l.Storage.KeepTemplate {
 		w.Wrong = l.wrongTemplates()
+	} else if w.SizeDiffers {
+		w.Wrong = fmt.Sprintf("the claim template requests %s, and the Etcd %s", bytes(l.templateSize()), bytes(l.druidSize()))
 	}
 	w.Right = w.Wrong == ""
+}
+
+// recreation reads from the task's record how far it is with recreating the StatefulSet. That begins anew after YieldTemplate.
+func (l *viewBuilder) recreation() {
+	w := &l.Workload
+	for _, s := range l.task.Status.Steps {
+		switch name := Name(s.Name); {
+		case name == OrphanSet:
+			w.Orphaned = true
+		case name == CreateSet:
+			w.RecreatedAt = s.RecordedAt.Time
+		case name == YieldTemplate && s.DoneAt != nil:
+			w.Orphaned, w.YieldedAt = false, s.DoneAt.Time
+		}
+	}
 }
 
 // keeper is what adds a member to the cluster again after it lost its data. The backup sidecar knows that it was a member only by its
@@ -160,47 +172,6 @@ func (l *viewBuilder) operation() {
 	if set, ok := l.cluster.Set.Get(); ok && l.Operation == "" {
 		l.Operation = l.setOperation(set)
 	}
-}
-
-func (l *viewBuilder) druidOperation(e model.Etcd) string {
-	scaling, scales := e.Scaling()
-	l.Scaling = scales
-	switch op := e.LastOperation; {
-	case !e.Deleting.IsZero():
-		return "the Etcd is being deleted"
-	case len(l.cluster.Tasks) > 0:
-		return fmt.Sprintf("EtcdOpsTask %s is not finished", l.cluster.Tasks[0].Name)
-	case scales:
-		return fmt.Sprintf("etcd-druid is changing the number of members (%s): %s", scaling.Reason, strings.TrimSpace(scaling.Message))
-	case l.curesDruid(e):
-	case op.State != "Succeeded" && op.State != "" && !l.suspendedRun(op):
-		return fmt.Sprintf("etcd-druid's last operation (%s) is %s: %s", op.Type, op.State, strings.TrimSpace(op.Description))
-	case l.Workload.SuspendedByUs && e.Suspended || l.recorded(SetCapacity):
-		// The task suspended druid, or changed the spec while somebody else had suspended it.
-	case e.ReconcileAsked && !e.Suspended:
-		return "a reconciliation by etcd-druid was requested and has not started"
-	case e.ObservedGeneration < e.Generation:
-		return "the Etcd's spec was changed, and etcd-druid has not reconciled it yet"
-	}
-	return ""
-}
-
-// druidRun is longer than one reconciliation of druid takes.
-const druidRun = 5 * time.Minute
-
-// suspendedRun reports whether druid's last operation can't go on, because the task suspended druid: its state is never written again.
-func (l *viewBuilder) suspendedRun(op model.Operation) bool {
-	return l.Workload.SuspendedByUs && l.cluster.Etcd.Value.Suspended && (op.State != "Processing" || l.Now.Sub(op.Time) > druidRun)
-}
-
-// curesDruid reports whether druid fails only because spec.storageCapacity was changed first. Claim templates are immutable, and this
-// task recreates the StatefulSet with the requested ones.
-func (l *viewBuilder) curesDruid(e model.Etcd) bool {
-	return l.Task.Type == RollVolumes && l.Workload.Wrong != "" && e.StorageCapacity == l.target().size &&
-		e.LastOperation.State == "Error" && len(e.LastErrors) > 0 &&
-		!slices.ContainsFunc(e.LastErrors, func(err model.Error) bool {
-			return err.Code != "ERR_SYNC_STATEFULSET" || !err.ClaimTemplatesRefused()
-		})
 }
 
 func (l *viewBuilder) setOperation(set model.StatefulSet) string {

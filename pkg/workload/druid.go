@@ -245,7 +245,7 @@ func (c *Clients) SetCapacity(ctx context.Context, cluster *model.Cluster, size 
 		}
 		text, _, _ = unstructured.NestedString(after.Object, "spec", "storageCapacity")
 		if has, err := resource.ParseQuantity(text); err != nil || has.Cmp(size) != 0 {
-			return fmt.Errorf("%s: the API server has stored %q instead", subject, text)
+			return unsafeError{fmt.Errorf("%s: the API server has stored %q instead", subject, text)}
 		}
 		return nil
 	})

@@ -89,6 +89,9 @@ func (c *Clients) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.
 	}
 	if r := t.Spec.Config.RollVolumes; r != nil && t.Status.StartedAt == nil {
 		w.Unmountable = c.unmountable(ctx, cluster, cmp.Or(r.StorageClassName, cluster.ClaimIntent.StorageClass))
+	}
+	// A webhook may also appear during the task.
+	if r := t.Spec.Config.RollVolumes; r != nil && (t.Status.StartedAt == nil || t.Status.Reason == v1alpha1.TaskReasonStepFailed) {
 		if w.SizePinned, err = c.sizePinned(ctx, cluster, r.Size); err != nil {
 			return nil, err
 		}

@@ -63,11 +63,20 @@ func claimTemplates(set *appsv1.StatefulSet) []corev1.PersistentVolumeClaim {
 	return used
 }
 
-// wantedSize is the size that the data's claims must request: the task's, or else the Etcd's. Nil: the present one.
+// keepsTemplates reports whether the task leaves the claim templates to the workload's owner.
+func keepsTemplates(t *v1alpha1.EtcdMemberTask) bool {
+	w := t.Status.Workload
+	return w != nil && w.KeepTemplate != nil && *w.KeepTemplate
+}
+
+// wantedSize is the size that the data's claim template must request: the task's, or else the Etcd's. Nil: the present one.
 func wantedSize(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) *resource.Quantity {
 	r := t.Spec.Config.RollVolumes
 	if r == nil {
 		return nil
+	}
+	if e := cluster.Etcd.Value; keepsTemplates(t) && e.StorageCapacity > 0 {
+		return resource.NewQuantity(e.StorageCapacity, resource.BinarySI)
 	}
 	if r.Size != nil {
 		return r.Size
@@ -110,7 +119,7 @@ func Wanted(old *unstructured.Unstructured, cluster *model.Cluster, t *v1alpha1.
 			continue
 		}
 		change := map[string]string{}
-		if r := t.Spec.Config.RollVolumes; r != nil {
+		if r := t.Spec.Config.RollVolumes; r != nil && !keepsTemplates(t) {
 			change["storageClassName"] = cmp.Or(r.StorageClassName, cluster.ClaimIntent.StorageClass)
 			change["volumeAttributesClassName"] = cmp.Or(r.VolumeAttributesClassName, cluster.ClaimIntent.AttributesClass)
 		}
