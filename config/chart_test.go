@@ -80,20 +80,17 @@ func leaves(key string, value any) []string {
 	return all
 }
 
-// TestChart: the chart has the same objects as 'kubectl etcdmember install'. The Namespace is Helm's to create, and 'helm uninstall' keeps
-// the CustomResourceDefinitions.
-func TestChart(t *testing.T) {
-	t.Parallel()
-	h := buildHelm(t)
-	got, problem := h.template(t, "v1.2.3", "v1.36.0", "")
+// wantSame compares the chart with the objects that 'install' has for these options, and returns them.
+func (h helm) wantSame(t *testing.T, values string, o manifests.Options) map[string]map[string]any {
+	t.Helper()
+	got, problem := h.template(t, "v1.2.3", "v1.36.0", values)
 	if problem != "" {
 		t.Fatal(problem)
 	}
+	o.ControllerImage, o.AgentImage = version.ControllerRepository+":v1.2.3", version.AgentRepository+":v1.2.3"
 	want := map[string]map[string]any{}
 	for _, part := range manifests.Parts() {
-		objects, err := manifests.Objects(part, manifests.Options{
-			Namespace: "ops", ControllerImage: version.ControllerRepository + ":v1.2.3", AgentImage: version.AgentRepository + ":v1.2.3",
-		})
+		objects, err := manifests.Objects(part, o)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -109,8 +106,30 @@ func TestChart(t *testing.T) {
 		}
 	}
 	if d := cmp.Diff(want, got); d != "" {
-		t.Errorf("the chart differs from 'install' (-install +chart):\n%s", d)
+		t.Errorf("with the values %q the chart differs from 'install' (-install +chart):\n%s", values, d)
 	}
+	return want
+}
+
+// seed are the options of profile gardener, with some of the user's.
+func seed(readSecrets bool) manifests.Options {
+	labels := manifests.GardenerLabels()
+	labels["team"] = "etcd"
+	return manifests.Options{Namespace: manifests.GardenerNamespace, ReadSecrets: readSecrets, Pod: manifests.Pod{
+		Labels: labels, Annotations: map[string]string{"a": "b"}, PullSecrets: []string{"pull"}, PriorityClass: manifests.GardenerPriorityClass,
+	}}
+}
+
+// TestChart: the chart has the same objects as 'kubectl etcdmember install'. The Namespace is Helm's to create, and 'helm uninstall' keeps
+// the CustomResourceDefinitions.
+func TestChart(t *testing.T) {
+	t.Parallel()
+	h := buildHelm(t)
+	h.wantSame(t, "{profile: gardener, controller: {podLabels: {team: etcd, app.kubernetes.io/name: other}, podAnnotations: {a: b}, imagePullSecrets: [{name: pull}]}}",
+		seed(true))
+	h.wantSame(t, "{profile: gardener, controller: {readSecrets: false, podLabels: {team: etcd}, podAnnotations: {a: b}, imagePullSecrets: [{name: pull}]}}", seed(false))
+	h.wantSame(t, "{controller: {readSecrets: true}}", manifests.Options{Namespace: "ops", ReadSecrets: true})
+	want := h.wantSame(t, "", manifests.Options{Namespace: "ops"})
 
 	for _, c := range []struct {
 		name, kube, version, values string

@@ -2,6 +2,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
 - budgets.yaml
+- networks.yaml
 - claims.yaml
 - evictions.yaml
 - heartbeats.yaml

@@ -15,3 +15,7 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create]
+# To let those pods connect to each other where NetworkPolicies isolate them. With the verb supply, policy etcdmember-networks confines it to that.
+- apiGroups: [networking.k8s.io]
+  resources: [networkpolicies]
+  verbs: [list, create, delete, supply]

@@ -74,6 +74,10 @@ rules:
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list, create, delete, supply]
+# To keep scheduled snapshots working when an Etcd's Secrets are renamed.
+- apiGroups: [batch]
+  resources: [cronjobs]
+  verbs: [get, patch]
 # To report why a test volume is not created.
 - apiGroups: [""]
   resources: [events]

@@ -6,6 +6,7 @@ resources:
 - controller.yaml
 - controller-volumes.yaml
 - controller-restore.yaml
+- controller-secrets.yaml
 - viewer.yaml
 - admin.yaml
 - live.yaml

@@ -30,7 +30,17 @@ rules:
 - apiGroups: [""]
   resources: [pods, persistentvolumeclaims]
   verbs: [list]
-# Only for uninstall: unfinished tasks, and what stays.
+# To say which clusters the controller can't reach. Without these rights it says that it can't check that.
+- apiGroups: [druid.gardener.cloud]
+  resources: [etcds, etcdopstasks]
+  verbs: [list]
+- apiGroups: [apps]
+  resources: [statefulsets]
+  verbs: [list]
+- apiGroups: [authorization.k8s.io]
+  resources: [localsubjectaccessreviews]
+  verbs: [create]
+# For that too, and for uninstall: unfinished tasks, and what stays.
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembers, etcdmembertasks]
   verbs: [list]

@@ -6,9 +6,11 @@ import (
 	"bytes"
 	_ "embed"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"text/template"
 
@@ -50,6 +52,7 @@ func generate(dir string) error {
 			Namespace:       `{{ include "etcdmember.namespace" . }}`,
 			ControllerImage: `{{ include "etcdmember.image" (list . "controller") }}`,
 			AgentImage:      `{{ include "etcdmember.image" (list . "agent") }}`,
+			ReadSecrets:     true,
 		})
 		if err != nil {
 			return err
@@ -79,7 +82,11 @@ func generate(dir string) error {
 			if part != manifests.Controller && bytes.Contains(doc, []byte("{{")) {
 				return fmt.Errorf("%s %s has {{, which Helm would read as a template", obj.GetKind(), obj.GetName())
 			}
-			fmt.Fprintf(&out, "---\n%s", expand(string(doc)))
+			text := "---\n" + expand(string(doc))
+			if part == manifests.Controller && obj.GetName() == manifests.SecretsRole {
+				text = "{{- if " + readsSecrets + " }}\n" + text + "{{- end }}\n"
+			}
+			out.WriteString(text)
 		}
 		out.WriteString("{{- end }}\n")
 		if err := os.WriteFile(filepath.Join(dir, "templates", string(part)+".yaml"), []byte(out.String()), 0o644); err != nil {
@@ -92,6 +99,31 @@ func generate(dir string) error {
 // placeholder stands for a value below .Values.controller with the name of its key.
 const placeholder = "VALUE"
 
+// isSeed and readsSecrets are conditions of templates. The profile gives the default of controller.readSecrets.
+const (
+	isSeed       = `(eq .Values.profile "` + manifests.ProfileGardener + `")`
+	readsSecrets = `ternary ` + isSeed + ` .Values.controller.readSecrets (kindIs "invalid" .Values.controller.readSecrets)`
+)
+
+// valueOf is the template expression for a field with a placeholder.
+func valueOf(field string) string {
+	switch field {
+	case "annotations":
+		return ".Values.controller.podAnnotations"
+	case "priorityClassName":
+		return fmt.Sprintf(`(.Values.controller.priorityClassName | default (ternary %q "" %s))`, manifests.GardenerPriorityClass, isSeed)
+	case "labels":
+		seed, labels := "", manifests.GardenerLabels()
+		for _, key := range slices.Sorted(maps.Keys(labels)) {
+			seed += fmt.Sprintf(" %q %q", key, labels[key])
+		}
+		// Of several values the first counts, so the labels of the Deployment's selector stay.
+		return fmt.Sprintf(`(merge (dict "app.kubernetes.io/name" %q %q %q) (.Values.controller.podLabels | default dict) (ternary (dict%s) (dict) %s))`,
+			manifests.ControllerName, manifests.LabelPartOf, manifests.PartOf, seed, isSeed)
+	}
+	return ".Values.controller." + field
+}
+
 // podValues are the fields of the pod that values set.
 var podValues = []string{"affinity", "imagePullSecrets", "nodeSelector", "priorityClassName", "tolerations"}
 
@@ -99,7 +131,9 @@ var podValues = []string{"affinity", "imagePullSecrets", "nodeSelector", "priori
 func addValues(deployment *unstructured.Unstructured) error {
 	spec := deployment.Object["spec"].(map[string]any)
 	spec["replicas"] = placeholder
-	pod := spec["template"].(map[string]any)["spec"].(map[string]any)
+	template := spec["template"].(map[string]any)
+	template["metadata"] = map[string]any{"labels": placeholder, "annotations": placeholder}
+	pod := template["spec"].(map[string]any)
 	for _, key := range podValues {
 		pod[key] = placeholder
 	}
@@ -118,10 +152,13 @@ var (
 func expand(doc string) string {
 	doc = field.ReplaceAllStringFunc(doc, func(line string) string {
 		m := field.FindStringSubmatch(line)
-		value := ".Values.controller." + m[2]
+		value := valueOf(m[2])
 		condition := value
 		if m[2] == "replicas" {
 			condition = `not (kindIs "invalid" ` + value + `)`
+		}
+		if condition == value {
+			return fmt.Sprintf("{{- with %s }}\n%s%s:\n{{ toYaml . | indent %d }}\n{{- end }}\n", value, m[1], m[2], len(m[1])+2)
 		}
 		return fmt.Sprintf("{{- if %s }}\n%s%s:\n{{ toYaml %s | indent %d }}\n{{- end }}\n", condition, m[1], m[2], value, len(m[1])+2)
 	})

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -55,6 +56,9 @@ func (e *restoreEngine) recordBackup() {
 	}
 }
 
+// sidecarFindsGap is in the sidecar's error if a delta snapshot is missing. Its other errors may be the store's or the network's.
+const sidecarFindsGap = "mismatched event revision"
+
 func storedBackup(reader restore.Worker) *v1alpha1.RestoreBackup {
 	b := &v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataUnknown}
 	found := restore.Found{}
@@ -72,7 +76,7 @@ func storedBackup(reader restore.Worker) *v1alpha1.RestoreBackup {
 	switch {
 	case found.Empty:
 		b.State, b.Message = v1alpha1.RestoreDataLost, "the store has no full snapshot"
-	case found.Corrupt != "":
+	case found.Corrupt != "", reader.Done && strings.Contains(b.Message, sidecarFindsGap):
 		b.State = v1alpha1.RestoreDataCorrupt
 	case found.Sound:
 		b.State, b.Revision, b.Keys = v1alpha1.RestoreDataSound, found.Revision, found.Keys

@@ -15,6 +15,9 @@ type Installer struct {
 	Namespace string
 	// Image is that of the controller, and AgentImage that of its short-lived pods.
 	Image, AgentImage string
+	Pod               manifests.Pod
+	// ReadSecrets lets the controller read Secrets in all namespaces.
+	ReadSecrets bool
 
 	crds  CRDInstaller
 	items []*object
@@ -26,7 +29,9 @@ type Installer struct {
 func (o *Installer) Objects() ([]*unstructured.Unstructured, error) {
 	var all []*unstructured.Unstructured
 	for _, part := range o.Parts {
-		objects, err := manifests.Objects(part, manifests.Options{Namespace: o.Namespace, ControllerImage: o.Image, AgentImage: o.AgentImage})
+		objects, err := manifests.Objects(part, manifests.Options{
+			Namespace: o.Namespace, ControllerImage: o.Image, AgentImage: o.AgentImage, Pod: o.Pod, ReadSecrets: o.ReadSecrets,
+		})
 		if err != nil {
 			return nil, err
 		}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -65,6 +66,9 @@ func (o *Installer) inspect(ctx context.Context) error {
 		return o.findStale(ctx)
 	}
 	if err := o.checkOtherNamespace(ctx); err != nil {
+		return err
+	}
+	if err := o.checkSeed(ctx); err != nil {
 		return err
 	}
 	return o.findStale(ctx)
@@ -130,8 +134,24 @@ func (o *Installer) checkOtherNamespace(ctx context.Context) error {
 	if err != nil || there == "" || there == o.Namespace {
 		return err
 	}
-	return failure.Refusef("the controller is installed in namespace %s, and nothing was changed; upgrade it there with '-n %s', "+
-		"or remove it first with 'kubectl etcdmember uninstall'", there, there)
+	flag := "-n " + there
+	if there == manifests.GardenerNamespace {
+		flag = "--profile " + manifests.ProfileGardener
+	}
+	return failure.Refusef("the controller is installed in namespace %s, and nothing was changed; upgrade it there with '%s', "+
+		"or remove it first with 'kubectl etcdmember uninstall'", there, flag)
+}
+
+// checkSeed returns an error if the controller belongs in Gardener's namespace, and there is none. It is not ours to create.
+func (o *Installer) checkSeed(ctx context.Context) error {
+	if o.Namespace != manifests.GardenerNamespace {
+		return nil
+	}
+	_, err := o.Client.Resource(corev1.SchemeGroupVersion.WithResource("namespaces")).Get(ctx, o.Namespace, metav1.GetOptions{})
+	if apierrors.IsNotFound(err) {
+		return fmt.Errorf("there is no namespace %s, so this is no seed of Gardener, and nothing was changed; check the context", o.Namespace)
+	}
+	return nil // the dry run reports other errors
 }
 
 // controllerNamespace returns the namespace of the installed controller, or nothing.

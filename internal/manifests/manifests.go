@@ -53,6 +53,9 @@ type Options struct {
 	// ControllerImage is the controller's image. AgentImage is for pods that restore a cluster; if it is empty, they have that of the
 	// cluster's pods.
 	ControllerImage, AgentImage string
+	Pod                         Pod
+	// ReadSecrets binds SecretsRole to the controller in all namespaces.
+	ReadSecrets bool
 }
 
 // Objects returns the objects of a part in the order in which they are created.
@@ -61,11 +64,11 @@ func Objects(part Part, o Options) ([]*unstructured.Unstructured, error) {
 	if err != nil || part != Controller {
 		return objects, err
 	}
-	kept := objects[:0]
+	var kept []*unstructured.Unstructured
 	for _, obj := range objects {
 		if obj.GetKind() == "Namespace" {
-			// The label for pod security must not get into a namespace of Kubernetes, whose pods it would forbid.
-			if o.Namespace == "default" || strings.HasPrefix(o.Namespace, "kube-") {
+			// The label for pod security must not get into a namespace of Kubernetes or Gardener, whose pods it would forbid.
+			if o.Namespace == "default" || o.Namespace == GardenerNamespace || strings.HasPrefix(o.Namespace, "kube-") {
 				continue
 			}
 			obj.SetName(o.Namespace)
@@ -77,8 +80,12 @@ func Objects(part Part, o Options) ([]*unstructured.Unstructured, error) {
 			if err := setImages(obj, o); err != nil {
 				return nil, err
 			}
+			o.Pod.apply(obj)
 		}
 		kept = append(kept, obj)
+		if o.ReadSecrets && obj.GetKind() == "ClusterRoleBinding" && obj.GetName() == ControllerName {
+			kept = append(kept, secretsBinding(obj))
+		}
 	}
 	return kept, nil
 }

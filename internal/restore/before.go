@@ -34,13 +34,21 @@ func (v *View) before() *roll.Decision {
 		return wait(0, v1alpha1.TaskReasonPaused, "paused")
 	}
 	if !v.Confirmed {
-		return wait(8, v1alpha1.TaskReasonFinishNotConfirmed, "%s%s. To stop all members and restore this data, run: kubectl etcdmember rollout finish %s",
-			v.choice(v.Source()), v.untried(), v.Cluster)
+		return wait(8, v1alpha1.TaskReasonFinishNotConfirmed, "%s%s%s. To stop all members and restore this data, run: kubectl etcdmember rollout finish %s",
+			v.choice(v.Source()), v.untried(), v.suspends(), v.Cluster)
 	}
 	if v.Druid && !v.Suspended {
 		return act(roll.SuspendDruid, "", "", "suspend etcd-druid's reconciliation of the cluster")
 	}
 	return act(StopMembers, "", v.Set.UID, "stop all members, and retain their volumes")
+}
+
+// suspends says what the restore takes from etcd-druid, as the end of a sentence.
+func (v *View) suspends() string {
+	if !v.Druid {
+		return ""
+	}
+	return "; etcd-druid will be suspended, and its protection of the cluster's objects off, for about 3 minutes with little data. " + roll.ShootWaits
 }
 
 // restarted decides after the members were started with the data that they had.

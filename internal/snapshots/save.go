@@ -19,6 +19,8 @@ import (
 
 // Job says what to save, and where.
 type Job struct {
+	// RetryFor is how long to try again while no member serves a snapshot.
+	RetryFor time.Duration
 	// Cluster begins the names of the files.
 	Cluster string
 	// Endpoints are the members' client URLs.
@@ -50,6 +52,17 @@ func (j *Job) Save(ctx context.Context) (*Saved, error) {
 	if err := deletePartial(j.Dir, j.Cluster); err != nil {
 		return nil, err
 	}
+	for began := time.Now(); ; time.Sleep(time.Second) {
+		saved, err := j.saveFromAny(ctx)
+		if !errors.Is(err, errNoMember) || time.Since(began) >= j.RetryFor || ctx.Err() != nil {
+			return saved, err
+		}
+	}
+}
+
+var errNoMember = errors.New("no member serves a snapshot")
+
+func (j *Job) saveFromAny(ctx context.Context) (*Saved, error) {
 	var warnings, failures []string
 	for client, err := range j.members(ctx) {
 		if err != nil {
@@ -71,7 +84,7 @@ func (j *Job) Save(ctx context.Context) (*Saved, error) {
 		done.Warnings = warnings
 		return done, err
 	}
-	return nil, fmt.Errorf("no member serves a snapshot: %s", strings.Join(append(warnings, failures...), "; "))
+	return nil, fmt.Errorf("%w: %s", errNoMember, strings.Join(append(warnings, failures...), "; "))
 }
 
 // saveFrom saves a member's snapshot. The file gets its name only after its checksum and all its pages were checked.

@@ -44,6 +44,7 @@ func newSnapshotCommand() *cobra.Command {
 	f.StringSliceVar(&job.Endpoints, "endpoints", nil, "client URLs of the members")
 	f.StringVar(&job.Dir, "to", "", "directory for the snapshots")
 	f.IntVar(&job.Keep, "keep", 0, "how many snapshots of the cluster remain; 0: all")
+	f.DurationVar(&job.RetryFor, "retry-for", 0, "how long to try again while no member serves a snapshot")
 	f.StringVar(&files.CA, "cacert", "", "file with the CA of the members' certificates")
 	f.StringVar(&files.Cert, "cert", "", "file with the client certificate")
 	f.StringVar(&files.Key, "key", "", "file with its key")

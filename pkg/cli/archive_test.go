@@ -88,6 +88,10 @@ func TestArchiveList(t *testing.T) {
 	if of := list("gone"); len(of) != 1 || of["pv-needed"].ClusterRef.Name != "gone" {
 		t.Errorf("archives of a deleted cluster: %+v", of)
 	}
+	// The server has no Namespace objects, as after a shoot's deletion.
+	if of := list("-A"); of["pv-needed"].State != "Kept" {
+		t.Errorf("archives of all namespaces: %+v", of)
+	}
 	s.Refuse("nodes", http.StatusForbidden)
 	if a := list()["pv-node"]; a.State != "Unknown" || !strings.Contains(a.Message, "Nodes can't be listed") {
 		t.Errorf("without the right to list nodes: %+v", a)

@@ -26,6 +26,9 @@ type installOptions struct {
 	diff    bool
 	wait    bool
 	without []string
+	profile string
+	// changed reports whether a flag was given.
+	changed func(flag string) bool
 }
 
 func newInstallCommand(f *Factory) *cobra.Command {
@@ -38,7 +41,7 @@ func newInstallCommand(f *Factory) *cobra.Command {
 policies (policies), and the controller in namespace ` + manifests.DefaultNamespace + `. Nothing of it is needed to inspect clusters.
 
 The command uses server-side apply. The API server checks all objects before the first one is written. Objects of earlier versions
-that this version does not have are deleted.
+that this version does not have are deleted. At the end it says which clusters the controller can't reach, and why.
 
 Exit codes: 0 installed; 2 an error; 3 refused, because an object belongs to another project or was changed by others; 124 the controller
 is not available within --timeout; 130 interrupted. With --diff: 0 no difference; 1 a difference; 2 an error.`,
@@ -54,6 +57,9 @@ is not available within --timeout; 130 interrupted. With --diff: 0 no difference
   # Use an image of your own registry
   kubectl etcdmember install --image=registry.example/controller:v1 --agent-image=registry.example/agent:v1
 
+  # On a seed of Gardener
+  kubectl etcdmember install --profile gardener
+
   # Only what the agents need
   kubectl etcdmember install --without=controller`,
 		Args: cobra.NoArgs,
@@ -66,6 +72,7 @@ is not available within --timeout; 130 interrupted. With --diff: 0 no difference
 	}
 	addDryRunFlag(cmd, &o.DryRun)
 	o.results.addFlags(cmd)
+	o.addPodFlags(cmd)
 	fs := cmd.Flags()
 	fs.BoolVar(&o.diff, "diff", false, "only print what would change, as a unified diff")
 	fs.StringSliceVar(&o.without, "without", nil, "parts to leave out and leave as they are, separated by commas: "+plural.Enumerate(partNames()))
@@ -111,6 +118,9 @@ func (o *installOptions) complete() error {
 	}
 	var err error
 	if o.Namespace, err = installNamespace(o.factory); err != nil {
+		return err
+	}
+	if err := o.completePod(); err != nil {
 		return err
 	}
 	if o.Namespace == "" {
@@ -174,7 +184,14 @@ func (o *installOptions) run(ctx context.Context) error {
 	if o.DryRun != kubeapi.DryRunNone || !o.wait || !slices.Contains(o.Parts, manifests.Controller) {
 		return nil
 	}
-	return o.WaitForController(ctx)
+	if err := o.WaitForController(ctx); err != nil {
+		return err
+	}
+	if o.ReadSecrets {
+		o.Report.Printf("It may read Secrets in all namespaces, and so reaches etcd also after they are renamed; --read-secrets=false withdraws that.")
+	}
+	o.reportUnreached(ctx)
+	return ctx.Err()
 }
 
 // print prints the objects without a cluster.

@@ -139,7 +139,7 @@ func (o *reportOptions) run(ctx context.Context) error {
 	}
 	o.addObjects(clusters)
 	if o.server != nil && o.logLines > 0 {
-		o.addLogs(ctx)
+		o.addLogs(ctx, clusters)
 	}
 	o.addUnqueried(facts.Clusters)
 	if ctx.Err() != nil {

@@ -1,8 +1,10 @@
 package cli
 
 import (
+	"bytes"
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -10,6 +12,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/report"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
@@ -21,7 +24,7 @@ const (
 )
 
 // addLogs adds the ends of the logs of all containers in the pods of members and controllers, and of their runs before the last restart.
-func (o *reportOptions) addLogs(ctx context.Context) {
+func (o *reportOptions) addLogs(ctx context.Context, clusters []model.Cluster) {
 	ctx, cancel := context.WithTimeoutCause(ctx, readWithin, fmt.Errorf("all logs together took more than %s", readWithin))
 	defer cancel()
 	var mu sync.Mutex
@@ -32,6 +35,9 @@ func (o *reportOptions) addLogs(ctx context.Context) {
 	for _, of := range o.logs() {
 		g.Go(func() error {
 			log, err := o.server.Log(ctx, of, o.logLines, maxLog)
+			if isController(o.objects.all[objectID{"Pod", of.Namespace, of.Pod}]) {
+				log = aboutClusters(log, clusters)
+			}
 			if err == nil {
 				log = o.redact.Log(log)
 			}
@@ -54,6 +60,22 @@ func (o *reportOptions) addLogs(ctx context.Context) {
 	slices.SortFunc(files, func(a, b report.File) int { return strings.Compare(a.Name, b.Name) })
 	slices.Sort(o.gaps)
 	o.files = append(o.files, files...)
+}
+
+// namespaceField is the key and value with which operators log a namespace, as JSON or as text.
+var namespaceField = regexp.MustCompile(`\bnamespace"?[:=] ?"([a-z0-9-]+)"`)
+
+// aboutClusters drops the lines of an operator's log that are only about other namespaces. On a seed these are other tenants'.
+func aboutClusters(log []byte, clusters []model.Cluster) (kept []byte) {
+	ours := func(match [][]byte) bool {
+		return slices.ContainsFunc(clusters, func(c model.Cluster) bool { return c.Key.Namespace == string(match[1]) })
+	}
+	for line := range bytes.Lines(log) {
+		if named := namespaceField.FindAllSubmatch(line, -1); named == nil || slices.ContainsFunc(named, ours) {
+			kept = append(kept, line...)
+		}
+	}
+	return kept
 }
 
 func logFile(of source.LogOf) string {

@@ -179,7 +179,7 @@ func (o *taskCommand) run(ctx context.Context) error {
 		if err := o.createMembers(ctx, p.Task, kubeapi.DryRunServer, io.Discard); err != nil {
 			return err
 		}
-		if err := confirm(ctx, o.Factory, o.yes, o.kind.typ.Does()+" "+key.Argument()+" in namespace "+key.Namespace, key.Name); err != nil {
+		if err := confirm(ctx, o.Factory, o.yes, printer.PlanDoes(p)+" "+key.Argument()+" in namespace "+key.Namespace, key.Name); err != nil {
 			return err
 		}
 	}

@@ -57,13 +57,23 @@ func WritePlan(w io.Writer, p TaskPlan) error {
 	return err
 }
 
+// PlanDoes says what the task of a plan does to a cluster, to be read before its name.
+func PlanDoes(p TaskPlan) string {
+	for _, s := range p.Steps {
+		if s.Name == string(roll.GrowClaim) {
+			return "enlarge the volumes of"
+		}
+	}
+	return task.Type(p.Type).Does()
+}
+
 // PlanGlance returns the task of a plan in one line.
 func PlanGlance(p TaskPlan) string {
 	var names []string
 	for _, m := range p.Task.Spec.Members {
 		names = append(names, m.Name)
 	}
-	text := fmt.Sprintf("%s in namespace %s: %s", task.Key(p.Task).Argument(), p.Metadata.Namespace, task.Type(p.Type).Does())
+	text := fmt.Sprintf("%s in namespace %s: %s", task.Key(p.Task).Argument(), p.Metadata.Namespace, PlanDoes(p))
 	if task.Type(p.Type).Has(task.NotByMember) {
 		text += " the cluster"
 	} else {

@@ -36,3 +36,12 @@ func TestGlanceOfReplace(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestGlanceOfGrowth(t *testing.T) {
+	grow := &v1alpha1.EtcdMemberTask{Spec: v1alpha1.EtcdMemberTaskSpec{
+		Members: []v1alpha1.TaskMember{{Name: "main-1"}}, Config: v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{}},
+	}}
+	if got := PlanGlance(NewTaskPlan(grow, []roll.Step{{Name: roll.GrowClaim}}, roll.Decision{}, time.Time{})); !strings.Contains(got, ": enlarge the volumes of main-1") {
+		t.Error(got)
+	}
+}

@@ -5,6 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -73,6 +76,21 @@ func TestFailingStep(t *testing.T) {
 		}
 		if got := roll.NewView(o.c, o.w, o.t, now).Members[1].Record.Failing; got != want {
 			t.Errorf("after %s: %q, want %q", since, got, want)
+		}
+	}
+}
+
+// TestDruidNotes: a plan says what the task takes from etcd-druid, and for how long.
+func TestDruidNotes(t *testing.T) {
+	for method, want := range map[v1alpha1.RollMethod]string{
+		v1alpha1.RollByRejoin: "etcd-druid is suspended for about 4m40s. A shoot's reconciliation waits",
+		v1alpha1.RollByCopy:   "etcd-druid is suspended for about 10s.",
+	} {
+		o := observe(v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Method: method, Size: new(resource.MustParse("20Gi")), Soak: &metav1.Duration{Duration: 30 * time.Second}}})
+		o.druid(model.Etcd{StatusMembers: 3})
+		notes := strings.Join(roll.Notes(roll.NewView(o.c, o.w, o.t, now)), "\n")
+		if !strings.Contains(notes, want) || !strings.Contains(notes, "protection of the cluster's objects is off") {
+			t.Errorf("%s: %s", method, notes)
 		}
 	}
 }

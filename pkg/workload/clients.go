@@ -13,6 +13,7 @@ import (
 	"k8s.io/client-go/dynamic"
 	authorizationv1client "k8s.io/client-go/kubernetes/typed/authorization/v1"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+	networkingv1client "k8s.io/client-go/kubernetes/typed/networking/v1"
 	policyv1client "k8s.io/client-go/kubernetes/typed/policy/v1"
 	storagev1client "k8s.io/client-go/kubernetes/typed/storage/v1"
 	"k8s.io/client-go/rest"
@@ -26,6 +27,7 @@ type Clients struct {
 	core    corev1client.CoreV1Interface
 	policy  policyv1client.PolicyV1Interface
 	storage storagev1client.StorageV1Interface
+	network networkingv1client.NetworkingV1Interface
 	// authorization checks rights that a dry run can't.
 	authorization authorizationv1client.AuthorizationV1Interface
 	// dynamic is for Etcds, bootstrap records and StatefulSets. A StatefulSet is created again from its manifest, and typed
@@ -41,13 +43,14 @@ func NewClients(cfg *rest.Config) (*Clients, error) {
 	if err != nil {
 		return nil, fmt.Errorf("making a client of workloads: %w", err)
 	}
-	var errs [5]error
+	var errs [6]error
 	c := &Clients{}
 	c.core, errs[0] = corev1client.NewForConfigAndClient(cfg, client)
 	c.policy, errs[1] = policyv1client.NewForConfigAndClient(cfg, client)
 	c.storage, errs[2] = storagev1client.NewForConfigAndClient(cfg, client)
 	c.dynamic, errs[3] = dynamic.NewForConfigAndClient(cfg, client)
 	c.authorization, errs[4] = authorizationv1client.NewForConfigAndClient(cfg, client)
+	c.network, errs[5] = networkingv1client.NewForConfigAndClient(cfg, client)
 	if err := errors.Join(errs[:]...); err != nil {
 		return nil, fmt.Errorf("making a client of workloads: %w", err)
 	}

@@ -153,6 +153,9 @@ func (r *restoreObjects) restoredClaim(template *corev1.PersistentVolumeClaim) *
 // goes with the task: deleting it would take a right to delete any.
 func (c *Clients) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, all bool) error {
 	r, err := c.readRestoreObjects(ctx, cluster, t)
+	if err == nil {
+		err = c.endTransfer(ctx, t)
+	}
 	if err != nil {
 		return err
 	}

@@ -92,7 +92,7 @@ func (c *Clients) CheckRebuild(ctx context.Context, cluster *model.Cluster, t *v
 	return c.createWorker(ctx, r.builder, pod)
 }
 
-// prepared reads a restore, and creates its claims and its certificate if they are missing.
+// prepared reads a restore, and creates its claims, its certificate and its NetworkPolicy if they are missing.
 func (c *Clients) prepared(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*restoreObjects, error) {
 	r, err := c.readRestoreObjects(ctx, cluster, t)
 	if err != nil {
@@ -101,7 +101,10 @@ func (c *Clients) prepared(ctx context.Context, cluster *model.Cluster, t *v1alp
 	if err := c.createCertificate(ctx, t); err != nil {
 		return nil, err
 	}
-	return r, c.createClaims(ctx, r)
+	if err := c.createClaims(ctx, r); err != nil {
+		return nil, err
+	}
+	return r, c.allowTransfer(ctx, r)
 }
 
 // RebuildSource creates the pod that makes the new data of the first member.

@@ -21,6 +21,7 @@ import (
 const (
 	// snapshotDir is where the claim is mounted, and credentialDir the client certificate.
 	snapshotDir, credentialDir = "/snapshots", "/credentials"
+	credentialVolume           = "credentials"
 	// snapshotWithin is how long a snapshot may take, in seconds, and snapshotLate how late a scheduled one may begin.
 	snapshotWithin, snapshotLate = 3600, 600
 	// keepJob is for how many seconds a finished Job and its log stay.
@@ -104,6 +105,10 @@ func (s *Snapshots) newPod(w workers) *corev1.Pod {
 		"--endpoints=" + strings.Join(s.Endpoints, ","),
 	}
 	pod := w.agentPod(metav1.ObjectMeta{Labels: s.meta().Labels}, "snapshot", s.Image, append(args, flags...)...)
+	if w.admitToMembers(pod, s.Cluster.Name, s.Access.Port) {
+		// Gardener creates the policy for a label only when a pod has it.
+		pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, "--retry-for=1m")
+	}
 	// The claim need not be usable on the members' nodes, and a snapshot must not preempt other pods.
 	pod.Spec.NodeSelector, pod.Spec.Affinity, pod.Spec.PriorityClassName = nil, nil, ""
 	addVolume(pod, "snapshots", snapshotDir, false, claimSource(s.Claim))
@@ -191,7 +196,7 @@ func (s *Snapshots) credentials() (*corev1.Volume, []string) {
 		sources = append(sources, from(client, corev1.KeyToPath{Key: corev1.TLSCertKey, Path: corev1.TLSCertKey}, corev1.KeyToPath{Key: corev1.TLSPrivateKeyKey, Path: corev1.TLSPrivateKeyKey}))
 		flags = append(flags, "--cert="+credentialDir+"/"+corev1.TLSCertKey, "--key="+credentialDir+"/"+corev1.TLSPrivateKeyKey)
 	}
-	return &corev1.Volume{Name: "credentials", VolumeSource: corev1.VolumeSource{Projected: &corev1.ProjectedVolumeSource{Sources: sources, DefaultMode: new(int32(0o444))}}}, flags
+	return &corev1.Volume{Name: credentialVolume, VolumeSource: corev1.VolumeSource{Projected: &corev1.ProjectedVolumeSource{Sources: sources, DefaultMode: new(int32(0o444))}}}, flags
 }
 
 // login are the variables with etcd's user and password, which the kubelet takes from their Secret. Nil: the workload names none.

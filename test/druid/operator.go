@@ -69,8 +69,15 @@ func Start(ctx context.Context, cfg *rest.Config, namespace string, o Options) (
 	if o.Logf == nil {
 		o.Logf = func(string, ...any) {}
 	}
+	as := rest.ImpersonationConfig{UserName: "system:serviceaccount:" + namespace + ":etcd-druid", Groups: []string{"system:masters"}}
+	if o.Confined {
+		if err := confine(ctx, cfg, namespace); err != nil {
+			return nil, fmt.Errorf("granting the stand-in for druid its rights in namespace %s: %w", namespace, err)
+		}
+		as.Groups = nil
+	}
 	cfg = rest.CopyConfig(cfg)
-	cfg.Impersonate = rest.ImpersonationConfig{UserName: "system:serviceaccount:" + namespace + ":etcd-druid", Groups: []string{"system:masters"}}
+	cfg.Impersonate = as
 	// The two containers of a pod have ports of the same name, of which the server warns each time.
 	cfg.WarningHandlerWithContext = rest.NoWarnings{}
 	op := &Operator{Options: o, Namespace: namespace, done: make(chan error, 1)}
@@ -110,6 +117,24 @@ func Start(ctx context.Context, cfg *rest.Config, namespace string, o Options) (
 	ctx, op.cancel = context.WithCancel(ctx)
 	go func() { op.done <- m.Start(ctx) }()
 	return op, nil
+}
+
+// confine lets the stand-in's account do all in its namespace, except with EtcdMembers and their tasks.
+func confine(ctx context.Context, cfg *rest.Config, namespace string) error {
+	c, err := client.New(cfg, client.Options{Scheme: clientgoscheme.Scheme})
+	if err != nil {
+		return err
+	}
+	all, name := []string{"*"}, metav1.ObjectMeta{Namespace: namespace, Name: "etcd-druid"}
+	return errors.Join(
+		c.Create(ctx, &rbacv1.Role{ObjectMeta: name, Rules: []rbacv1.PolicyRule{
+			{APIGroups: []string{"", "apps", "policy", "coordination.k8s.io", rbacv1.GroupName}, Resources: all, Verbs: all},
+			{APIGroups: []string{etcdKind.Group}, Resources: []string{"etcds", "etcds/status", "etcds/finalizers", "etcdopstasks", "etcdopstasks/status"}, Verbs: all},
+		}}),
+		c.Create(ctx, &rbacv1.RoleBinding{
+			ObjectMeta: name, RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: name.Name},
+			Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: namespace, Name: name.Name}},
+		}))
 }
 
 // Stop ends the stand-in, and takes its finalizers off all objects, so that the namespace can be deleted. It returns what the

@@ -13,6 +13,8 @@ type Options struct {
 	EtcdImage, BackupRestoreImage string
 	// Restricted adds to the pods what Pod Security `restricted` demands. Etcds with backups still violate it: their store is on the node.
 	Restricted bool
+	// Confined gives it only rights such as druid has, so that admission policies which exempt administrators apply to it.
+	Confined bool
 	// Logf is told what is done, as druid's log would be. nil: nobody is.
 	Logf func(format string, args ...any)
 }

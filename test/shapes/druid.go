@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -20,10 +21,15 @@ func (c *Cluster) startDruid(t *testing.T) {
 	c.claimTemplates, c.dbPath = []string{c.Name}, "new.etcd/member/snap/db"
 	c.Secrets = []string{c.Name + "-ca", c.Name + "-client"}
 	// As on a seed, druid acts only when it is asked to.
-	operator := druid.OnLab(t, c.Lab, c.Namespace, druid.Options{Timing: druid.Fast(), Restricted: true})
+	operator := druid.OnLab(t, c.Lab, c.Namespace, druid.Options{Timing: druid.Fast(), Restricted: true, Confined: c.Shoot})
+	var labels map[string]any
+	if c.Shoot {
+		labels = c.isolate(t)
+	}
 	c.tls = operator.CreateEtcd(t, druid.EtcdOptions{
 		Name: c.Name, Replicas: c.Members, StorageClass: c.Storage.Class, StorageCapacity: c.Storage.Size,
 		Mutate: func(etcd map[string]any) {
+			maps.Copy(etcd["spec"].(map[string]any)["labels"].(map[string]any), labels)
 			if c.Quota != "" {
 				etcd["spec"].(map[string]any)["etcd"].(map[string]any)["quota"] = c.Quota
 			}
@@ -62,14 +68,18 @@ func (g gardenlet) pin(t *testing.T, c *Cluster) {
 }
 
 func (g gardenlet) reconcile(t *testing.T, c *Cluster) error {
-	patch := e2e.MustGet[[]byte](t)(json.Marshal(map[string]any{
-		"metadata": map[string]any{"annotations": map[string]string{druid.AnnotationOperation: "reconcile"}},
-		"spec":     map[string]any{"replicas": c.Replicas(), "storageClass": c.Storage.Class, "storageCapacity": c.Storage.Size},
-	}))
-	if _, err := g.etcds.Patch(t.Context(), c.Name, types.MergePatchType, patch, metav1.PatchOptions{FieldManager: "gardenlet"}); err != nil {
+	if err := g.patch(t, c, map[string]any{"replicas": c.Replicas(), "storageClass": c.Storage.Class, "storageCapacity": c.Storage.Size}); err != nil {
 		return err
 	}
 	return g.wait(t, c)
+}
+
+func (g gardenlet) patch(t *testing.T, c *Cluster, spec map[string]any) error {
+	patch := e2e.MustGet[[]byte](t)(json.Marshal(map[string]any{
+		"metadata": map[string]any{"annotations": map[string]string{druid.AnnotationOperation: "reconcile"}}, "spec": spec,
+	}))
+	_, err := g.etcds.Patch(t.Context(), c.Name, types.MergePatchType, patch, metav1.PatchOptions{FieldManager: "gardenlet"})
+	return err
 }
 
 // wait returns druid's errors, or nil when it has reconciled and finds all members ready.

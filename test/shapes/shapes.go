@@ -57,6 +57,8 @@ type Options struct {
 	Quota string
 	// Unpinned lets the size of a Druid be changed.
 	Unpinned bool
+	// Shoot puts a Druid behind the NetworkPolicies of a seed: see StartSeed.
+	Shoot bool
 }
 
 // Cluster is a running shape.

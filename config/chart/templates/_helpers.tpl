@@ -1,5 +1,5 @@
 {{- define "etcdmember.namespace" -}}
-{{ .Values.namespace | default .Release.Namespace }}
+{{ .Values.namespace | default (ternary "garden" .Release.Namespace (eq .Values.profile "gardener")) }}
 {{- end }}
 
 {{- /* The arguments are the root and "controller" or "agent". */ -}}

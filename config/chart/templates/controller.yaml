@@ -23,6 +23,23 @@ subjects:
 - kind: ServiceAccount
   name: etcdmember-controller
   namespace: '{{ include "etcdmember.namespace" . }}'
+{{- if ternary (eq .Values.profile "gardener") .Values.controller.readSecrets (kindIs "invalid" .Values.controller.readSecrets) }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-controller-secrets
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: etcdmember-controller-secrets
+subjects:
+- kind: ServiceAccount
+  name: etcdmember-controller
+  namespace: '{{ include "etcdmember.namespace" . }}'
+{{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -169,13 +186,18 @@ spec:
       app.kubernetes.io/part-of: kubectl-etcdmember
   template:
     metadata:
+{{- with .Values.controller.podAnnotations }}
+      annotations:
+{{ toYaml . | indent 8 }}
+{{- end }}
+{{- with (merge (dict "app.kubernetes.io/name" "etcdmember-controller" "app.kubernetes.io/part-of" "kubectl-etcdmember") (.Values.controller.podLabels | default dict) (ternary (dict "networking.gardener.cloud/to-dns" "allowed" "networking.gardener.cloud/to-runtime-apiserver" "allowed" "networking.resources.gardener.cloud/to-all-shoots-etcd-events-client-tcp-2379" "allowed" "networking.resources.gardener.cloud/to-all-shoots-etcd-events-client-tcp-8080" "allowed" "networking.resources.gardener.cloud/to-all-shoots-etcd-main-client-tcp-2379" "allowed" "networking.resources.gardener.cloud/to-all-shoots-etcd-main-client-tcp-8080" "allowed") (dict) (eq .Values.profile "gardener"))) }}
       labels:
-        app.kubernetes.io/name: etcdmember-controller
-        app.kubernetes.io/part-of: kubectl-etcdmember
+{{ toYaml . | indent 8 }}
+{{- end }}
     spec:
-{{- if .Values.controller.affinity }}
+{{- with .Values.controller.affinity }}
       affinity:
-{{ toYaml .Values.controller.affinity | indent 8 }}
+{{ toYaml . | indent 8 }}
 {{- end }}
       containers:
       - args:
@@ -210,9 +232,9 @@ spec:
             port: probes
           periodSeconds: 5
           timeoutSeconds: 5
-{{- if .Values.controller.resources }}
+{{- with .Values.controller.resources }}
         resources:
-{{ toYaml .Values.controller.resources | indent 10 }}
+{{ toYaml . | indent 10 }}
 {{- end }}
         securityContext:
           allowPrivilegeEscalation: false
@@ -221,17 +243,17 @@ spec:
             - ALL
           readOnlyRootFilesystem: true
       enableServiceLinks: false
-{{- if .Values.controller.imagePullSecrets }}
+{{- with .Values.controller.imagePullSecrets }}
       imagePullSecrets:
-{{ toYaml .Values.controller.imagePullSecrets | indent 8 }}
+{{ toYaml . | indent 8 }}
 {{- end }}
-{{- if .Values.controller.nodeSelector }}
+{{- with .Values.controller.nodeSelector }}
       nodeSelector:
-{{ toYaml .Values.controller.nodeSelector | indent 8 }}
+{{ toYaml . | indent 8 }}
 {{- end }}
-{{- if .Values.controller.priorityClassName }}
+{{- with (.Values.controller.priorityClassName | default (ternary "gardener-system-800" "" (eq .Values.profile "gardener"))) }}
       priorityClassName:
-{{ toYaml .Values.controller.priorityClassName | indent 8 }}
+{{ toYaml . | indent 8 }}
 {{- end }}
       securityContext:
         runAsNonRoot: true
@@ -239,9 +261,9 @@ spec:
           type: RuntimeDefault
       serviceAccountName: etcdmember-controller
       terminationGracePeriodSeconds: 30
-{{- if .Values.controller.tolerations }}
+{{- with .Values.controller.tolerations }}
       tolerations:
-{{ toYaml .Values.controller.tolerations | indent 8 }}
+{{ toYaml . | indent 8 }}
 {{- end }}
       topologySpreadConstraints:
       - labelSelector:

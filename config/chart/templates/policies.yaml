@@ -50,6 +50,55 @@ kind: ValidatingAdmissionPolicy
 metadata:
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-networks
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: authorizer.group('networking.k8s.io').resource('networkpolicies').namespace(request.namespace).check('supply').allowed()
+      && !authorizer.group('networking.k8s.io').resource('networkpolicies').namespace(request.namespace).check('update').allowed()
+    name: is-restricted
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - networking.k8s.io
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - DELETE
+      resources:
+      - networkpolicies
+  validations:
+  - expression: variables.spec.?podSelector.?matchLabels[?'etcdmember.github.io/restore-of'].hasValue()
+      && variables.peers.all(peers, peers.size() > 0 && peers.all(p, !has(p.namespaceSelector)
+      && p.?podSelector.?matchLabels[?'etcdmember.github.io/restore-of'].hasValue()))
+    message: the verb supply on networkpolicies permits to create and delete only
+      policies between the pods of restores; others require the verb update
+    reason: Forbidden
+  variables:
+  - expression: 'dyn(object == null ? oldObject : object).spec'
+    name: spec
+  - expression: variables.spec.?ingress.orValue([]).map(r, r.?from.orValue([])) +
+      variables.spec.?egress.orValue([]).map(r, r.?to.orValue([]))
+    name: peers
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-networks
+spec:
+  policyName: etcdmember-networks
+  validationActions:
+  - Deny
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
   name: etcdmember-claims
 spec:
   failurePolicy: Ignore
@@ -768,8 +817,8 @@ spec:
   failurePolicy: Ignore
   matchConditions:
   - expression: oldObject.spec.?updateStrategy.?type.orValue('') == 'OnDelete' &&
-      object.spec.?updateStrategy.?type.orValue('') != 'OnDelete'
-    name: leaves-on-delete
+      object.spec.?updateStrategy.?type.orValue('') != 'OnDelete' || has(oldObject.spec.template.spec.schedulingGates)
+    name: leaves-on-delete-or-loses-gates
   matchConstraints:
     resourceRules:
     - apiGroups:
@@ -784,8 +833,17 @@ spec:
     apiVersion: druid.gardener.cloud/v1alpha1
     kind: EtcdMemberTask
   validations:
-  - expression: params.spec.clusterRef.name != request.name || !(params.?status.?phase.orValue('')
-      in ['Running', 'Waiting', 'Paused']) || authorizer.group('druid.gardener.cloud').resource('etcdmembertasks').namespace(request.namespace).check('control').allowed()
+  - expression: params.spec.clusterRef.kind != 'Etcd' || !oldObject.spec.template.spec.?schedulingGates.orValue([]).exists(g,
+      g.name == 'etcdmember.github.io/restore') || object.spec.template.spec.?schedulingGates.orValue([]).exists(g,
+      g.name == 'etcdmember.github.io/restore') || variables.free
+    message: the members must stay stopped until the EtcdMemberTask that restores
+      the cluster has finished
+    messageExpression: '''the members of StatefulSet '' + request.name + '' must stay
+      stopped until EtcdMemberTask '' + params.metadata.name + '' has restored their
+      data'''
+    reason: Forbidden
+  - expression: oldObject.spec.?updateStrategy.?type.orValue('') != 'OnDelete' ||
+      object.spec.?updateStrategy.?type.orValue('') == 'OnDelete' || variables.free
     message: updateStrategy must stay OnDelete until the EtcdMemberTask that works
       on the cluster has finished
     messageExpression: '''updateStrategy of StatefulSet '' + request.name + '' must
@@ -794,6 +852,10 @@ spec:
       the former strategy. To end it early: kubectl etcdmember rollout abort task/''
       + params.metadata.name + '' -n '' + request.namespace'
     reason: Forbidden
+  variables:
+  - expression: params.spec.clusterRef.name != request.name || !(params.?status.?phase.orValue('')
+      in ['Running', 'Waiting', 'Paused']) || authorizer.group('druid.gardener.cloud').resource('etcdmembertasks').namespace(request.namespace).check('control').allowed()
+    name: free
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -133,7 +133,7 @@ func newAdmission(t *testing.T, s *apiServer) *admission {
 	s.bind(t, canaries, "user:canary", "canary-volumes")
 	s.role(t, "canary-budgets", rbacv1.PolicyRule{APIGroups: []string{"policy"}, Resources: []string{"poddisruptionbudgets"}, Verbs: []string{"create", "supply"}})
 	s.bind(t, canaries, "user:canary", "canary-budgets")
-	s.bind(t, canaries, "user:canary", "etcdmember-controller")
+	s.bind(t, canaries, "user:canary", "etcdmember-controller", "etcdmember-controller-restore")
 	return a
 }
 
@@ -199,6 +199,8 @@ func (a *admission) sing(t *testing.T, policy string) error {
 		err = patchVolume(canaries, `{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}`)(ctx, a.server.as(t, "canary"))
 	case "etcdmember-budgets":
 		_, err = a.server.as(t, "canary").Resource(disruptionBudgets).Namespace(canaries).Create(ctx, newBudget("canary", "EtcdMemberTask", 1), metav1.CreateOptions{DryRun: dry.DryRun})
+	case "etcdmember-networks":
+		_, err = a.server.as(t, "canary").Resource(networkPolicies).Namespace(canaries).Create(ctx, newNetworkPolicy(t, "canary", "{}"), metav1.CreateOptions{DryRun: dry.DryRun})
 	case "etcdmember-workloads":
 		_, err = a.server.Dynamic.Resource(e2e.StatefulSets).Namespace(canaries).Patch(ctx, "canary", types.MergePatchType, []byte(rollingUpdate), dry)
 	default:

@@ -318,6 +318,7 @@ func TestAdmission(t *testing.T) {
 	cases = append(cases, copyCases(t, s, executor, greedy)...)
 	cases = append(cases, joinCases(t, s)...)
 	cases = append(cases, restrictedCases(t, s)...)
+	cases = append(cases, seedCases(t, s)...)
 
 	a := newAdmission(t, s)
 	a.apply(t, "")

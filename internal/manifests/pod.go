@@ -1,0 +1,86 @@
+package manifests
+
+import (
+	"maps"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// Pod has settings of the controller's pod. What is empty stays as it is in config.
+type Pod struct {
+	Labels, Annotations map[string]string
+	// Requests and Limits are quantities by the names of resources.
+	Requests, Limits map[string]string
+	PullSecrets      []string
+	PriorityClass    string
+}
+
+// The profile for a seed of Gardener.
+const (
+	ProfileGardener = "gardener"
+	// GardenerNamespace is the only one from which the members of shoots admit connections.
+	GardenerNamespace = "garden"
+	// GardenerPriorityClass is that of etcd-druid.
+	GardenerPriorityClass = "gardener-system-800"
+)
+
+// GardenerLabels let a pod in GardenerNamespace reach the DNS, the seed's API server, and etcd and its backup sidecar in all shoots.
+func GardenerLabels() map[string]string {
+	labels := map[string]string{"networking.gardener.cloud/to-dns": "allowed", "networking.gardener.cloud/to-runtime-apiserver": "allowed"}
+	for _, etcd := range []string{"main", "events"} {
+		for _, port := range []string{"2379", "8080"} {
+			labels["networking.resources.gardener.cloud/to-all-shoots-etcd-"+etcd+"-client-tcp-"+port] = "allowed"
+		}
+	}
+	return labels
+}
+
+// apply changes the controller's Deployment. The labels that it selects its pods by stay.
+func (p Pod) apply(deployment *unstructured.Unstructured) {
+	template := child(deployment.Object, "spec", "template")
+	spec := child(template, "spec")
+	container := spec["containers"].([]any)[0].(map[string]any)
+	add(p.Labels, template, "metadata", "labels")
+	maps.Copy(child(template, "metadata", "labels"), child(deployment.Object, "spec", "selector", "matchLabels"))
+	add(p.Annotations, template, "metadata", "annotations")
+	add(p.Requests, container, "resources", "requests")
+	add(p.Limits, container, "resources", "limits")
+	if p.PriorityClass != "" {
+		spec["priorityClassName"] = p.PriorityClass
+	}
+	var secrets []any
+	for _, name := range p.PullSecrets {
+		secrets = append(secrets, map[string]any{"name": name})
+	}
+	if secrets != nil {
+		spec["imagePullSecrets"] = secrets
+	}
+}
+
+// child returns the object at a path, which it creates if necessary.
+func child(object map[string]any, path ...string) map[string]any {
+	for _, field := range path {
+		if object[field] == nil {
+			object[field] = map[string]any{}
+		}
+		object = object[field].(map[string]any)
+	}
+	return object
+}
+
+func add(entries map[string]string, object map[string]any, path ...string) {
+	for key, value := range entries {
+		child(object, path...)[key] = value
+	}
+}
+
+// SecretsRole is the ClusterRole that permits to read Secrets, and the name of its binding.
+const SecretsRole = ControllerName + "-secrets"
+
+// secretsBinding is like the binding of the controller's main role.
+func secretsBinding(main *unstructured.Unstructured) *unstructured.Unstructured {
+	binding := main.DeepCopy()
+	binding.SetName(SecretsRole)
+	child(binding.Object, "roleRef")["name"] = SecretsRole
+	return binding
+}

@@ -1,0 +1,63 @@
+package cli
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/resource"
+	apivalidation "k8s.io/apimachinery/pkg/api/validation"
+	metavalidation "k8s.io/apimachinery/pkg/apis/meta/v1/validation"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/manifests"
+)
+
+// addPodFlags adds the flags that fit the controller to its cluster.
+func (o *installOptions) addPodFlags(cmd *cobra.Command) {
+	fs, p := cmd.Flags(), &o.Pod
+	o.changed = fs.Changed
+	fs.StringVar(&o.profile, "profile", "", "defaults for a kind of cluster. "+manifests.ProfileGardener+": a seed; namespace "+manifests.GardenerNamespace+
+		", the labels for its network policies, priority class "+manifests.GardenerPriorityClass+", and --read-secrets")
+	fs.BoolVar(&o.ReadSecrets, "read-secrets", false, "let the controller read Secrets in all namespaces, so that etcd's certificates need no grants by name")
+	fs.StringToStringVar(&p.Labels, "pod-labels", nil, "more labels of the controller's pod, as KEY=VALUE,...")
+	fs.StringToStringVar(&p.Annotations, "pod-annotations", nil, "annotations of the controller's pod, as KEY=VALUE,...")
+	fs.StringToStringVar(&p.Requests, "requests", nil, "resource requests of the controller, such as cpu=200m,memory=256Mi")
+	fs.StringToStringVar(&p.Limits, "limits", nil, "resource limits of the controller, such as memory=1Gi")
+	fs.StringSliceVar(&p.PullSecrets, "image-pull-secrets", nil, "Secrets in the controller's namespace with which its image is pulled")
+	fs.StringVar(&p.PriorityClass, "priority-class", "", "PriorityClass of the controller's pod")
+	mustComplete(cmd, "profile", cobra.FixedCompletions([]string{manifests.ProfileGardener}, cobra.ShellCompDirectiveNoFileComp))
+}
+
+// completePod checks those flags, also for manifests that no API server sees, and adds the profile's defaults.
+func (o *installOptions) completePod() error {
+	p := &o.Pod
+	if err := slices.Concat(metavalidation.ValidateLabels(p.Labels, field.NewPath("--pod-labels")),
+		apivalidation.ValidateAnnotations(p.Annotations, field.NewPath("--pod-annotations"))).ToAggregate(); err != nil {
+		return err
+	}
+	for flag, amounts := range map[string]map[string]string{"--requests": p.Requests, "--limits": p.Limits} {
+		for name, amount := range amounts {
+			if _, err := resource.ParseQuantity(amount); err != nil {
+				return fmt.Errorf("%s: %s=%s is no quantity such as 200m or 256Mi", flag, name, amount)
+			}
+		}
+	}
+	switch {
+	case o.profile == "":
+		return nil
+	case o.profile != manifests.ProfileGardener:
+		return fmt.Errorf("unknown --profile %q; use %s", o.profile, manifests.ProfileGardener)
+	case o.Namespace != "" && o.Namespace != manifests.GardenerNamespace:
+		return fmt.Errorf("--profile %s can't be combined with --namespace=%s: the members of shoots admit only pods in namespace %s",
+			o.profile, o.Namespace, manifests.GardenerNamespace)
+	}
+	labels := manifests.GardenerLabels()
+	maps.Copy(labels, p.Labels)
+	o.Namespace, p.Labels, o.ReadSecrets = manifests.GardenerNamespace, labels, o.ReadSecrets || !o.changed("read-secrets")
+	if !o.changed("priority-class") {
+		p.PriorityClass = manifests.GardenerPriorityClass
+	}
+	return nil
+}

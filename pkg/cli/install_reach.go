@@ -1,0 +1,137 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/install"
+	"github.com/etcdmember/kubectl-etcdmember/internal/manifests"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
+)
+
+const (
+	// reachWithin is how long a new controller may need to become the leader, and to query each member twice. reachEvery is how often to look.
+	reachWithin, reachEvery = 45 * time.Second, 3 * time.Second
+	// mostUnreached is how many clusters are named. On a seed hundreds have the same cause.
+	mostUnreached = 10
+)
+
+// unreached is a cluster whose members the controller can't query.
+type unreached struct {
+	cluster model.Key
+	why     string
+	// secret: it lacks the right to read one, so waiting does not help.
+	secret bool
+}
+
+// reportUnreached says which clusters the controller can't reach. Only the controller can find that out, so this waits for what it publishes.
+// The installation has succeeded whatever the result is.
+func (o *installOptions) reportUnreached(ctx context.Context) {
+	found, err := o.awaitReach(ctx)
+	if err != nil {
+		o.Report.Printf("warning: can't check which clusters the controller reaches: %v", err)
+	}
+	if len(found) == 0 {
+		return
+	}
+	o.Report.Printf("warning: the controller can't reach %s, so it can neither observe their members nor carry out tasks:", plural.Of(len(found), "cluster"))
+	for _, u := range found[:min(len(found), mostUnreached)] {
+		o.Report.Printf("  %s in namespace %s: %s", u.cluster.Argument(), u.cluster.Namespace, u.why)
+	}
+	if more := len(found) - mostUnreached; more > 0 {
+		o.Report.Printf("  and %d more: see 'kubectl etcdmember doctor -A'", more)
+	}
+	if slices.ContainsFunc(found, func(u unreached) bool { return u.secret }) {
+		o.Report.Printf("Install again with --read-secrets, or grant each Secret by name: 'kubectl etcdmember plan move-leader CLUSTER' prints the commands.")
+	}
+	if slices.ContainsFunc(found, func(u unreached) bool { return !u.secret }) {
+		o.Report.Printf("If NetworkPolicies require labels of the controller's pod, set them with --pod-labels.")
+	}
+	if o.profile == "" && slices.ContainsFunc(found, func(u unreached) bool { return u.cluster.Kind == model.KindEtcd }) {
+		o.Report.Printf("On a Gardener seed, uninstall it, and install with --profile %s.", manifests.ProfileGardener)
+	}
+}
+
+func (o *installOptions) awaitReach(ctx context.Context) ([]unreached, error) {
+	cfg, err := o.factory.RESTConfig()
+	if err != nil {
+		return nil, err
+	}
+	server, err := source.NewServer(cfg)
+	if err != nil {
+		return nil, err
+	}
+	denied, limit := map[model.Key]string{}, reachWithin
+	if o.Timeout > 0 {
+		limit = min(limit, o.Timeout)
+	}
+	for began := time.Now(); ; {
+		set, err := server.Read(ctx, source.ReadOptions{Pods: true, Now: time.Now})
+		if err != nil {
+			return nil, err
+		}
+		var found []unreached
+		for _, c := range set.Clusters() {
+			if !slices.ContainsFunc(c.Members, shouldAnswer) {
+				continue
+			}
+			if _, asked := denied[c.Key]; !asked {
+				denied[c.Key] = o.deniedSecret(ctx, &c)
+			}
+			if name := denied[c.Key]; name != "" {
+				found = append(found, unreached{c.Key, "it may not read Secret " + name, true})
+			} else if why := whyUnreached(&c); why != "" {
+				found = append(found, unreached{c.Key, why, false})
+			}
+		}
+		if time.Since(began) > limit || !slices.ContainsFunc(found, func(u unreached) bool { return !u.secret }) {
+			return found, nil
+		}
+		select {
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		case <-time.After(reachEvery):
+		}
+	}
+}
+
+// shouldAnswer reports whether the pod of a member is ready.
+func shouldAnswer(m model.Member) bool { return m.PodState.Value.Ready == "True" }
+
+// deniedSecret is a Secret of the cluster that the controller may not read. Empty: there is none, or the user may not ask.
+func (o *installOptions) deniedSecret(ctx context.Context, c *model.Cluster) string {
+	controller := install.Controller{Namespace: o.Namespace, ServiceAccount: manifests.ControllerName}
+	for _, name := range []string{c.Access.CASecret, c.Access.ClientSecret, c.Access.LoginSecret} {
+		if name == "" || o.ReadSecrets {
+			continue
+		}
+		if allowed, err := controller.MayReadSecret(ctx, o.Client, c.Key.Namespace, name); err == nil && !allowed {
+			return name
+		}
+	}
+	return ""
+}
+
+// whyUnreached is what the controller has published of members that serve, if it has reached none. Of members with an agent it publishes nothing.
+func whyUnreached(c *model.Cluster) (why string) {
+	for _, m := range c.Members {
+		switch ready := m.Ready.Value; {
+		case !shouldAnswer(m):
+		case !m.Published.Known():
+			if why == "" && (m.HasEtcdMember || c.Key.Kind == model.KindEtcd) {
+				why = "it has not published anything yet"
+			}
+		case m.Published.Source != model.SourceObserver,
+			ready.Reason != v1alpha1.ReadyReasonNotAnswering && ready.Reason != v1alpha1.ReadyReasonPermissionDenied:
+			return ""
+		default:
+			why = fmt.Sprintf("%s: %s", m.Name, ready.Message)
+		}
+	}
+	return why
+}

@@ -1,0 +1,76 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+func TestInstallProfile(t *testing.T) {
+	const binding, label = "kind: ClusterRole\n  name: etcdmember-controller-secrets", "to-all-shoots-etcd-events-client-tcp-8080: allowed"
+	for _, c := range []struct {
+		args       string
+		code       int
+		has, lacks []string
+	}{
+		{"", 0, []string{"kind: Namespace"}, []string{binding, label, "priorityClassName"}},
+		{"--profile gardener", 0, []string{binding, label, "namespace: garden", "priorityClassName: gardener-system-800"}, []string{"kind: Namespace"}},
+		{"--profile gardener --read-secrets=false --priority-class= --pod-labels a=b", 0, []string{label, "a: b"}, []string{binding, "priorityClassName"}},
+		{"--read-secrets --pod-annotations c=d --limits memory=1Gi --requests cpu=1 --image-pull-secrets pull --pod-labels app.kubernetes.io/name=other", 0,
+			[]string{binding, "c: d", "memory: 1Gi", `cpu: "1"`, "memory: 64Mi", "- name: pull"}, []string{label, "name: other"}},
+		{"--profile seed", 2, []string{"use gardener"}, nil},
+		{"--profile gardener -n ops", 2, []string{"admit only pods in namespace garden"}, nil},
+		{"--limits memory=much", 2, []string{"--limits: memory=much is no quantity"}, nil},
+		{"--pod-labels a=b/c", 2, []string{"--pod-labels"}, nil},
+	} {
+		var out buffer
+		code := plugin(t.Context(), "", &out, &out, strings.Fields("install --image c --agent-image a --without crds,roles,policies --dry-run=client -o yaml "+c.args)...)
+		if code != c.code {
+			t.Errorf("%s: exit code %d: %s", c.args, code, &out)
+		}
+		for want, texts := range map[bool][]string{true: c.has, false: c.lacks} {
+			for _, text := range texts {
+				if strings.Contains(out.String(), text) != want {
+					t.Errorf("%s: want %q: %t, in:\n%s", c.args, text, want, &out)
+				}
+			}
+		}
+	}
+}
+
+func TestWhyUnreached(t *testing.T) {
+	member := func(podReady string, by model.Source, reason string) (m model.Member) {
+		m.Name, m.HasEtcdMember, m.PodState = "m", true, model.Known(model.Pod{Ready: podReady}, model.SourcePod, time.Time{})
+		if reason != "" {
+			m.Published, m.Ready.Value.Reason, m.Ready.Value.Message = model.Known(time.Now(), by, time.Time{}), reason, "timeout"
+		}
+		return m
+	}
+	blocked := member("True", model.SourceObserver, v1alpha1.ReadyReasonNotAnswering)
+	for name, c := range map[string]struct {
+		members []model.Member
+		want    string
+	}{
+		"all are blocked":    {[]model.Member{blocked, blocked}, "m: timeout"},
+		"one answers":        {[]model.Member{blocked, member("True", model.SourceObserver, v1alpha1.ReadyReasonLearner)}, ""},
+		"the member is down": {[]model.Member{member("False", model.SourceObserver, v1alpha1.ReadyReasonNotAnswering)}, ""},
+		"an agent publishes": {[]model.Member{member("True", model.SourceAgent, v1alpha1.ReadyReasonNotAnswering)}, ""},
+		"nothing yet":        {[]model.Member{member("True", model.SourceObserver, "")}, "it has not published anything yet"},
+	} {
+		if got := whyUnreached(&model.Cluster{Members: c.members}); got != c.want {
+			t.Errorf("%s: %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+// TestOperatorLogOfOthers: a report of one shoot has nothing of the others.
+func TestOperatorLogOfOthers(t *testing.T) {
+	const ours = `{"msg":"synced","etcd":{"name":"etcd-main","namespace":"a"}}` + "\nstarting\n" + `I0101 "synced" namespace="a"` + "\n"
+	log := `{"msg":"synced","namespace":"ab"}` + "\n" + ours + `INFO synced {"namespace": "b"}`
+	if got := string(aboutClusters([]byte(log), []model.Cluster{{Key: model.Key{Namespace: "a"}}})); got != ours {
+		t.Error(got)
+	}
+}

@@ -1,0 +1,58 @@
+package controller
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/workload"
+)
+
+// scheduleReconciler keeps the CronJob that saves an Etcd's snapshots on the Secrets that the Etcd names. Gardener renames them in each rotation,
+// and deletes the old ones. It costs one request for each change of an Etcd, and watches no CronJobs.
+type scheduleReconciler struct {
+	clients *workload.Clients
+	server  *source.Server
+}
+
+// SetupWithManager registers it.
+func (r *scheduleReconciler) SetupWithManager(mgr manager.Manager) (err error) {
+	if r.clients, err = workload.NewClients(mgr.GetConfig()); err != nil {
+		return err
+	}
+	if r.server, err = source.NewServer(mgr.GetConfig()); err != nil {
+		return err
+	}
+	c, err := controller.NewTyped("snapshot-schedules", mgr, controller.TypedOptions[model.Key]{Reconciler: r})
+	if err != nil {
+		return fmt.Errorf("setting up the reconciler of scheduled snapshots: %w", err)
+	}
+	return watchEtcds(mgr, c)
+}
+
+// Reconcile updates the CronJob of one Etcd, if it has one.
+func (r *scheduleReconciler) Reconcile(ctx context.Context, key model.Key) (reconcile.Result, error) {
+	changed, err := r.clients.RenewSnapshotSecrets(ctx, key, func() (model.Access, error) {
+		set, err := r.server.Read(ctx, source.ReadOptions{Namespace: key.Namespace, Now: time.Now})
+		if err != nil {
+			return model.Access{}, err
+		}
+		clusters := set.Clusters()
+		if i := slices.IndexFunc(clusters, func(c model.Cluster) bool { return c.Key == key }); i >= 0 {
+			return clusters[i].Access, nil
+		}
+		return model.Access{}, nil
+	})
+	if changed {
+		log.FromContext(ctx).Info("Gave the CronJob for snapshots the Etcd's new Secrets", "namespace", key.Namespace, "cronJob", workload.CronJobName(key))
+	}
+	return reconcile.Result{}, err
+}

@@ -1,0 +1,98 @@
+package workload
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// The domains of the labels by which Gardener's network policies select pods: for fixed destinations, and for Services.
+const gardenerNetwork, gardenerServices = "networking.gardener.cloud/", "networking.resources.gardener.cloud/"
+
+// admitToMembers gives a worker on a Gardener seed the labels to reach the members' client port. Their own labels do not suffice: a single member
+// connects to no other. It reports whether this is a seed.
+func (w workers) admitToMembers(pod *corev1.Pod, cluster string, port int) bool {
+	toClients := fmt.Sprintf("%sto-%s-client-tcp-%d", gardenerServices, cluster, port)
+	for key := range w.members.Labels {
+		if strings.HasPrefix(key, gardenerNetwork) && len(validation.IsQualifiedName(toClients)) == 0 {
+			pod.Labels[gardenerNetwork+"to-dns"], pod.Labels[toClients] = "allowed", "allowed"
+			return true
+		}
+	}
+	return false
+}
+
+func transferPolicyName(t *v1alpha1.EtcdMemberTask) string { return restoreName(t, t.Name, "network") }
+
+// allowTransfer lets the pods of a restore connect to each other, if NetworkPolicies isolate them. Without the rights it does nothing: the user may
+// have such a policy, and the trial of the transfer finds out.
+func (c *Clients) allowTransfer(ctx context.Context, r *restoreObjects) error {
+	if len(r.t.Spec.Members) < 2 {
+		return nil
+	}
+	pod, err := r.newPod(r.t.Spec.Members[0].Name, roleSource, nil)
+	if err != nil {
+		return err
+	}
+	policies := c.network.NetworkPolicies(r.t.Namespace)
+	list, err := policies.List(ctx, metav1.ListOptions{})
+	if err == nil {
+		if policy := transferPolicy(r.t, pod.Labels, list.Items); policy != nil {
+			_, err = policies.Create(ctx, policy, createOptions())
+		}
+	}
+	if err != nil && !apierrors.IsAlreadyExists(err) && !IsRefusal(err) {
+		return fmt.Errorf("creating NetworkPolicy %s/%s for the transfer of the data: %w", r.t.Namespace, transferPolicyName(r.t), err)
+	}
+	return nil
+}
+
+// transferPolicy covers the directions in which other policies isolate a pod with these labels. Nil: they don't. A policy for another direction
+// would itself isolate the pods, for example from their service mesh.
+func transferPolicy(t *v1alpha1.EtcdMemberTask, pod labels.Set, others []networkingv1.NetworkPolicy) *networkingv1.NetworkPolicy {
+	pods := metav1.LabelSelector{
+		MatchLabels: map[string]string{v1alpha1.LabelRestoreOf: string(t.UID)},
+		MatchExpressions: []metav1.LabelSelectorRequirement{
+			{Key: v1alpha1.LabelRestoreRole, Operator: metav1.LabelSelectorOpIn, Values: []string{roleTrial, roleSource, roleTarget}},
+		},
+	}
+	isolated := func(direction networkingv1.PolicyType) bool {
+		return slices.ContainsFunc(others, func(p networkingv1.NetworkPolicy) bool {
+			selects, err := metav1.LabelSelectorAsSelector(&p.Spec.PodSelector)
+			return err == nil && selects.Matches(pod) && slices.Contains(p.Spec.PolicyTypes, direction)
+		})
+	}
+	peers := []networkingv1.NetworkPolicyPeer{{PodSelector: &pods}}
+	ports := []networkingv1.NetworkPolicyPort{{Protocol: new(corev1.ProtocolTCP), Port: new(intstr.FromInt32(transferPort))}}
+	spec := networkingv1.NetworkPolicySpec{PodSelector: pods}
+	if isolated(networkingv1.PolicyTypeIngress) {
+		spec.PolicyTypes, spec.Ingress = append(spec.PolicyTypes, networkingv1.PolicyTypeIngress), []networkingv1.NetworkPolicyIngressRule{{From: peers, Ports: ports}}
+	}
+	if isolated(networkingv1.PolicyTypeEgress) {
+		spec.PolicyTypes, spec.Egress = append(spec.PolicyTypes, networkingv1.PolicyTypeEgress), []networkingv1.NetworkPolicyEgressRule{{To: peers, Ports: ports}}
+	}
+	if len(spec.PolicyTypes) == 0 {
+		return nil
+	}
+	return &networkingv1.NetworkPolicy{ObjectMeta: restoreMeta(t, transferPolicyName(t), "network", ""), Spec: spec}
+}
+
+// endTransfer undoes allowTransfer.
+func (c *Clients) endTransfer(ctx context.Context, t *v1alpha1.EtcdMemberTask) error {
+	err := c.network.NetworkPolicies(t.Namespace).Delete(ctx, transferPolicyName(t), metav1.DeleteOptions{})
+	if err != nil && !apierrors.IsNotFound(err) && !IsRefusal(err) {
+		return fmt.Errorf("deleting NetworkPolicy %s/%s: %w", t.Namespace, transferPolicyName(t), err)
+	}
+	return nil
+}
