@@ -556,10 +556,42 @@ mutants:
 - rule: 11
   description: a restore trusts its record of the suspension
   file: internal/restore/decide.go
-  old: 'if v.SuspensionLost {'
-  new: 'if false {'
+  old: |-
+    if v.SuspensionLost {
+    		return *roll
+  new: |-
+    if false {
+    		return *roll
   tests:
   - {package: ./internal/executor, run: '^TestAnnotationsReplacedInRestore$'}
+- rule: 14
+  description: a task keeps etcd-druid from hibernating the cluster
+  file: pkg/roll/druid.go
+  old: 'w.Druid && s.Task.Begun &&'
+  new: 'false && s.Task.Begun &&'
+  tests:
+  - {package: ./internal/executor, run: '^TestHibernationDuringOtherTasks$'}
+- rule: 14
+  description: a task leaves etcd-druid a claim template that differs from the Etcd
+  file: pkg/roll/stop.go
+  old: 'cmp.Or(s.followEtcd(), s.releaseDruid())'
+  new: 'cmp.Or(s.releaseDruid())'
+  tests:
+  - {package: ./internal/executor, run: '^TestSizePutBackAndEnd$'}
+- rule: 2
+  description: a task does not wait for an operation that etcd-druid is about to retry
+  file: pkg/roll/view_druid.go
+  old: '!e.ReconcileAsked && !op.Time.IsZero()'
+  new: '!op.Time.IsZero()'
+  tests:
+  - {package: ./pkg/roll, run: '^TestLook$'}
+- rule: 2
+  description: a healthy member is replaced while etcd-druid fails
+  file: pkg/roll/view_druid.go
+  old: 'm.Task && !m.well()'
+  new: 'm.Task'
+  tests:
+  - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 6
   description: a set is deleted that somebody made again during the roll
   file: pkg/roll/rules_workload.go

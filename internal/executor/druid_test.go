@@ -110,19 +110,59 @@ func TestHibernationDuringRoll(t *testing.T) {
 		if s.tick(); !s.hibernated {
 			s.t.Errorf("the cluster is not hibernated: the Etcd is %+v, and the set %+v", s.etcd, s.set)
 		}
-		for pod, m := range s.members {
-			if m.learner || s.dataID(pod) != m.id {
-				s.t.Errorf("%s is left as %+v, with the data of %q", pod, m, s.dataID(pod))
-			}
-		}
+		s.wantOwnData()
 		st := s.task.Status
 		unfinished := slices.ContainsFunc(st.Members, func(m v1alpha1.TaskMemberStatus) bool { return m.Phase != v1alpha1.TaskMemberDone })
 		if method == v1alpha1.RollByCopy || !unfinished {
 			s.wantSizes(256*mega, 256*mega)
-		} else if st.Phase != v1alpha1.TaskAborted || !strings.Contains(st.Message, "hibernated") || len(s.members) != 3 {
-			s.t.Errorf("the task is %s, with members %v", st.Phase, s.members)
+		} else if st.Phase != v1alpha1.TaskAborted || !strings.Contains(st.Message, "hibernated") {
+			s.t.Errorf("the task is %s: %s", st.Phase, st.Message)
 		}
 	})
+}
+
+// TestHibernationDuringOtherTasks: each ends by itself, and leaves three members with their data.
+func TestHibernationDuringOtherTasks(t *testing.T) {
+	for name, config := range map[string]v1alpha1.TaskConfig{
+		"replace": {Replace: &v1alpha1.Replace{Soak: soak(0)}},
+		"defrag":  simCases["defragment"].config(),
+		"grow":    simCases["grow volumes in place"].config(),
+	} {
+		// The Etcd is hibernated after so many passes, until the task has ended before that.
+		for k := 1; !t.Failed(); k += 2 {
+			s := newSim(t, 3, config)
+			if name == "replace" {
+				s.task.Spec.Members = s.task.Spec.Members[1:2]
+			} else if name == "grow" {
+				simCases["grow volumes in place"].arrange(s)
+			}
+			asDruid(s)
+			e := s.executor()
+			if s.passes(e, k) {
+				if s.task.Status.Phase != v1alpha1.TaskSucceeded {
+					t.Errorf("%s, undisturbed: %s: %s", name, s.task.Status.Phase, s.task.Status.Message)
+				}
+				break
+			}
+			s.etcd.sleeps = s.task.Status.StartedAt != nil
+			ended, st := s.passes(e, 200), s.task.Status
+			if s.tick(); !ended || s.hibernated != s.etcd.sleeps || s.etcd.by != "" || len(s.violations) > 0 ||
+				st.Phase != v1alpha1.TaskSucceeded && !strings.Contains(st.Message, "hibernated") {
+				t.Errorf("%s, after %d passes: %s: %s; the Etcd is %+v; violations: %q", name, k, st.Phase, st.Message, s.etcd, s.violations)
+			}
+			s.wantOwnData()
+		}
+	}
+}
+
+// wantOwnData: the cluster can be woken up, since each member is a voter and has its data.
+func (s *sim) wantOwnData() {
+	s.t.Helper()
+	for pod, m := range s.members {
+		if m.learner || s.dataID(pod) != m.id || len(s.members) != s.replicas {
+			s.t.Errorf("%s is left as %+v, one of %d members, with the data of %q", pod, m, len(s.members), s.dataID(pod))
+		}
+	}
 }
 
 // TestSizePutBack: the claims get the requested size, and the template is one that etcd-druid can reconcile.

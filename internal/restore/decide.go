@@ -27,6 +27,9 @@ func Decide(v View) roll.Decision {
 // Unasked returns the next step for a View without the members' answers, if it only waits or concerns the task's own pods, or nil. Asking a member that has
 // no quorum takes seconds.
 func Unasked(v View) *roll.Decision {
+	if v.SuspensionLost {
+		return roll.SuspendAgain()
+	}
 	harmless := []string{
 		string(RemoveWorkers), string(CheckRebuild), string(TryTransfer), string(EndTrial),
 		v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonTryingTransfer, v1alpha1.TaskReasonFinishNotConfirmed,

@@ -387,4 +387,8 @@ func TestUnasked(t *testing.T) {
 	if d := Unasked(w.View); d == nil || d.Kind != roll.Wait {
 		t.Errorf("while a member stops: %+v", d)
 	}
+	w.SuspensionLost = true
+	if d := Unasked(w.View); d == nil || d.Step.Name != roll.SuspendDruid {
+		t.Errorf("while a member stops, and the Etcd has lost its annotations: %+v", d)
+	}
 }
