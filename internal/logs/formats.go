@@ -153,6 +153,10 @@ func structured(fields map[string]string) model.LogEntry {
 		e.Level = model.LogError
 	case "warn", "warning", "w":
 		e.Level = model.LogWarning
+	case "i":
+		if strings.Contains(text, "rejected connection") { // a warning since etcd 3.5
+			e.Level = model.LogWarning
+		}
 	case "":
 		if fields["error"] != "" { // the beginning of the line is cut off
 			e.Level = model.LogWarning

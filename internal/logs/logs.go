@@ -10,7 +10,7 @@ import (
 
 const (
 	// MaxLines and MaxBytes are how much of the end of a log is looked at.
-	MaxLines, MaxBytes = 500, 256 << 10
+	MaxLines, MaxBytes = 1500, 256 << 10
 	// perLevel is how many different messages of each level are kept, so that a flood of warnings does not push out an error.
 	perLevel = 25
 	// maxText is the length of a message in characters. Errors are wrapped from the inside, so a longer one loses its middle and keeps its end.

@@ -234,3 +234,8 @@ func dataFirst(volumes []string, data string) []string {
 	slices.SortStableFunc(volumes, func(a, b string) int { return rank(a) - rank(b) })
 	return volumes
 }
+
+var removesMember = regexp.MustCompile(`\bmember[\s\\'"]+remove\b|/cluster/member/remove|/v2/members/|/bitnami/scripts/etcd/prestop\.sh`)
+
+// RemovesMember reports whether a command removes a member: by etcdctl, by etcd's HTTP API, or as the script of Bitnami's image.
+func RemovesMember(command string) bool { return removesMember.MatchString(command) }

@@ -23,6 +23,7 @@ type budgetObject struct {
 		ObservedGeneration lax[number] `json:"observedGeneration"`
 		Allowed            lax[number] `json:"disruptionsAllowed"`
 		CurrentHealthy     lax[number] `json:"currentHealthy"`
+		Expected           lax[number] `json:"expectedPods"`
 		DesiredHealthy     lax[number] `json:"desiredHealthy"`
 	}] `json:"status"`
 }
@@ -35,6 +36,7 @@ func (o *budgetObject) budget() model.PodBudget {
 		return b // its controller has not processed the last change, and until then it allows nothing
 	}
 	b.Allowed = int(st.Allowed.Value)
+	b.Never = b.Allowed == 0 && st.Expected.Value > 0 && st.DesiredHealthy.Value >= st.Expected.Value
 	b.Unready = b.Unready || st.DesiredHealthy.Value > 0 && st.CurrentHealthy.Value >= st.DesiredHealthy.Value
 	return b
 }

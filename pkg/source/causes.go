@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"sync"
@@ -14,9 +15,9 @@ import (
 // mostExplained is how many pods' nodes, volumes and warnings are read at most, each with requests of its own.
 const mostExplained = 20
 
-// readCauses reads what explains pods that are missing or not ready: their nodes, the volumes that they wait for, and warnings. All of it
+// readCauses reads what explains pods that are missing or not ready: their nodes, the volumes that they wait for, warnings and logs. All of it
 // only adds to the answer, so what can't be read, for example without the right to read nodes, stays unknown.
-func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]string) {
+func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]string, withLogs bool) {
 	r := &causeReading{Server: c, set: s, asked: map[string]bool{}}
 	r.SetLimit(parallelReads)
 	for i := range s.statefulSets {
@@ -33,22 +34,37 @@ func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]
 	for i := range s.claims {
 		claims[s.claims[i].Metadata.key()] = s.claims[i].Spec.Value.VolumeName.Value
 	}
-	troubled := 0
+	// Pods that are not ready come first, and then those with a container that has restarted lately.
+	var troubled, restarted []*podObject
 	for i := range s.pods {
-		o := &s.pods[i]
-		p := o.pod()
-		if p.Ready == "True" && p.Deleting.IsZero() {
-			continue
+		switch p := s.pods[i].pod(); {
+		case p.Ready != "True" || !p.Deleting.IsZero():
+			troubled = append(troubled, &s.pods[i])
+		case withLogs && len(s.pods[i].logsOfTrouble(s.at)) > 0:
+			restarted = append(restarted, &s.pods[i])
 		}
-		if troubled++; troubled > mostExplained {
-			break
-		}
+	}
+	troubled = append(troubled, restarted...)
+	troubled = troubled[:min(len(troubled), mostExplained)]
+	for _, o := range troubled {
 		r.warnings(ctx, "Pod", o.Metadata)
-		if p.Node != "" {
-			r.node(ctx, p.Node)
+		if node := o.Spec.Value.NodeName; node.Value != "" {
+			r.node(ctx, node.Value)
+			if withLogs {
+				r.warnings(ctx, "Node", objectMeta{Name: node})
+			}
 		} else {
 			for _, used := range o.usedClaims() {
 				r.volume(ctx, claims[o.Metadata.Namespace.Value+"/"+used.claim])
+			}
+		}
+	}
+	if withLogs {
+		ctx, cancel := context.WithTimeout(ctx, logsWithin)
+		defer cancel()
+		for _, o := range troubled {
+			for _, of := range o.logsOfTrouble(s.at) {
+				r.Go(func() error { r.log(ctx, of); return nil })
 			}
 		}
 	}
@@ -96,9 +112,12 @@ func (r *causeReading) get(ctx context.Context, namespace, resource, name string
 // warnings reads the warnings about an object.
 func (r *causeReading) warnings(ctx context.Context, kind string, of objectMeta) {
 	r.once(kind+"/"+of.key(), func() {
-		raw, err := r.get(ctx, of.Namespace.Value, "events", "", map[string]string{
-			"fieldSelector": "type=Warning,involvedObject.kind=" + kind + ",involvedObject.name=" + of.Name.Value, "limit": "50",
-		})
+		selector := "involvedObject.kind=" + kind + ",involvedObject.name=" + of.Name.Value
+		if kind != "Pod" { // a kill by a probe is no warning
+			selector += ",type=Warning"
+		}
+		// Events about nodes are in the default namespace.
+		raw, err := r.get(ctx, cmp.Or(of.Namespace.Value, "default"), "events", "", map[string]string{"fieldSelector": selector, "limit": "100"})
 		if err == nil {
 			r.addItems(raw, func(item json.RawMessage) { add(&Set{}, &r.set.events, item, "an Event") })
 		}

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -29,10 +30,10 @@ const inTrouble = `{"apiVersion": "v1", "kind": "List", "items": [
 // TestReadCauses: only what is in trouble is asked about, by narrow queries, and without the right to ask there is an answer all the same.
 func TestReadCauses(t *testing.T) {
 	answers := map[string]string{
-		"/api/v1/namespaces/ns/events type=Warning,involvedObject.kind=StatefulSet,involvedObject.name=main": `{"items": [{"type": "Warning", "reason": "FailedCreate", "message": "exceeded quota: q",
+		"/api/v1/namespaces/ns/events involvedObject.kind=StatefulSet,involvedObject.name=main,type=Warning": `{"items": [{"type": "Warning", "reason": "FailedCreate", "message": "exceeded quota: q",
 			"involvedObject": {"kind": "StatefulSet", "namespace": "ns", "name": "main"}, "lastTimestamp": "2026-12-01T12:00:00Z"}]}`,
-		"/api/v1/namespaces/ns/events type=Warning,involvedObject.kind=Pod,involvedObject.name=main-1": `{"items": []}`,
-		"/api/v1/namespaces/ns/events type=Warning,involvedObject.kind=Pod,involvedObject.name=main-2": `{"items": []}`,
+		"/api/v1/namespaces/ns/events involvedObject.kind=Pod,involvedObject.name=main-1": `{"items": []}`,
+		"/api/v1/namespaces/ns/events involvedObject.kind=Pod,involvedObject.name=main-2": `{"items": []}`,
 		"/api/v1/nodes/gone": "",
 		"/api/v1/persistentvolumes/pv2": `{"metadata": {"name": "pv2"}, "spec": {"nodeAffinity": {"required": {"nodeSelectorTerms": [
 			{"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["bm-03"]}]}]}}}}`,
@@ -72,7 +73,7 @@ func TestReadCauses(t *testing.T) {
 		if err := s.addJSON([]byte(inTrouble), "test"); err != nil {
 			t.Fatal(err)
 		}
-		c.readCauses(t.Context(), s, map[model.Key]string{key: ""})
+		c.readCauses(t.Context(), s, map[model.Key]string{key: ""}, false)
 		cluster := s.Clusters(key)[0]
 		if len(cluster.Members) != 3 || cluster.Members[0].NoNode || cluster.Members[1].NoNode != allowed || cluster.Members[2].Claim.Value.NoNode != allowed ||
 			(cluster.Set.Value.Trouble.Message == "exceeded quota: q") != allowed {
@@ -82,5 +83,67 @@ func TestReadCauses(t *testing.T) {
 		if want := len(answers); allowed && len(asked) != want {
 			t.Errorf("%d requests, want %d: %q", len(asked), want, asked)
 		}
+	}
+}
+
+// TestReadLogs: logs are read only on request, and only those of a container that fails. Without the right, the member has the reason instead.
+func TestReadLogs(t *testing.T) {
+	const objects = `{"apiVersion": "v1", "kind": "List", "items": [
+{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "main", "namespace": "ns"},
+ "spec": {"replicas": 2, "template": {"spec": {"containers": [{"name": "etcd"}]}}}, "status": {"replicas": 2}},
+{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "main-0", "namespace": "ns"}, "spec": {"containers": [{"name": "etcd"}]},
+ "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}], "containerStatuses": [{"name": "etcd", "ready": true, "state": {"running": {}}}]}},
+{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "main-1", "namespace": "ns"}, "spec": {"containers": [{"name": "etcd"}]},
+ "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "False"}], "containerStatuses": [{"name": "etcd", "restartCount": 4,
+  "state": {"waiting": {"reason": "CrashLoopBackOff"}}, "lastState": {"terminated": {"exitCode": 1, "finishedAt": "2026-12-01T12:00:00Z"}}}]}}]}`
+	const previous = "/api/v1/namespaces/ns/pods/main-1/log true"
+	for name, tc := range map[string]struct {
+		withLogs, allowed bool
+		asked, got        string
+	}{
+		"not requested, as by the controller": {false, true, "", ""},
+		"allowed":                             {true, true, previous, "panic: gremlins"},
+		"forbidden":                           {true, false, previous, "you may not get pods/log in namespace ns"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var mu sync.Mutex
+			asked := ""
+			api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				isLog := strings.HasSuffix(r.URL.Path, "/log")
+				mu.Lock()
+				defer mu.Unlock()
+				if isLog {
+					asked += r.URL.Path + " " + r.URL.Query().Get("previous")
+				}
+				if isLog && tc.allowed {
+					fmt.Fprintln(w, "panic: gremlins")
+				} else {
+					w.WriteHeader(http.StatusForbidden)
+				}
+			}))
+			defer api.Close()
+			c, err := NewServer(&rest.Config{Host: api.URL, QPS: -1})
+			if err != nil {
+				t.Fatal(err)
+			}
+			key := model.Key{Namespace: "ns", Kind: model.KindStatefulSet, Name: "main"}
+			s := &Set{at: time.Now(), podsRead: map[model.Key]bool{key: true}}
+			if err := s.addJSON([]byte(objects), "test"); err != nil {
+				t.Fatal(err)
+			}
+			c.readCauses(t.Context(), s, map[model.Key]string{key: ""}, tc.withLogs)
+			got := ""
+			for _, log := range s.Clusters(key)[0].Members[1].Logs {
+				got += log.Unread
+				for _, e := range log.Entries {
+					got += e.Text
+				}
+			}
+			mu.Lock()
+			defer mu.Unlock()
+			if asked != tc.asked || got != tc.got {
+				t.Errorf("asked for %q and got %q, want %q and %q", asked, got, tc.asked, tc.got)
+			}
+		})
 	}
 }

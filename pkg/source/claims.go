@@ -57,7 +57,7 @@ func (b *builder) podsAndClaims(c *cluster) {
 			b.pod(c, m, p)
 		}
 		b.claim(c, m, p, used)
-		b.nodeFacts(m)
+		b.nodeFacts(c.Key.Namespace, m)
 		m.NotInEtcdStatus = m.NotInEtcdStatus || (c.etcd != nil && c.etcd.Status.OK && !m.EtcdStatus.Known())
 		m.NoLease = m.NoLease || (c.etcd != nil && b.leasesRead && !m.Lease.Known())
 	}
@@ -123,6 +123,7 @@ func (b *builder) claim(c *cluster, m *model.Member, p *podObject, templates []s
 
 func (b *builder) readClaim(o *claimObject) model.Claim {
 	claim := o.claim()
+	claim.Trouble = b.lastWarning("PersistentVolumeClaim", o.Metadata.Namespace.Value, claim.Name, claim.UID, "")
 	if v := b.volumesByName[claim.Volume]; v != nil {
 		claim.ReclaimPolicy, claim.Handle = v.Spec.Value.ReclaimPolicy.Value, v.Spec.Value.CSI.Value.VolumeHandle.Value
 		if at := v.place(); at.isNode() {

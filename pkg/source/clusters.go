@@ -34,6 +34,7 @@ func (s *Set) Clusters(statefulSets ...model.Key) []model.Cluster {
 	for _, c := range b.clusters {
 		b.workload(c)
 		b.podsAndClaims(c)
+		b.surroundings(c)
 	}
 	b.unfinishedTasks()
 	b.schedules()
@@ -69,6 +70,10 @@ type builder struct {
 	snapshotLeases map[string]*leaseObject
 	volumesByName  map[string]*volumeObject
 	nodesByName    map[string]*nodeObject
+	// zones are those of the nodes.
+	zones map[string]bool
+	// clocks say how far the clocks of nodes are ahead.
+	clocks map[string]time.Duration
 	// eventsOf are the events by KIND/NAMESPACE/NAME of their object.
 	eventsOf map[string][]*eventObject
 	// By namespace/name of the cluster.

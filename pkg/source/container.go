@@ -1,6 +1,9 @@
 package source
 
 import (
+	"bytes"
+	"cmp"
+	"encoding/json"
 	"path"
 	"regexp"
 	"slices"
@@ -9,6 +12,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -18,6 +22,7 @@ type container struct {
 	Command   lax[[]string]             `json:"command"`
 	Args      lax[[]string]             `json:"args"`
 	Env       lax[[]lax[envVar]]        `json:"env"`
+	EnvFrom   lax[[]struct{}]           `json:"envFrom"`
 	Image     lax[string]               `json:"image"`
 	Ports     lax[[]lax[containerPort]] `json:"ports"`
 	Readiness lax[probe]                `json:"readinessProbe"`
@@ -28,6 +33,10 @@ type container struct {
 			Memory lax[size] `json:"memory"`
 		}] `json:"limits"`
 	}] `json:"resources"`
+	Security  lax[securityContext] `json:"securityContext"`
+	Lifecycle lax[struct {
+		PreStop lax[probe] `json:"preStop"`
+	}] `json:"lifecycle"`
 	VolumeMounts lax[[]lax[volumeMount]] `json:"volumeMounts"`
 }
 
@@ -36,7 +45,56 @@ func (c container) model() model.Container {
 	return model.Container{
 		Name: c.Name.Value, Image: c.Image.Value, MemoryLimit: int64(c.Resources.Value.Limits.Value.Memory.Value),
 		Probed: c.Readiness.OK, Liveness: c.Liveness.Value.onAlarm(), Startup: c.Startup.Value.onAlarm(),
+		StartLimit: c.startLimit(), StartupProbe: c.startupProbe(), User: int64(c.Security.Value.User.Value), Bitnami: c.isBitnami(),
+		LeavesOnStop: etcd.RemovesMember(c.Lifecycle.Value.PreStop.Value.text(nil)),
 	}
+}
+
+// securityContext is that of a container or a pod.
+type securityContext struct {
+	User    lax[number] `json:"runAsUser"`
+	FSGroup lax[number] `json:"fsGroup"`
+}
+
+// isBitnami recognises Bitnami's scripts also in the images that others build with them, such as Milvus's.
+func (c container) isBitnami() bool {
+	return strings.Contains(c.Image.Value, "bitnami") || slices.ContainsFunc(c.Env.Value, func(e lax[envVar]) bool { return e.Value.Name.Value == "BITNAMI_DEBUG" })
+}
+
+// startLimit is how long the probes that kill let the container take to start.
+func (c container) startLimit() time.Duration {
+	for _, p := range []lax[probe]{c.Startup, c.Liveness} {
+		if p.OK {
+			return time.Duration(p.Value.Delay.Value+cmp.Or(p.Value.Period.Value, 10)*cmp.Or(p.Value.Failures.Value, 3)) * time.Second
+		}
+	}
+	return 0
+}
+
+// startupProbe checks what the liveness probe checks, for an hour. Empty: there is a startup probe, or no liveness probe.
+func (c container) startupProbe() string {
+	if c.Startup.OK || !c.Liveness.OK {
+		return ""
+	}
+	p := c.Liveness.Value
+	check := map[string]any{"failureThreshold": 360, "timeoutSeconds": 5}
+	switch get := p.HTTPGet.Value; {
+	case p.Exec.OK:
+		check["exec"] = map[string]any{"command": p.Exec.Value.Command.Value}
+	case get.Port.OK:
+		request := map[string]any{"path": get.Path.Value, "port": get.Port.Value}
+		if get.Scheme.Value == "HTTPS" {
+			request["scheme"] = get.Scheme.Value
+		}
+		check["httpGet"] = request
+	default:
+		return ""
+	}
+	text, err := json.Marshal(check)
+	if err != nil || bytes.ContainsRune(text, '\'') || logs.Quote(string(text)) != string(text) { // it is pasted into a shell, and must show no password
+		return ""
+	}
+	return string(text)
 }
 
 type volumeMount struct {
@@ -150,5 +208,6 @@ func (c containerState) in(m model.Container) model.Container {
 func termination(d lax[stateDetail]) model.Termination {
 	return model.Termination{
 		Reason: d.Value.Reason.Value, Message: d.Value.Message.Value, ExitCode: int(d.Value.ExitCode.Value), Time: time.Time(d.Value.FinishedAt.Value),
+		Started: time.Time(d.Value.StartedAt.Value),
 	}
 }

@@ -146,10 +146,10 @@ func (o *podObject) static() bool {
 func (b *builder) unmanaged(p *podObject) {
 	owner, labels := p.Metadata.controller(), p.Metadata.Labels.Value
 	key := model.Key{Namespace: p.Metadata.Namespace.Value, Name: owner.Name}
-	runs := model.OwnPods
+	runs, by := model.OwnPods, strings.Trim(owner.Kind+"/"+owner.Name, "/")
 	switch {
 	case p.static():
-		runs = model.StaticPods
+		runs, by = model.StaticPods, ""
 		name, ok := strings.CutSuffix(p.Metadata.Name.Value, "-"+cmp.Or(p.Spec.Value.NodeName.Value, owner.Name)) // the kubelet adds its node
 		if key.Name = name; !ok {
 			key.Name = "etcd"
@@ -158,11 +158,18 @@ func (b *builder) unmanaged(p *podObject) {
 		return // it runs etcd for a while, for example to restore a backup
 	case owner.Kind == "ReplicaSet":
 		key.Name = strings.TrimSuffix(owner.Name, "-"+labels["pod-template-hash"])
+		if key.Name != owner.Name {
+			by = "Deployment/" + key.Name
+		}
 	case owner.Kind == "":
 		key.Name = p.Metadata.Name.Value
 	}
+	// Members that each have a pod or a Deployment of their own belong together by the peers that they name.
+	if peers := p.pod().Peers; len(peers) > 1 && runs == model.OwnPods && (owner.Kind == "" || owner.Kind == "ReplicaSet") {
+		key.Name, by = cmp.Or(strings.TrimRight(slices.Min(peers), "-0123456789"), "etcd"), ""
+	}
 	c := b.cluster(key)
-	c.Unmanaged, c.pods = runs, append(c.pods, p)
+	c.Unmanaged, c.Owner, c.pods = runs, by, append(c.pods, p)
 }
 
 // unmanagedWorkload adds what the pods themselves say about the cluster, because no workload does.

@@ -70,12 +70,12 @@ func firstSet(ts ...lax[instant]) time.Time {
 // mostEvents is how many events about one object are kept.
 const mostEvents = 20
 
-// warningsAbout are the last warnings about an object, the oldest first. That a probe has a container killed is only a normal event, and counts too.
+// warningsAbout are the last warnings about an object, the oldest first. Kills by a probe or for a new sandbox are only normal events, and count too.
 func (b *builder) warningsAbout(kind, namespace, name, uid string) []model.Event {
 	var all []model.Event
 	for _, o := range b.eventsOf[kind+"/"+namespace+"/"+name] {
 		about, e := o.about(), o.event()
-		killed := e.Reason == killing && strings.Contains(e.Message, " probe")
+		killed := e.Reason == killing && strings.Contains(e.Message, " probe") || e.Reason == sandboxChanged
 		if (o.Type.Value == "Warning" || killed) && (uid == "" || about.UID == "" || uid == about.UID) {
 			e.Message = logs.Quote(e.Message)
 			all = append(all, e)
@@ -85,12 +85,12 @@ func (b *builder) warningsAbout(kind, namespace, name, uid string) []model.Event
 	return all[max(0, len(all)-mostEvents):]
 }
 
-const killing = "Killing"
+const killing, sandboxChanged = "Killing", "SandboxChanged"
 
 // lastWarning is the last warning about an object. reason selects the warnings; empty: all.
 func (b *builder) lastWarning(kind, namespace, name, uid, reason string) model.Event {
 	for _, e := range slices.Backward(b.warningsAbout(kind, namespace, name, uid)) {
-		if e.Reason == reason || reason == "" && e.Reason != killing {
+		if e.Reason == reason || reason == "" && e.Reason != killing && e.Reason != sandboxChanged {
 			return e
 		}
 	}

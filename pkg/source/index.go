@@ -46,8 +46,12 @@ func (b *builder) index() {
 	for i := range b.volumes {
 		b.volumesByName[b.volumes[i].Metadata.Name.Value] = &b.volumes[i]
 	}
-	b.nodesByName = map[string]*nodeObject{}
+	b.nodesByName, b.zones = map[string]*nodeObject{}, map[string]bool{}
+	_, b.clocks = b.nodeClocks()
 	for i := range b.nodes {
+		if zone := b.nodes[i].Metadata.Labels.Value[labelZone]; zone != "" {
+			b.zones[zone] = true
+		}
 		b.nodesByName[b.nodes[i].Metadata.Name.Value] = &b.nodes[i]
 	}
 	b.eventsOf = map[string][]*eventObject{}

@@ -1,12 +1,17 @@
 package source
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -50,10 +55,65 @@ func (s *Set) withLogs(clusters []model.Cluster) []model.Cluster {
 	return clusters
 }
 
+const (
+	// logsWithin limits the reading of all logs: a kubelet that does not answer must not hold up the verdict.
+	logsWithin = 5 * time.Second
+	// restartedLately is how long the log of a container that runs again is of interest.
+	restartedLately = time.Hour
+)
+
+// logsOfTrouble are the logs that can say why a pod is not ready, or why its containers have restarted.
+func (o *podObject) logsOfTrouble(now time.Time) []LogOf {
+	p, st := o.pod(), o.Status.Value
+	if !p.Deleting.IsZero() || p.Ready != "True" && p.ContainersReady == "True" { // it ends, or its kubelet is gone
+		return nil
+	}
+	var all []LogOf
+	for _, status := range slices.Concat(st.InitContainerStatuses.Value, st.ContainerStatuses.Value) {
+		c := status.Value.in(model.Container{})
+		of := LogOf{Namespace: o.Metadata.Namespace.Value, Pod: o.Metadata.Name.Value, Container: c.Name}
+		if c.State == "Terminated" && c.Last.ExitCode == 0 && c.Name != p.Etcd.Name {
+			continue // an init container that has succeeded
+		}
+		// A ready container beside one that is not can be what that waits for, as with druid's sidecar.
+		restarted := !c.Last.Time.IsZero() && (c.State == "Waiting" || c.State == "Running" && now.Sub(c.Last.Time) < restartedLately)
+		if c.State == "Terminated" || c.State == "Running" && (p.Ready != "True" || restarted) {
+			all = append(all, of)
+		}
+		if of.Previous = true; restarted {
+			all = append(all, of)
+		}
+	}
+	return all
+}
+
+// log reads the end of a log.
+func (r *causeReading) log(ctx context.Context, of LogOf) {
+	const most = 8 * logs.MaxBytes
+	text, err := r.Log(ctx, of, logs.MaxLines, most)
+	if len(text) >= most { // the server cuts off the newest lines
+		text, err = r.Log(ctx, of, 30, most)
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	switch {
+	case apierrors.IsForbidden(err):
+		r.set.addUnreadLog(of, "you may not get pods/log in namespace "+of.Namespace)
+	case err != nil && ctx.Err() != nil:
+		r.set.addUnreadLog(of, "its kubelet did not send it within "+logsWithin.String())
+	case err != nil:
+		r.set.addUnreadLog(of, errors.Unwrap(err).Error())
+	case bytes.HasPrefix(text, []byte("unable to retrieve container logs")): // the kubelet says so with status 200
+		r.set.addUnreadLog(of, "its kubelet no longer has it")
+	default:
+		r.set.addLog(of, text)
+	}
+}
+
 // Log reads the last lines of a log, and of these at most a number of bytes.
-func (c *Server) Log(ctx context.Context, of LogOf, lines, bytes int64) ([]byte, error) {
+func (c *Server) Log(ctx context.Context, of LogOf, lines, limit int64) ([]byte, error) {
 	request := c.client.Get().AbsPath("/"+apiCore).Namespace(of.Namespace).Resource("pods").Name(of.Pod).SubResource("log").
-		Param("container", of.Container).Param("tailLines", strconv.FormatInt(lines, 10)).Param("limitBytes", strconv.FormatInt(bytes, 10))
+		Param("container", of.Container).Param("tailLines", strconv.FormatInt(lines, 10)).Param("limitBytes", strconv.FormatInt(limit, 10))
 	if of.Previous {
 		request.Param("previous", "true")
 	}

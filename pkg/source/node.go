@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -11,39 +12,161 @@ import (
 type nodeObject struct {
 	Metadata objectMeta `json:"metadata"`
 	Spec     lax[struct {
-		Taints lax[[]lax[struct {
-			Key lax[string] `json:"key"`
+		Unschedulable lax[bool] `json:"unschedulable"`
+		Taints        lax[[]lax[struct {
+			Key    lax[string]  `json:"key"`
+			Effect lax[string]  `json:"effect"`
+			Added  lax[instant] `json:"timeAdded"`
 		}]] `json:"taints"`
 	}] `json:"spec"`
 	Status lax[struct {
 		Conditions lax[[]lax[condition]] `json:"conditions"`
+		Addresses  lax[[]struct {
+			Type    string `json:"type"`
+			Address string `json:"address"`
+		}] `json:"addresses"`
+		Attached lax[[]struct {
+			Name string `json:"name"`
+		}] `json:"volumesAttached"`
+		Info lax[struct {
+			OS      string `json:"osImage"`
+			Kubelet string `json:"kubeletVersion"`
+		}] `json:"nodeInfo"`
 	}] `json:"status"`
 }
 
+const (
+	labelZone          = "topology.kubernetes.io/zone"
+	rolePrefix         = "node-role.kubernetes.io/"
+	nodeLeaseNamespace = "kube-node-lease"
+)
+
+// leavingTaints are set on a node that is about to be drained: by a cordon, the cluster autoscaler, Karpenter, and clouds that take a machine back.
+var leavingTaints = []string{
+	"node.kubernetes.io/unschedulable", "ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted", "karpenter.sh/disruption",
+	"cloud.google.com/impending-node-termination", "aws-node-termination-handler/spot-itn",
+}
+
+// troubleWords are in the types of the conditions that report a problem if they are True. Those of other programs can be True when all is well.
+var troubleWords = []string{"Pressure", "Unavailable", "Deadlock", "Readonly", "ReadOnly", "Frequent", "Corrupt", "Problem", "Unhealthy"}
+
 func (o *nodeObject) node() model.Node {
-	n := model.Node{}
-	for _, c := range o.Status.Value.Conditions.Value {
-		if c.Value.Type == "Ready" {
-			n.Ready, n.Since = c.Value.Status, time.Time(c.Value.LastTransitionTime.Value)
+	n := model.Node{
+		Name: o.Metadata.Name.Value, Zone: o.Metadata.Labels.Value[labelZone],
+		Leaving: o.Spec.Value.Unschedulable.Value || o.Metadata.DeletionTimestamp.OK,
+	}
+	for _, l := range o.Status.Value.Conditions.Value {
+		c := l.Value.model()
+		switch {
+		case c.Type == "Ready":
+			n.Ready, n.Since = c.Status, c.Since
+			if c.Status == "False" {
+				n.Troubles = append(n.Troubles, c)
+			}
+		case c.Type == "EtcdIsVoter":
+			n.Voter = c
+		case c.Status == "True" && slices.ContainsFunc(troubleWords, func(w string) bool { return strings.Contains(c.Type, w) }):
+			n.Troubles = append(n.Troubles, c)
 		}
 	}
 	for _, t := range o.Spec.Value.Taints.Value {
-		n.OutOfService = n.OutOfService || t.Value.Key.Value == "node.kubernetes.io/out-of-service"
+		key := t.Value.Key.Value
+		n.OutOfService = n.OutOfService || key == "node.kubernetes.io/out-of-service"
+		switch {
+		case slices.Contains(leavingTaints, key):
+			n.Leaving, n.LeavingSince = true, time.Time(t.Value.Added.Value)
+		case t.Value.Effect.Value != "PreferNoSchedule":
+			n.Taints = append(n.Taints, key)
+		}
 	}
+	n.Taints = slices.Compact(n.Taints)
 	return n
 }
 
-// nodeFacts adds the state of the node that the member's pod is on.
-func (b *builder) nodeFacts(m *model.Member) {
-	name := m.PodState.Value.Node
-	if name == "" {
+// hasRole reports whether the node has one of these roles.
+func (o *nodeObject) hasRole(roles ...string) bool {
+	return slices.ContainsFunc(roles, func(role string) bool {
+		value, has := o.Metadata.Labels.Value[rolePrefix+role]
+		return has && value != "false"
+	})
+}
+
+// nodeFacts adds the state of the node that the member's pod is on, and of those that a pending pod depends on.
+func (b *builder) nodeFacts(namespace string, m *model.Member) {
+	pod := m.PodState.Value
+	if pod.Phase == "Pending" {
+		b.volumeNodes(namespace, m)
+	}
+	if pod.Node == "" {
 		return
 	}
-	if o := b.nodesByName[name]; o != nil {
-		m.Node = model.Known(o.node(), model.SourceNode, b.readAt)
+	if o := b.nodesByName[pod.Node]; o != nil {
+		n := o.node()
+		n.ClockAhead = b.clocks[pod.Node]
+		m.Node = model.Known(n, model.SourceNode, b.readAt)
 	} else {
-		m.NoNode = b.missingNodes[name] || b.allNodes()
+		m.NoNode = b.missingNodes[pod.Node] || b.allNodes()
 	}
+}
+
+// mostVolumeNodes is how many of the nodes are kept on which a volume can be used. If there are more, no single one is the cause.
+const mostVolumeNodes = 3
+
+// volumeNodes adds the nodes that the volume of a pending pod can be used on, or is still attached to.
+func (b *builder) volumeNodes(namespace string, m *model.Member) {
+	claim, own := m.Claim.Value, m.PodState.Value.Node
+	var at place
+	if v := b.volumesByName[claim.Volume]; v != nil {
+		at = v.place()
+	}
+	for i := range b.nodes {
+		o := &b.nodes[i]
+		name := o.Metadata.Name.Value
+		if own == "" && at.has(o) && !slices.ContainsFunc(m.VolumeNodes, func(n model.Node) bool { return n.Name == name }) {
+			m.VolumeNodes = append(m.VolumeNodes, o.node())
+		}
+		for _, v := range o.Status.Value.Attached.Value {
+			if own != "" && name != own && claim.Volume != "" && strings.HasSuffix(v.Name, cmp.Or(claim.Handle, claim.Volume)) {
+				m.AttachedTo = o.node()
+			}
+		}
+	}
+	if len(m.VolumeNodes) > mostVolumeNodes {
+		m.VolumeNodes = nil
+	}
+	// Not every driver lists its volumes in the node. The claim says where it was first used.
+	if o := b.claimsByName[namespace+"/"+claim.Name]; o != nil && own != "" && m.AttachedTo.Name == "" {
+		name := o.Metadata.Annotations.Value[annotationSelectedNode]
+		if first := b.nodesByName[name]; first != nil && name != own && first.node().Ready == "Unknown" {
+			m.AttachedTo = first.node()
+		}
+	}
+}
+
+// surroundings adds what the nodes say about the cluster as a whole.
+func (b *builder) surroundings(c *cluster) {
+	c.Zones = len(b.zones)
+	if c.Unmanaged != model.StaticPods {
+		return
+	}
+	// Where some nodes have role etcd, the others of the control plane run none.
+	roles := []string{"control-plane", "master"}
+	if slices.ContainsFunc(b.nodes, func(n nodeObject) bool { return n.hasRole("etcd") }) {
+		roles = []string{"etcd"}
+	}
+	for i := range b.nodes {
+		name := b.nodes[i].Metadata.Name.Value
+		if b.nodes[i].hasRole(roles...) && !slices.ContainsFunc(c.pods, func(p *podObject) bool { return p.Spec.Value.NodeName.Value == name }) {
+			c.PodlessNodes = append(c.PodlessNodes, name)
+		}
+	}
+	slices.Sort(c.PodlessNodes)
+	c.PodlessNodes = slices.Compact(c.PodlessNodes)
+}
+
+// has reports whether a node is at the place. A node lacks the label of a storage driver that has not registered there.
+func (p place) has(n *nodeObject) bool {
+	return p.label != "" && (slices.Contains(p.values, n.Metadata.Labels.Value[p.label]) || p.isNode() && p.values[0] == n.Metadata.Name.Value)
 }
 
 // nowhere reports whether a volume can be used on no node that exists.
@@ -51,7 +174,9 @@ func (b *builder) nowhere(p place) bool {
 	if p.label == "" || !b.missingNodes[p.selector()] && !b.allNodes() {
 		return false
 	}
-	return !slices.ContainsFunc(b.nodes, func(n nodeObject) bool { return slices.Contains(p.values, n.Metadata.Labels.Value[p.label]) })
+	return !slices.ContainsFunc(b.nodes, func(n nodeObject) bool {
+		return p.has(&n) || slices.Contains(p.values, n.Metadata.Labels.Value[labelZone])
+	})
 }
 
 // selector selects the nodes at the place.
@@ -59,3 +184,37 @@ func (p place) selector() string { return p.label + " in (" + strings.Join(p.val
 
 // allNodes reports whether the Set has all nodes: files with several nodes come from a list of all.
 func (b *builder) allNodes() bool { return b.at.IsZero() && len(b.nodesByName) > 1 }
+
+// clocksDiffer is how far apart the Leases of ready nodes can be. Kubelets renew them every 10 s, and a node is no longer ready after 50 s.
+const clocksDiffer = time.Minute
+
+// nodeClocks compares the Leases of the ready nodes in files. If most of them agree, it returns their time, and how far the others are ahead.
+func (s *Set) nodeClocks() (most time.Time, ahead map[string]time.Duration) {
+	ready := map[string]bool{}
+	for i := range s.nodes {
+		ready[s.nodes[i].Metadata.Name.Value] = s.nodes[i].node().Ready == "True"
+	}
+	renewed := map[string]time.Time{}
+	var all []time.Time
+	for i := range s.leases {
+		l := &s.leases[i]
+		if name := l.Metadata.Name.Value; l.Metadata.Namespace.Value == nodeLeaseNamespace && ready[name] && l.Spec.Value.RenewTime.OK {
+			renewed[name] = time.Time(l.Spec.Value.RenewTime.Value)
+			all = append(all, renewed[name])
+		}
+	}
+	if len(all) == 0 {
+		return time.Time{}, nil
+	}
+	slices.SortFunc(all, time.Time.Compare)
+	most, ahead = all[len(all)/2], map[string]time.Duration{}
+	for name, t := range renewed {
+		if d := t.Sub(most); d.Abs() > clocksDiffer {
+			ahead[name] = d
+		}
+	}
+	if 2*len(ahead) >= len(all) {
+		return time.Time{}, nil
+	}
+	return most, ahead
+}

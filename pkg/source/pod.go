@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -28,6 +29,10 @@ type podSpec struct {
 	InitContainers lax[[]lax[container]] `json:"initContainers"`
 	Containers     lax[[]lax[container]] `json:"containers"`
 	Volumes        lax[[]lax[podVolume]] `json:"volumes"`
+	Security       lax[securityContext]  `json:"securityContext"`
+
+	SchedulingGates lax[[]gate] `json:"schedulingGates"`
+	ReadinessGates  lax[[]gate] `json:"readinessGates"`
 }
 
 type podVolume struct {
@@ -36,6 +41,7 @@ type podVolume struct {
 		Name lax[string] `json:"claimName"`
 	}] `json:"persistentVolumeClaim"`
 	EmptyDir  lax[struct{}]                      `json:"emptyDir"`
+	ConfigMap lax[struct{}]                      `json:"configMap"`
 	HostPath  lax[struct{}]                      `json:"hostPath"`
 	Secret    lax[*corev1.SecretVolumeSource]    `json:"secret"`
 	Projected lax[*corev1.ProjectedVolumeSource] `json:"projected"`
@@ -82,6 +88,7 @@ func (o *podObject) pod() model.Pod {
 		p.Finalizer = f
 	}
 	o.containers(&p)
+	p.Restarted, p.Gates = o.restarted(), o.gates()
 	return p
 }
 
@@ -89,8 +96,11 @@ func (o *podObject) pod() model.Pod {
 func (o *podObject) containers(p *model.Pod) {
 	spec, st := o.Spec.Value, o.Status.Value
 	state := func(c lax[containerState]) model.Container {
-		return c.Value.in(spec.container(c.Value.Name.Value).model())
+		m := c.Value.in(spec.container(c.Value.Name.Value).model())
+		m.User = cmp.Or(m.User, int64(spec.Security.Value.User.Value))
+		return m
 	}
+	p.FSGroup = int64(spec.Security.Value.FSGroup.Value)
 	for _, c := range st.InitContainerStatuses.Value {
 		if last := state(c); !last.Ready && (last.State != "Terminated" || last.Last.ExitCode != 0) {
 			p.Init = last
@@ -104,6 +114,7 @@ func (o *podObject) containers(p *model.Pod) {
 		})
 		p.Etcd, p.ReadsWhenReady = runs.model(), runs.Readiness.Value.reads()
 		p.EmptyDir = o.emptyDir(runs)
+		o.shape(p, runs)
 	}
 	for _, c := range st.ContainerStatuses.Value {
 		switch {

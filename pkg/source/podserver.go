@@ -46,7 +46,7 @@ func (c *Server) readPods(ctx context.Context, s *Set, o ReadOptions) error {
 		}
 	}
 	if o.Causes {
-		c.readCauses(ctx, s, clusters)
+		c.readCauses(ctx, s, clusters, o.Logs)
 	}
 	return nil
 }

@@ -13,12 +13,16 @@ import (
 // probe is a probe of a container.
 type probe struct {
 	HTTPGet lax[struct {
-		Path lax[string]          `json:"path"`
-		Port lax[json.RawMessage] `json:"port"`
+		Path   lax[string]          `json:"path"`
+		Port   lax[json.RawMessage] `json:"port"`
+		Scheme lax[string]          `json:"scheme"`
 	}] `json:"httpGet"`
 	Exec lax[struct {
 		Command lax[[]string] `json:"command"`
 	}] `json:"exec"`
+	Delay    lax[number] `json:"initialDelaySeconds"`
+	Period   lax[number] `json:"periodSeconds"`
+	Failures lax[number] `json:"failureThreshold"`
 }
 
 // text is the probe's command, or the path and port that it requests. Empty: it does neither. A port can be named.

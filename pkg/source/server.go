@@ -67,6 +67,8 @@ type ReadOptions struct {
 	Hibernated bool
 	// Causes requests what explains pods that are missing or not ready: their nodes, volumes and warnings.
 	Causes bool
+	// Logs also requests the ends of the logs of containers that fail or have restarted, and the warnings about their nodes. It needs Causes.
+	Logs bool
 	// Snapshots requests the CronJobs that save snapshots.
 	Snapshots bool
 	// Now returns the time that decides whether members publish. It is called after the API server has answered,

@@ -97,8 +97,16 @@ const clockTolerance = 30 * time.Second
 // only the members themselves have recent times, since these can't prove that they are current.
 func (s *Set) Now() (now time.Time, known bool) {
 	var own, others time.Time
+	// A node whose clock is ahead writes times that have not come yet.
+	var limit time.Time
+	most, clocks := s.nodeClocks()
+	for _, ahead := range clocks {
+		if ahead > 0 {
+			limit = most.Add(clockTolerance)
+		}
+	}
 	newest := func(of *time.Time, t time.Time) {
-		if t.After(*of) {
+		if t.After(*of) && (limit.IsZero() || t.Before(limit)) {
 			*of = t
 		}
 	}

@@ -222,6 +222,13 @@ type statefulSetObject struct {
 
 type claimTemplate = lax[struct {
 	Metadata objectMeta `json:"metadata"`
+	Spec     lax[struct {
+		Resources lax[struct {
+			Requests lax[struct {
+				Storage lax[size] `json:"storage"`
+			}] `json:"requests"`
+		}] `json:"resources"`
+	}] `json:"spec"`
 }]
 
 func (o *statefulSetObject) set() model.StatefulSet {
@@ -239,6 +246,9 @@ func (o *statefulSetObject) set() model.StatefulSet {
 		MaxUnavailable: max(1, int(spec.UpdateStrategy.Value.RollingUpdate.Value.MaxUnavailable.Value)),
 		Template:       runs.model(),
 		Bootstraps:     runs.bootstraps(),
+	}
+	if templates := spec.VolumeClaimTemplates.Value; len(templates) == 1 {
+		set.ClaimSize = int64(templates[0].Value.Spec.Value.Resources.Value.Requests.Value.Storage.Value)
 	}
 	if owner.Name != "" {
 		set.Owner = owner.Kind + "/" + owner.Name

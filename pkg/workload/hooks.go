@@ -11,13 +11,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 var (
-	// removesMember matches etcdctl, etcd's HTTP API, and the script of Bitnami's image.
-	removesMember = regexp.MustCompile(`\bmember[\s\\'"]+remove\b|/cluster/member/remove|/v2/members/|/bitnami/scripts/etcd/prestop\.sh`)
-	deletesFiles  = regexp.MustCompile(`\brm\b`)
+	deletesFiles = regexp.MustCompile(`\brm\b`)
 	// onlyWaits matches commands that do nothing but wait or print, on their own or as the script of a shell.
 	onlyWaits = regexp.MustCompile(`^((/usr)?(/bin/)?(ba|da|a)?sh( -[a-z]+)+ )?` +
 		`(\s*((/usr)?(/bin/)?sleep +([\d.]+[smh]?|"?\$\{?\w+\}?"?)|true|sync|exit 0|echo [\w .,:'"-]*) *(;|&&|\n|$))+\s*$`)
@@ -61,7 +60,7 @@ func stopHooks(pod *corev1.Pod, set *appsv1.StatefulSet) (hooks model.StopHooks)
 		default:
 			continue // the kubelet sleeps
 		}
-		removes := removesMember.MatchString(action)
+		removes := etcd.RemovesMember(action)
 		ofEtcd := runs == nil || c.Name == runs.Name || strings.Contains(strings.ToLower(c.Name+" "+c.Image+" "+action), "etcd")
 		unknown := ofEtcd && !removes && !onlyWaits.MatchString(action) || removes && deletesFiles.MatchString(action)
 		described := fmt.Sprintf("the preStop hook of container %s (%.100s)", c.Name, strings.Join(strings.Fields(action), " "))

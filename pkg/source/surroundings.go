@@ -1,0 +1,161 @@
+package source
+
+import (
+	"context"
+	"encoding/json"
+	"net"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// mostSurrounded is up to how many pods the nodes and budgets are read. Each node takes a request.
+const mostSurrounded = 60
+
+// ReadSurroundings adds to a set what can make the next failure fatal, or hold a pod: the nodes of all pods, the PodDisruptionBudgets, and the warnings
+// about claims that are not bound. All of it only adds to the answer, so what can't be read stays unknown.
+func (c *Server) ReadSurroundings(ctx context.Context, s *Set, namespace string) {
+	if len(s.pods) == 0 || len(s.pods) > mostSurrounded {
+		return
+	}
+	r := &causeReading{Server: c, set: s, asked: map[string]bool{}}
+	r.SetLimit(parallelReads)
+	for i := range s.nodes {
+		r.asked["node/"+s.nodes[i].Metadata.Name.Value] = true
+	}
+	places := map[string]place{}
+	for i := range s.volumes {
+		places[s.volumes[i].Metadata.Name.Value] = s.volumes[i].place()
+	}
+	nodes := func(selector string) {
+		r.once("nodes/"+selector, func() {
+			if raw, err := r.get(ctx, "", "nodes", "", map[string]string{"labelSelector": selector, "resourceVersion": "0"}); err == nil {
+				r.addItems(raw, func(item json.RawMessage) { add(&Set{}, &s.nodes, item, "a Node") })
+			}
+		})
+	}
+	waiting := map[string]bool{}
+	for i := range s.pods {
+		o := &s.pods[i]
+		if o.static() {
+			nodes(rolePrefix + "control-plane")
+		}
+		if node := o.Spec.Value.NodeName.Value; node != "" {
+			r.node(ctx, node)
+		}
+		for _, used := range o.usedClaims() {
+			waiting[o.Metadata.Namespace.Value+"/"+used.claim] = o.Status.Value.Phase.Value == "Pending"
+		}
+	}
+	for i := range s.claims {
+		o := &s.claims[i]
+		at, first := places[o.Spec.Value.VolumeName.Value], o.Metadata.Annotations.Value[annotationSelectedNode]
+		switch {
+		case !waiting[o.Metadata.key()]:
+		case o.Status.Value.Phase.Value == "Pending":
+			r.warnings(ctx, "PersistentVolumeClaim", o.Metadata)
+		case at.isNode():
+			r.node(ctx, at.values[0])
+		case at.label != "":
+			nodes(at.selector())
+		case first != "":
+			r.node(ctx, first)
+		}
+	}
+	_ = r.Wait() // no request returns an error
+	s.budgetsRead = collect(&Set{}, c.list(ctx, apiPolicy, namespace, "poddisruptionbudgets", ""), &s.budgets) == nil
+}
+
+// annotationSelectedNode is the node of the first pod that has used a claim.
+const annotationSelectedNode = "volume.kubernetes.io/selected-node"
+
+// ReadOutside reads what shows an etcd that runs in no pod, for Set.Outside. What can't be read is left out.
+func (c *Server) ReadOutside(ctx context.Context) *Set {
+	s := &Set{}
+	cache := &Server{client: c.client, cached: true}
+	for _, role := range []string{"etcd", "control-plane"} {
+		if len(s.nodes) == 0 {
+			s.nodes, _, _ = listOf[nodeObject](ctx, cache, "", "nodes", rolePrefix+role, nil)
+		}
+	}
+	s.pods, _, _ = listOf[podObject](ctx, cache, systemNamespace, "pods", "component=kube-apiserver", nil)
+	return s
+}
+
+const systemNamespace = "kube-system"
+
+// Outside returns the etcd that runs in none of the set's pods, if nodes or pods show one: on the nodes of k3s, RKE or Talos, behind a proxy, or at the
+// URLs that an API server names. namespace limits it to one; empty: any.
+func (s *Set) Outside(namespace string) (model.Cluster, bool) {
+	c := model.Cluster{Key: model.Key{Namespace: systemNamespace, Name: "etcd"}, Unmanaged: model.NotInPods}
+	if (namespace == "" || namespace == systemNamespace) && s.onNodes(&c) {
+		return c, true
+	}
+	for i := range s.pods {
+		p := &s.pods[i]
+		if namespace != "" && p.Metadata.Namespace.Value != namespace {
+			continue
+		}
+		for _, l := range p.Spec.Value.Containers.Value {
+			runs, name := l.Value.plain(), p.Metadata.Name.Value
+			urls, prefix := runs.FlagAnywhere("etcd-servers"), "etcd-"
+			c.Outside.Sign = "pod " + name + " uses an external etcd"
+			if l.Value.proxy() {
+				urls, prefix = runs.FlagAnywhere("endpoints"), ""
+				c.Outside.Sign = "pod " + name + " is a proxy and no member: it forwards to an etcd elsewhere"
+			}
+			if urls == "" {
+				continue
+			}
+			c.Key.Namespace, c.Outside.Endpoints = p.Metadata.Namespace.Value, strings.Split(urls, ",")
+			if prefix != "" {
+				c.Outside.CA, c.Outside.Cert, c.Outside.Key = runs.Flag("etcd-cafile"), runs.Flag("etcd-certfile"), runs.Flag("etcd-keyfile")
+			}
+			return c, true
+		}
+	}
+	return model.Cluster{}, false
+}
+
+// onNodes adds a member for each node that runs etcd by itself, and reports whether there is one.
+func (s *Set) onNodes(c *model.Cluster) bool {
+	for i := range s.nodes {
+		o := &s.nodes[i]
+		info, annotations := o.Status.Value.Info.Value, o.Metadata.Annotations.Value
+		talos := strings.HasPrefix(info.OS, "Talos") && o.hasRole("control-plane", "master")
+		if !o.hasRole("etcd") && !talos {
+			continue
+		}
+		m := model.Member{Name: o.Metadata.Name.Value, Node: model.Known(o.node(), model.SourceNode, s.at)}
+		for _, a := range o.Status.Value.Addresses.Value {
+			if a.Type == "InternalIP" && m.Address == "" {
+				m.Address = a.Address
+			}
+		}
+		c.Outside.Sign = "etcd runs outside of pods, on the nodes with role etcd"
+		if talos {
+			c.Outside.Sign = "etcd runs outside of pods, as a service of Talos on the control-plane nodes"
+		}
+		for _, distribution := range []string{"k3s", "rke2"} {
+			of := "etcd." + distribution + ".cattle.io/"
+			if address := annotations[of+"node-address"]; address != "" || strings.Contains(info.Kubelet, "+"+distribution) {
+				dir := "/var/lib/rancher/" + distribution + "/server/tls/etcd/"
+				c.Outside.CA, c.Outside.Cert, c.Outside.Key = dir+"server-ca.crt", dir+"client.crt", dir+"client.key"
+				c.Outside.Sign = "etcd runs in none of the pods that were read, but on the servers of " + distribution + " with role etcd"
+				if distribution == "k3s" {
+					c.Outside.Sign = "etcd runs outside of pods, embedded in k3s on the nodes with role etcd"
+				}
+				m.ListedAs = annotations[of+"node-name"]
+				if address != "" {
+					m.Address = address
+				}
+			}
+		}
+		if m.Address != "" && m.Node.Value.Ready == "True" {
+			c.Outside.Endpoints = append(c.Outside.Endpoints, "https://"+net.JoinHostPort(m.Address, "2379"))
+		}
+		c.Members = append(c.Members, m)
+	}
+	model.SortMembers(c.Members)
+	return len(c.Members) > 0
+}
