@@ -61,6 +61,7 @@ one safe step at a time, and manage EtcdMembers, in which members publish their 
 		newDescribeCommand(f),
 		newTimelineCommand(f),
 		newDoctorCommand(f),
+		newExplainCommand(f),
 		newReportCommand(f),
 		newPlanCommand(f),
 		newRolloutCommand(f),

@@ -15,6 +15,7 @@ const module = "github.com/etcdmember/kubectl-etcdmember/"
 var mayImport = map[string][]string{
 	"pkg/version":               {},
 	"pkg/apis/druid/v1alpha1":   {},
+	"docs/findings":             {},
 	"config":                    {},
 	"config/crd":                {},
 	"config/monitoring":         {}, // tests only
@@ -58,7 +59,7 @@ var mayImport = map[string][]string{
 	"pkg/workload":              {"pkg/apis", "pkg/model", "pkg/etcd", "internal/bootstrap", "internal/restore", "internal/transfer", "internal/launch"},
 	"pkg/archive":               {"internal/disk", "pkg/apis", "pkg/model", "pkg/etcd"},
 	"pkg/printer":               {"pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "internal/plural", "internal/document", "internal/restore"},
-	"pkg/cli":                   {"pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "pkg/workload", "pkg/archive", "internal/manifests", "internal/report", "internal/transfer", "pkg/printer", "pkg/version", "internal/plural", "internal/live", "internal/failure", "internal/kubeapi", "internal/planner", "internal/taskclient", "internal/adopt", "internal/archives", "internal/clone", "internal/snapshotsource", "internal/install", "internal/disk"},
+	"pkg/cli":                   {"docs/findings", "pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "pkg/workload", "pkg/archive", "internal/manifests", "internal/report", "internal/transfer", "pkg/printer", "pkg/version", "internal/plural", "internal/live", "internal/failure", "internal/kubeapi", "internal/planner", "internal/taskclient", "internal/adopt", "internal/archives", "internal/clone", "internal/snapshotsource", "internal/install", "internal/disk"},
 	"pkg/controller":            {"pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "pkg/workload", "pkg/archive", "internal/bootstrap", "internal/executor", "pkg/version", "internal/membership", "internal/live", "internal/adopt"},
 	"pkg/agent":                 {"internal/disk", "pkg/agent/internal", "internal/rebuild", "internal/restore", "internal/snapshots", "internal/transfer", "internal/volumecopy", "pkg/apis", "pkg/model", "pkg/etcd", "pkg/datadir", "pkg/archive", "pkg/version", "internal/membership"},
 	"cmd/kubectl-etcdmember":    {"pkg/cli"},

@@ -1,0 +1,67 @@
+package printer
+
+import (
+	"io"
+	"regexp"
+	"strings"
+)
+
+var (
+	markdownLink = regexp.MustCompile(`\[([^\]]+)\]\(([^)]+)\)`)
+	listItem     = regexp.MustCompile(`^\s*(-|\d+\.) `)
+)
+
+// WritePage prints a page of Markdown as text for a terminal of a width. Width 0: there is none. Commands and tables stay as they are.
+func WritePage(w io.Writer, page string, width int) error {
+	if width <= 0 || width > lineWidth {
+		width = lineWidth
+	}
+	var b strings.Builder
+	var first, text string
+	plain := func(s string) string {
+		s = markdownLink.ReplaceAllStringFunc(s, func(link string) string {
+			parts := markdownLink.FindStringSubmatch(link)
+			if target, ok := strings.CutPrefix(parts[2], "../"); ok {
+				return parts[1] + " (docs/" + target + ")"
+			}
+			return parts[1]
+		})
+		return strings.ReplaceAll(s, "**", "")
+	}
+	flush := func() {
+		if text != "" {
+			b.WriteString(wrap(first, strings.Repeat(" ", len(first)), plain(text), width))
+		}
+		text = ""
+	}
+	code := false
+	for line := range strings.Lines(page) {
+		line = strings.TrimRight(line, "\r\n")
+		switch trimmed := strings.TrimSpace(line); {
+		case strings.HasPrefix(trimmed, "```"):
+			flush()
+			code = !code
+		case code:
+			b.WriteString("    " + line + "\n")
+		case trimmed == "", strings.HasPrefix(trimmed, "|"):
+			flush()
+			b.WriteString(plain(line) + "\n")
+		case strings.HasPrefix(line, "## "):
+			flush()
+			b.WriteString(strings.ToUpper(line[3:]) + "\n")
+		case strings.HasPrefix(line, "#"):
+			flush()
+			b.WriteString(strings.TrimLeft(line, "# ") + "\n")
+		case listItem.MatchString(line):
+			flush()
+			first = listItem.FindString(line)
+			text = line[len(first):]
+		case text == "":
+			first, text = line[:len(line)-len(strings.TrimLeft(line, " "))], trimmed
+		default:
+			text += " " + trimmed
+		}
+	}
+	flush()
+	return trimLines(w, strings.NewReader(b.String()))
+}
