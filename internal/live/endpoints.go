@@ -41,7 +41,7 @@ func (e *Endpoints) Cluster(ctx context.Context, urls []string) (model.Cluster, 
 		given[i] = &query{Member: &model.Member{Name: host}, live: model.Live{Endpoint: u}}
 	}
 	e.ask(ctx, given, urls)
-	members, listed, strays := sortOut(given)
+	members, listed, strays := sortOut(withoutProxies(&c, given))
 	e.askListed(ctx, listed, urls)
 	for _, m := range eliminate(listed, strays) {
 		c.Problems = append(c.Problems, model.Problem{Subject: m.live.Endpoint, Err: fmt.Errorf("no member advertises this URL, and none answers there: %s", m.live.Err)})
@@ -59,6 +59,25 @@ func (e *Endpoints) Cluster(ctx context.Context, urls []string) (model.Cluster, 
 	}
 	model.SortMembers(c.Members)
 	return c, ctx.Err()
+}
+
+// withoutProxies leaves out the endpoints that are etcd's gRPC proxy, unless there are no others. A proxy passes on the status of any member, and lists itself
+// without an ID.
+func withoutProxies(c *model.Cluster, given []*query) []*query {
+	var members []*query
+	for _, m := range given {
+		if len(m.live.List) == 0 || slices.ContainsFunc(m.live.List, func(l model.Listed) bool { return l.ID != "0" || len(l.PeerURLs) > 0 }) {
+			members = append(members, m)
+			continue
+		}
+		*m.Member, m.status = model.Member{Name: m.Name}, nil
+		m.live = model.Live{Endpoint: m.live.Endpoint, Proxy: true, Reached: true, Serves: m.live.Serves, ServeErr: m.live.ServeErr}
+		c.Problems = append(c.Problems, model.Problem{Subject: m.live.Endpoint, Err: errors.New("it is etcd's gRPC proxy, and no member")})
+	}
+	if len(members) == 0 {
+		return given
+	}
+	return members
 }
 
 // askListed queries members at the URLs that they advertise. From here these can lead to others.

@@ -3,6 +3,7 @@ package cli
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -96,4 +97,44 @@ func (s situation) check(t *testing.T, args []string) {
 		}
 	}
 	t.Logf("%s\n%s%s", strings.Join(args, " "), got.stdout, got.stderr)
+}
+
+// TestAdviceIsACommand: each command of ours that doctor advises exists, and takes these flags and arguments.
+func TestAdviceIsACommand(t *testing.T) {
+	ours, n := regexp.MustCompile(`kubectl etcdmember ((?:[^;&.,\n]|[.,]\S)+)`), 0
+	for _, s := range situations(t) {
+		for _, found := range ours.FindAllStringSubmatch(here(t, slices.Concat([]string{"doctor", "-f", s.path()}, s.Args)...).stdout, -1) {
+			cmd, rest, err := NewRootCommand(NewFactory()).Find(strings.Fields(found[1]))
+			if err == nil {
+				err = cmd.ParseFlags(rest)
+			}
+			if err == nil {
+				err = cmd.ValidateArgs(cmd.Flags().Args())
+			}
+			if n++; err != nil {
+				t.Errorf("%s: %q: %v", s.name, found[0], err)
+			}
+		}
+	}
+	if n < 5 {
+		t.Errorf("only %d commands were found", n)
+	}
+}
+
+// TestExplain: each finding's page is printed without a cluster, with the shared steps that it refers to.
+func TestExplain(t *testing.T) {
+	list := here(t, "explain").stdout
+	for _, code := range findingCodes() {
+		got := here(t, "explain", strings.ToLower(code))
+		if got.want(t, 0, ""); !strings.HasPrefix(got.stdout, code+"\n") || !strings.Contains(got.stdout, "\nWHAT TO DO\n") || strings.Contains(got.stdout, "](") {
+			t.Errorf("%s:\n%s", code, got.stdout)
+		}
+		if !strings.Contains(list, "- "+code+": ") {
+			t.Errorf("the list does not have %s", code)
+		}
+	}
+	if page := here(t, "explain", "QuorumLost").stdout; !strings.Contains(page, "\nKEEP A VOLUME\n") || strings.Contains(page, "\nRESTART A MEMBER\n") {
+		t.Errorf("QuorumLost refers to keeping a volume, and not to a restart:\n%s", page)
+	}
+	here(t, "explain", "leaseex").want(t, 2, "error: there is no finding \"leaseex\"; did you mean LeaseExpired? 'kubectl etcdmember explain' lists all\n")
 }

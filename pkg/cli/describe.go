@@ -41,6 +41,7 @@ MEMBER is the name of an EtcdMember, of a member of an Etcd, or of a pod of any 
 
 func (o *describeOptions) complete(names []string) error {
 	o.live.details = true
+	o.withLogs = true
 	if err := o.readOptions.complete(nil); err != nil {
 		return err
 	}

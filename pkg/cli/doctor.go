@@ -2,10 +2,15 @@ package cli
 
 import (
 	"context"
+	"errors"
+	"slices"
 
 	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
 // doctorOptions are those of status, without its flags for watching and exit codes.
@@ -18,6 +23,7 @@ func newDoctorCommand(f *Factory) *cobra.Command {
 		GroupID: groupRead,
 		Short:   "Show what is wrong with clusters and what to do next",
 		Long: `Show what is wrong with etcd clusters, most severe finding first, each with its evidence and the next action. doctor only reads.
+A cause that several members share is shown once; -o wide shows each member, and every step of long advice. 'explain' has the page of a finding.
 
 With --drain NODE, doctor says whether this node may be drained now, and if not, why. It checks each etcd member on the node, in all
 namespaces: whether its cluster keeps quorum and data without it, and whether the drain can finish. Name a StatefulSet if its
@@ -66,11 +72,18 @@ func (o *doctorOptions) complete(args []string) error {
 
 func (o *doctorOptions) run(ctx context.Context) error {
 	reports, err := o.read(ctx)
+	var noCRD *source.MissingCRDError
+	if len(reports) == 0 && (err == nil || errors.As(err, &noCRD)) {
+		if r := o.findOutside(ctx); r != nil {
+			reports, err = []health.Report{*r}, nil
+			o.found = append(o.found, newFound(&r.Cluster))
+		}
+	}
 	if err != nil {
 		return err
 	}
 	if o.output.isTable() && len(reports) > 0 {
-		err = printer.WriteFindings(o.Out, reports, o.printerOptions())
+		err = printer.WriteFindings(o.Out, reports, o.tableOptions())
 	} else {
 		err = o.print(o.Out, reports)
 	}
@@ -84,4 +97,23 @@ func (o *doctorOptions) run(ctx context.Context) error {
 		return err
 	}
 	return verdictError(reports)
+}
+
+// findOutside judges an etcd that runs in no pod, where no other one was found. Nil: there is none.
+func (o *doctorOptions) findOutside(ctx context.Context) *health.Report {
+	named := slices.ContainsFunc(o.clusters, func(a clusterArg) bool { return a != clusterArg{name: "etcd"} })
+	switch {
+	case named, len(o.found) > 0:
+		return nil
+	case o.server == nil:
+		return o.outside
+	case o.namespace != "" && o.namespace != metav1.NamespaceSystem:
+		return nil
+	}
+	c, found := o.server.ReadOutside(ctx).Outside(o.namespace)
+	if !found {
+		return nil
+	}
+	r := health.Judge(c, health.Options{Now: o.serverNow()})
+	return &r
 }

@@ -57,6 +57,9 @@ func (o *readOptions) completeEndpoints() error {
 	case o.live.MemberTimeout <= 0:
 		return fmt.Errorf("--member-timeout must be greater than 0: %s", o.live.MemberTimeout)
 	}
+	if o.flags.Changed("user") {
+		o.warn("--user names a user of the kubeconfig, which --endpoints does not read; give etcd's user with --etcd-user")
+	}
 	defaults := o.live.CACert == "" && o.live.Cert == "" && o.live.Key == ""
 	if defaults {
 		o.live.CACert, o.live.Cert, o.live.Key = o.PKI.files()

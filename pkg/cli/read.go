@@ -57,8 +57,12 @@ type readOptions struct {
 	sink source.ObjectSink
 	// problems say what could not be read beside the clusters.
 	problems []model.Problem
+	// outside is an etcd that the files show, and that runs in none of their pods. It may be nil.
+	outside *health.Report
 	// noPods says that the files have no pods at all.
 	noPods bool
+	// withLogs requests the logs of containers that fail, for commands that show findings.
+	withLogs bool
 	// warnings describe what could not be read. With deferWarnings the caller prints them.
 	warnings      []string
 	deferWarnings bool
@@ -154,6 +158,10 @@ func (o *readOptions) observe(ctx context.Context) ([]model.Cluster, health.Opti
 	o.found, o.members, o.listError, o.hasNode = nil, map[string]model.Key{}, rest.ListError, rest.HasNode
 	o.noPods, o.reported = set.NoPods(), set.Reported()
 	clusters := o.assemble(set)
+	if c, found := set.Outside(o.namespace); found && len(o.Files) > 0 {
+		r := health.Judge(c, judgement)
+		o.outside = &r
+	}
 	if o.drain != "" {
 		o.unrecognized = o.findUnrecognized(set, clusters)
 	}
@@ -253,7 +261,7 @@ func (o *readOptions) set(ctx context.Context) (*source.Set, health.Options, err
 	o.server.Keep = o.sink
 	set, err := o.server.Read(ctx, source.ReadOptions{
 		Namespace: o.namespace, StatefulSets: sets, Pods: o.allPods || o.live.wanted(), Volumes: o.allPods,
-		Causes: true, Snapshots: true, Now: o.serverNow, Discover: o.discovers(), Others: o.drain != "", Hibernated: o.hibernated,
+		Causes: true, Logs: o.withLogs, Snapshots: true, Now: o.serverNow, Discover: o.discovers(), Others: o.drain != "", Hibernated: o.hibernated,
 	})
 	if kubeapi.Unreachable(err) {
 		return nil, health.Options{}, fmt.Errorf("%w%s; if it is down because of its etcd, ask that: kubectl etcdmember status --endpoints https://HOST:2379",
@@ -261,6 +269,9 @@ func (o *readOptions) set(ctx context.Context) (*source.Set, health.Options, err
 	}
 	if err != nil {
 		return nil, health.Options{}, fmt.Errorf("%w%s", err, kubeapi.Hint(err))
+	}
+	if o.allPods && o.withLogs && o.drain == "" {
+		o.server.ReadSurroundings(ctx, set, o.namespace)
 	}
 	if o.drain != "" {
 		if err := o.server.ReadDrain(ctx, set, o.namespace, o.drain); err != nil {
@@ -324,5 +335,5 @@ func (o *readOptions) noteUnverified(reports []health.Report) {
 
 // printerOptions returns the printer options that all commands share.
 func (o *readOptions) printerOptions() printer.StatusOptions {
-	return printer.StatusOptions{Namespaces: o.manyNamespaces(), Color: printer.Color(o.Out)}
+	return printer.StatusOptions{Namespaces: o.manyNamespaces(), Color: printer.Color(o.Out), Width: printer.Width(o.Out)}
 }

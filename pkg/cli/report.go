@@ -100,6 +100,7 @@ func (o *reportOptions) complete(cmd *cobra.Command, args []string) error {
 	}
 	o.command = commandLine(cmd, args)
 	o.live.details, o.allPods, o.sink, o.deferWarnings = true, true, &o.objects, true
+	o.withLogs = o.logLines > 0
 	return o.readOptions.complete(args)
 }
 

@@ -11,8 +11,9 @@ import (
 // no API server. Actions are separated by "; ", or the last one by ", or ".
 func (j *judge) possible(advice string) string {
 	const live, logs = "--live", "read etcd's log: kubectl logs "
+	advice = j.inShape(advice)
 	impossible := func(action string) bool {
-		if strings.HasSuffix(action, "ask etcd with --live") && slices.ContainsFunc(j.report.Cluster.Members, func(m model.Member) bool { return m.Live.Known() }) {
+		if (strings.HasSuffix(action, "ask etcd with --live") || action == "--live asks them") && slices.ContainsFunc(j.report.Cluster.Members, func(m model.Member) bool { return m.Live.Known() }) {
 			return true // that was just done
 		}
 		return j.Offline && strings.Contains(action, live) || j.report.Unmanaged == model.ByEndpoints && (strings.Contains(action, live) || strings.Contains(action, "kubectl "))
@@ -33,4 +34,12 @@ func (j *judge) possible(advice string) string {
 		}
 	}
 	return strings.Join(left, "; ")
+}
+
+// inShape corrects a text for data that is not even on an emptyDir. The same is forbidden then, and a restart of the container too.
+func (j *judge) inShape(text string) string {
+	if !j.onNoVolume() {
+		return text
+	}
+	return strings.ReplaceAll(text, "on an emptyDir", "on no volume")
 }

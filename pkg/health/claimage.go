@@ -36,7 +36,7 @@ func (j *judge) youngClaims() {
 			restored[c.RestoredBy] = append(restored[c.RestoredBy], m.Name)
 			continue
 		}
-		if c.Created.Sub(began) > claimYounger && j.Now.Sub(c.Created) < claimYoung {
+		if j.isYoung(c) {
 			young, created = append(young, m.Name), append(created, c.Created)
 			continue
 		}
@@ -70,7 +70,7 @@ func (j *judge) youngClaims() {
 	case !j.report.Schedule.Value.Last.IsZero():
 		s := j.report.Schedule.Value
 		j.find(ClaimYoung, Critical, "", message+": it started without data. The last snapshot is "+age(j.Now, s.Last)+" old",
-			"stop what writes to it, delete nothing, and look for the old volume: "+j.releasedVolumes()+"; if it is gone: kubectl etcdmember plan restore "+j.report.Key.Argument()+" --from pvc/"+s.Claim+j.inNamespace())
+			"stop what writes to it, and delete nothing. If its old volume is not among the Released ones: kubectl etcdmember plan restore "+j.report.Key.Argument()+" --from pvc/"+s.Claim+j.inNamespace())
 		j.brief("started without its data " + age(j.Now, last) + " ago")
 	default:
 		backup := "there is no backup"
@@ -80,6 +80,15 @@ func (j *judge) youngClaims() {
 		j.find(ClaimYoung, Critical, "", message+": it started without data, and "+backup+": what it held before is gone", "stop what writes to it, delete nothing, and look for the old volume: "+j.releasedVolumes())
 		j.brief("started without its data " + age(j.Now, last) + " ago (" + backup + ")")
 	}
+}
+
+// isYoung reports whether a claim has lately replaced another. Where all pods are created at once and none is ready, a minute's difference shows that.
+func (j *judge) isYoung(c model.Claim) bool {
+	younger := claimYounger
+	if j.report.Set.Value.PodManagement == "Parallel" && !slices.ContainsFunc(j.report.Members, MemberReport.ready) {
+		younger = time.Minute
+	}
+	return !j.began().IsZero() && c.Created.Sub(j.began()) > younger && j.Now.Sub(c.Created) < claimYoung
 }
 
 // copiedData reports members that get their data from the others. Only a linearizable read shows that one has caught up; pod and Lease do not.

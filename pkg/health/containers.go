@@ -2,7 +2,6 @@ package health
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"strings"
 
@@ -19,25 +18,10 @@ func (j *judge) crashedMember(m *MemberReport) vote {
 		advice = "find out why: kubectl describe pod " + m.Pod + j.inNamespace()
 	}
 	if etcd.Last.Reason == outOfMemory {
-		reason, advice = outOfMemory, j.moreMemory(m.Member)
-	}
-	switch {
-	case strings.Contains(etcd.Last.Message, "database space exceeded"):
-		advice = j.freeSpace(m.Member)
-	case volumeFull(etcd):
-		advice = j.growVolume(m.Member)
-	case startsEmpty(etcd):
-		advice = j.addAgain(m.Member)
+		reason = outOfMemory
 	}
 	v := j.down(PodNotRunning, m, reason, "etcd is not running: its container "+j.containerState(etcd), advice)
-	switch {
-	case reason == outOfMemory:
-		j.brief("etcd is killed for memory (OOMKilled)")
-	case etcd.Last.Message != "":
-		j.brief("etcd crashes: " + lastWords(etcd.Last.Message))
-	default:
-		j.brief("etcd is not running (" + reason + ")")
-	}
+	j.brief("etcd is not running (" + reason + ")")
 	return v
 }
 
@@ -62,8 +46,6 @@ func (j *judge) containerState(c model.Container) string {
 		if c.MemoryLimit > 0 {
 			text = strings.TrimSuffix(text, ")") + ", its limit is " + quantity(c.MemoryLimit) + ")"
 		}
-	case last.Message != "":
-		text = fmt.Sprintf("ended%s with exit code %d: %s", j.ago(last.Time), last.ExitCode, lastWords(last.Message))
 	default:
 		text = fmt.Sprintf("ended%s with exit code %d%s", j.ago(last.Time), last.ExitCode, because(last.Reason, ""))
 	}
@@ -71,33 +53,6 @@ func (j *judge) containerState(c model.Container) string {
 		text += ", restarted " + plural.Of(c.Restarts, "time")
 	}
 	return text
-}
-
-// lastWords finds the error in the end of a container's log.
-func lastWords(log string) string {
-	best, rank := "", 0
-	for line := range strings.Lines(log) {
-		line = strings.TrimSpace(line)
-		words, weight := line, 1
-		var entry struct{ Level, Msg, Error string }
-		switch {
-		case line == "":
-			continue
-		case json.Unmarshal([]byte(line), &entry) == nil && entry.Msg != "":
-			words = strings.TrimSuffix(entry.Msg+": "+entry.Error, ": ")
-			if entry.Level == "fatal" || entry.Level == "panic" {
-				weight = 3
-			}
-		case strings.HasPrefix(line, "panic:") || strings.HasPrefix(line, "fatal") || strings.HasPrefix(strings.ToLower(line), "error"):
-			weight = 3
-		case strings.HasPrefix(line, "goroutine ") || strings.HasPrefix(line, "/") || strings.HasPrefix(line, "created by "):
-			weight = 0 // a stack trace
-		}
-		if weight >= rank {
-			best, rank = words, weight
-		}
-	}
-	return oneLine(cmp.Or(best, log))
 }
 
 // pendingPod judges a member whose pod has not started etcd.
@@ -120,11 +75,13 @@ func (j *judge) pendingPod(m *MemberReport) vote {
 	}
 	if c := m.Claim.Value; c.NoNode && pod.Node == "" {
 		where, advice := "on node "+c.Node+", which does not exist", "unless node "+c.Node+" comes back, its data is lost. "+j.replaceMember(m.Member)
+		brief := "node " + c.Node + " of its volume does not exist"
 		if c.Node == "" {
+			brief = "there is no node in " + c.Zone + " for its volume"
 			where, advice = "in "+c.Zone+", which has no node", "add a node there. If there will be none, its data is lost. "+j.replaceMember(m.Member)
 		}
 		v := j.down(PodNotRunning, m, "VolumeNodeMissing", fmt.Sprintf("its pod has been Pending%s: volume %s can only be used %s", j.lasted(pod.Created), c.Volume, where), advice)
-		j.brief("its volume is " + where)
+		j.brief(brief)
 		return v
 	}
 	reason, message := cmp.Or(pod.Etcd.Reason, pod.Reason, "PodPending"), cmp.Or(pod.Etcd.Message, pod.Message)
@@ -171,10 +128,18 @@ func (j *judge) containersReady() {
 			example[c.Name] = m
 		}
 	}
+	for _, m := range j.report.Members {
+		if p := m.PodState.Value; len(p.Gates) > 0 && p.Ready == "False" && p.ContainersReady == "True" && j.Now.Sub(p.Etcd.Since) > StartGrace {
+			j.find(ContainerNotReady, Warning, m.Name, "readiness gate "+p.Gates[0]+" has kept its pod unready"+j.lasted(p.ReadySince)+", so it gets no clients although etcd is ready",
+				"do not restart etcd; find out why the controller of that gate does not set its condition")
+		}
+	}
 	for _, name := range sortedKeys(names) {
 		m := example[name]
 		works, state, option := "is ready", "it "+j.containerState(m.PodState.Value.Other), " -p"
-		if name == m.PodState.Value.Etcd.Name {
+		if name != m.PodState.Value.Etcd.Name {
+			state += j.diagnoseContainer(m.Member, m.PodState.Value.Other).evidence(name + state)
+		} else {
 			works, state, option = "serves", "its readiness probe fails", ""
 			if t := m.PodState.Value.Trouble; t.Reason == "Unhealthy" {
 				state += " (" + oneLine(t.Message) + ")"

@@ -11,27 +11,25 @@ import (
 // Data on an emptyDir ends with its pod, and data on a node's own volume with the node. etcd then starts empty, and its cluster does not take it
 // back by itself.
 
-// onEmptyDir reports whether members keep their data on an emptyDir.
+// onEmptyDir reports whether members keep their data on an emptyDir, or on no volume at all.
 func (j *judge) onEmptyDir() bool {
-	for _, m := range j.report.Cluster.Members {
-		if m.PodState.Value.EmptyDir {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(j.report.Cluster.Members, func(m model.Member) bool { return fleeting(m.PodState.Value) })
 }
 
-// startsEmpty reports whether etcd ends because the others know a member that has data.
-func startsEmpty(etcd model.Container) bool {
-	return slices.ContainsFunc([]string{"has already been bootstrapped", "member count is unequal", "has been permanently removed"}, func(end string) bool {
-		return strings.Contains(etcd.Last.Message, end)
-	})
+func (j *judge) onNoVolume() bool {
+	return slices.ContainsFunc(j.report.Cluster.Members, func(m model.Member) bool { return m.PodState.Value.NoVolume })
 }
+
+// fleeting reports whether a pod's data ends with it.
+func fleeting(p model.Pod) bool { return p.EmptyDir || p.NoVolume }
 
 // dataGone reports whether a member has lost its data, or has it on a node that no longer exists.
 func (j *judge) dataGone(m model.Member) bool {
 	pod, hasPod := m.PodState.Get()
-	if !pod.Etcd.Ready && startsEmpty(pod.Etcd) {
+	if pod.Etcd.Ready && j.lostNode(m) == "" {
+		return false
+	}
+	if d := j.diagnose(m); !pod.Etcd.Ready && d.is(unusable) && (d.name != causeRemoved || pod.EmptyDir) {
 		return true
 	}
 	if c, claimed := m.Claim.Get(); claimed {
@@ -42,7 +40,7 @@ func (j *judge) dataGone(m model.Member) bool {
 	switch {
 	case !hasPod:
 		return m.NoPod && j.onEmptyDir() && young(j.Now)
-	case !pod.EmptyDir:
+	case !fleeting(pod):
 		return false
 	case m.NoNode, pod.Phase == "Succeeded", pod.Phase == "Failed":
 		return true
@@ -67,7 +65,7 @@ func (j *judge) rebuild() string {
 		}
 	}
 	switch {
-	case !j.report.PodsRead, wanted == 0, len(left) >= model.Quorum(wanted):
+	case !j.report.PodsRead, wanted == 0, len(left) >= model.Quorum(wanted), j.provenWithout(model.Member{}):
 		return ""
 	case len(left) == 0:
 		return "No member has its data: restore a backup to a new cluster"
@@ -75,7 +73,7 @@ func (j *judge) rebuild() string {
 	if !j.onEmptyDir() {
 		return "No quorum can come back without it, so restore the newest data that is left: kubectl etcdmember restore " + j.report.Key.Argument() + j.inNamespace()
 	}
-	return "Delete and restart no pod. No quorum can come back, since only " + names(left) + " has data: save it (" + j.saveSnapshot(left[0]) + "), and start a new cluster from that file (etcdutl snapshot restore)"
+	return "Delete and restart no pod. No quorum can come back, since only " + names(left) + " has data: save it, to start a new cluster from that file (etcdutl snapshot restore): " + j.saveSnapshot(left[0])
 }
 
 // orRebuild is the advice, unless data on emptyDirs is lost and no quorum can come back.
@@ -99,34 +97,48 @@ func (j *judge) saveSnapshot(m model.Member) string {
 	return "kubectl etcdmember snapshot " + j.report.Key.Argument() + " --member " + m.Name + " --to " + j.report.Key.Name + ".db" + j.inNamespace()
 }
 
-// snapshotFirst is the advice to save the data of a member that serves, if pods keep it on an emptyDir.
-func (j *judge) snapshotFirst() string {
+// saveAny is the command to save the data of a member that serves. Empty: none does.
+func (j *judge) saveAny() string {
 	i := slices.IndexFunc(j.report.Cluster.Members, func(m model.Member) bool { return m.PodState.Value.Etcd.Ready })
-	if i < 0 || !j.onEmptyDir() {
+	if i < 0 {
 		return ""
 	}
-	return "First save the data that is left (" + j.saveSnapshot(j.report.Cluster.Members[i]) + "). "
+	return j.saveSnapshot(j.report.Cluster.Members[i])
 }
 
 // unclaimed reports members whose data is on no claim.
 func (j *judge) unclaimed(members []string) {
 	list := strings.Join(members, ", ")
 	if !j.onEmptyDir() {
-		j.find(DataWithoutClaim, Notice, "", "no claim holds the data of "+list+": unless it is on the node's own disk, it is lost with the pod", "give the StatefulSet a volumeClaimTemplate for the data directory; until then restart one member at a time")
+		j.find(DataWithoutClaim, Notice, "", "no claim holds the data of "+list+": unless it is on the node's own disk, it is lost with the pod",
+			"keep each pod on its node, and save snapshots until the data is on a claim"+prefixed(": ", j.saveAny()))
 		return
 	}
 	const keep = "delete and restart no pod, and drain no node"
-	if lost := j.allReplaced(); !lost.IsZero() {
-		j.find(DataWithoutClaim, Critical, "", "the data of "+list+" was on an emptyDir, and was lost when the pod was replaced"+j.ago(lost), "stop what writes to the cluster, and restore a backup; then move the data to a StatefulSet with a volumeClaimTemplate")
+	if lost, how := j.allReplaced(); !lost.IsZero() {
+		j.find(DataWithoutClaim, Critical, "", "the data of "+list+" was on an emptyDir, and was lost when "+how+j.ago(lost), "stop what writes to the cluster, and restore a backup; then move the data to a claim")
 		j.brief("lost its data" + j.ago(lost) + " (it was on an emptyDir)")
 		return
 	}
 	message := "the data of " + list + " is on an emptyDir: it is lost with the pod"
+	if j.onNoVolume() {
+		message = "the data of " + list + " is on no volume, but in the container's own file system: any restart of the container loses it"
+	}
 	if len(j.report.Members) > 1 {
 		message += ", and the member then can't rejoin by itself"
 	}
 	if !slices.ContainsFunc(j.report.Members, func(m MemberReport) bool { return !m.ready() }) {
-		j.find(DataWithoutClaim, Notice, "", message, keep+"; save snapshots, and move the data to a StatefulSet with a volumeClaimTemplate")
+		save := "first save a snapshot, and " + keep + " until the data is on a claim" + prefixed(": ", j.saveAny())
+		switch threat := j.threat(); {
+		case threat != "":
+			j.find(DataWithoutClaim, Critical, "", threat+": "+message, save)
+			j.brief(threat + ": the data is on an emptyDir")
+		case j.onNoVolume():
+			j.find(DataWithoutClaim, Warning, "", message, save)
+			j.brief("the data is on no volume: any restart loses it")
+		default:
+			j.find(DataWithoutClaim, Notice, "", message, save)
+		}
 		return
 	}
 	left := slices.DeleteFunc(slices.Clone(j.report.Cluster.Members), j.dataGone)
@@ -141,21 +153,37 @@ func (j *judge) unclaimed(members []string) {
 	}
 	advice := j.rebuild()
 	if advice == "" {
-		advice = strings.TrimSpace(keep + ". " + j.snapshotFirst())
+		advice = keep + prefixed(". First save the data that is left: ", j.saveAny())
 	}
 	j.find(DataWithoutClaim, Critical, "", message, advice)
 	j.brief("data is on an emptyDir, and lost with the pod")
 }
 
+// threat says what is about to delete a pod. Empty: nothing is known to.
+func (j *judge) threat() string {
+	for _, m := range j.report.Members {
+		switch n := m.Node.Value; {
+		case n.Leaving:
+			return "node " + n.Name + " was cordoned" + j.ago(n.LeavingSince) + ", and a drain destroys data"
+		case len(n.Troubles) > 0:
+			return "node " + n.Name + " has " + strings.Replace(n.Troubles[0].Type, "Ready", "become NotReady", 1) + ", and an eviction destroys data"
+		}
+	}
+	return ""
+}
+
 // allReplaced is when the pods of all members were replaced together, long after the cluster was created. On an emptyDir that loses the data,
 // although the members then serve. Zero: they were not.
-func (j *judge) allReplaced() time.Time {
+func (j *judge) allReplaced() (when time.Time, how string) {
 	const together = 10 * time.Second
+	if p := j.report.Members[0].PodState.Value; len(j.report.Members) == 1 && p.NoVolume && p.Etcd.Last.Time.Sub(p.Created) > settling && j.Now.Sub(p.Etcd.Last.Time) < claimYoung {
+		return p.Etcd.Last.Time, "its container restarted"
+	}
 	var first, last time.Time
 	for _, m := range j.report.Members {
 		created := m.PodState.Value.Created
-		if created.Sub(j.began()) <= claimYounger || j.Now.Sub(created) > claimYoung || j.began().IsZero() || !m.PodState.Value.EmptyDir {
-			return time.Time{}
+		if created.Sub(j.began()) <= claimYounger || j.Now.Sub(created) > claimYoung || j.began().IsZero() || !fleeting(m.PodState.Value) {
+			return time.Time{}, ""
 		}
 		if first.IsZero() || created.Before(first) {
 			first = created
@@ -163,7 +191,7 @@ func (j *judge) allReplaced() time.Time {
 		last = later(last, created)
 	}
 	if last.Sub(first) > together {
-		return time.Time{}
+		return time.Time{}, ""
 	}
-	return last
+	return last, "the pod was replaced"
 }

@@ -76,10 +76,10 @@ func TestDataOnEmptyDir(t *testing.T) {
 			onEmptyDirs(3), DataWithoutClaim, Notice, "the member then can't rejoin by itself", "delete and restart no pod", "snapshot restore",
 		},
 		"one of three has lost its data": {
-			onEmptyDirs(3, pod(2, replaced(time.Hour))), PodNotRunning, Warning, "has already been bootstrapped", "While the others hold quorum, remove it", "snapshot restore",
+			onEmptyDirs(3, pod(2, replaced(time.Hour))), PodNotRunning, Warning, "has already been bootstrapped", "remove it from the member list", "snapshot restore",
 		},
 		"two of three have lost their data": {
-			onEmptyDirs(3, pod(0, noQuorum), pod(1, replaced(time.Hour)), pod(2, replaced(time.Hour))), PodNotRunning, Warning, "has already been bootstrapped", "only main-0 has data: save it (" + save + "), and start a new cluster", "While the others hold quorum",
+			onEmptyDirs(3, pod(0, noQuorum), pod(1, replaced(time.Hour)), pod(2, replaced(time.Hour))), PodNotRunning, Warning, "has already been bootstrapped", "only main-0 has data: save it, to start a new cluster from that file (etcdutl snapshot restore): " + save, "While the others hold quorum",
 		},
 		"two of three: what is left": {
 			onEmptyDirs(3, pod(0, noQuorum), pod(1, replaced(time.Hour)), pod(2, replaced(time.Hour))), DataWithoutClaim, Critical, "only main-0 still has the data", "Delete and restart no pod. No quorum can come back", "member remove",
@@ -94,7 +94,7 @@ func TestDataOnEmptyDir(t *testing.T) {
 			onClaims(onEmptyDirs(3, pod(0, noQuorum), pod(1, replaced(time.Hour)), pod(2, replaced(time.Hour)))), PodNotRunning, Warning, "has already been bootstrapped", "kubectl etcdmember restore sts/main -n ns", "While the others hold quorum",
 		},
 		"one of three has lost its data, with claims": {
-			onClaims(onEmptyDirs(3, pod(1, replaced(time.Hour)))), PodNotRunning, Warning, "has already been bootstrapped", "While the others hold quorum", "etcdmember restore",
+			onClaims(onEmptyDirs(3, pod(1, replaced(time.Hour)))), PodNotRunning, Warning, "has already been bootstrapped", "etcdmember replace sts/main main-1", "etcdmember restore",
 		},
 		"all pods have ended": {
 			onEmptyDirs(3, pod(0, ended), pod(1, ended), pod(2, ended)), DataWithoutClaim, Critical, "was on an emptyDir, and is lost", "restore a backup", "snapshot save",
@@ -112,7 +112,7 @@ func TestDataOnEmptyDir(t *testing.T) {
 			onEmptyDirs(3, pod(0, startedEmpty(22*time.Minute)), pod(1, startedEmpty(22*time.Minute)), pod(2, startedEmpty(22*time.Minute))), DataWithoutClaim, Critical, "was lost", "restore a backup", "rejoin",
 		},
 		"all members that were replaced one by one, and copied the data": {
-			onEmptyDirs(3, pod(0, startedEmpty(22*time.Minute)), pod(1, startedEmpty(20*time.Minute)), pod(2, startedEmpty(18*time.Minute))), DataWithoutClaim, Notice, "it is lost with the pod", "save snapshots", "restore a backup",
+			onEmptyDirs(3, pod(0, startedEmpty(22*time.Minute)), pod(1, startedEmpty(20*time.Minute)), pod(2, startedEmpty(18*time.Minute))), DataWithoutClaim, Notice, "it is lost with the pod", "first save a snapshot", "restore a backup",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

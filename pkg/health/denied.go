@@ -1,7 +1,9 @@
 package health
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -32,11 +34,42 @@ func observerDenied(m model.Member) bool {
 	return m.Published.Source == model.SourceObserver && m.Ready.Value.Reason == v1alpha1.ReadyReasonPermissionDenied
 }
 
-// unobservedMember judges a member to which the controller has no access by its pod.
+// observerBlind reports whether all that the controller has published of a member is that it can't see it.
+func observerBlind(m model.Member) bool {
+	return observerDenied(m) || m.Published.Source == model.SourceObserver && m.Ready.Value.Status == "Unknown"
+}
+
+// podDecides reports whether the member's pod shows that it serves, or that it does not, or why it may not.
+func (j *judge) podDecides(m MemberReport) bool {
+	trial := *j
+	trial.report.Findings = nil
+	return trial.seenMember(&m) != voteUnknown || m.Reason == reasonNotReady && j.diagnose(m.Member).name != ""
+}
+
+// unobservedMember judges a member that the controller can't see by its pod.
 func (j *judge) unobservedMember(m *MemberReport) vote {
 	m.Basis, m.Role = model.SourcePod, j.leaseRole(m.Member)
-	j.find(MemberNotAsked, Notice, m.Name, "is judged by its pod: "+m.Ready.Value.Message, "")
+	message, advice := m.Ready.Value.Message, ""
+	if denial := secretDenied.FindStringSubmatch(message); denial != nil {
+		message, advice = "the controller may not get Secret "+denial[1]+", which it needs to ask etcd", j.grantSecrets(denial[1], denial[2])
+	}
+	if m.PodState.Value.Etcd.Ready && !observerDenied(m.Member) {
+		advice = "let etcdmember-controller reach the client port of the pods: check the network policies"
+	}
+	j.find(MemberNotAsked, Notice, m.Name, "is judged by its pod: "+message, advice)
 	return j.seenMember(m)
+}
+
+var secretDenied = regexp.MustCompile(`secrets "([^"]+)" is forbidden: User "system:serviceaccount:([^"]+)"`)
+
+// grantSecrets says how a service account gets the right to read the cluster's Secrets for clients.
+func (j *judge) grantSecrets(denied, account string) string {
+	a := j.report.Access
+	secrets := slices.DeleteFunc([]string{denied, a.CASecret, a.ClientSecret, a.LoginSecret}, func(name string) bool { return name == "" })
+	slices.Sort(secrets)
+	role := "etcdmember-secrets-" + j.report.Key.Name
+	return "grant it that right: kubectl create role " + role + " --verb=get --resource=secrets --resource-name=" + strings.Join(slices.Compact(secrets), " --resource-name=") + j.inNamespace() +
+		" && kubectl create rolebinding " + role + " --role=" + role + " --serviceaccount=" + account + j.inNamespace()
 }
 
 // accessNote says for the first line that the verdict rests on less than was asked for. Empty: it does not.

@@ -81,10 +81,18 @@ func (j *judge) reconciliation(e model.Etcd) {
 		if n := len(e.LastErrors); n > 0 {
 			last := e.LastErrors[n-1]
 			brief += ": " + last.Code
-			message += fmt.Sprintf(": %s: %s", last.Code, last.Description)
-			if last.ClaimTemplatesRefused() {
-				advice = "the claim template of a StatefulSet can't be changed: restore the old storageCapacity, or roll the volumes"
+			said := last.Description
+			if _, cause, ok := strings.Cut(said, ", cause: "); ok {
+				said = cause
 			}
+			switch wanted, has := quantity(e.StorageCapacity), quantity(j.report.Set.Value.ClaimSize); {
+			case j.sizeRefused():
+				said = "the Etcd has storageCapacity " + wanted + ", and the claim template of its StatefulSet, which can't be changed, has " + has
+				advice = j.sameSize(e)
+			case last.ClaimTemplatesRefused():
+				advice = "the claim template of a StatefulSet can't be changed: undo that change of the Etcd, or roll the volumes"
+			}
+			message += fmt.Sprintf(": %s: %s", last.Code, oneLine(said))
 		}
 		j.find(ReconcileFailed, Warning, "", message, advice)
 		j.brief(brief)
@@ -105,6 +113,23 @@ func (j *judge) reconciliation(e model.Etcd) {
 		}
 		j.find(SpecNotReconciled, Notice, "", message, reconcile)
 	}
+}
+
+// sizeRefused reports whether druid fails because the Etcd and its StatefulSet specify different sizes.
+func (j *judge) sizeRefused() bool {
+	e, has := j.report.Etcd.Value, j.report.Set.Value.ClaimSize
+	return e.LastOperation.State == "Error" && slices.ContainsFunc(e.LastErrors, model.Error.ClaimTemplatesRefused) && has > 0 && e.StorageCapacity > 0 && has != e.StorageCapacity
+}
+
+// sameSize says how the Etcd and its StatefulSet get the same size: the larger one, which the data certainly fits.
+func (j *judge) sameSize(e model.Etcd) string {
+	has := j.report.Set.Value.ClaimSize
+	if e.StorageCapacity > has {
+		return "give the volumes and the StatefulSet the new size: kubectl etcdmember roll-volumes " + j.report.Key.Argument() + " --size " + quantity(e.StorageCapacity) + j.inNamespace()
+	}
+	key, value, _ := strings.Cut(askReconcile, "=")
+	return fmt.Sprintf(`set %s in what writes the Etcd (in Gardener: the provider's settings), or it is put back; then: kubectl patch etcd %s --type=merge -p '{"metadata":{"annotations":{%q:%q}},"spec":{"storageCapacity":%q}}'`,
+		quantity(has), j.report.Key.Name+j.inNamespace(), key, value, quantity(has))
 }
 
 // statusMembers reports a status.members that is too short or too long: druid recreates a missing StatefulSet from it.

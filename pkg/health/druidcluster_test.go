@@ -58,7 +58,7 @@ func sidecar(i int) model.Member {
 		EtcdStatus:  by(model.SourceEtcdStatus, model.EtcdStatusMember{ID: id, Role: role, Status: "Ready", Reason: "LeaseSucceeded"}),
 		DBSizeQuota: by(model.SourceWorkload, int64(8<<30)),
 		PodState: by(model.SourcePod, model.Pod{
-			UID: "p", Phase: "Running", Node: "node1", Created: now.Add(-24 * time.Hour), Ready: "True", ContainersReady: "True",
+			UID: "p", Phase: "Running", Node: fmt.Sprint("node", i), Created: now.Add(-24 * time.Hour), Ready: "True", ContainersReady: "True",
 			RevisionHash: "r1", OwnerUID: "set",
 			Etcd: model.Container{Name: "etcd", Ready: true, State: "Running", Since: now.Add(-24 * time.Hour)},
 		}),

@@ -14,6 +14,7 @@ var (
 	// memberChecks check one member. Before them live.go, published.go, pods.go or leases.go decides whether it
 	// serves.
 	memberChecks = []func(*judge, *MemberReport){
+		(*judge).evidence,   // evidence.go: the cause, by logs and events
 		(*judge).volume,     // volumes.go: read-only, or the wrong one
 		(*judge).ownAlarms,  // alarms.go: NOSPACE, CORRUPT
 		(*judge).database,   // database.go: corrupt, near its quota
@@ -24,6 +25,7 @@ var (
 	clusterChecks = []func(*judge){
 		(*judge).replicas,        // replicas.go: members missing, or too many
 		(*judge).membership,      // membership.go: etcd's member list against pods
+		(*judge).obstacles,       // obstacles.go: what in Kubernetes holds a pod
 		(*judge).lag,             // live.go: raft entries behind
 		(*judge).identity,        // identity.go: split clusters, duplicate IDs
 		(*judge).leader,          // identity.go: no leader, several leaders
@@ -39,6 +41,8 @@ var (
 		(*judge).claims,          // volumes.go: claims missing, pending, left over
 		(*judge).youngClaims,     // claimage.go: members that have started without data
 		(*judge).containersReady, // containers.go: what makes pods unready although etcd serves
+		(*judge).restarts,        // risks.go: containers that are ready between failures
+		(*judge).evictions,       // risks.go: budgets that block every drain
 		(*judge).workload,        // workload.go: the StatefulSet and its rollout
 		(*judge).druid,           // druid.go: reconciliation, suspension, operations
 		(*judge).tasks,           // tasks.go: EtcdMemberTasks
@@ -46,7 +50,11 @@ var (
 		(*judge).schedule,        // schedule.go: scheduled snapshots that are late
 		(*judge).ownVersions,     // outdated.go: agents and controllers of earlier releases
 		(*judge).problems,        // judge.go: what could not be read
+		(*judge).shape,           // shapes.go: control planes, single members, etcd on nodes
 		(*judge).quorum,          // quorum.go: voters that serve
+		(*judge).unformed,        // unformed.go: a cluster that has never formed
+		(*judge).scaledDown,      // replicas.go: pods that were removed, and not their members
+		(*judge).risks,           // risks.go: what makes the next failure fatal
 		(*judge).disagreements,   // druid.go: conditions that contradict the verdict
 	}
 )
@@ -54,6 +62,9 @@ var (
 // Judge judges a cluster: its members, its quorum, its findings and its verdict.
 func Judge(c model.Cluster, o Options) Report {
 	j := judge{Options: o, report: Report{Cluster: c, At: o.Now}}
+	if j.noMembers() {
+		return j.report
+	}
 	j.someAnswer = slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.Live.Known() && (m.Live.Value.Err == "" || m.Live.Value.Denied) })
 	j.someServe = slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.Live.Value.Serves })
 	j.report.Members = slices.Grow(j.report.Members, len(c.Members))
@@ -84,10 +95,16 @@ type judge struct {
 	oneMachine bool
 	// severalClusters: the members belong to more than one cluster.
 	severalClusters bool
+	// isNew: the cluster has never formed.
+	isNew bool
+	// scaleBack is the advice for a cluster that has lost its quorum by scaling down. Empty: it has not.
+	scaleBack string
 	// electing is how many voters answer and know no leader, if they are a quorum that may elect one.
 	electing int
 	// unjudged are the names of the unknown members.
 	unjudged []string
+	// diagnoses are those that were needed, by the member's name.
+	diagnoses map[string]diagnosis
 	// unbounded: there can be voters that are not in the report, so quorum can't be called lost.
 	unbounded bool
 }
@@ -96,11 +113,13 @@ type judge struct {
 func (j *judge) inNamespace() string { return " -n " + j.report.Key.Namespace }
 
 func (j *judge) find(code Code, s Severity, subject, message, advice string) {
-	j.report.Findings = append(j.report.Findings, Finding{Code: code, Severity: s, Subject: subject, Message: message, Advice: j.possible(advice)})
+	j.report.Findings = append(j.report.Findings, Finding{Code: code, Severity: s, Subject: subject, Message: j.inShape(message), Advice: j.possible(advice)})
 }
 
 // brief sets the short form of the last finding.
-func (j *judge) brief(text string) { j.report.Findings[len(j.report.Findings)-1].brief = text }
+func (j *judge) brief(text string) {
+	j.report.Findings[len(j.report.Findings)-1].brief = j.inShape(text)
+}
 
 // problems reports what could not be read.
 func (j *judge) problems() {

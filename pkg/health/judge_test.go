@@ -301,7 +301,7 @@ func TestObservedAndPods(t *testing.T) {
 		"started anew, and ready":                  {model.KindStatefulSet, model.Pod{Etcd: model.Container{Since: since, Ready: true}}, "True", "HHH", ""},
 		"druid's probe":                            {model.KindEtcd, model.Pod{Etcd: model.Container{Since: before}}, "True", "HHU", "MemberNotServing"},
 		"a node that is lost, with the controller": {model.KindStatefulSet, model.Pod{Ready: "False", ContainersReady: "True", Etcd: model.Container{Since: before, Ready: true}}, "True", "HH?", "NodeLost"},
-		"the controller says so itself":            {model.KindEtcd, model.Pod{Etcd: model.Container{Since: before}}, "Unknown", "HH?", "MemberNotServing"},
+		"the controller says so itself":            {model.KindEtcd, model.Pod{Etcd: model.Container{Since: before}}, "Unknown", "HHU", "MemberNotServing MemberNotAsked"},
 	} {
 		tc.pod.Phase, tc.pod.Etcd.Name, tc.pod.Etcd.State = "Running", "etcd", "Running"
 		r := Judge(cluster(3, func(c *model.Cluster) { c.Key.Kind = tc.kind }, at(2, observed(now.Add(-2*time.Minute), func(m *model.Member) {

@@ -26,7 +26,9 @@ func (j *judge) leaseMember(m *MemberReport) vote {
 	case j.FreshnessUnknown:
 		return j.unsure(LeaseExpired, m, "FreshnessUnknown", "the age of its Lease is unknown: the files have no other current timestamp; give --now", "")
 	case lease.Sub(j.Now) > StaleAfter:
-		return j.unsure(LeaseExpired, m, string(LeaseExpired), fmt.Sprintf("its Lease is %s in the future: clocks differ", duration(lease.Sub(j.Now))), "compare its node's clock with those of other nodes")
+		return j.unsure(LeaseExpired, m, string(LeaseExpired), fmt.Sprintf("its Lease is %s in the future: clocks differ", duration(lease.Sub(j.Now)))+clockOf(m.Node.Value), setClock(m.Node.Value))
+	case j.Now.Sub(lease) > LeaseStaleAfter && j.Now.Add(m.Node.Value.ClockAhead).Sub(lease) <= LeaseStaleAfter:
+		j.find(LeaseExpired, Warning, m.Name, "its Lease looks "+age(j.Now, lease)+" old, because "+clocksDiffer+clockOf(m.Node.Value), setClock(m.Node.Value))
 	case j.Now.Sub(lease) > LeaseStaleAfter:
 		return j.unrenewed(LeaseExpired, m, string(LeaseExpired), but+"its Lease was last renewed "+age(j.Now, lease)+" ago", logs)
 	}

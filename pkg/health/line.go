@@ -25,10 +25,11 @@ type headline struct {
 const (
 	fullCauses    = iota
 	shortCauses   // causes without details
-	shortNames    // also members without the cluster's name
+	fewNames      // also several members by their number
+	noLeader      // also without the leader
 	shortQuorum   // also not since when quorum is lost, and nothing that the verdict implies
 	codesOfCauses // also causes by their codes
-	onlyCode      // also without the leader, and without the members that the cause is about
+	onlyCode      // also without the members that the cause is about
 )
 
 // Line explains the verdict in one line: how many voters serve, who leads, the worst cause, and how many more there are. It has at most room
@@ -46,7 +47,7 @@ func (r Report) line(form int) string {
 	if h.voters == "" && len(h.causes) == 0 {
 		return r.Message // it hibernates
 	}
-	first, short := h.voters, form >= shortNames
+	first, short := h.voters, form >= fewNames
 	if short {
 		first = h.few
 	}
@@ -59,7 +60,7 @@ func (r Report) line(form int) string {
 	}
 	var parts []string
 	if first != "" {
-		if r.Leader != "" && h.lost == "" && form < onlyCode {
+		if r.Leader != "" && h.lost == "" && form < noLeader {
 			first += ", leader " + r.Leader
 		}
 		parts = append(parts, first)
@@ -77,9 +78,9 @@ func (r Report) line(form int) string {
 	causes := together(h.causes, func(f Finding) string { return cause(f, form) })
 	switch {
 	case len(causes) == 0:
-	case form < codesOfCauses:
+	case form < fewNames:
 		parts = append(parts, causes[0].about(3))
-	case form == codesOfCauses:
+	case form < onlyCode:
 		parts = append(parts, causes[0].about(1))
 	default:
 		parts = append(parts, causes[0].text)
@@ -87,11 +88,7 @@ func (r Report) line(form int) string {
 	if more := len(causes) - 1; more > 0 && form < codesOfCauses {
 		parts = append(parts, fmt.Sprintf("%d more", more))
 	}
-	line := strings.Join(parts, "; ")
-	if short {
-		return r.shortenNames(line)
-	}
-	return line
+	return strings.Join(parts, "; ")
 }
 
 // cause says what a finding is about. A message has its details after a colon or in brackets.
@@ -103,20 +100,16 @@ func cause(f Finding, form int) string {
 	case form >= codesOfCauses:
 		return string(f.Code)
 	}
+	if container, rest, ok := strings.Cut(text, ": "); ok && strings.HasPrefix(container, "container ") && strings.Count(container, " ") == 1 {
+		text = "in " + strings.TrimPrefix(container, "container ") + " " + rest
+	}
 	for _, details := range []string{": ", "; ", " ("} {
 		text, _, _ = strings.Cut(text, details)
 	}
-	return text
-}
-
-// shortenNames leaves out of members' names what they have in common: the cluster's name and, for static pods, the domain of their nodes.
-func (r Report) shortenNames(line string) string {
-	if r.Unmanaged == model.StaticPods && len(r.Members) > 0 {
-		if _, domain, has := strings.Cut(r.Members[0].Name, "."); has {
-			line = strings.ReplaceAll(line, "."+domain, "")
-		}
+	if form >= shortQuorum {
+		text, _, _ = strings.Cut(text, ", ")
 	}
-	return strings.ReplaceAll(" "+line, " "+r.Key.Name+"-", " …-")[1:]
+	return text
 }
 
 // complaint is what several members have in common. Without members it is about the cluster.
@@ -165,7 +158,7 @@ func (j *judge) howWell() string {
 		case m.vote != voteUp:
 		case m.Health != MemberHealthy:
 			return answer
-		case m.Basis == model.SourcePod:
+		case m.Basis == model.SourcePod, m.Basis == model.SourceNode:
 			how = "ready"
 		}
 	}
@@ -185,8 +178,12 @@ func (j *judge) headline(causes []Finding) headline {
 	switch {
 	case r.Unmanaged == model.StaticPods:
 		what = string(r.Unmanaged)
+	case j.inDeployment():
+		what = "pods of a Deployment"
 	case r.Unmanaged == model.OwnPods:
 		what = "pods"
+	case r.Unmanaged == model.NotInPods:
+		what = "etcd nodes"
 	case sources > 0:
 		what = "own voters"
 	}
@@ -204,6 +201,13 @@ func (j *judge) headline(causes []Finding) headline {
 	case unproven:
 		h.few = fmt.Sprintf("%d of %d ready", ready, max(ready, q.Voters))
 		h.voters = fmt.Sprintf("%d of %d pods ready, but etcd was not asked", ready, max(ready, q.Voters))
+		if r.Unmanaged == model.NotInPods {
+			h.voters = strings.Replace(h.voters, "pods", "etcd nodes", 1)
+		}
+	case j.isNew && q.State == QuorumIsLost:
+		h.lost, h.quorum = "never formed", "never formed"
+	case j.isNew:
+		h.quorum = "never ready"
 	case q.State == QuorumIsLost:
 		h.lost = "no quorum"
 		h.quorum = h.lost + j.lasted(j.lostSince())

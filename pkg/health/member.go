@@ -14,6 +14,10 @@ func (j *judge) member(m model.Member) MemberReport {
 		r.set(MemberNotJudged, reasonSourceCluster, "belongs to the source cluster, which this cluster has joined")
 		return r
 	}
+	if j.report.Unmanaged == model.NotInPods {
+		r.vote = j.nodeMember(&r)
+		return r
+	}
 	switch v1alpha1.MemberSubState(m.SubState.Or("")) {
 	case v1alpha1.SubStateLeader, v1alpha1.SubStateFollower, v1alpha1.SubStateLearner:
 		r.Role = m.SubState.Value

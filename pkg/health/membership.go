@@ -115,7 +115,7 @@ func (j *judge) entry(m *MemberReport, entry model.Listed) {
 		} else if m.vote != voteUp {
 			m.vote = voteDown
 		}
-		j.find(MemberUnstarted, Warning, m.Name, fmt.Sprintf("is in the member list as %s, but has never started: %s", entry.ID, effect), "start it; restart no other member until then")
+		j.find(MemberUnstarted, Warning, m.Name, fmt.Sprintf("is in the member list as %s%s, but has never started: %s", entry.ID, because(strings.Join(entry.PeerURLs, ", "), ""), effect), "start it, and restart no other member until then; if its machine is gone: etcdctl member remove "+entry.ID)
 	case m.Live.Known() && m.Live.Value.Err == "" && m.Live.Value.Learner != entry.Learner:
 		word := map[bool]string{true: "a learner", false: "a voter"}
 		j.find(LearnerMismatch, Warning, m.Name, fmt.Sprintf("reports itself as %s, but is in the member list as %s (etcd-io/etcd#18347, #21694)", word[m.Live.Value.Learner], word[entry.Learner]), j.restart("wait a minute; if it persists, restart it while the others hold quorum and none is a learner; as a last resort, replace its volume"))

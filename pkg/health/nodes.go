@@ -79,8 +79,8 @@ func (j *judge) freeFromNode(m model.Member) string {
 	}
 	switch c := m.Claim.Value; {
 	case j.report.Unmanaged == model.StaticPods:
-		return restart + repair + ": only its kubelet can start this member"
-	case m.PodState.Value.EmptyDir:
+		return restart + repair + ": only its kubelet can start this member. If the machine is gone for good, remove its member before you add another (etcdctl member remove)"
+	case fleeting(m.PodState.Value):
 		return restart + repair + ": the member's data is on an emptyDir there. " + lost + j.replaceMember(m)
 	case c.Node != "":
 		return restart + repair + ": the member's volume can only be used there. " + lost + j.replaceMember(m)
@@ -89,7 +89,7 @@ func (j *judge) freeFromNode(m model.Member) string {
 	case m.Node.Value.OutOfService:
 		return restart + "The node has taint out-of-service, so Kubernetes deletes the pod within minutes"
 	default:
-		return restart + "If the machine is certainly off, free the member: kubectl taint node " + node + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute (or kubectl delete node " + node + ")"
+		return restart + "If the machine is certainly off, free the member: " + outOfService(node)
 	}
 }
 

@@ -37,8 +37,10 @@ func (j *judge) moreMemory(m model.Member) string {
 func (j *judge) freeSpace(m model.Member) string {
 	free := "; then free space and disarm the alarm: " + j.defragment("--compact --disarm")
 	switch several := j.report.Wanted.Or(0) > 1; {
+	case j.onEmptyDir() && j.servesWithout(m):
+		return "change no pod, since the data is on an emptyDir. On the members that run: etcdctl compact REVISION, etcdctl defrag, etcdctl alarm disarm"
 	case j.onEmptyDir():
-		return "do not restart it with a higher quota: its data is on an emptyDir, and lost with the pod. " + j.snapshotFirst() + "Then start a new cluster with volumes and a higher quota from a snapshot (etcdutl snapshot restore)"
+		return "do not restart it with a higher quota: its data is on an emptyDir, and lost with the pod. Start a new cluster with volumes and a higher quota from a snapshot (etcdutl snapshot restore)" + prefixed(": ", j.saveAny())
 	case j.isDruidsOnly():
 		return "first raise spec.etcd.quota in the Etcd, so that etcd can start, and have druid apply it: " + j.annotate(askReconcile) + free
 	case j.report.Key.Kind == model.KindEtcd:

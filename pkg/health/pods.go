@@ -49,7 +49,7 @@ func (j *judge) seenMember(m *MemberReport) vote {
 		return j.unreadyMember(m)
 	case j.report.Key.Kind == model.KindEtcd:
 		return j.leaseMember(m)
-	case pod.ReadsWhenReady && (!m.HasEtcdMember || observerDenied(m.Member) || awaitsObserver(m.Member)):
+	case pod.ReadsWhenReady && (!m.HasEtcdMember || observerBlind(m.Member) || pod.NoAgent && m.Published.Source != model.SourceAgent):
 		m.set(MemberHealthy, "", "")
 		return voteUp
 	}
@@ -102,9 +102,6 @@ func (j *judge) waitsForSidecar(m *MemberReport) vote {
 	advice := "read its last log: kubectl logs " + m.Pod + " -c " + c.Name + " -p" + j.inNamespace()
 	if !ran(c) {
 		advice = "find out why: kubectl describe pod " + m.Pod + j.inNamespace()
-	}
-	if volumeFull(c) {
-		advice = j.growVolume(m.Member) // both containers use it
 	}
 	code, message := MemberNotServing, "etcd is not ready: "
 	if j.neverJoined(m.Member) {

@@ -18,10 +18,12 @@ func (j *judge) publishedMember(m *MemberReport) vote {
 		m.Basis = model.SourcePod
 		v := j.seenMember(m)
 		if state := m.PodState.Value.Etcd.State; v == voteDown && m.Ready.Value.Status == "True" && (state == "Waiting" || state == "Terminated") {
-			v = voteUnknown // kubelet and publisher contradict each other, and it is unknown which report is newer
+			if m.Published.Source != model.SourceObserver || !m.PodState.Value.Etcd.Last.Time.After(m.Published.Value) {
+				v = voteUnknown // kubelet and publisher contradict each other, and it is unknown which report is newer
+			}
 		}
 		return v
-	case isFresh && observerDenied(m.Member) && m.PodState.Known():
+	case isFresh && m.PodState.Known() && (observerDenied(m.Member) || observerBlind(m.Member) && j.podDecides(*m)):
 		return j.unobservedMember(m)
 	case isFresh && !m.PodState.Value.Deleting.IsZero():
 		m.Basis = m.Published.Source
@@ -48,7 +50,7 @@ func (j *judge) publishedMember(m *MemberReport) vote {
 		before := len(j.report.Findings)
 		v := j.seenMember(m)
 		if m.HasEtcdMember {
-			if m.Health == MemberUnknown || (m.Reason == reasonNotReady && v == voteUnknown) {
+			if m.Health == MemberUnknown || m.Reason == reasonNotReady && v == voteUnknown && j.diagnose(m.Member).name == "" {
 				// The missing publisher is the reason. What the pod does not prove adds nothing.
 				j.report.Findings = j.report.Findings[:before]
 				m.set(MemberUnknown, string(why), message)
@@ -129,6 +131,9 @@ func (j *judge) notPublished(m model.Member, why Code, message string, v vote) {
 	}
 	if why == NeverPublished {
 		advice = "check that its pod has an agent, and read its log: kubectl logs " + m.Pod + " -c agent" + j.inNamespace()
+		if m.PodState.Value.NoAgent || j.report.Key.Kind == model.KindEtcd && !m.PodState.Known() {
+			advice = checkController
+		}
 	}
 	severity := Warning
 	if v == voteUp {

@@ -140,7 +140,7 @@ func (j *judge) started(m model.Member) bool {
 	switch {
 	case state == v1alpha1.StateStarted, state == v1alpha1.StateInitializing, m.LeaseRole.Known():
 		return true // druid's sidecar has reported it: it has joined
-	case m.HasEtcdMember || j.report.Key.Kind == model.KindEtcd:
+	case m.HasEtcdMember && !observerBlind(m) && !awaitsObserver(m) || j.report.Key.Kind == model.KindEtcd:
 		return false
 	}
 	// Its pod was ready once, and that took a read from a quorum.
@@ -158,6 +158,12 @@ func (j *judge) quorumFinding() {
 	r := &j.report
 	switch {
 	case len(r.Members) == 0:
+	case j.isNew && r.Quorum.State == QuorumIsLost:
+		j.find(QuorumLost, Critical, "", j.neverFormedText()+", so nothing is lost", "resolve what keeps the members from starting, as the findings below say; they then form the cluster by themselves")
+	case j.scaleBack != "" && r.Quorum.State == QuorumIsLost:
+		j.find(QuorumLost, Critical, "", "quorum is lost: no member has been ready"+j.lasted(r.Members[0].PodState.Value.ReadySince), j.scaleBack)
+	case j.isNew:
+		j.find(QuorumUnknown, Critical, "", "the cluster may not have formed yet: no member has been ready since it was created"+j.ago(j.began()), "resolve what keeps the members unready, as the findings below say")
 	case r.Quorum.State == QuorumIsLost:
 		lost := "quorum is lost"
 		if since := j.lostSince(); !since.IsZero() {
@@ -168,6 +174,9 @@ func (j *judge) quorumFinding() {
 			advice += "kubectl etcdmember plan restore " + c.Key.Argument() + j.inNamespace()
 		} else {
 			advice += "save a snapshot of a member, and start a new cluster from it (etcdutl snapshot restore)"
+		}
+		if j.canComeBack() {
+			advice = "keep all volumes, and bring the members back with their own data, as the findings below say"
 		}
 		j.find(QuorumLost, Critical, "", fmt.Sprintf("%s: %d of %d voters healthy, %d needed", lost, r.Quorum.Healthy, r.Quorum.Voters, r.Quorum.Needed), j.orRebuild(advice))
 	case j.electing > 0 && !j.splitFound:
@@ -186,8 +195,34 @@ func (j *judge) quorumFinding() {
 		if len(j.unjudged) > 0 {
 			who = ": " + strings.Join(j.unjudged, ", ")
 		}
-		j.find(QuorumUnknown, Critical, "", fmt.Sprintf("quorum may be lost: %d of at most %d voters healthy, %d needed, %d unknown%s", r.Quorum.Healthy, r.Quorum.Voters, r.Quorum.Needed, r.Quorum.Unknown, who), j.orRebuild("find out whether the unknown members serve; --live asks them"))
+		j.find(QuorumUnknown, Critical, "", fmt.Sprintf("quorum may be lost: %d of at most %d voters healthy, %d needed, %d unknown%s", r.Quorum.Healthy, r.Quorum.Voters, r.Quorum.Needed, r.Quorum.Unknown, who), j.orRebuild(j.askUnknown()))
 	}
+}
+
+// askUnknown says how to learn whether the unknown members serve.
+func (j *judge) askUnknown() string {
+	if j.report.Unmanaged == model.NotInPods {
+		return "restart no server until you know whether the unknown members serve"
+	}
+	return "find out whether the unknown members serve; --live asks them"
+}
+
+// canComeBack reports whether a quorum is only down for known causes that leave its data alone. Then a restore would be the wrong thing to think of.
+func (j *judge) canComeBack() bool {
+	explained, sound := 0, 0
+	for _, m := range j.report.Members {
+		d := j.diagnose(m.Member)
+		known := m.explained || d.name != "" && !d.is(unusable|symptom) && !strings.HasPrefix(d.name, "Volume") && d.name != "RestoreFails" || d.name == "VolumeFull"
+		switch {
+		case j.dataGone(m.Member), j.lostNode(m.Member) != "", j.isYoung(m.Claim.Value) && j.report.Key.Kind != model.KindEtcd, !m.Claim.Value.Deleting.IsZero():
+		case j.isYoung(m.Claim.Value) && j.size() > 1, m.Claim.Value.Phase == "Pending":
+		case known, podEnded(m.PodState.Value), m.NoPod && m.Claim.Known() && j.createdBefore(m.Member) != "":
+			explained++
+		case m.PodState.Value.Etcd.State == "Running":
+			sound++
+		}
+	}
+	return explained > 0 && explained+sound >= j.report.Quorum.Needed
 }
 
 // ready reports whether the member serves, or is ready without a proof of that.

@@ -1,7 +1,6 @@
 package health
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -25,7 +24,7 @@ func (j *judge) restart(advice string) string {
 func (j *judge) changeTemplate(change string) string {
 	switch {
 	case j.onEmptyDir():
-		return "do not change the template now: that replaces the pods, and their data is on an emptyDir. In a new StatefulSet with volumes, " + change
+		return "change no pod while the data is on an emptyDir. Once it is on a claim, " + change
 	case j.someDown():
 		change = "when all members are back, " + change
 	}
@@ -56,7 +55,7 @@ func (j *judge) deleteEnded(m model.Member) string {
 	switch {
 	case j.report.NoSet, j.report.Unmanaged != "":
 		return j.deletePod(m)
-	case m.PodState.Value.EmptyDir:
+	case fleeting(m.PodState.Value):
 		return "its data was on an emptyDir, and is lost. " + j.replaceMember(m)
 	case m.NoClaim, !m.Claim.Value.Deleting.IsZero():
 		return j.deletePod(m)
@@ -70,9 +69,13 @@ func (j *judge) deletePod(m model.Member) string {
 	switch {
 	case j.report.Unmanaged == model.StaticPods:
 		return "its kubelet restarts it: read the kubelet's log on node " + m.PodState.Value.Node
+	case j.inDeployment() && podEnded(m.PodState.Value):
+		return "its Deployment has replaced it, so it is only left over: kubectl delete pod " + m.Pod + j.inNamespace()
+	case j.report.Unmanaged != "" && !j.inDeployment():
+		return "delete no pod: only what created it can bring it back"
 	case j.report.NoSet:
 		return "delete no pod: without the StatefulSet it is not recreated"
-	case m.PodState.Value.EmptyDir:
+	case fleeting(m.PodState.Value):
 		return "delete no pod: its data is on an emptyDir, and lost with it"
 	default:
 		return "delete the pod while the others hold quorum and none is a learner; it is then recreated: kubectl delete pod " + m.Pod + j.inNamespace()
@@ -82,34 +85,18 @@ func (j *judge) deletePod(m model.Member) string {
 // replaceMember says how a member without data gets the data of the others.
 func (j *judge) replaceMember(m model.Member) string {
 	switch {
-	case j.report.Wanted.Or(0) == 1:
+	case j.size() == 1:
 		return "No other member has it: restore a backup"
 	case j.rebuild() != "":
 		return j.rebuild()
-	case j.report.Key.Kind == model.KindEtcd || m.Published.Source == model.SourceAgent:
-		return "Replace its volume while the others hold quorum: kubectl etcdmember roll-volumes " + j.report.Key.Argument() + " " + m.Name + " --renew" + j.inNamespace()
+	case j.report.Unmanaged == "" && !j.report.NoSet && !m.Unclaimed && !fleeting(m.PodState.Value):
+		return "Replace it while the others hold quorum: " + j.replace(m)
 	}
-	const again = "While the others hold quorum, remove it from the membership and add it again (etcdctl member remove, member add)"
-	const existing = "it must start with --initial-cluster-state=existing"
+	empty := ""
 	if j.report.Unmanaged == model.StaticPods {
-		return again + ", and empty its data directory on node " + m.PodState.Value.Node + "; " + existing + ", which its manifest there sets"
+		empty = " and an empty data directory"
 	}
-	first := ""
-	if c := j.onDelete(); c != "" && j.report.Key.Kind == model.KindStatefulSet {
-		first = " (before you change that in the template, keep the others from restarting: " + c + ")"
-	}
-	if m.PodState.Value.EmptyDir || m.Claim.Value.Name == "" {
-		return again + "; " + existing + first
-	}
-	return again + fmt.Sprintf(", then delete claim and pod: kubectl delete pvc/%s pod/%s%s; %s%s", m.Claim.Value.Name, m.Pod, j.inNamespace(), existing, first)
-}
-
-// addAgain is for a member that has lost its data, which the others still list.
-func (j *judge) addAgain(m model.Member) string {
-	if j.rebuild() != "" {
-		return "its data is gone, so restarts do not help. " + j.rebuild()
-	}
-	return "its data is gone, so restarts do not help. " + j.snapshotFirst() + j.replaceMember(m)
+	return "While the others hold quorum, remove it and add it again (etcdctl member remove, member add), with --initial-cluster-state=existing" + empty
 }
 
 var quotaName = regexp.MustCompile(`exceeded quota: ([^\s,]+)`)

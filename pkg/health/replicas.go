@@ -14,7 +14,11 @@ func (j *judge) replicas() {
 	r := &j.report
 	n, known := r.Wanted.Get()
 	if r.Unmanaged != "" {
-		j.unbounded = true // other members can be on nodes that are gone, or at other URLs
+		// Other members can be on nodes that are gone, or at other URLs, unless the flags name no others.
+		j.unbounded = r.Unmanaged != model.OwnPods || slices.ContainsFunc(r.Members, func(m MemberReport) bool {
+			p := m.PodState.Value
+			return !p.Alone && len(p.Peers) != len(r.Members) && (!j.inDeployment() || len(p.Peers) > 1)
+		})
 		return
 	}
 	if !known {
@@ -111,3 +115,36 @@ func (j *judge) missing(have map[string]bool) {
 
 // mostMissing limits the rows of missing members, in case the number of replicas is mistyped.
 const mostMissing = 15
+
+// scaledDown reports a StatefulSet that has so few replicas left that they are no quorum of the members that it had. Kubernetes removes pods, and no members.
+func (j *judge) scaledDown() {
+	r := &j.report
+	n := r.Wanted.Or(0)
+	if r.Key.Kind != model.KindStatefulSet || n == 0 || len(r.Members) != n || r.Quorum.State == QuorumHeld || j.isNew || j.splitFound {
+		return
+	}
+	had := 0
+	for had < n || slices.ContainsFunc(r.LooseClaims, func(c model.Claim) bool { return strings.HasSuffix(c.Name, fmt.Sprintf("-%d", r.FirstOrdinal+had)) }) {
+		had++
+	}
+	if n >= model.Quorum(had) || slices.ContainsFunc(r.Members, func(m MemberReport) bool {
+		d := j.diagnose(m.Member)
+		return m.ready() || m.explained || d.weight() >= 5 && !d.is(symptom) || !ran(m.PodState.Value.Etcd) || m.NoPod
+	}) {
+		return
+	}
+	r.Findings = slices.DeleteFunc(r.Findings, func(f Finding) bool { return f.Code == ClaimWithoutMember })
+	for i := range r.Findings {
+		if slices.Contains(explained, r.Findings[i].Code) {
+			r.Findings[i].Advice = ""
+		}
+	}
+	j.scaleBack = fmt.Sprintf("delete no claim, and bring the others back; to shrink, remove each member first (etcdctl member remove): kubectl scale statefulset %s --replicas=%d%s", r.Key.Name, had, j.inNamespace())
+	r.Findings = slices.Insert(r.Findings, 0, Finding{
+		Code: MembersMissing, Severity: Warning, Advice: j.scaleBack, brief: fmt.Sprintf("scaled down from %d members", had),
+		Message: fmt.Sprintf("the StatefulSet was scaled down to %d, and has claims of %d members: unless those were removed from the member list, %d are needed for a quorum", n, had, model.Quorum(had)),
+	})
+	if !slices.ContainsFunc(r.Members, func(m MemberReport) bool { return m.vote == voteUnknown && !m.PodState.Value.ReadsWhenReady }) {
+		r.Quorum.State = QuorumIsLost
+	}
+}

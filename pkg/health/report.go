@@ -69,6 +69,8 @@ type MemberReport struct {
 	surplus bool
 	// listed: it is in the cluster's member list.
 	listed bool
+	// explained: what keeps it down is known, and is not its data.
+	explained bool
 }
 
 // MemberHealth summarises the health of a member.

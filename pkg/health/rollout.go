@@ -2,6 +2,7 @@ package health
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"time"
 
@@ -25,13 +26,58 @@ func (j *judge) rollout(s model.StatefulSet) {
 	case len(old) > 0 && failing >= 0:
 		bad := r.Members[failing]
 		j.find(RolloutPending, Notice, "", "pods of an older template: "+strings.Join(old, ", ")+"; the new template fails in "+bad.Name+image(bad.PodState.Value.Etcd), "replace no other pod; "+j.undoRollout(s, bad.Pod))
+	case len(old) > 0 && next < 0 && s.Partition > 0 && s.UpdateStrategy == "RollingUpdate" && len(r.MemberTasks) == 0:
+		j.partitioned(s, old)
 	case len(old) > 0 && s.UpdateStrategy == "OnDelete" && r.Key.Kind == model.KindStatefulSet && len(r.MemberTasks) == 0:
-		j.find(RolloutPending, Notice, "", "pods of an older template: "+strings.Join(old, ", ")+"; update strategy OnDelete does not replace them", j.restart("replace them one at a time: kubectl etcdmember roll-pods "+r.Key.Argument()+j.inNamespace()))
+		j.find(RolloutPending, Notice, "", "pods of an older template: "+strings.Join(old, ", ")+"; update strategy OnDelete does not replace them"+j.mixedImages(), j.restart("replace them one at a time: kubectl etcdmember roll-pods "+r.Key.Argument()+j.inNamespace()))
 	case len(old) > 0:
 		j.find(RolloutPending, Notice, "", "pods of an older template: "+strings.Join(old, ", "), "restart nothing else until all have revision "+s.UpdateRevision)
 	case s.Generation > s.ObservedGeneration && s.ObservedGeneration > 0:
 		j.find(RolloutPending, Notice, "", "the StatefulSet was changed, and its controller has not processed that yet", "")
 	}
+}
+
+// partitioned reports an update that waits for a person, and not for a pod.
+func (j *judge) partitioned(s model.StatefulSet, old []string) {
+	mixed := j.mixedImages()
+	message := fmt.Sprintf("the rollout has stopped at partition %d, and Kubernetes never updates %s%s", s.Partition, strings.Join(old, ", "), mixed)
+	advice := j.changeTemplate(fmt.Sprintf(`lower the partition by one, each time when all members are healthy: kubectl patch statefulset %s -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":%d}}}}'`,
+		j.report.Key.Name+j.inNamespace(), min(s.Partition, s.Replicas)-1))
+	if s.Owner != "" {
+		advice = "find out why " + s.Owner + ", which manages the StatefulSet, does not go on"
+	}
+	if mixed == "" || j.Now.Sub(j.updatedSince()) < 24*time.Hour {
+		j.find(RolloutPending, Notice, "", message, advice)
+		return
+	}
+	j.find(RolloutPending, Warning, "", message, advice)
+	j.brief(fmt.Sprintf("an upgrade has stopped at partition %d", s.Partition))
+}
+
+var minorVersion = regexp.MustCompile(`:v?(3\.\d+)\.\d`)
+
+// mixedImages continues a message with the minor versions of etcd in the pods' images, if these differ.
+func (j *judge) mixedImages() string {
+	minors := map[string]bool{}
+	for _, m := range j.report.Members {
+		if v := minorVersion.FindStringSubmatch(m.PodState.Value.Etcd.Image); v != nil {
+			minors[v[1]] = true
+		}
+	}
+	if len(minors) < 2 {
+		return ""
+	}
+	return "; two minor versions of etcd, " + strings.Join(sortedKeys(minors), " and ") + ", have run together" + j.lasted(j.updatedSince())
+}
+
+// updatedSince is when the first pod got the present template. Zero: none has.
+func (j *judge) updatedSince() (first time.Time) {
+	for _, m := range j.report.Members {
+		if p := m.PodState.Value; p.RevisionHash == j.report.Set.Value.UpdateRevision && (first.IsZero() || p.Created.Before(first)) {
+			first = p.Created
+		}
+	}
+	return first
 }
 
 // updateFails is how long an updated pod can be unready before the rollout counts as failed.
@@ -104,7 +150,8 @@ func (j *judge) stopRollout(s model.StatefulSet, next, failing string) string {
 		return undo + ", and restart no other member"
 	}
 	ordinal, _ := model.Ordinal(j.report.Key.Name, next)
-	return fmt.Sprintf(`stop it now: kubectl patch statefulset %s -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":%d}}}}'; then %s`, j.report.Key.Name+j.inNamespace(), ordinal+1, undo)
+	return fmt.Sprintf(`delete no other pod. Stop the rollout, undo it, and replace %s: kubectl patch statefulset %s -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":%d}}}}' && %s`,
+		failing, j.report.Key.Name+j.inNamespace(), ordinal+1, j.undoCommand(failing))
 }
 
 // undoRollout says how to go back to the template before.
@@ -115,7 +162,12 @@ func (j *judge) undoRollout(s model.StatefulSet, failing string) string {
 	case s.Owner != "":
 		return fmt.Sprintf("undo the change in %s, which manages the StatefulSet", s.Owner)
 	}
-	return fmt.Sprintf("undo it: kubectl rollout undo statefulset %s; if %s is not replaced then, delete that pod", j.report.Key.Name+j.inNamespace(), failing)
+	return "undo it: " + j.undoCommand(failing)
+}
+
+// undoCommand goes back to the template before. Kubernetes does not always replace a pod that fails.
+func (j *judge) undoCommand(failing string) string {
+	return "kubectl rollout undo statefulset " + j.report.Key.Name + j.inNamespace() + " && kubectl delete pod " + failing + j.inNamespace()
 }
 
 // createsInOrder reports a StatefulSet that creates no pod because it waits for another one, which needs the missing pods for a quorum.
@@ -147,7 +199,7 @@ func (j *judge) createsInOrder(s model.StatefulSet) {
 	advice := "let it create all pods at once; pods and claims stay: kubectl get statefulset " + j.report.Key.Name + j.inNamespace() +
 		" -o yaml | sed 's/: OrderedReady/: Parallel/' | kubectl replace --force --cascade=orphan -f -"
 	if s.Owner != "" {
-		advice += "; " + s.Owner + " manages the StatefulSet, and must not change it back"
+		advice = s.Owner + " manages the StatefulSet, and must not change this back; " + advice
 	}
 	j.find(StatefulSetWaits, Critical, "", fmt.Sprintf("the StatefulSet waits until %s is ready before it creates %s (podManagementPolicy OrderedReady), and %s needs them for a quorum: this does not end by itself",
 		waitsFor, strings.Join(missing, " and "), waitsFor), j.orRebuild(advice))

@@ -37,16 +37,16 @@ func (j *judge) tasks() {
 			j.find(TaskNotPickedUp, severity, "", fmt.Sprintf("no controller has acted on the last change of %s for %s: it is %s%s", name, age(j.Now, t.Unseen), t.Phase, taskProgress(t)), left)
 			j.brief(fmt.Sprintf("no controller has acted on the last change of EtcdMemberTask %s for %s", t.Name, age(j.Now, t.Unseen)))
 		case t.Stalled != "":
-			j.find(TaskStalled, Warning, "", name+" is stalled: "+t.Stalled, "resolve what it waits for, and it continues: kubectl etcdmember rollout status "+argument+"; or end it: kubectl etcdmember rollout abort "+argument)
+			j.find(TaskStalled, Warning, "", name+" is stalled: "+t.Stalled, "resolve what it waits for, and it continues; or end it: kubectl etcdmember rollout abort "+argument)
 			j.brief("EtcdMemberTask " + t.Name + " is stalled")
 		case t.Phase == "" && !j.FreshnessUnknown && j.Now.Sub(t.Created) > pickedUpWithin:
 			j.find(TaskNotPickedUp, Notice, "", fmt.Sprintf("no controller has picked up %s for %s", name, age(j.Now, t.Created)), "check that etcdmember-controller runs; without it, delete the task: kubectl delete etcdmembertasks.druid.gardener.cloud "+t.Name+j.inNamespace())
 		default:
-			advice := "show, pause or abort it: kubectl etcdmember rollout status|pause|abort "
+			advice := "follow it; 'rollout pause' and 'rollout abort' stop it: kubectl etcdmember rollout status "
 			switch v1alpha1.TaskDesired(t.Desired) {
 			case v1alpha1.DesiredRun:
 			case v1alpha1.DesiredPaused:
-				advice = "show, resume or abort it: kubectl etcdmember rollout status|resume|abort "
+				advice = "end it with 'rollout abort', or let it go on: kubectl etcdmember rollout resume "
 			case v1alpha1.DesiredAborted:
 				advice = "show it: kubectl etcdmember rollout status "
 			}

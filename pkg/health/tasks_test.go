@@ -10,8 +10,8 @@ import (
 // TestTaskAdvice: what is offered is what can still be asked of the task.
 func TestTaskAdvice(t *testing.T) {
 	for desired, want := range map[string]string{
-		"Run":     "show, pause or abort it: kubectl etcdmember rollout status|pause|abort task/a -n default",
-		"Paused":  "show, resume or abort it: kubectl etcdmember rollout status|resume|abort task/a -n default",
+		"Run":     "follow it; 'rollout pause' and 'rollout abort' stop it: kubectl etcdmember rollout status task/a -n default",
+		"Paused":  "end it with 'rollout abort', or let it go on: kubectl etcdmember rollout resume task/a -n default",
 		"Aborted": "show it: kubectl etcdmember rollout status task/a -n default",
 	} {
 		r := Judge(cluster(3, func(m *model.Cluster) {

@@ -64,7 +64,7 @@ func duration(d time.Duration) string {
 	const day = 24 * time.Hour
 	switch {
 	case d >= 2*day:
-		return fmt.Sprintf("%dd", d/day)
+		return fmt.Sprintf("%dd", (d+time.Minute)/day)
 	case d >= 10*time.Minute:
 		d = d.Round(time.Minute)
 	default:

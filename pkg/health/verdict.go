@@ -20,7 +20,7 @@ func (j *judge) verdict() {
 			}
 		}
 		if running == 0 && r.Set.Value.Replicas == 0 {
-			r.Findings = slices.DeleteFunc(r.Findings, func(f Finding) bool { return f.Code != Unreadable })
+			r.Findings = slices.DeleteFunc(r.Findings, func(f Finding) bool { return !slices.Contains(whileHibernated, f.Code) })
 			return
 		}
 		// It does not hibernate yet: the findings still apply.
@@ -51,6 +51,9 @@ func (j *judge) verdict() {
 	}
 }
 
+// whileHibernated are the findings that still matter when no member runs.
+var whileHibernated = []Code{Unreadable, TaskStalled, TaskNotPickedUp, TaskInProgress}
+
 // sort puts the worst finding first.
 func (j *judge) sort() {
 	slices.SortStableFunc(j.report.Findings, func(a, b Finding) int {
@@ -80,6 +83,8 @@ func (j *judge) why(causes []Finding) string {
 		parts[0] = fmt.Sprintf("%d of %d pods ready, which does not prove that etcd serves", ready, max(ready, r.Quorum.Voters))
 	case j.splitFound:
 		parts = nil // voters of two clusters do not add up
+	case j.isNew:
+		parts[0] += " has never been reached"
 	case r.Quorum.State == QuorumIsLost:
 		if since := j.lostSince(); since.IsZero() {
 			parts[0] += " is lost"
@@ -91,7 +96,7 @@ func (j *judge) why(causes []Finding) string {
 	case r.Quorum.State == QuorumIsUnknown:
 		parts[0] += " may be lost"
 	}
-	if len(parts) > 0 && (r.Unmanaged == model.StaticPods || r.Unmanaged == model.OwnPods) {
+	if len(parts) > 0 && (r.Unmanaged == model.StaticPods || r.Unmanaged == model.OwnPods || r.Unmanaged == model.NotInPods) {
 		parts[0] = string(r.Unmanaged) + ": " + parts[0]
 	}
 	if r.Leader != "" && !j.splitFound {

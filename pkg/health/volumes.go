@@ -95,7 +95,17 @@ func (j *judge) specifiedClaims() {
 			differ[what] = append(differ[what], m.Name)
 		}
 	}
-	advice := "roll the volumes, one member at a time"
+	advice := "roll the volumes, one member at a time: kubectl etcdmember roll-volumes " + j.report.Key.Argument()
+	if size > 0 {
+		advice += " --size " + quantity(size)
+	}
+	if class != "" && class != e.StorageClass {
+		advice += " --storage-class " + class
+	}
+	advice += j.inNamespace()
+	if j.sizeRefused() {
+		advice = "" // ReconcileFailed has it
+	}
 	if slices.ContainsFunc(j.report.MemberTasks, func(t model.MemberTask) bool { return t.Type == "rollVolumes" }) {
 		advice = "" // that is going on
 	}
@@ -110,19 +120,24 @@ func (j *judge) claim(m MemberReport, c model.Claim) {
 	if c.Volume != "" {
 		keep += ", and keep its volume: kubectl patch pv " + c.Volume + " -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'"
 	}
-	switch {
+	switch unused := m.NoPod || m.PodState.Known() && m.PodState.Value.Node == ""; {
+	case !c.Deleting.IsZero() && c.Finalizer != "" && unused:
+		j.find(ClaimTerminating, Warning, m.Name, fmt.Sprintf("its claim %s has been Terminating%s: only finalizer %s keeps it", c.Name, j.lasted(c.Deleting), c.Finalizer), j.releaseClaim(c))
 	case !c.Deleting.IsZero():
 		j.find(ClaimTerminating, Warning, m.Name, fmt.Sprintf("its claim %s is being deleted: its data is lost when its pod ends", c.Name), keep)
+	case c.ResizeFailed != "" && len(j.report.MemberTasks) == 0:
+		j.find(VolumeNotAsWanted, Notice, m.Name, "its claim "+c.Name+" can't be changed as requested: "+oneLine(c.ResizeFailed), "keep the claim, and resolve what the storage driver reports: kubectl describe pvc "+c.Name+j.inNamespace())
+	case c.NeedsPod && j.Now.Sub(c.NeedsPodSince) > settling && len(j.report.MemberTasks) == 0:
+		j.find(VolumeNotAsWanted, Notice, m.Name, fmt.Sprintf("its claim %s has waited%s to grow from %s to %s (FileSystemResizePending): that needs a new pod", c.Name, j.lasted(c.NeedsPodSince), quantity(c.Capacity), quantity(c.Requested)), j.deletePod(m.Member))
 	case c.Phase == "Lost":
-		j.find(ClaimPending, Warning, m.Name, fmt.Sprintf("its claim %s is Lost: volume %s no longer exists", c.Name, c.Volume), "")
+		j.find(ClaimPending, Warning, m.Name, fmt.Sprintf("its claim %s is Lost: volume %s no longer exists", c.Name, c.Volume), "if its disk still exists, create the volume again. "+j.replaceMember(m.Member))
 	case c.Phase == "Pending":
-		j.find(ClaimPending, Warning, m.Name, fmt.Sprintf("its claim %s has been Pending for %s (storage class %s)", c.Name, age(j.Now, c.Created), c.StorageClass), "find out why: kubectl describe pvc "+c.Name+j.inNamespace())
+		_, advice := j.unbound(c)
+		if m.explained && c.Trouble.Reason == "" {
+			advice = "" // it may only wait for its pod
+		}
+		j.find(ClaimPending, Warning, m.Name, fmt.Sprintf("its claim %s has been Pending for %s (storage class %s)", c.Name, age(j.Now, c.Created), cmp.Or(c.StorageClass, "none")), advice)
 	}
-}
-
-// volumeFull reports whether a container ended because there was no room for a file.
-func volumeFull(c model.Container) bool {
-	return strings.Contains(c.Last.Message, "no space left on device") || strings.Contains(c.Last.Message, "disk quota exceeded")
 }
 
 // growVolume is the advice for a full volume. A task grows claims also while members are down, and without a quorum: that may be what brings them back.
@@ -135,7 +150,7 @@ func (j *judge) growVolume(m model.Member) string {
 	switch {
 	case m.Address != "":
 		return "free space on its disk, at " + m.Address
-	case m.PodState.Value.EmptyDir:
+	case fleeting(m.PodState.Value):
 		return "free space on " + where + ", and delete no pod: the data is on an emptyDir there, and lost with it"
 	case j.report.Unmanaged == model.StaticPods, m.Unclaimed:
 		return "free space on the disk of " + where + ", where its data is, or move the data directory to a larger one"

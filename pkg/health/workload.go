@@ -33,6 +33,10 @@ func (j *judge) workload() {
 		}
 		j.find(ReplicasDiffer, severity, "", fmt.Sprintf("the StatefulSet has %s, and the Etcd specifies %d", plural.Of(s.Replicas, "replica"), n), "wait for druid to reconcile; if it does not, check its last operation: kubectl get etcd "+r.Key.Name+" -o yaml"+j.inNamespace())
 	}
+	if !s.Deleting.IsZero() && j.Now.Sub(s.Deleting) > terminationOverdue {
+		j.find(StatefulSetMissing, Warning, "", "StatefulSet "+r.Key.Name+" has been Terminating"+j.lasted(s.Deleting)+": a pod that ends is not recreated",
+			"restart no pod, and find out who deleted it and which finalizer keeps it: kubectl get statefulset "+r.Key.Name+" -o yaml"+j.inNamespace())
+	}
 	j.rollout(s)
 	j.createsInOrder(s)
 	j.bootstrapsAgain(s)

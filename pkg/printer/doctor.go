@@ -3,12 +3,15 @@ package printer
 import (
 	"fmt"
 	"io"
+	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 )
 
-// WriteFindings prints a line for each cluster and below it its findings, most severe first, each with the next action.
+// WriteFindings prints a line for each cluster and below it its findings, most severe first, each with the next action. What several members have
+// in common is printed once, and long advice is shortened, unless the output is Wide.
 func WriteFindings(w io.Writer, reports []health.Report, o StatusOptions) error {
 	var b strings.Builder
 	for i, r := range reports {
@@ -16,27 +19,78 @@ func WriteFindings(w io.Writer, reports []health.Report, o StatusOptions) error 
 			b.WriteByte('\n')
 		}
 		glance := Glance(r, o)
-		fmt.Fprintln(&b, glance)
+		b.WriteString(wrap("", "    ", glance, o.Width))
 		// The first line has them only if there is room.
 		if addresses := Sanitize(strings.Join(r.External, ", ")); addresses != "" && !strings.Contains(glance, addresses) {
 			fmt.Fprintf(&b, "  externally managed at %s\n", addresses)
 		}
-		for _, f := range r.Findings {
-			severity := strings.ToUpper(string(f.Severity))
+		said := map[string]bool{}
+		for _, g := range grouped(r, o.Wide) {
+			severity := strings.ToUpper(string(g.Severity))
 			if o.Color {
-				severity = paintSeverity(f.Severity, severity)
+				severity = paintSeverity(g.Severity, severity)
 			}
-			message := f.Message
-			if f.Subject != "" {
-				message = f.Subject + ": " + message
+			b.WriteString(wrap("  ", "    ", fmt.Sprintf("%s %s: %s", severity, g.Code, Sanitize(g.text())), o.Width))
+			advice := Sanitize(g.Advice)
+			if advice == "" || said[advice] && !o.Wide {
+				continue
 			}
-			fmt.Fprintf(&b, "  %s %s: %s\n", severity, f.Code, Sanitize(message))
-			if f.Advice != "" {
-				fmt.Fprintf(&b, "      next: %s\n", Sanitize(f.Advice))
+			said[advice] = true
+			if !o.Wide {
+				advice = shortAdvice(advice, g.Code)
 			}
+			b.WriteString(wrap(nextPrefix, nextIndent, advice, o.Width))
 		}
 	}
 	return trimLines(w, strings.NewReader(b.String()))
+}
+
+// group is a finding, and the other members that have the same.
+type group struct {
+	health.Finding
+	others []string
+	// differ says that their messages differ in details, such as times.
+	differ bool
+}
+
+func (g group) text() string {
+	switch {
+	case g.Subject == "":
+		return g.Message
+	case g.differ:
+		return g.Subject + " (likewise " + strings.Join(g.others, ", ") + "): " + g.Message
+	default:
+		return strings.Join(append([]string{g.Subject}, g.others...), ", ") + ": " + g.Message
+	}
+}
+
+// details matches what differs between members that fail for the same cause: durations, counts of restarts, times, addresses and IDs,
+// and the two states in which a failing pull takes turns.
+var details = regexp.MustCompile(`\b(\d+(\.\d+)?(d|h|ms|m|s))+\b|\d+ times?\b|\d[\dT:.-]*:\d\d[\d.]*Z?|\d+(\.\d+){3}(:\d+)?|\b[0-9a-f-]{12,}\b|\((ErrImagePull|ImagePullBackOff).*`)
+
+// grouped combines the findings that say the same about several members.
+func grouped(r health.Report, apart bool) []group {
+	var own []string
+	for _, m := range slices.Backward(r.Members) { // main-10 before main-1
+		own = append(own, m.Name, "MEMBER")
+		if m.Pod != "" {
+			own = append(own, m.Pod, "MEMBER")
+		}
+	}
+	anyMember := strings.NewReplacer(own...)
+	var groups []group
+	at := map[string]int{}
+	for _, f := range r.Findings {
+		key := fmt.Sprint(f.Severity, f.Code, details.ReplaceAllString(anyMember.Replace(f.Message), "N"))
+		i, again := at[key]
+		if !again || apart || f.Subject == "" || groups[i].Subject == "" || groups[i].Subject == f.Subject {
+			at[key], groups = len(groups), append(groups, group{Finding: f})
+			continue
+		}
+		g := &groups[i]
+		g.others, g.differ = append(g.others, f.Subject), g.differ || g.Message != f.Message
+	}
+	return groups
 }
 
 func paintSeverity(s health.Severity, word string) string {

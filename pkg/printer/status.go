@@ -27,6 +27,8 @@ type StatusOptions struct {
 	Namespaces bool
 	// Color colours verdicts and the health of members.
 	Color bool
+	// Width is that of the terminal, at which findings are broken into lines. 0: they are not.
+	Width int
 }
 
 // WriteStatus prints for each cluster a line with the verdict and its reason, and a table of its members.
@@ -74,7 +76,7 @@ func Glance(r health.Report, o StatusOptions) string {
 	}
 	name = Sanitize(name) + ": "
 	verdict := string(r.Verdict)
-	reason := Sanitize(r.Line(lineWidth - len(name+verdict+". ")))
+	reason := Sanitize(r.Line(max(lineWidth, o.Width) - len(name+verdict+". ")))
 	if o.Color {
 		verdict = paint(verdict)
 	}

@@ -17,6 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
@@ -157,6 +158,8 @@ func TestLive(t *testing.T) {
 				t.Errorf("%+v", m)
 			}
 		}
+		// Where the scheduler puts the pods, and whether one restarts until its peers exist, differs from run to run.
+		a.Findings = slices.DeleteFunc(a.Findings, func(f printer.Finding) bool { return f.Code == "QuorumAtRisk" || f.Code == "ContainerRestarts" })
 		if a.Leader != c.Leader(t) || a.Quorum.State != "Held" || a.Quorum.Voters != 3 || a.Quorum.Healthy != 3 || len(a.Members) != 3 ||
 			len(a.Findings) != 1 || a.Findings[0].Code != "BootstrapsAgain" {
 			t.Errorf("%+v", a)

@@ -179,6 +179,8 @@ func TestPluginWithPassword(t *testing.T) {
 		says(a, text)
 	}
 
+	e2e.Invocation{}.Run(t, "doctor", endpoint, "--user=root", e2e.Patiently).Contains(t, 0, "Healthy. 3 of 3", "give etcd's user with --etcd-user")
+
 	file := filepath.Join(t.TempDir(), "a.db")
 	e2e.Invocation{}.Run(t, "snapshot", endpoint, "--to", file, e2e.Patiently).Contains(t, 2, "denies access", "none is known")
 	e2e.Invocation{}.Run(t, "status", endpoint, "--etcd-user=root").Contains(t, 2, "standard input is not a terminal; give --etcd-password-file")

@@ -1,0 +1,355 @@
+package health
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// diagnosis says why a container fails, in its own words. The cause is the zero value if the table does not have it.
+type diagnosis struct {
+	knownCause
+	member    model.Member
+	container model.Container
+	// quote is the message that shows it, and detail what the pattern has picked from it. Empty: there is no message.
+	quote  clue
+	detail string
+	// killedBy is the probe, liveness or startup, for which the kubelet ends the container. Empty: none is known to.
+	killedBy string
+	// unread says why its log could not be read.
+	unread string
+}
+
+func (d diagnosis) is(t traits) bool { return d.traits&t != 0 }
+
+// clue is a message, and where it is from.
+type clue struct {
+	model.LogEntry
+	from string
+	// final says that a run has ended with it. Such a line can be the error without saying so.
+	final bool
+	// kubelets says that it is the kubelet's own, and not the output of a container or a probe.
+	kubelets bool
+}
+
+// Where clues are from. The container's state is described anyway, so it is not quoted.
+const (
+	fromState = ""
+	fromLog   = "its log"
+	fromEnd   = "its termination message"
+	fromEvent = "an event"
+)
+
+const (
+	// sameTrouble is how long before the newest message another one still belongs to the present trouble.
+	sameTrouble = 10 * time.Minute
+	// oftenLogged is how often a member that serves must have logged a symptom. A single slow write is normal.
+	oftenLogged = 3
+)
+
+// harmless matches what healthy members log as warnings or errors at each start or stop, some of it in the words of a real error.
+const harmless = `(?i)recognized (?:and used )?environment variable|deprecated|single port|not cryptographically signed|For safety reasons|` +
+	`check file permission|recommended permission|found invalid file|use of closed network connection|Server closed|server has (?:been )?stopped|` +
+	`serving (?:client traffic insecurely|insecure)|it isn't recommended|failed to (?:update|detect) (?:storage version|default host)|` +
+	`cannot detect storage schema version|exclude=NOSPACE|excluded alarm|scheme is http|server is stopping|rejected connection.*\bEOF\b`
+
+var patterns sync.Map
+
+// compiled compiles a pattern when it is first needed: most runs need none.
+func compiled(pattern string) *regexp.Regexp {
+	re, ok := patterns.Load(pattern)
+	if !ok {
+		re, _ = patterns.LoadOrStore(pattern, regexp.MustCompile(pattern))
+	}
+	return re.(*regexp.Regexp) //nolint:forcetypeassert // nothing else is stored
+}
+
+// diagnose finds out why a member does not serve, or what troubles one that does. It looks at the container that holds the pod up.
+func (j *judge) diagnose(m model.Member) diagnosis {
+	if d, ok := j.diagnoses[m.Name]; ok {
+		return d
+	}
+	p := m.PodState.Value
+	var d diagnosis
+	switch {
+	case p.Init.Name != "" && p.Etcd.State != "Running" && p.Init.Reason != "PodInitializing":
+		d = j.diagnoseContainer(m, p.Init)
+	case j.report.Key.Kind == model.KindEtcd:
+		// druid's sidecar prepares etcd's start, and etcd's container only says that it waits for that.
+		sidecar := p.Other
+		if sidecar.Name == "" {
+			sidecar = model.Container{Name: "backup-restore", State: "Running", Ready: p.Etcd.Ready}
+		}
+		d = j.diagnoseContainer(m, p.Etcd)
+		other := j.diagnoseContainer(m, sidecar)
+		if sidecar.State != "Running" && (p.Etcd.State == "Running" || other.name != "") || other.weight() > d.weight() {
+			d = other
+		}
+	default:
+		d = j.diagnoseContainer(m, p.Etcd)
+	}
+	if j.diagnoses == nil {
+		j.diagnoses = map[string]diagnosis{}
+	}
+	j.diagnoses[m.Name] = d
+	return d
+}
+
+// weight is higher for a diagnosis that explains more.
+func (d diagnosis) weight() int {
+	switch {
+	case d.name != "" && !d.is(symptom):
+		return 6
+	case d.quote.Level == model.LogFatal:
+		return 5
+	case d.name != "":
+		return 4
+	case d.quote.Text != "":
+		return 1 + int(d.quote.Level)
+	default:
+		return 0
+	}
+}
+
+// diagnoseContainer weighs the clues. A fatal message decides. Without one, a known cause counts for more than an unknown error, and that for more than a symptom.
+func (j *judge) diagnoseContainer(m model.Member, c model.Container) diagnosis {
+	d := diagnosis{member: m, container: c}
+	clues := j.clues(&d)
+	if len(clues) == 0 {
+		return d
+	}
+	at := func(level model.LogLevel) []clue {
+		return slices.DeleteFunc(slices.Clone(clues), func(c clue) bool { return c.Level != level || c.from == fromEvent })
+	}
+	fatal, errs := at(model.LogFatal), at(model.LogError)
+	isCause := func(c knownCause) bool { return c.traits&symptom == 0 }
+	switch {
+	case d.match(fatal, isCause):
+		if d.name == "NothingToJoin" { // the warnings before it can say why
+			d.match(clues, isCause)
+		}
+	case d.match(fatal, func(c knownCause) bool { return !isCause(c) }):
+	case len(fatal) > 0:
+		// A crash can follow from the warning before it, but not from what members survive.
+		if !d.match(clues, func(c knownCause) bool { return c.traits&(symptom|survivable|quiet) == 0 }) {
+			d.quote = fatal[0]
+		}
+	case d.match(clues, isCause):
+	case len(errs) > 0 && d.endsByItself():
+		if !d.match(errs[len(errs)-1:], func(knownCause) bool { return true }) {
+			d.quote = errs[len(errs)-1]
+		}
+	case d.match(clues, func(c knownCause) bool { return j.explains(d, c) }):
+	case len(errs) > 0:
+		d.quote = errs[len(errs)-1]
+	default:
+		if rest := slices.Concat(at(model.LogInfo), at(model.LogWarning)); len(rest) > 0 {
+			d.quote = rest[len(rest)-1]
+		}
+	}
+	return d
+}
+
+// endsByItself reports whether the container has given up, and was not killed.
+func (d diagnosis) endsByItself() bool {
+	return d.killedBy == "" && !d.container.Last.Time.IsZero() && d.container.Last.ExitCode != 0 && d.container.Last.ExitCode < 128
+}
+
+// explains reports whether a symptom can be the reason in this state.
+func (j *judge) explains(d diagnosis, c knownCause) bool {
+	switch c.name {
+	case "StoppedFromOutside":
+		return d.container.Restarts > 1 && d.container.Last.ExitCode%128 != 9
+	case "NoQuorum":
+		return !d.container.Ready
+	case "PeersUnreachable", "NamesUnresolved": // every member logs these about a peer that is down
+		return !d.container.Ready && (d.killedBy == "" || !j.servesWithout(d.member) || !j.othersDown(d.member))
+	default:
+		return true
+	}
+}
+
+// match takes the first row that a clue matches, and the last clue that matches it.
+func (d *diagnosis) match(clues []clue, allowed func(knownCause) bool) bool {
+	if len(clues) == 0 {
+		return false
+	}
+	for _, c := range knownCauses() {
+		if !allowed(c) {
+			continue
+		}
+		var best *clue
+		for k, clue := range clues {
+			if clue.kubelets && c.traits&byKubelet == 0 {
+				continue
+			}
+			if (clue.Level > model.LogInfo || clue.final && d.endsByItself() || c.traits&quiet != 0) && (best == nil || clue.Level > best.Level || clue.Level == best.Level && c.traits&unusable == 0) &&
+				compiled(c.pattern).MatchString(clue.Text) {
+				best = &clues[k]
+			}
+		}
+		if best != nil {
+			d.knownCause, d.quote, d.detail = c, *best, cmp.Or(compiled(c.pattern).FindStringSubmatch(best.Text)[1:]...)
+			return true
+		}
+	}
+	return false
+}
+
+// clues collects what the container's state, its logs and the events say about its present trouble.
+func (j *judge) clues(d *diagnosis) []clue {
+	c := d.container
+	var all []clue
+	add := func(from string, level model.LogLevel, text string) {
+		all = append(all, clue{LogEntry: model.LogEntry{Level: level, Text: logs.Quote(text)}, from: from, kubelets: !strings.Contains(text, " probe failed")})
+	}
+	// The last run counts unless the container has run for long since.
+	ended := !c.Last.Time.IsZero() && (c.State != "Running" || j.Now.Sub(c.Last.Time) < sameTrouble || c.Ready && c.Restarts >= oftenLogged && j.Now.Sub(c.Last.Time) < time.Hour)
+	if ended && c.Last.Reason == outOfMemory {
+		add(fromState, model.LogFatal, outOfMemory)
+	}
+	switch {
+	case strings.Contains(c.Reason, "Image"):
+		add(fromState, model.LogFatal, "image "+c.Image+" can't be pulled")
+	case strings.HasSuffix(c.Reason, "Error") && c.State == "Waiting":
+		add(fromState, model.LogFatal, c.Message)
+	}
+	if ended {
+		all = append(all, ofEndedRun(logs.Parse(c.Last.Message), fromEnd)...)
+	}
+	for _, log := range d.member.Logs {
+		switch {
+		case log.Container != c.Name, log.Previous && !ended:
+		case log.Unread != "":
+			d.unread = log.Unread
+		case c.State == "Running" && !log.Previous:
+			all = append(all, recent(log.Entries, fromLog, j.troubleBegan(d.member, c))...)
+		default:
+			all = append(all, ofEndedRun(log.Entries, fromLog)...)
+		}
+	}
+	for _, e := range d.member.Events {
+		if e.Container != "" && e.Container != c.Name || j.Now.Sub(e.Last) > sameTrouble && e.Last.Before(c.Last.Time.Add(-sameTrouble)) ||
+			c.Last.Time.IsZero() && j.Now.Sub(e.Last) > 2*sameTrouble || e.Reason == "BackOff" {
+			continue
+		}
+		if probe := compiled(probeKill).FindStringSubmatch(e.Message); probe != nil {
+			if !ended || c.Last.ExitCode != 0 && c.Last.ExitCode < 128 {
+				continue // its last run has ended otherwise
+			}
+			d.killedBy = probe[1]
+		}
+		if !c.Ready || d.killedBy != "" || e.Reason == "SandboxChanged" && ended {
+			add(fromEvent, model.LogWarning, e.Message)
+		}
+	}
+	if probe := killedByProbe(d.member, c); ended && d.killedBy == "" && probe != "" {
+		d.killedBy = probe
+		add(fromState, model.LogWarning, "failed "+probe+" probe")
+	}
+	return slices.DeleteFunc(all, func(c clue) bool { return c.Level < model.LogFatal && compiled(harmless).MatchString(c.Text) })
+}
+
+const probeKill = `failed (liveness|startup) probe`
+
+// killedByProbe names the probe that has ended a run if the event that says so has expired: the run ended by a signal, when the probe's patience did.
+func killedByProbe(m model.Member, c model.Container) string {
+	const grace = 45 * time.Second // etcd may ignore the signal until it is killed
+	probe := "liveness"
+	if c.StartupProbe == "" {
+		probe = "startup"
+	}
+	if c.Last.Reason == outOfMemory || c.Last.ExitCode != 137 && c.Last.ExitCode != 143 && c.Last.ExitCode != 0 {
+		return ""
+	}
+	for _, e := range m.Events {
+		if name, _, failed := strings.Cut(e.Message, " probe failed"); failed && (name == "Liveness" || name == "Startup") && (e.Container == "" || e.Container == c.Name) &&
+			e.Last.Sub(c.Last.Time).Abs() < 2*grace {
+			return strings.ToLower(name)
+		}
+	}
+	if lasted := c.Last.Time.Sub(c.Last.Started); c.StartLimit > 0 && c.Restarts > 1 && c.Last.ExitCode != 0 && lasted > c.StartLimit*2/3 && lasted < c.StartLimit+grace {
+		return probe
+	}
+	return ""
+}
+
+// troubleBegan is the time before which messages of a running container are about something else.
+func (j *judge) troubleBegan(m model.Member, c model.Container) time.Time {
+	if p := m.PodState.Value; !c.Ready && p.Ready == "False" && !p.ReadySince.IsZero() {
+		return p.ReadySince.Add(-sameTrouble)
+	}
+	return j.Now.Add(-sameTrouble)
+}
+
+func ofEndedRun(entries []model.LogEntry, from string) []clue {
+	all := recent(entries, from, time.Time{})
+	if len(all) > 0 {
+		all[len(all)-1].final = true
+	}
+	return all
+}
+
+// recent leaves out the messages before a time, and those long before the newest.
+func recent(entries []model.LogEntry, from string, since time.Time) []clue {
+	for _, e := range entries {
+		since = later(since, e.Time.Add(-sameTrouble))
+	}
+	var all []clue
+	for _, e := range entries {
+		if e.Time.IsZero() || !e.Time.Before(since) {
+			all = append(all, clue{LogEntry: e, from: from})
+		}
+	}
+	return all
+}
+
+// evidence continues a message with what shows the cause, unless the message has that.
+func (d diagnosis) evidence(message string) string {
+	text := ""
+	if d.killedBy != "" && d.name != causeProbe {
+		text = "; the kubelet kills it because its " + d.killedBy + " probe fails"
+	}
+	from := d.quote.from
+	if from == fromLog && d.container.Name != d.member.PodState.Value.Etcd.Name && !strings.Contains(message, d.container.Name) {
+		from = "the log of container " + d.container.Name
+	}
+	switch {
+	case d.quote.from == fromState || strings.Contains(message, d.quote.Text):
+	case d.name == "" && d.quote.final && d.endsByItself() && d.quote.Level < model.LogError:
+		text += fmt.Sprintf("; %s ends with: %s", from, d.quote.Text)
+	case d.name == "" && d.quote.Level == model.LogInfo:
+		text += fmt.Sprintf("; %s has no error, and ends with: %s", from, d.quote.Text)
+	case d.name == "" && d.quote.Level == model.LogWarning:
+		text += fmt.Sprintf("; the last warning in %s is: %s", from, d.quote.Text)
+	default:
+		text += fmt.Sprintf("; %s says: %s", from, d.quote.Text)
+	}
+	if d.unread != "" && d.weight() < 5 {
+		text += "; its log could not be read: " + d.unread
+	}
+	return text
+}
+
+// says is the meaning of a known cause, with the name of the probe or the container that it is about.
+func (d diagnosis) says() string {
+	text := d.meaning
+	if d.name == causeProbe {
+		text = strings.Replace(text, "a probe", "its "+d.detail+" probe", 1)
+	}
+	switch rest, aboutIt := strings.CutPrefix(text, "it "); {
+	case d.container.Name == d.member.PodState.Value.Etcd.Name:
+		return text
+	case aboutIt:
+		return "container " + d.container.Name + " " + rest
+	default:
+		return text + " (container " + d.container.Name + ")"
+	}
+}

@@ -1,0 +1,234 @@
+package health
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// obstacle is something in Kubernetes that keeps a member's pod from starting. Nothing is wrong with etcd or its data then.
+type obstacle struct{ cause, details, advice string }
+
+// obstacles names what Kubernetes holds against each member that is down, in the finding about that member.
+func (j *judge) obstacles() {
+	for i := range j.report.Members {
+		m := &j.report.Members[i]
+		at := slices.IndexFunc(j.report.Findings, func(f Finding) bool { return f.Subject == m.Name && slices.Contains(explained, f.Code) })
+		pod, known := m.PodState.Get()
+		if at < 0 || !known {
+			continue
+		}
+		f := &j.report.Findings[at]
+		if o := j.obstacle(m.Member); o.cause != "" {
+			f.Message = "its pod has been Pending" + j.lasted(pod.Created) + ": " + o.cause + because("", o.details)
+			f.brief, f.Advice, m.Message, m.explained = o.cause, j.possible(o.advice), f.Message, true
+		} else if state, advice := j.nodeTrouble(m.Node.Value); len(m.Node.Value.Troubles) > 0 {
+			f.Message += "; its " + state
+			if j.diagnose(m.Member).weight() < 5 && !podEnded(pod) {
+				f.brief, f.Advice, m.explained = "its "+state, advice, true
+			}
+		}
+	}
+}
+
+// obstacle finds what holds a pending pod. Objects come before the messages about them, which name neither nodes nor finalizers.
+func (j *judge) obstacle(m model.Member) obstacle {
+	pod, claim := m.PodState.Value, m.Claim.Value
+	if pod.Phase != "Pending" || !pod.Deleting.IsZero() || pod.Etcd.State == "Running" {
+		return obstacle{}
+	}
+	if pod.Node != "" {
+		return j.obstacleOnNode(m)
+	}
+	said := pod.Message
+	if pod.Trouble.Reason == "FailedScheduling" {
+		said = cmp.Or(said, pod.Trouble.Message)
+	}
+	said, _, _ = strings.Cut(said, " preemption:")
+	if !claim.Deleting.IsZero() && claim.Finalizer != "" {
+		return obstacle{"finalizer " + claim.Finalizer + " keeps its old claim", claim.Name + " has been Terminating" + j.lasted(claim.Deleting), j.releaseClaim(claim)}
+	}
+	for _, c := range append([]model.Claim{claim}, m.OtherClaims...) {
+		if c.Phase == "Pending" && (c.Trouble.Reason != "" || strings.Contains(said, "unbound") || strings.Contains(said, "volumes to bind")) {
+			why, advice := j.unbound(c)
+			return obstacle{"its claim " + c.Name + " gets no volume", why, advice}
+		}
+	}
+	if pod.Reason == "SchedulingGated" && len(pod.Gates) > 0 {
+		return obstacle{"scheduling gate " + pod.Gates[0] + " holds it", "", "find out why the controller of that gate does not remove it; restart no other member"}
+	}
+	if claim.NoNode {
+		return obstacle{} // the finding says that already
+	}
+	if len(m.VolumeNodes) > 0 && !slices.ContainsFunc(m.VolumeNodes, func(n model.Node) bool { state, _ := j.closed(n, said); return state == "" }) {
+		state, advice := j.closed(m.VolumeNodes[0], said)
+		if len(m.VolumeNodes) == 1 {
+			return obstacle{state, "its volume can be used on no other node", advice}
+		}
+		return obstacle{state, "no other node where its volume can be used takes the pod either", advice}
+	}
+	for _, r := range schedulerReasons {
+		if found := r.pattern.FindStringSubmatch(said); found != nil {
+			where := ""
+			if place := cmp.Or(claim.Node, claim.Zone); place != "" {
+				where = "; its volume can only be used in " + place
+				if claim.Node != "" {
+					where = "; its volume can only be used on node " + place
+				}
+			}
+			fill := strings.NewReplacer("$1", found[len(found)-1]).Replace
+			return obstacle{fill(r.cause), oneLine(strings.TrimSuffix(said, ".")) + where, fill(r.advice)}
+		}
+	}
+	return obstacle{}
+}
+
+// schedulerReasons are the reasons for which the scheduler rejects nodes. Its message has one for each node; those that rule out the
+// nodes which were never meant for the pod come last.
+var schedulerReasons = []struct {
+	pattern       *regexp.Regexp
+	cause, advice string
+}{
+	{
+		regexp.MustCompile(`Insufficient ([\w./-]*\w)`), "no node for it has enough $1",
+		"free $1 on a node where its volume can be used, or add a node there; a priority class lets etcd displace other pods. Keep its claim",
+	},
+	{regexp.MustCompile(`Too many pods`), "the nodes for it run as many pods as they may", "move other pods away, or add a node where its volume can be used. Keep its claim"},
+	{
+		regexp.MustCompile(`exceed max volume count`), "the nodes for it can attach no more volumes",
+		"move other pods with volumes away, or add a node where its volume can be used. Keep its claim",
+	},
+	{regexp.MustCompile(`free ports`), "its host port is in use", "stop the pod that has this port, or add a node"},
+	{regexp.MustCompile(`enough free storage`), "no node has room for its volume", "free or add capacity in the storage class of its claim"},
+	{
+		regexp.MustCompile(`taint \{node.kubernetes.io/([a-z]+-pressure|not-ready|unreachable|network-unavailable)`), "a node that it needs has taint $1",
+		"repair that node, and keep the claim; the pod then starts by itself: kubectl get nodes",
+	},
+	{regexp.MustCompile(`were unschedulable`), "a node that it needs is cordoned", "uncordon that node, and drain no other until this member is back: kubectl get nodes"},
+	{
+		regexp.MustCompile(`volume node affinity conflict|PersistentVolume's node affinity|no available volume zone`), "its volume is in a zone or on a node where it can't run",
+		"add a node where its volume is, or let the pod run there (node selector, tolerations, anti-affinity). Keep its claim",
+	},
+	{
+		regexp.MustCompile(`anti-affinity`), "its anti-affinity needs a node without another member",
+		"add a node; or make the anti-affinity preferred instead of required, so that members may share one",
+	},
+	{regexp.MustCompile(`topology spread`), "its topology spread constraints leave no node", "add a node in the zone that lacks a member, with the label of the topology key; or relax the constraint"},
+	{regexp.MustCompile(`node affinity|node selector`), "no node matches its node selector or affinity", "label a node, or correct the selector: kubectl get nodes --show-labels"},
+	{regexp.MustCompile(`taint \{([^:}]+)`), "it does not tolerate taint $1", "add a node without that taint, remove the taint, or give the pod a toleration"},
+	{regexp.MustCompile(`no nodes available`), "there is no node", "add a node"},
+}
+
+// obstacleOnNode finds what holds a pod that has a node.
+func (j *judge) obstacleOnNode(m model.Member) obstacle {
+	pod := m.PodState.Value
+	if lost := j.lostNode(m); lost != "" {
+		return obstacle{lost, "", j.freeFromNode(m)}
+	}
+	if j.diagnose(m).weight() >= 5 || pod.Init.State == "Running" || ran(pod.Init) && pod.Init.Name != "" {
+		return obstacle{} // a container is the cause
+	}
+	last := func(part string) string {
+		for _, e := range slices.Backward(append([]model.Event{pod.Trouble}, m.Events...)) {
+			if strings.Contains(e.Reason+" "+e.Message, part) {
+				return oneLine(e.Message)
+			}
+		}
+		return ""
+	}
+	switch other, attach := m.AttachedTo, cmp.Or(last("Multi-Attach"), last("FailedAttachVolume")); {
+	case other.Ready == "Unknown":
+		return obstacle{"its volume is still attached to node " + other.Name, "that node has not reported" + j.lasted(other.Since),
+			"keep the claim. If machine " + other.Name + " is certainly off, let Kubernetes detach the volume: " + outOfService(other.Name)}
+	case strings.Contains(attach, "Multi-Attach") && j.inDeployment():
+		return obstacle{"the old pod still has its volume", attach, j.recreateStrategy()}
+	case strings.Contains(attach, "Multi-Attach"), other.Name != "" && attach != "":
+		return obstacle{"its volume is still attached to " + cmp.Or(prefixed("node ", other.Name), "another node"), attach,
+			"keep the claim, and stop what uses it there; if that machine is certainly off, taint it out-of-service: kubectl get volumeattachments | grep " + cmp.Or(m.Claim.Value.Volume, "true")}
+	case attach != "":
+		return obstacle{"its volume can't be attached to node " + pod.Node, attach, "keep the claim; check the disk at the storage provider, and the log of the storage driver's controller"}
+	}
+	if state, advice := j.nodeTrouble(m.Node.Value); len(m.Node.Value.Troubles) > 0 {
+		return obstacle{"its " + state, oneLine(pod.Trouble.Message), advice}
+	}
+	if mount := cmp.Or(last("MountVolume"), last("FailedMount")); mount != "" {
+		return obstacle{"a volume can't be mounted on node " + pod.Node, mount,
+			"keep the claim, and repair what the message names; check the storage and its driver's pod on that node: kubectl get pods -A --field-selector spec.nodeName=" + pod.Node}
+	}
+	if sandbox := last("FailedCreatePodSandBox"); sandbox != "" {
+		return obstacle{"node " + pod.Node + " can't create its network or sandbox", sandbox,
+			"check the network plugin and its free addresses, and the container runtime, on that node: kubectl get pods -A --field-selector spec.nodeName=" + pod.Node}
+	}
+	return obstacle{}
+}
+
+func prefixed(prefix, name string) string {
+	if name == "" {
+		return ""
+	}
+	return prefix + name
+}
+
+func outOfService(node string) string {
+	return "kubectl taint node " + node + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
+}
+
+// nodeTrouble says what is wrong with a node that still reports, and what to do. Empty: nothing is.
+func (j *judge) nodeTrouble(n model.Node) (state, advice string) {
+	if len(n.Troubles) == 0 {
+		return "", ""
+	}
+	c, describe := n.Troubles[0], ": kubectl describe node "+n.Name
+	state = "node " + n.Name + " has had " + c.Type + j.lasted(c.Since)
+	switch c.Type {
+	case "Ready":
+		return "node " + n.Name + " has been NotReady" + j.lasted(c.Since) + because("", oneLine(c.Message)), "repair node " + n.Name + ", and restart no other member" + describe
+	case "DiskPressure":
+		return state, "free space on the disk of node " + n.Name + " (images, logs), or grow it; keep etcd's data" + describe
+	case "MemoryPressure":
+		return state, "free memory on node " + n.Name + ", and give etcd a memory request and a priority class" + describe
+	}
+	return state + because("", oneLine(c.Message)), "repair node " + n.Name + ", and restart no other member" + describe
+}
+
+// closed says why a node takes no pod, and what to do. said is the scheduler's message, which shows the taints that the pod does not tolerate.
+func (j *judge) closed(n model.Node, said string) (state, advice string) {
+	switch {
+	case n.Ready == "Unknown":
+		return "node " + n.Name + " has not reported" + j.lasted(n.Since), "bring node " + n.Name + " back, or add a node where the volume can be used; restart no other member"
+	case len(n.Troubles) > 0:
+		return j.nodeTrouble(n)
+	case n.Leaving:
+		return "node " + n.Name + " has been cordoned" + j.lasted(n.LeavingSince), "drain no other node, and when its maintenance is over: kubectl uncordon " + n.Name
+	}
+	for _, taint := range n.Taints {
+		if strings.Contains(said, "{"+taint+":") {
+			return "node " + n.Name + " has taint " + taint, "give the pod a toleration, or remove the taint: kubectl taint node " + n.Name + " " + taint + "-"
+		}
+	}
+	return "", ""
+}
+
+// unbound says why a claim gets no volume, and what to do.
+func (j *judge) unbound(c model.Claim) (why, advice string) {
+	said := oneLine(c.Trouble.Message)
+	switch {
+	case c.StorageClass == "":
+		return cmp.Or(said, "it has no storage class, and no volume fits"), "mark a storage class as the default, or create a volume for the claim: kubectl get storageclass"
+	case strings.Contains(said, "storageclass") && strings.Contains(said, "not found"):
+		return said, "create storage class " + c.StorageClass + "; or name one that exists in the claim template, and delete this claim, which has no data: kubectl get storageclass"
+	case said != "":
+		return said, "resolve what the provisioner of storage class " + c.StorageClass + " reports: kubectl describe pvc " + c.Name + j.inNamespace()
+	}
+	return "storage class " + c.StorageClass, "check that storage class " + c.StorageClass + " exists, and that its provisioner runs or a free volume fits: kubectl describe pvc " + c.Name + j.inNamespace()
+}
+
+// releaseClaim is the advice for a claim that only a finalizer keeps.
+func (j *judge) releaseClaim(c model.Claim) string {
+	return fmt.Sprintf(`check or restart the controller of finalizer %s, and restart no other member. Only if it is gone for good: kubectl patch pvc %s --type=merge -p '{"metadata":{"finalizers":null}}'`,
+		c.Finalizer, c.Name+j.inNamespace())
+}

@@ -1,0 +1,214 @@
+package health
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// A cluster that serves now can fail many times a day, or be one ordinary event away from an outage.
+
+const (
+	// restartsMatter is how long a restart is reported. Repeated ones, and kills for memory, are reported for a week.
+	restartsMatter = 24 * time.Hour
+	// manyRestarts is from how many on restarts are a pattern.
+	manyRestarts = 3
+	// settling is how long after its creation a pod may restart, while its peers and their names appear.
+	settling = 10 * time.Minute
+)
+
+// restarts reports containers that are ready now, and have restarted.
+func (j *judge) restarts() {
+	for _, m := range j.report.Members {
+		pod := m.PodState.Value
+		for _, c := range pod.Restarted {
+			since, memory := j.Now.Sub(cmp.Or(c.Last.Time, c.Since)), c.Last.Reason == outOfMemory
+			if !c.Ready || since > 7*restartsMatter || since > restartsMatter && !memory && c.Restarts < manyRestarts {
+				continue
+			}
+			message := "container " + c.Name + " runs now, but " + j.containerState(c)
+			if c.Last.Time.IsZero() {
+				message = "container " + c.Name + " runs now, but has restarted " + plural.Of(c.Restarts, "time")
+			}
+			brief, advice := "container "+c.Name+" keeps restarting", "read its last log: kubectl logs "+m.Pod+" -c "+c.Name+" -p"+j.inNamespace()
+			// The diagnosis looks at the last run only if that has just ended.
+			then := *j
+			then.Now = cmp.Or(c.Last.Time, j.Now)
+			d := then.diagnoseContainer(m.Member, c)
+			message += d.evidence(message)
+			// They go on unless the pause since the last one is much longer than those before.
+			usual := c.Last.Time.Sub(pod.Created) / time.Duration(max(c.Restarts, 1))
+			goesOn := c.Restarts >= manyRestarts && c.Last.Time.Sub(pod.Created) > settling && since < min(max(time.Hour, 2*usual), restartsMatter) &&
+				(usual < 2*restartsMatter || c.Restarts > 3*manyRestarts)
+			switch {
+			case memory:
+				brief, advice = "container "+c.Name+" is killed for memory (OOMKilled)", j.moreMemoryForAll(m.Member, c)
+			case d.name != "" && goesOn:
+				message, brief = d.says()+": "+message, "restarts: "+d.says()
+				if d.is(survivable) || d.name == causeProbe || d.name == "StoppedFromOutside" { // it has got over the others
+					advice = d.cure(j, d)
+				}
+			}
+			if goesOn || memory && since < restartsMatter {
+				j.find(ContainerRestarts, Warning, m.Name, message, advice)
+			} else {
+				j.find(ContainerRestarts, Notice, m.Name, message, advice)
+			}
+			j.brief(brief)
+		}
+	}
+}
+
+// moreMemoryForAll is for a container that is killed for memory from time to time. While all members serve, they can restart one after the other.
+func (j *judge) moreMemoryForAll(m model.Member, c model.Container) string {
+	change := "raise the memory limit of container " + c.Name
+	switch {
+	case c.MemoryLimit == 0:
+		return "it has no limit, so node " + m.PodState.Value.Node + " has run out of memory: give it a memory request, or a larger node"
+	case j.report.Key.Kind == model.KindEtcd && c.Name != m.PodState.Value.Etcd.Name:
+		return j.changeTemplate(change + " in the Etcd, spec.backup.resources")
+	case j.report.Key.Kind == model.KindEtcd:
+		return j.changeTemplate(change + " in the Etcd, spec.etcd.resources")
+	case j.report.Set.Value.Owner != "":
+		return j.changeTemplate(change + " in " + j.report.Set.Value.Owner)
+	case !j.report.Set.Known() && !j.inDeployment(), j.onEmptyDir():
+		return j.changeTemplate(change)
+	}
+	object := "statefulset " + j.report.Key.Name
+	if j.inDeployment() {
+		object = "deployment " + j.report.Key.Name
+	}
+	return j.changeTemplate(fmt.Sprintf("raise the memory limit, also where the manifest comes from: kubectl set resources %s -c %s --limits=memory=%s%s", object, c.Name, quantity(2*c.MemoryLimit), j.inNamespace()))
+}
+
+// risks reports what makes the next failure fatal, while quorum holds or may.
+func (j *judge) risks() {
+	r := &j.report
+	if r.Quorum.State == QuorumIsLost || j.splitFound || r.Unmanaged == model.ByEndpoints {
+		return
+	}
+	j.placement()
+	if n := r.Wanted.Or(0); n == 2 && len(r.Members) == 2 && j.sources() == 0 {
+		j.find(QuorumAtRisk, Notice, "", "two members have none to spare: the cluster stops when either one does", "add a third member, and restart neither until then")
+	}
+	ready := len(slices.DeleteFunc(slices.Clone(r.Members), func(m MemberReport) bool { return !m.ready() }))
+	for _, m := range r.Members {
+		n := m.Node.Value
+		if !m.ready() {
+			continue
+		}
+		if state, advice := j.nodeTrouble(n); state != "" {
+			j.find(QuorumAtRisk, Warning, m.Name, "its "+state+": the member can be stopped at any moment", advice)
+			j.brief("its " + state)
+		}
+		if n.ClockAhead != 0 && !slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Subject == m.Name && strings.Contains(f.Message, clocksDiffer) }) {
+			j.find(HeartbeatInFuture, Notice, m.Name, clocksDiffer+clockOf(n), setClock(n))
+		}
+		if n.Leaving && r.Unmanaged != model.StaticPods && r.Unmanaged != model.NotInPods && ready <= r.Quorum.Needed && !j.onEmptyDir() {
+			message := "its node " + n.Name + " has been cordoned" + j.lasted(n.LeavingSince) + ": a drain stops the cluster, which has no member to spare"
+			if r.Quorum.Voters > 1 {
+				j.find(QuorumAtRisk, Warning, m.Name, message, "stop the drain until all members serve, and force no eviction: kubectl uncordon "+n.Name)
+			} else {
+				j.find(QuorumAtRisk, Notice, m.Name, message, "drain the node when the cluster may be down; this says what else that depends on: kubectl etcdmember doctor --drain "+n.Name)
+			}
+		}
+	}
+}
+
+// placement reports a node or a zone without which there is no quorum.
+func (j *judge) placement() {
+	nodes, zones := map[string][]string{}, map[string][]string{}
+	voters := 0
+	for _, m := range j.report.Members {
+		if m.vote == voteNone {
+			continue
+		}
+		voters++
+		if node := m.PodState.Value.Node; node != "" && m.PodState.Value.Phase == "Running" {
+			nodes[node], zones[m.Node.Value.Zone] = append(nodes[node], m.Name), append(zones[m.Node.Value.Zone], m.Name)
+		}
+	}
+	fatal := func(members []string) bool { return voters > 2 && voters-len(members) < model.Quorum(voters) }
+	spread := func(over string) string {
+		if j.report.Key.Kind == model.KindEtcd {
+			return j.changeTemplate("spread the members over " + over + " by spec.schedulingConstraints of the Etcd")
+		}
+		return j.changeTemplate("spread the members over " + over + " by a podAntiAffinity, and move one at a time; a volume that can't move needs 'replace'")
+	}
+	for _, node := range sortedKeys(nodes) {
+		if fatal(nodes[node]) {
+			j.find(QuorumAtRisk, Notice, "", fmt.Sprintf("%d of %d members run on node %s, so the loss of that one node loses the quorum: %s", len(nodes[node]), voters, node, strings.Join(nodes[node], ", ")), spread("nodes"))
+			return
+		}
+	}
+	for _, zone := range sortedKeys(zones) {
+		if zone != "" && j.report.Zones > 2 && fatal(zones[zone]) {
+			j.find(QuorumAtRisk, Notice, "", fmt.Sprintf("%d of %d members run in zone %s, so the loss of that one zone loses the quorum: %s", len(zones[zone]), voters, zone, strings.Join(zones[zone], ", ")), spread("zones"))
+		}
+	}
+}
+
+// evictions reports PodDisruptionBudgets under which no drain can ever finish.
+func (j *judge) evictions() {
+	var blocked *MemberReport
+	for i := range j.report.Members {
+		m := &j.report.Members[i]
+		if b := m.Budgets.Value; (len(b) > 1 || len(b) == 1 && b[0].Never) && (blocked == nil || m.Node.Value.Leaving) {
+			blocked = m
+		}
+	}
+	if blocked == nil || j.report.Unmanaged == model.StaticPods {
+		return
+	}
+	b, n := blocked.Budgets.Value, blocked.Node.Value
+	message := "no pod can be evicted: PodDisruptionBudget " + b[0].Name + " allows no disruption even while all members are ready"
+	advice := "let it allow one: kubectl patch pdb " + b[0].Name + j.inNamespace() + ` --type=merge -p '{"spec":{"minAvailable":null,"maxUnavailable":1}}'`
+	switch {
+	case len(b) > 1:
+		var all []string
+		extra := b[0].Name
+		for _, budget := range b {
+			if all = append(all, budget.Name); !strings.Contains(budget.Name, j.report.Key.Name) {
+				extra = budget.Name
+			}
+		}
+		message = "no pod can be evicted: PodDisruptionBudgets " + strings.Join(all, " and ") + " select the same pods, and Kubernetes refuses that whatever they allow"
+		advice = "keep one budget; exclude these pods from the selector of the other, or delete it: kubectl delete pdb " + extra + j.inNamespace()
+	case j.onEmptyDir():
+		advice = "keep the budget, which protects the data, until that is on a claim, and save a snapshot" + prefixed(": ", j.saveAny())
+	case j.size() < 3:
+		advice = "the cluster has no member to spare: when it may be down, delete the pod on the cordoned node by hand; or add members"
+	case j.report.Key.Kind == model.KindEtcd || j.report.Set.Value.Owner != "":
+		advice = "let it allow one, in the settings of the operator that manages it"
+	}
+	if n.Leaving {
+		j.find(EvictionBlocked, Warning, "", message+"; the drain of node "+n.Name+", cordoned"+j.lasted(n.LeavingSince)+", can't finish", advice)
+	} else {
+		j.find(EvictionBlocked, Notice, "", message, advice)
+	}
+}
+
+const clocksDiffer = "clocks differ"
+
+// clockOf continues a message with how a node's clock differs, if that is known.
+func clockOf(n model.Node) string {
+	switch {
+	case n.ClockAhead > 0:
+		return ": that of node " + n.Name + " is " + duration(n.ClockAhead) + " ahead of the others"
+	case n.ClockAhead < 0:
+		return ": that of node " + n.Name + " is " + duration(-n.ClockAhead) + " behind the others"
+	}
+	return ""
+}
+
+func setClock(n model.Node) string {
+	if n.ClockAhead == 0 {
+		return "compare its node's clock with those of other nodes"
+	}
+	return "synchronise the clock of node " + n.Name + " (NTP); etcd needs no restart"
+}

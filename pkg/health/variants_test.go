@@ -1,0 +1,137 @@
+package health_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
+)
+
+func printed(t *testing.T, r health.Report) string {
+	t.Helper()
+	var b strings.Builder
+	if err := printer.WriteFindings(&b, []health.Report{r}, printer.StatusOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	return b.String()
+}
+
+// TestVariants changes a situation into others of its kind.
+func TestVariants(t *testing.T) {
+	all := inputs(t)
+	unschedulable := func(said string) func(*model.Cluster) {
+		return func(c *model.Cluster) {
+			c.Members[1].VolumeNodes, c.Members[1].PodState.Value.Message = nil, "0/3 nodes are available: "+said+". preemption: not helpful."
+		}
+	}
+	onlyNode := func(n model.Node) func(*model.Cluster) {
+		return func(c *model.Cluster) { c.Members[1].VolumeNodes = []model.Node{n} }
+	}
+	event := func(reason, message string) func(*model.Cluster) {
+		return func(c *model.Cluster) {
+			m, e := &c.Members[2], model.Event{Reason: reason, Message: message, Last: present}
+			m.AttachedTo, m.Events, m.PodState.Value.Trouble = model.Node{}, []model.Event{e}, e
+		}
+	}
+	each := func(change func(*model.Member)) func(*model.Cluster) {
+		return func(c *model.Cluster) {
+			for i := range c.Members {
+				change(&c.Members[i])
+			}
+		}
+	}
+	const pending, attached = "disk-pressure", "volume-still-attached"
+	for name, tc := range map[string]struct {
+		of        string
+		change    func(*model.Cluster)
+		want, not string
+	}{
+		"too little memory":         {pending, unschedulable("1 Insufficient memory, 2 node(s) had volume node affinity conflict"), "next: free memory on a node", "preemption"},
+		"anti-affinity":             {pending, unschedulable("1 node(s) had untolerated taint {control-plane: }, 2 node(s) didn't match pod anti-affinity rules"), "next: add a node;", "toleration"},
+		"a taint alone":             {pending, unschedulable("3 node(s) had untolerated taint {dedicated: db}"), "does not tolerate taint dedicated", "describe pod"},
+		"its only node is cordoned": {pending, onlyNode(model.Node{Name: "b", Ready: "True", Leaving: true}), "kubectl uncordon b", "describe pod"},
+		"its only node is silent":   {pending, onlyNode(model.Node{Name: "b", Ready: "Unknown"}), "bring node b back", "restore"},
+		"its class does not exist": {pending, func(c *model.Cluster) {
+			claim := &c.Members[1].Claim.Value
+			claim.Phase, claim.StorageClass, claim.Trouble = "Pending", "fast", model.Event{Reason: "ProvisioningFailed", Message: `storageclass.storage.k8s.io "fast" not found`}
+		}, "next: create storage class fast", "describe pod"},
+		"attached to an unknown node": {attached, event("FailedAttachVolume", "Multi-Attach error for volume"), "kubectl get volumeattachments", "kubectl taint"},
+		"no mount":                    {attached, event("FailedMount", "MountVolume.MountDevice failed: driver name x not found"), "can't be mounted on node rack2-n4", "describe pod"},
+		"no network":                  {attached, event("FailedCreatePodSandBox", "no IP addresses available"), "check the network plugin", "describe pod"},
+		"a budget that allows nothing": {"two-budgets", each(func(m *model.Member) { m.Budgets.Value = []model.PodBudget{{Name: "all", Never: true}} }),
+			"kubectl patch pdb all", "delete pdb"},
+		"pressure on a member that serves": {"two-budgets", func(c *model.Cluster) {
+			c.Members[0].Node.Value.Troubles = []model.Condition{{Type: "MemoryPressure", Status: "True"}}
+		}, "WARNING QuorumAtRisk: vault-etcd-0: its node blue-1 has had MemoryPressure", "Healthy"},
+		"each is a cluster of its own": {"all-on-one-node", each(func(m *model.Member) { m.PodState.Value.Alone = true }), "3 independent single members", "Healthy"},
+		"all are proxies":              {"all-on-one-node", each(func(m *model.Member) { m.PodState.Value.Proxy = true }), "Unknown. this is etcd's gRPC proxy", "quorum"},
+		"one restart some hours ago": {"ready-between-oom-kills", each(func(m *model.Member) {
+			c := &m.PodState.Value.Restarted[0]
+			c.Restarts, c.Last = 1, model.Termination{Reason: "Error", ExitCode: 1, Time: present.Add(-5 * time.Hour)}
+		}), "NOTICE ContainerRestarts", "Degraded"},
+		"the pods are new, and the claims are old": {"new-permission-denied", each(func(m *model.Member) { m.Claim.Value.Created = present.Add(-1000 * time.Hour) }),
+			"no quorum", "never formed"},
+		"two volumes are lost in the first hour": {"new-permission-denied", func(c *model.Cluster) {
+			for _, m := range []*model.Member{&c.Members[1], &c.Members[2]} {
+				m.Claim.Value.Created, m.PodState.Value.Created = present.Add(-time.Minute), present.Add(-time.Minute)
+			}
+		}, "the claim of routes-etcd-1, routes-etcd-2 was created 1m ago", "never formed"},
+		"scaled down to one": {"two-budgets", func(c *model.Cluster) {
+			c.LooseClaims, c.Members, c.Wanted.Value = []model.Claim{c.Members[1].Claim.Value, c.Members[2].Claim.Value}, c.Members[:1], 1
+			p := &c.Members[0].PodState.Value
+			p.Ready, p.ContainersReady, p.Etcd.Ready, p.ReadySince = "False", "False", false, present.Add(-time.Hour)
+		}, "kubectl scale statefulset vault-etcd --replicas=3", "restore"},
+		"a claim waits to grow": {"two-budgets", func(c *model.Cluster) {
+			c.Members[0].Claim.Value.NeedsPod, c.Members[0].Claim.Value.NeedsPodSince = true, present.Add(-time.Hour)
+		}, "FileSystemResizePending", "restore"},
+		"the pod of a Deployment crashes": {"deployment-without-volume", func(c *model.Cluster) {
+			p := &c.Members[0].PodState.Value
+			p.Ready, p.ContainersReady, p.Etcd.Ready, p.Etcd.State = "False", "False", false, "Waiting"
+		}, "Unhealthy.", "may be lost"},
+		"a pod of druid has no agent": {pending, func(c *model.Cluster) {
+			c.Members[1].HasEtcdMember, c.Members[1].PodState, c.Members[1].NoPod = true, model.Fact[model.Pod]{}, true
+		}, "check etcdmember-controller", "-c agent"},
+		"the members were asked already": {"two-budgets", each(func(m *model.Member) {
+			m.Live = model.Known(model.Live{Err: "timeout"}, model.SourceLive, present)
+		}), "find out whether the unknown members serve", "--live"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			in := all[slices.IndexFunc(all, func(in input) bool { return in.name == "cases/"+tc.of })]
+			in.Cluster = shifted(in.Cluster, 0)
+			tc.change(&in.Cluster)
+			if got := printed(t, in.judge()); !strings.Contains(got, tc.want) || strings.Contains(got, tc.not) {
+				t.Errorf("the answer must have %q, and not %q:\n%s", tc.want, tc.not, got)
+			}
+		})
+	}
+}
+
+// TestEtcdOutsideOfPods: what only leads to an etcd is named, with the command that asks its members.
+func TestEtcdOutsideOfPods(t *testing.T) {
+	pod := func(command string) string {
+		return "{apiVersion: v1, kind: Pod, metadata: {name: p, namespace: kube-system}, spec: {containers: [{name: c, command: [" + command + "]}]}}"
+	}
+	for objects, want := range map[string]string{
+		pod(`kube-apiserver, "--etcd-servers=https://a:2379,https://b:2379", --etcd-cafile=/ca, --etcd-certfile=/crt, --etcd-keyfile=/key`): "--endpoints https://a:2379,https://b:2379 --cacert /ca --cert /crt --key /key",
+		pod(`etcd, grpc-proxy, start, "--endpoints=http://a:2379"`):                                                                         "pod p is a proxy and no member",
+		`{apiVersion: v1, kind: Node, metadata: {name: cp, labels: {node-role.kubernetes.io/control-plane: ""}},
+  status: {nodeInfo: {osImage: Talos (v1.9.0)}, conditions: [{type: Ready, status: "True"}]}}`: "talosctl etcd status",
+	} {
+		set, err := source.ReadFiles([]string{"-"}, strings.NewReader("---\n"+objects))
+		if err != nil {
+			t.Fatal(err)
+		}
+		c, found := set.Outside("")
+		if _, elsewhere := set.Outside("other"); !found || elsewhere {
+			t.Fatalf("found %t, and in another namespace %t: %s", found, elsewhere, objects)
+		}
+		if got := printed(t, health.Judge(c, health.Options{Now: present, Offline: true})); !strings.Contains(got, want) || !strings.Contains(got, ": Unknown. ") || strings.Contains(got, "quorum") {
+			t.Errorf("want Unknown and %q:\n%s", want, got)
+		}
+	}
+}
