@@ -120,7 +120,9 @@ func typedStatefulSet(from *appsv1.StatefulSet, o *statefulSetObject) {
 	}
 	spec.VolumeClaimTemplates.Value = make([]claimTemplate, len(from.Spec.VolumeClaimTemplates))
 	for i := range from.Spec.VolumeClaimTemplates {
-		spec.VolumeClaimTemplates.Value[i].Value.Metadata.Name = given(from.Spec.VolumeClaimTemplates[i].Name)
+		f, template := &from.Spec.VolumeClaimTemplates[i], &spec.VolumeClaimTemplates.Value[i].Value
+		template.Metadata.Name = given(f.Name)
+		template.Spec.Value.Resources.Value.Requests.Value.Storage = given(size(f.Spec.Resources.Requests.Storage().Value()))
 	}
 	st := &o.Status.Value
 	st.ObservedGeneration = lax[number]{Value: number(from.Status.ObservedGeneration), OK: from.Status.ObservedGeneration > 0}

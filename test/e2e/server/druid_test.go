@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -355,6 +356,9 @@ var (
 // askLive is the advice to ask the members themselves.
 var askLive = regexp.MustCompile(`(; or|, or)? ?(ask etcd( now)?|find the leader) with --live|; --live asks them`)
 
+// notComparable is what only one side can say: this server has no kubelets to ask for logs, and all its claims are of the same age.
+var notComparable = regexp.MustCompile(`; its log could not be read: no preferred addresses found; known addresses: \[\]|; started without its data \S+ ago`)
+
 // masked is a document without what a server sets anew: UIDs, when objects were created or must be gone, and how long
 // ago that is.
 func masked(t *testing.T, document string) any {
@@ -377,7 +381,10 @@ func masked(t *testing.T, document string) any {
 			for i, inner := range v {
 				v[i] = mask(key, inner)
 			}
-			return v
+			return slices.DeleteFunc(v, func(inner any) bool {
+				finding, _ := inner.(map[string]any)
+				return finding["code"] == "ClaimYoung"
+			})
 		case string:
 			if key == "judgedAt" || strings.HasPrefix(key, "created") || strings.HasPrefix(key, "deleting") {
 				return "TIME"
@@ -385,7 +392,7 @@ func masked(t *testing.T, document string) any {
 			if key == "advice" {
 				v = askLive.ReplaceAllString(v, "") // which files can't
 			}
-			return anyAge.ReplaceAllString(anyUID.ReplaceAllString(v, "UID"), "AGE")
+			return anyAge.ReplaceAllString(anyUID.ReplaceAllString(notComparable.ReplaceAllString(v, ""), "UID"), "AGE")
 		default:
 			return v
 		}
