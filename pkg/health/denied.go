@@ -75,10 +75,17 @@ func (j *judge) grantSecrets(denied, account string) string {
 // accessNote says for the first line that the verdict rests on less than was asked for. Empty: it does not.
 func (j *judge) accessNote() string {
 	switch {
+	case j.listDenied():
+		return "etcd denies access, so its member list is unknown"
 	case slices.ContainsFunc(j.report.Members, func(m MemberReport) bool { return m.Live.Value.Denied }):
 		return "etcd denies access"
 	case slices.ContainsFunc(j.report.Members, func(m MemberReport) bool { return m.Basis == model.SourcePod && observerDenied(m.Member) }):
 		return "the controller has no access to etcd"
 	}
 	return ""
+}
+
+// listDenied reports whether only the given endpoints are known, since etcd has denied the member list. There can be more voters.
+func (j *judge) listDenied() bool {
+	return j.report.Unmanaged == model.ByEndpoints && !j.membershipKnown && slices.ContainsFunc(j.report.Members, func(m MemberReport) bool { return m.Live.Value.Denied })
 }

@@ -184,6 +184,8 @@ func (j *judge) headline(causes []Finding) headline {
 		what = "pods"
 	case r.Unmanaged == model.NotInPods:
 		what = "etcd nodes"
+	case j.listDenied():
+		what = "endpoints"
 	case sources > 0:
 		what = "own voters"
 	}

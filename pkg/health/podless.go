@@ -76,6 +76,13 @@ func (j *judge) votersText() string {
 	if j.howWell() == answer {
 		how = answer
 	}
+	if j.listDenied() {
+		text := fmt.Sprintf("%d of %d endpoints %s, quorum", q.Healthy, q.Voters, how)
+		if q.State == QuorumHeld {
+			text += " holds"
+		}
+		return text
+	}
 	sources := j.sources()
 	if sources == 0 {
 		return fmt.Sprintf("%d of %d voters %s%s, quorum %d", q.Healthy, q.Voters, how, by, q.Needed)

@@ -179,7 +179,7 @@ func TestPluginWithPassword(t *testing.T) {
 		says(a, text)
 	}
 
-	e2e.Invocation{}.Run(t, "doctor", endpoint, "--user=root", e2e.Patiently).Contains(t, 0, "Healthy. 3 of 3", "give etcd's user with --etcd-user")
+	e2e.Invocation{}.Run(t, "doctor", endpoint, "--user=root", e2e.Patiently).Contains(t, 0, "Healthy. 1 of 1 endpoints", "member list is unknown", "give etcd's user with --etcd-user")
 
 	file := filepath.Join(t.TempDir(), "a.db")
 	e2e.Invocation{}.Run(t, "snapshot", endpoint, "--to", file, e2e.Patiently).Contains(t, 2, "denies access", "none is known")

@@ -1,6 +1,7 @@
 package process
 
 import (
+	"context"
 	"fmt"
 	"os/exec"
 	"strings"
@@ -10,8 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
-// TestProxyIsNoMember: etcd's gRPC proxy passes on the status of any member, and lists only itself. It is named as what it is.
-func TestProxyIsNoMember(t *testing.T) {
+// TestWhatIsNoMember: etcd's gRPC proxy passes on the status of any member, and lists only itself; a machine that failed to join leaves its
+// entry in the member list. Both are named as what they are.
+func TestWhatIsNoMember(t *testing.T) {
 	t.Parallel()
 	c, at := startRawCluster(t, "etcd37"), apiserver.FreePort(t)
 	var urls []string
@@ -38,5 +40,15 @@ func TestProxyIsNoMember(t *testing.T) {
 			t.Errorf("the answer has %q: %s", wrong, r.Stdout)
 		}
 	}
-	doctor("http://"+at+","+urls[0]).Contains(t, 0, "Healthy. 3 of 3", "it is etcd's gRPC proxy")
+	doctor("http://"+at+","+strings.Join(urls, ",")).Contains(t, 0, "Healthy. 3 of 3", "it is etcd's gRPC proxy")
+
+	client, gone, id := c.client(), "http://"+apiserver.FreePort(t), uint64(0)
+	e2e.WaitFor(t, e2e.Settled, "the learner is added", func(ctx context.Context) error {
+		added, err := client.MemberAddAsLearner(ctx, []string{gone})
+		if err == nil {
+			id = added.Member.ID
+		}
+		return err
+	})
+	doctor(strings.Join(urls, ",")).Contains(t, 1, "Degraded. 3 of 3", gone, "start it", fmt.Sprintf("etcdctl member remove %x", id))
 }
