@@ -95,7 +95,8 @@ spec:
             properties:
               action:
                 description: action is the action that the member's agent carries
-                  out now. Its progress and result are in status.action.
+                  out now, or without an agent the controller. Its progress and result
+                  are in status.action.
                 properties:
                   archive:
                     description: archive configures an action of type Archive. Required
@@ -149,8 +150,8 @@ spec:
                     type: object
                   type:
                     description: |-
-                      type is Hold, Archive, Verify, StepDown or Defragment. The agent does not carry out Archive and Defragment yet: they
-                      fail with reason NotSupported.
+                      type is Hold, Archive, Verify, StepDown or Defragment. Archive and Defragment fail with reason NotSupported, and so does Hold
+                      unless an agent starts the member's etcd.
                     enum:
                     - Hold
                     - Archive
@@ -317,6 +318,7 @@ spec:
                 - state
                 - type
                 type: object
+                x-kubernetes-map-type: atomic
               alarms:
                 description: alarms lists the alarms that this member has raised,
                   for example NOSPACE or CORRUPT.
@@ -469,6 +471,10 @@ spec:
                     description: reason is the reason for the status, in CamelCase.
                     maxLength: 128
                     type: string
+                  reconstructed:
+                    description: reconstructed is true if this was concluded afterwards,
+                      from logs, counters or samples. Its times are approximate then.
+                    type: boolean
                   startTime:
                     description: startTime is when the defragmentation started.
                     format: date-time
@@ -499,6 +505,16 @@ spec:
                     description: reason is the reason for the status, in CamelCase.
                     maxLength: 128
                     type: string
+                  reconstructed:
+                    description: reconstructed is true if this was concluded afterwards,
+                      from logs, counters or samples. Its times are approximate then.
+                    type: boolean
+                  revision:
+                    description: revision is the last revision of the backup that
+                      was restored.
+                    format: int64
+                    minimum: 0
+                    type: integer
                   startTime:
                     description: startTime is when the restoration started.
                     format: date-time
@@ -517,6 +533,77 @@ spec:
                     enum:
                     - FromSnapshot
                     - FromLeader
+                    type: string
+                  writesMayBeLost:
+                    description: writesMayBeLost is true if the restored data may
+                      lack writes that the cluster had acknowledged.
+                    type: boolean
+                type: object
+              observation:
+                description: observation is what the controller's observer has accounted
+                  for. Absent for a member with an agent.
+                properties:
+                  answeredAt:
+                    description: answeredAt is the time of that answer.
+                    format: date-time
+                    pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                    type: string
+                  clusterID:
+                    description: clusterID is the cluster ID in that answer.
+                    maxLength: 16
+                    minLength: 1
+                    pattern: ^[0-9a-f]{1,16}$
+                    type: string
+                  defragmentationMilliseconds:
+                    description: defragmentationMilliseconds is how long they have
+                      taken together.
+                    format: int64
+                    minimum: 0
+                    type: integer
+                  defragmentations:
+                    description: defragmentations is how many defragmentations that
+                      process has completed.
+                    format: int64
+                    minimum: 0
+                    type: integer
+                  etcdStartedAt:
+                    description: etcdStartedAt is when etcd's process started.
+                    format: date-time
+                    pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                    type: string
+                  id:
+                    description: id is the member's ID in its last answer.
+                    maxLength: 16
+                    minLength: 1
+                    pattern: ^[0-9a-f]{1,16}$
+                    type: string
+                  logReadUntil:
+                    description: logReadUntil is the time of the last line of the
+                      sidecar's log that was read.
+                    format: date-time
+                    pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                    type: string
+                  restorations:
+                    description: restorations is how many restorations that process
+                      has completed.
+                    format: int64
+                    minimum: 0
+                    type: integer
+                  sidecarReadAt:
+                    description: sidecarReadAt is when its counters were read.
+                    format: date-time
+                    pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                    type: string
+                  sidecarStartedAt:
+                    description: sidecarStartedAt is when the process of etcd-druid's
+                      backup sidecar started.
+                    format: date-time
+                    pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                    type: string
+                  unread:
+                    description: unread says which sources could not be read, and
+                      why. What only they show is unknown.
+                    maxLength: 1024
                     type: string
                 type: object
               observedGeneration:
@@ -707,6 +794,11 @@ spec:
                       maxLength: 128
                       minLength: 1
                       type: string
+                    reconstructed:
+                      description: reconstructed is true if this was concluded afterwards,
+                        from logs, counters or samples. Its times are approximate
+                        then.
+                      type: boolean
                     state:
                       description: state is the new state.
                       enum:
@@ -761,7 +853,7 @@ spec:
                     - type: integer
                     - type: string
                     description: capacity is the size of the file system, as the member
-                      sees it.
+                      sees it. An observer publishes the capacity of the claim.
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                     x-kubernetes-int-or-string: true
                   claim:

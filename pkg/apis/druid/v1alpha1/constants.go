@@ -48,6 +48,8 @@ const (
 	FieldManagerMembers = "etcdmember-controller-members"
 	// FieldManagerObserver is the controller's for the status of members without an agent.
 	FieldManagerObserver = "etcdmember-observer"
+	// FieldManagerActions is the controller's for status.action of members without an agent.
+	FieldManagerActions = "etcdmember-controller-actions"
 )
 
 // Labels and annotations of a StatefulSet that the controller reads.

@@ -34,8 +34,8 @@ type MemberAction struct {
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$`
 	ID string `json:"id,omitempty"`
-	// type is Hold, Archive, Verify, StepDown or Defragment. The agent does not carry out Archive and Defragment yet: they
-	// fail with reason NotSupported.
+	// type is Hold, Archive, Verify, StepDown or Defragment. Archive and Defragment fail with reason NotSupported, and so does Hold
+	// unless an agent starts the member's etcd.
 	// +required
 	Type MemberActionType `json:"type,omitempty"`
 	// notAfter is the latest time at which the action may start. An action that has not started by then is Failed with
@@ -86,6 +86,7 @@ type MemberStepDown struct {
 }
 
 // MemberActionStatus is the progress and the result of an action.
+// +structType=atomic
 type MemberActionStatus struct {
 	// id is the id of the action in spec.action that this status belongs to.
 	// +required

@@ -71,6 +71,8 @@ const (
 	ReasonMemberObserved = "MemberObserved"
 	// ReasonMemberRestarted: the member's etcd restarted.
 	ReasonMemberRestarted = "MemberRestarted"
+	// ReasonRestoredByTask: an EtcdMemberTask gave the member restored data. It is also the reason of that restoration.
+	ReasonRestoredByTask = "RestoredByTask"
 )
 
 // Types of an EtcdMember's conditions.

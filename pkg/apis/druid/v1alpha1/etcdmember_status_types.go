@@ -93,6 +93,9 @@ type EtcdMemberStatus struct {
 	// action is the progress and the result of spec.action.
 	// +optional
 	Action *MemberActionStatus `json:"action,omitempty"`
+	// observation is what the controller's observer has accounted for. Absent for a member with an agent.
+	// +optional
+	Observation *Observation `json:"observation,omitempty"`
 	// publishedAt is when the status was last published. It shows whether an observer is alive. An agent's heartbeat is the
 	// Lease etcdmember-NAME.
 	// +optional
@@ -186,6 +189,20 @@ const (
 	RestorationFromLeader RestorationType = "FromLeader"
 )
 
+// Reasons of a restoration that the observer reports. They name its cause.
+const (
+	// RestorationReasonDataCorrupt: etcd-druid's backup sidecar found the data corrupt.
+	RestorationReasonDataCorrupt = "DataCorrupt"
+	// RestorationReasonDataUnusable: it found no data, or data that was incomplete or older than the backup.
+	RestorationReasonDataUnusable = "DataUnusable"
+	// RestorationReasonNoBackup: it found neither usable data nor a backup, and started the member empty.
+	RestorationReasonNoBackup = "NoBackup"
+	// RestorationReasonNewCluster: a new cluster started from the backup of another, as after a migration.
+	RestorationReasonNewCluster = "NewCluster"
+	// RestorationReasonCauseUnknown: only counters or the member's answers show the restoration.
+	RestorationReasonCauseUnknown = "CauseUnknown"
+)
+
 // Restoration is one restoration of a member's data.
 type Restoration struct {
 	// type is FromSnapshot for data from a backup, and FromLeader for data that the member copied as a learner.
@@ -208,6 +225,16 @@ type Restoration struct {
 	// endTime is when the restoration succeeded or failed.
 	// +optional
 	EndTime *metav1.Time `json:"endTime,omitempty"`
+	// revision is the last revision of the backup that was restored.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Revision int64 `json:"revision,omitempty"`
+	// writesMayBeLost is true if the restored data may lack writes that the cluster had acknowledged.
+	// +optional
+	WritesMayBeLost *bool `json:"writesMayBeLost,omitempty"`
+	// reconstructed is true if this was concluded afterwards, from logs, counters or samples. Its times are approximate then.
+	// +optional
+	Reconstructed *bool `json:"reconstructed,omitempty"`
 }
 
 // Defragmentation is one defragmentation of a member's database.
@@ -235,6 +262,9 @@ type Defragmentation struct {
 	// finalDBSize is the size of the database file after the defragmentation.
 	// +optional
 	FinalDBSize *resource.Quantity `json:"finalDBSize,omitempty"`
+	// reconstructed is true if this was concluded afterwards, from logs, counters or samples. Its times are approximate then.
+	// +optional
+	Reconstructed *bool `json:"reconstructed,omitempty"`
 }
 
 // Volume is the volume that holds a member's data.
@@ -258,7 +288,7 @@ type Volume struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	StorageClass string `json:"storageClass,omitempty"`
-	// capacity is the size of the file system, as the member sees it.
+	// capacity is the size of the file system, as the member sees it. An observer publishes the capacity of the claim.
 	// +optional
 	Capacity *resource.Quantity `json:"capacity,omitempty"`
 	// available is the free space of the file system that the member can use, at publishedAt.
@@ -308,6 +338,51 @@ type Transition struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
+	// reconstructed is true if this was concluded afterwards, from logs, counters or samples. Its times are approximate then.
+	// +optional
+	Reconstructed *bool `json:"reconstructed,omitempty"`
+}
+
+// Observation is what the observer has accounted for, so that it reports each event once, even if the controller restarts. Counters have no
+// timestamps, and start again with their process.
+type Observation struct {
+	// id is the member's ID in its last answer.
+	// +optional
+	ID EtcdID `json:"id,omitempty"`
+	// clusterID is the cluster ID in that answer.
+	// +optional
+	ClusterID EtcdID `json:"clusterID,omitempty"`
+	// answeredAt is the time of that answer.
+	// +optional
+	AnsweredAt *metav1.Time `json:"answeredAt,omitempty"`
+	// etcdStartedAt is when etcd's process started.
+	// +optional
+	EtcdStartedAt *metav1.Time `json:"etcdStartedAt,omitempty"`
+	// defragmentations is how many defragmentations that process has completed.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Defragmentations int64 `json:"defragmentations,omitempty"`
+	// defragmentationMilliseconds is how long they have taken together.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	DefragmentationMilliseconds int64 `json:"defragmentationMilliseconds,omitempty"`
+	// sidecarStartedAt is when the process of etcd-druid's backup sidecar started.
+	// +optional
+	SidecarStartedAt *metav1.Time `json:"sidecarStartedAt,omitempty"`
+	// sidecarReadAt is when its counters were read.
+	// +optional
+	SidecarReadAt *metav1.Time `json:"sidecarReadAt,omitempty"`
+	// restorations is how many restorations that process has completed.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Restorations int64 `json:"restorations,omitempty"`
+	// logReadUntil is the time of the last line of the sidecar's log that was read.
+	// +optional
+	LogReadUntil *MicroTime `json:"logReadUntil,omitempty"`
+	// unread says which sources could not be read, and why. What only they show is unknown.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Unread string `json:"unread,omitempty"`
 }
 
 // PublisherType is the type of a status publisher: Agent or Observer.

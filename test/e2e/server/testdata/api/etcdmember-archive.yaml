@@ -56,6 +56,9 @@ status:
     message: copied from main-1
     startTime: "2026-11-30T00:00:00Z"
     endTime: "2026-11-30T00:01:00Z"
+    revision: 4000
+    writesMayBeLost: false
+    reconstructed: true
   lastDefragmentation:
     status: Failed
     reason: TimedOut
@@ -64,6 +67,7 @@ status:
     endTime: "2026-11-30T01:01:00Z"
     initialDBSize: 30Mi
     finalDBSize: 25Mi
+    reconstructed: true
   volume:
     claim: main-etcd-main-0
     claimUID: 2ad1c2f6-6c3b-4d22-9a3a-0d5f6a1c2b3d
@@ -84,6 +88,7 @@ status:
     reason: GainedClusterLeadership
     transitionTime: "2026-12-01T00:00:00.000000Z"
     message: won an election
+    reconstructed: true
   bootstrapPermitUsed: 0d3b0a5c-6a57-4f9b-8f3a-3f6e6a3f9f10
   action:
     id: 4d1f.archive-1
@@ -97,6 +102,18 @@ status:
     hash: 5f3a
     revision: 4711
     compactRevision: 4000
+  observation:
+    id: 8211f1d0f64f3269
+    clusterID: ef37ad9dc622a7c4
+    answeredAt: "2026-12-01T00:06:00Z"
+    etcdStartedAt: "2026-11-30T00:00:00Z"
+    defragmentations: 1
+    defragmentationMilliseconds: 250
+    sidecarStartedAt: "2026-11-30T00:00:00Z"
+    sidecarReadAt: "2026-12-01T00:06:00Z"
+    restorations: 1
+    logReadUntil: "2026-11-30T00:01:00.000000Z"
+    unread: "its claim: forbidden"
   publishedAt: "2026-12-01T00:06:00.000000Z"
   publishedBy:
     type: Observer
