@@ -8,31 +8,12 @@ import (
 	"time"
 
 	"github.com/go-logr/logr"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/action"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
-
-// Reasons of status.action.
-const (
-	actionExpired      = "Expired"
-	actionNotSupported = "NotSupported"
-	actionHeld         = "Held"
-	actionHolding      = "StoppingEtcd"
-	actionBegun        = "Begun"
-	actionNotRunning   = "NotRunning"
-	actionNotLeading   = "NotLeading"
-	actionSteppedDown  = "SteppedDown"
-	actionNoCandidate  = "NoCandidate"
-	actionFailed       = "Failed"
-	actionVerified     = "Verified"
-	actionCorrupt      = v1alpha1.ReasonDBCorruptionDetected
-)
-
-// hashWithin is how long etcd may take to hash its keys: it reads its whole database for that.
-const hashWithin = 10 * time.Minute
 
 // actor carries out spec.action, once for each ID, and answers in status.action. An action that a restart interrupts starts again:
 // each can be repeated.
@@ -60,15 +41,10 @@ func (a *actor) next() *v1alpha1.MemberAction {
 		return nil
 	}
 	asked := object.Spec.Action
-	if a.finished(asked) || !a.begin(asked) {
+	if action.Finished(asked, a.core.facts().Action) || !a.begin(asked) {
 		return nil
 	}
 	return asked
-}
-
-func (a *actor) finished(asked *v1alpha1.MemberAction) bool {
-	last := a.core.facts().Action
-	return last != nil && last.ID == asked.ID && last.State != v1alpha1.OutcomeInProgress
 }
 
 // mayBegin says whether a hold is in force: it has started, or its deadline has not passed.
@@ -77,26 +53,13 @@ func (a *actor) mayBegin(asked *v1alpha1.MemberAction) bool {
 	if last != nil && last.ID == asked.ID {
 		return last.State != v1alpha1.OutcomeFailed
 	}
-	return !expired(asked, time.Now())
-}
-
-func expired(asked *v1alpha1.MemberAction, now time.Time) bool {
-	return asked.NotAfter != nil && now.After(asked.NotAfter.Time)
+	_, expired := action.Expired(asked, time.Now())
+	return !expired
 }
 
 // answer publishes how far the action is.
-func (a *actor) answer(asked *v1alpha1.MemberAction, state v1alpha1.Outcome, reason, message string, more func(*v1alpha1.MemberActionStatus)) {
-	now := metav1.NewTime(time.Now().UTC().Truncate(time.Second))
-	status := &v1alpha1.MemberActionStatus{ID: asked.ID, Type: asked.Type, State: state, Reason: reason, Message: clip(message), StartedAt: &now}
-	if last := a.core.facts().Action; last != nil && last.ID == asked.ID && last.StartedAt != nil {
-		status.StartedAt = last.StartedAt
-	}
-	if state != v1alpha1.OutcomeInProgress {
-		status.FinishedAt = &now
-	}
-	if more != nil {
-		more(status)
-	}
+func (a *actor) answer(asked *v1alpha1.MemberAction, result action.Result) {
+	status := result.Status(asked, a.core.facts().Action, time.Now())
 	if a.remember != nil {
 		if err := a.remember(status); err != nil {
 			a.log.Error(err, "Noting the answer to an action on the volume")
@@ -104,7 +67,7 @@ func (a *actor) answer(asked *v1alpha1.MemberAction, state v1alpha1.Outcome, rea
 	}
 	a.core.amend(time.Now(), func(s *v1alpha1.EtcdMemberStatus) { s.Action = status })
 	signal(a.publish)
-	a.log.Info("Action", "id", asked.ID, "type", asked.Type, "state", state, "reason", reason, "message", message)
+	a.log.Info("Action", "id", asked.ID, "type", asked.Type, "state", result.State, "reason", result.Reason, "message", result.Message)
 }
 
 // supported are the actions that this agent carries out.
@@ -114,19 +77,20 @@ var supported = []v1alpha1.MemberActionType{v1alpha1.MemberActionHold, v1alpha1.
 func (a *actor) begin(asked *v1alpha1.MemberAction) bool {
 	last := a.core.facts().Action
 	begun := last != nil && last.ID == asked.ID
+	late, expired := action.Expired(asked, time.Now())
 	switch {
-	case !begun && expired(asked, time.Now()):
-		a.answer(asked, v1alpha1.OutcomeFailed, actionExpired, "not started before its deadline, "+asked.NotAfter.UTC().Format(time.RFC3339), nil)
+	case !begun && expired:
+		a.answer(asked, late)
 		return false
 	case asked.Type == v1alpha1.MemberActionHold && a.paths == nil:
-		a.answer(asked, v1alpha1.OutcomeFailed, actionNotSupported, "this agent runs in sidecar mode and does not start etcd: it can't hold the member", nil)
+		a.answer(asked, action.Failed(action.ReasonNotSupported, "this agent runs in sidecar mode and does not start etcd: it can't hold the member"))
 		return false
 	case !slices.Contains(supported, asked.Type): // Or the type is one of a newer API.
-		a.answer(asked, v1alpha1.OutcomeFailed, actionNotSupported, fmt.Sprintf("this version of the agent does not support %s", asked.Type), nil)
+		a.answer(asked, action.Failed(action.ReasonNotSupported, fmt.Sprintf("this version of the agent does not support %s", asked.Type)))
 		return false
 	}
 	if !begun {
-		a.answer(asked, v1alpha1.OutcomeInProgress, actionBegun, "", nil)
+		a.answer(asked, action.Result{State: v1alpha1.OutcomeInProgress, Reason: action.ReasonBegun})
 	}
 	return true
 }
@@ -141,9 +105,9 @@ func (a *actor) whileStopped(ctx context.Context) {
 	}
 	switch asked.Type {
 	case v1alpha1.MemberActionHold:
-		a.answer(asked, v1alpha1.OutcomeSucceeded, actionHeld, "etcd is stopped, and does not start until spec.action is removed", nil)
+		a.answer(asked, action.Succeeded(action.ReasonHeld, "etcd is stopped, and does not start until spec.action is removed"))
 	case v1alpha1.MemberActionStepDown:
-		a.answer(asked, v1alpha1.OutcomeSucceeded, actionNotRunning, "etcd is stopped: it is not the leader", nil)
+		a.answer(asked, action.Succeeded(action.ReasonNotRunning, "etcd is stopped: it is not the leader"))
 	case v1alpha1.MemberActionVerify:
 		a.verifyStopped(ctx, asked)
 	default: // next returns supported actions only.
@@ -158,13 +122,19 @@ func (a *actor) whileRunning(ctx context.Context) {
 	if asked == nil {
 		return
 	}
+	var result action.Result
 	switch asked.Type {
 	case v1alpha1.MemberActionStepDown:
-		a.stepDown(ctx, asked)
+		result = action.StepDown(ctx, a.etcd, asked, a.statusOf)
 	case v1alpha1.MemberActionVerify:
-		a.verifyRunning(ctx, asked)
-	default: // The others are not for a running etcd.
+		result = action.Verify(ctx, a.hash)
+	default:
+		return // The others are not for a running etcd.
 	}
+	if result.State == v1alpha1.OutcomeFailed && a.isEnding(ctx) {
+		return // It starts again.
+	}
+	a.answer(asked, result)
 }
 
 // isEnding says whether etcd or the agent is ending, so that a failed call says nothing about the member. It waits a second for that: a

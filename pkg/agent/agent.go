@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/action"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/agent/internal/etcdproc"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
@@ -84,7 +85,7 @@ func Run(ctx context.Context, config Config, log logr.Logger) error {
 	}
 	defer client.Close()
 	patient := config.Etcd
-	patient.Timeout = hashWithin
+	patient.Timeout = action.HashWithin
 	hash, err := etcd.New(patient)
 	if err != nil {
 		return err

@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/agent/internal/etcdproc"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -44,8 +45,8 @@ func (b *bootstrapper) usePermit(ctx context.Context, s *startupState, todo step
 	if len(todo.members) == 1 {
 		reason, message = v1alpha1.ReasonNewSingleNodeClusterCreated, ""
 	}
-	if b.core.stage() == unknown {
-		b.core.enter(stageNew, reason, message, time.Now())
+	if b.core.stage() == lifecycle.Unknown {
+		b.core.enter(lifecycle.New, reason, message, time.Now())
 	}
 	if err := b.checkPermit(ctx, todo.permit); err != nil {
 		if errors.Is(err, errVoid) {
@@ -149,7 +150,7 @@ func (b *bootstrapper) awaitMembers(ctx context.Context) error {
 	}
 	// The others wait for this member to publish the same. It may have been held before.
 	if !saysEmpty(b.core.transitions()) {
-		b.core.enter(stageNew, v1alpha1.ReasonNoPermit, "the data directory is empty, and the bootstrap permit has not been used yet", time.Now())
+		b.core.enter(lifecycle.New, v1alpha1.ReasonNoPermit, "the data directory is empty, and the bootstrap permit has not been used yet", time.Now())
 		if !saysEmpty(b.core.transitions()) {
 			return errHadData
 		}

@@ -92,14 +92,14 @@ func (c *core) transitions() []v1alpha1.Transition {
 func (c *core) stage() stage {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.history.last()
+	return c.history.Last()
 }
 
 // enter records a stage that the agent itself brings the member to, and why.
 func (c *core) enter(to stage, reason, message string, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.setHistory(c.history.enter(to, reason, message, now))
+	c.setHistory(c.history.Enter(to, reason, message, now))
 	c.known.State, c.known.SubState = to.State, to.SubState
 	c.noteStale(now)
 }
@@ -120,6 +120,6 @@ func (c *core) resumeRecord(r *record) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.history, c.recorded = slices.Clone(r.Transitions), r.Transitions
-	at := c.history.last()
+	at := c.history.Last()
 	c.known.State, c.known.SubState, c.known.Action = at.State, at.SubState, r.Action
 }

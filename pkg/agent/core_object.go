@@ -3,6 +3,7 @@ package agent
 import (
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -65,15 +66,15 @@ func (c *core) join(object *v1alpha1.EtcdMember) {
 		c.known.Raft = nil
 	}
 	c.joined = object.UID
-	own := c.history.last()
+	own := c.history.Last()
 	if published := object.Status.Transitions; c.onlyRecorded(published) {
-		own = unknown
-		c.setHistory(history(nil).resume(published))
+		own = lifecycle.Unknown
+		c.setHistory(history(nil).Resume(published))
 	} else {
-		c.setHistory(c.history.resume(published))
+		c.setHistory(c.history.Resume(published))
 	}
 	c.takeOver(object)
-	if own != unknown {
+	if own != lifecycle.Unknown {
 		// The stage that this agent has brought the member to is newer than the published one.
 		c.known.State, c.known.SubState = own.State, own.SubState
 	}
@@ -99,6 +100,9 @@ func (f *memberFacts) takeOver(object *v1alpha1.EtcdMember) {
 		f.known.ClusterID = published.ClusterID
 	}
 	if published.PublishedBy == nil || published.PublishedBy.Type != v1alpha1.PublisherAgent {
+		if f.known.Action == nil && published.Action != nil {
+			f.known.Action = published.Action.DeepCopy() // What the controller has answered is not carried out again.
+		}
 		return
 	}
 	p := published.DeepCopy()

@@ -77,7 +77,7 @@ func (c *core) learn(o *observation) {
 	k.Raft = &v1alpha1.RaftStatus{Term: signed(s.RaftTerm), Index: c.logged(o), AppliedIndex: signed(s.RaftAppliedIndex)}
 	k.Version = s.Version
 	k.Alarms = etcd.OwnAlarms(s.Alarms, s.MemberID)
-	c.setHistory(c.history.advance(stage, o.at))
+	c.setHistory(c.history.Advance(stage, o.at))
 }
 
 // logged is the raft index to publish: the last one that is certainly in the member's log on its volume. The commit index alone can be ahead of the
@@ -116,7 +116,7 @@ func (c *core) saw(at stage, now time.Time) {
 	if c.down != "" {
 		return
 	}
-	c.setHistory(c.history.advance(at, now))
+	c.setHistory(c.history.Advance(at, now))
 	c.known.State, c.known.SubState = at.State, at.SubState
 	c.noteStale(now)
 }
@@ -181,7 +181,7 @@ func (c *core) serves() (bool, string) {
 func (c *core) verdict() (verdict, stage) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.ready.believed, stage{c.known.State, c.known.SubState}
+	return c.ready.believed, stage{State: c.known.State, SubState: c.known.SubState}
 }
 
 // quantity is a size as people write it: with a binary suffix where it is exact.

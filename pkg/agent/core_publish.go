@@ -2,13 +2,13 @@ package agent
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -18,8 +18,6 @@ const (
 	publishWithin = 30 * time.Second
 	// observeWithin is how long the last observation may be ago until the agent counts as stuck: all its calls have far shorter timeouts.
 	observeWithin = 60 * time.Second
-	// maxMessageLength is far below what metav1.Condition allows: errors can be long, and their start says most.
-	maxMessageLength = 1024
 )
 
 // Reasons of condition DataVolumeReadOnly.
@@ -212,16 +210,11 @@ func (c *core) readyCondition(now time.Time) metav1.Condition {
 }
 
 func (p *publication) condition(kind string, status metav1.ConditionStatus, reason, message string, now time.Time) metav1.Condition {
-	condition := metav1.Condition{Type: kind, Status: status, Reason: reason, Message: clip(message), ObservedGeneration: p.object.Generation,
+	condition := metav1.Condition{Type: kind, Status: status, Reason: reason, Message: lifecycle.Clip(message), ObservedGeneration: p.object.Generation,
 		LastTransitionTime: metav1.NewTime(now.UTC().Truncate(time.Second))}
 	// The time changes only with the status. The controller writes Ready, too.
 	if seen := meta.FindStatusCondition(p.object.Status.Conditions, kind); seen != nil && seen.Status == status {
 		condition.LastTransitionTime = seen.LastTransitionTime
 	}
 	return condition
-}
-
-// clip makes a text fit to be a message.
-func clip(message string) string {
-	return strings.ToValidUTF8(message[:min(len(message), maxMessageLength)], "")
 }

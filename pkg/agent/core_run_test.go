@@ -8,6 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -17,36 +18,36 @@ func TestEnter(t *testing.T) {
 		to      stage
 		reasons []string
 	}{
-		{stageNew, []string{v1alpha1.ReasonClusterScaledUp, v1alpha1.ReasonNewSingleNodeClusterCreated, v1alpha1.ReasonHeld, v1alpha1.ReasonNoPermit, v1alpha1.ReasonVolumeMismatch,
+		{lifecycle.New, []string{v1alpha1.ReasonClusterScaledUp, v1alpha1.ReasonNewSingleNodeClusterCreated, v1alpha1.ReasonHeld, v1alpha1.ReasonNoPermit, v1alpha1.ReasonVolumeMismatch,
 			v1alpha1.ReasonDBValidationFailed, v1alpha1.ReasonDBCorruptionDetected}},
-		{stageSanity, []string{v1alpha1.ReasonDetectedPreviousCleanExit}},
-		{stageFull, []string{v1alpha1.ReasonDetectedPreviousUncleanExit}},
-		{stagePending, []string{v1alpha1.ReasonWaitingToJoinAsLearner}},
+		{lifecycle.Sanity, []string{v1alpha1.ReasonDetectedPreviousCleanExit}},
+		{lifecycle.Full, []string{v1alpha1.ReasonDetectedPreviousUncleanExit}},
+		{lifecycle.Pending, []string{v1alpha1.ReasonWaitingToJoinAsLearner}},
 	}
 	at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 	histories := []history{nil}
-	for _, s := range stages {
-		histories = append(histories, history(nil).advance(s, at))
+	for _, s := range lifecycle.Stages {
+		histories = append(histories, history(nil).Advance(s, at))
 	}
 	for _, h := range histories {
 		for _, e := range entered {
 			for _, reason := range e.reasons {
 				if reason == v1alpha1.ReasonClusterScaledUp || reason == v1alpha1.ReasonNewSingleNodeClusterCreated {
-					if h.last() != unknown {
+					if h.Last() != lifecycle.Unknown {
 						continue // Only the first transition of a history has this reason.
 					}
 				}
-				name := fmt.Sprintf("from %s to %s for %s", h.last(), e.to, reason)
-				got := h.enter(e.to, reason, "why", at.Add(time.Second))
+				name := fmt.Sprintf("from %s to %s for %s", h.Last(), e.to, reason)
+				got := h.Enter(e.to, reason, "why", at.Add(time.Second))
 				last := got[len(got)-1]
-				if err := CheckTransitions(got); err != nil || stageOf(last) != e.to || last.Reason != reason || last.Message != "why" {
+				if err := CheckTransitions(got); err != nil || lifecycle.StageOf(last) != e.to || last.Reason != reason || last.Message != "why" {
 					t.Errorf("%s: %v, %v", name, got, err)
 				}
-				if again := got.enter(e.to, reason, "another why", at.Add(2*time.Second)); len(again) != len(got) {
+				if again := got.Enter(e.to, reason, "another why", at.Add(2*time.Second)); len(again) != len(got) {
 					t.Errorf("%s: entered again it is %v", name, again)
 				}
-				for _, next := range []stage{stageFollower, stageLearner, stageLeader} {
-					if err := CheckTransitions(got.advance(next, at.Add(3*time.Second))); err != nil {
+				for _, next := range []stage{lifecycle.Follower, lifecycle.Learner, lifecycle.Leader} {
+					if err := CheckTransitions(got.Advance(next, at.Add(3*time.Second))); err != nil {
 						t.Errorf("%s, then %s: %v", name, next, err)
 					}
 				}
@@ -63,13 +64,13 @@ func TestEnterFirst(t *testing.T) {
 		reason string
 		want   []string
 	}{
-		{stagePending, v1alpha1.ReasonWaitingToJoinAsLearner, []string{"ClusterScaledUp", "WaitingToJoinAsLearner"}},
-		{stageNew, v1alpha1.ReasonNoPermit, []string{"ClusterScaledUp", "NoPermit"}},
-		{stageNew, v1alpha1.ReasonNewSingleNodeClusterCreated, []string{"NewSingleNodeClusterCreated"}},
-		{stageFull, v1alpha1.ReasonDetectedPreviousUncleanExit, []string{"DetectedPreviousUncleanExit"}},
+		{lifecycle.Pending, v1alpha1.ReasonWaitingToJoinAsLearner, []string{"ClusterScaledUp", "WaitingToJoinAsLearner"}},
+		{lifecycle.New, v1alpha1.ReasonNoPermit, []string{"ClusterScaledUp", "NoPermit"}},
+		{lifecycle.New, v1alpha1.ReasonNewSingleNodeClusterCreated, []string{"NewSingleNodeClusterCreated"}},
+		{lifecycle.Full, v1alpha1.ReasonDetectedPreviousUncleanExit, []string{"DetectedPreviousUncleanExit"}},
 	} {
 		var got []string
-		for _, tr := range history(nil).enter(test.to, test.reason, "", at) {
+		for _, tr := range history(nil).Enter(test.to, test.reason, "", at) {
 			got = append(got, tr.Reason)
 		}
 		if !slices.Equal(got, test.want) {
@@ -122,13 +123,13 @@ func TestDownAndUp(t *testing.T) {
 		at = at.Add(after)
 		o := &observation{at: at, statusErr: errTimeout}
 		if answered {
-			o = answers(at, stageFollower)
+			o = answers(at, lifecycle.Follower)
 		}
 		c.observe(o)
 	}
 	look(time.Second, true)
 	want("an answer of an etcd that should not run", "False/NotStarted")
-	c.enter(stageFull, v1alpha1.ReasonDetectedPreviousUncleanExit, "", at)
+	c.enter(lifecycle.Full, v1alpha1.ReasonDetectedPreviousUncleanExit, "", at)
 	c.setStarted(ownID, at)
 	look(2*time.Second, false)
 	look(2*time.Second, false)
@@ -146,7 +147,7 @@ func TestDownAndUp(t *testing.T) {
 	look(2*time.Second, false)
 	want("an etcd that does not answer any more", "False/NotAnswering")
 	look(time.Second, true)
-	identityError := answers(at.Add(time.Second), stageLeader)
+	identityError := answers(at.Add(time.Second), lifecycle.Leader)
 	identityError.status.MemberID, identityError.status.Leader = 0xee, 0xee
 	c.observe(identityError)
 	c.observe(identityError)
@@ -179,14 +180,14 @@ func TestTakeOver(t *testing.T) {
 			PublishedBy: &v1alpha1.Publisher{Type: v1alpha1.PublisherAgent}, PublishedAt: new(v1alpha1.NewMicroTime(at.Add(-time.Minute))),
 			Action:           &v1alpha1.MemberActionStatus{ID: "a", Type: v1alpha1.MemberActionVerify, State: v1alpha1.OutcomeInProgress},
 			VolumeMismatches: []v1alpha1.VolumeMismatch{{VolumeID: "x"}},
-			Transitions:      history(nil).advance(stageFollower, at.Add(-time.Hour))}
+			Transitions:      history(nil).Advance(lifecycle.Follower, at.Add(-time.Hour))}
 	})
 	c := runningCore(at)
 	c.resumeRecord(&record{
-		Transitions: history(nil).advance(stageFollower, at.Add(-time.Hour)).advance(stageLeader, at.Add(-time.Second)),
+		Transitions: history(nil).Advance(lifecycle.Follower, at.Add(-time.Hour)).Advance(lifecycle.Leader, at.Add(-time.Second)),
 		Action:      &v1alpha1.MemberActionStatus{ID: "a", Type: v1alpha1.MemberActionVerify, State: v1alpha1.OutcomeSucceeded},
 	})
-	c.enter(stageFull, v1alpha1.ReasonDetectedPreviousUncleanExit, "", at)
+	c.enter(lifecycle.Full, v1alpha1.ReasonDetectedPreviousUncleanExit, "", at)
 	c.see(published, at)
 	draft, ok := c.draft(at)
 	if !ok {
@@ -201,9 +202,9 @@ func TestTakeOver(t *testing.T) {
 	}
 	var got []stage
 	for _, tr := range s.Transitions {
-		got = append(got, stageOf(tr))
+		got = append(got, lifecycle.StageOf(tr))
 	}
-	if !slices.Equal(got, []stage{stageFollower, stageLeader, stageFull}) {
+	if !slices.Equal(got, []stage{lifecycle.Follower, lifecycle.Leader, lifecycle.Full}) {
 		t.Errorf("transitions are %v: the unpublished one of the volume is lost, or one is there twice", got)
 	}
 	if s.Action == nil || s.Action.State != v1alpha1.OutcomeSucceeded {
@@ -231,8 +232,8 @@ func TestUnpublishedAnswer(t *testing.T) {
 // TestOlderRecord: a volume that was away remembers less than what is published. Nothing has happened only because it is back.
 func TestOlderRecord(t *testing.T) {
 	at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
-	remembered := history(nil).advance(stageFollower, at.Add(-time.Hour))
-	published := remembered.enter(stageNew, v1alpha1.ReasonVolumeMismatch, "", at.Add(-time.Minute))
+	remembered := history(nil).Advance(lifecycle.Follower, at.Add(-time.Hour))
+	published := remembered.Enter(lifecycle.New, v1alpha1.ReasonVolumeMismatch, "", at.Add(-time.Minute))
 	c := runningCore(at)
 	c.resumeRecord(&record{Transitions: remembered})
 	c.see(edm(func(m *v1alpha1.EtcdMember) {
@@ -241,7 +242,7 @@ func TestOlderRecord(t *testing.T) {
 	if got := c.transitions(); !sameTransitions(got, published) {
 		t.Errorf("transitions are %v: want what is published, %v", got, published)
 	}
-	c.enter(stageFull, v1alpha1.ReasonDetectedPreviousUncleanExit, "", at)
+	c.enter(lifecycle.Full, v1alpha1.ReasonDetectedPreviousUncleanExit, "", at)
 	draft, ok := c.draft(at)
 	if s := draft.Status; !ok || len(s.Transitions) != 3 || s.SubState != v1alpha1.SubStateDBValidationFull {
 		t.Errorf("it is %+v", s)
@@ -251,8 +252,8 @@ func TestOlderRecord(t *testing.T) {
 // TestNeverBegunAnew: a life that others know of did not begin with what an agent said while it could not ask.
 func TestNeverBegunAnew(t *testing.T) {
 	at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
-	own := history(nil).enter(stageNew, v1alpha1.ReasonNoPermit, "", at).enter(stagePending, v1alpha1.ReasonWaitingToJoinAsLearner, "", at.Add(time.Second))
-	got := own.resume(history(nil).advance(stageFollower, at.Add(-time.Hour)))
+	own := history(nil).Enter(lifecycle.New, v1alpha1.ReasonNoPermit, "", at).Enter(lifecycle.Pending, v1alpha1.ReasonWaitingToJoinAsLearner, "", at.Add(time.Second))
+	got := own.Resume(history(nil).Advance(lifecycle.Follower, at.Add(-time.Hour)))
 	var reasons []string
 	for _, tr := range got {
 		reasons = append(reasons, tr.Reason)

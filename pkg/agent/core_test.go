@@ -11,6 +11,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -92,7 +93,7 @@ func TestPublishesNothingWithoutObjectOrLook(t *testing.T) {
 }
 
 func TestFirstStatus(t *testing.T) {
-	c, o := publishing(t, stageLeader)
+	c, o := publishing(t, lifecycle.Leader)
 	s := o.Status
 	if s.ID != "a1" || s.ClusterID != "c1" || s.State != v1alpha1.StateStarted || s.SubState != v1alpha1.SubStateLeader ||
 		s.PeerTLSEnabled == nil || !*s.PeerTLSEnabled || s.DBSize.String() != "20Ki" || s.DBSizeInUse.String() != "16Ki" || s.DBSizeQuota.String() != "2Gi" ||
@@ -138,9 +139,9 @@ func TestWhatIsWorthAWrite(t *testing.T) {
 		"one bad read":     {func(o *observation) { o.readErr = errRead }, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c, _ := publishing(t, stageFollower)
+			c, _ := publishing(t, lifecycle.Follower)
 			now := t0.Add(2 * time.Second)
-			c.observe(with(answers(now, stageFollower), tc.look))
+			c.observe(with(answers(now, lifecycle.Follower), tc.look))
 			wantPlan(t, c, now, tc.want)
 		})
 	}
@@ -149,7 +150,7 @@ func TestWhatIsWorthAWrite(t *testing.T) {
 // TestVolume: another claim is worth a write, a restarted agent does not take the old one away before it knows, and what an earlier
 // agent has published of a volume is never published of this one.
 func TestVolume(t *testing.T) {
-	c, o := publishing(t, stageFollower)
+	c, o := publishing(t, lifecycle.Follower)
 	mount := &v1alpha1.Volume{Claim: "data-main-0", ClaimUID: "u1"}
 	c.identify(mount, t0)
 	wantPlan(t, c, t0, "volume")
@@ -157,7 +158,7 @@ func TestVolume(t *testing.T) {
 	wantPlan(t, c, t0, "")
 
 	restarted := &core{version: "v1", volumeFacts: volumeFacts{identifying: true}}
-	restarted.observe(answers(t0, stageFollower))
+	restarted.observe(answers(t0, lifecycle.Follower))
 	restarted.see(o, t0)
 	wantPlan(t, restarted, t0, "")
 	restarted.identify(mount, t0)
@@ -172,7 +173,7 @@ func TestVolume(t *testing.T) {
 
 // TestOthersWrites: fields that another writer has changed are corrected, and fields of other owners are left alone.
 func TestOthersWrites(t *testing.T) {
-	c, o := publishing(t, stageFollower)
+	c, o := publishing(t, lifecycle.Follower)
 	later := t0.Add(time.Hour)
 	o = o.DeepCopy()
 	o.ResourceVersion = next(o.ResourceVersion)
@@ -210,7 +211,7 @@ func TestOthersWrites(t *testing.T) {
 
 // TestLaggingWatch: an event from before our own write does not make us write again.
 func TestLaggingWatch(t *testing.T) {
-	c, o := publishing(t, stageFollower)
+	c, o := publishing(t, lifecycle.Follower)
 	c.see(object("uid-1"), t0) // As it was before the first publication.
 	wantPlan(t, c, t0, "")
 	if c.object.ResourceVersion != o.ResourceVersion {
@@ -219,7 +220,7 @@ func TestLaggingWatch(t *testing.T) {
 }
 
 func TestSpecChangeIsAcknowledged(t *testing.T) {
-	c, o := publishing(t, stageFollower)
+	c, o := publishing(t, lifecycle.Follower)
 	o = o.DeepCopy()
 	o.Generation, o.ResourceVersion = 2, next(o.ResourceVersion)
 	c.see(o, t0)
@@ -233,7 +234,7 @@ func TestSpecChangeIsAcknowledged(t *testing.T) {
 // members would take what was published before, New and without data, for an answer to the permit.
 func TestOldStatusIsNoAnswer(t *testing.T) {
 	o := object("uid-1")
-	o.Status = v1alpha1.EtcdMemberStatus{ObservedGeneration: 1, Transitions: history{}.enter(stageNew, v1alpha1.ReasonNoPermit, "", t0)}
+	o.Status = v1alpha1.EtcdMemberStatus{ObservedGeneration: 1, Transitions: history{}.Enter(lifecycle.New, v1alpha1.ReasonNoPermit, "", t0)}
 	o.Generation = 2
 	c := &core{version: "v1"}
 	c.setDown("etcd has not been started yet", t0)
@@ -243,7 +244,7 @@ func TestOldStatusIsNoAnswer(t *testing.T) {
 		t.Errorf("status is %+v: want the old one, for the old generation", o.Status)
 	}
 	wantPlan(t, c, t0, "")
-	c.enter(stagePending, v1alpha1.ReasonWaitingToJoinAsLearner, "", t0)
+	c.enter(lifecycle.Pending, v1alpha1.ReasonWaitingToJoinAsLearner, "", t0)
 	c.setUndecided(false, t0)
 	if o = apply(t, c, o, t0); o.Status.ObservedGeneration != 2 || saysEmpty(o.Status.Transitions) {
 		t.Errorf("status is %+v: want the new one, for the new generation", o.Status)
@@ -252,7 +253,7 @@ func TestOldStatusIsNoAnswer(t *testing.T) {
 
 // TestNotAnsweringKeepsWhatWasKnown: what a frozen member does not say stays as it was, and Ready says since when.
 func TestNotAnsweringKeepsWhatWasKnown(t *testing.T) {
-	c, o := publishing(t, stageLeader)
+	c, o := publishing(t, lifecycle.Leader)
 	c.observe(frozen(t0.Add(4 * time.Second)))
 	wantPlan(t, c, t0.Add(4*time.Second), "")
 	now := t0.Add(6 * time.Second)
@@ -276,7 +277,7 @@ func TestNotAnsweringKeepsWhatWasKnown(t *testing.T) {
 // TestAgentRestart: an agent that is started beside a member that has not changed writes nothing; beside one that does not
 // answer it keeps what the last agent knew.
 func TestAgentRestart(t *testing.T) {
-	_, o := publishing(t, stageFollower)
+	_, o := publishing(t, lifecycle.Follower)
 	o.Status.Snapshots = &v1alpha1.Snapshots{LastFull: &v1alpha1.Snapshot{Name: "full"}}
 	now := t0.Add(time.Minute)
 	t.Run("member unchanged", func(t *testing.T) {
@@ -286,7 +287,7 @@ func TestAgentRestart(t *testing.T) {
 				if order {
 					c.see(o, now)
 				}
-				c.observe(with(answers(now, stageFollower), func(o *observation) { tls := true; o.peerTLS = &tls }))
+				c.observe(with(answers(now, lifecycle.Follower), func(o *observation) { tls := true; o.peerTLS = &tls }))
 				c.see(o, now)
 				wantPlan(t, c, now, "")
 				if _, at := c.plan(now); at.After(t0.Add(331 * time.Second)) {
@@ -300,7 +301,7 @@ func TestAgentRestart(t *testing.T) {
 	})
 	t.Run("member leads now", func(t *testing.T) {
 		c := &core{version: "v1"}
-		c.observe(answers(now, stageLeader))
+		c.observe(answers(now, lifecycle.Leader))
 		c.see(o, now)
 		wantPlan(t, c, now, "state")
 		again := apply(t, c, o, now)
@@ -327,7 +328,7 @@ func TestAgentRestart(t *testing.T) {
 	})
 	t.Run("new agent version", func(t *testing.T) {
 		c := &core{version: "v2"}
-		c.observe(answers(now, stageFollower))
+		c.observe(answers(now, lifecycle.Follower))
 		c.see(o, now)
 		wantPlan(t, c, now, "publishedBy")
 	})
@@ -335,7 +336,7 @@ func TestAgentRestart(t *testing.T) {
 		o := o.DeepCopy()
 		o.Status.PublishedBy.Type = v1alpha1.PublisherObserver
 		c := &core{version: "v1"}
-		c.observe(answers(now, stageFollower))
+		c.observe(answers(now, lifecycle.Follower))
 		c.see(o, now)
 		wantPlan(t, c, now, "publishedBy")
 		if again := apply(t, c, o, now); again.Status.Snapshots != nil {
@@ -346,9 +347,9 @@ func TestAgentRestart(t *testing.T) {
 
 // TestRecreatedObject: another UID gets all again, with the history.
 func TestRecreatedObject(t *testing.T) {
-	c, _ := publishing(t, stageFollower)
+	c, _ := publishing(t, lifecycle.Follower)
 	now := t0.Add(time.Minute)
-	c.observe(answers(now, stageLeader))
+	c.observe(answers(now, lifecycle.Leader))
 	c.see(nil, now)
 	o := object("uid-2")
 	o.ResourceVersion = "5" // Even if it were older by number.
@@ -365,9 +366,9 @@ func TestRecreatedObject(t *testing.T) {
 
 // TestAnotherID: what was known of the old member is not published of the new one.
 func TestAnotherID(t *testing.T) {
-	c, o := publishing(t, stageFollower)
+	c, o := publishing(t, lifecycle.Follower)
 	now := t0.Add(time.Minute)
-	c.observe(with(answers(now, stageLearner), func(o *observation) { o.status.MemberID, o.status.DBSizeQuota = 0xa2, 0 }))
+	c.observe(with(answers(now, lifecycle.Learner), func(o *observation) { o.status.MemberID, o.status.DBSizeQuota = 0xa2, 0 }))
 	s := apply(t, c, o, now).Status
 	if s.ID != "a2" || s.PeerTLSEnabled != nil || s.DBSizeQuota != nil || s.State != v1alpha1.StateStarting {
 		t.Errorf("status is %+v", s)
@@ -378,9 +379,9 @@ func TestAnotherID(t *testing.T) {
 }
 
 func TestIsCurrent(t *testing.T) {
-	c, o := publishing(t, stageFollower)
+	c, o := publishing(t, lifecycle.Follower)
 	now := t0
-	step := func(d time.Duration) { now = now.Add(d); c.observe(answers(now, stageLeader)) }
+	step := func(d time.Duration) { now = now.Add(d); c.observe(answers(now, lifecycle.Leader)) }
 	if !c.isCurrent(now) {
 		t.Error("what was just published is not current")
 	}
@@ -406,12 +407,12 @@ func TestIsCurrent(t *testing.T) {
 }
 
 func TestLongMessagesAreCut(t *testing.T) {
-	c, o := publishing(t, stageFollower)
-	bad := with(answers(t0, stageFollower), func(o *observation) { o.readErr = &etcd.CallError{Op: strings.Repeat("ü", 2000), Err: errRead} })
+	c, o := publishing(t, lifecycle.Follower)
+	bad := with(answers(t0, lifecycle.Follower), func(o *observation) { o.readErr = &etcd.CallError{Op: strings.Repeat("ü", 2000), Err: errRead} })
 	c.observe(bad)
 	c.observe(bad)
 	for _, condition := range apply(t, c, o, t0).Status.Conditions {
-		if len(condition.Message) > maxMessageLength || strings.ContainsRune(condition.Message, '\uFFFD') {
+		if len(condition.Message) > 1024 || strings.ContainsRune(condition.Message, '\uFFFD') {
 			t.Errorf("message has %d bytes, or half a character at its end", len(condition.Message))
 		}
 	}
@@ -419,7 +420,7 @@ func TestLongMessagesAreCut(t *testing.T) {
 
 // TestFieldsOfTheObserver: what the controller has published before the agent's first start is no sign of another definition.
 func TestFieldsOfTheObserver(t *testing.T) {
-	c, _ := publishing(t, stageFollower)
+	c, _ := publishing(t, lifecycle.Follower)
 	draft, _ := c.draft(t0)
 	result := draft.DeepCopy()
 	draft.Status.ID, result.ManagedFields = "", []metav1.ManagedFieldsEntry{{Manager: v1alpha1.FieldManagerObserver}}
@@ -431,7 +432,7 @@ func TestFieldsOfTheObserver(t *testing.T) {
 // TestForeignDefinition: a server that does not keep what is published is not written to again and again, but at once when
 // something changes.
 func TestForeignDefinition(t *testing.T) {
-	c, o := publishing(t, stageFollower)
+	c, o := publishing(t, lifecycle.Follower)
 	now := t0.Add(time.Second)
 	prune := func(role stage) string {
 		c.observe(answers(now, role))
@@ -440,16 +441,16 @@ func TestForeignDefinition(t *testing.T) {
 		o.Status.ClusterID, o.Status.Transitions = "", nil
 		return c.published(draft, o, now)
 	}
-	if lost := prune(stageLeader); lost != "clusterID" {
+	if lost := prune(lifecycle.Leader); lost != "clusterID" {
 		t.Errorf("lost is %q", lost)
 	}
 	wantPlan(t, c, now, "")
 	if !c.isCurrent(now.Add(50 * time.Second)) {
 		t.Error("the rest of the status is not current")
 	}
-	c.observe(answers(now, stageFollower))
+	c.observe(answers(now, lifecycle.Follower))
 	wantPlan(t, c, now, "clusterID")
-	prune(stageFollower)
+	prune(lifecycle.Follower)
 	wantPlan(t, c, now, "")
 	o = o.DeepCopy()
 	o.ResourceVersion = next(o.ResourceVersion) // Another writer has changed the object, or its definition.
@@ -468,9 +469,9 @@ func TestRaftIndexIsDelayed(t *testing.T) {
 		"another member's read fails": {func(o *observation) { o.readErr, o.status.MemberID = errRead, 0xa2 }, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c, o := publishing(t, stageFollower)
+			c, o := publishing(t, lifecycle.Follower)
 			now := t0.Add(2 * time.Second)
-			look := with(answers(now, stageFollower), tc.look)
+			look := with(answers(now, lifecycle.Follower), tc.look)
 			look.status.RaftTerm, look.status.RaftIndex, look.status.RaftAppliedIndex = 4, 99, 98
 			c.observe(look)
 			want := v1alpha1.RaftStatus{Term: 4, Index: tc.want, AppliedIndex: 98}

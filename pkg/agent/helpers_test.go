@@ -2,7 +2,6 @@ package agent
 
 import (
 	"errors"
-	"iter"
 	"strings"
 	"testing"
 	"time"
@@ -14,19 +13,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-func lines(text string) iter.Seq[[]string] {
-	return func(yield func([]string) bool) {
-		for line := range strings.Lines(text) {
-			if fields := strings.Fields(line); len(fields) > 0 && !yield(fields) {
-				return
-			}
-		}
-	}
-}
+var t0 = time.Date(2026, 12, 1, 6, 0, 0, 0, time.UTC)
 
 func containsText(text, part string) bool { return strings.Contains(text, part) }
 
@@ -43,9 +35,9 @@ func answers(at time.Time, role stage) *observation {
 		Version: "3.7.3", Leader: 0xb2, DBSize: 20 << 10, DBSizeInUse: 16 << 10, DBSizeQuota: 2 << 30, RaftIndex: 11, RaftAppliedIndex: 11,
 	}
 	switch role {
-	case stageLeader:
+	case lifecycle.Leader:
 		s.Leader = ownID
-	case stageLearner:
+	case lifecycle.Learner:
 		s.Learner = true
 	}
 	return &observation{at: at, status: s}

@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -164,19 +165,19 @@ func TestHealth(t *testing.T) {
 	want("/healthz", 200, "ok")
 	want("/readyz", 503, "waiting for the EtcdMember")
 	now := time.Now()
-	c.observe(answers(now, stageFollower))
+	c.observe(answers(now, lifecycle.Follower))
 	o := object("u")
 	c.see(o, now)
 	want("/readyz", 503, "nothing has been published")
 	publish(t, c, o, now)
 	want("/readyz", 200, "main-0")
-	c.observe(answers(now.Add(-40*time.Second), stageLeader))
+	c.observe(answers(now.Add(-40*time.Second), lifecycle.Leader))
 	want("/readyz", 503, "out of date")
-	c.observe(answers(now.Add(-2*observeWithin), stageLeader))
+	c.observe(answers(now.Add(-2*observeWithin), lifecycle.Leader))
 	want("/healthz", 503, "stuck")
 	m.published("state", nil, time.Millisecond)
-	m.polled(answers(now, stageLeader))
-	m.polled(answers(now, stageFollower))
+	m.polled(answers(now, lifecycle.Leader))
+	m.polled(answers(now, lifecycle.Follower))
 	want("/metrics", 200, `etcdmember_agent_writes_total{kind="status",result="ok",why="change"} 1`)
 	want("/metrics", 200, `etcdmember_agent_member_state{state="Started",substate="Follower"} 1`)
 	if _, text := get("/metrics"); strings.Contains(text, `substate="Leader"`) {

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/watch"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -211,7 +212,7 @@ func role(s stage) func(time.Time) *observation {
 // run runs all loops against a world, in virtual time, while the script plays.
 func run(t *testing.T, memberName string, script func(w *world)) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{t: t, promoted: make(chan struct{}, 1), look: role(stageFollower), core: &core{version: "v1", memberFacts: memberFacts{looked: time.Now()}}}
+		w := &world{t: t, promoted: make(chan struct{}, 1), look: role(lifecycle.Follower), core: &core{version: "v1", memberFacts: memberFacts{looked: time.Now()}}}
 		wake, lost, m, log := make(chan struct{}, 1), make(chan struct{}, 1), newMetrics(), testLog(t)
 		loops := []func(context.Context){
 			(&observer{core: w.core, etcd: w, metrics: m, log: log, interval: 2 * time.Second, wake: wake, promoted: w.promoted}).run,
@@ -264,10 +265,10 @@ func TestWaitsForItsEtcdMember(t *testing.T) {
 
 func TestReadyAtPromotion(t *testing.T) {
 	run(t, "", func(w *world) {
-		w.is(role(stageLearner))
+		w.is(role(lifecycle.Learner))
 		w.create("uid-1")
 		pass(time.Minute + time.Second)
-		w.is(role(stageFollower))
+		w.is(role(lifecycle.Follower))
 		if serves, _ := w.core.serves(); serves {
 			t.Fatal("a learner serves")
 		}
@@ -307,7 +308,7 @@ func TestFreezeAndThaw(t *testing.T) {
 				t.Errorf("8 s after freezing, Ready is %s", got)
 			}
 			pass(22 * time.Second)
-			w.is(role(stageFollower))
+			w.is(role(lifecycle.Follower))
 			pass(8 * time.Second)
 			if got := w.ready(); got != "True/Serving" {
 				t.Errorf("8 s after thawing, Ready is %s", got)
@@ -324,7 +325,7 @@ func TestReadsThatFailAlsoTurnReady(t *testing.T) {
 		w.create("uid-1")
 		pass(time.Minute)
 		w.is(func(at time.Time) *observation {
-			return with(answers(at, stageFollower), func(o *observation) { o.readErr = errRead })
+			return with(answers(at, lifecycle.Follower), func(o *observation) { o.readErr = errRead })
 		})
 		pass(8 * time.Second)
 		if got := w.ready(); got != "False/ReadFailed" {
@@ -341,9 +342,9 @@ func TestOutage(t *testing.T) {
 		writes, beats := w.count()
 		w.outage(errors.New("connection refused"))
 		pass(10 * time.Second)
-		w.is(role(stageLeader))
+		w.is(role(lifecycle.Leader))
 		pass(10 * time.Second)
-		w.is(role(stageFollower))
+		w.is(role(lifecycle.Follower))
 		pass(5 * time.Minute)
 		tried, moreBeats := w.count()
 		if tried -= writes; tried < 5 || tried > 25 {
@@ -373,9 +374,9 @@ func TestFlapping(t *testing.T) {
 		leads := false
 		w.is(func(at time.Time) *observation {
 			if leads = !leads; leads {
-				return answers(at, stageLeader)
+				return answers(at, lifecycle.Leader)
 			}
-			return answers(at, stageFollower)
+			return answers(at, lifecycle.Follower)
 		})
 		pass(time.Hour)
 		more, beats := w.count()
@@ -411,7 +412,7 @@ func TestReplacedUnseen(t *testing.T) {
 		w.watchers = nil
 		w.object = object("uid-2")
 		w.mu.Unlock()
-		w.is(role(stageLeader))
+		w.is(role(lifecycle.Leader))
 		pass(20 * time.Second)
 		if s := w.status(); s.SubState != v1alpha1.SubStateLeader || len(s.Transitions) != 2 {
 			t.Errorf("the new object has status %+v", s)
@@ -425,7 +426,7 @@ func TestForbidden(t *testing.T) {
 		pass(time.Minute)
 		writes, _ := w.count()
 		w.outage(apierrors.NewForbidden(schema.GroupResource{Resource: "etcdmembers"}, "main-0", errors.New("no")))
-		w.is(role(stageLeader))
+		w.is(role(lifecycle.Leader))
 		pass(time.Hour)
 		if more, _ := w.count(); more-writes > 260 || more == writes {
 			t.Errorf("%d attempts in an hour: want them backed off, and not given up", more-writes)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -35,7 +36,7 @@ func (c *memberSyncer) sync(ctx context.Context, check *check) {
 	c.stamp(ctx, status)
 	if status.Learner {
 		// It may be promoted before the observer's next poll.
-		c.core.saw(stageLearner, time.Now())
+		c.core.saw(lifecycle.Learner, time.Now())
 		if err := c.promote(ctx, status, check); err != nil {
 			why := err.Error()
 			c.core.setUnpromoted(why)

@@ -8,6 +8,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -129,8 +130,8 @@ func (m *metrics) polled(o *observation) {
 func (m *metrics) at(at stage) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if at != unknown && at != m.now {
-		if m.now != unknown {
+	if at != lifecycle.Unknown && at != m.now {
+		if m.now != lifecycle.Unknown {
 			m.state.DeleteLabelValues(string(m.now.State), string(m.now.SubState))
 		}
 		m.state.WithLabelValues(string(at.State), string(at.SubState)).Set(1)

@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -70,9 +71,9 @@ func nextStep(s *startupState) step {
 		if s.heldForAnother {
 			message = "held by action " + s.heldBy + " of a deleted EtcdMember: to release the member, set a Hold in spec.action of the new one, and remove it"
 		}
-		return step{do: doWait, at: stageNew, reason: v1alpha1.ReasonHeld, message: message}
+		return step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonHeld, message: message}
 	case s.mismatch != "":
-		return step{do: doWait, at: stageNew, reason: v1alpha1.ReasonVolumeMismatch, message: s.mismatch}
+		return step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonVolumeMismatch, message: s.mismatch}
 	case s.contents == nil:
 		return step{do: doInspect}
 	case *s.contents == datadir.Present:

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -15,9 +16,9 @@ const readOnlyMessage = "the data volume's file system is read-only: etcd can't 
 // withData decides for a member that has data.
 func withData(s *startupState) step {
 	full, why := s.full(), ""
-	at, reason := stageSanity, v1alpha1.ReasonDetectedPreviousCleanExit
+	at, reason := lifecycle.Sanity, v1alpha1.ReasonDetectedPreviousCleanExit
 	if full {
-		at, reason = stageFull, v1alpha1.ReasonDetectedPreviousUncleanExit
+		at, reason = lifecycle.Full, v1alpha1.ReasonDetectedPreviousUncleanExit
 		if s.changed != "" {
 			why = s.changed + " has changed since etcd exited cleanly"
 		}
@@ -82,7 +83,7 @@ func (s *startupState) rolledBack() string {
 
 // withOldData decides for a member whose volume was rolled back.
 func withOldData(s *startupState, why string) step {
-	wait := step{do: doWait, at: stageNew, reason: v1alpha1.ReasonVolumeMismatch}
+	wait := step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonVolumeMismatch}
 	switch {
 	case s.alone && s.accepted:
 		return withSoundData(s)
@@ -98,14 +99,14 @@ func withOldData(s *startupState, why string) step {
 	case s.check.survey.ClusterID != s.cluster.clusterID:
 		return withSoundData(s)
 	}
-	return step{do: doSetAside, at: stageNew, reason: v1alpha1.ReasonDBValidationFailed, message: why, kept: "RolledBack"}
+	return step{do: doSetAside, at: lifecycle.New, reason: v1alpha1.ReasonDBValidationFailed, message: why, kept: "RolledBack"}
 }
 
 // withSoundData decides for a member whose data is valid and complete.
 func withSoundData(s *startupState) step {
 	survey := s.check.survey
 	if name := s.another(); name != "" && !s.accepted {
-		wait := step{do: doWait, at: stageNew, reason: v1alpha1.ReasonVolumeMismatch,
+		wait := step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonVolumeMismatch,
 			message: fmt.Sprintf("the data belongs to member %s (%s), and no quorum confirms that this member replaces it; to give the data to this member: %s", survey.MemberID, name, acceptCommand(s.volume))}
 		if s.record.Spent != "" && s.record.Spent == s.volume {
 			wait.message += usedBefore
@@ -117,13 +118,13 @@ func withSoundData(s *startupState) step {
 		return step{do: doStart}
 	}
 	if survey.ClusterID != s.cluster.clusterID {
-		return step{do: doWait, at: stageNew, reason: v1alpha1.ReasonVolumeMismatch,
+		return step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonVolumeMismatch,
 			message: fmt.Sprintf("the data belongs to cluster %s, but the other members belong to cluster %s", survey.ClusterID, s.cluster.clusterID)}
 	}
 	i := slices.IndexFunc(s.cluster.members, func(m etcd.Member) bool { return m.ID == survey.MemberID })
 	if i < 0 {
 		// A removed ID never returns: etcd would exit at once. The data is kept aside, and the member joins with a new ID.
-		return step{do: doSetAside, at: stageNew, reason: v1alpha1.ReasonDBValidationFailed, kept: "Removed",
+		return step{do: doSetAside, at: lifecycle.New, reason: v1alpha1.ReasonDBValidationFailed, kept: "Removed",
 			message: fmt.Sprintf("member %s was removed from its cluster", survey.MemberID)}
 	}
 	m := s.cluster.members[i]
@@ -132,7 +133,7 @@ func withSoundData(s *startupState) step {
 	}
 	if m.Name != s.name && !unstarted(m) {
 		// Two pods would be one member, even if a person has accepted the volume. The member list must have this member's URLs first.
-		return step{do: doWait, at: stageNew, reason: v1alpha1.ReasonVolumeMismatch,
+		return step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonVolumeMismatch,
 			message: fmt.Sprintf("the data belongs to member %s (%s), whose peer URLs are %s", m.ID, m.Name, strings.Join(m.PeerURLs, " and "))}
 	}
 	// A learner's URLs stay: before 3.5.31 and 3.6.12 an update makes it look like a voter (etcd#21694).
@@ -165,7 +166,7 @@ func (s *startupState) another() string {
 
 // withBadData decides for a member whose data can't be used.
 func withBadData(s *startupState, bad string) step {
-	wait := step{do: doWait, at: stageNew, reason: v1alpha1.ReasonDBCorruptionDetected, corrupt: bad}
+	wait := step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonDBCorruptionDetected, corrupt: bad}
 	switch {
 	case s.alone:
 		wait.message = "the only member's data is corrupt, and no other member has a copy: etcd is not started and nothing is changed; " +
@@ -181,7 +182,7 @@ func withBadData(s *startupState, bad string) step {
 	case s.readOnly:
 		return step{do: doWait, message: readOnlyMessage, corrupt: bad}
 	}
-	return step{do: doSetAside, at: stageNew, reason: v1alpha1.ReasonDBCorruptionDetected, message: bad, corrupt: bad, kept: "Corrupt"}
+	return step{do: doSetAside, at: lifecycle.New, reason: v1alpha1.ReasonDBCorruptionDetected, message: bad, corrupt: bad, kept: "Corrupt"}
 }
 
 // dataCluster is the cluster that the data belongs to, by its log or else by the volume's marker. Empty: it is not known.

@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/internal/membership"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -16,7 +17,7 @@ import (
 // empty decides for a member that has no data.
 func empty(s *startupState) step {
 	noPermit := func(format string, args ...any) step {
-		return step{do: doWait, at: stageNew, reason: v1alpha1.ReasonNoPermit, message: fmt.Sprintf(format, args...)}
+		return step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonNoPermit, message: fmt.Sprintf(format, args...)}
 	}
 	if s.cluster == nil && !s.alone {
 		return step{do: doFindCluster}
@@ -77,7 +78,7 @@ func notEmpty(name string, permit v1alpha1.UID, m *v1alpha1.EtcdMember) string {
 	case len(m.Status.Transitions) == 0 || m.Spec.Bootstrap == nil || m.Spec.Bootstrap.Permit != permit || m.Status.ObservedGeneration < m.Generation:
 		return "waiting until " + name + " reports that it has no data: its pod must run"
 	case m.Status.ClusterID != "" || !saysEmpty(m.Status.Transitions):
-		return fmt.Sprintf("%s may have data of a cluster, and a second one is never bootstrapped beside it; it is %s: %s", name, history(m.Status.Transitions).last(), readyMessage(m))
+		return fmt.Sprintf("%s may have data of a cluster, and a second one is never bootstrapped beside it; it is %s: %s", name, history(m.Status.Transitions).Last(), readyMessage(m))
 	default:
 		return ""
 	}
@@ -120,13 +121,13 @@ func unstarted(m etcd.Member) bool { return len(m.ClientURLs) == 0 }
 
 // join decides for an empty member whose cluster has a leader.
 func join(s *startupState) step {
-	pending := step{at: stagePending, reason: v1alpha1.ReasonWaitingToJoinAsLearner}
+	pending := step{at: lifecycle.Pending, reason: v1alpha1.ReasonWaitingToJoinAsLearner}
 	if known := s.knownCluster(); known != "" && known != idOf(s.cluster.clusterID) {
 		gone := "its EtcdMember, which owns nothing, and create it again"
 		if m := s.record.Marker; m != nil && m.ClusterID != "" {
 			gone = "its claim, its pod, and " + gone // The volume's marker has the cluster, too.
 		}
-		return step{do: doWait, at: stageNew, reason: v1alpha1.ReasonVolumeMismatch,
+		return step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonVolumeMismatch,
 			message: fmt.Sprintf("this member was in cluster %s, but the members that answer belong to cluster %s: it does not join another cluster; if that one replaces the old one, for example after a restore: delete %s", known, s.cluster.clusterID, gone)}
 	}
 	if p := s.permit; p != nil && p.Permit != s.void && s.permitUsed != p.Permit && s.mayBootstrap() && s.listedUnstarted() && slices.Contains(p.InitialCluster, s.name) {

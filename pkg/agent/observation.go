@@ -3,6 +3,7 @@ package agent
 import (
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
@@ -40,12 +41,12 @@ func (o *observation) serves() bool {
 func (o *observation) stage() stage {
 	switch {
 	case o.status == nil:
-		return unknown
+		return lifecycle.Unknown
 	case o.status.Learner:
-		return stageLearner
+		return lifecycle.Learner
 	case o.status.IsLeader():
-		return stageLeader
+		return lifecycle.Leader
 	default:
-		return stageFollower
+		return lifecycle.Follower
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"google.golang.org/grpc/status"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
@@ -18,18 +19,18 @@ func TestJudge(t *testing.T) {
 		reason  string
 		passing bool
 	}{
-		"follower":        {answers(t0, stageFollower), metav1.ConditionTrue, "Serving", false},
-		"leader":          {answers(t0, stageLeader), metav1.ConditionTrue, "Serving", false},
-		"learner":         {answers(t0, stageLearner), metav1.ConditionFalse, "Learner", false},
+		"follower":        {answers(t0, lifecycle.Follower), metav1.ConditionTrue, "Serving", false},
+		"leader":          {answers(t0, lifecycle.Leader), metav1.ConditionTrue, "Serving", false},
+		"learner":         {answers(t0, lifecycle.Learner), metav1.ConditionFalse, "Learner", false},
 		"frozen":          {frozen(t0), metav1.ConditionFalse, "NotAnswering", true},
 		"denied":          {&observation{at: t0, statusErr: errDenied}, metav1.ConditionUnknown, "PermissionDenied", false},
-		"no leader":       {with(answers(t0, stageFollower), func(o *observation) { o.status.Leader = 0 }), metav1.ConditionFalse, "NoLeader", true},
-		"leader lost":     {with(answers(t0, stageFollower), func(o *observation) { o.readErr = status.Error(codes.Unavailable, "etcdserver: leader changed") }), metav1.ConditionFalse, "NoLeader", true},
-		"read fails":      {with(answers(t0, stageFollower), func(o *observation) { o.readErr = errRead }), metav1.ConditionFalse, "ReadFailed", true},
-		"own alarm":       {with(answers(t0, stageFollower), func(o *observation) { o.status.Alarms = []etcd.Alarm{{Member: ownID, Type: "NOSPACE"}} }), metav1.ConditionFalse, "Alarm", false},
-		"nobody's alarm":  {with(answers(t0, stageFollower), func(o *observation) { o.status.Alarms = []etcd.Alarm{{Type: "CORRUPT"}} }), metav1.ConditionFalse, "Alarm", false},
-		"another's alarm": {with(answers(t0, stageFollower), func(o *observation) { o.status.Alarms = []etcd.Alarm{{Member: 0xb2, Type: "NOSPACE"}} }), metav1.ConditionTrue, "Serving", false},
-		"alarm, no leader": {with(answers(t0, stageFollower), func(o *observation) {
+		"no leader":       {with(answers(t0, lifecycle.Follower), func(o *observation) { o.status.Leader = 0 }), metav1.ConditionFalse, "NoLeader", true},
+		"leader lost":     {with(answers(t0, lifecycle.Follower), func(o *observation) { o.readErr = status.Error(codes.Unavailable, "etcdserver: leader changed") }), metav1.ConditionFalse, "NoLeader", true},
+		"read fails":      {with(answers(t0, lifecycle.Follower), func(o *observation) { o.readErr = errRead }), metav1.ConditionFalse, "ReadFailed", true},
+		"own alarm":       {with(answers(t0, lifecycle.Follower), func(o *observation) { o.status.Alarms = []etcd.Alarm{{Member: ownID, Type: "NOSPACE"}} }), metav1.ConditionFalse, "Alarm", false},
+		"nobody's alarm":  {with(answers(t0, lifecycle.Follower), func(o *observation) { o.status.Alarms = []etcd.Alarm{{Type: "CORRUPT"}} }), metav1.ConditionFalse, "Alarm", false},
+		"another's alarm": {with(answers(t0, lifecycle.Follower), func(o *observation) { o.status.Alarms = []etcd.Alarm{{Member: 0xb2, Type: "NOSPACE"}} }), metav1.ConditionTrue, "Serving", false},
+		"alarm, no leader": {with(answers(t0, lifecycle.Follower), func(o *observation) {
 			o.status.Leader = 0
 			o.status.Alarms = []etcd.Alarm{{Member: ownID, Type: "NOSPACE"}}
 		}), metav1.ConditionFalse, "NoLeader", true}, // With reason Alarm it would count for the quorum.
@@ -50,15 +51,15 @@ func TestJudge(t *testing.T) {
 // the result is what is believed after each, with a dash for nothing.
 func TestReadiness(t *testing.T) {
 	look := map[rune]func(time.Time) *observation{
-		'S': func(at time.Time) *observation { return answers(at, stageFollower) },
+		'S': func(at time.Time) *observation { return answers(at, lifecycle.Follower) },
 		'x': frozen,
 		'n': func(at time.Time) *observation {
-			return with(answers(at, stageFollower), func(o *observation) { o.status.Leader = 0 })
+			return with(answers(at, lifecycle.Follower), func(o *observation) { o.status.Leader = 0 })
 		},
 		'r': func(at time.Time) *observation {
-			return with(answers(at, stageFollower), func(o *observation) { o.readErr = errRead })
+			return with(answers(at, lifecycle.Follower), func(o *observation) { o.readErr = errRead })
 		},
-		'l': func(at time.Time) *observation { return answers(at, stageLearner) },
+		'l': func(at time.Time) *observation { return answers(at, lifecycle.Learner) },
 		'd': func(at time.Time) *observation { return &observation{at: at, statusErr: errDenied} },
 	}
 	letter := map[string]string{"": "-", "Serving": "S", "NotAnswering": "x", "NoLeader": "n", "ReadFailed": "r", "Learner": "l", "PermissionDenied": "d"}
@@ -98,7 +99,7 @@ func TestMessageSaysSinceWhen(t *testing.T) {
 	if got := r.message(t0); !containsText(got, "as of 2026-12-01T06:00:00Z") {
 		t.Error(got)
 	}
-	r.consider(answers(t0.Add(time.Minute), stageFollower))
+	r.consider(answers(t0.Add(time.Minute), lifecycle.Follower))
 	r.consider(frozen(t0.Add(2 * time.Minute)))
 	r.consider(frozen(t0.Add(2 * time.Minute)))
 	if got, want := r.message(t0), "asking etcd at https://127.0.0.1:2379 for its status: no answer in time; all other fields are as of 2026-12-01T06:01:00Z"; got != want {
@@ -109,7 +110,7 @@ func TestMessageSaysSinceWhen(t *testing.T) {
 // TestFullServes: a member that is full answers reads and deletions, so clients must reach it, and a drain must count it.
 func TestFullServes(t *testing.T) {
 	alarm := func(types ...string) *observation {
-		return with(answers(t0, stageFollower), func(o *observation) {
+		return with(answers(t0, lifecycle.Follower), func(o *observation) {
 			for _, a := range types {
 				o.status.Alarms = append(o.status.Alarms, etcd.Alarm{Member: ownID, Type: a})
 			}
@@ -124,7 +125,7 @@ func TestFullServes(t *testing.T) {
 		"full and corrupt": {alarm("NOSPACE", "CORRUPT"), false},
 		"full, no leader":  {with(alarm("NOSPACE"), func(o *observation) { o.status.Leader = 0 }), false},
 		"full, read fails": {with(alarm("NOSPACE"), func(o *observation) { o.readErr = errRead }), false},
-		"a learner":        {answers(t0, stageLearner), false},
+		"a learner":        {answers(t0, lifecycle.Learner), false},
 	} {
 		c := &core{}
 		for range believeAfter {

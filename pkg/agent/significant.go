@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/util/resourceversion"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -71,7 +72,7 @@ func significant(want, seen *v1alpha1.EtcdMemberStatus) string {
 	return ""
 }
 
-func sameTransitions(a, b []v1alpha1.Transition) bool { return slices.EqualFunc(a, b, sameTransition) }
+func sameTransitions(a, b []v1alpha1.Transition) bool { return slices.EqualFunc(a, b, lifecycle.Same) }
 
 // volumeIdentity has the fields that identify a volume.
 func volumeIdentity(v *v1alpha1.Volume) string {

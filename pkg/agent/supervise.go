@@ -12,6 +12,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/action"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/agent/internal/etcdproc"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
@@ -164,7 +165,7 @@ func (r *etcdRun) check() {
 		r.log.Info("Stopping etcd: the member is held", "action", id)
 		r.held, r.killAt = true, time.Now().Add(stopWithin)
 		if object != nil && object.Spec.Action != nil && object.Spec.Action.ID == id {
-			r.actor.answer(object.Spec.Action, v1alpha1.OutcomeInProgress, actionHolding, "stopping etcd", nil)
+			r.actor.answer(object.Spec.Action, action.Result{State: v1alpha1.OutcomeInProgress, Reason: action.ReasonHolding, Message: "stopping etcd"})
 		}
 		r.stop(syscall.SIGTERM, "held by action "+id+": stopping etcd")
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/agent/internal/etcdproc"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -120,7 +121,7 @@ func (s *supervisor) bringUp(ctx context.Context) *etcdproc.Process {
 		cancel()
 		state := s.refreshState()
 		todo := nextStep(state)
-		if todo.at != unknown {
+		if todo.at != lifecycle.Unknown {
 			s.core.enter(todo.at, todo.reason, todo.message, time.Now())
 			s.metrics.at(todo.at)
 		}

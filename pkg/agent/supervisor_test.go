@@ -17,6 +17,8 @@ import (
 	"google.golang.org/grpc"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/agent/internal/etcdproc"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
@@ -237,7 +239,7 @@ func TestOtherDataInPlace(t *testing.T) {
 	k.core.amend(time.Now(), func(s *v1alpha1.EtcdMemberStatus) { s.ClusterID = "c9" })
 	object, _ := k.core.seen()
 	k.core.setStarted(ownID, time.Now())
-	k.core.observe(answers(time.Now(), stageLeader))
+	k.core.observe(answers(time.Now(), lifecycle.Leader))
 	if why := k.volume.mismatch(object); why != "" {
 		t.Errorf("while it runs: %s", why)
 	}
@@ -366,7 +368,7 @@ func TestUnknownAction(t *testing.T) {
 			m.ResourceVersion, m.Spec.Action = "2", &v1alpha1.MemberAction{ID: "a", Type: kind}
 		}), time.Now())
 		k.actor.whileRunning(t.Context())
-		if got := k.core.facts().Action; got == nil || got.State != v1alpha1.OutcomeFailed || got.Reason != actionNotSupported {
+		if got := k.core.facts().Action; got == nil || got.State != v1alpha1.OutcomeFailed || got.Reason != action.ReasonNotSupported {
 			t.Errorf("%s: the answer is %+v", kind, got)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/action"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/agent/internal/etcdproc"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/archive"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
@@ -167,7 +168,7 @@ func (d *dataChecker) hashOf(ctx context.Context, m etcd.Member, revision, compa
 		return 0, errors.New("it has not started")
 	}
 	config := d.finder.config(m.ClientURLs[0])
-	config.Timeout = hashWithin
+	config.Timeout = action.HashWithin
 	client, err := etcd.New(config)
 	if err != nil {
 		return 0, err

@@ -1,10 +1,11 @@
-package agent
+package lifecycle
 
 import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -39,17 +40,17 @@ var letters = map[string]string{
 }
 
 func TestGraph(t *testing.T) {
-	rows := append([]stage{unknown}, stages...)
+	rows := append([]Stage{Unknown}, Stages...)
 	var cells [][]string
-	for line := range lines(graph) {
-		cells = append(cells, line[1:])
+	for line := range strings.Lines(strings.TrimSpace(graph)) {
+		cells = append(cells, strings.Fields(line)[1:])
 	}
 	cells = cells[1:]
 	if len(cells) != len(rows) {
 		t.Fatalf("the table has %d rows: want %d", len(cells), len(rows))
 	}
 	for i, from := range rows {
-		for j, to := range stages {
+		for j, to := range Stages {
 			t.Run(fmt.Sprintf("%s to %s", from, to), func(t *testing.T) {
 				first := ""
 				for _, e := range edges {
@@ -69,25 +70,25 @@ func TestReasonsOfDEP04(t *testing.T) {
 	// Each row of DEP-04's table, with every from and to that it names.
 	for _, row := range []struct {
 		reason   string
-		from, to []stage
+		from, to []Stage
 	}{
-		{"ClusterScaledUp", []stage{unknown}, []stage{stageNew}},
-		{"NewSingleNodeClusterCreated", []stage{unknown}, []stage{stageNew}},
-		{"DetectedPreviousCleanExit", []stage{stageNew, stageLeader, stageFollower}, []stage{stageSanity}},
-		{"DetectedPreviousUncleanExit", []stage{stageNew, stageLeader, stageFollower}, []stage{stageFull}},
-		{"DBValidationFailed", []stage{stageSanity, stageFull}, []stage{stageRestoration, stageNew}},
-		{"DBValidationSucceeded", []stage{stageSanity, stageFull}, []stage{stageLeader, stageFollower}},
-		{"RestorationSucceeded", []stage{stageRestoration}, []stage{stageLeader}},
-		{"WaitingToJoinAsLearner", []stage{stageNew}, []stage{stagePending}},
-		{"JoinedAsLearner", []stage{stagePending}, []stage{stageLearner}},
-		{"PromotedAsVotingMember", []stage{stageLearner}, []stage{stageFollower}},
-		{"GainedClusterLeadership", []stage{stageFollower}, []stage{stageLeader}},
-		{"LostClusterLeadership", []stage{stageLeader}, []stage{stageFollower}},
-		{"DBCorruptionDetected", []stage{stageFull}, []stage{stageNew}}, // In its example.
+		{"ClusterScaledUp", []Stage{Unknown}, []Stage{New}},
+		{"NewSingleNodeClusterCreated", []Stage{Unknown}, []Stage{New}},
+		{"DetectedPreviousCleanExit", []Stage{New, Leader, Follower}, []Stage{Sanity}},
+		{"DetectedPreviousUncleanExit", []Stage{New, Leader, Follower}, []Stage{Full}},
+		{"DBValidationFailed", []Stage{Sanity, Full}, []Stage{Restoration, New}},
+		{"DBValidationSucceeded", []Stage{Sanity, Full}, []Stage{Leader, Follower}},
+		{"RestorationSucceeded", []Stage{Restoration}, []Stage{Leader}},
+		{"WaitingToJoinAsLearner", []Stage{New}, []Stage{Pending}},
+		{"JoinedAsLearner", []Stage{Pending}, []Stage{Learner}},
+		{"PromotedAsVotingMember", []Stage{Learner}, []Stage{Follower}},
+		{"GainedClusterLeadership", []Stage{Follower}, []Stage{Leader}},
+		{"LostClusterLeadership", []Stage{Leader}, []Stage{Follower}},
+		{"DBCorruptionDetected", []Stage{Full}, []Stage{New}}, // In its example.
 	} {
 		for _, from := range row.from {
 			for _, to := range row.to {
-				if !allowed(from, to, row.reason) {
+				if !Allowed(from, to, row.reason) {
 					t.Errorf("%s from %s to %s is not in the graph", row.reason, from, to)
 				}
 			}
@@ -98,34 +99,34 @@ func TestReasonsOfDEP04(t *testing.T) {
 // TestAdvance goes from every stage to every stage that a sidecar can see.
 func TestAdvance(t *testing.T) {
 	for _, tc := range []struct {
-		to   stage
-		want map[stage]string // by where it comes from: reasons, in order
+		to   Stage
+		want map[Stage]string // by where it comes from: reasons, in order
 	}{
-		{stageLeader, map[stage]string{
-			unknown: "MemberObserved", stageNew: "ClusterFounded", stageSanity: "DBValidationSucceeded", stageFull: "DBValidationSucceeded",
-			stageRestoration: "RestorationSucceeded", stagePending: "JoinedAsLearner PromotedAsVotingMember GainedClusterLeadership",
-			stageLearner: "PromotedAsVotingMember GainedClusterLeadership", stageFollower: "GainedClusterLeadership", stageLeader: "",
+		{Leader, map[Stage]string{
+			Unknown: "MemberObserved", New: "ClusterFounded", Sanity: "DBValidationSucceeded", Full: "DBValidationSucceeded",
+			Restoration: "RestorationSucceeded", Pending: "JoinedAsLearner PromotedAsVotingMember GainedClusterLeadership",
+			Learner: "PromotedAsVotingMember GainedClusterLeadership", Follower: "GainedClusterLeadership", Leader: "",
 		}},
-		{stageFollower, map[stage]string{
-			unknown: "MemberObserved", stageNew: "ClusterFounded", stageSanity: "DBValidationSucceeded", stageFull: "DBValidationSucceeded",
-			stageRestoration: "MemberObserved", stagePending: "JoinedAsLearner PromotedAsVotingMember",
-			stageLearner: "PromotedAsVotingMember", stageFollower: "", stageLeader: "LostClusterLeadership",
+		{Follower, map[Stage]string{
+			Unknown: "MemberObserved", New: "ClusterFounded", Sanity: "DBValidationSucceeded", Full: "DBValidationSucceeded",
+			Restoration: "MemberObserved", Pending: "JoinedAsLearner PromotedAsVotingMember",
+			Learner: "PromotedAsVotingMember", Follower: "", Leader: "LostClusterLeadership",
 		}},
-		{stageLearner, map[stage]string{
-			unknown: "MemberObserved", stageNew: "WaitingToJoinAsLearner JoinedAsLearner", stageSanity: "WaitingToJoinAsLearner JoinedAsLearner",
-			stageFull: "WaitingToJoinAsLearner JoinedAsLearner", stageRestoration: "WaitingToJoinAsLearner JoinedAsLearner",
-			stagePending: "JoinedAsLearner", stageLearner: "", stageFollower: "WaitingToJoinAsLearner JoinedAsLearner",
-			stageLeader: "WaitingToJoinAsLearner JoinedAsLearner",
+		{Learner, map[Stage]string{
+			Unknown: "MemberObserved", New: "WaitingToJoinAsLearner JoinedAsLearner", Sanity: "WaitingToJoinAsLearner JoinedAsLearner",
+			Full: "WaitingToJoinAsLearner JoinedAsLearner", Restoration: "WaitingToJoinAsLearner JoinedAsLearner",
+			Pending: "JoinedAsLearner", Learner: "", Follower: "WaitingToJoinAsLearner JoinedAsLearner",
+			Leader: "WaitingToJoinAsLearner JoinedAsLearner",
 		}},
 	} {
-		for _, from := range append([]stage{unknown}, stages...) {
+		for _, from := range append([]Stage{Unknown}, Stages...) {
 			t.Run(fmt.Sprintf("%s to %s", from, tc.to), func(t *testing.T) {
-				h := history(nil)
-				if from != unknown {
-					h = h.advance(from, t0)
+				h := History(nil)
+				if from != Unknown {
+					h = h.Advance(from, t0)
 				}
 				before := len(h)
-				h = h.advance(tc.to, t0.Add(time.Second))
+				h = h.Advance(tc.to, t0.Add(time.Second))
 				got := ""
 				for i, tr := range h[before:] {
 					got += tr.Reason + " "
@@ -140,10 +141,10 @@ func TestAdvance(t *testing.T) {
 				if got != want {
 					t.Errorf("reasons are %q: want %q", got, want)
 				}
-				if h.last() != tc.to {
-					t.Errorf("ends in %s", h.last())
+				if h.Last() != tc.to {
+					t.Errorf("ends in %s", h.Last())
 				}
-				if err := CheckTransitions(h); err != nil {
+				if err := Check(h); err != nil {
 					t.Error(err)
 				}
 			})
@@ -152,8 +153,8 @@ func TestAdvance(t *testing.T) {
 }
 
 func TestAdvanceFromForeignStage(t *testing.T) {
-	h := history{{State: "Zombie", Reason: "Whatever", TransitionTime: v1alpha1.NewMicroTime(t0)}}
-	h = h.advance(stageFollower, t0.Add(time.Second))
+	h := History{{State: "Zombie", Reason: "Whatever", TransitionTime: v1alpha1.NewMicroTime(t0)}}
+	h = h.Advance(Follower, t0.Add(time.Second))
 	if len(h) != 2 || h[1].Reason != v1alpha1.ReasonMemberObserved {
 		t.Errorf("got %+v: want the foreign stage kept and the new one observed", h)
 	}
@@ -162,10 +163,10 @@ func TestAdvanceFromForeignStage(t *testing.T) {
 // TestRandomWalk: whatever is seen in whatever order, with a clock that jumps, across agents that come and go and objects
 // that lag behind, what is published is legal, complete and without duplicates.
 func TestRandomWalk(t *testing.T) {
-	seen := []stage{stageLearner, stageFollower, stageLeader}
+	seen := []Stage{Learner, Follower, Leader}
 	for seed := range uint64(500) {
 		r := rand.New(rand.NewPCG(seed, 4))
-		var mine history
+		var mine History
 		var published []v1alpha1.Transition
 		now := t0
 		for step := range 60 {
@@ -181,27 +182,27 @@ func TestRandomWalk(t *testing.T) {
 					t.Fatal(err)
 				}
 			case 1: // The agent restarts, and sees the member before it sees the object.
-				restarted := history(nil).advance(seen[r.IntN(3)], now)
-				mine = restarted.resume(published)
+				restarted := History(nil).Advance(seen[r.IntN(3)], now)
+				mine = restarted.Resume(published)
 			case 2: // It reads the object again.
 				before := slices.Clone(mine)
-				mine = mine.resume(published)
+				mine = mine.Resume(published)
 				if len(mine) < v1alpha1.MaxTransitions && len(mine) < len(before) {
 					t.Fatalf("seed %d step %d: resuming lost some of %d transitions", seed, step, len(before))
 				}
 			default:
 				to := seen[r.IntN(3)]
-				mine = mine.advance(to, now)
-				if mine.last() != to {
-					t.Fatalf("seed %d step %d: seen in %s, published as %s", seed, step, to, mine.last())
+				mine = mine.Advance(to, now)
+				if mine.Last() != to {
+					t.Fatalf("seed %d step %d: seen in %s, published as %s", seed, step, to, mine.Last())
 				}
 			}
-			if err := CheckTransitions(mine); err != nil {
+			if err := Check(mine); err != nil {
 				t.Fatalf("seed %d step %d: %v\n%v", seed, step, err, mine)
 			}
 			for i := 1; i < len(mine); i++ {
-				if stageOf(mine[i]) == stageOf(mine[i-1]) {
-					t.Fatalf("seed %d step %d: %s is there twice in a row", seed, step, stageOf(mine[i]))
+				if StageOf(mine[i]) == StageOf(mine[i-1]) {
+					t.Fatalf("seed %d step %d: %s is there twice in a row", seed, step, StageOf(mine[i]))
 				}
 			}
 		}
@@ -210,24 +211,24 @@ func TestRandomWalk(t *testing.T) {
 
 func TestResume(t *testing.T) {
 	at := func(seconds int) time.Time { return t0.Add(time.Duration(seconds) * time.Second) }
-	published := history(nil).advance(stageFollower, at(0)).advance(stageLeader, at(10))
+	published := History(nil).Advance(Follower, at(0)).Advance(Leader, at(10))
 	for name, tc := range map[string]struct {
-		mine history
+		mine History
 		want string
 	}{
 		"nothing seen yet": {nil, "MemberObserved GainedClusterLeadership"},
-		"seen as it was":   {history(nil).advance(stageLeader, at(20)), "MemberObserved GainedClusterLeadership"},
-		"another role":     {history(nil).advance(stageFollower, at(20)), "MemberObserved GainedClusterLeadership LostClusterLeadership"},
-		"several changes":  {history(nil).advance(stageFollower, at(20)).advance(stageLeader, at(30)), "MemberObserved GainedClusterLeadership LostClusterLeadership GainedClusterLeadership"},
-		"its own, continued": {published.advance(stageFollower, at(20)).advance(stageLeader, at(30)),
+		"seen as it was":   {History(nil).Advance(Leader, at(20)), "MemberObserved GainedClusterLeadership"},
+		"another role":     {History(nil).Advance(Follower, at(20)), "MemberObserved GainedClusterLeadership LostClusterLeadership"},
+		"several changes":  {History(nil).Advance(Follower, at(20)).Advance(Leader, at(30)), "MemberObserved GainedClusterLeadership LostClusterLeadership GainedClusterLeadership"},
+		"its own, continued": {published.Advance(Follower, at(20)).Advance(Leader, at(30)),
 			"MemberObserved GainedClusterLeadership LostClusterLeadership GainedClusterLeadership"},
 		"its own":                  {published, "MemberObserved GainedClusterLeadership"},
-		"a clock that is set back": {history(nil).advance(stageFollower, at(-50)), "MemberObserved GainedClusterLeadership LostClusterLeadership"},
-		"came back as a learner":   {history(nil).advance(stageLearner, at(20)), "MemberObserved GainedClusterLeadership WaitingToJoinAsLearner JoinedAsLearner"},
+		"a clock that is set back": {History(nil).Advance(Follower, at(-50)), "MemberObserved GainedClusterLeadership LostClusterLeadership"},
+		"came back as a learner":   {History(nil).Advance(Learner, at(20)), "MemberObserved GainedClusterLeadership WaitingToJoinAsLearner JoinedAsLearner"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := ""
-			merged := tc.mine.resume(published)
+			merged := tc.mine.Resume(published)
 			for i, tr := range merged {
 				if i > 0 {
 					got += " "
@@ -237,43 +238,43 @@ func TestResume(t *testing.T) {
 			if got != tc.want {
 				t.Errorf("got  %s\nwant %s", got, tc.want)
 			}
-			if err := CheckTransitions(merged); err != nil {
+			if err := Check(merged); err != nil {
 				t.Error(err)
 			}
 		})
 	}
-	if got := published.resume(nil); !slices.EqualFunc(got, published, sameTransition) {
+	if got := published.Resume(nil); !slices.EqualFunc(got, published, Same) {
 		t.Errorf("an empty object loses the history: %v", got)
 	}
 }
 
 func TestHistoryIsBounded(t *testing.T) {
-	var h history
+	var h History
 	for i := range 50 {
-		h = h.advance([]stage{stageFollower, stageLeader}[i%2], t0.Add(time.Duration(i)*time.Second))
+		h = h.Advance([]Stage{Follower, Leader}[i%2], t0.Add(time.Duration(i)*time.Second))
 	}
-	if len(h) != v1alpha1.MaxTransitions || h.last() != stageLeader {
-		t.Errorf("%d transitions, last %s", len(h), h.last())
+	if len(h) != v1alpha1.MaxTransitions || h.Last() != Leader {
+		t.Errorf("%d transitions, last %s", len(h), h.Last())
 	}
-	if err := CheckTransitions(h); err != nil {
+	if err := Check(h); err != nil {
 		t.Error(err)
 	}
 }
 
 func TestCheckTransitions(t *testing.T) {
-	good := history(nil).advance(stageLearner, t0).advance(stageFollower, t0.Add(time.Second))
+	good := History(nil).Advance(Learner, t0).Advance(Follower, t0.Add(time.Second))
 	for name, tc := range map[string]struct {
-		change func(history) history
+		change func(History) History
 		want   string
 	}{
-		"no edge":      {func(h history) history { h[1].SubState = v1alpha1.SubStateLeader; return h }, "from Starting/Learner to Started/Leader"},
-		"wrong reason": {func(h history) history { h[1].Reason = v1alpha1.ReasonHeld; return h }, "with reason Held"},
-		"wrong start":  {func(h history) history { return h[1:] }, "from unknown to Started/Follower"},
-		"time":         {func(h history) history { h[1].TransitionTime = v1alpha1.NewMicroTime(t0.Add(-1)); return h }, "is before its predecessor"},
-		"too many":     {func(h history) history { return slices.Repeat(h, 11) }, "22 transitions"},
+		"no edge":      {func(h History) History { h[1].SubState = v1alpha1.SubStateLeader; return h }, "from Starting/Learner to Started/Leader"},
+		"wrong reason": {func(h History) History { h[1].Reason = v1alpha1.ReasonHeld; return h }, "with reason Held"},
+		"wrong start":  {func(h History) History { return h[1:] }, "from unknown to Started/Follower"},
+		"time":         {func(h History) History { h[1].TransitionTime = v1alpha1.NewMicroTime(t0.Add(-1)); return h }, "is before its predecessor"},
+		"too many":     {func(h History) History { return slices.Repeat(h, 11) }, "22 transitions"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if err := CheckTransitions(tc.change(slices.Clone(good))); err == nil || !containsText(err.Error(), tc.want) {
+			if err := Check(tc.change(slices.Clone(good))); err == nil || !strings.Contains(err.Error(), tc.want) {
 				t.Errorf("got %v: want an error with %q", err, tc.want)
 			}
 		})
