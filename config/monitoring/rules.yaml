@@ -102,6 +102,15 @@ spec:
         summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} has started without its data"
         description: "No member and no backup has what it held before. Stop what writes to it, and delete no volume. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/ClaimYoung.md
+    - alert: EtcdWritesMayBeLost
+      expr: max without (instance, pod) (etcdmember_finding{code="DataRestored", severity="Warning"}) == 1
+      for: 1m
+      keep_firing_for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} may have lost writes"
+        description: "The data of {{ $labels.member }} was replaced by a backup, or by none. Details: kubectl etcdmember timeline {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DataRestored.md
     - alert: EtcdDataWithoutClaim
       expr: max without (instance, pod) (etcdmember_finding{code="DataWithoutClaim", severity="Critical"}) == 1
       for: 5m

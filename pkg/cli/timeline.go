@@ -30,7 +30,11 @@ func newTimelineCommand(f *Factory) *cobra.Command {
 		Short:   "Show the last changes of members' states",
 		Long: `Show the last changes of members' states, oldest first. By default all members in the namespace are shown.
 
-An EtcdMember keeps the last 20 changes of its member. Members without an EtcdMember have no timeline.`,
+An EtcdMember keeps the last 20 changes of its member. Members without an EtcdMember have no timeline. The last
+defragmentation is shown too.
+
+For a member without an agent, the controller records the changes. Those marked "(reconstructed)" it has concluded
+afterwards, from the log of etcd-druid's backup sidecar, from counters, or from two samples.`,
 		Example: `  # All members of a cluster
   kubectl etcdmember timeline main
 

@@ -15,7 +15,14 @@ func (j *judge) database(m *MemberReport) {
 	if c := m.DataCorrupt.Value; c.Status == "True" {
 		m.set(MemberUnhealthy, string(DataCorrupt), cmp.Or(c.Message, "data is corrupt"))
 		j.corruptFound = true
-		j.find(DataCorrupt, Critical, m.Name, "data is corrupt: "+cmp.Or(c.Message, "no details were published"), "replace its volume while the others hold quorum")
+		advice := "replace its volume while the others hold quorum"
+		if j.report.Wanted.Or(0) == 1 {
+			advice = "no other member has the data, so restore a backup: kubectl etcdmember plan restore " + j.report.Key.Argument() + j.inNamespace()
+			if j.report.Key.Kind == model.KindEtcd {
+				advice += " --from backup"
+			}
+		}
+		j.find(DataCorrupt, Critical, m.Name, "data is corrupt: "+cmp.Or(c.Message, "no details were published"), advice)
 	}
 	size, sizeKnown := m.DBSize.Get()
 	quota, quotaKnown := m.DBSizeQuota.Get()

@@ -96,6 +96,7 @@ const (
 	ClaimReplaced          Code = "ClaimReplaced"
 	ClaimYoung             Code = "ClaimYoung"
 	ClaimWithoutMember     Code = "ClaimWithoutMember"
+	DataRestored           Code = "DataRestored"
 	DataWithoutClaim       Code = "DataWithoutClaim"
 	VolumeNotAsWanted      Code = "VolumeNotAsWanted"
 	StatefulSetMissing     Code = "StatefulSetMissing"

@@ -40,6 +40,7 @@ var (
 		(*judge).leases,          // leases.go: Leases that druid counts by
 		(*judge).claims,          // volumes.go: claims missing, pending, left over
 		(*judge).youngClaims,     // claimage.go: members that have started without data
+		(*judge).restorations,    // restored.go: data that was replaced, and writes that may be lost with it
 		(*judge).containersReady, // containers.go: what makes pods unready although etcd serves
 		(*judge).restarts,        // risks.go: containers that are ready between failures
 		(*judge).evictions,       // risks.go: budgets that block every drain

@@ -212,6 +212,12 @@ type Member struct {
 	VolumeMismatch Fact[string]
 	// Transitions are the last changes of state, oldest first.
 	Transitions []Transition
+	// Restoration and Defragmentation are the last ones. Action is the answer to the last action that was requested. Nil: none is known.
+	Restoration     *Restoration
+	Defragmentation *Defragmentation
+	Action          *Progress
+	// Unobserved says which sources the observer could not read, and why. Empty: it has read all.
+	Unobserved string
 
 	// Heartbeat is the last heartbeat of the member's publisher. Known and zero: there was none yet. An observer has
 	// no heartbeat but its publications; SamplingInterval is how often it queries the member. Zero: unknown.
@@ -295,6 +301,31 @@ type Volume struct {
 type Transition struct {
 	State, SubState, Reason, Message string
 	Time                             time.Time
+	// Reconstructed says that it was concluded afterwards, from logs, counters or samples.
+	Reconstructed bool
+}
+
+// Progress is how far an operation of one member is.
+type Progress struct {
+	// Type is the kind of operation, if there are several. Status is InProgress, Succeeded or Failed.
+	Type, Status, Reason, Message string
+	// Start and End are zero if they are unknown, and approximate if it is Reconstructed.
+	Start, End    time.Time
+	Reconstructed bool
+}
+
+// Restoration is a restoration of a member's data.
+type Restoration struct {
+	Progress
+	// WritesMayBeLost says that the data may lack writes that the cluster had acknowledged.
+	WritesMayBeLost bool
+}
+
+// Defragmentation is a defragmentation of a member's database.
+type Defragmentation struct {
+	Progress
+	// Before and After are the sizes of the database in bytes. 0: unknown.
+	Before, After int64
 }
 
 // SortMembers sorts members in natural order: main-2 before main-10.

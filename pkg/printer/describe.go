@@ -1,6 +1,7 @@
 package printer
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -62,6 +63,7 @@ func WriteMember(w io.Writer, r health.Report, m health.MemberReport, o StatusOp
 	if m.Address == "" && !m.SourceCluster {
 		d.volume(m)
 	}
+	d.operations(m, r.At)
 	d.observed(r, m)
 	d.section("Source")
 	d.line("  Type", orUnknown(string(m.Basis)))
@@ -69,13 +71,11 @@ func WriteMember(w io.Writer, r health.Report, m health.MemberReport, o StatusOp
 		d.line("  Published", at.UTC().Format("2006-01-02T15:04:05Z")+" ("+since(at, r.At)+" ago)")
 	}
 	d.line("  Last Seen", ago(seen(lastSeen(m.Member), r.At)))
-	if c, ok := m.Ready.Get(); ok {
-		ready := fmt.Sprintf("%s (%s), for %s", c.Status, c.Reason, since(c.Since, r.At))
-		if c.Message != "" {
-			ready += ": " + c.Message
-		}
-		d.line("Ready", ready)
+	if m.Unobserved != "" {
+		d.line("  Not Read", m.Unobserved)
 	}
+	d.condition("Ready", m.Ready, r.At)
+	d.condition("Data Corrupt", m.DataCorrupt, r.At)
 	if _, err := io.WriteString(w, d.String()); err != nil {
 		return err
 	}
@@ -103,6 +103,32 @@ func WriteMember(w io.Writer, r health.Report, m health.MemberReport, o StatusOp
 	}
 	_, err := io.WriteString(w, indent(table.String()))
 	return err
+}
+
+func (d *description) condition(name string, f model.Fact[model.Condition], now time.Time) {
+	if c, ok := f.Get(); ok {
+		d.line(name, strings.TrimSuffix(fmt.Sprintf("%s (%s), for %s: %s", c.Status, c.Reason, since(c.Since, now), c.Message), ": "))
+	}
+}
+
+// operations prints the member's last restoration, defragmentation and action.
+func (d *description) operations(m health.MemberReport, now time.Time) {
+	add := func(name string, p model.Progress, message string) {
+		text := strings.TrimSpace(p.Type+" "+p.Status) + reason(p.Reason)
+		if at := cmp.Or(p.End, p.Start); !at.IsZero() {
+			text += ", " + since(at, now) + " ago"
+		}
+		d.line(name, strings.TrimSuffix(text+": "+marked(message, p.Reconstructed), ": "))
+	}
+	if r := m.Restoration; r != nil {
+		add("Restoration", r.Progress, r.Message)
+	}
+	if f := m.Defragmentation; f != nil {
+		add("Defragmentation", f.Progress, defragmentation(f))
+	}
+	if a := m.Action; a != nil {
+		add("Action", *a, a.Message)
+	}
 }
 
 // volume prints the volume that the member publishes.

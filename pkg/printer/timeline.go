@@ -3,6 +3,7 @@ package printer
 import (
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -12,7 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// TimelineEntry is one change of a member's state in 'timeline -o json'.
+// TimelineEntry is one change of a member's state, or its last defragmentation, in 'timeline -o json'.
 type TimelineEntry struct {
 	APIVersion string     `json:"apiVersion"`
 	Kind       string     `json:"kind"`
@@ -23,6 +24,8 @@ type TimelineEntry struct {
 	SubState   string     `json:"subState,omitempty"`
 	Reason     string     `json:"reason"`
 	Message    string     `json:"message,omitempty"`
+	// Reconstructed: it was concluded afterwards, from logs, counters or samples.
+	Reconstructed bool `json:"reconstructed,omitempty"`
 
 	cluster model.Key
 }
@@ -32,19 +35,52 @@ func Timeline(reports []health.Report) []TimelineEntry {
 	var entries []TimelineEntry
 	for _, r := range reports {
 		for _, m := range r.Members {
-			for _, t := range m.Transitions {
+			add := func(kind string, t model.Transition) {
 				entries = append(entries, TimelineEntry{
-					APIVersion: StatusAPIVersion, Kind: "Transition",
+					APIVersion: StatusAPIVersion, Kind: kind,
 					Metadata:   Metadata{Name: m.Name, Namespace: r.Key.Namespace},
 					ClusterRef: ClusterRef{Kind: string(r.Key.Kind), Name: r.Key.Name},
 					Time:       document.Timestamp(t.Time), State: t.State, SubState: t.SubState, Reason: t.Reason, Message: t.Message,
-					cluster: r.Key,
+					Reconstructed: t.Reconstructed, cluster: r.Key,
 				})
+			}
+			for _, t := range m.Transitions {
+				add("Transition", t)
+			}
+			if d := m.Defragmentation; d != nil && !d.Start.IsZero() {
+				add("Defragmentation", defragmented(m.Transitions, d))
 			}
 		}
 	}
 	slices.SortStableFunc(entries, func(a, b TimelineEntry) int { return at(a.Time).Compare(at(b.Time)) })
 	return entries
+}
+
+// defragmented is a defragmentation as an entry, with the state that the member was in.
+func defragmented(transitions []model.Transition, d *model.Defragmentation) model.Transition {
+	entry := model.Transition{State: "Started", Reason: "Defragmentation" + d.Status, Message: defragmentation(d), Time: d.Start, Reconstructed: d.Reconstructed}
+	for _, t := range transitions {
+		if !t.Time.After(d.Start) {
+			entry.State, entry.SubState = t.State, t.SubState
+		}
+	}
+	return entry
+}
+
+// defragmentation says what a defragmentation has changed.
+func defragmentation(d *model.Defragmentation) string {
+	if d.Before == 0 || d.After == 0 {
+		return d.Message
+	}
+	return strings.TrimSuffix("from "+Bytes(d.Before)+" to "+Bytes(d.After)+"; "+d.Message, "; ")
+}
+
+// marked is a message that says whether it is reconstructed.
+func marked(message string, reconstructed bool) string {
+	if !reconstructed {
+		return message
+	}
+	return strings.TrimSpace("(reconstructed) " + message)
 }
 
 // TimelineList returns the entries as a list object, like those of kubectl.
@@ -74,7 +110,7 @@ func WriteTimeline(w io.Writer, entries []TimelineEntry, now time.Time, o Status
 			// Several elections can happen within a second.
 			when = e.Time.Format("2006-01-02T15:04:05.000Z")
 		}
-		row := []string{when, since(at(e.Time), now), e.cluster.Argument(), e.Metadata.Name, e.State, e.SubState, e.Reason, e.Message}
+		row := []string{when, since(at(e.Time), now), e.cluster.Argument(), e.Metadata.Name, e.State, e.SubState, e.Reason, marked(e.Message, e.Reconstructed)}
 		if o.Namespaces {
 			row = append([]string{e.Metadata.Namespace}, row...)
 		}

@@ -115,6 +115,9 @@ func (b *builder) claim(c *cluster, m *model.Member, p *podObject, templates []s
 		case o == nil:
 		case i == 0:
 			m.Claim = model.Known(b.readClaim(o), model.SourceClaim, b.readAt)
+			if v, c := &m.Volume.Value, m.Claim.Value; m.Volume.Source == model.SourceObserver && (v.ClaimUID != c.UID || v.Capacity != c.Capacity) {
+				m.Volume = model.Fact[model.Volume]{} // The observer has it from the claim, as that was earlier.
+			}
 		default:
 			m.OtherClaims = append(m.OtherClaims, b.readClaim(o))
 		}

@@ -60,6 +60,11 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 	m.Volume = r.volume(st)
 	r.conditions(&m, st)
 	r.transitions(&m, st)
+	// Most members have none of these, so they are pointers.
+	m.Restoration = fact(&r, "status.lastRestoration", st.LastRestoration, (*progressObject).restoration).Value
+	m.Defragmentation = fact(&r, "status.lastDefragmentation", st.LastDefragmentation, (*progressObject).defragmentation).Value
+	m.Action = fact(&r, "status.action", st.Action, func(o *progressObject) *model.Progress { return new(o.progress()) }).Value
+	m.Unobserved = st.Observation.Value.Unread.Value
 	bad(&r, "status.snapshots", st.Snapshots)
 	m.LastFull = r.snapshot("status.snapshots.lastFull", st.Snapshots.Value.LastFull)
 	m.LastDelta = r.snapshot("status.snapshots.lastDelta", st.Snapshots.Value.LastDelta)
@@ -169,7 +174,7 @@ func (r *reader) transitions(m *model.Member, st memberStatus) {
 		t := l.Value
 		m.Transitions = append(m.Transitions, model.Transition{
 			State: t.State.Value, SubState: t.SubState.Value, Reason: t.Reason.Value, Message: t.Message.Value,
-			Time: time.Time(t.TransitionTime.Value),
+			Time: time.Time(t.TransitionTime.Value), Reconstructed: t.Reconstructed.Value,
 		})
 	}
 }

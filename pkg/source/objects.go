@@ -124,7 +124,14 @@ type memberStatus struct {
 		Reason         lax[string]  `json:"reason"`
 		Message        lax[string]  `json:"message"`
 		TransitionTime lax[instant] `json:"transitionTime"`
+		Reconstructed  lax[bool]    `json:"reconstructed"`
 	}]] `json:"transitions"`
+	LastRestoration     lax[*progressObject] `json:"lastRestoration"`
+	LastDefragmentation lax[*progressObject] `json:"lastDefragmentation"`
+	Action              lax[*progressObject] `json:"action"`
+	Observation         lax[struct {
+		Unread lax[string] `json:"unread"`
+	}] `json:"observation"`
 	Snapshots lax[struct {
 		LastFull  lax[snapshotObject] `json:"lastFull"`
 		LastDelta lax[snapshotObject] `json:"lastDelta"`

@@ -222,6 +222,28 @@ tests:
     - alertname: EtcdClaimYoung
       eval_time: 27m
       exp_alerts: []
+- name: EtcdWritesMayBeLost
+  interval: 1m
+  input_series:
+    - series: 'etcdmember_finding{namespace="etcd", cluster="main", kind="Etcd", member="main-0", code="DataRestored", severity="Warning", pod="controller-a"}'
+      values: '_x2 1x8 _x30'
+    - series: 'etcdmember_finding{namespace="etcd", cluster="other", kind="Etcd", member="other-1", code="DataRestored", severity="Notice", pod="controller-a"}'
+      values: '1x45'
+  alert_rule_test:
+    - alertname: EtcdWritesMayBeLost
+      eval_time: 2m
+      exp_alerts: []
+    - alertname: EtcdWritesMayBeLost
+      eval_time: 4m
+      exp_alerts:
+      - exp_labels: {namespace: etcd, cluster: main, kind: Etcd, member: main-0, code: DataRestored, severity: warning}
+        exp_annotations:
+          summary: "etcd cluster etcd/main may have lost writes"
+          description: "The data of main-0 was replaced by a backup, or by none. Details: kubectl etcdmember timeline main -n etcd"
+          runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DataRestored.md
+    - alertname: EtcdWritesMayBeLost
+      eval_time: 27m
+      exp_alerts: []
 - name: EtcdDataWithoutClaim
   interval: 1m
   input_series:

@@ -1,0 +1,78 @@
+package health
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+const (
+	// A restoration that may have lost writes is a warning for lossWarned, and any is a notice for restorationNoticed.
+	lossWarned         = 24 * time.Hour
+	restorationNoticed = 7 * 24 * time.Hour
+
+	// etcd-druid's backup sidecar restores with etcd's default name and peer URL, from which etcd derives these IDs.
+	restoredID        = "8e9e05c52164694d"
+	restoredClusterID = "cdf818194e3a8c32"
+)
+
+// restorations reports data that was replaced without a person's request. ClaimYoung reports what a task has restored.
+func (j *judge) restorations() {
+	for _, m := range j.report.Members {
+		r := m.Restoration
+		if r == nil {
+			j.restoredBySidecar(m.Member)
+			continue
+		}
+		if r.Status != string(v1alpha1.OutcomeSucceeded) || r.Start.IsZero() || j.Now.Sub(r.Start) > restorationNoticed {
+			continue
+		}
+		switch when := age(j.Now, r.Start) + " ago"; {
+		case r.WritesMayBeLost && r.Reason != v1alpha1.ReasonRestoredByTask:
+			j.writesLost(m.Member, j.Now.Sub(r.Start) < lossWarned, "its data was replaced "+when+": "+cmp.Or(r.Message, "writes may be lost"), when)
+		case r.Reason == v1alpha1.RestorationReasonDataCorrupt:
+			j.find(DataRestored, Notice, m.Name, "its data was corrupt "+when+", and it has copied the leader's since: no write is lost",
+				"check its volume and its node, if that happens again; what was found: kubectl etcdmember timeline "+m.Name+j.inNamespace())
+		}
+	}
+}
+
+// restoredBySidecar reports a member with the IDs that the backup sidecar gives restored data. They stay for ever, so they do not say when.
+func (j *judge) restoredBySidecar(m model.Member) {
+	if j.report.Key.Kind != model.KindEtcd || m.ID.Value != restoredID || m.ClusterID.Value != restoredClusterID {
+		return
+	}
+	if slices.ContainsFunc(j.report.Findings, func(f Finding) bool { return f.Code == ClaimYoung && f.Severity != Notice }) {
+		return // That says more about the same loss.
+	}
+	pod, began := m.PodState.Value, j.began()
+	// It was restored onto its claim, and when its etcd last started at the latest.
+	earliest, started := later(began, m.Claim.Value.Created), cmp.Or(pod.Etcd.Since, pod.Created)
+	if began.IsZero() || started.IsZero() || j.Now.Sub(started) > restorationNoticed {
+		return
+	}
+	const restored, lost = "was restored from its backup by the sidecar, as its ID shows, ", ": writes after the last snapshot may be lost"
+	when := "between " + age(j.Now, earliest) + " ago and etcd's last start " + age(j.Now, started) + " ago"
+	if started.Sub(earliest) < time.Minute {
+		when = age(j.Now, started) + " ago"
+	}
+	// A cluster that is new starts from a backup on purpose, as after a migration.
+	anew := pod.Etcd.Restarts == 0 && pod.Created.Sub(began) < time.Minute
+	j.writesLost(m, !anew && j.Now.Sub(earliest) < lossWarned, restored+when+lost, when)
+}
+
+func (j *judge) writesLost(m model.Member, recent bool, message, when string) {
+	advice := "restart its clients, which may cache what is lost and miss changes, and compare the data with what they expect"
+	if j.report.Key.Kind == model.KindEtcd {
+		advice += "; why it happened: kubectl logs " + m.Pod + " -c backup-restore" + j.inNamespace()
+	}
+	if !recent {
+		j.find(DataRestored, Notice, m.Name, message, "compare the data with what clients expect, unless that was done")
+		return
+	}
+	j.find(DataRestored, Warning, m.Name, message, advice)
+	j.brief("may have lost writes: its data was replaced " + when)
+}
