@@ -57,6 +57,7 @@ rules:
   verbs: [create]
 # To copy a volume: hold the member with a finalizer, request the last pass, and replace its claim. Policy etcdmember-holds (config/admission) restricts
 # clients with the verb hold to that. The log of the pod that copies has its progress; without this right only the progress is unknown.
+# The observer reads in the log of etcd-druid's backup sidecar how a member's data was validated and restored.
 - apiGroups: [""]
   resources: [pods, persistentvolumeclaims]
   verbs: [patch, hold]

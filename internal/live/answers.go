@@ -28,9 +28,9 @@ type query struct {
 	distrusted bool
 }
 
-// ask sends all requests at once, so that a member that does not answer costs one timeout. details also reads its metrics and its peer
-// certificate.
-func (m *query) ask(ctx context.Context, credentials *credentials, details bool) {
+// ask sends all requests at once, so that a member that does not answer costs one timeout.
+func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
+	details, answered := o.Details, make(chan struct{})
 	var wg sync.WaitGroup
 	var statusErr, listErr, readErr error
 	var list []etcd.Member
@@ -40,6 +40,7 @@ func (m *query) ask(ctx context.Context, credentials *credentials, details bool)
 	wg.Go(func() {
 		m.status, statusErr = m.client.Status(ctx)
 		m.at = time.Now()
+		close(answered)
 		if statusErr == nil && m.status.DBSizeQuota == 0 && !details {
 			// Before 3.6 only the metrics have the quota. If they can't be read it is unknown.
 			m.status.DBSizeQuota, _ = m.client.MetricsQuota(ctx)
@@ -55,6 +56,9 @@ func (m *query) ask(ctx context.Context, credentials *credentials, details bool)
 		wg.Go(func() { metrics, _ = m.client.Metrics(ctx) })
 	}
 	wg.Go(func() {
+		if o.ReadAfterStatus {
+			<-answered
+		}
 		_, readErr = m.client.LinearizableRead(ctx)
 		if etcd.IsNoLeader(readErr) {
 			// The leader has just changed, or is lost. A second request shows which.

@@ -128,7 +128,7 @@ func (e *Endpoints) member(ctx context.Context, m *query, given []string) {
 		m.notAsked(err)
 		return
 	}
-	m.ask(ctx, r, e.live.o.Details)
+	m.ask(ctx, r, e.live.o)
 }
 
 // connect makes the client of a member at its endpoint.

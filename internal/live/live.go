@@ -31,6 +31,9 @@ type Options struct {
 	Hash bool
 	// Details also reads the members' metrics and peer certificates. It makes two more connections to each.
 	Details bool
+	// ReadAfterStatus sends the linearizable read after the status is answered. If it succeeds, the member's disk has the log up to the index in
+	// that status. It takes one more round trip.
+	ReadAfterStatus bool
 	// InCluster connects to the pods by their DNS names, without a port-forward.
 	InCluster bool
 	// Dialer opens these connections. Nil: TCP.
@@ -171,7 +174,7 @@ func (l *Querier) try(ctx context.Context, c *model.Cluster, m *query, credentia
 		m.notAsked(err)
 		return
 	}
-	m.ask(ctx, credentials, l.o.Details)
+	m.ask(ctx, credentials, l.o)
 }
 
 // connect makes the client of a member. The error is a reason on our side.

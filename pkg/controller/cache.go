@@ -164,7 +164,7 @@ func mentionsEtcd(c corev1.Container) bool {
 	return false
 }
 
-// strip keeps of an Etcd the desired replicas, the members' names and how to reach them. Etcds have no entry of their own in
+// strip keeps of an Etcd the desired replicas, the members' names and how to reach them and their sidecars. Etcds have no entry of their own in
 // CacheOptions, because the API server may not know their kind when the cache is created.
 func strip(in any) (any, error) {
 	if o, ok := in.(metav1.Object); ok {
@@ -174,8 +174,12 @@ func strip(in any) (any, error) {
 	if !ok || u.GroupVersionKind() != etcdKind {
 		return in, nil
 	}
+	if backup, ok, _ := unstructured.NestedFieldNoCopy(u.Object, "spec", "backup"); ok {
+		fields, _ := backup.(map[string]any)
+		maps.DeleteFunc(fields, func(name string, _ any) bool { return name != "port" && name != "tls" })
+	}
 	for _, field := range [][]string{
-		{"spec", "backup"}, {"spec", "labels"}, {"spec", "annotations"}, {"spec", "selector"}, {"spec", "schedulingConstraints"},
+		{"spec", "labels"}, {"spec", "annotations"}, {"spec", "selector"}, {"spec", "schedulingConstraints"},
 		{"spec", "sharedConfig"}, {"spec", "etcd", "resources"}, {"spec", "etcd", "image"}, {"status"},
 	} {
 		unstructured.RemoveNestedField(u.Object, field...)

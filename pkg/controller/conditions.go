@@ -8,6 +8,7 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -63,7 +64,8 @@ func (r *ConditionsReconciler) SetupWithManager(mgr manager.Manager) error {
 func clusterMatters(e event.UpdateEvent) bool {
 	a, b := e.ObjectOld.(*v1alpha1.EtcdMember), e.ObjectNew.(*v1alpha1.EtcdMember)
 	return a.UID != b.UID || withdrawn(b) || readyReason(a) != readyReason(b) || publishedBy(a) != publishedBy(b) ||
-		a.Status.State != b.Status.State || a.Status.SubState != b.Status.SubState || a.Status.ID != b.Status.ID || a.Status.ClusterID != b.Status.ClusterID
+		a.Status.State != b.Status.State || a.Status.SubState != b.Status.SubState || a.Status.ID != b.Status.ID || a.Status.ClusterID != b.Status.ClusterID ||
+		!equality.Semantic.DeepEqual(a.Status.LastRestoration, b.Status.LastRestoration)
 }
 
 // withdrawn reports whether an agent has withdrawn the conditions, because no controller was there.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -16,6 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -24,7 +26,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/recorder"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/observe"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -38,18 +42,19 @@ const (
 	believeAfter = 2
 )
 
-// ObserverReconciler publishes the status of members that have no agent, as far as it is known from outside: from the members'
-// answers and from the Leases of etcd-druid's backup sidecar. publishedBy says so, with the sampling interval. It never reports a
-// member as not ready because it could not be reached, nor the state of a member that does not answer. When an agent publishes,
-// the observer releases all fields.
+// ObserverReconciler publishes the status of members that have no agent, as far as it is known from outside: from the members' answers and
+// metrics, their claims, and the Leases, metrics and logs of etcd-druid's backup sidecar. publishedBy says so, with the sampling interval. It
+// never reports a member as not ready because it could not be reached. When an agent publishes, the observer releases all fields.
 type ObserverReconciler struct {
 	Heartbeats *Heartbeats
 	Asker      MemberQuerier
 	// Interval is the time between two samples. 0: DefaultSamplingInterval.
 	Interval time.Duration
 
-	cache  client.Reader
-	client client.Client
+	cache, live client.Reader
+	client      client.Client
+	pods        corev1client.PodsGetter
+	events      recorder.EventRecorder
 
 	mu      sync.Mutex
 	samples map[types.NamespacedName]memberSample
@@ -63,9 +68,7 @@ type memberSample struct {
 	// problem is a problem that may be temporary, and alike how many samples in a row have shown it.
 	problem string
 	alike   int
-	// id and committed are the member's ID and its commit index in the last sample.
-	id        string
-	committed int64
+	read    sourcesRead
 	// at is when the members of its cluster were last sampled.
 	at time.Time
 }
@@ -79,7 +82,12 @@ func (r *ObserverReconciler) SetupWithManager(mgr manager.Manager) error {
 		r.Interval = DefaultSamplingInterval
 	}
 	r.cache, r.client, r.samples = mgr.GetCache(), mgr.GetClient(), map[types.NamespacedName]memberSample{}
-	err := builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmember-observer").
+	pods, err := corev1client.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
+	if err != nil {
+		return fmt.Errorf("making a client for the logs of pods: %w", err)
+	}
+	r.live, r.pods, r.events = mgr.GetAPIReader(), pods, mgr.GetEventRecorder(v1alpha1.FieldManagerController)
+	err = builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmember-observer").
 		Watches(&v1alpha1.EtcdMember{}, toCluster, builder.WithPredicates(predicate.Funcs{
 			UpdateFunc: func(e event.UpdateEvent) bool {
 				return e.ObjectOld.GetUID() != e.ObjectNew.GetUID() || publishedBy(e.ObjectOld) != publishedBy(e.ObjectNew) ||
@@ -109,7 +117,7 @@ func (r *ObserverReconciler) Reconcile(ctx context.Context, key model.Key) (reco
 			idle.RequeueAfter = r.Interval // the template may lose the agent later
 		}
 		switch {
-		case !r.hasAgent(m), r.agentRemoved(ctx, key, m):
+		case !r.Heartbeats.hasAgent(m), agentRemoved(ctx, r.cache, key, m):
 			mine = append(mine, m)
 		case manages(m, v1alpha1.FieldManagerObserver, "status"):
 			// Release our fields: those that the agent also writes stay, and the others would never be updated again.
@@ -136,7 +144,7 @@ func (r *ObserverReconciler) Reconcile(ctx context.Context, key model.Key) (reco
 			if publishedBy(m) != v1alpha1.PublisherObserver {
 				continue
 			}
-			if err := r.publish(ctx, m, &model.Member{Name: m.Name, Live: model.Known(none, model.SourceLive, time.Now())}); err != nil {
+			if err := r.publish(ctx, r.begin(m, &model.Member{Name: m.Name, Live: model.Known(none, model.SourceLive, time.Now())})); err != nil {
 				return reconcile.Result{}, err
 			}
 		}
@@ -146,21 +154,21 @@ func (r *ObserverReconciler) Reconcile(ctx context.Context, key model.Key) (reco
 	if err != nil {
 		return reconcile.Result{}, err
 	}
+	var all []*reading
 	for _, m := range mine {
-		i := slices.IndexFunc(c.Members, func(f model.Member) bool { return f.Name == m.Name })
-		if i < 0 {
-			continue
+		if f := c.Member(m.Name); f != nil {
+			all = append(all, r.begin(m, f))
 		}
-		if err := r.publish(ctx, m, &c.Members[i]); err != nil {
+	}
+	if err := r.inspect(ctx, spec, c, members, all); err != nil {
+		return reconcile.Result{}, err
+	}
+	for _, m := range all {
+		if err := r.publish(ctx, m); err != nil {
 			return reconcile.Result{}, err
 		}
 	}
 	return reconcile.Result{RequeueAfter: r.Interval}, nil
-}
-
-// hasAgent reports whether a member has or had an agent.
-func (r *ObserverReconciler) hasAgent(m *v1alpha1.EtcdMember) bool {
-	return publishedBy(m) == v1alpha1.PublisherAgent || r.Heartbeats.everRenewed(types.NamespacedName{Namespace: m.Namespace, Name: m.Name})
 }
 
 // due reports whether the next sample of a cluster is due. Events cause no additional samples.
@@ -215,37 +223,70 @@ func (r *ObserverReconciler) ask(ctx context.Context, spec *clusterSpec, members
 	return c, r.Asker.Ask(ctx, []*model.Cluster{c})
 }
 
-// publish publishes the status of one member, if it has changed enough.
-func (r *ObserverReconciler) publish(ctx context.Context, m *v1alpha1.EtcdMember, f *model.Member) error {
-	name := types.NamespacedName{Namespace: m.Namespace, Name: m.Name}
-	now := time.Now()
-	ready, believe := r.believed(name, f, now)
-	logged := r.logged(name, m, f)
-	if f.Live.Value.Err == "" {
+// begin takes a member's answer, and decides whether it is published.
+func (r *ObserverReconciler) begin(m *v1alpha1.EtcdMember, f *model.Member) *reading {
+	name, now := client.ObjectKeyFromObject(m), time.Now()
+	sample := &reading{object: m, facts: f, sample: observe.Sample{Answer: answerOf(f, now), HasSidecar: m.Spec.ClusterRef.Kind == v1alpha1.ClusterKindEtcd}}
+	sample.ready, sample.believed = r.believed(name, f, now)
+	if f.Live.Value.Err == "" || publishedBy(m) == v1alpha1.PublisherObserver { // Or the published status says that it does not answer.
 		r.Heartbeats.sampled(name, now)
-	} else if publishedBy(m) == v1alpha1.PublisherObserver {
-		r.Heartbeats.sampled(name, now) // The published status says that it does not answer.
 	}
-	if !believe || publishedBy(m) == v1alpha1.PublisherAgent && f.Live.Value.Err != "" && !f.Live.Value.Denied {
-		return nil // A removed agent's status stays while the member does not answer: it may be all that tells of its data.
+	if publishedBy(m) == v1alpha1.PublisherAgent && f.Live.Value.Err != "" && !f.Live.Value.Denied {
+		sample.believed = false // A removed agent's status stays while the member does not answer: it may be all that tells of its data.
 	}
-	if err := r.dropAgentStatus(ctx, m); err != nil {
-		return err
-	}
-	f.RaftIndex.Value = logged
-	want := observed(m, f, ready, r.Interval, now)
-	if !worthWriting(want, &m.Status, now) {
+	r.change(name, func(s *memberSample) {
+		if s.read.member != m.UID {
+			s.read = sourcesRead{member: m.UID}
+		}
+		s.read.missed = s.read.missed || !sample.believed
+		sample.read = s.read
+	})
+	return sample
+}
+
+// change changes what is remembered of a member.
+func (r *ObserverReconciler) change(name types.NamespacedName, change func(*memberSample)) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	s := r.samples[name]
+	change(&s)
+	r.samples[name] = s
+}
+
+// publish publishes the status of one member, if it has changed enough.
+func (r *ObserverReconciler) publish(ctx context.Context, sample *reading) error {
+	m, now := sample.object, sample.sample.At
+	if !sample.believed {
 		return nil
 	}
-	status, err := runtime.DefaultUnstructuredConverter.ToUnstructured(want)
-	if err != nil {
-		return fmt.Errorf("encoding the status of EtcdMember %s: %w", name, err)
+	if err := r.dropAgentStatus(ctx, sample); err != nil {
+		return err
 	}
-	err = applyStatus(ctx, r.client, m, v1alpha1.FieldManagerObserver, status, true)
-	if apierrors.IsConflict(err) || apierrors.IsNotFound(err) {
-		return nil // It was changed meanwhile, for example by an agent. The next sample sees that.
+	sample.finish()
+	want := observed(m, sample.facts, sample.ready, r.Interval, now)
+	events := observe.Update(want, &m.Status, sample.sample)
+	if worthWriting(want, &m.Status, now) {
+		status, err := runtime.DefaultUnstructuredConverter.ToUnstructured(want)
+		if err != nil {
+			return fmt.Errorf("encoding the status of EtcdMember %s/%s: %w", m.Namespace, m.Name, err)
+		}
+		err = applyStatus(ctx, r.client, m, v1alpha1.FieldManagerObserver, status, true)
+		if apierrors.IsConflict(err) || apierrors.IsNotFound(err) {
+			return nil // It was changed meanwhile, for example by an agent. The next sample sees that.
+		}
+		if err != nil {
+			return err
+		}
+		for _, e := range events {
+			kind := corev1.EventTypeNormal
+			if e.Warning {
+				kind = corev1.EventTypeWarning
+			}
+			r.events.Eventf(m, nil, kind, e.Reason, "Observe", "%s", e.Message)
+		}
 	}
-	return err
+	r.change(client.ObjectKeyFromObject(m), func(s *memberSample) { s.read = sample.read })
+	return nil
 }
 
 // believed is condition Ready, and whether to publish it: a member that serves at once, a problem that may be temporary after two
@@ -274,24 +315,19 @@ func (r *ObserverReconciler) believed(name types.NamespacedName, f *model.Member
 	return ready, !passing || s.alike >= believeAfter
 }
 
-// logged is the raft index to publish: the last one that is certainly in the member's log on its volume. The agent takes data that ends before it for
-// that of a volume that was rolled back, and the commit index can be ahead of the disk. It is on the disk once the member answers a later linearizable
-// read. A sample requests both at the same time, so its read confirms the index of the sample before.
-func (r *ObserverReconciler) logged(name types.NamespacedName, m *v1alpha1.EtcdMember, f *model.Member) int64 {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	s := r.samples[name]
-	id, committed := s.id, s.committed
-	s.id, s.committed = f.ID.Value, f.RaftIndex.Value
-	r.samples[name] = s
+// raftOf is the position in the raft log to publish. The agent takes data that ends before its index for that of a volume that was rolled back,
+// and the commit index can be ahead of the disk. It is on the disk once the member has answered a later linearizable read. Without that, both
+// indexes stay as they were, so that they are of one sample.
+func raftOf(f *model.Member, before *v1alpha1.EtcdMemberStatus) *v1alpha1.RaftStatus {
+	raft := &v1alpha1.RaftStatus{Term: f.RaftTerm.Value}
 	switch {
-	case f.Live.Value.Serves && id == f.ID.Value:
-		return committed
-	case m.Status.Raft != nil && string(m.Status.ID) == f.ID.Value:
-		return m.Status.Raft.Index
-	default:
-		return 0
+	case f.Live.Value.Serves:
+		// etcd reads the applied index a moment after the other.
+		raft.Index, raft.AppliedIndex = max(f.RaftIndex.Value, f.RaftAppliedIndex.Value), f.RaftAppliedIndex.Value
+	case before.Raft != nil && string(before.ID) == f.ID.Value && (before.Observation == nil || before.Observation.ID == before.ID):
+		raft.Index, raft.AppliedIndex = before.Raft.Index, min(before.Raft.Index, before.Raft.AppliedIndex)
 	}
+	return raft
 }
 
 // readyOf derives condition Ready from a member's answers. passing says that the problem may be temporary.
@@ -350,7 +386,7 @@ func observed(m *v1alpha1.EtcdMember, f *model.Member, ready metav1.Condition, i
 		s.State, s.SubState = v1alpha1.MemberState(f.State.Value), v1alpha1.MemberSubState(f.SubState.Value)
 		s.DBSize, s.DBSizeInUse, s.DBSizeQuota = bytes(f.DBSize), bytes(f.DBSizeInUse), bytes(f.DBSizeQuota)
 		s.Revision = f.Revision.Value
-		s.Raft = &v1alpha1.RaftStatus{Term: f.RaftTerm.Value, Index: f.RaftIndex.Value, AppliedIndex: f.RaftAppliedIndex.Value}
+		s.Raft = raftOf(f, &m.Status)
 		s.Version = clip(f.Version.Value, 64)
 		s.Alarms = f.Alarms.Value
 		s.PeerTLSEnabled = before.PeerTLSEnabled
@@ -391,5 +427,22 @@ func worthWriting(want, has *v1alpha1.EtcdMemberStatus, now time.Time) bool {
 		want.State != has.State || want.SubState != has.SubState || want.Version != has.Version ||
 		!slices.Equal(want.Alarms, has.Alarms) && len(want.Alarms)+len(has.Alarms) > 0 ||
 		!equality.Semantic.DeepEqual(want.PeerTLSEnabled, has.PeerTLSEnabled) || !equality.Semantic.DeepEqual(want.DBSizeQuota, has.DBSizeQuota) ||
-		ready == nil || ready.Status != want.Conditions[0].Status || ready.Reason != want.Conditions[0].Reason
+		ready == nil || ready.Status != want.Conditions[0].Status || ready.Reason != want.Conditions[0].Reason ||
+		!equality.Semantic.DeepEqual(concluded(want), concluded(has))
+}
+
+// concluded is the part of a status that internal/observe writes, without what changes all the time.
+func concluded(s *v1alpha1.EtcdMemberStatus) v1alpha1.EtcdMemberStatus {
+	part := v1alpha1.EtcdMemberStatus{
+		Transitions: s.Transitions, LastRestoration: s.LastRestoration, LastDefragmentation: s.LastDefragmentation, Snapshots: s.Snapshots, Volume: s.Volume,
+	}
+	if c := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionDataCorrupt); c != nil {
+		part.Conditions = []metav1.Condition{{Status: c.Status, Reason: c.Reason}}
+	}
+	if o := s.Observation; o != nil {
+		// Errors can have a new port number each time, so only their source counts.
+		unread, _, _ := strings.Cut(o.Unread, ":")
+		part.Observation = &v1alpha1.Observation{EtcdStartedAt: o.EtcdStartedAt, Restorations: o.Restorations, Unread: unread}
+	}
+	return part
 }

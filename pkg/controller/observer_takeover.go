@@ -2,9 +2,11 @@ package controller
 
 import (
 	"context"
+	"fmt"
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -17,29 +19,45 @@ func agentLost(m client.Object) bool {
 	return readyReason(m) == "Unknown/"+v1alpha1.ReadyReasonPublisherLost
 }
 
+// hasAgent reports whether a member has or had an agent.
+func (h *Heartbeats) hasAgent(m *v1alpha1.EtcdMember) bool {
+	return publishedBy(m) == v1alpha1.PublisherAgent || h.everRenewed(client.ObjectKeyFromObject(m))
+}
+
 // agentRemoved reports whether a member's former agent no longer publishes, and its pod template has none.
-func (r *ObserverReconciler) agentRemoved(ctx context.Context, key model.Key, m *v1alpha1.EtcdMember) bool {
+func agentRemoved(ctx context.Context, cache client.Reader, key model.Key, m *v1alpha1.EtcdMember) bool {
 	if key.Kind != model.KindStatefulSet || !agentLost(m) && publishedBy(m) != v1alpha1.PublisherObserver {
 		return false
 	}
 	set := &appsv1.StatefulSet{}
-	if err := r.cache.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Name}, set); err != nil {
+	if err := cache.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Name}, set); err != nil {
 		return publishedBy(m) == v1alpha1.PublisherObserver // it stays as it is while a task recreates the StatefulSet
 	}
 	return !hasAgentIn(set)
 }
 
-// dropAgentStatus removes what only an agent would update, such as the volume, once the observer has taken over. A used permit must stay.
-func (r *ObserverReconciler) dropAgentStatus(ctx context.Context, m *v1alpha1.EtcdMember) error {
-	left := m.Status.Volume != nil || len(m.Status.Transitions) > 0
-	if !left || publishedBy(m) != v1alpha1.PublisherObserver || !manages(m, v1alpha1.FieldManagerAgent, "status") {
+// dropAgentStatus removes what only an agent would update, such as the free space, once the observer has taken over. A used permit must stay, and
+// the answer to an action, which would be carried out again.
+func (r *ObserverReconciler) dropAgentStatus(ctx context.Context, sample *reading) error {
+	m := sample.object
+	if publishedBy(m) != v1alpha1.PublisherObserver {
+		sample.read.agentDropped = false
 		return nil
 	}
-	var kept map[string]any
-	if permit := m.Status.BootstrapPermitUsed; permit != "" {
-		kept = map[string]any{"bootstrapPermitUsed": string(permit)}
+	if sample.read.agentDropped || !manages(m, v1alpha1.FieldManagerAgent, "status") {
+		return nil
 	}
-	if err := applyStatus(ctx, r.client, m, v1alpha1.FieldManagerAgent, kept, true); !apierrors.IsConflict(err) {
+	kept, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&v1alpha1.EtcdMemberStatus{BootstrapPermitUsed: m.Status.BootstrapPermitUsed, Action: m.Status.Action})
+	if err != nil {
+		return fmt.Errorf("encoding the status of EtcdMember %s/%s: %w", m.Namespace, m.Name, err)
+	}
+	if len(kept) == 0 {
+		kept = nil
+	}
+	if err := applyStatus(ctx, r.client, m, v1alpha1.FieldManagerAgent, kept, true); err == nil {
+		sample.read.agentDropped = true
+		r.change(client.ObjectKeyFromObject(m), func(s *memberSample) { s.read.agentDropped = true })
+	} else if !apierrors.IsConflict(err) {
 		return client.IgnoreNotFound(err)
 	}
 	return nil

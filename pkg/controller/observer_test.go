@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -255,34 +256,37 @@ func (k statusRecorder) Apply(_ context.Context, applied runtime.ApplyConfigurat
 	return json.Unmarshal(raw, k.member)
 }
 
-// TestObserverDelaysRaftIndex: the commit index can be ahead of the disk, so it is published only once the next sample's read has succeeded.
-func TestObserverDelaysRaftIndex(t *testing.T) {
+// TestObserverRaftIndex: the commit index can be ahead of the disk, so it is published only if a later read has succeeded. It is never behind
+// the applied index.
+func TestObserverRaftIndex(t *testing.T) {
 	m := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main-0"}}
-	r := &ObserverReconciler{Heartbeats: &Heartbeats{}, client: recordsStatus{member: m}, samples: map[types.NamespacedName]memberSample{}}
+	r := &ObserverReconciler{Heartbeats: &Heartbeats{}, client: recordsStatus{member: m}, events: events.NewFakeRecorder(9), samples: map[types.NamespacedName]memberSample{}}
 	r.Heartbeats.init()
 	for _, c := range []struct {
-		name, id        string
-		serves          bool
-		committed, want int64
+		name, id           string
+		serves             bool
+		committed, applied int64
+		want               v1alpha1.RaftStatus
 	}{
-		{"the first sample", "a", true, 10, 0},
-		{"the read confirms the sample before", "a", true, 20, 10},
-		{"the read fails", "a", false, 30, 10},
-		{"it fails again, which is published", "a", false, 40, 10},
-		{"it succeeds again", "a", true, 50, 40},
-		{"another member", "b", true, 60, 0},
+		{"the first sample", "a", true, 10, 9, v1alpha1.RaftStatus{Index: 10, AppliedIndex: 9}},
+		{"applied between etcd's two reads", "a", true, 20, 21, v1alpha1.RaftStatus{Index: 21, AppliedIndex: 21}},
+		{"the read fails", "a", false, 30, 30, v1alpha1.RaftStatus{Index: 21, AppliedIndex: 21}},
+		{"it fails again, which is published", "a", false, 40, 40, v1alpha1.RaftStatus{Index: 21, AppliedIndex: 21}},
+		{"another member, whose read fails", "b", false, 50, 50, v1alpha1.RaftStatus{}},
+		{"it succeeds", "b", true, 60, 60, v1alpha1.RaftStatus{Index: 60, AppliedIndex: 60}},
 	} {
 		now := time.Now()
 		f := &model.Member{
-			Live: model.Known(model.Live{Serves: c.serves, Leader: "a"}, model.SourceLive, now),
-			ID:   model.Known(c.id, model.SourceLive, now), RaftIndex: model.Known(c.committed, model.SourceLive, now),
+			Live: model.Known(model.Live{Serves: c.serves, Leader: "a"}, model.SourceLive, now), ID: model.Known(c.id, model.SourceLive, now),
+			State: model.Known("Started", model.SourceLive, now), SubState: model.Known("Follower", model.SourceLive, now),
+			RaftIndex: model.Known(c.committed, model.SourceLive, now), RaftAppliedIndex: model.Known(c.applied, model.SourceLive, now),
 		}
 		m.Status.PublishedAt = nil // A new index alone is not worth a write.
-		if err := r.publish(t.Context(), m, f); err != nil {
+		if err := r.publish(t.Context(), r.begin(m, f)); err != nil {
 			t.Fatal(err)
 		}
-		if got := m.Status.Raft; got == nil || got.Index != c.want {
-			t.Errorf("%s: raft is %+v, want index %d", c.name, got, c.want)
+		if got := m.Status.Raft; got == nil || *got != c.want {
+			t.Errorf("%s: raft is %+v, want %+v", c.name, got, c.want)
 		}
 	}
 }

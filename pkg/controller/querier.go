@@ -32,7 +32,7 @@ var _ MemberQuerier = (*live.Querier)(nil)
 // NewMemberQuerier returns a MemberQuerier that reaches members by their pods' DNS names, from within the cluster. dial opens the connections;
 // nil: TCP.
 func NewMemberQuerier(cfg *rest.Config, dial etcd.Dialer) (MemberQuerier, error) {
-	querier, err := live.New(cfg, live.Options{InCluster: true, Dialer: dial, KeepTLS: keepTLS})
+	querier, err := live.New(cfg, live.Options{InCluster: true, Dialer: dial, KeepTLS: keepTLS, ReadAfterStatus: true})
 	if err != nil {
 		return nil, fmt.Errorf("making a client for etcd members: %w", err)
 	}

@@ -23,6 +23,10 @@ const (
 	commitMetric = "etcd_disk_backend_commit_duration_seconds"
 	// snapshotsMetric counts the snapshots of the raft log that the process has saved, in etcd since 3.0.
 	snapshotsMetric = "etcd_debugging_snap_save_total_duration_seconds_count"
+	// defragMetric is a histogram in seconds of the defragmentations that have succeeded, and defragRunningMetric is 1 during one.
+	defragMetric        = "etcd_disk_backend_defrag_duration_seconds"
+	defragRunningMetric = "etcd_disk_defrag_inflight"
+	startMetric         = "process_start_time_seconds"
 	// maxMetrics bounds how much of a member's metrics is read. They have about 100 KiB.
 	maxMetrics = 8 << 20
 )
@@ -38,6 +42,13 @@ type Metrics struct {
 	Fsync, Commit Latency
 	// Snapshots is how many snapshots of its raft log it has written to disk since it started.
 	Snapshots int64
+	// Started is when its process started, by its node's clock. Zero: unknown.
+	Started time.Time
+	// Defragmentations is how many have succeeded since then, and DefragmentationTime how long they have taken together.
+	Defragmentations    int64
+	DefragmentationTime time.Duration
+	// Defragmenting says that one is in progress.
+	Defragmenting bool
 }
 
 // Latency says how long something has taken since the member started.
@@ -127,6 +138,14 @@ func parseMetrics(text io.Reader) (Metrics, error) {
 			}
 		case name == snapshotsMetric:
 			m.Snapshots, _ = strconv.ParseInt(value, 10, 64)
+		case name == startMetric && amount(value) > 0:
+			m.Started = time.Unix(int64(amount(value)), 0)
+		case name == defragMetric+"_count":
+			m.Defragmentations = int64(amount(value))
+		case name == defragMetric+"_sum":
+			m.DefragmentationTime = time.Duration(amount(value) * float64(time.Second))
+		case name == defragRunningMetric:
+			m.Defragmenting = amount(value) > 0
 		case strings.HasPrefix(name, fsyncMetric):
 			fsync.add(strings.TrimPrefix(name, fsyncMetric), value)
 		case strings.HasPrefix(name, commitMetric):
@@ -135,6 +154,14 @@ func parseMetrics(text io.Reader) (Metrics, error) {
 	}
 	m.Fsync, m.Commit = fsync.latency(), commit.latency()
 	return m, lines.Err()
+}
+
+// amount is a count or a number of seconds. 0: it is malformed, or more than a Duration holds.
+func amount(value string) float64 {
+	if n, err := strconv.ParseFloat(value, 64); err == nil && n > 0 && n < 1<<33 {
+		return n
+	}
+	return 0
 }
 
 // histogram has buckets by their upper bounds, in ascending order. Each count includes those of the buckets before.

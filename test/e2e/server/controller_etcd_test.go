@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net"
 	"net/url"
-	"os/exec"
 	"slices"
 	"strings"
 	"syscall"
@@ -21,7 +20,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/controller"
 	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
-	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -217,31 +215,19 @@ func TestControllerObserves(t *testing.T) {
 	t.Parallel()
 	s := startAPIServer(t)
 	s.controllerPlace(t)
-	client, peer := "http://"+apiserver.FreePort(t), "http://"+apiserver.FreePort(t)
-	command := &exec.Cmd{Path: apiserver.Binary(t, "etcd37", "etcd"), SysProcAttr: apiserver.DieWithParent(), Args: []string{"etcd",
-		"--name=main-0", "--data-dir=" + t.TempDir(), "--unsafe-no-fsync", "--log-level=error", "--listen-client-urls=" + client, "--advertise-client-urls=" + client,
-		"--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer, "--initial-cluster=main-0=" + peer}}
-	if err := command.Start(); err != nil {
-		t.Fatal(err)
-	}
-	stop := func() { _ = command.Process.Kill(); _ = command.Wait() }
-	t.Cleanup(stop)
+	member := newBareEtcd(t, "main-0")
+	member.start(t, member)
 	ns, secret := s.Namespace(t, "observed"), s.Namespace(t, "secret")
 	s.in(t, ns, e2e.StatefulSets, keptSet(t, "main", 1, servingAt(t, "http")))
 	s.in(t, secret, e2e.StatefulSets, keptSet(t, "main", 1, servingAt(t, "https"), func(o *unstructured.Unstructured) {
 		o.SetAnnotations(map[string]string{v1alpha1.AnnotationClientTLSSecret: "main-client-tls"})
 	}))
 	startController(t, s.controllerConfig(t, "first"), controller.ManagerOptions{}, controller.Options{
-		SamplingInterval: time.Second, PublisherLostAfter: 5 * time.Second, Dialer: dialPods(func(string) string { return client }),
+		SamplingInterval: time.Second, PublisherLostAfter: 5 * time.Second, Dialer: dialPods(func(string) string { return member.client }),
 	})
 
-	asker, err := etcdclient.New(etcdclient.Config{Endpoint: client})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = asker.Close() })
 	s.wantCondition(t, ns, "main-0", v1alpha1.ConditionReady, "True/Serving")
-	truth, err := asker.Status(t.Context())
+	truth, err := member.Status(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -254,8 +240,8 @@ func TestControllerObserves(t *testing.T) {
 		t.Errorf("it is %s of %s, %s, and publishes %+v", truth.MemberID, truth.ClusterID, truth.Version, st)
 	case st.State != v1alpha1.StateStarted || st.SubState != v1alpha1.SubStateLeader || st.Raft == nil || st.DBSize == nil || st.PeerTLSEnabled == nil || *st.PeerTLSEnabled:
 		t.Errorf("it publishes %+v", st)
-	case len(st.Transitions) > 0:
-		t.Errorf("an observer can't know of transitions: %+v", st.Transitions)
+	case len(st.Transitions) != 1 || st.Transitions[0].Reason != v1alpha1.ReasonMemberObserved:
+		t.Errorf("an observer can't know of earlier transitions: %+v", st.Transitions)
 	}
 	s.wantCondition(t, ns, "main-0", v1alpha1.ConditionClusterReady, "True/Quorate")
 	before := s.memberOf(t, ns, "main-0").ResourceVersion
@@ -283,7 +269,7 @@ func TestControllerObserves(t *testing.T) {
 	}
 	s.wantCondition(t, secret, "main-0", v1alpha1.ConditionClusterReady, "Unknown/MembersUnknown")
 
-	stop()
+	member.stop()
 	s.wantCondition(t, ns, "main-0", v1alpha1.ConditionReady, "Unknown/NotAnswering")
 	if after := s.memberOf(t, ns, "main-0").Status; after.State != v1alpha1.StateStarted || after.ID != st.ID {
 		t.Errorf("it does not answer, and became %+v", after)

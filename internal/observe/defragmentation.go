@@ -1,0 +1,64 @@
+package observe
+
+import (
+	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// neighbouring is how old the answer before may be for its size and time to describe a defragmentation.
+const neighbouring = 10 * time.Minute
+
+// findDefragmentation compares etcd's counters with those that are accounted for. etcd counts only what has succeeded.
+func (u *update) findDefragmentation() {
+	e, d := u.Etcd, u.defragmentation
+	running := d != nil && d.Status == v1alpha1.OutcomeInProgress
+	var count int64
+	var took time.Duration
+	if e != nil {
+		count, took = e.Defragmentations, e.DefragmentationTime
+		if sameStart(u.seen.EtcdStartedAt, e.Started) {
+			count, took = count-u.seen.Defragmentations, took-time.Duration(u.seen.DefragmentationMilliseconds)*time.Millisecond
+		}
+	}
+	next := &v1alpha1.Defragmentation{Reconstructed: new(true), InitialDBSize: size(u.Last.DBSize)}
+	if running {
+		next.StartTime, next.InitialDBSize = d.StartTime, d.InitialDBSize
+	}
+	switch {
+	case count > 0 && !u.Answers():
+		return // The next answer has the new size.
+	case count > 0 && (u.seen.EtcdStartedAt == nil || u.At.Sub(u.Last.At) > neighbouring):
+		next.Status, next.InitialDBSize = v1alpha1.OutcomeSucceeded, nil
+		next.Message = fmt.Sprintf("it was not observed, and happened between %s and %s", clock(e.Started), clock(u.At))
+	case count > 0:
+		took = max(took, 0) / time.Duration(count)
+		next.Status, next.Message = v1alpha1.OutcomeSucceeded, "it took "+took.Round(time.Millisecond).String()
+		next.EndTime, next.FinalDBSize = stamp(u.At), size(u.DBSize)
+		if !running {
+			next.StartTime = stamp(u.At.Add(-took))
+		}
+	case e != nil && e.Defragmenting && !running:
+		next.Status, next.StartTime = v1alpha1.OutcomeInProgress, stamp(u.At)
+	case u.DefragmentationFailed:
+		next.Status, next.EndTime = v1alpha1.OutcomeFailed, stamp(u.At)
+		next.Message = "the backup sidecar of the leader has counted a failure; its log has the error"
+	case e != nil && !e.Defragmenting && running:
+		next.Status, next.EndTime, next.Message = v1alpha1.OutcomeFailed, stamp(u.At), "it has ended without success; etcd's log has the error"
+	default:
+		return
+	}
+	if u.defragmentation = next; next.Status == v1alpha1.OutcomeFailed {
+		u.event(true, EventDefragmentationFailed, "A defragmentation has failed: "+next.Message)
+	}
+}
+
+func size(bytes int64) *resource.Quantity {
+	if bytes <= 0 {
+		return nil
+	}
+	return resource.NewQuantity(bytes, resource.BinarySI)
+}

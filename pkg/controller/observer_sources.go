@@ -1,0 +1,307 @@
+package controller
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/lifecycle"
+	"github.com/etcdmember/kubectl-etcdmember/internal/live"
+	"github.com/etcdmember/kubectl-etcdmember/internal/observe"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// These bound what the observer requests beside a member's status. docs/controller.md states them.
+const (
+	metricsEvery   = time.Minute
+	snapshotsEvery = 3 * time.Minute
+	volumeEvery    = 30 * time.Minute
+	// The log of a member that has stopped answering is read with each sample for followFor, and then every logEvery.
+	followFor = 10 * time.Minute
+	logEvery  = 3 * time.Minute
+	maxLog    = 512 << 10
+	// readWithin is the timeout of a request to the API server.
+	readWithin = 5 * time.Second
+
+	// The backup sidecar of etcd-druid.
+	sidecarContainer   = "backup-restore"
+	defaultSidecarPort = 8080
+)
+
+// inspector reads more of a member than its status. The MemberQuerier of NewMemberQuerier is one.
+type inspector interface {
+	Metrics(context.Context, *model.Cluster, *model.Member) (etcd.Metrics, error)
+	SidecarMetrics(context.Context, *model.Cluster, *model.Member, live.Sidecar) ([]byte, error)
+	SidecarSnapshots(context.Context, *model.Cluster, *model.Member, live.Sidecar) ([]byte, error)
+}
+
+var _ inspector = (*live.Querier)(nil)
+
+// sourcesRead is what was last read of a member, and when. It is kept only once the status has what follows from it, so that all is read again
+// after a write that has failed.
+type sourcesRead struct {
+	member types.UID
+	answer observe.Answer
+	term   int64
+	// missed: a sample since that answer had none, or was not published.
+	missed                                    bool
+	metricsAt, snapshotsAt, logAt, volumeAt   time.Time
+	etcdErr, sidecarErr, snapshotsErr, volErr string
+	sidecar                                   *observe.Sidecar
+	// snapshots is the sidecar's mark of the snapshots that were last listed.
+	snapshots int64
+	// agentDropped: what a former agent has published is removed.
+	agentDropped bool
+}
+
+// justSilent reports whether a member that does not answer did so a short time ago.
+func (read *sourcesRead) justSilent(now time.Time) bool {
+	return now.Sub(read.answer.At) < followFor
+}
+
+// reading is one sample of one member.
+type reading struct {
+	object *v1alpha1.EtcdMember
+	facts  *model.Member
+	ready  metav1.Condition
+	// believed: the sample is published.
+	believed bool
+	sample   observe.Sample
+	read     sourcesRead
+}
+
+// inspect reads the other sources of the members whose samples are published, and adds what follows from their cluster.
+func (r *ObserverReconciler) inspect(ctx context.Context, spec *clusterSpec, c *model.Cluster, members []v1alpha1.EtcdMember, all []*reading) error {
+	tasks := &v1alpha1.EtcdMemberTaskList{}
+	if err := r.cache.List(ctx, tasks, append(inCluster(spec.Key), client.UnsafeDisableDeepCopy)...); err != nil {
+		return fmt.Errorf("listing the EtcdMemberTasks of %s in namespace %s: %w", spec.Key.Resource(), spec.Key.Namespace, err)
+	}
+	var wg sync.WaitGroup
+	sidecars := make([]*observe.Sidecar, len(all))
+	for i, m := range all {
+		sidecars[i] = m.read.sidecar
+		s := &m.sample
+		s.Replicas, s.ClusterCreated, s.Restore = spec.Replicas, spec.object.GetCreationTimestamp().Time, lastRestore(tasks.Items, m.object.Name)
+		for j := range members {
+			if o := &members[j]; o.Name != m.object.Name {
+				other := observe.Other{Status: &o.Status}
+				if k := slices.IndexFunc(all, func(a *reading) bool { return a.object == o }); k >= 0 {
+					other.ClusterID = all[k].sample.ClusterID
+				}
+				s.Others = append(s.Others, other)
+			}
+		}
+		if m.believed {
+			wg.Go(func() {
+				r.readMetrics(ctx, spec, c, m)
+				r.readLog(ctx, m)
+				r.readVolume(ctx, spec, m, tasks.Items)
+			})
+		}
+	}
+	wg.Wait()
+	for i, by := range all {
+		before, now := sidecars[i], by.sample.Sidecar
+		if before == nil || now == nil || !before.Started.Equal(now.Started) {
+			continue // Failures from before have no time, and may have been followed by a success.
+		}
+		for _, m := range all {
+			if pod := m.object.Spec.PodName; now.FailedDefragmentations[pod] > before.FailedDefragmentations[pod] {
+				m.sample.DefragmentationFailed = true
+			}
+		}
+	}
+	return nil
+}
+
+// answerOf is what a member has answered.
+func answerOf(f *model.Member, now time.Time) observe.Answer {
+	l := f.Live.Value
+	if l.Err != "" {
+		return observe.Answer{At: now}
+	}
+	stage := lifecycle.Stage{State: v1alpha1.MemberState(f.State.Value), SubState: v1alpha1.MemberSubState(f.SubState.Value)}
+	return observe.Answer{
+		At: now, Stage: stage, ID: v1alpha1.EtcdID(f.ID.Value), ClusterID: v1alpha1.EtcdID(f.ClusterID.Value), Revision: f.Revision.Value, DBSize: f.DBSize.Value,
+		Current: stage == lifecycle.Leader && l.Serves && f.RaftAppliedIndex.Value >= f.RaftIndex.Value, Alarmed: slices.Contains(f.Alarms.Value, "CORRUPT"),
+	}
+}
+
+// lastRestore is the last task that has given a member restored data, or nil.
+func lastRestore(tasks []v1alpha1.EtcdMemberTask, member string) (last *v1alpha1.EtcdMemberTask) {
+	for i := range tasks {
+		t := &tasks[i]
+		made := t.Status.Restore != nil && t.Status.Restore.Made != nil && namedBy(tasks[i:i+1], member) != ""
+		if made && (last == nil || last.CreationTimestamp.Before(&t.CreationTimestamp)) {
+			last = t
+		}
+	}
+	return last
+}
+
+// readMetrics reads the metrics of etcd and of its sidecar, if they are due or the member's answer shows that something has happened.
+func (r *ObserverReconciler) readMetrics(ctx context.Context, spec *clusterSpec, c *model.Cluster, m *reading) {
+	s, read := &m.sample, &m.read
+	last, d := read.answer, m.object.Status.LastDefragmentation
+	happened := s.ID != last.ID || m.facts.RaftTerm.Value != read.term || s.DBSize < last.DBSize || s.Revision < last.Revision || read.missed ||
+		d != nil && d.Status == v1alpha1.OutcomeInProgress
+	due := s.Answers() && (happened || s.At.Sub(read.metricsAt) >= metricsEvery)
+	// A member that defragments may serve nothing but its metrics.
+	stalls := !s.Answers() && m.facts.Live.Value.Reached && !m.facts.Live.Value.Refused && read.justSilent(s.At)
+	from, can := r.Asker.(inspector)
+	if !can || !due && !stalls {
+		return
+	}
+	metrics, err := from.Metrics(ctx, c, m.facts)
+	if err == nil && !metrics.Started.IsZero() {
+		s.Etcd = &observe.Etcd{
+			Started: metrics.Started, Defragmentations: metrics.Defragmentations, DefragmentationTime: metrics.DefragmentationTime, Defragmenting: metrics.Defragmenting,
+		}
+	}
+	if !due {
+		return
+	}
+	read.metricsAt, read.etcdErr = s.At, unread("the metrics of etcd", err)
+	if !s.HasSidecar {
+		return
+	}
+	sidecar := sidecarOf(spec)
+	text, err := from.SidecarMetrics(ctx, c, m.facts, sidecar)
+	if err == nil {
+		s.Sidecar, err = observe.ParseSidecar(string(text))
+	}
+	if read.sidecarErr = unread("the metrics of the backup sidecar", err); err != nil {
+		return
+	}
+	read.sidecar = s.Sidecar
+	// A follower's sidecar would ask the leader's, and has the mark from when it was the leader.
+	if s.Stage != lifecycle.Leader {
+		read.snapshots, read.snapshotsErr = 0, ""
+	} else if s.Sidecar.Snapshots != read.snapshots && s.Sidecar.Snapshots != 0 && s.At.Sub(read.snapshotsAt) >= snapshotsEvery {
+		if text, err = from.SidecarSnapshots(ctx, c, m.facts, sidecar); err == nil {
+			s.Snapshots, err = observe.ParseSnapshots(text)
+		}
+		if read.snapshotsAt, read.snapshotsErr = s.At, unread("the list of snapshots", err); err == nil {
+			read.snapshots = s.Sidecar.Snapshots
+		}
+	}
+}
+
+// sidecarOf reads from an Etcd how to reach its backup sidecars.
+func sidecarOf(spec *clusterSpec) live.Sidecar {
+	o := spec.object.(*unstructured.Unstructured).Object
+	port, _, _ := unstructured.NestedInt64(o, "spec", "backup", "port")
+	ca, _, _ := unstructured.NestedStringMap(o, "spec", "backup", "tls", "tlsCASecretRef")
+	return live.Sidecar{Port: cmp.Or(int(port), defaultSidecarPort), CASecret: ca["name"], CAKey: ca["dataKey"]}
+}
+
+// readLog reads the new lines of the sidecar's log, if the member is starting or has started.
+func (r *ObserverReconciler) readLog(ctx context.Context, m *reading) {
+	s, read, status := &m.sample, &m.read, &m.object.Status
+	since, needed := observe.LogSince(status, s)
+	starting := status.State == v1alpha1.StateNew || status.State == v1alpha1.StateInitializing
+	rests := !s.Answers() && !starting && !read.justSilent(s.At) && s.At.Sub(read.logAt) < logEvery
+	if !s.HasSidecar || !needed || rests || r.pods == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, readWithin)
+	defer cancel()
+	get := func(previous bool) (string, error) {
+		result := r.pods.Pods(m.object.Namespace).GetLogs(m.object.Spec.PodName, &corev1.PodLogOptions{
+			Container: sidecarContainer, Previous: previous, Timestamps: true, SinceTime: new(metav1.NewTime(since)), LimitBytes: new(int64(maxLog)),
+		}).Do(ctx)
+		text, _ := result.Raw()
+		return string(text), result.Error()
+	}
+	read.logAt = s.At
+	text, err := get(false)
+	if err != nil {
+		s.LogErr = err.Error()
+		return
+	}
+	if status.State == v1alpha1.StateInitializing && !s.Answers() {
+		// The sidecar may crash on the data, which only the log of its last container shows. Without a restart there is none.
+		if before, err := get(true); err == nil {
+			text = before[:strings.LastIndex(before, "\n")+1] + text
+		}
+	}
+	s.Log = &text
+}
+
+// readVolume reads the claim of the member's data when it may have changed: with a new process, or by a task.
+func (r *ObserverReconciler) readVolume(ctx context.Context, spec *clusterSpec, m *reading, tasks []v1alpha1.EtcdMemberTask) {
+	s, read, status := &m.sample, &m.read, &m.object.Status
+	seen := status.Observation
+	if read.volumeAt.IsZero() && seen != nil && status.Volume != nil {
+		read.volumeAt = s.At // A restart of the controller is no reason to read all claims.
+	}
+	started := seen == nil || s.Answers() && s.ID != seen.ID || s.Etcd != nil && (seen.EtcdStartedAt == nil || s.Etcd.Started.After(read.volumeAt))
+	changed := slices.ContainsFunc(tasks, func(t v1alpha1.EtcdMemberTask) bool {
+		return t.Status.FinishedAt != nil && t.Status.FinishedAt.Add(time.Second).After(read.volumeAt)
+	})
+	name := dataClaim(spec, m.object.Spec.PodName)
+	if name == "" || r.live == nil || !started && !changed && s.At.Sub(read.volumeAt) < volumeEvery {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, readWithin)
+	defer cancel()
+	claim := &corev1.PersistentVolumeClaim{}
+	err := r.live.Get(ctx, client.ObjectKey{Namespace: m.object.Namespace, Name: name}, claim)
+	if read.volumeAt, read.volErr = s.At, unread("its claim", err); err != nil {
+		return
+	}
+	s.Volume = &v1alpha1.Volume{Claim: name, ClaimUID: v1alpha1.UID(claim.UID), Volume: claim.Spec.VolumeName}
+	if class := claim.Spec.StorageClassName; class != nil {
+		s.Volume.StorageClass = *class
+	}
+	if capacity, ok := claim.Status.Capacity[corev1.ResourceStorage]; ok {
+		s.Volume.Capacity = &capacity
+	}
+	// The right to read volumes is optional.
+	volume := &corev1.PersistentVolume{}
+	if claim.Spec.VolumeName != "" && r.live.Get(ctx, client.ObjectKey{Name: claim.Spec.VolumeName}, volume) == nil && volume.Spec.CSI != nil {
+		s.Volume.VolumeHandle = clip(volume.Spec.CSI.VolumeHandle, 1024)
+	}
+}
+
+// dataClaim is the name of the claim with a pod's data. Empty: the workload has no claim template, or several.
+func dataClaim(spec *clusterSpec, pod string) string {
+	if u, ok := spec.object.(*unstructured.Unstructured); ok {
+		template, _, _ := unstructured.NestedString(u.Object, "spec", "volumeClaimTemplate")
+		return model.ClaimName(cmp.Or(template, u.GetName()), pod)
+	}
+	if spec.Set == nil || len(spec.Set.Spec.VolumeClaimTemplates) != 1 {
+		return ""
+	}
+	return model.ClaimName(spec.Set.Spec.VolumeClaimTemplates[0].Name, pod)
+}
+
+func unread(source string, err error) string {
+	if err == nil {
+		return ""
+	}
+	return source + ": " + err.Error()
+}
+
+// finish completes the sample, and what is remembered of it.
+func (m *reading) finish() {
+	s, read := &m.sample, &m.read
+	s.Last = read.answer
+	s.Unread = slices.DeleteFunc([]string{read.etcdErr, read.sidecarErr, read.snapshotsErr, read.volErr}, func(e string) bool { return e == "" })
+	if s.Answers() {
+		read.answer, read.term = s.Answer, m.facts.RaftTerm.Value
+	}
+	read.missed = !s.Answers()
+}
