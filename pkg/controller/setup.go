@@ -51,6 +51,7 @@ func Setup(mgr manager.Manager, o Options) error {
 		&PublisherReconciler{Heartbeats: heartbeats},
 		&ConditionsReconciler{Heartbeats: heartbeats, Metrics: metrics},
 		&ObserverReconciler{Heartbeats: heartbeats, Asker: querier, Interval: o.SamplingInterval},
+		&ActionReconciler{Heartbeats: heartbeats, Dialer: o.Dialer},
 		&scheduleReconciler{},
 		&TaskReconciler{Config: mgr.GetConfig(), Dialer: o.Dialer, AgentImage: o.AgentImage},
 	} {

@@ -1,0 +1,217 @@
+package controller
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/recorder"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/live"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// ActionReconciler answers spec.action of members that have no agent. It carries out Verify and StepDown through etcd's API, and fails the
+// other types at once, with the command to use instead.
+type ActionReconciler struct {
+	Heartbeats *Heartbeats
+	// Dialer opens connections to members. Nil: TCP, from within the cluster.
+	Dialer etcd.Dialer
+
+	cache, live client.Reader
+	client      client.Client
+	events      recorder.EventRecorder
+	// querier has the usual timeout, and patient one that is long enough to hash all keys.
+	querier, patient MemberQuerier
+}
+
+// SetupWithManager registers it.
+func (r *ActionReconciler) SetupWithManager(mgr manager.Manager) (err error) {
+	if err := addIndexes(mgr); err != nil {
+		return err
+	}
+	r.cache, r.live, r.client, r.events = mgr.GetCache(), mgr.GetAPIReader(), mgr.GetClient(), mgr.GetEventRecorder(v1alpha1.FieldManagerController)
+	if r.querier, err = NewMemberQuerier(mgr.GetConfig(), r.Dialer); err != nil {
+		return err
+	}
+	if r.patient, err = live.New(mgr.GetConfig(), live.Options{InCluster: true, Dialer: r.Dialer, Timeout: action.HashWithin}); err != nil {
+		return fmt.Errorf("making a client for etcd members: %w", err)
+	}
+	err = builder.ControllerManagedBy(mgr).Named("etcdmember-actions").
+		For(&v1alpha1.EtcdMember{}, builder.WithPredicates(predicate.NewPredicateFuncs(func(o client.Object) bool { return unanswered(o.(*v1alpha1.EtcdMember)) }))).
+		WithOptions(controller.Options{MaxConcurrentReconciles: 8}).
+		Complete(r)
+	if err != nil {
+		return fmt.Errorf("setting up the reconciler of actions: %w", err)
+	}
+	return nil
+}
+
+func unanswered(m *v1alpha1.EtcdMember) bool {
+	return m.Spec.Action != nil && !action.Finished(m.Spec.Action, m.Status.Action)
+}
+
+// Reconcile answers the action of one member. An action that a restart interrupts starts again: each can be repeated.
+func (r *ActionReconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
+	m := &v1alpha1.EtcdMember{}
+	if err := r.cache.Get(ctx, request.NamespacedName, m); err != nil || !unanswered(m) {
+		return reconcile.Result{}, client.IgnoreNotFound(err)
+	}
+	key := keyOf(m.Namespace, m.Spec.ClusterRef)
+	if !r.withoutAgent(ctx, key, m) {
+		return reconcile.Result{RequeueAfter: DefaultSamplingInterval}, nil // The agent may be removed.
+	}
+	// The cache may not have the last answer yet, and an action is carried out once.
+	m = &v1alpha1.EtcdMember{}
+	if err := r.live.Get(ctx, request.NamespacedName, m); err != nil || !unanswered(m) {
+		return reconcile.Result{}, client.IgnoreNotFound(err)
+	}
+	asked := m.Spec.Action
+	begun := m.Status.Action != nil && m.Status.Action.ID == asked.ID
+	if result, expired := action.Expired(asked, time.Now()); expired && !begun {
+		return reconcile.Result{}, r.answer(ctx, m, result)
+	}
+	if why := notFromOutside(key, m); why != "" {
+		return reconcile.Result{}, r.answer(ctx, m, action.Failed(action.ReasonNotSupported, why))
+	}
+	if !begun {
+		if err := r.answer(ctx, m, action.Result{State: v1alpha1.OutcomeInProgress, Reason: action.ReasonBegun}); err != nil {
+			return reconcile.Result{}, err
+		}
+	}
+	result, err := r.carryOut(ctx, key, m)
+	if err != nil || ctx.Err() != nil {
+		return reconcile.Result{}, err
+	}
+	return reconcile.Result{}, r.answer(ctx, m, result)
+}
+
+// withoutAgent reports whether no agent will answer for a member.
+func (r *ActionReconciler) withoutAgent(ctx context.Context, key model.Key, m *v1alpha1.EtcdMember) bool {
+	if r.Heartbeats.hasAgent(m) {
+		return agentRemoved(ctx, r.cache, key, m)
+	}
+	set := &appsv1.StatefulSet{}
+	if key.Kind != model.KindStatefulSet || r.cache.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Name}, set) != nil || !hasAgentIn(set) {
+		return true
+	}
+	// The template may have an agent. It must get a Hold that was requested before its start, so it counts as absent only if etcd has run without it.
+	seen := m.Status.Observation
+	return seen != nil && seen.EtcdStartedAt != nil && seen.AnsweredAt != nil && seen.AnsweredAt.Sub(seen.EtcdStartedAt.Time) > r.Heartbeats.LostAfter
+}
+
+// notFromOutside says why the controller can't carry out a member's action, and what does the job. Empty: it can.
+func notFromOutside(key model.Key, m *v1alpha1.EtcdMember) string {
+	cluster := key.Argument() + " -n " + key.Namespace
+	switch m.Spec.Action.Type {
+	case v1alpha1.MemberActionVerify, v1alpha1.MemberActionStepDown:
+		return ""
+	case v1alpha1.MemberActionHold:
+		return "the member has no agent, and the kubelet restarts an etcd that is stopped from outside. To stop all members: " + stopCommand(key) +
+			". To give this member new data: kubectl etcdmember replace " + m.Name + " -n " + key.Namespace
+	case v1alpha1.MemberActionArchive:
+		return "the member has no agent, and a task keeps data: kubectl etcdmember archive " + cluster
+	case v1alpha1.MemberActionDefragment:
+		return "the member has no agent, and a task defragments, after it has checked quorum and free space: kubectl etcdmember defrag " + cluster
+	default:
+		return fmt.Sprintf("this version of the controller does not support %s", m.Spec.Action.Type)
+	}
+}
+
+func stopCommand(key model.Key) string {
+	if key.Kind == model.KindEtcd {
+		return "kubectl patch " + key.Resource() + " -n " + key.Namespace +
+			` --type=merge -p '{"metadata":{"annotations":{"gardener.cloud/operation":"reconcile"}},"spec":{"replicas":0}}'`
+	}
+	return "kubectl scale " + key.Resource() + " -n " + key.Namespace + " --replicas=0"
+}
+
+// carryOut carries out Verify or StepDown. After an error it is tried again.
+func (r *ActionReconciler) carryOut(ctx context.Context, key model.Key, m *v1alpha1.EtcdMember) (action.Result, error) {
+	c, err := r.ask(ctx, key)
+	if err != nil {
+		return action.Result{}, err
+	}
+	own, querier := c.Member(m.Name), r.querier
+	switch {
+	case own == nil || !own.Live.Known():
+		return action.Failed(action.ReasonNotRunning, key.Resource()+" requests no pod for the member, and only an agent can read the data of a stopped one"), nil
+	case own.Live.Value.Err != "":
+		return action.Failed(action.ReasonNotAnswering, "the member has no agent, and the controller can't ask it: "+own.Live.Value.Err+
+			". See why: kubectl etcdmember doctor "+key.Argument()+" -n "+key.Namespace), nil
+	case m.Spec.Action.Type == v1alpha1.MemberActionVerify:
+		querier = r.patient
+	}
+	member, err := querier.Client(ctx, c, own)
+	if err != nil {
+		return action.Result{}, err
+	}
+	defer member.Close()
+	if m.Spec.Action.Type == v1alpha1.MemberActionVerify {
+		return action.Verify(ctx, member.Client), nil
+	}
+	return action.StepDown(ctx, member.Client, m.Spec.Action, func(ctx context.Context, listed etcd.Member) (*etcd.Status, error) {
+		i := slices.IndexFunc(c.Members, func(f model.Member) bool { return f.ID.Value == listed.ID.String() && f.Live.Value.Serves })
+		if i < 0 {
+			return nil, fmt.Errorf("%s does not serve", listed.Name)
+		}
+		other, err := querier.Client(ctx, c, &c.Members[i])
+		if err != nil {
+			return nil, err
+		}
+		defer other.Close()
+		return other.Status(ctx)
+	}), nil
+}
+
+// ask queries all members of a cluster, if it has pods.
+func (r *ActionReconciler) ask(ctx context.Context, key model.Key) (*model.Cluster, error) {
+	spec, err := readSpec(ctx, r.cache, key)
+	if err != nil || spec == nil || spec.Replicas == 0 {
+		return &model.Cluster{Key: key}, ignoreNotUnderstood(err)
+	}
+	members, err := membersOf(ctx, r.cache, key)
+	if err != nil {
+		return nil, err
+	}
+	objects := []runtime.Object{spec.object}
+	for i := range members {
+		objects = append(objects, &members[i])
+	}
+	c, err := modelOf(time.Now(), key, objects...)
+	if err != nil {
+		return nil, err
+	}
+	return c, r.querier.Ask(ctx, []*model.Cluster{c})
+}
+
+// answer publishes how far the action is. It names its action, so it is right even if spec.action has changed meanwhile.
+func (r *ActionReconciler) answer(ctx context.Context, m *v1alpha1.EtcdMember, result action.Result) error {
+	asked := m.Spec.Action
+	m.Status.Action = result.Status(asked, m.Status.Action, time.Now())
+	status, err := runtime.DefaultUnstructuredConverter.ToUnstructured(m.Status.Action)
+	if err != nil {
+		return fmt.Errorf("encoding the answer to action %s: %w", asked.ID, err)
+	}
+	if err := applyStatus(ctx, r.client, m, v1alpha1.FieldManagerActions, map[string]any{"action": status}, false); err != nil {
+		return client.IgnoreNotFound(err)
+	}
+	if result.State == v1alpha1.OutcomeFailed {
+		note := fmt.Sprintf("Action %s (%s) has failed: %s", asked.ID, asked.Type, result.Message)
+		r.events.Eventf(m, nil, corev1.EventTypeWarning, "ActionFailed", string(asked.Type), "%s", clip(note, maxNote))
+	}
+	return nil
+}
