@@ -100,6 +100,10 @@ func (u *update) enter(to lifecycle.Stage, reason, message string, at time.Time)
 }
 
 func (u *update) validating(at time.Time, match []string) {
+	// A learner goes on copying after a restart. Anything before that begins again, and may end otherwise.
+	if last := u.history.Last(); last == lifecycle.New || last == lifecycle.Restoration {
+		u.fail("it was interrupted, for example by a restart of the backup sidecar", at)
+	}
 	if !u.isCorrupt() {
 		u.judgeData(metav1.ConditionUnknown, reasonNotObserved, "the log of the backup sidecar has no result of its last validation", at)
 	}
@@ -250,11 +254,18 @@ func (u *update) failed(at time.Time, match []string) {
 	if !u.restores() && strings.Contains(match[1], "error while restoring") {
 		u.restoring(at, []string{"", ""})
 	}
-	if r := u.restoration; u.restores() {
-		r.Status, r.Message, r.EndTime = v1alpha1.OutcomeFailed, lifecycle.Clip("the backup sidecar logs: "+match[1]), stamp(at)
-		if !slices.ContainsFunc(u.events, func(e Event) bool { return e.Reason == EventRestorationFailed }) {
-			u.event(true, EventRestorationFailed, "The restoration failed at "+clock(at)+": "+match[1])
-		}
+	u.fail("the backup sidecar logs: "+match[1], at)
+}
+
+// fail ends a restoration that is in progress. The attempts in one sample get one Event.
+func (u *update) fail(message string, at time.Time) {
+	if !u.restores() {
+		return
+	}
+	r := u.restoration
+	r.Status, r.Message, r.EndTime = v1alpha1.OutcomeFailed, lifecycle.Clip(message), stamp(at)
+	if !slices.ContainsFunc(u.events, func(e Event) bool { return e.Reason == EventRestorationFailed }) {
+		u.event(true, EventRestorationFailed, "The restoration failed at "+clock(at)+": "+message)
 	}
 }
 

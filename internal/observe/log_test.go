@@ -14,7 +14,7 @@ import (
 )
 
 // The files in testdata are trimmed from what etcd-backup-restore 0.44 has logged and answered in pods of etcd-druid.
-var captures = []string{"valid.log", "rejoined.log", "restored.log", "crashed.log", "emptied.log"}
+var captures = []string{"valid.log", "rejoined.log", "restored.log", "crashed.log", "failed.log", "emptied.log"}
 
 func read(t *testing.T, name string) string {
 	t.Helper()
@@ -128,6 +128,20 @@ func TestSidecarCrashes(t *testing.T) {
 		t.Errorf("it is %s, with %s and DataCorrupt %s", m.status.State, m.history(), m.data())
 	}
 	m.want("", "Warning DataCorrupt")
+}
+
+// TestRestorationFails: without a quorum the sidecar can't make its member join again. If the member votes later, it has not copied any data.
+func TestRestorationFails(t *testing.T) {
+	log := read(t, "failed.log")
+	unfinished, _, _ := strings.Cut(log, "Failed initialization")
+	for log, want := range map[string]string{log: "unable to remove the member", unfinished: "interrupted"} {
+		m := running(t, 3, true)
+		m.before(log)
+		m.silent([]string{log})
+		m.now.At = timeOf(log).Add(time.Hour)
+		m.back(strings.ReplaceAll(read(t, "valid.log"), "T04:", "T05:"), restart)
+		m.want("FromLeader/Failed/DataUnusable lost=false.*"+want, "Warning RestorationFailed")
+	}
 }
 
 // TestFirstStart: the sidecar of a new member finds neither data nor a backup, and that is no loss.
