@@ -236,7 +236,9 @@ func (u *update) emptied(at time.Time, _ []string) {
 		if u.Replicas == 1 {
 			reason = v1alpha1.ReasonNewSingleNodeClusterCreated
 		}
-		u.begin(reason, at)
+		if u.begin(reason, at); u.history.Last() != lifecycle.New {
+			u.discard(at) // Earlier attempts to start have failed.
+		}
 		return
 	}
 	u.discard(at)

@@ -153,6 +153,16 @@ func TestFirstStart(t *testing.T) {
 		t.Error(m.history())
 	}
 	m.want("", "")
+
+	// Nor is it after an attempt that has failed, and no validation has succeeded then.
+	m = running(t, 3, true)
+	m.now.At, m.now.LogErr = timeOf(log).Add(time.Hour), ""
+	m.silent([]string{read(t, "failed.log")})
+	m.back(strings.ReplaceAll(log, "T04:", "T05:"), restart)
+	if !strings.HasSuffix(m.history(), "DetectedPreviousUncleanExit* DBValidationFailed* ClusterFounded") {
+		t.Error(m.history())
+	}
+	m.want("FromLeader/Failed", "Warning RestorationFailed")
 }
 
 func TestParseSidecar(t *testing.T) {

@@ -180,7 +180,7 @@ func (r *ActionReconciler) carryOut(ctx context.Context, key model.Key, m *v1alp
 // ask queries all members of a cluster, if it has pods.
 func (r *ActionReconciler) ask(ctx context.Context, key model.Key) (*model.Cluster, error) {
 	spec, err := readSpec(ctx, r.cache, key)
-	if err != nil || spec == nil || spec.Replicas == 0 {
+	if err != nil || !spec.hasMembers() {
 		return &model.Cluster{Key: key}, ignoreNotUnderstood(err)
 	}
 	members, err := membersOf(ctx, r.cache, key)

@@ -30,6 +30,11 @@ func (spec *clusterSpec) same(now *clusterSpec) bool {
 	return now != nil && now.kept && now.object.GetDeletionTimestamp().IsZero() && now.object.GetUID() == spec.object.GetUID() && now.Replicas == spec.Replicas && now.Start == spec.Start && now.Prefix == spec.Prefix
 }
 
+// hasMembers reports whether members may run. Those of a hibernated Etcd do until etcd-druid reconciles it, which a task may have suspended.
+func (spec *clusterSpec) hasMembers() bool {
+	return spec != nil && (spec.Replicas > 0 || spec.Key.Kind == model.KindEtcd)
+}
+
 // errNotUnderstood: a workload has an invalid spec. Trying again does not help until it is changed.
 var errNotUnderstood = errors.New("its spec is invalid")
 

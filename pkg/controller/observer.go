@@ -137,7 +137,7 @@ func (r *ObserverReconciler) Reconcile(ctx context.Context, key model.Key) (reco
 	if err != nil || !r.due(key) {
 		return reconcile.Result{RequeueAfter: r.Interval}, nil
 	}
-	if spec == nil || spec.Replicas == 0 {
+	if !spec.hasMembers() {
 		// There is no member to sample. Replace what was published of the former ones.
 		none := model.Live{Err: key.Resource() + " requests no pods", NotAsked: true}
 		for _, m := range mine {

@@ -163,6 +163,13 @@ func TestControllerObservesDruid(t *testing.T) {
 		})
 	})
 
+	t.Run("hibernated while a task has suspended etcd-druid", func(t *testing.T) {
+		s.merge(t, ns, v1alpha1.EtcdMemberResource, "main-0", `{"metadata":{"finalizers":["`+v1alpha1.FinalizerTask+`"]}}`)
+		s.merge(t, ns, e2e.Etcds, "main", `{"spec":{"replicas":0}}`)
+		waitReconciledAgain(t, observerReconciler, s.memberOf(t, ns, "main-0"), 12)
+		s.wantCondition(t, ns, "main-0", v1alpha1.ConditionReady, "True/Serving")
+	})
+
 	t.Run("defragmented", func(t *testing.T) {
 		for i := range 30 {
 			e2e.NoError(t, one.ProbeWrite(t.Context(), fmt.Sprint(i, strings.Repeat("k", 10000))))
