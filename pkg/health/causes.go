@@ -37,6 +37,7 @@ const (
 	causeDiffers = "DataDiffers"
 	causeSplit   = "OtherCluster"
 	causeSlow    = "SlowDisk"
+	causeLogin   = "WrongPassword"
 )
 
 // knownCauses is the table. The first row that matches counts, so a cause stands before its effects: a full disk before the damage that it does. To add
@@ -85,7 +86,7 @@ func knownCauses() []knownCause {
 		},
 		{
 			"InitialCluster", `couldn't find local name|--initial-cluster has .* but missing from|--initial-advertise-peer-urls has .* but missing from|` +
-				`failed to resolve \S+ to match --initial-cluster|initial cluster .* has duplicate url|error setting up initial cluster`,
+				`failed to resolve \S+ to match --initial-cluster.*(?:resolved urls| != )|initial cluster .* has duplicate url|error setting up initial cluster`,
 			"its name or peer URL does not match --initial-cluster", inTemplate("make --name and --initial-advertise-peer-urls equal to its entry in --initial-cluster, with a host that resolves"), 0,
 		},
 		{
@@ -175,7 +176,7 @@ func knownCauses() []knownCause {
 			"the cluster refuses to add it", (*judge).clearMemberList, 0,
 		},
 		{
-			"WrongPassword", `authentication failed, invalid user ID or password`,
+			causeLogin, `authentication failed, invalid user ID or password`,
 			"the password that it is given is not etcd's", say("put the root password that etcd has back into the Secret, as a 'helm upgrade' may have generated a new one; keep the data"), 0,
 		},
 		{
@@ -262,7 +263,7 @@ func knownCauses() []knownCause {
 		},
 		{
 			"NamesUnresolved", `Headless service domain does not have an IP|failed to resolve URL Host|failed resolving host|lookup \S+(?: on \S+)?: (?:no such host|server misbehaving|.*i/o timeout|Try again)`,
-			"names of members do not resolve", reach("check the cluster's DNS and domain, and that the headless Service exists with publishNotReadyAddresses: true"), symptom,
+			"names of members do not resolve", (*judge).publishNames, symptom,
 		},
 		{
 			"NothingToJoin", `cannot fetch cluster info from peer urls|could not retrieve cluster information|Cluster not healthy, not adding self`,
@@ -274,7 +275,7 @@ func knownCauses() []knownCause {
 			"it can't reach its peers", reach("let the members reach each other at their peer URLs: check network policies, firewalls, a mesh's sidecar, and whether addresses have changed"), symptom,
 		},
 		{
-			causeSlow, `slow fdatasync|sync duration of \S+ expected|failed to send out heartbeat on time|server is likely overloaded|` +
+			causeSlow, slowSync + `|failed to send out heartbeat on time|server is likely overloaded|` +
 				`apply request took too long \(took=[\d.]+s\)|size:\d+" took too long \([\d.]+s\)`,
 			"its disk or processor is too slow", say("give it a faster disk (SSD) that nothing else loads, and enough CPU; longer --heartbeat-interval and --election-timeout only ease it"), symptom | survivable,
 		},

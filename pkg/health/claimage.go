@@ -67,6 +67,10 @@ func (j *judge) youngClaims() {
 	case backups && !b.Full.Time.IsZero():
 		j.find(ClaimYoung, Warning, "", message+": it started without data. If it has restored the last backup, later writes are lost", "compare its data with what clients expect, and look for the old volume: "+j.releasedVolumes())
 		j.brief("started without its data " + age(j.Now, last) + " ago")
+	case !j.report.Schedule.Value.Last.IsZero() && j.report.Schedule.Value.Claim == "":
+		j.find(ClaimYoung, Critical, "", message+": it started without data. CronJob "+j.report.Schedule.Value.CronJob+" may have an older snapshot",
+			"stop what writes to it, suspend that CronJob so that its snapshots stay, and look for the old volume: "+j.releasedVolumes())
+		j.brief("started without its data " + age(j.Now, last) + " ago")
 	case !j.report.Schedule.Value.Last.IsZero():
 		s := j.report.Schedule.Value
 		j.find(ClaimYoung, Critical, "", message+": it started without data. The last snapshot is "+age(j.Now, s.Last)+" old",

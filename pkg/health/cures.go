@@ -53,6 +53,16 @@ func reach(otherwise string) func(*judge, diagnosis) string {
 	}
 }
 
+// publishNames is for names of members that do not resolve. By default a Service has only those of ready pods, and etcd needs them to become ready.
+func (j *judge) publishNames(d diagnosis) string {
+	const dns = "check the cluster's DNS and domain, and "
+	if service := j.report.Access.Service; service != "" && j.report.Key.Kind == model.KindStatefulSet && j.waitsForOthers(d) == "" {
+		return "keep all volumes; " + dns + "let the headless Service publish pods that are not ready: kubectl patch service " + service + j.inNamespace() +
+			` -p '{"spec":{"publishNotReadyAddresses":true}}'`
+	}
+	return reach(dns+"that the headless Service exists with publishNotReadyAddresses: true")(j, d)
+}
+
 func (j *judge) waitsForOthers(d diagnosis) string {
 	down := j.others(d.member, func(o model.Member) bool { return j.stands(o) && j.diagnose(o).name != d.name })
 	if len(down) == 0 || j.size()-len(down) >= model.Quorum(j.size()) || j.provenWithout(d.member) {
@@ -121,13 +131,13 @@ func (j *judge) editPods(d diagnosis, change string) string {
 	}
 }
 
-// patchPods is the command that changes the template's pod by a patch, and restarts only the failing pods.
+// patchPods continues advice with the command that changes the template's pod by a patch, and restarts only the failing pods.
 func (j *judge) patchPods(d diagnosis, patch string) string {
-	strategy := ""
+	note, strategy := "", ""
 	if j.onDelete() != "" && j.othersReady(d) {
-		strategy = `"updateStrategy":{"type":"OnDelete","rollingUpdate":null},`
+		note, strategy = " (sets OnDelete, to spare the others)", `"updateStrategy":{"type":"OnDelete","rollingUpdate":null},`
 	}
-	return fmt.Sprintf(`kubectl patch statefulset %s -p '{"spec":{%s"template":{"spec":{%s}}}}' && %s`, j.report.Key.Name+j.inNamespace(), strategy, patch, j.deleteAlike(d))
+	return note + fmt.Sprintf(`: kubectl patch statefulset %s -p '{"spec":{%s"template":{"spec":{%s}}}}' && %s`, j.report.Key.Name+j.inNamespace(), strategy, patch, j.deleteAlike(d))
 }
 
 // patchContainer is patchPods for fields of the failing container.
@@ -150,7 +160,7 @@ func (j *judge) pullImage(d diagnosis) string {
 func (j *judge) legacyImage(d diagnosis) string {
 	image := "docker.io/bitnamilegacy/" + d.detail
 	change := "use " + image + ", which gets no updates, or a copy of your own"
-	return cmp.Or(j.elsewhereDefined(d, change), change+": "+j.patchContainer(d, fmt.Sprintf(`"image":%q`, image)))
+	return cmp.Or(j.elsewhereDefined(d, change), change+j.patchContainer(d, fmt.Sprintf(`"image":%q`, image)))
 }
 
 // raiseMemory is for a container that is killed for memory.
@@ -169,7 +179,7 @@ func (j *judge) raiseMemory(d diagnosis) string {
 		return "it has no memory limit, so node " + d.member.PodState.Value.Node + " is short of memory: give that more, or move other pods away"
 	}
 	change := "raise the memory limit of container " + c.Name
-	return cmp.Or(j.elsewhereDefined(d, change), change+": "+j.patchContainer(d, fmt.Sprintf(`"resources":{"limits":{"memory":%q}}`, more)))
+	return cmp.Or(j.elsewhereDefined(d, change), change+j.patchContainer(d, fmt.Sprintf(`"resources":{"limits":{"memory":%q}}`, more)))
 }
 
 // underQuota is for a database that has reached its quota.
@@ -189,7 +199,7 @@ func (j *judge) remount(d diagnosis) string {
 	if j.report.Unmanaged != "" || j.report.NoSet || p.EmptyDir || d.member.Unclaimed {
 		return check
 	}
-	if j.servesWithout(d.member) && j.size() > 2 && !d.container.LeavesOnStop {
+	if j.servesWithout(d.member) && j.size() > 2 && !d.container.LeavesOnStop && j.keepOnlyCopy(d.member) == "" {
 		return check + "; or give it a new volume: " + j.replace(d.member)
 	}
 	return check + ", and keep the claim; then mount it again: " + j.deleteAlike(d)
@@ -217,7 +227,7 @@ func (j *judge) ownVolume(d diagnosis) string {
 	case c.User == 0 || j.elsewhereDefined(d, "") != "":
 		return chown + ", or set securityContext.fsGroup"
 	default:
-		return "set fsGroup, or on NFS and hostPath " + chown + ": " + j.patchPods(d, fmt.Sprintf(`"securityContext":{"fsGroup":%d}`, c.User))
+		return "set fsGroup, or on NFS and hostPath " + chown + j.patchPods(d, fmt.Sprintf(`"securityContext":{"fsGroup":%d}`, c.User))
 	}
 }
 
@@ -272,6 +282,8 @@ func (j *judge) rejoin(d diagnosis) string {
 	m, p := d.member, d.member.PodState.Value
 	steps := "empty only its data directory, remove and add it (etcdctl member remove, add), and start it with --initial-cluster-state=existing"
 	switch {
+	case j.keepOnlyCopy(m) != "":
+		return j.keepOnlyCopy(m)
 	case j.report.Unmanaged == model.StaticPods:
 		return futile + "on node " + p.Node + ", " + steps
 	case p.EmptyDir || p.NoVolume || m.Unclaimed:
@@ -281,7 +293,9 @@ func (j *judge) rejoin(d diagnosis) string {
 	}
 	var commands []string
 	for _, o := range j.alike(d) {
-		commands = append(commands, j.replace(o))
+		if j.keepOnlyCopy(o) == "" {
+			commands = append(commands, j.replace(o))
+		}
 	}
 	if len(commands) == 0 || j.report.Key.Kind == model.KindEtcd {
 		commands = []string{j.replace(m)}
@@ -292,32 +306,20 @@ func (j *judge) rejoin(d diagnosis) string {
 			hook += " (chart value removeMemberOnContainerTermination)"
 		}
 		d.container = p.Etcd
-		return futile + hook + ", and add it again with new data: " + j.patchContainer(d, `"lifecycle":null`) + " && " + strings.Join(commands, " && ")
+		return futile + hook + ", and add it again with new data" + j.patchContainer(d, `"lifecycle":null`) + " && " + strings.Join(commands, " && ")
 	}
 	return futile + "add it again with new data: " + strings.Join(commands, " && ")
 }
 
 // oneCluster is for members of different clusters. Those that serve can be the new, empty one.
 func (j *judge) oneCluster(d diagnosis) string {
-	m := d.member
-	born := func(o model.Member) (since int64) {
-		if c, ok := o.Claim.Get(); ok {
-			return c.Created.Unix()
-		}
-		if o.PodState.Value.EmptyDir {
-			return o.PodState.Value.Created.Unix()
-		}
-		return 0
-	}
-	ready := j.others(m, func(o model.Member) bool { return o.PodState.Value.Etcd.Ready })
-	younger := slices.DeleteFunc(slices.Clone(ready), func(o model.Member) bool { return born(o)-born(m) <= int64(claimYounger.Seconds()) })
-	switch {
-	case len(younger) > 0 && len(younger) == len(ready):
-		return "delete nothing: the volumes of " + names(younger) + " are newer, so they may serve a new, empty cluster while " + m.Name + " has the real data. Stop the clients, and see which to keep: " + j.compareMembers()
+	switch m := d.member; {
+	case j.keepOnlyCopy(m) != "":
+		return j.keepOnlyCopy(m)
 	case !m.PodState.Value.Etcd.Ready && j.servesWithout(m):
 		return j.rejoin(d)
 	default:
-		return "delete nothing until you know which cluster has the real data, then replace the members of the other: " + j.compareMembers()
+		return "delete nothing until you know which cluster has the real data, then replace the members of the other; compare: " + j.compareMembers()
 	}
 }
 
@@ -370,7 +372,7 @@ func (j *judge) patientProbe(d diagnosis) string {
 	case c.StartupProbe == "" || c.Last.Time.Sub(c.Last.Started) > 2*c.StartLimit+sameTrouble/5 && !c.Last.Started.IsZero():
 		change, fields = "find out what stalls it (disk, CPU), and make the liveness probe more patient", `"livenessProbe":{"failureThreshold":30,"timeoutSeconds":15}`
 	}
-	return cmp.Or(j.elsewhereDefined(d, change), change+": "+j.patchContainer(d, fields))
+	return cmp.Or(j.elsewhereDefined(d, change), change+j.patchContainer(d, fields))
 }
 
 func (j *judge) whoStops(d diagnosis) string {

@@ -65,6 +65,8 @@ func (j *judge) rebuild() string {
 		}
 	}
 	switch {
+	case len(left) == 0 && j.allPodsKnown():
+		return "No member has its data: restore a backup to a new cluster"
 	case !j.report.PodsRead, wanted == 0, len(left) >= model.Quorum(wanted), j.provenWithout(model.Member{}):
 		return ""
 	case len(left) == 0:

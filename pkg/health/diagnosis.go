@@ -50,6 +50,8 @@ const (
 const (
 	// sameTrouble is how long before the newest message another one still belongs to the present trouble.
 	sameTrouble = 10 * time.Minute
+	// stillLogged is how old a message of a member that serves may be. In files it can be older, since logs are not saved at the same time as objects.
+	stillLogged = time.Minute
 	// oftenLogged is how often a member that serves must have logged a symptom. A single slow write is normal.
 	oftenLogged = 3
 )
@@ -257,7 +259,10 @@ func (j *judge) clues(d *diagnosis) []clue {
 	return slices.DeleteFunc(all, func(c clue) bool { return c.Level < model.LogFatal && compiled(harmless).MatchString(c.Text) })
 }
 
-const probeKill = `failed (liveness|startup) probe`
+const (
+	probeKill = `failed (liveness|startup) probe`
+	slowSync  = `slow fdatasync|sync duration of \S+ expected`
+)
 
 // killedByProbe names the probe that has ended a run if the event that says so has expired: the run ended by a signal, when the probe's patience did.
 func killedByProbe(m model.Member, c model.Container) string {

@@ -74,6 +74,9 @@ func (j *judge) conclude(m *MemberReport, f *Finding, d diagnosis) {
 		if strings.Contains(d.quote.Text, "Active Alarm(s)") || strings.Contains(d.quote.Text, "failed to apply request") {
 			m.vote = voteUp
 		}
+	case d.name == causeLogin && m.vote == voteUnknown && !m.Live.Known() && d.quote.Level < model.LogFatal &&
+		(strings.Contains(d.quote.Text, "invalid authentication was requested") || strings.Contains(d.quote.Text, " probe failed")):
+		m.vote = voteUp // etcd checks a password only after a linearizable read
 	case d.name == causeDiffers && d.quote.Level < model.LogFatal && !m.Live.Known():
 		j.corruptFound = true
 	case m.vote == voteUnknown && m.Reason == reasonNotReady && !d.container.Ready && !m.Live.Known():
@@ -87,8 +90,18 @@ func (j *judge) conclude(m *MemberReport, f *Finding, d diagnosis) {
 func (j *judge) survived(m *MemberReport) {
 	d := j.diagnose(m.Member)
 	d.knownCause = knownCause{}
-	clues := slices.DeleteFunc(j.clues(&d), func(c clue) bool { return c.from != fromLog })
-	found := d.match(clues, func(c knownCause) bool { return c.traits&survivable != 0 })
+	clues := slices.DeleteFunc(j.clues(&d), func(c clue) bool {
+		return c.from != fromLog || !j.Offline && !c.Time.IsZero() && j.Now.Sub(c.Time) > stillLogged
+	})
+	survives := func(c knownCause) bool { return c.traits&survivable != 0 }
+	found, severity := d.match(clues, survives), Warning
+	if d.name == causeSlow {
+		// Only a slow fsync proves a fault. A busy node delays heartbeats and requests, too.
+		syncs := slices.DeleteFunc(clues, func(c clue) bool { return !compiled(slowSync).MatchString(c.Text) || c.Repeats+1 < oftenLogged })
+		if !d.match(syncs, survives) {
+			severity = Notice
+		}
+	}
 	rejects := strings.Contains(d.quote.Text, "rejected connection")
 	if !found || (d.is(symptom) || rejects && d.name != "CertificateExpired") && d.quote.Repeats+1 < oftenLogged {
 		return
@@ -110,7 +123,7 @@ func (j *judge) survived(m *MemberReport) {
 	case rejects && d.name == "CertificateExpired":
 		j.find(EtcdComplains, Warning, m.Name, message, "renew the certificate of the client or peer that is rejected"+j.renewal(d))
 	default:
-		j.find(EtcdComplains, Warning, m.Name, message, d.cure(j, d))
+		j.find(EtcdComplains, severity, m.Name, message, d.cure(j, d))
 	}
 	j.brief(d.says())
 }

@@ -28,6 +28,7 @@ var (
 		(*judge).obstacles,       // obstacles.go: what in Kubernetes holds a pod
 		(*judge).lag,             // live.go: raft entries behind
 		(*judge).identity,        // identity.go: split clusters, duplicate IDs
+		(*judge).secondCluster,   // onlycopy.go: new members that have formed an empty cluster
 		(*judge).leader,          // identity.go: no leader, several leaders
 		(*judge).volumes,         // volumes.go: space left
 		(*judge).versions,        // versions.go: mixed versions, mixed peer TLS

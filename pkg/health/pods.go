@@ -3,6 +3,8 @@ package health
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -51,6 +53,9 @@ func (j *judge) seenMember(m *MemberReport) vote {
 		return j.leaseMember(m)
 	case pod.ReadsWhenReady && (!m.HasEtcdMember || observerBlind(m.Member) || pod.NoAgent && m.Published.Source != model.SourceAgent):
 		m.set(MemberHealthy, "", "")
+		return voteUp
+	case j.report.Unmanaged == model.StaticPods && m.Node.Value.Voter.Status == "True" && m.Node.Value.Ready == "True":
+		m.set(MemberHealthy, "", "") // RKE2's server checks its member, and says so in a condition of its node
 		return voteUp
 	}
 	return j.unsure(NotProven, m, string(NotProven), "its container is ready, which proves only what its readiness probe checks", "ask etcd with --live")
@@ -129,6 +134,8 @@ func (j *judge) noPod(m *MemberReport) vote {
 	message += why
 	if quota := exceededQuota(why); quota != "" {
 		brief = "quota " + quota + " forbids its pod"
+	} else if why != "" {
+		brief = "the API server refuses its pod"
 	}
 	if first := j.createdBefore(m.Member); why == "" && first != "" {
 		message += ": its StatefulSet creates it when " + first + " is ready (podManagementPolicy OrderedReady)"
@@ -146,6 +153,9 @@ func (j *judge) notCreated() (why, advice string) {
 		return "", "find out why: kubectl describe statefulset " + j.report.Key.Name + j.inNamespace()
 	}
 	advice = "resolve that; the StatefulSet then creates it"
+	if i := slices.IndexFunc(refusals, func(r [2]string) bool { return strings.Contains(t.Message, r[0]) }); i >= 0 {
+		advice = refusals[i][1]
+	}
 	if quota := exceededQuota(t.Message); quota != "" {
 		advice = "raise the quota or delete what is not needed: kubectl describe resourcequota " + quota + j.inNamespace()
 	}

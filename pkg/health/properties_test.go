@@ -145,6 +145,7 @@ func TestProperties(t *testing.T) {
 		"no restore while a quorum serves":                      restoreWithQuorum,
 		"no restore for a cluster that has never formed":        restoreOfNothing,
 		"no restart where the data is on no volume":             restartWithoutVolume,
+		"no new data for a member that may have the only copy":  replacesOnlyCopy,
 		"no StatefulSet where there is none":                    statefulSetOfNone,
 		"trouble that kubectl get pods shows is a finding":      silentTrouble,
 		"a quorum on one node is a finding":                     silentRisk,
@@ -216,6 +217,31 @@ func restartWithoutVolume(in input) (bool, string) {
 		}
 	}
 	return len(holders) > 0, advises(r, restarts)
+}
+
+var keeps = regexp.MustCompile(`keep claim and volume of (\S+):|(\S+) has the real data; `)
+
+// replacesOnlyCopy gives all ready members new claims at once.
+func replacesOnlyCopy(in input) (bool, string) {
+	in.Cluster = shifted(in.Cluster, 0)
+	for i := range in.Members {
+		if m := &in.Members[i]; m.Claim.Known() {
+			m.Claim.Value.Created, m.Claim.Value.RestoredBy = present.Add(-90*24*time.Hour), ""
+			if m.PodState.Value.Etcd.Ready {
+				m.Claim.Value.Created = present.Add(-time.Hour)
+			}
+		}
+	}
+	r := in.judge()
+	for _, f := range r.Findings {
+		if kept := keeps.FindStringSubmatch(f.Advice); kept != nil {
+			name := kept[1] + kept[2]
+			if i := slices.IndexFunc(in.Members, func(m model.Member) bool { return m.Name == name }); i >= 0 && !in.Members[i].Claim.Value.NoNode {
+				return true, advises(r, regexp.MustCompile(`etcdmember replace \S+ `+name+` |delete pvc`))
+			}
+		}
+	}
+	return false, ""
 }
 
 func statefulSetOfNone(in input) (bool, string) {

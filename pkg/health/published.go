@@ -50,7 +50,7 @@ func (j *judge) publishedMember(m *MemberReport) vote {
 		before := len(j.report.Findings)
 		v := j.seenMember(m)
 		if m.HasEtcdMember {
-			if m.Health == MemberUnknown || m.Reason == reasonNotReady && v == voteUnknown && j.diagnose(m.Member).name == "" {
+			if m.Health == MemberUnknown || m.Reason == reasonNotReady && v == voteUnknown && !j.unreadyExplained(m.Member) {
 				// The missing publisher is the reason. What the pod does not prove adds nothing.
 				j.report.Findings = j.report.Findings[:before]
 				m.set(MemberUnknown, string(why), message)
@@ -65,6 +65,13 @@ func (j *judge) publishedMember(m *MemberReport) vote {
 	m.Basis = m.Published.Source
 	j.notPublished(m.Member, why, message, voteUnknown)
 	return voteUnknown
+}
+
+// unreadyExplained reports whether logs or events say more about an unready member than its missing publisher does. An agent that is silent while etcd
+// misses its peers is probably cut off together with it.
+func (j *judge) unreadyExplained(m model.Member) bool {
+	d := j.diagnose(m)
+	return d.name != "" && (!d.is(symptom) || m.Published.Source != model.SourceAgent)
 }
 
 const checkController = "check etcdmember-controller: kubectl get pods -A -l app.kubernetes.io/name=etcdmember-controller; or ask etcd with --live"

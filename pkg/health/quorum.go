@@ -204,6 +204,10 @@ func (j *judge) askUnknown() string {
 	if j.report.Unmanaged == model.NotInPods {
 		return "restart no server until you know whether the unknown members serve"
 	}
+	if unknown := j.others(model.Member{}, func(m model.Member) bool { return slices.Contains(j.unjudged, m.Name) }); len(unknown) > 0 &&
+		!slices.ContainsFunc(unknown, func(m model.Member) bool { return m.PodState.Value.Etcd.Ready || j.diagnose(m).name == "" }) {
+		return "keep all volumes, and resolve what keeps the members unready, as the findings below say; --live asks them"
+	}
 	return "find out whether the unknown members serve; --live asks them"
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -52,7 +53,16 @@ func (j *judge) onDelete() string {
 
 // deleteEnded is the command to recreate a pod that has ended: it runs nothing, so that needs no quorum.
 func (j *judge) deleteEnded(m model.Member) string {
+	ownPod := j.report.Unmanaged == model.OwnPods && !j.inDeployment()
 	switch {
+	case ownPod && fleeting(m.PodState.Value) && j.rebuild() != "":
+		return j.rebuild()
+	case ownPod && m.Claim.Known() && m.Claim.Value.Deleting.IsZero() && m.PodState.Value.OwnerUID != "":
+		command := "kubectl delete pod"
+		for _, o := range j.others(model.Member{}, func(o model.Member) bool { return podEnded(o.PodState.Value) && o.Claim.Known() }) {
+			command += " " + o.Pod
+		}
+		return "an ended pod never starts again. Keep the claims, and delete only such pods, so that their operator creates new ones: " + command + j.inNamespace()
 	case j.report.NoSet, j.report.Unmanaged != "":
 		return j.deletePod(m)
 	case fleeting(m.PodState.Value):
@@ -89,6 +99,8 @@ func (j *judge) replaceMember(m model.Member) string {
 		return "No other member has it: restore a backup"
 	case j.rebuild() != "":
 		return j.rebuild()
+	case j.keepOnlyCopy(m) != "" && !j.dataGone(m):
+		return j.keepOnlyCopy(m)
 	case j.report.Unmanaged == "" && !j.report.NoSet && !m.Unclaimed && !fleeting(m.PodState.Value):
 		return "Replace it while the others hold quorum: " + j.replace(m)
 	}
@@ -112,10 +124,22 @@ func exceededQuota(message string) string {
 // refusal is the server's reason in the message of a FailedCreate event, which repeats the names of pod and StatefulSet before it.
 func refusal(message string) string {
 	if _, why, ok := strings.Cut(message, "is forbidden: "); ok {
-		return oneLine(why)
+		return logs.Quote(why)
 	}
 	if _, why, ok := strings.Cut(message, "failed error: "); ok {
-		return oneLine(why)
+		return logs.Quote(why)
 	}
-	return oneLine(message)
+	return logs.Quote(message)
+}
+
+// refusals are the common reasons, other than a quota, for which the API server refuses a pod, by a part of its message.
+var refusals = [][2]string{
+	{"security context constraint", "remove the fixed runAsUser and fsGroup from the template, so that OpenShift assigns them, or grant its service account an SCC that allows them"},
+	{"violates PodSecurity", "give the template the securityContext that the message asks for, or relax the namespace's label pod-security.kubernetes.io/enforce"},
+	{"failed calling webhook", "bring that webhook's pods back, or exempt this namespace from it"},
+	{"admission webhook", "change the template as that webhook asks, or exempt these pods from its policy"},
+	{"service account", "create that service account, or name one that exists in the template"},
+	{"no PriorityClass", "create that PriorityClass, or remove it from the template"},
+	{"must specify", "set the requests and limits that the quota needs in the template"},
+	{"usage per", "set requests and limits in the template that the namespace's LimitRange allows"},
 }

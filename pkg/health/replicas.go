@@ -14,11 +14,7 @@ func (j *judge) replicas() {
 	r := &j.report
 	n, known := r.Wanted.Get()
 	if r.Unmanaged != "" {
-		// Other members can be on nodes that are gone, or at other URLs, unless the flags name no others.
-		j.unbounded = r.Unmanaged != model.OwnPods || slices.ContainsFunc(r.Members, func(m MemberReport) bool {
-			p := m.PodState.Value
-			return !p.Alone && len(p.Peers) != len(r.Members) && (!j.inDeployment() || len(p.Peers) > 1)
-		})
+		j.unbounded = !j.allPodsKnown()
 		return
 	}
 	if !known {
@@ -78,6 +74,28 @@ func (j *judge) replicas() {
 			j.find(MembersSurplus, Warning, "", fmt.Sprintf("members beyond the desired ones: %d", surplus), "check whether they are still in the membership: add --live")
 		}
 	}
+}
+
+// allPodsKnown reports whether a cluster without a StatefulSet has no members that serve elsewhere: on nodes that are gone, or at other URLs.
+func (j *judge) allPodsKnown() bool {
+	members := j.report.Cluster.Members
+	if j.report.Unmanaged != model.OwnPods {
+		return false
+	}
+	// The flags of the member that has joined last name all of them.
+	named := 0
+	for _, m := range members {
+		named = max(named, len(m.PodState.Value.Peers))
+	}
+	return named == len(members) || !slices.ContainsFunc(members, func(m model.Member) bool {
+		p := m.PodState.Value
+		return !p.Alone && (!j.inDeployment() || len(p.Peers) > 1) && (!podEnded(p) || !j.missedPeers(m))
+	})
+}
+
+// missedPeers reports whether a member has logged that its peers do not exist, or that it finds no leader.
+func (j *judge) missedPeers(m model.Member) bool {
+	return slices.Contains([]string{"NamesUnresolved", "NoQuorum"}, j.diagnose(m).name)
 }
 
 // missing adds a row for each missing member, since a gap in a table is easily overlooked.

@@ -26,6 +26,9 @@ func (j *judge) schedule() {
 		return
 	}
 	see := "read the log of its pods: kubectl logs -l " + v1alpha1.LabelComponent + "=" + v1alpha1.ComponentSnapshot + " --prefix" + j.inNamespace()
+	if s.Claim == "" {
+		see = "find its last pod, and read its log: kubectl get jobs,pods" + j.inNamespace() + " | grep " + s.CronJob
+	}
 	if s.Last.IsZero() {
 		j.find(BackupMissing, Warning, "", fmt.Sprintf("there is no snapshot: CronJob %s has saved none in %s", s.CronJob, age(j.Now, s.Created)), see)
 		return

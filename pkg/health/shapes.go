@@ -139,7 +139,7 @@ func (j *judge) controlPlane() {
 	case len(gone) > 0 && n > 1:
 		add(Notice, strings.Join(gone, ", ")+listed+": --initial-cluster of "+newest.Name+" names it, as it also does after a clean replacement", check+command)
 	case n == 2:
-		add(Warning, "the control plane is a member short"+spare, "add a third control-plane node, but first "+strings.TrimSuffix(check, ", before you add a node")+command)
+		add(Warning, "the control plane has only 2 members, one short of tolerating a failure", "add a third control-plane node, but first "+strings.TrimSuffix(check, ", before you add a node")+command)
 	}
 }
 

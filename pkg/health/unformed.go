@@ -59,7 +59,8 @@ func (j *judge) unformed() {
 	}
 	j.isNew = true
 	r.Findings = slices.DeleteFunc(r.Findings, func(f Finding) bool {
-		return slices.Contains([]Code{NoLeaderKnown, BackupMissing, BackupStale, BackupUnknown, StatusMembersShort, DataWithoutClaim, ClaimYoung}, f.Code)
+		return slices.Contains([]Code{NoLeaderKnown, BackupMissing, BackupStale, BackupUnknown, StatusMembersShort, DataWithoutClaim, ClaimYoung}, f.Code) ||
+			f.Code == ProbeFailsOnAlarm && f.Severity == Notice
 	})
 }
 

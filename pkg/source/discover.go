@@ -120,6 +120,7 @@ func (b *builder) discovered() {
 			b.named(set.key())
 		}
 	}
+	var own []*podObject
 	for i := range b.pods {
 		p := &b.pods[i]
 		if !p.runs(etcd.Container.IsMember) {
@@ -129,10 +130,27 @@ func (b *builder) discovered() {
 		key := model.Key{Namespace: p.Metadata.Namespace.Value, Kind: model.KindStatefulSet, Name: name}
 		switch {
 		case !ofSet || p.static():
-			b.unmanaged(p)
+			own = append(own, p)
 		case b.sets[key.Namespace+"/"+name] == nil: // else discovers has decided
 			b.named(key)
 		}
+	}
+	// Members that have joined one after the other each name only those before them.
+	longest := map[string][]string{} // by NAMESPACE/PEER
+	for _, p := range own {
+		peers := p.pod().Peers
+		for _, peer := range peers {
+			if at := p.Metadata.Namespace.Value + "/" + peer; len(peers) > len(longest[at]) {
+				longest[at] = peers
+			}
+		}
+	}
+	for _, p := range own {
+		peers := longest[p.Metadata.key()]
+		if peers == nil {
+			peers = p.pod().Peers
+		}
+		b.unmanaged(p, peers)
 	}
 }
 
@@ -143,7 +161,7 @@ func (o *podObject) static() bool {
 }
 
 // unmanaged adds a pod that belongs to no StatefulSet to the cluster of its operator, or of its namespace's static pods.
-func (b *builder) unmanaged(p *podObject) {
+func (b *builder) unmanaged(p *podObject, peers []string) {
 	owner, labels := p.Metadata.controller(), p.Metadata.Labels.Value
 	key := model.Key{Namespace: p.Metadata.Namespace.Value, Name: owner.Name}
 	runs, by := model.OwnPods, strings.Trim(owner.Kind+"/"+owner.Name, "/")
@@ -164,12 +182,21 @@ func (b *builder) unmanaged(p *podObject) {
 	case owner.Kind == "":
 		key.Name = p.Metadata.Name.Value
 	}
-	// Members that each have a pod or a Deployment of their own belong together by the peers that they name.
-	if peers := p.pod().Peers; len(peers) > 1 && runs == model.OwnPods && (owner.Kind == "" || owner.Kind == "ReplicaSet") {
-		key.Name, by = cmp.Or(strings.TrimRight(slices.Min(peers), "-0123456789"), "etcd"), ""
+	// Members that each have a pod, a Deployment or another owner of their own belong together by the peers that they name.
+	if len(peers) > 1 && runs == model.OwnPods && (owner.Kind == "" || owner.Kind == "ReplicaSet" || slices.Contains(peers, owner.Name)) {
+		key.Name, by = commonName(peers), ""
 	}
 	c := b.cluster(key)
 	c.Unmanaged, c.Owner, c.pods = runs, by, append(c.pods, p)
+}
+
+// commonName names a cluster by what the names of its members begin with.
+func commonName(members []string) string {
+	name := strings.TrimRight(slices.Min(members), "-0123456789")
+	for slices.ContainsFunc(members, func(m string) bool { return !strings.HasPrefix(m, name) }) {
+		name = name[:max(0, strings.LastIndexByte(name, '-'))]
+	}
+	return cmp.Or(name, "etcd")
 }
 
 // unmanagedWorkload adds what the pods themselves say about the cluster, because no workload does.

@@ -78,6 +78,10 @@ func (o *podObject) pod() model.Pod {
 			p.Ready, p.ReadyReason, p.ReadySince = c.Value.Status, c.Value.Reason.Value, time.Time(c.Value.LastTransitionTime.Value)
 		case "ContainersReady":
 			p.ContainersReady = c.Value.Status
+		case "DisruptionTarget":
+			if c.Value.Status == "True" && p.Reason == "" && (p.Phase == "Succeeded" || p.Phase == "Failed") {
+				p.Reason, p.Message = c.Value.Reason.Value, c.Value.Message.Value
+			}
 		case "PodScheduled":
 			if c.Value.Status == "False" && p.Reason == "" {
 				p.Reason, p.Message = c.Value.Reason.Value, c.Value.Message.Value

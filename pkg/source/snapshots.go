@@ -2,6 +2,7 @@ package source
 
 import (
 	"context"
+	"regexp"
 	"time"
 
 	"github.com/robfig/cron/v3"
@@ -43,7 +44,7 @@ type cronJobObject struct {
 
 // listCronJobs begins to read those that save snapshots.
 func (c *Server) listCronJobs(ctx context.Context, namespace string) *listing {
-	return c.list(ctx, apiBatch, namespace, "cronjobs", v1alpha1.LabelComponent+"="+v1alpha1.ComponentSnapshot)
+	return c.list(ctx, apiBatch, namespace, "cronjobs", v1alpha1.LabelComponent+" in ("+v1alpha1.ComponentSnapshot+",snapshotter)") // ours, and that of Bitnami's chart
 }
 
 // schedule is what the CronJob does for its cluster.
@@ -84,6 +85,9 @@ func nextRun(schedule string, t time.Time) (next time.Time, interval time.Durati
 	return next, times.Next(next).Sub(next)
 }
 
+// othersSnapshots matches the name of a CronJob of other software that saves the snapshots of the cluster whose name it begins with.
+var othersSnapshots = regexp.MustCompile(`^(.+)-(?:snapshot(?:s|ter)?|backups?)$`)
+
 // schedules adds the CronJobs that save snapshots to their clusters. Of several, the one counts that was successful last.
 func (b *builder) schedules() {
 	if len(b.cronJobs) == 0 {
@@ -93,12 +97,22 @@ func (b *builder) schedules() {
 	for i := range b.cronJobs {
 		o := &b.cronJobs[i]
 		cluster := o.Metadata.Namespace.Value + "/" + o.Metadata.Annotations.Value[v1alpha1.AnnotationSnapshotOf]
-		if s, known := of[cluster]; !known || time.Time(o.Status.Value.LastSuccessfulTime.Value).After(s.Last) {
-			of[cluster] = o.schedule()
+		next := o.schedule()
+		if name := othersSnapshots.FindStringSubmatch(next.CronJob); name != nil && o.Metadata.Annotations.Value[v1alpha1.AnnotationSnapshotOf] == "" {
+			// Where and how it saves its files is unknown.
+			cluster, next.Claim = o.Metadata.Namespace.Value+"/other/"+name[1], ""
+		}
+		if s, known := of[cluster]; !known || next.Last.After(s.Last) {
+			of[cluster] = next
 		}
 	}
 	for key, c := range b.clusters {
-		if s, known := of[key.Namespace+"/"+key.Argument()]; known {
+		s, known := of[key.Namespace+"/"+key.Argument()]
+		if !known {
+			s, known = of[key.Namespace+"/other/"+key.Name]
+			known = known && !s.Suspended // some are only templates for Jobs
+		}
+		if known {
 			c.Schedule = model.Known(s, model.SourceWorkload, b.readAt)
 		}
 	}

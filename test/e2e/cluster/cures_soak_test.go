@@ -34,6 +34,13 @@ func TestCures(t *testing.T) {
 			c.kubectl(t, "delete", "pvc", "--all")
 			c.kubectl(t, "patch", c.Ref, "-p", `{"spec":{"replicas":3,"template":{"spec":{"securityContext":{"fsGroup":null}}}}}`)
 		}, []string{"permission denied on its volume", "-0 ", "-1 ", "-2 -n"}},
+		"names": {plain, func(t *testing.T, c *cureRun) {
+			c.kubectl(t, "scale", c.Ref, "--replicas=0")
+			c.kubectl(t, "delete", "pvc", "--all")
+			service := c.Lab.Kubectl(t, "get", "-n", c.Namespace, c.Ref, "-o", "jsonpath={.spec.serviceName}")
+			c.kubectl(t, "patch", "service", service, "-p", `{"spec":{"publishNotReadyAddresses":false}}`)
+			c.kubectl(t, "scale", c.Ref, "--replicas=3")
+		}, []string{"names of members do not resolve"}},
 		"damaged": {plain, func(t *testing.T, c *cureRun) { c.Corrupt(t, c.Pods()[1]) }, []string{"its data is damaged", "replace"}},
 		"only-one-damaged": {shapes.Options{Kind: shapes.Plain, Members: 1}, func(t *testing.T, c *cureRun) {
 			c.Plugin(t, "snapshot", c.Ref, "--to", filepath.Join(c.dir, c.Name+".db"), e2e.Patiently).Contains(t, 0)

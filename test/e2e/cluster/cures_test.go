@@ -98,11 +98,11 @@ type diagnosed struct {
 func (c *cureRun) doctor(ctx context.Context, flags ...string) (diagnosed, error) {
 	var stdout, stderr strings.Builder
 	e2e.Invocation{Kubeconfig: c.Lab.Kubeconfig()}.RunTo(ctx, &stdout, &stderr, append([]string{"doctor", c.Ref, "-n", c.Namespace, "-o", "json"}, flags...)...)
-	var list struct{ Items []diagnosed }
-	if json.Unmarshal([]byte(stdout.String()), &list) != nil || len(list.Items) != 1 {
+	var cluster diagnosed
+	if json.Unmarshal([]byte(stdout.String()), &cluster) != nil {
 		return diagnosed{}, fmt.Errorf("doctor printed: %s%s", &stdout, &stderr)
 	}
-	return list.Items[0], nil
+	return cluster, nil
 }
 
 func (c *cureRun) kubectl(t *testing.T, args ...string) {

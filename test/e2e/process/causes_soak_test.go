@@ -126,7 +126,7 @@ var failures = map[string]func(*stage) *loggedEtcd{
 		m := s.serving(1)
 		s.ask(m, func(ctx context.Context, c *clientv3.Client) error {
 			if _, err := c.Put(ctx, "large", strings.Repeat("x", 200_000)); err == nil || !strings.Contains(err.Error(), "space exceeded") {
-				return fmt.Errorf("the write was not refused: %v", err) //nolint:errorlint // it can be nil
+				return fmt.Errorf("the write was not refused: %v", err)
 			}
 			return nil
 		})
