@@ -79,15 +79,18 @@ linters:
       # A property of a mount, a permission and a request each have two values.
       - linters: [kubeapilinter]
         text: 'nobools: .*(Volume\.ReadOnly|EtcdMemberTaskSpec\.(AllowDowntime|Finish|Force)|RollVolumes\.(Renew|KeepTemplate)|TaskWorkload\.KeepTemplate|Defragment\.Disarm|Upgrade\.SameRepository|Replace\.Fenced|RestoreData\.(Stopped|Removed|Learner|Alarmed|Served|V2Keys)|Restore\.(CompareBackup|VerifyOnly|AllowDataLoss|FromBackup|ScaledToZero))'
+      # What the observer has concluded is marked, or it is not.
+      - linters: [kubeapilinter]
+        text: 'nobools: .*(\.Reconstructed|Restoration\.WritesMayBeLost)'
       # People write and read durations, in kubectl's own notation. CEL bounds those that are written.
       - linters: [kubeapilinter]
         text: 'nodurations: .*(Soak|ProgressDeadline|TTLAfterFinished|CompactAfter|SamplingInterval|LongestGap|LongestUnobserved)'
       # No field of a status has the empty string as a value, so it need not differ from an absent one.
       - linters: [kubeapilinter]
-        text: 'optionalfields: .*(EtcdMemberStatus|Snapshot|Restoration|Defragmentation|Volume|Transition|MemberActionStatus|Publisher|EtcdMemberTaskStatus|TaskMemberStatus|TaskStep|TaskArchive|TaskEvidence|TaskRestore|RestoreData|RestoreBackup)\.\w+ has a valid zero value \(""\)'
+        text: 'optionalfields: .*(EtcdMemberStatus|Snapshot|Restoration|Defragmentation|Volume|Transition|Observation|MemberActionStatus|Publisher|EtcdMemberTaskStatus|TaskMemberStatus|TaskStep|TaskArchive|TaskEvidence|TaskRestore|RestoreData|RestoreBackup)\.\w+ has a valid zero value \(""\)'
       # These count from 1, or 0 says the same as an absent field.
       - linters: [kubeapilinter]
-        text: 'optionalfields: .*(Restore(Backup|Made)\.Keys|RestoreData\.Unapplied|ObservedGeneration|Revision|EndRevision|Term|Index|AppliedIndex|HashRevision) has a valid zero value \(0\)'
+        text: 'optionalfields: .*(Restore(Backup|Made)\.Keys|RestoreData\.Unapplied|Observation\.(Defragmentation\w+|Restorations)|ObservedGeneration|Revision|EndRevision|Term|Index|AppliedIndex|HashRevision) has a valid zero value \(0\)'
       # A pointer says whether a struct is there, whatever fields it requires today.
       - linters: [kubeapilinter]
         text: 'optionalfields: .*does not allow the zero value\. (It must have the omitzero tag|The field does not need to be a pointer)'
