@@ -4,6 +4,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -48,5 +49,27 @@ func TestMetricsOfCriticalFindings(t *testing.T) {
 	}
 	if n := len(strings.Fields(promised)) - 1; n != len(cases) { // "and"
 		t.Errorf("docs/metrics.md promises %d findings, and %d are tested: %s", n, len(cases), promised)
+	}
+}
+
+// TestMetricOfLostWrites: alert EtcdWritesMayBeLost fires for a day after a restoration that no person has asked for.
+func TestMetricOfLostWrites(t *testing.T) {
+	for _, c := range []struct {
+		ago            time.Duration
+		reason, wanted string
+	}{
+		{time.Hour, v1alpha1.RestorationReasonDataCorrupt, `severity="Warning"} 1`},
+		{25 * time.Hour, v1alpha1.RestorationReasonDataCorrupt, `severity="Notice"} 1`},
+		{8 * 24 * time.Hour, v1alpha1.RestorationReasonDataCorrupt, ""},
+		{time.Hour, v1alpha1.ReasonRestoredByTask, ""},
+	} {
+		r, members := watched(t)
+		members[0].Status.LastRestoration = &v1alpha1.Restoration{
+			Status: v1alpha1.OutcomeSucceeded, Reason: c.reason, StartTime: new(metav1.NewTime(time.Now().Add(-c.ago))), WritesMayBeLost: new(true),
+		}
+		got := strings.Join(lines(reconcileConditions(t, r), `etcdmember_finding{cluster="main",code="DataRestored"`), "")
+		if !strings.HasSuffix(got, c.wanted) || (got == "") != (c.wanted == "") {
+			t.Errorf("%s, %s ago: %q, want %q", c.reason, c.ago, got, c.wanted)
+		}
 	}
 }
