@@ -42,7 +42,7 @@ var (
 	appendix = pattern(`^(?:[Uu]sage(?: of \S+)?:|goroutine \d+ |runtime stack:|\s+--?[a-z][\w-]+(?: '.*| \S+)?$|\s+\S+\.(?:go|s):\d+)`)
 	// failure is a word by which a line without a level is an error.
 	failure = pattern(`(?i)\b(?:error|err|fail(?:s|ed|ure)?|cannot|can't|could not|couldn't|unable|denied|refused|invalid|not (?:found|permitted|set)|no such|no space|` +
-		`read-only file|unbound variable|bad (?:substitution|address)|illegal|unexpected|unknown|timed out|segmentation fault|killed|must|missing|can only be run)\b`)
+		`read-only file|unbound variable|bad (?:substitution|address)|sh: line \d+|illegal|unexpected|unknown|timed out|segmentation fault|killed|must|missing|can only be run)\b`)
 )
 
 func (p *parser) add(line string) {

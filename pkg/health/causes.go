@@ -38,6 +38,7 @@ const (
 	causeSplit   = "OtherCluster"
 	causeSlow    = "SlowDisk"
 	causeLogin   = "WrongPassword"
+	causeNoUser  = "NoUser"
 )
 
 // knownCauses is the table. The first row that matches counts, so a cause stands before its effects: a full disk before the damage that it does. To add
@@ -90,6 +91,10 @@ func knownCauses() []knownCause {
 			"its name or peer URL does not match --initial-cluster", inTemplate("make --name and --initial-advertise-peer-urls equal to its entry in --initial-cluster, with a host that resolves"), 0,
 		},
 		{
+			"VariableMissing", `(\w+): (?:unbound variable|parameter not set)`,
+			"its start script lacks a variable", inTemplate("set $1, or use the image that the chart was made for"), 0,
+		},
+		{
 			"NoPassword", `environment variable is empty or not set.*ALLOW_NONE_AUTHENTICATION`,
 			"Bitnami's script needs a root password", inTemplate("set ETCD_ROOT_PASSWORD (chart value auth.rbac.rootPassword), or ALLOW_NONE_AUTHENTICATION=yes"), 0,
 		},
@@ -134,8 +139,8 @@ func knownCauses() []knownCause {
 			"it has data of the v2 API, which etcd 3.6 refuses", inTemplate("go back to etcd 3.5, and delete or migrate the v2 data before the upgrade (etcdutl check v2store)"), 0,
 		},
 		{
-			"LearnersOnUpgrade", `(?:discovery failed|start etcd|bootstrap failed).*too many learner members`,
-			"promoted members count as learners again after the upgrade to 3.6", inTemplate("go back to etcd 3.5, and update all members to its newest patch release before you upgrade"), 0,
+			"LearnersOnUpgrade", `(?:discovery failed|start etcd|bootstrap failed).*too many learner member`,
+			"promoted members count as learners again after the upgrade to 3.6", inTemplate("upgrade no other member; go back to etcd 3.5, and update all to its newest patch release first"), 0,
 		},
 		{
 			causeDiffers, `checkInitialHashKV failed|found data inconsistency with peers|(?:ALARM |Alarm\(s\): |alarm[=:])CORRUPT|etcdserver: corrupt cluster`,
@@ -178,6 +183,11 @@ func knownCauses() []knownCause {
 		{
 			causeLogin, `authentication failed, invalid user ID or password`,
 			"the password that it is given is not etcd's", say("put the root password that etcd has back into the Secret, as a 'helm upgrade' may have generated a new one; keep the data"), 0,
+		},
+		{
+			causeNoUser, `(?:probe failed|^Error).*user name is empty`,
+			"etcd asks for a password, and its probe or script gives none",
+			say("give it the root password that is in its data (chart value auth.rbac.rootPassword), or run 'etcdctl auth disable' with that; keep the data"), 0,
 		},
 		{
 			"NoSnapshot", `There was no snapshot to restore`,
@@ -252,7 +262,7 @@ func knownCauses() []knownCause {
 		},
 
 		// Members that run, and do not serve well.
-		{causeFull, `NOSPACE|database space exceeded`, "the database has reached its quota (NOSPACE)", (*judge).underQuota, survivable},
+		{causeFull, `NOSPACE|database space exceeded|etcdserver: no space`, "the database has reached its quota (NOSPACE)", (*judge).underQuota, survivable},
 		{
 			"TLSOnOneSide", `first record does not look like a TLS handshake|server gave HTTP response to HTTPS client|sent an HTTP request to an HTTPS server`,
 			"one side of a connection uses TLS, and the other does not", say("use the same scheme on both sides, in probes too; peer URLs are stored in the data, and change only by 'etcdctl member update'"), symptom,

@@ -160,7 +160,7 @@ func TestEvidence(t *testing.T) {
 		"an unknown fatal error counts for more than what all members log": {
 			byPods(3, endsWith(0, 1, refused+`{"level":"fatal","msg":"gremlins","error":"in the wiring"}`+"\n"+refused)), Degraded, "its log says: gremlins: in the wiring", "can't reach",
 		},
-		"an unknown error of a script": {byPods(3, endsWith(0, 1, refused+"setup.sh: line 4: PEERS: unbound variable\nbye\n")), Degraded, "PEERS: unbound variable", "bye"},
+		"an unknown error of a script": {byPods(3, endsWith(0, 1, refused+"setup.sh: line 4: PEERS: bad array subscript\nbye\n")), Degraded, "PEERS: bad array subscript", "bye"},
 		"a log without an error":       {byPods(3, endsWith(0, 137, `{"level":"info","msg":"opening the backend"}`)), Degraded, "has no error, and ends with: opening the backend", "crashes"},
 		"a log that may not be read": {
 			byPods(3, endsWith(0, 1, ""), at(0, func(m *model.Member) { m.Logs = []model.Log{{Container: "etcd", Previous: true, Unread: "no right"}} })),
@@ -190,6 +190,16 @@ func TestEvidence(t *testing.T) {
 		"the node's disk is full":       {byPods(3, endsWith(0, 1, ""), warned(0, "Failed to create pod sandbox: no space left on device")), Degraded, "", "its volume"},
 		"one slow write":                {byPods(3, logging(0, false, slow)), Healthy, "", "slow"},
 		"many slow writes":              {byPods(3, logging(0, false, slow+slow+slow)), Degraded, "faster disk", "restore"},
+		"a probe that can never succeed": {
+			byPods(3, endsWith(0, 137, ""), warned(0, "Liveness probe failed: HTTP probe failed with statuscode: 404"), warned(0, killed)), Degraded, "correct the liveness probe", "more patient",
+		},
+		"the only copy is on an emptyDir": {
+			byPods(1, endsWith(0, 2, "flag provided but not defined: -v2"), pod(0, func(p *model.Pod) { p.EmptyDir = true })), Unhealthy, "first copy its emptyDir", "kubectl delete",
+		},
+		"two new volumes, and the old one is damaged": {byPods(3, endsWith(0, 2, damaged), claim(1, young), claim(2, young)), Degraded, "main-0 has the real data", "etcdmember replace"},
+		"a version that can corrupt data": {
+			byPods(3, pod(1, func(p *model.Pod) { p.Etcd.Image = "bitnami/etcd:3.5.2-debian-10-r0" })), Healthy, "main-1 runs etcd 3.5.0 to 3.5.2", "main-0",
+		},
 		"a kill whose event has expired": {
 			byPods(3, endsWith(0, 137, ""), pod(0, func(p *model.Pod) {
 				p.Etcd.StartLimit, p.Etcd.StartupProbe, p.Etcd.Last.Started = time.Minute, "{}", p.Etcd.Last.Time.Add(-80*time.Second)

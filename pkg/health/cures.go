@@ -93,9 +93,11 @@ func (j *judge) deleteAlike(d diagnosis) string {
 
 // elsewhereDefined completes a change with where to make it, if that is not the StatefulSet. Empty: it is.
 func (j *judge) elsewhereDefined(d diagnosis, change string) string {
-	switch owner := j.report.Set.Value.Owner; {
+	switch owner, p := j.report.Set.Value.Owner, d.member.PodState.Value; {
 	case j.report.Unmanaged == model.StaticPods:
 		return change + ", in the manifest on node " + d.member.PodState.Value.Node + " (with kubeadm: /etc/kubernetes/manifests/etcd.yaml)"
+	case p.EmptyDir && beenReady(p) && !j.othersReady(d) && !j.dataGone(d.member):
+		return change + ", but first copy its emptyDir on node " + p.Node + ": a new pod loses the data"
 	case j.report.Unmanaged != "" || j.report.NoSet:
 		return change + ", where pod " + d.member.Pod + " is defined; restart no other pod"
 	case j.report.Key.Kind == model.KindEtcd:
@@ -359,10 +361,18 @@ func (j *judge) backupFails(d diagnosis) string {
 	return "keep the volume and the bucket, and find the snapshot that is damaged or missing: kubectl etcdmember backup verify " + j.report.Key.Argument() + j.inNamespace()
 }
 
+// brokenProbe matches the output of a probe that fails whether etcd serves or not.
+const brokenProbe = `(?i)not found|no such file|permission denied|statuscode: 4\d\d|unknown (?:flag|command)`
+
 // patientProbe is for a container that a probe ends, and whose log shows no reason for that.
 func (j *judge) patientProbe(d diagnosis) string {
 	if advice := j.waitsForOthers(d); advice != "" {
 		return advice
+	}
+	for _, e := range d.member.Events {
+		if strings.HasPrefix(strings.ToLower(e.Message), d.detail+" probe") && compiled(brokenProbe).MatchString(e.Message) {
+			return j.editPods(d, "correct the "+d.detail+" probe, which more time does not help")
+		}
 	}
 	c := d.container
 	change, fields := "give it time to start, by a startup probe", `"startupProbe":`+c.StartupProbe

@@ -54,6 +54,11 @@ func beenReady(p model.Pod) bool {
 	return !p.ReadySince.IsZero() && p.ReadySince.Sub(p.Created) > time.Minute
 }
 
+// alwaysUnready reports whether a pod's condition Ready has been False since the kubelet first reported it.
+func alwaysUnready(p model.Pod) bool {
+	return p.Ready == "False" && !p.ReadySince.IsZero() && p.ReadySince.Sub(p.Created) < 5*time.Second
+}
+
 // rebuild is the advice for a cluster that has lost the data of so many members that no quorum can come back. Empty: it can.
 func (j *judge) rebuild() string {
 	members := j.report.Cluster.Members
@@ -129,6 +134,10 @@ func (j *judge) unclaimed(members []string) {
 	if len(j.report.Members) > 1 {
 		message += ", and the member then can't rejoin by itself"
 	}
+	if j.report.Unmanaged != "" && !slices.ContainsFunc(j.report.Members, func(m MemberReport) bool { return m.ready() || !alwaysUnready(m.PodState.Value) }) {
+		j.find(DataWithoutClaim, Notice, "", message+"; it has never been ready, so it has nothing to lose yet", "give it a claim before clients use it")
+		return
+	}
 	if !slices.ContainsFunc(j.report.Members, func(m MemberReport) bool { return !m.ready() }) {
 		save := "first save a snapshot, and " + keep + " until the data is on a claim" + prefixed(": ", j.saveAny())
 		switch threat := j.threat(); {
@@ -178,7 +187,7 @@ func (j *judge) threat() string {
 // although the members then serve. Zero: they were not.
 func (j *judge) allReplaced() (when time.Time, how string) {
 	const together = 10 * time.Second
-	if p := j.report.Members[0].PodState.Value; len(j.report.Members) == 1 && p.NoVolume && p.Etcd.Last.Time.Sub(p.Created) > settling && j.Now.Sub(p.Etcd.Last.Time) < claimYoung {
+	if p := j.report.Members[0].PodState.Value; len(j.report.Members) == 1 && p.NoVolume && beenReady(p) && p.Etcd.Last.Time.Sub(p.Created) > settling && j.Now.Sub(p.Etcd.Last.Time) < claimYoung {
 		return p.Etcd.Last.Time, "its container restarted"
 	}
 	var first, last time.Time

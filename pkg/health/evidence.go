@@ -74,9 +74,9 @@ func (j *judge) conclude(m *MemberReport, f *Finding, d diagnosis) {
 		if strings.Contains(d.quote.Text, "Active Alarm(s)") || strings.Contains(d.quote.Text, "failed to apply request") {
 			m.vote = voteUp
 		}
-	case d.name == causeLogin && m.vote == voteUnknown && !m.Live.Known() && d.quote.Level < model.LogFatal &&
+	case (d.name == causeLogin || d.name == causeNoUser) && m.vote == voteUnknown && !m.Live.Known() && d.quote.Level < model.LogFatal &&
 		(strings.Contains(d.quote.Text, "invalid authentication was requested") || strings.Contains(d.quote.Text, " probe failed")):
-		m.vote = voteUp // etcd checks a password only after a linearizable read
+		m.vote = voteUp // etcd checks a user only after a linearizable read
 	case d.name == causeDiffers && d.quote.Level < model.LogFatal && !m.Live.Known():
 		j.corruptFound = true
 	case m.vote == voteUnknown && m.Reason == reasonNotReady && !d.container.Ready && !m.Live.Known():

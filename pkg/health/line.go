@@ -28,7 +28,8 @@ const (
 	fewNames      // also several members by their number
 	noLeader      // also without the leader
 	shortQuorum   // also not since when quorum is lost, and nothing that the verdict implies
-	codesOfCauses // also causes by their codes
+	onlyCause     // also without the members that the cause is about
+	codesOfCauses // causes by their codes, with the members
 	onlyCode      // also without the members that the cause is about
 )
 
@@ -80,7 +81,7 @@ func (r Report) line(form int) string {
 	case len(causes) == 0:
 	case form < fewNames:
 		parts = append(parts, causes[0].about(3))
-	case form < onlyCode:
+	case form != onlyCause && form != onlyCode:
 		parts = append(parts, causes[0].about(1))
 	default:
 		parts = append(parts, causes[0].text)

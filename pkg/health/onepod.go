@@ -21,10 +21,10 @@ func (j *judge) moreMemory(m model.Member) string {
 	switch {
 	case j.report.Unmanaged == model.StaticPods:
 		return "raise the memory limit in its manifest on node " + m.PodState.Value.Node + ": the kubelet then restarts only this member"
-	case j.report.Unmanaged != "" || j.report.NoSet:
-		return "raise the memory limit of container " + c.Name + " where pod " + m.Pod + " is defined, and restart no other pod"
 	case j.onEmptyDir():
 		return "do not change the template: that replaces the pods, and their data is on an emptyDir. Raise the limit of container " + c.Name + " in the running pod (Kubernetes 1.33 or later): kubectl edit pod " + m.Pod + " --subresource resize" + j.inNamespace()
+	case j.report.Unmanaged != "" || j.report.NoSet:
+		return "raise the memory limit of container " + c.Name + " where pod " + m.Pod + " is defined, and restart no other pod"
 	case j.isDruidsOnly():
 		return "raise the memory limit in the Etcd, spec.etcd.resources, and have druid apply it: " + j.annotate(askReconcile)
 	case j.report.Set.Value.Owner != "" && j.report.Key.Kind != model.KindEtcd:

@@ -18,7 +18,7 @@ func (j *judge) replicas() {
 		return
 	}
 	if !known {
-		j.unbounded = true
+		j.unbounded = len(r.Members) < 2 || j.peersNamed() != len(r.Members)
 		if len(r.Members) > 0 {
 			j.find(WantedMembersUnsure, Warning, "", fmt.Sprintf("the desired number of members is unknown, so there may be more than the %d found", len(r.Members)), "allow reading the StatefulSet or Etcd, or add it to the files")
 		}
@@ -82,15 +82,18 @@ func (j *judge) allPodsKnown() bool {
 	if j.report.Unmanaged != model.OwnPods {
 		return false
 	}
-	// The flags of the member that has joined last name all of them.
-	named := 0
-	for _, m := range members {
-		named = max(named, len(m.PodState.Value.Peers))
-	}
-	return named == len(members) || !slices.ContainsFunc(members, func(m model.Member) bool {
+	return j.peersNamed() == len(members) || !slices.ContainsFunc(members, func(m model.Member) bool {
 		p := m.PodState.Value
 		return !p.Alone && (!j.inDeployment() || len(p.Peers) > 1) && (!podEnded(p) || !j.missedPeers(m))
 	})
+}
+
+// peersNamed is the number of members by --initial-cluster. That of the member which has joined last names all of them.
+func (j *judge) peersNamed() (most int) {
+	for _, m := range j.report.Cluster.Members {
+		most = max(most, len(m.PodState.Value.Peers))
+	}
+	return most
 }
 
 // missedPeers reports whether a member has logged that its peers do not exist, or that it finds no leader.

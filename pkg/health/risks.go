@@ -93,6 +93,7 @@ func (j *judge) risks() {
 		return
 	}
 	j.placement()
+	j.unsafeVersion()
 	if n := r.Wanted.Or(0); n == 2 && len(r.Members) == 2 && j.sources() == 0 {
 		j.find(QuorumAtRisk, Notice, "", "two members have none to spare: the cluster stops when either one does", "add a third member, and restart neither until then")
 	}
@@ -117,6 +118,25 @@ func (j *judge) risks() {
 				j.find(QuorumAtRisk, Notice, m.Name, message, "drain the node when the cluster may be down; this says what else that depends on: kubectl etcdmember doctor --drain "+n.Name)
 			}
 		}
+	}
+}
+
+// unsafeVersion reports members of etcd 3.5.0 to 3.5.2, which can skip writes after a crash (etcd-io/etcd#13766).
+func (j *judge) unsafeVersion() {
+	old := j.others(model.Member{}, func(m model.Member) bool {
+		version := m.PodState.Value.Etcd.Image
+		if v, known := m.Version.Get(); known {
+			version = "etcd:" + v
+		}
+		return strings.Contains(version, "3.5.") && compiled(`etcd[\w-]*:v?3\.5\.[0-2](?:\D|$)`).MatchString(version)
+	})
+	if len(old) > 0 {
+		verb := " run"
+		if len(old) == 1 {
+			verb = " runs"
+		}
+		j.find(QuorumAtRisk, Notice, "", names(old)+verb+" etcd 3.5.0 to 3.5.2: after a crash under load, a member can silently lack writes that the others have",
+			j.changeTemplate("upgrade to the newest patch release of 3.5"))
 	}
 }
 

@@ -150,7 +150,7 @@ func (j *judge) stopRollout(s model.StatefulSet, next, failing string) string {
 		return undo + ", and restart no other member"
 	}
 	ordinal, _ := model.Ordinal(j.report.Key.Name, next)
-	return fmt.Sprintf(`delete no other pod. Stop the rollout, undo it, and replace %s: kubectl patch statefulset %s -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":%d}}}}' && %s`,
+	return fmt.Sprintf(`delete no other pod. Stop the rollout by a partition (lower it later), undo it, and recreate pod %s: kubectl patch statefulset %s -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":%d}}}}' && %s`,
 		failing, j.report.Key.Name+j.inNamespace(), ordinal+1, j.undoCommand(failing))
 }
 

@@ -113,7 +113,7 @@ func (r *causeReading) get(ctx context.Context, namespace, resource, name string
 func (r *causeReading) warnings(ctx context.Context, kind string, of objectMeta) {
 	r.once(kind+"/"+of.key(), func() {
 		selector := "involvedObject.kind=" + kind + ",involvedObject.name=" + of.Name.Value
-		if kind != "Pod" { // a kill by a probe is no warning
+		if kind != "Pod" && kind != "PersistentVolumeClaim" { // some of their normal events count, too
 			selector += ",type=Warning"
 		}
 		// Events about nodes are in the default namespace.

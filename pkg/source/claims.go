@@ -127,6 +127,9 @@ func (b *builder) claim(c *cluster, m *model.Member, p *podObject, templates []s
 func (b *builder) readClaim(o *claimObject) model.Claim {
 	claim := o.claim()
 	claim.Trouble = b.lastWarning("PersistentVolumeClaim", o.Metadata.Namespace.Value, claim.Name, claim.UID, "")
+	if claim.Trouble.Reason == "" && claim.Phase == "Pending" {
+		claim.Trouble = b.lastWarning("PersistentVolumeClaim", o.Metadata.Namespace.Value, claim.Name, claim.UID, provisioning)
+	}
 	if v := b.volumesByName[claim.Volume]; v != nil {
 		claim.ReclaimPolicy, claim.Handle = v.Spec.Value.ReclaimPolicy.Value, v.Spec.Value.CSI.Value.VolumeHandle.Value
 		if at := v.place(); at.isNode() {

@@ -70,13 +70,14 @@ func firstSet(ts ...lax[instant]) time.Time {
 // mostEvents is how many events about one object are kept.
 const mostEvents = 20
 
-// warningsAbout are the last warnings about an object, the oldest first. Kills by a probe or for a new sandbox are only normal events, and count too.
+// warningsAbout are the last warnings about an object, the oldest first. Kills by a probe or for a new sandbox are only normal events, and count too,
+// as does the wait for a provisioner.
 func (b *builder) warningsAbout(kind, namespace, name, uid string) []model.Event {
 	var all []model.Event
 	for _, o := range b.eventsOf[kind+"/"+namespace+"/"+name] {
 		about, e := o.about(), o.event()
-		killed := e.Reason == killing && strings.Contains(e.Message, " probe") || e.Reason == sandboxChanged
-		if (o.Type.Value == "Warning" || killed) && (uid == "" || about.UID == "" || uid == about.UID) {
+		telling := e.Reason == killing && strings.Contains(e.Message, " probe") || e.Reason == sandboxChanged || e.Reason == provisioning
+		if (o.Type.Value == "Warning" || telling) && (uid == "" || about.UID == "" || uid == about.UID) {
 			e.Message = logs.Quote(e.Message)
 			all = append(all, e)
 		}
@@ -85,12 +86,12 @@ func (b *builder) warningsAbout(kind, namespace, name, uid string) []model.Event
 	return all[max(0, len(all)-mostEvents):]
 }
 
-const killing, sandboxChanged = "Killing", "SandboxChanged"
+const killing, sandboxChanged, provisioning = "Killing", "SandboxChanged", "ExternalProvisioning"
 
 // lastWarning is the last warning about an object. reason selects the warnings; empty: all.
 func (b *builder) lastWarning(kind, namespace, name, uid, reason string) model.Event {
 	for _, e := range slices.Backward(b.warningsAbout(kind, namespace, name, uid)) {
-		if e.Reason == reason || reason == "" && e.Reason != killing && e.Reason != sandboxChanged {
+		if e.Reason == reason || reason == "" && e.Reason != killing && e.Reason != sandboxChanged && e.Reason != provisioning {
 			return e
 		}
 	}

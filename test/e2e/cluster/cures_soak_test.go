@@ -27,7 +27,7 @@ func TestCures(t *testing.T) {
 			c.patchEtcd(t, before("dd if=/dev/zero of=/dev/null bs=120M count=1")+`,"resources":{"requests":{"memory":"64Mi"},"limits":{"memory":"100Mi"}}`)
 		}, []string{"runs out of memory"}},
 		"probe": {chart, func(t *testing.T, c *cureRun) {
-			c.patchEtcd(t, before("sleep 15")+`,"livenessProbe":{"initialDelaySeconds":1,"periodSeconds":3,"failureThreshold":2,"terminationGracePeriodSeconds":1}`)
+			c.patchEtcd(t, before("sleep 45")+`,"livenessProbe":{"initialDelaySeconds":1,"periodSeconds":3,"failureThreshold":2,"terminationGracePeriodSeconds":1}`)
 		}, []string{"its liveness probe fails", "startupProbe"}},
 		"permission": {plain, func(t *testing.T, c *cureRun) {
 			c.kubectl(t, "scale", c.Ref, "--replicas=0")
