@@ -221,6 +221,8 @@ func (j *judge) unbound(c model.Claim) (why, advice string) {
 		return cmp.Or(said, "it has no storage class, and no volume fits"), "mark a storage class as the default, or create a volume for the claim: kubectl get storageclass"
 	case strings.Contains(said, "storageclass") && strings.Contains(said, "not found"):
 		return said, "create storage class " + c.StorageClass + "; or name one that exists in the claim template, and delete this claim, which has no data: kubectl get storageclass"
+	case c.Trouble.Reason == "ExternalProvisioning" && j.Now.Sub(c.Created) < forming:
+		return said, "wait a few minutes for its volume"
 	case c.Trouble.Reason == "ExternalProvisioning":
 		return said, "install the driver of storage class " + c.StorageClass + ", or read the log of its controller: kubectl get csidrivers"
 	case said != "":

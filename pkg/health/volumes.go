@@ -147,6 +147,7 @@ func (j *judge) growVolume(m model.Member) string {
 	if c.Requested > 0 {
 		size = quantity(2 * c.Requested)
 	}
+	grow := "kubectl etcdmember roll-volumes " + j.report.Key.Argument() + " --size " + size + j.inNamespace()
 	switch {
 	case m.Address != "":
 		return "free space on its disk, at " + m.Address
@@ -154,10 +155,12 @@ func (j *judge) growVolume(m model.Member) string {
 		return "free space on " + where + ", and delete no pod: the data is on an emptyDir there, and lost with it"
 	case j.report.Unmanaged == model.StaticPods, m.Unclaimed:
 		return "free space on the disk of " + where + ", where its data is, or move the data directory to a larger one"
+	case c.Node != "" && c.Handle == "" && j.report.Unmanaged == "" && !j.report.NoSet && c.Requested > 0:
+		return "free space on the disk of node " + c.Node + ", or grow that disk; only if the class of this local volume provides larger ones: " + grow
 	case c.Node != "" && c.Handle == "":
 		return "free space on the disk of node " + c.Node + ", or grow that disk: Kubernetes can't grow local volume " + c.Volume
 	case j.report.Unmanaged != "" || j.report.NoSet:
 		return "grow its volume: kubectl patch pvc " + cmp.Or(c.Name, "CLAIM") + ` -p '{"spec":{"resources":{"requests":{"storage":"` + size + `"}}}}'` + j.inNamespace()
 	}
-	return "grow the volumes: kubectl etcdmember roll-volumes " + j.report.Key.Argument() + " --size " + size + j.inNamespace()
+	return "grow the volumes: " + grow
 }
