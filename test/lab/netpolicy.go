@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -34,6 +35,13 @@ func (l *Lab) EnforceNetworkPolicies(t testing.TB) {
 	if err := l.filter(empty + "-I " + strings.Join(policyJumps, "\n-I ") + "\n"); err != nil {
 		t.Fatal(err)
 	}
+	// A process of its own removes the rules when its input ends. If they outlived a test that is killed, no new pod would have a network.
+	undo := l.filterCommand("cat; ", empty+"-D "+strings.Join(policyJumps, "\n-D ")+"\n-X "+chainIngress+"\n-X "+chainEgress+"\n")
+	undo.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	alive, err := undo.StdinPipe()
+	if err := errors.Join(err, undo.Start()); err != nil {
+		t.Fatal(err)
+	}
 	ctx, stop := context.WithCancel(context.Background())
 	ended := make(chan error)
 	go func() {
@@ -48,17 +56,20 @@ func (l *Lab) EnforceNetworkPolicies(t testing.TB) {
 	}()
 	t.Cleanup(func() {
 		stop()
-		if err := errors.Join(<-ended, l.filter(empty+"-D "+strings.Join(policyJumps, "\n-D ")+"\n-X "+chainIngress+"\n-X "+chainEgress+"\n")); err != nil {
-			t.Error(err)
+		if err := errors.Join(<-ended, alive.Close(), undo.Wait()); err != nil {
+			t.Errorf("enforcing NetworkPolicies: %v", err)
 		}
 	})
 }
 
-// filter changes the packet filter in one transaction.
+// filterCommand changes the packet filter in one transaction, after the shell commands in first.
+func (l *Lab) filterCommand(first, rules string) *exec.Cmd {
+	return exec.CommandContext(context.Background(), filepath.Join(l.launcher.Layout.Bin(), "lab"), "exec", "--",
+		"sh", "-c", first+`printf %s "$0" | iptables-restore --wait --noflush`, "*filter\n"+rules+"COMMIT\n")
+}
+
 func (l *Lab) filter(rules string) error {
-	cmd := exec.CommandContext(context.Background(), filepath.Join(l.launcher.Layout.Bin(), "lab"), "exec", "--",
-		"sh", "-c", `printf %s "$0" | iptables-restore --wait --noflush`, "*filter\n"+rules+"COMMIT\n")
-	if out, err := cmd.CombinedOutput(); err != nil {
+	if out, err := l.filterCommand("", rules).CombinedOutput(); err != nil {
 		return fmt.Errorf("changing the lab's packet filter: %w: %s", err, out)
 	}
 	return nil
