@@ -15,7 +15,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/tools/cache"
 )
 
 // The chains of the lab's packet filter that stand for NetworkPolicies. A packet that is allowed returns from them.
@@ -44,11 +47,14 @@ func (l *Lab) EnforceNetworkPolicies(t testing.TB) {
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	ended := make(chan error)
+	pods := watchAll(ctx, l.client.CoreV1().RESTClient(), "pods", &corev1.Pod{})
+	namespaces := watchAll(ctx, l.client.CoreV1().RESTClient(), "namespaces", &corev1.Namespace{})
+	policies := watchAll(ctx, l.client.NetworkingV1().RESTClient(), "networkpolicies", &networkingv1.NetworkPolicy{})
 	go func() {
 		var failed error
 		for inForce := ""; ctx.Err() == nil; time.Sleep(300 * time.Millisecond) {
-			if n, err := l.readNetwork(ctx); err == nil && n.rules() != inForce {
-				inForce = n.rules()
+			if rules := newNetwork(pods(), namespaces(), policies()).rules(); rules != inForce {
+				inForce = rules
 				failed = errors.Join(failed, l.filter(empty+inForce))
 			}
 		}
@@ -75,26 +81,40 @@ func (l *Lab) filter(rules string) error {
 	return nil
 }
 
-// network is what NetworkPolicies are about.
-type network struct {
-	pods       []corev1.Pod
-	namespaces map[string]map[string]string
-	policies   []networkingv1.NetworkPolicy
+// watchAll returns a function that lists the objects of a resource from a cache, always in the same order.
+func watchAll[T runtime.Object](ctx context.Context, client cache.Getter, resource string, example T) func() []T {
+	store, informer := cache.NewInformerWithOptions(cache.InformerOptions{
+		ListerWatcher: cache.NewListWatchFromClient(client, resource, metav1.NamespaceAll, fields.Everything()),
+		ObjectType:    example, Handler: cache.ResourceEventHandlerFuncs{},
+	})
+	go informer.RunWithContext(ctx)
+	cache.WaitForCacheSync(ctx.Done(), informer.HasSynced)
+	return func() (all []T) {
+		for _, key := range slices.Sorted(slices.Values(store.ListKeys())) {
+			if object, exists, _ := store.GetByKey(key); exists {
+				all = append(all, object.(T))
+			}
+		}
+		return all
+	}
 }
 
-func (l *Lab) readNetwork(ctx context.Context) (*network, error) {
-	pods, podErr := l.client.CoreV1().Pods("").List(ctx, metav1.ListOptions{FieldSelector: "status.phase!=Succeeded,status.phase!=Failed"})
-	namespaces, namespaceErr := l.client.CoreV1().Namespaces().List(ctx, metav1.ListOptions{})
-	policies, policyErr := l.client.NetworkingV1().NetworkPolicies("").List(ctx, metav1.ListOptions{})
-	if err := errors.Join(podErr, namespaceErr, policyErr); err != nil {
-		return nil, err
-	}
-	n := &network{namespaces: map[string]map[string]string{}, policies: policies.Items}
-	n.pods = slices.DeleteFunc(pods.Items, func(p corev1.Pod) bool { return p.Status.PodIP == "" || p.Spec.HostNetwork })
-	for _, ns := range namespaces.Items {
+// network is what NetworkPolicies are about.
+type network struct {
+	pods       []*corev1.Pod
+	namespaces map[string]map[string]string
+	policies   []*networkingv1.NetworkPolicy
+}
+
+func newNetwork(pods []*corev1.Pod, namespaces []*corev1.Namespace, policies []*networkingv1.NetworkPolicy) *network {
+	n := &network{namespaces: map[string]map[string]string{}, policies: policies}
+	n.pods = slices.DeleteFunc(pods, func(p *corev1.Pod) bool {
+		return p.Status.PodIP == "" || p.Spec.HostNetwork || p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed
+	})
+	for _, ns := range namespaces {
 		n.namespaces[ns.Name] = ns.Labels
 	}
-	return n, nil
+	return n
 }
 
 func selects(s *metav1.LabelSelector, has map[string]string) bool {
@@ -109,9 +129,9 @@ func (n *network) rules() string {
 		chain, own, other string
 	}{{networkingv1.PolicyTypeIngress, chainIngress, "-d", "-s"}, {networkingv1.PolicyTypeEgress, chainEgress, "-s", "-d"}} {
 		fmt.Fprintf(&out, "-A %s -m conntrack --ctstate ESTABLISHED,RELATED -j RETURN\n", d.chain)
-		for i := range n.pods {
-			for _, match := range n.allowed(&n.pods[i], d.direction) {
-				fmt.Fprintf(&out, "-A %s %s %s %s %s -j RETURN\n", d.chain, d.own, n.pods[i].Status.PodIP, d.other, match)
+		for _, pod := range n.pods {
+			for _, match := range n.allowed(pod, d.direction) {
+				fmt.Fprintf(&out, "-A %s %s %s %s %s -j RETURN\n", d.chain, d.own, pod.Status.PodIP, d.other, match)
 			}
 		}
 		fmt.Fprintf(&out, "-A %s -j DROP\n", d.chain)
@@ -154,8 +174,7 @@ func (n *network) addresses(namespace string, peers []networkingv1.NetworkPolicy
 			all = append(all, peer.IPBlock.CIDR)
 			continue
 		}
-		for i := range n.pods {
-			p := &n.pods[i]
+		for _, p := range n.pods {
 			if (peer.NamespaceSelector != nil || p.Namespace == namespace) && selects(peer.NamespaceSelector, n.namespaces[p.Namespace]) &&
 				selects(peer.PodSelector, p.Labels) {
 				all = append(all, p.Status.PodIP)

@@ -104,8 +104,10 @@ func testSeedTasks(t *testing.T) {
 	s.wantObserved(t)
 	for _, task := range shapeTasks {
 		if task.name != "roll-pods" {
-			args, check := task.prepare(s, t)
-			s.run(t, append([]string{task.name}, args...), "works", check)
+			t.Run(task.name, func(t *testing.T) {
+				args, check := task.prepare(s, t)
+				s.run(t, append([]string{task.name}, args...), "works", check)
+			})
 		}
 	}
 	s.writes.Check(t)
@@ -146,7 +148,7 @@ func testSeedWriters(t *testing.T) {
 	writes := startLedger(t, s.Cluster)
 	s.wantObserved(t)
 	roll := []string{"roll-volumes", s.Ref, "--size", "320Mi", "--soak=1s"}
-	s.Plugin(t, append([]string{"plan"}, roll...)...).Contains(t, 0, "protection of the cluster's objects is off", "A shoot's reconciliation waits")
+	s.Plugin(t, append([]string{"plan", e2e.Patiently}, roll...)...).Contains(t, 0, "protection of the cluster's objects is off", "A shoot's reconciliation waits")
 	after, end := s.during(t, roll...)
 	after("DeleteClaim")
 	s.ReplaceAnnotations(t)
