@@ -14,7 +14,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/druid"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
@@ -77,20 +79,24 @@ func (s *shapeRun) wantObserved(t *testing.T) {
 	s.Plugin(t, "status", s.Ref).Contains(t, 0, fmt.Sprintf("%d of %[1]d voters healthy", s.Members))
 }
 
-// during starts a task, and returns functions that wait until it has taken a step, and until it has ended.
+// during starts the cluster's first task, and returns functions that wait until it has taken a step, and until it has ended.
 func (s *shapeRun) during(t *testing.T, args ...string) (after func(step string), end func() e2e.Result) {
 	t.Helper()
 	s.Plugin(t, slices.Concat(args, []string{"--yes", "--wait=false", e2e.Patiently})...).Contains(t, 0)
+	tasks := dynamic.NewForConfigOrDie(s.Lab.RESTConfig()).Resource(v1alpha1.EtcdMemberTaskResource).Namespace(s.Namespace)
 	after = func(step string) {
 		t.Helper()
 		e2e.WaitFor(t, 2*e2e.Settled, "the task has taken step "+step, func(ctx context.Context) error {
-			last, err := s.Lab.TryKubectl(ctx, "get", "etcdmembertasks", "-n", s.Namespace, "-o", `jsonpath={range .items[*]}{.status.phase}: {.status.message} {.status.steps[*].name}{"\n"}{end}`)
-			for line := range strings.Lines(last) {
-				if strings.Contains(line, " "+step) && (strings.HasPrefix(line, "Running") || strings.HasPrefix(line, "Waiting")) {
-					return nil
-				}
+			list, err := tasks.List(ctx, metav1.ListOptions{})
+			if err != nil || len(list.Items) != 1 {
+				return errors.Join(err, e2e.ErrNotYet)
 			}
-			return errors.Join(err, errors.New(last))
+			var task v1alpha1.EtcdMemberTask
+			e2e.Convert(t, &list.Items[0], &task)
+			if !slices.ContainsFunc(task.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == step }) {
+				return fmt.Errorf("it is %s: %s", task.Status.Phase, task.Status.Message)
+			}
+			return nil
 		})
 	}
 	return after, func() e2e.Result { return s.Plugin(t, "rollout", "status", s.Ref, "--timeout=10m") }
