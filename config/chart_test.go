@@ -125,9 +125,9 @@ func seed(readSecrets bool) manifests.Options {
 func TestChart(t *testing.T) {
 	t.Parallel()
 	h := buildHelm(t)
-	h.wantSame(t, "{profile: gardener, controller: {podLabels: {team: etcd, app.kubernetes.io/name: other}, podAnnotations: {a: b}, imagePullSecrets: [{name: pull}]}}",
-		seed(true))
-	h.wantSame(t, "{profile: gardener, controller: {readSecrets: false, podLabels: {team: etcd}, podAnnotations: {a: b}, imagePullSecrets: [{name: pull}]}}", seed(false))
+	const onSeed = "{profile: gardener, controller: {podAnnotations: {a: b}, imagePullSecrets: [{name: pull}], "
+	h.wantSame(t, onSeed+"podLabels: {team: etcd, app.kubernetes.io/name: other}}}", seed(true))
+	h.wantSame(t, onSeed+"podLabels: {team: etcd}, readSecrets: false}}", seed(false))
 	h.wantSame(t, "{controller: {readSecrets: true}}", manifests.Options{Namespace: "ops", ReadSecrets: true})
 	want := h.wantSame(t, "", manifests.Options{Namespace: "ops"})
 

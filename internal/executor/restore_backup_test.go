@@ -32,7 +32,8 @@ func TestStoredBackup(t *testing.T) {
 		{"the store is empty", restore.Worker{Done: true, Result: `{"empty":true}`}, model.Backups{}, v1alpha1.RestoreDataLost, "no full snapshot", time.Time{}},
 		{"a page is damaged", restore.Worker{Done: true, Result: `{"corrupt":"page 7"}`}, model.Backups{}, v1alpha1.RestoreDataCorrupt, "page 7", time.Time{}},
 		{"the sidecar has failed", restore.Worker{Done: true, Message: "a gap"}, model.Backups{}, v1alpha1.RestoreDataUnknown, "a gap", time.Time{}},
-		{"a delta is missing", restore.Worker{Done: true, Message: "x : mismatched event revision while applying"}, model.Backups{}, v1alpha1.RestoreDataCorrupt, "mismatched", time.Time{}},
+		{"a delta is missing", restore.Worker{Done: true, Message: "x : mismatched event revision while applying"}, model.Backups{},
+			v1alpha1.RestoreDataCorrupt, "mismatched", time.Time{}},
 		{"the result is cut off", restore.Worker{Done: true, Result: `{"sound`}, model.Backups{}, v1alpha1.RestoreDataUnknown, "is broken", time.Time{}},
 		{"it takes too long", restore.Worker{}, model.Backups{}, v1alpha1.RestoreDataUnknown, "in time", time.Time{}},
 	} {

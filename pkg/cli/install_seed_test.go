@@ -27,7 +27,8 @@ func TestInstallProfile(t *testing.T) {
 		{"--pod-labels a=b/c", 2, []string{"--pod-labels"}, nil},
 	} {
 		var out buffer
-		code := plugin(t.Context(), "", &out, &out, strings.Fields("install --image c --agent-image a --without crds,roles,policies --dry-run=client -o yaml "+c.args)...)
+		args := strings.Fields("install --image c --agent-image a --without crds,roles,policies --dry-run=client -o yaml " + c.args)
+		code := plugin(t.Context(), "", &out, &out, args...)
 		if code != c.code {
 			t.Errorf("%s: exit code %d: %s", c.args, code, &out)
 		}

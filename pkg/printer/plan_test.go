@@ -41,7 +41,8 @@ func TestGlanceOfGrowth(t *testing.T) {
 	grow := &v1alpha1.EtcdMemberTask{Spec: v1alpha1.EtcdMemberTaskSpec{
 		Members: []v1alpha1.TaskMember{{Name: "main-1"}}, Config: v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{}},
 	}}
-	if got := PlanGlance(NewTaskPlan(grow, []roll.Step{{Name: roll.GrowClaim}}, roll.Decision{}, time.Time{})); !strings.Contains(got, ": enlarge the volumes of main-1") {
+	plan := NewTaskPlan(grow, []roll.Step{{Name: roll.GrowClaim}}, roll.Decision{}, time.Time{})
+	if got := PlanGlance(plan); !strings.Contains(got, ": enlarge the volumes of main-1") {
 		t.Error(got)
 	}
 }

@@ -86,7 +86,8 @@ func TestDruidNotes(t *testing.T) {
 		v1alpha1.RollByRejoin: "etcd-druid is suspended for about 4m40s. A shoot's reconciliation waits",
 		v1alpha1.RollByCopy:   "etcd-druid is suspended for about 10s.",
 	} {
-		o := observe(v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Method: method, Size: new(resource.MustParse("20Gi")), Soak: &metav1.Duration{Duration: 30 * time.Second}}})
+		soak := &metav1.Duration{Duration: 30 * time.Second}
+		o := observe(v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Method: method, Size: new(resource.MustParse("20Gi")), Soak: soak}})
 		o.druid(model.Etcd{StatusMembers: 3})
 		notes := strings.Join(roll.Notes(roll.NewView(o.c, o.w, o.t, now)), "\n")
 		if !strings.Contains(notes, want) || !strings.Contains(notes, "protection of the cluster's objects is off") {

@@ -77,10 +77,12 @@ func transferPolicy(t *v1alpha1.EtcdMemberTask, pod labels.Set, others []network
 	ports := []networkingv1.NetworkPolicyPort{{Protocol: new(corev1.ProtocolTCP), Port: new(intstr.FromInt32(transferPort))}}
 	spec := networkingv1.NetworkPolicySpec{PodSelector: pods}
 	if isolated(networkingv1.PolicyTypeIngress) {
-		spec.PolicyTypes, spec.Ingress = append(spec.PolicyTypes, networkingv1.PolicyTypeIngress), []networkingv1.NetworkPolicyIngressRule{{From: peers, Ports: ports}}
+		spec.PolicyTypes = append(spec.PolicyTypes, networkingv1.PolicyTypeIngress)
+		spec.Ingress = []networkingv1.NetworkPolicyIngressRule{{From: peers, Ports: ports}}
 	}
 	if isolated(networkingv1.PolicyTypeEgress) {
-		spec.PolicyTypes, spec.Egress = append(spec.PolicyTypes, networkingv1.PolicyTypeEgress), []networkingv1.NetworkPolicyEgressRule{{To: peers, Ports: ports}}
+		spec.PolicyTypes = append(spec.PolicyTypes, networkingv1.PolicyTypeEgress)
+		spec.Egress = []networkingv1.NetworkPolicyEgressRule{{To: peers, Ports: ports}}
 	}
 	if len(spec.PolicyTypes) == 0 {
 		return nil

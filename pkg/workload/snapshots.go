@@ -196,7 +196,8 @@ func (s *Snapshots) credentials() (*corev1.Volume, []string) {
 		sources = append(sources, from(client, corev1.KeyToPath{Key: corev1.TLSCertKey, Path: corev1.TLSCertKey}, corev1.KeyToPath{Key: corev1.TLSPrivateKeyKey, Path: corev1.TLSPrivateKeyKey}))
 		flags = append(flags, "--cert="+credentialDir+"/"+corev1.TLSCertKey, "--key="+credentialDir+"/"+corev1.TLSPrivateKeyKey)
 	}
-	return &corev1.Volume{Name: credentialVolume, VolumeSource: corev1.VolumeSource{Projected: &corev1.ProjectedVolumeSource{Sources: sources, DefaultMode: new(int32(0o444))}}}, flags
+	projected := &corev1.ProjectedVolumeSource{Sources: sources, DefaultMode: new(int32(0o444))}
+	return &corev1.Volume{Name: credentialVolume, VolumeSource: corev1.VolumeSource{Projected: projected}}, flags
 }
 
 // login are the variables with etcd's user and password, which the kubelet takes from their Secret. Nil: the workload names none.

@@ -126,10 +126,11 @@ func confine(ctx context.Context, cfg *rest.Config, namespace string) error {
 		return err
 	}
 	all, name := []string{"*"}, metav1.ObjectMeta{Namespace: namespace, Name: "etcd-druid"}
+	own := []string{"etcds", "etcds/status", "etcds/finalizers", "etcdopstasks", "etcdopstasks/status"}
 	return errors.Join(
 		c.Create(ctx, &rbacv1.Role{ObjectMeta: name, Rules: []rbacv1.PolicyRule{
 			{APIGroups: []string{"", "apps", "policy", "coordination.k8s.io", rbacv1.GroupName}, Resources: all, Verbs: all},
-			{APIGroups: []string{etcdKind.Group}, Resources: []string{"etcds", "etcds/status", "etcds/finalizers", "etcdopstasks", "etcdopstasks/status"}, Verbs: all},
+			{APIGroups: []string{etcdKind.Group}, Resources: own, Verbs: all},
 		}}),
 		c.Create(ctx, &rbacv1.RoleBinding{
 			ObjectMeta: name, RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: name.Name},

@@ -48,7 +48,8 @@ func (c *Cluster) isolate(t *testing.T) map[string]any {
 	labels := map[string]any{"networking.gardener.cloud/to-dns": "allowed", "networking.gardener.cloud/to-runtime-apiserver": "allowed"}
 	policies := func(from, label string, port int) (file string) {
 		file = filepath.Join(t.TempDir(), "policies.yaml")
-		e2e.NoError(t, os.WriteFile(file, render(t, "seed-service.yaml", map[string]any{"Shoot": c.Namespace, "From": from, "Label": label, "Port": port}), 0o600))
+		values := map[string]any{"Shoot": c.Namespace, "From": from, "Label": label, "Port": port}
+		e2e.NoError(t, os.WriteFile(file, render(t, "seed-service.yaml", values), 0o600))
 		return file
 	}
 	for _, port := range []int{2379, 2380, 8080} {
@@ -118,7 +119,8 @@ func (c *Cluster) RotateSecrets(t *testing.T) {
 	for i, name := range old {
 		c.Secrets[i] = name + "-4f2a"
 		data := e2e.MustGet[*corev1.Secret](t)(secrets.Get(t.Context(), name, metav1.GetOptions{})).Data
-		e2e.MustGet[*corev1.Secret](t)(secrets.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: c.Secrets[i]}, Data: data}, metav1.CreateOptions{}))
+		_, err := secrets.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: c.Secrets[i]}, Data: data}, metav1.CreateOptions{})
+		e2e.NoError(t, err)
 		text = strings.ReplaceAll(text, `"`+name+`"`, `"`+c.Secrets[i]+`"`)
 	}
 	var spec map[string]any

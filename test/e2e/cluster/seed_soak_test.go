@@ -127,7 +127,8 @@ func testSeedSingle(t *testing.T) {
 		AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 		Resources:   corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("256Mi")}},
 	}}
-	e2e.MustGet[*corev1.PersistentVolumeClaim](t)(s.Lab.Client().CoreV1().PersistentVolumeClaims(s.Namespace).Create(t.Context(), claim, metav1.CreateOptions{}))
+	_, err := s.Lab.Client().CoreV1().PersistentVolumeClaims(s.Namespace).Create(t.Context(), claim, metav1.CreateOptions{})
+	e2e.NoError(t, err)
 	save := []string{"snapshot", s.Ref, "--to", "pvc/" + snapshotClaim, e2e.Patiently}
 	s.Plugin(t, save...).Contains(t, 0, "to pvc/"+snapshotClaim+"/etcd-main-")
 	s.Plugin(t, append(save, "--schedule", "0 0 1 1 *")...).Contains(t, 0, "created")

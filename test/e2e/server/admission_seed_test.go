@@ -45,7 +45,7 @@ func seedCases(t *testing.T, s *apiServer) []admissionCase {
 		{"executor lets its pods reach everything", executor, supply(`{podSelector: ` + ours + `, egress: [{}]}`), refusal, "etcdmember-networks"},
 		{"executor admits other pods", executor, supply(`{podSelector: ` + ours + `, ingress: [{from: [{podSelector: {}}]}]}`), refusal, "etcdmember-networks"},
 		{"executor deletes another policy", executor, remove(networkPolicies, "deny-all"), refusal, "etcdmember-networks"},
-		{"druid starts the members during a restore", s.as(t, "set-editor"), ungate, "must stay stopped until EtcdMemberTask restore-gated", "etcdmember-workloads"},
+		{"druid starts stopped members", s.as(t, "set-editor"), ungate, "must stay stopped until EtcdMemberTask restore-gated", "etcdmember-workloads"},
 		{"executor starts the members", s.as(t, "set-executor"), ungate, "", ""},
 	}
 }

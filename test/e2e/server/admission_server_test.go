@@ -200,7 +200,8 @@ func (a *admission) sing(t *testing.T, policy string) error {
 	case "etcdmember-budgets":
 		_, err = a.server.as(t, "canary").Resource(disruptionBudgets).Namespace(canaries).Create(ctx, newBudget("canary", "EtcdMemberTask", 1), metav1.CreateOptions{DryRun: dry.DryRun})
 	case "etcdmember-networks":
-		_, err = a.server.as(t, "canary").Resource(networkPolicies).Namespace(canaries).Create(ctx, newNetworkPolicy(t, "canary", "{}"), metav1.CreateOptions{DryRun: dry.DryRun})
+		policy := newNetworkPolicy(t, "canary", "{}")
+		_, err = a.server.as(t, "canary").Resource(networkPolicies).Namespace(canaries).Create(ctx, policy, metav1.CreateOptions{DryRun: dry.DryRun})
 	case "etcdmember-workloads":
 		_, err = a.server.Dynamic.Resource(e2e.StatefulSets).Namespace(canaries).Patch(ctx, "canary", types.MergePatchType, []byte(rollingUpdate), dry)
 	default:
