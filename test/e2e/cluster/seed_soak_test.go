@@ -199,7 +199,7 @@ func testSeedRestore(t *testing.T) {
 	s.WaitReady(t)
 	e2e.NoError(t, s.Reconcile(t, s.Storage))
 	wantKeys(t, s.Cluster, keys)
-	if left := s.Lab.Kubectl(t, "get", "networkpolicies", "-n", s.Namespace, "-o", "name"); strings.Contains(left, "-restore-") {
+	if left := s.Lab.Kubectl(t, "get", "networkpolicies", "-n", s.Namespace, "-l", v1alpha1.LabelRestoreOf, "-o", "name"); left != "" {
 		t.Errorf("the task has left a policy: %s", left)
 	}
 }
