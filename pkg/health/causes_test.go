@@ -200,6 +200,10 @@ func TestEvidence(t *testing.T) {
 		"a version that can corrupt data": {
 			byPods(3, pod(1, func(p *model.Pod) { p.Etcd.Image = "bitnami/etcd:3.5.2-debian-10-r0" })), Healthy, "main-1 runs etcd 3.5.0 to 3.5.2", "main-0",
 		},
+		"a peer's certificate is wrong": {
+			byPods(3, static, hangs(2, ""), logging(0, false, `{"level":"warn","msg":"prober detected unhealthy status","error":"x509: certificate is valid for a, not b"}`)),
+			Degraded, "first for main-2; restart no member that is ready", "node-0",
+		},
 		"a kill whose event has expired": {
 			byPods(3, endsWith(0, 137, ""), pod(0, func(p *model.Pod) {
 				p.Etcd.StartLimit, p.Etcd.StartupProbe, p.Etcd.Last.Started = time.Minute, "{}", p.Etcd.Last.Time.Add(-80*time.Second)

@@ -36,11 +36,17 @@ func certificates(change string) func(*judge, diagnosis) string {
 
 // renewal continues advice with where certificates are replaced.
 func (j *judge) renewal(d diagnosis) string {
+	// A member also logs what is wrong with the certificate of a peer, and must not be restarted for that.
+	down := j.others(d.member, func(o model.Member) bool { return !o.PodState.Value.Etcd.Ready })
 	switch {
 	case j.report.Unmanaged != model.StaticPods:
 		return ", in the Secrets that the pods mount"
+	case d.container.Ready && len(down) > 0:
+		return ", first for " + names(down) + "; restart no member that is ready"
+	case d.name == "CertificateRefused" && j.othersReady(d):
+		return ", on node " + d.member.PodState.Value.Node + "; restart no other member"
 	case d.name == "CertificateExpired", d.name == "CertificateRefused":
-		return ", on each control-plane node (with kubeadm: kubeadm certs renew all), and restart its static pods"
+		return ", on each control-plane node (with kubeadm: kubeadm certs renew all), and restart its static pods, one node at a time"
 	default:
 		return ", on node " + d.member.PodState.Value.Node + " (with kubeadm: move the old files away, then kubeadm init phase certs etcd-peer, and etcd-server)"
 	}

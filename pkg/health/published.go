@@ -68,10 +68,9 @@ func (j *judge) publishedMember(m *MemberReport) vote {
 }
 
 // unreadyExplained reports whether logs or events say more about an unready member than its missing publisher does. An agent that is silent while etcd
-// misses its peers is probably cut off together with it.
+// is unready is probably cut off together with it.
 func (j *judge) unreadyExplained(m model.Member) bool {
-	d := j.diagnose(m)
-	return d.name != "" && (!d.is(symptom) || m.Published.Source != model.SourceAgent)
+	return m.Published.Source != model.SourceAgent && j.diagnose(m).name != ""
 }
 
 const checkController = "check etcdmember-controller: kubectl get pods -A -l app.kubernetes.io/name=etcdmember-controller; or ask etcd with --live"
