@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"runtime/debug"
 	"slices"
 	"time"
 
@@ -240,6 +241,7 @@ func (o *readOptions) set(ctx context.Context) (*source.Set, health.Options, err
 	if len(o.Files) > 0 {
 		set, err := source.ReadFilesWith(o.Files, interruptible(ctx, o.In), source.FileOptions{
 			Names: o.setNames(), Namespace: o.namespace, DefaultNamespace: cmp.Or(o.namespace, "default"), Keep: o.sink,
+			Large: func() { debug.SetGCPercent(20) }, // by default Go lets the heap grow to twice of what is in use
 		})
 		if err != nil {
 			return nil, health.Options{}, err

@@ -22,6 +22,8 @@ type FileOptions struct {
 	Namespace string
 	// DefaultNamespace is that of objects that name none, as in manifests.
 	DefaultNamespace string
+	// Large is called once if the Set takes more than about 100 MiB. It may be nil.
+	Large func()
 	// Keep is given each object of the Set, as it is in the files. It may be nil.
 	Keep ObjectSink
 }
@@ -52,6 +54,8 @@ const (
 	otherBytes, otherLogs = 2 << 20, 200
 	// maxKept is the size of all that is kept, as JSON without spaces. Nothing counts as less than minKept, which it takes in memory.
 	maxKept, minKept = 512 << 20, 1 << 10
+	// largeKept is the size at which a Set is large.
+	largeKept = 24 << 20
 )
 
 // fileSink fills a Set from files.
@@ -120,6 +124,10 @@ func (f *fileSink) Object(t dump.Type, raw []byte, from string) error {
 func (f *fileSink) count(size int) error {
 	if f.kept -= max(size, minKept); f.kept < 0 {
 		return fmt.Errorf("the files have more than %d MiB that may concern etcd, which is the limit: %s", maxKept>>20, dump.Advice)
+	}
+	if f.Large != nil && maxKept-f.kept > largeKept {
+		f.Large()
+		f.Large = nil
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
+	"reflect"
 	"regexp"
 	"strconv"
 	"strings"
@@ -43,8 +44,20 @@ func (l *lax[T]) UnmarshalJSON(b []byte) error {
 		l.Value, l.Bad = zero, string(b)
 		return nil
 	}
+	if bytes.HasPrefix(b, []byte("[")) {
+		shrink(reflect.ValueOf(&l.Value).Elem())
+	}
 	l.OK = true
 	return nil
+}
+
+// shrink frees the spare capacity of a slice, which the decoder doubles as it goes. Lists are most of the memory of a pod.
+func shrink(v reflect.Value) {
+	if v.Kind() == reflect.Slice && v.Cap() > v.Len() {
+		exact := reflect.MakeSlice(v.Type(), v.Len(), v.Len())
+		reflect.Copy(exact, v)
+		v.Set(exact)
+	}
 }
 
 // unmarshalValid is json.Unmarshal for a value that is valid JSON. A type that parses itself needs no decoder.
