@@ -204,7 +204,8 @@ func (p *parser) document(s *scanner) error {
 		return faultOf(p.file, "is neither YAML nor JSON: it has zero bytes: either it is not a text file, or parts of it have different encodings, "+
 			"as Windows PowerShell's >> appends UTF-16; save each part in a file of its own")
 	case errors.Is(err, errPiece):
-		return faultOf(p.from(), "has more than %d MiB in one piece, which is the limit for an object: save it again with 'kubectl get -o json' or '-o yaml'", p.piece>>20)
+		return faultOf(p.from(), "has more than %d MiB in one piece, which is the limit for an object: "+
+			"save it again with 'kubectl get -o json' or '-o yaml'", p.piece>>20)
 	case errors.Is(err, io.ErrUnexpectedEOF):
 		err = fmt.Errorf("%w: it is cut off", err)
 	case !errors.As(err, &bad) && small && p.n == first:

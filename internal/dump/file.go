@@ -65,7 +65,8 @@ var (
 	// typeField matches text that was meant to have objects, wherever they begin.
 	typeField = regexp.MustCompile(`(?m)(^[-\s]*|[{,]\s*)"?(apiVersion|items|kind)"?\s*:`)
 	// logLine matches a line that begins as those of loggers, container runtimes and 'kubectl logs --prefix' do.
-	logLine = regexp.MustCompile(`(?m)^(\{"(level|ts|time|log)":|\[pod/|(time|level)=|[IWEF]\d{4} \d\d:|(\x1b\[[0-9;]*m|\w+ | )*(\d{4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d)`)
+	logLine = regexp.MustCompile(`(?m)^(\{"(level|ts|time|log)":|\[pod/|(time|level)=|[IWEF]\d{4} \d\d:|` +
+		`(\x1b\[[0-9;]*m|\w+ | )*(\d{4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d)`)
 	// factsBegin matches the facts of a report under another name.
 	factsBegin = regexp.MustCompile(`^\{\s*"apiVersion":\s*"` + regexp.QuoteMeta(report.APIVersion) + `",\s*"at":`)
 )

@@ -34,7 +34,8 @@ var (
 	sectionOf = regexp.MustCompile(`^` + logBegins + `(?:container (\S+) of pod )?([^\s/]+)/(\S+) ====`)
 	prefixOf  = regexp.MustCompile(`^\[pod/([^\s/]+)/([^\s/]+)\] `)
 	// fromKubectl matches what a saved log has instead of the container's lines, or before them.
-	fromKubectl = regexp.MustCompile(`^(?:(?:Error from server|Request log error: |Defaulted container |unable to retrieve container logs |\S*[$#>] *(?:kubectl|oc|k) ).*\n?)+`)
+	fromKubectl = regexp.MustCompile(`^(?:(?:Error from server|Request log error: |Defaulted container |unable to retrieve container logs |` +
+		`\S*[$#>] *(?:kubectl|oc|k) ).*\n?)+`)
 )
 
 // tail is the end of a text.

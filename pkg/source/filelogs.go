@@ -27,7 +27,8 @@ type savedLog struct {
 	member string
 }
 
-var startedAs = regexp.MustCompile(`(?:"starting an etcd server".*?"name":"|"--name=|ETCD_NAME=|"variable-name":"ETCD_NAME","variable-value":"|embed: name = )([a-z0-9][-.a-z0-9]*)`)
+var startedAs = regexp.MustCompile(`(?:"starting an etcd server".*?"name":"|"--name=|ETCD_NAME=|` +
+	`"variable-name":"ETCD_NAME","variable-value":"|embed: name = )([a-z0-9][-.a-z0-9]*)`)
 
 // SkipsLog skips logs that are not named like etcd, if there are many.
 func (f *fileSink) SkipsLog(name string) bool {
@@ -132,7 +133,9 @@ type match struct {
 var (
 	// previousWords mark the log of the run before the last restart. fillWords say nothing about a log.
 	previousWords = []string{"previous", "prev", "p", "old"}
-	fillWords     = []string{"log", "logs", "txt", "out", "json", "gz", "bz", "kubectl", "pod", "container", "current", "output", "stdout", "stderr", "crash", "error", "c"}
+	fillWords     = []string{
+		"log", "logs", "txt", "out", "json", "gz", "bz", "kubectl", "pod", "container", "current", "output", "stdout", "stderr", "crash", "error", "c",
+	}
 	// namespaceInPath matches the namespace in the paths of must-gather and of support bundles.
 	namespaceInPath = regexp.MustCompile(`(?:^|/)(?:namespaces/([^/]+)/pods|cluster-resources/pods/logs/([^/]+))/`)
 )

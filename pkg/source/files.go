@@ -73,7 +73,8 @@ type fileSink struct {
 }
 
 func newFileSink(o FileOptions) *fileSink {
-	f := &fileSink{set: &Set{discover: true, keep: o.Keep, namespace: o.DefaultNamespace}, FileOptions: o, otherBytes: otherBytes, otherLogs: otherLogs, kept: maxKept}
+	set := &Set{discover: true, keep: o.Keep, namespace: o.DefaultNamespace}
+	f := &fileSink{set: set, FileOptions: o, otherBytes: otherBytes, otherLogs: otherLogs, kept: maxKept}
 	for _, sign := range slices.Concat(etcdSigns, o.Names) {
 		f.signs = append(f.signs, []byte(sign))
 	}

@@ -10,10 +10,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/dump"
+	"github.com/etcdmember/kubectl-etcdmember/internal/report"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -154,5 +156,24 @@ func TestLogNames(t *testing.T) {
 		if strings.Join(got, ", ") != tc.want || len(s.Problems) != min(1, len(tc.problem)) || !strings.Contains(fmt.Sprint(s.Problems), tc.problem) {
 			t.Errorf("%s: got %q and %v, want %q and %q", tc.file, got, s.Problems, tc.want, tc.problem)
 		}
+	}
+}
+
+// TestLogsOfReport: earlier versions wrote logs only beside the facts.
+func TestLogsOfReport(t *testing.T) {
+	at := time.Unix(1e9, 0)
+	member := model.Member{Name: "main-0", Pod: "main-0", PodState: model.Known(model.Pod{Etcd: model.Container{Name: "etcd"}}, model.SourcePod, at)}
+	facts, err := report.Facts{At: at, Clusters: []model.Cluster{{Key: model.Key{Namespace: "ns", Name: "main"}, Members: []model.Member{member}}}}.Encode()
+	if err != nil {
+		t.Fatal(err)
+	}
+	var archive bytes.Buffer
+	files := []report.File{{Name: report.FactsFile, Content: facts}, {Name: "logs/ns/main-0/etcd.previous.log", Content: []byte("boom\n")}}
+	if err := report.WriteArchive(&archive, "r", at, files); err != nil {
+		t.Fatal(err)
+	}
+	s := read(t, archive.String())
+	if got := s.Clusters()[0].Members[0].Logs; len(got) != 1 || !got[0].Previous || got[0].Entries[0].Text != "boom" || s.Problems != nil {
+		t.Errorf("%+v, %v", got, s.Problems)
 	}
 }
