@@ -239,7 +239,7 @@ func (o *readOptions) judgementOf(key model.Key, j health.Options) health.Option
 
 func (o *readOptions) set(ctx context.Context) (*source.Set, health.Options, error) {
 	if len(o.Files) > 0 {
-		set, err := source.ReadFilesWith(o.Files, interruptible(ctx, o.In), source.FileOptions{
+		set, err := source.ReadFilesWith(ctx, o.Files, interruptible(ctx, o.In), source.FileOptions{
 			Names: o.setNames(), Namespace: o.namespace, DefaultNamespace: cmp.Or(o.namespace, "default"), Keep: o.sink,
 			Large: func() { debug.SetGCPercent(20) }, // by default Go lets the heap grow to twice of what is in use
 		})

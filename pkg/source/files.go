@@ -2,6 +2,7 @@ package source
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -31,17 +32,18 @@ type FileOptions struct {
 // ReadFiles reads objects, reports and logs from files, from folders and archives, and from stdin for "-". What can't be read is a problem of the Set.
 // It returns an error if a name does not exist or has nothing that can be read. Of large dumps it leaves out workloads and pods without a sign of etcd.
 func ReadFiles(names []string, stdin io.Reader) (*Set, error) {
-	return ReadFilesWith(names, stdin, FileOptions{})
+	return ReadFilesWith(context.Background(), names, stdin, FileOptions{})
 }
 
 // ReadFilesAndKeep also gives an ObjectSink each object, as it is in the files.
 func ReadFilesAndKeep(names []string, stdin io.Reader, keep ObjectSink) (*Set, error) {
-	return ReadFilesWith(names, stdin, FileOptions{Keep: keep})
+	return ReadFilesWith(context.Background(), names, stdin, FileOptions{Keep: keep})
 }
 
-// ReadFilesWith is ReadFiles with options.
-func ReadFilesWith(names []string, stdin io.Reader, o FileOptions) (*Set, error) {
+// ReadFilesWith is ReadFiles with options. It stops when the context ends.
+func ReadFilesWith(ctx context.Context, names []string, stdin io.Reader, o FileOptions) (*Set, error) {
 	f := newFileSink(o)
+	f.stopped = ctx.Err
 	if err := dump.Read(names, stdin, f); err != nil {
 		return nil, err
 	}
@@ -62,6 +64,8 @@ const (
 type fileSink struct {
 	set *Set
 	FileOptions
+	// stopped returns why reading must end, or nil.
+	stopped func() error
 	// signs are texts of which a workload or pod that runs etcd has at least one.
 	signs [][]byte
 	// The budgets that are left.
@@ -74,7 +78,7 @@ type fileSink struct {
 
 func newFileSink(o FileOptions) *fileSink {
 	set := &Set{discover: true, keep: o.Keep, namespace: o.DefaultNamespace}
-	f := &fileSink{set: set, FileOptions: o, otherBytes: otherBytes, otherLogs: otherLogs, kept: maxKept}
+	f := &fileSink{set: set, FileOptions: o, otherBytes: otherBytes, otherLogs: otherLogs, kept: maxKept, stopped: context.Background().Err}
 	for _, sign := range slices.Concat(etcdSigns, o.Names) {
 		f.signs = append(f.signs, []byte(sign))
 	}
@@ -97,6 +101,9 @@ func (f *fileSink) Skips(text []byte) bool {
 var bundled = regexp.MustCompile(`(^|[/\\])(cluster-resources|cluster-scoped-resources|namespaces[/\\][^/\\]+[/\\](pods|core|apps))[/\\]`)
 
 func (f *fileSink) Object(t dump.Type, raw []byte, from string) error {
+	if err := f.stopped(); err != nil {
+		return err
+	}
 	s := f.set
 	if t.Kind == report.Kind {
 		s.addReport(raw, from)

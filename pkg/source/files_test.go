@@ -2,6 +2,7 @@ package source
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -69,6 +70,11 @@ func TestOthersAreLeftOut(t *testing.T) {
 	}
 	if now, _ := s.Now(); !slices.Equal(kept, []string{"first-0", "named-0", "kv"}) || len(s.events) != 1 || now.Second() != 9 {
 		t.Errorf("kept %v and %d events, at %v", kept, len(s.events), now)
+	}
+	interrupted, cancel := context.WithCancel(t.Context())
+	cancel()
+	if _, err := ReadFilesWith(interrupted, []string{"-"}, strings.NewReader(text), FileOptions{}); !errors.Is(err, context.Canceled) {
+		t.Errorf("interrupted: %v", err)
 	}
 	f = newFileSink(FileOptions{})
 	f.kept = 2 * minKept
@@ -139,7 +145,7 @@ func TestLogNames(t *testing.T) {
 		if tc.named {
 			names = []string{tc.file, "pods.yaml"}
 		}
-		s, err := ReadFilesWith(names, nil, FileOptions{Namespace: tc.namespace})
+		s, err := ReadFilesWith(t.Context(), names, nil, FileOptions{Namespace: tc.namespace})
 		if err != nil {
 			t.Fatalf("%s: %v", tc.file, err)
 		}
