@@ -110,7 +110,9 @@ func TestRestoreMounts(t *testing.T) {
 	survivor := r.etcd.Leader(t)
 	r.corrupt(t, lab.DBPath, r.followers(t)...)
 	w.Stop()
-	r.restore(t, survivor, id)
+	r.lab.LoadImages(t, "agent")
+	r.refused(t, "scale the StatefulSet to zero to have it read first") // no second pod can mount these claims
+	r.restore(t, survivor, id, "--allow-data-loss")
 	r.finish(t, w)
 }
 
