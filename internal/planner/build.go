@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -23,6 +24,8 @@ type Request struct {
 	// Members are the names of the members to change, and Selector selects them by their labels. Without either, the task is for all.
 	Members  []string
 	Selector labels.Selector
+	// Filter leaves out those of them that need no change. Only Plan applies it.
+	Filter document.MemberFilter
 	// AllowDowntime permits steps that make the cluster unavailable for a while.
 	AllowDowntime bool
 	// ProgressDeadline is nil for the API's default.

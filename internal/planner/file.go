@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/document"
@@ -19,6 +20,10 @@ import (
 // Parse reads a plan in YAML or JSON. file is its name, for messages.
 func Parse(raw []byte, file string) (document.TaskPlan, error) {
 	var p document.TaskPlan
+	var kind metav1.TypeMeta
+	if yaml.Unmarshal(raw, &kind) == nil && kind.Kind == document.CampaignPlanKind {
+		return p, fmt.Errorf("%s is the plan of a campaign; use 'kubectl etcdmember campaign run %s'", file, file)
+	}
 	if err := yaml.UnmarshalStrict(raw, &p); err != nil {
 		return p, fmt.Errorf("%s is not a plan; create one with 'kubectl etcdmember plan -o yaml': %w", file, err)
 	}
@@ -37,6 +42,9 @@ func Parse(raw []byte, file string) (document.TaskPlan, error) {
 
 // Replan simulates the task of a saved plan again. It refuses if an object that the plan names was replaced since. file is its name, for messages.
 func (p Planner) Replan(ctx context.Context, c *model.Cluster, saved document.TaskPlan, file string) (document.TaskPlan, error) {
+	if saved.End.Reason == reasonNoneSelected {
+		return saved, nil // its task has all members, because none can be without any
+	}
 	t := saved.Task.DeepCopy()
 	t.Status = v1alpha1.EtcdMemberTaskStatus{}
 	uids := map[string]string{}

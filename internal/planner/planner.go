@@ -5,6 +5,7 @@ package planner
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
 // Planner simulates tasks.
@@ -38,6 +40,14 @@ func (p Planner) Plan(ctx context.Context, c *model.Cluster, r Request) (documen
 	if err != nil {
 		return document.TaskPlan{}, err
 	}
+	members, err := p.filter(ctx, c, t, r.Filter)
+	if err != nil {
+		return document.TaskPlan{}, err
+	}
+	if len(members) == 0 {
+		return document.NewTaskPlan(t, nil, roll.Decision{Kind: roll.Done, Reason: reasonNoneSelected, Message: noneSelected(r.Filter)}, p.Now()), nil
+	}
+	t.Spec.Members = members
 	plan, _, err := p.simulate(ctx, c, t)
 	return plan, err
 }
@@ -46,8 +56,13 @@ func (p Planner) Plan(ctx context.Context, c *model.Cluster, r Request) (documen
 // another unfinished task refuses this one.
 func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) (document.TaskPlan, *roll.View, error) {
 	now := p.Now()
-	if len(c.MemberTasks) > 0 {
-		other := c.MemberTasks[0]
+	typ, _ := task.TypeOf(t.Spec.Config)
+	// A repair does not wait for a task in the controller's queue, which holds nothing.
+	blocks := func(other model.MemberTask) bool {
+		return !typ.Has(task.Repairs) || other.Reason != v1alpha1.TaskReasonQueued
+	}
+	if i := slices.IndexFunc(c.MemberTasks, blocks); i >= 0 {
+		other := c.MemberTasks[i]
 		return document.NewTaskPlan(t, nil, roll.Decision{
 			Kind: roll.Refuse, Rule: 2, Reason: v1alpha1.TaskReasonOtherTask,
 			Message: fmt.Sprintf("EtcdMemberTask %s (%s) on %s has not finished; "+
@@ -55,10 +70,9 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 				other.Name, other.Type, c.Key.Argument(), other.Name, t.Namespace),
 		}, now), nil, nil
 	}
-	w, err := p.Workloads.Read(ctx, c, t)
+	w, err := p.workload(ctx, c, t)
 	if err != nil {
-		return document.TaskPlan{}, nil, fmt.Errorf("can't read the workload of %s in namespace %s: %w%s",
-			c.Key.Resource(), c.Key.Namespace, err, kubeapi.Hint(err))
+		return document.TaskPlan{}, nil, err
 	}
 	v := roll.NewView(c, w, t, now)
 	if r := t.Spec.Config.RollVolumes; r != nil && v.Storage.Copy {
@@ -87,6 +101,14 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 		}
 	}
 	return plan, &v, nil
+}
+
+func (p Planner) workload(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) (*model.Workload, error) {
+	w, err := p.Workloads.Read(ctx, c, t)
+	if err != nil {
+		return nil, fmt.Errorf("can't read the workload of %s in namespace %s: %w%s", c.Key.Resource(), c.Key.Namespace, err, kubeapi.Hint(err))
+	}
+	return w, nil
 }
 
 // Refusal returns the error for a refused plan, or nil.

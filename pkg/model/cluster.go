@@ -58,6 +58,8 @@ type Cluster struct {
 	Key Key
 	// Wanted is the desired replicas, the number of members that the workload requests: spec.replicas of the Etcd or the StatefulSet.
 	Wanted Fact[int]
+	// Labels are those of the Etcd or the StatefulSet.
+	Labels map[string]string
 	// FirstOrdinal is the ordinal of the first pod: spec.ordinals.start of the StatefulSet.
 	FirstOrdinal int
 	// Unmanaged says how the members were found if neither an Etcd nor a StatefulSet runs them. Nothing requests a number of them then. Empty: one

@@ -37,6 +37,8 @@ type Etcd struct {
 	// StorageClass and StorageCapacity (in bytes; 0: unset) are specified for the members' volumes.
 	StorageClass    string
 	StorageCapacity int64
+	// DefragSchedule is the cron schedule by which the sidecar defragments. Empty: the Etcd has none.
+	DefragSchedule string
 }
 
 // Condition returns the condition of a type.
@@ -146,7 +148,9 @@ type Claim struct {
 	// ReclaimPolicy says what happens to the volume when the claim is deleted: Retain or Delete. Empty: the volume
 	// was not read.
 	ReclaimPolicy string
-	Created       time.Time
+	// Provisioner has created the volume. Empty: none has, or the volume was not read.
+	Provisioner string
+	Created     time.Time
 	// Deleting is the deletion timestamp. Zero: it is not being deleted. A claim in use stays until its pod is gone.
 	Deleting time.Time
 	// Finalizer keeps the claim after its pod is gone, for example while a snapshot of it is taken. Empty: nothing does.

@@ -115,7 +115,7 @@ type StopHooks struct {
 
 // StorageClass is a StorageClass.
 type StorageClass struct {
-	Name string
+	Name, Provisioner string
 	// Expandable says that its volumes can grow.
 	Expandable bool
 	// Default says that claims without a class get this one.

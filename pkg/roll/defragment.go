@@ -68,8 +68,13 @@ func (s *state) worth(m *Member) bool {
 	if s.Task.Disarm && m.tooLarge(m.DB) && m.DBInUse >= 0 && !m.tooLarge(m.DBInUse) {
 		return true
 	}
-	free := m.DB - m.DBInUse
-	return m.DB > 0 && free >= leastFree && float64(free) >= s.Task.MinimumFree*float64(m.DB)
+	return WorthDefragmenting(m.DB, m.DBInUse, s.Task.MinimumFree)
+}
+
+// WorthDefragmenting reports whether at least that share of a database is free, and enough bytes to gain anything.
+func WorthDefragmenting(size, inUse int64, minimumFree float64) bool {
+	free := size - inUse
+	return size > 0 && free >= leastFree && float64(free) >= minimumFree*float64(size)
 }
 
 // room is what defragmentation needs on the volume: a copy of what is in use, and a tenth more for what is written meanwhile.

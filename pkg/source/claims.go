@@ -132,6 +132,7 @@ func (b *builder) readClaim(o *claimObject) model.Claim {
 	}
 	if v := b.volumesByName[claim.Volume]; v != nil {
 		claim.ReclaimPolicy, claim.Handle = v.Spec.Value.ReclaimPolicy.Value, v.Spec.Value.CSI.Value.VolumeHandle.Value
+		claim.Provisioner = v.Metadata.Annotations.Value[annotationProvisioner]
 		if at := v.place(); at.isNode() {
 			claim.Node = at.values[0]
 		} else {

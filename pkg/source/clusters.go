@@ -210,14 +210,14 @@ func (b *builder) workload(c *cluster) {
 		if r := c.etcd.Spec.Value.Replicas; r.OK {
 			c.Wanted = model.Known(int(r.Value), model.SourceWorkload, time.Time{})
 		}
-		quota = c.etcd.quota()
+		quota, c.Labels = c.etcd.quota(), c.etcd.Metadata.Labels.Value
 		c.intent(c.etcd.Metadata.Annotations.Value)
 	case c.Key.Kind == model.KindStatefulSet && c.set != nil:
 		if n, ok := c.set.replicas(); ok {
 			c.Wanted = model.Known(n, model.SourceWorkload, time.Time{})
 		}
 		c.Access, c.PeerTLSWanted = c.set.access(), c.set.peerTLS()
-		quota = c.set.quota()
+		quota, c.Labels = c.set.quota(), c.set.Metadata.Labels.Value
 		c.intent(c.set.Metadata.Annotations.Value)
 	case b.workloadsRead && c.Key.Kind != "":
 		c.problem(fmt.Sprintf("%s %s", c.Key.Kind, key), fmt.Errorf("it does not exist, so the desired number of members is unknown"))

@@ -22,9 +22,10 @@ type etcdObject struct {
 		StorageCapacity     lax[size]     `json:"storageCapacity"`
 		External            lax[[]string] `json:"externallyManagedMemberAddresses"`
 		Etcd                lax[struct {
-			Quota        lax[size]   `json:"quota"`
-			ClientPort   lax[number] `json:"clientPort"`
-			ClientURLTLS lax[struct {
+			Quota          lax[size]   `json:"quota"`
+			ClientPort     lax[number] `json:"clientPort"`
+			DefragSchedule lax[string] `json:"defragmentationSchedule"`
+			ClientURLTLS   lax[struct {
 				CA     lax[secretReference] `json:"tlsCASecretRef"`
 				Client lax[secretReference] `json:"clientTLSSecretRef"`
 			}] `json:"clientUrlTls"`
@@ -104,8 +105,8 @@ func (o *etcdObject) etcd() model.Etcd {
 			Type: st.LastOperation.Value.Type.Value, State: st.LastOperation.Value.State.Value,
 			Description: st.LastOperation.Value.Description.Value, Time: time.Time(st.LastOperation.Value.LastUpdateTime.Value),
 		},
-		StatusMembers: len(st.Members.Value),
-		StorageClass:  spec.StorageClass.Value, StorageCapacity: int64(spec.StorageCapacity.Value),
+		StatusMembers: len(st.Members.Value), DefragSchedule: spec.Etcd.Value.DefragSchedule.Value,
+		StorageClass: spec.StorageClass.Value, StorageCapacity: int64(spec.StorageCapacity.Value),
 	}
 	for _, c := range st.Conditions.Value {
 		if c.OK {

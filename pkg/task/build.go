@@ -2,6 +2,8 @@ package task
 
 import (
 	"cmp"
+	"crypto/sha256"
+	"encoding/base32"
 	"fmt"
 	"slices"
 	"strings"
@@ -50,6 +52,14 @@ func New(cluster model.Key, members []v1alpha1.TaskMember, config v1alpha1.TaskC
 		t.Spec.AllowDowntime = &o.AllowDowntime
 	}
 	return t
+}
+
+// SetName gives a new task a name like a generated one that depends only on the occasion. So two programs can't both create a task for it.
+func SetName(t *v1alpha1.EtcdMemberTask, occasion string) {
+	const longestPrefix = 58 // as the API server has it
+	sum := sha256.Sum256([]byte(string(t.Spec.ClusterRef.Kind) + "/" + t.Spec.ClusterRef.Name + "/" + occasion))
+	t.Name = t.GenerateName[:min(len(t.GenerateName), longestPrefix)] + strings.ToLower(base32.StdEncoding.EncodeToString(sum[:])[:5])
+	t.GenerateName = ""
 }
 
 // Key returns the cluster of a task.

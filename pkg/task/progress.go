@@ -101,6 +101,25 @@ func Stalled(t *v1alpha1.EtcdMemberTask) string {
 	return cmp.Or(c.Message, c.Reason, "no reason given")
 }
 
+// Queued reports whether a task waits in the controller's queue.
+func Queued(t *v1alpha1.EtcdMemberTask) bool {
+	return t.Status.Phase == v1alpha1.TaskPending && t.Status.Reason == v1alpha1.TaskReasonQueued
+}
+
+// NotAfter returns the time by which a task must have started, or the zero time for no limit. A task does not expire in the controller's queue, and
+// after it has as long again as spec.notAfter gave it at first.
+func NotAfter(t *v1alpha1.EtcdMemberTask) time.Time {
+	queued := meta.FindStatusCondition(t.Status.Conditions, v1alpha1.ConditionQueued)
+	switch {
+	case t.Spec.NotAfter == nil, Queued(t):
+		return time.Time{}
+	case queued == nil:
+		return t.Spec.NotAfter.Time
+	default:
+		return queued.LastTransitionTime.Add(t.Spec.NotAfter.Sub(t.CreationTimestamp.Time))
+	}
+}
+
 // PickedUp reports whether an executor has read the task.
 func PickedUp(t *v1alpha1.EtcdMemberTask) bool { return t.Status.Phase != "" }
 

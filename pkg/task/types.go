@@ -48,6 +48,10 @@ const (
 	ReplacesVolumes
 	// NeedsFinish: it waits for spec.finish before a step that can't be undone.
 	NeedsFinish
+	// Maintains: it disrupts members that serve. It can be part of a campaign, and waits in the controller's queue.
+	Maintains
+	// Repairs: it cures a cluster, so it never waits in that queue.
+	Repairs
 )
 
 // Has reports whether the type has a trait.
@@ -74,11 +78,11 @@ type typeInfo struct {
 // types has all types.
 var types = []typeInfo{
 	{
-		typ: RollPods, command: "roll-pods", does: "replace the pods of", traits: ReplacesPods,
+		typ: RollPods, command: "roll-pods", does: "replace the pods of", traits: ReplacesPods | Maintains,
 		in: func(c config) bool { return c.RollPods != nil }, soak: func(c config) *metav1.Duration { return c.RollPods.Soak },
 	},
 	{
-		typ: RollVolumes, command: "roll-volumes", does: "replace the volumes of", traits: WhileStopped | ReplacesVolumes, validate: validateRollVolumes,
+		typ: RollVolumes, command: "roll-volumes", does: "replace the volumes of", traits: WhileStopped | ReplacesVolumes | Maintains, validate: validateRollVolumes,
 		in: func(c config) bool { return c.RollVolumes != nil }, soak: func(c config) *metav1.Duration { return c.RollVolumes.Soak },
 	},
 	{
@@ -86,23 +90,26 @@ var types = []typeInfo{
 		in: func(c config) bool { return c.Archive != nil }, validate: func(c config, bad report) { validateArchive("config.archive", *c.Archive, bad) },
 	},
 	{
-		typ: Restore, command: "restore", does: "restore", traits: WholeCluster | WhileStopped | ReplacesVolumes | NeedsFinish,
+		typ: Restore, command: "restore", does: "restore", traits: WholeCluster | WhileStopped | ReplacesVolumes | NeedsFinish | Repairs,
 		in:       func(c config) bool { return c.Restore != nil },
 		validate: func(c config, bad report) { validateArchive("config.restore.archive", c.Restore.Archive, bad) },
 	},
-	{typ: Defragment, command: "defrag", does: "defragment the databases of", validate: validateDefragment, in: func(c config) bool { return c.Defragment != nil }},
+	{
+		typ: Defragment, command: "defrag", does: "defragment the databases of", traits: Maintains, validate: validateDefragment,
+		in: func(c config) bool { return c.Defragment != nil },
+	},
 	{
 		typ: MoveLeader, command: "move-leader", does: "move the leadership of", traits: WholeCluster | NotByMember | LeavesMembers,
 		in: func(c config) bool { return c.MoveLeader != nil },
 	},
 	{typ: Snapshot, command: "snapshot", does: "take a backup of", in: func(c config) bool { return c.Snapshot != nil }},
 	{
-		typ: Upgrade, command: "upgrade", does: "upgrade", traits: WholeCluster | ReplacesPods | NeedsFinish, validate: validateUpgrade,
+		typ: Upgrade, command: "upgrade", does: "upgrade", traits: WholeCluster | ReplacesPods | NeedsFinish | Maintains, validate: validateUpgrade,
 		onAbort: "takes members back to the old image, one at a time, unless the last one was upgraded",
 		in:      func(c config) bool { return c.Upgrade != nil }, soak: func(c config) *metav1.Duration { return c.Upgrade.Soak },
 	},
 	{
-		typ: Replace, command: "replace", does: "replace a member of", traits: OneMember | ReplacesVolumes,
+		typ: Replace, command: "replace", does: "replace a member of", traits: OneMember | ReplacesVolumes | Repairs,
 		in: func(c config) bool { return c.Replace != nil }, soak: func(c config) *metav1.Duration { return c.Replace.Soak },
 	},
 }

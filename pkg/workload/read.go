@@ -253,7 +253,7 @@ func (c *Clients) readClasses(ctx context.Context, names []string) (model.Fact[m
 			return model.Fact[map[string]model.StorageClass]{}, fmt.Errorf("reading StorageClass %s: %w", name, err)
 		default:
 			m := model.StorageClass{
-				Name: name, Expandable: class.AllowVolumeExpansion != nil && *class.AllowVolumeExpansion,
+				Name: name, Provisioner: class.Provisioner, Expandable: class.AllowVolumeExpansion != nil && *class.AllowVolumeExpansion,
 				Default: strings.EqualFold(class.Annotations[annotationDefaultClass], "true"), Static: class.Provisioner == noProvisioner,
 			}
 			if m.Static {

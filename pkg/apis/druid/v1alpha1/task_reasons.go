@@ -67,6 +67,8 @@ const (
 const (
 	// TaskReasonExecutorBusy: another executor holds the cluster's lock.
 	TaskReasonExecutorBusy = "ExecutorBusy"
+	// TaskReasonQueued: the controller disrupts as many other clusters as it may.
+	TaskReasonQueued = "Queued"
 	// TaskReasonLockLost: the cluster's lock names another task.
 	TaskReasonLockLost = "LockLost"
 	// TaskReasonCantGoOn: a request to the API server failed.

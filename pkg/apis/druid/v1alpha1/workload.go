@@ -61,3 +61,7 @@ const (
 	// AnnotationSnapshotOf is the cluster, such as sts/main or etcd/main.
 	AnnotationSnapshotOf = "etcdmember.github.io/snapshot-of"
 )
+
+// AnnotationDefragSchedule, on an Etcd or a StatefulSet, has the controller defragment its members by a schedule. The value is JSON with
+// schedule (cron, in UTC) and the optional minimumFreePercent, minimumSize, allowDowntime and besideSidecar.
+const AnnotationDefragSchedule = "etcdmember.github.io/defrag-schedule"

@@ -1,0 +1,95 @@
+package planner
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"github.com/robfig/cron/v3"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/utils/ptr"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// DefragPolicy is the value of v1alpha1.AnnotationDefragSchedule.
+type DefragPolicy struct {
+	Schedule           string             `json:"schedule"`
+	MinimumFreePercent *int32             `json:"minimumFreePercent,omitempty"`
+	MinimumSize        *resource.Quantity `json:"minimumSize,omitempty"`
+	AllowDowntime      bool               `json:"allowDowntime,omitempty"`
+	// BesideSidecar permits it although etcd-druid's sidecar has a schedule of its own.
+	BesideSidecar bool `json:"besideSidecar,omitempty"`
+}
+
+// ParseDefragPolicy reads the annotation.
+func ParseDefragPolicy(text string) (DefragPolicy, error) {
+	var p DefragPolicy
+	decoder := json.NewDecoder(bytes.NewReader([]byte(text)))
+	decoder.DisallowUnknownFields()
+	err := decoder.Decode(&p)
+	if err == nil {
+		_, err = NextRun(p.Schedule, time.Now())
+	}
+	if err != nil {
+		return p, fmt.Errorf("invalid annotation %s; set it with 'kubectl etcdmember defrag --schedule': %w", v1alpha1.AnnotationDefragSchedule, err)
+	}
+	return p, nil
+}
+
+// NextRun returns the first time of a cron schedule after the given one. The schedule is in UTC.
+func NextRun(schedule string, after time.Time) (next time.Time, err error) {
+	defer func() {
+		if recover() != nil { // the library panics on a time zone without a schedule
+			err = fmt.Errorf("%q is no cron schedule such as '0 3 * * *'", schedule)
+		}
+	}()
+	parsed, err := cron.ParseStandard(schedule)
+	if err != nil {
+		return next, fmt.Errorf("%q is no cron schedule such as '0 3 * * *': %w", schedule, err)
+	}
+	if _, isCalendar := parsed.(*cron.SpecSchedule); !isCalendar {
+		return next, fmt.Errorf("%q names no time of day: use a cron schedule such as '0 3 * * *'", schedule)
+	}
+	if next = parsed.Next(after.UTC()); next.IsZero() {
+		return next, fmt.Errorf("the cron schedule %q has no date that exists", schedule)
+	}
+	return next, nil
+}
+
+// Check refuses a policy that would compete with the sidecar, or whose tasks would always be refused.
+func (p DefragPolicy) Check(c *model.Cluster) error {
+	switch own := c.Etcd.Value.DefragSchedule; {
+	case own != "" && !p.BesideSidecar:
+		return failure.Refusef("etcd-druid's sidecar defragments %s in namespace %s by its own schedule %q: add --beside-sidecar to have both",
+			c.Key.Argument(), c.Key.Namespace, own)
+	case c.Wanted.Or(0) == 1 && !p.AllowDowntime:
+		return failure.Refusef("%s in namespace %s has one member, which does not serve while it is defragmented: allow that with --allow-downtime",
+			c.Key.Argument(), c.Key.Namespace)
+	}
+	return nil
+}
+
+// Task returns the task for the members whose published sizes are above the thresholds, or nil if there are none.
+func (p DefragPolicy) Task(c *model.Cluster) (*v1alpha1.EtcdMemberTask, error) {
+	r := Request{Config: v1alpha1.TaskConfig{Defragment: &v1alpha1.Defragment{MinimumFreePercent: p.MinimumFreePercent}}, AllowDowntime: p.AllowDowntime}
+	share := float64(ptr.Deref(p.MinimumFreePercent, v1alpha1.DefaultMinimumFreePercent)) / 100
+	for i := range c.Members {
+		m := &c.Members[i]
+		large := p.MinimumSize == nil || m.DBSize.Value >= p.MinimumSize.Value()
+		if c.IsDesired(m.Pod) && m.DBSizeInUse.Known() && large && roll.WorthDefragmenting(m.DBSize.Value, m.DBSizeInUse.Value, share) {
+			r.Members = append(r.Members, m.Name)
+		}
+	}
+	if len(r.Members) == 0 {
+		return nil, nil
+	}
+	if err := p.Check(c); err != nil {
+		return nil, err
+	}
+	return Build(c, r)
+}
