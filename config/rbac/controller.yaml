@@ -20,10 +20,10 @@ rules:
   resources: [etcdmembers/status]
   verbs: [patch]
 # It carries tasks out, protects them with a finalizer, and deletes expired ones. control permits to write their status, and the Lease that
-# locks a cluster.
+# locks a cluster. It creates only tasks that defragment by a schedule.
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembertasks]
-  verbs: [get, list, watch, patch, delete, control]
+  verbs: [get, list, watch, create, patch, delete, control, defragment]
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembertasks/status]
   verbs: [patch, update]

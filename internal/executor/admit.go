@@ -19,13 +19,18 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 		again, err := p.end(ctx, phase, reason, fmt.Sprintf(message, args...))
 		return again, true, err
 	}
-	switch {
+	switch notAfter := task.NotAfter(t); {
 	case !p.supported:
 		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonNotSupported, "this version of the controller does not support tasks of this type")
 	case t.Spec.Desired == v1alpha1.DesiredAborted:
 		return end(v1alpha1.TaskAborted, v1alpha1.TaskReasonAborted, "aborted before it started")
-	case t.Spec.NotAfter != nil && p.now().After(t.Spec.NotAfter.Time):
-		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonExpired, "the task has not started by %s, as spec.notAfter requires", t.Spec.NotAfter.UTC().Format(time.RFC3339))
+	case !notAfter.IsZero() && p.now().After(notAfter):
+		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonExpired, "the task has not started by %s, as spec.notAfter requires", notAfter.UTC().Format(time.RFC3339))
+	}
+	if admitted, err := p.queue.admits(ctx, t); err != nil {
+		return 0, false, err
+	} else if !admitted {
+		return queueInterval, true, p.enqueue(ctx)
 	}
 	for _, named := range t.Spec.Members {
 		m, err := p.store.member(ctx, t.Namespace, named.Name)

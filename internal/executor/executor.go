@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -68,6 +69,8 @@ type Options struct {
 	KeepTLS time.Duration
 	// AgentImage has etcdmember-agent, for the short-lived pods of tasks.
 	AgentImage string
+	// MaxDisrupted is how many clusters tasks may disrupt at once. It needs a Client that reads tasks from a cache. 0: any number.
+	MaxDisrupted int
 	// Recorder gets Events about tasks.
 	Recorder events.EventRecorder
 }
@@ -82,6 +85,8 @@ type Executor struct {
 	event func(t *v1alpha1.EtcdMemberTask, warning bool, reason, message string)
 	// observers watch the quorum while tasks run; nil in some tests.
 	observers *observers
+	// queue limits the clusters under disruption. Nil: there is no limit.
+	queue *queue
 }
 
 // New returns an Executor.
@@ -92,7 +97,7 @@ func New(o Options) (*Executor, error) {
 	}
 	return &Executor{
 		store: &serverStore{client: o.Client, reader: o.Reader, identity: o.Identity}, actuator: a, restorer: a, now: time.Now,
-		observers: &observers{open: a.sampler, now: time.Now},
+		observers: &observers{open: a.sampler, now: time.Now}, queue: newQueue(o.MaxDisrupted, o.Client),
 		event: func(t *v1alpha1.EtcdMemberTask, warning bool, reason, message string) {
 			kind := corev1.EventTypeNormal
 			if warning {
@@ -122,10 +127,15 @@ type pass struct {
 
 // Reconcile makes one pass over a task, and returns when the next one is due. 0: when the task changes.
 func (e *Executor) Reconcile(ctx context.Context, namespace, name string) (time.Duration, error) {
+	key := types.NamespacedName{Namespace: namespace, Name: name}
+	if e.queue.keeps(ctx, key) {
+		return queueInterval, nil
+	}
 	t, err := e.store.task(ctx, namespace, name)
 	if err != nil {
 		return idleInterval, err
 	}
+	defer e.queue.settle(key, t)
 	if t == nil {
 		e.observers.stop(namespace + "/" + name)
 		return 0, nil
@@ -227,11 +237,7 @@ func (p *pass) carryOut(ctx context.Context, d roll.Decision) (time.Duration, er
 		if d.Reason == v1alpha1.TaskReasonPaused {
 			phase, again = v1alpha1.TaskPaused, idleInterval
 		} else if t.Status.StartedAt == nil {
-			again = idleInterval
-			if t.Spec.NotAfter != nil {
-				// notAfter may pass while the task waits, and no event reports that.
-				again = max(min(again, t.Spec.NotAfter.Sub(p.now())+time.Second), pollInterval)
-			}
+			again = untilNotAfter(t, idleInterval, p.now())
 		}
 		return again, p.save(ctx, phase, t.Status.Step, d.Reason, sentence(d))
 	default: // roll.Act

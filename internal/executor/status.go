@@ -3,13 +3,16 @@ package executor
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
 // evidenceEvery is how often evidence is saved while nothing else changes.
@@ -28,12 +31,29 @@ func (p *pass) save(ctx context.Context, phase v1alpha1.TaskPhase, step, reason,
 		return nil
 	}
 	saved, err := p.store.saveStatus(ctx, p.t)
+	if apierrors.IsConflict(err) && p.onlyAnnotated(ctx) {
+		saved, err = p.store.saveStatus(ctx, p.t)
+	}
 	if err != nil {
 		return fmt.Errorf("writing the status of EtcdMemberTask %s/%s: %w", p.t.Namespace, p.t.Name, err)
 	}
 	p.t.ResourceVersion, p.t.Status = saved.ResourceVersion, saved.Status
 	p.stored = saved.DeepCopy()
 	return nil
+}
+
+// onlyAnnotated reports whether nothing that a decision depends on has changed since the task was read, and then continues with its new version.
+// A campaign annotates a task every few seconds, so the result of a long step could never be saved otherwise.
+func (p *pass) onlyAnnotated(ctx context.Context) bool {
+	now, err := p.store.task(ctx, p.t.Namespace, p.t.Name)
+	same := err == nil && now != nil && now.UID == p.t.UID && now.ResourceVersion != p.t.ResourceVersion && now.Generation == p.t.Generation &&
+		now.DeletionTimestamp.Equal(p.t.DeletionTimestamp) && slices.Equal(now.Finalizers, p.t.Finalizers) &&
+		now.Annotations[v1alpha1.AnnotationCampaignRunner] != p.stored.Annotations[v1alpha1.AnnotationCampaignRunner] &&
+		equality.Semantic.DeepEqual(now.Status, p.stored.Status)
+	if same {
+		p.t.ResourceVersion = now.ResourceVersion
+	}
+	return same
 }
 
 // changed reports whether the status differs from what the API server has. New samples of an observer alone count every
@@ -65,16 +85,22 @@ func (p *pass) conditions() {
 	phase := t.Status.Phase
 	set(v1alpha1.ConditionReady, phase == v1alpha1.TaskSucceeded, string(phase), "")
 	set(v1alpha1.ConditionReconciling, !phase.Finished(), string(phase), "")
+	if queued := task.Queued(t); queued || meta.FindStatusCondition(t.Status.Conditions, v1alpha1.ConditionQueued) != nil {
+		set(v1alpha1.ConditionQueued, queued, string(phase), "")
+	}
 	deadline := v1alpha1.DefaultProgressDeadline
 	if t.Spec.ProgressDeadline != nil {
 		deadline = t.Spec.ProgressDeadline.Duration
 	}
-	yours := phase == v1alpha1.TaskPaused || t.Status.Reason == v1alpha1.TaskReasonFinishNotConfirmed // It waits for a person.
-	if idle := p.now().Sub(progress(t)); !phase.Finished() && !yours && idle > deadline {
+	if idle := p.now().Sub(progress(t)); !phase.Finished() && !awaitsPerson(t) && !task.Queued(t) && idle > deadline {
 		set(v1alpha1.ConditionStalled, true, t.Status.Reason, truncate(fmt.Sprintf("no progress for longer than %s: %s", deadline, t.Status.Message), 1024))
 		return
 	}
 	set(v1alpha1.ConditionStalled, false, v1alpha1.TaskReasonProgressing, "")
+}
+
+func awaitsPerson(t *v1alpha1.EtcdMemberTask) bool {
+	return t.Status.Phase == v1alpha1.TaskPaused || t.Status.Reason == v1alpha1.TaskReasonFinishNotConfirmed
 }
 
 // progress is when the task last made progress.
@@ -84,6 +110,9 @@ func progress(t *v1alpha1.EtcdMemberTask) time.Time {
 		if at.After(last) {
 			last = at
 		}
+	}
+	if queued := meta.FindStatusCondition(t.Status.Conditions, v1alpha1.ConditionQueued); queued != nil {
+		later(queued.LastTransitionTime.Time)
 	}
 	for _, s := range t.Status.Steps {
 		later(s.RecordedAt.Time) // not DoneAt, which is set when the next decision is made

@@ -13,6 +13,8 @@ type Pod struct {
 	Requests, Limits map[string]string
 	PullSecrets      []string
 	PriorityClass    string
+	// Args are more flags of the controller.
+	Args []string
 }
 
 // The profile for a seed of Gardener.
@@ -45,6 +47,10 @@ func (p Pod) apply(deployment *unstructured.Unstructured) {
 	add(p.Annotations, template, "metadata", "annotations")
 	add(p.Requests, container, "resources", "requests")
 	add(p.Limits, container, "resources", "limits")
+	for _, arg := range p.Args {
+		args, _ := container["args"].([]any)
+		container["args"] = append(args, arg)
+	}
 	if p.PriorityClass != "" {
 		spec["priorityClassName"] = p.PriorityClass
 	}

@@ -2,6 +2,7 @@ package controller
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"time"
@@ -67,6 +68,8 @@ For high availability run several with --leader-elect: one is active.`,
 	f.StringSliceVar(&o.manager.Namespaces, "namespaces", nil, "namespaces to watch, separated by commas; default: all")
 	f.DurationVar(&o.reconciler.SamplingInterval, "sampling-interval", DefaultSamplingInterval, "time between two queries of members that have no agent, 1s to 5m")
 	f.StringVar(&o.reconciler.AgentImage, "agent-image", "", "image of etcdmember-agent, for pods that restore a cluster; default: the one that the cluster's pods have")
+	f.IntVar(&o.reconciler.MaxDisruptedClusters, "max-disrupted-clusters", DefaultMaxDisruptedClusters,
+		"how many clusters tasks may disrupt at once; further ones wait in a queue, except for restore and replace; -1: any number")
 	f.StringVar(&o.kubeconfig, "kubeconfig", "", "file with access to the API server, outside of a pod; default: the pod's ServiceAccount")
 	f.Float32Var(&o.qps, "kube-api-qps", 50, "sustained requests per second to the API server")
 	f.IntVar(&o.burst, "kube-api-burst", 100, "burst of requests to the API server")
@@ -97,6 +100,9 @@ func start(ctx context.Context, mgr manager.Manager) error {
 func (o *commandOptions) config() (*rest.Config, error) {
 	if s := o.reconciler.SamplingInterval; s < time.Second || s > 5*time.Minute {
 		return nil, fmt.Errorf("--sampling-interval=%s: want 1s to 5m", s)
+	}
+	if o.reconciler.MaxDisruptedClusters == 0 {
+		return nil, errors.New("--max-disrupted-clusters=0: want at least 1, or -1 for no limit")
 	}
 	if o.qps <= 0 || o.burst <= 0 {
 		return nil, fmt.Errorf("--kube-api-qps=%v --kube-api-burst=%d: want more than 0", o.qps, o.burst)

@@ -25,6 +25,9 @@ type Options struct {
 	Dialer etcd.Dialer
 	// AgentImage has etcdmember-agent, for pods that restore a cluster whose own pods do not have it.
 	AgentImage string
+	// MaxDisruptedClusters is how many clusters tasks may disrupt at once. Further rolls, upgrades and defragmentations wait in a queue; restores
+	// and replacements never do. 0: DefaultMaxDisruptedClusters. Negative: any number.
+	MaxDisruptedClusters int
 }
 
 // Setup registers the reconcilers with a manager. The CustomResourceDefinitions of EtcdMember and EtcdMemberTask must be
@@ -52,8 +55,9 @@ func Setup(mgr manager.Manager, o Options) error {
 		&ConditionsReconciler{Heartbeats: heartbeats, Metrics: metrics},
 		&ObserverReconciler{Heartbeats: heartbeats, Asker: querier, Interval: o.SamplingInterval},
 		&ActionReconciler{Heartbeats: heartbeats, Dialer: o.Dialer},
+		&TaskReconciler{Config: mgr.GetConfig(), Dialer: o.Dialer, AgentImage: o.AgentImage, MaxDisruptedClusters: o.MaxDisruptedClusters},
 		&scheduleReconciler{},
-		&TaskReconciler{Config: mgr.GetConfig(), Dialer: o.Dialer, AgentImage: o.AgentImage},
+		&defragScheduler{},
 	} {
 		if err := part.SetupWithManager(mgr); err != nil {
 			return err

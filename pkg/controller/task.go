@@ -1,16 +1,20 @@
 package controller
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
 	"strings"
+	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -24,6 +28,9 @@ import (
 // tasksAtOnce is how many passes over tasks run at the same time. It does not limit how many clusters are being changed.
 const tasksAtOnce = 16
 
+// DefaultMaxDisruptedClusters is how many clusters tasks may disrupt at once.
+const DefaultMaxDisruptedClusters = 20
+
 // TaskReconciler carries out EtcdMemberTasks: one at a time on each cluster, one safe step after the other. Package roll decides
 // on each step, which is recorded in the task's status before it is taken.
 type TaskReconciler struct {
@@ -36,8 +43,12 @@ type TaskReconciler struct {
 	Dialer etcd.Dialer
 	// AgentImage has etcdmember-agent, for pods that restore a cluster whose own pods do not have it.
 	AgentImage string
+	// MaxDisruptedClusters is how many clusters tasks may disrupt at once. 0: DefaultMaxDisruptedClusters. Negative: any number.
+	MaxDisruptedClusters int
 
 	executor *executor.Executor
+	cache    client.Reader
+	waits    executor.Waits
 }
 
 // SetupWithManager registers the reconciler.
@@ -54,15 +65,23 @@ func (r *TaskReconciler) SetupWithManager(mgr manager.Manager) error {
 	if r.executor, err = executor.New(executor.Options{
 		Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Config: r.Config, Identity: identity, Dialer: r.Dialer, KeepTLS: keepTLS,
 		AgentImage: r.AgentImage, Recorder: mgr.GetEventRecorder("etcdmember-controller"),
+		MaxDisrupted: max(cmp.Or(r.MaxDisruptedClusters, DefaultMaxDisruptedClusters), 0),
 	}); err != nil {
 		return err
 	}
-	return ctrl.NewControllerManagedBy(mgr).
+	r.cache = mgr.GetCache()
+	wake := handler.EnqueueRequestsFromMapFunc(r.tasksOfWorkload)
+	c, err := ctrl.NewControllerManagedBy(mgr).
 		Named("etcdmembertask").
 		// The controller's own writes of the status need no pass.
 		For(&v1alpha1.EtcdMemberTask{}, builder.WithPredicates(predicate.Or(predicate.GenerationChangedPredicate{}, deleting()))).
+		Watches(&appsv1.StatefulSet{}, wake).
 		WithOptions(controller.Options{MaxConcurrentReconciles: tasksAtOnce}).
-		Complete(r)
+		Build(r)
+	if err != nil {
+		return err
+	}
+	return watchEtcdsBy(mgr, c, wake)
 }
 
 const (
@@ -85,6 +104,20 @@ func podIdentity(host, uid, namespaceFile string) string {
 	return host
 }
 
+// tasksOfWorkload are the tasks of a StatefulSet or an Etcd that have waited so long that they have few passes by themselves.
+func (r *TaskReconciler) tasksOfWorkload(ctx context.Context, workload client.Object) (requests []reconcile.Request) {
+	tasks := &v1alpha1.EtcdMemberTaskList{}
+	if err := r.cache.List(ctx, tasks, client.InNamespace(workload.GetNamespace()), client.UnsafeDisableDeepCopy); err != nil {
+		return nil // their next passes come within a minute
+	}
+	for i := range tasks.Items {
+		if t := &tasks.Items[i]; t.Spec.ClusterRef.Name == workload.GetName() && r.waits.Wake(client.ObjectKeyFromObject(t)) {
+			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(t)})
+		}
+	}
+	return requests
+}
+
 // deleting passes events of objects that are being deleted.
 func deleting() predicate.Predicate {
 	return predicate.NewPredicateFuncs(func(o client.Object) bool { return o.GetDeletionTimestamp() != nil })
@@ -93,6 +126,11 @@ func deleting() predicate.Predicate {
 // Reconcile makes one pass over a task, and takes at most one step.
 func (r *TaskReconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	again, err := r.executor.Reconcile(ctx, request.Namespace, request.Name)
+	t := &v1alpha1.EtcdMemberTask{}
+	if r.cache.Get(ctx, request.NamespacedName, t) != nil {
+		t = nil
+	}
+	again = r.waits.Stretch(request.NamespacedName, t, again, time.Now())
 	if err != nil {
 		if ctx.Err() != nil {
 			return reconcile.Result{}, nil

@@ -78,13 +78,17 @@ const etcdsEvery = 30 * time.Second
 
 // watchEtcds makes a controller watch Etcds as soon as the API server knows them. etcd-druid may be installed later, or never.
 func watchEtcds(mgr manager.Manager, c controller.TypedController[model.Key]) error {
+	return watchEtcdsBy(mgr, c, toEtcd)
+}
+
+func watchEtcdsBy[R comparable](mgr manager.Manager, c controller.TypedController[R], to handler.TypedEventHandler[client.Object, R]) error {
 	return mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
 		logger := log.FromContext(ctx).WithName("etcds")
 		for told := false; ; {
 			_, err := mgr.GetRESTMapper().RESTMapping(etcdKind.GroupKind(), etcdKind.Version)
 			if err == nil {
 				logger.V(1).Info("Watching etcd-druid's Etcds")
-				err := c.Watch(source.TypedKind[client.Object](mgr.GetCache(), newEtcd(), toEtcd, specChanged))
+				err := c.Watch(source.TypedKind[client.Object](mgr.GetCache(), newEtcd(), to, specChanged))
 				if err != nil {
 					return fmt.Errorf("watching Etcds: %w", err)
 				}

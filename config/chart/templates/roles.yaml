@@ -97,9 +97,11 @@ rules:
   - get
   - list
   - watch
+  - create
   - patch
   - delete
   - control
+  - defragment
 - apiGroups:
   - druid.gardener.cloud
   resources:

@@ -1,0 +1,154 @@
+package executor
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
+)
+
+const (
+	// queueInterval is how often a queued task checks whether it is next. That costs no request.
+	queueInterval = 2 * time.Second
+	// queueViewFor is how long all passes share one view of the cached tasks.
+	queueViewFor = time.Second
+)
+
+// queue limits how many clusters are under disruption. Tasks leave it in the order of their creation. A nil queue has no limit.
+type queue struct {
+	limit int
+	// list returns all tasks from a cache. They must not be changed.
+	list func(context.Context) ([]v1alpha1.EtcdMemberTask, error)
+	now  func() time.Time
+
+	mu sync.Mutex
+	// ours are the tasks that have a place by what this process has done, which the cache may not show yet.
+	ours map[types.NamespacedName]bool
+	// started are the tasks that have one by the cache, and line the queued ones in their order, as of seen.
+	started map[types.NamespacedName]bool
+	line    map[types.NamespacedName]int
+	seen    time.Time
+}
+
+func newQueue(limit int, cache client.Reader) *queue {
+	if limit == 0 {
+		return nil
+	}
+	return &queue{limit: limit, now: time.Now, ours: map[types.NamespacedName]bool{}, list: func(ctx context.Context) ([]v1alpha1.EtcdMemberTask, error) {
+		tasks := &v1alpha1.EtcdMemberTaskList{}
+		err := cache.List(ctx, tasks, client.UnsafeDisableDeepCopy)
+		return tasks.Items, err
+	}}
+}
+
+// disrupts reports whether a task takes a place now.
+func disrupts(t *v1alpha1.EtcdMemberTask) bool {
+	typ, _ := task.TypeOf(t.Spec.Config)
+	onlyReads := t.Spec.Config.Restore != nil && ptr.Deref(t.Spec.Config.Restore.VerifyOnly, false)
+	return typ.Has(task.Maintains|task.Repairs) && !onlyReads && t.Status.StartedAt != nil && !t.Status.Phase.Finished()
+}
+
+func (q *queue) refresh(ctx context.Context) error {
+	if age := q.now().Sub(q.seen); age >= 0 && age < queueViewFor {
+		return nil
+	}
+	tasks, err := q.list(ctx)
+	if err != nil {
+		return fmt.Errorf("listing EtcdMemberTasks, to count the clusters under disruption: %w", err)
+	}
+	q.started, q.line, q.seen = map[types.NamespacedName]bool{}, map[types.NamespacedName]int{}, q.now()
+	var queued []v1alpha1.EtcdMemberTask
+	for i := range tasks {
+		switch t := &tasks[i]; {
+		case disrupts(t):
+			q.started[client.ObjectKeyFromObject(t)] = true
+		case task.Queued(t) && task.Attended(t) && t.DeletionTimestamp == nil:
+			queued = append(queued, *t)
+		}
+	}
+	slices.SortFunc(queued, func(a, b v1alpha1.EtcdMemberTask) int { return strings.Compare(a.Namespace, b.Namespace) }) // the cache has no order
+	task.Sort(queued)
+	for i := range queued {
+		q.line[client.ObjectKeyFromObject(&queued[i])] = i
+	}
+	return nil
+}
+
+// hasRoom reports whether a place is left for a task after all that are before it.
+func (q *queue) hasRoom(key types.NamespacedName) bool {
+	before, inLine := q.line[key]
+	if !inLine {
+		before = len(q.line)
+	}
+	taken := len(q.started)
+	for other := range q.ours {
+		if at, queued := q.line[other]; !q.started[other] && (!queued || at > before) {
+			taken++
+		}
+	}
+	return q.ours[key] || taken+before < q.limit
+}
+
+// keeps reports, without a request, that a task is queued and must stay so.
+func (q *queue) keeps(ctx context.Context, key types.NamespacedName) bool {
+	if q == nil {
+		return false
+	}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	err := q.refresh(ctx)
+	_, queued := q.line[key]
+	return err == nil && queued && !q.hasRoom(key)
+}
+
+// admits reports whether a task that has not started may do so in this pass, and then gives it a place until settle.
+func (q *queue) admits(ctx context.Context, t *v1alpha1.EtcdMemberTask) (bool, error) {
+	if typ, _ := task.TypeOf(t.Spec.Config); q == nil || !typ.Has(task.Maintains) || t.Spec.Desired == v1alpha1.DesiredPaused {
+		return true, nil
+	}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	key := client.ObjectKeyFromObject(t)
+	if err := q.refresh(ctx); err != nil || !q.hasRoom(key) {
+		return false, err
+	}
+	q.ours[key] = true
+	return true, nil
+}
+
+// settle ends a pass. Only a task that has started keeps its place, so that unhealthy clusters don't block the others. t is nil if it is gone.
+func (q *queue) settle(key types.NamespacedName, t *v1alpha1.EtcdMemberTask) {
+	if q == nil {
+		return
+	}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if t != nil && disrupts(t) {
+		q.ours[key] = true
+	} else {
+		delete(q.ours, key)
+	}
+}
+
+// enqueue makes the task wait for a place. It holds nothing meanwhile, so that a repair of its cluster can start.
+func (p *pass) enqueue(ctx context.Context) error {
+	if slices.Contains(p.t.Finalizers, v1alpha1.FinalizerTask) {
+		if err := p.removeFinalizers(ctx); err != nil {
+			return err
+		}
+		if err := p.store.unlock(ctx, p.t); err != nil {
+			return err
+		}
+	}
+	return p.save(ctx, v1alpha1.TaskPending, "", v1alpha1.TaskReasonQueued, fmt.Sprintf("the controller disrupts at most %d clusters at once "+
+		"(its flag --max-disrupted-clusters); the task starts when earlier ones have ended, and does not expire meanwhile", p.queue.limit))
+}

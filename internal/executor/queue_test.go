@@ -1,0 +1,137 @@
+package executor
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
+)
+
+// TestQueueLimit has passes in random order see a cache that is behind. The limit must hold, and all tasks must get their turn.
+func TestQueueLimit(t *testing.T) {
+	for seed := range uint64(100) {
+		random, now := rand.New(rand.NewPCG(seed, 0)), time.Unix(1e9, 0)
+		tasks := make([]v1alpha1.EtcdMemberTask, 12)
+		for i := range tasks {
+			tasks[i].Name, tasks[i].Spec.Config.RollPods = fmt.Sprint(i), &v1alpha1.RollPods{}
+		}
+		var cache []v1alpha1.EtcdMemberTask
+		q := &queue{
+			limit: 1 + random.IntN(4), ours: map[types.NamespacedName]bool{}, now: func() time.Time { return now },
+			list: func(context.Context) ([]v1alpha1.EtcdMemberTask, error) { return cache, nil },
+		}
+		running, ended := 0, 0
+		for passes := 0; ended < len(tasks); passes++ {
+			if now = now.Add(300 * time.Millisecond); random.IntN(10) == 0 {
+				cache = append([]v1alpha1.EtcdMemberTask(nil), tasks...)
+			}
+			k := &tasks[random.IntN(len(tasks))]
+			key := client.ObjectKeyFromObject(k)
+			switch {
+			case k.Status.Phase.Finished(), q.keeps(t.Context(), key):
+				continue
+			case k.Status.StartedAt == nil:
+				k.Status = v1alpha1.EtcdMemberTaskStatus{Phase: v1alpha1.TaskPending, Reason: v1alpha1.TaskReasonQueued}
+				if admitted, _ := q.admits(t.Context(), k); admitted {
+					k.Status, running = v1alpha1.EtcdMemberTaskStatus{Phase: v1alpha1.TaskRunning, StartedAt: &metav1.Time{Time: now}}, running+1
+				}
+			case random.IntN(3) == 0:
+				k.Status.Phase, running, ended = v1alpha1.TaskSucceeded, running-1, ended+1
+			}
+			if q.settle(key, k); running > q.limit || passes > 1e5 {
+				t.Fatalf("seed %d: %d tasks run with a limit of %d, and %d have ended", seed, running, q.limit, ended)
+			}
+		}
+	}
+}
+
+func TestQueuedTaskDoesNotExpire(t *testing.T) {
+	created := time.Now().Add(-5 * time.Hour)
+	k := &v1alpha1.EtcdMemberTask{}
+	k.CreationTimestamp.Time, k.Spec.NotAfter = created, &metav1.Time{Time: created.Add(10 * time.Minute)}
+	p := &pass{Executor: &Executor{now: time.Now}, t: k}
+	k.Status.Phase, k.Status.Reason = v1alpha1.TaskPending, v1alpha1.TaskReasonQueued
+	if p.conditions(); !task.NotAfter(k).IsZero() || task.Stalled(k) != "" {
+		t.Errorf("in the queue it must start by %s: %v", task.NotAfter(k), k.Status.Conditions)
+	}
+	k.Status.Reason = v1alpha1.TaskReasonMemberUnhealthy
+	if p.conditions(); time.Until(task.NotAfter(k)).Round(time.Minute) != 10*time.Minute || task.Stalled(k) != "" {
+		t.Errorf("after the queue it must start by %s: %v", task.NotAfter(k), k.Status.Conditions)
+	}
+}
+
+func TestWaits(t *testing.T) {
+	key, began := types.NamespacedName{Name: "task"}, time.Now()
+	for _, c := range []struct {
+		phase   v1alpha1.TaskPhase
+		reason  string
+		started bool
+		// keeps is how long it keeps its pace at least, and slowest is the pace after three minutes.
+		keeps, slowest time.Duration
+	}{
+		{v1alpha1.TaskPending, v1alpha1.TaskReasonMemberUnhealthy, false, 2 * time.Second, longestInterval},
+		{v1alpha1.TaskPaused, v1alpha1.TaskReasonPaused, true, 0, longestInterval},
+		{v1alpha1.TaskWaiting, v1alpha1.TaskReasonRejoining, true, time.Minute, longestInterval},
+		{v1alpha1.TaskWaiting, v1alpha1.TaskReasonSoaking, true, time.Hour, time.Second},
+		{v1alpha1.TaskRunning, "EvictPod", true, time.Hour, time.Second},
+	} {
+		var w Waits
+		k := &v1alpha1.EtcdMemberTask{Status: v1alpha1.EtcdMemberTaskStatus{Phase: c.phase, Reason: c.reason}}
+		if c.started {
+			k.Status.StartedAt = &metav1.Time{Time: began}
+		}
+		after := func(d time.Duration) time.Duration { return w.Stretch(key, k, time.Second, began.Add(d)) }
+		if first, kept, slowest := after(0), after(c.keeps), after(3*time.Minute); first != time.Second || kept != time.Second || slowest != c.slowest {
+			t.Errorf("%s: %s at first, %s after %s, and then %s", c.reason, first, kept, c.keeps, slowest)
+		}
+		if woken := w.Wake(key); woken != (c.slowest > time.Second) || after(4*time.Minute) != time.Second {
+			t.Errorf("%s: a change of its cluster wakes it: %t", c.reason, woken)
+		}
+	}
+}
+
+// versionedStore has one task, and refuses a status that is based on another version of it.
+type versionedStore struct {
+	taskStore
+	stored *v1alpha1.EtcdMemberTask
+}
+
+func (s *versionedStore) task(context.Context, string, string) (*v1alpha1.EtcdMemberTask, error) {
+	return s.stored.DeepCopy(), nil
+}
+
+func (s *versionedStore) saveStatus(_ context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error) {
+	if t.ResourceVersion != s.stored.ResourceVersion {
+		return nil, apierrors.NewConflict(v1alpha1.EtcdMemberTaskResource.GroupResource(), t.Name, errors.New("it was changed"))
+	}
+	return t, nil
+}
+
+// TestSavedBesideCampaign: the renewal of a campaign's lock does not void a pass, and any other change of the task does.
+func TestSavedBesideCampaign(t *testing.T) {
+	for name, change := range map[string]func(*v1alpha1.EtcdMemberTask){
+		"":       func(*v1alpha1.EtcdMemberTask) {},
+		"spec":   func(k *v1alpha1.EtcdMemberTask) { k.Generation++ },
+		"status": func(k *v1alpha1.EtcdMemberTask) { k.Status.Step = "of another executor" },
+		"delete": func(k *v1alpha1.EtcdMemberTask) { k.DeletionTimestamp = new(metav1.Now()) },
+	} {
+		read := &v1alpha1.EtcdMemberTask{}
+		store := &versionedStore{stored: read.DeepCopy()}
+		store.stored.ResourceVersion, store.stored.Annotations = "2", map[string]string{v1alpha1.AnnotationCampaignRunner: "renewed"}
+		change(store.stored)
+		p := &pass{Executor: &Executor{store: store, now: time.Now}, t: read, stored: read.DeepCopy()}
+		if err := p.save(t.Context(), v1alpha1.TaskRunning, "", "", ""); apierrors.IsConflict(err) != (name != "") {
+			t.Errorf("changed %q: %v", name, err)
+		}
+	}
+}

@@ -1,0 +1,127 @@
+package controller
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/tools/events"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	appsv1 "k8s.io/api/apps/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/planner"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
+)
+
+const (
+	// defragLate is how late a scheduled defragmentation may begin, after a restart of the controller or while its cluster is busy.
+	defragLate = 10 * time.Minute
+	// defragRetry is how often it is checked meanwhile whether one is due.
+	defragRetry = 30 * time.Second
+)
+
+// defragScheduler creates the tasks that v1alpha1.AnnotationDefragSchedule asks for. It reads only the cache.
+type defragScheduler struct {
+	cache    client.Reader
+	client   client.Client
+	recorder events.EventRecorder
+	now      func() time.Time
+}
+
+// SetupWithManager registers it.
+func (r *defragScheduler) SetupWithManager(mgr manager.Manager) error {
+	r.cache, r.client, r.recorder, r.now = mgr.GetCache(), mgr.GetClient(), mgr.GetEventRecorder("etcdmember-controller"), time.Now
+	if err := addIndexes(mgr); err != nil {
+		return err
+	}
+	c, err := controller.NewTyped("defrag-schedules", mgr, controller.TypedOptions[model.Key]{Reconciler: r})
+	if err == nil {
+		err = c.Watch(source.TypedKind[client.Object](mgr.GetCache(), &appsv1.StatefulSet{}, toSet, specChanged))
+	}
+	if err != nil {
+		return fmt.Errorf("setting up the reconciler of scheduled defragmentations: %w", err)
+	}
+	return watchEtcds(mgr, c)
+}
+
+// Reconcile creates the task of one cluster if its time has come, and waits for the next time.
+func (r *defragScheduler) Reconcile(ctx context.Context, key model.Key) (reconcile.Result, error) {
+	var workload client.Object = &appsv1.StatefulSet{}
+	if key.Kind == model.KindEtcd {
+		workload = newEtcd()
+	}
+	if err := r.cache.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Name}, workload); err != nil {
+		return reconcile.Result{}, client.IgnoreNotFound(err)
+	}
+	text := workload.GetAnnotations()[v1alpha1.AnnotationDefragSchedule]
+	if owner := metav1.GetControllerOf(workload); text == "" || owner != nil && owner.Kind == etcdKind.Kind {
+		return reconcile.Result{}, nil
+	}
+	policy, err := planner.ParseDefragPolicy(text)
+	if err != nil {
+		r.warn(workload, err)
+		return reconcile.Result{}, nil // until the annotation is changed
+	}
+	now := r.now()
+	// The latest time that has passed counts. The parser has checked the schedule.
+	var due time.Time
+	next, _ := planner.NextRun(policy.Schedule, now.Add(-defragLate))
+	for ; !next.IsZero() && !next.After(now); next, _ = planner.NextRun(policy.Schedule, next) {
+		due = next
+	}
+	again := next.Sub(now)
+	if !due.IsZero() {
+		again = min(again, defragRetry)
+		if err := r.begin(ctx, key, workload, policy, due); err != nil {
+			r.warn(workload, err)
+		}
+	}
+	return reconcile.Result{RequeueAfter: again}, nil
+}
+
+// begin creates the task for a time of the schedule, unless it exists, the cluster is busy, or no member needs it.
+func (r *defragScheduler) begin(ctx context.Context, key model.Key, workload client.Object, policy planner.DefragPolicy, due time.Time) error {
+	busy, err := unfinishedTasks(ctx, r.cache, key)
+	if err != nil || len(busy) > 0 {
+		return err
+	}
+	members, err := membersOf(ctx, r.cache, key)
+	if err != nil {
+		return err
+	}
+	objects := []runtime.Object{workload}
+	for i := range members {
+		objects = append(objects, &members[i])
+	}
+	c, err := modelOf(r.now(), key, objects...)
+	if err == nil && len(members) == 0 && c.Wanted.Or(0) > 0 {
+		err = fmt.Errorf("it has no EtcdMembers; create them with 'kubectl etcdmember adopt %s -n %s'", key.Argument(), key.Namespace)
+	}
+	if err != nil || len(members) == 0 {
+		return err
+	}
+	t, err := policy.Task(c)
+	if err != nil || t == nil {
+		return err
+	}
+	task.SetName(t, due.Format(time.RFC3339))
+	planner.SetNotAfter(t, r.now().Add(defragLate))
+	if r.cache.Get(ctx, client.ObjectKeyFromObject(t), &v1alpha1.EtcdMemberTask{}) == nil {
+		return nil
+	}
+	return client.IgnoreAlreadyExists(r.client.Create(ctx, t, client.FieldOwner(v1alpha1.FieldManagerController)))
+}
+
+func (r *defragScheduler) warn(workload client.Object, err error) {
+	r.recorder.Eventf(workload, nil, corev1.EventTypeWarning, "NotDefragmented", "Schedule", "can't begin the scheduled defragmentation: %.900s", err.Error())
+}
