@@ -1825,3 +1825,52 @@ mutants:
   new: 'case false &&'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$/^replace_join$'}
+- rule: 2
+  description: a campaign exceeds its concurrency
+  file: internal/campaign/progress.go
+  old: 'unfinished >= p.plan.Limits.Concurrency'
+  new: 'unfinished > p.plan.Limits.Concurrency'
+  tests:
+  - {package: ./internal/campaign, run: '^TestLimitsHold$'}
+- rule: 2
+  description: a campaign disrupts two clusters of a namespace
+  file: internal/campaign/progress.go
+  old: 'busy[namespace{row.Context, row.Namespace}], '
+  new: ''
+  tests:
+  - {package: ./internal/campaign, run: '^TestLimitsHold$|^TestConcurrencyIsUsed$'}
+- rule: 2
+  description: a campaign does not wait for its canaries
+  file: internal/campaign/progress.go
+  old: 'onlyCanaries && !row.Canary'
+  new: 'onlyCanaries && false'
+  tests:
+  - {package: ./internal/campaign, run: '^TestLimitsHold$'}
+- rule: 2
+  description: a campaign goes on after its failures
+  file: internal/campaign/progress.go
+  old: 'failures >= p.plan.Limits.MaxFailures'
+  new: 'failures > p.plan.Limits.MaxFailures'
+  tests:
+  - {package: ./internal/campaign, run: '^TestLimitsHold$'}
+- rule: 2
+  description: the queue trusts a cache that is behind
+  file: internal/executor/queue.go
+  old: 'taken++'
+  new: '_ = taken'
+  tests:
+  - {package: ./internal/executor, run: '^TestQueueLimit$'}
+- rule: 4
+  description: the archives of an unhealthy cluster are pruned
+  file: internal/archives/prune.go
+  old: 'owner.Verdict != health.Healthy'
+  new: 'owner.Verdict == health.Unknown'
+  tests:
+  - {package: ./internal/archives, run: '^TestKeep$'}
+- rule: 6
+  description: a step is recorded although the task was changed meanwhile
+  file: internal/executor/status.go
+  old: 'now.Generation == p.t.Generation'
+  new: 'true'
+  tests:
+  - {package: ./internal/executor, run: '^TestSavedBesideCampaign$'}

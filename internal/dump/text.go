@@ -16,6 +16,11 @@ func plainText(in io.Reader, magic []byte) io.Reader {
 	return &plain{from: in}
 }
 
+// Text converts a whole file as Read does.
+func Text(raw []byte) ([]byte, error) {
+	return io.ReadAll(plainText(bytes.NewReader(raw), raw[:min(len(raw), 512)]))
+}
+
 var replacements = [][2][]byte{{[]byte("\r\n"), []byte("\n")}, {[]byte("\r"), []byte("\n")}, {[]byte("\ufeff"), nil}, {[]byte("\u00a0"), []byte(" ")}}
 
 // plain makes the replacements in a stream.

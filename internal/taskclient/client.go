@@ -3,12 +3,15 @@ package taskclient
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kubeapi"
@@ -52,6 +55,31 @@ func (c Client) Create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*unstru
 	return nil, kubeapi.Explain(err, "create a task of type %s in namespace %s", typ, t.Namespace)
 }
 
+// Annotate sets an annotation of a task. It fails if from is not nil, and the value is another one.
+func (c Client) Annotate(ctx context.Context, t *v1alpha1.EtcdMemberTask, key string, from *string, to string) error {
+	kind, patch := types.MergePatchType, any(map[string]any{"metadata": map[string]any{"uid": t.UID, "annotations": map[string]string{key: to}}})
+	if path := "/metadata/annotations/" + strings.ReplaceAll(key, "/", "~1"); from != nil {
+		kind, patch = types.JSONPatchType, []map[string]string{{"op": "test", "path": path, "value": *from}, {"op": "replace", "path": path, "value": to}}
+	}
+	body, err := json.Marshal(patch)
+	if err == nil {
+		_, err = c.in(t.Namespace).Patch(ctx, t.Name, kind, body, metav1.PatchOptions{FieldManager: c.FieldManager})
+	}
+	if err != nil {
+		return kubeapi.Explain(err, "annotate task/%s in namespace %s", t.Name, t.Namespace)
+	}
+	return nil
+}
+
+// Withdraw deletes a task, unless it has changed since it was read: it may have started then.
+func (c Client) Withdraw(ctx context.Context, t *v1alpha1.EtcdMemberTask) error {
+	err := c.in(t.Namespace).Delete(ctx, t.Name, metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &t.UID, ResourceVersion: &t.ResourceVersion}})
+	if err != nil && !apierrors.IsConflict(err) && !apierrors.IsNotFound(err) {
+		return kubeapi.Explain(err, "delete task/%s in namespace %s", t.Name, t.Namespace)
+	}
+	return nil
+}
+
 // SeeHistory names the command that lists the tasks of a task's cluster.
 func SeeHistory(t *v1alpha1.EtcdMemberTask) string {
 	return fmt.Sprintf("see 'kubectl etcdmember rollout history %s -n %s'", task.Key(t).Argument(), t.Namespace)
@@ -71,7 +99,12 @@ func (c Client) Get(ctx context.Context, namespace, name string) (*v1alpha1.Etcd
 
 // List returns the tasks of a namespace, or of all namespaces if it is empty, oldest first. skipped is told of each that can't be decoded.
 func (c Client) List(ctx context.Context, namespace string, skipped func(error)) ([]v1alpha1.EtcdMemberTask, error) {
-	objects, err := kubeapi.ListAll(ctx, c.in(namespace), "")
+	return c.Select(ctx, namespace, "", skipped)
+}
+
+// Select is List for the tasks with some labels.
+func (c Client) Select(ctx context.Context, namespace, selector string, skipped func(error)) ([]v1alpha1.EtcdMemberTask, error) {
+	objects, err := kubeapi.ListAll(ctx, c.in(namespace), selector)
 	switch {
 	case apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("the CustomResourceDefinition of EtcdMemberTask is not installed; run 'kubectl etcdmember crd install': %w", err)

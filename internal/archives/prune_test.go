@@ -1,0 +1,36 @@
+package archives
+
+import (
+	"testing"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+func TestKeep(t *testing.T) {
+	now, healthy := time.Now(), Owner{Verdict: health.Healthy}
+	for _, c := range []struct {
+		change func(*model.Archive)
+		owner  Owner
+		want   string
+	}{
+		{nil, healthy, ""},
+		{nil, Owner{NamespaceGone: true}, ""},
+		{nil, Owner{}, "the cluster is missing, and its namespace is not known to be deleted"},
+		{nil, Owner{Verdict: health.Degraded}, "the cluster is Degraded"},
+		{nil, Owner{Verdict: health.Hibernated}, "the cluster is Hibernated"},
+		{nil, Owner{Verdict: health.Healthy, Busy: true}, "the cluster has an unfinished task"},
+		{func(a *model.Archive) { a.Time = now.Add(time.Second) }, healthy, "too young"},
+		{func(a *model.Archive) { a.Time = time.Time{} }, healthy, "the age is unknown"},
+		{func(a *model.Archive) { a.Recorded = false }, healthy, "'archive delete' would refuse"},
+	} {
+		a := model.Archive{State: model.ArchiveKept, Recorded: true, Time: now.Add(-time.Second)}
+		if c.change != nil {
+			c.change(&a)
+		}
+		if got := Keep(a, c.owner, now); got != c.want {
+			t.Errorf("%+v of %+v: %q, want %q", a, c.owner, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,40 @@
+package campaign
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// SetDesired pauses, resumes or aborts the campaign, and its unfinished tasks. It returns those that it has changed.
+func (c *Campaign) SetDesired(ctx context.Context, desired v1alpha1.TaskDesired) (changed []Task, err error) {
+	if err := c.read(ctx); err != nil {
+		return nil, err
+	}
+	if len(c.tasks) == 0 && desired != v1alpha1.DesiredRun {
+		return nil, fmt.Errorf("campaign %s has no task that could hold its state, so there is nothing to stop: end the command that is to run it", c.plan.Metadata.Name)
+	}
+	var errs []error
+	// The mark comes first, so that no task is created after the others were changed. Two tasks have it, since a namespace may be deleted.
+	for i, t := range c.tasks {
+		mark, has := "", t.Annotations[v1alpha1.AnnotationCampaignDesired]
+		if desired != v1alpha1.DesiredRun && (i == 0 || i == len(c.tasks)-1 || has != "") {
+			mark = string(desired)
+		}
+		if mark != has && (has != string(v1alpha1.DesiredAborted) || desired == v1alpha1.DesiredRun) {
+			errs = append(errs, c.sites[t.Context].Annotate(ctx, t.EtcdMemberTask, v1alpha1.AnnotationCampaignDesired, nil, mark))
+		}
+	}
+	for _, t := range c.tasks {
+		if t.Status.Phase.Finished() || t.Spec.Desired == desired || t.Spec.Desired == v1alpha1.DesiredAborted {
+			continue
+		}
+		err := c.sites[t.Context].SetDesired(ctx, t.EtcdMemberTask, desired)
+		if errs = append(errs, err); err == nil {
+			changed = append(changed, t)
+		}
+	}
+	return changed, errors.Join(errs...)
+}

@@ -1,0 +1,88 @@
+package campaign
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// The command that runs a campaign renews an annotation of its oldest task. A Lease would need a right that operators don't have.
+const (
+	renewEvery = 10 * time.Second
+	lockFor    = 30 * time.Second
+)
+
+func lockValue(now time.Time, identity string) string {
+	return now.UTC().Format(time.RFC3339) + " " + identity
+}
+
+// holder returns the command that has the lock, and how long ago it has renewed it. Empty: none has.
+func (c *Campaign) holder() (identity string, age time.Duration) {
+	if len(c.tasks) == 0 {
+		return "", 0
+	}
+	oldest := c.tasks[0]
+	text, identity, _ := strings.Cut(oldest.Annotations[v1alpha1.AnnotationCampaignRunner], " ")
+	renewed, err := time.Parse(time.RFC3339, text)
+	if age = c.sites[oldest.Context].Now().Sub(renewed); err != nil || age.Abs() > lockFor {
+		return "", 0
+	}
+	return identity, age
+}
+
+// lock takes or renews the lock. That of another command is watched: it expires if the command was killed, and else this one is refused.
+// Before the first task there is no lock, but only one command can create that task.
+func (r *run) lock(ctx context.Context) (held bool, err error) {
+	if len(r.tasks) == 0 {
+		return true, nil
+	}
+	oldest := r.tasks[0]
+	value, annotated := oldest.Annotations[v1alpha1.AnnotationCampaignRunner]
+	switch holder, age := r.holder(); {
+	case holder == r.Identity && age < renewEvery:
+		return true, nil
+	case holder == r.Identity, holder == "":
+	case r.contested == "":
+		r.contested = value
+		r.Warn(fmt.Errorf("%s ran the campaign a moment ago; waiting up to %s to see whether it still does", holder, (lockFor - age).Round(time.Second)))
+		return false, nil
+	case r.contested == value:
+		return false, nil
+	default:
+		return false, failure.Refusef("%s runs campaign %s now; follow it with 'kubectl etcdmember campaign status'", holder, r.plan.Metadata.Name)
+	}
+	site, from := r.sites[oldest.Context], &value
+	if !annotated {
+		from = nil
+	}
+	renewed := lockValue(site.Now(), r.Identity)
+	if err := site.Annotate(ctx, oldest.EtcdMemberTask, v1alpha1.AnnotationCampaignRunner, from, renewed); err != nil {
+		if r.lockErrors++; r.lockErrors >= maxLockErrors || ctx.Err() != nil {
+			return false, fmt.Errorf("can't record that this command runs the campaign: %w", err)
+		}
+		return false, nil // the next reading shows whether another command was faster
+	}
+	metav1.SetMetaDataAnnotation(&oldest.ObjectMeta, v1alpha1.AnnotationCampaignRunner, renewed)
+	r.contested, r.lockErrors = "", 0
+	return true, nil
+}
+
+// maxLockErrors is how often in a row writing the lock may fail while the tasks can be read.
+const maxLockErrors = 5
+
+// unlock lets the next command start at once. If that fails, the lock expires.
+func (r *run) unlock(ctx context.Context) {
+	if holder, _ := r.holder(); holder != r.Identity {
+		return
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
+	defer cancel()
+	oldest := r.tasks[0]
+	_ = r.sites[oldest.Context].Annotate(ctx, oldest.EtcdMemberTask, v1alpha1.AnnotationCampaignRunner, new(oldest.Annotations[v1alpha1.AnnotationCampaignRunner]), "")
+}
