@@ -22,7 +22,7 @@ func newArchiveType() *taskType {
 		typ:   task.Archive,
 		short: "Keep the data of members as it is now; list, verify and delete what is kept",
 		long: `'archive CLUSTER' keeps the data of members as it is now, as an archive. Nothing deletes it by itself, not even the task. The subcommands
-list, show, verify and delete work on archives that exist.
+list, show, verify, delete and prune work on archives that exist.
 
 Of stopped members, the volumes are set to Retain and labelled. Of running members, CSI VolumeSnapshots are taken, if this Kubernetes has them. Otherwise
 the command refuses: save a snapshot file with 'kubectl etcdmember snapshot CLUSTER --to FILE'.
@@ -50,7 +50,9 @@ The old volumes that roll-volumes, replace and restore leave are archives, too. 
 			}
 		},
 		subcommands: func(f *Factory) []*cobra.Command {
-			return []*cobra.Command{newArchiveListCommand(f), newArchiveShowCommand(f), newArchiveVerifyCommand(f), newArchiveDeleteCommand(f)}
+			return []*cobra.Command{
+				newArchiveListCommand(f), newArchiveShowCommand(f), newArchiveVerifyCommand(f), newArchiveDeleteCommand(f), newArchivePruneCommand(f),
+			}
 		},
 	}
 }
@@ -67,6 +69,11 @@ func (o *archiveOptions) archives(ctx context.Context) ([]model.Archive, error) 
 	if err != nil {
 		return nil, err
 	}
+	return o.archivesOf(ctx, clusters)
+}
+
+// archivesOf is archives for clusters that were read.
+func (o *archiveOptions) archivesOf(ctx context.Context, clusters []model.Cluster) ([]model.Archive, error) {
 	all, problems, err := o.server.Archives(ctx, o.namespace, clusters)
 	if err != nil {
 		return nil, err

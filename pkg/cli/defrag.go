@@ -9,16 +9,19 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/document"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
 func newDefragType() *taskType {
 	minimum, compact, after, disarm := "", false, 5*time.Minute, false
+	size := ""
 	return &taskType{
-		typ:   task.Defragment,
+		typ: task.Defragment, schedule: &defragSchedule{},
 		short: "Defragment databases, one member at a time, leader last",
 		long: `Defragment the members' databases, one at a time. The leader is last, after leadership has moved to another voter.
 
@@ -28,7 +31,10 @@ than --minimum-free are skipped, unless --disarm needs that space. A database th
 A full cluster refuses writes by the alarm NOSPACE. To free it, add --compact and --disarm: the task compacts to the current revision
 after --compact-after, so that clients can finish reading older ones, defragments, disarms NOSPACE once every member has room below its
 quota, and proves that the cluster accepts writes. It ends with an error if current keys fill the database: only deleting objects or a
-higher quota helps then.`,
+higher quota helps then.
+
+With --schedule the command creates no task, but annotates the Etcd or StatefulSet. The controller then creates a task at each time of the
+schedule at which a member is above both thresholds.`,
 		example: `  # All members with at least 10% free space
   kubectl etcdmember defrag main
 
@@ -36,15 +42,29 @@ higher quota helps then.`,
   kubectl etcdmember defrag main --compact --disarm
 
   # All members with any free space worth defragmenting
-  kubectl etcdmember defrag sts/main --minimum-free 0`,
+  kubectl etcdmember defrag sts/main --minimum-free 0
+
+  # Each night, the members that are worth it
+  kubectl etcdmember defrag main --schedule '0 3 * * *' --minimum-free 45% --minimum-size 100Mi`,
 		planSample: "kubectl etcdmember plan defrag main",
 		staticPods: "use 'etcdctl defrag' for one member after the other, the leader last",
 		add: func(cmd *cobra.Command, _ *Factory) {
 			cmd.Flags().StringVar(&minimum, "minimum-free", strconv.Itoa(v1alpha1.DefaultMinimumFreePercent)+"%",
 				"part of a database that must be free for the member to be defragmented")
+			cmd.Flags().StringVar(&size, "minimum-size", "", "size that a database must have for the member to be defragmented, for example 100Mi")
 			cmd.Flags().BoolVar(&compact, "compact", false, "compact the cluster first")
 			cmd.Flags().DurationVar(&after, "compact-after", after, "with --compact, age of the revision that the cluster is compacted to")
 			cmd.Flags().BoolVar(&disarm, "disarm", false, "disarm the alarm NOSPACE at the end, and prove that the cluster accepts writes")
+		},
+		filter: func(time.Time) (f document.MemberFilter, err error) {
+			if size == "" {
+				return f, nil
+			}
+			q, err := resource.ParseQuantity(size)
+			if err != nil || q.Sign() < 0 {
+				return f, fmt.Errorf("invalid --minimum-size %q: use a size like 100Mi", size)
+			}
+			return document.MemberFilter{MinimumSize: &q}, nil
 		},
 		config: func(fs *pflag.FlagSet) (v1alpha1.TaskConfig, error) {
 			d := &v1alpha1.Defragment{}

@@ -25,6 +25,8 @@ type Factory struct {
 	PKI NodePKI
 
 	clock serverClock
+	// manyClusters lifts the client's rate limit. Commands for many clusters limit how many they read at once instead.
+	manyClusters bool
 }
 
 // RESTConfig returns the configuration for reaching the cluster.
@@ -36,6 +38,9 @@ func (f *Factory) RESTConfig() (*rest.Config, error) {
 	cfg.UserAgent = "kubectl-etcdmember/" + version.Version
 	// The client does not throttle a user's few requests. The API server has priority and fairness for that.
 	cfg.QPS, cfg.Burst = 50, 300
+	if f.manyClusters {
+		cfg.QPS = -1
+	}
 	cfg.WarningHandler = rest.NewWarningWriter(f.ErrOut, rest.WarningWriterOptions{Deduplicate: true, Color: printers.AllowsColorOutput(f.ErrOut)})
 	cfg.Wrap(f.watchClock)
 	return cfg, nil

@@ -4,11 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"time"
 
 	"github.com/spf13/pflag"
-	"k8s.io/cli-runtime/pkg/printers"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/utils/ptr"
 
@@ -72,7 +70,7 @@ func (o *followOptions) follow(ctx context.Context, f *Factory, client dynamic.I
 		w.last = o.last
 	}
 	defer func() { o.last = w.last }()
-	w.redraw = printers.IsTerminal(f.ErrOut) && os.Getenv("TERM") != "dumb"
+	w.redraw = redraws(f.ErrOut)
 	t, err := w.follow(limited, t, until)
 	seen := t
 	if err != nil && t != nil && limited.Err() != nil && o.onGiveUp != nil {

@@ -27,6 +27,7 @@ func (o *installOptions) addPodFlags(cmd *cobra.Command) {
 	fs.StringToStringVar(&p.Limits, "limits", nil, "resource limits of the controller, such as memory=1Gi")
 	fs.StringSliceVar(&p.PullSecrets, "image-pull-secrets", nil, "Secrets in the controller's namespace with which its image is pulled")
 	fs.StringVar(&p.PriorityClass, "priority-class", "", "PriorityClass of the controller's pod")
+	fs.StringArrayVar(&p.Args, "controller-args", nil, "one more flag of the controller, such as --max-disrupted-clusters=50; can be repeated")
 	mustComplete(cmd, "profile", cobra.FixedCompletions([]string{manifests.ProfileGardener}, cobra.ShellCompDirectiveNoFileComp))
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
 func newPlanCommand(f *Factory) *cobra.Command {
@@ -27,6 +28,8 @@ so the steps can change if the cluster changes.
 -o yaml and -o json print the plan together with the task. 'roll-pods --plan FILE' and similar commands create that task. They refuse
 if an EtcdMember, pod, claim or StatefulSet in the plan was replaced in the meantime.
 
+With -A, --all or --contexts, roll-volumes, roll-pods, upgrade and defrag are planned for many clusters: see 'kubectl etcdmember campaign --help'.
+
 Exit codes: 0 the task would succeed; 1 it would have to wait now; 2 an error; 3 it would be refused.`,
 		Args: knownCommand,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
@@ -40,7 +43,7 @@ Exit codes: 0 the task would succeed; 1 it would have to wait now; 2 an error; 3
 
 func newPlanTypeCommand(f *Factory, kind *taskType) *cobra.Command {
 	o := newTaskOptions(f, kind)
-	output := outputFlags{}
+	output, fleet := outputFlags{}, campaignPlanner{taskOptions: &o}
 	cmd := &cobra.Command{
 		Use:     o.use(kind.typ.Command()),
 		Short:   "Plan: " + kind.short,
@@ -51,6 +54,11 @@ func newPlanTypeCommand(f *Factory, kind *taskType) *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if wanted, err := fleet.wanted(); err != nil {
+				return err
+			} else if wanted {
+				return fleet.show(cmd.Context(), args, &output, document)
+			}
 			if err := o.complete(args); err != nil {
 				return err
 			}
@@ -59,6 +67,9 @@ func newPlanTypeCommand(f *Factory, kind *taskType) *cobra.Command {
 	}
 	o.addFlags(cmd)
 	output.add(cmd)
+	if kind.typ.Has(task.Maintains) {
+		fleet.addFlags(cmd)
+	}
 	return cmd
 }
 

@@ -3,12 +3,14 @@ package cli
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/document"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -25,8 +27,8 @@ var rollMethods = map[string]v1alpha1.RollMethod{"copy": v1alpha1.RollByCopy, "r
 
 func newRollVolumesType() *taskType {
 	soak := &soakFlag{}
-	var class, attributes, size, archive, method string
-	var renew, keepTemplate bool
+	var class, attributes, size, archive, method, createdBefore string
+	var renew, keepTemplate, otherProvisioner bool
 	return &taskType{
 		typ:   task.RollVolumes,
 		short: "Change the class or size of volumes, one member at a time, leader last",
@@ -50,6 +52,9 @@ they can, and else they are copied.`,
   # New volumes of the same class, for example because its parameters have changed
   kubectl etcdmember roll-volumes etcd/main --renew
 
+  # The same, but only for volumes from before that change: running it again does nothing
+  kubectl etcdmember roll-volumes etcd/main --created-before 2026-12-01
+
   # Review the steps first, and then carry out exactly that plan
   kubectl etcdmember plan roll-volumes main --storage-class fast -o yaml > plan.yaml
   kubectl etcdmember roll-volumes --plan plan.yaml`,
@@ -62,6 +67,10 @@ they can, and else they are copied.`,
 			fs.StringVar(&size, "size", "", "size of the new volumes, for example 25Gi; default: the size of the existing claims")
 			fs.StringVar(&attributes, "volume-attributes-class", "", "VolumeAttributesClass of the new volumes; default: the class of the existing claims")
 			fs.BoolVar(&renew, "renew", false, "replace the volumes even if neither class nor size changes")
+			fs.StringVar(&createdBefore, "created-before", "",
+				"replace only the volumes of members with a claim that is older than this date (2026-12-01, in UTC) or time (RFC 3339); implies --renew")
+			fs.BoolVar(&otherProvisioner, "other-provisioner", false,
+				"replace only the volumes of members with a volume from another provisioner than its class has now; implies --renew")
 			fs.StringVar(&method, "method", "", "how a member gets its data: copy or rejoin; default: rejoin where that is possible, and else copy")
 			fs.BoolVar(&keepTemplate, "keep-template", false, "change only the claims, and not the claim templates; default: true if these can't be changed, or an earlier roll has kept them")
 			fs.StringVar(&archive, "archive", "", "how to keep the old data: RetainVolume, the default, keeps the old volumes")
@@ -72,7 +81,7 @@ they can, and else they are copied.`,
 		},
 		config: func(fs *pflag.FlagSet) (v1alpha1.TaskConfig, error) {
 			r := &v1alpha1.RollVolumes{StorageClassName: class, VolumeAttributesClassName: attributes, Soak: soak.value(fs)}
-			if renew {
+			if renew = renew || createdBefore != "" || otherProvisioner; renew {
 				r.Renew = &renew
 			}
 			if fs.Changed("keep-template") {
@@ -110,6 +119,12 @@ they can, and else they are copied.`,
 			}
 			return v1alpha1.TaskConfig{RollVolumes: r}, nil
 		},
+		filter: func(now time.Time) (f document.MemberFilter, err error) {
+			if f.OtherProvisioner = otherProvisioner; createdBefore != "" {
+				f.CreatedBefore, err = parseCreatedBefore(createdBefore, now)
+			}
+			return f, err
+		},
 		warning: func(c *model.Cluster, t *v1alpha1.EtcdMemberTask) string {
 			if size := t.Spec.Config.RollVolumes.Size; size != nil {
 				if claim := larger(c, size.Value()); claim != nil {
@@ -120,6 +135,17 @@ they can, and else they are copied.`,
 			return ""
 		},
 	}
+}
+
+func parseCreatedBefore(text string, now time.Time) (*time.Time, error) {
+	for _, layout := range []string{time.DateOnly, time.RFC3339} {
+		if t, err := time.Parse(layout, text); err == nil && t.After(now) {
+			return nil, fmt.Errorf("--created-before %s is in the future, so the new volumes would be out of date, too", text)
+		} else if err == nil {
+			return document.Timestamp(t), nil
+		}
+	}
+	return nil, fmt.Errorf("invalid --created-before %q: use a date like 2026-12-01, or a time like 2026-12-01T15:04:05Z", text)
 }
 
 // littleRoom warns of a size that fits the data today, but not a grown log and a defragmentation. etcd keeps five segments, and prepares a sixth.

@@ -58,6 +58,7 @@ one safe step at a time, and manage EtcdMembers, in which members publish their 
 		&cobra.Group{ID: groupManage, Title: "Manage"})
 	cmd.AddCommand(
 		newStatusCommand(f),
+		newClustersCommand(f),
 		newDescribeCommand(f),
 		newTimelineCommand(f),
 		newDoctorCommand(f),
@@ -65,6 +66,7 @@ one safe step at a time, and manage EtcdMembers, in which members publish their 
 		newReportCommand(f),
 		newPlanCommand(f),
 		newRolloutCommand(f),
+		newCampaignCommand(f),
 		newInstallCommand(f),
 		newUninstallCommand(f),
 		newCRDCommand(f),

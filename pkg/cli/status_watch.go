@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"io"
 	"os"
 	"slices"
 	"strings"
@@ -26,7 +27,7 @@ const readTimeout = 5 * time.Second
 func (o *statusOptions) watch(ctx context.Context) error {
 	w := watcher{statusOptions: o, last: map[model.Key]string{}}
 	o.deferWarnings = true
-	w.redraw = o.printer == nil && !o.output.is("name") && printers.IsTerminal(o.Out) && os.Getenv("TERM") != "dumb"
+	w.redraw = o.printer == nil && !o.output.is("name") && redraws(o.Out)
 	tick := time.NewTicker(watchInterval)
 	defer tick.Stop()
 	for {
@@ -151,10 +152,17 @@ func (w *watcher) page(failure string) error {
 	for _, warning := range w.warned {
 		fmt.Fprintf(&text, "warning: %s\n", printer.Sanitize(warning))
 	}
-	// Clearing each line to its end, and the rest of the screen last, avoids flicker.
-	_, err := fmt.Fprintf(w.Out, "\x1b[H%s\x1b[J", strings.ReplaceAll(text.String(), "\n", "\x1b[K\n"))
+	return redrawScreen(w.Out, text.String())
+}
+
+// redrawScreen clears each line to its end, and the rest of the screen last, which avoids flicker.
+func redrawScreen(w io.Writer, page string) error {
+	_, err := fmt.Fprintf(w, "\x1b[H%s\x1b[J", strings.ReplaceAll(page, "\n", "\x1b[K\n"))
 	return err
 }
+
+// redraws reports whether output can be drawn again in place.
+func redraws(w io.Writer) bool { return printers.IsTerminal(w) && os.Getenv("TERM") != "dumb" }
 
 // printChanged prints the clusters whose fingerprint has changed. It also reports clusters that no longer exist, so that the last
 // output about them is not that they are healthy.

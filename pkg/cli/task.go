@@ -62,11 +62,17 @@ Exit codes: 0 the task succeeded; 1 it failed or was aborted; 2 an error; 3 a sa
 			if err := o.complete(cmd.Context(), args); err != nil {
 				return err
 			}
+			if kind.schedule != nil && (o.flags.Changed("schedule") || o.flags.Changed("beside-sidecar")) {
+				return o.scheduleDefrag(cmd.Context())
+			}
 			return o.run(cmd.Context())
 		},
 	}
 	o.taskOptions.addFlags(cmd)
 	fs := cmd.Flags()
+	if kind.schedule != nil {
+		kind.schedule.addFlags(fs)
+	}
 	addDryRunFlag(cmd, &o.dryRun)
 	o.results.addFlags(cmd)
 	fs.StringVar(&o.planFile, "plan", "",
@@ -145,17 +151,19 @@ func (o *taskCommand) completePlan(ctx context.Context, args []string) error {
 
 // readPlan reads the file of --plan, or standard input if it is "-".
 func (o *taskCommand) readPlan(ctx context.Context) (printer.TaskPlan, error) {
-	var raw []byte
-	var err error
-	if o.planFile == "-" {
-		raw, err = io.ReadAll(interruptible(ctx, o.In))
-	} else {
-		raw, err = os.ReadFile(o.planFile)
-	}
+	raw, err := o.readFile(ctx, o.planFile)
 	if err != nil {
 		return printer.TaskPlan{}, fmt.Errorf("can't read --plan: %w", err)
 	}
 	return planner.Parse(raw, o.planFile)
+}
+
+// readFile reads a file, or standard input if its name is "-".
+func (f *Factory) readFile(ctx context.Context, name string) ([]byte, error) {
+	if name == "-" {
+		return io.ReadAll(interruptible(ctx, f.In))
+	}
+	return os.ReadFile(name)
 }
 
 func (o *taskCommand) run(ctx context.Context) error {

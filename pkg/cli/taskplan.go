@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/pflag"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -37,6 +38,7 @@ type taskOptions struct {
 	// memberNames are the named members. If it is empty, the selector applies.
 	memberNames []string
 	config      v1alpha1.TaskConfig
+	filter      document.MemberFilter
 	planner     planner.Planner
 }
 
@@ -73,12 +75,7 @@ func (o *taskOptions) addFlags(cmd *cobra.Command) {
 }
 
 // complete reads the flags and the arguments, which are a cluster and optionally its members.
-func (o *taskOptions) complete(args []string) (err error) {
-	for _, name := range []string{"progress-deadline", "soak"} {
-		if d, err := o.flags.GetDuration(name); err == nil && d < 0 { // not every task has both
-			return fmt.Errorf("--%s must not be negative: %s", name, d)
-		}
-	}
+func (o *taskOptions) complete(args []string) error {
 	if len(args) == 0 && o.kind.typ.Has(task.OneMember) {
 		return fmt.Errorf("name a member; see 'kubectl etcdmember %s --help'", o.kind.typ.Command())
 	}
@@ -92,26 +89,41 @@ func (o *taskOptions) complete(args []string) (err error) {
 	if len(o.memberNames) > 0 && o.Selector != "" {
 		return errors.New("members can't be both named and selected with -l")
 	}
+	if err := o.completeTask(); err != nil {
+		return err
+	}
+	return o.completeCluster(args[0])
+}
+
+// completeTask reads the flags that configure the task.
+func (o *taskOptions) completeTask() (err error) {
+	for _, name := range []string{"progress-deadline", "soak"} {
+		if d, err := o.flags.GetDuration(name); err == nil && d < 0 { // not every task has both
+			return fmt.Errorf("--%s must not be negative: %s", name, d)
+		}
+	}
 	// An unset variable in a script must not change the task, for example to more members.
 	for _, flag := range o.taskFlags {
 		if f := o.flags.Lookup(flag); f.Changed && f.Value.String() == "" {
 			return fmt.Errorf("--%s is empty", flag)
 		}
 	}
-	if o.config, err = o.kind.config(o.flags); err != nil {
-		return err
+	if o.config, err = o.kind.config(o.flags); err == nil && o.kind.filter != nil {
+		o.filter, err = o.kind.filter(o.Now())
 	}
-	return o.completeCluster(args[0])
+	return err
 }
 
 // completeCluster prepares reading one cluster with its members.
-func (o *taskOptions) completeCluster(arg string) error {
+func (o *taskOptions) completeCluster(arg string) error { return o.completeClusters([]string{arg}) }
+
+func (o *taskOptions) completeClusters(args []string) error {
 	if _, err := parseNotAfter(o.notAfter, o.Now()); err != nil {
 		return err
 	}
 	o.allPods, o.live.Live, o.hibernated = true, true, o.kind.typ.Has(task.WhileStopped)
 	o.check = func(c *model.Cluster) error { return planner.Changeable(c, o.kind.typ, o.kind.staticPods) }
-	if err := o.readOptions.complete([]string{arg}); err != nil {
+	if err := o.readOptions.complete(args); err != nil {
 		return err
 	}
 	cfg, err := o.RESTConfig()
@@ -190,7 +202,7 @@ func (o *taskOptions) plan(ctx context.Context) (printer.TaskPlan, error) {
 func (o *taskOptions) request() planner.Request {
 	r := planner.Request{
 		Config: o.config, Members: o.memberNames, Selector: o.selector, AllowDowntime: o.allowDowntime,
-		Adjust: o.kind.adjust,
+		Adjust: o.kind.adjust, Filter: o.filter,
 	}
 	if o.flags.Changed("progress-deadline") {
 		r.ProgressDeadline = &metav1.Duration{Duration: o.progressDeadline} // also 0, which the planner rejects

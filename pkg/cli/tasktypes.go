@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/pflag"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/document"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -23,6 +24,10 @@ type taskType struct {
 	// add adds the flags, and config converts them to the task's configuration.
 	add    func(cmd *cobra.Command, f *Factory)
 	config func(fs *pflag.FlagSet) (v1alpha1.TaskConfig, error)
+	// filter converts the flags that select the members that need a change. It may be nil.
+	filter func(now time.Time) (document.MemberFilter, error)
+	// schedule has the flags that make the controller create such tasks by itself. It may be nil.
+	schedule *defragSchedule
 	// adjust completes the task from other flags, or from the state of the cluster. It may be nil.
 	adjust func(*model.Cluster, *v1alpha1.EtcdMemberTask)
 	// warning describes what is permitted, but probably a mistake, or returns an empty string. It may be nil.

@@ -79,22 +79,31 @@ func PlanGlance(p TaskPlan) string {
 	} else {
 		text = strings.TrimSuffix(text, " a member of") + " " + strings.Join(names, ", ")
 	}
-	if settings := settings(p); settings != "" {
-		text += " (" + settings + ")"
+	if settings := taskSettings(p.Task.Spec.Config); len(settings) > 0 {
+		text += " (" + strings.Join(settings, ", ") + ")"
 	}
 	return text
 }
 
-// settings returns the settings of a task's type, as in its manifest.
-func settings(p TaskPlan) string {
-	raw, err := json.Marshal(p.Task.Spec.Config)
-	var config map[string]map[string]any
-	if err != nil || json.Unmarshal(raw, &config) != nil {
-		return ""
+// taskSettings returns the settings of a task's type, as in its manifest.
+func taskSettings(c v1alpha1.TaskConfig) []string {
+	typ, _ := task.TypeOf(c)
+	return settings(fields(c)[string(typ)])
+}
+
+// fields returns those of a value in JSON.
+func fields(value any) (all map[string]any) {
+	if raw, err := json.Marshal(value); err != nil || json.Unmarshal(raw, &all) != nil {
+		return nil
 	}
+	return all
+}
+
+func settings(value any) []string {
 	var parts []string
-	for _, name := range sortedKeys(config[p.Type]) {
-		v := config[p.Type][name]
+	all := fields(value)
+	for _, name := range sortedKeys(all) {
+		v := all[name]
 		if m, ok := v.(map[string]any); ok {
 			var inner []string
 			for _, k := range sortedKeys(m) {
@@ -104,5 +113,5 @@ func settings(p TaskPlan) string {
 		}
 		parts = append(parts, fmt.Sprintf("%s %v", name, v))
 	}
-	return strings.Join(parts, ", ")
+	return parts
 }

@@ -21,6 +21,7 @@ type ClusterStatus struct {
 	APIVersion string            `json:"apiVersion"`
 	Kind       string            `json:"kind"`
 	Metadata   Metadata          `json:"metadata"`
+	Context    string            `json:"context,omitempty"` // only of 'clusters --contexts'
 	ClusterRef ClusterRef        `json:"clusterRef"`
 	Verdict    string            `json:"verdict"`
 	Reason     string            `json:"reason,omitempty"`

@@ -1,0 +1,214 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	prometheus "github.com/prometheus/common/model"
+	"github.com/spf13/cobra"
+	"golang.org/x/sync/errgroup"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/client-go/dynamic"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/archives"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
+)
+
+// parallelDeletes is how many archives are deleted at once.
+const parallelDeletes = 16
+
+type archivePruneOptions struct {
+	archiveOptions
+	olderThan string
+	dryRun    kubeapi.DryRun
+	yes       bool
+
+	age    time.Duration
+	client dynamic.Interface
+}
+
+func newArchivePruneCommand(f *Factory) *cobra.Command {
+	o := &archivePruneOptions{archiveOptions: newArchiveOptions(f)}
+	cmd := &cobra.Command{
+		Use:   "prune [CLUSTER...] --older-than AGE",
+		Short: "Delete the old archives of healthy clusters, together with their storage",
+		Long: `Delete the archives that are older than --older-than together with their storage, which can't be undone. The command lists them, and asks you
+to type their number; without a terminal it needs --yes.
+
+It keeps the archives of a cluster that is not Healthy, which includes a hibernated one, or that has an unfinished task. Those of a cluster that no longer
+exists are deleted only if its namespace was deleted, too. 'archive delete' deletes one that is kept.
+
+Exit codes: 0 done, also if archives were kept; 2 an error, or an archive could not be deleted; 3 not confirmed.`,
+		Example: `  # How much would be freed?
+  kubectl etcdmember archive prune -A --older-than 7d --dry-run=client
+
+  kubectl etcdmember archive prune -A -l role=main --older-than 7d`,
+		ValidArgsFunction: validClusterArgs(f),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := o.complete(args); err != nil {
+				return err
+			}
+			return o.run(cmd.Context())
+		},
+	}
+	o.flags = cmd.Flags()
+	o.flags.StringVar(&o.olderThan, "older-than", "", "how long ago an archive must have been kept, for example 7d or 36h (required)")
+	o.flags.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "prune in all namespaces, also deleted ones, and ignore --namespace")
+	o.flags.StringVarP(&o.Selector, "selector", "l", "", "only clusters whose Etcd or StatefulSet has these labels")
+	o.flags.BoolVarP(&o.yes, "yes", "y", false, "don't ask for confirmation")
+	o.flags.BoolVar(&o.live.Live, "live", false, "connect to the members to judge their clusters, instead of using what is published")
+	o.live.addConnectionFlags(o.flags, "with --live, ", "; implies --live")
+	addDryRunFlag(cmd, &o.dryRun)
+	o.flags.Lookup("dry-run").Usage = "the `MODE` is none, client or server: with client or server, only list what would be deleted"
+	return cmd
+}
+
+func (o *archivePruneOptions) complete(args []string) (err error) {
+	age, err := prometheus.ParseDuration(o.olderThan)
+	switch {
+	case o.olderThan == "":
+		return errors.New("--older-than is required: use an age like 7d or 36h, or 0 for all archives")
+	case err != nil:
+		return fmt.Errorf("invalid --older-than %q: use an age like 7d or 36h", o.olderThan)
+	case o.flags.Changed("selector") && o.Selector == "": // an unset variable in a script must not select all
+		return errors.New("--selector is empty")
+	}
+	o.age, o.allPods, o.manyClusters = time.Duration(age), true, true
+	if err := o.readOptions.complete(args); err != nil {
+		return err
+	}
+	o.client, err = o.Dynamic()
+	return err
+}
+
+// selection returns the archives to delete, and the others by the reason to keep them.
+func (o *archivePruneOptions) selection(ctx context.Context) (due []model.Archive, kept map[string][]model.Archive, err error) {
+	selector := o.selector
+	o.selector = labels.Everything() // it would select members
+	clusters, judgement, err := o.observe(ctx)
+	if o.selector = selector; errors.As(err, new(*source.MissingCRDError)) {
+		err = nil
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	all, err := o.archivesOf(ctx, clusters)
+	if err != nil {
+		return nil, nil, err
+	}
+	reports := map[model.Key]*health.Report{}
+	for _, c := range clusters {
+		reports[c.Key] = new(health.Judge(c, judgement))
+	}
+	kept, gone := map[string][]model.Archive{}, map[string]bool{}
+	for _, a := range all {
+		var owner archives.Owner
+		switch r, namespace := reports[a.Cluster], a.Cluster.Namespace; {
+		case r == nil && !selector.Empty(), r != nil && !selector.Matches(labels.Set(r.Labels)), a.State == model.ArchiveDeleting:
+			continue
+		case r != nil:
+			owner.Verdict, owner.Busy = r.Verdict, len(r.MemberTasks) > 0
+		case namespace != "":
+			if _, asked := gone[namespace]; !asked {
+				_, err := o.client.Resource(corev1.SchemeGroupVersion.WithResource("namespaces")).Get(ctx, namespace, metav1.GetOptions{})
+				gone[namespace] = apierrors.IsNotFound(err)
+			}
+			owner.NamespaceGone = gone[namespace]
+		}
+		if why := archives.Keep(a, owner, o.serverNow().Add(-o.age)); why != "" {
+			kept[why] = append(kept[why], a)
+		} else {
+			due = append(due, a)
+		}
+	}
+	return due, kept, ctx.Err()
+}
+
+func describeArchives(all []model.Archive) string {
+	var size int64
+	for _, a := range all {
+		size += a.Size
+	}
+	return plural.Of(len(all), "archive") + " of " + printer.Bytes(size)
+}
+
+func (o *archivePruneOptions) run(ctx context.Context) error {
+	due, kept, err := o.selection(ctx)
+	if err != nil {
+		return err
+	}
+	list := o.ErrOut
+	if o.dryRun != kubeapi.DryRunNone {
+		list = o.Out
+	}
+	if len(due) > 0 {
+		if err := printer.WriteArchives(list, due, o.serverNow(), false, printer.StatusOptions{Namespaces: o.namespace == ""}); err != nil {
+			return err
+		}
+	}
+	for _, why := range slices.Sorted(maps.Keys(kept)) {
+		first := kept[why][0]
+		fmt.Fprintln(list, printer.Sanitize(fmt.Sprintf("keeps %s: %s (first: %s of %s -n %s)",
+			describeArchives(kept[why]), why, first.Name, first.Cluster.Argument(), first.Cluster.Namespace)))
+	}
+	if len(due) == 0 || o.dryRun != kubeapi.DryRunNone {
+		_, err := fmt.Fprintln(o.Out, "freed "+describeArchives(due)+o.dryRun.Suffix())
+		return err
+	}
+	if err := confirm(ctx, o.Factory, o.yes, "delete "+describeArchives(due)+" for good", strconv.Itoa(len(due))); err != nil {
+		return err
+	}
+	if !o.yes { // A cluster may have failed while the question waited.
+		still, _, err := o.selection(ctx)
+		if err != nil {
+			return err
+		}
+		due = slices.DeleteFunc(still, func(a model.Archive) bool {
+			return !slices.ContainsFunc(due, func(b model.Archive) bool { return a.UID == b.UID })
+		})
+	}
+	return o.delete(ctx, due)
+}
+
+// delete goes on after an error, and reports what was freed.
+func (o *archivePruneOptions) delete(ctx context.Context, due []model.Archive) error {
+	var mu sync.Mutex
+	var deleted []model.Archive
+	var g errgroup.Group
+	g.SetLimit(parallelDeletes)
+	for _, a := range due {
+		g.Go(func() error {
+			err := archives.Delete(ctx, o.client, a)
+			mu.Lock()
+			defer mu.Unlock()
+			if err == nil {
+				deleted = append(deleted, a)
+				fmt.Fprintln(o.Out, printer.Sanitize("archive "+a.Name+" deleted"))
+			} else if ctx.Err() == nil {
+				o.warn("%v", err)
+			}
+			return err
+		})
+	}
+	failed := g.Wait() != nil
+	fmt.Fprintln(o.Out, "freed "+describeArchives(deleted))
+	if failed {
+		return cmp.Or(ctx.Err(), fmt.Errorf("%s could not be deleted; see the warnings", plural.Of(len(due)-len(deleted), "archive")))
+	}
+	return nil
+}

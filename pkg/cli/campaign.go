@@ -1,0 +1,179 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+	"k8s.io/cli-runtime/pkg/printers"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/campaign"
+	"github.com/etcdmember/kubectl-etcdmember/internal/document"
+	"github.com/etcdmember/kubectl-etcdmember/internal/dump"
+	"github.com/etcdmember/kubectl-etcdmember/internal/taskclient"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+)
+
+func newCampaignCommand(f *Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:     "campaign",
+		GroupID: groupOperate,
+		Short:   "Run a task on many clusters, a few at a time",
+		Long: `Run roll-volumes, roll-pods, upgrade or defrag on many clusters, a few at a time.
+
+'plan' with -A, --all or --contexts writes the campaign's file: which clusters change, which need nothing, and which are refused. The subcommands
+take that file. All other state is on the campaign's tasks, so they work from any terminal or CI job.`,
+		Example: `  kubectl etcdmember plan roll-volumes -A -l role=main --size 25Gi --concurrency 5 --window 22:00-04:00 -o yaml > campaign.yaml
+  kubectl etcdmember campaign run campaign.yaml
+  kubectl etcdmember campaign status campaign.yaml`,
+		Args: knownCommand,
+		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
+	}
+	cmd.AddCommand(newCampaignRunCommand(f), newCampaignStatusCommand(f),
+		newCampaignDesiredCommand(f, "pause", v1alpha1.DesiredPaused, "Start no further task, and pause those that run",
+			"Each task finishes the member in progress first. Then 'campaign run' ends, and starts nothing until 'campaign resume'."),
+		newCampaignDesiredCommand(f, "resume", v1alpha1.DesiredRun, "Take back a pause or an abort",
+			"Paused tasks continue at once. 'campaign run' starts the others; after an abort it needs --retry-failed for the clusters whose tasks were aborted."),
+		newCampaignDesiredCommand(f, "abort", v1alpha1.DesiredAborted, "Start no further task, and abort those that run",
+			"Each task ends as by 'rollout abort'. Clusters that are done keep their changes."))
+	return cmd
+}
+
+// campaignOptions are those of all commands that take a campaign's file.
+type campaignOptions struct {
+	taskOptions
+	output  outputFlags
+	printer printers.ResourcePrinter // nil: the table
+	plan    *document.CampaignPlan
+}
+
+func newCampaignOptions(f *Factory, cmd *cobra.Command) *campaignOptions {
+	o := &campaignOptions{taskOptions: newTaskOptions(f, nil)}
+	o.flags, o.live.MemberTimeout = cmd.Flags(), etcd.DefaultTimeout
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if len(args) != 1 {
+			return fmt.Errorf("name the campaign's file, or '-' for standard input; see '%s --help'", cmd.CommandPath())
+		}
+		return nil
+	}
+	return o
+}
+
+// readPlan reads the campaign's file.
+func (o *campaignOptions) readPlan(ctx context.Context, file string) error {
+	raw, err := o.readFile(ctx, file)
+	if err == nil {
+		raw, err = dump.Text(raw)
+	}
+	if err != nil {
+		return fmt.Errorf("can't read the campaign's plan: %w", err)
+	}
+	o.plan, err = campaign.Parse(raw, file)
+	return err
+}
+
+// connect returns the campaign with the access to its contexts.
+func (o *campaignOptions) connect() (*campaign.Campaign, error) {
+	kinds := taskTypes()
+	o.kind = kinds[slices.IndexFunc(kinds, func(k *taskType) bool { return k.typ == campaign.Type(o.plan) })]
+	sites, err := newCampaignSites(o.taskOptions, campaign.Contexts(o.plan))
+	return campaign.New(o.plan, sites), err
+}
+
+func (o *campaignOptions) print(r document.CampaignResult) error {
+	switch {
+	case o.printer != nil:
+		object, err := printer.Object(r)
+		if err != nil {
+			return err
+		}
+		return printDocument(o.printer, object, o.Out)
+	case o.output.is("name"):
+		_, err := fmt.Fprintln(o.Out, r.Metadata.Name)
+		return err
+	}
+	return printer.WriteCampaignResult(o.Out, r, o.output.is("wide"))
+}
+
+const campaignExitCodes = "0 done; 1 a task has failed or is stalled, or the campaign was aborted; 124 unfinished"
+
+// campaignError returns the exit code of a result, which was printed.
+func campaignError(r document.CampaignResult) error {
+	switch {
+	case r.State == document.StateDone:
+		return nil
+	case r.State == document.StateAborted, r.Counts[document.StateFailed] > 0:
+		return &CodeError{Code: ExitFindings}
+	}
+	return &CodeError{Code: ExitTimeout}
+}
+
+func newCampaignStatusCommand(f *Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "status FILE",
+		Short: "Show how far a campaign is",
+		Long: `Show how far a campaign is, and the clusters whose tasks run or have failed. -o wide lists all clusters.
+
+It reads only the campaign's tasks, so a cluster without one is Waiting: also if it was postponed, or if its task has expired. --recheck plans
+these clusters again, to tell.
+
+Exit codes: 0 if the status could be printed; 2 for an error. With --exit-code: ` + campaignExitCodes + ".",
+		Example: "  kubectl etcdmember campaign status campaign.yaml -o wide",
+	}
+	o, recheck, exitCode := newCampaignOptions(f, cmd), false, false
+	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
+		if o.printer, err = o.output.printer(false); err != nil {
+			return err
+		}
+		if err := o.readPlan(cmd.Context(), args[0]); err != nil {
+			return err
+		}
+		c, err := o.connect()
+		if err != nil {
+			return err
+		}
+		r, err := c.Status(cmd.Context(), recheck)
+		if err != nil {
+			return err
+		}
+		if err := o.print(r); err != nil || !exitCode {
+			return err
+		}
+		return campaignError(r)
+	}
+	o.flags.BoolVar(&recheck, "recheck", false, "connect to the clusters that have no task, to see whether they need one, and are ready for it")
+	o.flags.BoolVar(&exitCode, "exit-code", false, "use the exit code that 'campaign run' would have now")
+	o.live.addConnectionFlags(o.flags, "", "")
+	o.output.add(cmd)
+	return cmd
+}
+
+func newCampaignDesiredCommand(f *Factory, verb string, desired v1alpha1.TaskDesired, short, long string) *cobra.Command {
+	cmd := &cobra.Command{Use: verb + " FILE", Short: short, Long: short + ". " + long, Example: "  kubectl etcdmember campaign " + verb + " campaign.yaml"}
+	o := newCampaignOptions(f, cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := o.readPlan(cmd.Context(), args[0]); err != nil {
+			return err
+		}
+		c, err := o.connect()
+		if err != nil {
+			return err
+		}
+		changed, err := c.SetDesired(cmd.Context(), desired)
+		for _, t := range changed {
+			fmt.Fprintln(o.ErrOut, printer.Sanitize("namespace "+t.Namespace+": "+taskclient.WhatNext(t.EtcdMemberTask, desired)))
+		}
+		if err != nil {
+			return err
+		}
+		r, err := c.Status(cmd.Context(), false)
+		if err == nil {
+			_, err = fmt.Fprintln(o.Out, printer.CampaignLine(r))
+		}
+		return err
+	}
+	return cmd
+}

@@ -1,0 +1,81 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"sync"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/document"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+)
+
+// statusLine is the last line of a terminal, which is drawn again in place. Other outputs don't have it.
+type statusLine struct {
+	out   io.Writer
+	mu    sync.Mutex
+	shown bool
+}
+
+func (s *statusLine) show(text string) {
+	if !redraws(s.out) {
+		return
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	// Without wrapping, a line that is too long is cut instead of leaving rows behind.
+	fmt.Fprintf(s.out, "\r\x1b[K\x1b[?7l%s\x1b[?7h", text)
+	s.shown = true
+}
+
+func (s *statusLine) clear() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.shown {
+		fmt.Fprint(s.out, "\r\x1b[K")
+	}
+	s.shown = false
+}
+
+// campaignProgress prints a line whenever the state of a cluster changes, and on a terminal the totals below.
+type campaignProgress struct {
+	statusLine
+	// last has what was printed of each cluster, and message and warning of the whole. Nil: nothing was.
+	last             []string
+	message, warning string
+}
+
+func (p *campaignProgress) println(text string) {
+	p.clear()
+	fmt.Fprintln(p.out, text)
+}
+
+func (p *campaignProgress) update(r document.CampaignResult) {
+	first, ended := p.last == nil, false
+	if first {
+		p.last = make([]string, len(r.Clusters))
+	}
+	for i, c := range r.Clusters {
+		state := string(c.State) + c.Task
+		if c.State != document.StateRunning || c.Reason == v1alpha1.TaskReasonQueued { // the steps of many tasks would hide all else
+			state += c.Reason
+		}
+		if state != p.last[i] && (!first || c.State == document.StateRunning || c.State == document.StateFailed) {
+			p.println(printer.ClusterResultLine(c))
+			ended = ended || c.State == document.StateDone || c.State == document.StateFailed
+		}
+		p.last[i] = state
+	}
+	if (first || ended || r.Message != p.message) && !redraws(p.out) {
+		p.println(printer.CampaignLine(r))
+	}
+	p.message = r.Message
+	p.show(printer.CampaignLine(r))
+}
+
+func (p *campaignProgress) warn(err error) {
+	if err.Error() != p.warning {
+		p.warning = err.Error()
+		p.println(printer.Sanitize("warning: " + p.warning))
+	}
+}

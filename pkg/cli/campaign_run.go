@@ -1,0 +1,155 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/campaign"
+	"github.com/etcdmember/kubectl-etcdmember/internal/document"
+	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+)
+
+type campaignRunOptions struct {
+	*campaignOptions
+	campaign.RunOptions
+	limits  document.CampaignLimits
+	yes     bool
+	timeout time.Duration
+	junit   string
+}
+
+func newCampaignRunCommand(f *Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "run FILE",
+		Short: "Run a campaign, or go on with it",
+		Long: `Give each cluster of a campaign its task when its turn comes: first the canaries, then as many at a time as the plan allows, but never two of
+one namespace. A cluster is planned again at its turn, and postponed if it is unhealthy or busy.
+
+The command ends when no further task can start, and those that run have ended. Run it again to go on, also after it was interrupted or killed.
+A second command at the same time is refused. It asks you to type the campaign's name; without a terminal it needs --yes.
+
+Exit codes: ` + campaignExitCodes + `: clusters were postponed, the window has closed, it is paused, or --timeout has expired;
+2 an error; 3 another command runs it, or it was not confirmed; 130 interrupted, and the tasks continue.`,
+		Example: `  kubectl etcdmember campaign run campaign.yaml
+
+  # In a nightly CI job
+  kubectl etcdmember campaign run campaign.yaml --yes --timeout 7h --junit result.xml`,
+	}
+	o := &campaignRunOptions{campaignOptions: newCampaignOptions(f, cmd)}
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := o.complete(cmd.Context(), args[0]); err != nil {
+			return err
+		}
+		return o.run(cmd.Context())
+	}
+	addLimitFlags(o.flags, &o.limits, "; default: as in the plan")
+	o.flags.BoolVar(&o.RetryFailed, "retry-failed", false, "give clusters whose tasks have failed or were aborted another task")
+	o.flags.BoolVar(&o.WaitForWindow, "wait-for-window", false, "outside of the window, wait for it instead of ending")
+	o.flags.BoolVarP(&o.yes, "yes", "y", false, "don't ask for confirmation")
+	o.flags.DurationVar(&o.timeout, "timeout", 0, "how long to run; the tasks that have started continue. 0 sets no limit")
+	o.flags.StringVar(&o.junit, "junit", "", "also write the result to this file as JUnit XML")
+	o.live.addConnectionFlags(o.flags, "", "")
+	o.output.add(cmd)
+	return cmd
+}
+
+func (o *campaignRunOptions) complete(ctx context.Context, file string) (err error) {
+	if o.timeout < 0 {
+		return fmt.Errorf("--timeout must not be negative: %s", o.timeout)
+	}
+	if o.printer, err = o.output.printer(false); err != nil {
+		return err
+	}
+	if err := o.readPlan(ctx, file); err != nil {
+		return err
+	}
+	limits := &o.plan.Limits
+	if o.flags.Changed("concurrency") {
+		limits.Concurrency = o.limits.Concurrency
+	}
+	if o.flags.Changed("max-failures") {
+		limits.MaxFailures = o.limits.MaxFailures
+	}
+	if o.flags.Changed("window") {
+		if limits.Window = o.limits.Window; limits.Window == "" { // an unset variable in a script must not lift the window
+			return errors.New("--window is empty")
+		}
+	}
+	host, _ := os.Hostname()
+	o.Identity = fmt.Sprintf("%s@%s (process %d, %s)", cmp.Or(os.Getenv("USER"), "someone"), host, os.Getpid(), strings.ToLower(rand.Text()[:4]))
+	return campaign.Validate(o.plan)
+}
+
+func (o *campaignRunOptions) run(ctx context.Context) error {
+	c, err := o.connect()
+	if err != nil {
+		return err
+	}
+	if err := o.confirm(ctx); err != nil {
+		return err
+	}
+	// A file that can't be written is found before the night's work, and that of the last run is not taken for this one's.
+	var junit *os.File
+	if o.flags.Changed("junit") {
+		if junit, err = os.Create(o.junit); err != nil {
+			return fmt.Errorf("can't write --junit: %w", err)
+		}
+		defer junit.Close()
+	}
+	limited, cancel := ctx, context.CancelFunc(func() {})
+	if o.timeout > 0 {
+		limited, cancel = context.WithTimeout(ctx, o.timeout)
+	}
+	defer cancel()
+	progress := &campaignProgress{statusLine: statusLine{out: o.ErrOut}}
+	o.Show, o.Warn = progress.update, progress.warn
+	r, err := c.Run(limited, o.RunOptions)
+	progress.clear()
+	if r.Kind == "" {
+		return err
+	}
+	printErr := o.print(r)
+	if junit != nil {
+		printErr = errors.Join(printErr, printer.WriteJUnit(junit, r), junit.Sync())
+	}
+	const goOn = "the tasks that exist continue; run the command again to go on"
+	switch {
+	case err != nil && ctx.Err() != nil:
+		fmt.Fprintln(o.ErrOut, "interrupted; "+goOn)
+		return ctx.Err()
+	case err != nil && limited.Err() != nil && r.Counts[document.StateFailed] > 0:
+		return exitWith(ExitFindings, fmt.Errorf("--timeout of %s has expired; %s", o.timeout, goOn))
+	case err != nil && limited.Err() != nil:
+		return failure.Timeoutf("--timeout of %s has expired; %s", o.timeout, goOn)
+	}
+	return cmp.Or(err, printErr, campaignError(r))
+}
+
+// confirm shows the plan as it is in the file, which may have been edited.
+func (o *campaignRunOptions) confirm(ctx context.Context) error {
+	shown := *o.plan
+	shown.Clusters = slices.Clone(shown.Clusters)
+	campaign.Complete(&shown, 0)
+	if err := printer.WriteCampaignPlan(o.ErrOut, &shown, false); err != nil {
+		return err
+	}
+	where := "the contexts " + strings.Join(campaign.Contexts(o.plan), ", ")
+	if slices.Contains(campaign.Contexts(o.plan), "") {
+		target, err := targetOf(o.Factory)
+		if err != nil {
+			return err
+		}
+		where = target.where
+	}
+	return confirm(ctx, o.Factory, o.yes, "run this campaign in "+printer.Sanitize(where), o.plan.Metadata.Name)
+}

@@ -1,0 +1,98 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/campaign"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/planner"
+	"github.com/etcdmember/kubectl-etcdmember/internal/taskclient"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
+)
+
+// campaignSite plans and creates a campaign's tasks in one context, as the command for a single cluster does.
+type campaignSite struct {
+	taskclient.Client
+	command *taskCommand
+}
+
+// newCampaignSites connects to each context. o has the type of task, and the flags for the connection to members.
+func newCampaignSites(o taskOptions, contexts []string) (map[string]campaign.Site, error) {
+	sites := map[string]campaign.Site{}
+	for name, factory := range o.forContexts(contexts) {
+		c := &taskCommand{taskOptions: o, fieldManager: v1alpha1.FieldManagerCLI}
+		c.Factory, c.AllNamespaces, c.Selector, c.deferWarnings, c.planner.Predict = factory, true, "", true, true
+		err := c.completeClusters(nil)
+		if err == nil {
+			c.client, err = c.Dynamic()
+		}
+		if err != nil && name != "" {
+			return nil, fmt.Errorf("context %s: %w", name, err)
+		} else if err != nil {
+			return nil, err
+		}
+		c.check = nil
+		sites[name] = &campaignSite{c.tasks(), c}
+	}
+	return sites, nil
+}
+
+func (s *campaignSite) Now() time.Time { return s.command.serverNow() }
+
+func (s *campaignSite) Tasks(ctx context.Context, namespace, selector string) ([]v1alpha1.EtcdMemberTask, error) {
+	var skipped error
+	tasks, err := s.Select(ctx, namespace, selector, func(err error) { skipped = err })
+	return tasks, errors.Join(err, skipped)
+}
+
+func (s *campaignSite) Observe(ctx context.Context, key model.Key, r planner.Request) campaign.Observation {
+	o := s.command.readOptions // a copy, since several clusters are read at once
+	o.server, o.namespace, o.clusters, o.candidates = new(*o.server), key.Namespace, []clusterArg{{key.Kind, key.Name}}, nil
+	clusters, judgement, err := o.observe(ctx)
+	if errors.As(err, new(*source.MissingCRDError)) {
+		return campaign.Observation{}
+	} else if err != nil {
+		return campaign.Observation{Err: err}
+	}
+	i := slices.IndexFunc(clusters, func(c model.Cluster) bool { return c.Key == key })
+	if i < 0 || clusters[i].NoEtcd {
+		return campaign.Observation{Err: o.listError(key.Kind)}
+	}
+	found := campaign.Observation{Report: new(health.Judge(clusters[i], judgement))}
+	kind := s.command.kind
+	if found.Err = planner.Changeable(&clusters[i], kind.typ, kind.staticPods); found.Err != nil {
+		return found
+	}
+	if found.Plan, found.Err = s.command.planner.Plan(ctx, &clusters[i], r); found.Err == nil && kind.warning != nil {
+		if text := kind.warning(&clusters[i], found.Plan.Task); text != "" {
+			found.Plan.Notes = append(found.Plan.Notes, text)
+		}
+	}
+	return found
+}
+
+func (s *campaignSite) Create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error) {
+	if err := s.command.createMembers(ctx, t, kubeapi.DryRunNone, io.Discard); err != nil {
+		return nil, err
+	}
+	created, err := s.command.create(ctx, t)
+	if err != nil {
+		return nil, err
+	}
+	return taskclient.Typed(created)
+}
+
+func (s *campaignSite) SetDesired(ctx context.Context, t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) error {
+	if _, err := s.Client.SetDesired(ctx, t, desired); !errors.As(err, new(*taskclient.EndedError)) {
+		return err
+	}
+	return nil
+}

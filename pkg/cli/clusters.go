@@ -1,0 +1,234 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/cli-runtime/pkg/printers"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+)
+
+type clustersOptions struct {
+	readOptions
+	contexts                   contextsFlag
+	watch, exitCode, noHeaders bool
+	output                     outputFlags
+
+	printer printers.ResourcePrinter // nil: the table
+	fleet   *fleet
+}
+
+func newClustersCommand(f *Factory) *cobra.Command {
+	o := &clustersOptions{readOptions: newReadOptions(f)}
+	cmd := &cobra.Command{
+		Use:     "clusters [CLUSTER...]",
+		GroupID: groupRead,
+		Short:   "List clusters, one in a row, worst first",
+		Long: `List etcd clusters, one in a row, worst first. The last line has the totals.
+
+The verdicts are those of 'status'. VOTERS are the healthy ones of all, DB is the fullest database with its part of the quota, BACKUP the age of the
+newest snapshot, and CAUSE the worst finding, which 'doctor' explains.
+
+With --contexts, several Kubernetes clusters are read side by side. One that does not answer is a row with verdict Unknown.
+
+Exit codes: 0 if the table could be printed; 2 for an error. With --exit-code: 0 all are Healthy or Hibernated; 1 any is Unhealthy; else 2 any is
+Unknown, or none was found; else 1 any is Degraded.`,
+		Example: `  # All clusters in all namespaces
+  kubectl etcdmember clusters -A
+
+  # Those with a label, on all seeds
+  kubectl etcdmember clusters -A -l role=main --contexts 'seed-*'
+
+  # In a script: fail unless all are healthy
+  kubectl etcdmember clusters -A --exit-code`,
+		ValidArgsFunction: validClusterArgs(f),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := o.complete(args); err != nil {
+				return err
+			}
+			if o.watch {
+				return o.watchRows(cmd.Context())
+			}
+			return o.run(cmd.Context())
+		},
+	}
+	fs := cmd.Flags()
+	o.readOptions.addFlags(fs)
+	fs.Lookup("selector").Usage = "show only clusters whose Etcd or StatefulSet has these labels"
+	fs.BoolVarP(&o.watch, "watch", "w", false, "watch for changes until interrupted: redraw on a terminal, print changed clusters otherwise")
+	fs.BoolVar(&o.exitCode, "exit-code", false, "use the exit code for the worst verdict")
+	fs.BoolVar(&o.noHeaders, "no-headers", false, "don't print headers and totals")
+	fs.BoolVar(&o.live.Live, "live", false, "connect to the members through port-forwards, and use their answers instead of what is published")
+	o.live.addConnectionFlags(fs, "with --live, ", "; implies --live")
+	o.contexts.add(fs)
+	o.output.add(cmd)
+	return cmd
+}
+
+func (o *clustersOptions) complete(args []string) (err error) {
+	switch {
+	case len(o.Files) > 0 && (o.watch || o.flags.Changed("contexts")):
+		return errors.New("--watch and --contexts can't be used with -f")
+	case o.exitCode && o.watch:
+		return errors.New("--exit-code can't be used with --watch, which runs until it is interrupted")
+	}
+	if o.printer, err = o.output.printer(o.noHeaders); err != nil {
+		return err
+	}
+	o.live.details = true // the verdicts of 'status --exit-code'
+	o.fleet, err = newFleet(o.readOptions, &o.contexts, args)
+	return err
+}
+
+func (o *clustersOptions) run(ctx context.Context) error {
+	rows, warnings, err := o.fleet.read(ctx)
+	if err != nil {
+		return err
+	}
+	if err := o.print(o.Out, rows, true); err != nil {
+		return err
+	}
+	o.warnAll(warnings)
+	if err := o.fleet.missing(); err != nil || !o.exitCode {
+		return err
+	}
+	verdicts := make([]health.Report, len(rows))
+	for i, row := range rows {
+		verdicts[i].Verdict = row.Verdict()
+	}
+	return verdictError(verdicts)
+}
+
+// maxWarnings keeps the warnings about many clusters from hiding the table.
+const maxWarnings = 10
+
+func (o *readOptions) warnAll(warnings []string) {
+	for _, text := range warnings[:min(len(warnings), maxWarnings)] {
+		o.warn("%s", text)
+	}
+	if more := len(warnings) - maxWarnings; more > 0 {
+		o.warn("%d more; 'kubectl etcdmember doctor' has those of a cluster", more)
+	}
+}
+
+// print prints rows, worst first. all says that they are not only those that have changed.
+func (o *clustersOptions) print(w io.Writer, rows []printer.ClusterRow, all bool) error {
+	printer.SortClusterRows(rows)
+	switch {
+	case o.printer != nil:
+		list, err := printer.ClusterList(rows)
+		if err != nil {
+			return err
+		}
+		return printDocument(o.printer, list, w)
+	case o.output.is("name"):
+		for _, row := range rows {
+			if row.Report == nil {
+				o.warn("context %s: %v", row.Context, row.Err)
+			} else if _, err := fmt.Fprintln(w, printer.Sanitize(row.Report.Key.Resource())); err != nil {
+				return err
+			}
+		}
+		return nil
+	case len(rows) == 0 && o.fleet.missing() == nil:
+		fmt.Fprintln(o.ErrOut, o.fleet.contexts[0].nothing())
+		return nil
+	case len(rows) == 0:
+		return nil
+	}
+	options := printer.StatusOptions{
+		Wide: o.output.is("wide"), NoHeaders: o.noHeaders, Namespaces: o.fleet.severalNamespaces(), Color: printer.Color(o.Out),
+	}
+	if err := printer.WriteClusters(w, rows, options); err != nil || o.noHeaders || !all {
+		return err
+	}
+	_, err := fmt.Fprintln(w, printer.ClusterTotals(rows))
+	return err
+}
+
+// watchRows prints until it is interrupted. A large fleet is read less often.
+func (o *clustersOptions) watchRows(ctx context.Context) error {
+	var last map[string]string
+	var warned []string
+	for {
+		began := o.Now()
+		rows, warnings, err := o.fleet.read(ctx)
+		if err == nil && last == nil {
+			err = o.fleet.missing()
+		}
+		switch {
+		case ctx.Err() != nil:
+			return ctx.Err()
+		case err != nil && last == nil:
+			return err
+		case err != nil:
+			rows = []printer.ClusterRow{{Err: err}} // an old state must not be shown as current
+		}
+		if o.output.isTable() && o.printer == nil && redraws(o.Out) {
+			last, err = map[string]string{}, o.redraw(rows, warnings)
+		} else {
+			if last, err = o.printChanged(rows, last); !slices.Equal(warnings, warned) {
+				o.warnAll(warnings)
+			}
+		}
+		if warned = warnings; err != nil {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(max(watchInterval, min(4*o.Now().Sub(began), time.Minute))):
+		}
+	}
+}
+
+// redraw shows the worst rows that fit the terminal, and the totals of all.
+func (o *clustersOptions) redraw(rows []printer.ClusterRow, warnings []string) error {
+	printer.SortClusterRows(rows)
+	shown, page := rows, &strings.Builder{}
+	if _, height := terminalSize(o.Out); height > 0 {
+		shown = rows[:min(len(rows), max(height-4, 1))]
+	}
+	if len(rows) > 0 {
+		if err := o.print(page, shown, false); err != nil {
+			return err
+		}
+	}
+	fmt.Fprintln(page, printer.ClusterTotals(rows))
+	if len(warnings) > 0 {
+		fmt.Fprintln(page, printer.Sanitize("warning: "+warnings[0]))
+	}
+	return redrawScreen(o.Out, page.String())
+}
+
+// printChanged prints the rows whose fingerprints differ from the last ones, and returns the new ones.
+func (o *clustersOptions) printChanged(rows []printer.ClusterRow, last map[string]string) (map[string]string, error) {
+	now, silent := map[string]string{}, false
+	var changed []printer.ClusterRow
+	for _, row := range rows {
+		name, print := row.String(), "no answer"
+		if row.Report != nil {
+			print = fingerprint(*row.Report)
+		}
+		if now[name], silent = print, silent || row.Report == nil; last[name] != print {
+			changed = append(changed, row)
+		}
+	}
+	for name, print := range last {
+		if now[name] == "" && print != "no answer" && !silent {
+			o.warn("%s is no longer listed", name)
+		}
+	}
+	if len(changed) == 0 && last != nil {
+		return now, nil
+	}
+	return now, o.print(o.Out, changed, last == nil)
+}

@@ -1,0 +1,93 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/spf13/pflag"
+	"k8s.io/cli-runtime/pkg/genericclioptions"
+)
+
+// contextTimeout is the default of --request-timeout among several contexts, so that one that does not answer holds up no other.
+const contextTimeout = "20s"
+
+// contextsFlag is --contexts.
+type contextsFlag struct {
+	patterns []string
+	flags    *pflag.FlagSet
+}
+
+func (c *contextsFlag) add(fs *pflag.FlagSet) {
+	c.flags = fs
+	fs.StringSliceVar(&c.patterns, "contexts", nil, "contexts of the kubeconfig, separated by commas: names, or patterns with * and ?, such as 'seed-*'")
+}
+
+// names returns the contexts that the flag selects. Without the flag that is one empty name, for the current context.
+func (c *contextsFlag) names(f *Factory) ([]string, error) {
+	switch {
+	case !c.flags.Changed("contexts"):
+		return []string{""}, nil
+	case len(c.patterns) == 0:
+		return nil, errors.New("--contexts is empty")
+	case *f.Config.Context != "" || *f.Config.APIServer != "" || *f.Config.ClusterName != "":
+		return nil, errors.New("--contexts can't be used with --context, --cluster or --server")
+	}
+	config, err := f.Config.ToRawKubeConfigLoader().RawConfig()
+	if err != nil {
+		return nil, fmt.Errorf("can't read the contexts from the kubeconfig: %w", err)
+	}
+	selected := map[string]bool{}
+	for _, pattern := range c.patterns {
+		// Unlike in file names, * includes the slashes that cloud providers put into these names.
+		matches, err := regexp.Compile("^" + strings.NewReplacer(`\*`, ".*", `\?`, ".").Replace(regexp.QuoteMeta(pattern)) + "$")
+		found := false
+		for name := range config.Contexts {
+			if err == nil && matches.MatchString(name) {
+				selected[name], found = true, true
+			}
+		}
+		if !found {
+			return nil, fmt.Errorf("--contexts: no context of the kubeconfig matches %q; see 'kubectl config get-contexts'", pattern)
+		}
+	}
+	return slices.Sorted(maps.Keys(selected)), nil
+}
+
+// forContexts returns a Factory for each context, which may be used side by side. An empty name is the current context.
+func (f *Factory) forContexts(names []string) map[string]*Factory {
+	factories, errOut := map[string]*Factory{}, &lockedWriter{w: f.ErrOut}
+	for _, name := range names {
+		one := &Factory{IOStreams: f.IOStreams, Config: f.Config, Now: f.Now, PKI: f.PKI, manyClusters: true}
+		one.ErrOut, factories[name] = errOut, one
+		if name == "" {
+			continue
+		}
+		// Credentials on the command line are for one server, so they are sent to none of these.
+		c, from := genericclioptions.NewConfigFlags(true), f.Config
+		c.KubeConfig, c.CacheDir, c.Namespace, c.Context, c.Timeout = from.KubeConfig, from.CacheDir, from.Namespace, &name, from.Timeout
+		c.Impersonate, c.ImpersonateUID, c.ImpersonateGroup, c.WrapConfigFn = from.Impersonate, from.ImpersonateUID, from.ImpersonateGroup, from.WrapConfigFn
+		if c.Timeout == nil || *c.Timeout == "0" {
+			c.Timeout = new(contextTimeout)
+		}
+		one.Config = c
+	}
+	return factories
+}
+
+// lockedWriter can be used by several goroutines.
+type lockedWriter struct {
+	mu sync.Mutex
+	w  io.Writer
+}
+
+func (l *lockedWriter) Write(p []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.w.Write(p)
+}

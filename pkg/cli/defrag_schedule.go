@@ -1,0 +1,116 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/spf13/pflag"
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/planner"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// defragSchedule has the flags of 'defrag --schedule'.
+type defragSchedule struct{ planner.DefragPolicy }
+
+// noSchedule is the value of --schedule that ends it.
+const noSchedule = "none"
+
+func (s *defragSchedule) addFlags(fs *pflag.FlagSet) {
+	fs.StringVar(&s.Schedule, "schedule", "", "have the controller defragment by this cron schedule, in UTC, instead of now; '"+noSchedule+"' ends that")
+	fs.BoolVar(&s.BesideSidecar, "beside-sidecar", false, "with --schedule, also if etcd-druid's sidecar defragments by a schedule of its own")
+}
+
+// scheduleDefrag sets or removes the annotation by which the controller creates the tasks.
+func (o *taskCommand) scheduleDefrag(ctx context.Context) error {
+	policy := o.kind.schedule.DefragPolicy
+	once := []string{"compact", "disarm", "plan", "selector", "not-after", "progress-deadline", "timeout"}
+	if i := slices.IndexFunc(once, o.flags.Changed); i >= 0 {
+		return fmt.Errorf("--%s can't be used with --schedule", once[i])
+	}
+	if policy.Schedule == "" || len(o.memberNames) > 0 {
+		return errors.New("a schedule needs --schedule with a value, and is for all members of a cluster")
+	}
+	policy.MinimumFreePercent, policy.MinimumSize, policy.AllowDowntime = o.config.Defragment.MinimumFreePercent, o.filter.MinimumSize, o.allowDowntime
+	next, err := planner.NextRun(policy.Schedule, o.Now())
+	if err != nil && policy.Schedule != noSchedule {
+		return fmt.Errorf("invalid --schedule: %w", err)
+	}
+	o.live.querier = nil // the members are asked when their time comes
+	c, err := o.cluster(ctx)
+	if err != nil {
+		return err
+	}
+	var value *string
+	if policy.Schedule != noSchedule {
+		if value, err = o.prepareSchedule(ctx, c, policy); err != nil {
+			return err
+		}
+	}
+	if err := o.annotate(ctx, c.Key, v1alpha1.AnnotationDefragSchedule, value); err != nil || value == nil {
+		return err
+	}
+	o.results.Printf("the controller checks the members next at %s", next.Format(time.RFC3339))
+	return nil
+}
+
+// prepareSchedule checks a policy, creates the EtcdMembers whose sizes the controller goes by, and returns the annotation.
+func (o *taskCommand) prepareSchedule(ctx context.Context, c *model.Cluster, policy planner.DefragPolicy) (*string, error) {
+	if err := policy.Check(c); err != nil {
+		return nil, err
+	}
+	if c.Wanted.Or(0) > 0 {
+		t, err := planner.Build(c, o.request())
+		if err == nil {
+			err = o.createMembers(ctx, t, o.dryRun, o.ErrOut)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	o.warnOfSecrets(ctx, c)
+	text, err := json.Marshal(policy)
+	return new(string(text)), err
+}
+
+// annotate sets an annotation of a cluster's Etcd or StatefulSet. Nil removes it.
+func (o *taskCommand) annotate(ctx context.Context, key model.Key, name string, value *string) error {
+	resource := appsv1.SchemeGroupVersion.WithResource("statefulsets")
+	if key.Kind == model.KindEtcd {
+		resource = v1alpha1.GroupVersion.WithResource("etcds")
+	}
+	workloads := o.client.Resource(resource).Namespace(key.Namespace)
+	before, err := workloads.Get(ctx, key.Name, metav1.GetOptions{})
+	if err != nil {
+		return kubeapi.Explain(err, "read %s in namespace %s", key.Argument(), key.Namespace)
+	}
+	after, change := before.DeepCopy(), map[string]any{"metadata": map[string]any{"annotations": map[string]*string{name: value}}}
+	if o.dryRun == kubeapi.DryRunClient {
+		annotations := map[string]string{}
+		maps.Copy(annotations, before.GetAnnotations())
+		if delete(annotations, name); value != nil {
+			annotations[name] = *value
+		}
+		after.SetAnnotations(annotations)
+	} else if patch, err := json.Marshal(change); err != nil {
+		return err
+	} else if after, err = workloads.Patch(ctx, key.Name, types.MergePatchType, patch,
+		metav1.PatchOptions{FieldManager: o.fieldManager, DryRun: o.dryRun.Options()}); err != nil {
+		return kubeapi.Explain(err, "annotate %s in namespace %s", key.Argument(), key.Namespace)
+	}
+	verb := "configured"
+	if before.GetAnnotations()[name] == after.GetAnnotations()[name] {
+		verb = "unchanged"
+	}
+	return errors.Join(o.results.Changed(after, verb), o.results.flush())
+}

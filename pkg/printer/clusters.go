@@ -1,0 +1,247 @@
+package printer
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/document"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
+)
+
+// ClusterRow is a cluster among those of several contexts, or a context that could not be read.
+type ClusterRow struct {
+	// Context is empty for the current one.
+	Context string
+	// Report is nil for a context, and Err then says why.
+	Report *health.Report
+	Err    error
+}
+
+// Verdict is Unknown for a context.
+func (r ClusterRow) Verdict() health.Verdict {
+	if r.Report == nil {
+		return health.Unknown
+	}
+	return r.Report.Verdict
+}
+
+func (r ClusterRow) key() model.Key {
+	if r.Report == nil {
+		return model.Key{}
+	}
+	return r.Report.Key
+}
+
+// String names the cluster as arguments of a command.
+func (r ClusterRow) String() string {
+	key := r.key()
+	return document.FleetCluster{Context: r.Context, Namespace: key.Namespace, Kind: key.Kind, Name: key.Name}.String()
+}
+
+// worstFirst is the order of the exit codes.
+var worstFirst = []health.Verdict{health.Unhealthy, health.Unknown, health.Degraded, health.Healthy, health.Hibernated}
+
+// SortClusterRows sorts by verdict, worst first, and then by name.
+func SortClusterRows(rows []ClusterRow) {
+	slices.SortFunc(rows, func(a, b ClusterRow) int {
+		return cmp.Or(slices.Index(worstFirst, a.Verdict())-slices.Index(worstFirst, b.Verdict()), cmp.Compare(a.Context, b.Context), a.key().Compare(b.key()))
+	})
+}
+
+// clusterColumns follow the name and the verdict. Add a new one at the end, because scripts read them by position.
+var clusterColumns = []struct {
+	name  string
+	value func(*health.Report) string
+}{
+	{"VOTERS", voters},
+	{"VERSION", func(r *health.Report) string {
+		return distinct(r, func(m *health.MemberReport) string { return m.Version.Or(unknown) })
+	}},
+	{"DB", fullest},
+	{"VOLUME", func(r *health.Report) string {
+		return distinct(r, func(m *health.MemberReport) string { return volume(m.Member) })
+	}},
+	{"BACKUP", newestBackup},
+	{"TASK", runningTask},
+	{"CAUSE", func(r *health.Report) string { return string(r.Reason) }},
+}
+
+// WriteClusters prints a row for each cluster. Wide adds what 'status' says in its first line.
+func WriteClusters(w io.Writer, rows []ClusterRow, o StatusOptions) error {
+	table := Table{Header: []string{"CONTEXT", "NAMESPACE", "CLUSTER", "VERDICT"}}
+	for _, c := range clusterColumns {
+		table.Header = append(table.Header, c.name)
+	}
+	if o.Wide {
+		table.Header = append(table.Header, "MESSAGE")
+	}
+	for _, row := range rows {
+		cells := []string{row.Context, row.key().Namespace, row.key().Argument(), string(row.Verdict())}
+		if row.Report == nil {
+			cells = append(cells, slices.Repeat([]string{unknown}, len(clusterColumns)-1)...)
+			table.Rows = append(table.Rows, append(cells, notRead(row.Err, o.Wide)...))
+			continue
+		}
+		for _, c := range clusterColumns {
+			cells = append(cells, c.value(row.Report))
+		}
+		if o.Wide {
+			cells = append(cells, row.Report.Line(lineWidth))
+		}
+		table.Rows = append(table.Rows, cells)
+	}
+	skip := 0
+	if !slices.ContainsFunc(rows, func(r ClusterRow) bool { return r.Context != "" }) {
+		if skip++; !o.Namespaces {
+			skip++
+		}
+	}
+	table.skipColumns(skip)
+	if o.Color {
+		table.Style = func(_, column int, cell string) string {
+			if table.Header[column] == "VERDICT" {
+				return paint(cell)
+			}
+			return cell
+		}
+	}
+	return table.write(w, o.NoHeaders)
+}
+
+func (t *Table) skipColumns(n int) {
+	t.Header = t.Header[n:]
+	for i := range t.Rows {
+		t.Rows[i] = t.Rows[i][n:]
+	}
+}
+
+// notRead returns the last cells for a context that could not be read. The advice after a semicolon is for a single one.
+func notRead(err error, wide bool) []string {
+	cause, _, _ := strings.Cut(err.Error(), "; ")
+	if wide {
+		return []string{"NotRead", cause}
+	}
+	parts := strings.Split(cause, ": ")
+	return []string{"NotRead: " + parts[len(parts)-1]}
+}
+
+func voters(r *health.Report) string {
+	if r.Verdict == health.Hibernated {
+		return "0/0"
+	}
+	return fmt.Sprintf("%d/%d", r.Quorum.Healthy, r.Quorum.Voters)
+}
+
+// distinct lists the different values that members are known to have.
+func distinct(r *health.Report, value func(*health.MemberReport) string) string {
+	var values []string
+	for i := range r.Members {
+		if v := value(&r.Members[i]); v != unknown && !slices.Contains(values, v) {
+			values = append(values, v)
+		}
+	}
+	slices.Sort(values)
+	return orUnknown(strings.Join(values, ","))
+}
+
+// fullest returns the largest database, with its part of the quota.
+func fullest(r *health.Report) string {
+	var largest *health.MemberReport
+	for i := range r.Members {
+		if m := &r.Members[i]; m.DBSize.Known() && (largest == nil || m.DBSize.Value > largest.DBSize.Value) {
+			largest = m
+		}
+	}
+	if largest == nil {
+		return unknown
+	}
+	return strings.TrimSuffix(size(largest.DBSize)+"/"+share(largest.DBSize, largest.DBSizeQuota), "/"+unknown)
+}
+
+func newestBackup(r *health.Report) string {
+	var newest health.MemberReport
+	for i := range r.Members {
+		if b := r.Members[i].Backup; b.Known() && (!newest.Backup.Known() || b.Value.After(newest.Backup.Value)) {
+			newest.Backup = b
+		}
+	}
+	return backup(newest, r.At)
+}
+
+// runningTask returns, for example, roll-volumes:1/3 or defrag:Queued.
+func runningTask(r *health.Report) string {
+	if len(r.MemberTasks) == 0 {
+		return ""
+	}
+	t := r.MemberTasks[0]
+	state := fmt.Sprintf("%d/%d", t.Done, t.Members)
+	switch {
+	case t.Stalled != "":
+		state = "Stalled"
+	case t.Reason == v1alpha1.TaskReasonQueued:
+		state = t.Reason
+	case t.Phase != string(v1alpha1.TaskRunning) && t.Phase != string(v1alpha1.TaskWaiting):
+		state = cmp.Or(t.Phase, string(v1alpha1.TaskPending))
+	}
+	return task.Type(t.Type).Command() + ":" + state
+}
+
+// ClusterTotals counts the rows in one line.
+func ClusterTotals(rows []ClusterRow) string {
+	verdicts, clusters, members, tasks, silent := map[health.Verdict]int{}, 0, 0, 0, 0
+	for _, row := range rows {
+		if row.Report == nil {
+			silent++
+			continue
+		}
+		verdicts[row.Report.Verdict]++
+		clusters, members, tasks = clusters+1, members+row.Report.Wanted.Or(len(row.Report.Members)), tasks+len(row.Report.MemberTasks)
+	}
+	var counts []string
+	for _, v := range worstFirst {
+		if verdicts[v] > 0 {
+			counts = append(counts, fmt.Sprintf("%d %s", verdicts[v], v))
+		}
+	}
+	text := strings.TrimSuffix(fmt.Sprintf("Total: %s with %s: %s", plural.Of(clusters, "cluster"), plural.Of(members, "member"), strings.Join(counts, ", ")), ": ")
+	if tasks > 0 {
+		text += "; " + plural.Of(tasks, "unfinished task")
+	}
+	if silent > 0 {
+		text += "; " + plural.Of(silent, "context") + " not read"
+	}
+	return text
+}
+
+// ClusterList is the StatusList of the rows, with their contexts, and with those that could not be read.
+func ClusterList(rows []ClusterRow) (*unstructured.UnstructuredList, error) {
+	list, err := StatusList(nil)
+	if err != nil {
+		return nil, err
+	}
+	var unread []any
+	for _, row := range rows {
+		if row.Report == nil {
+			unread = append(unread, map[string]any{"context": row.Context, "error": row.Err.Error()})
+			list.Object["unreadContexts"] = unread
+			continue
+		}
+		status := NewClusterStatus(*row.Report)
+		status.Context = row.Context
+		item, err := Object(status)
+		if err != nil {
+			return nil, err
+		}
+		list.Items = append(list.Items, *item)
+	}
+	return list, nil
+}
