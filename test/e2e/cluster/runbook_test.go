@@ -22,7 +22,7 @@ const (
 )
 
 // ownCluster are the runbooks that have a cluster, and a test, of their own.
-var ownCluster = []string{"dead-node", "peer-tls", "uninstall"}
+var ownCluster = []string{"dead-node", "fleet-volumes", "peer-tls", "uninstall"}
 
 // TestRunbooks follows the pages of docs/runbooks as a person would, on one cluster and one after the other: each begins and ends with
 // a healthy cluster. 'make runbooks' follows all of them, and 'make test' those that take seconds.
