@@ -63,9 +63,13 @@ func knownCauses() []knownCause {
 			"a Secret or ConfigMap that it needs is missing", say("create what is missing ($1); the kubelet then starts the container by itself"), byKubelet,
 		},
 		{
-			"WrongArchitecture", `exec format error|on unsupported platform without ETCD_UNSUPPORTED_ARCH|running etcd on unsupported architecture "\w+" without|` +
+			"WrongArchitecture", `exec format error`,
+			"its image is not for the node's processor", inTemplate("use an image for the node's architecture, or select other nodes"), byKubelet,
+		},
+		{
+			"ArchitectureUnsupported", `on unsupported platform without ETCD_UNSUPPORTED_ARCH|running etcd on unsupported architecture "\w+" without|` +
 				`Refusing to run etcd on unsupported architecture`,
-			"its image is not for the node's processor", inTemplate("use an image for the node's architecture (etcd before 3.5 on ARM also needs ETCD_UNSUPPORTED_ARCH), or select other nodes"), byKubelet,
+			"this version of etcd does not support the node's processor", inTemplate("use a newer etcd, or set ETCD_UNSUPPORTED_ARCH to the architecture, such as arm64"), 0,
 		},
 		{
 			"CommandMissing", `executable file not found|exec: "[^"]+": stat |^exec \S+: no such file|sh: (?:(?:line )?\d+: )?(?:exec: )?(?:line \d+: )?\S+: (?:command )?not found`,
@@ -196,6 +200,10 @@ func knownCauses() []knownCause {
 
 		// Certificates and addresses.
 		{
+			"ProbeWithoutCertificate", `probe failed: Get "https://.*tls: (?:certificate required|bad certificate)`,
+			"etcd requires a client certificate, which a probe can't send", inTemplate("probe a port of --listen-metrics-urls with http, or use an exec probe"), 0,
+		},
+		{
 			"CertificateEarly", `not yet valid: current time \S+ is before`,
 			"a certificate is not valid yet by the node's clock", say("correct the clock of the node, or of the machine that issued the certificate (NTP); the data is not affected"), survivable,
 		},
@@ -205,7 +213,7 @@ func knownCauses() []knownCause {
 		},
 		{
 			"CertificateNames", `x509: certificate is (?:valid for|not valid for any names)|doesn't contain any IP SANs|does not match any of DNSNames|relies on legacy Common Name`,
-			"a certificate lacks the name or address that is used", certificates("issue certificates that have this name or address (a peer's is also checked against its source address)"), survivable,
+			"a certificate lacks the name or address that is used", certificates("issue certificates that have this name or address (a peer's also needs its source address)"), survivable,
 		},
 		{
 			"CertificateUsage", `incompatible key usage`,
@@ -269,10 +277,10 @@ func knownCauses() []knownCause {
 		},
 		{
 			"CertificateRefused", `tls: (?:bad certificate|certificate required|client didn't provide a certificate)`,
-			"a certificate is refused", certificates("check its dates, names and CA (the other side logs which is wrong), and renew it"), symptom | survivable,
+			"a certificate is refused", certificates("check its dates, names and CA (the other side logs which is wrong), and replace it"), symptom | survivable,
 		},
 		{
-			"NamesUnresolved", `Headless service domain does not have an IP|failed to resolve URL Host|failed resolving host|lookup \S+(?: on \S+)?: (?:no such host|server misbehaving|.*i/o timeout|Try again)`,
+			"NamesUnresolved", `(Headless service domain) does not have an IP|failed to resolve URL Host|failed resolving host|lookup \S+(?: on \S+)?: (?:no such host|server misbehaving|.*i/o timeout|Try again)`,
 			"names of members do not resolve", (*judge).publishNames, symptom,
 		},
 		{

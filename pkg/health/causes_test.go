@@ -202,7 +202,7 @@ func TestEvidence(t *testing.T) {
 		},
 		"a peer's certificate is wrong": {
 			byPods(3, static, hangs(2, ""), logging(0, false, `{"level":"warn","msg":"prober detected unhealthy status","error":"x509: certificate is valid for a, not b"}`)),
-			Degraded, "first for main-2; restart no member that is ready", "node-0",
+			Degraded, "on node node-2; restart no member that is ready", "node-0",
 		},
 		"a kill whose event has expired": {
 			byPods(3, endsWith(0, 137, ""), pod(0, func(p *model.Pod) {

@@ -30,25 +30,29 @@ func inStore(change string) func(*judge, diagnosis) string {
 // certificates is a cure by new certificates.
 func certificates(change string) func(*judge, diagnosis) string {
 	return func(j *judge, d diagnosis) string {
-		return change + j.renewal(d) + "; the data is sound, so keep all volumes"
+		return change + j.renewal(d) + "; keep all data"
 	}
 }
 
-// renewal continues advice with where certificates are replaced.
+// renewal continues advice with where certificates are replaced. A member that serves mostly logs the fault of a peer's, and must not be restarted
+// while that peer is down.
 func (j *judge) renewal(d diagnosis) string {
-	// A member also logs what is wrong with the certificate of a peer, and must not be restarted for that.
-	down := j.others(d.member, func(o model.Member) bool { return !o.PodState.Value.Etcd.Ready })
-	switch {
+	const reissue = " (move the old files away; kubeadm init phase certs etcd-peer, etcd-server)"
+	var down []string
+	for _, m := range j.others(model.Member{}, func(o model.Member) bool { return o.PodState.Known() && !o.PodState.Value.Etcd.Ready }) {
+		down = append(down, m.PodState.Value.Node)
+	}
+	switch p := d.member.PodState.Value; {
 	case j.report.Unmanaged != model.StaticPods:
 		return ", in the Secrets that the pods mount"
-	case d.container.Ready && len(down) > 0:
-		return ", first for " + names(down) + "; restart no member that is ready"
-	case d.name == "CertificateRefused" && j.othersReady(d):
-		return ", on node " + d.member.PodState.Value.Node + "; restart no other member"
-	case d.name == "CertificateExpired", d.name == "CertificateRefused":
-		return ", on each control-plane node (with kubeadm: kubeadm certs renew all), and restart its static pods, one node at a time"
+	case d.name == "CertificateExpired":
+		return " (kubeadm certs renew all), and restart the static pods on one node after the other, first where etcd is down"
+	case !p.Etcd.Ready:
+		return ", on node " + p.Node + reissue
+	case len(down) > 0:
+		return ", on node " + strings.Join(down, ", ") + "; restart no member that is ready"
 	default:
-		return ", on node " + d.member.PodState.Value.Node + " (with kubeadm: move the old files away, then kubeadm init phase certs etcd-peer, and etcd-server)"
+		return ", on one node at a time" + reissue
 	}
 }
 
@@ -63,8 +67,11 @@ func reach(otherwise string) func(*judge, diagnosis) string {
 func (j *judge) publishNames(d diagnosis) string {
 	const dns = "check the cluster's DNS and domain, and "
 	if service := j.report.Access.Service; service != "" && j.report.Key.Kind == model.KindStatefulSet && j.waitsForOthers(d) == "" {
-		return "keep all volumes; " + dns + "let the headless Service publish pods that are not ready: kubectl patch service " + service + j.inNamespace() +
-			` -p '{"spec":{"publishNotReadyAddresses":true}}'`
+		change, fields := dns+"let the headless Service publish pods that are not ready", ""
+		if d.detail != "" { // Bitnami's script counts the addresses
+			change, fields = "let the headless Service have one address for each pod, ready or not", `,"ipFamilyPolicy":"SingleStack"`
+		}
+		return "keep all volumes; " + change + ": kubectl patch service " + service + j.inNamespace() + ` -p '{"spec":{"publishNotReadyAddresses":true` + fields + `}}'`
 	}
 	return reach(dns+"that the headless Service exists with publishNotReadyAddresses: true")(j, d)
 }
