@@ -129,8 +129,8 @@ func (j *judge) containersReady() {
 		}
 	}
 	for _, m := range j.report.Members {
-		if p := m.PodState.Value; len(p.Gates) > 0 && p.Ready == "False" && p.ContainersReady == "True" && j.Now.Sub(p.Etcd.Since) > StartGrace {
-			j.find(ContainerNotReady, Warning, m.Name, "readiness gate "+p.Gates[0]+" has kept its pod unready"+j.lasted(p.ReadySince)+", so it gets no clients although etcd is ready",
+		if p := m.PodState.Value; p.Gate != "" && p.Ready == "False" && p.ContainersReady == "True" && j.Now.Sub(p.Etcd.Since) > StartGrace {
+			j.find(ContainerNotReady, Warning, m.Name, "readiness gate "+p.Gate+" has kept its pod unready"+j.lasted(p.ReadySince)+", so it gets no clients although etcd is ready",
 				"do not restart etcd; find out why the controller of that gate does not set its condition")
 		}
 	}

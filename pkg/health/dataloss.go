@@ -176,8 +176,8 @@ func (j *judge) threat() string {
 		switch n := m.Node.Value; {
 		case n.Leaving:
 			return "node " + n.Name + " was cordoned" + j.ago(n.LeavingSince) + ", and a drain destroys data"
-		case len(n.Troubles) > 0:
-			return "node " + n.Name + " has " + strings.Replace(n.Troubles[0].Type, "Ready", "become NotReady", 1) + ", and an eviction destroys data"
+		case n.Trouble.Type != "":
+			return "node " + n.Name + " has " + strings.Replace(n.Trouble.Type, "Ready", "become NotReady", 1) + ", and an eviction destroys data"
 		}
 	}
 	return ""

@@ -26,7 +26,7 @@ func (j *judge) obstacles() {
 		if o := j.obstacle(m.Member); o.cause != "" {
 			f.Message = "its pod has been Pending" + j.lasted(pod.Created) + ": " + o.cause + because("", o.details)
 			f.brief, f.Advice, m.Message, m.explained = o.cause, j.possible(o.advice), f.Message, true
-		} else if state, advice := j.nodeTrouble(m.Node.Value); len(m.Node.Value.Troubles) > 0 {
+		} else if state, advice := j.nodeTrouble(m.Node.Value); m.Node.Value.Trouble.Type != "" {
 			f.Message += "; its " + state
 			if j.diagnose(m.Member).weight() < 5 && !podEnded(pod) {
 				f.brief, f.Advice, m.explained = "its "+state, advice, true
@@ -58,8 +58,8 @@ func (j *judge) obstacle(m model.Member) obstacle {
 			return obstacle{"its claim " + c.Name + " gets no volume", why, advice}
 		}
 	}
-	if pod.Reason == "SchedulingGated" && len(pod.Gates) > 0 {
-		return obstacle{"scheduling gate " + pod.Gates[0] + " holds it", "", "find out why the controller of that gate does not remove it; restart no other member"}
+	if pod.Reason == "SchedulingGated" && pod.Gate != "" {
+		return obstacle{"scheduling gate " + pod.Gate + " holds it", "", "find out why the controller of that gate does not remove it; restart no other member"}
 	}
 	if claim.NoNode {
 		return obstacle{} // the finding says that already
@@ -152,7 +152,7 @@ func (j *judge) obstacleOnNode(m model.Member) obstacle {
 	case attach != "":
 		return obstacle{"its volume can't be attached to node " + pod.Node, attach, "keep the claim; check the disk at the storage provider, and the log of the storage driver's controller"}
 	}
-	if state, advice := j.nodeTrouble(m.Node.Value); len(m.Node.Value.Troubles) > 0 {
+	if state, advice := j.nodeTrouble(m.Node.Value); m.Node.Value.Trouble.Type != "" {
 		return obstacle{"its " + state, oneLine(pod.Trouble.Message), advice}
 	}
 	if mount := cmp.Or(last("MountVolume"), last("FailedMount")); mount != "" {
@@ -179,10 +179,10 @@ func outOfService(node string) string {
 
 // nodeTrouble says what is wrong with a node that still reports, and what to do. Empty: nothing is.
 func (j *judge) nodeTrouble(n model.Node) (state, advice string) {
-	if len(n.Troubles) == 0 {
+	if n.Trouble.Type == "" {
 		return "", ""
 	}
-	c, describe := n.Troubles[0], ": kubectl describe node "+n.Name
+	c, describe := n.Trouble, ": kubectl describe node "+n.Name
 	state = "node " + n.Name + " has had " + c.Type + j.lasted(c.Since)
 	switch c.Type {
 	case "Ready":
@@ -200,12 +200,12 @@ func (j *judge) closed(n model.Node, said string) (state, advice string) {
 	switch {
 	case n.Ready == "Unknown":
 		return "node " + n.Name + " has not reported" + j.lasted(n.Since), "bring node " + n.Name + " back, or add a node where the volume can be used; restart no other member"
-	case len(n.Troubles) > 0:
+	case n.Trouble.Type != "":
 		return j.nodeTrouble(n)
 	case n.Leaving:
 		return "node " + n.Name + " has been cordoned" + j.lasted(n.LeavingSince), "drain no other node, and when its maintenance is over: kubectl uncordon " + n.Name
 	}
-	for _, taint := range n.Taints {
+	for taint := range strings.FieldsSeq(n.Taints) {
 		if strings.Contains(said, "{"+taint+":") {
 			return "node " + n.Name + " has taint " + taint, "give the pod a toleration, or remove the taint: kubectl taint node " + n.Name + " " + taint + "-"
 		}

@@ -103,6 +103,7 @@ func combined(all []input, seed uint64) input {
 		}
 		own, p := m.PodState.Value, &m.PodState.Value
 		*p, m.Node, m.Logs, m.Events, m.VolumeNodes, m.AttachedTo = from.PodState.Value, from.Node, from.Logs, from.Events, from.VolumeNodes, from.AttachedTo
+		m.Restarted = from.Restarted
 		p.EmptyDir, p.NoVolume, p.Alone, p.NoAgent, p.RevisionHash = own.EmptyDir, own.NoVolume, own.Alone, own.NoAgent, own.RevisionHash
 		if base.neverFormed() { // it stays so, with another cause
 			p.Created, p.Ready, p.ReadySince, p.Etcd.Ready, p.Etcd.Probed = own.Created, own.Ready, own.ReadySince, false, own.Etcd.Probed

@@ -84,14 +84,14 @@ func (j *judge) allPodsKnown() bool {
 	}
 	return j.peersNamed() == len(members) || !slices.ContainsFunc(members, func(m model.Member) bool {
 		p := m.PodState.Value
-		return !p.Alone && (!j.inDeployment() || len(p.Peers) > 1) && (!podEnded(p) || !j.missedPeers(m))
+		return !p.Alone && (!j.inDeployment() || len(p.PeerNames()) > 1) && (!podEnded(p) || !j.missedPeers(m))
 	})
 }
 
 // peersNamed is the number of members by --initial-cluster. That of the member which has joined last names all of them.
 func (j *judge) peersNamed() (most int) {
 	for _, m := range j.report.Cluster.Members {
-		most = max(most, len(m.PodState.Value.Peers))
+		most = max(most, len(m.PodState.Value.PeerNames()))
 	}
 	return most
 }

@@ -26,7 +26,7 @@ const (
 func (j *judge) restarts() {
 	for _, m := range j.report.Members {
 		pod := m.PodState.Value
-		for _, c := range pod.Restarted {
+		for _, c := range m.Restarted {
 			since, memory := j.Now.Sub(cmp.Or(c.Last.Time, c.Since)), c.Last.Reason == outOfMemory
 			if !c.Ready || since > 7*restartsMatter || since > restartsMatter && !memory && c.Restarts < manyRestarts {
 				continue

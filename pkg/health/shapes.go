@@ -107,10 +107,10 @@ func (j *judge) controlPlane() {
 	}
 	// The member that has joined last names all that there were then.
 	newest := slices.MaxFunc(r.Members, func(a, b MemberReport) int {
-		return cmp.Or(cmp.Compare(min(len(a.PodState.Value.Peers), 2), min(len(b.PodState.Value.Peers), 2)), a.Created.Compare(b.Created))
+		return cmp.Or(cmp.Compare(min(len(a.PodState.Value.PeerNames()), 2), min(len(b.PodState.Value.PeerNames()), 2)), a.Created.Compare(b.Created))
 	})
 	gone := slices.Clone(r.PodlessNodes)
-	for _, name := range newest.PodState.Value.Peers {
+	for _, name := range newest.PodState.Value.PeerNames() {
 		if !slices.Contains(gone, name) && !slices.ContainsFunc(r.Members, func(m MemberReport) bool {
 			host, _, _ := strings.Cut(m.PodState.Value.Node, ".")
 			return host != "" && strings.HasPrefix(name, host) || m.Name == name || m.PodState.Value.Node == ""

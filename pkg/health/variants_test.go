@@ -66,12 +66,12 @@ func TestVariants(t *testing.T) {
 		"a budget that allows nothing": {"two-budgets", each(func(m *model.Member) { m.Budgets.Value = []model.PodBudget{{Name: "all", Never: true}} }),
 			"kubectl patch pdb all", "delete pdb"},
 		"pressure on a member that serves": {"two-budgets", func(c *model.Cluster) {
-			c.Members[0].Node.Value.Troubles = []model.Condition{{Type: "MemoryPressure", Status: "True"}}
+			c.Members[0].Node.Value.Trouble = model.Condition{Type: "MemoryPressure", Status: "True"}
 		}, "WARNING QuorumAtRisk: vault-etcd-0: its node blue-1 has had MemoryPressure", "Healthy"},
 		"each is a cluster of its own": {"all-on-one-node", each(func(m *model.Member) { m.PodState.Value.Alone = true }), "3 independent single members", "Healthy"},
 		"all are proxies":              {"all-on-one-node", each(func(m *model.Member) { m.PodState.Value.Proxy = true }), "Unknown. this is etcd's gRPC proxy", "quorum"},
 		"one restart some hours ago": {"ready-between-oom-kills", each(func(m *model.Member) {
-			c := &m.PodState.Value.Restarted[0]
+			c := &m.Restarted[0]
 			c.Restarts, c.Last = 1, model.Termination{Reason: "Error", ExitCode: 1, Time: present.Add(-5 * time.Hour)}
 		}), "NOTICE ContainerRestarts", "Degraded"},
 		"the pods are new, and the claims are old": {"new-permission-denied", each(func(m *model.Member) { m.Claim.Value.Created = present.Add(-1000 * time.Hour) }),

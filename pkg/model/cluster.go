@@ -250,6 +250,8 @@ type Member struct {
 	// PodState is the pod. NoPod says that it does not exist.
 	PodState Fact[Pod]
 	NoPod    bool
+	// Restarted are the containers of its pod that have restarted and run again.
+	Restarted []Container
 	// Logs are those of its pod's containers. A server is asked only for those of containers that fail or have restarted.
 	Logs []Log
 	// Events are the warnings about its pod and the kubelet's kills of its containers, and NodeEvents the warnings about its node. The oldest is first.

@@ -73,15 +73,14 @@ type Pod struct {
 	OwnerUID string
 	// NoVolume says that etcd's data is in the container's own file system: every restart loses it.
 	NoVolume bool
-	// Peers are the names in etcd's --initial-cluster. Alone says that its flags certainly start a cluster of one.
-	Peers []string
+	// Peers are the names in etcd's --initial-cluster, separated by spaces, so that a Pod stays comparable.
+	// Alone says that its flags certainly start a cluster of one.
+	Peers string
 	Alone bool
 	// Proxy says that it runs etcd's gRPC proxy or gateway, and no member.
 	Proxy bool
-	// Restarted are its containers that have restarted and run again.
-	Restarted []Container
-	// Gates are the readiness gates and scheduling gates that hold it.
-	Gates []string
+	// Gate is the first scheduling gate or readiness gate that holds it. Empty: none does.
+	Gate string
 }
 
 // Stuck says why etcd does not start in the pod, if a container waits for a reason that won't pass by itself. Empty: none does.
@@ -165,13 +164,13 @@ type Node struct {
 	OutOfService bool
 	// Name is its name, and Zone its label topology.kubernetes.io/zone.
 	Name, Zone string
-	// Troubles are its conditions that report a problem, such as DiskPressure, or Ready if that is False.
-	Troubles []Condition
+	// Trouble is its first condition that reports a problem, such as DiskPressure, or Ready if that is False. Zero: it has none.
+	Trouble Condition
 	// Leaving says that it is cordoned, or that an autoscaler is about to remove it, and LeavingSince since when. Zero: unknown.
 	Leaving      bool
 	LeavingSince time.Time
-	// Taints are the keys of the taints that keep new pods off it.
-	Taints []string
+	// Taints are the keys of the taints that keep new pods off it, separated by spaces.
+	Taints string
 	// ClockAhead is how far its clock is ahead of those of most nodes; negative: behind. 0: it is not, or that is unknown.
 	ClockAhead time.Duration
 	// Voter is what k3s and RKE2 report of the node's member of etcd.
@@ -187,3 +186,6 @@ type PodBudget struct {
 	// Never says that it allows no eviction even while all its pods are ready.
 	Never bool
 }
+
+// PeerNames returns the names in Peers.
+func (p Pod) PeerNames() []string { return strings.Fields(p.Peers) }

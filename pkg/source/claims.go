@@ -70,7 +70,7 @@ func (b *builder) pod(c *cluster, m *model.Member, o *podObject) {
 	p.Trouble = b.lastWarning("Pod", c.Key.Namespace, m.Pod, p.UID, "")
 	m.PodState = model.Known(p, model.SourcePod, b.readAt)
 	m.Events, m.NodeEvents = b.warningsAbout("Pod", c.Key.Namespace, m.Pod, p.UID), b.warningsAbout("Node", "", p.Node, "")
-	m.Budgets = b.budgetsOf(o)
+	m.Budgets, m.Restarted = b.budgetsOf(o), o.restarted()
 	if !m.HasEtcdMember {
 		m.Created = p.Created
 		m.Labels = o.Metadata.Labels.Value

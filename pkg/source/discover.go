@@ -138,7 +138,7 @@ func (b *builder) discovered() {
 	// Members that have joined one after the other each name only those before them.
 	longest := map[string][]string{} // by NAMESPACE/PEER
 	for _, p := range own {
-		peers := p.pod().Peers
+		peers := p.pod().PeerNames()
 		for _, peer := range peers {
 			if at := p.Metadata.Namespace.Value + "/" + peer; len(peers) > len(longest[at]) {
 				longest[at] = peers
@@ -148,7 +148,7 @@ func (b *builder) discovered() {
 	for _, p := range own {
 		peers := longest[p.Metadata.key()]
 		if peers == nil {
-			peers = p.pod().Peers
+			peers = p.pod().PeerNames()
 		}
 		b.unmanaged(p, peers)
 	}

@@ -61,14 +61,15 @@ func (o *nodeObject) node() model.Node {
 		case c.Type == "Ready":
 			n.Ready, n.Since = c.Status, c.Since
 			if c.Status == "False" {
-				n.Troubles = append(n.Troubles, c)
+				n.Trouble = cmp.Or(n.Trouble, c)
 			}
 		case c.Type == "EtcdIsVoter":
 			n.Voter = c
 		case c.Status == "True" && slices.ContainsFunc(troubleWords, func(w string) bool { return strings.Contains(c.Type, w) }):
-			n.Troubles = append(n.Troubles, c)
+			n.Trouble = cmp.Or(n.Trouble, c)
 		}
 	}
+	var taints []string
 	for _, t := range o.Spec.Value.Taints.Value {
 		key := t.Value.Key.Value
 		n.OutOfService = n.OutOfService || key == "node.kubernetes.io/out-of-service"
@@ -76,10 +77,10 @@ func (o *nodeObject) node() model.Node {
 		case slices.Contains(leavingTaints, key):
 			n.Leaving, n.LeavingSince = true, time.Time(t.Value.Added.Value)
 		case t.Value.Effect.Value != "PreferNoSchedule":
-			n.Taints = append(n.Taints, key)
+			taints = append(taints, key)
 		}
 	}
-	n.Taints = slices.Compact(n.Taints)
+	n.Taints = strings.Join(slices.Compact(taints), " ")
 	return n
 }
 

@@ -92,7 +92,7 @@ func (o *podObject) pod() model.Pod {
 		p.Finalizer = f
 	}
 	o.containers(&p)
-	p.Restarted, p.Gates = o.restarted(), o.gates()
+	p.Gate = cmp.Or(o.gates()...)
 	return p
 }
 

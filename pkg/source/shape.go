@@ -13,11 +13,13 @@ func (o *podObject) shape(p *model.Pod, runs container) {
 	plain := runs.plain()
 	p.Proxy = runs.proxy()
 	initial := plain.Flag("initial-cluster")
+	var peers []string
 	for entry := range strings.SplitSeq(initial, ",") {
-		if name, _, ok := strings.Cut(entry, "="); ok && !slices.Contains(p.Peers, name) {
-			p.Peers = append(p.Peers, name)
+		if name, _, ok := strings.Cut(entry, "="); ok && !slices.Contains(peers, name) {
+			peers = append(peers, name)
 		}
 	}
+	p.Peers = strings.Join(peers, " ")
 	// A script, a configuration file or variables from elsewhere can set anything.
 	flags := plain.Flags()
 	direct := len(plain.Command) > 0 && path.Base(plain.Command[0]) == "etcd" || len(plain.Command) == 0 && plain.IsMember() && strings.HasPrefix(path.Base(plain.Image), "etcd:")
@@ -26,8 +28,8 @@ func (o *podObject) shape(p *model.Pod, runs container) {
 		return
 	}
 	joins := slices.ContainsFunc(flags, func(f string) bool { return strings.HasPrefix(f, "discovery") }) || plain.Flag("initial-cluster-state") == "existing"
-	hidden := slices.Contains(flags, "initial-cluster") && len(p.Peers) == 0
-	p.Alone = slices.Contains(flags, "listen-client-urls") && !joins && !hidden && len(p.Peers) <= 1 && !o.static()
+	hidden := slices.Contains(flags, "initial-cluster") && len(peers) == 0
+	p.Alone = slices.Contains(flags, "listen-client-urls") && !joins && !hidden && len(peers) <= 1 && !o.static()
 	dir := plain.Flag("data-dir")
 	mounted := slices.ContainsFunc(runs.VolumeMounts.Value, func(m lax[volumeMount]) bool {
 		at := strings.TrimSuffix(m.Value.MountPath.Value, "/")
