@@ -149,6 +149,6 @@ func (p *pass) enqueue(ctx context.Context) error {
 			return err
 		}
 	}
-	return p.save(ctx, v1alpha1.TaskPending, "", v1alpha1.TaskReasonQueued, fmt.Sprintf("the controller disrupts at most %d clusters at once "+
-		"(its flag --max-disrupted-clusters); the task starts when earlier ones have ended, and does not expire meanwhile", p.queue.limit))
+	return p.save(ctx, v1alpha1.TaskPending, "", v1alpha1.TaskReasonQueued, fmt.Sprintf("the controller disrupts as many clusters as it may at once "+
+		"(--max-disrupted-clusters=%d); the task starts when earlier ones have ended, and does not expire meanwhile", p.queue.limit))
 }
