@@ -3,6 +3,7 @@ package executor
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -113,6 +114,11 @@ func newActuator(o Options) (*clusterActuator, error) {
 func (h *clusterActuator) observe(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*model.Cluster, *model.Workload, error) {
 	typ, _ := task.TypeOf(t.Spec.Config)
 	c, err := h.readCluster(ctx, task.Key(t), typ.Has(task.WhileStopped))
+	orphaned := slices.ContainsFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.OrphanSet) })
+	if errors.Is(err, errNoCluster) && orphaned && t.Spec.ClusterRef.Kind != v1alpha1.ClusterKind(model.KindEtcd) {
+		// Of a hibernated cluster without EtcdMembers, only claims are left while the task recreates its StatefulSet.
+		c, err = &model.Cluster{Key: task.Key(t), NoSet: true}, nil
+	}
 	if err != nil {
 		return nil, nil, err
 	}

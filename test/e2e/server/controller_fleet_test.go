@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/taskclient"
@@ -63,6 +64,28 @@ func TestControllerForFleet(t *testing.T) {
 		if left.Status.Phase != v1alpha1.TaskPending {
 			t.Errorf("it must wait for its members, after its first notAfter: %+v", left.Status)
 		}
+	})
+
+	t.Run("nothing is left while the StatefulSet is recreated", func(t *testing.T) {
+		const ns = "never-adopted"
+		s.hibernated(t, ns, "main", "csi", func(obj *unstructured.Unstructured) {
+			templates, _, _ := unstructured.NestedSlice(obj.Object, "spec", "volumeClaimTemplates")
+			e2e.NoError(t, unstructured.SetNestedField(templates[0].(map[string]any), "fast", "spec", "storageClassName"))
+			set(t, obj, templates, "spec", "volumeClaimTemplates")
+		})
+		e2e.NoError(t, s.Dynamic.Resource(v1alpha1.EtcdMemberResource).Namespace(ns).DeleteCollection(t.Context(), metav1.DeleteOptions{}, metav1.ListOptions{}))
+		old := s.get(t, ns, e2e.StatefulSets, "main").GetUID()
+		s.plugin(t, "roll-volumes", "main", "-n", ns, "--storage-class=slow", "--yes", "--wait=false").Contains(t, 0, "OrphanSet")
+		e2e.WaitFor(t, e2e.Settled, "there is a new StatefulSet", func(ctx context.Context) error {
+			now, err := s.Dynamic.Resource(e2e.StatefulSets).Namespace(ns).Get(ctx, "main", metav1.GetOptions{})
+			if err != nil || now.GetUID() != old {
+				return err
+			}
+			if now.GetDeletionTimestamp() != nil { // as the garbage collector does
+				s.merge(t, ns, e2e.StatefulSets, "main", `{"metadata":{"finalizers":null}}`)
+			}
+			return fmt.Errorf("the tasks are %+v", s.tasks(t, ns))
+		})
 	})
 
 	t.Run("defragmentation by schedule", func(t *testing.T) {

@@ -38,9 +38,9 @@ func fleetServer(t *testing.T) *apiServer {
 }
 
 // hibernated makes a cluster that is scaled to zero, with bound claims. Its volumes can be rolled without any etcd.
-func (s *apiServer) hibernated(t *testing.T, namespace, role, provisioner string) {
+func (s *apiServer) hibernated(t *testing.T, namespace, role, provisioner string, change ...func(*unstructured.Unstructured)) {
 	t.Helper()
-	rollable(t, s, namespace, func(set *unstructured.Unstructured) { set.SetLabels(map[string]string{"role": role}) })
+	rollable(t, s, namespace, append(change, func(set *unstructured.Unstructured) { set.SetLabels(map[string]string{"role": role}) })...)
 	s.scale(t, namespace, e2e.StatefulSets, "main", "0")
 	status := func(r schema.GroupVersionResource, name, status string) {
 		_, err := s.Dynamic.Resource(r).Namespace(namespace).Patch(t.Context(), name, types.MergePatchType, []byte(`{"status":`+status+`}`), metav1.PatchOptions{}, "status")
