@@ -110,7 +110,7 @@ func (r *ActionReconciler) withoutAgent(ctx context.Context, key model.Key, m *v
 	}
 	// The template may have an agent. It must get a Hold that was requested before its start, so it counts as absent only if etcd has run without it.
 	seen := m.Status.Observation
-	return seen != nil && seen.EtcdStartedAt != nil && seen.AnsweredAt != nil && seen.AnsweredAt.Sub(seen.EtcdStartedAt.Time) > r.Heartbeats.LostAfter
+	return seen != nil && seen.EtcdStartedAt != nil && seen.AnsweredAt != nil && time.Since(seen.EtcdStartedAt.Time) > r.Heartbeats.LostAfter
 }
 
 // notFromOutside says why the controller can't carry out a member's action, and what does the job. Empty: it can.
