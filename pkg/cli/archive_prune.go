@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -144,7 +145,7 @@ func describeArchives(all []model.Archive) string {
 	for _, a := range all {
 		size += a.Size
 	}
-	return plural.Of(len(all), "archive") + " of " + printer.Bytes(size)
+	return strings.TrimSuffix(plural.Of(len(all), "archive")+" of "+printer.Bytes(size), " of 0")
 }
 
 func (o *archivePruneOptions) run(ctx context.Context) error {

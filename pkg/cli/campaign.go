@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -103,6 +104,8 @@ const campaignExitCodes = "0 done; 1 a task has failed or is stalled, or the cam
 // campaignError returns the exit code of a result, which was printed.
 func campaignError(r document.CampaignResult) error {
 	switch {
+	case r.Counts[document.StateRefused] == len(r.Clusters) && len(r.Clusters) > 0:
+		return exitWith(ExitRefused, errors.New("the plan refuses all of its clusters: correct that, and plan again"))
 	case r.State == document.StateDone:
 		return nil
 	case r.State == document.StateAborted, r.Counts[document.StateFailed] > 0:

@@ -39,7 +39,7 @@ The command ends when no further task can start, and those that run have ended. 
 A second command at the same time is refused. It asks you to type the campaign's name; without a terminal it needs --yes.
 
 Exit codes: ` + campaignExitCodes + `: clusters were postponed, the window has closed, it is paused, or --timeout has expired;
-2 an error; 3 another command runs it, or it was not confirmed; 130 interrupted, and the tasks continue.`,
+2 an error; 3 another command runs it, the plan refuses all clusters, or it was not confirmed; 130 interrupted, and the tasks continue.`,
 		Example: `  kubectl etcdmember campaign run campaign.yaml
 
   # In a nightly CI job

@@ -209,14 +209,17 @@ func (o *clustersOptions) redraw(rows []printer.ClusterRow, warnings []string) e
 	return redrawScreen(o.Out, page.String())
 }
 
-// printChanged prints the rows whose fingerprints differ from the last ones, and returns the new ones.
+// printChanged prints the rows whose health or task differs from the last time, and returns what to compare the next time.
 func (o *clustersOptions) printChanged(rows []printer.ClusterRow, last map[string]string) (map[string]string, error) {
 	now, silent := map[string]string{}, false
 	var changed []printer.ClusterRow
 	for _, row := range rows {
 		name, print := row.String(), "no answer"
-		if row.Report != nil {
-			print = fingerprint(*row.Report)
+		if r := row.Report; r != nil {
+			print = fmt.Sprint(r.Verdict, r.Reason, r.Quorum)
+			for _, t := range r.MemberTasks {
+				print += fmt.Sprint(t.Name, t.Done, t.Stalled != "")
+			}
 		}
 		if now[name], silent = print, silent || row.Report == nil; last[name] != print {
 			changed = append(changed, row)

@@ -123,6 +123,8 @@ func TestFleet(t *testing.T) {
 		saved := a.plugin(t, "plan", "roll-volumes", "main", "-n", "two", "--created-before=2020-01-01", "-o", "yaml").Stdout
 		a.pluginOn(t, strings.NewReader(saved), "roll-volumes", "--plan=-", "--yes").Contains(t, 0, "nothing to do")
 		a.plugin(t, "plan", "roll-volumes", "main", "-n", "two", "--created-before=2999-01-01").Contains(t, 2, "is in the future")
+		saved = a.plugin(t, "plan", "roll-volumes", "--all", "-n", "two", "--storage-class=typo", "-o", "yaml").Stdout
+		a.pluginOn(t, strings.NewReader(saved), "campaign", "run", "-", "--yes").Contains(t, 3, "StorageClassMissing", "refuses all of its clusters")
 		a.plugin(t, "plan", "roll-volumes", "-A", "-l", "role", "--renew").Contains(t, 0, "createdBefore 20", "Postpone   1          Unhealthy")
 	})
 	t.Run("watch", func(t *testing.T) {
