@@ -83,7 +83,7 @@ func (o *clustersOptions) complete(args []string) (err error) {
 	if o.printer, err = o.output.printer(o.noHeaders); err != nil {
 		return err
 	}
-	o.live.details = true // the verdicts of 'status --exit-code'
+	o.live.details, o.hibernated = true, true // the verdicts of 'status --exit-code'; the volumes of hibernated clusters
 	o.fleet, err = newFleet(o.readOptions, &o.contexts, args)
 	return err
 }
