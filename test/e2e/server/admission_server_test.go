@@ -132,7 +132,8 @@ func newAdmission(t *testing.T, s *apiServer) *admission {
 	s.role(t, "canary-volumes", rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"persistentvolumes", "persistentvolumeclaims"}, Verbs: []string{"patch", "retain", "hold"}})
 	s.bind(t, canaries, "user:canary", "canary-volumes")
 	s.role(t, "canary-budgets", rbacv1.PolicyRule{APIGroups: []string{"policy"}, Resources: []string{"poddisruptionbudgets"}, Verbs: []string{"create", "supply"}})
-	s.bind(t, canaries, "user:canary", "canary-budgets")
+	s.role(t, "canary-networks", rbacv1.PolicyRule{APIGroups: []string{"networking.k8s.io"}, Resources: []string{"networkpolicies"}, Verbs: []string{"create", "supply"}})
+	s.bind(t, canaries, "user:canary", "canary-budgets", "canary-networks")
 	s.bind(t, canaries, "user:canary", "etcdmember-controller", "etcdmember-controller-restore")
 	return a
 }

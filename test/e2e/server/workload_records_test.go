@@ -94,7 +94,7 @@ func testWorkloadFacts(t *testing.T, w *workloads) {
 		ReadinessProbe: true, Keeper: model.KeeperBackupSidecar,
 		Budgets: model.Known([]model.Budget{{Name: "selects", Spare: 1, Allowed: 1}}, model.SourceWorkload, metav1.Now().Time),
 		// The wanted one is not there, which is known.
-		Classes: model.Known(map[string]model.StorageClass{"slow": {Name: "slow", Default: true}, "growing": {Name: "growing", Expandable: true}}, model.SourceWorkload, metav1.Now().Time),
+		Classes: model.Known(map[string]model.StorageClass{"slow": {Name: "slow", Provisioner: "test", Default: true}, "growing": {Name: "growing", Provisioner: "test", Expandable: true}}, model.SourceWorkload, metav1.Now().Time),
 	}
 	check := func(what string, of *model.Workload, err error) {
 		t.Helper()
