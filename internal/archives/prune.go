@@ -25,8 +25,10 @@ func Keep(a model.Archive, owner Owner, before time.Time) string {
 		return "the age is unknown"
 	case a.Time.After(before):
 		return "too young"
+	case a.NeededBy != "":
+		return "an unfinished task names them"
 	case Deletable(a) != nil:
-		return "'archive delete' would refuse"
+		return "they need a person; 'archive delete' of each says why"
 	case owner.Verdict == "" && owner.NamespaceGone:
 		return ""
 	case owner.Verdict == "":

@@ -23,7 +23,8 @@ func TestKeep(t *testing.T) {
 		{nil, Owner{Verdict: health.Healthy, Busy: true}, "the cluster has an unfinished task"},
 		{func(a *model.Archive) { a.Time = now.Add(time.Second) }, healthy, "too young"},
 		{func(a *model.Archive) { a.Time = time.Time{} }, healthy, "the age is unknown"},
-		{func(a *model.Archive) { a.Recorded = false }, healthy, "'archive delete' would refuse"},
+		{func(a *model.Archive) { a.NeededBy = "restore" }, healthy, "an unfinished task names them"},
+		{func(a *model.Archive) { a.Recorded = false }, healthy, "they need a person; 'archive delete' of each says why"},
 	} {
 		a := model.Archive{State: model.ArchiveKept, Recorded: true, Time: now.Add(-time.Second)}
 		if c.change != nil {
