@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -18,6 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -62,9 +64,9 @@ type ObserverReconciler struct {
 
 // memberSample is what earlier samples of a member have shown.
 type memberSample struct {
-	// first is when it was first sampled, and answered whether it has ever answered.
-	first    time.Time
-	answered bool
+	// first is when it was first sampled, and started whether its etcd is known to have run.
+	first   time.Time
+	started bool
 	// problem is a problem that may be temporary, and alike how many samples in a row have shown it.
 	problem string
 	alike   int
@@ -157,6 +159,9 @@ func (r *ObserverReconciler) Reconcile(ctx context.Context, key model.Key) (reco
 	var all []*reading
 	for _, m := range mine {
 		if f := c.Member(m.Name); f != nil {
+			if startedWithoutAgent(spec, f) {
+				r.change(client.ObjectKeyFromObject(m), func(s *memberSample) { s.started = true })
+			}
 			all = append(all, r.begin(m, f))
 		}
 	}
@@ -169,6 +174,14 @@ func (r *ObserverReconciler) Reconcile(ctx context.Context, key model.Key) (reco
 		}
 	}
 	return reconcile.Result{RequeueAfter: r.Interval}, nil
+}
+
+// startedWithoutAgent reports whether others have seen a member run: etcd-druid's sidecar, or the kubelet.
+func startedWithoutAgent(spec *clusterSpec, f *model.Member) bool {
+	if set, ok := spec.object.(*appsv1.StatefulSet); ok {
+		return set.Status.ReadyReplicas >= ptr.Deref(set.Spec.Replicas, 1) && !hasAgentIn(set)
+	}
+	return f.ID.Known() && f.ID.Source == model.SourceMemberLease
 }
 
 // due reports whether the next sample of a cluster is due. Events cause no additional samples.
@@ -290,7 +303,7 @@ func (r *ObserverReconciler) publish(ctx context.Context, sample *reading) error
 }
 
 // believed is condition Ready, and whether to publish it: a member that serves at once, a problem that may be temporary after two
-// samples, and of a member that has never answered nothing until an agent would have had the time to start.
+// samples, and of a member that is not known to have started nothing until an agent would have had the time to start.
 func (r *ObserverReconciler) believed(name types.NamespacedName, f *model.Member, now time.Time) (metav1.Condition, bool) {
 	ready, passing := readyOf(f)
 	r.mu.Lock()
@@ -299,7 +312,7 @@ func (r *ObserverReconciler) believed(name types.NamespacedName, f *model.Member
 	if s.first.IsZero() {
 		s.first = now
 	}
-	s.answered = s.answered || f.Live.Value.Err == "" || f.Live.Value.Denied
+	s.started = s.started || f.Live.Value.Err == "" || f.Live.Value.Denied
 	if problem := ready.Reason; passing {
 		if problem != s.problem {
 			s.problem, s.alike = problem, 0
@@ -309,7 +322,7 @@ func (r *ObserverReconciler) believed(name types.NamespacedName, f *model.Member
 		s.problem, s.alike = "", 0
 	}
 	r.samples[name] = s
-	if !s.answered && now.Sub(s.first) < r.Heartbeats.LostAfter {
+	if !s.started && now.Sub(s.first) < r.Heartbeats.LostAfter {
 		return ready, false
 	}
 	return ready, !passing || s.alike >= believeAfter

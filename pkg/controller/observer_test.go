@@ -97,6 +97,31 @@ func TestObserverBelieves(t *testing.T) {
 	}
 }
 
+// TestStartedWithoutAgent: install waits for the word that a member which runs can't be reached, so that must not wait for an agent.
+func TestStartedWithoutAgent(t *testing.T) {
+	set := func(ready int32, command string) *clusterSpec {
+		s := &appsv1.StatefulSet{Spec: appsv1.StatefulSetSpec{Replicas: new(int32(3))}, Status: appsv1.StatefulSetStatus{ReadyReplicas: ready}}
+		s.Spec.Template.Spec.Containers = []corev1.Container{{Name: "etcd", Image: "etcd", Command: []string{command}}}
+		return &clusterSpec{object: s}
+	}
+	druid, leased := &clusterSpec{object: newEtcd()}, &model.Member{ID: model.Known("a", model.SourceMemberLease, time.Now())}
+	for name, c := range map[string]struct {
+		spec   *clusterSpec
+		member *model.Member
+		want   bool
+	}{
+		"ready pods":              {set(3, "etcd"), &model.Member{}, true},
+		"a pod that is not ready": {set(2, "etcd"), &model.Member{}, false},
+		"an agent":                {set(3, "/agent/etcdmember-agent"), &model.Member{}, false},
+		"a Lease with a holder":   {druid, leased, true},
+		"a new Etcd":              {druid, &model.Member{}, false},
+	} {
+		if got := startedWithoutAgent(c.spec, c.member); got != c.want {
+			t.Errorf("%s: %t", name, got)
+		}
+	}
+}
+
 // TestObservedKeeps: the published status of a member that does not answer stays, except for condition Ready.
 func TestObservedKeeps(t *testing.T) {
 	now := time.Now()
