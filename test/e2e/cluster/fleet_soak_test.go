@@ -133,3 +133,26 @@ func TestRunbookFleet(t *testing.T) {
 	b.names["--yes"] = "--yes " + e2e.Patiently
 	b.run(bin)
 }
+
+// TestDefragSchedule: the controller finds the free pages by itself, and leaves the cluster alone afterwards.
+func TestDefragSchedule(t *testing.T) {
+	t.Parallel()
+	s := startShapeRun(t, shapeRow{options: shapes.Options{Kind: shapes.Plain}})
+	s.Plugin(t, "defrag", s.Ref, "--schedule", "* * * * *", "--minimum-free=45%", "--minimum-size=2Mi").Contains(t, 0, "the controller checks the members next at")
+	phases := func() string {
+		return s.Lab.Kubectl(t, "get", "etcdmembertasks", "-n", s.Namespace, "-o", "jsonpath={.items[*].status.phase}")
+	}
+	e2e.WaitFor(t, 2*e2e.Settled, "a task has succeeded", func(context.Context) error {
+		if got := phases(); !strings.Contains(got, string(v1alpha1.TaskSucceeded)) {
+			return fmt.Errorf("the tasks are: %s", got)
+		}
+		return nil
+	})
+	_, check := s.defrag(t)
+	check()
+	time.Sleep(90 * time.Second) // past the next time of the schedule
+	if got := phases(); got != string(v1alpha1.TaskSucceeded) {
+		t.Errorf("the tasks are %s, want only one", got)
+	}
+	s.writes.Check(t)
+}
