@@ -29,6 +29,9 @@ func TestCures(t *testing.T) {
 		"probe": {chart, func(t *testing.T, c *cureRun) {
 			c.patchEtcd(t, before("sleep 45")+`,"livenessProbe":{"initialDelaySeconds":1,"periodSeconds":3,"failureThreshold":2,"terminationGracePeriodSeconds":1}`)
 		}, []string{"its liveness probe fails", "startupProbe"}},
+		"image": {plain, func(t *testing.T, c *cureRun) {
+			c.patchEtcd(t, `"image":"etcdmember.local/etcd:missing"`)
+		}, []string{"its image can't be pulled", "rollout undo"}},
 		"permission": {plain, func(t *testing.T, c *cureRun) {
 			c.kubectl(t, "scale", c.Ref, "--replicas=0")
 			c.kubectl(t, "delete", "pvc", "--all")
