@@ -114,8 +114,8 @@ var schedulerReasons = []struct {
 		"add a node where its volume is, or let the pod run there (node selector, tolerations, anti-affinity). Keep its claim",
 	},
 	{
-		regexp.MustCompile(`anti-affinity`), "its anti-affinity needs a node without another member",
-		"add a node; or make the anti-affinity preferred instead of required, so that members may share one",
+		regexp.MustCompile(`anti-affinity`), "its anti-affinity needs a node without another member or matching pod",
+		"add a node, or move other pods that the rule matches (such as a Job's); or make the rule preferred instead of required",
 	},
 	{regexp.MustCompile(`topology spread`), "its topology spread constraints leave no node", "add a node in the zone that lacks a member, with the label of the topology key; or relax the constraint"},
 	{regexp.MustCompile(`node affinity|node selector`), "no node matches its node selector or affinity", "label a node, or correct the selector: kubectl get nodes --show-labels"},

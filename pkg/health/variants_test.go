@@ -52,7 +52,7 @@ func TestVariants(t *testing.T) {
 		want, not string
 	}{
 		"too little memory":         {pending, unschedulable("1 Insufficient memory, 2 node(s) had volume node affinity conflict"), "next: free memory on a node", "preemption"},
-		"anti-affinity":             {pending, unschedulable("1 node(s) had untolerated taint {control-plane: }, 2 node(s) didn't match pod anti-affinity rules"), "next: add a node;", "toleration"},
+		"anti-affinity":             {pending, unschedulable("1 node(s) had untolerated taint {control-plane: }, 2 node(s) didn't match pod anti-affinity rules"), "next: add a node, or move other pods", "toleration"},
 		"a taint alone":             {pending, unschedulable("3 node(s) had untolerated taint {dedicated: db}"), "does not tolerate taint dedicated", "describe pod"},
 		"its only node is cordoned": {pending, onlyNode(model.Node{Name: "b", Ready: "True", Leaving: true}), "kubectl uncordon b", "describe pod"},
 		"its only node is silent":   {pending, onlyNode(model.Node{Name: "b", Ready: "Unknown"}), "bring node b back", "restore"},
