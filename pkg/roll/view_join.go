@@ -110,7 +110,8 @@ func joinOf(r *v1alpha1.TaskMemberStatus, steps []v1alpha1.TaskStep) Join {
 	return j
 }
 
-// peerURLsByOthers are the URLs of the other members with the name of this one, if at least two agree on them and none differs.
+// peerURLsByOthers are the URLs of the other members with the name of this one, if none differs. Two must agree on them, unless the host is the
+// name that a StatefulSet gives its pod.
 func (l *viewBuilder) peerURLsByOthers(m *Member) URLs {
 	var all []URLs
 	for _, o := range l.Members {
@@ -123,7 +124,8 @@ func (l *viewBuilder) peerURLsByOthers(m *Member) URLs {
 		}
 		all = append(all, urls)
 	}
-	if len(all) < 2 || len(slices.CompactFunc(all, slices.Equal[URLs])) > 1 {
+	otherHost := func(peerURL string) bool { return !strings.Contains(peerURL, "://"+m.Name+".") }
+	if len(all) == 0 || len(all) == 1 && slices.ContainsFunc(all[0], otherHost) || len(slices.CompactFunc(all, slices.Equal[URLs])) > 1 {
 		return nil
 	}
 	return all[0]
