@@ -102,6 +102,8 @@ func (c *cureRun) remove(t *testing.T, pod string) {
 	t.Helper()
 	id, client := c.Status(t, pod).Header.MemberId, c.Client(t, c.Pods()[0])
 	e2e.WaitFor(t, e2e.Settled, pod+" is removed", func(ctx context.Context) error {
+		ctx, cancel := context.WithTimeout(ctx, 5*time.Second) // a leader that removes itself may never answer
+		defer cancel()
 		if _, err := client.MemberRemove(ctx, id); err != nil && !strings.Contains(err.Error(), "member not found") {
 			return err
 		}

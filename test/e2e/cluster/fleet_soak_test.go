@@ -130,7 +130,7 @@ func TestRunbookFleet(t *testing.T) {
 	}
 	b := newRunbook(t, runbooks+"fleet-volumes", fleet[0].namespace(), fleet[0].lab.Kubeconfig(), "")
 	b.names["--size 320Mi"] = "--size 320Mi --soak 1s " + e2e.Patiently
-	b.names["--yes"] = "--yes " + e2e.Patiently
+	b.names["--timeout 7h"] = "--timeout 7h " + e2e.Patiently
 	b.run(bin)
 }
 
