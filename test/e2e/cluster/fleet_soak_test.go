@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -134,25 +135,29 @@ func TestRunbookFleet(t *testing.T) {
 	b.run(bin)
 }
 
-// TestDefragSchedule: the controller finds the free pages by itself, and leaves the cluster alone afterwards.
+// TestDefragSchedule: the controller finds the free pages by itself, and publishes the new sizes before its next regular write.
 func TestDefragSchedule(t *testing.T) {
 	t.Parallel()
 	s := startShapeRun(t, shapeRow{options: shapes.Options{Kind: shapes.Plain}})
 	s.Plugin(t, "defrag", s.Ref, "--schedule", "* * * * *", "--minimum-free=45%", "--minimum-size=2Mi").Contains(t, 0, "the controller checks the members next at")
-	phases := func() string {
-		return s.Lab.Kubectl(t, "get", "etcdmembertasks", "-n", s.Namespace, "-o", "jsonpath={.items[*].status.phase}")
+	get := func(kind, field string) string {
+		return s.Lab.Kubectl(t, "get", kind, "-n", s.Namespace, "-o", "jsonpath={.items[*].status."+field+"}")
 	}
 	e2e.WaitFor(t, 2*e2e.Settled, "a task has succeeded", func(context.Context) error {
-		if got := phases(); !strings.Contains(got, string(v1alpha1.TaskSucceeded)) {
+		if got := get("etcdmembertasks", "phase"); !strings.Contains(got, string(v1alpha1.TaskSucceeded)) {
 			return fmt.Errorf("the tasks are: %s", got)
 		}
 		return nil
 	})
 	_, check := s.defrag(t)
 	check()
-	time.Sleep(90 * time.Second) // past the next time of the schedule
-	if got := phases(); got != string(v1alpha1.TaskSucceeded) {
-		t.Errorf("the tasks are %s, want only one", got)
-	}
+	e2e.WaitFor(t, time.Minute, "the new sizes are published", func(context.Context) error {
+		for size := range strings.FieldsSeq(get("etcdmembers", "dbSize")) {
+			if q := resource.MustParse(size); q.Value() >= garbageBytes {
+				return fmt.Errorf("a member has %s", size)
+			}
+		}
+		return nil
+	})
 	s.writes.Check(t)
 }
