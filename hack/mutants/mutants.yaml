@@ -1874,3 +1874,10 @@ mutants:
   new: 'true'
   tests:
   - {package: ./internal/executor, run: '^TestSavedBesideCampaign$'}
+- rule: 2
+  description: a voter is replaced while another member is not listed
+  file: pkg/roll/rules_join.go
+  old: 'm.Task && m.Listed != NotListed && !m.Join.Added'
+  new: 'false'
+  tests:
+  - {package: ./pkg/roll, run: '^TestPlanGolden$'}

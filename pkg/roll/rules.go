@@ -105,7 +105,8 @@ func membershipSettled(s *state, m *Member) *Decision {
 
 // Rule 2: the member has its data, keeps it, and has no alarm but the one that the task clears.
 func settled(s *state, m *Member) *Decision {
-	return when(m.Listed == Learner || m.Listed == UnstartedLearner, waitLearner).
+	return when(m.Listed == NotListed && s.onlyAdds(), pass).
+		when(m.Listed == Learner || m.Listed == UnstartedLearner, waitLearner).
 		when(m.Listed == Unstarted, waitUnstarted).
 		when(m.Wanted && m.Listed == NotListed, waitUnlisted).
 		when(m.Listed != NotListed && m.dying(), waitLosesData).

@@ -27,6 +27,12 @@ func removable(s *state, m *Member) *Decision {
 		when(s.Membership.Leader == "", waitLeaderUnknown).decide(s, m)
 }
 
+// onlyAdds reports whether the task can take no member out of the member list any more. Then others that are not listed don't block it
+// (rule 2), or each would wait for the other for ever.
+func (s *state) onlyAdds() bool {
+	return s.Storage.Join == JoinByTask && s.find(func(m *Member) bool { return m.Task && m.Listed != NotListed && !m.Join.Added }) == nil
+}
+
 func namesAddress(peerURL string) bool {
 	u, err := url.Parse(peerURL)
 	if err == nil {

@@ -117,7 +117,7 @@ func (b *runbook) follow(ts *testscript.TestScript, neg bool, args []string) {
 }
 
 // reads are the commands that change nothing. A person looks again, and so does the test.
-var reads = regexp.MustCompile(`^(cat|kubectl (get|describe|wait|etcdmember (status|doctor|describe|timeline|plan|rollout (status|history)))) `)
+var reads = regexp.MustCompile(`^(cat|kubectl (get|describe|wait|etcdmember (status|clusters|doctor|describe|timeline|plan|rollout (status|history)))) `)
 
 // try runs a command until it shows what the page does, for a while if it only reads.
 func (b *runbook) try(ts *testscript.TestScript, e example) {
