@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"path"
 	"slices"
 	"strings"
 	"sync"
@@ -151,8 +150,7 @@ func stripStatefulSet(in any) (any, error) {
 func hasAgentIn(s *appsv1.StatefulSet) bool {
 	spec := &s.Spec.Template.Spec
 	return slices.ContainsFunc(slices.Concat(spec.InitContainers, spec.Containers), func(c corev1.Container) bool {
-		onlyEtcd := len(c.Command) > 0 && path.Base(c.Command[0]) == "etcd" // whatever its image is called
-		return !onlyEtcd && etcd.Container{Name: c.Name, Image: c.Image, Command: c.Command, Args: c.Args}.MayRunAgent()
+		return etcd.Container{Name: c.Name, Image: c.Image, Command: c.Command, Args: c.Args}.MayRunAgent()
 	})
 }
 

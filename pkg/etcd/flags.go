@@ -118,9 +118,16 @@ func without(words, names []string) []string {
 
 // MayRunAgent reports whether the container has any sign of etcdmember-agent, other than installing it.
 func (c Container) MayRunAgent() bool {
+	if len(c.Command) > 0 && path.Base(c.Command[0]) == "etcd" {
+		return false // whatever its arguments name
+	}
 	words := slices.Concat(c.Command, c.Args)
 	first := len(words) > 0 && (words[0] == "sidecar" || words[0] == "run")
-	return first || !slices.Contains(words, "install") && (c.Name == "agent" || strings.Contains(c.Image+strings.Join(words, " "), "etcdmember"))
+	signs := path.Base(c.Image) + strings.Join(words, " ")
+	if strings.Contains(signs, "agent") {
+		signs += c.Image
+	}
+	return first || !slices.Contains(words, "install") && (c.Name == "agent" || strings.Contains(signs, "etcdmember"))
 }
 
 // ofEtcd are the words for etcd itself: with the agent, those after the dashes.

@@ -63,3 +63,24 @@ func TestChangeFlags(t *testing.T) {
 		}
 	}
 }
+
+func TestMayRunAgent(t *testing.T) {
+	for want, containers := range map[bool][]Container{
+		true: {
+			{Name: "etcd", Image: "etcd", Command: []string{"/bin/etcdmember-agent", "run", "--", "etcd"}},
+			{Name: "watcher", Image: "mirror/a", Args: []string{"sidecar"}},
+			{Name: "watcher", Image: "ghcr.io/etcdmember/agent"},
+		},
+		false: {
+			{Name: "etcd", Image: "etcdmember.example/etcd:3.6.0", Args: []string{"--name=a"}},
+			{Name: "etcd", Image: "etcd", Command: []string{"/bin/etcd", "--advertise-client-urls=http://a.b.etcdmember:2379"}},
+			{Name: "agent", Image: "ghcr.io/etcdmember/agent", Args: []string{"install", "/bin"}},
+		},
+	} {
+		for _, c := range containers {
+			if c.MayRunAgent() != want {
+				t.Errorf("%+v: want %t", c, want)
+			}
+		}
+	}
+}
