@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -84,6 +85,7 @@ func (h *clusterActuator) compare(ctx context.Context, c *model.Cluster) (hash s
 	if err != nil {
 		return "", 0, "", err
 	}
+	fresh.Members = slices.DeleteFunc(fresh.Members, func(m model.Member) bool { return c.Member(m.Name) == nil })
 	ctx, cancel := context.WithTimeout(ctx, 2*compareTimeout)
 	defer cancel()
 	if err := h.hashes.Ask(ctx, []*model.Cluster{fresh}); err != nil {

@@ -51,8 +51,8 @@ func (p *pass) forgetManifest(ctx context.Context) error {
 }
 
 // compareHashes records as evidence whether all members have the same data.
-func (p *pass) compareHashes(ctx context.Context, step roll.Step) error {
-	hash, revision, difference, err := p.actuator.compare(ctx, p.c)
+func (p *pass) compareHashes(ctx context.Context, c *model.Cluster, step roll.Step) error {
+	hash, revision, difference, err := p.actuator.compare(ctx, c)
 	if err != nil {
 		return err
 	}

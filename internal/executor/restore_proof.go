@@ -73,7 +73,7 @@ func (e *restoreEngine) compareWithSource(ctx context.Context, step roll.Step) e
 			return e.saveStep(ctx, step)
 		}
 	}
-	return e.compareHashes(ctx, step)
+	return e.compareHashes(ctx, e.c, step)
 }
 
 func (h *clusterActuator) countKeys(ctx context.Context, c *model.Cluster, member string, revision int64) (keys int64, known bool, err error) {

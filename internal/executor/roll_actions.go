@@ -79,8 +79,8 @@ func (e *rollEngine) actions() map[roll.Name]action {
 		roll.GrowClaim: {execute: func(ctx ctx, s step) error {
 			return a.GrowClaim(ctx, ns, s.Claim, s.UID, e.sizeOf(s), t.Spec.Config.RollVolumes.VolumeAttributesClassName)
 		}},
-		roll.DisarmCorrupt: {execute: func(ctx ctx, _ step) error { return a.disarmCorrupt(ctx, c, string(t.Status.Members[0].OldID)) }},
-		roll.CompareHashes: {execute: e.compareHashes},
+		roll.DisarmCorrupt: {execute: func(ctx ctx, _ step) error { return a.disarmCorrupt(ctx, e.listed(), string(t.Status.Members[0].OldID)) }},
+		roll.CompareHashes: {execute: func(ctx ctx, s step) error { return e.compareHashes(ctx, e.listed(), s) }},
 
 		roll.StartCopy:          {execute: e.onMove(a.StartCopy)},
 		roll.RetainCopy:         {record: e.recordNewVolumes, execute: e.onMove(a.RetainCopy)},
@@ -119,7 +119,7 @@ func (e *rollEngine) actions() map[roll.Name]action {
 		roll.DisarmAlarms:    {execute: func(ctx ctx, _ step) error { return a.disarm(ctx, c) }},
 		roll.ProbeWrites:     {execute: func(ctx ctx, _ step) error { return a.probeWrites(ctx, c, probeKey+string(t.UID)) }},
 
-		roll.CheckHashes: {execute: e.compareHashes},
+		roll.CheckHashes: {execute: func(ctx ctx, s step) error { return e.compareHashes(ctx, c, s) }},
 		roll.GrowLog: {execute: func(ctx ctx, s step) error {
 			entries, err := strconv.Atoi(s.Argument)
 			if err != nil {

@@ -102,3 +102,14 @@ func leftHeld(t *v1alpha1.EtcdMemberTask) bool {
 	return t.Status.Reason != v1alpha1.TaskReasonNamespaceDeleted &&
 		(len(t.Status.Left) > 0 || slices.ContainsFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.LeaveHeld) }))
 }
+
+// listed is the cluster without the other members that are not in the member list. Each needs a task of its own.
+func (e *rollEngine) listed() *model.Cluster {
+	c := *e.c
+	c.Members = slices.DeleteFunc(slices.Clone(c.Members), func(m model.Member) bool {
+		return e.view.Membership.Known && slices.ContainsFunc(e.view.Members, func(v roll.Member) bool {
+			return v.Name == m.Name && !v.Task && v.Listed == roll.NotListed && e.view.Storage.Join == roll.JoinByTask
+		})
+	})
+	return &c
+}
