@@ -1,12 +1,14 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
@@ -68,25 +70,11 @@ type podReading struct {
 // allNamespaces reads what would otherwise take many lists. What can't be listed like this is left to oneByOne.
 func (r *podReading) allNamespaces(ctx context.Context) error {
 	g, ctx := errgroup.WithContext(ctx)
-	const druids = v1alpha1.LabelManagedBy + "=" + managedByDruid
-	// Only those of druid have a label: other pods in all namespaces can be a hundred times as many.
-	selectors := map[string][]labels.Selector{}
-	var together []model.Key
-	for key, text := range r.pods {
-		selector, err := labels.Parse(text)
-		if err != nil {
-			continue
-		}
-		if value, ok := selector.RequiresExactMatch(v1alpha1.LabelManagedBy); ok && value == managedByDruid {
-			together = append(together, key)
-			selectors[key.Namespace] = append(selectors[key.Namespace], selector)
-		}
-	}
 	namespaces := r.claims
-	if len(together) > manyLists {
+	for _, group := range podGroups(r.pods) {
 		g.Go(func() error {
-			objects, problems, err := listOf(ctx, r.Server, "", "pods", druids, func(o *podObject) bool {
-				return slices.ContainsFunc(selectors[o.Metadata.Namespace.Value], func(s labels.Selector) bool { return s.Matches(labels.Set(o.Metadata.Labels.Value)) })
+			objects, problems, err := listOf(ctx, r.Server, "", "pods", group.shared.String(), func(o *podObject) bool {
+				return slices.ContainsFunc(group.selectors[o.Metadata.Namespace.Value], func(s labels.Set) bool { return s.AsSelectorPreValidated().Matches(labels.Set(o.Metadata.Labels.Value)) })
 			})
 			if lost(err) {
 				return fmt.Errorf("can't list Pods%s: %w", in(""), err)
@@ -97,7 +85,7 @@ func (r *podReading) allNamespaces(ctx context.Context) error {
 			r.mu.Lock()
 			defer r.mu.Unlock()
 			r.set.pods, r.set.Problems = append(r.set.pods, objects...), append(r.set.Problems, problems...)
-			for _, key := range together {
+			for _, key := range group.clusters {
 				r.set.podsRead[key] = true
 				delete(r.pods, key)
 			}
@@ -126,6 +114,39 @@ func (r *podReading) allNamespaces(ctx context.Context) error {
 		})
 	}
 	return g.Wait()
+}
+
+// podGroup is many clusters whose pods are read in one list.
+type podGroup struct {
+	clusters  []model.Key
+	selectors map[string][]labels.Set // by namespace
+	// shared are the labels in all selectors. A list needs one: other pods in all namespaces can be a hundred times as many.
+	shared labels.Set
+}
+
+// podGroups groups clusters by the most common label of their selectors, such as druid's or a chart's. Small groups are left out.
+func podGroups(selectors map[model.Key]string) []*podGroup {
+	sets, count := map[model.Key]labels.Set{}, map[string]int{}
+	for key, text := range selectors {
+		if set, err := labels.ConvertSelectorToLabelsMap(text); err == nil && len(set) > 0 {
+			sets[key] = set
+			for name, value := range set {
+				count[name+"="+value]++
+			}
+		}
+	}
+	groups := map[string]*podGroup{}
+	for key, set := range sets {
+		label := slices.MaxFunc(strings.Split(set.String(), ","), func(a, b string) int { return cmp.Compare(count[a], count[b]) })
+		g := groups[label]
+		if g == nil {
+			g = &podGroup{selectors: map[string][]labels.Set{}, shared: maps.Clone(set)}
+			groups[label] = g
+		}
+		g.clusters, g.selectors[key.Namespace] = append(g.clusters, key), append(g.selectors[key.Namespace], set)
+		maps.DeleteFunc(g.shared, func(name, value string) bool { return !set.Has(name) || set[name] != value })
+	}
+	return slices.DeleteFunc(slices.Collect(maps.Values(groups)), func(g *podGroup) bool { return len(g.clusters) <= manyLists })
 }
 
 // oneByOne reads pods cluster by cluster, and claims namespace by namespace.

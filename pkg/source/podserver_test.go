@@ -101,6 +101,26 @@ func TestPodsOfManyClusters(t *testing.T) {
 	}
 }
 
+// TestPodGroups: the pods of any chart are listed at once, by the labels that its releases share.
+func TestPodGroups(t *testing.T) {
+	selectors := map[model.Key]string{}
+	for i := range 20 {
+		for name, selector := range map[string]string{
+			"chart": "component=etcd,instance=release%d,name=chart", "plain": "app=etcd,tenant=t%d", "unique": "app=etcd-%d", "expression": "app!=etcd,tenant=t%d",
+		} {
+			selectors[model.Key{Namespace: fmt.Sprint("ns", i), Name: name}] = fmt.Sprintf(selector, i)
+		}
+	}
+	var got []string
+	for _, g := range podGroups(selectors) {
+		got = append(got, fmt.Sprint(g.shared, " ", len(g.clusters)))
+	}
+	slices.Sort(got)
+	if want := []string{"app=etcd 20", "component=etcd,name=chart 20"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 // TestPodsRefusedEverywhere: that is said once, and not once for each namespace.
 func TestPodsRefusedEverywhere(t *testing.T) {
 	api := listserver.Start(t, manyClusters(20))

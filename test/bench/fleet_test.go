@@ -68,16 +68,18 @@ func BenchmarkFleet(b *testing.B) {
 }
 
 // waitingTasks counts the requests for 100 tasks. Ten have started and wait for pods that never run, and the others are queued.
+// The count must end within three minutes, after which such a task fails.
 func waitingTasks(b *testing.B, s *apiserver.Server, dir, plugin string) {
-	const started, all, settle, watched = 10, 100, 3 * time.Minute, 80 * time.Second
+	const started, all, settle, watched = 10, 100, 85 * time.Second, 80 * time.Second
 	program := build(b, "../..", "./cmd/etcdmember-controller", filepath.Join(dir, "etcdmember-controller"))
 	address := apiserver.FreePort(b)
 	apiserver.StartProgram(b, program, "controller", "--kubeconfig="+s.Kubeconfig, "--metrics-bind-address="+address, "--health-probe-bind-address=0",
 		"--agent-image=agent", fmt.Sprint("--max-disrupted-clusters=", started))
+	began := time.Now()
 	for i := range all {
 		run(b, plugin, "roll-volumes", "sts/main", "-n", fleetNamespace(2*i), "--storage-class=fast", "--yes", "--wait=false", "--kubeconfig="+s.Kubeconfig)
 	}
-	time.Sleep(settle)
+	time.Sleep(settle - time.Since(began))
 	metrics := &controllerMetrics{url: "http://" + address + "/metrics"}
 	for b.Loop() {
 		before := metrics.read(b)
