@@ -79,7 +79,9 @@ func (e *rollEngine) actions() map[roll.Name]action {
 		roll.GrowClaim: {execute: func(ctx ctx, s step) error {
 			return a.GrowClaim(ctx, ns, s.Claim, s.UID, e.sizeOf(s), t.Spec.Config.RollVolumes.VolumeAttributesClassName)
 		}},
-		roll.DisarmCorrupt: {execute: func(ctx ctx, _ step) error { return a.disarmCorrupt(ctx, e.listed(), string(t.Status.Members[0].OldID)) }},
+		roll.DisarmCorrupt: {execute: func(ctx ctx, _ step) error {
+			return a.disarmCorrupt(ctx, e.listed(), string(t.Status.Members[0].OldID))
+		}},
 		roll.CompareHashes: {execute: func(ctx ctx, s step) error { return e.compareHashes(ctx, e.listed(), s) }},
 
 		roll.StartCopy:          {execute: e.onMove(a.StartCopy)},

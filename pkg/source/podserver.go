@@ -74,7 +74,7 @@ func (r *podReading) allNamespaces(ctx context.Context) error {
 	for _, group := range podGroups(r.pods) {
 		g.Go(func() error {
 			objects, problems, err := listOf(ctx, r.Server, "", "pods", group.shared.String(), func(o *podObject) bool {
-				return slices.ContainsFunc(group.selectors[o.Metadata.Namespace.Value], func(s labels.Set) bool { return s.AsSelectorPreValidated().Matches(labels.Set(o.Metadata.Labels.Value)) })
+				return slices.ContainsFunc(group.selectors[o.Metadata.Namespace.Value], func(s labels.Selector) bool { return s.Matches(labels.Set(o.Metadata.Labels.Value)) })
 			})
 			if lost(err) {
 				return fmt.Errorf("can't list Pods%s: %w", in(""), err)
@@ -119,7 +119,7 @@ func (r *podReading) allNamespaces(ctx context.Context) error {
 // podGroup is many clusters whose pods are read in one list.
 type podGroup struct {
 	clusters  []model.Key
-	selectors map[string][]labels.Set // by namespace
+	selectors map[string][]labels.Selector // by namespace
 	// shared are the labels in all selectors. A list needs one: other pods in all namespaces can be a hundred times as many.
 	shared labels.Set
 }
@@ -140,10 +140,10 @@ func podGroups(selectors map[model.Key]string) []*podGroup {
 		label := slices.MaxFunc(strings.Split(set.String(), ","), func(a, b string) int { return cmp.Compare(count[a], count[b]) })
 		g := groups[label]
 		if g == nil {
-			g = &podGroup{selectors: map[string][]labels.Set{}, shared: maps.Clone(set)}
+			g = &podGroup{selectors: map[string][]labels.Selector{}, shared: maps.Clone(set)}
 			groups[label] = g
 		}
-		g.clusters, g.selectors[key.Namespace] = append(g.clusters, key), append(g.selectors[key.Namespace], set)
+		g.clusters, g.selectors[key.Namespace] = append(g.clusters, key), append(g.selectors[key.Namespace], set.AsSelectorPreValidated())
 		maps.DeleteFunc(g.shared, func(name, value string) bool { return !set.Has(name) || set[name] != value })
 	}
 	return slices.DeleteFunc(slices.Collect(maps.Values(groups)), func(g *podGroup) bool { return len(g.clusters) <= manyLists })
