@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -67,19 +68,18 @@ func BenchmarkFleet(b *testing.B) {
 	b.Run("Waiting", func(b *testing.B) { waitingTasks(b, s, dir, plugin) })
 }
 
-// waitingTasks counts the requests for 100 tasks. Ten have started and wait for pods that never run, and the others are queued.
-// The count must end within three minutes, after which such a task fails.
+// waitingTasks counts the requests for 100 tasks. Ten have started and wait for copies that never end, and the others are queued.
 func waitingTasks(b *testing.B, s *apiserver.Server, dir, plugin string) {
-	const started, all, settle, watched = 10, 100, 85 * time.Second, 80 * time.Second
+	const started, all, settle, watched = 10, 100, 3 * time.Minute, 2 * time.Minute
 	program := build(b, "../..", "./cmd/etcdmember-controller", filepath.Join(dir, "etcdmember-controller"))
 	address := apiserver.FreePort(b)
 	apiserver.StartProgram(b, program, "controller", "--kubeconfig="+s.Kubeconfig, "--metrics-bind-address="+address, "--health-probe-bind-address=0",
 		"--agent-image=agent", fmt.Sprint("--max-disrupted-clusters=", started))
-	began := time.Now()
 	for i := range all {
 		run(b, plugin, "roll-volumes", "sts/main", "-n", fleetNamespace(2*i), "--storage-class=fast", "--yes", "--wait=false", "--kubeconfig="+s.Kubeconfig)
 	}
-	time.Sleep(settle - time.Since(began))
+	runPods(b, s, started)
+	time.Sleep(settle)
 	metrics := &controllerMetrics{url: "http://" + address + "/metrics"}
 	for b.Loop() {
 		before := metrics.read(b)
@@ -100,6 +100,24 @@ func waitingTasks(b *testing.B, s *apiserver.Server, dir, plugin string) {
 	}
 	if phases["Waiting"] != started || phases["Pending"] != all-started {
 		b.Fatalf("the tasks did not wait as meant: %v", phases)
+	}
+}
+
+// runPods reports that the copying pods run, as a kubelet would. A task whose pod does not start fails.
+func runPods(b *testing.B, s *apiserver.Server, count int) {
+	b.Helper()
+	client := s.Dynamic.Resource(corev1.SchemeGroupVersion.WithResource("pods"))
+	pods, err := client.List(b.Context(), metav1.ListOptions{})
+	if err != nil || len(pods.Items) != count {
+		b.Fatalf("want %d pods, got %v: %v", count, pods, err)
+	}
+	for _, pod := range pods.Items {
+		containers, _, _ := unstructured.NestedSlice(pod.Object, "spec", "containers")
+		container, _ := containers[0].(map[string]any)
+		status := fmt.Sprintf(`{"status":{"phase":"Running","containerStatuses":[{"name":%q,"state":{"running":{}}}]}}`, container["name"])
+		if _, err := client.Namespace(pod.GetNamespace()).Patch(b.Context(), pod.GetName(), types.MergePatchType, []byte(status), metav1.PatchOptions{}, "status"); err != nil {
+			b.Fatal(err)
+		}
 	}
 }
 
