@@ -17,5 +17,9 @@ func TestCheckEmpty(t *testing.T) {
 		if err := CheckEmpty(task); (err != nil) != refused || err != nil && !failure.IsRefused(err) {
 			t.Errorf("%s: %v", state, err)
 		}
+		task.Status.Phase, task.Status.Reason = v1alpha1.TaskRejected, v1alpha1.TaskReasonNewerData
+		if err := CheckEmpty(task); (err != nil) != refused {
+			t.Errorf("%s, rejected for newer data: %v", state, err)
+		}
 	}
 }
