@@ -1834,11 +1834,11 @@ mutants:
   - {package: ./internal/campaign, run: '^TestLimitsHold$'}
 - rule: 2
   description: a campaign disrupts two clusters of a namespace
-  file: internal/campaign/progress.go
-  old: 'busy[namespace{row.Context, row.Namespace}], '
-  new: ''
+  file: internal/campaign/assess.go
+  old: 'task.Holder(others)'
+  new: 'task.Holder(others[:0])'
   tests:
-  - {package: ./internal/campaign, run: '^TestLimitsHold$|^TestConcurrencyIsUsed$'}
+  - {package: ./internal/campaign, run: '^TestAssess$'}
 - rule: 2
   description: a campaign does not wait for its canaries
   file: internal/campaign/progress.go
