@@ -50,15 +50,29 @@ func (h *clusterActuator) removeMember(ctx context.Context, c *model.Cluster, le
 
 // addLearner adds nothing if the leader's list has an obstacle, such as the learner of an earlier call. The next pass sees it.
 func (h *clusterActuator) addLearner(ctx context.Context, c *model.Cluster, leader, member string, peerURLs []string) error {
-	return h.onMember(ctx, c, leader, func(client *etcd.Client) error {
-		if obstacle, _ := membership.CheckAdd(c.Member(leader).Live.Value.List, member, peerURLs); obstacle != membership.NoObstacle {
+	return untilAccepted(c, leader, member, func(voter string) error {
+		return h.onMember(ctx, c, voter, func(client *etcd.Client) error {
+			if obstacle, _ := membership.CheckAdd(c.Member(leader).Live.Value.List, member, peerURLs); obstacle != membership.NoObstacle {
+				return nil
+			}
+			if _, err := client.AddLearner(ctx, peerURLs); !etcd.IsMemberExists(err) {
+				return err
+			}
 			return nil
-		}
-		if _, err := client.AddLearner(ctx, peerURLs); !etcd.IsMemberExists(err) {
-			return err
-		}
-		return nil
+		})
 	})
+}
+
+// untilAccepted asks the leader to add a learner, and then the other serving members while etcd refuses. Each judges by its own record of
+// connections, in which a peer can stay inactive although it works. A learner changes no quorum, so any of them may decide.
+func untilAccepted(c *model.Cluster, leader, learner string, add func(voter string) error) error {
+	err := add(leader)
+	for i := range c.Members {
+		if m := &c.Members[i]; etcd.IsReconfigurationRefused(err) && m.Name != leader && m.Name != learner && m.Live.Value.Serves {
+			err = add(m.Name)
+		}
+	}
+	return err
 }
 
 // catchUpWithin is how long one call of promote waits for the learner. Under load it is always a little behind.
