@@ -60,6 +60,10 @@ func Build(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, error) {
 	}
 	for _, name := range r.Members {
 		if !slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.Name == name }) {
+			if c.IsDesired(name) && !slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.Pod == name }) {
+				return nil, fmt.Errorf("%s of %s in namespace %s has neither a pod nor a claim: try again when its StatefulSet has created them",
+					name, c.Key.Argument(), c.Key.Namespace)
+			}
 			var names []string
 			for _, m := range c.Members {
 				names = append(names, m.Name)

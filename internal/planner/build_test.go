@@ -31,6 +31,17 @@ func TestBuildForHibernatedCluster(t *testing.T) {
 	}
 }
 
+func TestBuildForMemberWithoutObjects(t *testing.T) {
+	c := &model.Cluster{Key: model.Key{Kind: model.KindStatefulSet, Namespace: "default", Name: "main"}, Wanted: model.Known(2, model.SourceWorkload, time.Time{})}
+	c.Members = []model.Member{{Name: "main-0", Pod: "main-0"}}
+	for name, want := range map[string]string{"main-1": "has neither a pod nor a claim: try again", "main-2": "has no member main-2; it has main-0"} {
+		_, err := Build(c, Request{Config: v1alpha1.TaskConfig{Replace: &v1alpha1.Replace{}}, Members: []string{name}})
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %q", name, err, want)
+		}
+	}
+}
+
 // TestRestoredMembersAtZero: a restore never takes the EtcdMembers that the controller has not deleted yet for the whole cluster.
 func TestRestoredMembersAtZero(t *testing.T) {
 	// Each letter is a member: m has an EtcdMember, c a claim, b both, p also a pod, and - nothing.

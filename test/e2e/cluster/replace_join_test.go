@@ -53,6 +53,7 @@ func TestReplaceByJoin(t *testing.T) {
 			case c.lost:
 				s.Lab.Kubectl(t, append([]string{"delete", "-n", s.Namespace, "--wait=false", "pvc"}, s.Claims(victim)...)...)
 				s.Lab.Kubectl(t, "delete", "-n", s.Namespace, "pod", victim)
+				s.Lab.Kubectl(t, "wait", "-n", s.Namespace, "--for=create", "--timeout=2m", "pod/"+victim)
 			case c.kind != shapes.Druid: // whose sidecar would repair it
 				s.Corrupt(t, victim)
 			}
