@@ -105,11 +105,12 @@ func leftHeld(t *v1alpha1.EtcdMemberTask) bool {
 
 // listed is the cluster without the other members that are not in the member list. Each needs a task of its own.
 func (e *rollEngine) listed() *model.Cluster {
+	if !e.view.Membership.Known || e.view.Storage.Join != roll.JoinByTask {
+		return e.c
+	}
 	c := *e.c
 	c.Members = slices.DeleteFunc(slices.Clone(c.Members), func(m model.Member) bool {
-		return e.view.Membership.Known && slices.ContainsFunc(e.view.Members, func(v roll.Member) bool {
-			return v.Name == m.Name && !v.Task && v.Listed == roll.NotListed && e.view.Storage.Join == roll.JoinByTask
-		})
+		return slices.ContainsFunc(e.view.Members, func(v roll.Member) bool { return v.Name == m.Name && !v.Task && v.Listed == roll.NotListed })
 	})
 	return &c
 }

@@ -59,7 +59,7 @@ func Build(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, error) {
 		return nil, refuseHibernated(c)
 	}
 	for _, name := range r.Members {
-		if !slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.Name == name }) {
+		if c.Member(name) == nil {
 			if c.IsDesired(name) && !slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.Pod == name }) {
 				return nil, fmt.Errorf("%s of %s in namespace %s has neither a pod nor a claim: try again when its StatefulSet has created them",
 					name, c.Key.Argument(), c.Key.Namespace)
