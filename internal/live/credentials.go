@@ -10,6 +10,7 @@ import (
 	"slices"
 	"sync"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/util/flowcontrol"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -150,7 +151,14 @@ func (l *Querier) secret(ctx context.Context, namespace, name, flags string) (ma
 		} else {
 			err = result.Error() // has the server's message, which Raw does not
 		}
-		return nil, fmt.Errorf("can't read Secret %s/%s; allow reading it, or give %s on the command line: %w", namespace, name, flags, err)
+		advice := "try again"
+		switch {
+		case apierrors.IsForbidden(err), apierrors.IsUnauthorized(err):
+			advice = "allow reading it"
+		case apierrors.IsNotFound(err):
+			advice = "check its name"
+		}
+		return nil, fmt.Errorf("can't read Secret %s/%s; %s, or give %s on the command line: %w", namespace, name, advice, flags, err)
 	}
 	var secret struct {
 		Data map[string][]byte `json:"data"`

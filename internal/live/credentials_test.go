@@ -43,6 +43,10 @@ func TestLiveTLS(t *testing.T) {
 			_ = json.NewEncoder(w).Encode(map[string]any{"apiVersion": "v1", "kind": "Secret", "data": data})
 			return
 		}
+		if code := map[string]int{"gone": http.StatusNotFound, "slow": http.StatusGatewayTimeout}[name]; code != 0 {
+			w.WriteHeader(code)
+			return
+		}
 		w.WriteHeader(http.StatusForbidden)
 		fmt.Fprintf(w, `{"kind":"Status","apiVersion":"v1","status":"Failure","message":"secrets %s is forbidden","reason":"Forbidden","code":403}`, name)
 	}))
@@ -65,6 +69,8 @@ func TestLiveTLS(t *testing.T) {
 		"none, whatever is given":       {access: model.Access{TLSKnown: true}, given: given, plain: true},
 		"a CA that is not read":         {access: model.Access{TLS: true, TLSKnown: true, CASecret: "secret", ClientSecret: "client"}, err: "can't read Secret ns/secret; allow reading it, or give --cacert on the command line: secrets secret is forbidden", notAsked: true},
 		"a certificate that is not":     {access: model.Access{TLS: true, TLSKnown: true, CASecret: "both", ClientSecret: "secret"}, err: "allow reading it, or give --cert and --key", notAsked: true},
+		"a Secret that is gone":         {access: model.Access{TLS: true, TLSKnown: true, CASecret: "gone"}, err: "Secret ns/gone; check its name, or give --cacert", notAsked: true},
+		"a timeout":                     {access: model.Access{TLS: true, TLSKnown: true, CASecret: "slow"}, err: "Secret ns/slow; try again, or give --cacert", notAsked: true},
 		"no CA":                         {access: model.Access{TLS: true, TLSKnown: true}, err: "in annotation etcdmember.github.io/client-tls-secret of the StatefulSet, or give --cacert on the command line", notAsked: true},
 		"a Secret without the CA":       {access: model.Access{TLS: true, TLSKnown: true, CASecret: "client"}, err: "there is no ca.crt in Secret ns/client", notAsked: true},
 		"a Secret without the key":      {access: model.Access{TLS: true, TLSKnown: true, CASecret: "both", ClientSecret: "half"}, err: "there is no tls.key in Secret ns/half", notAsked: true},
