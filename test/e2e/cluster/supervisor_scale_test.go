@@ -15,11 +15,23 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
+// wantFromStart waits until these are all stages of a member. Its pod may start before 'adopt' has ended, and then waits for that first.
+func (k *supervisedPods) wantFromStart(t *testing.T, name string, want ...string) {
+	t.Helper()
+	afterWaiting := append([]string{"New:ClusterScaledUp", "New:NoPermit"}, want[1:]...)
+	e2e.WaitFor(t, e2e.Settled, "the transitions of "+name, func(context.Context) error {
+		if got := k.transitionsSince(name, time.Time{}); !slices.Equal(got, want) && !slices.Equal(got, afterWaiting) {
+			return fmt.Errorf("they are %v: want %v, or %v", got, want, afterWaiting)
+		}
+		return nil
+	})
+}
+
 // TestSupervisorScale grows a cluster from nothing to five members.
 func TestSupervisorScale(t *testing.T) {
 	t.Parallel()
 	k := startSupervisedPods(t, lab.EtcdOptions{Replicas: 1})
-	k.wantSequence(t, "main-0", time.Time{}, "New:NewSingleNodeClusterCreated", wayBootstrapped)
+	k.wantFromStart(t, "main-0", "New:NewSingleNodeClusterCreated", wayBootstrapped)
 
 	for _, replicas := range []int{3, 5} {
 		t.Run(fmt.Sprint("to ", replicas), func(t *testing.T) {
@@ -68,7 +80,7 @@ func TestSupervisorScale(t *testing.T) {
 				if !slices.Contains(added, m.Name) {
 					continue
 				}
-				k.wantSequence(t, m.Name, time.Time{}, "New:ClusterScaledUp", wayPending, wayLearner, wayPromoted)
+				k.wantFromStart(t, m.Name, "New:ClusterScaledUp", wayPending, wayLearner, wayPromoted)
 				k.WantRestored(t, m.Name)
 			}
 			k.wantEqual(t)

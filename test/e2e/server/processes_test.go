@@ -32,6 +32,7 @@ func TestProcesses(t *testing.T) {
 		test func(*testing.T, *processes)
 	}{
 		{"Supervisor", testSupervisor},
+		{"SupervisorSingle", testSupervisorSingle},
 		{"SupervisorDisputes", testSupervisorDisputes},
 		{"SupervisorSurvivor", testSupervisorSurvivor},
 		{"SupervisorIPv6", testSupervisorIPv6},

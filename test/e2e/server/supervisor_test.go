@@ -20,6 +20,17 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
+// testSupervisorSingle: a member that finds its permit when it first starts knows that it is the only one.
+func testSupervisorSingle(t *testing.T, p *processes) {
+	c := newSupervisedCluster(t, p, "single")
+	c.adopt(t, 1, true)
+	c.add(t)
+	got := e2e.StagesOf(c.wantServing(t, e2e.Settled, "one member serves")[0])
+	if want := []string{"New:NewSingleNodeClusterCreated", "Started/Leader:ClusterFounded"}; !slices.Equal(got, want) {
+		t.Errorf("transitions are %v: want %v", got, want)
+	}
+}
+
 // testSupervisor tells the story of one cluster, one scene after the other.
 func testSupervisor(t *testing.T, p *processes) {
 	c, story := newSupervisedCluster(t, p, "operator"), t
@@ -42,10 +53,8 @@ func testSupervisor(t *testing.T, p *processes) {
 	t.Run("a permit for one", func(t *testing.T) {
 		c.adopt(t, 1, true)
 		objects := c.wantServing(t, 30*time.Second, "one member serves")
-		want := []string{"New:NewSingleNodeClusterCreated", "Started/Leader:ClusterFounded"}
-		got := slices.DeleteFunc(e2e.StagesOf(objects[0]), func(s string) bool { return s == "New:NoPermit" })
-		if fmt.Sprint(got) != fmt.Sprint(want) && got[0] != "New:ClusterScaledUp" {
-			t.Errorf("transitions are %v: want %v", got, want)
+		if got := e2e.StagesOf(objects[0]); slices.Index(got, "Started/Leader:ClusterFounded") != len(got)-1 {
+			t.Errorf("transitions are %v: want them to end with the bootstrap", got)
 		}
 		if s := objects[0].Status; s.BootstrapPermitUsed == "" || s.BootstrapPermitUsed != objects[0].Spec.Bootstrap.Permit {
 			t.Errorf("permit %+v, used %q", objects[0].Spec.Bootstrap, s.BootstrapPermitUsed)
