@@ -1861,6 +1861,13 @@ mutants:
   tests:
   - {package: ./internal/executor, run: '^TestQueueLimit$'}
 - rule: 4
+  description: the archives of a cluster that has started again without data are pruned
+  file: internal/archives/prune.go
+  old: 'a.Revision > owner.Revision'
+  new: 'a.Revision > owner.Revision+1'
+  tests:
+  - {package: ./internal/archives, run: '^TestKeep$'}
+- rule: 4
   description: the archives of an unhealthy cluster are pruned
   file: internal/archives/prune.go
   old: 'owner.Verdict != health.Healthy'

@@ -10,6 +10,7 @@ import (
 
 func TestKeep(t *testing.T) {
 	now, healthy := time.Now(), Owner{Verdict: health.Healthy}
+	eleven := func(a *model.Archive) { a.Revision = 11 }
 	for _, c := range []struct {
 		change func(*model.Archive)
 		owner  Owner
@@ -21,6 +22,12 @@ func TestKeep(t *testing.T) {
 		{nil, Owner{Verdict: health.Degraded}, "the cluster is Degraded"},
 		{nil, Owner{Verdict: health.Hibernated}, "the cluster is Hibernated"},
 		{nil, Owner{Verdict: health.Healthy, Busy: true}, "the cluster has an unfinished task"},
+		{nil, Owner{Verdict: health.Healthy, NamespaceCreated: now.Add(-time.Hour)}, ""},
+		{nil, Owner{Verdict: health.Healthy, NamespaceCreated: now}, "the namespace was created again, so the cluster may not have their data"},
+		{eleven, healthy, "the cluster's revision is unknown; try --live"},
+		{eleven, Owner{Verdict: health.Healthy, Revision: 10}, "the cluster has a lower revision, so it may not have their data"},
+		{eleven, Owner{Verdict: health.Healthy, Revision: 11}, ""},
+		{eleven, Owner{NamespaceGone: true}, ""},
 		{func(a *model.Archive) { a.Time = now.Add(time.Second) }, healthy, "too young"},
 		{func(a *model.Archive) { a.Time = time.Time{} }, healthy, "the age is unknown"},
 		{func(a *model.Archive) { a.NeededBy = "restore" }, healthy, "an unfinished task names them"},

@@ -51,8 +51,9 @@ func newArchivePruneCommand(f *Factory) *cobra.Command {
 		Long: `Delete the archives that are older than --older-than together with their storage, which can't be undone. The command lists them, and asks you
 to type their number; without a terminal it needs --yes.
 
-It keeps the archives of a cluster that is not Healthy, which includes a hibernated one, or that has an unfinished task. Those of a cluster that no longer
-exists are deleted only if its namespace was deleted, too. 'archive delete' deletes one that is kept.
+It keeps the archives of a cluster that is not Healthy, which includes a hibernated one, that has an unfinished task, or that may have started
+again without their data. Those of a cluster that no longer exists are deleted only if its namespace was deleted, too.
+'archive delete' deletes one that is kept.
 
 Exit codes: 0 done, also if archives were kept; 2 an error, or an archive could not be deleted; 3 not confirmed.`,
 		Example: `  # How much would be freed?
@@ -114,22 +115,29 @@ func (o *archivePruneOptions) selection(ctx context.Context) (due []model.Archiv
 	}
 	reports := map[model.Key]*health.Report{}
 	for _, c := range clusters {
-		reports[c.Key] = new(health.Judge(c, judgement))
+		if r := health.Judge(c, judgement); selector.Matches(labels.Set(r.Labels)) {
+			reports[c.Key] = &r
+		}
 	}
-	kept, gone := map[string][]model.Archive{}, map[string]bool{}
+	if len(reports) == 0 && (len(all) == 0 || !selector.Empty()) {
+		o.warn("no cluster is selected%s; see 'kubectl etcdmember archive list -A'", o.where())
+	}
+	kept, namespaces := map[string][]model.Archive{}, map[string]archives.Owner{}
 	for _, a := range all {
-		var owner archives.Owner
-		switch r, namespace := reports[a.Cluster], a.Cluster.Namespace; {
-		case r == nil && !selector.Empty(), r != nil && !selector.Matches(labels.Set(r.Labels)), a.State == model.ArchiveDeleting:
+		r, namespace := reports[a.Cluster], a.Cluster.Namespace
+		if r == nil && !selector.Empty() || a.State == model.ArchiveDeleting {
 			continue
-		case r != nil:
+		}
+		owner, asked := namespaces[namespace]
+		if !asked && namespace != "" {
+			owner = o.readNamespace(ctx, namespace)
+			namespaces[namespace] = owner
+		}
+		if r != nil {
 			owner.Verdict, owner.Busy = r.Verdict, len(r.MemberTasks) > 0
-		case namespace != "":
-			if _, asked := gone[namespace]; !asked {
-				_, err := o.client.Resource(corev1.SchemeGroupVersion.WithResource("namespaces")).Get(ctx, namespace, metav1.GetOptions{})
-				gone[namespace] = apierrors.IsNotFound(err)
+			for i := range r.Members {
+				owner.Revision = max(owner.Revision, r.Members[i].Revision.Value)
 			}
-			owner.NamespaceGone = gone[namespace]
 		}
 		if why := archives.Keep(a, owner, o.serverNow().Add(-o.age)); why != "" {
 			kept[why] = append(kept[why], a)
@@ -138,6 +146,15 @@ func (o *archivePruneOptions) selection(ctx context.Context) (due []model.Archiv
 		}
 	}
 	return due, kept, ctx.Err()
+}
+
+// readNamespace returns what a namespace says of the clusters in it: nothing, without the right to read it.
+func (o *archivePruneOptions) readNamespace(ctx context.Context, name string) archives.Owner {
+	found, err := o.client.Resource(corev1.SchemeGroupVersion.WithResource("namespaces")).Get(ctx, name, metav1.GetOptions{})
+	if err != nil {
+		return archives.Owner{NamespaceGone: apierrors.IsNotFound(err)}
+	}
+	return archives.Owner{NamespaceCreated: found.GetCreationTimestamp().Time}
 }
 
 func describeArchives(all []model.Archive) string {
