@@ -9,14 +9,17 @@ import (
 )
 
 // SetDesired pauses, resumes or aborts the campaign, and its unfinished tasks. It returns those that it has changed.
+// A context that does not answer is an error, but keeps none of the others running.
 func (c *Campaign) SetDesired(ctx context.Context, desired v1alpha1.TaskDesired) (changed []Task, err error) {
-	if err := c.read(ctx); err != nil {
+	var errs []error
+	switch answered, err := c.readAnswering(ctx); {
+	case !answered:
 		return nil, err
-	}
-	if len(c.tasks) == 0 && desired != v1alpha1.DesiredRun {
+	case err != nil:
+		errs = append(errs, fmt.Errorf("%w; only the other contexts are changed: repeat the command when all answer", err))
+	case len(c.tasks) == 0 && desired != v1alpha1.DesiredRun:
 		return nil, fmt.Errorf("campaign %s has no task that could hold its state, so there is nothing to stop: end the command that is to run it", c.plan.Metadata.Name)
 	}
-	var errs []error
 	// The mark comes first, so that no task is created after the others were changed. Two tasks have it, since a namespace may be deleted.
 	for i, t := range c.tasks {
 		mark, has := "", t.Annotations[v1alpha1.AnnotationCampaignDesired]

@@ -55,7 +55,7 @@ func (r *run) lock(ctx context.Context) (held bool, err error) {
 	case r.contested == value:
 		return false, nil
 	default:
-		return false, failure.Refusef("%s runs campaign %s now; follow it with 'kubectl etcdmember campaign status'", holder, r.plan.Metadata.Name)
+		return false, failure.Refusef("%s runs campaign %s now; follow it with 'kubectl etcdmember campaign status FILE'", holder, r.plan.Metadata.Name)
 	}
 	site, from := r.sites[oldest.Context], &value
 	if !annotated {

@@ -55,11 +55,13 @@ func Complete(p *document.CampaignPlan, canaries int) {
 		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.Context, b.Context), a.Key().Compare(b.Key()))
 	}
 	slices.SortFunc(p.Clusters, byOrder)
-	// A cluster without running members proves little, so it is the last choice.
-	for _, hibernated := range []bool{false, true} {
-		for i := range p.Clusters {
-			if c := &p.Clusters[i]; c.Action == document.ActionChange && (c.Reason == v1alpha1.TaskReasonHibernated) == hibernated && canaries > 0 {
-				c.Canary, canaries = true, canaries-1
+	// A cluster without running members proves little, and a postponed one may keep all others waiting, so they are the last choices.
+	for _, action := range []document.Action{document.ActionChange, document.ActionPostpone} {
+		for _, hibernated := range []bool{false, true} {
+			for i := range p.Clusters {
+				if c := &p.Clusters[i]; c.Action == action && (c.Reason == v1alpha1.TaskReasonHibernated) == hibernated && canaries > 0 {
+					c.Canary, canaries = true, canaries-1
+				}
 			}
 		}
 	}

@@ -57,6 +57,8 @@ type progress struct {
 	turns map[document.FleetCluster]turn
 	// retried are the tasks that had ended without success before this run, and whose clusters it tries again, by UID.
 	retried map[string]bool
+	// unread are the contexts whose tasks are missing, with the reasons. A run has none.
+	unread map[string]error
 }
 
 func (p *progress) setTasks(tasks []Task) {
@@ -101,6 +103,8 @@ func (p *progress) rows() []document.ClusterResult {
 			row.State, row.Reason, row.Message = document.StateRefused, c.Reason, c.Message
 		case c.Action == document.ActionNone:
 			row.State, row.Reason = document.StateUnchanged, c.Reason
+		case p.unread[c.Context] != nil:
+			row.State, row.Reason, row.Message = document.StateUnknown, ReasonUnread, p.unread[c.Context].Error()
 		case hadTurn && found.Action == document.ActionNone:
 			row.State, row.Reason, row.Message = document.StateUnchanged, found.Reason, found.Message
 		case hadTurn && found.Action != document.ActionChange:
@@ -145,8 +149,12 @@ func timestamp(t *metav1.Time) *time.Time {
 
 // stopped says why no task may start now, or is empty.
 func (p *progress) stopped(rows []document.ClusterResult, now time.Time) string {
-	const retry = "; correct the cause, and run it again with --retry-failed"
-	failures := 0
+	failures, retry := 0, "; correct the cause, and run it again with --retry-failed"
+	if slices.ContainsFunc(rows, func(row document.ClusterResult) bool {
+		return row.State == document.StateFailed && row.Reason == ReasonStalled
+	}) {
+		retry = "; a stalled task goes on when its cause is corrected: wait for that, or end it with 'rollout abort'; then run it again with --retry-failed"
+	}
 	for _, row := range rows {
 		if row.State == document.StateFailed && row.Canary {
 			return fmt.Sprintf("the canary %s has failed%s", row.FleetCluster, retry)
@@ -219,11 +227,13 @@ func (p *progress) result(runner string, now time.Time) document.CampaignResult 
 	for _, row := range rows {
 		r.Counts[row.State]++
 	}
-	left := r.Counts[document.StateWaiting] + r.Counts[document.StateRunning] + r.Counts[document.StatePostponed]
+	left := r.Counts[document.StateWaiting] + r.Counts[document.StateRunning] + r.Counts[document.StatePostponed] + r.Counts[document.StateUnknown]
 	if canary, open := openCanary(rows); open && r.Message == "" && r.Counts[document.StateWaiting] > 0 {
 		r.Message = fmt.Sprintf("the other clusters wait for the canary %s", canary)
 	}
 	switch desired := p.desired(); {
+	case len(rows) > 0 && r.Counts[document.StateRefused] == len(rows):
+		r.State, r.Message = document.StateRefused, ""
 	case left == 0 && r.Counts[document.StateFailed] == 0:
 		r.State, r.Message = document.StateDone, ""
 	case desired == v1alpha1.DesiredAborted:

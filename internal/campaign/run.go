@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -80,28 +81,38 @@ func (c *Campaign) now() time.Time {
 	return c.sites[c.plan.Clusters[0].Context].Now()
 }
 
-// read reads the campaign's tasks in all contexts. A part of them would be no basis for any limit.
-func (c *Campaign) read(ctx context.Context) error {
+// list returns the campaign's tasks in the contexts that answer. The error is for the others, which are in unread.
+func (c *Campaign) list(ctx context.Context) (_ []Task, unread map[string]error, _ error) {
 	contexts := Contexts(c.plan)
-	lists := make([][]Task, len(contexts))
-	var g errgroup.Group
+	lists, errs := make([][]Task, len(contexts)), make([]error, len(contexts))
+	var g sync.WaitGroup
 	for i, name := range contexts {
-		g.Go(func() error {
+		g.Go(func() {
 			tasks, err := c.sites[name].Tasks(ctx, c.onlyNamespace(name), v1alpha1.LabelCampaign+"="+c.plan.Metadata.Name)
 			for j := range tasks {
 				lists[i] = append(lists[i], Task{name, &tasks[j]})
 			}
-			if err != nil && name != "" {
-				return fmt.Errorf("context %s: %w", name, err)
+			if errs[i] = err; err != nil && name != "" {
+				errs[i] = fmt.Errorf("context %s: %w", name, err)
 			}
-			return err
 		})
 	}
-	if err := g.Wait(); err != nil {
-		return err
+	g.Wait()
+	unread = map[string]error{}
+	for i, err := range errs {
+		if err != nil {
+			unread[contexts[i]] = err
+		}
 	}
-	c.setTasks(slices.Concat(lists...))
-	return nil
+	return slices.Concat(lists...), unread, errors.Join(errs...)
+}
+
+// readAnswering reads the tasks in the contexts that answer, and reports whether any does. The error is for the others.
+func (c *Campaign) readAnswering(ctx context.Context) (answered bool, _ error) {
+	tasks, unread, err := c.list(ctx)
+	c.setTasks(tasks)
+	c.unread = unread
+	return err == nil || ctx.Err() == nil && len(unread) < len(Contexts(c.plan)), err
 }
 
 // onlyNamespace is that of all clusters of a context, so that rights in it are enough. Empty: they are in several.
@@ -119,9 +130,11 @@ func (c *Campaign) onlyNamespace(context string) (only string) {
 }
 
 // Status returns how far the campaign is. With recheck it also plans each cluster that has no task, as a run would at its turn.
+// The result is valid also with an error, unless it has no kind.
 func (c *Campaign) Status(ctx context.Context, recheck bool) (document.CampaignResult, error) {
-	if err := c.read(ctx); err != nil {
-		return document.CampaignResult{}, err
+	answered, unread := c.readAnswering(ctx)
+	if !answered {
+		return document.CampaignResult{}, unread
 	}
 	found := make([]document.PlannedCluster, len(c.plan.Clusters))
 	var g errgroup.Group
@@ -141,7 +154,7 @@ func (c *Campaign) Status(ctx context.Context, recheck bool) (document.CampaignR
 		c.turns[entry.FleetCluster] = turn{PlannedCluster: entry}
 	}
 	runner, _ := c.holder()
-	return c.result(runner, c.now()), nil
+	return c.result(runner, c.now()), unread
 }
 
 func (c *Campaign) observe(ctx context.Context, planned document.PlannedCluster) Observation {
@@ -192,11 +205,14 @@ func (c *Campaign) Run(ctx context.Context, o RunOptions) (document.CampaignResu
 	return c.result("", c.now()), err
 }
 
+// refresh reads the tasks in all contexts. A part of them would be no basis for any limit.
 func (r *run) refresh(ctx context.Context) error {
 	began := r.now()
-	if err := r.read(ctx); err != nil {
+	tasks, _, err := r.list(ctx)
+	if err != nil {
 		return err
 	}
+	r.setTasks(tasks)
 	r.readAt = r.now()
 	r.pause = min(max(pollEvery, 4*r.readAt.Sub(began)), renewEvery)
 	return nil

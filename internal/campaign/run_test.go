@@ -141,6 +141,43 @@ func TestFailureStopsUntilRetried(t *testing.T) {
 	w.want(t, RunOptions{RetryFailed: true}, document.StateDone, 5)
 }
 
+func TestAdviceForStalledTask(t *testing.T) {
+	w := newWorld(1, 1, twoAtOnce)
+	w.cluster(0).fate = stalls
+	if r := w.want(t, RunOptions{RetryFailed: true}, document.StateFailed, 1); !strings.Contains(r.Message, "end it with 'rollout abort'; then run it again") {
+		t.Error(r.Message)
+	}
+	w.cluster(0).fate, w.tasks[0].Spec.Desired, w.tasks[0].Status.Conditions = succeeds, v1alpha1.DesiredAborted, nil
+	w.pass(time.Second)
+	w.want(t, RunOptions{RetryFailed: true}, document.StateDone, 3)
+}
+
+func TestCanaryAmongPostponed(t *testing.T) {
+	w := newWorld(3, 0, document.CampaignLimits{Concurrency: 3, MaxFailures: 1})
+	for i := range w.plan.Clusters {
+		w.plan.Clusters[i].Action, w.cluster(i).fate = document.ActionPostpone, fails
+	}
+	Complete(w.plan, 1)
+	w.want(t, RunOptions{}, document.StateFailed, 1)
+}
+
+func TestPauseBesideSilentContext(t *testing.T) {
+	w := newWorld(1, 0, twoAtOnce)
+	w.onSleep = func() { w.killed = true }
+	if _, err := w.run(t, RunOptions{}); !errors.Is(err, errKilled) {
+		t.Fatal(err)
+	}
+	w.killed, w.plan.Clusters[1].Context = false, "away"
+	c := New(w.plan, map[string]Site{"": w, "away": &world{silent: true}})
+	changed, err := c.SetDesired(t.Context(), v1alpha1.DesiredPaused)
+	if len(changed) != 1 || w.tasks[0].Spec.Desired != v1alpha1.DesiredPaused || err == nil || !strings.Contains(err.Error(), "context away: no answer") {
+		t.Errorf("%d changed: %v", len(changed), err)
+	}
+	if r, err := c.Status(t.Context(), true); err == nil || r.State != document.StatePaused || r.Clusters[1].State != document.StateUnknown {
+		t.Errorf("%+v: %v", r, err)
+	}
+}
+
 func TestNewerPlanRollsAgain(t *testing.T) {
 	w := newWorld(1, 0, twoAtOnce)
 	w.want(t, RunOptions{}, document.StateDone, 2)

@@ -142,7 +142,7 @@ type PlannedCluster struct {
 // CampaignState is how far a campaign, or one of its clusters, is.
 type CampaignState string
 
-// The states of clusters. Running, Done and Failed are also states of campaigns.
+// The states of clusters. Running, Done, Refused and Failed are also states of campaigns.
 const (
 	// StateWaiting: it has not had its turn.
 	StateWaiting CampaignState = "Waiting"
@@ -154,10 +154,12 @@ const (
 	StateUnchanged CampaignState = "Unchanged"
 	// StatePostponed: it was unhealthy or busy at its turn, or its task was refused or rejected. The next run tries it again.
 	StatePostponed CampaignState = "Postponed"
-	// StateRefused: the plan leaves it out.
+	// StateRefused: the plan leaves it out. A campaign: it leaves all out.
 	StateRefused CampaignState = "Refused"
 	// StateFailed: its task has failed, was aborted, or is stalled. A campaign: that of any cluster.
 	StateFailed CampaignState = "Failed"
+	// StateUnknown: its context does not answer.
+	StateUnknown CampaignState = "Unknown"
 )
 
 // The other states of campaigns.
@@ -168,7 +170,7 @@ const (
 )
 
 // ClusterStates are the states of clusters, worst first.
-var ClusterStates = []CampaignState{StateFailed, StatePostponed, StateRunning, StateWaiting, StateRefused, StateDone, StateUnchanged}
+var ClusterStates = []CampaignState{StateFailed, StateUnknown, StatePostponed, StateRunning, StateWaiting, StateRefused, StateDone, StateUnchanged}
 
 // CampaignResult is what 'campaign run' and 'campaign status' print.
 type CampaignResult struct {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -104,7 +105,7 @@ const campaignExitCodes = "0 done; 1 a task has failed or is stalled, or the cam
 // campaignError returns the exit code of a result, which was printed.
 func campaignError(r document.CampaignResult) error {
 	switch {
-	case r.Counts[document.StateRefused] == len(r.Clusters) && len(r.Clusters) > 0:
+	case r.State == document.StateRefused:
 		return exitWith(ExitRefused, errors.New("the plan refuses all of its clusters: correct that, and plan again"))
 	case r.State == document.StateDone:
 		return nil
@@ -121,9 +122,10 @@ func newCampaignStatusCommand(f *Factory) *cobra.Command {
 		Long: `Show how far a campaign is, and the clusters whose tasks run or have failed. -o wide lists all clusters.
 
 It reads only the campaign's tasks, so a cluster without one is Waiting: also if it was postponed, or if its task has expired. --recheck plans
-these clusters again, to tell.
+these clusters again, to tell. Those that the plan leaves unchanged or refuses stay so until a new plan.
 
-Exit codes: 0 if the status could be printed; 2 for an error. With --exit-code: ` + campaignExitCodes + ".",
+Exit codes: 0 if the status could be printed; 2 for an error, or a context that does not answer.
+With --exit-code: ` + campaignExitCodes + ".",
 		Example: "  kubectl etcdmember campaign status campaign.yaml -o wide",
 	}
 	o, recheck, exitCode := newCampaignOptions(f, cmd), false, false
@@ -139,15 +141,15 @@ Exit codes: 0 if the status could be printed; 2 for an error. With --exit-code: 
 			return err
 		}
 		r, err := c.Status(cmd.Context(), recheck)
-		if err != nil {
+		if r.Kind == "" {
 			return err
 		}
-		if err := o.print(r); err != nil || !exitCode {
+		if err := cmp.Or(o.print(r), err); err != nil || !exitCode {
 			return err
 		}
 		return campaignError(r)
 	}
-	o.flags.BoolVar(&recheck, "recheck", false, "connect to the clusters that have no task, to see whether they need one, and are ready for it")
+	o.flags.BoolVar(&recheck, "recheck", false, "connect to the clusters that are Waiting, to see whether they still need a task, and are ready for it")
 	o.flags.BoolVar(&exitCode, "exit-code", false, "use the exit code that 'campaign run' would have now")
 	o.live.addConnectionFlags(o.flags, "", "")
 	o.output.add(cmd)

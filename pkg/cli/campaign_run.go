@@ -115,15 +115,19 @@ func (o *campaignRunOptions) run(ctx context.Context) error {
 	o.Show, o.Warn = progress.update, progress.warn
 	r, err := c.Run(limited, o.RunOptions)
 	progress.clear()
+	var printErr error
 	if r.Kind == "" {
-		return err
+		r.Metadata = o.plan.Metadata // it has not begun: JUnit gets a suite without tests
+	} else {
+		printErr = o.print(r)
 	}
-	printErr := o.print(r)
 	if junit != nil {
 		printErr = errors.Join(printErr, printer.WriteJUnit(junit, r), junit.Sync())
 	}
 	const goOn = "the tasks that exist continue; run the command again to go on"
 	switch {
+	case r.Kind == "":
+		return err
 	case err != nil && ctx.Err() != nil:
 		fmt.Fprintln(o.ErrOut, "interrupted; "+goOn)
 		return ctx.Err()

@@ -115,7 +115,15 @@ func TestFleet(t *testing.T) {
 		r.Contains(t, 2, `"unreadContexts"`, `"context": "seed/a"`)
 		wantSchema(t, "clusterstatus", r.Stdout)
 		fleet.Run(t, "plan", "roll-pods", "-A", "--contexts=seed*").Contains(t, 2, "can't plan for context seed/b")
-		fleet.Run(t, "campaign", "run", file, "--yes").Contains(t, 2, "error: context seed/b: ")
+		fleet.Run(t, "campaign", "run", file, "--yes", "--junit", file+".xml").Contains(t, 2, "error: context seed/b: ")
+		if text := string(e2e.MustGet[[]byte](t)(os.ReadFile(file + ".xml"))); !strings.Contains(text, `<testsuite name="move" tests="0"`) {
+			t.Errorf("a run that can't begin must leave valid XML: %q", text)
+		}
+		r = fleet.Run(t, "campaign", "status", file, "-o", "json")
+		r.Contains(t, 2, `"Unknown": 1`, `"Done": 1`, "error: context seed/b: ")
+		wantSchema(t, "campaign", r.Stdout)
+		fleet.Run(t, "campaign", "pause", file).Contains(t, 2, "error: context seed/b: ", "repeat the command")
+		fleet.Run(t, "campaign", "status", file).Contains(t, 2, "campaign move: Paused. 1 Unknown")
 	})
 	t.Run("outdated volumes", func(t *testing.T) {
 		a.plugin(t, "plan", "roll-volumes", "main", "-n", "one", "--other-provisioner").Contains(t, 0, "SwitchVolumes")
@@ -124,7 +132,7 @@ func TestFleet(t *testing.T) {
 		a.pluginOn(t, strings.NewReader(saved), "roll-volumes", "--plan=-", "--yes").Contains(t, 0, "nothing to do")
 		a.plugin(t, "plan", "roll-volumes", "main", "-n", "two", "--created-before=2999-01-01").Contains(t, 2, "is in the future")
 		saved = a.plugin(t, "plan", "roll-volumes", "--all", "-n", "two", "--storage-class=typo", "-o", "yaml").Stdout
-		a.pluginOn(t, strings.NewReader(saved), "campaign", "run", "-", "--yes").Contains(t, 3, "StorageClassMissing", "refuses all of its clusters")
+		a.pluginOn(t, strings.NewReader(saved), "campaign", "run", "-", "--yes").Contains(t, 3, "StorageClassMissing", ": Refused. ", "refuses all of its clusters")
 		a.plugin(t, "plan", "roll-volumes", "-A", "-l", "role", "--renew").Contains(t, 0, "createdBefore 20", "Postpone   1          Unhealthy")
 	})
 	t.Run("watch", func(t *testing.T) {
@@ -222,6 +230,7 @@ func testPrune(t *testing.T, s *apiServer) {
 	s.plugin(t, "archive", "prune", "-A", "--older-than=2d", "--dry-run=client").Contains(t, 0, "of-deleted", "freed 1 archive of 1Gi (dry run)",
 		"keeps 1 archive of 1Gi: too young", "the cluster is Unhealthy (first: of-unhealthy", "the cluster is missing, and its namespace is not known to be deleted")
 	s.plugin(t, "archive", "prune", "-A", "--older-than=2d", "-l", "role=main", "--yes").Contains(t, 0, "freed 0 archives")
+	s.plugin(t, "archive", "prune", "-A", "--older-than=2d", "-l", "role=typo", "--yes").Contains(t, 0, "no cluster is selected", "freed 0 archives")
 	ended := make(chan e2e.Result, 1)
 	go func() { ended <- s.pluginOn(t, e2e.Terminal(t, "1\n"), "archive", "prune", "-A", "--older-than=2d") }()
 	e2e.WaitFor(t, e2e.Settled, "the driver may delete the volume", func(ctx context.Context) error {
