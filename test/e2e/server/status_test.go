@@ -63,8 +63,8 @@ func (s *apiServer) adopted(t *testing.T, namespace, name string) {
 		t.Fatal(r.Stderr)
 	}
 	for i, role := range []string{"Leader", "Follower", "Follower"} {
+		s.runPod(t, namespace, name, i) // first: a status that is older than a pod without an agent counts as that of a removed agent
 		s.publish(t, namespace, fmt.Sprintf("%s-%d", name, i), serving(fmt.Sprintf("a%d", i), role, time.Now()), time.Now())
-		s.runPod(t, namespace, name, i)
 	}
 }
 
