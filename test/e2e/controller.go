@@ -62,7 +62,7 @@ func install(l *lab.Lab) error {
 			return err
 		}
 	}
-	return nil
+	return awaitPolicies(l)
 }
 
 const controllerName = "etcdmember-controller"

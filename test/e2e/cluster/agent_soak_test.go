@@ -31,7 +31,7 @@ func TestAgentAPIOutage(t *testing.T) {
 	// A frozen leader is replaced after an election timeout, when the API server is gone already. That is killed, because
 	// one that is asked to end waits for its watches, for a minute.
 	frozen := a.lab.Freeze(t, a.namespace, leader, lab.EtcdContainer)
-	killed := a.lab.KillComponent(t, "kube-apiserver")
+	killed := e2e.KillAPIServer(t, a.lab)
 	begun := time.Now()
 	time.Sleep(10 * time.Second)
 	frozen.Heal(t)

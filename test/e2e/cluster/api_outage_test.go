@@ -26,7 +26,7 @@ func TestAPIOutage(t *testing.T) {
 	r.reaches(t, task.Name, "a member is away", func(task *v1alpha1.EtcdMemberTask) bool { away, _ := r.away(t, task); return away })
 
 	begun := time.Now()
-	away := r.lab.KillComponent(t, "kube-apiserver")
+	away := e2e.KillAPIServer(t, r.lab)
 	led.during(t)
 	time.Sleep(time.Until(begun.Add(outage)))
 	led.writer.Want(t, "writes during the outage", quorumGap)

@@ -37,7 +37,7 @@ func TestEndpointsWithoutAPIServer(t *testing.T) {
 		return a
 	}
 	frozen := c.lab.Freeze(t, c.Namespace, pod, lab.EtcdContainer)
-	away := c.lab.KillComponent(t, "kube-apiserver")
+	away := e2e.KillAPIServer(t, c.lab)
 	var a e2e.LiveStatus
 	e2e.Eventually(t, e2e.Settled, func() error {
 		a = ask()
