@@ -66,7 +66,8 @@ func (s *state) switchVolumes(m *Member) *Decision {
 	case m.copyIsCurrent() && m.onNewVolumes():
 		return startOnCopy(m)
 	case !c.GuardConfirmed:
-		return abandon(m, "the admission policy that denies an empty claim is no longer in force: run 'kubectl etcdmember install'")
+		return abandon(m, "the admission policy that denies an empty claim is no longer in force: "+
+			"if the API server has just started, try again in 30 seconds; otherwise run 'kubectl etcdmember install'")
 	case m.copyIsCurrent():
 		step.Name = SwitchVolumes
 		return act(step, "bind the claims of %s to the new volumes; the old ones are retained", m.Name)

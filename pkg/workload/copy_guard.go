@@ -22,6 +22,9 @@ import (
 // the StatefulSet is created again or somebody removes the pod's finalizer.
 const guardPolicy = "etcdmember-claims"
 
+// policyAdvice is for a policy that reads tasks and is not in force. Admission looks up their kind only every 30 seconds.
+const policyAdvice = "if the API server has just started, try again in 30 seconds; otherwise run 'kubectl etcdmember install' (Kubernetes 1.30 or later)"
+
 // claimRecord is what a held member's claim is created again from.
 type claimRecord struct {
 	Labels      map[string]string                   `json:"labels,omitempty"`

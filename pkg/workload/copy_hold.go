@@ -45,8 +45,8 @@ func (c *Clients) HoldMember(ctx context.Context, t *v1alpha1.EtcdMemberTask, m 
 	if inForce, err := settle(ctx, func() (bool, error) { return c.guardInForce(ctx, t, m) }); err != nil {
 		return "", err
 	} else if !inForce {
-		return "", fmt.Errorf("holding pod %s/%s: ValidatingAdmissionPolicy %s is not in force, so the member could start on an empty volume: "+
-			"run 'kubectl etcdmember install' (Kubernetes 1.30 or later)", t.Namespace, m.Pod, guardPolicy)
+		return "", fmt.Errorf("holding pod %s/%s: ValidatingAdmissionPolicy %s is not in force, so the member could start on an empty volume: %s",
+			t.Namespace, m.Pod, guardPolicy, policyAdvice)
 	}
 	pod, err := c.findPod(ctx, t.Namespace, m.Pod)
 	if err == nil && pod == nil && m.PodUID == "" {

@@ -260,8 +260,8 @@ func (c *Clients) ConfirmEvictionsDenied(ctx context.Context, namespace, pod, ui
 		return false, err
 	})
 	if err == nil && !denied {
-		err = fmt.Errorf("ValidatingAdmissionPolicy %s is not in force for pod %s/%s, so a drain could evict a voter: "+
-			"run 'kubectl etcdmember install' (Kubernetes 1.30 or later)", evictionPolicy, namespace, pod)
+		err = fmt.Errorf("ValidatingAdmissionPolicy %s is not in force for pod %s/%s, so a drain could evict a voter: %s",
+			evictionPolicy, namespace, pod, policyAdvice)
 	}
 	return err
 }
