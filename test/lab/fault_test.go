@@ -359,6 +359,8 @@ func TestCorruptFile(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
+			// What is only in the log so far would be replayed, and the damage would hit pages that are free.
+			e.WaitWritten(t, "k19")
 			l.CorruptAndKill(t, e.Namespace, e.Pod(0), kind)
 			fails(t, l, e, e.Pod(0))
 		})
