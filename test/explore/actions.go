@@ -34,13 +34,13 @@ var actions = map[string]action{
 	"roll-class":         {do: (*run).rollClass, rolls: true, archives: true},
 	"roll-size":          {do: (*run).rollSize, rolls: true, archives: true},
 	"roll-claims":        {do: (*run).rollClaims, rolls: true, archives: true},
-	"roll-full-volume":   {do: (*run).rollFullVolume, archives: true, needs: soundSingle},
+	"roll-full-volume":   {do: (*run).rollFullVolume, archives: true, needs: func(c Cluster) bool { return soundSingle(c) && !c.Has("druid") }},
 	"roll-pods":          {do: (*run).rollPods, rolls: true, needs: onDelete},
 	"campaign":           {do: (*run).campaign, rolls: true, needs: onDelete},
 	"raise-quota":        {do: (*run).raiseQuota, needs: onDelete},
 	"cure-full-database": {do: (*run).cureFullDatabase},
 	"replace":            {do: (*run).replace, rolls: true, archives: true, needs: redundant},
-	"replace-corrupt":    {do: (*run).replaceCorrupt, archives: true, needs: repairable},
+	"replace-corrupt":    {do: (*run).replaceCorrupt, archives: true, needs: staysCorrupt},
 	"restore-survivor":   {do: (*run).restoreSurvivor, archives: true, needs: repairable},
 	"restore-archive":    {do: (*run).restoreArchive, usesArchives: true, needs: canHibernate},
 	"prune":              {do: (*run).prune, usesArchives: true},
@@ -94,7 +94,7 @@ func (r *run) followTemplate() {
 // bloat overwrites one large key until etcd refuses.
 func (r *run) bloat(ctx context.Context) (err error) {
 	for err == nil {
-		_, err = r.members[0].Put(ctx, "bloat", strings.Repeat("x", 256<<10))
+		_, err = r.writer.client.Put(ctx, "bloat", strings.Repeat("x", 256<<10))
 		time.Sleep(50 * time.Millisecond) // the quota counts only what is committed
 	}
 	return err
@@ -155,7 +155,6 @@ func (r *run) campaign() {
 }
 
 func (r *run) fillDatabase() {
-	r.damaged = true
 	r.await("the database is full", func(ctx context.Context) error {
 		if err := r.bloat(ctx); !errors.Is(err, rpctypes.ErrNoSpace) {
 			return err
@@ -165,6 +164,7 @@ func (r *run) fillDatabase() {
 }
 
 func (r *run) raiseQuota() {
+	r.damaged = true
 	r.fillDatabase()
 	if judge := r.outdate(func(m *manifest) { m.Revision++; m.QuotaMiB += 16 }); r.command(r.rollFlags("roll-pods", setRef)...) {
 		judge()
@@ -172,14 +172,31 @@ func (r *run) raiseQuota() {
 	}
 }
 
-var defragAdvice = regexp.MustCompile(`kubectl etcdmember (defrag \S+(?: -n [\w-]+| --[\w=-]+(?: \d\w*)?)*)`)
+// advised returns the arguments of the first command of that name in doctor's findings.
+func advised(name, said string) []string {
+	command := regexp.MustCompile(`kubectl etcdmember (` + name + ` \S+(?: e-\d| -n [\w-]+| --from \S+| --[\w=-]+(?: \d\w*)?)*)`).FindStringSubmatch(said)
+	if command == nil {
+		return nil
+	}
+	return strings.Fields(command[1])
+}
+
+// cure runs the command that doctor has printed. If that is another one, or none yet, the user knows one.
+func (r *run) cure(said string, known ...string) {
+	if printed := advised(known[0], said); printed != nil {
+		r.logf("following doctor")
+		known = printed
+	}
+	r.command(known...)
+}
 
 func (r *run) cureFullDatabase() {
+	r.damaged = true
 	r.fillDatabase()
 	said := r.judgeDoctor()
-	switch command := defragAdvice.FindStringSubmatch(said); {
+	switch command := advised("defrag", said); {
 	case command != nil:
-		r.command(append(strings.Fields(command[1]), "--compact-after=1s")...)
+		r.command(append(command, "--compact-after=1s")...)
 	case strings.Contains(said, "alarm disarm"):
 		r.damaged = !r.require(Untrue, r.cureByHand)
 	default:
@@ -221,8 +238,7 @@ func (r *run) replaceCorrupt() {
 	r.lab.Kill(r.t, r.ns, podName(0), lab.EtcdContainer, syscall.SIGKILL)
 	frozen.Heal(r.t)
 	r.await("the others serve", r.acceptsWrites())
-	r.judgeDoctor()
-	r.replace()
+	r.cure(r.judgeDoctor(), "replace", setRef, podName(0))
 }
 
 // restoreSurvivor deletes the volumes of all members but the first.
@@ -247,13 +263,14 @@ func (r *run) restoreSurvivor() {
 		}
 		return nil
 	})
-	for line := range strings.Lines(r.judgeDoctor()) {
+	said := r.judgeDoctor()
+	for line := range strings.Lines(said) {
 		if subject, _, found := strings.Cut(line, "started without"); found && strings.Contains(subject, podName(0)) {
 			r.fault(Untrue, "%s has all data, and doctor says: %s", podName(0), strings.TrimSpace(line))
 			return
 		}
 	}
-	r.command("restore", setRef)
+	r.cure(said, "restore", setRef)
 }
 
 // deleteClaims deletes those from an ordinal on. What they were like is lost with them.

@@ -12,12 +12,14 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/informers"
 
@@ -66,16 +68,13 @@ func (r *run) start() {
 	factory.StartWithContext(r.ctx)
 
 	m := manifest{Cluster: r.Cluster, Namespace: r.ns, Image: r.image(), Replicas: r.Members, QuotaMiB: 8, Template: storage{Class: r.classes()[0], MiB: 256}}
-	config, err := r.core.ConfigMaps(r.ns).Create(r.ctx, m.configMap(), create)
-	r.must(config, err)
-	m.OwnerUID = config.UID
-	r.createService(setName)
 	r.createStorage(m)
-	if r.Has("tls") {
-		r.createCertificates()
-	}
 	r.owner = &owner{client: r.lab.Client(), wants: m}
-	r.must(nil, r.owner.reconcile(r.ctx))
+	if r.Has("druid") {
+		r.createEtcd(m)
+	} else {
+		r.createSet(m)
+	}
 	if r.product.Watch != nil {
 		r.product.Watch(r.t, r.ns)
 	}
@@ -83,8 +82,10 @@ func (r *run) start() {
 		r.members = append(r.members, r.connect(endpoint))
 	}
 	r.await("the cluster starts", r.serves)
-	if r.Has("peer-addresses") {
-		r.await("the peer URLs are addresses", r.useAddresses)
+	for _, name := range r.With {
+		if add := traits[name].add; add != nil {
+			add(r)
+		}
 	}
 	if r.reconciled() {
 		go r.owner.loop(r.ctx, func() bool { return r.setUID() == "" })
@@ -93,6 +94,34 @@ func (r *run) start() {
 	// So many that a member which starts empty does not reach its old revision meanwhile.
 	r.await("the first writes are acknowledged", func(ctx context.Context) error { return r.writer.writeUntil(ctx, 100) })
 	go r.writer.loop(r.ctx)
+}
+
+func (r *run) createSet(m manifest) {
+	config, err := r.core.ConfigMaps(r.ns).Create(r.ctx, m.configMap(), create)
+	r.must(config, err)
+	r.createService(setName)
+	if r.Has("tls") {
+		r.createCertificates()
+	}
+	r.owner.edit(func(m *manifest) { m.OwnerUID = config.UID })
+	r.must(nil, r.owner.reconcile(r.ctx))
+}
+
+// createBudget demands a quorum, as charts do. With one or two members it never allows an eviction.
+func (r *run) createBudget() {
+	r.must(r.lab.Client().PolicyV1().PodDisruptionBudgets(r.ns).Create(r.ctx, &policyv1.PodDisruptionBudget{
+		ObjectMeta: metav1.ObjectMeta{Name: setName},
+		Spec: policyv1.PodDisruptionBudgetSpec{
+			MinAvailable: new(intstr.FromInt(r.quorum())), Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": setName}},
+		},
+	}, create))
+}
+
+// fillVolumes leaves room for the database to reach its quota and be defragmented, and none for a third log file.
+func (r *run) fillVolumes() {
+	for i := range r.Members {
+		r.lab.FillClaim(r.t, r.ns, claimName(i), 48<<20)
+	}
 }
 
 func (r *run) createService(name string) {
@@ -236,11 +265,11 @@ func (r *run) cleanUp() {
 		_ = r.core.Namespaces().Delete(ctx, r.ns, remove)
 		tasks, _ := r.tasks(ctx)
 		for _, task := range tasks {
-			r.core.RESTClient().Patch(types.MergePatchType).AbsPath(r.path("etcdmembertasks"), task.Metadata.Name).Body(release).Do(ctx)
-			r.core.RESTClient().Delete().AbsPath(r.path("etcdmembertasks"), task.Metadata.Name).Do(ctx)
+			r.core.RESTClient().Patch(types.MergePatchType).AbsPath(resourcePath(r.ns, "etcdmembertasks"), task.Metadata.Name).Body(release).Do(ctx)
+			r.core.RESTClient().Delete().AbsPath(resourcePath(r.ns, "etcdmembertasks"), task.Metadata.Name).Do(ctx)
 		}
 		for i := range r.Members {
-			r.core.RESTClient().Patch(types.MergePatchType).AbsPath(r.path("etcdmembers"), podName(i)).Body(release).Do(ctx)
+			r.core.RESTClient().Patch(types.MergePatchType).AbsPath(resourcePath(r.ns, "etcdmembers"), podName(i)).Body(release).Do(ctx)
 		}
 		_ = r.lab.Client().AppsV1().StatefulSets(r.ns).DeleteCollection(ctx, remove, every)
 		_ = r.core.Pods(r.ns).DeleteCollection(ctx, metav1.DeleteOptions{GracePeriodSeconds: new(int64(1))}, every)

@@ -67,13 +67,13 @@ func (t task) String() string {
 	return fmt.Sprintf("%s at %s (%s): %s", t.Status.Phase, t.Status.Step, t.Status.Reason, t.Status.Message)
 }
 
-func (r *run) path(resource string) string {
-	return "/apis/druid.gardener.cloud/v1alpha1/namespaces/" + r.ns + "/" + resource
+func resourcePath(namespace, resource string) string {
+	return "/apis/druid.gardener.cloud/v1alpha1/namespaces/" + namespace + "/" + resource
 }
 
 func (r *run) tasks(ctx context.Context) ([]task, error) {
 	var list struct{ Items []task }
-	text, err := r.core.RESTClient().Get().AbsPath(r.path("etcdmembertasks")).SetHeader("Accept", "application/json").DoRaw(ctx)
+	text, err := r.core.RESTClient().Get().AbsPath(resourcePath(r.ns, "etcdmembertasks")).SetHeader("Accept", "application/json").DoRaw(ctx)
 	if err == nil {
 		err = json.Unmarshal(text, &list)
 	}

@@ -67,14 +67,23 @@ func draws(seed uint64) func() Scenario {
 	}
 }
 
+// Quick returns the first scenario of a seed that has one member and two steps, and disturbs nothing outside its namespace.
+func Quick(seed uint64) Scenario {
+	for next := draws(seed); ; {
+		if s := next(); s.Members == 1 && len(s.Steps) == 2 && !s.alone() {
+			return s
+		}
+	}
+}
+
 var traitNames, actionNames, eventNames = names(traits), names(actions), names(events)
 
 // random returns a valid scenario with two to four steps, and at most one event.
 func random(r *rand.Rand) Scenario {
 	s := Scenario{Cluster: Cluster{Members: pick(r, []int{1, 1, 1, 2, 3, 3, 3, 3, 4, 5})}, Steps: []Step{{Do: "prune"}}}
 	for range 2 + r.IntN(6) {
-		// Several actions need on-delete.
-		name := pick(r, append([]string{"on-delete", "on-delete"}, traitNames...))
+		// Several actions need on-delete, and most traits exclude druid.
+		name := pick(r, append([]string{"on-delete", "on-delete", "druid"}, traitNames...))
 		if s.With = append(s.With, name); s.validate() != nil {
 			s.With = s.With[:len(s.With)-1]
 		}

@@ -36,12 +36,15 @@ var events = map[string]event{
 	"hibernation":       {at: during, begin: scaleToZero, needs: canHibernate},
 	"namespace-deleted": {at: during, begin: deleteNamespace},
 	"data-erased":       {at: []string{before}, begin: eraseData, needs: soundSingle},
+	"database-full":     {at: []string{preparing, restarted}, begin: exceedQuota, named: "NOSPACE", needs: repairable},
 	"zone-full":         {at: []string{before, preparing}, begin: fillZone, named: "affinity|schedul"},
 	"node-cordoned":     {at: moments, alone: true, begin: cordon, named: "cordon|unschedulable"},
 	"node-drained":      {at: during, alone: true, begin: drain, named: "cordon|unschedulable", needs: repairable},
 	"node-dies":         {at: []string{stopped}, alone: true, begin: killNode, named: "NODE", unnoticed: time.Minute},
 	"controller-away":   {at: during, alone: true, harmless: true, begin: stopController},
-	"api-server-away":   {at: during, alone: true, harmless: true, begin: stopAPIServer},
+	"api-server-away": {at: during, alone: true, harmless: true, begin: stopAPIServer,
+		// The lab finds the processes to slow down through a watch.
+		needs: func(c Cluster) bool { return !c.Has("slow-disks") }},
 }
 
 // signal reaches those of the pods' containers that run.
@@ -99,6 +102,11 @@ func eraseData(r *run, _ *corev1.Pod) func() {
 	r.erased = true
 	r.lab.Exec(r.t, "find", r.lab.VolumeOf(r.t, r.ns, claimName(0)).Path, "-type", "f", "-delete")
 	return nil
+}
+
+func exceedQuota(r *run, _ *corev1.Pod) func() {
+	r.fillDatabase()
+	return func() { r.await("the database has room again", r.cureByHand) }
 }
 
 // fillZone leaves room in the victim's zone only for members.

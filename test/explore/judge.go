@@ -297,8 +297,13 @@ func (r *run) nothingLeft(ctx context.Context) error {
 			left = append(left, "claim "+claim.Name)
 		}
 	}
-	if len(budgets.Items)+len(policies.Items) > 0 {
-		left = append(left, "a PodDisruptionBudget or NetworkPolicy")
+	for _, budget := range budgets.Items {
+		if budget.Name != setName {
+			left = append(left, "budget "+budget.Name)
+		}
+	}
+	for _, policy := range policies.Items {
+		left = append(left, "NetworkPolicy "+policy.Name)
 	}
 	for _, lease := range leases.Items {
 		if holder := lease.Spec.HolderIdentity; strings.HasPrefix(lease.Name, "edmt-") && holder != nil && *holder != "" {

@@ -53,14 +53,18 @@ var setTemplate = template.Must(template.New("set").Funcs(template.FuncMap{
 }).Parse(setText))
 
 func (m manifest) scheme(port int) string {
-	if m.Has("tls") && port == 2379 {
+	if m.Has("tls", "druid") && port == 2379 {
 		return "https"
 	}
 	return "http"
 }
 
 func (m manifest) url(pod string, port int) string {
-	return fmt.Sprintf("%s://%s.%s.%s.svc:%d", m.scheme(port), pod, setName, m.Namespace, port)
+	service := setName
+	if m.Has("druid") {
+		service += "-peer"
+	}
+	return fmt.Sprintf("%s://%s.%s.%s.svc:%d", m.scheme(port), pod, service, m.Namespace, port)
 }
 
 // Endpoints are the client URLs, by ordinal.

@@ -14,7 +14,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 )
 
-// owner is who keeps the StatefulSet: a person, Helm, a GitOps tool or an operator.
+// owner is who keeps the StatefulSet: a person, Helm, a GitOps tool, an operator or etcd-druid.
 type owner struct {
 	client kubernetes.Interface
 	paused atomic.Bool
@@ -63,6 +63,9 @@ func (o *owner) reconcile(ctx context.Context) error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	m, core := &o.wants, o.client.CoreV1()
+	if m.Has("druid") {
+		return o.askDruid(ctx)
+	}
 	sets := o.client.AppsV1().StatefulSets(m.Namespace)
 	live, err := sets.Get(ctx, setName, metav1.GetOptions{})
 	missing := apierrors.IsNotFound(err)

@@ -1,11 +1,15 @@
 package explore
 
+import "slices"
+
 // trait is a value of one dimension of a cluster. Most take effect in statefulset.yaml.tmpl.
 type trait struct {
 	dimension string
 	needs     need
 	// parameters are those of the cluster's storage classes.
 	parameters map[string]string
+	// add gives it to a cluster that has just started.
+	add func(*run)
 }
 
 var traits = map[string]trait{
@@ -15,7 +19,7 @@ var traits = map[string]trait{
 	"script":      {dimension: "settings"},
 
 	"data-off-volume":          {dimension: "start"},
-	"peer-addresses":           {dimension: "start", needs: redundant},
+	"peer-addresses":           {dimension: "start", needs: redundant, add: func(r *run) { r.await("the peer URLs are addresses", r.useAddresses) }},
 	"resetting-init-container": {dimension: "start", needs: redundant},
 
 	"claims-deleted-when-scaled": {dimension: "retention"},
@@ -23,9 +27,11 @@ var traits = map[string]trait{
 	"ordered-pods":               {dimension: "management"},
 	"on-delete":                  {dimension: "updates"},
 	"mandatory-spread":           {dimension: "placement", needs: func(c Cluster) bool { return c.Members == 3 && !c.Has("immediate") }},
+	"budget":                     {dimension: "evictions", add: (*run).createBudget},
 
 	"expandable":      {dimension: "storage", parameters: map[string]string{"fsType": "xfs"}},
 	"movable":         {dimension: "storage", parameters: map[string]string{"reach": "all"}},
+	"zonal":           {dimension: "storage", parameters: map[string]string{"reach": "zone"}},
 	"immediate":       {dimension: "storage", parameters: map[string]string{"node": "node2"}},
 	"no-second-mount": {dimension: "storage", parameters: map[string]string{"mounts": "once"}},
 	"paths-by-claim":  {dimension: "storage", parameters: map[string]string{"path": "claim", "reach": "all"}},
@@ -34,15 +40,27 @@ var traits = map[string]trait{
 	"enlarged-claims":  {dimension: "claims"},
 	"annotated-claims": {dimension: "claims"},
 
+	"slow-disks":  {dimension: "speed", add: (*run).slowDisks},
+	"nearly-full": {dimension: "room", add: (*run).fillVolumes},
+
 	"helm":          {dimension: "owner"},
 	"gitops-heals":  {dimension: "owner"},
 	"gitops-forces": {dimension: "owner"},
 	"gitops-prunes": {dimension: "owner"},
 	"operator":      {dimension: "owner"},
+	"druid":         {dimension: "owner", needs: druidCanMake},
+}
+
+// druidTraits are those that need no change of the StatefulSet, which etcd-druid writes itself.
+var druidTraits = []string{"druid", "expandable", "movable", "zonal", "immediate", "no-second-mount", "paths-by-claim", "enlarged-claims", "slow-disks", "nearly-full"}
+
+func druidCanMake(c Cluster) bool {
+	return c.Members%2 == 1 && !slices.ContainsFunc(c.With, func(name string) bool { return !slices.Contains(druidTraits, name) })
 }
 
 func redundant(c Cluster) bool    { return c.Members >= 3 }
 func repairable(c Cluster) bool   { return redundant(c) && !c.fragile() }
+func staysCorrupt(c Cluster) bool { return repairable(c) && !c.Has("druid") } // whose sidecar repairs it
 func onDelete(c Cluster) bool     { return c.Has("on-delete") }
 func canHibernate(c Cluster) bool { return !c.fragile() && !c.Has("claims-deleted-when-scaled") }
 func soundSingle(c Cluster) bool  { return c.Members == 1 && !c.fragile() }

@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"os/exec"
@@ -18,12 +19,12 @@ func folderOf(o controller.ProvisionOptions) string {
 	return o.PVName
 }
 
-// reachOf selects the nodes that can mount a new volume. They share one file system, so "reach: all" imitates network storage.
-func reachOf(o controller.ProvisionOptions) corev1.NodeSelectorRequirement {
-	if o.StorageClass.Parameters["reach"] == "all" {
-		return corev1.NodeSelectorRequirement{Key: corev1.LabelOSStable, Operator: corev1.NodeSelectorOpIn, Values: []string{"linux"}}
-	}
-	return corev1.NodeSelectorRequirement{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpIn, Values: []string{o.SelectedNodeName}}
+// reachOf selects the nodes that can mount a new volume: those that share a label with its own. All have one file system, so
+// "reach: zone" and "reach: all" imitate network storage.
+func reachOf(o controller.ProvisionOptions, node *corev1.Node) corev1.NodeSelectorRequirement {
+	labels := map[string]string{"zone": corev1.LabelTopologyZone, "all": corev1.LabelOSStable}
+	label := cmp.Or(labels[o.StorageClass.Parameters["reach"]], corev1.LabelHostname)
+	return corev1.NodeSelectorRequirement{Key: label, Operator: corev1.NodeSelectorOpIn, Values: []string{node.Labels[label]}}
 }
 
 // onceSuffix names the file beside a volume's folder that forbids a second mount.

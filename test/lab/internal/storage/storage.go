@@ -80,7 +80,7 @@ func Run(ctx context.Context, kubeconfig, dir string) error {
 		return fmt.Errorf("making a client of the cluster: %w", err)
 	}
 	ctx = klog.NewContext(ctx, klog.Background())
-	volumes := loopVolumes{dir: dir}
+	volumes := loopVolumes{dir: dir, client: client}
 	if err := volumes.prepare(ctx); err != nil {
 		return fmt.Errorf("making room for volumes: %w", err)
 	}
@@ -91,7 +91,8 @@ func Run(ctx context.Context, kubeconfig, dir string) error {
 
 // loopVolumes keeps each volume as .images/NAME, mounted on NAME.
 type loopVolumes struct {
-	dir string
+	dir    string
+	client kubernetes.Interface
 }
 
 func (v loopVolumes) images() string             { return filepath.Join(v.dir, ".images") }
@@ -128,6 +129,10 @@ func (v loopVolumes) Provision(ctx context.Context, o controller.ProvisionOption
 	if size.Value() < smallest {
 		return nil, controller.ProvisioningFinished, fmt.Errorf("claim %s/%s asks for %s, and the smallest file system has 16Mi", o.PVC.Namespace, o.PVC.Name, size.String())
 	}
+	node, err := v.client.CoreV1().Nodes().Get(ctx, o.SelectedNodeName, metav1.GetOptions{})
+	if err != nil {
+		return nil, controller.ProvisioningFinished, fmt.Errorf("reading the node of claim %s/%s: %w", o.PVC.Namespace, o.PVC.Name, err)
+	}
 	fs := o.StorageClass.Parameters[fsParameter]
 	folder := folderOf(o)
 	if err := errors.Join(v.create(ctx, folder, fs, size.Value()), limitMounts(o, v.mount(folder))); err != nil {
@@ -143,7 +148,7 @@ func (v loopVolumes) Provision(ctx context.Context, o controller.ProvisionOption
 			Capacity:                      corev1.ResourceList{corev1.ResourceStorage: size},
 			PersistentVolumeSource:        corev1.PersistentVolumeSource{Local: &corev1.LocalVolumeSource{Path: v.mount(folder)}},
 			NodeAffinity: &corev1.VolumeNodeAffinity{Required: &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{
-				MatchExpressions: []corev1.NodeSelectorRequirement{reachOf(o)},
+				MatchExpressions: []corev1.NodeSelectorRequirement{reachOf(o, node)},
 			}}}},
 		},
 	}, controller.ProvisioningFinished, nil
