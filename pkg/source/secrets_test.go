@@ -46,7 +46,7 @@ func TestSecretsOfStatefulSet(t *testing.T) {
 		},
 		"CA and certificate apart": {
 			annotations: `etcdmember.github.io/client-tls-secret: client, etcdmember.github.io/ca-secret: ca/bundle.crt`,
-			want:        model.Access{CASecret: "ca", CAKey: "bundle.crt", ClientSecret: "client"},
+			want:        model.Access{TLS: true, CASecret: "ca", CAKey: "bundle.crt", ClientSecret: "client"},
 		},
 	} {
 		raw, err := yaml.YAMLToJSON([]byte(`{metadata: {annotations: {` + test.annotations + `}}, spec: {template: {spec: {containers: [{name: etcd, ` +

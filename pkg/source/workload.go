@@ -307,7 +307,9 @@ func (o *statefulSetObject) access() model.Access {
 	a.LoginSecret, a.LoginKey = o.Spec.Value.Template.Value.Spec.Value.rootPassword(c)
 	o.Metadata.addAnnotatedPassword(&a)
 	s := o.settings()
-	a.TLS, a.TLSKnown = s.clientScheme == "https", s.clientScheme != ""
+	// A configuration file or a script can hide the scheme. Then whoever has named certificates means them to be used.
+	a.TLSKnown = s.clientScheme != ""
+	a.TLS = s.clientScheme == "https" || (!a.TLSKnown && a.CAKey != "")
 	if s.clientPort != 0 {
 		a.Port = s.clientPort
 		return a

@@ -78,7 +78,8 @@ func (m *query) failed(ctx context.Context, err error, credentials *credentials)
 		m.live.Err += ": it may not use TLS; then its URL begins with http://"
 	case credentials.guessed && strings.Contains(text, "error reading server preface"):
 		m.live.NotAsked = true
-		m.live.Err += ": it may use TLS, of which its workload says nothing; on the command line give --cacert, and --cert and --key where it asks for them"
+		m.live.Err += ": it may use TLS, of which its workload says nothing; on the command line give --cacert, and --cert and --key where it asks for them; " +
+			"for tasks, name their Secret in annotation " + v1alpha1.AnnotationClientTLSSecret + " of the StatefulSet"
 	}
 }
 
