@@ -171,7 +171,8 @@ not confirm; 124 --timeout expired; 130 interrupted.`,
 		cmd.GroupID = ""
 		cmd.Short = "Read the members' data with a temporary task, and show what a restore would do"
 		cmd.Long = `Read the data of a cluster's members, and show what a restore would do and what it would lose. Nothing is stopped or restored. Unlike
-other plans this one needs the controller: it creates a temporary EtcdMemberTask, whose pods read the volumes, and then aborts it.
+other plans this one needs the controller: it creates a temporary EtcdMemberTask, whose pods read the volumes, and then aborts it. EtcdMembers
+that are missing are created, and stay.
 
 Exit codes: 0 the cluster can be restored; 2 an error; 3 a safety rule refuses it, for example because the cluster has a quorum.`
 		cmd.Example = "  " + kind.planSample
@@ -201,10 +202,6 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 		return nil, err
 	}
 	o.warnOfSecrets(ctx, c)
-	if pending := planner.Pending(t); len(pending) > 0 && o.planOnly {
-		return nil, fmt.Errorf("a task must read the data, and %w. restore would create it by itself, but a plan does not",
-			&task.NoEtcdMemberError{Cluster: c.Key, Members: pending})
-	}
 	if err := o.createMembers(ctx, t, kubeapi.DryRunNone, o.ErrOut); err != nil {
 		return nil, err
 	}

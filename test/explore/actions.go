@@ -270,6 +270,11 @@ func (r *run) restoreSurvivor() {
 			return
 		}
 	}
+	if plan := advised("plan restore", said); plan != nil {
+		if out := r.plugin(r.ctx, append(plan, patiently)...); out.code != succeeded && out.code != refused {
+			r.fault(Untrue, "doctor's command ends with exit code %d: %s", out.code, out.lastLine())
+		}
+	}
 	r.cure(said, "restore", setRef)
 }
 

@@ -140,6 +140,13 @@ func RestoredMembers(c *model.Cluster) ([]v1alpha1.TaskMember, error) {
 	if c.Wanted.Or(-1) == 0 {
 		return stoppedMembers(c, members)
 	}
+	// Under OrderedReady, a member that has lost its claim gets neither that nor a pod while another one is not ready.
+	for pod := range c.DesiredPods() {
+		if c.Key.Kind == model.KindStatefulSet && c.Member(pod) == nil {
+			members = append(members, v1alpha1.TaskMember{Name: pod, UID: pendingUID})
+		}
+	}
+	slices.SortStableFunc(members, func(a, b v1alpha1.TaskMember) int { return model.CompareNatural(a.Name, b.Name) })
 	if len(members) < c.Wanted.Value || len(members) == 0 {
 		return nil, fmt.Errorf("%s in namespace %s has %s and %s; create them with 'kubectl etcdmember adopt %s -n %s'",
 			c.Key.Argument(), c.Key.Namespace, plural.Of(c.Wanted.Value, "member"), plural.Of(len(members), "EtcdMember"), c.Key.Argument(), c.Key.Namespace)

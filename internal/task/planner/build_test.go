@@ -83,6 +83,15 @@ func TestRestoredMembersAtZero(t *testing.T) {
 	}
 }
 
+func TestRestoredMembersWithoutObjects(t *testing.T) {
+	c := &model.Cluster{Key: model.Key{Kind: model.KindStatefulSet, Name: "main"}, Wanted: model.Known(3, model.SourceWorkload, time.Time{})}
+	c.Members = []model.Member{{Name: "main-0", Pod: "main-0", UID: "member"}, {Name: "main-2", Pod: "main-2"}}
+	members, err := RestoredMembers(c)
+	if got, want := fmt.Sprint(members), "[{main-0 member} {main-1 not-created-yet} {main-2 not-created-yet}]"; err != nil || got != want {
+		t.Errorf("got %s, %v; want %s", got, err, want)
+	}
+}
+
 // Karmada's etcd is on a hostPath by default. Scaling it up would only lead to another refusal.
 func TestRestoredMembersWithoutClaims(t *testing.T) {
 	c := &model.Cluster{Key: model.Key{Kind: model.KindStatefulSet, Name: "main"}, Wanted: model.Known(0, model.SourceWorkload, time.Time{})}
