@@ -151,7 +151,8 @@ func (r *run) judgeCluster() {
 		r.judgeQuorum() // a rolling update may have waited for the task
 		return r.serves(ctx)
 	}
-	if !r.require(Stranded, serves) || !r.require(QuorumLost, r.acceptsWrites()) {
+	serving := r.require(Stranded, serves) && r.require(QuorumLost, r.acceptsWrites())
+	if r.judgeStorage(); !serving {
 		return
 	}
 	r.judgeData()
@@ -178,6 +179,9 @@ func (r *run) judgeData() {
 	if err := r.poll(10*time.Second, r.hasWrites); err != nil {
 		r.fault(DataLost, "%v", err)
 	}
+}
+
+func (r *run) judgeStorage() {
 	volumes, err := r.volumes(r.ctx)
 	r.must(volumes, err)
 	for _, v := range volumes {

@@ -71,6 +71,7 @@ func TestReleasedCopy(t *testing.T) {
 		return err
 	})
 	r.judgeData()
+	r.judgeStorage()
 	for _, f := range r.Faults {
 		t.Error(f)
 	}
