@@ -155,9 +155,13 @@ func TestAdviceForFullDatabase(t *testing.T) {
 		want []string
 		not  string
 	}{
-		"old revisions fill it":            {cluster(3, at(0, full(500))), AlarmRaised, []string{command + " -n default"}, raise},
-		"current keys may fill it":         {cluster(3, at(0, full(2000))), AlarmRaised, []string{command + " -n default", raise, repeat}, "--allow-downtime"},
-		"a single member":                  {cluster(1, at(0, full(2000))), AlarmRaised, []string{command + " --allow-downtime -n default", raise, repeat}, "etcdctl"},
+		"old revisions fill it":    {cluster(3, at(0, full(500))), AlarmRaised, []string{command + " -n default"}, raise},
+		"current keys may fill it": {cluster(3, at(0, full(2000))), AlarmRaised, []string{command + " -n default", raise, repeat}, "--allow-downtime"},
+		"a single member":          {cluster(1, at(0, full(2000))), AlarmRaised, []string{command + " --allow-downtime -n default", raise, repeat}, "etcdctl"},
+		"no second pod can measure": {cluster(3, at(0, func(m *model.Member) {
+			alarmed(m)
+			m.Volume, m.Claim = model.Fact[model.Volume]{}, known(model.Claim{Phase: "Bound", SingleMount: true})
+		})), AlarmRaised, []string{"but first check that each volume has 27Mi free", "defrag sts/main --disarm --local --free-space 27Mi"}, raise},
 		"there is space again":             {cluster(1, at(0, alarmed)), AlarmRaised, []string{"defrag sts/main --disarm --allow-downtime"}, raise},
 		"two members, which no task stops": {cluster(2, at(0, full(2000))), AlarmRaised, []string{"etcdctl compact", "etcdctl defrag", "etcdctl alarm disarm", raise}, "kubectl etcdmember defrag"},
 		"static pods that do not all answer": {cluster(3, at(0, full(2000)), func(c *model.Cluster) {

@@ -65,6 +65,10 @@ func (adv *advisor) defragment(flags, after string) string {
 			manual.Do("Check that each member's disk has "+room+" free, which etcd can't tell:", "df -h "+manual.Quote(dir)),
 			manual.Do(then+where+":", command),
 		}
+	case refused == "" && adv.anyMember(unmeasurable):
+		room := adv.roomToDefragment()
+		first := append(adv.afterTasks(), "check that each volume has "+room+" free, which no second pod can measure")
+		return butFirst(first) + adv.connect("defrag", flags+" --local --free-space "+room) + after
 	case refused == "":
 		return butFirst(adv.afterTasks()) + adv.connect("defrag", flags) + after
 	case compacts:
@@ -80,6 +84,10 @@ func (adv *advisor) defragment(flags, after string) string {
 		steps = append(steps, manual.Do(strings.ToUpper(after[:1])+after[1:]))
 	}
 	return prefixed(" by hand, since ", refused) + steps.String()
+}
+
+func unmeasurable(m model.Member) bool {
+	return m.Claim.Value.SingleMount && !m.Volume.Value.AvailableKnown
 }
 
 // defragRefused says why the command defrag can't free this cluster. Empty: no reason is known.

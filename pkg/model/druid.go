@@ -148,6 +148,8 @@ type Claim struct {
 	// ReclaimPolicy says what happens to the volume when the claim is deleted: Retain or Delete. Empty: the volume
 	// was not read.
 	ReclaimPolicy string
+	// SingleMount says that its access mode or its driver lets no second pod mount it.
+	SingleMount bool
 	// Provisioner has created the volume. Empty: none has, or the volume was not read.
 	Provisioner string
 	Created     time.Time

@@ -2,6 +2,7 @@ package source
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -13,9 +14,10 @@ import (
 type claimObject struct {
 	Metadata objectMeta `json:"metadata"`
 	Spec     lax[struct {
-		StorageClassName lax[string] `json:"storageClassName"`
-		AttributesClass  lax[string] `json:"volumeAttributesClassName"`
-		VolumeName       lax[string] `json:"volumeName"`
+		StorageClassName lax[string]   `json:"storageClassName"`
+		AttributesClass  lax[string]   `json:"volumeAttributesClassName"`
+		VolumeName       lax[string]   `json:"volumeName"`
+		AccessModes      lax[[]string] `json:"accessModes"`
 		Resources        lax[struct {
 			Requests lax[struct {
 				Storage lax[size] `json:"storage"`
@@ -50,6 +52,7 @@ func (o *claimObject) claim() model.Claim {
 		Created: time.Time(o.Metadata.CreationTimestamp.Value), Deleting: time.Time(o.Metadata.DeletionTimestamp.Value),
 		RestoredBy: o.Metadata.Annotations.Value[v1alpha1.AnnotationRestoredBy],
 	}
+	c.SingleMount = slices.Contains(spec.AccessModes.Value, "ReadWriteOncePod") || safety.MountsOnce(o.Metadata.Annotations.Value[safety.AnnotationProvisioner])
 	if filled, ok := safety.FilledOf(o.Metadata.Annotations.Value, c.Volume); ok {
 		c.FilledBy, c.DataSince = filled.Task, filled.Since
 	}

@@ -9,13 +9,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
-
-// singleMountDrivers mount the device itself for each pod, so a read-only mount fails beside the member's, or they refuse any second one.
-var singleMountDrivers = []string{
-	"topolvm.io", "topolvm.cybozu.com", "csi.hetzner.cloud", "linstor.csi.linbit.com", "local.csi.openebs.io", "zfs.csi.openebs.io",
-}
 
 // AnnotationSingleMount, on a stand-in, records that a copier could not mount the member's volumes beside it.
 const AnnotationSingleMount = "etcdmember.github.io/single-mount"
@@ -23,13 +19,13 @@ const AnnotationSingleMount = "etcdmember.github.io/single-mount"
 // RefusedMount matches the kubelet's warning about a volume that another pod has mounted.
 var RefusedMount = regexp.MustCompile(`(?is)MountVolume\..*(already (mounted|published|in use)|resource busy)`)
 
-// singleMountDriver is the driver of a claim, if it is one of singleMountDrivers. pv is its volume, or nil.
+// singleMountDriver is the driver of a claim, if it allows no second mount. pv is its volume, or nil.
 func singleMountDriver(claim *corev1.PersistentVolumeClaim, pv *corev1.PersistentVolume) string {
-	driver := claim.Annotations["volume.kubernetes.io/storage-provisioner"]
+	driver := claim.Annotations[safety.AnnotationProvisioner]
 	if pv != nil && pv.Spec.CSI != nil {
 		driver = pv.Spec.CSI.Driver
 	}
-	if !slices.Contains(singleMountDrivers, driver) {
+	if !safety.MountsOnce(driver) {
 		return ""
 	}
 	return driver
@@ -55,7 +51,7 @@ func (c *Client) ReadExclusive(ctx context.Context, claim *corev1.PersistentVolu
 	return Exclusive(claim, pv), err
 }
 
-// spareDevices leaves the volumes of singleMountDrivers read-only in a worker's container only. LINSTOR would mark the device itself read-only.
+// spareDevices leaves the volumes of such drivers read-only in a worker's container only. LINSTOR would mark the device itself read-only.
 func (c *Client) spareDevices(ctx context.Context, pod *corev1.Pod) error {
 	for _, v := range pod.Spec.Volumes {
 		source := v.PersistentVolumeClaim
