@@ -127,7 +127,11 @@ func refuseNoFreeVolume(s *state, _ *Member) *Decision {
 	return refuse(4, v1alpha1.TaskReasonNoVolume, "%s", s.Storage.NoVolume)
 }
 
-func refuseNoKeeper(*state, *Member) *Decision {
+func refuseNoKeeper(s *state, _ *Member) *Decision {
+	if s.Workload.Druid {
+		return refuse(7, v1alpha1.TaskReasonNoKeeper, "not every member is known to have a backup sidecar that holds its Lease, without which one that lost its data "+
+			"would start a new cluster: try again when the Leases have holders, some seconds after the members have started; for a roll of volumes use --method copy")
+	}
 	return refuse(7, v1alpha1.TaskReasonNoKeeper, "nothing adds a member to the cluster again after it lost its data: for a roll of volumes use --method copy; or run etcd with the agent (etcdmember-agent run) or with etcd-druid's backup sidecar")
 }
 
