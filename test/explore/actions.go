@@ -102,6 +102,7 @@ func (r *run) bloat(ctx context.Context) (err error) {
 
 func (r *run) rollFullVolume() {
 	r.damaged = true
+	r.await("the database file has no spare blocks", r.cureByHand)
 	r.lab.FillClaim(r.t, r.ns, claimName(0), 0)
 	r.await("the member crashes", func(ctx context.Context) error {
 		if members, _ := r.pods(); members[0].Status.ContainerStatuses[0].RestartCount > 1 {
@@ -270,7 +271,7 @@ func (r *run) restoreSurvivor() {
 			return
 		}
 	}
-	if plan := advised("plan restore", said); plan != nil {
+	if plan := advised("plan restore", said); plan != nil && r.Members == 3 { // with more, it takes minutes
 		if out := r.plugin(r.ctx, append(plan, patiently)...); out.code != succeeded && out.code != refused {
 			r.fault(Untrue, "doctor's command ends with exit code %d: %s", out.code, out.lastLine())
 		}

@@ -69,7 +69,7 @@ func (r *run) start() {
 
 	m := manifest{Cluster: r.Cluster, Namespace: r.ns, Image: r.image(), Replicas: r.Members, QuotaMiB: 8, Template: storage{Class: r.classes()[0], MiB: 256}}
 	r.createStorage(m)
-	r.owner = &owner{client: r.lab.Client(), wants: m}
+	r.owner = &owner{client: r.ownerClient(), wants: m}
 	if r.Has("druid") {
 		r.createEtcd(m)
 	} else {

@@ -88,30 +88,42 @@ var (
 
 // command runs the step's command, follows its advice, judges its exit code, and reports whether it has succeeded.
 func (r *run) command(args ...string) bool {
-	args = slices.Concat(args, r.step.Args, []string{"--yes", patiently})
+	out := r.follow(slices.Concat(args, r.step.Args, []string{"--yes", patiently}), 2)
+	r.judgeExit(out)
+	r.damaged = r.damaged && out.code != succeeded
+	return out.code == succeeded
+}
+
+// follow runs a command, and again after doing what it advises, up to so many times.
+func (r *run) follow(args []string, times int) output {
 	out := r.attempt(args)
+	again := func(more ...string) output { return r.follow(slices.Concat(args, more), times-1) }
+	says := func(advice string) bool { return strings.Contains(out.stdout+out.stderr, advice) }
 	switch pause := pauseAdvice.FindStringSubmatch(out.stderr); {
-	case out.code == succeeded, r.step.Expect != "":
+	case out.code == succeeded, r.step.Expect != "", times == 0:
 	case pause != nil:
 		r.owner.paused.Store(true)
 		defer r.owner.paused.Store(false)
 		r.lab.Kubectl(r.t, strings.Fields(pause[1])...)
-		out = r.attempt(args)
+		out = again()
 		r.lab.Kubectl(r.t, "annotate", "-n", r.ns, setRef, "etcdmember.github.io/owner-paused-")
-	case scaleAdvice.MatchString(out.stderr):
+	case says("whenScaled to Retain") && r.Has("claims-deleted-when-scaled"):
+		r.apply(func(m *manifest) { m.KeepsClaims = true })
+		out = again()
+	case says("--local --free-space SIZE") && r.Has("no-second-mount"): // only a failed mount shows that
+		out = again("--local", "--free-space=32Mi")
+	case scaleAdvice.MatchString(out.stderr), out.code == refused && says("to zero to have it read"):
 		r.plugin(r.ctx, "rollout", "abort", setRef, "--yes", "--timeout=3m")
 		r.outage = true
 		r.hibernate()
-		out = r.attempt(args)
+		out = again()
 		r.followTemplate()
 		r.wake()
 		r.damaged = false // whatever is wrong now is due to the advice
-	case out.code == failed && strings.Contains(out.stdout+out.stderr, "--retry-failed"):
-		out = r.attempt(append(args, "--retry-failed"))
+	case out.code == failed && says("--retry-failed") && !slices.Contains(args, "--retry-failed"):
+		out = again("--retry-failed")
 	}
-	r.judgeExit(out)
-	r.damaged = r.damaged && out.code != succeeded
-	return out.code == succeeded
+	return out
 }
 
 var refusalReason = regexp.MustCompile(`\(([A-Z]\w+)\)|(safety rule \d+)`)

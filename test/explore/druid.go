@@ -3,6 +3,7 @@ package explore
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -23,6 +24,19 @@ func (r *run) createEtcd(m manifest) {
 			spec["etcd"].(map[string]any)["quota"] = fmt.Sprint(m.QuotaMiB, "Mi")
 		},
 	}).TLSConfig(r.t)
+}
+
+// awaitLeases waits for the end of the cluster's start, when each sidecar has taken its Lease.
+func (r *run) awaitLeases() {
+	r.await("the members hold their Leases", func(ctx context.Context) error {
+		for i := range r.Members {
+			lease, err := r.lab.Client().CoordinationV1().Leases(r.ns).Get(ctx, podName(i), get)
+			if err != nil || lease.Spec.HolderIdentity == nil {
+				return errors.Join(fmt.Errorf("%s has no holder", podName(i)), err)
+			}
+		}
+		return nil
+	})
 }
 
 const revisionKey = "example.com/revision"

@@ -42,7 +42,7 @@ type manifest struct {
 	OwnerUID                     types.UID
 	Replicas, Revision, QuotaMiB int
 	Template                     storage
-	Rotated                      bool
+	Rotated, KeepsClaims         bool
 }
 
 //go:embed statefulset.yaml.tmpl

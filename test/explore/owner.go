@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
+	"k8s.io/client-go/rest"
 )
 
 // owner is who keeps the StatefulSet: a person, Helm, a GitOps tool, an operator or etcd-druid.
@@ -27,6 +28,15 @@ type owner struct {
 // reconciled reports whether the cluster's owner acts without being asked.
 func (c Cluster) reconciled() bool {
 	return c.Has("operator", "gitops-heals", "gitops-forces", "gitops-prunes")
+}
+
+// ownerClient has all rights. An owner that is a program uses a service account, by which admission policies tell it from a person.
+func (r *run) ownerClient() kubernetes.Interface {
+	config := r.lab.RESTConfig()
+	if r.reconciled() {
+		config.Impersonate = rest.ImpersonationConfig{UserName: "system:serviceaccount:" + r.ns + ":owner", Groups: []string{"system:masters"}}
+	}
+	return kubernetes.NewForConfigOrDie(config)
 }
 
 func (c Cluster) fieldManager() string {

@@ -48,7 +48,7 @@ var traits = map[string]trait{
 	"gitops-forces": {dimension: "owner"},
 	"gitops-prunes": {dimension: "owner"},
 	"operator":      {dimension: "owner"},
-	"druid":         {dimension: "owner", needs: druidCanMake},
+	"druid":         {dimension: "owner", needs: druidCanMake, add: (*run).awaitLeases},
 }
 
 // druidTraits are those that need no change of the StatefulSet, which etcd-druid writes itself.

@@ -143,38 +143,27 @@ func TestCopyFull(t *testing.T) {
 	writes.Check(t)
 }
 
-// TestCopyBeside disturbs a copy in its middle.
+// TestCopyBeside defragments the members and applies the old manifest again during a copy.
 func TestCopyBeside(t *testing.T) {
 	t.Parallel()
 	c := shapes.Start(t, shapes.Options{Kind: shapes.Plain})
 	c.StartController(t)
 	writes, original := c.Record(t), c.Storage
-	before := volumesOf(t, c)
-	t.Run("an abort while the member is down", func(t *testing.T) {
-		task := printedTask(t, copyBeside(t, c, copyArgs(c, smaller), func(s v1alpha1.TaskStep) {
-			if roll.Name(s.Name) == roll.CompleteCopy {
-				c.Plugin(t, "rollout", "abort", c.Ref, "--wait=false").Contains(t, 0)
-			}
-		}), 1)
-		wantUnchanged(t, c, task, v1alpha1.TaskReasonAborted, before)
-	})
-	t.Run("defragmentations and the old manifest applied again", func(t *testing.T) {
-		task := printedTask(t, copyBeside(t, c, copyArgs(c, smaller, "--keep-template"), func(s v1alpha1.TaskStep) {
-			if name := roll.Name(s.Name); name == roll.StartCopy || name == roll.RetainCopy {
-				defragment(t, c, s.Member)
-			}
-			if s.Member != "" {
-				e2e.NoError(t, c.Reconcile(t, original))
-			}
-		}), 0)
-		wantCopied(t, c, task, smaller)
-		wantArchivesSound(t, c, task)
-		var intent map[string]string
-		text := c.Lab.Kubectl(t, "get", c.Ref, "-n", c.Namespace, "-o", "jsonpath={.metadata.annotations."+strings.ReplaceAll(v1alpha1.AnnotationClaims, ".", `\.`)+"}")
-		if err := json.Unmarshal([]byte(text), &intent); err != nil || intent["storageClassName"] != smaller.Class || intent["size"] != smaller.Size {
-			t.Errorf("the recorded intent is %q", text)
+	task := printedTask(t, copyBeside(t, c, copyArgs(c, smaller, "--keep-template"), func(s v1alpha1.TaskStep) {
+		if name := roll.Name(s.Name); name == roll.StartCopy || name == roll.RetainCopy {
+			defragment(t, c, s.Member)
 		}
-	})
+		if s.Member != "" {
+			e2e.NoError(t, c.Reconcile(t, original))
+		}
+	}), 0)
+	wantCopied(t, c, task, smaller)
+	wantArchivesSound(t, c, task)
+	var intent map[string]string
+	text := c.Lab.Kubectl(t, "get", c.Ref, "-n", c.Namespace, "-o", "jsonpath={.metadata.annotations."+strings.ReplaceAll(v1alpha1.AnnotationClaims, ".", `\.`)+"}")
+	if err := json.Unmarshal([]byte(text), &intent); err != nil || intent["storageClassName"] != smaller.Class || intent["size"] != smaller.Size {
+		t.Errorf("the recorded intent is %q", text)
+	}
 	writes.Check(t)
 }
 

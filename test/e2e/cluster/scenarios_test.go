@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
-// TestQuickScenarios runs two written scenarios beside the other tests, each with a controller of its own. The soak runs all.
+// TestQuickScenarios runs two written scenarios and those of two seeds beside the other tests, each with a controller of its own.
 func TestQuickScenarios(t *testing.T) {
 	t.Parallel()
 	l := lab.Get(t)
@@ -17,13 +17,17 @@ func TestQuickScenarios(t *testing.T) {
 		Plugin:   e2e.Invocation{Kubeconfig: l.Kubeconfig()}.RunTo,
 		Patience: e2e.Settled,
 		Watch: func(t *testing.T, namespace string) {
-			e2e.StartController(t, l, e2e.ControllerOptions{Namespace: l.Namespace(t), Watches: namespace})
+			e2e.StartController(t, l, e2e.ControllerOptions{Namespace: l.Namespace(t), Watches: namespace, Secrets: explore.Secrets})
 		},
 	}
-	for _, name := range []string{"data-off-volume", "gitops"} {
+	scenarios := map[string]explore.Scenario{"seed-0": explore.Quick(0), "seed-4": explore.Quick(4)}
+	for _, name := range []string{"druid-full-database", "gitops"} {
+		scenarios[name] = e2e.MustGet[explore.Scenario](t)(explore.Written(name))
+	}
+	for name, scenario := range scenarios {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			scenario := e2e.MustGet[explore.Scenario](t)(explore.Written(name))
+			t.Log(scenario)
 			for _, fault := range explore.Run(t, product, scenario, t.Output()).Faults {
 				t.Error(fault)
 			}

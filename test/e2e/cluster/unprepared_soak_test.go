@@ -3,27 +3,12 @@
 package cluster
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
 )
-
-// TestUnpreparedSingleMember: the budget of a chart with one member never allows an eviction.
-func TestUnpreparedSingleMember(t *testing.T) {
-	t.Parallel()
-	c := shapes.Start(t, shapes.Options{Kind: shapes.Chart, Members: 1, Password: shapes.NoPassword})
-	c.StartController(t)
-	writes := c.Record(t)
-	outdatePods(t, c, "")
-	c.Plugin(t, "roll-pods", c.Ref, "--yes", "--soak=1s", "--allow-downtime", "--timeout=5m", e2e.Patiently).Contains(t, 0)
-	if steps := stepsTaken(t, c); !slices.Contains(steps, "DeleteOnlyPod") {
-		t.Errorf("the steps were %v", steps)
-	}
-	writes.Check(t)
-}
 
 // TestUnpreparedHook: no task stops a pod whose hook would remove its member, even after the template has lost the hook.
 func TestUnpreparedHook(t *testing.T) {

@@ -2,12 +2,10 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"strings"
 	"testing"
 
-	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -99,31 +97,4 @@ func TestUnpreparedRoll(t *testing.T) {
 	advice, _, _ = strings.Cut(advice, "'")
 	c.Lab.Kubectl(t, strings.Fields(advice)...)
 	c.Plugin(t, plan...).Contains(t, 0)
-}
-
-// TestUnpreparedFullEtcd fills an Etcd of etcd-druid, whose pods have no agent, until it refuses writes, and cures it with one command.
-func TestUnpreparedFullEtcd(t *testing.T) {
-	t.Parallel()
-	c := shapes.Start(t, shapes.Options{Kind: shapes.Druid, Quota: "16Mi"})
-	c.StartController(t)
-	client := c.Client(t)
-	e2e.WaitFor(t, e2e.Settled, "the cluster is full", func(ctx context.Context) error {
-		for {
-			if _, err := client.Put(ctx, "key", strings.Repeat("x", 512<<10)); errors.Is(err, rpctypes.ErrNoSpace) {
-				return nil
-			} else if err != nil {
-				return err
-			}
-		}
-	})
-	c.Plugin(t, "defrag", c.Ref, "--compact", "--compact-after=1s", "--disarm", "--yes", "--timeout=5m", e2e.Patiently).Contains(t, 0)
-	_, err := client.Put(t.Context(), "key", "small")
-	e2e.NoError(t, err)
-	if steps := stepsTaken(t, c); !slices.Contains(steps, "MeasureVolume") || !slices.Contains(steps, "DefragmentMember") {
-		t.Errorf("the steps were %v", steps)
-	}
-	if left := c.Lab.Kubectl(t, "get", "-n", c.Namespace, "pods", "-l", "etcdmember.github.io/measures", "-o", "name"); left != "" {
-		t.Errorf("these pods are left: %s", left)
-	}
-	e2e.NoError(t, c.Reconcile(t, c.Storage))
 }
