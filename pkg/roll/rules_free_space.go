@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -15,6 +16,8 @@ import (
 
 // measuredWithin is how long that pod may take. An older result is not used either: the controller was away meanwhile.
 const measuredWithin = 3 * time.Minute
+
+const measureByHand = "check the space yourself, and add --local --free-space SIZE"
 
 // needsRoom reports whether the member may have to be defragmented, which is unknown before a compaction.
 func (s *state) needsRoom(m *Member) bool {
@@ -44,7 +47,7 @@ func roomKnown(s *state, m *Member) *Decision {
 	case p.Impossible != "":
 		return refuseUnmeasurable(s, m)
 	case p.State == model.MeasurementFailed, p.State == model.MeasurementRunning && late:
-		return refuse(7, v1alpha1.TaskReasonRoomNotKnown, "a pod could not measure the free space on the volume of %s%s", m.Name, prefixed(": ", p.Message))
+		return refuse(7, v1alpha1.TaskReasonRoomNotKnown, "a pod could not measure the free space on the volume of %s%s; %s", m.Name, prefixed(": ", strings.TrimSpace(p.Message)), measureByHand)
 	case p.State != model.MeasurementNone:
 		return wait(0, v1alpha1.TaskReasonMeasuring, "a pod measures the free space on the volume of %s%s", m.Name, prefixed(": ", p.Message))
 	}
@@ -81,7 +84,7 @@ func refuseUnmeasurable(s *state, m *Member) *Decision {
 			"run 'df -h' on each member's data directory, and give the least with --free-space", m.Name, roundedUp(room(m.DBInUse)))
 	}
 	return refuse(7, v1alpha1.TaskReasonRoomNotKnown, "no pod can measure the free space on the volume of %s, because %s: add the agent to the members "+
-		"as a sidecar, which reports it; or check the space yourself, and add --local --free-space SIZE", m.Name, m.Measurement.Impossible)
+		"as a sidecar, which reports it; or %s", m.Name, m.Measurement.Impossible, measureByHand)
 }
 
 // measurement adds the pod that measures the member's volume, and its recorded result if no agent has reported one.
