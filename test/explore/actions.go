@@ -256,6 +256,7 @@ func (r *run) restoreSurvivor() {
 		}
 		return errors.New("it follows")
 	})
+	before := len(r.writer.acknowledged())
 	r.deleteClaims(1)
 	r.deletePods(1)
 	r.await("the survivor is not ready", func(context.Context) error {
@@ -276,7 +277,9 @@ func (r *run) restoreSurvivor() {
 			r.fault(Untrue, "doctor's command ends with exit code %d: %s", out.code, out.lastLine())
 		}
 	}
-	r.cure(said, "restore", setRef)
+	if r.cure(said, "restore", setRef); slices.Contains(r.Refusals, "SplitCluster") {
+		r.leftOut = append(r.leftOut, r.writer.acknowledged()[before:]...)
+	}
 }
 
 // deleteClaims deletes those from an ordinal on. What they were like is lost with them.

@@ -112,6 +112,8 @@ func (r *run) follow(args []string, times int) output {
 		out = again()
 	case says("--local --free-space SIZE") && r.Has("no-second-mount"): // only a failed mount shows that
 		out = again("--local", "--free-space=32Mi")
+	case says("--from member=e-0 --allow-data-loss") && says("(SplitCluster)"): // the members that the scenario has emptied have founded a cluster
+		out = again("--from=member=e-0", "--allow-data-loss")
 	case scaleAdvice.MatchString(out.stderr), out.code == refused && says("to zero to have it read"):
 		r.plugin(r.ctx, "rollout", "abort", setRef, "--yes", "--timeout=3m")
 		r.outage = true

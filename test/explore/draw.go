@@ -47,7 +47,7 @@ func (p pairs) coverage() (met, all int) {
 	return met, len(possible)
 }
 
-// draws returns a function that gives the scenarios of a seed in order. Each has the most new pairs among a few candidates.
+// draws returns a function that gives the scenarios of a seed in order. Of a few candidates, each has the most new pairs for its cost.
 func draws(seed uint64) func() Scenario {
 	r, met := rand.New(rand.NewPCG(seed, 1)), pairs{}
 	return func() (best Scenario) {
@@ -55,17 +55,18 @@ func draws(seed uint64) func() Scenario {
 		for range 10 {
 			s := random(r)
 			fresh := s.pairs()
-			all := len(fresh)
 			maps.DeleteFunc(fresh, func(pair [2]string, _ bool) bool { return met[pair] })
-			// By share, since the longest scenario would otherwise always win.
-			if share := float64(len(fresh)) / float64(all); share > most {
-				best, most = s, share
+			if worth := float64(len(fresh)) / s.cost(); worth > most {
+				best, most = s, worth
 			}
 		}
 		maps.Copy(met, best.pairs())
 		return best
 	}
 }
+
+// cost is about proportional to the processor time: that of each command, of the start and of the final restart, mostly for each member.
+func (s Scenario) cost() float64 { return float64((len(s.Steps) + 1) * (s.Members + 3)) }
 
 // Quick returns the first scenario of a seed that has one member and two steps, and disturbs nothing outside its namespace.
 func Quick(seed uint64) Scenario {

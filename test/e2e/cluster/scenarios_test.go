@@ -20,7 +20,7 @@ func TestQuickScenarios(t *testing.T) {
 			e2e.StartController(t, l, e2e.ControllerOptions{Namespace: l.Namespace(t), Watches: namespace, Secrets: explore.Secrets})
 		},
 	}
-	scenarios := map[string]explore.Scenario{"seed-0": explore.Quick(0), "seed-4": explore.Quick(4)}
+	scenarios := map[string]explore.Scenario{"seed-2": explore.Quick(2), "seed-6": explore.Quick(6)}
 	for _, name := range []string{"druid-full-database", "gitops"} {
 		scenarios[name] = e2e.MustGet[explore.Scenario](t)(explore.Written(name))
 	}
