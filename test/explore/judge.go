@@ -69,7 +69,7 @@ func (r *run) judgeExit(out output) {
 		if out.code != refused {
 			r.fault(WrongResult, "exit code %d instead of a refusal: %s", out.code, out.lastLine())
 		}
-	case out.code == refused && r.Members == 2 && strings.Contains(out.lastLine(), "2 members"): // either stop would cost the quorum
+	case out.code == refused && r.Members == 2 && strings.Contains(out.stdout+out.stderr, "2 members"): // either stop would cost the quorum
 	case out.code == succeeded, excused && (out.code == refused || out.code == failed):
 	default:
 		r.fault(WrongResult, "exit code %d: %s", out.code, out.lastLine())
