@@ -2017,6 +2017,13 @@ mutants:
   tests:
   - {package: ./internal/safety, run: '^TestSharedStorage$'}
 - rule: 17
+  description: an archive is deleted whose directory a new volume is about to get
+  file: internal/safety/data.go
+  old: 'a.SharedWith == "" && a.Awaited'
+  new: 'a.SharedWith != "" && a.Awaited'
+  tests:
+  - {package: ./pkg/source, run: '^TestArchiveAwaited$'}
+- rule: 17
   description: a volume stays reserved after its task
   file: internal/kube/volumes/leftovers.go
   old: 'c.Unreserve(ctx, t, ref.Name, name)'

@@ -51,6 +51,31 @@ func DeleteVolume(name, sharedWith string) *Objection {
 	return keep("volume %s has the same storage, and would lose its data. To delete only the object: kubectl delete pv %s", sharedWith, name)
 }
 
+// DeleteArchive is that gate for an archive. A volume that is about to be made does not show in SharedStorage yet, and would lose its directory, too.
+func DeleteArchive(a model.Archive) *Objection {
+	if a.SharedWith == "" && a.Awaited {
+		return keep("its directory is named after claim %s, which is about to get a new volume, probably with this directory: "+
+			"try again when the claim is bound, or when the cluster is scaled to zero and has no such claim", a.Claim)
+	}
+	return DeleteVolume(a.Name, a.SharedWith)
+}
+
+// AwaitsVolume reports whether a claim of a cluster has no volume, and is to get one.
+func AwaitsVolume(c *model.Cluster, claim string) bool {
+	wanted := !c.Wanted.Known()
+	for pod := range c.DesiredPods() {
+		wanted = wanted || strings.HasSuffix(claim, "-"+pod)
+	}
+	for _, m := range c.Members {
+		for _, has := range append([]model.Claim{m.Claim.Value}, m.OtherClaims...) {
+			if has.Name == claim && has.Deleting.IsZero() {
+				return has.Volume == ""
+			}
+		}
+	}
+	return wanted
+}
+
 // PruneArchive is the gate for deleting an archive that no person has named. kept are all archived volumes by name. Its messages are the same for
 // all archives with one obstacle, so that these can be counted.
 func PruneArchive(a model.Archive, kept map[string]model.Archive, h Heir) *Objection {

@@ -58,6 +58,12 @@ func SharedStorage(volumes []corev1.PersistentVolume) map[string]string {
 	return shared
 }
 
+// NamedAfterClaim reports whether the next volume for a claim of the same name is likely to get this one's directory.
+func NamedAfterClaim(pv *corev1.PersistentVolume) bool {
+	dir, claim := storageOf(pv).dir, pv.Spec.ClaimRef
+	return claim != nil && strings.Contains(dir, claim.Name) && !strings.Contains(dir, pv.Name)
+}
+
 const onNode = "node"
 
 // storage is where a volume's data is in a storage system. dir ends with a slash.

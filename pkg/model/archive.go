@@ -58,6 +58,8 @@ type Archive struct {
 	RestoredRevision  int64
 	// SharedWith is another volume that has the same storage. Empty: there is none.
 	SharedWith string
+	// Awaited says that its directory is named after its claim, and that a claim of this name is about to get a volume.
+	Awaited bool
 	// NFS says that it is a directory on an NFS server, which a provisioner may only rename when the volume is deleted.
 	NFS bool
 }

@@ -96,9 +96,9 @@ type archiveSet struct {
 	clusters  []model.Cluster
 	// hidden says that volumes can't be listed, so that they are known only from tasks.
 	hidden bool
-	// uids, sharedWith and onNFS are by the names of volumes.
-	uids, sharedWith map[string]string
-	onNFS            map[string]bool
+	// uids, sharedWith, onNFS and namedAfterClaim are by the names of volumes.
+	uids, sharedWith       map[string]string
+	onNFS, namedAfterClaim map[string]bool
 }
 
 // collectVolumes decodes all volumes, also those of other namespaces and programs: any may have the storage of an archive.
@@ -108,10 +108,11 @@ func (s *archiveSet) collectVolumes(set *Set, l *listing) error {
 		add(set, &s.volumes, raw, l.name)
 		add(set, &typed, raw, l.name)
 	}
-	s.uids, s.sharedWith, s.onNFS = map[string]string{}, safety.SharedStorage(typed), map[string]bool{}
+	s.uids, s.sharedWith = map[string]string{}, safety.SharedStorage(typed)
+	s.onNFS, s.namedAfterClaim = map[string]bool{}, map[string]bool{}
 	for i := range typed {
 		pv := &typed[i]
-		s.uids[pv.Name], s.onNFS[pv.Name] = string(pv.UID), pv.Spec.NFS != nil
+		s.uids[pv.Name], s.onNFS[pv.Name], s.namedAfterClaim[pv.Name] = string(pv.UID), pv.Spec.NFS != nil, safety.NamedAfterClaim(pv)
 	}
 	return l.err
 }
@@ -196,7 +197,12 @@ func (s *archiveSet) volume(v *volumeObject) (model.Archive, bool) {
 		a.State = model.ArchiveKept
 	}
 	a.Recorded = recorded || s.keptByTask(&a)
-	return a, a.Recorded || s.claimed(&a)
+	is := a.Recorded || s.claimed(&a)
+	// The clusters were read before the volumes, so the volume of a claim that was bound then is among these.
+	a.Awaited = s.namedAfterClaim[a.Name] && slices.ContainsFunc(s.clusters, func(c model.Cluster) bool {
+		return c.Key.Namespace == a.Cluster.Namespace && c.Key.Name == a.Cluster.Name && safety.AwaitsVolume(&c, a.Claim)
+	})
+	return a, is
 }
 
 // record adds what the labels of ours say.

@@ -32,7 +32,7 @@ const deletedWithin = time.Minute
 
 // Deletable says why an archive must not be deleted, or nil.
 func Deletable(a model.Archive) error {
-	switch shared := safety.DeleteVolume(a.Name, a.SharedWith); {
+	switch shared := safety.DeleteArchive(a); {
 	case a.State != model.ArchiveKept && a.State != model.ArchiveFailed && (a.State != model.ArchiveUnknown || a.UID == ""):
 		return failure.Refusef("%s is not deleted: its state is %s%s", a.Name, a.State, prefixed(": ", a.Message))
 	case a.NeededBy != "":
