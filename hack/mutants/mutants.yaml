@@ -149,10 +149,17 @@ mutants:
 - rule: 2
   description: the alarm of another member that the task does not cure
   file: pkg/roll/next.go
-  old: 'a == noSpace && !s.proc.replacesData'
-  new: 'a == noSpace || !s.proc.replacesData'
+  old: 'a == noSpace && !s.dataGoesNext()'
+  new: 'a == noSpace || !s.dataGoesNext()'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
+- rule: 2
+  description: a full database leaves a member a learner
+  file: pkg/roll/next.go
+  old: '(m.Listed == Voter && m.ID == m.Record.OldID)'
+  new: 'm.Task'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestJoinWhileFull$'}
 - rule: 2
   description: a set that needs no change may replace pods while a member has no data
   file: pkg/roll/prepare.go

@@ -148,9 +148,21 @@ func (s *state) anyFit(m *Member) *Member {
 // fit reports whether a member can lead: it is healthy and has no alarm that holds up the task.
 func (s *state) fit(m *Member) bool { return m.Wanted && m.healthy() && len(s.otherAlarms(m)) == 0 }
 
-// otherAlarms are the alarms that hold up the task. NOSPACE blocks no step that keeps the data.
+// otherAlarms are the alarms that hold up the task. NOSPACE only keeps a member from giving up its data.
 func (s *state) otherAlarms(m *Member) []string {
-	return slices.DeleteFunc(slices.Clone(m.Alarms), func(a string) bool { return a == noSpace && !s.proc.replacesData })
+	return slices.DeleteFunc(slices.Clone(m.Alarms), func(a string) bool { return a == noSpace && !s.dataGoesNext() })
+}
+
+// dataGoesNext reports whether a member is still to lose its data. One that has left the member list is brought back first: nothing can
+// free a full cluster while it has a learner.
+func (s *state) dataGoesNext() bool {
+	if !s.proc.replacesData {
+		return false
+	}
+	if m, _ := s.current(); m != nil {
+		return !s.Membership.Known || (m.Listed == Voter && m.ID == m.Record.OldID)
+	}
+	return s.find((*Member).pending) != nil
 }
 
 const noSpace = "NOSPACE"

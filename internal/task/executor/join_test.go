@@ -251,3 +251,13 @@ func TestJoinLearnerRemoved(t *testing.T) {
 		}
 	}
 }
+
+// TestJoinWhileFull: NOSPACE does not leave the member a learner. defrag could not cure that, since it waits for this task and for the learner.
+func TestJoinWhileFull(t *testing.T) {
+	s := newJoinSim(t, corrupt)
+	s.onObserve = func(int) { s.full = s.join.added > 0 }
+	s.runJoin()
+	if st := s.task.Status; st.Phase != v1alpha1.TaskSucceeded || !strings.Contains(st.Message, "NOSPACE still refuses writes") {
+		t.Errorf("%s: %s", st.Phase, st.Message)
+	}
+}
