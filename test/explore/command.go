@@ -17,10 +17,11 @@ import (
 
 // The plugin's exit codes, and one for a command that was given up.
 const (
-	succeeded = 0
-	failed    = 1
-	refused   = 3
-	abandoned = -1
+	succeeded  = 0
+	failed     = 1
+	refused    = 3
+	unfinished = 124
+	abandoned  = -1
 )
 
 const patiently = "--member-timeout=15s"
@@ -112,6 +113,9 @@ func (r *run) follow(args []string, times int) output {
 		out = again()
 	case says("--local --free-space SIZE") && r.Has("no-second-mount"): // only a failed mount shows that
 		out = again("--local", "--free-space=32Mi")
+	case says("etcd-flags='--data-dir=DIR'") && r.Has("config-file") && !r.fragile():
+		r.lab.Kubectl(r.t, "annotate", "-n", r.ns, setRef, "etcdmember.github.io/etcd-flags=--data-dir=/data/etcd")
+		out = again()
 	case says("--from member=e-0 --allow-data-loss") && says("(SplitCluster)"): // the members that the scenario has emptied have founded a cluster
 		out = again("--from=member=e-0", "--allow-data-loss")
 	case scaleAdvice.MatchString(out.stderr), out.code == refused && says("to zero to have it read"):

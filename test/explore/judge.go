@@ -70,6 +70,7 @@ func (r *run) judgeExit(out output) {
 			r.fault(WrongResult, "exit code %d instead of a refusal: %s", out.code, out.lastLine())
 		}
 	case out.code == refused && r.Members == 2 && strings.Contains(out.stdout+out.stderr, "2 members"): // either stop would cost the quorum
+	case excused && out.code == unfinished && r.step.Do == "campaign": // it has postponed the cluster
 	case out.code == succeeded, excused && (out.code == refused || out.code == failed):
 	default:
 		r.fault(WrongResult, "exit code %d: %s", out.code, out.lastLine())
