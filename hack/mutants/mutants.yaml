@@ -1268,16 +1268,30 @@ mutants:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 4
   description: a snapshot of a lower revision displaces a better one
-  file: internal/data/snapshots/files.go
-  old: 'case revisionOf(name) > now.revision, old'
-  new: 'case old'
+  file: internal/data/snapshots/retention.go
+  old: 'all[i].Revision > now.revision'
+  new: 'false'
   tests:
   - {package: ./internal/data/snapshots, run: '^Test'}
 - rule: 4
   description: an emptier snapshot displaces a better one
-  file: internal/data/snapshots/files.go
-  old: 's.keys > 2*than.keys'
-  new: 's.keys < 0'
+  file: internal/data/snapshots/retention.go
+  old: 'return keys > 2*than, nil'
+  new: 'return keys < 0, nil'
+  tests:
+  - {package: ./internal/data/snapshots, run: '^Test'}
+- rule: 4
+  description: a cluster deletes the snapshots of another with the same name
+  file: internal/data/snapshots/bucket.go
+  old: 'origin != "" && origin != b.origin'
+  new: 'origin == "nobody"'
+  tests:
+  - {package: ./internal/data/snapshots, run: '^Test'}
+- rule: 4
+  description: an upload that was not read back displaces a sound snapshot
+  file: internal/data/snapshots/bucket.go
+  old: 'b.Read(ctx, name, etcd.VerifySnapshot); err == nil'
+  new: 'b.Read(ctx, name, etcd.VerifySnapshot); uploaded'
   tests:
   - {package: ./internal/data/snapshots, run: '^Test'}
 - rule: 4

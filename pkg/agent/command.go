@@ -41,7 +41,7 @@ func NewCommand() *cobra.Command {
 	logging := flag.NewFlagSet("klog", flag.ContinueOnError)
 	klog.InitFlags(logging)
 	root.PersistentFlags().AddGoFlag(logging.Lookup("v"))
-	root.AddCommand(newRunCommand(), newSidecarCommand(), newInstallCommand(), newRestoreCommand(), newSnapshotCommand(), newCopyCommand(), newJoinCommand())
+	root.AddCommand(newRunCommand(), newSidecarCommand(), newInstallCommand(), newRestoreCommand(), newSnapshotCommand(), newBackupCommand(), newCopyCommand(), newJoinCommand())
 	root.AddCommand(newFreeSpaceCommand())
 	root.CompletionOptions.DisableDefaultCmd = true
 	return root

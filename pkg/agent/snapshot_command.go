@@ -2,47 +2,62 @@ package agent
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 
 	"github.com/spf13/cobra"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// newSnapshotCommand returns the command that runs in the pods of "kubectl etcdmember snapshot --to pvc/NAME".
+// newSnapshotCommand returns the command that runs in the pods of "kubectl etcdmember snapshot --to pvc/NAME", or --to s3://BUCKET.
 func newSnapshotCommand() *cobra.Command {
 	job, files, result := &snapshots.Job{}, etcd.TLSFiles{}, ""
+	url, s3 := "", location.S3{}
 	command := &cobra.Command{
 		Use:    "snapshot",
-		Short:  "Save a snapshot in a directory, and delete old ones",
+		Short:  "Save a snapshot in a directory or a bucket, and delete old ones",
 		Hidden: true,
 		Args:   cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if job.Keep < 0 {
 				return fmt.Errorf("--keep=%d: want a positive number, or 0 to keep all", job.Keep)
 			}
+			if url != "" {
+				to, err := location.Parse(url, location.Bucket)
+				if err != nil {
+					return fmt.Errorf("--bucket: %w", err)
+				}
+				to, job.Name = to.Split()
+				if job.Bucket, err = bucket.Open(to, s3, os.Getenv, nil); err != nil {
+					return err
+				}
+			}
 			job.TLS, job.Session = files, etcd.NewSession(userSource("", "", os.Getenv))
 			saved, err := job.Save(c.Context())
 			if saved == nil {
 				return err
 			}
-			text, failed := json.Marshal(saved)
-			if failed == nil {
-				fmt.Fprintln(c.OutOrStdout(), string(text))
-				failed = os.WriteFile(result, text, 0o600)
-			}
+			failed := json.NewEncoder(c.OutOrStdout()).Encode(saved)
 			if err != nil {
-				return err
+				return err // a result would take its place in the container's message
 			}
-			return failed
+			saved.Deleted = nil // that message has room for few names
+			text, _ := json.Marshal(saved)
+			return errors.Join(failed, os.WriteFile(result, text, 0o600))
 		},
 	}
 	f := command.Flags()
 	f.StringVar(&job.Cluster, "cluster", "", "name of the cluster, with which the files' names begin")
 	f.StringSliceVar(&job.Endpoints, "endpoints", nil, "client URLs of the members")
-	f.StringVar(&job.Dir, "to", "", "directory for the snapshots")
+	f.StringVar(&job.Dir, "to", "", "directory for the snapshots; with --bucket, for each until it is uploaded")
+	f.StringVar(&url, "bucket", "", "s3://BUCKET/PATH to upload them to")
+	f.StringVar(&job.Origin, "origin", "", "what tells this cluster from others with its name in the bucket")
+	s3.AddFlags(f)
 	f.IntVar(&job.Keep, "keep", 0, "how many snapshots of the cluster remain; 0: all")
 	f.DurationVar(&job.RetryFor, "retry-for", 0, "how long to try again while no member serves a snapshot")
 	f.StringVar(&files.CA, "cacert", "", "file with the CA of the members' certificates")

@@ -7,7 +7,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
@@ -16,14 +19,14 @@ func newBackupCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "backup",
 		GroupID: groupOperate,
-		Short:   "Check whether etcd-druid's backups can be restored",
-		Long: `Check whether etcd-druid's backups can be restored.
+		Short:   "List backups, and check whether they can be restored",
+		Long: `List the snapshots in a bucket or on a claim, and check whether they, or etcd-druid's backups, can be restored.
 
-To take a backup now, or to save snapshots of clusters without etcd-druid, see 'kubectl etcdmember snapshot'.`,
+To take a backup now or by schedule, see 'kubectl etcdmember snapshot'.`,
 		Args: knownCommand,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
-	cmd.AddCommand(newBackupVerifyCommand(f))
+	cmd.AddCommand(newBackupListCommand(f), newBackupVerifyCommand(f))
 	return cmd
 }
 
@@ -38,26 +41,44 @@ func newBackupVerifyCommand(f *Factory) *cobra.Command {
 		},
 	}
 	o := &restoreOptions{restore: &restoreFlags{}, taskCommand: taskCommand{taskOptions: newTaskOptions(f, kind), results: newResults(f.Out, f.ErrOut)}}
+	saved := &savedOptions{Factory: f}
 	cmd := &cobra.Command{
 		Use:   "verify CLUSTER",
-		Short: "Restore the latest backup to a temporary volume, and check it",
-		Long: `Restore the latest backup of a cluster to a temporary volume, and check it: the full snapshot, all later delta snapshots without a gap, and every
-page of the database. The cluster keeps serving, and neither it nor the store is changed.
+		Short: "Check whether the latest backup or snapshot can be restored",
+		Long: `Check whether the latest backup of a cluster can be restored. The cluster keeps serving, and neither it nor the backup is changed.
 
-A pod with the cluster's own backup sidecar reads the store, with the sidecar's credentials. The volume is like a member's, and is deleted afterwards.
-The controller creates both for an EtcdMemberTask of type restore, so you need the role etcdmember-restorer-restricted.
+Of snapshots, the checksum and every page of the newest are checked, or of the file that --from names. One in a bucket is downloaded to this machine's
+directory for temporary files, which needs no Kubernetes. A claim is read by a Job, so you need the rights to create Jobs and to read logs.
 
-Exit codes: 0 the backup can be restored; 1 it can't, or not completely; 2 an error; 3 there is no store, or another task runs; 124 --timeout expired;
-130 interrupted. In the last two cases the task is aborted.`,
+The backup of etcd-druid is restored to a temporary volume, and checked: the full snapshot, all later delta snapshots without a gap, and every
+page of the database. A pod with the cluster's own backup sidecar reads the store, with the sidecar's credentials. The volume is like a member's, and is
+deleted afterwards. The controller creates both for an EtcdMemberTask of type restore, so you need the role etcdmember-restorer-restricted.
+
+Exit codes: 0 the backup can be restored; 1 it can't, or not completely, or an earlier snapshot may be better; 2 an error; 3 there is no store, or another
+task runs; 124 --timeout expired; 130 interrupted. In the last two cases the task is aborted.`,
 		Example: `  # Print revision, number of keys, and the time up to which the backup has all writes
-  kubectl etcdmember backup verify main`,
+  kubectl etcdmember backup verify main
+
+  # The newest snapshot in a bucket, and one on a claim
+  kubectl etcdmember backup verify main --from s3://backups/prod --s3-secret s3
+  kubectl etcdmember backup verify main --from pvc/backups/main-20261221T020000Z-r88301.db`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := o.complete(cmd.Context(), args); err != nil {
+			ctx := cmd.Context()
+			if err := saved.complete(ctx, args, location.Bucket, location.Claim, location.File, location.Backup); err != nil {
 				return err
 			}
-			return o.verifyBackup(cmd.Context())
+			ofDruid := saved.cluster.kind == model.KindEtcd && !cmd.Flags().Changed("from") // also if it has a CronJob beside its store
+			if !ofDruid && saved.from.Kind != "" && saved.from.Kind != location.Backup {
+				return o.verifySnapshot(ctx, saved)
+			}
+			if err := o.complete(ctx, args); err != nil {
+				return err
+			}
+			return o.verifyBackup(ctx)
 		},
 	}
+	saved.addFlags(cmd, "`LOCATION` of the backup: s3://BUCKET[/PATH], pvc/NAME[/PATH], a file, or 'backup' for the store of etcd-druid; "+
+		"default: that of a StatefulSet's CronJob, or else backup")
 	o.taskOptions.addFlags(cmd)
 	for _, name := range []string{"allow-downtime", "progress-deadline", "not-after"} {
 		_ = cmd.Flags().MarkHidden(name)
@@ -66,6 +87,20 @@ Exit codes: 0 the backup can be restored; 1 it can't, or not completely; 2 an er
 	o.fieldManager, o.wait = v1alpha1.FieldManagerCLI, true
 	o.followOptions.addTimeoutFlag(cmd.Flags())
 	return cmd
+}
+
+// verifySnapshot checks a snapshot within --timeout.
+func (o *restoreOptions) verifySnapshot(ctx context.Context, saved *savedOptions) error {
+	if o.timeout > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeoutCause(ctx, o.timeout, failure.Timeoutf("%s was not verified within %s: raise --timeout", saved.from, o.timeout))
+		defer cancel()
+	}
+	err := saved.verify(ctx, o.results)
+	if err != nil && ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
+	return err
 }
 
 // verifyBackup has a task read the backup, and prints what it has found.

@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
@@ -44,6 +45,9 @@ type restoreFlags struct {
 	fenced    []string
 	allowLoss bool
 	target    intoOptions
+	// at is what from names, and s3 how to reach it if that is a bucket.
+	at location.Location
+	s3 s3Flags
 }
 
 func newRestoreType(flags *restoreFlags) *taskType {
@@ -66,11 +70,12 @@ Data that may be newer than the source, or could not be read, is passed over onl
   backup            the latest backup of etcd-druid
   member=NAME       the data of this member
   archive=NAME      a volume that an earlier task has kept
-  file=PATH         a snapshot on this machine, saved by 'snapshot' or 'etcdctl snapshot save'
-  pvc/NAME[/FILE]   a snapshot on a claim, named as in 'snapshot --to'; without FILE the newest of the cluster
+  FILE              a snapshot on this machine, saved by 'snapshot' or 'etcdctl snapshot save'; also file=PATH
+  s3://BUCKET/PATH  a snapshot in a bucket, which this machine downloads; of a directory the cluster's newest
+  pvc/NAME[/PATH]   the same on a claim
 
 With --into the data is restored to another, new StatefulSet. CLUSTER is only read, and can keep serving. It need not exist if --from names
-a volume, a claim or a file.`,
+a volume, a bucket, a claim or a file.`,
 		example: `  # Read the members' data, confirm, and restore the newest
   kubectl etcdmember restore main
 
@@ -79,6 +84,9 @@ a volume, a claim or a file.`,
 
   # Nothing is left but a snapshot
   kubectl etcdmember restore main --from file=main-2026-12-21.db
+
+  # Nothing is left but the bucket, and StatefulSet main was created again with replicas: 0
+  kubectl etcdmember restore main --from s3://backups/prod
 
   # main-1 ran on a node that is switched off, and can't be reached
   kubectl etcdmember restore main --fenced main-1
@@ -93,7 +101,8 @@ a volume, a claim or a file.`,
 }
 
 func (r *restoreFlags) add(fs *pflag.FlagSet) {
-	fs.StringVar(&r.from, "from", "auto", "`SOURCE` of the data: auto, backup, member=NAME, archive=NAME, file=PATH or pvc/NAME[/FILE]")
+	fs.StringVar(&r.from, "from", "auto", "`SOURCE` of the data: auto, backup, member=NAME, archive=NAME, a file, s3://BUCKET[/PATH] or pvc/NAME[/PATH]")
+	r.s3.add(fs)
 	fs.StringSliceVar(&r.fenced, "fenced", nil, fencedUsage+"; can be repeated")
 	fs.BoolVar(&r.allowLoss, "allow-data-loss", false, "restore although other data may be newer, could not be read, or belongs to the other side of a split")
 	fs.StringVar(&r.target.name, "into", "",
@@ -109,24 +118,8 @@ func (r *restoreFlags) config(*pflag.FlagSet) (v1alpha1.TaskConfig, error) {
 	if r.allowLoss {
 		config.AllowDataLoss = &r.allowLoss
 	}
-	if name, is := strings.CutPrefix(r.from, "member="); is && name != "" {
-		config.Member = name
-	} else if file, is := strings.CutPrefix(r.from, "file="); is && file != "" {
-		if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() {
-			return v1alpha1.TaskConfig{}, errors.Join(fmt.Errorf("--from=%s: want the file of a snapshot", r.from), err)
-		}
-		config.Source, r.file = v1alpha1.RestoreFromFile, file
-	} else if archive, is := strings.CutPrefix(r.from, "archive="); is && archive != "" {
-		config.Source, config.ArchiveName = v1alpha1.RestoreFromArchive, archive
-	} else if claim, is := strings.CutPrefix(r.from, claimPrefix); is && claim != "" {
-		config.Source = v1alpha1.RestoreFromClaim
-		config.ClaimName, config.Path, _ = strings.Cut(claim, "/")
-	} else if r.from == "backup" {
-		config.Source = v1alpha1.RestoreFromBackup
-	} else if r.from == "auto" {
-		config.CompareBackup = new(true)
-	} else {
-		return v1alpha1.TaskConfig{}, fmt.Errorf("--from=%s: want auto, backup, member=NAME, archive=NAME, pvc/NAME or file=PATH", r.from)
+	if err := r.readFrom(config); err != nil {
+		return v1alpha1.TaskConfig{}, err
 	}
 	if r.target.name != "" {
 		return r.configInto(*config)
@@ -189,13 +182,18 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 			return nil, err
 		}
 	}
-	c, err := o.cluster(ctx)
+	c, err := o.restoredCluster(ctx)
 	if err != nil {
 		return nil, err
 	}
 	members, err := planner.RestoredMembers(c)
 	if err != nil {
 		return nil, err
+	}
+	if o.restore.at.Kind == location.Bucket {
+		if err := o.download(ctx, c); err != nil {
+			return nil, err
+		}
 	}
 	t := task.New(c.Key, members, o.config, task.Options{ProgressDeadline: o.progressDeadline})
 	if err := o.setNotAfter(t); err != nil {
@@ -311,7 +309,7 @@ func (o *restoreOptions) send(ctx context.Context, t *v1alpha1.EtcdMemberTask) e
 			fmt.Fprintln(o.ErrOut, printer.Sanitize("sending "+o.restore.file+" to pod "+pod.GetName()))
 			err := transfer.Send(ctx, func(ctx context.Context, _, _ string) (net.Conn, error) {
 				return live.DialPod(ctx, cfg, t.Namespace, pod.GetName(), transfer.UploadPort)
-			}, o.restore.file, o.restore.target.unalarmed())
+			}, o.restore.file, o.restore.unalarmed())
 			if err == nil {
 				return nil
 			}

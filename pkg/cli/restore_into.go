@@ -26,9 +26,6 @@ type intoOptions struct {
 	member, temporary string
 }
 
-// unalarmed says that the snapshot is of a member without alarm CORRUPT: one with it is asked only if it is named.
-func (i *intoOptions) unalarmed() bool { return i.snapshot && i.member == "" }
-
 // configInto changes the configuration of a restore to one into a new cluster.
 func (r *restoreFlags) configInto(flags v1alpha1.Restore) (v1alpha1.TaskConfig, error) {
 	for name, given := range map[string]bool{"fenced": len(r.fenced) > 0, "allow-data-loss": r.allowLoss} {

@@ -15,7 +15,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
@@ -24,17 +26,19 @@ import (
 // snapshotOptions are the options of snapshot.
 type snapshotOptions struct {
 	readOptions
-	to, member string
-	claim      claimTarget
-	timeout    time.Duration
+	text, member string
+	to           location.Location
+	job          jobFlags
+	s3           s3Flags
+	timeout      time.Duration
 }
 
 func newSnapshotCommand(f *Factory) *cobra.Command {
 	o := &snapshotOptions{readOptions: newReadOptions(f)}
 	cmd := &cobra.Command{
-		Use:     "snapshot CLUSTER --to FILE|pvc/NAME|backup",
+		Use:     "snapshot CLUSTER --to FILE|s3://BUCKET|pvc/NAME|backup",
 		GroupID: groupOperate,
-		Short:   "Save a snapshot of a cluster's data to a file, a claim or its backup store",
+		Short:   "Save a snapshot of a cluster's data to a file, a bucket, a claim or its backup store",
 		Long: `Save a consistent snapshot of a cluster's data to a file, as 'etcdctl snapshot save' does, from one member: a follower that is up
 to date, if there is one. Its checksum and every page are verified; on standard output only the checksum. The file is complete or does not exist.
 It contains all keys, also Secrets: keep it safe.
@@ -45,6 +49,10 @@ With --to pvc/NAME a Job saves it on a PersistentVolumeClaim in the cluster's na
 back. Only then those beyond --keep are deleted, unless they have a higher revision or more than twice as many keys. This requires a quorum, and for
 you the right to create Jobs or CronJobs. 'restore --from pvc/NAME' restores the newest.
 
+With --to s3://BUCKET/DIRECTORY it is uploaded to an S3-compatible store and read back, with the same rules for --keep. This machine does that, with the
+credentials in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. With --s3-secret a Job does, and with --schedule a CronJob. A path that ends in .db is the
+file's own name.
+
 With --to backup etcd-druid's sidecar saves a full snapshot in the cluster's store. The command creates an EtcdOpsTask, and follows it to its end.
 
 Exit codes: 0 saved, or the CronJob is as requested; 2 an error; 3 refused, for example by etcd-druid; 124 --timeout expired; 130 interrupted.`,
@@ -53,6 +61,9 @@ Exit codes: 0 saved, or the CronJob is as requested; 2 an error; 3 refused, for 
 
   # Every 6 hours on claim backups, and keep the last 28
   kubectl etcdmember snapshot sts/main --to pvc/backups --schedule '0 */6 * * *' --keep 28
+
+  # The same in a bucket, with the credentials in Secret s3
+  kubectl etcdmember snapshot sts/main --to s3://backups/prod --s3-secret s3 --schedule '0 */6 * * *' --keep 28
 
   # Have etcd-druid take a full backup now
   kubectl etcdmember snapshot etcd/main --to backup
@@ -63,7 +74,7 @@ Exit codes: 0 saved, or the CronJob is as requested; 2 an error; 3 refused, for 
 			if err := o.complete(args); err != nil {
 				return err
 			}
-			if o.to == toBackup {
+			if o.to.Kind == location.Backup {
 				return o.runBackup(cmd.Context(), args[0])
 			}
 			return o.run(cmd.Context())
@@ -71,10 +82,11 @@ Exit codes: 0 saved, or the CronJob is as requested; 2 an error; 3 refused, for 
 	}
 	fs := cmd.Flags()
 	o.flags = fs
-	fs.StringVar(&o.to, "to", "", "file to write, which must not exist; '-' writes to standard output; pvc/NAME or pvc/NAME/DIRECTORY saves it on a claim, "+
-		"and 'backup' in the store of etcd-druid")
+	fs.StringVar(&o.text, "to", "", "`LOCATION` of the snapshot: a file, which must not exist; '-' for standard output; s3://BUCKET[/PATH]; pvc/NAME[/DIRECTORY]; "+
+		"or 'backup' for the store of etcd-druid")
 	fs.DurationVar(&o.timeout, "timeout", 20*time.Minute, "with --to backup, how long to follow the EtcdOpsTask, which continues afterwards; 0 sets no limit")
-	o.claim.addFlags(cmd, f)
+	o.job.addFlags(cmd, f)
+	o.s3.add(fs)
 	fs.StringVar(&o.member, "member", "", "member to take the snapshot from")
 	fs.StringSliceVar(&o.live.Endpoints, "endpoints", nil, "ask the members at these client URLs, without an API server or a kubeconfig")
 	o.live.addConnectionFlags(fs, "", "")
@@ -82,25 +94,33 @@ Exit codes: 0 saved, or the CronJob is as requested; 2 an error; 3 refused, for 
 	return cmd
 }
 
-func (o *snapshotOptions) complete(args []string) error {
-	switch {
-	case o.to == "":
+func (o *snapshotOptions) complete(args []string) (err error) {
+	if o.text == "" {
 		return errors.New("--to is empty: name a file")
+	}
+	if o.to, err = location.Parse(o.text, location.File, location.Stream, location.Bucket, location.Claim, location.Backup); err != nil {
+		return fmt.Errorf("--to: %w", err)
+	}
+	if err := o.s3.complete(o.to); err != nil {
+		return err
+	}
+	switch {
 	case len(args) == 0 && !o.flags.Changed("endpoints"):
 		return errors.New("name a cluster; see 'kubectl etcdmember snapshot --help'")
 	case len(args) > 1:
 		return fmt.Errorf("snapshot takes one cluster, not %d arguments", len(args))
-	case o.to == toBackup:
+	case o.to.Kind == location.Backup:
 		return o.completeBackup()
 	case o.flags.Changed("timeout"):
 		return errors.New("--timeout works only with --to " + toBackup)
+	case o.to.Kind == location.Bucket:
+		err = o.completeBucket()
 	}
-	onClaim, err := o.claim.complete(o.to, o.flags)
-	if err != nil {
+	if err := cmp.Or(err, o.completeJob()); err != nil {
 		return err
 	}
-	if _, err := os.Stat(o.to); !onClaim && o.to != "-" && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("%s exists: name another file", o.to)
+	if _, err := os.Stat(o.to.Path); o.to.Kind == location.File && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("%s exists: name another file", o.to.Path)
 	}
 	o.live.Live = !o.flags.Changed("endpoints")
 	return o.readOptions.complete(args)
@@ -111,12 +131,16 @@ func (o *snapshotOptions) run(ctx context.Context) error {
 	switch {
 	case err != nil:
 		return err
-	case o.claim.name != "":
-		return o.saveOnClaim(ctx, c)
-	case o.to == "-":
-		return o.saveSnapshot(ctx, c, o.member, o.to, o.ErrOut)
+	case o.byJob():
+		return o.saveByJob(ctx, c)
+	case o.to.Kind == location.Bucket:
+		return o.upload(ctx, c)
+	case o.to.Kind == location.Stream:
+		return o.saveSnapshot(ctx, c, o.member, "-", o.ErrOut)
+	case o.to.Path == "-":
+		o.to.Path = "./-"
 	}
-	return o.saveSnapshot(ctx, c, o.member, o.to, o.Out)
+	return o.saveSnapshot(ctx, c, o.member, o.to.Path, o.Out)
 }
 
 // onlyCluster reads the one cluster that is named.
@@ -146,33 +170,39 @@ func checkPages(ctx context.Context, file string) error {
 
 // saveSnapshot saves a snapshot of a cluster in a file, or writes it to standard output for "-", and says so on result. member may be empty.
 func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member, to string, result io.Writer) error {
+	var size int64
+	m, err := o.fromSoundMember(ctx, c, member, func(_ *model.Member, client *etcd.Client) (err error) {
+		if to == "-" {
+			size, err = client.Snapshot(ctx, o.Out)
+			return err
+		}
+		return disk.CreateFile(to, func(w io.Writer) error {
+			if size, err = client.Snapshot(ctx, w); err != nil {
+				return err
+			}
+			return checkPages(ctx, w.(*os.File).Name())
+		})
+	})
+	if err == nil {
+		fmt.Fprintln(result, printer.Sanitize(fmt.Sprintf("saved %d bytes of %s, revision %d or later, to %s", size, m.Name, m.Revision.Value, to)))
+	}
+	return err
+}
+
+// fromSoundMember calls save for the best member, and for the next while it returns errDamaged. It returns the member whose snapshot was saved.
+func (o *readOptions) fromSoundMember(ctx context.Context, c *model.Cluster, member string, save func(*model.Member, *etcd.Client) error) (*model.Member, error) {
 	see := "kubectl etcdmember doctor " + c.Key.Argument() + " --live -n " + c.Key.Namespace
 	if o.flags.Changed("endpoints") {
 		see = "kubectl etcdmember doctor --endpoints " + strings.Join(o.live.Endpoints, ",")
 	}
 	m, err := snapshotsource.ChooseMember(c, member, see)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	var size int64
-	write := func(w io.Writer) error {
-		client, err := o.memberClient(ctx, c, m)
-		if err != nil {
-			return err
-		}
+	client, err := o.memberClient(ctx, c, m)
+	if err == nil {
 		defer client.Close()
-		size, err = client.Snapshot(ctx, w)
-		return err
-	}
-	if to == "-" {
-		err = write(o.Out)
-	} else {
-		err = disk.CreateFile(to, func(w io.Writer) error {
-			if err := write(w); err != nil {
-				return err
-			}
-			return checkPages(ctx, w.(*os.File).Name())
-		})
+		err = save(m, client.Client)
 	}
 	if errors.Is(err, errDamaged) && ctx.Err() == nil {
 		rest := *c
@@ -180,16 +210,15 @@ func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member
 		// A member without a quorum may have older data, so it does not take the place of one that serves.
 		if next, none := snapshotsource.ChooseMember(&rest, member, see); none == nil && next.Live.Value.Serves {
 			o.warn("%s: %v; trying %s", m.Name, err, next.Name)
-			return o.saveSnapshot(ctx, &rest, member, to, result)
+			return o.fromSoundMember(ctx, &rest, member, save)
 		}
 		err = fmt.Errorf("%w; name another member with --member, or save this one unchecked with --to -", err)
 	}
 	if err != nil {
-		return fmt.Errorf("can't save a snapshot of %s: %w", m.Name, cmp.Or(ctx.Err(), err))
+		return nil, fmt.Errorf("can't save a snapshot of %s: %w", m.Name, cmp.Or(ctx.Err(), err))
 	}
 	if !m.Live.Value.Serves {
 		o.warn("%s has no quorum: the last writes may be missing in the snapshot", c.Key.Argument())
 	}
-	fmt.Fprintln(result, printer.Sanitize(fmt.Sprintf("saved %d bytes of %s, revision %d or later, to %s", size, m.Name, m.Revision.Value, to)))
-	return nil
+	return m, nil
 }

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
@@ -22,7 +23,7 @@ import (
 )
 
 // toBackup is the argument that names the store of etcd-druid's sidecar.
-const toBackup = "backup"
+const toBackup = string(location.Backup)
 
 var opsTaskResource = v1alpha1.GroupVersion.WithResource("etcdopstasks")
 
@@ -37,8 +38,8 @@ func (o *snapshotOptions) completeBackup() error {
 	if o.timeout < 0 {
 		return fmt.Errorf("--timeout must not be negative: %s", o.timeout)
 	}
-	o.claim.results.suffix = o.claim.dryRun.Suffix()
-	return o.claim.results.validate()
+	o.job.results.suffix = o.job.dryRun.Suffix()
+	return o.job.results.validate()
 }
 
 // runBackup has etcd-druid take a full snapshot. No member is asked, so that the user needs no access to the data.
@@ -60,8 +61,8 @@ func (o *snapshotOptions) runBackup(ctx context.Context, cluster string) error {
 		return err
 	}
 	if c.Key.Kind != model.KindEtcd {
-		return failure.Refusef("%s in namespace %s is not run by etcd-druid, and has no backup store: use --to %sNAME, or --to ./%s for a file",
-			c, namespace, claimPrefix, toBackup)
+		return failure.Refusef("%s in namespace %s is not run by etcd-druid, and has no backup store: use --to pvc/NAME or s3://BUCKET, or --to ./%s for a file",
+			c, namespace, toBackup)
 	}
 	return o.saveInStore(ctx, client.Resource(opsTaskResource).Namespace(namespace), namespace, c.Key.Name)
 }
@@ -73,21 +74,21 @@ func (o *snapshotOptions) saveInStore(ctx context.Context, tasks dynamic.Resourc
 		"metadata": map[string]any{"generateName": name + "-snapshot-", "namespace": namespace},
 		"spec":     map[string]any{"etcdName": name, "config": map[string]any{"onDemandSnapshot": map[string]any{"type": "full"}}},
 	}}
-	if o.claim.dryRun != kubeapi.DryRunClient {
-		t, err = tasks.Create(ctx, t, metav1.CreateOptions{FieldManager: v1alpha1.FieldManagerCLI, DryRun: o.claim.dryRun.Options()})
+	if o.job.dryRun != kubeapi.DryRunClient {
+		t, err = tasks.Create(ctx, t, metav1.CreateOptions{FieldManager: v1alpha1.FieldManagerCLI, DryRun: o.job.dryRun.Options()})
 		if apierrors.IsNotFound(err) {
-			return fmt.Errorf("the API server does not know EtcdOpsTasks: upgrade etcd-druid, or use --to %sNAME or a file", claimPrefix)
+			return errors.New("the API server does not know EtcdOpsTasks: upgrade etcd-druid, or use --to pvc/NAME or a file")
 		}
 		if err != nil {
 			return kubeapi.Explain(err, "create an EtcdOpsTask in namespace %s", namespace)
 		}
 	}
-	if o.claim.dryRun == kubeapi.DryRunNone {
+	if o.job.dryRun == kubeapi.DryRunNone {
 		fmt.Fprintf(o.ErrOut, "%s created\n", printer.Sanitize(kubeapi.ObjectName(t)))
 		t, err = o.followOpsTask(ctx, tasks, t)
 	}
-	if o.claim.dryRun != kubeapi.DryRunNone || *o.claim.results.flags.OutputFormat != "" {
-		return errors.Join(err, o.claim.results.Changed(t, "created"), o.claim.results.flush())
+	if o.job.dryRun != kubeapi.DryRunNone || *o.job.results.flags.OutputFormat != "" {
+		return errors.Join(err, o.job.results.Changed(t, "created"), o.job.results.flush())
 	}
 	if err == nil {
 		fmt.Fprintln(o.Out, printer.Sanitize(fmt.Sprintf("saved a full snapshot of etcd/%s in its backup store; to read it back: "+

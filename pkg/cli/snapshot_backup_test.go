@@ -72,7 +72,7 @@ func TestSaveInStore(t *testing.T) {
 		var out buffer
 		f := &Factory{}
 		f.Out, f.ErrOut = &out, &out
-		o := &snapshotOptions{readOptions: newReadOptions(f), timeout: 300 * time.Millisecond, claim: claimTarget{dryRun: kubeapi.DryRunNone, results: newResults(&out, &out)}}
+		o := &snapshotOptions{readOptions: newReadOptions(f), timeout: 300 * time.Millisecond, job: jobFlags{dryRun: kubeapi.DryRunNone, results: newResults(&out, &out)}}
 		err := o.saveInStore(t.Context(), &c.server, "a", "main")
 		if all := fmt.Sprint(&out, err); exitCode(err) != c.code || !strings.Contains(all, c.words) || strings.Contains(all, "saved") != (err == nil) {
 			t.Errorf("want %d and %q: code %d, %s", c.code, c.words, exitCode(err), all)

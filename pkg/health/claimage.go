@@ -74,14 +74,14 @@ func (j *volumeJudge) youngClaims() {
 	case backups && !b.Full.Time.IsZero():
 		j.find(ClaimYoung, Warning, "", message+": it started without data. If it has restored the last backup, later writes are lost", "compare its data with what clients expect, and look for the old volume: "+j.releasedVolumes())
 		j.brief("started without its data " + age(j.Now, last) + " ago")
-	case !j.report.Schedule.Value.Last.IsZero() && j.report.Schedule.Value.Claim == "":
+	case !j.report.Schedule.Value.Last.IsZero() && savedAt(j.report.Schedule.Value) == "":
 		j.find(ClaimYoung, Critical, "", message+": it started without data. CronJob "+j.report.Schedule.Value.CronJob+" may have an older snapshot",
 			"stop what writes to it, suspend that CronJob so that its snapshots stay, and look for the old volume: "+j.releasedVolumes())
 		j.brief("started without its data " + age(j.Now, last) + " ago")
 	case !j.report.Schedule.Value.Last.IsZero():
 		s := j.report.Schedule.Value
 		j.find(ClaimYoung, Critical, "", message+": it started without data. The last snapshot is "+age(j.Now, s.Last)+" old",
-			"stop what writes to it, and delete nothing. If its old volume is not among the Released ones, restore the snapshot"+j.restore("plan restore", "--from pvc/"+s.Claim))
+			"stop what writes to it, and delete nothing. If its old volume is not among the Released ones, restore the snapshot"+j.restore("plan restore", "--from "+savedAt(s)))
 		j.brief("started without its data " + age(j.Now, last) + " ago")
 	default:
 		backup := "there is no backup"

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // schedule reports scheduled snapshots that are not saved.
@@ -26,7 +27,7 @@ func (j *backupJudge) schedule() {
 		return
 	}
 	see := "read the log of its pods: kubectl logs -l " + v1alpha1.LabelComponent + "=" + v1alpha1.ComponentSnapshot + " --prefix" + j.inNamespace()
-	if s.Claim == "" {
+	if savedAt(s) == "" {
 		see = "find its last pod, and read its log: kubectl get jobs,pods" + j.inNamespace() + " | grep " + s.CronJob
 	}
 	if s.Last.IsZero() {
@@ -34,4 +35,12 @@ func (j *backupJudge) schedule() {
 		return
 	}
 	j.find(BackupStale, Warning, "", fmt.Sprintf("last snapshot %s ago, expected every %s (%s)", age(j.Now, s.Last), duration(s.Interval), s.Cron), see)
+}
+
+// savedAt is the argument of --from for a schedule's snapshots. Empty: other software saves them.
+func savedAt(s model.SnapshotSchedule) string {
+	if s.Claim != "" {
+		return "pvc/" + s.Claim
+	}
+	return s.Bucket
 }

@@ -2,10 +2,12 @@ package model
 
 import "time"
 
-// SnapshotSchedule is a CronJob that saves a cluster's snapshots on a claim.
+// SnapshotSchedule is a CronJob that saves a cluster's snapshots on a claim or in a bucket.
 type SnapshotSchedule struct {
 	// CronJob and Claim are names.
 	CronJob, Claim string
+	// Bucket is the s3:// URL that takes the place of the claim.
+	Bucket string
 	// Cron is the schedule, and Interval the time between two snapshots. 0: unknown.
 	Cron     string
 	Interval time.Duration

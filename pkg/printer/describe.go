@@ -198,7 +198,11 @@ func (d *description) observed(r health.Report, m health.MemberReport) {
 	if s, ok := r.Schedule.Get(); ok {
 		d.section("Snapshots")
 		d.line("  CronJob", s.CronJob+" ("+s.Cron+")")
-		d.line("  Claim", orUnknown(s.Claim))
+		if s.Bucket != "" {
+			d.line("  Bucket", s.Bucket)
+		} else {
+			d.line("  Claim", orUnknown(s.Claim))
+		}
 		last := "<none>"
 		if !s.Last.IsZero() {
 			last = since(s.Last, r.At) + " ago"

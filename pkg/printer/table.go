@@ -20,6 +20,8 @@ type Table struct {
 	Rows   [][]string
 	// Style changes the look of a sanitised cell, for example its colour, but not its width. It may be nil.
 	Style func(row, column int, cell string) string
+	// NoHeader leaves the header out.
+	NoHeader bool
 	// many is true if the table is part of an output with more than manyRows rows.
 	many bool
 }
@@ -29,7 +31,7 @@ type Table struct {
 const manyRows = 300
 
 // Write prints the table.
-func (t *Table) Write(w io.Writer) error { return t.write(w, false) }
+func (t *Table) Write(w io.Writer) error { return t.write(w, t.NoHeader) }
 
 func (t *Table) write(w io.Writer, noHeader bool) error {
 	rows := make([][]string, len(t.Rows))

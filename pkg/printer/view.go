@@ -67,10 +67,11 @@ type Snapshot struct {
 	Revision int64      `json:"revision"`
 }
 
-// SnapshotSchedule is a CronJob that saves snapshots on a claim.
+// SnapshotSchedule is a CronJob that saves snapshots on a claim or in a bucket.
 type SnapshotSchedule struct {
 	CronJob   string     `json:"cronJob"`
 	Claim     string     `json:"claim,omitempty"`
+	Bucket    string     `json:"bucket,omitempty"`
 	Schedule  string     `json:"schedule"`
 	Suspended bool       `json:"suspended"`
 	Last      *time.Time `json:"last,omitempty"`
@@ -256,7 +257,7 @@ func NewClusterStatus(r health.Report) ClusterStatus {
 		s.Backups = &Backups{Full: newSnapshot(b.Full), Delta: newSnapshot(b.Delta)}
 	}
 	if c, ok := r.Schedule.Get(); ok {
-		s.Schedule = &SnapshotSchedule{CronJob: c.CronJob, Claim: c.Claim, Schedule: c.Cron, Suspended: c.Suspended, Last: document.Timestamp(c.Last)}
+		s.Schedule = &SnapshotSchedule{CronJob: c.CronJob, Claim: c.Claim, Bucket: c.Bucket, Schedule: c.Cron, Suspended: c.Suspended, Last: document.Timestamp(c.Last)}
 	}
 	for _, t := range r.MemberTasks {
 		s.Tasks = append(s.Tasks, TaskStatus{

@@ -27,6 +27,9 @@ type cronJobObject struct {
 			Spec lax[struct {
 				Template lax[struct {
 					Spec lax[struct {
+						Containers lax[[]lax[struct {
+							Args lax[[]string] `json:"args"`
+						}]] `json:"containers"`
 						Volumes lax[[]lax[struct {
 							Claim lax[struct {
 								ClaimName lax[string] `json:"claimName"`
@@ -47,6 +50,9 @@ func (c *Server) listCronJobs(ctx context.Context, namespace string) *listing {
 	return c.list(ctx, apiBatch, namespace, "cronjobs", v1alpha1.LabelComponent+" in ("+v1alpha1.ComponentSnapshot+",snapshotter)") // ours, and that of Bitnami's chart
 }
 
+// bucketArg matches only URLs that a shell takes as they are, because advice has them.
+var bucketArg = regexp.MustCompile(`^--bucket=(s3://[\w./=+@-]+)$`)
+
 // schedule is what the CronJob does for its cluster.
 func (o *cronJobObject) schedule() model.SnapshotSchedule {
 	spec := o.Spec.Value
@@ -57,6 +63,13 @@ func (o *cronJobObject) schedule() model.SnapshotSchedule {
 	for _, v := range spec.JobTemplate.Value.Spec.Value.Template.Value.Spec.Value.Volumes.Value {
 		if name := v.Value.Claim.Value.ClaimName.Value; name != "" {
 			s.Claim = name
+		}
+	}
+	for _, c := range spec.JobTemplate.Value.Spec.Value.Template.Value.Spec.Value.Containers.Value {
+		for _, arg := range c.Value.Args.Value {
+			if m := bucketArg.FindStringSubmatch(arg); m != nil {
+				s.Bucket = m[1]
+			}
 		}
 	}
 	since := s.Last
@@ -100,7 +113,7 @@ func (b *builder) schedules() {
 		next := o.schedule()
 		if name := othersSnapshots.FindStringSubmatch(next.CronJob); name != nil && o.Metadata.Annotations.Value[v1alpha1.AnnotationSnapshotOf] == "" {
 			// Where and how it saves its files is unknown.
-			cluster, next.Claim = o.Metadata.Namespace.Value+"/other/"+name[1], ""
+			cluster, next.Claim, next.Bucket = o.Metadata.Namespace.Value+"/other/"+name[1], "", ""
 		}
 		if s, known := of[cluster]; !known || next.Last.After(s.Last) {
 			of[cluster] = next

@@ -40,7 +40,8 @@ var mayImport = map[string][]string{
 	"internal/kube/memberpods":               {"internal/kube/kubeclient", "internal/kube/statefulset", "pkg/apis", "pkg/etcd", "pkg/model"},
 	"internal/kube/mover":                    {"internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/statefulset", "internal/kube/volumes", "internal/kube/worker", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/kube/preflight":                {"internal/kube/budgets", "internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/volumes", "internal/kube/worker", "pkg/apis", "pkg/model"},
-	"internal/kube/snapshotjob":              {"internal/kube/kubeclient", "internal/kube/worker", "pkg/apis", "pkg/etcd", "pkg/model"},
+	"internal/kube/service":                  {},
+	"internal/kube/snapshotjob":              {"internal/data/location", "internal/kube/kubeclient", "internal/kube/worker", "pkg/apis", "pkg/etcd", "pkg/model"},
 	"internal/kube/statefulset":              {"internal/kube/kubeclient", "internal/member/bootstrap", "internal/podspec", "internal/safety", "pkg/apis", "pkg/etcd", "pkg/model"},
 	"internal/kube/volumes":                  {"internal/kube/kubeclient", "internal/kube/statefulset", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/kube/worker":                   {"internal/inspect/logs", "internal/kube/kubeclient", "internal/kube/statefulset", "pkg/apis", "pkg/model"},
@@ -73,7 +74,9 @@ var mayImport = map[string][]string{
 	"internal/task/executor":                 {"internal/task/removal", "internal/task/lock", "internal/kube", "internal/safety", "pkg/apis", "pkg/model", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "internal/restore", "internal/inspect/live", "internal/member/membership"},
 	"internal/data/rebuild":                  {"internal/data/disk", "pkg/model", "pkg/etcd", "pkg/datadir", "internal/restore", "internal/data/snapshots", "internal/data/transfer"},
 	"internal/data/volumecopy":               {"internal/data/disk", "pkg/model"},
-	"internal/data/snapshots":                {"internal/data/disk", "pkg/etcd", "pkg/datadir"},
+	"internal/data/location":                 {},
+	"internal/data/bucket":                   {"internal/data/location"},
+	"internal/data/snapshots":                {"internal/data/bucket", "internal/plural", "pkg/apis", "internal/data/disk", "pkg/etcd", "pkg/datadir"},
 	"internal/data/snapshots/snapshotsource": {"pkg/etcd", "pkg/model", "pkg/apis"},
 	"pkg/founding":                           {"pkg/apis", "pkg/model", "internal/member/bootstrap"},
 	"pkg/etcd":                               {"internal/podspec", "internal/textfile"},
@@ -87,9 +90,9 @@ var mayImport = map[string][]string{
 	"pkg/workload":                           {"internal/kube", "internal/restore", "pkg/apis", "pkg/model"}, // only for other programs
 	"pkg/archive":                            {"internal/data/disk", "pkg/apis", "pkg/model", "pkg/etcd"},
 	"pkg/printer":                            {"pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "internal/plural", "internal/task/document", "internal/restore", "internal/textfile"},
-	"pkg/cli":                                {"internal/task/local", "internal/task/removal", "internal/podspec/distribution", "docs/findings", "internal/inspect/manual", "pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "pkg/archive", "internal/install/manifests", "internal/inspect/report", "internal/data/transfer", "pkg/printer", "pkg/version", "internal/plural", "internal/inspect/live", "internal/failure", "internal/kube/kubeapi", "internal/task/planner", "internal/task/taskclient", "internal/member/adopt", "internal/data/archives", "internal/restore/clone", "internal/data/snapshots/snapshotsource", "internal/install", "internal/data/disk", "internal/task/campaign", "internal/task/document", "internal/inspect/dump", "internal/textfile", "internal/kube/archivepod", "internal/kube/facts", "internal/kube/kubeclient", "internal/kube/snapshotjob", "internal/kube/worker"},
+	"pkg/cli":                                {"internal/task/local", "internal/task/removal", "internal/podspec/distribution", "docs/findings", "internal/inspect/manual", "pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "pkg/archive", "internal/install/manifests", "internal/inspect/report", "internal/data/transfer", "pkg/printer", "pkg/version", "internal/plural", "internal/inspect/live", "internal/failure", "internal/kube/kubeapi", "internal/task/planner", "internal/task/taskclient", "internal/member/adopt", "internal/data/archives", "internal/restore/clone", "internal/data/snapshots", "internal/install", "internal/data/disk", "internal/task/campaign", "internal/task/document", "internal/inspect/dump", "internal/textfile", "internal/kube/archivepod", "internal/kube/facts", "internal/kube/kubeclient", "internal/kube/snapshotjob", "internal/kube/worker", "internal/kube/service", "internal/data/location", "internal/data/bucket"},
 	"pkg/controller":                         {"internal/task/reconciler", "internal/member/action", "internal/member/lifecycle", "internal/member/observe", "pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "pkg/archive", "internal/member/bootstrap", "internal/task/executor", "pkg/version", "internal/member/membership", "internal/inspect/live", "internal/member/adopt", "internal/task/planner", "internal/kube/kubeclient", "internal/kube/snapshotjob"},
-	"pkg/agent":                              {"internal/member/action", "internal/member/lifecycle", "internal/data/disk", "pkg/agent/internal", "internal/data/rebuild", "internal/restore", "internal/data/snapshots", "internal/data/transfer", "internal/data/volumecopy", "pkg/apis", "pkg/model", "pkg/etcd", "pkg/datadir", "pkg/archive", "pkg/version", "internal/member/membership"},
+	"pkg/agent":                              {"internal/member/action", "internal/member/lifecycle", "internal/data/disk", "pkg/agent/internal", "internal/data/rebuild", "internal/restore", "internal/data/snapshots", "internal/data/bucket", "internal/data/location", "internal/data/transfer", "internal/data/volumecopy", "pkg/apis", "pkg/model", "pkg/etcd", "pkg/datadir", "pkg/archive", "pkg/version", "internal/member/membership"},
 	"cmd/kubectl-etcdmember":                 {"pkg/cli"},
 	"hack/docs":                              {"pkg/cli"},
 	"hack/runbooks":                          {},
@@ -107,8 +110,8 @@ var mayImport = map[string][]string{
 
 // mayNotDepend has the packages that must not be linked in, not even through others.
 var mayNotDepend = map[string][]string{
-	// The plugin starts fast and stays small.
-	"cmd/kubectl-etcdmember": {"sigs.k8s.io/controller-runtime", "go.etcd.io/etcd/server"},
+	// The plugin starts fast and stays small. Of etcd's server it has only the formats of the log.
+	"cmd/kubectl-etcdmember": {"sigs.k8s.io/controller-runtime", "go.etcd.io/etcd/server/v3/storage/backend", "go.etcd.io/etcd/server/v3/etcdserver/api/rafthttp"},
 	"internal/task/executor": {"sigs.k8s.io/controller-runtime"},
 	// Health checks and decisions do no I/O.
 	"pkg/model":       {"net/http", "k8s.io/client-go", "go.etcd.io/etcd/client"},

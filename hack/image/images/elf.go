@@ -51,6 +51,10 @@ func loaderOf(f *elf.File) (string, error) {
 
 // addNeeded adds the libraries that f asks for, and those that they ask for.
 func addNeeded(f *elf.File, dir string, found map[string]string) error {
+	// Patching its search path, as conda does, can leave a binary without a valid table of names. One that asks for nothing needs none.
+	if needed, err := f.DynValue(elf.DT_NEEDED); err == nil && len(needed) == 0 {
+		return nil
+	}
 	names, err := f.ImportedLibraries()
 	if err != nil {
 		return fmt.Errorf("reading which libraries a binary asks for: %w", err)

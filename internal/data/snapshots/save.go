@@ -1,19 +1,17 @@
 package snapshots
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"io/fs"
 	"iter"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
@@ -28,30 +26,38 @@ type Job struct {
 	TLS       etcd.TLSSource
 	// Session logs in if etcd asks for a password. It may be nil.
 	Session *etcd.Session
-	// Dir is made if it is missing. Keep is how many of the cluster's snapshots remain in it; 0: all.
-	Dir  string
+	// Dir is made if it is missing. With a Bucket, the snapshot is there only until it was uploaded.
+	Dir    string
+	Bucket *bucket.Bucket
+	// Keep is how many of the cluster's snapshots remain; 0: all.
 	Keep int
+	// Name is that of the snapshot in the Bucket, which must not have it yet. Empty: it has the cluster, the time and the revision.
+	Name string
+	// Origin tells this cluster from others of the same name, whose snapshots in the Bucket are never deleted.
+	Origin string
 }
 
 // Saved is a snapshot that was read back.
 type Saved struct {
+	// File is its path, or its name in the bucket.
 	File     string   `json:"file"`
 	Endpoint string   `json:"endpoint"`
 	Revision int64    `json:"revision"`
 	Size     int64    `json:"size"`
 	Deleted  []string `json:"deleted,omitempty"`
-	// Warnings name members whose snapshots were damaged, and an older snapshot that is better than this one.
+	// Warnings name members whose snapshots were damaged, and older snapshots that are kept beyond Keep.
 	Warnings []string `json:"warnings,omitempty"`
+}
+
+func (j *Job) store() store {
+	if j.Bucket != nil {
+		return newInBucket(j.Bucket, j.Dir, j.Origin)
+	}
+	return directory(j.Dir)
 }
 
 // Save saves a snapshot of a member that is up to date, reads it back, and then deletes old ones. If anything fails, these stay.
 func (j *Job) Save(ctx context.Context) (*Saved, error) {
-	if err := os.MkdirAll(j.Dir, 0o700); err != nil {
-		return nil, fmt.Errorf("making a directory for the snapshot: %w", err)
-	}
-	if err := deletePartial(j.Dir, j.Cluster); err != nil {
-		return nil, err
-	}
 	for began := time.Now(); ; time.Sleep(time.Second) {
 		saved, err := j.saveFromAny(ctx)
 		if !errors.Is(err, errNoMember) || time.Since(began) >= j.RetryFor || ctx.Err() != nil {
@@ -69,47 +75,59 @@ func (j *Job) saveFromAny(ctx context.Context) (*Saved, error) {
 			failures = append(failures, err.Error())
 			continue
 		}
-		done, has, err := j.saveFrom(ctx, client)
-		if damaged(err) {
+		done, err := j.SaveFrom(ctx, client)
+		if Damaged(err) {
 			warnings = append(warnings, fmt.Sprintf("the snapshot of %s is damaged, and so probably its database: %v", client.Endpoint(), err))
 			continue
 		}
-		if err != nil {
-			return nil, err
+		if done != nil {
+			done.Warnings = append(warnings, done.Warnings...)
 		}
-		var better string
-		if done.Deleted, better, err = deleteOld(ctx, j.Dir, j.Cluster, j.Keep, has); better != "" {
-			warnings = append(warnings, "the cluster may have lost data: "+better+" has a higher revision or more than twice as many keys, and is kept")
-		}
-		done.Warnings = warnings
 		return done, err
 	}
 	return nil, fmt.Errorf("%w: %s", errNoMember, strings.Join(append(warnings, failures...), "; "))
 }
 
-// saveFrom saves a member's snapshot. The file gets its name only after its checksum and all its pages were checked.
-func (j *Job) saveFrom(ctx context.Context, client *etcd.Client) (*Saved, contents, error) {
+// SaveFrom is Save for a member that the caller has chosen. The snapshot gets its name only after all its pages were checked. If it was saved,
+// and old ones could not be deleted, both results are set.
+func (j *Job) SaveFrom(ctx context.Context, client *etcd.Client) (*Saved, error) {
+	to := j.store()
+	if err := os.MkdirAll(j.Dir, 0o700); err != nil {
+		return nil, fmt.Errorf("making a directory for the snapshot: %w", err)
+	}
+	if err := deletePartial(j.Dir, j.Cluster); err != nil {
+		return nil, err
+	}
+	// With wrong credentials it fails here, before the member has sent its database.
+	before, err := to.list(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if slices.ContainsFunc(before, func(f bucket.Object) bool { return f.Name == j.Name }) {
+		return nil, fmt.Errorf("%s exists: name another file", j.Bucket.Dir.Join(j.Name))
+	}
 	file, err := os.CreateTemp(j.Dir, j.Cluster+"-*"+partial)
 	if err != nil {
-		return nil, contents{}, fmt.Errorf("saving a snapshot: %w", err)
+		return nil, fmt.Errorf("saving a snapshot: %w", err)
 	}
 	defer os.Remove(file.Name())
 	size, err := client.Snapshot(ctx, file)
-	if err := errors.Join(err, file.Sync(), file.Close()); err != nil {
-		return nil, contents{}, fmt.Errorf("saving a snapshot: %w", err)
-	}
-	if err := verify(file.Name(), size); err != nil {
-		return nil, contents{}, err
+	if err := errors.Join(err, file.Close()); err != nil {
+		return nil, fmt.Errorf("saving a snapshot: %w", err)
 	}
 	has, err := check(ctx, file.Name())
 	if err != nil {
-		return nil, contents{}, err
+		return nil, err
 	}
-	name := filepath.Join(j.Dir, fileName(j.Cluster, time.Now(), has.revision))
-	if err := errors.Join(os.Rename(file.Name(), name), disk.Sync(j.Dir)); err != nil {
-		return nil, contents{}, fmt.Errorf("saving a snapshot: %w", err)
+	name := cmp.Or(j.Name, fileName(j.Cluster, time.Now(), has.revision))
+	done := &Saved{Endpoint: client.Endpoint(), Revision: has.revision, Size: size}
+	if done.File, err = to.publish(ctx, file.Name(), name, has); err != nil {
+		return nil, err
 	}
-	return &Saved{File: name, Endpoint: client.Endpoint(), Revision: has.revision, Size: size}, has, nil
+	if j.Name == "" {
+		done.Deleted, done.Warnings, err = deleteOld(ctx, to, name, j.Keep, has)
+	}
+	return done, err
 }
 
 // members connects to each follower that serves, and then to the leader. A member without a quorum may lack the last writes, and is an error.
@@ -156,21 +174,4 @@ func (j *Job) ask(ctx context.Context, endpoint string) (*etcd.Client, *etcd.Sta
 		return nil, nil, err
 	}
 	return client, status, nil
-}
-
-// verify reads a snapshot from the disk again: its last bytes are the checksum of the rest.
-func verify(name string, size int64) error {
-	file, err := os.Open(name)
-	if err != nil {
-		return fmt.Errorf("reading the snapshot back: %w", err)
-	}
-	defer file.Close()
-	err = etcd.VerifySnapshot(io.LimitReader(file, size))
-	if errors.As(err, new(*fs.PathError)) {
-		return fmt.Errorf("reading the snapshot back: %w", err)
-	}
-	if err != nil {
-		return errors.New("reading the snapshot back: the volume has returned other data than was written")
-	}
-	return nil
 }

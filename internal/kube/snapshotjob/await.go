@@ -34,7 +34,7 @@ func (c *Client) AwaitJob(ctx context.Context, namespace, name string, now time.
 	outcome, stuck, err := c.judgeJob(ctx, job, pods.Items, now)
 	if stuck {
 		outcome.Ended = true
-		if err := jobs.Delete(ctx, name, metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationBackground)}); err != nil {
+		if err := c.Delete(ctx, namespace, name); err != nil {
 			outcome.Message += fmt.Sprintf("; the Job could not be deleted: %v", err)
 		}
 	}

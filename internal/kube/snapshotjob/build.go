@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -24,6 +25,7 @@ const (
 	// snapshotDir is where the claim is mounted, and credentialDir the client certificate.
 	snapshotDir, credentialDir = "/snapshots", "/credentials"
 	credentialVolume           = "credentials"
+	container                  = "snapshot"
 	// snapshotWithin is how long a snapshot may take, in seconds, and snapshotLate how late a scheduled one may begin.
 	snapshotWithin, snapshotLate = 3600, 600
 	// keepJob is for how many seconds a finished Job and its log stay.
@@ -32,7 +34,7 @@ const (
 	nonRoot = 65532
 )
 
-// Snapshots are those of a cluster on a claim.
+// Snapshots are those of a cluster on a claim or in a bucket.
 type Snapshots struct {
 	Cluster model.Key
 	// Endpoints are the members' client URLs, and Access has the Secrets for them.
@@ -41,6 +43,12 @@ type Snapshots struct {
 	// Claim and Dir are where the files belong. Keep is how many remain; 0: all.
 	Claim, ClaimUID, Dir string
 	Keep                 int
+	// Bucket takes the place of the claim, and S3 says how to reach it. Origin marks the snapshots there as this cluster's.
+	Bucket location.Location
+	S3     location.S3
+	Origin string
+	// Reading makes a Job that reads the claim, and saves nothing. Dir may be a file then.
+	Reading Reading
 	// Image has the agent.
 	Image string
 	// pod is set by FitSnapshots.
@@ -58,17 +66,20 @@ func (s *Snapshots) meta() metav1.ObjectMeta {
 // Job takes one snapshot.
 func (s *Snapshots) Job() *batchv1.Job {
 	meta := s.meta()
-	meta.GenerateName = kubeclient.Shorten(s.Cluster.Name, "-snapshot-")
+	meta.GenerateName = kubeclient.Shorten(s.Cluster.Name, "-"+cmp.Or(string(s.Reading), "snapshot")+"-")
 	spec := s.jobSpec()
 	spec.TTLSecondsAfterFinished, spec.BackoffLimit = new(int32(keepJob)), new(int32(0))
 	return &batchv1.Job{TypeMeta: metav1.TypeMeta{APIVersion: "batch/v1", Kind: "Job"}, ObjectMeta: meta, Spec: spec}
 }
 
-// CronJob takes snapshots by schedule, one at a time. The claim owns it, so that it survives when a task recreates the StatefulSet.
+// CronJob takes snapshots by schedule, one at a time. The claim owns it, so that it survives when a task recreates the StatefulSet. One for a
+// bucket has no owner: people delete and create a Secret to change it.
 func (s *Snapshots) CronJob(schedule string) *batchv1.CronJob {
 	meta := s.meta()
 	meta.Name = CronJobName(s.Cluster)
-	meta.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1", Kind: "PersistentVolumeClaim", Name: s.Claim, UID: types.UID(s.ClaimUID)}}
+	if s.Claim != "" {
+		meta.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1", Kind: "PersistentVolumeClaim", Name: s.Claim, UID: types.UID(s.ClaimUID)}}
+	}
 	return &batchv1.CronJob{
 		TypeMeta: metav1.TypeMeta{APIVersion: "batch/v1", Kind: "CronJob"}, ObjectMeta: meta,
 		Spec: batchv1.CronJobSpec{
@@ -101,23 +112,36 @@ func (s *Snapshots) jobSpec() batchv1.JobSpec {
 }
 
 func (s *Snapshots) newPod(w worker.Builder) *corev1.Pod {
+	if s.Reading != "" {
+		return s.readingPod(w)
+	}
 	credentials, flags := s.credentials()
 	args := []string{
 		"snapshot", "--cluster=" + s.Cluster.Name, "--to=" + path.Join(snapshotDir, s.Dir), fmt.Sprintf("--keep=%d", s.Keep),
 		"--endpoints=" + strings.Join(s.Endpoints, ","),
 	}
-	pod := w.AgentPod(metav1.ObjectMeta{Labels: s.meta().Labels}, "snapshot", s.Image, append(args, flags...)...)
+	volume, env := worker.ClaimSource(s.Claim), s.login()
+	if s.Bucket.Kind != "" {
+		// The pages are checked in a file before anything is uploaded.
+		volume, env, flags = corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}, append(env, s.bucketEnv()...), append(flags, s.bucketArgs()...)
+	}
+	pod := s.podOnAnyNode(w, append(args, flags...)...)
 	if w.AdmitToMembers(pod, s.Cluster.Name, s.Access.Port) {
 		// Gardener creates the policy for a label only when a pod has it.
 		pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, "--retry-for=1m")
 	}
-	// The claim need not be usable on the members' nodes, and a snapshot must not preempt other pods.
-	pod.Spec.NodeSelector, pod.Spec.Affinity, pod.Spec.PriorityClassName = nil, nil, ""
-	worker.AddVolume(pod, "snapshots", snapshotDir, false, worker.ClaimSource(s.Claim))
+	worker.AddVolume(pod, "snapshots", snapshotDir, false, volume)
 	if credentials != nil {
 		worker.AddVolume(pod, credentials.Name, credentialDir, true, credentials.VolumeSource)
 	}
-	pod.Spec.Containers[0].Env = append(pod.Spec.Containers[0].Env, s.login()...)
+	pod.Spec.Containers[0].Env = append(pod.Spec.Containers[0].Env, env...)
+	return pod
+}
+
+func (s *Snapshots) podOnAnyNode(w worker.Builder, args ...string) *corev1.Pod {
+	pod := w.AgentPod(metav1.ObjectMeta{Labels: s.meta().Labels}, container, s.Image, args...)
+	// The claim need not be usable on the members' nodes, and a snapshot must not preempt other pods.
+	pod.Spec.NodeSelector, pod.Spec.Affinity, pod.Spec.PriorityClassName = nil, nil, ""
 	worker.EnsureFSGroup(pod)
 	return pod
 }
@@ -198,12 +222,16 @@ func (s *Snapshots) login() []corev1.EnvVar {
 	var env []corev1.EnvVar
 	for _, v := range []struct{ name, key string }{{etcd.EnvUser, s.Access.UserKey}, {etcd.EnvPassword, s.Access.LoginKey}} {
 		if v.key != "" {
-			// Optional, so that a pod without it fails with a message instead of waiting.
-			ref := &corev1.SecretKeySelector{LocalObjectReference: corev1.LocalObjectReference{Name: s.Access.LoginSecret}, Key: v.key, Optional: new(true)}
-			env = append(env, corev1.EnvVar{Name: v.name, ValueFrom: &corev1.EnvVarSource{SecretKeyRef: ref}})
+			env = append(env, fromSecret(v.name, s.Access.LoginSecret, v.key))
 		}
 	}
 	return env
+}
+
+// fromSecret is optional, so that a pod without it fails with a message instead of waiting.
+func fromSecret(name, secret, key string) corev1.EnvVar {
+	ref := &corev1.SecretKeySelector{LocalObjectReference: corev1.LocalObjectReference{Name: secret}, Key: key, Optional: new(true)}
+	return corev1.EnvVar{Name: name, ValueFrom: &corev1.EnvVarSource{SecretKeyRef: ref}}
 }
 
 // AgentImageOf is the image of the agent that the cluster's pods have. Empty: they have none.

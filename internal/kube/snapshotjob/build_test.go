@@ -16,6 +16,7 @@ import (
 	"k8s.io/client-go/kubernetes/fake"
 	clienttesting "k8s.io/client-go/testing"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -56,6 +57,36 @@ func TestSnapshotJob(t *testing.T) {
 	s.Access = model.Access{}
 	if once := s.Job(); len(once.Spec.Template.Spec.Volumes) != 1 || once.Name != "" || !strings.HasPrefix(once.GenerateName, "main-snapshot-") {
 		t.Errorf("without TLS: %+v", once)
+	}
+}
+
+// TestSchedules: what a CronJob was made of can be read from it again, and it has the credentials only by their Secret's name.
+func TestSchedules(t *testing.T) {
+	bucket := location.Location{Kind: location.Bucket, Name: "backups", Path: "prod"}
+	for _, s := range []*Snapshots{
+		{Claim: "backups"},
+		{Claim: "backups", Dir: "a/b"},
+		{Bucket: bucket, S3: location.S3{Secret: "s3"}},
+		{Bucket: bucket, S3: location.S3{Endpoint: "https://s3.test", Region: "eu", Addressing: "path", Instance: true, CA: "PEM"}},
+	} {
+		want := s.Bucket
+		if s.Claim != "" {
+			want = location.Location{Kind: location.Claim, Name: s.Claim, Path: s.Dir}
+		}
+		job := s.CronJob("@daily")
+		pod := &job.Spec.JobTemplate.Spec.Template.Spec
+		if to, s3 := destination(pod); to != want || s3 != s.S3 || (len(job.OwnerReferences) > 0) != (s.Claim != "") {
+			t.Errorf("%+v is read as %+v, %+v, and belongs to %v", s, to, s3, job.OwnerReferences)
+		}
+		for _, v := range pod.Containers[0].Env {
+			if v.Value != "" && v.Name != location.EnvCA {
+				t.Errorf("%+v", v)
+			}
+		}
+	}
+	reads := (&Snapshots{Claim: "backups", Reading: Verify, Access: model.Access{TLS: true, CASecret: "ca"}}).Job().Spec.Template.Spec
+	if mounts := reads.Containers[0].VolumeMounts; len(mounts) != 1 || !mounts[0].ReadOnly {
+		t.Errorf("the pod that verifies mounts %+v", mounts)
 	}
 }
 

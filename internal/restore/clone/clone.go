@@ -24,7 +24,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Prepare checks that StatefulSet name is new and apart from the cluster source, which may be gone, and creates its EtcdMembers.
+// Prepare checks that StatefulSet name is new and apart from the cluster source, which may be gone, and creates its EtcdMembers. If the names are
+// the same, it was created again.
 func Prepare(ctx context.Context, a *adopt.Adopter, name, source string) error {
 	c, _, err := adopt.Resolve(ctx, a.Client, model.Key{Namespace: a.Namespace, Kind: model.KindStatefulSet, Name: name})
 	if err != nil {
@@ -45,9 +46,11 @@ func Prepare(ctx context.Context, a *adopt.Adopter, name, source string) error {
 	}
 	// A new cluster can be scaled to zero. Then it has as many members as etcd's flags name, or as it has EtcdMembers, or as the old one has.
 	c.Replicas = cmp.Or(c.Replicas, statefulset.InitialMembers(c.Set), len(members))
-	old, err := adopt.GetStatefulSet(ctx, a.Client, a.Namespace, source)
-	if err != nil {
-		return err
+	var old *appsv1.StatefulSet
+	if source != name {
+		if old, err = adopt.GetStatefulSet(ctx, a.Client, a.Namespace, source); err != nil {
+			return err
+		}
 	}
 	if old != nil {
 		if err := checkServices(ctx, a.Client, c.Set, old); err != nil {

@@ -15,7 +15,7 @@ import (
 // snapshotClaim is a claim for snapshots.
 const snapshotClaim = "backups"
 
-// snapshotsOnClaim saves a snapshot on a claim, and creates a CronJob for more.
+// snapshotsOnClaim saves a snapshot on a claim, creates a CronJob for more, and verifies the snapshot.
 func (r *rollingCluster) snapshotsOnClaim(t *testing.T) {
 	t.Helper()
 	r.lab.LoadImages(t, "agent")
@@ -39,5 +39,10 @@ func (r *rollingCluster) snapshotsOnClaim(t *testing.T) {
 	}
 	if run := r.plugin(t, "status", "main", "-o", "json"); !strings.Contains(run.Stdout, `"snapshotSchedule"`) || !strings.Contains(run.Stdout, `"claim": "`+snapshotClaim+`"`) {
 		t.Errorf("status does not know the CronJob: %+v", run)
+	}
+	if e2e.Soaking() {
+		r.plugin(t, "backup", "verify", "main", "--agent-image", lab.AgentImage).Contains(t, 0, "Sound", "every page of pvc/"+snapshotClaim+"/main-")
+		r.plugin(t, "backup", "list", "main", "--agent-image", lab.AgentImage).Contains(t, 0, "REVISION", "pvc/"+snapshotClaim+"/main-")
+		r.plugin(t, "backup", "verify", "main", "--from", "pvc/"+snapshotClaim+"/none.db", "--agent-image", lab.AgentImage).Contains(t, 1, "Lost")
 	}
 }

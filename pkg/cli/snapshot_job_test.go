@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/test/s3server"
 )
 
 // TestSnapshotClaimFlags: what can't work is refused before the API server is asked.
@@ -25,18 +26,35 @@ func TestSnapshotClaimFlags(t *testing.T) {
 	}
 }
 
-// TestSnapshotClaimTarget: a directory on the claim never leads out of it.
-func TestSnapshotClaimTarget(t *testing.T) {
-	for to, want := range map[string][2]string{
-		"pvc/backups":               {"backups", ""},
-		"pvc/backups/etcd/main/":    {"backups", "etcd/main"},
-		"pvc/backups/../../etc/pki": {"backups", "etc/pki"},
+// TestLocationFlags: other URLs are refused by name, and no error repeats credentials.
+func TestLocationFlags(t *testing.T) {
+	s3server.Isolate(t)
+	for _, c := range []struct{ args, words string }{
+		{"snapshot main --to gs://backups/main.db", "--to: gs:// is not supported: want FILE, -, s3://BUCKET[/PATH], pvc/NAME[/PATH] or backup"},
+		{"restore main --from https://s3.test/main.db?signature=hush", "https:// is not supported"},
+		{"backup verify main --from azure://backups", "azure:// is not supported"},
+		{"snapshot main --to s3://id:hush@backups", "takes no credentials"},
+		{"snapshot main --to s3://backups --s3-endpoint https://id:hush@s3.test", "without credentials, bucket or path"},
+		{"snapshot main --to s3://backups --s3-endpoint=", "--s3-endpoint is empty"},
+		{"snapshot main --to s3://backups --s3-addressing dns", "want path or virtual"},
+		{"snapshot main --to s3://backups --schedule @daily", "needs its credentials in a Secret"},
+		{"snapshot main --to s3://backups --dry-run=client", "--dry-run is for a Job"},
+		{"snapshot main --to s3://backups --member main-0", "as in s3://backups/main-0.db"},
+		{"snapshot main --to s3://backups/main.db --keep 3", "is one file"},
+		{"snapshot --endpoints 127.0.0.1:1 --to s3://backups --s3-secret s3", "do not work with --endpoints"},
+		{"snapshot main --to main.db --s3-secret s3", "--s3-secret works only with s3://"},
+		{"backup list --from s3://backups", "there are no credentials for s3://backups"},
+		{"backup list --from backup", "backup does not work here"},
+		{"backup list", "name the snapshots with --from"},
+		{"backup verify --from s3://backups", "name a cluster, or a file"},
 	} {
-		cmd := newSnapshotCommand(NewFactory())
-		target := claimTarget{results: newResults(nil, nil)}
-		is, err := target.complete(to, cmd.Flags())
-		if !is || err != nil || target.name != want[0] || target.dir != want[1] {
-			t.Errorf("%s: %t, %v, claim %q, directory %q", to, is, err, target.name, target.dir)
+		code, stdout, stderr := withoutKubernetes(t, NodePKI{}, strings.Fields(c.args)...)
+		if strings.HasPrefix(c.args, "restore") { // it reads the kubeconfig first
+			_, err := (&restoreFlags{from: strings.Fields(c.args)[3]}).config(nil)
+			stderr = err.Error()
+		}
+		if code != ExitError || stdout != "" || !strings.Contains(stderr, c.words) || strings.Contains(stderr, "hush") {
+			t.Errorf("%s: code %d, %s%s", c.args, code, stdout, stderr)
 		}
 	}
 }
@@ -51,6 +69,9 @@ func TestRestoreFrom(t *testing.T) {
 		"pvc/backups":         {Source: v1alpha1.RestoreFromClaim, ClaimName: "backups"},
 		"pvc/backups/a/b.db":  {Source: v1alpha1.RestoreFromClaim, ClaimName: "backups", Path: "a/b.db"},
 		"file=restore.go":     {Source: v1alpha1.RestoreFromFile},
+		"restore.go":          {Source: v1alpha1.RestoreFromFile},
+		"s3://backups/prod":   {Source: v1alpha1.RestoreFromFile},
+		"-":                   {},
 		"":                    {},
 		"backups":             {},
 		"member=":             {},
@@ -61,7 +82,7 @@ func TestRestoreFrom(t *testing.T) {
 	} {
 		config, err := (&restoreFlags{from: from}).config(nil)
 		if want.Source == "" {
-			if err == nil || !strings.Contains(err.Error(), "--from="+from+": want") {
+			if err == nil || !strings.HasPrefix(err.Error(), "--from") || !strings.Contains(err.Error(), ": want") {
 				t.Errorf("%q: %v", from, err)
 			}
 			continue

@@ -41,8 +41,8 @@ func TestDeleteOld(t *testing.T) {
 		keep    int
 		deleted []string
 	}{{0, nil}, {3, nil}, {2, []string{one}}, {1, []string{two}}, {1, nil}} {
-		deleted, better, err := deleteOld(t.Context(), dir, "main", c.keep, contents{revision: 1000})
-		if err != nil || better != "" || !slices.Equal(deleted, c.deleted) {
+		deleted, warnings, err := deleteOld(t.Context(), directory(dir), three, c.keep, contents{revision: 1000})
+		if err != nil || warnings != nil || !slices.Equal(deleted, c.deleted) {
 			t.Errorf("keep %d: deleted %v, %v", c.keep, deleted, err)
 		}
 	}
@@ -61,8 +61,8 @@ func TestRevisionFallen(t *testing.T) {
 	dir, at := t.TempDir(), time.Now()
 	good, empty, last := fileName("main", at, 196), fileName("main", at.Add(time.Hour), 1), fileName("main", at.Add(2*time.Hour), 5)
 	write(t, dir, good, empty, last)
-	deleted, better, err := deleteOld(t.Context(), dir, "main", 1, contents{revision: 5, keys: 4})
-	if err != nil || better != good || !slices.Equal(deleted, []string{empty}) {
+	deleted, better, err := deleteOld(t.Context(), directory(dir), last, 1, contents{revision: 5, keys: 4})
+	if err != nil || len(better) != 1 || !strings.Contains(better[0], good) || !slices.Equal(deleted, []string{empty}) {
 		t.Errorf("deleted %v, better %q, %v", deleted, better, err)
 	}
 	for _, path := range []string{dir, filepath.Join(dir, "main")} {
@@ -72,6 +72,16 @@ func TestRevisionFallen(t *testing.T) {
 	}
 	if got, err := Find(t.Context(), filepath.Join(dir, last), "main"); err != nil || filepath.Base(got) != last {
 		t.Errorf("by its name: %s, %v", got, err)
+	}
+}
+
+// TestTwoAtOnce: a snapshot that another run has saved later does not count, because that run may yet find it damaged, and delete it.
+func TestTwoAtOnce(t *testing.T) {
+	dir, at := t.TempDir(), time.Now()
+	old, own, later := fileName("main", at.Add(-time.Hour), 5), fileName("main", at, 9), fileName("main", at.Add(time.Second), 9)
+	write(t, dir, old, own, later)
+	if deleted, _, err := deleteOld(t.Context(), directory(dir), own, 1, contents{revision: 9, keys: 1}); err != nil || !slices.Equal(deleted, []string{old}) {
+		t.Errorf("deleted %v, %v", deleted, err)
 	}
 }
 
@@ -106,7 +116,7 @@ func TestVerify(t *testing.T) {
 		if err := os.WriteFile(file, c.content, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if err := verify(file, int64(len(whole))); (err == nil) != c.ok {
+		if err := checkSum(file); (err == nil) != c.ok {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -1,0 +1,154 @@
+// Package bucket reads and writes the files of one directory in an S3-compatible store. It is the only user of minio-go.
+package bucket
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/url"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/minio/minio-go/v7"
+	"github.com/minio/minio-go/v7/pkg/credentials"
+	"golang.org/x/crypto/x509roots/fallback/bundle"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+)
+
+const (
+	// attempts is how often a request is sent, and connectWithin how long it may take to connect.
+	attempts, connectWithin = 4, 10 * time.Second
+	// envMetadata names another server than the instance's for its credentials.
+	envMetadata = "AWS_EC2_METADATA_SERVICE_ENDPOINT"
+)
+
+// silence is how long a connection may carry nothing. A limit for whole requests would end slow uploads that make progress.
+var silence = time.Minute
+
+// Dial opens a connection.
+type Dial func(ctx context.Context, network, address string) (net.Conn, error)
+
+// Bucket is a directory in a bucket.
+type Bucket struct {
+	// Dir is where it is.
+	Dir    location.Location
+	server *url.URL
+	client *minio.Client
+	// hidden are the credentials, which a server may repeat in its errors.
+	hidden []string
+}
+
+// Open connects to nothing yet. getenv has the credentials, and the settings that s lacks. dial may be nil.
+func Open(dir location.Location, s location.S3, getenv func(string) string, dial Dial) (*Bucket, error) {
+	s = s.Or(location.FromVariables(getenv))
+	server, err := s.Server()
+	if err != nil {
+		return nil, err
+	}
+	transport, err := newTransport(s.CA, dial)
+	if err != nil {
+		return nil, err
+	}
+	b := &Bucket{Dir: dir, server: server}
+	for _, name := range []string{location.EnvKeyID, location.EnvSecretKey, location.EnvToken} {
+		b.hidden = append(b.hidden, strings.TrimSpace(getenv(name)))
+	}
+	login := credentials.NewStaticV4(b.hidden[0], b.hidden[1], b.hidden[2])
+	switch missing := b.hidden[0] == "" || b.hidden[1] == ""; {
+	case s.Instance:
+		login = instanceCredentials(getenv)
+	case missing && s.Secret != "":
+		return nil, fmt.Errorf("there are no credentials for %s: Secret %s must have the keys %s and %s", dir, s.Secret, location.EnvKeyID, location.EnvSecretKey)
+	case missing:
+		return nil, fmt.Errorf("there are no credentials for %s: set %s and %s, name a Secret that has them with --s3-secret, or use --s3-instance-credentials",
+			dir, location.EnvKeyID, location.EnvSecretKey)
+	}
+	b.client, err = minio.New(server.Host, &minio.Options{
+		Creds: login, Secure: server.Scheme == "https", Region: s.Region, Transport: transport, MaxRetries: attempts,
+		BucketLookup: map[string]minio.BucketLookupType{"path": minio.BucketLookupPath, "virtual": minio.BucketLookupDNS}[s.Addressing],
+	})
+	if err != nil {
+		return nil, b.explain("connect to", "", err)
+	}
+	b.client.SetS3EnableDualstack(false) // private endpoints of a VPC answer only to the plain names
+	return b, nil
+}
+
+// instanceCredentials are those of a web identity, of the container's agent, or else of the instance.
+func instanceCredentials(getenv func(string) string) *credentials.Credentials {
+	// No proxy, which would be asked for the credentials of its own machine. Only the exchange of a web identity's token leaves this one.
+	transport := &http.Transport{}
+	identity := &credentials.IAM{Client: &http.Client{Transport: transport, Timeout: connectWithin}}
+	switch {
+	case getenv("AWS_WEB_IDENTITY_TOKEN_FILE") != "":
+		identity.Endpoint, transport.Proxy = getenv("AWS_ENDPOINT_URL_STS"), http.ProxyFromEnvironment
+		transport.TLSClientConfig = &tls.Config{RootCAs: publicRoots()}
+	case getenv("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI")+getenv("AWS_CONTAINER_CREDENTIALS_FULL_URI") == "":
+		identity.Endpoint = getenv(envMetadata)
+	}
+	return credentials.New(identity)
+}
+
+func newTransport(ca string, dial Dial) (*http.Transport, error) {
+	roots := publicRoots()
+	if ca != "" && !roots.AppendCertsFromPEM([]byte(ca)) {
+		return nil, errors.New("the CA of the S3 server has no certificate in PEM: correct --s3-cacert, or the key ca.crt of the Secret")
+	}
+	t := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, MaxIdleConnsPerHost: threads, IdleConnTimeout: silence / 2, DisableCompression: true}
+	if dial == nil {
+		dial, t.Proxy = (&net.Dialer{Timeout: connectWithin}).DialContext, http.ProxyFromEnvironment
+	}
+	limit := silence
+	t.DialContext = func(ctx context.Context, network, address string) (net.Conn, error) {
+		conn, err := dial(ctx, network, address)
+		if err != nil {
+			return nil, err
+		}
+		w := &watched{Conn: conn, limit: limit}
+		w.timer = time.AfterFunc(limit, func() {
+			w.silent.Store(true)
+			_ = conn.Close()
+		})
+		return w, nil
+	}
+	return t, nil
+}
+
+// publicRoots are the system's authorities, or Mozilla's in an image that has none, as the agent's.
+func publicRoots() *x509.CertPool {
+	pool := x509.NewCertPool()
+	if system, err := x509.SystemCertPool(); err == nil && !system.Equal(pool) {
+		return system
+	}
+	for root := range bundle.Roots() {
+		if cert, err := x509.ParseCertificate(root.Certificate); err == nil {
+			pool.AddCertWithConstraint(cert, root.Constraint)
+		}
+	}
+	return pool
+}
+
+// watched is a connection that is closed when it falls silent. One through a port-forward has no deadlines.
+type watched struct {
+	net.Conn
+	limit  time.Duration
+	timer  *time.Timer
+	silent atomic.Bool
+}
+
+func (w *watched) Read(p []byte) (int, error)  { return w.note(w.Conn.Read(p)) }
+func (w *watched) Write(p []byte) (int, error) { return w.note(w.Conn.Write(p)) }
+
+func (w *watched) note(n int, err error) (int, error) {
+	if err != nil && w.silent.Load() {
+		return n, fmt.Errorf("the server was silent for %s", w.limit)
+	}
+	w.timer.Reset(w.limit)
+	return n, err
+}

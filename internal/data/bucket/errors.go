@@ -1,0 +1,84 @@
+package bucket
+
+import (
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"net/url"
+	"strings"
+	"unicode"
+
+	"github.com/minio/minio-go/v7"
+)
+
+// Error is a failed request. Its text has neither credentials nor control characters.
+type Error struct {
+	text, code string
+	cause      error
+}
+
+func (e *Error) Error() string { return e.text }
+func (e *Error) Unwrap() error { return e.cause }
+
+// Is makes a missing object an fs.ErrNotExist.
+func (e *Error) Is(target error) bool { return target == fs.ErrNotExist && e.code == minio.NoSuchKey }
+
+// Misconfigured says that the server has rejected the credentials or the bucket's name, as it would from any other machine.
+func Misconfigured(err error) bool {
+	e := (*Error)(nil)
+	return errors.As(err, &e) && (advice[e.code] == wrongKey || e.code == minio.NoSuchBucket)
+}
+
+const (
+	wrongKey    = "check the credentials, and that they are for this server"
+	wrongRegion = "name the bucket's region with --s3-region"
+	// mostText is how much of a server's message is shown. A proxy may send a whole page.
+	mostText = 300
+)
+
+// advice is by the codes of S3's errors.
+var advice = map[string]string{
+	"InvalidAccessKeyId": wrongKey, "SignatureDoesNotMatch": wrongKey, "InvalidToken": wrongKey, "ExpiredToken": wrongKey,
+	"AuthorizationHeaderMalformed": wrongRegion, "PermanentRedirect": wrongRegion,
+	"RequestTimeTooSkewed": "correct this machine's clock",
+	minio.AccessDenied:     "check the credentials, and their rights to list the bucket and to get, put and delete its objects",
+	minio.NoSuchBucket:     "create the bucket, or check its name and --s3-endpoint",
+	minio.NoSuchKey:        "'kubectl etcdmember backup list' shows the snapshots",
+}
+
+// explain says what was tried on which file, and what to do. It returns nil for nil.
+func (b *Bucket) explain(verb, name string, err error) error {
+	if err == nil {
+		return nil
+	}
+	answer, why := minio.ToErrorResponse(err), err.Error()
+	todo := advice[answer.Code]
+	if failed := (*url.Error)(nil); errors.As(err, &failed) {
+		why = failed.Err.Error()
+	}
+	switch {
+	case answer.Code != "":
+		why = answer.Code + ": " + why
+	case errors.As(err, new(x509.UnknownAuthorityError)):
+		todo = "name the server's CA with --s3-cacert"
+	case errors.As(err, new(*net.OpError)):
+		todo = "check --s3-endpoint, and that the server runs"
+	}
+	for _, secret := range b.hidden {
+		if len(secret) > 4 { // a shorter one would be found in any text
+			why = strings.ReplaceAll(why, secret, "***")
+		}
+	}
+	text := fmt.Sprintf("can't %s %s at %s: %.*s", verb, b.Dir.Join(name), b.server, mostText, strings.TrimSuffix(why, "."))
+	if todo != "" {
+		text += "; " + todo
+	}
+	return &Error{code: answer.Code, cause: err, text: strings.Map(func(r rune) rune {
+		if unicode.IsPrint(r) {
+			return r
+		}
+		return ' '
+	}, text)}
+}

@@ -1,0 +1,115 @@
+package snapshots
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+)
+
+const (
+	// The metadata of an object, so that retention need not download it.
+	noteKeys, noteOrigin = "Etcd-Keys", "Etcd-Origin"
+	// abandonedAfter is the age at which an unfinished upload is not that of a Job which still runs.
+	abandonedAfter = 2 * time.Hour
+	// undoWithin is how long it may take to delete what a failed upload has left.
+	undoWithin = 15 * time.Second
+)
+
+// inBucket is a store at an S3 server.
+type inBucket struct {
+	*bucket.Bucket
+	// scratch is the directory for downloads.
+	scratch, origin string
+	notes           map[string]map[string]string
+}
+
+func newInBucket(b *bucket.Bucket, scratch, origin string) *inBucket {
+	return &inBucket{Bucket: b, scratch: scratch, origin: origin, notes: map[string]map[string]string{}}
+}
+
+func (b *inBucket) list(ctx context.Context) ([]bucket.Object, error) { return b.List(ctx) }
+
+func (b *inBucket) publish(ctx context.Context, file, name string, has contents) (string, error) {
+	err := b.Put(ctx, name, file, map[string]string{noteKeys: strconv.FormatInt(has.keys, 10), noteOrigin: b.origin})
+	uploaded := err == nil
+	if uploaded {
+		if err = b.Read(ctx, name, etcd.VerifySnapshot); err == nil {
+			return name, nil
+		}
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), undoWithin)
+	defer cancel()
+	if !uploaded {
+		_ = b.AbortUploads(ctx, func(upload string) bool { return upload == name }) // or else tidy does
+		return "", err
+	}
+	if unreachable(err) == nil {
+		err = errors.New("the server has returned other data than was sent")
+	}
+	if failed := b.Remove(ctx, name); failed != nil {
+		return "", fmt.Errorf("reading the snapshot back: %w. Verify or delete %s yourself: %w", err, b.Dir.Join(name), failed)
+	}
+	return "", fmt.Errorf("reading the snapshot back: %w. It was deleted again", err)
+}
+
+// fetch always writes the same file, so that there is never more than one download on the disk.
+func (b *inBucket) fetch(ctx context.Context, name string) (string, error) {
+	f, err := os.OpenFile(filepath.Join(b.scratch, "download.db"), os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	if err != nil {
+		return "", fmt.Errorf("downloading %s: %w", b.Dir.Join(name), err)
+	}
+	err = b.Read(ctx, name, func(r io.Reader) error {
+		_, err := io.Copy(f, r)
+		return err
+	})
+	return f.Name(), errors.Join(err, f.Close())
+}
+
+func (b *inBucket) note(ctx context.Context, name, key string) (string, error) {
+	if _, known := b.notes[name]; !known {
+		notes, err := b.Notes(ctx, name)
+		if err != nil {
+			return "", err
+		}
+		b.notes[name] = notes
+	}
+	return b.notes[name][key], nil
+}
+
+// keys downloads only a snapshot that somebody has copied there, without its metadata.
+func (b *inBucket) keys(ctx context.Context, name string) (int64, error) {
+	note, err := b.note(ctx, name, noteKeys)
+	if keys, unknown := strconv.ParseInt(note, 10, 64); err != nil || unknown == nil {
+		return keys, err
+	}
+	file, err := b.fetch(ctx, name)
+	if err != nil {
+		return 0, fmt.Errorf("%w: %w", errNotFetched, err)
+	}
+	has, err := check(ctx, file)
+	return has.keys, err
+}
+
+var errNotFetched = errors.New("counting the keys")
+
+func (b *inBucket) foreign(ctx context.Context, name string) (bool, error) {
+	origin, err := b.note(ctx, name, noteOrigin)
+	return origin != "" && origin != b.origin, err
+}
+
+func (b *inBucket) remove(ctx context.Context, name string) error { return b.Remove(ctx, name) }
+
+func (b *inBucket) tidy(ctx context.Context, cluster string) error {
+	return b.AbortUploads(ctx, func(name string) bool {
+		s := named(name, 0)
+		return s.Cluster == cluster && time.Since(s.Time) > abandonedAfter
+	})
+}

@@ -1,0 +1,42 @@
+package snapshots
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+)
+
+// contents is what a snapshot holds.
+type contents struct{ revision, keys int64 }
+
+// check reads every page of a snapshot.
+func check(ctx context.Context, file string) (contents, error) {
+	s, err := datadir.CheckFile(ctx, file)
+	if err != nil {
+		return contents{}, err
+	}
+	keys, err := datadir.CountKeys(ctx, file)
+	return contents{s.Revision, keys}, err
+}
+
+// Damaged says that an error is about the pages of a snapshot.
+func Damaged(err error) bool { return errors.As(err, new(*datadir.CorruptError)) }
+
+var errChecksum = errors.New("its checksum does not match: it was cut off or changed")
+
+// checkSum compares the last bytes of a snapshot, which are the checksum of the rest.
+func checkSum(name string) error {
+	file, err := os.Open(name)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	if err = etcd.VerifySnapshot(file); err != nil && !errors.As(err, new(*fs.PathError)) {
+		return errChecksum
+	}
+	return err
+}

@@ -1,0 +1,93 @@
+package snapshots
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
+)
+
+// partial is the end of the names of files that are being written.
+const partial = ".part"
+
+// unfinished matches their whole names, because one cluster's name can begin with another's.
+var unfinished = regexp.MustCompile(`^(.+)-\d+\.part$`)
+
+// directory is a store on a volume.
+type directory string
+
+func (d directory) path(name string) string { return filepath.Join(string(d), name) }
+
+func (d directory) list(context.Context) ([]bucket.Object, error) {
+	files, err := os.ReadDir(string(d))
+	if err != nil {
+		return nil, fmt.Errorf("listing the snapshots in %s: %w", d, err)
+	}
+	var all []bucket.Object
+	for _, f := range files {
+		if !f.Type().IsRegular() {
+			continue
+		}
+		o := bucket.Object{Name: f.Name()}
+		if info, err := f.Info(); err == nil {
+			o.Size = info.Size()
+		}
+		all = append(all, o)
+	}
+	return all, nil
+}
+
+func (d directory) publish(_ context.Context, file, name string, _ contents) (string, error) {
+	f, err := os.OpenFile(file, os.O_RDWR, 0)
+	if err == nil {
+		err = errors.Join(f.Sync(), f.Close())
+	}
+	if err != nil {
+		return "", fmt.Errorf("saving a snapshot: %w", err)
+	}
+	if err := checkSum(file); errors.Is(err, errChecksum) {
+		return "", errors.New("reading the snapshot back: the volume has returned other data than was written")
+	} else if err != nil {
+		return "", fmt.Errorf("reading the snapshot back: %w", err)
+	}
+	if err := errors.Join(os.Rename(file, d.path(name)), disk.Sync(string(d))); err != nil {
+		return "", fmt.Errorf("saving a snapshot: %w", err)
+	}
+	return d.path(name), nil
+}
+
+func (d directory) fetch(_ context.Context, name string) (string, error) { return d.path(name), nil }
+
+func (d directory) keys(ctx context.Context, name string) (int64, error) {
+	has, err := check(ctx, d.path(name))
+	return has.keys, err
+}
+
+// foreign is never true: a claim belongs to one namespace.
+func (directory) foreign(context.Context, string) (bool, error) { return false, nil }
+
+func (d directory) remove(_ context.Context, name string) error { return os.Remove(d.path(name)) }
+
+func (directory) tidy(context.Context, string) error { return nil }
+
+// deletePartial deletes what interrupted attempts have left, which could fill the volume.
+func deletePartial(dir, cluster string) error {
+	files, err := filepath.Glob(filepath.Join(dir, "*"+partial))
+	if err != nil {
+		return err
+	}
+	for _, file := range files {
+		if m := unfinished.FindStringSubmatch(filepath.Base(file)); m == nil || m[1] != cluster {
+			continue
+		}
+		if err := os.Remove(file); err != nil {
+			return fmt.Errorf("deleting an incomplete snapshot: %w", err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,175 @@
+package snapshots
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+)
+
+// store is where snapshots are kept.
+type store interface {
+	// list returns all files.
+	list(ctx context.Context) ([]bucket.Object, error)
+	// publish makes a checked file a snapshot, reads that back, and returns where it is.
+	publish(ctx context.Context, file, name string, has contents) (string, error)
+	// fetch returns a file of this machine with a snapshot.
+	fetch(ctx context.Context, name string) (string, error)
+	// keys counts those of a snapshot.
+	keys(ctx context.Context, name string) (int64, error)
+	// foreign says that a snapshot is of another cluster with the same name.
+	foreign(ctx context.Context, name string) (bool, error)
+	remove(ctx context.Context, name string) error
+	// tidy deletes what interrupted attempts for a cluster have left where no listing shows it.
+	tidy(ctx context.Context, cluster string) error
+}
+
+// timeFormat makes names sort by age.
+const timeFormat = "20060102T150405Z"
+
+// saved matches the names of complete snapshots. Other files are left alone.
+var saved = regexp.MustCompile(`^(.+)-(\d{8}T\d{6}Z)-r(\d+)\.db$`)
+
+func fileName(cluster string, at time.Time, revision int64) string {
+	return fmt.Sprintf("%s-%s-r%d.db", cluster, at.UTC().Format(timeFormat), revision)
+}
+
+// named is what the name of a file tells.
+func named(name string, size int64) Snapshot {
+	s := Snapshot{Name: name, Size: size}
+	if m := saved.FindStringSubmatch(name); m != nil {
+		s.Cluster = m[1]
+		s.Time, _ = time.Parse(timeFormat, m[2])
+		s.Revision, _ = strconv.ParseInt(m[3], 10, 64) // one that is out of range counts as the highest
+	}
+	return s
+}
+
+// SavedByJob says whether a file has the name that a Job gives to a snapshot.
+func SavedByJob(file string) bool { return saved.MatchString(filepath.Base(file)) }
+
+// list returns a cluster's snapshots, the newest last. Without a cluster it returns all files *.db.
+func list(ctx context.Context, in store, cluster string) ([]Snapshot, error) {
+	files, err := in.list(ctx)
+	var all []Snapshot
+	for _, f := range files {
+		if s := named(f.Name, f.Size); filepath.Ext(f.Name) == ".db" && (cluster == "" || s.Cluster == cluster) {
+			all = append(all, s)
+		}
+	}
+	slices.SortFunc(all, func(a, b Snapshot) int {
+		return cmp.Or(cmp.Compare(a.Cluster, b.Cluster), a.Time.Compare(b.Time), cmp.Compare(a.Revision, b.Revision), cmp.Compare(a.Name, b.Name))
+	})
+	return all, err
+}
+
+// doubt says why an earlier one of a cluster's snapshots may be better than the last. Empty: none is.
+func doubt(ctx context.Context, in store, all []Snapshot) (string, error) {
+	last, largest := all[len(all)-1], all[len(all)-1]
+	for _, s := range slices.Backward(all) {
+		// Revisions fall only if a cluster loses data or is created again.
+		if s.Revision > last.Revision {
+			return fmt.Sprintf("the newest snapshot, %s, has a lower revision than %s, so the cluster has lost data in between or was created again", last.Name, s.Name), nil
+		}
+		if s.Size > largest.Size {
+			largest = s
+		}
+	}
+	// Counting the keys of all would take as long as restoring each. Those that deleteOld has spared are the oldest.
+	count := sync.OnceValues(func() (int64, error) { return in.keys(ctx, last.Name) })
+	for _, better := range slices.Compact([]string{largest.Name, all[0].Name}) {
+		if better == last.Name {
+			continue
+		}
+		keys, err := count()
+		if err != nil {
+			return "", unreachable(err) // whoever reads a damaged one is told so
+		}
+		if is, err := fuller(ctx, in, better, keys); is || err != nil {
+			return fmt.Sprintf("the newest snapshot, %s, has less than half the keys of %s, so the cluster may have started empty in between", last.Name, better), err
+		}
+	}
+	return "", nil
+}
+
+// deleteOld deletes all but the last keep snapshots up to the one just saved; 0 keeps all. It spares those that are better than that, and those of
+// another cluster, and warns of both.
+func deleteOld(ctx context.Context, in store, name string, keep int, now contents) (deleted, warnings []string, err error) {
+	own := named(name, 0)
+	if err := in.tidy(ctx, own.Cluster); err != nil {
+		warnings = append(warnings, err.Error())
+	}
+	all, err := list(ctx, in, own.Cluster)
+	if err != nil {
+		return nil, warnings, err
+	}
+	// Later ones are of another run, which may not have read its own back yet.
+	all = all[:slices.IndexFunc(all, func(s Snapshot) bool { return s.Name == name })+1]
+	if keep > 0 {
+		var others int
+		if all, others, err = withoutForeign(ctx, in, all); others > 0 {
+			warnings = append(warnings, fmt.Sprintf("%s of another cluster named %s, or of one that was created again, kept: "+
+				"give each cluster its own directory, and delete yourself what you no longer need", plural.Of(others, "snapshot"), own.Cluster))
+		}
+	}
+	better := ""
+	for i := 0; i < len(all) && err == nil; i++ {
+		old, spared := keep > 0 && i < len(all)-keep, all[i].Revision > now.revision
+		if old && !spared {
+			spared, err = fuller(ctx, in, all[i].Name, now.keys)
+		}
+		if spared {
+			better = all[i].Name
+		} else if err = cmp.Or(err, ctx.Err()); old && err == nil {
+			if err = in.remove(ctx, all[i].Name); err == nil {
+				deleted = append(deleted, all[i].Name)
+			}
+		}
+	}
+	if better != "" {
+		warnings = append(warnings, "the cluster may have lost data: "+better+" has a higher revision or more than twice as many keys, and is kept")
+	}
+	if err != nil {
+		err = fmt.Errorf("%s is saved, but deleting old snapshots has failed: %w", name, err)
+	}
+	return deleted, warnings, err
+}
+
+func withoutForeign(ctx context.Context, in store, all []Snapshot) (own []Snapshot, others int, err error) {
+	for _, s := range all {
+		is, err := in.foreign(ctx, s.Name)
+		if err != nil {
+			return nil, 0, err
+		}
+		if !is {
+			own = append(own, s)
+		}
+	}
+	return own, len(all) - len(own), nil
+}
+
+// fuller says that a sound snapshot has more than twice as many keys. A cluster that has started empty reaches the old revision in time.
+func fuller(ctx context.Context, in store, name string, than int64) (bool, error) {
+	keys, err := in.keys(ctx, name)
+	if err != nil {
+		return !Damaged(err) && than == 0, unreachable(err) // another user may have saved it
+	}
+	return keys > 2*than, nil
+}
+
+// unreachable returns an error that comes from a request to a bucket or from a download, and so says nothing about a snapshot.
+func unreachable(err error) error {
+	if errors.As(err, new(*bucket.Error)) || errors.Is(err, errNotFetched) {
+		return err
+	}
+	return nil
+}

@@ -1,0 +1,97 @@
+package snapshotjob
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/pflag"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// bucketArgs have a flag of their own for the URL: an agent of an earlier release would take one in --to for a directory, and succeed.
+func (s *Snapshots) bucketArgs() []string {
+	return append([]string{"--bucket=" + s.Bucket.String(), "--origin=" + s.Origin}, s.S3.Args()...)
+}
+
+// bucketEnv are the variables with the bucket's credentials, which the kubelet takes from their Secret, and with the CA.
+func (s *Snapshots) bucketEnv() []corev1.EnvVar {
+	var env []corev1.EnvVar
+	for _, name := range slices.Sorted(maps.Keys(location.SecretKeys)) {
+		if name == location.EnvCA && s.S3.CA != "" {
+			env = append(env, corev1.EnvVar{Name: name, Value: s.S3.CA})
+		} else if s.S3.Secret != "" {
+			env = append(env, fromSecret(name, s.S3.Secret, location.SecretKeys[name]))
+		}
+	}
+	return env
+}
+
+// Origin tells the clusters of a namespace from those with the same names elsewhere, also in another Kubernetes. Without the right to read
+// the namespace, only its name does.
+func (c *Client) Origin(ctx context.Context, namespace string) string {
+	if ns, err := c.api.Core.Namespaces().Get(ctx, namespace, metav1.GetOptions{}); err == nil {
+		return namespace + "/" + string(ns.UID)
+	}
+	return namespace
+}
+
+// Schedule is where a CronJob saves snapshots.
+type Schedule struct {
+	CronJob string
+	To      location.Location
+	S3      location.S3
+}
+
+// ScheduleOf reads the CronJob of a cluster. If it does not save that cluster's snapshots, To is zero.
+func (c *Client) ScheduleOf(ctx context.Context, cluster model.Key) (Schedule, error) {
+	s, job := Schedule{CronJob: CronJobName(cluster)}, &batchv1.CronJob{}
+	object, err := c.api.Dynamic.Resource(batchv1.SchemeGroupVersion.WithResource("cronjobs")).Namespace(cluster.Namespace).Get(ctx, s.CronJob, metav1.GetOptions{})
+	if err == nil {
+		err = runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, job)
+	}
+	if err != nil {
+		return s, fmt.Errorf("reading CronJob %s/%s: %w", cluster.Namespace, s.CronJob, err)
+	}
+	if pod := job.Spec.JobTemplate.Spec.Template.Spec; len(pod.Containers) > 0 && job.Annotations[v1alpha1.AnnotationSnapshotOf] == cluster.Argument() {
+		s.To, s.S3 = destination(&pod)
+	}
+	return s, nil
+}
+
+// destination reads what newPod has written.
+func destination(pod *corev1.PodSpec) (to location.Location, s3 location.S3) {
+	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	flags.ParseErrorsAllowlist.UnknownFlags = true
+	flags.SetOutput(io.Discard)
+	s3.AddFlags(flags)
+	url, dir := flags.String("bucket", "", ""), flags.String("to", "", "")
+	if flags.Parse(pod.Containers[0].Args) != nil {
+		return to, s3
+	}
+	for _, v := range pod.Volumes {
+		if claim := v.PersistentVolumeClaim; claim != nil {
+			*url = "pvc/" + claim.ClaimName + strings.TrimPrefix(*dir, snapshotDir)
+		}
+	}
+	for _, v := range pod.Containers[0].Env {
+		if v.Name == location.EnvCA {
+			s3.CA = v.Value
+		}
+		if from := v.ValueFrom; v.Name == location.EnvKeyID && from != nil && from.SecretKeyRef != nil {
+			s3.Secret = from.SecretKeyRef.Name
+		}
+	}
+	to, _ = location.Parse(*url, location.Claim, location.Bucket) // zero if a person has changed it beyond that
+	return to, s3
+}

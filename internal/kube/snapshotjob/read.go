@@ -1,0 +1,46 @@
+package snapshotjob
+
+import (
+	"context"
+	"fmt"
+	"path"
+	"strings"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
+)
+
+// Reading is what a Job does with the snapshots on a claim instead of saving one: a subcommand of the agent's "backup".
+type Reading string
+
+// List prints the snapshots, and Verify checks the newest.
+const List, Verify Reading = "list", "verify"
+
+// readingPod has neither the members' credentials nor the right to write to the claim.
+func (s *Snapshots) readingPod(w worker.Builder) *corev1.Pod {
+	pod := s.podOnAnyNode(w, "backup", string(s.Reading), "--cluster="+s.Cluster.Name, "--from="+path.Join(snapshotDir, s.Dir))
+	worker.AddVolume(pod, "snapshots", snapshotDir, true, worker.ClaimSource(s.Claim))
+	return pod
+}
+
+// LastLine is what the pod of a Job that has succeeded has printed last. A container's message would have room for few snapshots.
+func (c *Client) LastLine(ctx context.Context, namespace, job string) (string, error) {
+	pods, err := c.api.Core.Pods(namespace).List(ctx, metav1.ListOptions{LabelSelector: batchv1.JobNameLabel + "=" + job})
+	if err != nil {
+		return "", err
+	}
+	if len(pods.Items) == 0 {
+		return "", fmt.Errorf("the pod of Job %s was deleted", job)
+	}
+	log, err := c.api.Core.Pods(namespace).GetLogs(pods.Items[0].Name, &corev1.PodLogOptions{Container: container}).DoRaw(ctx)
+	text := strings.TrimSpace(string(log))
+	return text[strings.LastIndexByte(text, '\n')+1:], err
+}
+
+// Delete deletes a Job with its pod, which would keep the claim from being deleted.
+func (c *Client) Delete(ctx context.Context, namespace, job string) error {
+	return c.api.Dynamic.Resource(jobResource).Namespace(namespace).Delete(ctx, job, metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationBackground)})
+}

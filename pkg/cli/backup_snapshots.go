@@ -1,0 +1,275 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/cli-runtime/pkg/printers"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/snapshotjob"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+)
+
+// savedOptions select the snapshots that 'backup list' and 'backup verify' read.
+type savedOptions struct {
+	*Factory
+	text, image string
+	s3          s3Flags
+
+	cluster  clusterArg
+	from     location.Location
+	schedule snapshotjob.Schedule
+}
+
+func (o *savedOptions) addFlags(cmd *cobra.Command, usage string) {
+	cmd.Flags().StringVar(&o.text, "from", "", usage)
+	cmd.Flags().StringVar(&o.image, "agent-image", "", "with --from pvc/NAME, image of etcdmember-agent; "+agentImageDefault)
+	o.s3.add(cmd.Flags())
+}
+
+// complete reads the arguments. Without --from, the location is that of the cluster's CronJob, if it has one.
+func (o *savedOptions) complete(ctx context.Context, args []string, kinds ...location.Kind) (err error) {
+	if len(args) > 1 {
+		return fmt.Errorf("name one cluster, not %d arguments", len(args))
+	}
+	if len(args) == 1 {
+		if o.cluster.kind, o.cluster.name, err = parseClusterArg(args[0]); err != nil {
+			return err
+		}
+	}
+	given := o.s3.flags.Changed("from")
+	if given {
+		if o.from, err = location.Parse(o.text, kinds...); err != nil {
+			return fmt.Errorf("--from: %w", err)
+		}
+	}
+	var schedule snapshotjob.Schedule
+	if !given || o.from.Kind == location.Bucket {
+		schedule = o.scheduleOf(ctx, o.cluster)
+	}
+	if !given {
+		o.from = schedule.To
+	}
+	if !given && o.cluster.kind == "" && schedule.CronJob == snapshotjob.CronJobName(model.Key{Kind: model.KindEtcd, Name: o.cluster.name}) {
+		o.cluster.kind = model.KindEtcd
+	}
+	if err := o.s3.complete(o.from); err != nil {
+		return err
+	}
+	o.schedule = schedule
+	return nil
+}
+
+// read lists the snapshots, or verifies the newest.
+func (o *savedOptions) read(ctx context.Context, reading snapshotjob.Reading) (found []snapshots.Snapshot, err error) {
+	dir, file := o.from.Split()
+	var selection snapshots.Selection
+	switch o.from.Kind {
+	case location.Claim:
+		found, err = o.readClaim(ctx, reading)
+	case location.Bucket:
+		o.s3.inherit(o.Factory, o.schedule, dir)
+		b, err := o.s3.open(ctx, o.Factory, dir)
+		if err != nil {
+			return nil, err
+		}
+		scratch, err := os.MkdirTemp("", "etcdmember-verify-")
+		if err != nil {
+			return nil, fmt.Errorf("making a directory for the snapshot: %w", err)
+		}
+		defer os.RemoveAll(scratch)
+		selection = snapshots.InBucket(b, o.cluster.name, file, scratch)
+	default:
+		info, missing := os.Stat(o.from.Path)
+		if missing != nil {
+			return nil, fmt.Errorf("--from: %w", missing)
+		}
+		if dir = o.from; !info.IsDir() {
+			dir.Path = filepath.Dir(dir.Path)
+		}
+		selection, err = snapshots.AtPath(o.from.Path, o.cluster.name)
+	}
+	if err == nil && o.from.Kind != location.Claim {
+		found, err = selection.Read(ctx, reading == snapshotjob.Verify)
+	}
+	for i, s := range found {
+		if s.Name != "" {
+			found[i].Location = dir.Join(s.Name).String()
+		}
+	}
+	return found, err
+}
+
+// readClaim has a Job read the claim, and deletes it.
+func (o *savedOptions) readClaim(ctx context.Context, reading snapshotjob.Reading) (found []snapshots.Snapshot, err error) {
+	api, namespace, err := o.clients()
+	if err != nil {
+		return nil, err
+	}
+	if o.cluster.name == "" {
+		return nil, errors.New("name a cluster: the pod that reads a claim runs as its etcd does")
+	}
+	jobs := snapshotjob.New(api)
+	s := &snapshotjob.Snapshots{Cluster: model.Key{Namespace: namespace, Kind: cmp.Or(o.cluster.kind, model.KindStatefulSet), Name: o.cluster.name}, Reading: reading}
+	if err := useClaim(ctx, api, s, o.from); err != nil {
+		return nil, err
+	}
+	if err := o.fitJob(ctx, jobs, s, o.image); err != nil {
+		return nil, err
+	}
+	job, err := createJob(ctx, api, s, kubeapi.DryRunNone)
+	if err != nil {
+		return nil, err
+	}
+	defer func() {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), lookWithin)
+		defer cancel()
+		_ = jobs.Delete(ctx, namespace, job.GetName()) // or else Kubernetes does, after an hour
+	}()
+	outcome, err := o.awaitJob(ctx, jobs, job)
+	if err != nil {
+		return nil, err
+	}
+	if !outcome.Succeeded {
+		return nil, fmt.Errorf("can't read %s: %s", o.from, whyFailed(outcome))
+	}
+	line, err := jobs.LastLine(ctx, namespace, job.GetName())
+	if err == nil {
+		err = json.Unmarshal([]byte(line), &found)
+	}
+	if err != nil {
+		return nil, kubeapi.Explain(err, "read the result in the log of Job %s in namespace %s", job.GetName(), namespace)
+	}
+	return found, nil
+}
+
+// printSnapshots prints the document of docs/schema/snapshotlist.v1.schema.json, or without a printer the locations.
+func printSnapshots(w io.Writer, p printers.ResourcePrinter, found []snapshots.Snapshot) error {
+	if p == nil {
+		for _, s := range found {
+			fmt.Fprintln(w, printer.Sanitize(s.Location))
+		}
+		return nil
+	}
+	object, err := printer.Object(map[string]any{"apiVersion": document.APIVersion, "kind": "SnapshotList", "items": append([]snapshots.Snapshot{}, found...)})
+	if err != nil {
+		return err
+	}
+	return printDocument(p, object, w)
+}
+
+// verify checks the newest snapshot, and prints what it has found.
+func (o *savedOptions) verify(ctx context.Context, out *results) (err error) {
+	if err := out.validate(); err != nil {
+		return err
+	}
+	if _, file := o.from.Split(); o.cluster.name == "" && o.from.Kind == location.Bucket && file == "" {
+		return errors.New("name a cluster, or a file in --from; 'kubectl etcdmember backup list' shows both")
+	}
+	found, err := o.read(ctx, snapshotjob.Verify)
+	if err != nil || len(found) != 1 {
+		return cmp.Or(err, fmt.Errorf("reading %s has had %d results, not one", o.from, len(found)))
+	}
+	s := found[0]
+	var p printers.ResourcePrinter
+	if !out.lines() {
+		p, _ = out.flags.ToPrinter() // validate has tried it
+	}
+	if *out.flags.OutputFormat == "" {
+		err = printer.WriteBackup(o.Out, asBackup(s))
+	} else {
+		err = printSnapshots(o.Out, p, found)
+	}
+	if s.Message != "" {
+		return errors.Join(err, exitWith(ExitFindings, fmt.Errorf("%s: %s", cmp.Or(s.Location, o.from.String()), s.Message)))
+	}
+	return err
+}
+
+// asBackup lets a snapshot be printed as etcd-druid's backups are.
+func asBackup(s snapshots.Snapshot) *v1alpha1.RestoreBackup {
+	b := &v1alpha1.RestoreBackup{State: s.State, Revision: s.Revision, Message: cmp.Or(s.Message, "the checksum and every page of "+s.Location+" are valid")}
+	if s.Keys != nil {
+		b.Keys, b.DBSize = *s.Keys, resource.NewQuantity(s.Size, resource.BinarySI)
+	}
+	if !s.Time.IsZero() {
+		b.TakenAt = &metav1.Time{Time: s.Time}
+	}
+	return b
+}
+
+func newBackupListCommand(f *Factory) *cobra.Command {
+	o, output, noHeaders := &savedOptions{Factory: f}, &outputFlags{}, false
+	cmd := &cobra.Command{
+		Use:   "list [CLUSTER]",
+		Short: "List the snapshots in a bucket or on a claim, oldest first",
+		Long: `List a cluster's snapshots in a bucket, on a claim or in a directory, oldest first. Without CLUSTER all files *.db are listed. TAKEN (UTC) and
+REVISION are those in the names; 'backup verify' reads the data. LOCATION is what 'restore --from' takes.
+
+A bucket is read from this machine, and needs no Kubernetes. A claim is read by a Job, so you need the rights to create Jobs and to read logs.
+
+Exit codes: 0 also if there are none; 2 an error.`,
+		Example: `  # Where the cluster's CronJob saves them
+  kubectl etcdmember backup list main
+
+  # Of all clusters in a directory of a bucket, with the credentials in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+  kubectl etcdmember backup list --from s3://backups/prod --s3-endpoint https://s3.example.com`,
+		ValidArgsFunction: validTaskArgs(f, true),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			p, err := output.printer(noHeaders)
+			if err != nil {
+				return err
+			}
+			if err := o.complete(cmd.Context(), args, location.Bucket, location.Claim, location.File); err != nil {
+				return err
+			}
+			if o.from.Kind == "" {
+				return errors.New("name the snapshots with --from, or a cluster whose CronJob saves them and can be read")
+			}
+			found, err := o.read(cmd.Context(), snapshotjob.List)
+			switch {
+			case err != nil:
+				return err
+			case p != nil || output.is("name"):
+				return printSnapshots(o.Out, p, found)
+			case len(found) == 0:
+				fmt.Fprintln(o.ErrOut, printer.Sanitize("No snapshots found in "+o.from.String()+"."))
+				return nil
+			}
+			return writeSnapshots(o.Out, found, noHeaders)
+		},
+	}
+	o.addFlags(cmd, "`LOCATION` of the snapshots: s3://BUCKET[/PATH], pvc/NAME[/PATH] or a directory; default: that of the cluster's CronJob")
+	output.add(cmd)
+	output.jsonYAML.AddFlags(cmd)
+	cmd.Flags().BoolVar(&noHeaders, "no-headers", false, "don't print headers")
+	return cmd
+}
+
+func writeSnapshots(w io.Writer, found []snapshots.Snapshot, noHeaders bool) error {
+	table := &printer.Table{Header: []string{"TAKEN", "REVISION", "SIZE", "LOCATION"}, NoHeader: noHeaders}
+	for _, s := range found {
+		taken, revision := "<unknown>", "<unknown>"
+		if s.Cluster != "" {
+			taken, revision = s.Time.Format(time.RFC3339), fmt.Sprint(s.Revision)
+		}
+		table.Rows = append(table.Rows, []string{taken, revision, printer.Bytes(s.Size), s.Location})
+	}
+	return table.Write(w)
+}

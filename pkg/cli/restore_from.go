@@ -1,0 +1,93 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/clone"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+)
+
+// readFrom sets the task's source by --from. For the task a snapshot in a bucket is a file, so it learns nothing of the bucket.
+func (r *restoreFlags) readFrom(config *v1alpha1.Restore) (err error) {
+	r.at, err = location.Parse(r.from, location.Auto, location.Backup, location.Member, location.Archive, location.File, location.Bucket, location.Claim)
+	if err != nil {
+		return fmt.Errorf("--from: %w", err)
+	}
+	switch r.at.Kind {
+	case location.Member:
+		config.Member = r.at.Name
+	case location.Archive:
+		config.Source, config.ArchiveName = v1alpha1.RestoreFromArchive, r.at.Name
+	case location.Backup:
+		config.Source = v1alpha1.RestoreFromBackup
+	case location.Claim:
+		config.Source, config.ClaimName, config.Path = v1alpha1.RestoreFromClaim, r.at.Name, r.at.Path
+	case location.Bucket:
+		config.Source = v1alpha1.RestoreFromFile
+	case location.File:
+		if info, err := os.Stat(r.at.Path); err != nil || !info.Mode().IsRegular() {
+			return errors.Join(fmt.Errorf("--from=%s: want the file of a snapshot, or auto, backup, member=NAME, archive=NAME, s3://BUCKET or pvc/NAME", r.from), err)
+		}
+		config.Source, r.file = v1alpha1.RestoreFromFile, r.at.Path
+	default:
+		config.CompareBackup = new(true)
+	}
+	return r.s3.complete(r.at)
+}
+
+// unalarmed says that the snapshot is of a member without alarm CORRUPT: one with it is asked only if it is named, and the snapshot then has a person's name.
+func (r *restoreFlags) unalarmed() bool {
+	return (r.target.snapshot && r.target.member == "") || (r.at.Kind == location.Bucket && snapshots.SavedByJob(r.at.Path))
+}
+
+// restoredCluster reads the cluster. A StatefulSet that was created again has neither pods nor claims, so its template says which members a snapshot is for.
+func (o *restoreOptions) restoredCluster(ctx context.Context) (*model.Cluster, error) {
+	c, err := o.cluster(ctx)
+	if err != nil {
+		return nil, err
+	}
+	ofSnapshot := o.config.Restore.Source == v1alpha1.RestoreFromFile || o.config.Restore.Source == v1alpha1.RestoreFromClaim
+	again := c.Key.Kind == model.KindStatefulSet && c.Wanted.Or(-1) == 0 && len(c.Members) == 0 && !c.Set.Value.NoClaims
+	if !ofSnapshot || !again {
+		return c, nil
+	}
+	a := &adopt.Adopter{Client: o.client, Namespace: o.namespace, FieldManager: o.fieldManager, Report: newResults(o.ErrOut, o.ErrOut)}
+	if err := clone.Prepare(ctx, a, c.Key.Name, c.Key.Name); err != nil {
+		return nil, err
+	}
+	return o.cluster(ctx)
+}
+
+// download fetches the snapshot from the bucket into the temporary directory, before there is a task.
+func (o *restoreOptions) download(ctx context.Context, c *model.Cluster) error {
+	r, of := o.restore, clusterArg{c.Key.Kind, c.Key.Name}
+	if r.target.ofName != "" {
+		of = clusterArg{name: r.target.ofName}
+	}
+	dir, file := r.at.Split()
+	r.s3.inherit(o.Factory, o.scheduleOf(ctx, of), dir)
+	b, err := r.s3.open(ctx, o.Factory, dir)
+	if err != nil {
+		return err
+	}
+	if r.target.temporary, err = os.MkdirTemp("", "etcdmember-restore-"); err != nil {
+		return fmt.Errorf("making a directory for the snapshot: %w", err)
+	}
+	r.file, err = snapshots.InBucket(b, of.name, file, r.target.temporary).Fetch(ctx, func(name string) {
+		r.at = dir.Join(name)
+		fmt.Fprintln(o.ErrOut, printer.Sanitize("downloading "+r.at.String()))
+	})
+	if err != nil {
+		return fmt.Errorf("can't restore from %s: %w", dir, cmp.Or(ctx.Err(), err))
+	}
+	return nil
+}

@@ -1,0 +1,130 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
+	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/snapshotjob"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// completeBucket checks the flags of --to s3://.
+func (o *snapshotOptions) completeBucket() error {
+	_, file := o.to.Split()
+	scheduled := o.flags.Changed("schedule")
+	switch {
+	case file != "" && (scheduled || o.flags.Changed("keep")):
+		return fmt.Errorf("%s is one file: name a directory for --schedule and --keep", o.to)
+	case file == "" && o.member != "":
+		return fmt.Errorf("--member may save old or damaged data, which must not pass for the cluster's newest snapshot: name a file, as in %s", o.to.Join(o.member+".db"))
+	case o.flags.Changed("endpoints") && (scheduled || o.s3.Secret != ""):
+		return errors.New("--schedule and --s3-secret need Kubernetes, and do not work with --endpoints: " +
+			"set the credentials in variables, and let cron or a systemd timer run this command with --keep")
+	case scheduled && o.s3.Secret == "" && !o.s3.Instance:
+		return errors.New("a CronJob needs its credentials in a Secret, which --s3-secret NAME names: kubectl create secret generic NAME " +
+			"--from-env-file=FILE, with lines for " + location.EnvKeyID + " and " + location.EnvSecretKey)
+	}
+	return nil
+}
+
+// upload saves a snapshot in the bucket, through this machine's directory for temporary files.
+func (o *snapshotOptions) upload(ctx context.Context, c *model.Cluster) (err error) {
+	dir, file := o.to.Split()
+	job := &snapshots.Job{Cluster: c.Key.Name, Keep: o.job.keep, Name: file}
+	if job.Bucket, err = o.s3.open(ctx, o.Factory, dir); err != nil {
+		return err
+	}
+	if c.Unmanaged != model.ByEndpoints {
+		api, _, err := o.clients()
+		if err != nil {
+			return err
+		}
+		job.Origin = snapshotjob.New(api).Origin(ctx, c.Key.Namespace)
+	}
+	if job.Dir, err = os.MkdirTemp("", "etcdmember-snapshot-"); err != nil {
+		return fmt.Errorf("making a directory for the snapshot: %w", err)
+	}
+	defer os.RemoveAll(job.Dir)
+	var saved *snapshots.Saved
+	var notPruned error
+	m, err := o.fromSoundMember(ctx, c, o.member, func(m *model.Member, client *etcd.Client) (err error) {
+		if c.Unmanaged == model.ByEndpoints {
+			job.Origin = "cluster/" + m.ClusterID.Value
+		}
+		if !m.Live.Value.Serves {
+			job.Keep = 0 // another member may have had later writes, which an older snapshot has
+		}
+		switch saved, err = job.SaveFrom(ctx, client); {
+		case saved != nil:
+			notPruned, err = err, nil
+		case snapshots.Damaged(err):
+			err = fmt.Errorf("%w: %w", errDamaged, err)
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	o.printSaved(saved, " of "+m.Name)
+	return notPruned
+}
+
+// useBucket gives a Job what it needs to reach the bucket.
+func (o *snapshotOptions) useBucket(ctx context.Context, jobs *snapshotjob.Client, c *model.Cluster, s *snapshotjob.Snapshots) error {
+	if c.Unmanaged == model.StaticPods && c.Access.TLS && c.Access.CASecret == "" {
+		return failure.Refusef("the certificates of %s are files on its nodes, which a Job does not get: on one of them, let cron or a systemd timer run "+
+			"'kubectl etcdmember snapshot --endpoints https://127.0.0.1:2379 --to %s --keep N'", c.Key.Argument(), o.to)
+	}
+	s.Bucket, s.S3, s.Origin = o.to, o.s3.S3, jobs.Origin(ctx, c.Key.Namespace)
+	getenv, err := o.s3.variables(ctx, o.Factory)
+	// Whoever creates Jobs need not read Secrets, and a manifest may be written before its Secret.
+	if err != nil && !apierrors.IsForbidden(err) && o.job.dryRun != kubeapi.DryRunClient {
+		return err
+	}
+	// A server that only this machine's variables name must not become Amazon's in the pod.
+	here, inSecret := location.FromVariables(os.Getenv), location.S3{}
+	if s.S3.Secret != "" && err == nil {
+		inSecret = location.FromVariables(getenv)
+	}
+	if inSecret.Endpoint == "" {
+		s.S3 = s.S3.Or(location.S3{Endpoint: here.Endpoint})
+	}
+	if inSecret.Region == "" {
+		s.S3 = s.S3.Or(location.S3{Region: here.Region})
+	}
+	if _, invalid := s.S3.Server(); invalid != nil || o.job.schedule == "" || o.job.dryRun == kubeapi.DryRunClient {
+		return invalid
+	}
+	if err != nil || s.S3.Instance {
+		o.warn("the access to the bucket was not tried: run the command once without --schedule")
+		return nil
+	}
+	return o.tryBucket(ctx, s.S3.Or(inSecret), getenv)
+}
+
+// tryBucket lists the bucket as a scheduled pod will, which would fail hours later. Pods may reach a server that this machine does not.
+func (o *snapshotOptions) tryBucket(ctx context.Context, settings location.S3, getenv func(string) string) error {
+	b, err := bucket.Open(o.to, settings, getenv, o.throughService(settings))
+	if err != nil {
+		return err
+	}
+	limited, cancel := context.WithTimeout(ctx, lookWithin)
+	defer cancel()
+	if _, err = b.List(limited); bucket.Misconfigured(err) {
+		return err
+	}
+	if err != nil && ctx.Err() == nil {
+		o.warn("from this machine: %v. To try it from a pod, run the command once without --schedule", err)
+	}
+	return ctx.Err()
+}

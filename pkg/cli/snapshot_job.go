@@ -1,0 +1,289 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"path"
+	"strings"
+	"time"
+
+	"github.com/robfig/cron/v3"
+	"github.com/spf13/cobra"
+	batchv1 "k8s.io/api/batch/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/dynamic"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/snapshotjob"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
+)
+
+// jobFlags configure the Job or CronJob that saves snapshots.
+type jobFlags struct {
+	schedule, image string
+	keep            int
+	dryRun          kubeapi.DryRun
+	results         *results
+}
+
+func (t *jobFlags) addFlags(cmd *cobra.Command, f *Factory) {
+	fs := cmd.Flags()
+	fs.StringVar(&t.schedule, "schedule", "", "with a claim or a bucket, take snapshots by this cron schedule, in UTC: create or change the cluster's CronJob")
+	fs.IntVar(&t.keep, "keep", 0, "with a claim or a bucket, how many snapshots of the cluster remain there; 0 keeps all")
+	fs.StringVar(&t.image, "agent-image", "", "for a Job or CronJob, image of etcdmember-agent; "+agentImageDefault)
+	addDryRunFlag(cmd, &t.dryRun)
+	t.results = newResults(f.Out, f.ErrOut)
+	t.results.addFlags(cmd)
+}
+
+// byJob says that a pod saves the snapshot, and not this machine.
+func (o *snapshotOptions) byJob() bool {
+	inPod := o.s3.Secret != "" || o.flags.Changed("schedule")
+	return o.to.Kind == location.Claim || (o.to.Kind == location.Bucket && inPod)
+}
+
+// completeJob checks the flags that need a Job, or a place for several snapshots.
+func (o *snapshotOptions) completeJob() error {
+	t := &o.job
+	for _, name := range []string{"schedule", "keep", "agent-image", "dry-run", "output"} {
+		switch {
+		case o.byJob() || !o.flags.Changed(name):
+		case o.to.Kind != location.Bucket:
+			return fmt.Errorf("--%s works only with --to pvc/NAME or s3://BUCKET", name)
+		case name != "keep":
+			return fmt.Errorf("--%s is for a Job, which saves the snapshot only with --s3-secret or --schedule", name)
+		}
+	}
+	switch {
+	case t.keep < 0:
+		return fmt.Errorf("--keep=%d: want a positive number, or 0 to keep all", t.keep)
+	case o.flags.Changed("schedule") && t.schedule == "":
+		return errors.New("--schedule is empty")
+	}
+	for _, name := range []string{"member", "endpoints"} {
+		if o.byJob() && o.flags.Changed(name) {
+			return fmt.Errorf("--%s does not work with --to pvc/NAME or --s3-secret, where a Job chooses the member", name)
+		}
+	}
+	if t.schedule != "" {
+		if _, err := cron.ParseStandard(t.schedule); err != nil {
+			return fmt.Errorf("--schedule %q is no cron schedule such as '0 */6 * * *': %w", t.schedule, err)
+		}
+	}
+	t.results.suffix = t.dryRun.Suffix()
+	return t.results.validate()
+}
+
+// saveByJob has a Job take a snapshot, or a CronJob take them by schedule.
+func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error {
+	api, _, err := o.clients()
+	if err != nil {
+		return err
+	}
+	jobs := snapshotjob.New(api)
+	s := &snapshotjob.Snapshots{Cluster: c.Key, Access: c.Access, Keep: o.job.keep}
+	if o.to.Kind == location.Bucket {
+		err = o.useBucket(ctx, jobs, c, s)
+	} else {
+		err = useClaim(ctx, api, s, o.to)
+	}
+	if err != nil {
+		return err
+	}
+	if s.Endpoints, err = endpointsForPods(c); err != nil {
+		return err
+	}
+	if err := o.fitJob(ctx, jobs, s, o.job.image); err != nil {
+		return err
+	}
+	if o.job.schedule != "" {
+		before, _ := jobs.ScheduleOf(ctx, c.Key)
+		err := o.scheduleSnapshots(ctx, api.Dynamic, s)
+		if err == nil && before.To.Kind != "" && before.To != o.to {
+			o.warn("a cluster has one schedule, so this one takes the place of that for %s; the snapshots there stay", before.To)
+		}
+		return err
+	}
+	job, err := createJob(ctx, api, s, o.job.dryRun)
+	if err != nil {
+		return err
+	}
+	if o.job.dryRun != kubeapi.DryRunNone {
+		return errors.Join(o.job.results.Changed(job, "created"), o.job.results.flush())
+	}
+	outcome, err := o.awaitJob(ctx, jobs, job)
+	if ctx.Err() != nil {
+		fmt.Fprintf(o.ErrOut, "interrupted; Job %s continues\n", printer.Sanitize(job.GetName()))
+	}
+	if err != nil {
+		return err
+	}
+	return o.report(outcome, job)
+}
+
+// useClaim gives a Job its claim, which must exist.
+func useClaim(ctx context.Context, api *kubeclient.Clients, s *snapshotjob.Snapshots, at location.Location) error {
+	claim, err := api.Core.PersistentVolumeClaims(s.Cluster.Namespace).Get(ctx, at.Name, metav1.GetOptions{})
+	if err != nil {
+		return kubeapi.Explain(err, "read claim %s in namespace %s for the snapshots", at.Name, s.Cluster.Namespace)
+	}
+	s.Claim, s.ClaimUID, s.Dir = at.Name, string(claim.UID), at.Path
+	return nil
+}
+
+// endpointsForPods are the members' URLs, if pods can use them.
+func endpointsForPods(c *model.Cluster) ([]string, error) {
+	if err := snapshotsource.PodsCanLogIn(c); err != nil {
+		return nil, err
+	}
+	endpoints := snapshotsource.ClientURLs(c)
+	if err := snapshotsource.DeniedBy(c); len(endpoints) == 0 && err != nil {
+		return nil, fmt.Errorf("can't read the members' URLs: %w", err)
+	}
+	if len(endpoints) == 0 {
+		return nil, fmt.Errorf("no member of %s answers with a client URL that other pods can reach: see 'kubectl etcdmember doctor %s --live -n %s'",
+			c.Key.Argument(), c.Key.Argument(), c.Key.Namespace)
+	}
+	return endpoints, nil
+}
+
+// fitJob chooses the agent's image unless one is given, and makes the pod like the members.
+func (f *Factory) fitJob(ctx context.Context, jobs *snapshotjob.Client, s *snapshotjob.Snapshots, given string) error {
+	image, err := jobs.AgentImageOf(ctx, s.Cluster)
+	if err != nil {
+		return err
+	}
+	if given == "" {
+		given = f.installedAgentImage(ctx)
+	}
+	if s.Image = cmp.Or(given, image, version.AgentImage()); s.Image == "" {
+		return errors.New("the agent's image is needed for the Job, and neither the controller nor the cluster's pods name one: set --agent-image")
+	}
+	return jobs.FitSnapshots(ctx, s)
+}
+
+func createJob(ctx context.Context, api *kubeclient.Clients, s *snapshotjob.Snapshots, dryRun kubeapi.DryRun) (*unstructured.Unstructured, error) {
+	job, err := manifestOf(s.Job())
+	if err != nil || dryRun == kubeapi.DryRunClient {
+		return job, err
+	}
+	job, err = api.Dynamic.Resource(batchv1.SchemeGroupVersion.WithResource("jobs")).Namespace(s.Cluster.Namespace).Create(ctx, job, metav1.CreateOptions{
+		FieldManager: v1alpha1.FieldManagerCLI, DryRun: dryRun.Options(),
+	})
+	if err != nil {
+		return nil, kubeapi.Explain(err, "create a Job in namespace %s", s.Cluster.Namespace)
+	}
+	return job, nil
+}
+
+// manifestOf converts a typed object.
+func manifestOf(typed any) (*unstructured.Unstructured, error) {
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(typed)
+	if err != nil {
+		return nil, fmt.Errorf("encoding an object: %w", err)
+	}
+	delete(content, "status")
+	return &unstructured.Unstructured{Object: content}, nil
+}
+
+// scheduleSnapshots creates or changes the cluster's CronJob.
+func (o *snapshotOptions) scheduleSnapshots(ctx context.Context, client dynamic.Interface, s *snapshotjob.Snapshots) error {
+	want, err := manifestOf(s.CronJob(o.job.schedule))
+	if err != nil {
+		return err
+	}
+	jobs := client.Resource(batchv1.SchemeGroupVersion.WithResource("cronjobs")).Namespace(want.GetNamespace())
+	before, err := jobs.Get(ctx, want.GetName(), metav1.GetOptions{})
+	switch {
+	case apierrors.IsNotFound(err):
+		before = nil
+	case err != nil:
+		return kubeapi.Explain(err, "read CronJob %s in namespace %s", want.GetName(), want.GetNamespace())
+	case before.GetAnnotations()[v1alpha1.AnnotationSnapshotOf] != s.Cluster.Argument():
+		return failure.Refusef("CronJob %s in namespace %s exists, and does not save snapshots of %s: rename or delete it",
+			want.GetName(), want.GetNamespace(), s.Cluster.Argument())
+	}
+	after := want
+	if o.job.dryRun != kubeapi.DryRunClient {
+		after, err = jobs.Apply(ctx, want.GetName(), want,
+			metav1.ApplyOptions{FieldManager: v1alpha1.FieldManagerCLI, Force: true, DryRun: o.job.dryRun.Options()})
+		if err != nil {
+			return kubeapi.Explain(err, "apply CronJob %s in namespace %s", want.GetName(), want.GetNamespace())
+		}
+	}
+	return errors.Join(o.job.results.Changed(after, kubeapi.Verb(before, after)), o.job.results.flush())
+}
+
+// awaitJob waits until a Job that was just created has ended, and prints what it waits for.
+func (f *Factory) awaitJob(ctx context.Context, jobs *snapshotjob.Client, job *unstructured.Unstructured) (worker.Outcome, error) {
+	fmt.Fprintf(f.ErrOut, "%s created\n", printer.Sanitize(kubeapi.ObjectName(job)))
+	for told := ""; ; {
+		outcome, err := jobs.AwaitJob(ctx, job.GetNamespace(), job.GetName(), f.serverNow())
+		switch {
+		case ctx.Err() != nil:
+			return outcome, ctx.Err()
+		case err != nil:
+			return outcome, kubeapi.Explain(err, "follow the snapshot")
+		case outcome.Ended:
+			return outcome, nil
+		case outcome.Message != "" && outcome.Message != told:
+			told = outcome.Message
+			fmt.Fprintln(f.ErrOut, printer.Sanitize("waiting: "+told))
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(followInterval):
+		}
+	}
+}
+
+// whyFailed is the error of a Job's pod.
+func whyFailed(outcome worker.Outcome) string {
+	if strings.Contains(outcome.Message, "unknown flag") || strings.Contains(outcome.Message, "unknown command") {
+		return "the agent's image is older than this plugin: upgrade it with 'kubectl etcdmember install', or set --agent-image"
+	}
+	return strings.TrimPrefix(outcome.Message[strings.LastIndexByte(outcome.Message, '\n')+1:], "error: ")
+}
+
+// report prints the result of a Job that has ended.
+func (o *snapshotOptions) report(outcome worker.Outcome, job *unstructured.Unstructured) error {
+	if !outcome.Succeeded {
+		return fmt.Errorf("can't save a snapshot: %s", whyFailed(outcome))
+	}
+	if *o.job.results.flags.OutputFormat != "" {
+		return errors.Join(o.job.results.Changed(job, "created"), o.job.results.flush())
+	}
+	saved := &snapshots.Saved{}
+	if err := json.Unmarshal([]byte(outcome.Message), saved); err != nil {
+		return fmt.Errorf("the pod of Job %s has ended without a result: %w", job.GetName(), err)
+	}
+	o.printSaved(saved, "")
+	return nil
+}
+
+// printSaved says where a snapshot is, on a claim or in a bucket.
+func (o *snapshotOptions) printSaved(saved *snapshots.Saved, of string) {
+	for _, warning := range saved.Warnings {
+		o.warn("%s", warning)
+	}
+	dir := o.to
+	if dir.Kind == location.Bucket {
+		dir, _ = dir.Split()
+	}
+	fmt.Fprintln(o.Out, printer.Sanitize(fmt.Sprintf("saved %d bytes%s, revision %d or later, to %s", saved.Size, of, saved.Revision, dir.Join(path.Base(saved.File)))))
+}

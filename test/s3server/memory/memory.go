@@ -1,0 +1,17 @@
+// Package memory is the S3 server of "rclone serve s3", with its objects in memory. It checks signatures and Content-MD5.
+package memory
+
+import (
+	"net/http"
+
+	"github.com/rclone/gofakes3"
+	"github.com/rclone/gofakes3/s3mem"
+)
+
+// KeyID and SecretKey are the credentials of all S3 servers in tests.
+const KeyID, SecretKey = "test-key-id", "test-secret-key"
+
+// Handler serves no bucket yet.
+func Handler() http.Handler {
+	return gofakes3.New(s3mem.New(), gofakes3.WithV4Auth(map[string]string{KeyID: SecretKey})).Server()
+}

@@ -1,0 +1,70 @@
+package s3server
+
+import (
+	"fmt"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
+	"github.com/etcdmember/kubectl-etcdmember/test/s3server/memory"
+)
+
+// Conda returns a program of a package of conda-forge: the one in PATH, or else one that micromamba installs in the project's cache.
+func Conda(t testing.TB, pkg, program string) string {
+	t.Helper()
+	if path, err := exec.LookPath(program); err == nil {
+		return path
+	}
+	cache, err := os.UserCacheDir()
+	must(t, err)
+	dir := filepath.Join(cache, "kubectl-etcdmember", "conda", pkg)
+	path := filepath.Join(dir, "bin", program)
+	if _, err := os.Stat(path); err != nil {
+		if out, err := exec.Command("micromamba", "create", "-y", "-p", dir, "-c", "conda-forge", pkg).CombinedOutput(); err != nil {
+			t.Fatalf("this test needs %s in PATH, or micromamba to install it: %v\n%s", program, err, out)
+		}
+	}
+	return path
+}
+
+// SeaweedFS returns the command line and the variables of a server with all its parts at one address. S3's port is for flags that follow; it is 8333 otherwise.
+func SeaweedFS(t testing.TB, dir, ip string) (command, env []string) {
+	t.Helper()
+	return []string{
+		Conda(t, "seaweedfs", "weed"), "server", "-s3", "-dir=" + dir, "-ip=" + ip, "-master.telemetry=false", "-s3.port.iceberg=0",
+		"-master.volumeSizeLimitMB=1024", "-volume.max=100", "-filer.localSocket=" + dir + "/filer.sock", "-s3.localSocket=" + dir + "/s3.sock",
+	}, []string{"AWS_ACCESS_KEY_ID=" + memory.KeyID, "AWS_SECRET_ACCESS_KEY=" + memory.SecretKey}
+}
+
+// StartSeaweedFS is Start with that server, as a process.
+func StartSeaweedFS(t testing.TB) *Server {
+	t.Helper()
+	dir, address := t.TempDir(), ""
+	command, env := SeaweedFS(t, dir, "127.0.0.1")
+	for _, flag := range []string{"master.port.grpc", "master.port", "volume.port.grpc", "volume.port", "filer.port.grpc", "filer.port", "s3.port.grpc", "s3.port"} {
+		address = apiserver.FreePort(t)
+		_, port, _ := net.SplitHostPort(address)
+		command = append(command, fmt.Sprintf("-%s=%s", flag, port))
+	}
+	var cmd *exec.Cmd
+	start := func() {
+		cmd = exec.Command(command[0], command[1:]...)
+		cmd.Dir, cmd.Env, cmd.SysProcAttr = dir, env, apiserver.DieWithParent()
+		must(t, cmd.Start())
+	}
+	s := &Server{Direct: "http://" + address}
+	s.Stop = func() {
+		_ = cmd.Process.Kill()
+		_ = cmd.Wait()
+	}
+	s.Restart = func() {
+		start()
+		Connect(t, address, nil)
+	}
+	start()
+	t.Cleanup(s.Stop)
+	return s.serve(t)
+}
