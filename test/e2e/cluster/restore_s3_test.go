@@ -43,7 +43,10 @@ func startS3(t *testing.T, l *lab.Lab) string {
 	}
 	_, err := l.Client().CoreV1().Pods(namespace).Create(t.Context(), &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Name: "s3", Labels: map[string]string{"app": "s3"}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{server}, Volumes: []corev1.Volume{{Name: "data"}}, TerminationGracePeriodSeconds: new(int64(1))},
+		Spec: corev1.PodSpec{
+			Containers: []corev1.Container{server}, Volumes: []corev1.Volume{{Name: "data"}}, TerminationGracePeriodSeconds: new(int64(1)),
+			EnableServiceLinks: new(false), // SeaweedFS would take S3_PORT for its flag
+		},
 	}, metav1.CreateOptions{})
 	e2e.NoError(t, err)
 	l.Kubectl(t, "expose", "pod", "s3", "-n", namespace, "--selector=app=s3", "--port=80", "--target-port=8333")
@@ -108,7 +111,7 @@ func TestRestoreFromS3(t *testing.T) {
 		plugin(append(save, "--s3-secret=wrong")...).Contains(t, 2, "can't save a snapshot", "check the credentials")
 		plugin(append(save, "--s3-secret=s3")...).Contains(t, 0, "to s3://backups/prod/main-")
 		plugin(append(save, "--s3-secret=s3", "--schedule=* * * * *")...).Contains(t, 0, "created")
-	l.Kubectl(t, "wait", "cronjob/main-snapshots", "--for=jsonpath={.status.lastSuccessfulTime}", "--timeout=4m", "-n", first)
+		l.Kubectl(t, "wait", "cronjob/main-snapshots", "--for=jsonpath={.status.lastSuccessfulTime}", "--timeout=4m", "-n", first)
 	} else { // it would wait for up to a minute
 		plugin(append(save, "--s3-secret=s3", "--schedule=@yearly")...).Contains(t, 0, "created")
 		l.Kubectl(t, "create", "job", "now", "--from=cronjob/main-snapshots", "-n", first)

@@ -40,8 +40,8 @@ func (r *rollingCluster) snapshotsOnClaim(t *testing.T) {
 	if run := r.plugin(t, "status", "main", "-o", "json"); !strings.Contains(run.Stdout, `"snapshotSchedule"`) || !strings.Contains(run.Stdout, `"claim": "`+snapshotClaim+`"`) {
 		t.Errorf("status does not know the CronJob: %+v", run)
 	}
+	r.plugin(t, "backup", "verify", "main", "--agent-image", lab.AgentImage).Contains(t, 0, "Sound", "every page of pvc/"+snapshotClaim+"/main-")
 	if e2e.Soaking() {
-		r.plugin(t, "backup", "verify", "main", "--agent-image", lab.AgentImage).Contains(t, 0, "Sound", "every page of pvc/"+snapshotClaim+"/main-")
 		r.plugin(t, "backup", "list", "main", "--agent-image", lab.AgentImage).Contains(t, 0, "REVISION", "pvc/"+snapshotClaim+"/main-")
 		r.plugin(t, "backup", "verify", "main", "--from", "pvc/"+snapshotClaim+"/none.db", "--agent-image", lab.AgentImage).Contains(t, 1, "Lost")
 	}
