@@ -65,6 +65,11 @@ endef
 $(eval $(call image-rule,agent,IMAGE))
 $(eval $(call image-rule,controller,CONTROLLER_IMAGE))
 
+.PHONY: deploy
+deploy: bin/kubectl-etcdmember ## Build both images, push them to REGISTRY (kind, k3d and minikube need none), and install them in CONTEXT; asks first
+	@go run ./hack/deploy --context '$(CONTEXT)' --registry '$(REGISTRY)' --load '$(or $(LOAD),$(if $(REGISTRY),,$(ETCDMEMBER_LOAD)))' --pull-secret '$(PULL_SECRET)' --yes '$(YES)' \
+		--ldflags '$(LDFLAGS)' --version '$(VERSION)' --commit '$(COMMIT)' -- $(INSTALL_FLAGS)
+
 .PHONY: manifests
 manifests: bin/install.yaml ## Write install.yaml and the packed Helm chart of release VERSION into bin/
 	@$(MAKE) --no-print-directory bin/tools/helm
@@ -169,7 +174,7 @@ ROLL_KILLS ?= 1000
 # Tests that take too long for every change, and tests that try more versions, sizes or variants here than in 'make test'.
 # Those of soak-alone measure, or stop a part of the lab. Those of soak-rolls fill a slow machine with their clients' load.
 # The others mostly wait for their clusters, so they share the lab.
-SOAK_ALONE  := ^Test(SupervisorIdle|RollSoak|APIOutage|AgentAPIOutage|APIServerStops|RestoreFenced|RunbookTutorial|RunbookControlPlane|Seed|Campaign)$$
+SOAK_ALONE  := ^Test(SupervisorIdle|RollSoak|APIOutage|AgentAPIOutage|APIServerStops|RestoreFenced|Deploy|RunbookTutorial|RunbookControlPlane|Seed|Campaign)$$
 SOAK_KILLS  := ^Test(Supervisor|Roll)Kills$$
 SOAK_ROLLS  := ^Test(Roll(Volumes|Druid|Beside|Upgrade)|Copy(Odd|Kills|Beside|Full))$$
 SOAK_MATRIX := ^Test(Supervisor(Versions|Hibernate)|DataDirAfterKill|Kinds|LiveOldVersions|EtcdOfEachVersion|CorruptFile|Rebuild|UnpreparedHook|Obstacles|DefragSchedule|Cures|ControlPlaneMatrix|CauseSamples|Restore.*|SnapshotS3|Replace(Lost|ByJoin))$$

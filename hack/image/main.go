@@ -22,17 +22,6 @@ func main() {
 // origin is what an image was built from.
 type origin struct{ version, commit string }
 
-// labels are those of the OCI image specification.
-func (o origin) labels() map[string]string {
-	labels := map[string]string{"org.opencontainers.image.source": "https://github.com/etcdmember/kubectl-etcdmember"}
-	for label, value := range map[string]string{"version": o.version, "revision": o.commit} {
-		if value != "" {
-			labels["org.opencontainers.image."+label] = value
-		}
-	}
-	return labels
-}
-
 func newCommand() *cobra.Command {
 	var ref, arch string
 	var from origin
@@ -45,7 +34,7 @@ func newCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			spec := images.Single(ref, filepath.Base(args[0]), args[0])
 			spec.Architecture = arch
-			spec.Labels = from.labels()
+			spec.Labels = images.Labels(from.version, from.commit)
 			if err := images.Write(args[1], spec); err != nil {
 				return err
 			}
@@ -77,7 +66,7 @@ func newLayoutCommand(from *origin) *cobra.Command {
 					return err
 				}
 				spec := images.Single(args[0], filepath.Base(binary), binary)
-				spec.Architecture, spec.Labels = arch, from.labels()
+				spec.Architecture, spec.Labels = arch, images.Labels(from.version, from.commit)
 				specs = append(specs, spec)
 			}
 			if err := images.WriteLayout(args[0], specs...); err != nil {

@@ -10,7 +10,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	utilvalidation "k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/client-go/dynamic"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
@@ -20,8 +19,8 @@ import (
 // Controller is an installed controller.
 type Controller struct {
 	Namespace, ServiceAccount string
-	// AgentImage is the image of its short-lived pods. It may be empty.
-	AgentImage string
+	// AgentImage is the image of its short-lived pods, and AgentPullSecret the Secret with which they pull it. Both may be empty.
+	AgentImage, AgentPullSecret string
 	// SchemaVersion is that of the CustomResourceDefinitions which it was installed with.
 	SchemaVersion int
 	// Down says why it does not run, and Cure what to do. Empty: it may run.
@@ -41,9 +40,10 @@ func FindController(ctx context.Context, client dynamic.Interface) (*Controller,
 	account, _, _ := unstructured.NestedString(obj.Object, "spec", "template", "spec", "serviceAccountName")
 	version, _ := strconv.Atoi(obj.GetAnnotations()[schemaVersionAnnotation]) // version 1 had no annotation
 	down, cure := whyDown(obj)
+	image, pullSecret := manifests.Agent(obj)
 	return &Controller{
-		Namespace: obj.GetNamespace(), ServiceAccount: cmp.Or(account, "default"), AgentImage: manifests.AgentImage(obj), SchemaVersion: max(1, version),
-		Down: down, Cure: cure,
+		Namespace: obj.GetNamespace(), ServiceAccount: cmp.Or(account, "default"), AgentImage: image, AgentPullSecret: pullSecret,
+		SchemaVersion: max(1, version), Down: down, Cure: cure,
 	}, nil
 }
 
@@ -76,17 +76,4 @@ func (c *Controller) MayReadSecret(ctx context.Context, client dynamic.Interface
 	}
 	allowed, _, _ := unstructured.NestedBool(review.Object, "status", "allowed")
 	return allowed, nil
-}
-
-// GrantSecret returns the commands that let the controller read a Secret. It returns none for an invalid name, which may come from an annotation,
-// and which a shell could take for another command.
-func (c *Controller) GrantSecret(namespace, name string) []string {
-	if len(utilvalidation.IsDNS1123Subdomain(name)) > 0 {
-		return nil
-	}
-	role := manifests.ControllerName + "-" + name
-	return []string{
-		fmt.Sprintf("kubectl create role %s -n %s --verb=get --resource=secrets --resource-name=%s", role, namespace, name),
-		fmt.Sprintf("kubectl create rolebinding %s -n %s --role=%[1]s --serviceaccount=%[3]s:%s", role, namespace, c.Namespace, c.ServiceAccount),
-	}
 }

@@ -60,8 +60,8 @@ func (o *archiveVerifyOptions) run(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	if o.agent == "" {
-		o.agent = o.installedAgentImage(ctx)
+	if installed, _ := o.controller(ctx); installed != nil && o.agent == "" {
+		o.agent, clients.AgentPullSecret = installed.AgentImage, installed.AgentPullSecret
 	}
 	reader := archivepod.New(clients, version.AgentImage())
 	data, err := reader.ReadArchive(ctx, a, o.agent, func(progress string) { fmt.Fprintln(o.ErrOut, printer.Sanitize(progress)) })

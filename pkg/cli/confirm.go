@@ -21,10 +21,25 @@ func confirm(ctx context.Context, f *Factory, yes bool, what, word string) error
 	if yes {
 		return nil
 	}
-	if in, ok := f.In.(*os.File); !ok || !term.IsTerminal(int(in.Fd())) {
+	if !interactive(f) {
 		return fmt.Errorf("can't ask for confirmation to %s: standard input is not a terminal; confirm with --yes", what)
 	}
-	fmt.Fprintf(f.ErrOut, "To %s, type %s: ", what, printer.Sanitize(word))
+	answer, err := ask(ctx, f, fmt.Sprintf("To %s, type %s: ", what, printer.Sanitize(word)))
+	if err == nil && answer != word {
+		return failure.Refusef("not confirmed: nothing was changed")
+	}
+	return err
+}
+
+// interactive reports whether a person can be asked.
+func interactive(f *Factory) bool {
+	in, ok := f.In.(*os.File)
+	return ok && term.IsTerminal(int(in.Fd()))
+}
+
+// ask prints a question, and returns the line that is typed on the terminal.
+func ask(ctx context.Context, f *Factory, question string) (string, error) {
+	fmt.Fprint(f.ErrOut, printer.SanitizeMultiline(question))
 	type line struct {
 		text string
 		err  error
@@ -37,15 +52,12 @@ func confirm(ctx context.Context, f *Factory, yes bool, what, word string) error
 	select {
 	case <-ctx.Done(): // an interrupt does not stop the read
 		fmt.Fprintln(f.ErrOut)
-		return ctx.Err()
+		return "", ctx.Err()
 	case l := <-read:
 		if l.err != nil && !errors.Is(l.err, io.EOF) {
-			return fmt.Errorf("can't read the confirmation to %s: %w", what, l.err)
+			return "", fmt.Errorf("can't read the answer: %w", l.err)
 		}
-		if strings.TrimSpace(l.text) != word {
-			return failure.Refusef("not confirmed: nothing was changed")
-		}
-		return nil
+		return strings.TrimSpace(l.text), nil
 	}
 }
 

@@ -88,7 +88,9 @@ func (o *taskCommand) prepareSchedule(ctx context.Context, c *model.Cluster, pol
 			return nil, err
 		}
 	}
-	o.warnOfSecrets(ctx, c)
+	if err := o.grantNow(ctx, c); err != nil {
+		return nil, err
+	}
 	text, err := json.Marshal(policy)
 	return new(string(text)), err
 }

@@ -155,10 +155,17 @@ func (o *installOptions) chooseImages() error {
 		return nil
 	}
 	if o.Image == "" && !version.IsRelease(version.Version) {
-		return fmt.Errorf("this plugin is a development build (%s), for which no image is published; set --image and --agent-image, "+
-			"for example to those that 'make image' builds, or use --without=controller", version.Version)
+		return fmt.Errorf("this plugin is a development build (%s), for which no image is published; in its clone, run "+
+			"'make deploy REGISTRY=registry.example/team' (kind, k3d and minikube need no REGISTRY); or set --image and --agent-image, "+
+			"or use --without=controller", version.Version)
 	}
-	o.AgentImage = cmp.Or(o.AgentImage, version.AgentImage())
+	onlyOne := (o.Image == "") != (o.AgentImage == "")
+	if o.AgentImage = cmp.Or(o.AgentImage, version.AgentImage()); o.AgentImage == "" {
+		o.results.Printf("warning: without --agent-image, volumes can be copied, replaced or restored only where etcd's own pods have the agent; " +
+			"'make deploy' builds and sets both images")
+	} else if onlyOne {
+		o.results.Printf("warning: only one of --image and --agent-image is set, so the other is the published one of %s", version.Version)
+	}
 	if o.Image == "" {
 		o.Image = version.ControllerRepository + ":" + version.Version
 	}

@@ -47,7 +47,7 @@ func (o *installOptions) reportUnreached(ctx context.Context) {
 		o.Report.Printf("  and %d more: see 'kubectl etcdmember doctor -A'", more)
 	}
 	if slices.ContainsFunc(found, func(u unreached) bool { return u.secret }) {
-		o.Report.Printf("Install again with --read-secrets, or grant each Secret by name: 'kubectl etcdmember plan move-leader CLUSTER' prints the commands.")
+		o.Report.Printf("The command of a cluster's first task offers to grant its Secrets. To grant all at once, install again with --read-secrets.")
 	}
 	if slices.ContainsFunc(found, func(u unreached) bool { return !u.secret }) {
 		o.Report.Printf("If NetworkPolicies require labels of the controller's pod, set them with --pod-labels.")
@@ -106,8 +106,8 @@ func shouldAnswer(m model.Member) bool { return m.PodState.Value.Ready == "True"
 // deniedSecret is a Secret of the cluster that the controller may not read. Empty: there is none, or the user may not ask.
 func (o *installOptions) deniedSecret(ctx context.Context, c *model.Cluster) string {
 	controller := install.Controller{Namespace: o.Namespace, ServiceAccount: manifests.ControllerName}
-	for _, name := range []string{c.Access.CASecret, c.Access.ClientSecret, c.Access.LoginSecret} {
-		if name == "" || o.ReadSecrets {
+	for _, name := range c.Access.Secrets() {
+		if o.ReadSecrets {
 			continue
 		}
 		if allowed, err := controller.MayReadSecret(ctx, o.Client, c.Key.Namespace, name); err == nil && !allowed {

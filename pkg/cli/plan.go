@@ -83,6 +83,7 @@ func (o *taskOptions) show(ctx context.Context, output *outputFlags, document pr
 	if err != nil {
 		return err
 	}
+	o.warnOfLacks()
 	notAfter, err := parseNotAfter(o.notAfter, o.serverNow())
 	if err != nil {
 		return err

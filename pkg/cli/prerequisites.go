@@ -2,24 +2,18 @@ package cli
 
 import (
 	"context"
-	"fmt"
 	"io"
-	"slices"
-	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/klog/v2"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
@@ -69,31 +63,4 @@ func (f *Factory) installedAgentImage(ctx context.Context) string {
 		return c.AgentImage
 	}
 	return ""
-}
-
-// warnOfSecrets prints the commands that let the controller read the Secrets of a cluster, if it is known to lack that right.
-func (o *taskOptions) warnOfSecrets(ctx context.Context, c *model.Cluster) {
-	if err := snapshotsource.PodsCanLogIn(c); err != nil {
-		o.warn("the controller can't log in: %v", err)
-	}
-	secrets := slices.Compact([]string{c.Access.CASecret, c.Access.ClientSecret, c.Access.LoginSecret})
-	secrets = slices.DeleteFunc(secrets, func(name string) bool { return name == "" })
-	if len(secrets) == 0 {
-		return
-	}
-	controller, client := o.controller(ctx)
-	if controller == nil {
-		return
-	}
-	for _, name := range secrets {
-		allowed, err := controller.MayReadSecret(ctx, client, c.Key.Namespace, name)
-		if err != nil {
-			klog.V(2).InfoS("Can't check the controller's rights", "err", err)
-			return
-		}
-		if commands := controller.GrantSecret(c.Key.Namespace, name); !allowed && commands != nil {
-			o.warn("the controller may not read Secret %s, which it needs to query the members. To allow that, run:", name)
-			fmt.Fprintln(o.ErrOut, printer.SanitizeMultiline("  "+strings.Join(commands, "\n  ")))
-		}
-	}
 }

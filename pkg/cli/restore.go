@@ -172,6 +172,7 @@ Exit codes: 0 the cluster can be restored; 2 an error; 3 a safety rule refuses i
 		return cmd
 	}
 	fs.BoolVarP(&o.yes, "yes", "y", false, "don't ask for confirmation")
+	fs.BoolVar(&o.grant, "grant", false, grantUsage)
 	return cmd
 }
 
@@ -199,7 +200,9 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 	if err := o.setNotAfter(t); err != nil {
 		return nil, err
 	}
-	o.warnOfSecrets(ctx, c)
+	if err := o.grantNow(ctx, c); err != nil {
+		return nil, err
+	}
 	if err := o.createMembers(ctx, t, kubeapi.DryRunNone, o.ErrOut); err != nil {
 		return nil, err
 	}

@@ -31,7 +31,7 @@ type taskCommand struct {
 	results      *results
 	dryRun       kubeapi.DryRun
 	fieldManager string
-	yes          bool
+	yes, grant   bool
 	planFile     string
 	followOptions
 
@@ -76,6 +76,7 @@ func newTaskCommand(f *Factory, kind *taskType) *cobra.Command {
 		fmt.Sprintf("carry out exactly the plan in this file, written by 'kubectl etcdmember plan %s -o yaml'; '-' reads standard input", name))
 	fs.StringVar(&o.fieldManager, "field-manager", v1alpha1.FieldManagerCLI, "name of the manager used to track field ownership")
 	fs.BoolVarP(&o.yes, "yes", "y", false, "don't ask for confirmation")
+	fs.BoolVar(&o.grant, "grant", false, grantUsage)
 	o.followOptions.addFlags(fs)
 	if kind.subcommands != nil {
 		cmd.AddCommand(kind.subcommands(f)...)
@@ -196,6 +197,10 @@ func (o *taskCommand) run(ctx context.Context) error {
 		return o.runHere(ctx, p)
 	}
 	key := task.Key(p.Task)
+	grants, err := o.agreeOnGrants(ctx)
+	if err != nil {
+		return err
+	}
 	if o.dryRun == kubeapi.DryRunNone {
 		// A missing right is found before the user confirms, and before the first of several objects is created.
 		if err := o.createMembers(ctx, p.Task, kubeapi.DryRunServer, io.Discard); err != nil {
@@ -206,6 +211,9 @@ func (o *taskCommand) run(ctx context.Context) error {
 		}
 	}
 	if err := o.setNotAfter(p.Task); err != nil {
+		return err
+	}
+	if err := o.give(ctx, grants); err != nil {
 		return err
 	}
 	if err := o.createMembers(ctx, p.Task, o.dryRun, o.ErrOut); err != nil {

@@ -42,6 +42,8 @@ type taskOptions struct {
 	config      v1alpha1.TaskConfig
 	filter      document.MemberFilter
 	planner     planner.Planner
+	// lacks are found with the plan.
+	lacks []lack
 
 	local       localFlags
 	commandPath func() string
@@ -238,7 +240,7 @@ func (o *taskOptions) request() planner.Request {
 
 // warnOf prints what is wrong with a task, although its plan does not show it.
 func (o *taskOptions) warnOf(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) {
-	o.warnOfSecrets(ctx, c)
+	o.findLacks(ctx, c)
 	if o.kind.warning == nil {
 		return
 	}

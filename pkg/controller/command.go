@@ -67,6 +67,7 @@ For high availability run several with --leader-elect: one is active.`,
 	f.StringVar(&o.manager.ProbeAddress, "health-probe-bind-address", ":8081", "where to serve /healthz and /readyz; 0: nowhere")
 	f.StringSliceVar(&o.manager.Namespaces, "namespaces", nil, "namespaces to watch, separated by commas; default: all")
 	f.DurationVar(&o.reconciler.SamplingInterval, "sampling-interval", DefaultSamplingInterval, "time between two queries of members that have no agent, 1s to 5m")
+	f.StringVar(&o.reconciler.AgentPullSecret, "agent-pull-secret", "", "Secret in a cluster's namespace with which short-lived pods pull --agent-image")
 	f.StringVar(&o.reconciler.AgentImage, "agent-image", "", "image of etcdmember-agent, for pods that restore a cluster; default: the one that the cluster's pods have")
 	f.IntVar(&o.reconciler.MaxDisruptedClusters, "max-disrupted-clusters", DefaultMaxDisruptedClusters,
 		"how many clusters tasks may disrupt at once; further ones wait in a queue, except for restore and replace; -1: any number")

@@ -25,6 +25,8 @@ type Options struct {
 	Dialer etcd.Dialer
 	// AgentImage has etcdmember-agent, for pods that restore a cluster whose own pods do not have it.
 	AgentImage string
+	// AgentPullSecret is the Secret with which those pods pull it, in the namespaces that have one of that name. It may be empty.
+	AgentPullSecret string
 	// MaxDisruptedClusters is how many clusters tasks may disrupt at once. Further rolls, upgrades and defragmentations wait in a queue; restores
 	// and replacements never do. 0: DefaultMaxDisruptedClusters. Negative: any number.
 	MaxDisruptedClusters int
@@ -56,7 +58,10 @@ func Setup(mgr manager.Manager, o Options) error {
 		&ConditionsReconciler{Heartbeats: heartbeats, Metrics: metrics},
 		observer,
 		&ActionReconciler{Heartbeats: heartbeats, Dialer: o.Dialer},
-		&TaskReconciler{Config: mgr.GetConfig(), Dialer: o.Dialer, AgentImage: o.AgentImage, MaxDisruptedClusters: o.MaxDisruptedClusters, observer: observer},
+		&TaskReconciler{
+Config: mgr.GetConfig(), Dialer: o.Dialer, AgentImage: o.AgentImage, AgentPullSecret: o.AgentPullSecret,
+MaxDisruptedClusters: o.MaxDisruptedClusters, observer: observer,
+},
 		&scheduleReconciler{},
 		&defragScheduler{},
 	} {

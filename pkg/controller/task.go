@@ -44,6 +44,8 @@ type TaskReconciler struct {
 	Dialer etcd.Dialer
 	// AgentImage has etcdmember-agent, for pods that restore a cluster whose own pods do not have it.
 	AgentImage string
+	// AgentPullSecret is the Secret with which those pods pull it, in the namespaces that have one of that name. It may be empty.
+	AgentPullSecret string
 	// MaxDisruptedClusters is how many clusters tasks may disrupt at once. 0: DefaultMaxDisruptedClusters. Negative: any number.
 	MaxDisruptedClusters int
 
@@ -67,7 +69,7 @@ func (r *TaskReconciler) SetupWithManager(mgr manager.Manager) error {
 	var err error
 	maxDisrupted := max(cmp.Or(r.MaxDisruptedClusters, DefaultMaxDisruptedClusters), 0)
 	if r.executor, err = reconciler.New(mgr, identity, maxDisrupted, executor.Options{
-		Config: r.Config, Dialer: r.Dialer, KeepTLS: keepTLS, AgentImage: r.AgentImage, Refresh: r.observer.refresh,
+		Config: r.Config, Dialer: r.Dialer, KeepTLS: keepTLS, AgentImage: r.AgentImage, AgentPullSecret: r.AgentPullSecret, Refresh: r.observer.refresh,
 	}); err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package model
 
 import (
 	"math"
+	"slices"
 	"time"
 )
 
@@ -132,4 +133,15 @@ type Access struct {
 	LoginSecret, LoginKey, UserKey string
 	// Service is the headless Service that gives pods their DNS names. Empty: unknown.
 	Service string
+}
+
+// Secrets are those that a client has to read, each once.
+func (a Access) Secrets() []string {
+	var names []string
+	for _, name := range []string{a.CASecret, a.ClientSecret, a.LoginSecret} {
+		if name != "" && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
 }

@@ -94,6 +94,7 @@ var mayImport = map[string][]string{
 	"pkg/controller":                         {"internal/task/reconciler", "internal/member/action", "internal/member/lifecycle", "internal/member/observe", "pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "pkg/archive", "internal/member/bootstrap", "internal/task/executor", "pkg/version", "internal/member/membership", "internal/inspect/live", "internal/member/adopt", "internal/task/planner", "internal/kube/kubeclient", "internal/kube/snapshotjob"},
 	"pkg/agent":                              {"internal/member/action", "internal/member/lifecycle", "internal/data/disk", "pkg/agent/internal", "internal/data/rebuild", "internal/restore", "internal/data/snapshots", "internal/data/bucket", "internal/data/location", "internal/data/transfer", "internal/data/volumecopy", "pkg/apis", "pkg/model", "pkg/etcd", "pkg/datadir", "pkg/archive", "pkg/version", "internal/member/membership"},
 	"cmd/kubectl-etcdmember":                 {"pkg/cli"},
+	"hack/deploy": {"hack/image/images", "internal/install", "internal/kube/kubeapi", "internal/kube/kubeclient"},
 	"hack/docs":                              {"pkg/cli"},
 	"hack/runbooks":                          {},
 	"hack/schema":                            {},

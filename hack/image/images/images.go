@@ -47,6 +47,17 @@ func Single(ref, name, path string) Spec {
 	return Spec{Ref: ref, Files: map[string]string{in: path}, Entrypoint: []string{in}}
 }
 
+// Labels say what an image was built from, as the OCI image specification does.
+func Labels(version, commit string) map[string]string {
+	labels := map[string]string{"org.opencontainers.image.source": "https://github.com/etcdmember/kubectl-etcdmember"}
+	for label, value := range map[string]string{"version": version, "revision": commit} {
+		if value != "" {
+			labels["org.opencontainers.image."+label] = value
+		}
+	}
+	return labels
+}
+
 // Archive is an image in a file, in the format of `docker save`.
 type Archive struct {
 	Ref  string
@@ -65,7 +76,7 @@ func Cache(dir string, s Spec) (Archive, error) {
 	if s, err = withLibraries(s); err != nil {
 		return Archive{}, err
 	}
-	digest, err := digestOf(s)
+	digest, err := s.Digest()
 	if err != nil {
 		return Archive{}, err
 	}
@@ -148,8 +159,8 @@ func rootFS(img v1.Image) v1.RootFS {
 	return c.RootFS
 }
 
-// digestOf names the content of an image without making it.
-func digestOf(s Spec) (string, error) {
+// Digest names the content of an image without making it.
+func (s Spec) Digest() (string, error) {
 	h := sha256.New()
 	fmt.Fprintf(h, "layout 1\n%s\n%q\n", s.Ref, s.Entrypoint)
 	if s.Architecture != "" {

@@ -14,17 +14,26 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// WriteLayout makes an OCI image layout in dir, with an image for each architecture, to be pushed as one index.
-func WriteLayout(dir string, specs ...Spec) error {
+// Index makes an image for each architecture, to be pushed as one.
+func Index(specs ...Spec) (v1.ImageIndex, error) {
 	index := mutate.IndexMediaType(empty.Index, types.OCIImageIndex)
 	for _, s := range specs {
 		img, err := ociImage(s)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		index = mutate.AppendManifests(index, mutate.IndexAddendum{Add: img, Descriptor: v1.Descriptor{
 			Platform: &v1.Platform{OS: "linux", Architecture: s.Architecture},
 		}})
+	}
+	return index, nil
+}
+
+// WriteLayout writes an Index to an OCI image layout in dir.
+func WriteLayout(dir string, specs ...Spec) error {
+	index, err := Index(specs...)
+	if err != nil {
+		return err
 	}
 	if _, err := layout.Write(dir, index); err != nil {
 		return fmt.Errorf("writing images to %s: %w", dir, err)

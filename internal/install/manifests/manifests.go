@@ -164,21 +164,27 @@ func setNamespace(obj *unstructured.Unstructured, namespace string) error {
 	return unstructured.SetNestedSlice(obj.Object, subjects, "subjects")
 }
 
-const agentImageFlag = "--agent-image="
+const (
+	agentImageFlag = "--agent-image="
+	// AgentPullSecretFlag begins the controller's flag that names the pull secret of its short-lived pods.
+	AgentPullSecretFlag = "--agent-pull-secret="
+)
 
-// AgentImage returns the image of the agent that the controller's Deployment names, or an empty string.
-func AgentImage(deployment *unstructured.Unstructured) string {
+// Agent returns the image of the agent and its pull secret, as far as the controller's Deployment names them.
+func Agent(deployment *unstructured.Unstructured) (image, pullSecret string) {
 	containers, _, _ := unstructured.NestedSlice(deployment.Object, "spec", "template", "spec", "containers")
 	for _, c := range containers {
 		container, _ := c.(map[string]any)
 		args, _, _ := unstructured.NestedStringSlice(container, "args")
 		for _, arg := range args {
-			if image, is := strings.CutPrefix(arg, agentImageFlag); is {
-				return image
+			if value, is := strings.CutPrefix(arg, agentImageFlag); is {
+				image = value
+			} else if value, is := strings.CutPrefix(arg, AgentPullSecretFlag); is {
+				pullSecret = value
 			}
 		}
 	}
-	return ""
+	return image, pullSecret
 }
 
 // setImages sets the images in the controller's Deployment.

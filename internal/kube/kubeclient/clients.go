@@ -24,6 +24,8 @@ type Clients struct {
 	// Dynamic is for Etcds, bootstrap records and StatefulSets. A StatefulSet is created again from its manifest, and typed
 	// clients would lose fields that only a newer API server knows.
 	Dynamic dynamic.Interface
+	// AgentPullSecret is the Secret with which short-lived pods pull the agent's image, in the namespaces that have it. It may be empty.
+	AgentPullSecret string
 }
 
 // New returns Clients for an API server.

@@ -103,7 +103,7 @@ func (c *Client) Admit(ctx context.Context, w Builder, pod *corev1.Pod, options 
 	}
 	c.preferHostname(ctx, pod)
 	pods := c.api.Core.Pods(pod.Namespace)
-	created, refusal := pods.Create(ctx, pod, options)
+	created, refusal := c.create(ctx, pod, options)
 	if !apierrors.IsForbidden(refusal) {
 		return created, refusal
 	}
@@ -130,7 +130,7 @@ func (c *Client) Admit(ctx context.Context, w Builder, pod *corev1.Pod, options 
 			continue
 		}
 		*pod = *try
-		created, err := pods.Create(ctx, pod, options)
+		created, err := c.create(ctx, pod, options)
 		if !apierrors.IsForbidden(err) {
 			return created, err
 		}

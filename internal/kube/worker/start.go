@@ -2,11 +2,13 @@ package worker
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 // Safety rule 13: a short-lived pod that can't work is reported, and not waited for. IsRefusal tells that from the error of its creation, and
@@ -58,4 +60,23 @@ func startFailure(s corev1.ContainerStatus, retried bool) string {
 		}
 	}
 	return ""
+}
+
+// create creates a worker, with the pull secret of the agent's image. A pod gets those of its ServiceAccount only if it names none, and etcd's
+// image may need them: a dry run shows which they are.
+func (c *Client) create(ctx context.Context, pod *corev1.Pod, options metav1.CreateOptions) (*corev1.Pod, error) {
+	pods := c.api.Core.Pods(pod.Namespace)
+	if c.api.AgentPullSecret == "" {
+		return pods.Create(ctx, pod, options)
+	}
+	admitted, err := pods.Create(ctx, pod, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
+	if err != nil {
+		return nil, err
+	}
+	pod = pod.DeepCopy()
+	pod.Spec.ImagePullSecrets = admitted.Spec.ImagePullSecrets
+	if secret := (corev1.LocalObjectReference{Name: c.api.AgentPullSecret}); !slices.Contains(pod.Spec.ImagePullSecrets, secret) {
+		pod.Spec.ImagePullSecrets = append(pod.Spec.ImagePullSecrets, secret)
+	}
+	return pods.Create(ctx, pod, options)
 }

@@ -54,7 +54,7 @@ func (a *Adopter) list(ctx context.Context) (*inventory, error) {
 		objects, err := kubeapi.ListAll(ctx, a.Client.Resource(kind.resource).Namespace(a.Namespace), "")
 		if apierrors.IsNotFound(err) && kind.resource == v1alpha1.EtcdMemberResource {
 			return nil, fmt.Errorf("EtcdMembers are not installed in this Kubernetes cluster; "+
-				"install their CustomResourceDefinition with 'kubectl etcdmember crd install': %w", err)
+				"an administrator must run 'kubectl etcdmember install': %w", err)
 		}
 		if err != nil {
 			return nil, kubeapi.Explain(err, "list %s in namespace %s", kind.resource.GroupResource(), a.Namespace)

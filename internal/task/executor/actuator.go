@@ -48,6 +48,7 @@ func newActuator(o Options) (*clusterActuator, error) {
 	if h.api, err = kubeclient.New(cfg); err != nil {
 		return nil, err
 	}
+	h.api.AgentPullSecret = o.AgentPullSecret
 	if h.dynamic, err = dynamic.NewForConfig(cfg); err != nil {
 		return nil, err
 	}

@@ -39,8 +39,8 @@ type Options struct {
 	// Dialer opens connections to members. Nil: TCP. KeepTLS is how long their certificates are cached.
 	Dialer  etcd.Dialer
 	KeepTLS time.Duration
-	// AgentImage has etcdmember-agent, for the short-lived pods of tasks.
-	AgentImage string
+	// AgentImage has etcdmember-agent, for the short-lived pods of tasks. They pull it with AgentPullSecret, which may be empty.
+	AgentImage, AgentPullSecret string
 	// Queue limits the clusters under disruption. Nil: there is no limit.
 	Queue Queue
 	// Refresh publishes the present status of a cluster's members, just before a task ends. It may be nil.

@@ -49,7 +49,7 @@ func (c Client) Create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*unstru
 		return nil, fmt.Errorf("%w: %w; %s", ErrMayExist, err, SeeHistory(t))
 	case apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("the CustomResourceDefinition of EtcdMemberTask is not installed, or namespace %s does not exist; "+
-			"run 'kubectl etcdmember crd install': %w", t.Namespace, err)
+			"run 'kubectl etcdmember install': %w", t.Namespace, err)
 	}
 	typ, _ := task.TypeOf(t.Spec.Config)
 	return nil, kubeapi.Explain(err, "create a task of type %s in namespace %s", typ, t.Namespace)
@@ -107,7 +107,7 @@ func (c Client) Select(ctx context.Context, namespace, selector string, skipped 
 	objects, err := kubeapi.ListAll(ctx, c.in(namespace), selector)
 	switch {
 	case apierrors.IsNotFound(err):
-		return nil, fmt.Errorf("the CustomResourceDefinition of EtcdMemberTask is not installed; run 'kubectl etcdmember crd install': %w", err)
+		return nil, fmt.Errorf("the CustomResourceDefinition of EtcdMemberTask is not installed; run 'kubectl etcdmember install': %w", err)
 	case err != nil && namespace == "":
 		return nil, kubeapi.Explain(err, "list EtcdMemberTasks in all namespaces")
 	case err != nil:

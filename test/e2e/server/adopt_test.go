@@ -101,7 +101,7 @@ func TestAdopt(t *testing.T) {
 	s := startAPIServer(t)
 	t.Run("without EtcdMembers", func(t *testing.T) {
 		s.in(t, "default", e2e.StatefulSets, statefulSet(t, "main", "registry.example/etcd:v3.7.3"))
-		s.plugin(t, "adopt", "main").Want(t, 2, "", lines("error: EtcdMembers are not installed in this Kubernetes cluster; install their CustomResourceDefinition with 'kubectl etcdmember crd install': the server could not find the requested resource"))
+		s.plugin(t, "adopt", "main").Want(t, 2, "", lines("error: EtcdMembers are not installed in this Kubernetes cluster; an administrator must run 'kubectl etcdmember install': the server could not find the requested resource"))
 	})
 	s.installDruidCRDs(t)
 	if r := s.plugin(t, "crd", "install"); r.Code != 0 {

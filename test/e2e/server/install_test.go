@@ -41,8 +41,9 @@ func testInstall(t *testing.T, s *apiServer) {
 	before := s.earlierRelease(t)
 
 	t.Run("a development build has no image", func(t *testing.T) {
-		s.plugin(t, "install").Want(t, 2, "", lines("error: this plugin is a development build (dev), for which no image is published; set --image and --agent-image, "+
-			"for example to those that 'make image' builds, or use --without=controller"))
+		s.plugin(t, "install").Want(t, 2, "", lines("error: this plugin is a development build (dev), for which no image is published; in its clone, run "+
+			"'make deploy REGISTRY=registry.example/team' (kind, k3d and minikube need no REGISTRY); or set --image and --agent-image, or use --without=controller"))
+		s.plugin(t, "install", "--image=registry.example/controller:v1", "--dry-run=client").Contains(t, 0, "warning: without --agent-image")
 	})
 	t.Run("a dry run changes nothing", func(t *testing.T) {
 		if r := s.installer(t, "--diff"); r.Code != 1 || r.Stderr != "" || !strings.Contains(r.Stdout, "+        image: registry.example/controller:v1\n") {

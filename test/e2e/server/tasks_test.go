@@ -20,7 +20,7 @@ func TestTasks(t *testing.T) {
 	t.Parallel()
 	s := startAPIServer(t)
 	s.Namespace(t, "without")
-	s.plugin(t, "rollout", "history", "-n", "without").Contains(t, 2, "run 'kubectl etcdmember crd install'")
+	s.plugin(t, "rollout", "history", "-n", "without").Contains(t, 2, "run 'kubectl etcdmember install'")
 	if r := s.plugin(t, "crd", "install"); r.Code != 0 {
 		t.Fatal(r.Stderr)
 	}

@@ -185,7 +185,8 @@ func newEnv() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			_, err = fmt.Fprintf(cmd.OutOrStdout(), "export ETCDMEMBER_LAB=1\nexport KUBECONFIG=%q\nexport PATH=%q:\"$PATH\"\n", l.Kubeconfig(), l.Bin())
+			_, err = fmt.Fprintf(cmd.OutOrStdout(), "export ETCDMEMBER_LAB=1\nexport KUBECONFIG=%q\nexport PATH=%q:\"$PATH\"\n"+
+				"export ETCDMEMBER_LOAD='lab images import'\n", l.Kubeconfig(), l.Bin())
 			return err
 		},
 	}

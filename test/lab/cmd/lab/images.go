@@ -35,6 +35,18 @@ func newImages() *cobra.Command {
 			},
 		},
 		&cobra.Command{
+			Use:   "import FILE",
+			Short: "Import an image archive on all nodes",
+			Args:  cobra.ExactArgs(1),
+			RunE: func(cmd *cobra.Command, args []string) error {
+				l, err := open()
+				if err != nil {
+					return err
+				}
+				return l.Import(cmd.Context(), args[0])
+			},
+		},
+		&cobra.Command{
 			Use:   "save DIR [NAME...]",
 			Short: "Make images and write them to files, for a cluster of your own",
 			Long:  "Make images and write them to files, for a cluster of your own (kind load image-archive FILE). " + names,

@@ -54,6 +54,17 @@ func (b Builder) Busybox(ctx context.Context) (Built, error) {
 	})
 }
 
+// Registry returns Debian's build of the OCI registry of the distribution project, as docker-registry.
+func (b Builder) Registry(ctx context.Context) (Built, error) {
+	built := Built{Dir: filepath.Join(b.Layout.Binaries(), "registry")}
+	return built, b.cached(ctx, built.Dir, "a registry (from Debian's package)", func(tmp string) error {
+		if _, err := debianVersion(ctx, "docker-registry"); err != nil {
+			return err
+		}
+		return unpack(ctx, tmp, []string{"docker-registry"}, "usr/bin/docker-registry")
+	})
+}
+
 // unpack downloads packages, and leaves only these files of theirs in dir.
 func unpack(ctx context.Context, dir string, packages []string, files ...string) error {
 	unpacked := filepath.Join(dir, "unpacked")

@@ -163,6 +163,20 @@ func (l *Launcher) LoadProgram(ctx context.Context, ref, binary string) error {
 	return errors.Join(l.Client().Load(ctx, control.Image{Ref: archive.Ref, Path: archive.Path, Digest: archive.Digest}), l.forgetOthers(archive))
 }
 
+// Import gives the nodes the image in an archive. They get a copy, since the lab has a /tmp of its own.
+func (l *Launcher) Import(ctx context.Context, archive string) error {
+	dir, err := os.MkdirTemp(l.Layout.Images(), "import-")
+	if err != nil {
+		return fmt.Errorf("making room for an image: %w", err)
+	}
+	defer os.RemoveAll(dir)
+	path := filepath.Join(dir, filepath.Base(archive))
+	if err := copyFile(path, archive); err != nil {
+		return err
+	}
+	return l.Client().Load(ctx, control.Image{Ref: filepath.Base(archive), Path: path, Digest: path})
+}
+
 // Save makes images and copies them to dir, for clusters other than the lab.
 func (l *Launcher) Save(ctx context.Context, dir string, names ...string) ([]string, error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
@@ -223,4 +237,14 @@ func etcdOf(ctx context.Context, b build.Builder, version string) (build.Built, 
 		return built, fmt.Errorf("the lab's etcd of that minor version is %s, not %s", built.Version, version)
 	}
 	return built, nil
+}
+
+// Registry returns the program of an OCI registry.
+func (l *Launcher) Registry(ctx context.Context) (string, error) {
+	b, err := l.builder()
+	if err != nil {
+		return "", err
+	}
+	built, err := b.Registry(ctx)
+	return filepath.Join(built.Dir, "docker-registry"), err
 }

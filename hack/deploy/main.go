@@ -1,0 +1,217 @@
+// Command deploy is 'make deploy': it builds the images of this checkout, brings them to a cluster's nodes, and runs 'install' with them.
+package main
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"golang.org/x/term"
+
+	"github.com/etcdmember/kubectl-etcdmember/hack/image/images"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
+)
+
+// deployment is one run.
+type deployment struct {
+	context, registry, load, pullSecret string
+	yes                                 string
+	ldflags, version, commit            string
+	plugin                              string
+	// installFlags are the user's flags of 'install'.
+	installFlags []string
+}
+
+// delivery is a way to bring images to the nodes.
+type delivery interface {
+	// String says where the images go.
+	String() string
+	// deliver takes a program's image for each architecture, and returns the reference by which pods run it.
+	deliver(ctx context.Context, program string, specs []images.Spec) (string, error)
+}
+
+func main() {
+	d := &deployment{}
+	flag.StringVar(&d.context, "context", "", "context of the kubeconfig; default: the current one")
+	flag.StringVar(&d.registry, "registry", "", "repository below which the images are pushed")
+	flag.StringVar(&d.load, "load", "", "command that gives an image archive, its last argument, to all nodes")
+	flag.StringVar(&d.pullSecret, "pull-secret", "", "no: do not store the registry's password in the cluster")
+	flag.StringVar(&d.yes, "yes", "", "1: do not ask for confirmation")
+	flag.StringVar(&d.ldflags, "ldflags", "", "flags of the linker")
+	flag.StringVar(&d.version, "version", "dev", "version of the binaries")
+	flag.StringVar(&d.commit, "commit", "", "commit that they are built from")
+	flag.StringVar(&d.plugin, "plugin", "bin/kubectl-etcdmember", "the plugin")
+	flag.Parse()
+	d.installFlags = flag.Args()
+	if err := d.run(context.Background()); err != nil {
+		fmt.Fprintln(os.Stderr, "error:", err)
+		os.Exit(2)
+	}
+}
+
+func (d *deployment) run(ctx context.Context) error {
+	if err := d.validate(); err != nil {
+		return err
+	}
+	namespace, err := d.namespace(ctx)
+	if err != nil {
+		return err
+	}
+	c, err := readCluster(ctx, d.context)
+	if err != nil {
+		return err
+	}
+	way, login, err := d.delivery(c)
+	if err != nil {
+		return err
+	}
+	fmt.Printf("Cluster:  %s\nImages:   agent and controller for %s, %s\nInstall:  CRDs, roles, admission policies, and the controller in namespace %s\n",
+		c, strings.Join(c.architectures, " and "), way, namespace)
+	if login != nil {
+		fmt.Printf("Password: if the images are private, yours for the registry is stored in Secret %s there; PULL_SECRET=no leaves that out\n", pullSecret)
+	}
+	if err := d.confirm(); err != nil {
+		return err
+	}
+	refs := map[string]string{}
+	for _, program := range []string{"agent", "controller"} {
+		specs, err := d.build(ctx, program, c.architectures)
+		if err != nil {
+			return err
+		}
+		if refs[program], err = way.deliver(ctx, program, specs); err != nil {
+			return err
+		}
+		fmt.Println("delivered", refs[program])
+	}
+	if login != nil && public(ctx, refs["agent"]) && public(ctx, refs["controller"]) {
+		login = nil
+	}
+	if err := d.install(ctx, c, namespace, refs, login); err != nil {
+		return err
+	}
+	fmt.Printf("Next: %s status -A --context %s\n", d.command(), c.context)
+	return nil
+}
+
+func (d *deployment) validate() error {
+	switch {
+	case d.registry != "" && d.load != "":
+		return errors.New("REGISTRY and LOAD are both set: set one")
+	case d.pullSecret != "" && d.pullSecret != "no":
+		return fmt.Errorf("PULL_SECRET=%s: the only value is no", d.pullSecret)
+	case d.yes != "" && d.yes != "1":
+		return fmt.Errorf("YES=%s: the only value is 1", d.yes)
+	}
+	// They would make 'install' act on another cluster than the one that was confirmed, or not at all.
+	own := []string{"--context", "--kubeconfig", "--cluster", "--server", "-s", "--image", "--agent-image", "--dry-run", "--diff"}
+	for _, word := range d.installFlags {
+		if name, _, _ := strings.Cut(word, "="); slices.Contains(own, name) {
+			return fmt.Errorf("INSTALL_FLAGS can't have %s: choose the cluster with CONTEXT or KUBECONFIG, or run 'kubectl etcdmember install' yourself", name)
+		}
+	}
+	return nil
+}
+
+// namespace asks the plugin where the controller would run, which also checks the user's flags before anything is built.
+func (d *deployment) namespace(ctx context.Context) (string, error) {
+	args := append([]string{"install", "--image=none", "--agent-image=none"}, d.installFlags...)
+	cmd := exec.CommandContext(ctx, d.plugin, append(args, "--dry-run=client", "-o", `jsonpath={.items[?(@.kind=="Deployment")].metadata.namespace}`)...)
+	cmd.Stderr = os.Stderr
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("can't check INSTALL_FLAGS with %s: %w", d.plugin, err)
+	}
+	if len(out) == 0 {
+		return "", errors.New("INSTALL_FLAGS leave out the controller, so no image is needed: run 'kubectl etcdmember install' with them")
+	}
+	return string(out), nil
+}
+
+// delivery chooses the way of the images. login is the Docker configuration with which the nodes can pull them, or nil.
+func (d *deployment) delivery(c *cluster) (way delivery, login []byte, err error) {
+	if d.registry == "" {
+		way, err = newLoader(d.load, c)
+		return way, nil, err
+	}
+	r, err := newRegistry(d.registry, d.version)
+	if err == nil && d.pullSecret == "" {
+		login, err = r.lastingLogin()
+	}
+	return r, login, err
+}
+
+func (d *deployment) confirm() error {
+	if d.yes != "" {
+		return nil
+	}
+	if !term.IsTerminal(int(os.Stdin.Fd())) {
+		return errors.New("can't ask for confirmation: standard input is not a terminal; confirm with YES=1")
+	}
+	fmt.Print("Go on? [y/N] ")
+	answer, err := bufio.NewReader(os.Stdin).ReadString('\n')
+	if err != nil && !errors.Is(err, io.EOF) {
+		return fmt.Errorf("can't read the confirmation: %w", err)
+	}
+	if answer = strings.ToLower(strings.TrimSpace(answer)); answer != "y" && answer != "yes" {
+		return errors.New("not confirmed: nothing was changed")
+	}
+	return nil
+}
+
+// build compiles a program for each architecture, into the files that 'make image' uses.
+func (d *deployment) build(ctx context.Context, program string, architectures []string) ([]images.Spec, error) {
+	var specs []images.Spec
+	name := "etcdmember-" + program
+	for _, arch := range architectures {
+		fmt.Printf("building %s for linux/%s\n", name, arch)
+		binary := filepath.Join("bin", "linux-"+arch, name)
+		cmd := exec.CommandContext(ctx, "go", "build", "-ldflags", d.ldflags, "-o", binary, "./cmd/"+name)
+		cmd.Env, cmd.Stderr = append(os.Environ(), "GOOS=linux", "GOARCH="+arch, "CGO_ENABLED=0"), os.Stderr
+		if err := cmd.Run(); err != nil {
+			return nil, fmt.Errorf("can't build %s for linux/%s: %w", name, arch, err)
+		}
+		spec := images.Single("etcdmember.local/"+program, name, binary)
+		spec.Architecture, spec.Labels = arch, images.Labels(d.version, d.commit)
+		specs = append(specs, spec)
+	}
+	return specs, nil
+}
+
+// install runs the plugin. The pull secret is stored meanwhile: its namespace may be new, and the plugin waits for a pod that needs it.
+func (d *deployment) install(ctx context.Context, c *cluster, namespace string, refs map[string]string, login []byte) error {
+	args := []string{"install", "--context=" + c.context, "--image=" + refs["controller"], "--agent-image=" + refs["agent"]}
+	running, ended := context.WithCancel(ctx)
+	stored := make(chan error, 1)
+	if login == nil {
+		stored <- nil
+	} else {
+		args = append(args, "--image-pull-secrets="+pullSecret, "--controller-args="+manifests.AgentPullSecretFlag+pullSecret)
+		go func() { stored <- c.storeLogin(ctx, running.Done(), namespace, login) }()
+	}
+	cmd := exec.CommandContext(ctx, d.plugin, append(args, d.installFlags...)...)
+	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
+	err := cmd.Run()
+	ended()
+	if err != nil {
+		err = fmt.Errorf("%s install: %w", d.plugin, err)
+	}
+	return cmp.Or(<-stored, err)
+}
+
+// command is how the user runs the plugin.
+func (d *deployment) command() string {
+	if _, err := exec.LookPath("kubectl-etcdmember"); err == nil {
+		return "kubectl etcdmember"
+	}
+	return d.plugin
+}

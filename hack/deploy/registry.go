@@ -1,0 +1,93 @@
+package main
+
+import (
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/google/go-containerregistry/pkg/authn"
+	"github.com/google/go-containerregistry/pkg/name"
+	"github.com/google/go-containerregistry/pkg/v1/remote"
+
+	"github.com/etcdmember/kubectl-etcdmember/hack/image/images"
+)
+
+// registry delivers images by pushing them, with the credentials of Docker or Podman.
+type registry struct {
+	prefix string
+	// tags are by program. Pods use digests; a tag keeps a registry from deleting the image as unused.
+	tags map[string]name.Tag
+}
+
+var notInTag = regexp.MustCompile(`[^\w.-]`)
+
+// newRegistry checks that the user may push, before minutes are spent on building.
+func newRegistry(prefix, version string) (*registry, error) {
+	r := &registry{prefix: strings.TrimSuffix(prefix, "/"), tags: map[string]name.Tag{}}
+	for _, program := range []string{"agent", "controller"} {
+		tag, err := name.NewTag(r.prefix+"/etcdmember-"+program+":"+notInTag.ReplaceAllString(version, "-"))
+		if err != nil || strings.Contains(prefix, "://") {
+			return nil, fmt.Errorf("REGISTRY=%s is no repository: use a name like registry.example/team, without a scheme or a tag", prefix)
+		}
+		if err := remote.CheckPushPermission(tag, authn.DefaultKeychain, remote.DefaultTransport); err != nil {
+			return nil, fmt.Errorf("can't push to %s: %w; check REGISTRY, and log in with 'docker login %s' or in ~/.docker/config.json",
+				tag.Context(), err, tag.RegistryStr())
+		}
+		r.tags[program] = tag
+	}
+	return r, nil
+}
+
+func (r *registry) String() string { return "pushed to " + r.prefix }
+
+func (r *registry) deliver(ctx context.Context, program string, specs []images.Spec) (string, error) {
+	index, err := images.Index(specs...)
+	if err != nil {
+		return "", err
+	}
+	digest, err := index.Digest()
+	if err != nil {
+		return "", fmt.Errorf("can't pack the image of the %s: %w", program, err)
+	}
+	// With the digest in it, the tag of a running image never moves to another.
+	tag := r.tags[program].Context().Tag(r.tags[program].TagStr() + "-" + digest.Hex[:12])
+	if err := remote.WriteIndex(tag, index, remote.WithContext(ctx), remote.WithAuthFromKeychain(authn.DefaultKeychain)); err != nil {
+		return "", fmt.Errorf("can't push %s: %w; nothing was installed", tag, err)
+	}
+	return tag.Context().Digest(digest.String()).Name(), nil
+}
+
+// tokenUsers are the user names that come with the short-lived tokens of AWS, Google and Azure. The nodes of those clouds pull with their own identity,
+// and such a token may open much more than a registry.
+var tokenUsers = []string{"AWS", "oauth2accesstoken", "_dcgcloud_token", "_token", "<token>", "00000000-0000-0000-0000-000000000000"}
+
+// lastingLogin returns a Docker configuration with only the password of this registry, or nil if the user has none that lasts.
+func (r *registry) lastingLogin() ([]byte, error) {
+	repository := r.tags["agent"].Context()
+	user, err := authn.DefaultKeychain.Resolve(repository)
+	var auth *authn.AuthConfig
+	if err == nil {
+		auth, err = user.Authorization()
+	}
+	if err != nil {
+		return nil, fmt.Errorf("can't read your credentials for %s: %w", repository.RegistryStr(), err)
+	}
+	if auth.Password == "" || slices.Contains(tokenUsers, auth.Username) || strings.HasPrefix(auth.Username, "_dcgcr_") {
+		return nil, nil
+	}
+	entry := map[string]string{"auth": base64.StdEncoding.EncodeToString([]byte(auth.Username + ":" + auth.Password))}
+	return json.Marshal(map[string]any{"auths": map[string]any{repository.RegistryStr(): entry}})
+}
+
+// public reports whether an image can be pulled without credentials.
+func public(ctx context.Context, image string) bool {
+	ref, err := name.ParseReference(image)
+	if err == nil {
+		_, err = remote.Head(ref, remote.WithContext(ctx))
+	}
+	return err == nil
+}

@@ -1,0 +1,132 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/klog/v2"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
+)
+
+const grantUsage = "give the controller what it lacks for this cluster: the right to read its Secrets, and a copy of the pull secret of 'make deploy'"
+
+// lack is something that the controller needs for a cluster, and does not have.
+type lack struct {
+	*install.Grant
+	// fatal: the controller would reject the task without it.
+	fatal bool
+}
+
+// findLacks asks what the controller lacks for a task on a cluster. What the user may not find out counts as present: the controller checks again.
+func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) {
+	if err := snapshotsource.PodsCanLogIn(c); err != nil {
+		o.warn("the controller can't log in: %v", err)
+	}
+	o.lacks = nil
+	controller, client := o.controller(ctx)
+	if controller == nil {
+		return
+	}
+	add := func(g *install.Grant, err error, fatal bool) {
+		if err != nil {
+			klog.V(2).InfoS("Can't check what the controller lacks", "err", err)
+		} else if g != nil {
+			o.lacks = append(o.lacks, lack{g, fatal})
+		}
+	}
+	typ := o.kind.typ
+	asksMembers := typ != task.Archive && typ != task.Restore && c.Wanted.Or(1) > 0
+	needsLogin := slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.Live.Value.NeedsLogin })
+	for _, name := range c.Access.Secrets() {
+		g, err := controller.SecretGrant(ctx, client, c.Key.Namespace, name)
+		used := c.Access.TLS
+		if name == c.Access.LoginSecret {
+			used = needsLogin
+		}
+		add(g, err, asksMembers && used)
+	}
+	if typ.Has(task.ReplacesVolumes) || typ == task.Defragment { // only these run the agent in pods
+		g, err := controller.PullSecretGrant(ctx, client, c.Key.Namespace)
+		add(g, err, false)
+	}
+}
+
+// warnOfLacks says what the controller lacks, and how to give it that.
+func (o *taskOptions) warnOfLacks() {
+	for _, l := range o.lacks {
+		how := "A task's command copies it with --grant"
+		if len(l.Commands) > 0 {
+			how = "A task's command allows that with --grant. Or have an administrator run:\n  " + strings.Join(l.Commands, "\n  ")
+		}
+		fmt.Fprintf(o.ErrOut, "warning: %s. %s\n", printer.Sanitize(l.Lack), printer.SanitizeMultiline(how))
+	}
+}
+
+// agreeOnGrants returns what the user agrees to give, by --grant or when asked. It changes nothing, and fails if the task can't work without the rest.
+func (o *taskCommand) agreeOnGrants(ctx context.Context) ([]lack, error) {
+	if len(o.lacks) == 0 {
+		return nil, nil
+	}
+	agreed, asks := o.grant, !o.grant && !o.yes && interactive(o.Factory) && o.dryRun == kubeapi.DryRunNone
+	var offers []string
+	for _, l := range o.lacks {
+		offers = append(offers, l.Offer)
+		if o.dryRun == kubeapi.DryRunClient || (!o.grant && !asks) {
+			continue
+		}
+		if err := l.Give(ctx, o.client, kubeapi.DryRunServer); err != nil {
+			o.warn("%v", err)
+			agreed, asks = false, false
+		}
+	}
+	if asks {
+		answer, err := ask(ctx, o.Factory, "The controller needs more for this cluster:\n  - "+strings.Join(offers, "\n  - ")+"\nGrant that? [y/N] ")
+		if err != nil {
+			return nil, err
+		}
+		agreed = strings.EqualFold(answer, "y") || strings.EqualFold(answer, "yes")
+	}
+	if agreed {
+		return o.lacks, nil
+	}
+	o.warnOfLacks()
+	if o.dryRun == kubeapi.DryRunNone && slices.ContainsFunc(o.lacks, func(l lack) bool { return l.fatal }) {
+		return nil, failure.Refusef("no task was created, because the controller would reject it: grant it that right first")
+	}
+	return nil, nil
+}
+
+// give carries out the grants that the user has agreed to.
+func (o *taskCommand) give(ctx context.Context, grants []lack) error {
+	for _, g := range grants {
+		if o.dryRun == kubeapi.DryRunNone {
+			if err := g.Give(ctx, o.client, o.dryRun); err != nil {
+				return err
+			}
+		}
+		o.results.Printf("granted%s: %s", o.dryRun.Suffix(), g.Offer)
+	}
+	return nil
+}
+
+// grantNow finds, offers and gives in one go, for commands that have no plan to confirm first. They work without the grants, at least at first.
+func (o *taskCommand) grantNow(ctx context.Context, c *model.Cluster) error {
+	o.findLacks(ctx, c)
+	for i := range o.lacks {
+		o.lacks[i].fatal = false
+	}
+	grants, err := o.agreeOnGrants(ctx)
+	if err != nil {
+		return err
+	}
+	return o.give(ctx, grants)
+}
