@@ -5,7 +5,6 @@ import (
 	"maps"
 	"path"
 	"regexp"
-	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -161,35 +160,4 @@ func (p Pod) onVolume(file string, env variables) (volume, within string) {
 		}
 	}
 	return volume, within
-}
-
-// file returns the text of a file in the container, if a ConfigMap provides it.
-func (p Pod) file(name string, env variables) (string, bool) {
-	volume, within := p.onVolume(name, env)
-	volumes := p.Set.Spec.Template.Spec.Volumes
-	i := slices.IndexFunc(volumes, func(v corev1.Volume) bool { return v.Name == volume })
-	if i < 0 {
-		return "", false
-	}
-	var sources []corev1.VolumeProjection
-	if from := volumes[i].ConfigMap; from != nil {
-		sources = []corev1.VolumeProjection{{ConfigMap: &corev1.ConfigMapProjection{LocalObjectReference: from.LocalObjectReference, Items: from.Items}}}
-	} else if from := volumes[i].Projected; from != nil {
-		sources = from.Sources
-	}
-	for _, source := range sources {
-		from, key := source.ConfigMap, within
-		if from == nil {
-			continue
-		}
-		if i := slices.IndexFunc(from.Items, func(item corev1.KeyToPath) bool { return path.Clean(item.Path) == within }); i >= 0 {
-			key = from.Items[i].Key
-		} else if len(from.Items) > 0 {
-			continue
-		}
-		if text, ok := p.configMap(from.Name)[key]; ok {
-			return text, true
-		}
-	}
-	return "", false
 }

@@ -26,6 +26,25 @@ type lack struct {
 	fatal bool
 }
 
+// checkCredentials refuses a task if the cluster's own credentials can't carry it out, and a command that names others is known.
+func (o *taskOptions) checkCredentials(ctx context.Context, c *model.Cluster) error {
+	if o.live.querier == nil || o.kind.typ == task.Archive {
+		return nil
+	}
+	if i := slices.IndexFunc(c.Members, func(m model.Member) bool { return m.Live.Value.Cure != "" }); i >= 0 {
+		l := c.Members[i].Live.Value
+		return failure.Refusef("can't query the members of %s: %s; %s", c.Key.Argument(), l.Err, l.Cure)
+	}
+	if o.kind.typ == task.RollPods || o.kind.typ == task.MoveLeader { // any user may do these
+		return nil
+	}
+	if cure := o.live.querier.RootCure(ctx, c); cure != "" {
+		return failure.Refusef("the task needs etcd's role root, and the certificate that the pods of %s mount does not have it; name one that does: %s",
+			c.Key.Argument(), cure)
+	}
+	return nil
+}
+
 // findLacks asks what the controller lacks for a task on a cluster. What the user may not find out counts as present: the controller checks again.
 func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) {
 	if err := snapshotsource.PodsCanLogIn(c); err != nil {

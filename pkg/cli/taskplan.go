@@ -219,6 +219,9 @@ func (o *taskOptions) plan(ctx context.Context) (printer.TaskPlan, error) {
 	if err := o.rejectLocalFlags("needs --local: the controller measures by itself"); err != nil {
 		return printer.TaskPlan{}, err
 	}
+	if err := o.checkCredentials(ctx, c); err != nil {
+		return printer.TaskPlan{}, err
+	}
 	p, err := o.planner.Plan(ctx, c, o.request())
 	if err == nil {
 		o.warnOf(ctx, c, p.Task)

@@ -15,7 +15,7 @@ import (
 // deniedMember judges a member whose authentication has denied its status.
 func (j *memberJudge) deniedMember(m *MemberReport) vote {
 	l := m.Live.Value
-	j.find(MemberNotAsked, Notice, m.Name, "denies its status, so its role, size and alarms are unknown: "+l.Err, "")
+	j.find(MemberNotAsked, Notice, m.Name, "denies its status, so its role, size and alarms are unknown: "+l.Err, l.Cure)
 	switch etcd := m.PodState.Value.Etcd; {
 	case l.Learner:
 		return j.liveLearner(m)
@@ -29,6 +29,14 @@ func (j *memberJudge) deniedMember(m *MemberReport) vote {
 		m.set(MemberHealthy, "", "")
 	}
 	return voteUp
+}
+
+// memberWithoutCredentials judges a member for which we have no certificate as without --live.
+func (j *memberJudge) memberWithoutCredentials(m *MemberReport) vote {
+	l := m.Live.Value
+	v := j.publishedMember(m)
+	j.find(MemberNotAsked, Notice, m.Name, "could not be asked: "+l.Err, l.Cure)
+	return v
 }
 
 // observerDenied reports whether all that the controller has published of a member is that it has no access.
@@ -73,8 +81,7 @@ var secretDenied = regexp.MustCompile(`secrets "([^"]+)" is forbidden: User "sys
 
 // grantSecrets says how a service account gets the right to read the cluster's Secrets for clients.
 func (j *memberJudge) grantSecrets(denied, account string) string {
-	a := j.report.Access
-	secrets := slices.DeleteFunc([]string{denied, a.CASecret, a.ClientSecret, a.LoginSecret}, func(name string) bool { return name == "" })
+	secrets := append(j.report.Access.Secrets(), denied)
 	slices.Sort(secrets)
 	role := "etcdmember-secrets-" + j.report.Key.Name + "-" + denied // the role for a Secret from before a rotation may exist
 	return "grant it that right: kubectl create role " + role + " --verb=get --resource=secrets --resource-name=" + strings.Join(slices.Compact(secrets), " --resource-name=") + j.inNamespace() +
@@ -88,6 +95,8 @@ func (j *verdictJudge) accessNote() string {
 		return "etcd denies access, so its member list is unknown"
 	case slices.ContainsFunc(j.report.Members, func(m MemberReport) bool { return m.Live.Value.Denied && !m.Live.Value.LoginUnanswered }):
 		return "etcd denies access"
+	case j.report.Unmanaged == "" && slices.ContainsFunc(j.report.Members, func(m MemberReport) bool { return m.Live.Value.NoCredentials }):
+		return "etcd was not asked, for lack of a certificate"
 	case slices.ContainsFunc(j.report.Members, func(m MemberReport) bool { return m.Basis == model.SourcePod && observerDenied(m.Member) }):
 		return "the controller has no access to etcd"
 	}

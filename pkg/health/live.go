@@ -17,6 +17,8 @@ func (j *memberJudge) liveMember(m *MemberReport) vote {
 	switch {
 	case l.Denied:
 		return j.deniedMember(m)
+	case l.NoCredentials && j.report.Unmanaged == "" && !j.invalidClient(l):
+		return j.memberWithoutCredentials(m)
 	case l.Serves && l.Err != "":
 		// Only a voter answers a linearizable read. The status is not permitted, or came too late.
 		m.set(MemberHealthy, "", "")

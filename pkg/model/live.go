@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"time"
@@ -17,6 +18,9 @@ type Live struct {
 	NotAsked bool
 	// Forbidden says that it was not queried because the API server does not let us read the certificates for it.
 	Forbidden bool
+	// NoCredentials says that no usable certificate for it is known, or may be read. Cure may say how to name one.
+	NoCredentials bool   `json:",omitempty"`
+	Cure          string `json:",omitempty"`
 	// Reached says that the connection reached the member's own network, and was accepted or refused there. Only then
 	// does silence prove that the member does not answer.
 	Reached bool
@@ -125,9 +129,14 @@ type Access struct {
 	Port int
 	// TLS says whether clients must use TLS. TLSKnown says whether the workload specifies that.
 	TLS, TLSKnown bool
-	// CASecret is the Secret with the CA of the members' certificates, and CAKey the key in it. ClientSecret has the
-	// client's certificate, as tls.crt and tls.key. All are in the cluster's namespace. Empty: unknown.
+	// CASecret is the Secret with the CA of the members' certificates, or CAConfigMap the ConfigMap, and CAKey the key in it. ClientSecret has the
+	// client's certificate. All are in the cluster's namespace. Empty: unknown.
 	CASecret, CAKey, ClientSecret string
+	CAConfigMap                   string `json:",omitempty"`
+	// ClientCertKey and ClientKeyKey are the keys in ClientSecret. Empty: tls.crt and tls.key.
+	ClientCertKey, ClientKeyKey string `json:",omitempty"`
+	// ClientFound says that nobody has named ClientSecret: the pods mount it.
+	ClientFound bool `json:",omitempty"`
 	// LoginSecret is the Secret with the password of a user of etcd, and LoginKey the key in it. UserKey is the key with the user's name; if it
 	// is empty or missing, the user is root. Empty: unknown.
 	LoginSecret, LoginKey, UserKey string
@@ -144,4 +153,9 @@ func (a Access) Secrets() []string {
 		}
 	}
 	return names
+}
+
+// ClientKeys are the keys of the certificate and of its private key in ClientSecret.
+func (a Access) ClientKeys() (cert, key string) {
+	return cmp.Or(a.ClientCertKey, "tls.crt"), cmp.Or(a.ClientKeyKey, "tls.key")
 }

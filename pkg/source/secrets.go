@@ -2,12 +2,13 @@ package source
 
 import (
 	"cmp"
-	"path"
 	"slices"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -28,10 +29,30 @@ func (m *objectMeta) addAnnotatedPassword(a *model.Access) {
 	}
 }
 
+// addCertificates adds the CA and the client's certificate: those that annotations name, or else those that were found in the pod.
+func (m *objectMeta) addCertificates(a *model.Access, found podspec.Credentials) {
+	a.CASecret, a.CAConfigMap, a.CAKey = found.CA.Secret, found.CA.ConfigMap, found.CA.Key
+	a.ClientSecret, a.ClientCertKey, a.ClientKeyKey, a.ClientFound = found.Cert.Secret, found.Cert.Key, found.Key.Key, found.Cert.Secret != ""
+	if name, keys := m.annotatedSecret(v1alpha1.AnnotationClientTLSSecret, ""); name != "" {
+		a.ClientSecret, a.ClientFound = name, false
+		a.ClientCertKey, a.ClientKeyKey, _ = strings.Cut(keys, ",")
+		if keys == "" || a.CAKey == "" { // a name alone stands for all three files
+			a.CASecret, a.CAConfigMap, a.CAKey = name, "", "ca.crt"
+		}
+	}
+	if name, key := m.annotatedSecret(v1alpha1.AnnotationCAConfigMap, "ca.crt"); name != "" {
+		a.CASecret, a.CAConfigMap, a.CAKey = "", name, key
+	}
+	if name, key := m.annotatedSecret(v1alpha1.AnnotationCASecret, "ca.crt"); name != "" {
+		a.CASecret, a.CAConfigMap, a.CAKey = name, "", key
+	}
+}
+
 // rootPassword finds the Secret from which a container gets the password of root: by a file, which takes precedence in Bitnami's image, or by a variable.
 func (s podSpec) rootPassword(c container) (secret, key string) {
 	if file := c.variable(etcd.EnvRootPasswordFile).Value.Value; file != "" {
-		return s.secretAt(c, path.Clean(file))
+		at := s.withMounts(c).SecretAt(file)
+		return at.Secret, at.Key
 	}
 	ref := c.variable(etcd.EnvRootPassword).From.Value.SecretKeyRef
 	if ref == nil {
@@ -50,47 +71,16 @@ func (c container) variable(name string) envVar {
 	return envVar{}
 }
 
-// secretAt finds the Secret and the key that a container has mounted at a file.
-func (s podSpec) secretAt(c container, file string) (secret, key string) {
-	volume, inVolume, longest := "", "", -1
-	for _, m := range c.VolumeMounts.Value {
-		at := strings.TrimSuffix(m.Value.MountPath.Value, "/")
-		if rest, ok := strings.CutPrefix(file+"/", at+"/"); ok && len(at) > longest {
-			volume, inVolume, longest = m.Value.Name.Value, path.Join(m.Value.SubPath.Value, rest), len(at)
-		}
+// withMounts returns one of the pod's containers, with what it takes to follow its files to Secrets and ConfigMaps.
+func (s podSpec) withMounts(c container) podspec.Pod {
+	set := &appsv1.StatefulSet{}
+	spec := &set.Spec.Template.Spec
+	for _, other := range slices.Concat(s.Containers.Value, s.InitContainers.Value) {
+		spec.Containers = append(spec.Containers, *other.Value.typed())
 	}
-	i := slices.IndexFunc(s.Volumes.Value, func(v lax[podVolume]) bool { return v.Value.Name.Value == volume })
-	if i < 0 {
-		return "", ""
+	for _, v := range s.Volumes.Value {
+		from := corev1.VolumeSource{Secret: v.Value.Secret.Value, ConfigMap: v.Value.ConfigMap.Value, Projected: v.Value.Projected.Value}
+		spec.Volumes = append(spec.Volumes, corev1.Volume{Name: v.Value.Name.Value, VolumeSource: from})
 	}
-	// A Secret that lists the file has it. One without a list has a file for each of its keys, which are unknown here: it counts if it is the only one.
-	var whole []string
-	for _, p := range s.Volumes.Value[i].Value.secrets() {
-		if len(p.Items) == 0 {
-			whole = append(whole, p.Name)
-		}
-		if j := slices.IndexFunc(p.Items, func(item corev1.KeyToPath) bool { return path.Clean(item.Path) == inVolume }); j >= 0 {
-			return p.Name, p.Items[j].Key
-		}
-	}
-	if len(whole) != 1 {
-		return "", ""
-	}
-	return whole[0], inVolume
-}
-
-// secrets are those that the volume has files of.
-func (v podVolume) secrets() []corev1.SecretProjection {
-	var all []corev1.SecretProjection
-	if s := v.Secret.Value; s != nil {
-		all = append(all, corev1.SecretProjection{LocalObjectReference: corev1.LocalObjectReference{Name: s.SecretName}, Items: s.Items})
-	}
-	if p := v.Projected.Value; p != nil {
-		for _, source := range p.Sources {
-			if source.Secret != nil {
-				all = append(all, *source.Secret)
-			}
-		}
-	}
-	return all
+	return podspec.Pod{Set: set, Container: c.typed()}
 }

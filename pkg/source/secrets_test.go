@@ -17,6 +17,14 @@ func TestSecretsOfStatefulSet(t *testing.T) {
 	const mounted = file + `volumeMounts: [{name: other, mountPath: /etc}, {name: v, mountPath: /etc/secrets/}]`
 	const variable = `env: [{name: ETCD_ROOT_PASSWORD, valueFrom: {secretKeyRef: {name: s, key: k}}}]`
 	password := func(key string) model.Access { return model.Access{LoginSecret: "s", LoginKey: key} }
+	const peers = ", --peer-cert-file=/pki/p.crt, --peer-key-file=/pki/p.key, --peer-trusted-ca-file=/pki/"
+	served := func(more string) string {
+		return `command: [etcd, "--advertise-client-urls=https://a:2379", --cert-file=/pki/s.crt, --key-file=/pki/s.key, --trusted-ca-file=/pki/ca.pem` + more +
+			`], volumeMounts: [{name: v, mountPath: /pki}]`
+	}
+	found := func(cert, key string) model.Access {
+		return model.Access{TLS: true, TLSKnown: true, CASecret: "s", CAKey: "ca.pem", ClientSecret: "s", ClientCertKey: cert, ClientKeyKey: key, ClientFound: true}
+	}
 	for name, test := range map[string]struct {
 		annotations, container, volume string
 		want                           model.Access
@@ -44,6 +52,35 @@ func TestSecretsOfStatefulSet(t *testing.T) {
 		"the annotation with a key": {
 			annotations: `etcdmember.github.io/password-secret: a/b`, want: model.Access{LoginSecret: "a", LoginKey: "b", UserKey: "username"},
 		},
+		"the server's certificate": {container: served(""), volume: `secret: {secretName: s}`, want: found("s.crt", "s.key")},
+		"the peers' certificate, with one CA": {container: served(peers + "ca.pem"), volume: `secret: {secretName: s}`, want: found("p.crt", "p.key")},
+		"peers with another CA":               {container: served(peers + "peers.pem"), volume: `secret: {secretName: s}`, want: found("s.crt", "s.key")},
+		"the certificate of a probe": {
+			container: served(peers+"ca.pem") + `, env: [{name: D, value: /pki}], livenessProbe: {exec: {command: [sh, -c, 'etcdctl --cert "$D/c.crt" --key=${D}/c.key get x']}}`,
+			volume:    `secret: {secretName: s}`, want: found("c.crt", "c.key"),
+		},
+		"that of a sidecar, at another path": {
+			container: served("") + `}, {name: check, args: [--client-cert-file=/c/c.crt, --client-key-file=/c/c.key], volumeMounts: [{name: v, mountPath: /c}]`,
+			volume:    `secret: {secretName: s}`, want: found("c.crt", "c.key"),
+		},
+		"renamed keys, and the CA in a ConfigMap": {
+			container: served(""),
+			volume:    `projected: {sources: [{configMap: {name: c}}, {secret: {name: s, items: [{key: a, path: s.crt}, {key: b, path: s.key}]}}]}`,
+			want:      model.Access{TLS: true, TLSKnown: true, CAConfigMap: "c", CAKey: "ca.pem", ClientSecret: "s", ClientCertKey: "a", ClientKeyKey: "b", ClientFound: true},
+		},
+		"no certificate is asked for": {
+			container: served(", --trusted-ca-file="), volume: `secret: {secretName: s}`, want: model.Access{TLS: true, TLSKnown: true, CASecret: "s", CAKey: "ca.crt"},
+		},
+		"certificates of the node": {container: served(""), volume: `hostPath: {path: /etc}`, want: model.Access{TLS: true, TLSKnown: true}},
+		"named keys leave the CA": {
+			annotations: `etcdmember.github.io/client-tls-secret: "root/a,b"`, container: served(""), volume: `configMap: {name: c}`,
+			want: model.Access{TLS: true, TLSKnown: true, CAConfigMap: "c", CAKey: "ca.pem", ClientSecret: "root", ClientCertKey: "a", ClientKeyKey: "b"},
+		},
+		"a name alone has the CA": {
+			annotations: `etcdmember.github.io/client-tls-secret: root`, container: served(""), volume: `secret: {secretName: s}`,
+			want: model.Access{TLS: true, TLSKnown: true, CASecret: "root", CAKey: "ca.crt", ClientSecret: "root"},
+		},
+		"a named ConfigMap": {annotations: `etcdmember.github.io/ca-configmap: c/bundle`, want: model.Access{CAConfigMap: "c", CAKey: "bundle"}},
 		"CA and certificate apart": {
 			annotations: `etcdmember.github.io/client-tls-secret: client, etcdmember.github.io/ca-secret: ca/bundle.crt`,
 			want:        model.Access{TLS: true, CASecret: "ca", CAKey: "bundle.crt", ClientSecret: "client"},

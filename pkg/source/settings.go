@@ -13,9 +13,17 @@ import (
 
 // settings are those of etcd in the container, as far as they are known without ConfigMaps. annotations are those of its StatefulSet.
 func (c container) settings(annotations map[string]string) podspec.Settings {
+	set := &appsv1.StatefulSet{}
+	set.Annotations = annotations
+	return podspec.Read(podspec.Pod{Set: set, Container: c.typed()})
+}
+
+// typed is the container as far as podspec reads it.
+func (c container) typed() *corev1.Container {
 	typed := &corev1.Container{
 		Name: c.Name.Value, Image: c.Image.Value, Command: c.Command.Value, Args: c.Args.Value, WorkingDir: c.WorkingDir.Value,
 		EnvFrom: make([]corev1.EnvFromSource, len(c.EnvFrom.Value)),
+		ReadinessProbe: c.Readiness.Value.typed(), LivenessProbe: c.Liveness.Value.typed(), StartupProbe: c.Startup.Value.typed(),
 	}
 	for _, e := range c.Env.Value {
 		v := corev1.EnvVar{Name: e.Value.Name.Value, Value: e.Value.Value.Value}
@@ -25,11 +33,17 @@ func (c container) settings(annotations map[string]string) podspec.Settings {
 		typed.Env = append(typed.Env, v)
 	}
 	for _, m := range c.VolumeMounts.Value {
-		typed.VolumeMounts = append(typed.VolumeMounts, corev1.VolumeMount{Name: m.Value.Name.Value, MountPath: m.Value.MountPath.Value})
+		typed.VolumeMounts = append(typed.VolumeMounts, corev1.VolumeMount{Name: m.Value.Name.Value, MountPath: m.Value.MountPath.Value, SubPath: m.Value.SubPath.Value})
 	}
-	set := &appsv1.StatefulSet{}
-	set.Annotations = annotations
-	return podspec.Read(podspec.Pod{Set: set, Container: typed})
+	return typed
+}
+
+// typed is the probe's command. Nil: it has none.
+func (p probe) typed() *corev1.Probe {
+	if len(p.Exec.Value.Command.Value) == 0 {
+		return nil
+	}
+	return &corev1.Probe{ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: p.Exec.Value.Command.Value}}}
 }
 
 // isEtcd reports whether the container's command is etcd itself.
@@ -53,6 +67,8 @@ type templateSettings struct {
 	bootstraps               bool
 	// claims are the claim templates that etcd uses, that of its data first. The others are for other containers.
 	claims []string
+	// credentials are found only if clients use TLS.
+	credentials podspec.Credentials
 }
 
 // firstURL matches the scheme and port of the first URL in a list, whose host may be unknown.
@@ -71,6 +87,9 @@ func (o *statefulSetObject) settings() *templateSettings {
 		if port, err := strconv.Atoi(m[2]); err == nil {
 			o.read.clientPort = port
 		}
+	}
+	if o.read.clientScheme == "https" {
+		o.read.credentials = podspec.FindCredentials(o.Spec.Value.Template.Value.Spec.Value.withMounts(runs), s.Flags)
 	}
 	if m := firstURL.FindStringSubmatch(s.Flags.Get("initial-advertise-peer-urls")); m != nil {
 		o.read.peerScheme = m[1]

@@ -112,10 +112,11 @@ func typedStatefulSet(from *appsv1.StatefulSet, o *statefulSetObject) {
 		spec.Selector.Value.MatchLabels = given(from.Spec.Selector.MatchLabels)
 	}
 	spec.Template.Value.Spec.Value.Containers = typedContainers(from.Spec.Template.Spec.Containers)
+	spec.Template.Value.Spec.Value.InitContainers = typedContainers(from.Spec.Template.Spec.InitContainers)
 	volumes := &spec.Template.Value.Spec.Value.Volumes.Value
 	for _, v := range from.Spec.Template.Spec.Volumes {
-		if v.Secret != nil || v.Projected != nil { // of a template, only the Secrets are of interest
-			*volumes = append(*volumes, given(podVolume{Name: given(v.Name), Secret: given(v.Secret), Projected: given(v.Projected)}))
+		if v.Secret != nil || v.ConfigMap != nil || v.Projected != nil { // of a template, only credentials are of interest
+			*volumes = append(*volumes, given(podVolume{Name: given(v.Name), Secret: given(v.Secret), ConfigMap: given(v.ConfigMap), Projected: given(v.Projected)}))
 		}
 	}
 	spec.VolumeClaimTemplates.Value = make([]claimTemplate, len(from.Spec.VolumeClaimTemplates))

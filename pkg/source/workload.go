@@ -298,12 +298,7 @@ func (o *statefulSetObject) claimTemplates() []string {
 func (o *statefulSetObject) access() model.Access {
 	c, _ := etcdContainer(o.Spec.Value.Template.Value.Spec.Value.Containers.Value)
 	a := model.Access{Port: defaultClientPort, Service: o.Spec.Value.ServiceName.Value}
-	if secret := o.Metadata.Annotations.Value[v1alpha1.AnnotationClientTLSSecret]; secret != "" {
-		a.CASecret, a.CAKey, a.ClientSecret = secret, "ca.crt", secret
-	}
-	if name, key := o.Metadata.annotatedSecret(v1alpha1.AnnotationCASecret, "ca.crt"); name != "" {
-		a.CASecret, a.CAKey = name, key
-	}
+	o.Metadata.addCertificates(&a, o.settings().credentials)
 	a.LoginSecret, a.LoginKey = o.Spec.Value.Template.Value.Spec.Value.rootPassword(c)
 	o.Metadata.addAnnotatedPassword(&a)
 	s := o.settings()

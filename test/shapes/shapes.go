@@ -107,6 +107,7 @@ func Start(t *testing.T, o Options) *Cluster {
 	o.Storage = Storage{cmp.Or(o.Storage.Class, lab.ClassStandard), cmp.Or(o.Storage.Size, "384Mi")}
 	start, known := map[Kind]func(*Cluster, *testing.T){
 		Plain: (*Cluster).startPlain, Chart: (*Cluster).startChart, TLS: (*Cluster).startTLS, Odd: (*Cluster).startOdd, Druid: (*Cluster).startDruid,
+		Hosted: (*Cluster).startWithCertificates, Virtual: (*Cluster).startWithCertificates, Shared: (*Cluster).startWithCertificates,
 	}[o.Kind]
 	if !known {
 		t.Fatalf("there is no shape of kind %q", o.Kind)

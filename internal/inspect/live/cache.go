@@ -24,7 +24,10 @@ type secretCache struct {
 }
 
 // secretNames are the Secrets that a cluster's credentials are read from.
-type secretNames struct{ namespace, ca, caKey, client string }
+type secretNames struct {
+	namespace string
+	access model.Access
+}
 
 type cacheEntry struct {
 	etcd.TLSPEM
@@ -34,7 +37,7 @@ type cacheEntry struct {
 func (p cacheEntry) size() int { return len(p.CA) + len(p.Cert) + len(p.Key) }
 
 func namesOf(c *model.Cluster) secretNames {
-	return secretNames{namespace: c.Key.Namespace, ca: c.Access.CASecret, caKey: c.Access.CAKey, client: c.Access.ClientSecret}
+	return secretNames{c.Key.Namespace, c.Access}
 }
 
 // get returns an entry that is still valid.

@@ -8,13 +8,14 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/util/flowcontrol"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -30,6 +31,8 @@ type credentials struct {
 	// byURL: the user has given the members' URLs, and with them whether to use TLS.
 	byURL bool
 	err   error
+	// ca is set even if the certificate could not be read.
+	ca []byte
 	// anew reads them again, once for all members. Nil: they were read just now.
 	anew func() *credentials
 }
@@ -40,7 +43,7 @@ func (l *Querier) cachedCredentials(ctx context.Context, c *model.Cluster) *cred
 	if !ok || !c.Access.TLS {
 		return l.credentials(ctx, c)
 	}
-	r := &credentials{read: make(chan struct{}), scheme: "https", tls: named(c, pem), guessed: !c.Access.TLSKnown}
+	r := &credentials{read: make(chan struct{}), scheme: "https", tls: named(c, pem), ca: pem.CA, guessed: !c.Access.TLSKnown}
 	r.anew = sync.OnceValue(func() *credentials {
 		l.cache.drop(namesOf(c))
 		return l.credentials(ctx, c)
@@ -63,7 +66,7 @@ func (l *Querier) credentials(ctx context.Context, c *model.Cluster) *credential
 		ctx, cancel := l.limited(ctx)
 		defer cancel()
 		pem, err := l.readTLS(ctx, c)
-		if err != nil {
+		if r.ca = pem.CA; err != nil {
 			r.err = fmt.Errorf("the members of %s use TLS: %w", c.Key.Argument(), err)
 			return
 		}
@@ -126,21 +129,16 @@ func (l *Querier) readTLS(ctx context.Context, c *model.Cluster) (etcd.TLSPEM, e
 	var wg sync.WaitGroup
 	var caErr, certErr error
 	if len(pem.CA) == 0 {
-		if access.CASecret == "" && c.Unmanaged == model.StaticPods {
+		switch unknown := access.CASecret == "" && access.CAConfigMap == ""; {
+		case unknown && c.Unmanaged == model.StaticPods:
 			return l.nodeTLS()
-		}
-		if access.CASecret == "" && c.Unmanaged != "" {
+		case unknown && c.Unmanaged != "":
 			return pem, errors.New("the CA of their certificates is unknown: give --cacert, --cert and --key on the command line")
+		case unknown:
+			return pem, missingError{"the CA of their certificates is unknown: give --cacert on the command line, or name a Secret with ca.crt, tls.crt and tls.key: " +
+				annotateCommand(c, "SECRET")}
 		}
-		if access.CASecret == "" {
-			return pem, errors.New("the CA of their certificates is unknown: name its Secret in annotation " + v1alpha1.AnnotationClientTLSSecret + " of the StatefulSet, or give --cacert on the command line")
-		}
-		wg.Go(func() {
-			var data map[string][]byte
-			if data, caErr = l.secret(ctx, c.Key.Namespace, access.CASecret, "--cacert"); caErr == nil {
-				pem.CA, caErr = entry(data, c.Key.Namespace, access.CASecret, cmp.Or(access.CAKey, "ca.crt"))
-			}
-		})
+		wg.Go(func() { pem.CA, caErr = l.readCA(ctx, c.Key.Namespace, access) })
 	}
 	if len(pem.Cert) == 0 && access.ClientSecret != "" {
 		wg.Go(func() {
@@ -148,8 +146,9 @@ func (l *Querier) readTLS(ctx context.Context, c *model.Cluster) (etcd.TLSPEM, e
 			if data, certErr = l.secret(ctx, c.Key.Namespace, access.ClientSecret, "--cert and --key"); certErr != nil {
 				return
 			}
-			if pem.Cert, certErr = entry(data, c.Key.Namespace, access.ClientSecret, "tls.crt"); certErr == nil {
-				pem.Key, certErr = entry(data, c.Key.Namespace, access.ClientSecret, "tls.key")
+			cert, key := access.ClientKeys()
+			if pem.Cert, certErr = entry(data, c.Key.Namespace, access.ClientSecret, cert); certErr == nil {
+				pem.Key, certErr = entry(data, c.Key.Namespace, access.ClientSecret, key)
 			}
 		})
 	}
@@ -157,11 +156,37 @@ func (l *Querier) readTLS(ctx context.Context, c *model.Cluster) (etcd.TLSPEM, e
 	return pem, cmp.Or(caErr, certErr)
 }
 
+func (l *Querier) readCA(ctx context.Context, namespace string, access model.Access) ([]byte, error) {
+	key := cmp.Or(access.CAKey, "ca.crt")
+	if access.CAConfigMap == "" {
+		data, err := l.secret(ctx, namespace, access.CASecret, "--cacert")
+		if err != nil {
+			return nil, err
+		}
+		return entry(data, namespace, access.CASecret, key)
+	}
+	var from corev1.ConfigMap
+	if err := l.get(ctx, "ConfigMap", namespace, access.CAConfigMap, "--cacert", &from); err != nil {
+		return nil, err
+	}
+	if ca := append(from.BinaryData[key], from.Data[key]...); len(ca) > 0 {
+		return ca, nil
+	}
+	return nil, missingError{fmt.Sprintf("there is no %s in ConfigMap %s/%s", key, namespace, access.CAConfigMap)}
+}
+
 // secret reads a Secret. flags are the options of the command line that replace it.
 func (l *Querier) secret(ctx context.Context, namespace, name, flags string) (map[string][]byte, error) {
-	// There can be as many Secrets as clusters. The client's rate limit would make them time out.
+	var secret corev1.Secret
+	err := l.get(ctx, "Secret", namespace, name, flags, &secret)
+	return secret.Data, err
+}
+
+// get reads a Secret or a ConfigMap.
+func (l *Querier) get(ctx context.Context, kind, namespace, name, flags string, into any) error {
+	// There can be as many as clusters. The client's rate limit would make them time out.
 	result := l.client.Get().Throttle(flowcontrol.NewFakeAlwaysRateLimiter()).
-		AbsPath(coreAPI).Namespace(namespace).Resource("secrets").Name(name).Do(ctx)
+		AbsPath(coreAPI).Namespace(namespace).Resource(strings.ToLower(kind) + "s").Name(name).Do(ctx)
 	raw, err := result.Raw()
 	if err != nil {
 		if ctx.Err() != nil {
@@ -176,20 +201,27 @@ func (l *Querier) secret(ctx context.Context, namespace, name, flags string) (ma
 		case apierrors.IsNotFound(err):
 			advice = "check its name"
 		}
-		return nil, fmt.Errorf("can't read Secret %s/%s; %s, or give %s on the command line: %w", namespace, name, advice, flags, err)
+		return fmt.Errorf("can't read %s %s/%s; %s, or give %s on the command line: %w", kind, namespace, name, advice, flags, err)
 	}
-	var secret struct {
-		Data map[string][]byte `json:"data"`
+	if err := json.Unmarshal(raw, into); err != nil {
+		return fmt.Errorf("can't parse %s %s/%s; give %s on the command line: %w", kind, namespace, name, flags, err)
 	}
-	if err := json.Unmarshal(raw, &secret); err != nil {
-		return nil, fmt.Errorf("can't parse Secret %s/%s; give %s on the command line: %w", namespace, name, flags, err)
-	}
-	return secret.Data, nil
+	return nil
 }
 
 func entry(data map[string][]byte, namespace, name, key string) ([]byte, error) {
 	if len(data[key]) == 0 {
-		return nil, fmt.Errorf("there is no %s in Secret %s/%s", key, namespace, name)
+		return nil, missingError{fmt.Sprintf("there is no %s in Secret %s/%s", key, namespace, name)}
 	}
 	return data[key], nil
+}
+
+// missingError says that credentials are not where they were looked for.
+type missingError struct{ text string }
+
+func (e missingError) Error() string { return e.text }
+
+// lacking reports whether credentials can't be had by trying again.
+func lacking(err error) bool {
+	return errors.As(err, &missingError{}) || apierrors.IsForbidden(err) || apierrors.IsNotFound(err)
 }

@@ -71,7 +71,7 @@ func TestLiveTLS(t *testing.T) {
 		"a certificate that is not":     {access: model.Access{TLS: true, TLSKnown: true, CASecret: "both", ClientSecret: "secret"}, err: "allow reading it, or give --cert and --key", notAsked: true},
 		"a Secret that is gone":         {access: model.Access{TLS: true, TLSKnown: true, CASecret: "gone"}, err: "Secret ns/gone; check its name, or give --cacert", notAsked: true},
 		"a timeout":                     {access: model.Access{TLS: true, TLSKnown: true, CASecret: "slow"}, err: "Secret ns/slow; try again, or give --cacert", notAsked: true},
-		"no CA":                         {access: model.Access{TLS: true, TLSKnown: true}, err: "in annotation etcdmember.github.io/client-tls-secret of the StatefulSet, or give --cacert on the command line", notAsked: true},
+		"no CA":                         {access: model.Access{TLS: true, TLSKnown: true}, err: "-n ns --overwrite etcdmember.github.io/client-tls-secret=SECRET", notAsked: true},
 		"a Secret without the CA":       {access: model.Access{TLS: true, TLSKnown: true, CASecret: "client"}, err: "there is no ca.crt in Secret ns/client", notAsked: true},
 		"a Secret without the key":      {access: model.Access{TLS: true, TLSKnown: true, CASecret: "both", ClientSecret: "half"}, err: "there is no tls.key in Secret ns/half", notAsked: true},
 		"a CA that is none":             {access: model.Access{TLS: true, TLSKnown: true, CASecret: "junk"}, err: "no certificate in PEM", notAsked: true},

@@ -38,6 +38,8 @@ type Options struct {
 	// ReadAfterStatus sends the linearizable read after the status is answered. If it succeeds, the member's disk has the log up to the index in
 	// that status. It takes one more round trip.
 	ReadAfterStatus bool
+	// Suggest looks for a client certificate among the namespace's Secrets if a cluster has no usable one, and names it in Live.Cure.
+	Suggest bool
 	// InCluster connects to the pods by their DNS names, without a port-forward.
 	InCluster bool
 	// Dialer opens these connections. Nil: TCP.
@@ -141,6 +143,7 @@ func (l *Querier) cluster(ctx context.Context, c *model.Cluster, slots int) {
 		}
 		l.slots.Release(int64(slots))
 	}
+	l.adviseOnCredentials(ctx, c, members, credentials)
 	for _, m := range members {
 		set(&m.Live, m.live, m.at)
 	}
@@ -176,9 +179,13 @@ func (l *Querier) try(ctx context.Context, c *model.Cluster, m *query, credentia
 	}
 	if err := l.connect(ctx, c, m, credentials); err != nil {
 		m.notAsked(err)
+		m.live.NoCredentials = lacking(err)
 		return
 	}
 	m.ask(ctx, credentials, l.o)
+	// A certificate that nobody has named was only worth a try.
+	tried := len(l.o.TLS.Cert) == 0 && (c.Access.ClientFound || c.Access.ClientSecret == "")
+	m.live.NoCredentials = m.live.Refused && !m.live.Denied && tried && !credentials.byURL
 }
 
 // connect makes the client of a member. The error is a reason on our side.

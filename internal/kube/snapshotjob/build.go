@@ -204,13 +204,17 @@ func (s *Snapshots) credentials() (*corev1.Volume, []string) {
 	from := func(secret string, items ...corev1.KeyToPath) corev1.VolumeProjection {
 		return corev1.VolumeProjection{Secret: &corev1.SecretProjection{LocalObjectReference: corev1.LocalObjectReference{Name: secret}, Items: items}}
 	}
-	if !s.Access.TLS || s.Access.CASecret == "" {
+	if !s.Access.TLS || s.Access.CASecret+s.Access.CAConfigMap == "" {
 		return nil, nil
 	}
 	key := cmp.Or(s.Access.CAKey, "ca.crt")
 	sources, flags := []corev1.VolumeProjection{from(s.Access.CASecret, corev1.KeyToPath{Key: key, Path: "ca.crt"})}, []string{"--cacert=" + credentialDir + "/ca.crt"}
+	if name := s.Access.CAConfigMap; name != "" {
+		sources[0] = corev1.VolumeProjection{ConfigMap: &corev1.ConfigMapProjection{LocalObjectReference: corev1.LocalObjectReference{Name: name}, Items: sources[0].Secret.Items}}
+	}
 	if client := s.Access.ClientSecret; client != "" {
-		sources = append(sources, from(client, corev1.KeyToPath{Key: corev1.TLSCertKey, Path: corev1.TLSCertKey}, corev1.KeyToPath{Key: corev1.TLSPrivateKeyKey, Path: corev1.TLSPrivateKeyKey}))
+		cert, key := s.Access.ClientKeys()
+		sources = append(sources, from(client, corev1.KeyToPath{Key: cert, Path: corev1.TLSCertKey}, corev1.KeyToPath{Key: key, Path: corev1.TLSPrivateKeyKey}))
 		flags = append(flags, "--cert="+credentialDir+"/"+corev1.TLSCertKey, "--key="+credentialDir+"/"+corev1.TLSPrivateKeyKey)
 	}
 	projected := &corev1.ProjectedVolumeSource{Sources: sources, DefaultMode: new(int32(0o444))}

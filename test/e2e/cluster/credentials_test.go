@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
@@ -30,8 +29,7 @@ func TestCredentials(t *testing.T) {
 			t.Parallel()
 			c := credentialsRun{shapes.Start(t, shapes.Options{Kind: kind})}
 			if kind == shapes.TLS {
-				c.Lab.Kubectl(t, "annotate", "-n", c.Namespace, c.Ref,
-					v1alpha1.AnnotationCASecret+"="+c.Secrets[0], v1alpha1.AnnotationClientTLSSecret+"="+c.Secrets[1])
+				c.followAdvice(t)
 			}
 			c.wantStatus(t, "Healthy", "leader "+c.Name, "--hash", e2e.Patiently)
 
@@ -69,6 +67,15 @@ func TestCredentials(t *testing.T) {
 }
 
 type credentialsRun struct{ *shapes.Cluster }
+
+// followAdvice runs the command by which a refused plan names root's certificate.
+func (c credentialsRun) followAdvice(t *testing.T) {
+	t.Helper()
+	r := c.Plugin(t, "plan", "roll-volumes", c.Ref, "--renew", e2e.Patiently)
+	r.Contains(t, 3, "client-tls-secret="+c.Secrets[1]+"/tls.crt,tls.key")
+	_, command, _ := strings.Cut(r.Stderr, ": kubectl ")
+	c.Lab.Kubectl(t, strings.Fields(command)...)
+}
 
 // wantStatus waits for a verdict, and for a part of its message or of a finding's.
 func (c credentialsRun) wantStatus(t *testing.T, verdict, says string, args ...string) {

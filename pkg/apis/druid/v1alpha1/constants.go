@@ -64,10 +64,13 @@ const (
 	AnnotationBootstrap = "etcdmember.github.io/bootstrap"
 	// AnnotationClientTLSSecret is the name of the Secret, in the StatefulSet's namespace, for client connections to the
 	// members: ca.crt is the CA of the server certificates, tls.crt and tls.key are the client certificate. A program that
-	// connects to the members needs the right to read the Secret.
+	// connects to the members needs the right to read the Secret. NAME/CERT,KEY names other keys, and leaves the CA to the pods' own
+	// settings. Without the annotation, all three are those that the pods mount.
 	AnnotationClientTLSSecret = "etcdmember.github.io/client-tls-secret"
 	// AnnotationCASecret names another Secret with the CA, as NAME or NAME/KEY. The key is ca.crt by default.
 	AnnotationCASecret = "etcdmember.github.io/ca-secret"
+	// AnnotationCAConfigMap names a ConfigMap with the CA in the same way.
+	AnnotationCAConfigMap = "etcdmember.github.io/ca-configmap"
 	// AnnotationPasswordSecret, on a StatefulSet or an Etcd, names the Secret with the password of a user of etcd, as NAME or NAME/KEY. The key is
 	// password by default. The user is the one in its key username, or else root.
 	AnnotationPasswordSecret = "etcdmember.github.io/password-secret"

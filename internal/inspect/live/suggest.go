@@ -1,0 +1,141 @@
+package live
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// A pod need not mount a certificate for clients. Others in its namespace are only suggested, and never used unasked: they are somebody else's identity.
+
+// adviseOnCredentials adds a command to the errors of members that had no usable certificate.
+func (l *Querier) adviseOnCredentials(ctx context.Context, c *model.Cluster, members []*query, credentials *credentials) {
+	if !l.o.Suggest || len(l.o.TLS.Cert) > 0 {
+		return
+	}
+	lacks := func(m *query) bool {
+		return m.live.NoCredentials || (m.live.Denied && c.Access.TLS && c.Access.LoginSecret == "")
+	}
+	if !slices.ContainsFunc(members, lacks) {
+		return
+	}
+	denied := slices.ContainsFunc(members, func(m *query) bool { return m.live.Denied })
+	if command := l.suggest(ctx, c, credentials.ca, denied); command != "" {
+		for _, m := range members {
+			if lacks(m) {
+				m.live.Cure = "name the certificate for clients: " + command
+			}
+		}
+	}
+}
+
+// RootCure returns what to do if the certificate that was found in the pod is not that of a user with etcd's role root. Empty: it is, or that is unknown.
+func (l *Querier) RootCure(ctx context.Context, c *model.Cluster) string {
+	i := slices.IndexFunc(c.Members, func(m model.Member) bool { return m.Live.Value.Serves })
+	if !c.Access.ClientFound || c.Access.LoginSecret != "" || i < 0 {
+		return ""
+	}
+	ctx, cancel := l.limited(ctx)
+	defer cancel()
+	m, credentials := &query{Member: &c.Members[i]}, l.credentials(ctx, c)
+	defer m.close()
+	if l.connect(ctx, c, m, credentials) != nil || !etcd.IsPermissionDenied(m.client.CheckRoot(ctx)) {
+		return ""
+	}
+	if command := l.suggest(ctx, c, credentials.ca, true); command != "" {
+		return command
+	}
+	return annotateCommand(c, "SECRET/CERT-KEY,KEY-KEY")
+}
+
+// annotateCommand names a client certificate.
+func annotateCommand(c *model.Cluster, value string) string {
+	return fmt.Sprintf("kubectl annotate sts %s -n %s --overwrite %s=%s", c.Key.Name, c.Key.Namespace, v1alpha1.AnnotationClientTLSSecret, value)
+}
+
+// suggest returns the command that names a better certificate among the namespace's Secrets, or nothing. Without a CA, only the Secret that the cluster
+// names is searched.
+func (l *Querier) suggest(ctx context.Context, c *model.Cluster, ca []byte, onlyRoot bool) string {
+	if c.Key.Kind != model.KindStatefulSet || c.Unmanaged != "" {
+		return ""
+	}
+	ctx, cancel := l.limited(ctx)
+	defer cancel()
+	selector := "type!=helm.sh/release.v1" // those are large
+	var roots *x509.CertPool
+	if len(ca) == 0 {
+		selector = "metadata.name=" + c.Access.ClientSecret
+	} else {
+		roots = x509.NewCertPool()
+		roots.AppendCertsFromPEM(ca)
+	}
+	raw, err := l.client.Get().AbsPath(coreAPI).Namespace(c.Key.Namespace).Resource("secrets").Param("fieldSelector", selector).DoRaw(ctx)
+	var list corev1.SecretList
+	if err != nil || json.Unmarshal(raw, &list) != nil {
+		return ""
+	}
+	cert, key := c.Access.ClientKeys()
+	best, rank, present := "", 0, c.Access.ClientSecret+"/"+cert+","+key
+	for _, secret := range list.Items {
+		for keys, leaf := range clientPairs(secret.Data, roots) {
+			value, r := secret.Name+"/"+keys, rankOf(leaf)
+			if tried := value == present && roots != nil; !tried && (r > rank || (r == rank && value < best)) {
+				best, rank = value, r
+			}
+		}
+	}
+	if best == "" || (onlyRoot && rank < rankRoot) {
+		return ""
+	}
+	return annotateCommand(c, best)
+}
+
+const rankRoot = 3
+
+// rankOf prefers etcd's user root, and then a certificate that is only for clients.
+func rankOf(leaf *x509.Certificate) int {
+	switch {
+	case leaf.Subject.CommonName == "root":
+		return rankRoot
+	case !slices.Contains(leaf.ExtKeyUsage, x509.ExtKeyUsageServerAuth):
+		return 2
+	}
+	return 1
+}
+
+// clientPairs returns the valid client certificates in a Secret that has their keys, by "CERT,KEY". Nil roots accept any signer.
+func clientPairs(data map[string][]byte, roots *x509.CertPool) map[string]*x509.Certificate {
+	pairs, names := map[string]*x509.Certificate{}, slices.Sorted(maps.Keys(data))
+	for _, key := range names {
+		if !strings.Contains(string(data[key]), "PRIVATE KEY-----") {
+			continue
+		}
+		for _, cert := range names {
+			if pair, err := tls.X509KeyPair(data[cert], data[key]); err == nil && !pair.Leaf.IsCA && forClients(pair.Leaf, data[cert], roots) {
+				pairs[cert+","+key] = pair.Leaf
+			}
+		}
+	}
+	return pairs
+}
+
+func forClients(leaf *x509.Certificate, chain []byte, roots *x509.CertPool) bool {
+	options := x509.VerifyOptions{Roots: roots, Intermediates: x509.NewCertPool(), KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}}
+	options.Intermediates.AppendCertsFromPEM(chain)
+	if roots == nil {
+		options.Roots = options.Intermediates // has the leaf itself
+	}
+	_, err := leaf.Verify(options)
+	return err == nil
+}
