@@ -9,6 +9,7 @@ resources:
 - holds.yaml
 - members.yaml
 - rollouts.yaml
+- schedules.yaml
 - status.yaml
 - tasks.yaml
 - task-status.yaml

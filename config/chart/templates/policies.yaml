@@ -464,6 +464,60 @@ kind: ValidatingAdmissionPolicy
 metadata:
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-schedules
+spec:
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: object.metadata.?annotations[?'etcdmember.github.io/defrag-schedule'].orValue('')
+      != '' && (oldObject == null || oldObject.metadata.?annotations[?'etcdmember.github.io/defrag-schedule'].orValue('')
+      != object.metadata.annotations['etcdmember.github.io/defrag-schedule'])
+    name: sets-a-schedule
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - apps
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - statefulsets
+    - apiGroups:
+      - druid.gardener.cloud
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - etcds
+  validations:
+  - expression: variables.rights.check('defragment').allowed() || variables.rights.check('control').allowed()
+    message: to set annotation etcdmember.github.io/defrag-schedule requires the verb
+      defragment on etcdmembertasks.druid.gardener.cloud; see ClusterRole etcdmember-operator-restricted
+    reason: Forbidden
+  variables:
+  - expression: authorizer.group('druid.gardener.cloud').resource('etcdmembertasks').namespace(request.namespace)
+    name: rights
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-schedules
+spec:
+  policyName: etcdmember-schedules
+  validationActions:
+  - Deny
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
   name: etcdmember-status
 spec:
   failurePolicy: Fail

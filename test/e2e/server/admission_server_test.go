@@ -206,12 +206,19 @@ func (a *admission) sing(t *testing.T, policy string) error {
 	case "etcdmember-networks":
 		policy := newNetworkPolicy(t, "canary", "{}")
 		_, err = a.server.as(t, "canary").Resource(networkPolicies).Namespace(canaries).Create(ctx, policy, metav1.CreateOptions{DryRun: dry.DryRun})
+	case "etcdmember-schedules":
+		_, err = a.server.Dynamic.Resource(e2e.StatefulSets).Namespace(canaries).Patch(ctx, "canary", types.MergePatchType, []byte(schedule(`"daily"`)), dry)
 	case "etcdmember-workloads":
 		_, err = a.server.Dynamic.Resource(e2e.StatefulSets).Namespace(canaries).Patch(ctx, "canary", types.MergePatchType, []byte(rollingUpdate), dry)
 	default:
 		t.Fatalf("no request is known that policy %s looks at", policy)
 	}
 	return err
+}
+
+// schedule sets the annotation to a value in JSON.
+func schedule(value string) string {
+	return `{"metadata":{"annotations":{"` + v1alpha1.AnnotationDefragSchedule + `":` + value + `}}}`
 }
 
 // rollingUpdate has the StatefulSet's controller replace pods.

@@ -78,9 +78,10 @@ func TestAdmission(t *testing.T) {
 	}
 	sets := rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"statefulsets"}, Verbs: []string{"patch"}}
 	s.role(t, "set-editor", sets)
+	s.role(t, "set-operator", sets, rule("etcdmembertasks", "defragment"))
 	s.role(t, "set-executor", sets, rule("etcdmembertasks", "control"))
 	for user, roles := range map[string][]string{
-		"set-editor": {"set-editor"}, "set-executor": {"set-executor"},
+		"set-editor": {"set-editor"}, "set-operator": {"set-operator"}, "set-executor": {"set-executor"},
 		"writer": {"ordinary"}, "adopter": {"etcdmember-admin"}, "operator": {"etcdmember-operator"}, "restorer": {"etcdmember-restorer"},
 		"mender": {"mender"}, "actor": {"actor"}, "not-a-pod": {"controller"},
 	} {
@@ -281,6 +282,11 @@ func TestAdmission(t *testing.T) {
 		{"an administrator changes another field", s.as(t, "set-editor"), patch(e2e.StatefulSets, "main", `{"spec":{"replicas":5}}`), "", ""},
 		{"a StatefulSet without a task", s.as(t, "set-editor"), patch(e2e.StatefulSets, "other", rollingUpdate), "", ""},
 		{"executor restores the strategy", s.as(t, "set-executor"), patch(e2e.StatefulSets, "main", rollingUpdate), "", ""},
+
+		// Schedules.
+		{"an editor sets a schedule", s.as(t, "set-editor"), patch(e2e.StatefulSets, "other", schedule(`"daily"`)), "requires the verb defragment", "etcdmember-schedules"},
+		{"an operator sets a schedule", s.as(t, "set-operator"), patch(e2e.StatefulSets, "other", schedule(`"daily"`)), "", ""},
+		{"executor keeps a schedule", s.as(t, "set-executor"), patch(e2e.StatefulSets, "other", schedule(`"daily"`)), "", ""},
 
 		// The budget that a task supplies.
 		{"executor supplies a budget", executor, create(disruptionBudgets, newBudget("new", "EtcdMemberTask", 1)), "", ""},
