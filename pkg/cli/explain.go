@@ -3,31 +3,36 @@ package cli
 import (
 	"fmt"
 	"io/fs"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/etcdmember/kubectl-etcdmember/docs/change"
 	"github.com/etcdmember/kubectl-etcdmember/docs/findings"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
 func newExplainCommand(f *Factory) *cobra.Command {
 	return &cobra.Command{
-		Use:     "explain [FINDING]",
+		Use:     "explain [FINDING|REASON]",
 		GroupID: groupRead,
-		Short:   "Show what a finding means and what to do about it",
-		Long: `Show the page of a finding of 'doctor': what it means, how it is detected, what to do step by step, and when it can be wrong. Without a
-finding, list all. It needs no connection to a cluster.`,
+		Short:   "Show what a finding or the reason of a task means, and what to do about it",
+		Long: `Show the page of a finding of 'doctor': what it means, how it is detected, what to do step by step, and when it can be wrong. Or show what
+to do when a task is refused or waits for a reason. Without an argument, list all findings. It needs no connection to a cluster.`,
 		Example: `  # What to do when the quorum is lost
   kubectl etcdmember explain QuorumLost
+
+  # Why a task waits
+  kubectl etcdmember explain ClaimInUse
 
   # All findings
   kubectl etcdmember explain`,
 		Args: cobra.MaximumNArgs(1),
 		ValidArgsFunction: func(_ *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
-			return slices.DeleteFunc(findingCodes(), func(code string) bool { return len(args) > 0 || !strings.HasPrefix(code, typed) }), cobra.ShellCompDirectiveNoFileComp
+			return slices.DeleteFunc(explained(), func(code string) bool { return len(args) > 0 || !strings.HasPrefix(code, typed) }), cobra.ShellCompDirectiveNoFileComp
 		},
 		RunE: func(_ *cobra.Command, args []string) error {
 			index, err := fs.ReadFile(findings.Pages, "README.md")
@@ -36,7 +41,7 @@ finding, list all. It needs no connection to a cluster.`,
 			}
 			page := listOfFindings(string(index))
 			if len(args) > 0 {
-				if page, err = pageOfFinding(args[0], string(index)); err != nil {
+				if page, err = explain(args[0], string(index)); err != nil {
 					return err
 				}
 			}
@@ -65,18 +70,54 @@ func listOfFindings(index string) string {
 	return b.String()
 }
 
-// pageOfFinding returns a finding's page, and after it the sections of the index that it refers to.
-func pageOfFinding(name, index string) (string, error) {
-	codes, wanted := findingCodes(), strings.ToLower(strings.TrimSuffix(name, ":"))
-	i := slices.IndexFunc(codes, func(code string) bool { return strings.ToLower(code) == wanted })
+// taskReasons returns what the page of the tasks' reasons says about each.
+func taskReasons() map[string]string {
+	all := map[string]string{}
+	add := func(names, text string) {
+		for _, name := range regexp.MustCompile(`\b[A-Z]\w+`).FindAllString(names, -1) {
+			all[name] = text
+		}
+	}
+	for _, row := range regexp.MustCompile(`(?m)^\| ([A-Z][\w, ]+) \| (.+) \|$`).FindAllStringSubmatch(change.TaskReasons, -1) {
+		add(row[1], "What to do: "+row[2])
+	}
+	// The reasons without advice are listed in sentences after the table.
+	for _, sentence := range regexp.MustCompile(`(?m)^These [^:]+: (.+)$`).FindAllStringSubmatch(change.TaskReasons, -1) {
+		add(sentence[1], sentence[0])
+	}
+	return all
+}
+
+// explained are the names of all findings and reasons.
+func explained() []string {
+	names := slices.AppendSeq(findingCodes(), maps.Keys(taskReasons()))
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// explain returns the page of a finding or a reason. A few names are both.
+func explain(name, index string) (page string, err error) {
+	names, wanted := explained(), strings.ToLower(strings.Trim(name, ":()"))
+	i := slices.IndexFunc(names, func(n string) bool { return strings.ToLower(n) == wanted })
 	if i < 0 {
 		suggestion := ""
-		if like := slices.DeleteFunc(codes, func(code string) bool { return wanted == "" || !strings.Contains(strings.ToLower(code), wanted) }); len(like) > 0 {
+		if like := slices.DeleteFunc(names, func(n string) bool { return wanted == "" || !strings.Contains(strings.ToLower(n), wanted) }); len(like) > 0 {
 			suggestion = "did you mean " + strings.Join(like, " or ") + "? "
 		}
-		return "", fmt.Errorf("there is no finding %q; %s'kubectl etcdmember explain' lists all", name, suggestion)
+		return "", fmt.Errorf("there is no finding or reason %q; %s'kubectl etcdmember explain' lists all findings", name, suggestion)
 	}
-	raw, err := fs.ReadFile(findings.Pages, codes[i]+".md")
+	if name = names[i]; slices.Contains(findingCodes(), name) {
+		page, err = pageOfFinding(name, index)
+	}
+	if text, is := taskReasons()[name]; is {
+		page = strings.TrimLeft(page+"\n# "+name+", as the reason of a task\n\n"+text+"\n", "\n")
+	}
+	return page, err
+}
+
+// pageOfFinding returns a finding's page, and after it the sections of the index that it refers to.
+func pageOfFinding(code, index string) (string, error) {
+	raw, err := fs.ReadFile(findings.Pages, code+".md")
 	if err != nil {
 		return "", err
 	}

@@ -15,6 +15,7 @@ const module = "github.com/etcdmember/kubectl-etcdmember/"
 var mayImport = map[string][]string{
 	"pkg/version":                            {},
 	"pkg/apis/druid/v1alpha1":                {},
+	"docs/change":                            {},
 	"docs/findings":                          {},
 	"config":                                 {},
 	"config/crd":                             {},
@@ -90,11 +91,11 @@ var mayImport = map[string][]string{
 	"pkg/workload":                           {"internal/kube", "internal/restore", "pkg/apis", "pkg/model"}, // only for other programs
 	"pkg/archive":                            {"internal/data/disk", "pkg/apis", "pkg/model", "pkg/etcd"},
 	"pkg/printer":                            {"pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "internal/plural", "internal/task/document", "internal/restore", "internal/textfile"},
-	"pkg/cli":                                {"internal/task/local", "internal/task/removal", "internal/podspec/distribution", "docs/findings", "internal/inspect/manual", "pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "pkg/archive", "internal/install/manifests", "internal/inspect/report", "internal/data/transfer", "pkg/printer", "pkg/version", "internal/plural", "internal/inspect/live", "internal/failure", "internal/kube/kubeapi", "internal/task/planner", "internal/task/taskclient", "internal/member/adopt", "internal/data/archives", "internal/restore/clone", "internal/data/snapshots", "internal/install", "internal/data/disk", "internal/task/campaign", "internal/task/document", "internal/inspect/dump", "internal/textfile", "internal/kube/archivepod", "internal/kube/facts", "internal/kube/kubeclient", "internal/kube/snapshotjob", "internal/kube/worker", "internal/kube/service", "internal/data/location", "internal/data/bucket"},
+	"pkg/cli":                                {"internal/task/local", "internal/task/removal", "internal/podspec/distribution", "docs/change", "docs/findings", "internal/inspect/manual", "pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "pkg/archive", "internal/install/manifests", "internal/inspect/report", "internal/data/transfer", "pkg/printer", "pkg/version", "internal/plural", "internal/inspect/live", "internal/failure", "internal/kube/kubeapi", "internal/task/planner", "internal/task/taskclient", "internal/member/adopt", "internal/data/archives", "internal/restore/clone", "internal/data/snapshots", "internal/install", "internal/data/disk", "internal/task/campaign", "internal/task/document", "internal/inspect/dump", "internal/textfile", "internal/kube/archivepod", "internal/kube/facts", "internal/kube/kubeclient", "internal/kube/snapshotjob", "internal/kube/worker", "internal/kube/service", "internal/data/location", "internal/data/bucket"},
 	"pkg/controller":                         {"internal/task/reconciler", "internal/member/action", "internal/member/lifecycle", "internal/member/observe", "pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "pkg/archive", "internal/member/bootstrap", "internal/task/executor", "pkg/version", "internal/member/membership", "internal/inspect/live", "internal/member/adopt", "internal/task/planner", "internal/kube/kubeclient", "internal/kube/snapshotjob"},
 	"pkg/agent":                              {"internal/member/action", "internal/member/lifecycle", "internal/data/disk", "pkg/agent/internal", "internal/data/rebuild", "internal/restore", "internal/data/snapshots", "internal/data/bucket", "internal/data/location", "internal/data/transfer", "internal/data/volumecopy", "pkg/apis", "pkg/model", "pkg/etcd", "pkg/datadir", "pkg/archive", "pkg/version", "internal/member/membership"},
 	"cmd/kubectl-etcdmember":                 {"pkg/cli"},
-	"hack/deploy": {"hack/image/images", "internal/install", "internal/kube/kubeapi", "internal/kube/kubeclient"},
+	"hack/deploy":                            {"hack/image/images", "internal/install", "internal/kube/kubeapi", "internal/kube/kubeclient"},
 	"hack/docs":                              {"pkg/cli"},
 	"hack/runbooks":                          {},
 	"hack/schema":                            {},
