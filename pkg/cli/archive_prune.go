@@ -40,6 +40,7 @@ type archivePruneOptions struct {
 	yes       bool
 	// deletedNamespaces is a person's word that data without a successor is not needed.
 	deletedNamespaces bool
+	contexts          contextsFlag
 
 	age    time.Duration
 	client dynamic.Interface
@@ -57,6 +58,8 @@ An archive is deleted only if a task has recorded which volume continues its dat
 restore has left out. It also keeps the archives of a cluster that is not Healthy, which includes a hibernated one, or that has an unfinished
 task. Those of a cluster that no longer exists are deleted only with --deleted-namespaces. 'archive delete' deletes one that is kept.
 
+With --contexts it does that in one context after the other, and asks in each. An error in one does not stop the others.
+
 Exit codes: 0 done, also if archives were kept; 2 an error, or an archive could not be deleted; 3 not confirmed.`,
 		Example: `  # How much would be freed?
   kubectl etcdmember archive prune -A --older-than 7d --dry-run=client
@@ -64,10 +67,7 @@ Exit codes: 0 done, also if archives were kept; 2 an error, or an archive could 
   kubectl etcdmember archive prune -A -l role=main --older-than 7d`,
 		ValidArgsFunction: validClusterArgs(f),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := o.complete(args); err != nil {
-				return err
-			}
-			return o.run(cmd.Context())
+			return o.inContexts(cmd.Context(), args)
 		},
 	}
 	o.flags = cmd.Flags()
@@ -78,12 +78,40 @@ Exit codes: 0 done, also if archives were kept; 2 an error, or an archive could 
 	o.flags.BoolVarP(&o.yes, "yes", "y", false, "don't ask for confirmation")
 	o.flags.BoolVar(&o.live.Live, "live", false, "connect to the members to judge their clusters, instead of using what is published")
 	o.live.addConnectionFlags(o.flags, "with --live, ", "; implies --live")
+	o.contexts.add(o.flags)
 	addDryRunFlag(cmd, &o.dryRun)
 	o.flags.Lookup("dry-run").Usage = "the `MODE` is none, client or server: with client or server, only list what would be deleted"
 	return cmd
 }
 
-func (o *archivePruneOptions) complete(args []string) (err error) {
+// inContexts prunes in each context of --contexts, or in the current one.
+func (o *archivePruneOptions) inContexts(ctx context.Context, args []string) error {
+	if err := o.validate(); err != nil {
+		return err
+	}
+	names, err := o.contexts.names(o.Factory)
+	if err != nil {
+		return err
+	}
+	if names[0] == "" {
+		return o.prune(ctx, args)
+	}
+	var errs []error
+	factories := o.forContexts(names)
+	for _, name := range names {
+		one := *o
+		one.Factory = factories[name]
+		fmt.Fprintln(o.Out, printer.Sanitize("context "+name+":"))
+		if err := one.prune(ctx, args); ctx.Err() != nil {
+			return ctx.Err()
+		} else if err != nil {
+			errs = append(errs, fmt.Errorf("context %s: %w", name, err))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+func (o *archivePruneOptions) validate() error {
 	age, err := prometheus.ParseDuration(o.olderThan)
 	switch {
 	case o.olderThan == "":
@@ -93,12 +121,19 @@ func (o *archivePruneOptions) complete(args []string) (err error) {
 	case o.flags.Changed("selector") && o.Selector == "": // an unset variable in a script must not select all
 		return errors.New("--selector is empty")
 	}
-	o.age, o.allPods, o.manyClusters = time.Duration(age), true, true
+	o.age = time.Duration(age)
+	return nil
+}
+
+func (o *archivePruneOptions) prune(ctx context.Context, args []string) (err error) {
+	o.allPods, o.manyClusters = true, true
 	if err := o.readOptions.complete(args); err != nil {
 		return err
 	}
-	o.client, err = o.Dynamic()
-	return err
+	if o.client, err = o.Dynamic(); err != nil {
+		return err
+	}
+	return o.run(ctx)
 }
 
 // selection returns the archives to delete, and the others by the reason to keep them.
