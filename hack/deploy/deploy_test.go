@@ -3,8 +3,8 @@ package main
 import (
 	"encoding/base64"
 	"fmt"
-	"log"
 	"io"
+	"log"
 	"net/http"
 	"net/http/httptest"
 	"os"

@@ -54,7 +54,7 @@ func main() {
 	d.installFlags = flag.Args()
 	if err := d.run(context.Background()); err != nil {
 		fmt.Fprintln(os.Stderr, "error:", err)
-		os.Exit(2)
+		os.Exit(1)
 	}
 }
 

@@ -29,7 +29,7 @@ var notInTag = regexp.MustCompile(`[^\w.-]`)
 func newRegistry(prefix, version string) (*registry, error) {
 	r := &registry{prefix: strings.TrimSuffix(prefix, "/"), tags: map[string]name.Tag{}}
 	for _, program := range []string{"agent", "controller"} {
-		tag, err := name.NewTag(r.prefix+"/etcdmember-"+program+":"+notInTag.ReplaceAllString(version, "-"))
+		tag, err := name.NewTag(r.prefix + "/etcdmember-" + program + ":" + notInTag.ReplaceAllString(version, "-"))
 		if err != nil || strings.Contains(prefix, "://") {
 			return nil, fmt.Errorf("REGISTRY=%s is no repository: use a name like registry.example/team, without a scheme or a tag", prefix)
 		}

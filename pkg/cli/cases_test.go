@@ -136,5 +136,38 @@ func TestExplain(t *testing.T) {
 	if page := here(t, "explain", "QuorumLost").stdout; !strings.Contains(page, "\nKEEP A VOLUME\n") || strings.Contains(page, "\nRESTART A MEMBER\n") {
 		t.Errorf("QuorumLost refers to keeping a volume, and not to a restart:\n%s", page)
 	}
-	here(t, "explain", "leaseex").want(t, 2, "error: there is no finding \"leaseex\"; did you mean LeaseExpired? 'kubectl etcdmember explain' lists all\n")
+	here(t, "explain", "leaseex").want(t, 2, "error: there is no finding or reason \"leaseex\"; did you mean LeaseExpired? 'kubectl etcdmember explain' lists all findings\n")
+
+	source, err := os.ReadFile("../apis/druid/v1alpha1/task_reasons.go")
+	reasons := regexp.MustCompile(`TaskReason\w+ += "(\w+)"`).FindAllStringSubmatch(string(source), -1)
+	if err != nil || len(reasons) < 50 {
+		t.Fatalf("%d reasons: %v", len(reasons), err)
+	}
+	known := taskReasons()
+	for _, reason := range reasons {
+		if known[reason[1]] == "" {
+			t.Errorf("reason %s is not explained", reason[1])
+		}
+	}
+	if page := here(t, "explain", "QuorumAtRisk").stdout; !strings.Contains(page, "\nWHAT TO DO\n") || !strings.Contains(page, "as the reason of a task") {
+		t.Errorf("QuorumAtRisk is a finding and a reason:\n%s", page)
+	}
+}
+
+// TestFlagsBeforeConnection: a mistake in the flags is reported even if there is no cluster.
+func TestFlagsBeforeConnection(t *testing.T) {
+	for command, want := range map[string]string{
+		"defrag main --schedule nightly":            "invalid --schedule",
+		"defrag main --local --wait=false":          "--wait=false needs the controller",
+		"remove-member main main-1 --snapshot -":    "--snapshot must name a file",
+		"replace main main-1 --fenced main-2":       "--fenced must name the member to replace",
+		"archive prune --contexts a --older-than x": "invalid --older-than",
+	} {
+		var said strings.Builder
+		f := NewFactory()
+		f.Out, f.ErrOut = &said, &said
+		if code := Main(t.Context(), f, append(strings.Fields(command), "--kubeconfig=missing")); code != ExitError || !strings.Contains(said.String(), want) {
+			t.Errorf("%s: exit code %d: %s", command, code, &said)
+		}
+	}
 }

@@ -24,6 +24,8 @@ type clustersOptions struct {
 
 	printer printers.ResourcePrinter // nil: the table
 	fleet   *fleet
+	// headed: a watch that is not redrawn has printed the header.
+	headed bool
 }
 
 func newClustersCommand(f *Factory) *cobra.Command {
@@ -145,7 +147,7 @@ func (o *clustersOptions) print(w io.Writer, rows []printer.ClusterRow, all bool
 		return nil
 	}
 	options := printer.StatusOptions{
-		Wide: o.output.is("wide"), NoHeaders: o.noHeaders, Namespaces: o.fleet.severalNamespaces(), Color: printer.Color(o.Out),
+		Wide: o.output.is("wide"), NoHeaders: o.noHeaders || o.headed, Namespaces: o.fleet.severalNamespaces(), Color: printer.Color(o.Out),
 	}
 	if err := printer.WriteClusters(w, rows, options); err != nil || o.noHeaders || !all {
 		return err
@@ -233,5 +235,7 @@ func (o *clustersOptions) printChanged(rows []printer.ClusterRow, last map[strin
 	if len(changed) == 0 && last != nil {
 		return now, nil
 	}
-	return now, o.print(o.Out, changed, last == nil)
+	err := o.print(o.Out, changed, last == nil)
+	o.headed = o.headed || len(changed) > 0
+	return now, err
 }

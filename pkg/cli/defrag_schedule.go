@@ -38,21 +38,32 @@ func (s *defragSchedule) addFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&s.distribution, "distribution", "kubeadm", "with --schedule and --endpoints, whose certificates the CronJob mounts: kubeadm, k3s, rke2 or k0s")
 }
 
-// scheduleDefrag sets or removes the annotation by which the controller creates the tasks.
-func (o *taskCommand) scheduleDefrag(ctx context.Context) error {
+// schedules reports whether the flags ask for a schedule instead of a task.
+func (o *taskCommand) schedules() bool {
+	return o.kind.schedule != nil && (o.flags.Changed("schedule") || o.flags.Changed("beside-sidecar"))
+}
+
+// validateSchedule checks the flags and arguments of a schedule.
+func (o *taskCommand) validateSchedule(args []string) error {
 	policy := o.kind.schedule.DefragPolicy
 	once := []string{"compact", "disarm", "plan", "selector", "not-after", "progress-deadline", "timeout", "local", "free-space", "quota"}
 	if i := slices.IndexFunc(once, o.flags.Changed); i >= 0 {
 		return fmt.Errorf("--%s can't be used with --schedule", once[i])
 	}
-	if policy.Schedule == "" || len(o.memberNames) > 0 {
+	if policy.Schedule == "" || len(args) > 1 {
 		return errors.New("a schedule needs --schedule with a value, and is for all members of a cluster")
 	}
-	policy.MinimumFreePercent, policy.MinimumSize, policy.AllowDowntime = o.config.Defragment.MinimumFreePercent, o.filter.MinimumSize, o.allowDowntime
-	next, err := planner.NextRun(policy.Schedule, o.Now())
-	if err != nil && policy.Schedule != noSchedule {
+	if _, err := planner.NextRun(policy.Schedule, o.Now()); err != nil && policy.Schedule != noSchedule {
 		return fmt.Errorf("invalid --schedule: %w", err)
 	}
+	return nil
+}
+
+// scheduleDefrag sets or removes the annotation by which the controller creates the tasks.
+func (o *taskCommand) scheduleDefrag(ctx context.Context) error {
+	policy := o.kind.schedule.DefragPolicy
+	policy.MinimumFreePercent, policy.MinimumSize, policy.AllowDowntime = o.config.Defragment.MinimumFreePercent, o.filter.MinimumSize, o.allowDowntime
+	next, _ := planner.NextRun(policy.Schedule, o.Now()) // validateSchedule has checked it
 	o.check = func(c *model.Cluster) error {
 		return planner.Changeable(c, o.kind.typ, "for a CronJob, give --endpoints "+distribution.LocalEndpoint+" instead of the cluster")
 	}

@@ -59,7 +59,9 @@ func (o *readOptions) completeEndpoints() error {
 	if err != nil {
 		return err
 	}
-	o.live.direct = live.NewEndpoints(live.Options{Timeout: o.live.MemberTimeout, TLS: given, User: user, Hash: o.live.Hash, Details: o.live.details})
+	o.live.direct = live.NewEndpoints(live.Options{
+		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", TLS: given, User: user, Hash: o.live.Hash, Details: o.live.details,
+	})
 	return nil
 }
 

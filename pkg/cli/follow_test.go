@@ -59,11 +59,8 @@ func TestFollowPage(t *testing.T) {
 	w.printProgress(followed())
 	page := strings.Join([]string{
 		"task/roll on sts/main: Waiting, 1 of 2 members done, at main-1, for 2m",
-		"MEMBER   PHASE        TOOK   POD-UID",
-		"main-0   Done         60s    a -> b",
-		"main-1   InProgress   60s    c",
-		"  main-0: EvictPod: evict the pod of main-0",
-		"> main-1: EvictPod: evict the pod of main-1",
+		"  main-0   done in 60s",
+		"> main-1   for 60s: evict the pod of main-1",
 		"Waiting (Rejoining): main-1 is a learner^[[2J",
 	}, "\x1b[K\n") + "\x1b[K\n"
 	if d := cmp.Diff("\x1b[?7l"+page+"\x1b[J\x1b[?7h", out.String()); d != "" {
@@ -72,12 +69,12 @@ func TestFollowPage(t *testing.T) {
 	out.Reset()
 	w.fail("can't read task/roll")
 	w.printProgress(followed())
-	if d := cmp.Diff("\x1b[?7l\x1b[7A"+page+"NOT CURRENT: can't read task/roll\x1b[K\n\x1b[J\x1b[?7h", out.String()); d != "" {
+	if d := cmp.Diff("\x1b[?7l\x1b[4A"+page+"NOT CURRENT: can't read task/roll\x1b[K\n\x1b[J\x1b[?7h", out.String()); d != "" {
 		t.Errorf("second page (-want +got):\n%s", d)
 	}
 	out.Reset()
 	w.finish()
-	if out.String() != "\x1b[8A\x1b[J" {
+	if out.String() != "\x1b[5A\x1b[J" {
 		t.Errorf("the page is taken away by %q", out.String())
 	}
 }

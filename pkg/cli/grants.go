@@ -6,12 +6,15 @@ import (
 	"slices"
 	"strings"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/klog/v2"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -51,7 +54,19 @@ func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) {
 		o.warn("the controller can't log in: %v", err)
 	}
 	o.lacks = nil
-	controller, client := o.controller(ctx)
+	client, err := o.Dynamic()
+	if err != nil {
+		return
+	}
+	controller, err := install.FindController(ctx, client)
+	// A user of one namespace can't see the controller. It is probably where 'install' puts it, unless it reaches the members without those rights.
+	reached := func(m model.Member) bool {
+		return m.Published.Source == model.SourceObserver && m.Ready.Value.Status == "True"
+	}
+	assumed := apierrors.IsForbidden(err) && !slices.ContainsFunc(c.Members, reached) && !o.server.Lacks(ctx, v1alpha1.EtcdMemberTaskResource.Resource)
+	if assumed {
+		controller = &install.Controller{Namespace: manifests.DefaultNamespace, ServiceAccount: manifests.ControllerName}
+	}
 	if controller == nil {
 		return
 	}
@@ -59,7 +74,10 @@ func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) {
 		if err != nil {
 			klog.V(2).InfoS("Can't check what the controller lacks", "err", err)
 		} else if g != nil {
-			o.lacks = append(o.lacks, lack{g, fatal})
+			if assumed {
+				g.Lack = "if it runs in namespace " + controller.Namespace + ", " + g.Lack
+			}
+			o.lacks = append(o.lacks, lack{g, fatal && !assumed})
 		}
 	}
 	typ := o.kind.typ

@@ -22,6 +22,8 @@ func newPlanCommand(f *Factory) *cobra.Command {
 about it. plan applies the same rules as the controller, and never changes etcd or its workload. Only 'plan restore' writes anything or needs the
 controller: it creates a temporary task, whose pods read the members' data.
 
+On a terminal the plan is a summary of a few lines. -o wide, and output that is piped, have each step.
+
 plan connects to the members through port-forwards, like 'status --live'. The controller checks the cluster again before each step,
 so the steps can change if the cluster changes.
 
@@ -102,7 +104,7 @@ func (o *taskOptions) show(ctx context.Context, output *outputFlags, document pr
 	case output.is("name"):
 		fmt.Fprintln(o.Out, printer.Sanitize(o.found[0].key.Resource()))
 	default:
-		if err := printer.WritePlan(o.Out, p); err != nil {
+		if err := writePlan(o.Out, p, output.is("wide")); err != nil {
 			return err
 		}
 	}

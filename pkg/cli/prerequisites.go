@@ -29,7 +29,10 @@ func (o *taskCommand) createMembers(ctx context.Context, t *v1alpha1.EtcdMemberT
 	uids, err := a.CreateMissing(ctx, task.Key(t))
 	missing := &task.NoEtcdMemberError{Cluster: task.Key(t), Members: pending}
 	if apierrors.IsForbidden(err) {
-		return failure.Refusef("%w, which needs the role etcdmember-admin: %w", missing, err)
+		if o.server.Lacks(ctx, v1alpha1.EtcdMemberResource.Resource) {
+			return o.withRoles(ctx, failure.Refusef("the controller is not installed: %w", err), t)
+		}
+		return o.withRoles(ctx, failure.Refusef("%w, which needs the role etcdmember-admin: %w", missing, err), t)
 	}
 	if err != nil || dryRun != kubeapi.DryRunNone {
 		return err

@@ -28,12 +28,12 @@ Its old volume is kept, if there is one. The command refuses if the other member
 'roll-volumes CLUSTER MEMBER --renew'.
 
 If the member's node can't be reached, its etcd may still run there. Switch the node off first, and confirm it with taint
-node.kubernetes.io/out-of-service or --fenced=MEMBER.`,
+node.kubernetes.io/out-of-service or --fenced MEMBER.`,
 		example: `  # A member whose data is corrupt, or whose volume is gone
   kubectl etcdmember replace main-1
 
   # Its node is switched off for good
-  kubectl etcdmember replace main-1 --fenced=main-1`,
+  kubectl etcdmember replace main-1 --fenced main-1`,
 		planSample: "kubectl etcdmember plan replace main-1",
 		staticPods: "'kubectl etcdmember doctor' prints the steps by hand for a member that is damaged, or whose node is dead",
 		add: func(cmd *cobra.Command, _ *Factory) {

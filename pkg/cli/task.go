@@ -18,6 +18,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/removal"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/textfile"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -32,7 +33,9 @@ type taskCommand struct {
 	dryRun       kubeapi.DryRun
 	fieldManager string
 	yes, grant   bool
-	planFile     string
+	// wide is -o wide, which is about the plan, and not the result.
+	wide     bool
+	planFile string
 	followOptions
 
 	client dynamic.Interface
@@ -59,7 +62,7 @@ func newTaskCommand(f *Factory, kind *taskType) *cobra.Command {
 			if err := o.complete(cmd.Context(), args); err != nil {
 				return err
 			}
-			if kind.schedule != nil && (o.flags.Changed("schedule") || o.flags.Changed("beside-sidecar")) {
+			if o.schedules() {
 				return o.scheduleDefrag(cmd.Context())
 			}
 			return o.run(cmd.Context())
@@ -72,6 +75,7 @@ func newTaskCommand(f *Factory, kind *taskType) *cobra.Command {
 	}
 	addDryRunFlag(cmd, &o.dryRun)
 	o.results.addFlags(cmd)
+	fs.Lookup("output").Usage += " With wide, a terminal shows each step of the plan."
 	fs.StringVar(&o.planFile, "plan", "",
 		fmt.Sprintf("carry out exactly the plan in this file, written by 'kubectl etcdmember plan %s -o yaml'; '-' reads standard input", name))
 	fs.StringVar(&o.fieldManager, "field-manager", v1alpha1.FieldManagerCLI, "name of the manager used to track field ownership")
@@ -92,22 +96,33 @@ func (o *taskCommand) complete(ctx context.Context, args []string) (err error) {
 	if err := o.followOptions.validate("wait"); err != nil {
 		return err
 	}
+	if o.wide = *o.results.flags.OutputFormat == "wide"; o.wide {
+		*o.results.flags.OutputFormat = ""
+	}
 	if err := o.results.validate(); err != nil {
 		return err
 	}
-	o.results.suffix = o.dryRun.Suffix()
-	if !o.byEndpoints() {
-		if o.client, err = o.Dynamic(); err != nil {
+	if alwaysHere := o.local.wanted || o.byEndpoints() || o.kind.typ == removal.Type; alwaysHere && !o.wait {
+		return errNoWait
+	}
+	if o.schedules() {
+		if err := o.validateSchedule(args); err != nil {
 			return err
 		}
 	}
-	if o.planFile == "" {
-		if o.flags.Changed("plan") {
-			return errors.New("--plan is empty")
-		}
-		return o.taskOptions.complete(args)
+	o.results.suffix = o.dryRun.Suffix()
+	switch {
+	case o.planFile != "":
+		err = o.completePlan(ctx, args)
+	case o.flags.Changed("plan"):
+		err = errors.New("--plan is empty")
+	default:
+		err = o.taskOptions.complete(args)
 	}
-	return o.completePlan(ctx, args)
+	if err == nil && !o.byEndpoints() { // last, so that a mistake in the flags is not hidden by one in the kubeconfig
+		o.client, err = o.Dynamic()
+	}
+	return err
 }
 
 // completePlan reads the plan of --plan, and rejects flags and arguments that contradict it.
@@ -183,7 +198,7 @@ func (o *taskCommand) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := printer.WritePlan(o.ErrOut, p); err != nil {
+	if err := writePlan(o.ErrOut, p, o.wide); err != nil {
 		return err
 	}
 	if refused := planner.Refusal(p); refused != nil {
@@ -197,15 +212,17 @@ func (o *taskCommand) run(ctx context.Context) error {
 		return o.runHere(ctx, p)
 	}
 	key := task.Key(p.Task)
-	grants, err := o.agreeOnGrants(ctx)
-	if err != nil {
-		return err
-	}
 	if o.dryRun == kubeapi.DryRunNone {
 		// A missing right is found before the user confirms, and before the first of several objects is created.
 		if err := o.createMembers(ctx, p.Task, kubeapi.DryRunServer, io.Discard); err != nil {
 			return err
 		}
+	}
+	grants, err := o.agreeOnGrants(ctx)
+	if err != nil {
+		return err
+	}
+	if o.dryRun == kubeapi.DryRunNone {
 		if err := confirm(ctx, o.Factory, o.yes, printer.PlanDoes(p)+" "+key.Argument()+" in namespace "+key.Namespace, key.Name); err != nil {
 			return err
 		}
@@ -277,7 +294,7 @@ func (o *taskCommand) create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*
 	if err == nil && o.dryRun == kubeapi.DryRunClient && o.results.lines() {
 		obj.SetName(obj.GetGenerateName() + "*") // the API server completes it
 	}
-	return obj, err
+	return obj, o.withRoles(ctx, err, t)
 }
 
 // setNotAfter sets the time by which the task must start. It counts from now, after the confirmation, by the API server's clock, which

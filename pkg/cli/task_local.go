@@ -122,9 +122,6 @@ func (o *taskOptions) planHere(ctx context.Context, c *model.Cluster, saved *pri
 }
 
 func (o *taskOptions) prepareRunner(c *model.Cluster) (err error) {
-	if o.flags.Changed("snapshot") && (o.local.snapshot == "" || o.local.snapshot == "-") {
-		return errors.New("--snapshot must name a file")
-	}
 	answers := func(m model.Member) bool { return m.Live.Value.Err == "" }
 	if len(c.Members) > 0 && !slices.ContainsFunc(c.Members, answers) {
 		return o.noneAnswers(c)
@@ -199,10 +196,12 @@ func (o *taskOptions) rejectLocalFlags(why string) error {
 	return nil
 }
 
+var errNoWait = errors.New("--wait=false needs the controller, but this command carries out the task itself")
+
 // runHere asks for confirmation, carries out the task of a plan, and prints its progress and its result.
 func (o *taskCommand) runHere(ctx context.Context, p printer.TaskPlan) error {
 	if !o.wait {
-		return errors.New("--wait=false needs the controller, but this command carries out the task itself")
+		return errNoWait
 	}
 	if o.dryRun != kubeapi.DryRunNone {
 		fmt.Fprintln(o.ErrOut, "nothing was changed (dry run)")

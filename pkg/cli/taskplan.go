@@ -101,7 +101,13 @@ func (o *taskOptions) complete(args []string) error {
 	if o.kind.typ.Has(task.WholeCluster) && len(args) > 1 {
 		return fmt.Errorf("%s takes one cluster, not %d arguments%s", o.kind.typ.Command(), len(args), o.kind.extraArgs)
 	}
-	o.memberNames = slices.Compact(slices.Clone(args[1:])) // "--fenced MEMBER" repeats the member as an argument
+	// "--fenced MEMBER" repeats the member as an argument, before the cluster or after it.
+	if len(args) == 3 && args[0] == args[2] && o.flags.Changed("fenced") {
+		args = args[1:]
+	}
+	if o.memberNames = slices.Compact(slices.Clone(args[1:])); len(o.memberNames) > 1 && o.flags.Changed("fenced") {
+		return fmt.Errorf("--fenced must name the member to replace, and %s are named", strings.Join(o.memberNames, " and "))
+	}
 	if len(o.memberNames) > 0 && o.Selector != "" {
 		return errors.New("members can't be both named and selected with -l")
 	}
@@ -136,6 +142,9 @@ func (o *taskOptions) completeCluster(arg string) error { return o.completeClust
 func (o *taskOptions) completeClusters(args []string) error {
 	if _, err := parseNotAfter(o.notAfter, o.Now()); err != nil {
 		return err
+	}
+	if o.flags.Changed("snapshot") && (o.local.snapshot == "" || o.local.snapshot == "-") {
+		return errors.New("--snapshot must name a file")
 	}
 	o.allPods, o.live.Live, o.hibernated = true, true, o.kind.typ.Has(task.WhileStopped)
 	o.check = o.changeable

@@ -59,9 +59,9 @@ func Setup(mgr manager.Manager, o Options) error {
 		observer,
 		&ActionReconciler{Heartbeats: heartbeats, Dialer: o.Dialer},
 		&TaskReconciler{
-Config: mgr.GetConfig(), Dialer: o.Dialer, AgentImage: o.AgentImage, AgentPullSecret: o.AgentPullSecret,
-MaxDisruptedClusters: o.MaxDisruptedClusters, observer: observer,
-},
+			Config: mgr.GetConfig(), Dialer: o.Dialer, AgentImage: o.AgentImage, AgentPullSecret: o.AgentPullSecret,
+			MaxDisruptedClusters: o.MaxDisruptedClusters, observer: observer,
+		},
 		&scheduleReconciler{},
 		&defragScheduler{},
 	} {

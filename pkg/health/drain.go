@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -261,7 +262,11 @@ func (c *clusterDrain) change(*MemberReport) *DrainReason {
 	}
 	for _, t := range c.MemberTasks {
 		if t.Type != "moveLeader" && t.Phase != "Paused" {
-			return wait("EtcdMemberTask "+t.Name+" is changing the members", "wait until it has ended: kubectl etcdmember rollout status task/"+t.Name+" -n "+c.Key.Namespace)
+			does := " is changing the members"
+			if t.Reason == v1alpha1.TaskReasonQueued {
+				does = " is queued, and may change the members at any time"
+			}
+			return wait("EtcdMemberTask "+t.Name+does, "wait until it has ended: kubectl etcdmember rollout status task/"+t.Name+" -n "+c.Key.Namespace)
 		}
 	}
 	if e, known := c.Etcd.Get(); known {

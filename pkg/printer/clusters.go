@@ -187,6 +187,8 @@ func runningTask(r *health.Report) string {
 	switch {
 	case t.Stalled != "":
 		state = "Stalled"
+	case t.Desired == string(v1alpha1.DesiredPaused) && t.Phase != string(v1alpha1.TaskPaused):
+		state = "Pausing"
 	case t.Reason == v1alpha1.TaskReasonQueued:
 		state = t.Reason
 	case t.Phase != string(v1alpha1.TaskRunning) && t.Phase != string(v1alpha1.TaskWaiting):

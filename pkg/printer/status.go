@@ -95,6 +95,9 @@ func TaskGlance(t model.MemberTask) string {
 	if t.Phase != string(v1alpha1.TaskRunning) && t.Reason != "" {
 		text += " (" + t.Reason + ")"
 	}
+	if t.Desired == string(v1alpha1.DesiredPaused) && t.Phase != string(v1alpha1.TaskPaused) {
+		text += ", paused at the next safe point"
+	}
 	if t.Stalled != "" {
 		text += ", stalled"
 	}

@@ -226,7 +226,7 @@ func WriteTasks(w io.Writer, tasks []v1alpha1.EtcdMemberTask, now time.Time, o S
 	return table.write(w, o.NoHeaders)
 }
 
-// TaskPage returns a page about an unfinished task for a terminal that is redrawn: the task, its members, its last steps, and why it waits.
+// TaskPage returns a page about an unfinished task for a terminal that is redrawn: the task, a line for each member, and why it waits.
 // Only the last is wrapped, so that it can be read completely on a narrow terminal. Width 0 is unknown.
 func TaskPage(t *v1alpha1.EtcdMemberTask, now time.Time, width int) string {
 	var b strings.Builder
@@ -239,19 +239,13 @@ func TaskPage(t *v1alpha1.EtcdMemberTask, now time.Time, width int) string {
 		head += ", for " + duration.HumanDuration(d)
 	}
 	fmt.Fprintln(&b, Sanitize(head))
-	if !typ.Has(task.NotByMember) {
-		if err := taskMembers(t, typ, now).Write(&b); err != nil {
-			fmt.Fprintln(&b, Sanitize(err.Error()))
-		}
+	var last v1alpha1.TaskStep
+	if n := len(t.Status.Steps); n > 0 {
+		last = t.Status.Steps[n-1]
 	}
-	const lastSteps = 5
-	steps := t.Status.Steps
-	for _, s := range steps[max(len(steps)-lastSteps, 0):] {
-		mark := "  "
-		if s.DoneAt == nil {
-			mark = "> "
-		}
-		fmt.Fprintln(&b, mark+Sanitize(StepLine(s)))
+	shown := !typ.Has(task.NotByMember) && writeMemberProgress(&b, t, last, now)
+	if !shown && last.Name != "" {
+		fmt.Fprintln(&b, "> "+Sanitize(cmp.Or(last.Message, last.Name)))
 	}
 	if t.Status.Phase != v1alpha1.TaskRunning && t.Status.Message != "" {
 		fmt.Fprintln(&b, Break(Sanitize(PhaseLine(t)), width))
@@ -260,6 +254,33 @@ func TaskPage(t *v1alpha1.EtcdMemberTask, now time.Time, width int) string {
 		fmt.Fprintln(&b, Break(Sanitize("Stalled: "+why), width))
 	}
 	return b.String()
+}
+
+// writeMemberProgress prints a line for each member, and reports whether one of them shows the last step.
+func writeMemberProgress(b *strings.Builder, t *v1alpha1.EtcdMemberTask, last v1alpha1.TaskStep, now time.Time) (shown bool) {
+	width := 0
+	for _, m := range t.Spec.Members {
+		width = max(width, len(m.Name))
+	}
+	for _, named := range t.Spec.Members {
+		var m v1alpha1.TaskMemberStatus
+		if i := slices.IndexFunc(t.Status.Members, func(m v1alpha1.TaskMemberStatus) bool { return m.Name == named.Name }); i >= 0 {
+			m = t.Status.Members[i]
+		}
+		mark, text := "  ", strings.ToLower(cmp.Or(string(m.Phase), string(v1alpha1.TaskMemberPending)))
+		d, begun := task.MemberTook(m, now)
+		switch {
+		case m.Phase == v1alpha1.TaskMemberInProgress:
+			mark, text = "> ", "for "+duration.HumanDuration(d)
+			if last.Member == m.Name {
+				text, shown = text+": "+cmp.Or(last.Message, last.Name), true
+			}
+		case m.Phase == v1alpha1.TaskMemberDone && begun:
+			text += " in " + duration.HumanDuration(d)
+		}
+		fmt.Fprintln(b, Sanitize(fmt.Sprintf("%s%-*s   %s", mark, width, named.Name, text)))
+	}
+	return shown
 }
 
 // Break wraps a line between words to a width. Width 0 does not wrap.

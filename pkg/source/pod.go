@@ -43,7 +43,7 @@ type podVolume struct {
 		Name lax[string] `json:"claimName"`
 	}] `json:"persistentVolumeClaim"`
 	EmptyDir  lax[struct{}]                      `json:"emptyDir"`
-	ConfigMap lax[*corev1.ConfigMapVolumeSource]                      `json:"configMap"`
+	ConfigMap lax[*corev1.ConfigMapVolumeSource] `json:"configMap"`
 	HostPath  lax[corev1.HostPathVolumeSource]   `json:"hostPath"`
 	Secret    lax[*corev1.SecretVolumeSource]    `json:"secret"`
 	Projected lax[*corev1.ProjectedVolumeSource] `json:"projected"`

@@ -52,7 +52,7 @@ func TestSecretsOfStatefulSet(t *testing.T) {
 		"the annotation with a key": {
 			annotations: `etcdmember.github.io/password-secret: a/b`, want: model.Access{LoginSecret: "a", LoginKey: "b", UserKey: "username"},
 		},
-		"the server's certificate": {container: served(""), volume: `secret: {secretName: s}`, want: found("s.crt", "s.key")},
+		"the server's certificate":            {container: served(""), volume: `secret: {secretName: s}`, want: found("s.crt", "s.key")},
 		"the peers' certificate, with one CA": {container: served(peers + "ca.pem"), volume: `secret: {secretName: s}`, want: found("p.crt", "p.key")},
 		"peers with another CA":               {container: served(peers + "peers.pem"), volume: `secret: {secretName: s}`, want: found("s.crt", "s.key")},
 		"the certificate of a probe": {
@@ -80,7 +80,7 @@ func TestSecretsOfStatefulSet(t *testing.T) {
 			annotations: `etcdmember.github.io/client-tls-secret: root`, container: served(""), volume: `secret: {secretName: s}`,
 			want: model.Access{TLS: true, TLSKnown: true, CASecret: "root", CAKey: "ca.crt", ClientSecret: "root"},
 		},
-		"a named ConfigMap": {annotations: `etcdmember.github.io/ca-configmap: c/bundle`, want: model.Access{CAConfigMap: "c", CAKey: "bundle"}},
+		"a named ConfigMap": {annotations: `etcdmember.github.io/ca-configmap: c/bundle`, want: model.Access{TLS: true, CAConfigMap: "c", CAKey: "bundle"}},
 		"CA and certificate apart": {
 			annotations: `etcdmember.github.io/client-tls-secret: client, etcdmember.github.io/ca-secret: ca/bundle.crt`,
 			want:        model.Access{TLS: true, CASecret: "ca", CAKey: "bundle.crt", ClientSecret: "client"},

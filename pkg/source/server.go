@@ -5,11 +5,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/klog/v2"
 
@@ -310,12 +312,32 @@ func (c *Server) pages(ctx context.Context, prefix, namespace, resource, selecto
 			if !errors.As(err, &status) {
 				return &lostError{err}
 			}
+			// RBAC forbids a resource before the server finds that it has none.
+			if prefix == apiDruid && apierrors.IsForbidden(err) && c.Lacks(ctx, resource) {
+				return apierrors.NewNotFound(v1alpha1.GroupVersion.WithResource(resource).GroupResource(), "")
+			}
 			return err
 		}
 		if next, err = take(raw); err != nil || next == "" {
 			return err
 		}
 	}
+}
+
+// Lacks reports whether the server is known not to have a resource of our and etcd-druid's API group. Every user may ask that.
+func (c *Server) Lacks(ctx context.Context, resource string) bool {
+	read := func(path string, into any) bool {
+		raw, err := c.client.Get().AbsPath(path).DoRaw(ctx)
+		return err == nil && json.Unmarshal(raw, into) == nil
+	}
+	var resources metav1.APIResourceList
+	if read("/"+apiDruid, &resources) && resources.GroupVersion != "" {
+		return !slices.ContainsFunc(resources.APIResources, func(r metav1.APIResource) bool { return r.Name == resource })
+	}
+	// A 404 may be a gateway's, so only the list of groups proves that ours is missing.
+	var groups metav1.APIGroupList
+	return read("/apis", &groups) && len(groups.Groups) > 0 &&
+		!slices.ContainsFunc(groups.Groups, func(g metav1.APIGroup) bool { return g.Name == v1alpha1.GroupName })
 }
 
 // collect decodes a list completely.

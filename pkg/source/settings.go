@@ -22,7 +22,7 @@ func (c container) settings(annotations map[string]string) podspec.Settings {
 func (c container) typed() *corev1.Container {
 	typed := &corev1.Container{
 		Name: c.Name.Value, Image: c.Image.Value, Command: c.Command.Value, Args: c.Args.Value, WorkingDir: c.WorkingDir.Value,
-		EnvFrom: make([]corev1.EnvFromSource, len(c.EnvFrom.Value)),
+		EnvFrom:        make([]corev1.EnvFromSource, len(c.EnvFrom.Value)),
 		ReadinessProbe: c.Readiness.Value.typed(), LivenessProbe: c.Liveness.Value.typed(), StartupProbe: c.Startup.Value.typed(),
 	}
 	for _, e := range c.Env.Value {

@@ -103,6 +103,20 @@ func Terminal(t *testing.T, typed string) *os.File {
 	return program
 }
 
+// Shown returns what a pseudo-terminal shows while a function prints to it.
+func Shown(t *testing.T, print func(terminal *os.File)) string {
+	t.Helper()
+	user, program := OpenTerminal(t)
+	shown := make(chan []byte, 1)
+	go func() {
+		text, _ := io.ReadAll(user) // it ends with an error when the other side is closed
+		shown <- text
+	}()
+	print(program)
+	NoError(t, program.Close())
+	return strings.ReplaceAll(string(<-shown), "\r", "")
+}
+
 // generated hides what the API server has made up.
 var generated = regexp.MustCompile(`main-(roll-pods|roll-volumes|defrag|move-leader)-[a-z0-9]{5}`)
 

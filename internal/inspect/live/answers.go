@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/x509"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -78,6 +79,9 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 	} else {
 		m.failed(ctx, statusErr, credentials)
 		m.doubtPort(credentials)
+		if o.TimeoutFlag != "" && strings.HasSuffix(m.live.Err, "no answer in time") {
+			m.live.Err += " (" + o.TimeoutFlag + " is " + o.Timeout.String() + ")"
+		}
 	}
 	switch {
 	case listErr == nil:

@@ -26,7 +26,7 @@ type secretCache struct {
 // secretNames are the Secrets that a cluster's credentials are read from.
 type secretNames struct {
 	namespace string
-	access model.Access
+	access    model.Access
 }
 
 type cacheEntry struct {

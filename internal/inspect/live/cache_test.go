@@ -114,13 +114,13 @@ func TestCacheIsBounded(t *testing.T) {
 	k := &secretCache{lasts: time.Hour, of: map[secretNames]cacheEntry{}}
 	big := etcd.TLSPEM{CA: make([]byte, cacheLimit/2)}
 	for _, name := range []string{"a", "b", "b", "c"} {
-		k.keep(secretNames{ca: name}, big)
+		k.keep(secretNames{namespace: name}, big)
 	}
-	if _, ok := k.get(secretNames{ca: "c"}); ok || len(k.of) != 2 || k.size != cacheLimit {
+	if _, ok := k.get(secretNames{namespace: "c"}); ok || len(k.of) != 2 || k.size != cacheLimit {
 		t.Errorf("%d are kept, of %d bytes", len(k.of), k.size)
 	}
 	k.lasts = time.Nanosecond
-	k.keep(secretNames{ca: "c"}, big)
+	k.keep(secretNames{namespace: "c"}, big)
 	if len(k.of) != 1 || k.size != cacheLimit/2 {
 		t.Errorf("%d are kept, of %d bytes", len(k.of), k.size)
 	}

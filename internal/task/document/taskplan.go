@@ -24,7 +24,18 @@ type TaskPlan struct {
 	End        PlanEnd                  `json:"end"`
 	// Notes are what the plan can't check, and what to do before.
 	Notes []string `json:"notes,omitempty"`
+	// Summary is what a terminal shows instead of the steps. It is no part of the document, and may be nil.
+	Summary *Summary `json:"-"`
 }
+
+// Summary is a plan in a few lines. Covered are the notes that they make needless.
+type Summary struct {
+	Lines   []SummaryLine
+	Covered []string
+}
+
+// SummaryLine answers one question about a plan.
+type SummaryLine struct{ Label, Text string }
 
 // TaskPlanKind is the kind of a TaskPlan.
 const TaskPlanKind = "TaskPlan"

@@ -68,9 +68,10 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 	if err != nil {
 		return document.TaskPlan{}, nil, err
 	}
+	assumed := assumeClasses(c, w, t)
 	v := roll.NewView(c, w, t, now)
 	v.Local = p.Local
-	if r := t.Spec.Config.RollVolumes; r != nil && v.Storage.Copy {
+	if r := t.Spec.Config.RollVolumes; r != nil && v.Storage.Copy && (!assumed || r.StorageClassName != "") {
 		r.Method = v1alpha1.RollByCopy // so that the controller does what was reviewed, even if rejoining becomes possible
 	}
 	steps, end := roll.Plan(v)
@@ -88,15 +89,48 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 	plan := document.NewTaskPlan(t, steps, end, now)
 	if end.Kind != roll.Refuse {
 		plan.Notes = roll.Notes(v)
+		if assumed {
+			plan.Notes = append(plan.Notes, "you may not read StorageClasses, so only the controller checks them; it enlarges volumes in place where that is enough")
+		}
 		if lacks.Reason != "" {
 			plan.Notes = append(plan.Notes, "the controller will reject the task, unless this has just been corrected: "+lacks.Message)
 		}
 		if pending := Pending(t); len(pending) > 0 && !p.Local {
-			plan.Notes = append(plan.Notes, "no EtcdMember exists yet for "+plural.Enumerate(pending)+
+			plan.Notes = append(plan.Notes, noteNoMembers+plural.Enumerate(pending)+
 				". The command creates the missing ones before the task, which does not affect etcd; a plan or a dry run does not.")
 		}
 	}
+	plan.Summary = summarize(&plan, &v, c, w)
 	return plan, &v, nil
+}
+
+const noteNoMembers = "no EtcdMember exists yet for "
+
+// assumeClasses takes the StorageClasses to be ordinary ones if the user may not read them, as the admin of a namespace may not. The plan then has
+// all steps, and the controller checks the classes before the first.
+func assumeClasses(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask) bool {
+	r := t.Spec.Config.RollVolumes
+	if w == nil || w.Classes.Known() || (r == nil && t.Spec.Config.Replace == nil) {
+		return false
+	}
+	classes, requested := map[string]model.StorageClass{}, ""
+	if r != nil {
+		requested = r.StorageClassName
+	}
+	names := []string{requested, c.ClaimIntent.StorageClass}
+	for _, template := range w.ClaimTemplates {
+		names = append(names, template.StorageClass)
+	}
+	for _, m := range c.Members {
+		for _, claim := range append(slices.Clone(m.OtherClaims), m.Claim.Value) {
+			names = append(names, claim.StorageClass)
+		}
+	}
+	for _, name := range names {
+		classes[name] = model.StorageClass{Name: name}
+	}
+	w.Classes = model.Known(classes, model.SourceWorkload, time.Time{})
+	return true
 }
 
 // OtherTask refuses a new task while another one on the cluster has not finished. Nil: there is none.
@@ -107,11 +141,17 @@ func OtherTask(c *model.Cluster, typ task.Type) *roll.Decision {
 	}
 	if i := slices.IndexFunc(c.MemberTasks, blocks); i >= 0 {
 		other := c.MemberTasks[i]
+		state, next := "has not finished; follow it", "status"
+		switch {
+		case other.Desired == string(v1alpha1.DesiredPaused):
+			state, next = "is paused; let it go on", "resume"
+		case other.Reason == v1alpha1.TaskReasonQueued:
+			state = "waits in the controller's queue; follow it"
+		}
 		return &roll.Decision{
 			Kind: roll.Refuse, Rule: 2, Reason: v1alpha1.TaskReasonOtherTask,
-			Message: fmt.Sprintf("EtcdMemberTask %s (%s) on %s has not finished; "+
-				"follow it with 'kubectl etcdmember rollout status task/%s -n %s', or end it with rollout abort",
-				other.Name, other.Type, c.Key.Argument(), other.Name, c.Key.Namespace),
+			Message: fmt.Sprintf("EtcdMemberTask %s (%s) on %s %s with 'kubectl etcdmember rollout %s task/%s -n %s', or end it with rollout abort",
+				other.Name, other.Type, c.Key.Argument(), state, next, other.Name, c.Key.Namespace),
 		}
 	}
 	return nil

@@ -96,6 +96,7 @@ func TestFleet(t *testing.T) {
 	rollable(t, a, "down", func(set *unstructured.Unstructured) { set.SetLabels(map[string]string{"role": "events"}) })
 	var fleet e2e.Invocation
 	file := filepath.Join(t.TempDir(), "campaign.json")
+	t.Run("a plan at a glance", func(t *testing.T) { testPlanSummary(t, a) })
 	t.Run("both answer", func(t *testing.T) {
 		b := fleetServer(t)
 		b.hibernated(t, "one", "main", "in-tree")
@@ -103,6 +104,7 @@ func TestFleet(t *testing.T) {
 		fleet.Run(t, "clusters", "-A", "--contexts=seed*", "-l", "role=main", "--exit-code").Contains(t, 0,
 			"seed/b    one         sts/main   Hibernated", "Total: 3 clusters with 0 members: 3 Hibernated")
 		fleet.Run(t, "clusters", "--contexts=other").Contains(t, 2, `no context of the kubeconfig matches "other"`)
+		fleet.Run(t, "archive", "prune", "-A", "--contexts=seed*", "--older-than=0", "--yes").Contains(t, 0, "context seed/a:\nfreed 0", "context seed/b:\nfreed 0")
 		testCampaign(t, fleet, file, a, b)
 	})
 	t.Run("one has stopped", func(t *testing.T) {
@@ -114,6 +116,7 @@ func TestFleet(t *testing.T) {
 		r = fleet.Run(t, "clusters", "-A", "--contexts=seed*", "-l", "role=main", "--exit-code", "-o", "json")
 		r.Contains(t, 2, `"unreadContexts"`, `"context": "seed/a"`)
 		wantSchema(t, "clusterstatus", r.Stdout)
+		fleet.Run(t, "archive", "prune", "-A", "--contexts=seed*", "--older-than=0", "--dry-run=client").Contains(t, 2, "context seed/a:\nfreed 0", "error: context seed/b: ")
 		fleet.Run(t, "plan", "roll-pods", "-A", "--contexts=seed*").Contains(t, 2, "can't plan for context seed/b")
 		fleet.Run(t, "campaign", "run", file, "--yes", "--junit", file+".xml").Contains(t, 2, "error: context seed/b: ")
 		if text := string(e2e.MustGet[[]byte](t)(os.ReadFile(file + ".xml"))); !strings.Contains(text, `<testsuite name="move" tests="0"`) {
@@ -152,8 +155,8 @@ func TestFleet(t *testing.T) {
 		says("Total: 2 clusters")
 		a.scale(t, "two", e2e.StatefulSets, "main", "3")
 		says("Unhealthy")
-		if stop(); <-ended != 130 || strings.Count(out.String(), "\none ") != 1 {
-			t.Errorf("only the cluster that has changed must be printed again:\n%s", out)
+		if stop(); <-ended != 130 || strings.Count(out.String(), "\none ") != 1 || strings.Count(out.String(), "NAMESPACE") != 1 {
+			t.Errorf("only the cluster that has changed must be printed again, without the header:\n%s", out)
 		}
 	})
 	t.Run("prune", func(t *testing.T) { testPrune(t, a) })

@@ -21,6 +21,7 @@ func TestTasks(t *testing.T) {
 	s := startAPIServer(t)
 	s.Namespace(t, "without")
 	s.plugin(t, "rollout", "history", "-n", "without").Contains(t, 2, "run 'kubectl etcdmember install'")
+	t.Run("the admin of a namespace, before install", func(t *testing.T) { testAdminBeforeInstall(t, s) })
 	if r := s.plugin(t, "crd", "install"); r.Code != 0 {
 		t.Fatal(r.Stderr)
 	}
@@ -49,6 +50,8 @@ func TestTasks(t *testing.T) {
 
 	t.Run("without EtcdMembers", func(t *testing.T) { testWithoutMembers(t, s) })
 	t.Run("the controller's right to a Secret", func(t *testing.T) { testSecretGrant(t, s) })
+	t.Run("granting it", func(t *testing.T) { testGrant(t, s) })
+	t.Run("the roles of a namespace's admin", func(t *testing.T) { testAdminCommands(t, s) })
 
 	t.Run("refused", func(t *testing.T) {
 		ns := rollable(t, s, "refused")

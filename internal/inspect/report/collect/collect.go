@@ -40,6 +40,8 @@ type collector struct {
 	redact *report.Redactor
 	files  []report.File
 	gaps   []string
+	// beyond is what is missing outside of the clusters' namespaces. A user of one namespace gets a complete report without it.
+	beyond []string
 }
 
 // Files returns the redacted files of a report, and what it lacks. If ctx ends, the rest is such a gap.

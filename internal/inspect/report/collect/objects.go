@@ -9,6 +9,7 @@ import (
 	"slices"
 	"sync"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
@@ -149,7 +150,9 @@ func (o *collector) readMore(ctx context.Context, clusters []model.Cluster) (kub
 			o.gaps = append(o.gaps, err.Error())
 		}
 	}
-	if err := o.Server.KeepPods(ctx, operatorPods); err != nil {
+	if err := o.Server.KeepPods(ctx, operatorPods); apierrors.IsForbidden(err) {
+		o.beyond = append(o.beyond, "the pods and logs of the controller and of etcd-druid, which you may not list")
+	} else if err != nil {
 		o.gaps = append(o.gaps, fmt.Sprintf("the controller: %v", err))
 	}
 	kubernetes, err := o.Server.Version(ctx)

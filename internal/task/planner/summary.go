@@ -1,0 +1,294 @@
+package planner
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// What a task takes besides its soak, in rough figures: each step, a pod's restart, and the bytes a second of copying or defragmenting.
+const (
+	stepTakes, restartTakes = time.Second, 8 * time.Second
+	dataRate                = 50 << 20
+)
+
+// summary says in a few lines what a plan's steps amount to.
+type summary struct {
+	plan     *document.TaskPlan
+	view     *roll.View
+	cluster  *model.Cluster
+	workload *model.Workload
+	// covered are the notes of the plan that the lines stand for.
+	covered []string
+}
+
+// summarize returns the summary of a plan, or nil unless it changes something and reaches its end.
+func summarize(p *document.TaskPlan, v *roll.View, c *model.Cluster, w *model.Workload) *document.Summary {
+	if p.End.Kind != string(roll.Done) || p.Nothing() {
+		return nil
+	}
+	s := &summary{plan: p, view: v, cluster: c, workload: w}
+	s.take(noteNoMembers) // the command prints what it creates
+	lines := []document.SummaryLine{
+		{Label: "Change", Text: s.change()}, {Label: "Method", Text: s.method()}, {Label: "Order", Text: s.order()},
+		{Label: "Downtime", Text: s.downtime()}, {Label: "Duration", Text: s.duration()}, {Label: "Kept", Text: s.kept()},
+		{Label: "Afterwards", Text: s.afterwards()},
+	}
+	return &document.Summary{Lines: slices.DeleteFunc(lines, func(l document.SummaryLine) bool { return l.Text == "" }), Covered: s.covered}
+}
+
+// take marks the note that begins so as covered, and returns it.
+func (s *summary) take(prefix string) (note string) {
+	if i := slices.IndexFunc(s.plan.Notes, func(n string) bool { return strings.HasPrefix(n, prefix) }); i >= 0 {
+		note, s.covered = s.plan.Notes[i], append(s.covered, s.plan.Notes[i])
+	}
+	return note
+}
+
+// members are those with one of these steps, or with any that changes something, in the plan's order.
+func (s *summary) members(steps ...roll.Name) (names []string) {
+	for _, step := range s.plan.Steps {
+		name := roll.Name(step.Name)
+		wanted := slices.Contains(steps, name) || (len(steps) == 0 && !name.Records())
+		if wanted && step.Member != "" && !slices.Contains(names, step.Member) {
+			names = append(names, step.Member)
+		}
+	}
+	return names
+}
+
+func (s *summary) has(steps ...roll.Name) bool {
+	return slices.ContainsFunc(s.plan.Steps, func(step document.PlannedStep) bool { return slices.Contains(steps, roll.Name(step.Name)) })
+}
+
+// now lists the different values that the changed members have.
+func (s *summary) now(value func(*model.Member) string) string {
+	var values []string
+	for _, name := range s.members() {
+		if m := s.cluster.Member(name); m != nil {
+			values = append(values, cmp.Or(value(m), "none"))
+		}
+	}
+	slices.Sort(values)
+	return cmp.Or(strings.Join(slices.Compact(values), " or "), "unknown")
+}
+
+func size(bytes int64) string { return resource.NewQuantity(bytes, resource.BinarySI).String() }
+
+func fromTo(what, from, to string) string {
+	if to == "" || to == from {
+		return what + " stays " + from
+	}
+	return what + " " + from + " -> " + to
+}
+
+func (s *summary) change() string {
+	switch config := s.plan.Task.Spec.Config; {
+	case config.RollVolumes != nil:
+		return s.volumeChange(config.RollVolumes)
+	case config.Upgrade != nil:
+		return fromTo("etcd", s.now(func(m *model.Member) string { return m.Version.Or("unknown") }), cmp.Or(s.view.Task.Image.Version, "unknown")) +
+			", with image " + config.Upgrade.Image
+	case config.RollPods != nil:
+		return "the pods get the StatefulSet's newest template"
+	case config.Replace != nil:
+		return plural.Enumerate(s.members()) + " gets a new volume and a new ID, and its data from the leader"
+	case config.Defragment != nil:
+		return s.spaceChange()
+	}
+	var steps []string // the other tasks have a step or two
+	for _, step := range s.plan.Steps {
+		if !roll.Name(step.Name).Records() {
+			steps = append(steps, step.Message)
+		}
+	}
+	return strings.Join(steps, "; ")
+}
+
+func (s *summary) volumeChange(r *v1alpha1.RollVolumes) string {
+	wanted := ""
+	if r.Size != nil {
+		wanted = size(r.Size.Value())
+	} else if s.view.Storage.Size > 0 {
+		wanted = size(s.view.Storage.Size)
+	}
+	text := fromTo("class", s.now(func(m *model.Member) string { return m.Claim.Value.StorageClass }), cmp.Or(r.StorageClassName, s.cluster.ClaimIntent.StorageClass)) +
+		", " + fromTo("size", s.now(func(m *model.Member) string { return size(m.Claim.Value.Requested) }), wanted)
+	if r.VolumeAttributesClassName != "" {
+		text += ", " + fromTo("attributes class", s.now(func(m *model.Member) string { return m.Claim.Value.AttributesClass }), r.VolumeAttributesClassName)
+	}
+	return text
+}
+
+func (s *summary) spaceChange() string {
+	var parts []string
+	if s.has(roll.CompactRevision) {
+		parts = append(parts, "old revisions are deleted")
+	}
+	var total, used int64
+	for _, name := range s.members(roll.DefragmentMember) {
+		if m := s.cluster.Member(name); m != nil {
+			total, used = total+m.DBSize.Or(0), used+m.DBSizeInUse.Or(0)
+		}
+	}
+	if total > 0 {
+		parts = append(parts, fmt.Sprintf("the databases shrink from %.1f MiB in all to about %.1f MiB or less", float64(total)/(1<<20), float64(used)/(1<<20)))
+	}
+	if s.has(roll.DisarmAlarms) {
+		parts = append(parts, "the alarm NOSPACE is disarmed")
+	}
+	return strings.Join(parts, "; ")
+}
+
+func (s *summary) method() string {
+	v := s.view
+	switch {
+	case v.Task.Type != roll.RollVolumes || len(s.members()) == 0:
+		return ""
+	case v.Storage.Expand:
+		s.take("the volumes are enlarged in place")
+		return "enlarge in place, since the class allows it: no data is moved"
+	case !v.Storage.Copy:
+		s.take("the method is rejoin")
+		return "rejoin, since the pods can do that: each member gets an empty volume, a new ID, and its data from the leader"
+	}
+	why := "rejoining is not possible or was not wanted"
+	switch {
+	case v.Hibernated:
+		why = "the cluster is hibernated"
+	case v.Wanted < 3:
+		why = "there are too few members to rejoin"
+	case v.Workload.Keeper == "":
+		why = "the pods have no agent to rejoin with"
+	}
+	return "copy, since " + why + ": each member keeps its ID and its data"
+}
+
+func (s *summary) order() string {
+	names := s.members(roll.BeginMember)
+	if len(names) < 2 {
+		return ""
+	}
+	if i := slices.Index(names, s.view.Membership.Leader); i >= 0 {
+		names[i] += " (the leader)"
+	}
+	text := strings.Join(names, ", ")
+	if s.has(roll.AwaitFinish) {
+		text += "; before the last one it waits for 'rollout finish'"
+	}
+	return text
+}
+
+func (s *summary) disrupted() (names []string) {
+	for _, step := range s.plan.Steps {
+		if step.Disrupts && !slices.Contains(names, step.Member) {
+			names = append(names, step.Member)
+		}
+	}
+	return names
+}
+
+func (s *summary) downtime() string {
+	voters := s.view.Membership.Voters
+	note := s.take("the cluster is down")
+	switch {
+	case s.view.Hibernated:
+		return ""
+	case len(s.disrupted()) == 0:
+		return "none"
+	case voters < 3 && s.has(roll.DefragmentMember):
+		return "the cluster does not answer while a database is rewritten, for about " + duration.HumanDuration(stepTakes+s.dataTakes())
+	case voters < 3:
+		return cmp.Or(note, "the cluster is down while a pod restarts")
+	}
+	return fmt.Sprintf("none: one member is out at a time, and %d of %d keep the quorum", voters-1, voters)
+}
+
+// dataTakes is how long it takes to read the largest database.
+func (s *summary) dataTakes() (d time.Duration) {
+	for _, m := range s.view.Members {
+		d = max(d, time.Duration(m.DB/dataRate)*time.Second)
+	}
+	return d
+}
+
+func (s *summary) duration() string {
+	total, soaks := time.Duration(0), 0
+	for _, step := range s.plan.Steps {
+		total += stepTakes
+		switch roll.Name(step.Name) {
+		case roll.BeginSoak:
+			total, soaks = total+restartTakes+s.view.Task.Soak, soaks+1
+		case roll.StartCopy, roll.DeleteClaim, roll.PrepareVolumes, roll.DefragmentMember, roll.CompareHashes:
+			total += s.dataTakes()
+		case roll.NoteRevision:
+			total += *cmp.Or(s.view.Task.Compact, new(time.Duration))
+		default:
+		}
+	}
+	unit := 10 * time.Second
+	if total > 2*time.Minute {
+		unit = time.Minute
+	}
+	text := "about " + duration.HumanDuration(max(total.Round(unit), unit))
+	if soaks > 0 {
+		text += fmt.Sprintf(", with %s of --soak for each member", s.view.Task.Soak)
+	}
+	if s.has(roll.StartCopy, roll.DeleteClaim, roll.PrepareVolumes, roll.GrowClaim) {
+		text += "; longer if volumes are slow to provision"
+	}
+	return text
+}
+
+func (s *summary) kept() string {
+	if !s.has(roll.RetainVolume, roll.RetainCopy, roll.KeepVolume) {
+		return ""
+	}
+	return "the old volumes, until you delete them with 'archive prune'"
+}
+
+func (s *summary) afterwards() string {
+	config, where := s.plan.Task.Spec.Config, "in the StatefulSet's manifest or Helm values, set "
+	if s.view.Workload.Druid {
+		where = "in the Etcd's manifest, set "
+	}
+	r := config.RollVolumes
+	switch {
+	case config.Upgrade != nil && len(config.Upgrade.SetFlags)+len(config.Upgrade.RemoveFlags) > 0:
+		return where + "the new image and flags"
+	case config.Upgrade != nil:
+		return where + "the new image"
+	case r == nil:
+		return ""
+	case s.view.Storage.KeepTemplate:
+		return "leave the manifest as it is"
+	}
+	var values []string
+	if t := s.workload.ClaimTemplates; len(t) > 0 {
+		if r.StorageClassName != "" && r.StorageClassName != t[0].StorageClass {
+			values = append(values, "storageClassName: "+r.StorageClassName)
+		}
+		if r.VolumeAttributesClassName != "" && r.VolumeAttributesClassName != t[0].AttributesClass {
+			values = append(values, "volumeAttributesClassName: "+r.VolumeAttributesClassName)
+		}
+		field := map[bool]string{false: "storage: ", true: "storageCapacity: "}[s.view.Workload.Druid]
+		if wanted := s.view.Storage.Size; wanted > 0 && wanted != t[0].Size {
+			values = append(values, field+size(wanted))
+		}
+	}
+	if len(values) == 0 {
+		return "leave the manifest as it is"
+	}
+	return where + plural.Enumerate(values)
+}

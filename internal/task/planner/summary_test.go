@@ -1,0 +1,37 @@
+package planner
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// TestSummaryOfDowntime: a summary never hides that the cluster will be down. The server's tests have the other lines.
+func TestSummaryOfDowntime(t *testing.T) {
+	for name, c := range map[string]struct {
+		voters int
+		step   roll.Name
+		want   string
+	}{
+		"three members":     {3, roll.EvictPod, "none: one member is out at a time, and 2 of 3 keep the quorum"},
+		"five members":      {5, roll.EvictPod, "none: one member is out at a time, and 4 of 5 keep the quorum"},
+		"a single member":   {1, roll.DeleteOnlyPod, "the cluster is down while a pod restarts"},
+		"a single database": {1, roll.DefragmentMember, "the cluster does not answer while a database is rewritten, for about 21s"},
+		"nothing stops":     {1, roll.GrowClaim, "none"},
+	} {
+		v := &roll.View{Membership: roll.Membership{Voters: c.voters}, Members: []roll.Member{{Name: "main-0", DB: 1000 << 20}}}
+		p := document.NewTaskPlan(&v1alpha1.EtcdMemberTask{}, []roll.Step{{Name: c.step, Member: "main-0"}}, roll.Decision{Kind: roll.Done}, time.Time{})
+		var lines []string
+		for _, l := range summarize(&p, v, &model.Cluster{}, &model.Workload{}).Lines {
+			lines = append(lines, l.Label+": "+l.Text+"\n")
+		}
+		if text := strings.Join(lines, ""); !strings.Contains(text, "Downtime: "+c.want+"\n") {
+			t.Errorf("%s:\n%s", name, text)
+		}
+	}
+}
