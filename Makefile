@@ -245,7 +245,7 @@ runbooks: ## Follow the tutorial and every runbook on the lab, with the commands
 .PHONY: recording
 recording: build ## Record the README's terminal session, docs/recording.svg, on the lab; nothing else may use the lab meanwhile
 	@$(LAB) up
-	@$(LAB) images load
+	@$(LAB) images load agent controller sample-etcd
 	eval "$$($(LAB) env)" && PATH="$(CURDIR)/bin:$$PATH" hack/recording.sh
 
 .PHONY: bench

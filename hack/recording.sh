@@ -18,12 +18,12 @@ enter() {
 }
 
 if [[ ${1:-} == session ]]; then
-  enter 'How is each member doing?' 'kubectl etcdmember status main'
+  enter 'An ordinary StatefulSet of etcd. How is each member doing?' 'kubectl etcdmember status plain --live'
   sleep 3
-  enter 'Move all members to another storage class while etcd keeps serving: one at a time, the leader last.' \
-    'kubectl etcdmember roll-volumes main --storage-class lab-expandable --size 512Mi --soak 5s --yes'
+  enter 'Move it to another storage class and smaller volumes, while it keeps serving.' \
+    'kubectl etcdmember roll-volumes plain --storage-class lab-expandable --size 1Gi --soak 5s --yes'
   sleep 3
-  enter 'The same data, on new volumes.' 'kubectl etcdmember status main'
+  enter 'The same members, on new volumes.' 'kubectl etcdmember status plain --live'
   touch "$WORK/succeeded"
   exit
 fi
@@ -39,10 +39,9 @@ export KUBECONFIG=$WORK/kubeconfig
 kubectl config set-context --current --namespace=etcd
 kubectl etcdmember install -n etcdmember-system --image etcdmember.local/controller:dev --agent-image etcdmember.local/agent:dev
 kubectl create namespace etcd
-kubectl apply -f config/samples/tutorial.yaml
-kubectl etcdmember adopt main --bootstrap
-kubectl wait --for=condition=Ready etcdmembers --all --timeout=3m
-kubectl wait --for=condition=Ready pods --all --timeout=1m
+kubectl apply -f config/samples/plain.yaml
+kubectl rollout status statefulset/plain --timeout=3m
+kubectl exec plain-0 -- etcdctl put greeting hello
 
 # termtosvg stops at the end of its input, which a FIFO that is also open for writing never reaches.
 mkfifo "$WORK/input"

@@ -186,7 +186,7 @@ func newEnv() *cobra.Command {
 				return err
 			}
 			_, err = fmt.Fprintf(cmd.OutOrStdout(), "export ETCDMEMBER_LAB=1\nexport KUBECONFIG=%q\nexport PATH=%q:\"$PATH\"\n"+
-				"export ETCDMEMBER_LOAD='lab images import'\n", l.Kubeconfig(), l.Bin())
+				"export ETCDMEMBER_LOAD='go run ./test/lab/cmd/lab images import'\n", l.Kubeconfig(), l.Bin())
 			return err
 		},
 	}

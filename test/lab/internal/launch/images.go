@@ -74,7 +74,7 @@ func (l *Launcher) forgetOthers(current images.Archive) error {
 
 // Names of images that can be asked for, besides those of single etcd versions.
 func Names() []string {
-	return []string{"agent", "controller", "backup-restore-standin", "scripted-etcd", "etcd:3.7", "etcd:3.6", "etcd:3.5", "etcd:3.4"}
+	return []string{"agent", "controller", "backup-restore-standin", "scripted-etcd", "sample-etcd", "etcd:3.7", "etcd:3.6", "etcd:3.5", "etcd:3.4"}
 }
 
 // OwnNames are the names of the project's own images, as far as the checkout has their commands.
@@ -118,6 +118,15 @@ func (l *Launcher) Archive(ctx context.Context, name string) (images.Archive, er
 		if err != nil {
 			return images.Archive{}, err
 		}
+		return images.Cache(l.Layout.Images(), spec)
+	}
+	if name == "sample-etcd" { // the lab pulls nothing, so it has its own build under the name that the samples use
+		etcd, err := b.Build(ctx, build.Etcd37)
+		if err != nil {
+			return images.Archive{}, err
+		}
+		spec := catalog.EtcdSpec(etcd)
+		spec.Ref = "gcr.io/etcd-development/etcd:v" + etcd.Version
 		return images.Cache(l.Layout.Images(), spec)
 	}
 	if name == "scripted-etcd" {
