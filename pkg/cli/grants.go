@@ -38,9 +38,6 @@ func (o *taskOptions) checkCredentials(ctx context.Context, c *model.Cluster) er
 		l := c.Members[i].Live.Value
 		return failure.Refusef("can't query the members of %s: %s; %s", c.Key.Argument(), l.Err, l.Cure)
 	}
-	if o.kind.typ == task.RollPods || o.kind.typ == task.MoveLeader { // any user may do these
-		return nil
-	}
 	if cure := o.live.querier.RootCure(ctx, c); cure != "" {
 		return failure.Refusef("the task needs etcd's role root, and the certificate that the pods of %s mount does not have it; name one that does: %s",
 			c.Key.Argument(), cure)

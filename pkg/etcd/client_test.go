@@ -202,6 +202,7 @@ func TestErrors(t *testing.T) {
 		{status.Error(codes.Unavailable, "etcdserver: rpc not supported for learner"), "learner"}, // 3.4, 3.5
 		{rpctypes.ErrGRPCPermissionDenied, "denied"},
 		{rpctypes.ErrGRPCUserEmpty, "denied"},
+		{rpctypes.ErrGRPCUserNotFound, "denied"},
 		{rpctypes.ErrGRPCInvalidAuthToken, "denied"},
 		{rpctypes.ErrGRPCNoLeader, "leaderless"},
 		{rpctypes.ErrGRPCLeaderChanged, "leaderless"},

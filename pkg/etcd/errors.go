@@ -86,7 +86,9 @@ func IsNotSupportedForLearner(err error) bool {
 func IsPermissionDenied(err error) bool {
 	st, ok := grpcStatus(err)
 	denied := ok && (st.Code() == codes.PermissionDenied || st.Code() == codes.Unauthenticated || st.Message() == "auth: permission denied")
-	return denied || isAnonymous(err) || isTokenInvalid(err)
+	// A request that needs root says so if the certificate names no user of etcd, as those of servers and peers usually do not.
+	stranger := says(err, rpctypes.ErrGRPCUserNotFound) || saysRaw(err, "auth: user not found")
+	return denied || stranger || isAnonymous(err) || isTokenInvalid(err)
 }
 
 // saysRaw reports whether the server's message is one of these. etcd 3.5 refuses hashes, snapshots and defragmentations without a code, in the words of
