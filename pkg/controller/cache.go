@@ -110,40 +110,58 @@ func manages(m *v1alpha1.EtcdMember, manager, subresource string) bool {
 }
 
 // stripStatefulSet keeps the desired replicas and the containers that may run etcd, which say how to reach the members, and in which
-// Secret their password is.
+// Secret their password is. With TLS it also keeps the other containers, and all that leads to certificates.
 func stripStatefulSet(in any) (any, error) {
 	s, ok := in.(*appsv1.StatefulSet)
 	if !ok {
 		return in, nil
 	}
 	stripMeta(s)
-	var containers []corev1.Container
-	var volumes []corev1.Volume
-	var sidecars []corev1.Container
+	spec, kept := &s.Spec.Template.Spec, corev1.PodSpec{}
+	withTLS := slices.ContainsFunc(spec.Containers, mentionsTLS) || strings.Contains(s.Annotations[v1alpha1.AnnotationEtcdFlags], "https://")
 	if hasAgentIn(s) {
-		sidecars = []corev1.Container{{Name: "agent"}} // enough for hasAgentIn
+		kept.InitContainers = []corev1.Container{{Name: "agent"}} // enough for hasAgentIn
 	}
-	for _, c := range s.Spec.Template.Spec.Containers {
-		if !mentionsEtcd(c) {
-			continue
-		}
-		kept := corev1.Container{Name: c.Name, Image: c.Image, Command: c.Command, Args: c.Args, Ports: c.Ports}
-		for _, e := range c.Env {
-			if e.ValueFrom == nil || e.Name == etcd.EnvRootPassword {
-				kept.Env = append(kept.Env, e)
-			}
-			if e.Name == etcd.EnvRootPasswordFile {
-				kept.VolumeMounts, volumes = c.VolumeMounts, s.Spec.Template.Spec.Volumes
+	for _, c := range spec.Containers {
+		if withTLS || mentionsEtcd(c) {
+			mounts := withTLS || slices.ContainsFunc(c.Env, func(e corev1.EnvVar) bool { return e.Name == etcd.EnvRootPasswordFile })
+			if kept.Containers = append(kept.Containers, stripContainer(c, mounts)); mounts {
+				kept.Volumes = spec.Volumes
 			}
 		}
-		containers = append(containers, kept)
 	}
-	s.Spec.Template = corev1.PodTemplateSpec{Spec: corev1.PodSpec{InitContainers: sidecars, Containers: containers, Volumes: volumes}}
+	for _, c := range spec.InitContainers {
+		if withTLS {
+			kept.InitContainers = append(kept.InitContainers, stripContainer(c, true))
+		}
+	}
+	s.Spec.Template = corev1.PodTemplateSpec{Spec: kept}
 	for i, t := range s.Spec.VolumeClaimTemplates {
 		s.Spec.VolumeClaimTemplates[i] = corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: t.Name}}
 	}
 	s.Status.Conditions = nil
 	return s, nil
+}
+
+// stripContainer keeps a container's settings, and with mounts also where its files are from, and the probes that may name some.
+func stripContainer(c corev1.Container, mounts bool) corev1.Container {
+	kept := corev1.Container{Name: c.Name, Image: c.Image, Command: c.Command, Args: c.Args, Ports: c.Ports}
+	for _, e := range c.Env {
+		if e.ValueFrom == nil || e.Name == etcd.EnvRootPassword {
+			kept.Env = append(kept.Env, e)
+		}
+	}
+	if mounts {
+		kept.VolumeMounts, kept.ReadinessProbe, kept.LivenessProbe, kept.StartupProbe = c.VolumeMounts, c.ReadinessProbe, c.LivenessProbe, c.StartupProbe
+	}
+	return kept
+}
+
+// mentionsTLS reports whether a container may run etcd with TLS.
+func mentionsTLS(c corev1.Container) bool {
+	secure := func(text string) bool { return strings.Contains(text, "https://") }
+	inVariable := slices.ContainsFunc(c.Env, func(e corev1.EnvVar) bool { return secure(e.Value) })
+	return mentionsEtcd(c) && (inVariable || slices.ContainsFunc(slices.Concat(c.Command, c.Args), secure))
 }
 
 // hasAgentIn reports whether the pod template may have the agent.

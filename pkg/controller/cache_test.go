@@ -33,3 +33,25 @@ func TestCacheKeepsPasswordSecret(t *testing.T) {
 		}
 	}
 }
+
+// TestCacheKeepsCertificates: the same holds for certificates, also for one that only another container names.
+func TestCacheKeepsCertificates(t *testing.T) {
+	set, mounts := keptStatefulSet(1), []corev1.VolumeMount{{Name: "v", MountPath: "/pki"}}
+	probe := &corev1.Probe{ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: []string{"check", "--cert=/pki/c", "--key=/pki/k"}}}}
+	set.Spec.Template.Spec = corev1.PodSpec{
+		Containers: []corev1.Container{
+			{Name: "etcd", Command: []string{"etcd", "--advertise-client-urls=https://main:2379", "--trusted-ca-file=/pki/ca"}, VolumeMounts: mounts},
+			{Name: "health", ReadinessProbe: probe, VolumeMounts: mounts},
+		},
+		Volumes: []corev1.Volume{{Name: "v", VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: "s"}}}},
+	}
+	if _, err := stripStatefulSet(set); err != nil {
+		t.Fatal(err)
+	}
+	member := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: set.Namespace, Name: "main-0"}}
+	member.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: set.Name}
+	c, err := modelOf(time.Now(), readSet(t, set).Key, set, member)
+	if err != nil || c.Access.CAKey != "ca" || c.Access.ClientSecret != "s" || c.Access.ClientCertKey != "c" {
+		t.Errorf("%+v, %v", c, err)
+	}
+}
