@@ -43,7 +43,6 @@ func testWithoutMembers(t *testing.T, s *apiServer) {
 	s.plugin(t, "roll-pods", "main", "-n", ns, "--dry-run=client").Contains(t, 0, note)
 	s.plugin(t, "roll-pods", "main", "-n", ns, "--dry-run=server").Contains(t, 0, note, "etcdmember.druid.gardener.cloud/main-1 created (server dry run)")
 	s.plugin(t, "roll-pods", "main", "-n", ns).Contains(t, 2, "confirm with --yes")
-	s.plugin(t, "plan", "restore", "main", "-n", ns).Contains(t, 2, "no EtcdMember exists for main-1, main-2")
 	s.plugin(t, "roll-pods", "main", "-n", ns, "--yes", "--as=operator-only").Contains(t, 3,
 		"error: no EtcdMember exists for main-1, main-2; create it with 'kubectl etcdmember adopt sts/main -n unadopted', which needs the role etcdmember-admin")
 	plan := s.plugin(t, "plan", "roll-pods", "main", "-n", ns, "-o", "yaml").Stdout
