@@ -60,7 +60,7 @@ func (o *archiveVerifyOptions) run(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	if installed, _ := o.controller(ctx); installed != nil && o.agent == "" {
+	if installed := o.controller(ctx); installed != nil && o.agent == "" {
 		o.agent, clients.AgentPullSecret = installed.AgentImage, installed.AgentPullSecret
 	}
 	reader := archivepod.New(clients, version.AgentImage())

@@ -58,6 +58,5 @@ func controllerWarning(c *install.Controller, t *v1alpha1.EtcdMemberTask) string
 func (f *Factory) findController(ctx context.Context) *install.Controller {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
-	c, _ := f.controller(ctx)
-	return c
+	return f.controller(ctx)
 }

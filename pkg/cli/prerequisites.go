@@ -5,7 +5,6 @@ import (
 	"io"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/client-go/dynamic"
 	"k8s.io/klog/v2"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
@@ -45,16 +44,16 @@ func (o *taskCommand) createMembers(ctx context.Context, t *v1alpha1.EtcdMemberT
 }
 
 // controller returns the installed controller, or nil if there is none or the user may not see it. Commands work without knowing it.
-func (f *Factory) controller(ctx context.Context) (*install.Controller, dynamic.Interface) {
+func (f *Factory) controller(ctx context.Context) *install.Controller {
 	client, err := f.Dynamic()
 	if err != nil {
-		return nil, nil
+		return nil
 	}
 	c, err := install.FindController(ctx, client)
 	if err != nil {
 		klog.V(2).InfoS("Can't find the controller", "err", err)
 	}
-	return c, client
+	return c
 }
 
 // agentImageDefault completes the usage of --agent-image. The installed image is first, because an agent in etcd's pods may be too old for the job.
@@ -62,7 +61,7 @@ const agentImageDefault = "default: the one that was installed with the controll
 
 // installedAgentImage returns the image that 'install' has given the controller for short-lived pods, or an empty string.
 func (f *Factory) installedAgentImage(ctx context.Context) string {
-	if c, _ := f.controller(ctx); c != nil {
+	if c := f.controller(ctx); c != nil {
 		return c.AgentImage
 	}
 	return ""

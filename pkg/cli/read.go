@@ -236,7 +236,7 @@ func (o *readOptions) addController(ctx context.Context, clusters []model.Cluste
 	if o.server == nil || len(clusters) == 0 {
 		return
 	}
-	if c, _ := o.controller(ctx); c != nil {
+	if c := o.controller(ctx); c != nil {
 		j.ControllerDown, j.ControllerCure = c.Down, c.Cure
 		for i := range clusters {
 			clusters[i].ControllerSchema = c.SchemaVersion

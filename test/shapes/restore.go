@@ -30,6 +30,8 @@ func (c *Cluster) Twin(t *testing.T) *Cluster {
 		twin.Kind, twin.Prefix, twin.tls, twin.Secrets = Plain, "", nil, nil
 		twin.claimTemplates, twin.dbPath = []string{"etcd-data"}, "member/snap/db"
 		twin.owner = manifest{file: "plain.yaml", image: c.Lab.Image(t, "etcd:"+lab.Etcd37)}
+	case Hosted, Virtual, Shared:
+		t.Fatalf("shape %s has no twin", c.Kind)
 	case Plain, Odd:
 	}
 	twin.install(t, twin.owner)
@@ -51,7 +53,7 @@ func (c *Cluster) ServiceAccess() history.Cluster {
 		service = c.Name
 	case Druid:
 		service = c.Name + "-client"
-	case Plain, TLS, Odd:
+	case Plain, TLS, Odd, Hosted, Virtual, Shared:
 	}
 	// The endpoint keeps a pod's name, since a certificate may have no other.
 	access.Dialer = func(ctx context.Context, _ string) (net.Conn, error) {
