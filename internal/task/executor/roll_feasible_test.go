@@ -101,6 +101,8 @@ func TestRejectedWithinAMinute(t *testing.T) {
 			hindered{refuses: refusing(func(n preflight.Needs, _ bool) bool { return n.AgentPod }, kubeclient.ErrNoAgentImage)}, "Denied", "--agent-image"},
 		"the user is not root": {defragments, withoutAgents,
 			hindered{refuses: refusing(func(_ preflight.Needs, root bool) bool { return root }, rpctypes.ErrGRPCPermissionDenied)}, "NoAccess", "role root"},
+		"only root moves the leader": {rollsPods(), withoutBudget,
+			hindered{refuses: refusing(func(_ preflight.Needs, root bool) bool { return root }, rpctypes.ErrGRPCPermissionDenied)}, "NoAccess", "role root"},
 		"traffic is dropped": {rollsPods(), withoutBudget, hindered{sees: answering(model.Live{Err: "i/o timeout"})}, "NoAccess", "main-0 is ready"},
 		"no password": {defragments, withoutAgents,
 			hindered{sees: answering(model.Live{Err: "user name is empty", Reached: true, Refused: true})}, "NoAccess", "user name is empty"},
