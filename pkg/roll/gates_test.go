@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -91,6 +93,7 @@ func TestGates(t *testing.T) {
 		"no larger volume":        {copying(""), crashed(0, 1, 2), "MembershipNotKnown", anyStep},
 		"NOSPACE, pods":           {pods, full, done, "Alarm"},
 		"NOSPACE, rejoin":         {rollVolumes("fast", ""), full, "Wait, rule 2, Alarm", "DeleteClaim"},
+		"NOSPACE, begun":          {rollVolumes("fast", ""), func(o *observed) { full(o); o.t.Status.StartedAt = &metav1.Time{Time: now} }, "abort the task, run", "DeleteClaim"},
 		"old etcd, member down":   {replace, oldEtcd(1), "every member is as requested; etcd 3.5.25", "Refuse"},
 		"old etcd, member sound":  {replace, oldEtcd(), "KnownBadVersion", anyStep},
 		"a quorum on one node":    {copying(""), all(func(m *model.Member) { m.PodState.Value.Node = "a" }), "main-0 and main-1 run on node a", "Refuse"},

@@ -78,7 +78,12 @@ func waitNewVolume(_ *state, m *Member) *Decision {
 }
 
 func waitAlarm(s *state, m *Member) *Decision {
-	return wait(2, v1alpha1.TaskReasonAlarm, "%s has alarm %s", m.Name, strings.Join(s.otherAlarms(m), ", "))
+	alarms := strings.Join(s.otherAlarms(m), ", ")
+	d := wait(2, v1alpha1.TaskReasonAlarm, "%s has alarm %s", m.Name, alarms)
+	if alarms == noSpace && s.Task.Begun {
+		d.Message += ", so the cluster refuses writes: abort the task, run 'kubectl etcdmember defrag CLUSTER --compact --disarm', and repeat the command"
+	}
+	return d
 }
 
 func waitNoQuorum(s *state, _ *Member) *Decision {
