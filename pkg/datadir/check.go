@@ -10,6 +10,7 @@ import (
 	"go.etcd.io/etcd/server/v3/etcdserver/api/snap"
 	"go.uber.org/zap"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
@@ -25,7 +26,7 @@ func (c *checker) check(full bool) (*Survey, error) {
 	if err != nil {
 		return nil, err
 	}
-	segments := segmentsOf(c.paths.WALDir(), names)
+	segments := raftlog.Segments(c.paths.WALDir(), names)
 	if len(segments) == 0 {
 		return nil, &CorruptError{PartWAL, c.paths.WALDir(), "there is a member's data, but no log"}
 	}

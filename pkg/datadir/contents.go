@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 )
 
 // Contents says what is in a data directory.
@@ -49,7 +51,7 @@ func (c *checker) look() (Contents, error) {
 	if err != nil {
 		return 0, err
 	}
-	if slices.ContainsFunc(log, func(name string) bool { return strings.HasSuffix(name, segmentSuffix) }) {
+	if slices.ContainsFunc(log, func(name string) bool { return strings.HasSuffix(name, raftlog.Suffix) }) {
 		return Present, nil
 	}
 	data, err := names(c.paths.Data)

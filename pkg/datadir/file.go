@@ -7,9 +7,8 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"syscall"
 	"time"
-
-	"golang.org/x/sys/unix"
 )
 
 // file is an open file. Tests have an implementation that fails.
@@ -53,9 +52,9 @@ func (c *checker) lock(path string, try func() error) error {
 		switch {
 		case err == nil:
 			return nil
-		case errors.Is(err, unix.EINTR):
+		case errors.Is(err, syscall.EINTR):
 			continue
-		case !errors.Is(err, unix.EWOULDBLOCK):
+		case !errors.Is(err, syscall.EWOULDBLOCK):
 			return &ReadError{path, fmt.Errorf("locking: %w", err)}
 		case time.Now().After(deadline):
 			return fmt.Errorf("%s: %w", path, ErrLocked)
@@ -70,7 +69,7 @@ func (c *checker) lock(path string, try func() error) error {
 
 // lockDatabase takes bbolt's lock, shared with other readers. Closing the file releases it.
 func (c *checker) lockDatabase(f file, path string) error {
-	return c.lock(path, func() error { return unix.Flock(int(f.Fd()), unix.LOCK_SH|unix.LOCK_NB) })
+	return c.lock(path, func() error { return lockShared(f.Fd()) })
 }
 
 // names has the names of a directory's entries. A missing directory has none.

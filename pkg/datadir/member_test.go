@@ -21,6 +21,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 	"go.uber.org/zap"
 	"google.golang.org/protobuf/proto"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 )
 
 // segmentSize of the log of members made here, so that a few entries fill some. etcd's is 64 MB.
@@ -223,8 +225,8 @@ func logFiles(t testing.TB, p Paths) []string {
 	all, err := names(p.WALDir())
 	must(t, err)
 	var paths []string
-	for _, s := range segmentsOf(p.WALDir(), all) {
-		paths = append(paths, s.path)
+	for _, s := range raftlog.Segments(p.WALDir(), all) {
+		paths = append(paths, s.Path)
 	}
 	return paths
 }
@@ -236,7 +238,7 @@ func end(t testing.TB, path string) int {
 	must(t, err)
 	at := 0
 	for rec := new(walpb.Record); ; {
-		n := parseFrame(b[at:], rec)
+		n := raftlog.ParseFrame(b[at:], rec)
 		if n == 0 {
 			return at
 		}
@@ -252,11 +254,11 @@ func tear(t testing.TB, p Paths) {
 		torn := 0
 		at := 0
 		for rec := new(walpb.Record); ; {
-			n := parseFrame(b[at:], rec)
+			n := raftlog.ParseFrame(b[at:], rec)
 			if n == 0 {
 				break
 			}
-			if sector := (at + n) / 512 * 512; sector > at+frameSize && sector < at+n {
+			if sector := (at + n) / 512 * 512; sector > at+raftlog.FrameSize && sector < at+n {
 				torn = sector
 			}
 			at += n

@@ -4,6 +4,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 )
 
 // TestReceived: a snapshot from the leader, at each step of putting it in place.
@@ -71,10 +73,10 @@ func TestSnapshotFiles(t *testing.T) {
 	purged := func(p Paths) {
 		all, err := names(p.WALDir())
 		must(t, err)
-		segments := segmentsOf(p.WALDir(), all)
+		segments := raftlog.Segments(p.WALDir(), all)
 		for i, s := range segments[:len(segments)-1] {
-			if segments[i+1].index <= 303 {
-				must(t, os.Remove(s.path))
+			if segments[i+1].Index <= 303 {
+				must(t, os.Remove(s.Path))
 			}
 		}
 	}

@@ -6,6 +6,8 @@ import (
 
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 )
 
 // versionOf35 is the request by which etcd 3.5.35 has published the cluster's version.
@@ -53,7 +55,7 @@ func TestV2Request(t *testing.T) {
 			"",                             // a leader's first entry
 			"\x08\x01\"\x04\n\x00\x12\x00", // with its ID in field 1
 		} {
-			if isV2([]byte(request)) {
+			if raftlog.IsV2([]byte(request)) {
 				t.Errorf("%q is taken for one of v2", request)
 			}
 		}

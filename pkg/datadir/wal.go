@@ -3,44 +3,21 @@ package datadir
 import (
 	"bytes"
 	"context"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"hash/crc32"
 	"io"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/server/v3/storage/wal"
 	"go.etcd.io/etcd/server/v3/storage/wal/walpb"
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 )
-
-// segmentSuffix is that of the log's files. Their names have a sequence number and the index of their first entry.
-const segmentSuffix = ".wal"
-
-// segment is a file of the log.
-type segment struct {
-	path       string
-	seq, index uint64
-}
-
-// segmentsOf returns the log's files among the names in its directory, in order. etcd ignores other names, such as 0.tmp and 1.tmp, which it prepares
-// for later, and *.wal.broken, which it leaves after a repair.
-func segmentsOf(dir string, names []string) []segment {
-	var all []segment
-	for _, name := range names {
-		s := segment{path: filepath.Join(dir, name)}
-		if _, err := fmt.Sscanf(name, "%016x-%016x"+segmentSuffix, &s.seq, &s.index); err == nil && strings.HasSuffix(name, segmentSuffix) {
-			all = append(all, s)
-		}
-	}
-	slices.SortFunc(all, func(a, b segment) int { return strings.Compare(a.path, b.path) })
-	return all
-}
 
 // run is a sequence of entries in one segment with one term.
 type run struct {
@@ -60,7 +37,7 @@ type walSnapshot struct {
 // walScan has the facts from the log.
 type walScan struct {
 	dir      string
-	segments []segment
+	segments []raftlog.Segment
 	metadata *etcdserverpb.Metadata
 	state    raftpb.HardState
 	rawState []byte
@@ -85,13 +62,13 @@ func (s *walScan) corrupt(path, format string, args ...any) error {
 }
 
 // scanWAL reads the whole log, as etcd does before it starts (wal.ValidSnapshotEntries).
-func (c *checker) scanWAL(dir string, segments []segment) (*walScan, error) {
+func (c *checker) scanWAL(dir string, segments []raftlog.Segment) (*walScan, error) {
 	s := &walScan{dir: dir, segments: segments}
 	var raw []byte // metadata
 	crc := uint32(0)
 	for i, seg := range segments {
-		if i > 0 && segments[i-1].seq+1 != seg.seq {
-			return nil, s.corrupt(dir, "a segment is missing between %s and %s", filepath.Base(segments[i-1].path), filepath.Base(seg.path))
+		if i > 0 && segments[i-1].Seq+1 != seg.Seq {
+			return nil, s.corrupt(dir, "a segment is missing between %s and %s", filepath.Base(segments[i-1].Path), filepath.Base(seg.Path))
 		}
 		var err error
 		if crc, err = c.scanSegment(s, i, crc, &raw); err != nil {
@@ -109,13 +86,13 @@ func (c *checker) scanWAL(dir string, segments []segment) (*walScan, error) {
 
 // scanSegment reads one file of the log. It continues the rolling checksum of the files before, and returns it.
 func (c *checker) scanSegment(s *walScan, i int, crc uint32, metadata *[]byte) (uint32, error) {
-	path, last := s.segments[i].path, i == len(s.segments)-1
+	path, last := s.segments[i].Path, i == len(s.segments)-1
 	f, err := c.open(path)
 	if err != nil {
 		return 0, &ReadError{path, err}
 	}
 	defer f.Close()
-	if err := c.lock(path, func() error { return walLocked(f) }); err != nil {
+	if err := c.lock(path, func() error { return raftlog.Locked(f.Fd()) }); err != nil {
 		return 0, err
 	}
 	info, err := f.Stat()
@@ -220,12 +197,12 @@ func (s *walScan) newest() position {
 func (s *walScan) replay(from position) (position, error) {
 	first := -1
 	for i, seg := range s.segments {
-		if seg.index <= from.index {
+		if seg.Index <= from.index {
 			first = i
 		}
 	}
 	if first < 0 {
-		return position{}, s.corrupt(s.dir, "its oldest segment starts with entry %d, but etcd must read it from %d on", s.segments[0].index, from.index+1)
+		return position{}, s.corrupt(s.dir, "its oldest segment starts with entry %d, but etcd must read it from %d on", s.segments[0].Index, from.index+1)
 	}
 	for _, w := range s.snapshots {
 		if w.segment >= first && w.index == from.index && w.term != from.term {
@@ -238,7 +215,7 @@ func (s *walScan) replay(from position) (position, error) {
 		case r.segment < first || r.to <= from.index:
 		// Uncommitted entries may be replaced by others.
 		case max(r.from, from.index+1) > last.index+1:
-			return position{}, s.corrupt(s.segments[r.segment].path, "entry %d follows %d", r.from, last.index)
+			return position{}, s.corrupt(s.segments[r.segment].Path, "entry %d follows %d", r.from, last.index)
 		default:
 			last = position{r.to, r.term}
 		}
@@ -249,11 +226,9 @@ func (s *walScan) replay(from position) (position, error) {
 	return last, nil
 }
 
-// shortened says that the end of the log was removed. etcd creates each segment's file with its full size, and truncates it only for a repair, which
-// leaves a copy named *.broken. And when a segment is full, etcd creates the next one before it applies more entries.
+// shortened says that the end of the log was removed.
 func (s *walScan) shortened(names []string) bool {
-	repaired := slices.Contains(names, filepath.Base(s.segments[len(s.segments)-1].path)+".broken")
-	return (s.lastSize < wal.SegmentSizeBytes && !repaired) || s.lastEnd >= wal.SegmentSizeBytes
+	return s.segments[len(s.segments)-1].Shortened(s.lastSize, s.lastEnd, names)
 }
 
 // maxUnlogged is how many entries a crash can leave applied but not logged. etcd applies committed entries while it writes them to the log, in batches
@@ -289,19 +264,19 @@ func lostRecords(ctx context.Context, f file, offset, size int64) (bool, error) 
 // hasSyncedRecords searches a chain of records with an entry, a state and an entry. Records start at multiples of eight bytes.
 func hasSyncedRecords(ctx context.Context, data []byte) (bool, error) {
 	var rec walpb.Record
-	for start := 0; start < len(data); start += frameSize {
+	for start := 0; start < len(data); start += raftlog.FrameSize {
 		if start%(1<<20) == 0 && ctx.Err() != nil {
 			return false, ctx.Err()
 		}
 		// The first record's checksum can't be verified, but it verifies the records that follow.
-		size := parseFrame(data[start:], &rec)
+		size := raftlog.ParseFrame(data[start:], &rec)
 		if size == 0 {
 			continue
 		}
 		wanted := []int64{wal.EntryType, wal.StateType, wal.EntryType}
 		crc, next, proven := rec.GetCrc(), start+size, false
 		for ; ; next += size {
-			if size = parseFrame(data[next:], &rec); size == 0 || rec.GetType() == wal.CrcType {
+			if size = raftlog.ParseFrame(data[next:], &rec); size == 0 || rec.GetType() == wal.CrcType {
 				break
 			}
 			crc = crc32.Update(crc, crc32.MakeTable(crc32.Castagnoli), rec.GetData())
@@ -316,32 +291,8 @@ func hasSyncedRecords(ctx context.Context, data []byte) (bool, error) {
 			}
 		}
 		if proven {
-			start = next - frameSize // A chain that starts within this one ends at the same place.
+			start = next - raftlog.FrameSize // A chain that starts within this one ends at the same place.
 		}
 	}
 	return false, nil
-}
-
-// frameSize is the size of the length field before each record.
-const frameSize = 8
-
-// parseFrame reads a length field and its record, and returns the size of both; 0 if there is no valid record.
-func parseFrame(data []byte, rec *walpb.Record) int {
-	if len(data) < frameSize {
-		return 0
-	}
-	length := binary.LittleEndian.Uint64(data)
-	size := length &^ (0xff << 56)
-	padding := (frameSize - size%frameSize) % frameSize
-	mark := uint64(0)
-	if padding > 0 {
-		mark = 0x80 | padding
-	}
-	if size == 0 || length>>56 != mark || size+padding > uint64(len(data)-frameSize) {
-		return 0
-	}
-	if err := proto.Unmarshal(data[frameSize:frameSize+size], rec); err != nil || rec.GetType() < wal.MetadataType || rec.GetType() > wal.SnapshotType {
-		return 0
-	}
-	return int(frameSize + size + padding)
 }

@@ -10,6 +10,8 @@ import (
 	"go.etcd.io/etcd/server/v3/storage/wal/walpb"
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 )
 
 // TestCut cuts the log after each byte of its last records.
@@ -131,7 +133,7 @@ func TestUnlogged(t *testing.T) {
 		edit(t, path, func(b []byte) []byte {
 			at := 0
 			for rec := new(walpb.Record); rec.GetType() != wal.EntryType; {
-				n := parseFrame(b[at:], rec)
+				n := raftlog.ParseFrame(b[at:], rec)
 				if rec.GetType() == wal.EntryType {
 					break
 				}

@@ -1,12 +1,12 @@
-package datadir
+package raftlog
 
 import "golang.org/x/sys/unix"
 
-// walLocked returns EWOULDBLOCK if a process has locked the segment, as a running etcd has the last ones
+// Locked returns EWOULDBLOCK if a process has locked an open segment, as a running etcd has the last ones
 // (client/pkg/fileutil/lock_linux.go: locks of open file descriptions). It takes no lock itself.
-func walLocked(f file) error {
+func Locked(fd uintptr) error {
 	l := unix.Flock_t{Type: unix.F_RDLCK}
-	if err := unix.FcntlFlock(f.Fd(), unix.F_OFD_GETLK, &l); err != nil {
+	if err := unix.FcntlFlock(fd, unix.F_OFD_GETLK, &l); err != nil {
 		return err
 	}
 	if l.Type != unix.F_UNLCK {

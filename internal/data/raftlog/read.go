@@ -1,0 +1,231 @@
+package raftlog
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"syscall"
+
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/server/v3/storage/wal"
+	"go.etcd.io/etcd/server/v3/storage/wal/walpb"
+	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
+)
+
+// ErrLocked says that etcd writes to the log.
+var ErrLocked = errors.New("a running etcd has locked it")
+
+const (
+	// sector is the least that a disk writes at once.
+	sector = 512
+	// mostDamage is how many places are listed.
+	mostDamage = 5
+)
+
+// reader has the state between two records.
+type reader struct {
+	Log
+	names []string
+	// crc is the rolling checksum, which goes on from file to file.
+	crc uint32
+	// hole: records were lost since the last entry.
+	hole bool
+	// final is the last entry that is known to be committed as it was read. A lost record may have replaced later ones.
+	final uint64
+	data  []byte
+}
+
+// Read reads the log in a directory. Damage is no error, and neither is a directory that is missing.
+func Read(ctx context.Context, dir string) (*Log, error) {
+	files, err := os.ReadDir(dir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("reading the log: %w", err)
+	}
+	r := &reader{Log: Log{snapshots: map[uint64]uint64{}}}
+	for _, f := range files {
+		r.names = append(r.names, f.Name())
+	}
+	r.Files = Segments(dir, r.names)
+	for i, s := range r.Files {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		if err := r.load(s.Path); err != nil {
+			return nil, fmt.Errorf("reading the log's file %s: %w", s.Path, err)
+		}
+		if i > 0 && r.Files[i-1].Seq+1 != s.Seq {
+			r.damage("a file is missing before %s", filepath.Base(s.Path))
+		}
+		r.segment(i)
+	}
+	if r.EndLost = r.hole || len(r.Files) == 0; r.EndLost {
+		r.dropFrom(r.final + 1)
+	}
+	return new(r.Log), nil
+}
+
+func (r *reader) load(path string) error {
+	f, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	if errors.Is(Locked(f.Fd()), syscall.EWOULDBLOCK) {
+		return ErrLocked
+	}
+	info, err := f.Stat()
+	if err != nil {
+		return err
+	}
+	if int64(cap(r.data)) < info.Size() {
+		r.data = make([]byte, info.Size()+info.Size()/16) // segments differ a little in size
+	}
+	r.data = r.data[:info.Size()]
+	_, err = io.ReadFull(f, r.data)
+	return err
+}
+
+func (r *reader) damage(format string, args ...any) {
+	// What follows from the damage before is not worth a line.
+	if !r.hole && len(r.Damage) < mostDamage {
+		r.Damage = append(r.Damage, fmt.Sprintf(format, args...))
+	}
+	r.hole = true
+}
+
+// segment reads the loaded file.
+func (r *reader) segment(file int) {
+	name, last := filepath.Base(r.Files[file].Path), file == len(r.Files)-1
+	used := len(r.data)
+	for zeros := make([]byte, sector); used >= sector && bytes.Equal(r.data[used-sector:used], zeros); {
+		used -= sector
+	}
+	used = len(bytes.TrimRight(r.data[:used], "\x00"))
+	at := 0
+	for at < used {
+		size := r.record(file, at)
+		if size > 0 {
+			at += size
+			continue
+		}
+		next, found := r.resume(at, used)
+		if !found && last && r.torn(at, used) {
+			break
+		}
+		r.damage("%s is damaged at byte %d", name, at)
+		at = next
+	}
+	switch {
+	case at == 0:
+		r.damage("%s has no records", name)
+	case last && r.Files[file].Shortened(int64(len(r.data)), int64(at), r.names):
+		r.damage("the end of the log is cut off after byte %d of %s", at, name)
+	}
+}
+
+// torn says that the record at an offset was written only up to the end of a sector.
+func (r *reader) torn(at, used int) bool {
+	_, size := frameLength(r.data[at:])
+	written := (used + sector - 1) / sector * sector
+	return uint64(written) < uint64(at)+size && size <= uint64(len(r.data)-at)
+}
+
+// resume finds the next record that can be trusted. A record's checksum continues that of the one before, so it takes two in a row: the first is lost.
+func (r *reader) resume(from, used int) (at int, found bool) {
+	var first, second walpb.Record
+	for at = from; at < used; at += FrameSize {
+		size := ParseFrame(r.data[at:], &first)
+		if size > 0 && ParseFrame(r.data[at+size:], &second) > 0 && len(second.GetData()) > 0 && follows(first.GetCrc(), &second) {
+			r.crc = first.GetCrc()
+			return at + size, true
+		}
+	}
+	return used, false
+}
+
+// record reads the one at an offset, and returns its size. 0: it is damaged.
+func (r *reader) record(file, at int) int {
+	var rec walpb.Record
+	size := ParseFrame(r.data[at:], &rec)
+	if size > 0 && at == 0 && rec.GetType() == wal.CrcType {
+		if file > 0 && rec.GetCrc() != r.crc {
+			r.damage("%s does not continue the file before it", filepath.Base(r.Files[file].Path))
+		}
+		r.crc = rec.GetCrc()
+		return size
+	}
+	if size == 0 || !follows(r.crc, &rec) || !r.take(&rec, entry{file: file, offset: at, size: size, before: r.crc}) {
+		return 0
+	}
+	r.crc = rec.GetCrc()
+	return size
+}
+
+// take notes what a record says. False: etcd can't have written it here.
+func (r *reader) take(rec *walpb.Record, place entry) bool {
+	switch rec.GetType() {
+	case wal.MetadataType:
+		var m etcdserverpb.Metadata
+		if proto.Unmarshal(rec.GetData(), &m) != nil {
+			return false
+		}
+		if r.MemberID != 0 && (m.GetNodeID() != r.MemberID || m.GetClusterID() != r.ClusterID) {
+			r.entries, r.final, r.Commit = nil, 0, 0 // the files before are another member's
+			clear(r.snapshots)
+		}
+		r.ClusterID, r.MemberID = m.GetClusterID(), m.GetNodeID()
+		return true
+	case wal.StateType:
+		var s raftpb.HardState
+		if proto.Unmarshal(rec.GetData(), &s) != nil {
+			return false
+		}
+		r.Commit = max(r.Commit, s.GetCommit())
+		if !r.hole && s.GetCommit() <= r.Last() {
+			r.final = max(r.final, s.GetCommit())
+		}
+		return true
+	case wal.SnapshotType:
+		var s walpb.Snapshot
+		if proto.Unmarshal(rec.GetData(), &s) != nil {
+			return false
+		}
+		if i, found := r.find(s.GetIndex()); found && r.entries[i].term != s.GetTerm() {
+			r.dropFrom(r.final + 1) // the leader's snapshot replaces what this member had
+		}
+		r.snapshots[s.GetIndex()] = s.GetTerm()
+		return true
+	case wal.EntryType:
+		var e raftpb.Entry
+		if proto.Unmarshal(rec.GetData(), &e) != nil || e.GetIndex() <= r.final {
+			return false
+		}
+		place.index, place.term = e.GetIndex(), e.GetTerm()
+		r.add(place)
+		return true
+	}
+	return false
+}
+
+// add appends an entry, which replaces that with its index and all later ones.
+func (r *reader) add(e entry) {
+	r.dropFrom(e.index)
+	// Across a hole only the same term proves that the entries before were not replaced: they are of the same leader.
+	if r.Last()+1 != e.index || (r.hole && r.Term(r.Last()) != e.term) {
+		r.dropFrom(r.final + 1)
+	}
+	r.entries, r.hole = append(r.entries, e), false
+}
+
+func (r *reader) dropFrom(index uint64) {
+	if index <= r.Last() {
+		i, _ := r.find(index)
+		r.entries = r.entries[:i]
+	}
+}
