@@ -174,10 +174,10 @@ ROLL_KILLS ?= 1000
 # Tests that take too long for every change, and tests that try more versions, sizes or variants here than in 'make test'.
 # Those of soak-alone measure, or stop a part of the lab. Those of soak-rolls fill a slow machine with their clients' load.
 # The others mostly wait for their clusters, so they share the lab.
-SOAK_ALONE  := ^Test(SupervisorIdle|RollSoak|APIOutage|AgentAPIOutage|APIServerStops|RestoreFenced|Deploy|RunbookTutorial|RunbookControlPlane|Seed|Campaign)$$
+SOAK_ALONE  := ^Test(SupervisorIdle|RollSoak|APIOutage|AgentAPIOutage|APIServerStops|RestoreFenced|Deploy|RunbookTutorial|RunbookControlPlane|RunbookDamagedData|Seed|Campaign)$$
 SOAK_KILLS  := ^Test(Supervisor|Roll)Kills$$
 SOAK_ROLLS  := ^Test(Roll(Volumes|Druid|Beside|Upgrade)|Copy(Odd|Kills|Beside|Full))$$
-SOAK_MATRIX := ^Test(Supervisor(Versions|Hibernate)|DataDirAfterKill|Kinds|LiveOldVersions|EtcdOfEachVersion|CorruptFile|Rebuild|UnpreparedHook|Obstacles|FoundCredentials|DefragSchedule|Cures|ControlPlaneMatrix|CauseSamples|Restore.*|SnapshotS3|Replace(Lost|ByJoin))$$
+SOAK_MATRIX := ^Test(Supervisor(Versions|Hibernate)|DataDirAfterKill|Kinds|LiveOldVersions|EtcdOfEachVersion|CorruptFile|Rebuild|Rescue|UnpreparedHook|Obstacles|FoundCredentials|DefragSchedule|Cures|ControlPlaneMatrix|CauseSamples|Restore.*|SnapshotS3|Replace(Lost|ByJoin))$$
 
 # soak-part runs go test with more arguments, and prints results and figures.
 define soak-part

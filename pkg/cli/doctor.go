@@ -15,10 +15,13 @@ import (
 )
 
 // doctorOptions are those of status, without its flags for watching and exit codes.
-type doctorOptions struct{ statusOptions }
+type doctorOptions struct {
+	statusOptions
+	data dataFlags
+}
 
 func newDoctorCommand(f *Factory) *cobra.Command {
-	o := &doctorOptions{statusOptions{readOptions: newReadOptions(f)}}
+	o := &doctorOptions{statusOptions: statusOptions{readOptions: newReadOptions(f)}}
 	cmd := &cobra.Command{
 		Use:     "doctor [CLUSTER...]",
 		GroupID: groupRead,
@@ -30,13 +33,19 @@ With --drain NODE, doctor says whether this node may be drained now, and if not,
 namespaces: whether its cluster keeps quorum and data without it, and whether the drain can finish. Name a StatefulSet if its
 containers do not show that it runs etcd.
 
+With --data-dir DIR, doctor needs no cluster. It checks the database and the log of a stopped member separately, and says what 'rescue' can
+get back from them.
+
 Exit codes: 0 Healthy or Hibernated; 1 Degraded or Unhealthy; 2 Unknown, no cluster found, or an error. With --drain: 0 the node may be
-drained; 1 it may not; 2 unknown, or an error.`,
+drained; 1 it may not; 2 unknown, or an error. With --data-dir: 0 the data is intact; 1 it is damaged; 2 unknown, or an error.`,
 		Example: `  # All findings in the namespace
   kubectl etcdmember doctor
 
   # While the API server is down: etcd's log, or what etcdctl prints
   crictl logs CONTAINER 2>&1 | kubectl etcdmember doctor -f -
+
+  # etcd does not start: what is damaged, and what can be recovered
+  kubectl etcdmember doctor --data-dir /var/lib/etcd
 
   # Drain a node only if no etcd cluster is harmed
   kubectl etcdmember doctor --drain node-1 && kubectl drain node-1 --ignore-daemonsets
@@ -45,6 +54,9 @@ drained; 1 it may not; 2 unknown, or an error.`,
   kubectl etcdmember doctor main -o jsonpath='{range .findings[*]}{.code}{"\n"}{end}'`,
 		ValidArgsFunction: validClusterArgs(f),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if slices.ContainsFunc([]string{"data-dir", "wal-dir", "base"}, cmd.Flags().Changed) {
+				return o.runDataDir(cmd, args)
+			}
 			if err := o.complete(args); err != nil {
 				return err
 			}
@@ -58,6 +70,9 @@ drained; 1 it may not; 2 unknown, or an error.`,
 	o.live.addFlags(cmd.Flags())
 	cmd.Flags().StringVar(&o.drain, "drain", "", "say whether this node may be drained now, for all etcd members on it")
 	mustComplete(cmd, "drain", nodeNames(f))
+	cmd.Flags().StringVar(&o.data.Data, "data-dir", "", "check the files of a stopped member in this `DIR`, etcd's --data-dir")
+	_ = cmd.MarkFlagDirname("data-dir")
+	o.data.add(cmd)
 	o.output.add(cmd)
 	return cmd
 }

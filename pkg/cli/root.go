@@ -76,7 +76,7 @@ one safe step at a time, and manage EtcdMembers, in which members publish their 
 	for _, kind := range taskTypes() {
 		cmd.AddCommand(newTaskCommand(f, kind))
 	}
-	cmd.AddCommand(newRestoreCommand(f, false), newSnapshotCommand(f), newBackupCommand(f))
+	cmd.AddCommand(newRestoreCommand(f, false), newSnapshotCommand(f), newBackupCommand(f), newRescueCommand(f))
 	cmd.CompletionOptions.DisableDefaultCmd = true
 	cmd.AddCommand(newCompletionCommand(f), newOptionsCommand())
 	setHelp(cmd)

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/dbfile"
+	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/cluster"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/control"
 )
 
@@ -154,6 +155,9 @@ func (l *Lab) CorruptClaim(t testing.TB, namespace, claim string, c Corruption) 
 	t.Helper()
 	l.inject(t, control.Fault{Kind: control.Corrupt, Namespace: namespace, Claim: claim, Corruption: ofDB(c)})
 }
+
+// CorruptFile damages the file on this machine that c.Path names. It needs no lab.
+func CorruptFile(c Corruption) error { return cluster.CorruptFile(c.Path, c) }
 
 // WaitWritten waits until every member has committed all writes so far to its database's file.
 func (e *Etcd) WaitWritten(t testing.TB) {

@@ -20,11 +20,11 @@ func CreateFile(name string, write func(io.Writer) error) error {
 	if err := errors.Join(write(file), file.Sync(), file.Close()); err != nil {
 		return err
 	}
-	return publish(file.Name(), name)
+	return Publish(file.Name(), name)
 }
 
-// publish gives a whole file its name, unless another process has created a file of that name meanwhile.
-func publish(part, to string) error {
+// Publish gives a whole file its name, unless another process has created a file of that name meanwhile.
+func Publish(part, to string) error {
 	err := os.Link(part, to)
 	if err == nil || errors.Is(err, fs.ErrExist) {
 		return err

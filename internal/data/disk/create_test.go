@@ -16,14 +16,14 @@ func TestPublish(t *testing.T) {
 		}
 	}
 	write(part, "new")
-	if err := publish(part, to); err != nil {
+	if err := Publish(part, to); err != nil {
 		t.Fatal(err)
 	}
 	if err := os.Remove(part); err != nil {
 		t.Fatal(err)
 	}
 	write(part, "newer")
-	if err := publish(part, to); err == nil {
+	if err := Publish(part, to); err == nil {
 		t.Error("an existing file was replaced")
 	}
 	if got, err := os.ReadFile(to); err != nil || string(got) != "new" {

@@ -169,13 +169,14 @@ func (m *Manager) corrupt(ctx context.Context, f control.Fault) error {
 	if len(files) == 0 {
 		return fmt.Errorf("corrupting %s: the volume of %s/%s%s has no such file", f.Corruption.Path, f.Namespace, f.Pod, f.Claim)
 	}
-	if err := corruptFile(files[len(files)-1], *f.Corruption); err != nil {
+	if err := CorruptFile(files[len(files)-1], *f.Corruption); err != nil {
 		return fmt.Errorf("corrupting %s of %s/%s%s: %w", f.Corruption.Path, f.Namespace, f.Pod, f.Claim, err)
 	}
 	return nil
 }
 
-func corruptFile(path string, c control.Corruption) error {
+// CorruptFile damages a file in place.
+func CorruptFile(path string, c control.Corruption) error {
 	file, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {
 		return err

@@ -50,7 +50,7 @@ func TestCorruptFile(t *testing.T) {
 			if err := os.WriteFile(path, test.before, 0o600); err != nil {
 				t.Fatal(err)
 			}
-			if err := corruptFile(path, test.c); err != nil {
+			if err := CorruptFile(path, test.c); err != nil {
 				t.Fatal(err)
 			}
 			after, err := os.ReadFile(path)
@@ -86,7 +86,7 @@ func TestCorruptFileFails(t *testing.T) {
 		"a kind that there is not":     {Kind: "Rot"},
 		"headers of less than a third": {Kind: control.CorruptFlip},
 	} {
-		if err := corruptFile(path, c); err == nil {
+		if err := CorruptFile(path, c); err == nil {
 			t.Errorf("%s: no error", name)
 		}
 	}

@@ -1,0 +1,271 @@
+// Package rescue gets the data out of a member's directory that etcd can't start with, or as it was before a mistake. Any sound database of a cluster,
+// plus the log after the last entry that it has applied, gives the whole state.
+//
+// Examine judges the databases and the log separately. Plan chooses the database to begin with, the base, and says what the result will lack. Save has
+// etcd itself apply the entries to a copy. The directory is only read, and nothing is taken from a page or a record that fails its check.
+package rescue
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"go.etcd.io/bbolt"
+	bolterrors "go.etcd.io/bbolt/errors"
+	"golang.org/x/sync/errgroup"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
+	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+)
+
+// Source names what is examined.
+type Source struct {
+	// Paths.Data may also be the directory "member" itself, under any name.
+	datadir.Paths
+	// Snapshot is a file of the same cluster. Empty: none.
+	Snapshot string
+}
+
+// Kind says where a base is from.
+type Kind string
+
+// The kinds of bases.
+const (
+	// Database is the member's own, or one that it has received from the leader.
+	Database Kind = "Database"
+	Snapshot Kind = "Snapshot"
+	// Nothing is the empty database with which a cluster begins.
+	Nothing Kind = "Nothing"
+)
+
+// State is that of a database or of the log.
+type State string
+
+// The states.
+const (
+	Sound   State = "Sound"
+	Corrupt State = "Corrupt"
+	Missing State = "Missing"
+	Unknown State = "Unknown"
+)
+
+// Base is a database to which the log may be applied.
+type Base struct {
+	Kind  Kind
+	Path  string
+	State State
+	// Why it is not sound.
+	Why string
+	// Survey has the facts of a sound one.
+	datadir.Survey
+
+	version string
+	fit     fit
+}
+
+// Data is what was found. Until it is closed, no etcd can start with it.
+type Data struct {
+	// Member is the directory with snap, and WAL that of the log.
+	Member, WAL string
+	// Bases begin with the member's own database.
+	Bases []*Base
+	Log   *raftlog.Log
+	// NoStart is why etcd can't start with the directory. Empty: no reason is known.
+	NoStart string
+
+	// named is the directory that was asked for.
+	named string
+	// unlogged says that a crash explains why the database is ahead of the log.
+	unlogged bool
+	requests *requests
+	held     *bbolt.DB
+}
+
+// Close releases the database.
+func (d *Data) Close() {
+	if d.held != nil {
+		_ = d.held.Close()
+	}
+}
+
+// Examine reads every page and every record. Damage is no error; data that is in use is refused.
+func Examine(ctx context.Context, s Source) (*Data, error) {
+	d, err := locate(s.Paths)
+	if err != nil {
+		return nil, err
+	}
+	if err = d.examine(ctx, s); err != nil {
+		d.Close()
+	}
+	if errors.Is(err, datadir.ErrLocked) || errors.Is(err, raftlog.ErrLocked) {
+		return nil, failure.Refusef("%s is in use by a running etcd: stop that, or copy the directory and name the copy", s.Data)
+	}
+	if errors.Is(err, fs.ErrPermission) {
+		return nil, fmt.Errorf("%w: run the command as etcd's user, or as root", err)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return d, nil
+}
+
+func locate(p datadir.Paths) (*Data, error) {
+	for _, dir := range []string{p.Data, p.WAL} {
+		if _, err := os.ReadDir(dir); err != nil && dir != "" {
+			return nil, fmt.Errorf("can't read etcd's data: %w", err)
+		}
+	}
+	for _, member := range []string{filepath.Join(p.Data, "member"), p.Data} {
+		d := &Data{Member: member, WAL: p.WAL, named: p.Data}
+		if d.WAL == "" {
+			d.WAL = filepath.Join(member, "wal")
+		}
+		if exists(filepath.Join(member, "snap")) || exists(filepath.Join(member, "wal")) {
+			return d, nil
+		}
+	}
+	if p.WAL != "" {
+		return &Data{Member: filepath.Join(p.Data, "member"), WAL: p.WAL, named: p.Data}, nil
+	}
+	if below, _ := filepath.Glob(filepath.Join(p.Data, "*", "member")); len(below) > 0 {
+		return nil, fmt.Errorf("%s is no data directory of etcd: did you mean %s?", p.Data, filepath.Dir(below[0]))
+	}
+	return nil, fmt.Errorf("%s has no data of etcd, neither member/snap nor member/wal: name etcd's --data-dir", p.Data)
+}
+
+// exists is also true for what may not be looked at, so that reading it says why.
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return !errors.Is(err, fs.ErrNotExist)
+}
+
+func (d *Data) examine(ctx context.Context, s Source) (err error) {
+	own := filepath.Join(d.Member, "snap", "db")
+	// A kubelet starts a crashing etcd again and again. bbolt's lock keeps that from writing, and other errors are found below.
+	if d.held, err = openDatabase(own, true); errors.Is(err, bolterrors.ErrTimeout) {
+		return datadir.ErrLocked
+	}
+	d.Bases = []*Base{{Kind: Database, Path: own}}
+	received, _ := filepath.Glob(filepath.Join(d.Member, "snap", "*.snap.db"))
+	for _, path := range received {
+		d.Bases = append(d.Bases, &Base{Kind: Database, Path: path})
+	}
+	if s.Snapshot != "" {
+		d.Bases = append(d.Bases, &Base{Kind: Snapshot, Path: s.Snapshot})
+	}
+	reads, reading := errgroup.WithContext(ctx)
+	reads.Go(func() (err error) {
+		if d.Log, err = raftlog.Read(reading, d.WAL); err == nil {
+			d.requests, err = readRequests(reading, d.Log)
+		}
+		return err
+	})
+	for _, b := range d.Bases {
+		reads.Go(func() error { return b.check(reading) })
+	}
+	if err := reads.Wait(); err != nil {
+		return err
+	}
+	d.askEtcdsReader(ctx)
+	if d.fromBeginning() {
+		d.Bases = append(d.Bases, &Base{Kind: Nothing, State: Sound, Survey: datadir.Survey{Revision: 1}, fit: fit{proven: true}})
+	}
+	for _, b := range d.Bases {
+		if b.State == Sound && b.Kind != Nothing {
+			if b.fit, err = d.compare(ctx, b); err != nil {
+				return err
+			}
+		}
+	}
+	return ctx.Err()
+}
+
+// askEtcdsReader finds what keeps etcd from starting although each part is sound, such as a database that is older than the log's last snapshot.
+func (d *Data) askEtcdsReader(ctx context.Context) {
+	if filepath.Base(d.Member) != "member" || d.Bases[0].State != Sound || len(d.Log.Damage) > 0 {
+		return
+	}
+	s, err := datadir.Sanity(ctx, datadir.Paths{Data: filepath.Dir(d.Member), WAL: d.WAL})
+	if corrupt := (*datadir.CorruptError)(nil); errors.As(err, &corrupt) {
+		d.NoStart = corrupt.Error()
+	}
+	if err == nil {
+		d.unlogged, d.requests.v2Keys = s.Unlogged > 0, d.requests.v2Keys || s.V2Keys
+	}
+}
+
+// fromBeginning says that the log has all that the cluster has ever written.
+func (d *Data) fromBeginning() bool {
+	return d.Log.Around(0).Last > 0 && !d.Log.Restored() && !d.requests.earlier
+}
+
+func (b *Base) check(ctx context.Context) error {
+	s, err := datadir.CheckFile(ctx, b.Path)
+	if err == nil && b.Kind == Snapshot {
+		err = verifyChecksum(b.Path)
+	}
+	corrupt := (*datadir.CorruptError)(nil)
+	switch {
+	case err == nil:
+		b.State, b.Survey = Sound, *s
+		b.version, err = clusterVersion(b.Path)
+		return err
+	case ctx.Err() != nil, errors.Is(err, datadir.ErrLocked), errors.Is(err, fs.ErrPermission):
+		return err
+	case errors.Is(err, datadir.ErrNoData) && b.Kind == Snapshot:
+		return fmt.Errorf("the snapshot %s does not exist", b.Path)
+	case errors.Is(err, datadir.ErrNoData):
+		b.State, b.Why = Missing, "there is no such file"
+	case errors.As(err, &corrupt):
+		b.State, b.Why = Corrupt, corrupt.Detail
+	default:
+		b.State, b.Why = Unknown, err.Error()
+	}
+	return nil
+}
+
+// HasChecksum tells a snapshot from a member's database by its size, as etcdutl does: that of a database is a multiple of any disk's sector.
+func HasChecksum(size int64) bool { return size%512 != 0 }
+
+func verifyChecksum(path string) error {
+	f, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	info, err := f.Stat()
+	if err != nil || !HasChecksum(info.Size()) {
+		return err
+	}
+	if err := etcd.VerifySnapshot(f); err != nil {
+		return &datadir.CorruptError{Part: datadir.PartDatabase, Path: path, Detail: fmt.Sprintf("its last %d bytes are not the checksum of the rest", sha256.Size)}
+	}
+	return nil
+}
+
+// LogState judges the log.
+func (d *Data) LogState() State {
+	switch {
+	case len(d.Log.Files) == 0:
+		return Missing
+	case len(d.Log.Damage) > 0:
+		return Corrupt
+	}
+	return Sound
+}
+
+// Intact says that etcd can start with the directory, and that nothing is known to be wrong in it.
+func (d *Data) Intact() bool {
+	altered := slices.ContainsFunc(d.Bases, func(b *Base) bool { return b.Kind == Database && b.fit.differs != "" })
+	return d.Bases[0].State == Sound && d.LogState() == Sound && d.NoStart == "" && !altered
+}
+
+// Differs says how a sound base contradicts the log. Empty: it does not.
+func (b *Base) Differs() string { return b.fit.differs }

@@ -1,0 +1,239 @@
+package rescue
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"go.etcd.io/bbolt"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/server/v3/storage/wal"
+	"go.etcd.io/raft/v3/raftpb"
+	"go.uber.org/zap"
+	"golang.org/x/sync/errgroup"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
+)
+
+// Replay has etcd apply entries of a log to a copy of a database.
+//
+// etcd gets a new log, numbered from 1, with the requests of the old one. That makes it one of two voters, of which the other does not exist, and in the
+// end removes it. So it applies what is committed and exits, but never leads: it serves no client, lets no lease expire, and adds no entry of its own.
+type Replay struct {
+	// Database has applied the entry After, and its pages were checked. Empty: there is none, and After is 0.
+	Database string
+	After    uint64
+	// Log has all entries from there to Last.
+	Log  *raftlog.Log
+	Last uint64
+	// Etcd is the program. Version is the cluster's minor version at Last; empty: it stays.
+	Etcd, Version string
+	// Work is an empty directory that only this user can read.
+	Work string
+}
+
+// The members of the replay. Nothing can listen on port 0, and to listen there takes any free one.
+const (
+	replayer, replayerURL = 1, "https://localhost:0"
+	absent, absentURL     = 2, "https://127.0.0.1:0"
+)
+
+// Run returns the database in the work directory. It has the membership that the cluster had, and is not synced.
+func (r *Replay) Run(ctx context.Context) (string, error) {
+	file := filepath.Join(r.Work, "member", "snap", "db")
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+		return "", fmt.Errorf("making a directory for the copy: %w", err)
+	}
+	if r.Last <= r.After {
+		return file, r.copyDatabase(ctx, file)
+	}
+	var old membership
+	log := &newLog{}
+	copies, copying := errgroup.WithContext(ctx)
+	copies.Go(func() error { return log.write(copying, r) })
+	copies.Go(func() error {
+		if err := r.copyDatabase(copying, file); err != nil {
+			return err
+		}
+		return update(file, func(tx *bbolt.Tx) error { return errors.Join(old.takeOut(tx), setApplied(tx, 0, 0)) })
+	})
+	if err := copies.Wait(); err != nil {
+		return "", err
+	}
+	said, err := r.runEtcd(ctx)
+	if err != nil {
+		return "", err
+	}
+	for _, e := range log.ofMembers {
+		old.apply(e)
+	}
+	err = update(file, func(tx *bbolt.Tx) error {
+		if has := applied(tx); has+1 < log.last { // the removal itself does not matter
+			return fmt.Errorf("etcd has ended after %d of %d entries: %s", has, log.last, said)
+		}
+		if r.Version != "" {
+			if err := put(tx, bucketCluster, keyVersion, []byte(r.Version+".0")); err != nil {
+				return err
+			}
+		}
+		return errors.Join(old.putBack(tx), setApplied(tx, r.Last, r.Log.Term(r.Last)))
+	})
+	return file, errors.Join(err, os.RemoveAll(filepath.Join(r.Work, "member", "wal")))
+}
+
+// copyDatabase copies all pages, and not a snapshot's checksum or the room that etcd has reserved.
+func (r *Replay) copyDatabase(ctx context.Context, to string) error {
+	if r.Database == "" {
+		return nil
+	}
+	var size int64
+	err := view(r.Database, func(tx *bbolt.Tx) error {
+		if size = tx.Size(); applied(tx) != r.After {
+			return errors.New("it has changed since it was checked: stop etcd")
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	from, err := os.Open(r.Database)
+	if err == nil {
+		defer from.Close()
+		err = errors.Join(disk.Write(ctx, to, io.LimitReader(from, size)), os.Truncate(to, size))
+	}
+	if err != nil {
+		return fmt.Errorf("copying %s: %w", r.Database, err)
+	}
+	return nil
+}
+
+// newLog is the one that etcd applies.
+type newLog struct {
+	wal   *wal.WAL
+	last  uint64
+	batch []*raftpb.Entry
+	size  int
+	// ofMembers are the entries of the old log that were left out, because they concern its members.
+	ofMembers []*raftpb.Entry
+}
+
+func (l *newLog) write(ctx context.Context, r *Replay) error {
+	metadata, err := proto.Marshal(&pb.Metadata{NodeID: new(uint64(replayer)), ClusterID: new(uint64(1))})
+	if err == nil {
+		l.wal, err = wal.Create(zap.NewNop(), filepath.Join(r.Work, "member", "wal"), metadata)
+	}
+	if err != nil {
+		return fmt.Errorf("making a log for the copy: %w", err)
+	}
+	l.wal.SetUnsafeNoFsync()
+	err = errors.Join(
+		l.change(raftpb.ConfChangeAddNode, replayer, replayerURL),
+		l.change(raftpb.ConfChangeAddNode, absent, absentURL),
+		r.Log.Each(ctx, r.After+1, r.Last, l.take),
+		l.change(raftpb.ConfChangeRemoveNode, replayer, replayerURL),
+		l.flush(),
+		l.wal.Close(),
+	)
+	if err != nil {
+		return fmt.Errorf("making a log for the copy: %w", err)
+	}
+	return nil
+}
+
+func (l *newLog) take(e *raftpb.Entry) error {
+	r := requestOf(e)
+	switch {
+	case e.GetType() != raftpb.EntryNormal, raftlog.IsV2(e.GetData()), r.GetClusterMemberAttrSet() != nil:
+		l.ofMembers = append(l.ofMembers, e)
+	case len(e.GetData()) == 0, r.GetClusterVersionSet() != nil, r.GetDowngradeInfoSet() != nil:
+	default:
+		return l.add(raftpb.EntryNormal, e.GetData())
+	}
+	return nil
+}
+
+func (l *newLog) change(kind raftpb.ConfChangeType, id uint64, url string) error {
+	data, err := proto.Marshal(&raftpb.ConfChange{Type: &kind, NodeId: &id, Context: fmt.Appendf(nil, `{"id":%d,"peerURLs":[%q]}`, id, url)})
+	return errors.Join(err, l.add(raftpb.EntryConfChange, data))
+}
+
+func (l *newLog) add(kind raftpb.EntryType, data []byte) error {
+	l.last++
+	l.batch = append(l.batch, &raftpb.Entry{Type: &kind, Term: new(uint64(1)), Index: new(l.last), Data: data})
+	if l.size += len(data); l.size < 1<<20 {
+		return nil
+	}
+	return l.flush()
+}
+
+func (l *newLog) flush() error {
+	batch := l.batch
+	l.batch, l.size = nil, 0
+	return l.wal.Save(&raftpb.HardState{Term: new(uint64(1)), Commit: new(l.last)}, batch)
+}
+
+// runEtcd waits until etcd has applied its own removal, and returns its last words. Only a holder of the certificate could talk to it.
+func (r *Replay) runEtcd(ctx context.Context) (said string, err error) {
+	cert, key, err := transfer.NewCertificate(time.Now())
+	if err != nil {
+		return "", err
+	}
+	certFile, keyFile := filepath.Join(r.Work, "cert.pem"), filepath.Join(r.Work, "key.pem")
+	if err := errors.Join(os.WriteFile(certFile, cert, 0o600), os.WriteFile(keyFile, key, 0o600)); err != nil {
+		return "", fmt.Errorf("writing a certificate for the copy: %w", err)
+	}
+	args := []string{
+		"--name=replay", "--data-dir=" + r.Work, "--log-level=warn", "--unsafe-no-fsync",
+		"--listen-client-urls=" + absentURL, "--advertise-client-urls=" + replayerURL, "--listen-peer-urls=" + absentURL,
+		"--quota-backend-bytes=" + fmt.Sprint(int64(64<<30)), "--snapshot-count=1000000000",
+	}
+	for _, side := range []string{"--", "--peer-"} {
+		args = append(args, side+"client-cert-auth", side+"trusted-ca-file="+certFile, side+"cert-file="+certFile, side+"key-file="+keyFile)
+	}
+	command, output := exec.CommandContext(ctx, r.Etcd, args...), &Tail{}
+	// Settings for a member must not reach the copy.
+	command.Env = slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "ETCD_") })
+	command.Stdout, command.Stderr, command.WaitDelay = output, output, time.Second
+	if err := command.Start(); err != nil {
+		return "", fmt.Errorf("starting etcd on a copy of the database: %w", err)
+	}
+	ended := command.Wait() // the exit code after a removal is 0 or 1, by chance
+	if ctx.Err() != nil {
+		return "", fmt.Errorf("waiting until etcd has applied the log: %w", ctx.Err())
+	}
+	return fmt.Sprintf("%s (%v)", output.Last(), ended), nil
+}
+
+// Tail keeps the end of a program's output.
+type Tail struct{ buffer bytes.Buffer }
+
+const maxTail = 64 << 10
+
+func (t *Tail) Write(p []byte) (int, error) {
+	t.buffer.Write(p)
+	if extra := t.buffer.Len() - maxTail; extra > 0 {
+		t.buffer.Next(extra)
+	}
+	return len(p), nil
+}
+
+// Last is the line that says why the program has ended: that of a panic, which a stack follows, or else the last.
+func (t *Tail) Last() string {
+	if _, after, panicked := strings.Cut("\n"+t.buffer.String(), "\npanic: "); panicked {
+		line, _, _ := strings.Cut(after, "\n")
+		return "panic: " + line
+	}
+	lines := strings.Split(strings.TrimSpace(t.buffer.String()), "\n")
+	return lines[len(lines)-1]
+}

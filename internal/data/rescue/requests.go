@@ -1,0 +1,134 @@
+package rescue
+
+import (
+	"cmp"
+	"context"
+	"hash/maphash"
+	"slices"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
+)
+
+// requests is an index of what the log's entries ask for. Whether a request has succeeded is not in the log. Lists of entries are in rising order.
+type requests struct {
+	seed maphash.Seed
+	// keys has the first entry that gives a key a value, by the key's hash; 0: all keep its value. puts has the entries by the hash of key and value.
+	keys map[uint64]uint64
+	puts map[uint64][]uint64
+	// writes are the entries that may make a revision.
+	writes []uint64
+	// dated are those that put a key without a condition, or on one that holds only once. "Create it if it is missing" may fail again and again.
+	dated []uint64
+	// plain are the puts that only authentication or an alarm can deny.
+	plain []plainPut
+	// versions are the changes of the cluster's version.
+	versions []versionChange
+	// denies says that authentication or an alarm was turned on or off.
+	denies bool
+	// earlier says that an entry names a revision that the entries before it can't have made.
+	earlier bool
+	v2Keys  bool
+}
+
+type plainPut struct{ index, hash uint64 }
+
+type versionChange struct {
+	index   uint64
+	version string
+}
+
+// requestOf returns that of an entry. Nil: it has none of the v3 API.
+func requestOf(e *raftpb.Entry) *pb.InternalRaftRequest {
+	var r pb.InternalRaftRequest
+	if e.GetType() != raftpb.EntryNormal || len(e.GetData()) == 0 || raftlog.IsV2(e.GetData()) || proto.Unmarshal(e.GetData(), &r) != nil {
+		return nil
+	}
+	return &r
+}
+
+// eachOperation visits those of both branches, also of nested transactions.
+func eachOperation(txn *pb.TxnRequest, visit func(*pb.RequestOp)) {
+	for _, op := range slices.Concat(txn.GetSuccess(), txn.GetFailure()) {
+		visit(op)
+		eachOperation(op.GetRequestTxn(), visit)
+	}
+}
+
+// operations visits the puts and deletions of a request.
+func operations(r *pb.InternalRaftRequest, put func(*pb.PutRequest), del func(*pb.DeleteRangeRequest)) {
+	visit := func(p *pb.PutRequest, d *pb.DeleteRangeRequest) {
+		if p != nil {
+			put(p)
+		}
+		if d != nil {
+			del(d)
+		}
+	}
+	visit(r.GetPut(), r.GetDeleteRange())
+	eachOperation(r.GetTxn(), func(op *pb.RequestOp) { visit(op.GetRequestPut(), op.GetRequestDeleteRange()) })
+}
+
+func readRequests(ctx context.Context, log *raftlog.Log) (*requests, error) {
+	q := &requests{seed: maphash.MakeSeed(), keys: map[uint64]uint64{}, puts: map[uint64][]uint64{}}
+	return q, log.Each(ctx, 0, log.Last(), func(e *raftpb.Entry) error {
+		if r := requestOf(e); r != nil {
+			q.note(e.GetIndex(), r)
+		} else if e.GetType() == raftpb.EntryNormal {
+			q.v2Keys = q.v2Keys || raftlog.WritesV2Key(e.GetData())
+			if path, value := raftlog.V2Write(e.GetData()); path == "/0/version" {
+				q.versions = append(q.versions, versionChange{e.GetIndex(), minor(value)})
+			}
+		}
+		return nil
+	})
+}
+
+func (q *requests) keyHash(key []byte) uint64 { return maphash.Bytes(q.seed, key) }
+
+// putHash is that of a key, by its hash, with a value. A put that keeps the value has the key's own.
+func (q *requests) putHash(key uint64, value []byte) uint64 {
+	return maphash.Comparable(q.seed, [2]uint64{key, maphash.Bytes(q.seed, value)})
+}
+
+func (q *requests) note(index uint64, r *pb.InternalRaftRequest) {
+	puts, deletes := false, r.GetLeaseRevoke() != nil
+	operations(r, func(p *pb.PutRequest) {
+		hash := q.keyHash(p.GetKey())
+		first := q.keys[hash]
+		if q.keys[hash], puts = first, true; !p.GetIgnoreValue() {
+			q.keys[hash], hash = cmp.Or(first, index), q.putHash(hash, p.GetValue())
+		}
+		q.puts[hash] = append(q.puts[hash], index)
+		if p == r.GetPut() && p.GetLease() == 0 && !p.GetIgnoreLease() && !p.GetIgnoreValue() {
+			q.plain = append(q.plain, plainPut{index, hash})
+		}
+	}, func(*pb.DeleteRangeRequest) { deletes = true })
+	if puts || deletes {
+		q.writes = append(q.writes, index)
+	}
+	named := int64(0)
+	for _, c := range r.GetTxn().GetCompare() {
+		if c.GetResult() == pb.Compare_EQUAL {
+			named = max(named, c.GetModRevision())
+		}
+	}
+	if puts && (len(r.GetTxn().GetCompare()) == 0 || named > 0) {
+		q.dated = append(q.dated, index)
+	}
+	q.earlier = q.earlier || max(named, r.GetCompaction().GetRevision()) > int64(index)
+	q.denies = q.denies || r.GetAuthEnable() != nil || r.GetAuthDisable() != nil || r.GetAlarm().GetAction() != pb.AlarmRequest_GET
+	if v := r.GetClusterVersionSet(); v != nil {
+		q.versions = append(q.versions, versionChange{index, minor(v.GetVer())})
+	}
+}
+
+// between returns the part of a list of entries from first to last.
+func between(list []uint64, first, last uint64) []uint64 {
+	from, _ := slices.BinarySearch(list, first)
+	to, _ := slices.BinarySearch(list, last+1)
+	return list[from:max(from, to)]
+}

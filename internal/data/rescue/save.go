@@ -1,0 +1,144 @@
+package rescue
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+
+	"go.etcd.io/bbolt"
+	"golang.org/x/sync/errgroup"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
+	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
+)
+
+// Saved is a snapshot whose pages were checked.
+type Saved struct {
+	*datadir.Survey
+	Keys, Size int64
+}
+
+// CheckEtcd fails unless the program can apply the plan's entries. Another minor version may judge a request differently, or write what the
+// cluster's own can't read.
+func (p *Plan) CheckEtcd(ctx context.Context, program string) error {
+	if !p.Replays() {
+		return nil
+	}
+	wanted := strings.TrimSpace("etcd " + p.Version)
+	out, err := exec.CommandContext(ctx, program, "--version").Output()
+	if err != nil {
+		return fmt.Errorf("%s must apply the log, and does not run: %w: name the program with --etcd. "+
+			"On a node, 'find /var/lib/containerd /var/lib/containers -type f -name etcd' finds that in its image", wanted, err)
+	}
+	line, _, _ := strings.Cut(string(out), "\n")
+	version, isEtcd := strings.CutPrefix(strings.TrimSpace(line), "etcd Version: ")
+	switch {
+	case !isEtcd:
+		return fmt.Errorf("%s is not etcd: name %s with --etcd", program, wanted)
+	case p.Version != "" && minor(version) != p.Version:
+		return failure.Refusef("%s is etcd %s, and the data is of %s: name a program of that minor version with --etcd", program, version, wanted)
+	}
+	return nil
+}
+
+// Replay is the one that carries the plan out.
+func (p *Plan) Replay(etcd, work string) *Replay {
+	return &Replay{Database: p.Base.Path, After: p.Base.ConsistentIndex, Log: p.data.Log, Last: p.Last, Etcd: etcd, Version: p.Version, Work: work}
+}
+
+// CheckTarget fails unless a file can be made that is not among the data.
+func (d *Data) CheckTarget(file string) error {
+	if _, err := os.Lstat(file); !errors.Is(err, fs.ErrNotExist) {
+		return errors.Join(fmt.Errorf("%s exists: name another file", file), err)
+	}
+	dir, err := filepath.EvalSymlinks(filepath.Dir(file))
+	if err == nil {
+		dir, err = filepath.Abs(dir)
+	}
+	if err == nil {
+		dir, err = filepath.EvalSymlinks(dir) // the working directory may be a link, too
+	}
+	if err != nil {
+		return fmt.Errorf("can't write %s: %w", file, err)
+	}
+	for _, data := range []string{d.named, d.WAL} {
+		source, _ := os.Stat(data)
+		for at, below := dir, ""; at != below; at, below = filepath.Dir(at), at {
+			if info, err := os.Stat(at); err == nil && os.SameFile(info, source) {
+				return failure.Refusef("%s is in %s, which is only read: name a file elsewhere, best on another disk", file, data)
+			}
+		}
+	}
+	return nil
+}
+
+// Save writes the result as a snapshot. The work is done beside the file, so that the database is copied only once.
+func (p *Plan) Save(ctx context.Context, etcd, file string) (*Saved, error) {
+	if err := errors.Join(p.data.CheckTarget(file), p.CheckEtcd(ctx, etcd)); err != nil {
+		return nil, err
+	}
+	work, err := os.MkdirTemp(filepath.Dir(file), filepath.Base(file)+".*.part")
+	if err != nil {
+		return nil, fmt.Errorf("can't write %s: %w", file, err)
+	}
+	defer os.RemoveAll(work)
+	database, err := p.Replay(etcd, work).Run(ctx)
+	if err != nil {
+		return nil, err
+	}
+	saved, err := seal(ctx, database)
+	if err == nil {
+		err = disk.Publish(database, file)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("saving %s: %w", file, err)
+	}
+	return saved, nil
+}
+
+// seal checks a database, and makes a snapshot of it: its pages, and their checksum.
+func seal(ctx context.Context, database string) (*Saved, error) {
+	s, sum := &Saved{}, sha256.New()
+	if err := view(database, func(tx *bbolt.Tx) error { s.Size = tx.Size(); return nil }); err != nil {
+		return nil, err
+	}
+	f, err := os.OpenFile(database, os.O_RDWR, 0)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	if err := f.Truncate(s.Size); err != nil {
+		return nil, err
+	}
+	steps, running := errgroup.WithContext(ctx)
+	steps.Go(f.Sync)
+	steps.Go(func() error {
+		const block = 64 << 20
+		for at, buffer := int64(0), make([]byte, 1<<20); at < s.Size && running.Err() == nil; at += block {
+			if _, err := io.CopyBuffer(sum, io.NewSectionReader(f, at, block), buffer); err != nil {
+				return err
+			}
+		}
+		return running.Err()
+	})
+	steps.Go(func() (err error) {
+		if s.Survey, err = datadir.CheckFile(running, database); err == nil {
+			s.Keys, err = datadir.CountKeys(running, database)
+		}
+		return err
+	})
+	if err := steps.Wait(); err != nil {
+		return nil, err
+	}
+	_, err = f.WriteAt(sum.Sum(nil), s.Size)
+	s.Size += sha256.Size
+	return s, errors.Join(err, f.Sync(), f.Close())
+}

@@ -1,0 +1,116 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
+	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/manual"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+)
+
+// withDataDir are the flags of doctor that have a meaning for files.
+var withDataDir = []string{"data-dir", "wal-dir", "base", "output", "template", "allow-missing-template-keys"}
+
+func (o *doctorOptions) checkDataDirFlags(cmd *cobra.Command, args []string) (err error) {
+	switch {
+	case o.data.Data == "":
+		return errors.New("name etcd's data directory with --data-dir, such as /var/lib/etcd")
+	case len(args) > 0:
+		return fmt.Errorf("%s can't be used with --data-dir, which reads files: leave it out", args[0])
+	}
+	cmd.LocalNonPersistentFlags().VisitAll(func(f *pflag.Flag) {
+		if f.Changed && !slices.Contains(withDataDir, f.Name) {
+			err = fmt.Errorf("--%s can't be used with --data-dir, which reads a stopped member's files", f.Name)
+		}
+	})
+	if err == nil {
+		o.printer, err = dataPrinter(&o.output)
+	}
+	return err
+}
+
+// runDataDir judges a stopped member's files, and says what rescue would make of them.
+func (o *doctorOptions) runDataDir(cmd *cobra.Command, args []string) error {
+	if err := o.checkDataDirFlags(cmd, args); err != nil {
+		return err
+	}
+	d, err := rescue.Examine(cmd.Context(), o.data.Source)
+	if failure.IsRefused(err) {
+		return exitWith(ExitError, err)
+	}
+	if err != nil {
+		return err
+	}
+	defer d.Close()
+	report := newDataReport(o.data.Data, d)
+	if p, err := d.Plan(0); err != nil {
+		report.Refusal = err.Error()
+	} else {
+		report.setPlan(p)
+		report.Recovery.Command = o.data.rescueCommand(d, p)
+	}
+	if o.printer != nil {
+		err = report.print(o.printer, o.Out)
+	} else {
+		err = o.writeDataDir(report)
+	}
+	switch {
+	case err != nil, report.Intact:
+		return err
+	case d.Bases[0].State == rescue.Unknown:
+		return exitWith(ExitError, nil)
+	}
+	return exitWith(ExitFindings, nil)
+}
+
+func (f *dataFlags) rescueCommand(d *rescue.Data, p *rescue.Plan) string {
+	command := "kubectl etcdmember rescue " + manual.Quote(f.Data)
+	if f.WAL != "" {
+		command += " --wal-dir " + manual.Quote(f.WAL)
+	}
+	if p.Base.Kind == rescue.Snapshot {
+		command += " --base " + manual.Quote(f.Snapshot)
+	}
+	if len(p.Losses) > 0 {
+		command += " --allow-data-loss"
+	}
+	if failure.IsRefused(d.CheckTarget("rescued.db")) { // the working directory is among the data
+		return command + " --to ~/rescued.db"
+	}
+	return command + " --to rescued.db"
+}
+
+func (o *doctorOptions) writeDataDir(r *dataReport) error {
+	verdict := "the data is damaged"
+	switch {
+	case r.Intact:
+		verdict = "the data is intact. If etcd does not start, give its log to 'kubectl etcdmember doctor -f'"
+	case r.NoStart != "":
+		verdict = "etcd can't start: " + r.NoStart
+	case r.Databases[0].State == rescue.Unknown:
+		verdict = "the database can't be read"
+	}
+	fmt.Fprintf(o.Out, "%s\n\n", printer.Sanitize(r.Directory+": "+verdict))
+	if err := r.writeParts(o.Out); err != nil || (r.Intact && r.Refusal == "") {
+		return err
+	}
+	if r.Recovery == nil {
+		fmt.Fprintln(o.Out)
+		labelled(o.Out, "Data", r.Refusal)
+		return nil
+	}
+	r.writePlan(o.Out)
+	needs := ""
+	if p := r.Recovery; p.LastIndex > p.BaseIndex && p.EtcdVersion != "" {
+		needs = ", with etcd " + p.EtcdVersion + " in PATH or named by --etcd"
+	}
+	labelled(o.Out, "Next", "Keep the directory. If other members serve, they have the data: replace only this member. Else make a snapshot to restore"+needs+":")
+	fmt.Fprintf(o.Out, "%11s%s\n", "", printer.Sanitize(r.Recovery.Command))
+	return nil
+}

@@ -1,0 +1,172 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"k8s.io/cli-runtime/pkg/printers"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
+	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+)
+
+// dataFlags name a stopped member's files, for rescue and doctor.
+type dataFlags struct{ rescue.Source }
+
+func (d *dataFlags) add(cmd *cobra.Command) {
+	cmd.Flags().StringVar(&d.WAL, "wal-dir", "", "`DIR` of the log, if etcd has run with --wal-dir; default: member/wal in the data directory")
+	cmd.Flags().StringVar(&d.Snapshot, "base", "", "`SNAPSHOT` of the same cluster, to which the log is applied if the member's own database is damaged or too new")
+	_ = cmd.MarkFlagDirname("wal-dir")
+}
+
+type rescueOptions struct {
+	*Factory
+	data            dataFlags
+	to, etcd        string
+	before          uint64
+	list, allowLoss bool
+	output          outputFlags
+	printer         printers.ResourcePrinter // nil: text
+}
+
+func newRescueCommand(f *Factory) *cobra.Command {
+	o := &rescueOptions{Factory: f}
+	cmd := &cobra.Command{
+		Use:     "rescue DIR (--to FILE | --list)",
+		GroupID: groupOperate,
+		Short:   "Make a snapshot from a damaged data directory, or from before a deletion",
+		Long: `Make a snapshot from the files of a member that etcd can't start with. 'restore --from file=' and 'etcdutl snapshot restore' accept it.
+It needs no cluster. DIR is etcd's --data-dir; it is only read, and no etcd may use it.
+
+rescue takes the best sound database: the member's own, the snapshot that --base names, or an empty one if the log still has the cluster's first
+entry. It checks that database and log are one history, and has etcd apply the rest of the log to a copy beside FILE. That takes the program etcd of
+the cluster's minor version. A result that lacks writes, or may because the log's end is lost, is saved only with --allow-data-loss.
+
+To undo a deletion, find its index with --list, and stop there with --before.
+
+Exit codes: 0 the snapshot is saved, or the list printed; 2 an error; 3 refused: the directory is in use, there is no usable database, or writes
+would be lost.`,
+		Example: `  # etcd does not start after a power cut
+  kubectl etcdmember rescue /var/lib/etcd --to rescued.db
+
+  # The database is destroyed: last night's snapshot, plus all writes since
+  kubectl etcdmember rescue /var/lib/etcd --base nightly.db --to rescued.db
+
+  # Undo a deletion, with a copy of a running member's directory
+  kubectl etcdmember rescue etcd-copy --list
+  kubectl etcdmember rescue etcd-copy --base nightly.db --before 88302 --to before.db`,
+		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := o.complete(cmd, args); err != nil {
+				return err
+			}
+			return o.run(cmd.Context())
+		},
+	}
+	fs := cmd.Flags()
+	fs.StringVar(&o.to, "to", "", "`FILE` for the snapshot, outside of DIR; it must not exist")
+	fs.StringVar(&o.etcd, "etcd", "etcd", "`PATH` of the program etcd, of the cluster's minor version")
+	fs.BoolVar(&o.list, "list", false, "show the deletions in the log, without values; -o wide shows each request")
+	fs.Uint64Var(&o.before, "before", 0, "leave out the log's entry with this `INDEX`, and all later ones")
+	fs.BoolVar(&o.allowLoss, "allow-data-loss", false, "save the snapshot although it lacks writes, or has values that differ from the log")
+	o.data.add(cmd)
+	o.output.add(cmd)
+	return cmd
+}
+
+func (o *rescueOptions) complete(cmd *cobra.Command, args []string) (err error) {
+	for _, name := range []string{"to", "before", "base", "etcd", "allow-data-loss"} {
+		if o.list && cmd.Flags().Changed(name) {
+			return fmt.Errorf("--%s can't be used with --list, which only reads the log", name)
+		}
+	}
+	switch {
+	case len(args) != 1 || args[0] == "":
+		return fmt.Errorf("name one data directory, such as /var/lib/etcd; see '%s --help'", cmd.CommandPath())
+	case !o.list && o.to == "":
+		return errors.New("name the snapshot's file with --to, or list the log's deletions with --list")
+	case o.to == "-", strings.Contains(o.to, "://"):
+		return fmt.Errorf("--to=%s: name a file on this machine, because etcd works on a copy beside it", o.to)
+	case cmd.Flags().Changed("before") && o.before < 2:
+		return fmt.Errorf("--before=%d leaves no entry: name an index that --list shows", o.before)
+	}
+	o.data.Data = args[0]
+	o.printer, err = dataPrinter(&o.output)
+	return err
+}
+
+func (o *rescueOptions) run(ctx context.Context) error {
+	d, err := rescue.Examine(ctx, o.data.Source)
+	if err != nil {
+		return err
+	}
+	defer d.Close()
+	report := newDataReport(o.data.Data, d)
+	if o.list {
+		return o.printDeletions(ctx, d, report)
+	}
+	if err := d.CheckTarget(o.to); err != nil {
+		return err
+	}
+	if err := report.writeParts(o.ErrOut); err != nil {
+		return err
+	}
+	p, err := d.Plan(o.before)
+	if err != nil {
+		return err
+	}
+	report.setPlan(p)
+	report.writePlan(o.ErrOut)
+	if len(p.Losses) > 0 && !o.allowLoss {
+		return failure.Refusef("the snapshot would not have all the data: %s. Try another member's directory, or a snapshot with --base. "+
+			"To accept the loss, add --allow-data-loss", strings.Join(p.Losses, "; "))
+	}
+	saved, err := p.Save(ctx, o.etcd, o.to)
+	if err != nil {
+		return err
+	}
+	report.setSaved(o.to, saved)
+	for _, alarm := range report.Saved.Alarms {
+		fmt.Fprintf(o.ErrOut, "warning: the snapshot has alarm %s, so a restored cluster may refuse writes until 'etcdctl alarm disarm'\n", alarm)
+	}
+	if o.printer != nil {
+		return report.print(o.printer, o.Out)
+	}
+	_, err = fmt.Fprintf(o.Out, "%s saved: revision %d, %s, %s\n", printer.Sanitize(o.to), saved.Revision, plural.Of(saved.Keys, "key"), printer.Bytes(saved.Size))
+	return err
+}
+
+func (o *rescueOptions) printDeletions(ctx context.Context, d *rescue.Data, report *dataReport) error {
+	if d.LogState() == rescue.Missing {
+		return fmt.Errorf("there is no log in %s: name its directory with --wal-dir", d.WAL)
+	}
+	all, err := d.Deletions(ctx, o.output.is(""))
+	if err != nil {
+		return err
+	}
+	table := &printer.Table{Header: []string{"INDEX", "LAST", "REQUESTS", "KIND", "KEYS"}}
+	report.Deletions = []deletion{}
+	for _, one := range all {
+		row := newDeletion(one)
+		report.Deletions = append(report.Deletions, row)
+		table.Rows = append(table.Rows, []string{fmt.Sprint(row.Index), fmt.Sprint(one.Last), fmt.Sprint(one.Requests), row.Kind, row.keys()})
+	}
+	if o.printer != nil {
+		return report.print(o.printer, o.Out)
+	}
+	has := printer.Sanitize(report.Log.Details)
+	if len(all) == 0 {
+		fmt.Fprintf(o.ErrOut, "No deletions found in the log: %s.\n", has)
+		return nil
+	}
+	if err := table.Write(o.Out); err != nil {
+		return err
+	}
+	fmt.Fprintf(o.ErrOut, "note: The log has %s. It has requests, not their results: one may have failed, or found no key.\n", has)
+	return nil
+}
