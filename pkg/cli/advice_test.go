@@ -33,7 +33,7 @@ func TestCures(t *testing.T) {
 		}, []string{"restore", "rm ", "--learner"}},
 		"full-database-logged-once":       {[]string{"defrag sts/etcd --compact --disarm -n store"}, []string{"restore"}},
 		"chart-member-lost-its-log":       {[]string{"OnDelete", `"lifecycle":null`, "replace sts/api-etcd api-etcd-2"}, []string{"restore", "etcdmember upgrade"}},
-		"power-cut-only-a-log":            {[]string{"cp -a /var/lib/etcd/.", "only in the log", "--skip-hash-check", "etcdutl snapshot restore", "--name cp-1"}, []string{"rm ", "remove-member", "replace"}},
+		"power-cut-only-a-log":            {[]string{"cp -a /var/lib/etcd/.", "only in the log", "rescue /var/lib/etcd --to", "etcdutl snapshot restore", "--name cp-1"}, []string{"--skip-hash-check", "rm ", "remove-member", "replace"}},
 		"manifest-is-not-an-outage":       {nil, []string{"restore", "cluster-reset"}},
 		"rke2-port-taken":                 {[]string{"on node server-2, stop what listens"}, []string{"another port", "cluster-reset", "mv ", "/etc/kubernetes/manifests"}},
 		"chart-on-slow-nfs":               {[]string{"class nfs-client", "roll-volumes sts/vec-etcd --storage-class"}, []string{"etcdmember replace", "restore"}},

@@ -250,6 +250,7 @@ func (rv *recovery) mayLackPeers(m model.Member) bool {
 // reunite is for machines that serve as several clusters.
 func (adv *advisor) reunite() string {
 	c := adv.hosts()
+	c.Chosen = true
 	steps := append(c.SaveEach(), c.Repairs().Restore(manual.Member{})...)
 	return "delete nothing until you know which cluster has the data: save all, keep one, and join the others to it. " + inOrder + steps.String()
 }

@@ -41,15 +41,15 @@ func TestStepsOfDistributions(t *testing.T) {
 	for name, want := range map[string]struct{ not, rejoin, remove, force, restore string }{
 		"": {
 			"/etc/kubernetes", "nothing restarts it|remove-member cp-0|mv '/my data'/member|member add|cp-2=https://10.0.0.2:2380 --initial-cluster-state=existing",
-			"stays off|remove-member cp-0", "all other machines|node-2|cp -a|--force-new-cluster|without that flag", "cp -a|only in the log|--skip-hash-check",
+			"stays off|remove-member cp-0", "all other machines|node-2|cp -a|--force-new-cluster|without that flag", "cp -a|only in the log|rescue '/my data' --to|snapshot restore",
 		},
 		"kubeadm": {
 			"systemctl", "mv /etc/kubernetes/manifests|remove-member|mv /wal |member add|sed -i|grep -q", "remove-member cp-0|delete node node-0|kubeadm token",
-			"node-2|cp -a /wal|--force-new-cluster|mv /etc/kubernetes/etcd.yaml ", "cp -a|only in the log|--bump-revision|member/wal /wal",
+			"node-2|cp -a /wal|--force-new-cluster|mv /etc/kubernetes/etcd.yaml ", "cp -a|only in the log|--wal-dir /wal|--bump-revision|member/wal /wal",
 		},
 		"k3s": {
 			"manifests", "stop k3s|delete node node-0|https://10.0.0.1:6443|no cluster-init|mv /var/lib/rancher/k3s/server/db |start k3s", "stays off|delete node node-0",
-			"node-2|cp -a|Take 'server' out|k3s server --cluster-reset\n", "cp -a|--cluster-reset-restore-path",
+			"node-2|cp -a|Take 'server' out|k3s server --cluster-reset\n", "cp -a|rescue /var/lib/rancher/k3s/server/db/etcd |--cluster-reset-restore-path",
 		},
 		"RKE2": {"manifests", "stop rke2-server|rke2-killall.sh|:9345|mv |start rke2-server", "delete node", "rke2 server --cluster-reset\n", "--cluster-reset-restore-path"},
 		"k0s":  {"manifests", "k0s stop|leave --peer-address 10.0.0.0|k0s reset|--token-file", "k0s etcd leave", "tar |force-new-cluster|Take that setting out", "tar |k0s reset|k0s restore"},

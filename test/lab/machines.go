@@ -101,12 +101,12 @@ func (m *Machine) boot(t *testing.T) {
 	m.pid = strings.TrimSpace(pid)
 }
 
-// Shell is the command line that runs a script, its next argument, as root on the machine.
+// Shell is the command line that runs a script, its next argument, as root on the machine. ~/bin is in its PATH.
 func (m *Machine) Shell() []string {
 	return []string{
 		"env", "ETCDMEMBER_LAB_DIR=" + m.config.Layout.Dir, "TMPDIR=/tmp", // the caller may have another HOME
 		m.labProgram(), "exec", "--", "nsenter", "--target", m.pid, "--mount", "--net", "--uts", "--pid", "env", "--chdir=/var/tmp", "HOME=/var/tmp",
-		"PATH=" + m.Shared + ":" + m.config.Layout.Bin() + ":" + host.Path, "KUBECONFIG=" + m.Shared + "/kubeconfig", "SHARED=" + m.Shared, "sh", "-c",
+		"PATH=/var/tmp/bin:" + m.Shared + ":" + m.config.Layout.Bin() + ":" + host.Path, "KUBECONFIG=" + m.Shared + "/kubeconfig", "SHARED=" + m.Shared, "sh", "-c",
 	}
 }
 

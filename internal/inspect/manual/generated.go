@@ -52,16 +52,16 @@ func (r rancher) Remove(m Member) Steps {
 }
 
 func (r rancher) Force(m Member) Steps {
-	return r.reset(m, Steps{fence}, "make it the only member", "")
+	return r.reset(m, Steps{fence}, nil, "make it the only member", "")
 }
 
 func (r rancher) Restore(m Member) Steps {
-	return r.reset(m, r.withOthers(fence), "restore the snapshot (its own are in "+r.database()+"/snapshots)", " --cluster-reset-restore-path=SNAPSHOT")
+	return r.reset(m, r.withOthers(fence), r.rescue(r.database()+"/etcd", ""), "restore the snapshot (its own are in "+r.database()+"/snapshots)",
+		" --cluster-reset-restore-path=SNAPSHOT")
 }
 
-func (r rancher) reset(m Member, first Steps, what, flags string) Steps {
-	return slices.Concat(first, Steps{
-		r.stop(m), Do("Keep a copy of its data:", copyOf(r.database())),
+func (r rancher) reset(m Member, first, stopped Steps, what, flags string) Steps {
+	return slices.Concat(first, Steps{r.stop(m), Do("Keep a copy of its data:", copyOf(r.database()))}, stopped, Steps{
 		Do("Take 'server' out of "+r.config()+", and "+what+". Add the service's other flags, if it has any:", r.program+" server --cluster-reset"+flags),
 		r.start(),
 	}, r.withOthers(Do("On one other server after the other, "+r.joinSettings(m)+". Then:", r.moveAside(), "systemctl start "+r.service)))
@@ -134,16 +134,15 @@ func (t talos) Remove(m Member) Steps {
 
 // Force restores, because Talos documents no other way.
 func (t talos) Force(m Member) Steps {
-	return append(Steps{Do("If the member still answers, save its data as SNAPSHOT:", talosctl(m, "etcd snapshot SNAPSHOT"))}, t.Restore(m)...)
+	return append(Steps{Do("If the member still answers, save its data as SNAPSHOT, and skip 'rescue' below:", talosctl(m, "etcd snapshot SNAPSHOT"))}, t.Restore(m)...)
 }
 
 func (t talos) Restore(m Member) Steps {
-	return Steps{
-		t.copyData(m),
-		Do("Check the snapshot. "+lastResort+". It needs --recover-skip-hash-check below:", "kubectl etcdmember status --snapshot SNAPSHOT"),
+	return slices.Concat(Steps{t.copyData(m)}, t.rescue("THAT_COPY", ""), Steps{
+		Do("Check the snapshot:", "kubectl etcdmember status --snapshot SNAPSHOT"),
 		Do("Wipe /var, with any local volumes there, on this and every other control-plane node. Those that you can't reach must stay off:", talosctl(m, talosWipe)),
 		Do("When 'talosctl service etcd' shows Preparing on all, restore on one. The others join by themselves:", talosctl(m, "bootstrap --recover-from=SNAPSHOT")),
-	}
+	})
 }
 
 type openShift struct{ Cluster }

@@ -97,6 +97,8 @@ type Cluster struct {
 	Flags, EtcdctlFlags string
 	// Endpoints are the URLs at which the members were asked, with commas. Those that they advertise may not lead to them.
 	Endpoints string
+	// Chosen says that earlier steps have saved SNAPSHOT.
+	Chosen bool
 }
 
 // Repairs are the procedures that each distribution has its own way for.
@@ -211,8 +213,18 @@ var (
 	stayOff = Do("Make sure that the machine is off, and stays off.")
 )
 
-// lastResort must accompany every mention of restoring a member's database file.
-const lastResort = "The database file member/snap/db is a last resort: it silently lacks the writes that are only in the log (member/wal), which can be many"
+// rescue makes SNAPSHOT of a member's files, unless it is chosen already. The database alone would silently lack writes.
+func (c Cluster) rescue(dir, wal string) Steps {
+	if c.Chosen {
+		return nil
+	}
+	command := "kubectl etcdmember rescue " + dir + " --to SNAPSHOT"
+	if wal != "" {
+		command += " --wal-dir " + Quote(wal)
+	}
+	return Steps{Do("Make a new file SNAPSHOT of database and log, because writes can be only in the log. This takes the etcd of your release, in PATH or by --etcd. "+
+		"If it refuses, add --base with your newest snapshot, and if that fails too, take that as SNAPSHOT:", command)}
+}
 
 // SaveEach saves the data of members that belong to different clusters.
 func (c Cluster) SaveEach() Steps {

@@ -165,9 +165,8 @@ func (p plain) Restore(m Member) Steps {
 	if m.WALDir != "" {
 		swap = append(swap, "mv "+data+"/member/wal "+Quote(m.WALDir))
 	}
-	return slices.Concat(p.withOthers(fence), Steps{
-		p.stop(m), p.copyData(m),
-		Do("Restore the snapshot, with the etcdutl of etcd's release. "+lastResort+". It needs --skip-hash-check; keep the copy then:", restore),
+	return slices.Concat(p.withOthers(fence), Steps{p.stop(m), p.copyData(m)}, p.rescue(data, m.WALDir), Steps{
+		Do("Restore the snapshot, with the etcdutl of etcd's release:", restore),
 		Do("Only if that has worked, exchange the data:", swap...),
 		p.start("[ -f " + data + "/member/snap/db ] && " + putBack), restartClients,
 	}, p.withOthers(p.join()))

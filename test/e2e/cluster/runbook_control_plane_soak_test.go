@@ -22,12 +22,17 @@ import (
 // TestRunbookControlPlane follows the pages about Kubernetes' own etcd, and the steps that doctor prints, on three machines with static pods as
 // kubeadm writes them. A fourth has the API server, which stores its objects in that etcd.
 func TestRunbookControlPlane(t *testing.T) {
-	c := startStaticPods(t)
+	c := startStaticPods(t, "cp-1", "cp-2", "cp-3")
 	for _, name := range controlPlaneRunbooks {
 		if !t.Run(name, func(t *testing.T) { c.follow(t, name) }) {
 			return // the cluster is as nobody knows
 		}
 	}
+}
+
+// TestRunbookDamagedData follows the page about a single member that can't start, below an API server.
+func TestRunbookDamagedData(t *testing.T) {
+	startStaticPods(t, "cp-1").follow(t, "control-plane-damaged-data")
 }
 
 // staticPods are the machines by their names.
@@ -48,7 +53,7 @@ spec:
     - --data-dir=/var/lib/etcd
     - --election-timeout=3000
     - --initial-advertise-peer-urls=https://ADDRESS:2380
-    - --initial-cluster=cp-1=https://10.40.0.11:2380,cp-2=https://10.40.0.12:2380,cp-3=https://10.40.0.13:2380
+    - --initial-cluster=PEERS
     - --key-file=/etc/kubernetes/pki/etcd/server.key
     - --listen-client-urls=https://127.0.0.1:2379,https://ADDRESS:2379
     - --listen-metrics-urls=http://127.0.0.1:2381
@@ -79,7 +84,7 @@ users: [{name: u, user: {client-certificate: server.crt, client-key: server.key}
 exec etcdctl --endpoints https://127.0.0.1:2379 --cacert $SHARED/ca.crt --cert $SHARED/server.crt --key $SHARED/server.key "$@"`,
 	"start-apiserver": `#!/bin/sh
 cd $SHARED
-kube-apiserver --etcd-servers https://10.40.0.11:2379,https://10.40.0.12:2379,https://10.40.0.13:2379 --etcd-compaction-interval 0 \
+kube-apiserver --etcd-servers $(cat endpoints) --etcd-compaction-interval 0 \
   --etcd-cafile ca.crt --etcd-certfile server.crt --etcd-keyfile server.key --tls-cert-file server.crt --tls-private-key-file server.key --client-ca-file ca.crt \
   --service-account-issuer https://kubernetes.default.svc --service-account-key-file server.crt --service-account-signing-key-file server.key \
   --advertise-address 10.40.0.10 --kubelet-preferred-address-types InternalIP --enable-priority-and-fairness=false >/var/log/apiserver.log 2>&1 &
@@ -95,8 +100,8 @@ sed -i -e /initial-cluster-state/d -e 's|--initial-cluster=.*|--initial-cluster=
 mv etcd.yaml manifests`,
 }
 
-func startStaticPods(t *testing.T) staticPods {
-	machines, c := lab.Get(t).StartMachines(t, "api", "cp-1", "cp-2", "cp-3"), staticPods{}
+func startStaticPods(t *testing.T, names ...string) staticPods {
+	machines, c := lab.Get(t).StartMachines(t, append([]string{"api"}, names...)...), staticPods{}
 	shared, addresses := machines[0].Shared, []string{"127.0.0.1"}
 	write := func(name, text string) {
 		e2e.NoError(t, os.WriteFile(filepath.Join(shared, name), []byte(text), 0o700))
@@ -115,13 +120,18 @@ func startStaticPods(t *testing.T) staticPods {
 	for name, text := range machineFiles {
 		write(name, text+"\n")
 	}
+	var peers, endpoints []string
 	for _, m := range machines[1:] {
-		write("etcd.yaml", strings.NewReplacer("ADDRESS", m.Address, "NAME", m.Name, "IMAGE", m.StartKubelet(t, "etcd:3.6")).Replace(etcdManifest))
+		peers, endpoints = append(peers, m.Name+"=https://"+m.Address+":2380"), append(endpoints, "https://"+m.Address+":2379")
+	}
+	write("endpoints", strings.Join(endpoints, ","))
+	for _, m := range machines[1:] {
+		write("etcd.yaml", strings.NewReplacer("PEERS", strings.Join(peers, ","), "ADDRESS", m.Address, "NAME", m.Name, "IMAGE", m.StartKubelet(t, "etcd:3.6")).Replace(etcdManifest))
 		m.Run(t, "cd /etc/kubernetes && mkdir -p pki/etcd && cp $SHARED/ca.crt $SHARED/server.* pki/etcd && cp $SHARED/etcd.yaml manifests")
 	}
 	retryOn(t, c["cp-1"], "ctl put canary alive || ! tail /var/log/kubelet.log /var/log/pods/*/etcd/*")
 	c["api"].Run(t, "start-apiserver")
-	retryOn(t, c["api"], "kubectl wait -n kube-system --for condition=Ready pod/etcd-cp-1 pod/etcd-cp-2 pod/etcd-cp-3 || ! tail /var/log/apiserver.log")
+	retryOn(t, c["api"], "kubectl wait -n kube-system --for condition=Ready pod/etcd-"+strings.Join(names, " pod/etcd-")+" || ! tail /var/log/apiserver.log")
 	return c
 }
 

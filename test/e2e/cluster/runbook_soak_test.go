@@ -11,9 +11,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rogpeppe/go-internal/testscript"
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
@@ -46,6 +48,27 @@ func TestRunbookPeerTLS(t *testing.T) {
 	bin := t.TempDir()
 	e2e.BuildCommand(t, bin, "kubectl-etcdmember")
 	followRunbook(t, startRolling(t, lab.EtcdOptions{Mutate: func(set *appsv1.StatefulSet) { changePeerScheme(set, "https", "http") }}), bin, "peer-tls")
+}
+
+// TestRunbookUndo follows the page about deleted keys, which no snapshot has.
+func TestRunbookUndo(t *testing.T) {
+	t.Parallel()
+	bin := t.TempDir()
+	e2e.BuildCommand(t, bin, "kubectl-etcdmember")
+	e2e.NoError(t, os.Symlink(apiserver.Binary(t, "etcd36", "etcd"), filepath.Join(bin, "etcd")))
+	a := newAgentPods(t)
+	r := &rollingCluster{supervisedPods: &supervisedPods{
+		Members: e2e.Members{Client: a.dynamic, Namespace: a.namespace}, agentPods: a, etcd: a.lab.StartEtcd(t, a.namespace, lab.EtcdOptions{Version: lab.Etcd36, Replicas: 1}),
+	}}
+	r.startController(t)
+	r.lab.LoadImages(t, "agent", "scripted-etcd") // the second has busybox
+	r.newSet(t, "undo", 1)
+	b := newRunbook(t, runbooks+"undo-deletion", r.namespace(), r.lab.Kubeconfig(), "undo")
+	b.rollingCluster, b.names["docker.io/library/busybox"] = r, "etcdmember.local/scripted/etcd:"+lab.Etcd36+"-debian-12-r0"
+	b.own = map[string]func(*testscript.TestScript, bool, []string){"read-index": func(*testscript.TestScript, bool, []string) {
+		b.names["--before 16"] = "--before " + regexp.MustCompile(`(?m)^(\d+) .* Prefix `).FindStringSubmatch(b.shown)[1]
+	}}
+	b.run(bin)
 }
 
 // TestRunbookCI runs the commands of docs/change/pipelines.md after a change of the pod template, those with --in-cluster inside of the cluster's network.
