@@ -1293,6 +1293,15 @@ spec:
                             with the same IDs. Absent: unknown.'
                           maxLength: 16
                           type: string
+                        recovery:
+                          description: |-
+                            recovery says what corrupt data still gives: Whole, Partial, or WithSnapshot if its log needs one. term, index and revision are then those of
+                            what can be recovered. Absent: nothing.
+                          enum:
+                          - Whole
+                          - Partial
+                          - WithSnapshot
+                          type: string
                         removed:
                           description: removed says that the member was removed from
                             its cluster, by its own data.

@@ -1169,6 +1169,20 @@ mutants:
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
+  description: a part of damaged data is restored without a word
+  file: internal/restore/damaged.go
+  old: 'if source.Recovery == v1alpha1.RecoveryPartial {'
+  new: 'if false {'
+  tests:
+  - {package: ./internal/restore, run: '^TestDamaged$'}
+- rule: 8
+  description: newer data is passed over because it is damaged
+  file: internal/restore/damaged.go
+  old: 'damaged(d) && (later ||'
+  new: 'false && (later ||'
+  tests:
+  - {package: ./internal/restore, run: '^TestDamaged$'}
+- rule: 8
   description: a serving cluster is restored once its data was read
   file: internal/restore/split.go
   old: 'len(v.Data) == 0 && v.maySplit()'

@@ -81,7 +81,7 @@ func (v *View) needsBackup(source *v1alpha1.RestoreData) bool {
 	if v.Request.Source == v1alpha1.RestoreFromBackup {
 		return true
 	}
-	mayBeNewer := source == nil || v.Announced == 0 || v.Announced > last(source)
+	mayBeNewer := source == nil || damaged(source) || v.Announced == 0 || v.Announced > last(source)
 	return isTrue(v.Request.CompareBackup) && v.Store && mayBeNewer
 }
 
@@ -119,7 +119,7 @@ func (v *View) RestoresBackup() bool {
 		return false
 	}
 	source := v.Source()
-	return source == nil || v.Stored.Revision > last(source)
+	return source == nil || v.Stored.Revision > last(source) || (damaged(source) && v.backupIsBetter(source))
 }
 
 // backup describes the backup.

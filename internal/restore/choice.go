@@ -25,16 +25,19 @@ func (v *View) choice(d *v1alpha1.RestoreData) string {
 		} else if v.Request.Source == v1alpha1.RestoreFromArchive {
 			text += ", whose revision was not recorded ('archive verify' reads it)"
 		}
-		if text += keptAlarms(v.Reported()); v.Fresh() {
+		if text += v.besideSnapshot() + keptAlarms(v.Reported()); v.Fresh() {
 			return text + "; this cluster has never had data"
 		}
-		if d != nil {
+		if d != nil && !damaged(d) {
 			text += fmt.Sprintf("; later writes are lost, although %s has data of revision %d", d.Member, d.Revision)
 		}
 		if v.Store && v.Announced > 0 {
 			text += fmt.Sprintf("; it supersedes the backup, which has revision %d and may have later writes (--from backup)", v.Announced)
 		}
 		return text + v.omitted() + v.found()
+	}
+	if damaged(d) {
+		return v.chosenDamaged(d)
 	}
 	text := fmt.Sprintf("the data of %s is the newest: revision %d", d.Member, d.Revision)
 	switch {
@@ -93,11 +96,12 @@ func (v *View) origin() string {
 // receive creates a pod that receives the snapshot file or reads another source, creates the first member's new data from it, and sends it to the other
 // members' pods later.
 func (v *View) receive() *roll.Decision {
-	if d := failed(v.Members[0].Name, v.Members[0].Maker); d != nil {
+	first := v.first()
+	if d := failed(first.Name, first.Maker); d != nil {
 		return d
 	}
 	file := v.Request.Source == v1alpha1.RestoreFromFile
-	switch first := v.Members[0]; {
+	switch {
 	case !first.Maker.Exists && file:
 		return act(RebuildSource, first.Name, "", "create a pod that receives the snapshot file")
 	case !first.Maker.Exists:

@@ -28,7 +28,7 @@ func (v *View) guard() *roll.Decision {
 	if v.Archive != "" && !(v.OtherCluster && v.Fresh()) {
 		return refuse(8, v1alpha1.TaskReasonNoSource, "%s", v.Archive)
 	}
-	return cmp.Or(v.mayStop(), v.removingHook(), v.passedOver(), v.unread(), v.unreadBackup(), v.v2Keys(), v.writtenSince(), v.unnamed(), v.unlocated(), v.mayMakeVolumes())
+	return cmp.Or(v.mayStop(), v.removingHook(), v.passedOver(), v.damageLoses(), v.unread(), v.unreadBackup(), v.v2Keys(), v.writtenSince(), v.unnamed(), v.unlocated(), v.mayMakeVolumes())
 }
 
 // unnamed refuses to restore a part of a hibernated cluster. A member that has lost its claim has left no trace but in the data of the others.
@@ -88,7 +88,7 @@ func (v *View) asConfirmed() *roll.Decision {
 	if d := DataOf(v.Data, v.ConfirmedMember); d != nil && !usable(d) && d != v.Source() && !isTrue(v.Request.AllowDataLoss) {
 		return refuse(7, v1alpha1.TaskReasonNewerData, "the data of %s was confirmed, and can't be used now (%s): try again, or accept the loss with --from member=%s --allow-data-loss", d.Member, d.Message, v.Source().Member)
 	}
-	return cmp.Or(v.otherHistory(), v.passedOver(), v.unread(), v.v2Keys())
+	return cmp.Or(v.otherHistory(), v.passedOver(), v.damageLoses(), v.unread(), v.v2Keys())
 }
 
 // passedOver refuses if a member has newer data than the source, unless the loss is accepted.

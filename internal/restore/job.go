@@ -3,6 +3,7 @@ package restore
 import (
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -46,6 +47,8 @@ type Found struct {
 	Sound   bool   `json:"sound,omitempty"`
 	Corrupt string `json:"corrupt,omitempty"`
 	Empty   bool   `json:"empty,omitempty"`
+	// Recovery is what corrupt data still gives. The numbers below are then those of that, and Unapplied counts only writes.
+	Recovery v1alpha1.RestoreRecovery `json:"recovery,omitempty"`
 	// InUse: an etcd runs on the data.
 	InUse bool `json:"inUse,omitempty"`
 	// Err is why the data could not be judged.
@@ -97,6 +100,10 @@ type Job struct {
 	Snapshot bool   `json:"snapshot,omitempty"`
 	Path     string `json:"path,omitempty"`
 	Cluster  string `json:"cluster,omitempty"`
+	// Damaged: the data at From is corrupt, and what it still has is restored; a part only with AllowLoss. AddLog: its log is applied to the snapshot.
+	Damaged   bool `json:"damaged,omitempty"`
+	AllowLoss bool `json:"allowLoss,omitempty"`
+	AddLog    bool `json:"addLog,omitempty"`
 	// Token distinguishes the new cluster from all others.
 	Token string `json:"token"`
 	// Former is the ID of the cluster that the data is from.
@@ -126,6 +133,9 @@ type Made struct {
 	Source bool   `json:"source,omitempty"`
 	Keys   int64  `json:"keys,omitempty"`
 	Alarms string `json:"alarms,omitempty"`
+	// Bare: the snapshot had no checksum. Log ends a sentence about the log that was to be applied to it.
+	Bare bool   `json:"bare,omitempty"`
+	Log  string `json:"log,omitempty"`
 	// Owner is the user who may read the snapshot, if the pod has failed because its own may not. 0: no other user, or only root.
 	Owner int64 `json:"owner,omitempty"`
 }

@@ -34,7 +34,7 @@ func (v *View) stopped() *roll.Decision {
 		return wait(0, v1alpha1.TaskReasonStopping, "the pod of %s is stopping", m.Name)
 	}
 	if v.Elsewhere() {
-		return v.rebuild(v.Members[0].Name)
+		return v.rebuild(v.first().Name)
 	}
 	if d := v.survey(true); d != nil {
 		return d

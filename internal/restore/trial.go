@@ -95,7 +95,7 @@ func (v *View) trial() *roll.Decision {
 		}
 		return nil
 	}
-	source := v.Members[0]
+	source := v.first()
 	if !v.Elsewhere() {
 		source = v.Members[slices.IndexFunc(v.Members, func(m Member) bool { return m.Name == v.Source().Member })]
 	}

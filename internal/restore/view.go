@@ -140,10 +140,10 @@ func (v *View) Source() *v1alpha1.RestoreData {
 				return h[0]
 			}
 		}
-		return nil
+		return v.bestDamaged(damaged)
 	}
 	named := DataOf(v.Data, v.Request.Member)
-	if named == nil || !readable(named) {
+	if named == nil || !(readable(named) || damaged(named)) {
 		return nil
 	}
 	// A member that serves stands for its side of a split. Another one of that side may have the last writes.

@@ -28,6 +28,11 @@ func WriteRestoreData(w io.Writer, t *v1alpha1.EtcdMemberTask) error {
 		if d.Index > 0 {
 			log, revision = fmt.Sprintf("%d/%d", d.Term, d.Index), fmt.Sprint(d.Revision)
 		}
+		if d.Recovery == v1alpha1.RecoveryWithSnapshot {
+			revision = unknown
+		} else if d.Recovery != "" && d.Unapplied > 0 {
+			revision = fmt.Sprint("<=", d.Revision+d.Unapplied)
+		}
 		if d.WrittenAt != nil {
 			written = d.WrittenAt.UTC().Format("2006-01-02 15:04:05")
 		}
@@ -50,7 +55,7 @@ func dataDetails(d *v1alpha1.RestoreData, histories []restore.History) string {
 	for i, h := range histories {
 		add(len(histories) > 1 && slices.Contains(h, d), fmt.Sprintf("history %d of %d, cluster %s", i+1, len(histories), cmp.Or(string(d.ClusterID), unknown)))
 	}
-	add(d.Revision == 1, "its database is empty")
+	add(d.Revision == 1 && d.Recovery == "", "its database is empty")
 	add(ptr.Deref(d.Learner, false), "learner")
 	add(ptr.Deref(d.Removed, false), "removed from its cluster")
 	add(ptr.Deref(d.V2Keys, false), "has keys of the v2 API")

@@ -73,7 +73,7 @@ var mayImport = map[string][]string{
 	"internal/task/lock":                     {"pkg/apis"},
 	"internal/task/reconciler":               {"pkg/apis", "pkg/task", "internal/task/executor", "internal/task/lock"},
 	"internal/task/executor":                 {"internal/task/removal", "internal/task/lock", "internal/kube", "internal/safety", "pkg/apis", "pkg/model", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "internal/restore", "internal/inspect/live", "internal/member/membership"},
-	"internal/data/rebuild":                  {"internal/data/disk", "pkg/model", "pkg/etcd", "pkg/datadir", "internal/restore", "internal/data/snapshots", "internal/data/transfer"},
+	"internal/data/rebuild":                  {"internal/data/raftlog", "internal/data/rescue", "internal/failure", "pkg/apis", "internal/data/disk", "pkg/model", "pkg/etcd", "pkg/datadir", "internal/restore", "internal/data/snapshots", "internal/data/transfer"},
 	"internal/data/raftlog":                  {},
 	"internal/data/rescue":                   {"internal/data/disk", "internal/data/raftlog", "internal/data/transfer", "internal/failure", "internal/plural", "pkg/datadir", "pkg/etcd"},
 	"internal/data/volumecopy":               {"internal/data/disk", "pkg/model"},

@@ -39,15 +39,24 @@ type reader struct {
 	// final is the last entry that is known to be committed as it was read. A lost record may have replaced later ones.
 	final uint64
 	data  []byte
+	// checked: etcd's own reader has accepted the log.
+	checked bool
 }
 
 // Read reads the log in a directory. Damage is no error, and neither is a directory that is missing.
-func Read(ctx context.Context, dir string) (*Log, error) {
+func Read(ctx context.Context, dir string) (*Log, error) { return new(reader).read(ctx, dir) }
+
+// ReadChecked reads a log that etcd can start with, as etcd does: it ends with the last whole record.
+func ReadChecked(ctx context.Context, dir string) (*Log, error) {
+	return (&reader{checked: true}).read(ctx, dir)
+}
+
+func (r *reader) read(ctx context.Context, dir string) (*Log, error) {
 	files, err := os.ReadDir(dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("reading the log: %w", err)
 	}
-	r := &reader{Log: Log{snapshots: map[uint64]uint64{}}}
+	r.snapshots = map[uint64]uint64{}
 	for _, f := range files {
 		r.names = append(r.names, f.Name())
 	}
@@ -114,6 +123,9 @@ func (r *reader) segment(file int) {
 			at += size
 			continue
 		}
+		if r.checked {
+			break
+		}
 		next, found := r.resume(at, used)
 		if !found && last && r.torn(at, used) {
 			break
@@ -122,6 +134,7 @@ func (r *reader) segment(file int) {
 		at = next
 	}
 	switch {
+	case r.checked:
 	case at == 0:
 		r.damage("%s has no records", name)
 	case last && r.Files[file].Shortened(int64(len(r.data)), int64(at), r.names):

@@ -58,11 +58,12 @@ func TestTruncatedSnapshot(t *testing.T) {
 	sum := sha256.Sum256(data)
 	data = append(data, sum[:]...)
 	file := filepath.Join(t.TempDir(), "snapshot.db")
-	for size, want := range map[int]error{len(data): nil, len(data) - 1: ErrFinal, 4096: ErrFinal, 0: ErrFinal} {
+	for size, want := range map[int]error{len(data): nil, len(data) - 1: ErrFinal, 4096: nil, 0: ErrFinal} {
 		if err := os.WriteFile(file, data[:size], 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if err := removeChecksum(file); !errors.Is(err, want) {
+		// One that is cut off at a page looks like a member's database, and is judged by its pages.
+		if bare, err := removeChecksum(file); !errors.Is(err, want) || bare != (size == 4096) {
 			t.Errorf("%d bytes: %v", size, err)
 		}
 	}

@@ -47,15 +47,6 @@ func valueOf(file, bucket, key string) (value []byte, err error) {
 	return value, nil
 }
 
-// appliedIndex is the last entry of the log that a database has.
-func appliedIndex(file string) (uint64, error) {
-	value, err := valueOf(file, "meta", "consistent_index")
-	if len(value) != 8 {
-		return 0, err
-	}
-	return binary.BigEndian.Uint64(value), nil
-}
-
 // revisionOf is the last revision in a database.
 func revisionOf(file string) (last int64, err error) {
 	err = view(file, func(tx *bbolt.Tx) error {

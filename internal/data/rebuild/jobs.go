@@ -62,11 +62,16 @@ func (p *Pod) RunSource(ctx context.Context, address string, made func(restore.M
 		if err := p.Programs.checkVersion(ctx, from.File); err != nil {
 			return err
 		}
+		if p.Job.AddLog {
+			if report.Log, err = p.addLog(ctx, &from, work); err != nil {
+				return err
+			}
+		}
 		target, err := p.target(from.File)
 		if err != nil {
 			return err
 		}
-		report.Source = true
+		report.Source, report.Bare = true, from.Bare
 		if report.Keys, err = datadir.CountKeys(ctx, from.File); err != nil {
 			return err
 		}
@@ -160,10 +165,16 @@ func (p *Pod) database(ctx context.Context, work string) (Database, error) {
 	from := pathsOf(p.Old, cmp.Or(p.Job.From, p.Job.Layout))
 	if p.Job.Archive {
 		found := Survey(ctx, p.Old)
+		if found.Recovery.Suffices() {
+			return p.recoverDamaged(ctx, pathsOf(p.Old, found.Layout), work)
+		}
 		if !found.Sound {
 			return Database{}, fmt.Errorf("%w: the data on the volume: %s", ErrFinal, cmp.Or(found.Corrupt, found.Err, "it is empty"))
 		}
 		from = pathsOf(p.Old, found.Layout)
+	}
+	if p.Job.Damaged {
+		return p.recoverDamaged(ctx, from, work)
 	}
 	received, _ := filepath.Glob(filepath.Join(from.Data, "member", "snap", "*.snap.db"))
 	if err := p.checkRoom(append(received, databaseIn(from.Data))...); err != nil {

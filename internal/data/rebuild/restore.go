@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -43,6 +44,8 @@ type Database struct {
 	Of etcd.ID
 	// Unalarmed says that this member had no alarm CORRUPT.
 	Unalarmed bool
+	// Bare says that it was given as a snapshot, and had no checksum.
+	Bare bool
 }
 
 // stagingDir is where data is made, in the data directory. It appears in its place complete or not at all.
@@ -91,14 +94,14 @@ func (t *Target) stage(ctx context.Context, database string, flags ...string) (s
 	if err := copyOutline(database, outline); err != nil {
 		return "", err
 	}
-	output := &tail{}
+	output := &rescue.Tail{}
 	command := exec.CommandContext(ctx, t.Etcdutl, append([]string{
 		"snapshot", "restore", outline, "--skip-hash-check", "--data-dir=" + staging, "--name=" + t.Name, "--initial-cluster-token=" + t.Token,
 		"--initial-advertise-peer-urls=" + strings.Join(t.PeerURLs, ","), "--initial-cluster=" + initialCluster(t.Members),
 	}, flags...)...)
 	command.Stdout, command.Stderr = output, output
 	if err := command.Run(); err != nil {
-		return "", fmt.Errorf("restoring the snapshot with %s: %w: %s", t.Etcdutl, err, output.last())
+		return "", fmt.Errorf("restoring the snapshot with %s: %w: %s", t.Etcdutl, err, output.Last())
 	}
 	return staging, nil
 }

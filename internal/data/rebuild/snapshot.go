@@ -13,6 +13,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -42,7 +43,7 @@ func (p *Pod) snapshot(ctx context.Context, work string) (d Database, err error)
 	if d.Unalarmed, err = get(ctx, d.File); err != nil {
 		return d, err
 	}
-	if err := removeChecksum(d.File); err != nil {
+	if d.Bare, err = removeChecksum(d.File); err != nil {
 		return d, err
 	}
 	_, err = datadir.CheckFile(ctx, d.File)
@@ -152,19 +153,22 @@ func (p *Pod) final(err error) error {
 	return fmt.Errorf("%w: %w", ErrFinal, err)
 }
 
-// removeChecksum verifies a snapshot, and makes a database of it.
-func removeChecksum(file string) error {
+// removeChecksum verifies a snapshot, and makes a database of it. bare: it has none, as a copy of member/snap/db, and only its pages can be checked.
+func removeChecksum(file string) (bare bool, err error) {
 	f, err := os.Open(file)
 	if err != nil {
-		return fmt.Errorf("reading the snapshot: %w", err)
+		return false, fmt.Errorf("reading the snapshot: %w", err)
 	}
 	defer f.Close()
 	info, err := f.Stat()
 	if err != nil {
-		return fmt.Errorf("reading the snapshot: %w", err)
+		return false, fmt.Errorf("reading the snapshot: %w", err)
+	}
+	if info.Size() > 0 && !rescue.HasChecksum(info.Size()) {
+		return true, nil
 	}
 	if err := etcd.VerifySnapshot(f); err != nil {
-		return fmt.Errorf("%w: %w", ErrFinal, err)
+		return false, fmt.Errorf("%w: %w", ErrFinal, err)
 	}
-	return os.Truncate(file, info.Size()-sha256.Size)
+	return false, os.Truncate(file, info.Size()-sha256.Size)
 }

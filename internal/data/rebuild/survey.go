@@ -17,6 +17,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -41,6 +42,7 @@ func Survey(ctx context.Context, root string) restore.Found {
 	}
 	if corrupt := (*datadir.CorruptError)(nil); errors.As(err, &corrupt) {
 		found.Corrupt = err.Error()
+		surveyDamaged(ctx, paths, &found)
 		return found
 	}
 	if found.InUse = locked; locked && err != nil {
@@ -59,7 +61,7 @@ func Survey(ctx context.Context, root string) restore.Found {
 	if found.Removed = slices.Contains(s.Removed, s.MemberID); found.Removed {
 		found.Term, found.Index = cmp.Or(s.ConsistentTerm, s.Term), s.ConsistentIndex // Replay takes only its database
 	} else if s.LastIndex > s.ConsistentIndex {
-		// The log is copied, too. Room has its last segment.
+		// The entries to apply are copied, too. Room has one segment.
 		needed += int64(len(segments(paths))-1) * wal.SegmentSizeBytes
 		found.Unapplied = int64(s.LastIndex - s.ConsistentIndex)
 	}
@@ -82,13 +84,17 @@ func Survey(ctx context.Context, root string) restore.Found {
 		}
 		found.Alarms = append(found.Alarms, alarm)
 	}
-	for _, m := range s.Members {
-		found.Learner = found.Learner || (m.Learner && m.ID == s.MemberID)
+	addMembers(&found, s.Members, s.MemberID)
+	return found
+}
+
+func addMembers(found *restore.Found, members []etcd.Member, self etcd.ID) {
+	for _, m := range members {
+		found.Learner = found.Learner || (m.Learner && m.ID == self)
 		if !m.Learner {
 			found.Voters = append(found.Voters, restore.Voter{ID: m.ID.String(), Peer: restore.Peer{Name: m.Name, PeerURLs: m.PeerURLs}})
 		}
 	}
-	return found
 }
 
 // peek reads locked data. An etcd that has started without a quorum answers no request, and one that fails on corrupt data also holds the lock

@@ -6,6 +6,7 @@
 package rescue
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -162,15 +163,20 @@ func (d *Data) examine(ctx context.Context, s Source) (err error) {
 	}
 	reads, reading := errgroup.WithContext(ctx)
 	reads.Go(func() (err error) {
-		if d.Log, err = raftlog.Read(reading, d.WAL); err == nil {
-			d.requests, err = readRequests(reading, d.Log)
-		}
+		d.Log, err = raftlog.Read(reading, d.WAL)
 		return err
 	})
 	for _, b := range d.Bases {
 		reads.Go(func() error { return b.check(reading) })
 	}
 	if err := reads.Wait(); err != nil {
+		return err
+	}
+	if d.Log.Around(0).Last == 0 && !slices.ContainsFunc(d.Bases, func(b *Base) bool { return b.State == Sound }) {
+		d.requests = &requests{} // there is nothing to apply them to
+		return nil
+	}
+	if d.requests, err = readRequests(ctx, d.Log); err != nil {
 		return err
 	}
 	d.askEtcdsReader(ctx)
@@ -189,7 +195,13 @@ func (d *Data) examine(ctx context.Context, s Source) (err error) {
 
 // askEtcdsReader finds what keeps etcd from starting although each part is sound, such as a database that is older than the log's last snapshot.
 func (d *Data) askEtcdsReader(ctx context.Context) {
-	if filepath.Base(d.Member) != "member" || d.Bases[0].State != Sound || len(d.Log.Damage) > 0 {
+	if d.Bases[0].State != Sound || len(d.Log.Damage) > 0 {
+		return
+	}
+	if filepath.Base(d.Member) != "member" { // it was moved aside, so only the entries can be judged
+		if run := d.Log.Around(d.Bases[0].ConsistentIndex); run.Last != d.Log.Last() {
+			d.NoStart = "the log does not continue the database"
+		}
 		return
 	}
 	s, err := datadir.Sanity(ctx, datadir.Paths{Data: filepath.Dir(d.Member), WAL: d.WAL})
@@ -207,10 +219,12 @@ func (d *Data) fromBeginning() bool {
 }
 
 func (b *Base) check(ctx context.Context) error {
-	s, err := datadir.CheckFile(ctx, b.Path)
-	if err == nil && b.Kind == Snapshot {
-		err = verifyChecksum(b.Path)
+	var sum errgroup.Group
+	if b.Kind == Snapshot {
+		sum.Go(func() error { return verifyChecksum(b.Path) })
 	}
+	s, err := datadir.CheckFile(ctx, b.Path)
+	err = cmp.Or(err, sum.Wait())
 	corrupt := (*datadir.CorruptError)(nil)
 	switch {
 	case err == nil:

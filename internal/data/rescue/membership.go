@@ -1,18 +1,22 @@
 package rescue
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
+	"maps"
 	"path"
 	"slices"
 	"strconv"
 	"strings"
 
 	"go.etcd.io/bbolt"
+	bolterrors "go.etcd.io/bbolt/errors"
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
 // member is the JSON of etcd's membership.Member, and of a change of it.
@@ -33,34 +37,57 @@ type membership struct {
 
 func idKey(id uint64) string { return strconv.FormatUint(id, 16) }
 
-// takeOut reads the membership of a database, and deletes it there.
-func (m *membership) takeOut(tx *bbolt.Tx) error {
+func (m *membership) read(tx *bbolt.Tx) (err error) {
 	m.members, m.confState = map[string]*member{}, get(tx, bucketMeta, keyConfState)
-	return errors.Join(
-		drain(tx, bucketMembers, func(id, value []byte) error {
+	if b := tx.Bucket([]byte(bucketMembers)); b != nil {
+		err = b.ForEach(func(id, value []byte) error {
 			m.members[string(id)] = &member{}
 			return json.Unmarshal(value, m.members[string(id)])
-		}),
-		drain(tx, bucketRemoved, func(id, _ []byte) error {
+		})
+	}
+	if b := tx.Bucket([]byte(bucketRemoved)); b != nil && err == nil {
+		err = b.ForEach(func(id, _ []byte) error {
 			m.removed = append(m.removed, string(id))
 			return nil
-		}))
+		})
+	}
+	return err
 }
 
-// drain visits the elements of a bucket, and leaves it empty.
-func drain(tx *bbolt.Tx, name string, visit func(key, value []byte) error) error {
-	if b := tx.Bucket([]byte(name)); b != nil {
-		if err := errors.Join(b.ForEach(visit), tx.DeleteBucket([]byte(name))); err != nil {
+func clearMembers(tx *bbolt.Tx) error {
+	for _, name := range []string{bucketMembers, bucketRemoved} {
+		if err := tx.DeleteBucket([]byte(name)); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
+			return err
+		}
+		if _, err := tx.CreateBucket([]byte(name)); err != nil {
 			return err
 		}
 	}
-	_, err := tx.CreateBucket([]byte(name))
-	return err
+	return nil
+}
+
+// Members are those that the result has, by ID.
+func (p *Plan) Members(ctx context.Context) (all []etcd.Member, err error) {
+	m := &membership{members: map[string]*member{}}
+	if p.Base.Path != "" {
+		if err := view(p.Base.Path, m.read); err != nil {
+			return nil, err
+		}
+	}
+	err = p.data.Log.Each(ctx, p.Base.ConsistentIndex+1, p.Last, func(e *raftpb.Entry) error {
+		m.apply(e)
+		return nil
+	})
+	for _, id := range slices.Sorted(maps.Keys(m.members)) {
+		one := m.members[id]
+		all = append(all, etcd.Member{ID: etcd.ID(one.ID), Name: one.Name, PeerURLs: one.PeerURLs, Learner: one.IsLearner})
+	}
+	return all, err
 }
 
 // putBack replaces the membership of the replay.
 func (m *membership) putBack(tx *bbolt.Tx) error {
-	err := errors.Join(new(membership).takeOut(tx), put(tx, bucketMeta, keyConfState, m.confState))
+	err := errors.Join(clearMembers(tx), put(tx, bucketMeta, keyConfState, m.confState))
 	for id, one := range m.members {
 		value, invalid := json.Marshal(one)
 		err = errors.Join(err, invalid, put(tx, bucketMembers, id, value))

@@ -59,6 +59,15 @@ func (d *Data) Plan(before uint64) (*Plan, error) {
 	return best, nil
 }
 
+// PlanFromSnapshot is Plan with no other base than the source's snapshot.
+func (d *Data) PlanFromSnapshot() (*Plan, error) {
+	b := d.Bases[slices.IndexFunc(d.Bases, func(b *Base) bool { return b.Kind == Snapshot })]
+	if why := d.unusable(b, 0); why != "" {
+		return nil, failure.Refusef("%s", strings.ReplaceAll(why, b.Name(), "the snapshot"))
+	}
+	return d.planFrom(b, 0), nil
+}
+
 // better orders plans, the best last. Of two that reach as far, a snapshot's has a checksum, and a database's is faster than all of the log.
 func better(a, b *Plan) int {
 	prefer := func(has func(*Base) bool) int {

@@ -34,6 +34,8 @@ type Replay struct {
 	// Database has applied the entry After, and its pages were checked. Empty: there is none, and After is 0.
 	Database string
 	After    uint64
+	// Move says that the database is a copy already, on the volume of Work.
+	Move bool
 	// Log has all entries from there to Last.
 	Log  *raftlog.Log
 	Last uint64
@@ -66,7 +68,7 @@ func (r *Replay) Run(ctx context.Context) (string, error) {
 		if err := r.copyDatabase(copying, file); err != nil {
 			return err
 		}
-		return update(file, func(tx *bbolt.Tx) error { return errors.Join(old.takeOut(tx), setApplied(tx, 0, 0)) })
+		return update(file, func(tx *bbolt.Tx) error { return errors.Join(old.read(tx), clearMembers(tx), setApplied(tx, 0, 0)) })
 	})
 	if err := copies.Wait(); err != nil {
 		return "", err
@@ -96,6 +98,9 @@ func (r *Replay) Run(ctx context.Context) (string, error) {
 func (r *Replay) copyDatabase(ctx context.Context, to string) error {
 	if r.Database == "" {
 		return nil
+	}
+	if r.Move {
+		return os.Rename(r.Database, to)
 	}
 	var size int64
 	err := view(r.Database, func(tx *bbolt.Tx) error {

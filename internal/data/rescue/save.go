@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"go.etcd.io/bbolt"
+	"golang.org/x/mod/semver"
 	"golang.org/x/sync/errgroup"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
@@ -31,6 +32,9 @@ type Saved struct {
 func (p *Plan) CheckEtcd(ctx context.Context, program string) error {
 	if !p.Replays() {
 		return nil
+	}
+	if p.Version != "" && semver.Compare("v"+p.Version, "v3.5") < 0 {
+		return failure.Refusef("the data is of etcd %s, whose databases do not record every entry that they have applied: rescue needs 3.5 or later", p.Version)
 	}
 	wanted := strings.TrimSpace("etcd " + p.Version)
 	out, err := exec.CommandContext(ctx, program, "--version").Output()

@@ -53,16 +53,21 @@ func (c *Client) SurveyData(ctx context.Context, cluster *model.Cluster, t *v1al
 		if err != nil {
 			return err
 		}
-		r.mount(pod, member, worker.OldDir, func(claim string) string { return claim })
-		spareLabels(pod, r.member(member).Pod)
-		if own := r.member(member).Pod; !own.Lost {
-			worker.RunOn(pod, own.Node) // most volumes can't be attached to a second node
-		}
+		r.readBeside(pod, member)
 		if err := c.workers.Create(ctx, r.builder, pod); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// readBeside mounts the volumes of a member that may have a pod.
+func (r *objects) readBeside(pod *corev1.Pod, member string) {
+	r.mount(pod, member, worker.OldDir, func(claim string) string { return claim })
+	own := r.member(member).Pod
+	if spareLabels(pod, own); !own.Lost {
+		worker.RunOn(pod, own.Node) // most volumes can't be attached to a second node
+	}
 }
 
 // CheckRebuild creates what the new data is made with, and a pod that tries the source's new volume and etcd's programs.
@@ -110,6 +115,9 @@ func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v
 		return err
 	}
 	pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, fmt.Sprintf("--address=:%d", transferPort))
+	if job.AddLog {
+		r.readBeside(pod, job.Member.Name)
+	}
 	switch {
 	case owner > 0:
 		if err := mountAsOwner(pod, t.Spec.Config.Restore.ClaimName, owner, asked); err != nil {

@@ -173,6 +173,7 @@ func (e *restoreEngine) jobs() ([]restore.Job, error) {
 // commonJob is what the jobs of all members have in common. The membership of a snapshot, a backup or a kept volume is known only to the pods.
 func (e *restoreEngine) commonJob() (restore.Job, error) {
 	job := restore.Job{Token: string(e.t.UID), Published: e.t.Status.Restore.PublishedRevision}
+	job.AllowLoss = ptr.Deref(e.view.Request.AllowDataLoss, false)
 	if !e.view.Elsewhere() {
 		source, ok := e.view.Source(), false
 		if source == nil {
@@ -182,6 +183,7 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 			return job, fmt.Errorf("the peer URLs of the members do not follow from the data of %s", source.Member)
 		}
 		job.From, job.Former = restore.Layout{Data: source.DataPath, WAL: source.WALPath}, string(source.ClusterID)
+		job.Damaged = source.Recovery.Suffices()
 		return job, nil
 	}
 	switch from := e.view.Request; from.Source {
@@ -191,6 +193,9 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 		job.Snapshot, job.Path, job.Cluster = true, from.Path, e.c.Key.Name
 	default:
 		job.Archive = true
+	}
+	if log := e.view.LogSource(); log != nil {
+		job.AddLog, job.From = true, restore.Layout{Data: log.DataPath, WAL: log.WALPath}
 	}
 	for _, d := range e.view.Data {
 		if d.DataPath != "" {

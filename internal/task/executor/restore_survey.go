@@ -104,7 +104,7 @@ func foundData(data v1alpha1.RestoreData, f *restore.Found) v1alpha1.RestoreData
 		data.Message = truncate(f.Err, 1024)
 	}
 	data.ClusterID, data.Term, data.Index, data.Revision = v1alpha1.EtcdID(f.ClusterID), int64(f.Term), int64(f.Index), f.Revision
-	data.MemberID, data.Unapplied = v1alpha1.EtcdID(f.MemberID), f.Unapplied
+	data.MemberID, data.Unapplied, data.Recovery = v1alpha1.EtcdID(f.MemberID), f.Unapplied, f.Recovery
 	if f.Size > 0 {
 		data.DBSize = resource.NewQuantity(f.Size, resource.BinarySI)
 	}

@@ -174,7 +174,7 @@ func TestRescue(t *testing.T) {
 		sets, rounds = []string{sets[r.IntN(len(sets))]}, 1
 		cases = []damage{{"database", "Older", true, false}, {"database", "Meta", false, false}, {"database", "Value", true, true}, {"last-log", "Truncate", true, false}}
 	}
-	outcomes, shares := map[damage]map[string]int{}, map[damage]float64{}
+	outcomes, shares, runs := map[damage]map[string]int{}, map[damage]float64{}, map[damage]float64{}
 	for i, set := range sets {
 		for round := range int(rounds) {
 			t.Run(fmt.Sprint(set, "-", round), func(t *testing.T) {
@@ -186,14 +186,15 @@ func TestRescue(t *testing.T) {
 							outcomes[d] = map[string]int{}
 						}
 						outcomes[d][outcome]++
-						shares[d] += share / float64(len(sets)*int(rounds))
+						shares[d] += share
+						runs[d]++
 					})
 				}
 			})
 		}
 	}
 	for _, d := range cases {
-		t.Logf("%s %5.1f %% of the revisions: %v", d, 100*shares[d], outcomes[d])
+		t.Logf("%s %5.1f %% of the revisions: %v", d, 100*shares[d]/runs[d], outcomes[d])
 	}
 }
 

@@ -203,6 +203,10 @@ type RestoreData struct {
 	// alarmed says that the state is Corrupt only because alarm CORRUPT is raised for the member. Such data is restored if the member is named.
 	// +optional
 	Alarmed *bool `json:"alarmed,omitempty"`
+	// recovery says what corrupt data still gives: Whole, Partial, or WithSnapshot if its log needs one. term, index and revision are then those of
+	// what can be recovered. Absent: nothing.
+	// +optional
+	Recovery RestoreRecovery `json:"recovery,omitempty"`
 	// served says that the member had a quorum when its data was first read.
 	// +optional
 	Served *bool `json:"served,omitempty"`
@@ -227,6 +231,23 @@ type RestoreData struct {
 	// +kubebuilder:validation:MaxItems=15
 	Voters []RestoreVoter `json:"voters,omitempty"`
 }
+
+// RestoreRecovery says what corrupt data still gives.
+// +kubebuilder:validation:Enum=Whole;Partial;WithSnapshot
+type RestoreRecovery string
+
+// What corrupt data gives.
+const (
+	// RecoveryWhole is every write that the member had.
+	RecoveryWhole RestoreRecovery = "Whole"
+	// RecoveryPartial lacks writes, or may.
+	RecoveryPartial RestoreRecovery = "Partial"
+	// RecoveryWithSnapshot is a log without a database.
+	RecoveryWithSnapshot RestoreRecovery = "WithSnapshot"
+)
+
+// Suffices says that the data can be restored without a snapshot.
+func (r RestoreRecovery) Suffices() bool { return r == RecoveryWhole || r == RecoveryPartial }
 
 // RestoreVoter is a voter of a membership.
 type RestoreVoter struct {

@@ -1,0 +1,127 @@
+package rebuild
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
+	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+)
+
+// examine tries several times, because an etcd that crashes on the data has its lock now and then.
+func examine(ctx context.Context, s rescue.Source) (d *rescue.Data, err error) {
+	for range 10 {
+		if d, err = rescue.Examine(ctx, s); !failure.IsRefused(err) {
+			break
+		}
+	}
+	return d, err
+}
+
+// surveyDamaged adds what can be recovered from corrupt data.
+func surveyDamaged(ctx context.Context, paths datadir.Paths, found *restore.Found) {
+	say := func(format string, args ...any) {
+		found.Corrupt = fmt.Sprintf("%.400s; %.600s", found.Corrupt, fmt.Sprintf(format, args...))
+	}
+	d, err := examine(ctx, rescue.Source{Paths: paths})
+	if err != nil {
+		say("what can be recovered is unknown: %v", err)
+		return
+	}
+	defer d.Close()
+	if d.Log.MemberID != 0 {
+		found.ClusterID, found.MemberID = etcd.ID(d.Log.ClusterID).String(), etcd.ID(d.Log.MemberID).String()
+	}
+	p, err := d.Plan(0)
+	if err != nil {
+		if runs := d.Log.Runs(); len(runs) > 0 {
+			found.Recovery, found.Term, found.Index = v1alpha1.RecoveryWithSnapshot, d.Log.Term(d.Log.Last()), d.Log.Last()
+			say("its log has %s, and can be applied to a snapshot from that time", d.Entries())
+		}
+		return
+	}
+	members, err := p.Members(ctx)
+	if err != nil {
+		say("what can be recovered is unknown: %v", err)
+		return
+	}
+	found.Term, found.Index, found.Revision, found.Unapplied = p.Term, p.Last, p.Base.Revision, int64(p.Writes)
+	found.Size, found.Version = p.Base.DBSize, p.Version
+	addMembers(found, members, etcd.ID(d.Log.MemberID))
+	what := "its database"
+	switch {
+	case p.Base.Kind == rescue.Nothing:
+		what = "its log, which begins with the first write"
+	case p.Replays():
+		what = "its database and its log"
+	}
+	if lost := losses(d, p); lost != "" {
+		found.Recovery = v1alpha1.RecoveryPartial
+		say("a part can be recovered from %s: %s", what, lost)
+	} else {
+		found.Recovery = v1alpha1.RecoveryWhole
+		say("all can be recovered from %s", what)
+	}
+}
+
+// losses are those of a plan, and an alarm that says that the data is wrong. Empty: there are none.
+func losses(d *rescue.Data, p *rescue.Plan) string {
+	all := slices.Clone(p.Losses)
+	if slices.Contains(etcd.OwnAlarms(p.Base.Alarms, etcd.ID(d.Log.MemberID)), etcd.AlarmCorrupt) {
+		all = append(all, "alarm CORRUPT is raised, so keys may be wrong or missing")
+	}
+	return strings.Join(all, "; ")
+}
+
+// recoverDamaged makes a database in the work directory of what corrupt data still has.
+func (p *Pod) recoverDamaged(ctx context.Context, from datadir.Paths, work string) (Database, error) {
+	d, err := examine(ctx, rescue.Source{Paths: from})
+	if err != nil {
+		return Database{}, err
+	}
+	defer d.Close()
+	plan, err := d.Plan(0)
+	if err != nil {
+		return Database{}, fmt.Errorf("%w: %w", ErrFinal, err)
+	}
+	if lost := losses(d, plan); lost != "" && !p.Job.AllowLoss {
+		return Database{}, fmt.Errorf("%w: %s: accept the loss with --allow-data-loss", ErrFinal, lost)
+	}
+	if err := p.room(restore.Room(plan.Base.DBSize)); err != nil {
+		return Database{}, err
+	}
+	file, err := plan.Replay(p.Programs.Etcd, work).Run(ctx)
+	return Database{File: file, Of: etcd.ID(d.Log.MemberID)}, err
+}
+
+// addLog applies the log of a member with corrupt data to a snapshot's database, and says what has come of it. A log that does not fit is left out.
+func (p *Pod) addLog(ctx context.Context, to *Database, work string) (said string, err error) {
+	const without = "restore the snapshot as it is with --allow-data-loss"
+	d, err := examine(ctx, rescue.Source{Paths: pathsOf(p.Old, p.Job.From), Snapshot: to.File})
+	if err != nil {
+		return "", fmt.Errorf("%w: %s", err, without)
+	}
+	defer d.Close()
+	plan, err := d.PlanFromSnapshot()
+	if err != nil {
+		return fmt.Sprintf("is not applied, so later writes are lost: %.600v", err), nil
+	}
+	replay := plan.Replay(p.Programs.Etcd, filepath.Join(work, "replay"))
+	replay.Move = true
+	if to.File, err = replay.Run(ctx); err != nil {
+		return "", fmt.Errorf("applying the member's log to the snapshot: %w: %s", err, without)
+	}
+	revision, err := revisionOf(to.File)
+	said = fmt.Sprintf("is applied to it, which gives revision %d instead of %d", max(revision, plan.Base.Revision), plan.Base.Revision)
+	if len(plan.Losses) > 0 {
+		said += fmt.Sprintf(", but %.600s", strings.Join(plan.Losses, "; "))
+	}
+	return said, err
+}
