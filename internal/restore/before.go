@@ -25,7 +25,7 @@ func (v *View) before() *roll.Decision {
 		return d
 	}
 	if d := v.choose(); d != nil {
-		return d
+		return v.tryMeanwhile(d)
 	}
 	if d := cmp.Or(v.claimsFree(), v.trial()); d != nil {
 		return d

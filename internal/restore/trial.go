@@ -1,6 +1,7 @@
 package restore
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -95,10 +96,7 @@ func (v *View) trial() *roll.Decision {
 		}
 		return nil
 	}
-	source := v.first()
-	if !v.Elsewhere() {
-		source = v.Members[slices.IndexFunc(v.Members, func(m Member) bool { return m.Name == v.Source().Member })]
-	}
+	source := v.sender()
 	var missing, waiting []string
 	for _, m := range v.Members {
 		switch w := m.Trial; {
@@ -122,6 +120,30 @@ func (v *View) trial() *roll.Decision {
 		return wait(0, v1alpha1.TaskReasonTryingTransfer, "trying the new volumes, and the connection between their pods: %s", strings.Join(waiting, "; "))
 	}
 	return endTrial()
+}
+
+// sender is the member whose pod makes the new data first.
+func (v *View) sender() Member {
+	if v.Elsewhere() {
+		return v.first()
+	}
+	return v.Members[slices.IndexFunc(v.Members, func(m Member) bool { return m.Name == v.Source().Member })]
+}
+
+// tryMeanwhile takes the steps of the trial while the task waits for the sender's pod, which checks its volume or a snapshot. The trial needs only that
+// pod's node. It refuses nothing yet: what that pod finds comes first.
+func (v *View) tryMeanwhile(d *roll.Decision) *roll.Decision {
+	waits := []string{v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonRebuilding, v1alpha1.TaskReasonAwaitingFile}
+	if d.Kind != roll.Wait || !slices.Contains(waits, d.Reason) {
+		return d
+	}
+	if m := v.sender(); m.Checker.Node == "" && m.Maker.Node == "" {
+		return d
+	}
+	if next := cmp.Or(v.claimsFree(), v.trial()); next != nil && next.Kind == roll.Act {
+		return next
+	}
+	return d
 }
 
 func endTrial() *roll.Decision {

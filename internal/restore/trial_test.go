@@ -111,3 +111,18 @@ func TestEmptyWithoutRecord(t *testing.T) {
 	steps, d := w.run(t)
 	want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNotRestored, "main-0 has revision 1", "CleanUp")
 }
+
+// TestTriedMeanwhile: the trial does not wait for the pod that checks the source's volume or reads a snapshot, and no member is stopped before both are done.
+func TestTriedMeanwhile(t *testing.T) {
+	for step, source := range map[roll.Name]v1alpha1.RestoreSource{CheckRebuild: v1alpha1.RestoreFromSurvivor, RebuildSource: v1alpha1.RestoreFromClaim} {
+		for _, node := range []string{"", "node-1"} {
+			w := oneSurvivor()
+			w.Tried, w.Request.Source, w.Request.AllowDataLoss = false, source, new(true)
+			w.failing = map[roll.Name]Worker{step: {Exists: true, Node: node}}
+			steps, d := w.tryTransfer(Worker{Exists: true, Ready: true})
+			if d.Kind != roll.Wait || w.Replicas > 0 || w.Tried != (node != "") {
+				t.Errorf("while the pod of %s runs on %q: %q, then %s", step, node, steps, d.Message)
+			}
+		}
+	}
+}
