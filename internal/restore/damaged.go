@@ -81,7 +81,7 @@ func (v *View) chosenDamaged(d *v1alpha1.RestoreData) string {
 	if v.Published > 0 {
 		text += fmt.Sprintf("; revision %d was published", v.Published)
 	}
-	return text + v.omitted() + v.besides() + v.found()
+	return text + v.besides() + " (" + d.Message + ")"
 }
 
 // besideSnapshot says what the snapshot lacks, or has gained from a log, as the end of a sentence.
