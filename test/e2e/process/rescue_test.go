@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"syscall"
@@ -248,6 +249,29 @@ func TestRescueOtherHistory(t *testing.T) {
 	// In the place of the member's own database, it is passed over for the whole log.
 	copyTo(t, filepath.Join(dir, "all.db"), filepath.Join(own, "member/snap/db"))
 	rescue(own).Contains(t, 0, "an empty database plus entries 1 to", "saved: revision 31, 30 keys")
+}
+
+// TestRescueUndo brings back keys that were deleted and compacted, and that the snapshot lacks.
+func TestRescueUndo(t *testing.T) {
+	t.Parallel()
+	c, client := startAlone(t, "etcd37")
+	m, dir := c.members[0], t.TempDir()
+	base, undone, copied := filepath.Join(dir, "base.db"), filepath.Join(dir, "undone.db"), filepath.Join(dir, "copy")
+	must(t, os.WriteFile(base, snapshotOf(t, c), 0o600))
+	var revision int64
+	for _, op := range []clientv3.Op{clientv3.OpPut("/orders/1", "tea"), clientv3.OpDelete("/orders/", clientv3.WithPrefix()), clientv3.OpPut("later", "")} {
+		if put := e2e.MustGet[clientv3.OpResponse](t)(client.Do(t.Context(), op)).Put(); put != nil {
+			revision = put.Header.Revision
+		}
+	}
+	e2e.MustGet[*clientv3.CompactResponse](t)(client.Compact(t.Context(), revision, clientv3.WithCompactPhysical()))
+	must(t, os.CopyFS(filepath.Join(copied, "member/wal"), os.DirFS(m.paths.WALDir())))
+	row := regexp.MustCompile(`(?m)^(\d+) .* Prefix +/orders/$`).FindStringSubmatch(plugin(t, "rescue", copied, "--list").Stdout)
+	if row == nil {
+		t.Fatal("the deletion is not listed")
+	}
+	plugin(t, "rescue", copied, "--base", base, "--before", row[1], "--to", undone, "--etcd", c.path).Contains(t, 0, fmt.Sprint("saved: revision ", revision-2))
+	fromSnapshot(t, "etcd37", e2e.MustGet[[]byte](t)(os.ReadFile(undone))).want("/orders/1", "a", "c")
 }
 
 // TestRescueRestored: the log of a restored cluster begins with entry 1, too, and does not have the keys of its snapshot.
