@@ -13,7 +13,8 @@ import (
 
 // createEtcd has the stand-in for etcd-druid make the cluster, with the names and the label of every other scenario.
 func (r *run) createEtcd(m manifest) {
-	operator := druid.OnLab(r.t, r.lab, r.ns, druid.Options{AutoReconcile: true, Confined: true, Timing: druid.Fast(), Logf: r.logf})
+	// Not confined: its Role would go with a deleted namespace, before its finalizer.
+	operator := druid.OnLab(r.t, r.lab, r.ns, druid.Options{AutoReconcile: true, Timing: druid.Fast(), Logf: r.logf})
 	r.tls = operator.CreateEtcd(r.t, druid.EtcdOptions{
 		Name: setName, Replicas: m.Members, StorageClass: m.Template.Class, StorageCapacity: fmt.Sprint(m.Template.MiB, "Mi"),
 		Mutate: func(etcd map[string]any) {
