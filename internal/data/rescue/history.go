@@ -108,6 +108,7 @@ func keyValue(kv []byte) (key, value []byte) {
 			key, _ = protowire.ConsumeBytes(kv[tag:])
 		case valueField:
 			value, _ = protowire.ConsumeBytes(kv[tag:])
+		default:
 		}
 		kv = kv[size:]
 	}
