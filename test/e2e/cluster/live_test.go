@@ -265,10 +265,12 @@ func TestLive(t *testing.T) {
 	t.Run("from inside of the cluster alone", func(t *testing.T) {
 		c.unproven(t, c.ask(t, "--in-cluster"), "the name resolves only inside the cluster")
 	})
-	t.Run("without the CA", func(t *testing.T) {
+	t.Run("with the certificates that the pods mount", func(t *testing.T) {
 		c := *c
 		c.args = c.args[:2]
-		c.unproven(t, c.ask(t), "give --cacert")
+		if a := c.healthy(t); a.Leader == "" {
+			t.Errorf("no member has answered: %+v", a)
+		}
 	})
 }
 
