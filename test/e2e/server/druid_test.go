@@ -168,8 +168,8 @@ func (s *apiServer) druidForbidden(t *testing.T) {
 		{"etcds", "", 2, "error: can't list Etcds in namespace druid-forbidden: etcds.druid.gardener.cloud is forbidden: "},
 		{"pods", "Unknown", 2, "warning: Pods in namespace druid-forbidden: can't be listed, so the state of members that publish none is unknown: pods is forbidden: "},
 		{"leases", "Degraded", 1, "warning: Leases in namespace druid-forbidden: can't be listed, so the heartbeats of members are unknown: leases.coordination.k8s.io is forbidden: "},
-		// Who may list druid's kinds alone, and not ours, is told so; nothing of ours is there.
-		{"etcdmembers", "Healthy", 0, "warning: EtcdMembers in namespace druid-forbidden: can't be listed"},
+		// The server has no such kind, so no warning is due.
+		{"etcdmembers", "Healthy", 0, ""},
 		// These say nothing of the members' health.
 		{"statefulsets", "Healthy", 0, "warning: StatefulSets in namespace druid-forbidden: can't be listed"},
 		{"persistentvolumeclaims", "Healthy", 0, "warning: PersistentVolumeClaims in namespace druid-forbidden: can't be listed"},
@@ -196,7 +196,7 @@ func (s *apiServer) druidForbidden(t *testing.T) {
 			if r.Code != tc.code || r.Stdout != tc.verdict || !strings.HasPrefix(r.Stderr, tc.stderr) {
 				t.Errorf("got %+v, want code %d, verdict %q and %q", r, tc.code, tc.verdict, tc.stderr)
 			}
-			if tc.verdict != "" && strings.Count(r.Stderr, "\n") != 1 {
+			if tc.verdict != "" && strings.Count(r.Stderr, "\n") != min(len(tc.stderr), 1) {
 				t.Errorf("one kind is forbidden, and this is said: %s", r.Stderr)
 			}
 			if tc.verdict == "" && !strings.HasSuffix(r.Stderr, "; request the permission from an administrator, or use another user with --context or --as\n") {

@@ -52,6 +52,7 @@ status:
       removed: false
       learner: false
       alarmed: false
+      recovery: Partial
       served: true
       v2Keys: false
       origin: 0123456789abcdef
