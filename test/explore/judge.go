@@ -174,6 +174,7 @@ func (r *run) judgeEnd() {
 	if r.deletePods(0); r.require(Stranded, r.serves) {
 		r.judgeData()
 	}
+	r.judgeStorage()
 }
 
 func (r *run) judgeData() {
