@@ -253,6 +253,7 @@ bench: build ## Measure the budgets against their rivals, in one run; brings up 
 	@$(LAB) up
 	ETCDMEMBER_LAB=1 go test -run '^$$' -bench 'Version|Status' -benchtime 10x -timeout 60m ./test/bench/...
 	ETCDMEMBER_LAB=1 go test -run '^$$' -bench 'ControllerIdle|Restore|CopyRoll|Files|Fleet' -benchtime 1x -timeout 60m ./test/bench/...
+	go test -run '^$$' -bench Rescue -benchtime 3x -timeout 60m ./test/bench
 	go test -run '^$$' -bench FullDatabase -benchtime 5x -timeout 60m ./test/bench
 	go test -run '^$$' -bench SnapshotToS3 -benchtime 3x -timeout 60m ./test/bench
 	@$(MAKE) --no-print-directory bench-copy
