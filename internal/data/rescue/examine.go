@@ -183,11 +183,16 @@ func (d *Data) examine(ctx context.Context, s Source) (err error) {
 	if d.fromBeginning() {
 		d.Bases = append(d.Bases, &Base{Kind: Nothing, State: Sound, Survey: datadir.Survey{Revision: 1}, fit: fit{proven: true}})
 	}
-	for _, b := range d.Bases {
-		if b.State == Sound && b.Kind != Nothing {
-			if b.fit, err = d.compare(ctx, b); err != nil {
-				return err
-			}
+	var snapshot *Base
+	for _, b := range slices.Backward(d.Bases) { // the snapshot first
+		if b.State != Sound || b.Kind == Nothing {
+			continue
+		}
+		if b.fit, err = d.compare(ctx, b, snapshot); err != nil {
+			return err
+		}
+		if b.Kind == Snapshot && b.fit.proven && b.fit.differs == "" {
+			snapshot = b
 		}
 	}
 	return ctx.Err()
@@ -281,5 +286,5 @@ func (d *Data) Intact() bool {
 	return d.Bases[0].State == Sound && d.LogState() == Sound && d.NoStart == "" && !altered
 }
 
-// Differs says how a sound base contradicts the log. Empty: it does not.
+// Differs says how a sound base contradicts the log or the snapshot. Empty: it does not.
 func (b *Base) Differs() string { return b.fit.differs }

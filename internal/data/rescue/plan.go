@@ -182,7 +182,7 @@ func (p *Plan) findLosses(wanted uint64, toEnd bool) {
 	case b.fit.other:
 		lose("the log is not applied, because it is not of the database's history: %s", b.fit.differs)
 	case b.fit.differs != "":
-		lose("the database differs from the log: %s", b.fit.differs)
+		lose("the database is altered: %s", b.fit.differs)
 	}
 	switch {
 	case b.fit.other:
@@ -208,7 +208,7 @@ func (p *Plan) findDoubts(toEnd bool) {
 	if toEnd && len(b.Members) != 1 {
 		doubt("other members, if there were any, may have later writes")
 	}
-	if n := b.fit.values - b.fit.matched; n > 0 && b.Kind == Database && b.fit.differs == "" {
-		doubt("a database has no checksums, and %d of its %s could not be compared with the log: changed bytes in those would go unnoticed", n, plural.Of(b.fit.values, "value"))
+	if n := b.fit.values - b.fit.matched - b.fit.confirmed; n > 0 && b.Kind == Database && b.fit.differs == "" {
+		doubt("a database has no checksums, and %d of its %s could not be compared with the log or a snapshot: changed bytes in those would go unnoticed", n, plural.Of(b.fit.values, "value"))
 	}
 }

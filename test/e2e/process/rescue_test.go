@@ -150,14 +150,14 @@ func (k *crash) rescue(t *testing.T, d damage, r *rand.Rand) (outcome string, sh
 	if outcome == "whole" && revision < k.end {
 		t.Errorf("revisions %d to %d are lost silently", revision+1, k.end)
 	}
-	// A changed value in the only database is either named, or among those that are said to be unchecked.
-	changed := d.file == "database" && d.kind == string(lab.CorruptValue) && !d.mustBeWhole()
+	// A changed value in the database is named, unless the files have no other copy of it. Then the result says that values are unchecked.
+	changed := (d.file == "database" || d.file == "both") && d.kind == string(lab.CorruptValue) && !d.mustBeWhole()
 	switch {
 	case hash == k.hash(t, revision, compacted):
-	case changed && strings.Contains(run.Stderr, "the database differs from the log"):
+	case changed && strings.Contains(run.Stderr, "the database is altered"):
 		outcome = "changed value named"
 	case changed && strings.Contains(run.Stderr, "changed bytes in those would go unnoticed"):
-		outcome = "changed value older than the log"
+		outcome = "changed value without a copy"
 	default:
 		t.Errorf("the hash at revision %d is not the original's", revision)
 	}
@@ -249,6 +249,45 @@ func TestRescueOtherHistory(t *testing.T) {
 	// In the place of the member's own database, it is passed over for the whole log.
 	copyTo(t, filepath.Join(dir, "all.db"), filepath.Join(own, "member/snap/db"))
 	rescue(own).Contains(t, 0, "an empty database plus entries 1 to", "saved: revision 31, 30 keys")
+}
+
+// TestRescueAltered: a changed value in the database is named wherever the log or the snapshot has the original, also beyond damage in the log.
+func TestRescueAltered(t *testing.T) {
+	t.Parallel()
+	c, m, client := alone(t, "etcd36")
+	base, value := filepath.Join(t.TempDir(), "base.db"), func(i int) string { return fmt.Sprintf("value-%02d", i) }
+	for i := range 30 {
+		e2e.MustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), fmt.Sprint("key-", i), value(i)))
+		e2e.MustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), "heartbeat", "the same each time"))
+		if i == 10 {
+			must(t, os.WriteFile(base, snapshotOf(t, c), 0o600))
+		}
+	}
+	c.stop(m, syscall.SIGTERM)
+	for name, tc := range map[string]struct {
+		database, log []int
+		flags         []string
+		code          int
+		says          string
+	}{
+		"no change":       {log: []int{1, 3, 4, 20}, says: "saved: revision 61, 31 keys"},
+		"before a gap":    {database: []int{15}, log: []int{20}, code: cli.ExitRefused, says: `"key-15" at revision 32 is not one that the log has written`},
+		"between gaps":    {database: []int{15}, log: []int{10, 20, 25}, code: cli.ExitRefused, says: `"key-15" at revision 32`},
+		"in the snapshot": {database: []int{5}, log: []int{5, 20}, flags: []string{"--base", base}, code: cli.ExitRefused, says: `"key-5" at revision 12 is not the snapshot's`},
+		"no other copy":   {database: []int{20}, log: []int{20}, says: "1 of its 60 values could not be compared"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir := t.TempDir()
+			must(t, os.CopyFS(filepath.Join(dir, "member/snap"), os.DirFS(filepath.Join(m.paths.Data, "member/snap"))))
+			must(t, os.CopyFS(filepath.Join(dir, "member/wal"), os.DirFS(m.paths.WALDir())))
+			for file, values := range map[string][]int{filepath.Join(dir, "member/snap/db"): tc.database, logFiles(dir)[0]: tc.log} {
+				for _, i := range values {
+					must(t, lab.CorruptFile(lab.Corruption{Kind: lab.CorruptValue, Path: file, From: []byte(value(i)), To: []byte("????????")}))
+				}
+			}
+			plugin(t, append([]string{"rescue", dir, "--etcd", c.path, "--to", filepath.Join(t.TempDir(), "rescued.db")}, tc.flags...)...).Contains(t, tc.code, tc.says)
+		})
+	}
 }
 
 // TestRescueUndo brings back keys that were deleted and compacted, and that the snapshot lacks.
