@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 )
@@ -165,7 +166,9 @@ func (s Selection) check(ctx context.Context, found *Snapshot) error {
 		return err
 	}
 	found.Size = info.Size()
-	if err := checkSum(file); err != nil {
+	if err := checkSum(file); errors.Is(err, errChecksum) && found.Cluster == "" && !rescue.HasChecksum(found.Size) {
+		return fmt.Errorf("%w, or is a copy of member/snap/db, which has none, and which 'restore' accepts if its pages are sound", err)
+	} else if err != nil {
 		return err
 	}
 	has, err := check(ctx, file)
