@@ -1,6 +1,7 @@
 package datadir
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -9,6 +10,7 @@ import (
 
 	"go.etcd.io/etcd/server/v3/etcdserver/api/snap"
 	"go.uber.org/zap"
+	"golang.org/x/sync/errgroup"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -40,11 +42,7 @@ func (c *checker) check(full bool) (*Survey, error) {
 		return nil, &CorruptError{PartDatabase, path, "it is missing, but there is a log"}
 	}
 	defer b.file.Close()
-	db, err := checkPages(b, full)
-	if err != nil {
-		return nil, err
-	}
-	log, err := c.scanWAL(c.paths.WALDir(), segments)
+	db, log, err := c.readBoth(b, full, segments)
 	if err != nil {
 		return nil, err
 	}
@@ -81,6 +79,18 @@ func (c *checker) check(full bool) (*Survey, error) {
 	}
 	db.describe(s)
 	return s, nil
+}
+
+// readBoth reads database and log side by side. An error of the database comes first.
+func (c *checker) readBoth(b *boltFile, full bool, segments []raftlog.Segment) (db *database, log *walScan, err error) {
+	var scan errgroup.Group
+	scan.Go(func() (err error) {
+		log, err = c.scanWAL(c.paths.WALDir(), segments)
+		return err
+	})
+	db, err = checkPages(b, full)
+	err = cmp.Or(err, scan.Wait())
+	return db, log, err
 }
 
 // emptyDatabase returns a clearer error if the database is an empty file.

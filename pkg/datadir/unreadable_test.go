@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"sync/atomic"
 	"syscall"
 	"testing"
 )
@@ -12,11 +13,11 @@ import (
 // failing is a file whose nth read fails.
 type failing struct {
 	file
-	left *int
+	left *atomic.Int64
 	err  error
 }
 
-func (f *failing) fail() bool { *f.left--; return *f.left == 0 }
+func (f *failing) fail() bool { return f.left.Add(-1) == 0 }
 
 func (f *failing) ReadAt(p []byte, off int64) (int, error) {
 	if f.fail() {
@@ -43,7 +44,8 @@ func TestUnreadable(t *testing.T) {
 	p := m.close()
 	reads := 0
 	for n := 1; ; n++ {
-		left := n
+		var left atomic.Int64
+		left.Store(int64(n))
 		open := func(path string) (file, error) {
 			f, err := os.Open(path)
 			if err != nil {
@@ -52,7 +54,7 @@ func TestUnreadable(t *testing.T) {
 			return &failing{f, &left, &os.PathError{Op: "read", Path: path, Err: syscall.EIO}}, nil
 		}
 		_, err := (&checker{ctx: t.Context(), open: open, paths: p}).check(true)
-		if left > 0 {
+		if left.Load() > 0 {
 			must(t, err)
 			break
 		}
@@ -67,15 +69,16 @@ func TestUnreadable(t *testing.T) {
 	}
 	opens := 0
 	for n := 1; ; n++ {
-		left := n
+		var left atomic.Int64
+		left.Store(int64(n))
 		open := func(path string) (file, error) {
-			if left--; left == 0 {
+			if left.Add(-1) == 0 {
 				return nil, &os.PathError{Op: "open", Path: path, Err: syscall.EACCES}
 			}
 			return os.Open(path)
 		}
 		_, err := (&checker{ctx: t.Context(), open: open, paths: p}).check(true)
-		if left > 0 {
+		if left.Load() > 0 {
 			must(t, err)
 			break
 		}
@@ -92,11 +95,11 @@ func TestUnreadable(t *testing.T) {
 // endingContext ends after it was asked some times.
 type endingContext struct {
 	context.Context
-	left int
+	left atomic.Int64
 }
 
 func (c *endingContext) Err() error {
-	if c.left--; c.left <= 0 {
+	if c.left.Add(-1) <= 0 {
 		return context.Canceled
 	}
 	return nil
@@ -109,9 +112,10 @@ func TestCancelled(t *testing.T) {
 	p := m.close()
 	asked := 0
 	for n := 1; ; n++ {
-		ctx := &endingContext{t.Context(), n}
+		ctx := &endingContext{Context: t.Context()}
+		ctx.left.Store(int64(n))
 		_, err := Full(ctx, p)
-		if ctx.left > 0 {
+		if ctx.left.Load() > 0 {
 			must(t, err)
 			break
 		}

@@ -25,7 +25,7 @@ import (
 const restoredMiB = 2048
 
 // BenchmarkRestore restores a cluster of which two of three members are corrupt, against 'etcdutl snapshot restore' of the same data, which makes one member's.
-// Budget: the first write within 7 times as long as etcdutl takes.
+// Budget: the first write within 5 times as long as etcdutl takes.
 func BenchmarkRestore(b *testing.B) {
 	l := lab.Get(b)
 	namespace, dir, plugin := withController(b, l)
