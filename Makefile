@@ -34,7 +34,7 @@ endef
 ##@ Two commands
 
 .PHONY: demo
-demo: ## Show an etcd of three processes within 5 minutes; then, in the lab (or with ETCDMEMBER_TEST_CONTEXT), one that publishes itself
+demo: ## Show an etcd of three processes within 5 minutes; then, in the lab (or with ETCDMEMBER_TEST_CONTEXT), move a StatefulSet to other volumes
 	$(call step,building the plugin,$(MAKE) --no-print-directory bin/kubectl-etcdmember)
 	$(call step,demo,PATH="$(CURDIR)/bin:$$PATH" go run ./test/demo)
 

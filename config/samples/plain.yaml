@@ -1,4 +1,4 @@
-# An etcd as people write it by hand, with nothing of this project in it. The README's recording uses it. It has no TLS, so use it only to try things out.
+# An etcd as people write it by hand, with nothing of this project in it. The tutorial and the demo use it. It has no TLS, so use it only to try things out.
 apiVersion: v1
 kind: Service
 metadata:

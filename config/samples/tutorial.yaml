@@ -1,4 +1,4 @@
-# The etcd of docs/get-started/tutorial.md: three members, each run by an agent. It has no TLS and tiny volumes, so use it only to try things out.
+# The second etcd of docs/get-started/tutorial.md: three members, each run by an agent. It has no TLS and tiny volumes, so use it only to try things out.
 # statefulset.yaml is the sample for real use, and explains the settings.
 apiVersion: v1
 kind: ServiceAccount
@@ -63,7 +63,7 @@ spec:
         - {name: agent, mountPath: /agent}
       containers:
       - name: etcd
-        image: etcdmember.local/etcd:3.7.3
+        image: gcr.io/etcd-development/etcd:v3.7.3
         command:
         - /agent/etcdmember-agent
         - run

@@ -44,13 +44,20 @@ func (d *demo) cluster(ctx context.Context) error {
 		}
 		return nil
 	}
-	d.say("Bring up the lab, a real Kubernetes on this machine: " + remaining())
+	takes, err := chooseKubernetes()
+	if err != nil {
+		return err
+	}
+	d.say("Bring up the lab, a real Kubernetes on this machine: " + takes)
 	fmt.Printf("Meanwhile the three members run for you to try: bin/kubectl-etcdmember doctor --endpoints %s\n", strings.Join(members.endpoints, ","))
 	d.lab = filepath.Join("bin", "lab")
 	if err := d.quiet(ctx, nil, "go", "build", "-trimpath", "-o", d.lab, "./test/lab/cmd/lab"); err != nil {
 		return err
 	}
 	if err := d.show(ctx, d.lab, "up"); err != nil {
+		return err
+	}
+	if err := d.quiet(ctx, nil, d.lab, "images", "load", "agent", "controller", "sample-etcd"); err != nil {
 		return err
 	}
 	env, err := exec.CommandContext(ctx, d.lab, "env").Output()
@@ -73,16 +80,38 @@ func (d *demo) cluster(ctx context.Context) error {
 	return nil
 }
 
-// remaining says how long it takes to bring up the lab, which builds Kubernetes once.
-func remaining() string {
-	cache, err := os.UserCacheDir()
-	if err == nil {
+// envKubernetes names the folder with the binaries that the lab starts instead of building its own.
+const envKubernetes = "ETCDMEMBER_LAB_KUBERNETES"
+
+// chooseKubernetes lets the lab use prebuilt binaries if it would have to build Kubernetes otherwise, and says how long its start takes.
+func chooseKubernetes() (takes string, err error) {
+	dir := os.Getenv(envKubernetes)
+	if cache, err := os.UserCacheDir(); err == nil && dir == "" {
 		if built, _ := filepath.Glob(filepath.Join(cache, "kubectl-etcdmember", "bin", "k8s-*", "kubectl")); len(built) > 0 {
-			return "less than a minute, since Kubernetes was built before"
+			return "less than a minute, since Kubernetes was built before", nil
 		}
 	}
+	if dir = cmp.Or(dir, kubernetesInPath()); dir != "" {
+		return "a few minutes, with the binaries in " + dir, os.Setenv(envKubernetes, dir)
+	}
 	const coreMinutes = 26 // test/lab/README.md has the parts
-	return fmt.Sprintf("about %d minutes on %d cores, which build it from source; the next time less than one", max(3, coreMinutes/runtime.NumCPU()), runtime.NumCPU())
+	return fmt.Sprintf("about %d minutes on %d cores, which build it from source, unless %s names a folder with its binaries; the next time less than one",
+		max(3, coreMinutes/runtime.NumCPU()), runtime.NumCPU(), envKubernetes), nil
+}
+
+// kubernetesInPath returns a folder of PATH with all binaries of a release, or nothing. The lab does not see this machine's /tmp, /var and /run.
+func kubernetesInPath() string {
+	for _, dir := range filepath.SplitList(os.Getenv("PATH")) {
+		hidden := slices.ContainsFunc([]string{"/tmp/", "/var/", "/run/"}, func(top string) bool { return strings.HasPrefix(dir+"/", top) })
+		lacks := func(name string) bool {
+			_, err := os.Stat(filepath.Join(dir, name))
+			return err != nil
+		}
+		if !hidden && !slices.ContainsFunc([]string{"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", "kubelet", "kubectl"}, lacks) {
+			return dir
+		}
+	}
+	return ""
 }
 
 // loadImages builds the images and hands each archive to a command such as 'kind load image-archive'.
@@ -145,11 +174,10 @@ func (d *demo) secrets(ctx context.Context) error {
 }
 
 func (d *demo) cleanUp() {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Minute)
 	defer cancel()
-	d.say("Remove the demo's namespace ('go run ./test/demo -keep' leaves it)")
-	// These are not deleted with the namespace.
-	if err := d.quiet(ctx, nil, "kubectl", "delete", "clusterrolebinding", "etcdmember-controller-demo", "etcdmember-controller-volumes-demo", "--ignore-not-found"); err != nil {
+	d.say("Remove the demo's controller and namespace ('go run ./test/demo -keep' leaves them)")
+	if err := d.quiet(ctx, nil, "kubectl", "etcdmember", "uninstall", "--abort-tasks", "--yes"); err != nil {
 		fmt.Fprintf(os.Stderr, "demo: %v\n", err)
 	}
 	if err := d.quiet(ctx, nil, "kubectl", "delete", "namespace", namespace, "--wait=false"); err != nil {

@@ -1,6 +1,5 @@
-// Command demo shows the product on a real cluster. It bootstraps an etcd of three members that agents run, freezes one member,
-// deletes the data of another, and has the controller replace all volumes. After each step it checks the published status. At the end it
-// moves a plain StatefulSet to other volumes with one command.
+// Command demo shows the product on a real cluster. It installs it, moves a plain StatefulSet with data to other volumes, and deletes the old ones.
+// It then bootstraps an etcd that agents run, freezes one member, and deletes the data of another. After each step it checks the published status.
 //
 // It begins with an etcd of three processes on this machine, which needs no Kubernetes. It then brings up the lab. A
 // cluster that ETCDMEMBER_TEST_CONTEXT names instead must have the images on its nodes: see docs/contribute/test-on-your-cluster.md.
@@ -8,7 +7,6 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
@@ -18,9 +16,6 @@ import (
 	"strings"
 	"syscall"
 	"time"
-
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/yaml"
 )
 
 const (
@@ -35,7 +30,7 @@ const (
 )
 
 func main() {
-	keep := flag.Bool("keep", false, "keep the demo's namespace")
+	keep := flag.Bool("keep", false, "keep the demo's namespace and controller")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -57,26 +52,63 @@ func (d *demo) run(ctx context.Context, keep bool) error {
 	if err := d.cluster(ctx); err != nil {
 		return err
 	}
-	d.say("Install the custom resources, the agents' rights and the admission policies")
-	if err := d.show(ctx, "kubectl", "etcdmember", "crd", "install"); err != nil {
+	d.say("Install the controller. It works only on the demo's namespace")
+	if err := d.show(ctx, "kubectl", "etcdmember", "install", "-n", namespace+"-system", "--image=etcdmember.local/controller:dev",
+		"--agent-image=etcdmember.local/agent:dev", "--controller-args=--namespaces="+namespace, "--force-conflicts", "--wait=false"); err != nil {
 		return err
 	}
-	for _, dir := range []string{"config/rbac", "config/admission"} {
-		if err := d.quiet(ctx, nil, "kubectl", "apply", "--server-side", "--force-conflicts", "-k", dir); err != nil {
-			return err
-		}
+	if !keep {
+		defer d.cleanUp()
 	}
-
-	d.say("Start the pods of an etcd of three members with TLS, each run by an agent")
 	if err := d.quiet(ctx, nil, "kubectl", "delete", "namespace", namespace, "--ignore-not-found", "--timeout=120s"); err != nil {
 		return err
 	}
 	if err := d.quiet(ctx, nil, "kubectl", "create", "namespace", namespace); err != nil {
 		return err
 	}
-	if !keep {
-		defer d.cleanUp()
+	if err := d.movePlain(ctx); err != nil {
+		return err
 	}
+	return d.withAgent(ctx)
+}
+
+// movePlain moves an etcd without our agent to smaller volumes, of another class where one is known.
+func (d *demo) movePlain(ctx context.Context) error {
+	d.say("Start a plain StatefulSet of etcd, with nothing of ours in it, and write a key")
+	if err := d.show(ctx, "kubectl", "apply", "-n", namespace, "-f", "config/samples/plain.yaml"); err != nil {
+		return err
+	}
+	if err := d.quiet(ctx, nil, "kubectl", "rollout", "status", "-n", namespace, "sts/plain", "--timeout=180s"); err != nil {
+		return err
+	}
+	if err := d.show(ctx, "kubectl", "exec", "-n", namespace, "plain-0", "--", "etcdctl", "put", "greeting", "hello"); err != nil {
+		return err
+	}
+	d.say("Move it to other volumes while it serves")
+	roll := []string{"etcdmember", "roll-volumes", "-n", namespace, "plain", "--size=1Gi", "--soak=5s", "--yes", "--timeout=10m"}
+	if !d.own {
+		roll = append(roll, "--storage-class=lab-expandable")
+	}
+	if err := d.show(ctx, "kubectl", roll...); err != nil {
+		return err
+	}
+	d.say("Read the key back")
+	read := []string{"exec", "-n", namespace, "plain-2", "--", "etcdctl", "get", "greeting", "--print-value-only"}
+	value, err := exec.CommandContext(ctx, "kubectl", read...).Output()
+	fmt.Printf("$ kubectl %s\n%s", strings.Join(read, " "), value)
+	if err != nil || string(value) != "hello\n" {
+		return errors.Join(fmt.Errorf("the key's value is %q after the roll", value), err)
+	}
+	if err := d.show(ctx, "kubectl", "etcdmember", "status", "-n", namespace, "plain", "--live", "--exit-code"); err != nil {
+		return err
+	}
+	d.say("Delete the old volumes, which the roll has kept, with their storage")
+	return d.show(ctx, "kubectl", "etcdmember", "archive", "prune", "-n", namespace, "plain", "--older-than=0", "--live", "--yes")
+}
+
+// withAgent shows what the agent adds.
+func (d *demo) withAgent(ctx context.Context) error {
+	d.say("For those who want it, the agent: start the pods of an etcd with TLS, each run by one")
 	if err := d.secrets(ctx); err != nil {
 		return err
 	}
@@ -110,104 +142,7 @@ func (d *demo) run(ctx context.Context, keep bool) error {
 	if s, err = d.freeze(ctx, s); err != nil {
 		return err
 	}
-	if err := d.lose(ctx, s); err != nil {
-		return err
-	}
-	if err := d.roll(ctx); err != nil {
-		return err
-	}
-	return d.movePlain(ctx)
-}
-
-// roll replaces the volume of every member while the cluster serves.
-func (d *demo) roll(ctx context.Context) error {
-	d.say("Run the controller, and replace the volume of every member: one at a time, leader last")
-	manifests, err := d.controller(ctx)
-	if err != nil {
-		return err
-	}
-	if err := d.quiet(ctx, manifests, "kubectl", "apply", "--server-side", "--force-conflicts", "-f", "-"); err != nil {
-		return err
-	}
-	if err := d.show(ctx, "kubectl", "rollout", "status", "-n", namespace, "deployment/etcdmember-controller", "--timeout=120s"); err != nil {
-		return errors.Join(err, d.show(ctx, "kubectl", "describe", "pods", "-n", namespace, "-l", "app.kubernetes.io/name=etcdmember-controller"))
-	}
-	if err := d.show(ctx, "kubectl", "etcdmember", "roll-volumes", "-n", namespace, "sts/"+cluster, "--renew", "--soak=5s", "--yes", "--timeout=10m"); err != nil {
-		return errors.Join(err, d.show(ctx, "kubectl", "get", "etcdmembertasks.druid.gardener.cloud", "-n", namespace, "-o", "yaml"))
-	}
-	if _, err := d.until(ctx, "be healthy", 60*time.Second, status.healthy); err != nil {
-		return err
-	}
-	return d.status(ctx)
-}
-
-// movePlain moves an etcd without our agent to smaller volumes, of another class where one is known.
-func (d *demo) movePlain(ctx context.Context) error {
-	d.say("Start a plain StatefulSet without the agent, and move it to other volumes by copying")
-	if err := d.show(ctx, "kubectl", "apply", "-n", namespace, "-f", "test/demo/plain.yaml"); err != nil {
-		return err
-	}
-	if err := d.quiet(ctx, nil, "kubectl", "rollout", "status", "-n", namespace, "sts/plain", "--timeout=180s"); err != nil {
-		return err
-	}
-	roll := []string{"etcdmember", "roll-volumes", "-n", namespace, "sts/plain", "--size=384Mi", "--soak=5s", "--yes", "--timeout=10m"}
-	if !d.own {
-		roll = append(roll, "--storage-class=lab-expandable")
-	}
-	if err := d.show(ctx, "kubectl", roll...); err != nil {
-		return err
-	}
-	if err := d.show(ctx, "kubectl", "etcdmember", "status", "-n", namespace, "sts/plain", "--live", "--exit-code"); err != nil {
-		return err
-	}
-	// A roll retains the old volumes. An operator deletes them after a look at the new ones.
-	d.say("Delete the old volumes, which the rolls have retained")
-	out, err := exec.CommandContext(ctx, "kubectl", "get", "etcdmembertasks.druid.gardener.cloud", "-n", namespace, "-o", "jsonpath={.items[*].status.archives[*].location}").Output()
-	if err != nil {
-		return fmt.Errorf("can't read which volumes the roll has retained: %w", err)
-	}
-	return d.show(ctx, "kubectl", append([]string{"delete", "persistentvolume"}, strings.Fields(string(out))...)...)
-}
-
-// controller returns the manifests of config/controller, changed to a controller of the demo's namespace only, so that another
-// controller in the cluster stays as it is. The added Role lets it read the Secret of its client certificate.
-func (d *demo) controller(ctx context.Context) ([]byte, error) {
-	out, err := exec.CommandContext(ctx, "kubectl", "kustomize", "config/controller").Output()
-	if err != nil {
-		return nil, fmt.Errorf("can't read config/controller: %w", err)
-	}
-	items := []any{
-		map[string]any{
-			"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role", "metadata": map[string]any{"name": "etcdmember-controller-tls", "namespace": namespace},
-			"rules": []any{map[string]any{"apiGroups": []string{""}, "resources": []string{"secrets"}, "resourceNames": []string{cluster + "-client-tls"}, "verbs": []string{"get"}}},
-		},
-		map[string]any{
-			"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "RoleBinding", "metadata": map[string]any{"name": "etcdmember-controller-tls", "namespace": namespace},
-			"roleRef":  map[string]any{"apiGroup": "rbac.authorization.k8s.io", "kind": "Role", "name": "etcdmember-controller-tls"},
-			"subjects": []any{map[string]any{"kind": "ServiceAccount", "name": "etcdmember-controller", "namespace": namespace}},
-		},
-	}
-	for _, text := range strings.Split(strings.ReplaceAll(string(out), "etcdmember-system", namespace), "\n---\n") {
-		o := &unstructured.Unstructured{}
-		if err := yaml.Unmarshal([]byte(text), &o.Object); err != nil {
-			return nil, fmt.Errorf("can't read config/controller: %w", err)
-		}
-		switch o.GetKind() {
-		case "Namespace":
-			continue
-		case "ClusterRoleBinding":
-			o.SetName(o.GetName() + "-demo")
-		case "Deployment":
-			containers, _, _ := unstructured.NestedSlice(o.Object, "spec", "template", "spec", "containers")
-			c := containers[0].(map[string]any)
-			c["args"] = append(c["args"].([]any), "--namespaces="+namespace)
-			if err := unstructured.SetNestedSlice(o.Object, containers, "spec", "template", "spec", "containers"); err != nil {
-				return nil, err
-			}
-		}
-		items = append(items, o.Object)
-	}
-	return json.Marshal(map[string]any{"apiVersion": "v1", "kind": "List", "items": items})
+	return d.lose(ctx, s)
 }
 
 // waiting shows that the agents run, and what they wait for.

@@ -41,6 +41,8 @@ type runbook struct {
 	// shell runs a command, and shown is what the last example has printed.
 	shell []string
 	shown string
+	// onTerminal: the commands print to a terminal, and the answer is the one that their example shows.
+	onTerminal bool
 	// own are further commands of the script.
 	own map[string]func(*testscript.TestScript, bool, []string)
 }
@@ -128,6 +130,9 @@ var reads = regexp.MustCompile(`^(cat|kubectl (get|describe|wait|etcdmember (sta
 // try runs a command until it shows what the page does, for a while if it only reads.
 func (b *runbook) try(ts *testscript.TestScript, e example) {
 	begun, changes := time.Now(), !reads.MatchString(e.command)
+	if asked := confirmation.FindStringSubmatch(e.shows); asked != nil && b.onTerminal {
+		b.answer = asked[2]
+	}
 	out, err := b.enter(e.command)
 	for !changes && e.shows != "" && !looksLike(out, e.shows) && time.Since(begun) < e2e.Settled {
 		time.Sleep(time.Second)
@@ -162,7 +167,18 @@ func (b *runbook) enter(command string) (string, error) {
 	var out bytes.Buffer
 	cmd := exec.CommandContext(ctx, b.shell[0], append(slices.Clone(b.shell[1:]), b.here(command))...)
 	cmd.Dir, cmd.Env, cmd.Stdin, cmd.Stdout, cmd.Stderr = b.dir, b.env, e2e.Terminal(b.t, b.answer+"\n"), &out, &out
-	err := cmd.Run()
+	run := cmd.Run
+	if b.onTerminal {
+		run = func() error {
+			var err error
+			out.WriteString(e2e.Shown(b.t, func(terminal *os.File) {
+				cmd.Stdout, cmd.Stderr = terminal, terminal
+				err = cmd.Run()
+			}))
+			return err
+		}
+	}
+	err := run()
 	return confirmation.ReplaceAllString(b.asOnPage(out.String()), "$1$2\n"), errors.Join(err, ctx.Err())
 }
 

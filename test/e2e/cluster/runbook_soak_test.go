@@ -30,7 +30,7 @@ func TestRunbookDeadNode(t *testing.T) {
 // TestRunbookTutorial follows the tutorial. It runs alone, because the controller that it installs would take the tasks of other tests.
 func TestRunbookTutorial(t *testing.T) {
 	l, bin := lab.Get(t), t.TempDir()
-	l.LoadImages(t, "agent", "controller")
+	l.LoadImages(t, "sample-etcd")
 	e2e.BuildCommand(t, bin, "kubectl-etcdmember")
 	t.Cleanup(func() {
 		cleanUp := exec.Command(repository + "/hack/tutorial-cleanup.sh")
@@ -39,7 +39,17 @@ func TestRunbookTutorial(t *testing.T) {
 			t.Errorf("cleaning up after the tutorial: %v\n%s", err, out)
 		}
 	})
-	newRunbook(t, repository+"/docs/get-started/tutorial", "etcd", l.Kubeconfig(), "main").run(bin)
+	// Other tests may have applied roles and policies of another version.
+	deploy := exec.CommandContext(t.Context(), "bash", "-c", `eval "$(go run ./test/lab/cmd/lab env)" && make deploy YES=1 INSTALL_FLAGS=--force-conflicts`)
+	deploy.Dir = repository
+	out, err := deploy.CombinedOutput()
+	agent := regexp.MustCompile(`delivered (\S+/agent:\S+)`).FindSubmatch(out)
+	if err != nil || agent == nil {
+		t.Fatalf("make deploy: %v\n%s", err, out)
+	}
+	b := newRunbook(t, repository+"/docs/get-started/tutorial", "etcd", l.Kubeconfig(), "main")
+	b.names["$AGENT"], b.onTerminal = string(agent[1]), true
+	b.run(bin)
 }
 
 // TestRunbookPeerTLS follows the page for a cluster without it.
