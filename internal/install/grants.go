@@ -90,7 +90,7 @@ func (c *Controller) PullSecretGrant(ctx context.Context, client dynamic.Interfa
 		return nil, nil
 	}
 	return &Grant{
-		Lack:    fmt.Sprintf("namespace %s has no current copy of Secret %s/%s, with which the task's pods pull the agent's image", namespace, c.Namespace, name),
+		Lack:    fmt.Sprintf("namespace %s has no current copy of Secret %s/%s, with which our pods pull the agent's image", namespace, c.Namespace, name),
 		Offer:   fmt.Sprintf("copy the registry's password in Secret %s/%s to namespace %s", c.Namespace, name, namespace),
 		objects: []*unstructured.Unstructured{pullSecret(namespace, name, login, original.GetOwnerReferences())},
 	}, nil

@@ -49,6 +49,7 @@ type campaignOptions struct {
 	output  outputFlags
 	printer printers.ResourcePrinter // nil: the table
 	plan    *document.CampaignPlan
+	grant   bool
 }
 
 func newCampaignOptions(f *Factory, cmd *cobra.Command) *campaignOptions {
@@ -77,7 +78,7 @@ func (o *campaignOptions) readPlan(ctx context.Context, file string) error {
 func (o *campaignOptions) connect() (*campaign.Campaign, error) {
 	kinds := taskTypes()
 	o.kind = kinds[slices.IndexFunc(kinds, func(k *taskType) bool { return k.typ == campaign.Type(o.plan) })]
-	sites, err := newCampaignSites(o.taskOptions, campaign.Contexts(o.plan))
+	sites, err := newCampaignSites(o.taskOptions, campaign.Contexts(o.plan), o.grant)
 	return campaign.New(o.plan, sites), err
 }
 

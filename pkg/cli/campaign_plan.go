@@ -174,7 +174,7 @@ func (o *campaignPlanner) selectClusters(ctx context.Context, args []string) (*d
 
 // assess plans each cluster, those of different contexts side by side.
 func (o *campaignPlanner) assess(ctx context.Context, p *document.CampaignPlan, rows []printer.ClusterRow) error {
-	sites, err := newCampaignSites(*o.taskOptions, campaign.Contexts(p))
+	sites, err := newCampaignSites(*o.taskOptions, campaign.Contexts(p), false)
 	if err != nil {
 		return err
 	}

@@ -56,6 +56,7 @@ Exit codes: ` + campaignExitCodes + `: clusters were postponed, the window has c
 	o.flags.BoolVar(&o.RetryFailed, "retry-failed", false, "give clusters whose tasks have failed or were aborted another task")
 	o.flags.BoolVar(&o.WaitForWindow, "wait-for-window", false, "outside of the window, wait for it instead of ending")
 	o.flags.BoolVarP(&o.yes, "yes", "y", false, "don't ask for confirmation")
+	o.flags.BoolVar(&o.grant, "grant", false, strings.Replace(grantUsage, "this cluster", "each cluster, at its turn", 1))
 	o.flags.DurationVar(&o.timeout, "timeout", 0, "how long to run; the tasks that have started continue. 0 sets no limit")
 	o.flags.StringVar(&o.junit, "junit", "", "also write the result to this file as JUnit XML")
 	o.live.addConnectionFlags(o.flags, "", "")

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
 // campaignSite plans and creates a campaign's tasks in one context, as the command for a single cluster does.
@@ -25,10 +27,10 @@ type campaignSite struct {
 }
 
 // newCampaignSites connects to each context. o has the type of task, and the flags for the connection to members.
-func newCampaignSites(o taskOptions, contexts []string) (map[string]campaign.Site, error) {
+func newCampaignSites(o taskOptions, contexts []string, grant bool) (map[string]campaign.Site, error) {
 	sites := map[string]campaign.Site{}
 	for name, factory := range o.forContexts(contexts) {
-		c := &taskCommand{taskOptions: o, fieldManager: v1alpha1.FieldManagerCLI}
+		c := &taskCommand{taskOptions: o, fieldManager: v1alpha1.FieldManagerCLI, results: newResults(o.ErrOut, o.ErrOut), grant: grant}
 		c.Factory, c.AllNamespaces, c.Selector, c.deferWarnings, c.planner.Predict = factory, true, "", true, true
 		err := c.completeClusters(nil)
 		if err == nil {
@@ -53,26 +55,34 @@ func (s *campaignSite) Tasks(ctx context.Context, namespace, selector string) ([
 	return tasks, errors.Join(err, skipped)
 }
 
-func (s *campaignSite) Observe(ctx context.Context, key model.Key, r planner.Request) campaign.Observation {
+// read observes a cluster, without a plan. Nil: it is gone, or can't be read.
+func (s *campaignSite) read(ctx context.Context, key model.Key) (*model.Cluster, campaign.Observation) {
 	o := s.command.readOptions // a copy, since several clusters are read at once
 	o.server, o.namespace, o.clusters, o.candidates = new(*o.server), key.Namespace, []clusterArg{{key.Kind, key.Name}}, nil
 	clusters, judgement, err := o.observe(ctx)
 	if errors.As(err, new(*source.MissingCRDError)) {
-		return campaign.Observation{}
+		return nil, campaign.Observation{}
 	} else if err != nil {
-		return campaign.Observation{Err: err}
+		return nil, campaign.Observation{Err: err}
 	}
 	i := slices.IndexFunc(clusters, func(c model.Cluster) bool { return c.Key == key })
 	if i < 0 || clusters[i].NoEtcd {
-		return campaign.Observation{Err: o.listError(key.Kind)}
+		return nil, campaign.Observation{Err: o.listError(key.Kind)}
 	}
-	found := campaign.Observation{Report: new(health.Judge(clusters[i], judgement))}
-	kind := s.command.kind
-	if found.Err = planner.Changeable(&clusters[i], kind.typ, kind.staticPods); found.Err != nil {
+	return &clusters[i], campaign.Observation{Report: new(health.Judge(clusters[i], judgement))}
+}
+
+func (s *campaignSite) Observe(ctx context.Context, key model.Key, r planner.Request) campaign.Observation {
+	c, found := s.read(ctx, key)
+	if c == nil {
 		return found
 	}
-	if found.Plan, found.Err = s.command.planner.Plan(ctx, &clusters[i], r); found.Err == nil && kind.warning != nil {
-		if text := kind.warning(&clusters[i], found.Plan.Task); text != "" {
+	kind := s.command.kind
+	if found.Err = planner.Changeable(c, kind.typ, kind.staticPods); found.Err != nil {
+		return found
+	}
+	if found.Plan, found.Err = s.command.planner.Plan(ctx, c, r); found.Err == nil && kind.warning != nil {
+		if text := kind.warning(c, found.Plan.Task); text != "" {
 			found.Plan.Notes = append(found.Plan.Notes, text)
 		}
 	}
@@ -80,6 +90,15 @@ func (s *campaignSite) Observe(ctx context.Context, key model.Key, r planner.Req
 }
 
 func (s *campaignSite) Create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error) {
+	if s.command.grant {
+		c, found := s.read(ctx, task.Key(t))
+		if c == nil {
+			return nil, cmp.Or(found.Err, errors.New("the cluster is gone"))
+		}
+		if err := s.command.granter().give(ctx, s.command.findLacks(ctx, c)); err != nil {
+			return nil, err
+		}
+	}
 	if err := s.command.createMembers(ctx, t, kubeapi.DryRunNone, io.Discard); err != nil {
 		return nil, err
 	}

@@ -99,7 +99,7 @@ func (o *taskCommand) prepareSchedule(ctx context.Context, c *model.Cluster, pol
 			return nil, err
 		}
 	}
-	if err := o.grantNow(ctx, c); err != nil {
+	if err := o.granter().offer(ctx, o.findLacks(ctx, c)); err != nil {
 		return nil, err
 	}
 	text, err := json.Marshal(policy)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/dynamic"
 	"k8s.io/klog/v2"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
@@ -46,14 +47,13 @@ func (o *taskOptions) checkCredentials(ctx context.Context, c *model.Cluster) er
 }
 
 // findLacks asks what the controller lacks for a task on a cluster. What the user may not find out counts as present: the controller checks again.
-func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) {
+func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) (lacks []lack) {
 	if err := snapshotsource.PodsCanLogIn(c); err != nil {
 		o.warn("the controller can't log in: %v", err)
 	}
-	o.lacks = nil
 	client, err := o.Dynamic()
 	if err != nil {
-		return
+		return nil
 	}
 	controller, err := install.FindController(ctx, client)
 	// A user of one namespace can't see the controller. It is probably where 'install' puts it, unless it reaches the members without those rights.
@@ -65,7 +65,7 @@ func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) {
 		controller = &install.Controller{Namespace: manifests.DefaultNamespace, ServiceAccount: manifests.ControllerName}
 	}
 	if controller == nil {
-		return
+		return nil
 	}
 	add := func(g *install.Grant, err error, fatal bool) {
 		if err != nil {
@@ -74,7 +74,7 @@ func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) {
 			if assumed {
 				g.Lack = "if it runs in namespace " + controller.Namespace + ", " + g.Lack
 			}
-			o.lacks = append(o.lacks, lack{g, fatal && !assumed})
+			lacks = append(lacks, lack{g, fatal && !assumed})
 		}
 	}
 	typ := o.kind.typ
@@ -92,12 +92,13 @@ func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) {
 		g, err := controller.PullSecretGrant(ctx, client, c.Key.Namespace)
 		add(g, err, false)
 	}
+	return lacks
 }
 
-// warnOfLacks says what the controller lacks, and how to give it that.
-func (o *taskOptions) warnOfLacks() {
-	for _, l := range o.lacks {
-		how := "A task's command copies it with --grant"
+// warnOfLacks says what is missing, and how to give that.
+func (o *readOptions) warnOfLacks(lacks []lack) {
+	for _, l := range lacks {
+		how := "A task's command, or 'snapshot', copies it with --grant"
 		if len(l.Commands) > 0 {
 			how = "A task's command allows that with --grant. Or have an administrator run:\n  " + strings.Join(l.Commands, "\n  ")
 		}
@@ -105,62 +106,74 @@ func (o *taskOptions) warnOfLacks() {
 	}
 }
 
-// agreeOnGrants returns what the user agrees to give, by --grant or when asked. It changes nothing, and fails if the task can't work without the rest.
-func (o *taskCommand) agreeOnGrants(ctx context.Context) ([]lack, error) {
-	if len(o.lacks) == 0 {
+// granter gives what is missing if the user agrees: by --grant, or when asked, which --yes rules out.
+type granter struct {
+	*readOptions
+	client     dynamic.Interface
+	results    *results
+	dryRun     kubeapi.DryRun
+	grant, yes bool
+}
+
+func (o *taskCommand) granter() granter {
+	return granter{readOptions: &o.readOptions, client: o.client, results: o.results, dryRun: o.dryRun, grant: o.grant, yes: o.yes}
+}
+
+// agree returns what the user agrees to give. It changes nothing, and fails if the task can't work without the rest.
+func (g granter) agree(ctx context.Context, lacks []lack) ([]lack, error) {
+	if len(lacks) == 0 {
 		return nil, nil
 	}
-	agreed, asks := o.grant, !o.grant && !o.yes && interactive(o.Factory) && o.dryRun == kubeapi.DryRunNone
+	agreed, asks := g.grant, !g.grant && !g.yes && interactive(g.Factory) && g.dryRun == kubeapi.DryRunNone
 	var offers []string
-	for _, l := range o.lacks {
+	for _, l := range lacks {
 		offers = append(offers, l.Offer)
-		if o.dryRun == kubeapi.DryRunClient || (!o.grant && !asks) {
+		if g.dryRun == kubeapi.DryRunClient || (!g.grant && !asks) {
 			continue
 		}
-		if err := l.Give(ctx, o.client, kubeapi.DryRunServer); err != nil {
-			o.warn("%v", err)
+		if err := l.Give(ctx, g.client, kubeapi.DryRunServer); err != nil {
+			g.warn("%v", err)
 			agreed, asks = false, false
 		}
 	}
 	if asks {
-		answer, err := ask(ctx, o.Factory, "The controller needs more for this cluster:\n  - "+strings.Join(offers, "\n  - ")+"\nGrant that? [y/N] ")
+		answer, err := ask(ctx, g.Factory, "This cluster needs more:\n  - "+strings.Join(offers, "\n  - ")+"\nGrant that? [y/N] ")
 		if err != nil {
 			return nil, err
 		}
 		agreed = strings.EqualFold(answer, "y") || strings.EqualFold(answer, "yes")
 	}
 	if agreed {
-		return o.lacks, nil
+		return lacks, nil
 	}
-	o.warnOfLacks()
-	if o.dryRun == kubeapi.DryRunNone && slices.ContainsFunc(o.lacks, func(l lack) bool { return l.fatal }) {
+	g.warnOfLacks(lacks)
+	if g.dryRun == kubeapi.DryRunNone && slices.ContainsFunc(lacks, func(l lack) bool { return l.fatal }) {
 		return nil, failure.Refusef("no task was created, because the controller would reject it: grant it that right first")
 	}
 	return nil, nil
 }
 
 // give carries out the grants that the user has agreed to.
-func (o *taskCommand) give(ctx context.Context, grants []lack) error {
-	for _, g := range grants {
-		if o.dryRun == kubeapi.DryRunNone {
-			if err := g.Give(ctx, o.client, o.dryRun); err != nil {
+func (g granter) give(ctx context.Context, grants []lack) error {
+	for _, l := range grants {
+		if g.dryRun == kubeapi.DryRunNone {
+			if err := l.Give(ctx, g.client, g.dryRun); err != nil {
 				return err
 			}
 		}
-		o.results.Printf("granted%s: %s", o.dryRun.Suffix(), g.Offer)
+		g.results.Printf("granted%s: %s", g.dryRun.Suffix(), l.Offer)
 	}
 	return nil
 }
 
-// grantNow finds, offers and gives in one go, for commands that have no plan to confirm first. They work without the grants, at least at first.
-func (o *taskCommand) grantNow(ctx context.Context, c *model.Cluster) error {
-	o.findLacks(ctx, c)
-	for i := range o.lacks {
-		o.lacks[i].fatal = false
+// offer asks and gives in one go, for commands that have no plan to confirm first. They work without the grants, at least at first.
+func (g granter) offer(ctx context.Context, lacks []lack) error {
+	for i := range lacks {
+		lacks[i].fatal = false
 	}
-	grants, err := o.agreeOnGrants(ctx)
+	grants, err := g.agree(ctx, lacks)
 	if err != nil {
 		return err
 	}
-	return o.give(ctx, grants)
+	return g.give(ctx, grants)
 }

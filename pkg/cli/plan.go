@@ -85,7 +85,7 @@ func (o *taskOptions) show(ctx context.Context, output *outputFlags, document pr
 	if err != nil {
 		return err
 	}
-	o.warnOfLacks()
+	o.warnOfLacks(o.lacks)
 	notAfter, err := parseNotAfter(o.notAfter, o.serverNow())
 	if err != nil {
 		return err

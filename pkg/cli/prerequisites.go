@@ -58,11 +58,3 @@ func (f *Factory) controller(ctx context.Context) *install.Controller {
 
 // agentImageDefault completes the usage of --agent-image. The installed image is first, because an agent in etcd's pods may be too old for the job.
 const agentImageDefault = "default: the one that was installed with the controller, or else that of the cluster's pods, or of this release"
-
-// installedAgentImage returns the image that 'install' has given the controller for short-lived pods, or an empty string.
-func (f *Factory) installedAgentImage(ctx context.Context) string {
-	if c := f.controller(ctx); c != nil {
-		return c.AgentImage
-	}
-	return ""
-}

@@ -200,7 +200,7 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 	if err := o.setNotAfter(t); err != nil {
 		return nil, err
 	}
-	if err := o.grantNow(ctx, c); err != nil {
+	if err := o.granter().offer(ctx, o.findLacks(ctx, c)); err != nil {
 		return nil, err
 	}
 	if err := o.createMembers(ctx, t, kubeapi.DryRunNone, o.ErrOut); err != nil {

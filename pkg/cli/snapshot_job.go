@@ -37,6 +37,7 @@ import (
 type jobFlags struct {
 	schedule, image string
 	keep            int
+	grant           bool
 	dryRun          kubeapi.DryRun
 	results         *results
 }
@@ -46,6 +47,7 @@ func (t *jobFlags) addFlags(cmd *cobra.Command, f *Factory) {
 	fs.StringVar(&t.schedule, "schedule", "", "with a claim or a bucket, take snapshots by this cron schedule, in UTC: create or change the cluster's CronJob")
 	fs.IntVar(&t.keep, "keep", 0, "with a claim or a bucket, how many snapshots of the cluster remain there; 0 keeps all")
 	fs.StringVar(&t.image, "agent-image", "", "for a Job or CronJob, image of etcdmember-agent; "+agentImageDefault)
+	fs.BoolVar(&t.grant, "grant", false, "for a Job or CronJob, copy the pull secret of 'make deploy' to the cluster's namespace if that lacks it")
 	addDryRunFlag(cmd, &t.dryRun)
 	t.results = newResults(f.Out, f.ErrOut)
 	t.results.addFlags(cmd)
@@ -60,7 +62,7 @@ func (o *snapshotOptions) byJob() bool {
 // completeJob checks the flags that need a Job, or a place for several snapshots.
 func (o *snapshotOptions) completeJob() error {
 	t := &o.job
-	for _, name := range []string{"schedule", "keep", "agent-image", "dry-run", "output"} {
+	for _, name := range []string{"schedule", "keep", "agent-image", "grant", "dry-run", "output"} {
 		switch {
 		case o.byJob() || !o.flags.Changed(name):
 		case o.to.Kind != location.Bucket:
@@ -109,6 +111,9 @@ func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error
 		return err
 	}
 	if err := o.fitJob(ctx, jobs, s, o.job.image); err != nil {
+		return err
+	}
+	if err := o.offerPullSecret(ctx, api.Dynamic, s); err != nil {
 		return err
 	}
 	if o.job.schedule != "" {
@@ -168,13 +173,30 @@ func (f *Factory) fitJob(ctx context.Context, jobs *snapshotjob.Client, s *snaps
 	if err != nil {
 		return err
 	}
-	if given == "" {
-		given = f.installedAgentImage(ctx)
+	if installed := f.controller(ctx); installed != nil && (given == "" || given == installed.AgentImage) {
+		given, s.PullSecret = installed.AgentImage, installed.AgentPullSecret
 	}
 	if s.Image = cmp.Or(given, image, version.AgentImage()); s.Image == "" {
 		return errors.New("the agent's image is needed for the Job, and neither the controller nor the cluster's pods name one: set --agent-image")
 	}
 	return jobs.FitSnapshots(ctx, s)
+}
+
+// offerPullSecret offers to copy the Secret with which a Job pulls its image. Without it a CronJob would fail unnoticed.
+func (o *snapshotOptions) offerPullSecret(ctx context.Context, client dynamic.Interface, s *snapshotjob.Snapshots) error {
+	installed := o.controller(ctx)
+	if s.PullSecret == "" || installed == nil {
+		return nil
+	}
+	missing, err := installed.PullSecretGrant(ctx, client, s.Cluster.Namespace)
+	if err != nil {
+		o.warn("can't check that the Job may pull its image: %v", err)
+	}
+	if missing == nil {
+		return nil
+	}
+	g := granter{readOptions: &o.readOptions, client: client, results: o.job.results, dryRun: o.job.dryRun, grant: o.job.grant}
+	return g.offer(ctx, []lack{{Grant: missing}})
 }
 
 func createJob(ctx context.Context, api *kubeclient.Clients, s *snapshotjob.Snapshots, dryRun kubeapi.DryRun) (*unstructured.Unstructured, error) {

@@ -218,7 +218,7 @@ func (o *taskCommand) run(ctx context.Context) error {
 			return err
 		}
 	}
-	grants, err := o.agreeOnGrants(ctx)
+	grants, err := o.granter().agree(ctx, o.lacks)
 	if err != nil {
 		return err
 	}
@@ -230,7 +230,7 @@ func (o *taskCommand) run(ctx context.Context) error {
 	if err := o.setNotAfter(p.Task); err != nil {
 		return err
 	}
-	if err := o.give(ctx, grants); err != nil {
+	if err := o.granter().give(ctx, grants); err != nil {
 		return err
 	}
 	if err := o.createMembers(ctx, p.Task, o.dryRun, o.ErrOut); err != nil {

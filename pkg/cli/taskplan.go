@@ -252,7 +252,7 @@ func (o *taskOptions) request() planner.Request {
 
 // warnOf prints what is wrong with a task, although its plan does not show it.
 func (o *taskOptions) warnOf(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) {
-	o.findLacks(ctx, c)
+	o.lacks = o.findLacks(ctx, c)
 	if o.kind.warning == nil {
 		return
 	}

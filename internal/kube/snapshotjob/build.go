@@ -49,8 +49,8 @@ type Snapshots struct {
 	Origin string
 	// Reading makes a Job that reads the claim, and saves nothing. Dir may be a file then.
 	Reading Reading
-	// Image has the agent.
-	Image string
+	// Image has the agent. PullSecret is a Secret for it besides those of the members, or empty.
+	Image, PullSecret string
 	// pod is set by FitSnapshots.
 	pod *corev1.Pod
 }
@@ -143,6 +143,7 @@ func (s *Snapshots) podOnAnyNode(w worker.Builder, args ...string) *corev1.Pod {
 	// The claim need not be usable on the members' nodes, and a snapshot must not preempt other pods.
 	pod.Spec.NodeSelector, pod.Spec.Affinity, pod.Spec.PriorityClassName = nil, nil, ""
 	worker.EnsureFSGroup(pod)
+	worker.AddPullSecret(pod, s.PullSecret)
 	return pod
 }
 

@@ -75,8 +75,13 @@ func (c *Client) create(ctx context.Context, pod *corev1.Pod, options metav1.Cre
 	}
 	pod = pod.DeepCopy()
 	pod.Spec.ImagePullSecrets = admitted.Spec.ImagePullSecrets
-	if secret := (corev1.LocalObjectReference{Name: c.api.AgentPullSecret}); !slices.Contains(pod.Spec.ImagePullSecrets, secret) {
-		pod.Spec.ImagePullSecrets = append(pod.Spec.ImagePullSecrets, secret)
-	}
+	AddPullSecret(pod, c.api.AgentPullSecret)
 	return pods.Create(ctx, pod, options)
+}
+
+// AddPullSecret adds one to those of a pod, unless its name is empty.
+func AddPullSecret(pod *corev1.Pod, name string) {
+	if secret := (corev1.LocalObjectReference{Name: name}); name != "" && !slices.Contains(pod.Spec.ImagePullSecrets, secret) {
+		pod.Spec.ImagePullSecrets = append(slices.Clip(pod.Spec.ImagePullSecrets), secret)
+	}
 }

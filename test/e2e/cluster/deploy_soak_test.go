@@ -55,6 +55,22 @@ func TestDeploy(t *testing.T) {
 	r.Contains(t, 0, "Grant that? [y/N]", "granted: copy the registry's password", "granted: let ServiceAccount", "Succeeded")
 	writes.Check(t)
 
+	// A campaign grants at each cluster's turn.
+	l.Kubectl(t, "delete", "rolebindings", "--all", "-n", c.Namespace)
+	plugin.In = strings.NewReader(plugin.Run(t, "plan", "defrag", "--all", "-n", c.Namespace, "-o", "yaml", e2e.Patiently).Stdout)
+	plugin.Run(t, "campaign", "run", "-", "--yes", "--grant", "--timeout=5m", e2e.Patiently).Contains(t, 0, "granted: let ServiceAccount", "1 Done")
+
+	// A Job needs the registry's password, too.
+	credentialsRun{c}.createSnapshotClaim(t)
+	l.Kubectl(t, "delete", "secret", "etcdmember-registry", "-n", c.Namespace)
+	schedule := []string{"snapshot", c.Name, "-n", c.Namespace, "--to=pvc/" + snapshotClaim, "--schedule=@yearly", e2e.Patiently}
+	plugin.In = nil
+	plugin.Run(t, schedule...).Contains(t, 0, "no current copy of Secret", "with --grant")
+	plugin.Run(t, append(schedule, "--grant")...).Contains(t, 0, "granted: copy the registry's password")
+	if names := l.Kubectl(t, "get", "cronjobs", "-n", c.Namespace, "-o", "jsonpath={..imagePullSecrets[*].name}"); !strings.Contains(names, "etcdmember-registry") {
+		t.Errorf("the CronJob's pull secrets are %q", names)
+	}
+
 	// The nodes had neither image.
 	pulls := l.Kubectl(t, "get", "events", "-A", "--field-selector=reason=Pulled", "-o", "jsonpath={.items[*].message}")
 	for _, program := range []string{"agent", "controller"} {
