@@ -140,11 +140,14 @@ func (j *volumeJudge) copiedData(young []string, message string) {
 		read := m.Basis == model.SourceLive || publishedOnClaim
 		return slices.Contains(young, m.Name) && (!read || m.Health != MemberHealthy)
 	})
-	if unverified {
-		j.find(ClaimYoung, Notice, "", message+": it started without data, and whether it has caught up with the others is not verified", "check with --live that it has caught up")
-		return
+	switch message += ": it started without data"; {
+	case slices.ContainsFunc(j.report.Findings, func(f Finding) bool { return f.Code == ClusterSplit }): // it may serve an empty cluster
+		j.find(ClaimYoung, Notice, "", message, "")
+	case unverified:
+		j.find(ClaimYoung, Notice, "", message+", and whether it has caught up with the others is not verified", "check with --live that it has caught up")
+	default:
+		j.find(ClaimYoung, Notice, "", message+", and has caught up with the others", "")
 	}
-	j.find(ClaimYoung, Notice, "", message+": it started without data, and has caught up with the others", "")
 }
 
 // oneByOne reports whether claims were replaced one after the other, as a roll of volumes does: each member could then copy the data. Claims

@@ -84,7 +84,7 @@ func TestCaughtUp(t *testing.T) {
 		"its agent's read works":    {cluster(3, renewed), false, verified, ""},
 		"its agent's read fails":    {cluster(3, renewed, at(1, notServing("ReadFailed"))), false, unverified, ask},
 		"a read of the old volume":  {cluster(3, renewed, claim(1, func(c *model.Claim) { c.Created = now })), false, unverified, ask},
-		"a read of another cluster": {asked(3, renewed, at(1, func(m *model.Member) { m.ClusterID.Value = "c2" })), false, unverified, ask},
+		"a read of another cluster": {asked(3, renewed, at(1, func(m *model.Member) { m.ClusterID.Value = "c2" })), false, "it started without data", ""},
 		"its agent is gone":         {cluster(3, renewed, at(1, publisherGone)), false, unverified, ask},
 	} {
 		t.Run(name, func(t *testing.T) {
