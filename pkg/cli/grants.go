@@ -39,8 +39,13 @@ func (o *taskOptions) checkCredentials(ctx context.Context, c *model.Cluster) er
 		l := c.Members[i].Live.Value
 		return failure.Refusef("can't query the members of %s: %s; %s", c.Key.Argument(), l.Err, l.Cure)
 	}
+	return o.checkRoot(ctx, c)
+}
+
+// checkRoot refuses if the certificate that was found in the pods lacks etcd's role root.
+func (o *readOptions) checkRoot(ctx context.Context, c *model.Cluster) error {
 	if cure := o.live.querier.RootCure(ctx, c); cure != "" {
-		return failure.Refusef("the task needs etcd's role root, and the certificate that the pods of %s mount does not have it; name one that does: %s",
+		return failure.Refusef("this needs etcd's role root, and the certificate that the pods of %s mount does not have it; name one that does: %s",
 			c.Key.Argument(), cure)
 	}
 	return nil

@@ -71,8 +71,10 @@ type credentialsRun struct{ *shapes.Cluster }
 // followAdvice runs the command by which a refused plan names root's certificate.
 func (c credentialsRun) followAdvice(t *testing.T) {
 	t.Helper()
+	annotation := "client-tls-secret=" + c.Secrets[1] + "/tls.crt,tls.key"
+	c.Plugin(t, "snapshot", c.Ref, "--to", filepath.Join(t.TempDir(), "a.db"), e2e.Patiently).Contains(t, 3, annotation)
 	r := c.Plugin(t, "plan", "roll-volumes", c.Ref, "--renew", e2e.Patiently)
-	r.Contains(t, 3, "client-tls-secret="+c.Secrets[1]+"/tls.crt,tls.key")
+	r.Contains(t, 3, annotation)
 	_, command, _ := strings.Cut(r.Stderr, ": kubectl ")
 	c.Lab.Kubectl(t, strings.Fields(command)...)
 }
