@@ -15,7 +15,7 @@ import (
 )
 
 // withDataDir are the flags of doctor that have a meaning for files.
-var withDataDir = []string{"data-dir", "wal-dir", "base", "output", "template", "allow-missing-template-keys"}
+var withDataDir = []string{"data-dir", "wal-dir", "base", "trust-base", "output", "template", "allow-missing-template-keys"}
 
 func (o *doctorOptions) checkDataDirFlags(cmd *cobra.Command, args []string) (err error) {
 	switch {
@@ -76,6 +76,9 @@ func (f *dataFlags) rescueCommand(d *rescue.Data, p *rescue.Plan) string {
 	}
 	if p.Base.Kind == rescue.Snapshot {
 		command += " --base " + manual.Quote(f.Snapshot)
+		if f.Trusted {
+			command += " --trust-base"
+		}
 	}
 	if len(p.Losses) > 0 {
 		command += " --allow-data-loss"

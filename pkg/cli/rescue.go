@@ -21,6 +21,8 @@ type dataFlags struct{ rescue.Source }
 func (d *dataFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&d.WAL, "wal-dir", "", "`DIR` of the log, if etcd has run with --wal-dir; default: member/wal in the data directory")
 	cmd.Flags().StringVar(&d.Snapshot, "base", "", "`SNAPSHOT` of the same cluster, to which the log is applied if the member's own database is damaged or too new")
+	cmd.Flags().BoolVar(&d.Trusted, "trust-base", false, "use --base although it shares no write with the log, as one that was saved right after a restore; "+
+		"one that contradicts the log is still refused")
 	_ = cmd.MarkFlagDirname("wal-dir")
 }
 
@@ -80,7 +82,7 @@ would be lost.`,
 }
 
 func (o *rescueOptions) complete(cmd *cobra.Command, args []string) (err error) {
-	for _, name := range []string{"to", "before", "base", "etcd", "allow-data-loss"} {
+	for _, name := range []string{"to", "before", "base", "trust-base", "etcd", "allow-data-loss"} {
 		if o.list && cmd.Flags().Changed(name) {
 			return fmt.Errorf("--%s can't be used with --list, which only reads the log", name)
 		}

@@ -62,8 +62,11 @@ func (p *page) used(size int64) (int64, error) {
 // readPage reads a branch or leaf page into buf, which grows as needed, and checks the bounds of its elements.
 func (b *boltFile) readPage(id uint64, buf *[]byte) (*page, error) {
 	pageSize := b.meta.pageSize
-	if id < 2 || id >= b.meta.pages || id > uint64(b.size/pageSize) {
-		return nil, b.corrupt("it refers to page %d, but has %d pages in %d bytes", id, b.meta.pages, b.size)
+	if id < 2 || id >= b.meta.pages {
+		return nil, b.corrupt("it refers to page %d, but has %d pages", id, b.meta.pages)
+	}
+	if id > uint64(b.size/pageSize) {
+		return nil, b.corrupt("it is cut off: it refers to page %d, but ends after %d bytes", id, b.size)
 	}
 	offset := int64(id) * pageSize
 	grow(buf, pageSize)

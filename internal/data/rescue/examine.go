@@ -32,6 +32,8 @@ type Source struct {
 	datadir.Paths
 	// Snapshot is a file of the same cluster. Empty: none.
 	Snapshot string
+	// Trusted takes the user's word for that, where the snapshot neither shares a write with the log nor contradicts it.
+	Trusted bool
 }
 
 // Kind says where a base is from.
@@ -85,6 +87,7 @@ type Data struct {
 	named string
 	// unlogged says that a crash explains why the database is ahead of the log.
 	unlogged bool
+	trusted  bool
 	requests *requests
 	held     *bbolt.DB
 }
@@ -102,6 +105,7 @@ func Examine(ctx context.Context, s Source) (*Data, error) {
 	if err != nil {
 		return nil, err
 	}
+	d.trusted = s.Trusted
 	if err = d.examine(ctx, s); err != nil {
 		d.Close()
 	}
@@ -191,7 +195,7 @@ func (d *Data) examine(ctx context.Context, s Source) (err error) {
 		if b.fit, err = d.compare(ctx, b, snapshot); err != nil {
 			return err
 		}
-		if b.Kind == Snapshot && b.fit.proven && b.fit.differs == "" {
+		if b.Kind == Snapshot && b.fit.differs == "" {
 			snapshot = b
 		}
 	}

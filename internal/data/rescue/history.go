@@ -39,17 +39,21 @@ type comparison struct {
 	// earlier are the runs before a gap, and crossed says that first is of one of those.
 	earlier []raftlog.Run
 	crossed bool
+	// mayDeny says that authentication or an alarm can have denied any request.
+	mayDeny bool
 	// intactFrom is an entry after which no revision can have been compacted.
 	intactFrom uint64
 	// open counts the revisions since the last match that the run does not explain. They are older than it, unless an older one is in it.
 	open      int
 	openText  string
 	openWhole bool // one of them is not compacted
-	wrong     int
-	seen      map[uint64]bool
+	// related says that the snapshot is of the base's history from here back: it fits the log, or has a later revision in common with the base.
+	related bool
+	wrong   int
+	seen    map[uint64]bool
 }
 
-// compare holds a base against the log. A snapshot of the same history, if there is one, stands in for the entries that the log no longer has.
+// compare holds a base against the log. A snapshot that does not contradict that, if there is one, stands in for the entries that the log no longer has.
 func (d *Data) compare(ctx context.Context, b, snapshot *Base) (fit, error) {
 	index := b.ConsistentIndex
 	if term := d.Log.Term(index); term != 0 && b.ConsistentTerm != 0 && term != b.ConsistentTerm {
@@ -60,12 +64,12 @@ func (d *Data) compare(ctx context.Context, b, snapshot *Base) (fit, error) {
 		requests: d.requests, first: first, at: index + 1, revision: b.Revision + 1, intactFrom: index, compacted: b.CompactRevision,
 		earlier: slices.DeleteFunc(d.Log.Runs(), func(r raftlog.Run) bool { return r.Last >= first }), seen: map[uint64]bool{},
 	}
-	denies := c.denies || len(b.Alarms) > 0
 	err := view(b.Path, func(tx *bbolt.Tx) error {
-		denies = denies || get(tx, bucketAuth, keyAuth) != nil
+		c.mayDeny = c.denies || len(b.Alarms) > 0 || get(tx, bucketAuth, keyAuth) != nil
 		if snapshot == nil {
 			return c.walk(ctx, tx.Bucket([]byte(bucketKey)), nil)
 		}
+		c.related = snapshot.fit.proven
 		return view(snapshot.Path, func(saved *bbolt.Tx) error {
 			return c.walk(ctx, tx.Bucket([]byte(bucketKey)), saved.Bucket([]byte(bucketKey)))
 		})
@@ -75,7 +79,7 @@ func (d *Data) compare(ctx context.Context, b, snapshot *Base) (fit, error) {
 	}
 	whole := first == 1 && d.fromBeginning()
 	c.endRun(whole)
-	if !denies {
+	if !c.mayDeny {
 		// Not before a gap, which may hide that authentication or an alarm was turned off.
 		c.findAbsent(max(c.intactFrom+1, first), index)
 	}
@@ -106,10 +110,12 @@ func (c *comparison) walk(ctx context.Context, keys, saved *bbolt.Bucket) error 
 		if saved != nil {
 			original = saved.Get(id)
 		}
+		same := bytes.Equal(original, kv)
+		c.related = c.related || same
 		switch revision := int64(binary.BigEndian.Uint64(id)); {
-		case original != nil && !bytes.Equal(original, kv):
+		case c.related && original != nil && !same:
 			c.wrong, c.differs = c.wrong+1, cmp.Or(c.differs, fmt.Sprintf("its value of key %.200q at revision %d is not the snapshot's", key, revision))
-		case !c.match(revision, key, value) && original != nil:
+		case !c.match(revision, key, value) && same:
 			c.confirmed++
 		}
 	}
@@ -179,7 +185,7 @@ func (c *comparison) crossGaps(revision int64) {
 // endRun judges the revisions that are still open. whole: nothing is older than the run.
 func (c *comparison) endRun(whole bool) {
 	// One that is not compacted is older than the run only if all entries before the last match have failed, or were taken for a gap's.
-	skipped := !c.crossed && len(between(c.dated, c.first, c.at-1)) > c.matched
+	skipped := !c.crossed && !c.mayDeny && len(between(c.dated, c.first, c.at-1)) > c.matched
 	if whole || (c.openWhole && skipped) {
 		c.contradict()
 	}

@@ -42,7 +42,7 @@ func (d *Data) Plan(before uint64) (*Plan, error) {
 		case why == "":
 			plans = append(plans, d.planFrom(b, before))
 		case b.Kind == Snapshot && (b.State != Sound || b.fit.differs != ""):
-			return nil, failure.Refusef("%s: name another snapshot, or none", why)
+			return nil, failure.Refusef("%s: name another snapshot, or see what the directory gives without one", why)
 		default:
 			reasons = append(reasons, why)
 		}
@@ -53,7 +53,7 @@ func (d *Data) Plan(before uint64) (*Plan, error) {
 	best := slices.MaxFunc(plans, better)
 	if i := slices.IndexFunc(d.Bases, func(b *Base) bool { return b.Kind == Snapshot }); i >= 0 {
 		if why := d.unusable(d.Bases[i], before); why != "" {
-			best.Doubts = append(best.Doubts, why+", so it is not used")
+			best.Doubts = append(best.Doubts, why+", so it is not the base")
 		}
 	}
 	return best, nil
@@ -115,11 +115,12 @@ func (d *Data) unusable(b *Base, before uint64) string {
 	case b.Kind != Snapshot:
 		return ""
 	case index > d.Log.Last():
-		return fmt.Sprintf("%s has entry %d, and is newer than all that can be read of the log", b.Name(), index)
+		return fmt.Sprintf("%s has entry %d, and is newer than all that can be read of the log, or from before a restore", b.Name(), index)
 	case run.Last < run.First:
 		return fmt.Sprintf("there is a gap between %s, which ends with entry %d, and the log, which has %s", b.Name(), index, d.Entries())
-	case !b.fit.proven:
-		return b.Name() + " has no write in common with the log, so nothing proves that they are one history"
+	case !b.fit.proven && !d.trusted:
+		return b.Name() + " has no write in common with the log, so nothing proves that they are one history (if you know that, as of one that was saved " +
+			"right after a restore, give it to 'rescue' with --trust-base)"
 	}
 	return ""
 }
@@ -130,11 +131,16 @@ func (d *Data) wayOut(before uint64) string {
 	if len(runs) == 0 {
 		return "The log has no entries either: restore a snapshot as it is, or use another member's data"
 	}
+	restored := ""
+	if d.Log.Around(0).Last > 0 && !d.fromBeginning() {
+		restored = "The cluster was restored, so its log lacks the keys that it began with, and no snapshot from before fits it. "
+	}
 	if before > 0 {
-		return fmt.Sprintf("Name with --base a snapshot that was saved between entries %d and %d. "+
+		return restored + fmt.Sprintf("Name with --base a snapshot that was saved between entries %d and %d. "+
 			"Until the cluster compacts, 'etcdctl get --rev' still reads deleted keys", d.Log.Around(before-1).First, before)
 	}
-	return fmt.Sprintf("Name with --base a snapshot that was saved after entry %d. Else restore a snapshot as it is, or use another member's data", runs[len(runs)-1].First)
+	return restored + fmt.Sprintf("Name with --base a snapshot that was saved after entry %d. Else restore a snapshot as it is, or use another member's data",
+		runs[len(runs)-1].First)
 }
 
 // Entries lists those that can be read.
@@ -207,6 +213,13 @@ func (p *Plan) findDoubts(toEnd bool) {
 	}
 	if toEnd && len(b.Members) != 1 {
 		doubt("other members, if there were any, may have later writes")
+	}
+	if b.Kind == Snapshot && !b.fit.proven {
+		doubt("only --trust-base says that the snapshot and the log are one history")
+	}
+	// Where the disk has lost writes to the database, it may have lost some to the log.
+	if own := d.Bases[0]; toEnd && len(p.Losses) == 0 && (own.State == Corrupt || d.NoStart != "") {
+		doubt("if the disk has zeroed the log's last records, that looks like its end: check the last writes that clients know of")
 	}
 	if n := b.fit.values - b.fit.matched - b.fit.confirmed; n > 0 && b.Kind == Database && b.fit.differs == "" {
 		doubt("a database has no checksums, and %d of its %s could not be compared with the log or a snapshot: changed bytes in those would go unnoticed", n, plural.Of(b.fit.values, "value"))

@@ -240,7 +240,7 @@ func TestRescueOtherHistory(t *testing.T) {
 		if ours.ClusterID != theirs.ClusterID || ours.MemberID != theirs.MemberID || ours.Term != theirs.Term {
 			t.Fatalf("IDs or terms tell the histories apart: %+v, %+v", ours, theirs)
 		}
-		rescue(own, "--base", filepath.Join(dir, name+".db"), "--allow-data-loss").Contains(t, cli.ExitRefused, "are not one history", `key "key-`)
+		rescue(own, "--base", filepath.Join(dir, name+".db"), "--allow-data-loss", "--trust-base").Contains(t, cli.ExitRefused, "are not one history", `key "key-`)
 	}
 	if !maps.Equal(contentsOf(t, own), before) {
 		t.Error("the directory has changed")
@@ -274,7 +274,10 @@ func TestRescueAltered(t *testing.T) {
 		"before a gap":    {database: []int{15}, log: []int{20}, code: cli.ExitRefused, says: `"key-15" at revision 32 is not one that the log has written`},
 		"between gaps":    {database: []int{15}, log: []int{10, 20, 25}, code: cli.ExitRefused, says: `"key-15" at revision 32`},
 		"in the snapshot": {database: []int{5}, log: []int{5, 20}, flags: []string{"--base", base}, code: cli.ExitRefused, says: `"key-5" at revision 12 is not the snapshot's`},
-		"no other copy":   {database: []int{20}, log: []int{20}, says: "1 of its 60 values could not be compared"},
+		"in a snapshot that the log does not continue": {
+			database: []int{5}, log: []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11}, flags: []string{"--base", base}, code: cli.ExitRefused, says: "is not the snapshot's",
+		},
+		"no other copy": {database: []int{20}, log: []int{20}, says: "1 of its 60 values could not be compared"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
@@ -342,11 +345,17 @@ func TestRescueRestored(t *testing.T) {
 	if got, err := client.TimeToLive(t.Context(), lease.ID, clientv3.WithAttachedKeys()); err != nil || len(got.Keys) != 1 {
 		t.Errorf("the lease: %v, %v", got, err)
 	}
+	base := filepath.Join(t.TempDir(), "base.db")
+	stream, file := e2e.MustGet[*clientv3.SnapshotResponse](t)(client.SnapshotWithVersion(t.Context())), e2e.MustGet[*os.File](t)(os.Create(base))
+	e2e.MustGet[int64](t)(file.ReadFrom(stream.Snapshot))
+	must(t, file.Close())
 	e2e.MustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), "new", "value"))
 	c.stop(m, syscall.SIGKILL)
 	must(t, os.Remove(filepath.Join(m.paths.Data, "member/snap/db")))
-	rescue("second.db", "--allow-data-loss").Contains(t, cli.ExitRefused, "there is no database to apply the log to")
+	rescue("second.db", "--allow-data-loss").Contains(t, cli.ExitRefused, "there is no database to apply the log to", "The cluster was restored")
+	rescue("second.db", "--base", base, "--allow-data-loss").Contains(t, cli.ExitRefused, "with --trust-base")
 	if left := e2e.MustGet[[]os.DirEntry](t)(os.ReadDir(dir)); len(left) != 1 {
 		t.Errorf("beside the one snapshot: %v", left)
 	}
+	rescue("second.db", "--base", base, "--trust-base").Contains(t, 0, "only --trust-base says", "saved: revision 3, 2 keys")
 }
