@@ -253,20 +253,18 @@ func (o *restoreOptions) run(ctx context.Context) error {
 	found, _, _ := strings.Cut(t.Status.Message, ". To ")
 	fmt.Fprintln(o.ErrOut, printer.Sanitize(found))
 	if o.planOnly {
-		aborted, err := o.tasks().SetDesired(ctx, t, v1alpha1.DesiredAborted)
-		if err != nil {
-			o.abort(ctx, t)
-			return err
-		}
-		// Until it has deleted its pods and claims, the restore that follows would be rejected.
-		if _, err := o.followUntil(ctx, aborted); err != nil || *o.results.flags.OutputFormat == "" {
+		if err := o.abortAndWait(ctx, t); err != nil || *o.results.flags.OutputFormat == "" {
 			return err
 		}
 		return printTask(o.Factory, o.results, t)
 	}
 	key := task.Key(t)
 	if err := confirm(ctx, o.Factory, o.yes, "restore "+key.Argument()+" in namespace "+key.Namespace, key.Name); err != nil {
-		o.abort(ctx, t)
+		if ctx.Err() != nil {
+			o.abort(ctx, t)
+		} else {
+			_ = o.abortAndWait(ctx, t) // it has said what has become of the task
+		}
 		return err
 	}
 	confirmed, err := o.tasks().Finish(ctx, t)
@@ -324,6 +322,17 @@ func (o *restoreOptions) send(ctx context.Context, t *v1alpha1.EtcdMemberTask) e
 		case <-time.After(followInterval):
 		}
 	}
+}
+
+// abortAndWait ends a task that was not confirmed. Until that has deleted its pods and claims, the restore that follows would be rejected.
+func (o *restoreOptions) abortAndWait(ctx context.Context, t *v1alpha1.EtcdMemberTask) error {
+	aborted, err := o.tasks().SetDesired(ctx, t, v1alpha1.DesiredAborted)
+	if err != nil {
+		o.abort(ctx, t)
+		return err
+	}
+	_, err = o.followUntil(ctx, aborted)
+	return err
 }
 
 // abort ends a task that was not confirmed, and has changed nothing, when the command fails. It says what has become of the task.
