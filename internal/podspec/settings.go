@@ -121,15 +121,25 @@ func (s *shell) configuration(file string) Flags {
 			f[name] = strconv.FormatFloat(value, 'f', -1, 64)
 		case bool:
 			f[name] = strconv.FormatBool(value)
-		case map[string]any: // etcd-druid lists URLs by the member's name, which can have a prefix
-			for member, urls := range value {
-				if list, ok := urls.([]any); ok && strings.HasSuffix("-"+member, "-"+s.pod.Name) {
-					f[name] = strings.ReplaceAll(strings.Trim(fmt.Sprint(list), "[]"), " ", ",")
-				}
-			}
+		case map[string]any:
+			s.section(f, name, value)
 		}
 	}
 	return f
+}
+
+// section adds the flags that a map in the configuration file stands for.
+func (s *shell) section(f Flags, name string, values map[string]any) {
+	prefix, ofTLS := map[string]string{"client-transport-security": "", "peer-transport-security": "peer-"}[name]
+	for key, value := range values {
+		if file, ok := value.(string); ok && ofTLS {
+			f[prefix+key] = file
+		}
+		// etcd-druid lists URLs by the member's name, which can have a prefix.
+		if list, ok := value.([]any); ok && strings.HasSuffix("-"+key, "-"+s.pod.Name) {
+			f[name] = strings.ReplaceAll(strings.Trim(fmt.Sprint(list), "[]"), " ", ",")
+		}
+	}
 }
 
 // sidecar is the container from which etcd-druid's wrapper gets all settings. Nil: the pod's Container is no such wrapper.

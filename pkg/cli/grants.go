@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
@@ -35,16 +36,26 @@ func (o *taskOptions) checkCredentials(ctx context.Context, c *model.Cluster) er
 	if o.live.querier == nil || o.kind.typ == task.Archive {
 		return nil
 	}
-	if i := slices.IndexFunc(c.Members, func(m model.Member) bool { return m.Live.Value.Cure != "" }); i >= 0 {
-		l := c.Members[i].Live.Value
-		return failure.Refusef("can't query the members of %s: %s; %s", c.Key.Argument(), l.Err, l.Cure)
+	querier, who := o.live.querier, ""
+	if bare := querier.WithoutGivenTLS(); bare != nil {
+		querier, who, c = bare, "the controller does not get --cacert, --cert and --key, and ", new(*c)
+		c.Members = slices.Clone(c.Members)
+		if err := querier.Ask(ctx, []*model.Cluster{c}); err != nil {
+			return err
+		}
 	}
-	return o.checkRoot(ctx, c)
+	for _, m := range c.Members {
+		l := m.Live.Value
+		if noCA := who != "" && l.NoCredentials && c.Access.CAKey == ""; l.Cure != "" || noCA {
+			return failure.Refusef("%scan't query the members of %s: %s", who, c.Key.Argument(), strings.TrimSuffix(l.Err+"; "+l.Cure, "; "))
+		}
+	}
+	return checkRoot(ctx, querier, c)
 }
 
 // checkRoot refuses if the certificate that was found in the pods lacks etcd's role root.
-func (o *readOptions) checkRoot(ctx context.Context, c *model.Cluster) error {
-	if cure := o.live.querier.RootCure(ctx, c); cure != "" {
+func checkRoot(ctx context.Context, querier *live.Querier, c *model.Cluster) error {
+	if cure := querier.RootCure(ctx, c); cure != "" {
 		return failure.Refusef("this needs etcd's role root, and the certificate that the pods of %s mount does not have it; name one that does: %s",
 			c.Key.Argument(), cure)
 	}
@@ -65,6 +76,9 @@ func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) (lacks []
 	reached := func(m model.Member) bool {
 		return m.Published.Source == model.SourceObserver && m.Ready.Value.Status == "True"
 	}
+	denied := func(m model.Member) bool {
+		return m.Published.Source == model.SourceObserver && m.Ready.Value.Reason == v1alpha1.ReadyReasonPermissionDenied
+	}
 	assumed := apierrors.IsForbidden(err) && !slices.ContainsFunc(c.Members, reached) && !o.server.Lacks(ctx, v1alpha1.EtcdMemberTaskResource.Resource)
 	if assumed {
 		controller = &install.Controller{Namespace: manifests.DefaultNamespace, ServiceAccount: manifests.ControllerName}
@@ -79,7 +93,7 @@ func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) (lacks []
 			if assumed {
 				g.Lack = "if it runs in namespace " + controller.Namespace + ", " + g.Lack
 			}
-			lacks = append(lacks, lack{g, fatal && !assumed})
+			lacks = append(lacks, lack{g, fatal && (!assumed || slices.ContainsFunc(c.Members, denied))})
 		}
 	}
 	typ := o.kind.typ

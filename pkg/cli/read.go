@@ -341,7 +341,7 @@ func (o *readOptions) noteUnverified(reports []health.Report) {
 			from := map[model.Source]string{model.SourcePod: "pods and Leases", model.SourceMemberLease: "Leases"}[m.Basis]
 			if from != "" && m.Health == health.MemberHealthy {
 				note := "note: Health is derived from " + from + ", which can be 45 s old."
-				if len(o.Files) == 0 {
+				if len(o.Files) == 0 && o.live.querier == nil {
 					note += " Use --live to verify roles and replication."
 				}
 				fmt.Fprintln(o.ErrOut, note)

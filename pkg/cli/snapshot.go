@@ -129,7 +129,7 @@ func (o *snapshotOptions) complete(args []string) (err error) {
 func (o *snapshotOptions) run(ctx context.Context) error {
 	c, err := o.onlyCluster(ctx)
 	if err == nil && o.live.querier != nil {
-		err = o.checkRoot(ctx, c) // a CronJob would fail unnoticed
+		err = checkRoot(ctx, o.live.querier, c) // a CronJob would fail unnoticed
 	}
 	switch {
 	case err != nil:

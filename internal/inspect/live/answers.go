@@ -27,6 +27,8 @@ type query struct {
 	at time.Time
 	// distrusted: TLS or authentication has failed with our credentials.
 	distrusted bool
+	// mayUseTLS: it has closed a plain connection, and its workload does not say what it expects.
+	mayUseTLS bool
 }
 
 // ask sends all requests at once, so that a member that does not answer costs one timeout.

@@ -135,8 +135,7 @@ func (l *Querier) readTLS(ctx context.Context, c *model.Cluster) (etcd.TLSPEM, e
 		case unknown && c.Unmanaged != "":
 			return pem, errors.New("the CA of their certificates is unknown: give --cacert, --cert and --key on the command line")
 		case unknown:
-			return pem, missingError{"the CA of their certificates is unknown: give --cacert on the command line, or name a Secret with ca.crt, tls.crt and tls.key: " +
-				annotateCommand(c, "SECRET")}
+			return pem, missingError{"the CA of their certificates is unknown" + l.nameAnyCA(c)}
 		}
 		wg.Go(func() { pem.CA, caErr = l.readCA(ctx, c.Key.Namespace, access) })
 	}
@@ -154,6 +153,19 @@ func (l *Querier) readTLS(ctx context.Context, c *model.Cluster) (etcd.TLSPEM, e
 	}
 	wg.Wait()
 	return pem, cmp.Or(caErr, certErr)
+}
+
+// nameAnyCA continues the error for an unknown CA.
+func (l *Querier) nameAnyCA(c *model.Cluster) string {
+	return ": " + l.withFlags("give --cacert on the command line, or ") + "name a Secret with ca.crt, tls.crt and tls.key: " + annotateCommand(c, "SECRET")
+}
+
+// withFlags leaves advice out of the controller's errors: no flag of the plugin reaches that.
+func (l *Querier) withFlags(advice string) string {
+	if l.o.TimeoutFlag == "" {
+		return ""
+	}
+	return advice
 }
 
 func (l *Querier) readCA(ctx context.Context, namespace string, access model.Access) ([]byte, error) {
@@ -201,7 +213,7 @@ func (l *Querier) get(ctx context.Context, kind, namespace, name, flags string, 
 		case apierrors.IsNotFound(err):
 			advice = "check its name"
 		}
-		return fmt.Errorf("can't read %s %s/%s; %s, or give %s on the command line: %w", kind, namespace, name, advice, flags, err)
+		return fmt.Errorf("can't read %s %s/%s; %s: %w", kind, namespace, name, advice+l.withFlags(", or give "+flags+" on the command line"), err)
 	}
 	if err := json.Unmarshal(raw, into); err != nil {
 		return fmt.Errorf("can't parse %s %s/%s; give %s on the command line: %w", kind, namespace, name, flags, err)

@@ -85,7 +85,7 @@ func TestLiveTLS(t *testing.T) {
 		"in the cluster without a name": {access: model.Access{TLS: true, TLSKnown: true, CASecret: "both", ClientSecret: "both"}, inCluster: true, err: "leave out --in-cluster", notAsked: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			l, err := New(&rest.Config{Host: api.URL}, Options{Timeout: inTime, TLS: tc.given, InCluster: tc.inCluster})
+			l, err := New(&rest.Config{Host: api.URL}, Options{Timeout: inTime, TimeoutFlag: "--member-timeout", TLS: tc.given, InCluster: tc.inCluster})
 			if err != nil {
 				t.Fatal(err)
 			}

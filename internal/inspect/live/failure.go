@@ -20,19 +20,22 @@ func (m *query) failed(ctx context.Context, err error, credentials *credentials)
 		m.live.Refused, m.live.Denied, m.live.LoginUnanswered = true, true, etcd.IsLoginUnanswered(err)
 		return
 	}
-	if ours, failure := m.route.Failure(); failure != nil {
-		m.live.Err, m.live.NotAsked = failure.Error(), ours
+	ours, failure := m.route.Failure()
+	if failure == nil && !etcd.IsNotAnswering(err) {
 		return
 	}
-	if !etcd.IsNotAnswering(err) {
-		return
-	}
+	// A port-forward fails, too, if it still has our data when the member rejects the certificate.
+	cutOff := failure != nil && (strings.Contains(failure.Error(), "broken pipe") || strings.Contains(failure.Error(), "connection reset"))
 	text := err.Error()
-	if credentials.tls != nil && !strings.Contains(text, "tls: ") {
+	if credentials.tls != nil && !strings.Contains(text, "tls: ") && (failure == nil || cutOff) {
 		if why := m.handshake(ctx, credentials); why != nil && strings.Contains(why.Error(), remoteAlert) {
 			text = fmt.Sprintf("asking etcd at %s: %v", m.live.Endpoint, why)
 			m.live.Err = text
 		}
+	}
+	if rejected := cutOff && strings.Contains(text, remoteAlert); failure != nil && !rejected {
+		m.live.Err, m.live.NotAsked = failure.Error(), ours
+		return
 	}
 	// gRPC returns handshake errors as text.
 	m.distrusted = m.distrusted || slices.ContainsFunc([]string{"tls: ", "authentication handshake failed", "error reading server preface"},
@@ -77,7 +80,7 @@ func (m *query) failed(ctx context.Context, err error, credentials *credentials)
 		m.live.NotAsked = true // etcd closes such a connection without a word
 		m.live.Err += ": it may not use TLS; then its URL begins with http://"
 	case credentials.guessed && strings.Contains(text, "error reading server preface"):
-		m.live.NotAsked = true
+		m.live.NotAsked, m.mayUseTLS = true, true
 		m.live.Err += ": it may use TLS, of which its workload says nothing; on the command line give --cacert, and --cert and --key where it asks for them; " +
 			"for tasks, name their Secret in annotation " + v1alpha1.AnnotationClientTLSSecret + " of the StatefulSet"
 	}

@@ -22,7 +22,7 @@ import (
 type Options struct {
 	// Timeout is for reaching one member and all requests to it together. 0: etcd.DefaultTimeout.
 	Timeout time.Duration
-	// TimeoutFlag is the flag that sets Timeout, for errors. It may be empty.
+	// TimeoutFlag is the flag that sets Timeout, for errors. Empty: the caller has no flags, and errors name none.
 	TimeoutFlag string
 	// TLS replaces what the clusters' Secrets have: the CA, and the certificate with its key.
 	TLS etcd.TLSPEM

@@ -109,7 +109,7 @@ func TestPassword(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := &guard{}
-			l, _ := withSecrets(t, Options{User: etcd.User{Password: test.given}}, map[string]string{"main-0": g.serve(t, false)})
+			l, _ := withSecrets(t, Options{TimeoutFlag: "--member-timeout", User: etcd.User{Password: test.given}}, map[string]string{"main-0": g.serve(t, false)})
 			for range 3 {
 				c := lockedBy(test.secret, "main-0")
 				ask(t, l, c)

@@ -1,6 +1,7 @@
 package live
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -25,7 +26,7 @@ func (l *Querier) adviseOnCredentials(ctx context.Context, c *model.Cluster, mem
 		return
 	}
 	lacks := func(m *query) bool {
-		return m.live.NoCredentials || (m.live.Denied && c.Access.TLS && c.Access.LoginSecret == "")
+		return m.live.NoCredentials || m.mayUseTLS || (m.live.Denied && c.Access.TLS && c.Access.LoginSecret == "")
 	}
 	if !slices.ContainsFunc(members, lacks) {
 		return
@@ -34,7 +35,8 @@ func (l *Querier) adviseOnCredentials(ctx context.Context, c *model.Cluster, mem
 	if command := l.suggest(ctx, c, credentials.ca, denied); command != "" {
 		for _, m := range members {
 			if lacks(m) {
-				m.live.Cure = "name the certificate for clients: " + command
+				m.live.Cure, m.live.NoCredentials = "name the certificate for clients: "+command, m.live.NoCredentials || m.mayUseTLS
+				m.live.Err = strings.TrimSuffix(m.live.Err, l.nameAnyCA(c)) // the command is better
 			}
 		}
 	}
@@ -56,52 +58,107 @@ func (l *Querier) RootCure(ctx context.Context, c *model.Cluster) string {
 	if command := l.suggest(ctx, c, credentials.ca, true); command != "" {
 		return command
 	}
-	return annotateCommand(c, "SECRET/CERT-KEY,KEY-KEY")
+	return annotateCommand(c, anyPair)
+}
+
+// anyPair stands for a certificate that the user must find.
+const anyPair = "SECRET/CERT-KEY,KEY-KEY"
+
+// WithoutGivenTLS returns a Querier that has only the clusters' own certificates, as the controller does. Nil: this one has no others.
+func (l *Querier) WithoutGivenTLS() *Querier {
+	if len(l.o.TLS.CA)+len(l.o.TLS.Cert) == 0 {
+		return nil
+	}
+	bare := &Querier{o: l.o, client: l.client, slots: l.slots, reach: l.reach}
+	bare.o.TLS, bare.o.Hash = etcd.TLSPEM{}, false
+	return bare
 }
 
 // annotateCommand names a client certificate.
 func annotateCommand(c *model.Cluster, value string) string {
-	return fmt.Sprintf("kubectl annotate sts %s -n %s --overwrite %s=%s", c.Key.Name, c.Key.Namespace, v1alpha1.AnnotationClientTLSSecret, value)
+	return annotate(c, v1alpha1.AnnotationClientTLSSecret+"="+value)
 }
 
-// suggest returns the command that names a better certificate among the namespace's Secrets, or nothing. Without a CA, only the Secret that the cluster
-// names is searched.
+func annotate(c *model.Cluster, annotation string) string {
+	return fmt.Sprintf("kubectl annotate sts %s -n %s --overwrite %s", c.Key.Name, c.Key.Namespace, annotation)
+}
+
+// suggest returns the command that names a better certificate among the namespace's Secrets, and the CA if the cluster names none. It may be empty.
 func (l *Querier) suggest(ctx context.Context, c *model.Cluster, ca []byte, onlyRoot bool) string {
 	if c.Key.Kind != model.KindStatefulSet || c.Unmanaged != "" {
 		return ""
 	}
 	ctx, cancel := l.limited(ctx)
 	defer cancel()
-	selector := "type!=helm.sh/release.v1" // those are large
-	var roots *x509.CertPool
-	if len(ca) == 0 {
-		selector = "metadata.name=" + c.Access.ClientSecret
-	} else {
-		roots = x509.NewCertPool()
-		roots.AppendCertsFromPEM(ca)
-	}
-	raw, err := l.client.Get().AbsPath(coreAPI).Namespace(c.Key.Namespace).Resource("secrets").Param("fieldSelector", selector).DoRaw(ctx)
-	var list corev1.SecretList
-	if err != nil || json.Unmarshal(raw, &list) != nil {
-		return ""
-	}
-	cert, key := c.Access.ClientKeys()
-	best, rank, present := "", 0, c.Access.ClientSecret+"/"+cert+","+key
-	for _, secret := range list.Items {
-		for keys, leaf := range clientPairs(secret.Data, roots) {
-			value, r := secret.Name+"/"+keys, rankOf(leaf)
-			if tried := value == present && roots != nil; !tried && (r > rank || (r == rank && value < best)) {
-				best, rank = value, r
-			}
+	var found hidden
+	lacksCA := l.lacksCA(ctx, c)
+	if lacksCA {
+		if found = l.findHidden(ctx, c); found.open {
+			return annotate(c, found.caAnnotation)
+		} else if found.ca != nil {
+			ca = found.ca
 		}
 	}
-	if best == "" || (onlyRoot && rank < rankRoot) {
+	cert, key := c.Access.ClientKeys()
+	wanted := search{ca: ca, mounted: found.client, onlyRoot: onlyRoot}
+	if !lacksCA && len(ca) > 0 {
+		wanted.tried = c.Access.ClientSecret + "/" + cert + "," + key
+	}
+	best, hasCA := l.bestPair(ctx, c, wanted)
+	switch {
+	case found.ca != nil:
+		return annotateCommand(c, cmp.Or(best, anyPair)) + " " + found.caAnnotation
+	case best == "":
 		return ""
+	case lacksCA && !hasCA:
+		return annotateCommand(c, best) + " " + v1alpha1.AnnotationCASecret + "=SECRET/CA-KEY"
 	}
 	return annotateCommand(c, best)
 }
 
-const rankRoot = 3
+// search is one for a client's certificate. Those have the form of their annotation.
+type search struct {
+	// ca has signed it. Without one, only the Secret that the cluster names is searched.
+	ca []byte
+	// mounted is the pod's own, and tried one that has failed. Both may be empty.
+	mounted, tried string
+	onlyRoot       bool
+}
+
+// bestPair returns the best certificate, and whether its Secret has a ca.crt.
+func (l *Querier) bestPair(ctx context.Context, c *model.Cluster, s search) (best string, hasCA bool) {
+	selector := "type!=helm.sh/release.v1" // those are large
+	var roots *x509.CertPool
+	if len(s.ca) == 0 {
+		selector = "metadata.name=" + c.Access.ClientSecret
+	} else {
+		roots = x509.NewCertPool()
+		roots.AppendCertsFromPEM(s.ca)
+	}
+	raw, err := l.client.Get().AbsPath(coreAPI).Namespace(c.Key.Namespace).Resource("secrets").Param("fieldSelector", selector).DoRaw(ctx)
+	var list corev1.SecretList
+	if err != nil || json.Unmarshal(raw, &list) != nil {
+		return s.mounted, false
+	}
+	rank := 0
+	for _, secret := range list.Items {
+		for keys, leaf := range clientPairs(secret.Data, roots) {
+			value, r := secret.Name+"/"+keys, rankOf(leaf)
+			switch {
+			case value == s.tried, s.onlyRoot && r < rankRoot:
+				continue
+			case value == s.mounted:
+				r = rankMounted
+			}
+			if r > rank || (r == rank && value < best) {
+				best, rank, hasCA = value, r, len(secret.Data["ca.crt"]) > 0
+			}
+		}
+	}
+	return best, hasCA
+}
+
+const rankRoot, rankMounted = 3, 4
 
 // rankOf prefers etcd's user root, and then a certificate that is only for clients.
 func rankOf(leaf *x509.Certificate) int {
