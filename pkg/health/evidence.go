@@ -148,6 +148,8 @@ func (j *causeJudge) complaint(d *diagnosis) (severity Severity, found bool) {
 			continue
 		}
 		stranger := strings.Contains(c.Text, "rejected connection") && one.name != "CertificateExpired"
+		// etcd's HTTP gateway connects to etcd with the server's certificate, which need not be one for clients. Those of gRPC don't use it.
+		ownGateway := strings.Contains(c.Text, "addrConn.createTransport failed") && one.name == "CertificateRefused"
 		stopped := !c.Time.IsZero() && j.Now.Sub(c.Time) > stillLogged
 		switch alarm, _ := logs.Alarm(c.Text); {
 		case alarm != "":
@@ -158,7 +160,7 @@ func (j *causeJudge) complaint(d *diagnosis) (severity Severity, found bool) {
 		case compiled(slowSync).MatchString(c.Text):
 			grave = append(grave, c) // a slow disk shows only now and then
 		case one.name == causeSlow && c.Repeats+1 < floodLogged:
-		case one.name == causeSlow, stopped, stranger && !j.diagnoser.othersDown(d.member):
+		case one.name == causeSlow, stopped, ownGateway, stranger && !j.diagnoser.othersDown(d.member):
 			minor = append(minor, c)
 		default:
 			grave = append(grave, c)

@@ -75,6 +75,10 @@ func TestWhatCounts(t *testing.T) {
 		"a rejected local connection": {byPods(3, hangs(0, warn(`rejected connection: tls: "::1" does not match any of DNSNames`))), Degraded, "not ready", "certificate"},
 		"what those log that serve":   {byPods(3, hangs(0, stranger), logging(1, false, stranger)), Degraded, "main-0: not ready", "main-0: a certificate"},
 		"a peer that DNS had not yet": {byPods(3, logging(1, false, stranger)), Healthy, "", "certificate"},
+		"a server certificate that etcd's own gateway can't use": {
+			byPods(3, logging(1, false, strings.Repeat(warn(`grpc: addrConn.createTransport failed to connect to {Addr: 0.0.0.0:2379}: remote error: tls: bad certificate`), 20))),
+			Healthy, "Notice EtcdComplains", "Warning",
+		},
 		"the name of a new pod": {
 			byPods(3, hangs(0, warn("lookup main-1.main: no such host")), pod(1, func(p *model.Pod) { p.Created = now })), Degraded, "not ready", "resolve",
 		},
