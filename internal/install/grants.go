@@ -5,6 +5,8 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"reflect"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -54,10 +56,10 @@ func (c *Controller) SecretGrant(ctx context.Context, client dynamic.Interface, 
 	}
 	const rbac = "rbac.authorization.k8s.io"
 	role := newObject(rbac+"/v1", "Role", namespace, manifests.ControllerName+"-"+name)
-	role.Object["rules"] = []any{map[string]any{"apiGroups": []any{""}, "resources": []any{"secrets"}, "verbs": []any{"get"}, "resourceNames": []any{name}}}
+	role.Object["rules"] = secretRules(name)
 	binding := newObject(rbac+"/v1", "RoleBinding", namespace, role.GetName())
 	binding.Object["roleRef"] = map[string]any{"apiGroup": rbac, "kind": "Role", "name": role.GetName()}
-	binding.Object["subjects"] = []any{map[string]any{"kind": "ServiceAccount", "namespace": c.Namespace, "name": c.ServiceAccount}}
+	binding.Object["subjects"] = onlySubject(c.Namespace, c.ServiceAccount)
 	return &Grant{
 		Lack:  fmt.Sprintf("the controller may not read Secret %s, which it needs to query the members", name),
 		Offer: fmt.Sprintf("let ServiceAccount %s/%s read Secret %s", c.Namespace, c.ServiceAccount, name),
@@ -67,6 +69,20 @@ func (c *Controller) SecretGrant(ctx context.Context, client dynamic.Interface, 
 		},
 		objects: []*unstructured.Unstructured{role, binding}, effective: allowed,
 	}, nil
+}
+
+func secretRules(name string) []any {
+	return []any{map[string]any{"apiGroups": []any{""}, "resources": []any{"secrets"}, "verbs": []any{"get"}, "resourceNames": []any{name}}}
+}
+
+func onlySubject(namespace, account string) []any {
+	return []any{map[string]any{"kind": "ServiceAccount", "namespace": namespace, "name": account}}
+}
+
+// grantedSecret returns the Secret that a binding is named after, if that is only for the controller in a namespace.
+func grantedSecret(binding *unstructured.Unstructured, namespace string) (secret string, is bool) {
+	secret, named := strings.CutPrefix(binding.GetName(), manifests.ControllerName+"-")
+	return secret, named && reflect.DeepEqual(binding.Object["subjects"], onlySubject(namespace, manifests.ControllerName))
 }
 
 // PullSecretGrant returns a copy of the Secret with which short-lived pods pull the agent's image, or nil if the namespace needs none or has a current one.

@@ -3,11 +3,13 @@ package install
 import (
 	"context"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -48,6 +50,11 @@ func (o *Uninstaller) inspect(ctx context.Context) (*installation, error) {
 		in.objects = append(in.objects, objects...)
 	}
 	if o.All {
+		grants, err := o.grants(ctx)
+		if err != nil {
+			return nil, err
+		}
+		in.objects = append(in.objects, grants...)
 		crds, err := BuiltinCRDs(nil)
 		if err != nil {
 			return nil, err
@@ -89,6 +96,32 @@ func (o *Uninstaller) installed(ctx context.Context, kind manifests.Kind) ([]*un
 		}
 	}
 	return objects, nil
+}
+
+// grants returns the bindings and roles by which the controller may read a Secret, as SecretGrant and its commands create them.
+func (o *Uninstaller) grants(ctx context.Context) (all []*unstructured.Unstructured, err error) {
+	var roles []*unstructured.Unstructured
+	bindings, err := kubeapi.ListAll(ctx, o.Client.Resource(grantResources["RoleBinding"]), "")
+	if apierrors.IsForbidden(err) {
+		o.Report.Printf("warning: you may not list RoleBindings, so those that let the controller read Secrets stay: delete %s-SECRET in etcd's namespaces", manifests.ControllerName)
+		return nil, nil
+	} else if err != nil {
+		return nil, kubeapi.Explain(err, "list RoleBindings in all namespaces")
+	}
+	for i := range bindings {
+		secret, is := grantedSecret(&bindings[i], o.Namespace)
+		if !is {
+			continue
+		}
+		role, err := o.Client.Resource(grantResources["Role"]).Namespace(bindings[i].GetNamespace()).Get(ctx, bindings[i].GetName(), metav1.GetOptions{})
+		if err != nil && !apierrors.IsNotFound(err) {
+			return nil, kubeapi.Explain(err, "read Role %s in namespace %s", bindings[i].GetName(), bindings[i].GetNamespace())
+		}
+		if err == nil && reflect.DeepEqual(role.Object["rules"], secretRules(secret)) {
+			all, roles = append(all, &bindings[i]), append(roles, role)
+		}
+	}
+	return append(all, roles...), nil
 }
 
 // inspectNamespace finds out whether the controller's namespace can be deleted: 'install' has created it, and nothing else runs in it.

@@ -21,7 +21,7 @@ import (
 // reportPlan reports what will be deleted, and what stays.
 func (o *Uninstaller) reportPlan(ctx context.Context, in *installation) {
 	o.Report.Printf("Will be deleted from %s:", o.Where)
-	for _, line := range in.deleted() {
+	for _, line := range in.deleted(o.Namespace) {
 		o.Report.Printf("  %s", line)
 	}
 	o.Report.Printf("Will stay:")
@@ -41,15 +41,19 @@ func (o *Uninstaller) reportPlan(ctx context.Context, in *installation) {
 	}
 }
 
-// deleted describes what will be deleted, a line for each kind.
-func (in *installation) deleted() []string {
+// deleted describes what will be deleted, a line for each kind. controllers is the controller's namespace.
+func (in *installation) deleted(controllers string) []string {
 	var lines []string
 	for _, objects := range [][]*unstructured.Unstructured{in.objects, in.crds} {
 		for i := 0; i < len(objects); {
 			var names []string
 			kind := objects[i].GetKind()
 			for ; i < len(objects) && objects[i].GetKind() == kind; i++ {
-				names = append(names, objects[i].GetName())
+				name := objects[i].GetName()
+				if ns := objects[i].GetNamespace(); ns != "" && ns != controllers {
+					name += " in namespace " + ns
+				}
+				names = append(names, name)
 			}
 			lines = append(lines, kind+" "+strings.Join(names, ", "))
 		}

@@ -58,7 +58,19 @@ func testUninstall(t *testing.T, s *apiServer) {
 		if r := s.installer(t); r.Code != 0 {
 			t.Fatalf("install: %+v", r)
 		}
+		// As the printed commands create them. The second is somebody else's as well.
+		for name, subjects := range map[string][]string{"tls": nil, "shared": {"--user=alice"}} {
+			role := "etcdmember-controller-" + name
+			s.kubectl(t, t.TempDir(), "create", "role", role, "-n", "stored", "--verb=get", "--resource=secrets", "--resource-name="+name).Contains(t, 0)
+			s.kubectl(t, t.TempDir(), append([]string{
+				"create", "rolebinding", role, "-n", "stored", "--role=" + role, "--serviceaccount=etcdmember-system:etcdmember-controller",
+			}, subjects...)...).Contains(t, 0)
+		}
 		r := s.plugin(t, "uninstall", "--all", "--yes")
+		r.Contains(t, 0, "RoleBinding etcdmember-controller-tls in namespace stored")
+		if left := s.kubectl(t, t.TempDir(), "get", "roles,rolebindings", "-n", "stored", "-o", "name").Stdout; strings.Contains(left, "-tls") || strings.Count(left, "-shared") != 2 {
+			t.Errorf("these are left:\n%s", left)
+		}
 		if r.Code != 0 || !strings.Contains(r.Stdout, e2e.MembersLine+" deleted\n") || !strings.Contains(r.Stderr, "  1 EtcdMember and 1 EtcdMemberTask, in namespace stored (2)\n") {
 			t.Errorf("uninstall --all: %+v", r)
 		}
