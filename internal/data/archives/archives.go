@@ -33,7 +33,10 @@ const deletedWithin = time.Minute
 // Deletable says why an archive must not be deleted, or nil.
 func Deletable(a model.Archive) error {
 	switch shared := safety.DeleteArchive(a); {
-	case a.State != model.ArchiveKept && a.State != model.ArchiveFailed && (a.State != model.ArchiveUnknown || a.UID == ""):
+	case a.State == model.ArchiveUnknown && a.UID == "":
+		return failure.Refusef("%s is not deleted: only its task names it, and you may not read it. PersistentVolumes belong to no namespace: have an administrator "+
+			"run 'kubectl etcdmember archive prune %s -n %s --older-than AGE'", a.Name, a.Cluster.Name, a.Cluster.Namespace)
+	case a.State != model.ArchiveKept && a.State != model.ArchiveFailed && a.State != model.ArchiveUnknown:
 		return failure.Refusef("%s is not deleted: its state is %s%s", a.Name, a.State, prefixed(": ", a.Message))
 	case a.NeededBy != "":
 		return failure.Refusef("%s is not deleted: task %s is not finished and names it; see 'kubectl etcdmember rollout status task/%s -n %s'",

@@ -41,6 +41,8 @@ func Keep(a model.Archive, volumes map[string]model.Archive, owner Owner, before
 		return "too young"
 	case a.NeededBy != "":
 		return "an unfinished task names them"
+	case a.State == model.ArchiveUnknown && a.UID == "":
+		return "you may not read them; have an administrator run this command"
 	case Deletable(a) != nil:
 		return "they need a person; 'archive delete' of each says why"
 	case owner.Verdict == "" && owner.NamespaceGone:
