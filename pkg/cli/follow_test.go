@@ -363,3 +363,14 @@ func TestFollowCause(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", d)
 	}
 }
+
+// TestPageDuringWait: a step that is done does not stay on its member's line, where it would look stuck.
+func TestPageDuringWait(t *testing.T) {
+	waiting := followed()
+	waiting.Status.Steps[1].DoneAt = waiting.Status.Steps[0].DoneAt
+	var out bytes.Buffer
+	newFollower(&out).printProgress(waiting)
+	if !strings.Contains(out.String(), "> main-1   for 60s\x1b") || strings.Contains(out.String(), "evict") {
+		t.Errorf("page: %q", out.String())
+	}
+}

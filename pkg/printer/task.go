@@ -272,8 +272,10 @@ func writeMemberProgress(b *strings.Builder, t *v1alpha1.EtcdMemberTask, last v1
 		switch {
 		case m.Phase == v1alpha1.TaskMemberInProgress:
 			mark, text = "> ", "for "+duration.HumanDuration(d)
-			if last.Member == m.Name {
-				text, shown = text+": "+cmp.Or(last.Message, last.Name), true
+			shown = shown || last.Member == m.Name
+			// During a wait, the step before it would look stuck.
+			if last.Member == m.Name && (last.DoneAt == nil || t.Status.Phase == v1alpha1.TaskRunning) {
+				text += ": " + cmp.Or(last.Message, last.Name)
 			}
 		case m.Phase == v1alpha1.TaskMemberDone && begun:
 			text += " in " + duration.HumanDuration(d)
