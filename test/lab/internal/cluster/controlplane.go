@@ -20,7 +20,7 @@ const etcdURL = "http://127.0.0.1:2379"
 // controllers are those that the lab's workloads need. The rest of the controller manager's would only cost memory
 // and start-up time.
 var controllers = []string{
-	"statefulset-controller", "replicaset-controller", "deployment-controller", "daemonset-controller", "job-controller",
+	"statefulset-controller", "replicaset-controller", "deployment-controller", "daemonset-controller", "job-controller", "cronjob-controller",
 	"garbage-collector-controller", "namespace-controller", "pod-garbage-collector-controller",
 	"serviceaccount-controller", "serviceaccount-token-controller", "root-ca-certificate-publisher-controller",
 	"persistentvolume-binder-controller", "persistentvolume-protection-controller", "persistentvolumeclaim-protection-controller",
