@@ -189,5 +189,9 @@ func (v *View) restored() *roll.Decision {
 	if v.StatusLags {
 		backup += ". Its status does not show that yet: see 'kubectl etcdmember doctor " + v.Cluster + " --live'"
 	}
-	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: "the cluster is restored" + backup + ". Restart programs that watch keys or hold leases, such as API servers and controllers. The old volumes are kept"}
+	message := "the cluster is restored" + backup + ". Restart programs that watch keys or hold leases, such as API servers and controllers"
+	if v.KeepsVolumes {
+		message += ". The old volumes are kept"
+	}
+	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: message}
 }

@@ -69,6 +69,8 @@ type View struct {
 	Made *v1alpha1.RestoreMade
 	// Started: the task has recorded the step that starts the members.
 	Started bool
+	// KeepsVolumes: it has recorded old volumes. A new cluster has none.
+	KeepsVolumes bool
 	// ConfirmedMember was the source when the members were stopped, and ConfirmedRevision its revision.
 	ConfirmedMember   string
 	ConfirmedRevision int64

@@ -175,7 +175,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		Objects: *objects, Now: now, Cluster: onCommandLine(c.Key), Desired: t.Spec.Desired, Begun: st.StartedAt != nil,
 		Confirmed: t.Spec.Finish != nil && *t.Spec.Finish, Request: *t.Spec.Config.Restore,
 		Druid: c.Key.Kind == model.KindEtcd, Suspended: st.Workload != nil && len(st.Workload.Suspended) > 0,
-		Live: map[string]restore.Live{}, LastProgress: progress(t),
+		Live: map[string]restore.Live{}, LastProgress: progress(t), KeepsVolumes: len(st.Archives) > 0,
 	}
 	v.Hibernated = v.Druid && c.Wanted.Or(-1) == 0
 	if st.Restore != nil {
