@@ -79,7 +79,7 @@ var mayImport = map[string][]string{
 	"internal/data/volumecopy":               {"internal/data/disk", "pkg/model"},
 	"internal/data/location":                 {},
 	"internal/data/bucket":                   {"internal/data/location"},
-	"internal/data/snapshots":                {"internal/data/bucket", "internal/plural", "pkg/apis", "internal/data/disk", "pkg/etcd", "pkg/datadir"},
+	"internal/data/snapshots":                {"internal/data/bucket", "internal/data/rescue", "internal/plural", "pkg/apis", "internal/data/disk", "pkg/etcd", "pkg/datadir"},
 	"internal/data/snapshots/snapshotsource": {"pkg/etcd", "pkg/model", "pkg/apis"},
 	"pkg/founding":                           {"pkg/apis", "pkg/model", "internal/member/bootstrap"},
 	"pkg/etcd":                               {"internal/podspec", "internal/textfile"},
@@ -88,7 +88,7 @@ var mayImport = map[string][]string{
 	"internal/inspect/etcdfiles":             {"internal/inspect/logs", "internal/podspec/distribution", "pkg/apis", "pkg/model"},
 	"internal/inspect/report":                {"pkg/model"},
 	"internal/inspect/report/collect":        {"internal/inspect/report", "pkg/apis", "pkg/health", "pkg/model", "pkg/printer", "pkg/source", "pkg/version"},
-	"internal/inspect/live":                  {"internal/podspec/distribution", "pkg/apis", "pkg/model", "pkg/etcd", "internal/kube/kubeapi"},
+	"internal/inspect/live":                  {"internal/podspec", "pkg/apis", "pkg/model", "pkg/etcd", "internal/kube/kubeapi"},
 	"pkg/source":                             {"internal/safety", "pkg/apis", "pkg/model", "pkg/etcd", "internal/inspect/logs", "internal/inspect/etcdfiles", "internal/inspect/dump", "internal/inspect/report", "internal/plural", "internal/inspect/live", "internal/kube/kubeapi", "internal/podspec"},
 	"pkg/workload":                           {"internal/kube", "internal/restore", "pkg/apis", "pkg/model"}, // only for other programs
 	"pkg/archive":                            {"internal/data/disk", "pkg/apis", "pkg/model", "pkg/etcd"},

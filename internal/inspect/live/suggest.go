@@ -26,7 +26,8 @@ func (l *Querier) adviseOnCredentials(ctx context.Context, c *model.Cluster, mem
 		return
 	}
 	lacks := func(m *query) bool {
-		return m.live.NoCredentials || m.mayUseTLS || (m.live.Denied && c.Access.TLS && c.Access.LoginSecret == "")
+		deniedByName := m.live.Denied && c.Access.TLS && c.Access.LoginSecret == ""
+		return m.live.NoCredentials || m.mayUseTLS || deniedByName
 	}
 	if !slices.ContainsFunc(members, lacks) {
 		return
