@@ -143,7 +143,6 @@ func (s *Snapshots) podOnAnyNode(w worker.Builder, args ...string) *corev1.Pod {
 	// The claim need not be usable on the members' nodes, and a snapshot must not preempt other pods.
 	pod.Spec.NodeSelector, pod.Spec.Affinity, pod.Spec.PriorityClassName = nil, nil, ""
 	worker.EnsureFSGroup(pod)
-	worker.AddPullSecret(pod, s.PullSecret)
 	return pod
 }
 
@@ -175,13 +174,18 @@ func (c *Client) FitSnapshots(ctx context.Context, s *Snapshots) error {
 	for _, build := range []func(worker.Builder) *corev1.Pod{s.newPodWithGroup, s.newPod} {
 		s.pod = build(w)
 		s.pod.Namespace, s.pod.Name = s.Cluster.Namespace, kubeclient.Shorten(s.Cluster.Name, "-snapshot-dry-run")
-		_, err = c.workers.Admit(ctx, w, s.pod, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
-		if err == nil {
+		var admitted *corev1.Pod
+		if admitted, err = c.workers.Admit(ctx, w, s.pod, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}}); err == nil {
+			if s.PullSecret != "" { // a pod that names one does not get those of its ServiceAccount, which etcd's image may need
+				s.pod.Spec.ImagePullSecrets = admitted.Spec.ImagePullSecrets
+			}
+			worker.AddPullSecret(s.pod, s.PullSecret)
 			return nil
 		}
 		notAdmitted := apierrors.IsForbidden(err) && !strings.Contains(err.Error(), "cannot create resource")
 		if refused := kubeclient.IsDenied(err) || notAdmitted; !refused {
 			s.pod = build(w) // a user who may create Jobs need not have the right to create pods
+			worker.AddPullSecret(s.pod, s.PullSecret)
 			return nil
 		}
 	}

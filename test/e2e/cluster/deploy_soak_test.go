@@ -57,17 +57,18 @@ func TestDeploy(t *testing.T) {
 
 	// A campaign grants at each cluster's turn.
 	l.Kubectl(t, "delete", "rolebindings", "--all", "-n", c.Namespace)
-	plugin.In = strings.NewReader(plugin.Run(t, "plan", "defrag", "--all", "-n", c.Namespace, "-o", "yaml", e2e.Patiently).Stdout)
+	plugin.In = strings.NewReader(plugin.Run(t, "plan", "roll-volumes", "--all", "--renew", "--soak=1s", "-n", c.Namespace, "-o", "yaml", e2e.Patiently).Stdout)
 	plugin.Run(t, "campaign", "run", "-", "--yes", "--grant", "--timeout=5m", e2e.Patiently).Contains(t, 0, "granted: let ServiceAccount", "1 Done")
 
 	// A Job needs the registry's password, too.
 	credentialsRun{c}.createSnapshotClaim(t)
 	l.Kubectl(t, "delete", "secret", "etcdmember-registry", "-n", c.Namespace)
+	l.Kubectl(t, "patch", "serviceaccount", "default", "-n", c.Namespace, "-p", `{"imagePullSecrets":[{"name":"for-etcd"}]}`)
 	schedule := []string{"snapshot", c.Name, "-n", c.Namespace, "--to=pvc/" + snapshotClaim, "--schedule=@yearly", e2e.Patiently}
 	plugin.In = nil
 	plugin.Run(t, schedule...).Contains(t, 0, "no current copy of Secret", "with --grant")
 	plugin.Run(t, append(schedule, "--grant")...).Contains(t, 0, "granted: copy the registry's password")
-	if names := l.Kubectl(t, "get", "cronjobs", "-n", c.Namespace, "-o", "jsonpath={..imagePullSecrets[*].name}"); !strings.Contains(names, "etcdmember-registry") {
+	if names := l.Kubectl(t, "get", "cronjobs", "-n", c.Namespace, "-o", "jsonpath={..imagePullSecrets[*].name}"); names != "for-etcd etcdmember-registry" {
 		t.Errorf("the CronJob's pull secrets are %q", names)
 	}
 
