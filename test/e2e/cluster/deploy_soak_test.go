@@ -27,7 +27,8 @@ func TestDeploy(t *testing.T) {
 		config := fmt.Sprintf(`{"auths":{%q:{"auth":%q}}}`, registry, base64.StdEncoding.EncodeToString([]byte("user:"+password)))
 		e2e.NoError(t, os.WriteFile(filepath.Join(docker, "config.json"), []byte(config), 0o600))
 		// Other tests may have applied roles and policies of another version.
-		cmd := exec.CommandContext(t.Context(), "make", "deploy", "REGISTRY="+registry+"/team", "INSTALL_FLAGS=--force-conflicts")
+		// The version makes images of their own: once a kubelet has pulled one with a password, it gives it to no pod without.
+		cmd := exec.CommandContext(t.Context(), "make", "deploy", "REGISTRY="+registry+"/team", "INSTALL_FLAGS=--force-conflicts", "VERSION=v0.1.0-private-dev")
 		cmd.Dir, cmd.Env = repository, append(os.Environ(), "KUBECONFIG="+l.Kubeconfig(), "DOCKER_CONFIG="+docker)
 		cmd.Stdin = e2e.Terminal(t, "y\n")
 		out, err := cmd.CombinedOutput()
