@@ -54,7 +54,7 @@ drained; 1 it may not; 2 unknown, or an error. With --data-dir: 0 the data is in
   kubectl etcdmember doctor main -o jsonpath='{range .findings[*]}{.code}{"\n"}{end}'`,
 		ValidArgsFunction: validClusterArgs(f),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if slices.ContainsFunc([]string{"data-dir", "wal-dir", "base"}, cmd.Flags().Changed) {
+			if slices.ContainsFunc([]string{"data-dir", "wal-dir", "base", "trust-base"}, cmd.Flags().Changed) {
 				return o.runDataDir(cmd, args)
 			}
 			if err := o.complete(args); err != nil {

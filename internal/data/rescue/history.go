@@ -39,8 +39,8 @@ type comparison struct {
 	// earlier are the runs before a gap, and crossed says that first is of one of those.
 	earlier []raftlog.Run
 	crossed bool
-	// mayDeny says that authentication or an alarm can have denied any request.
-	mayDeny bool
+	// mayDeny says that authentication or an alarm can have denied any request, and ofSnapshot that the base is one.
+	mayDeny, ofSnapshot bool
 	// intactFrom is an entry after which no revision can have been compacted.
 	intactFrom uint64
 	// open counts the revisions since the last match that the run does not explain. They are older than it, unless an older one is in it.
@@ -62,7 +62,7 @@ func (d *Data) compare(ctx context.Context, b, snapshot *Base) (fit, error) {
 	first := d.Log.Around(index).First
 	c := &comparison{
 		requests: d.requests, first: first, at: index + 1, revision: b.Revision + 1, intactFrom: index, compacted: b.CompactRevision,
-		earlier: slices.DeleteFunc(d.Log.Runs(), func(r raftlog.Run) bool { return r.Last >= first }), seen: map[uint64]bool{},
+		earlier: slices.DeleteFunc(d.Log.Runs(), func(r raftlog.Run) bool { return r.Last >= first }), seen: map[uint64]bool{}, ofSnapshot: b.Kind == Snapshot,
 	}
 	err := view(b.Path, func(tx *bbolt.Tx) error {
 		c.mayDeny = c.denies || len(b.Alarms) > 0 || get(tx, bucketAuth, keyAuth) != nil
@@ -185,7 +185,9 @@ func (c *comparison) crossGaps(revision int64) {
 // endRun judges the revisions that are still open. whole: nothing is older than the run.
 func (c *comparison) endRun(whole bool) {
 	// One that is not compacted is older than the run only if all entries before the last match have failed, or were taken for a gap's.
-	skipped := !c.crossed && !c.mayDeny && len(between(c.dated, c.first, c.at-1)) > c.matched
+	// A snapshot without any match may follow only denied requests, and is not used anyway without the user's word.
+	unproven := c.ofSnapshot && c.matched == 0 && c.mayDeny
+	skipped := !c.crossed && !unproven && len(between(c.dated, c.first, c.at-1)) > c.matched
 	if whole || (c.openWhole && skipped) {
 		c.contradict()
 	}
