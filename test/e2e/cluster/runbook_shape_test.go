@@ -12,11 +12,11 @@ var volatile = []struct {
 	as string
 }{
 	{regexp.MustCompile(`[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f-]{22}`), "UID"},
-	{regexp.MustCompile(`\b(main-[a-z]+(?:-[a-z]+)?-)[a-z0-9]{5}\b`), "${1}ID"},
+	{regexp.MustCompile(`\b((?:main|plain)-[a-z]+(?:-[a-z]+)?-)[a-z0-9]{5}\b`), "${1}ID"},
 	{regexp.MustCompile(`\b([0-9a-f]{8}|[0-9a-f]{13,16})\b`), "ID"},
 	{regexp.MustCompile(`\b\d+/\d{2,}\b`), "TERM/INDEX"},
 	{regexp.MustCompile(`\*Leader|Leader|Follower`), "ROLE"},
-	{regexp.MustCompile(`\bmain-\d\b`), "MEMBER"},
+	{regexp.MustCompile(`\b(main|plain)-\d\b`), "MEMBER"},
 	{regexp.MustCompile(`\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(Z| UTC)?`), "TIME"},
 	{regexp.MustCompile(`\b(\d+(\.\d+)?(ms|µs|s|m|h|d))+\b`), "TIME"},
 	{regexp.MustCompile(`\b\d+(\.\d+)?([KMG]i?B?|B)\b`), "SIZE"},
