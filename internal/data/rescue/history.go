@@ -215,8 +215,8 @@ func (c *comparison) find(key, value []byte, last uint64) uint64 {
 		c.seen[hash] = true
 		return max(lastOf(c.puts[hash], last), lastOf(c.puts[keyHash], last))
 	}
-	// A value from before the log can be kept only until the key gets another.
-	if firstValue > 0 {
+	// A value from before the run can be kept only until the key gets another. One that it got in an earlier run may have been replaced in the gap.
+	if firstValue >= c.first {
 		last = min(last, firstValue)
 	}
 	return lastOf(c.puts[keyHash], last)

@@ -263,6 +263,12 @@ func TestRescueAltered(t *testing.T) {
 			must(t, os.WriteFile(base, snapshotOf(t, c), 0o600))
 		}
 	}
+	// The last put keeps a value whose own entry may be lost.
+	for _, op := range []clientv3.Op{
+		clientv3.OpPut("key-0", value(30)), clientv3.OpPut("key-1", "later"), clientv3.OpPut("key-2", "later"), clientv3.OpPut("key-0", "", clientv3.WithIgnoreValue()),
+	} {
+		e2e.MustGet[clientv3.OpResponse](t)(client.Do(t.Context(), op))
+	}
 	c.stop(m, syscall.SIGTERM)
 	for name, tc := range map[string]struct {
 		database, log []int
@@ -270,14 +276,14 @@ func TestRescueAltered(t *testing.T) {
 		code          int
 		says          string
 	}{
-		"no change":       {log: []int{1, 3, 4, 20}, says: "saved: revision 61, 31 keys"},
+		"no change":       {log: []int{1, 3, 4, 20, 30}, says: "saved: revision 65, 31 keys"},
 		"before a gap":    {database: []int{15}, log: []int{20}, code: cli.ExitRefused, says: `"key-15" at revision 32 is not one that the log has written`},
 		"between gaps":    {database: []int{15}, log: []int{10, 20, 25}, code: cli.ExitRefused, says: `"key-15" at revision 32`},
 		"in the snapshot": {database: []int{5}, log: []int{5, 20}, flags: []string{"--base", base}, code: cli.ExitRefused, says: `"key-5" at revision 12 is not the snapshot's`},
 		"in a snapshot that the log does not continue": {
 			database: []int{5}, log: []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11}, flags: []string{"--base", base}, code: cli.ExitRefused, says: "is not the snapshot's",
 		},
-		"no other copy": {database: []int{20}, log: []int{20}, says: "1 of its 60 values could not be compared"},
+		"no other copy": {database: []int{20}, log: []int{20}, says: "1 of its 64 values could not be compared"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
