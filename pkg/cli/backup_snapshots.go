@@ -130,7 +130,7 @@ func (o *savedOptions) readClaim(ctx context.Context, reading snapshotjob.Readin
 	if err := useClaim(ctx, api, s, o.from); err != nil {
 		return nil, err
 	}
-	if err := o.fitJob(ctx, jobs, s, o.image); err != nil {
+	if err := fitJob(ctx, jobs, s, o.controller(ctx), o.image); err != nil {
 		return nil, err
 	}
 	job, err := createJob(ctx, api, s, kubeapi.DryRunNone)

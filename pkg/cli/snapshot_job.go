@@ -23,6 +23,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/snapshotjob"
@@ -110,10 +111,11 @@ func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error
 	if s.Endpoints, err = endpointsForPods(c); err != nil {
 		return err
 	}
-	if err := o.fitJob(ctx, jobs, s, o.job.image); err != nil {
+	installed := o.controller(ctx)
+	if err := fitJob(ctx, jobs, s, installed, o.job.image); err != nil {
 		return err
 	}
-	if err := o.offerPullSecret(ctx, api.Dynamic, s); err != nil {
+	if err := o.offerPullSecret(ctx, api.Dynamic, s, installed); err != nil {
 		return err
 	}
 	if o.job.schedule != "" {
@@ -167,13 +169,13 @@ func endpointsForPods(c *model.Cluster) ([]string, error) {
 	return endpoints, nil
 }
 
-// fitJob chooses the agent's image unless one is given, and makes the pod like the members.
-func (f *Factory) fitJob(ctx context.Context, jobs *snapshotjob.Client, s *snapshotjob.Snapshots, given string) error {
+// fitJob chooses the agent's image unless one is given, and makes the pod like the members. installed may be nil.
+func fitJob(ctx context.Context, jobs *snapshotjob.Client, s *snapshotjob.Snapshots, installed *install.Controller, given string) error {
 	image, err := jobs.AgentImageOf(ctx, s.Cluster)
 	if err != nil {
 		return err
 	}
-	if installed := f.controller(ctx); installed != nil && (given == "" || given == installed.AgentImage) {
+	if installed != nil && (given == "" || given == installed.AgentImage) {
 		given, s.PullSecret = installed.AgentImage, installed.AgentPullSecret
 	}
 	if s.Image = cmp.Or(given, image, version.AgentImage()); s.Image == "" {
@@ -183,9 +185,8 @@ func (f *Factory) fitJob(ctx context.Context, jobs *snapshotjob.Client, s *snaps
 }
 
 // offerPullSecret offers to copy the Secret with which a Job pulls its image. Without it a CronJob would fail unnoticed.
-func (o *snapshotOptions) offerPullSecret(ctx context.Context, client dynamic.Interface, s *snapshotjob.Snapshots) error {
-	installed := o.controller(ctx)
-	if s.PullSecret == "" || installed == nil {
+func (o *snapshotOptions) offerPullSecret(ctx context.Context, client dynamic.Interface, s *snapshotjob.Snapshots, installed *install.Controller) error {
+	if s.PullSecret == "" { // only an installed controller has one
 		return nil
 	}
 	missing, err := installed.PullSecretGrant(ctx, client, s.Cluster.Namespace)
