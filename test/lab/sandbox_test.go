@@ -82,6 +82,10 @@ func TestEverythingEndsWithTheSupervisor(t *testing.T) {
 	if cgroups(where.ID()) == 0 {
 		t.Error("the lab has no cgroups of its own")
 	}
+	want := sandbox.CgroupRoot(where.ID()) + "/daemons"
+	if got, err := os.ReadFile(fmt.Sprintf("/proc/%d/cgroup", s.Init)); !strings.Contains(string(got), want) {
+		t.Errorf("the daemons are in the cgroups %s (%v), want %s", got, err, want)
+	}
 
 	if err := syscall.Kill(s.Supervisor, syscall.SIGKILL); err != nil {
 		t.Fatal(err)

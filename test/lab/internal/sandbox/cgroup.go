@@ -19,6 +19,9 @@ func CgroupRoot(id string) string { return "/etcdmember-lab-" + id }
 // NodeCgroup is where the cgroups of a node begin.
 func NodeCgroup(id, node string) string { return CgroupRoot(id) + "/" + node }
 
+// daemonsCgroup has all of a lab that is not in a pod: the control plane, kubelets and containerd.
+func daemonsCgroup(id string) string { return CgroupRoot(id) + "/daemons" }
+
 // PodCgroup is the directory of a pod's cgroup, which has one for each container. Empty: the kubelet has made none.
 func PodCgroup(id, node, uid string) string {
 	for _, hierarchy := range []string{"", "pids"} { // v2, v1
@@ -55,14 +58,14 @@ func cgroupHierarchies() ([]string, error) {
 	return dirs, nil
 }
 
-// makeCgroups makes the groups that the kubelets are rooted in.
+// makeCgroups makes the group of the daemons, and those that the kubelets are rooted in.
 func makeCgroups(id string, nodes []string) error {
 	hierarchies, err := cgroupHierarchies()
 	if err != nil {
 		return err
 	}
 	for _, h := range hierarchies {
-		groups := []string{CgroupRoot(id)}
+		groups := []string{CgroupRoot(id), daemonsCgroup(id)}
 		for _, n := range nodes {
 			groups = append(groups, NodeCgroup(id, n))
 		}
@@ -78,7 +81,7 @@ func makeCgroups(id string, nodes []string) error {
 				return err
 			}
 			if g == CgroupRoot(id) {
-				preferPods(dir)
+				prefer(dir)
 			}
 		}
 	}
@@ -90,13 +93,23 @@ func AddNodeCgroup(id, node string) (remove func() error, err error) {
 	return func() error { return removeGroup(NodeCgroup(id, node)) }, makeCgroups(id, []string{node})
 }
 
-// preferPods gives the pods of all nodes together as much of the processor as eight busy processes of the host have. By default
-// they have as much as one, and etcd elects another leader when it does not run for a second. Where this is not allowed the lab works
-// nevertheless.
-func preferPods(dir string) {
+// prefer gives a group eight times the processor time of a busy neighbour: etcd elects another leader when it does not run for a second.
+// It reports false in hierarchies of other controllers, and where this is not allowed. The lab works nevertheless.
+func prefer(dir string) bool {
 	for file, weight := range map[string]string{"cpu.shares": "8192", "cpu.weight": "800"} {
 		if _, err := os.Stat(filepath.Join(dir, file)); err == nil {
-			_ = os.WriteFile(filepath.Join(dir, file), []byte(weight), 0o644)
+			return os.WriteFile(filepath.Join(dir, file), []byte(weight), 0o644) == nil
+		}
+	}
+	return false
+}
+
+// PrecedePods gives this process and those that it starts precedence over the pods, whose load would make the API server time out.
+func PrecedePods(id string) {
+	hierarchies, _ := cgroupHierarchies() // makeCgroups has read them
+	for _, h := range hierarchies {
+		if dir := filepath.Join(h, daemonsCgroup(id)); prefer(dir) {
+			_ = os.WriteFile(filepath.Join(dir, "cgroup.procs"), []byte("0"), 0o644) // 0 is the writer
 		}
 	}
 }

@@ -20,6 +20,7 @@ func Init(configPath string) error {
 	if err := ReadJSON(configPath, &c); err != nil {
 		return err
 	}
+	PrecedePods(c.Layout.ID())
 	// Opened now, for the host's /proc is gone in a moment and the sandbox's knows this executable by no path.
 	exe, err := os.Open("/proc/self/exe")
 	if err != nil {
