@@ -169,7 +169,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations:
-    etcdmember.github.io/schema-version: "3"
+    etcdmember.github.io/schema-version: "4"
   labels:
     app.kubernetes.io/name: etcdmember-controller
     app.kubernetes.io/part-of: kubectl-etcdmember

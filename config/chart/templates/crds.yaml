@@ -6,7 +6,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    etcdmember.github.io/schema-version: "3"
+    etcdmember.github.io/schema-version: "4"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
@@ -950,7 +950,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    etcdmember.github.io/schema-version: "3"
+    etcdmember.github.io/schema-version: "4"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember

@@ -23,7 +23,12 @@ import (
 )
 
 // releases are the commits whose API is kept.
-var releases = []string{"c3d4576c23626b41e72eec0678348cb9aeba8401", "5b79494de06b679207c7c20e039e1cfcb6372f35", "d202f5880b4c8aec3a28f990646f1676cee6e4c2"}
+var releases = []string{
+	"c3d4576c23626b41e72eec0678348cb9aeba8401",
+	"5b79494de06b679207c7c20e039e1cfcb6372f35",
+	"d202f5880b4c8aec3a28f990646f1676cee6e4c2",
+	"881a7769c16e590077d1315dcdd0903719f488a6",
+}
 
 // allowedFile has the accepted changes, one a line: what is printed here, "  # " and the reason.
 const allowedFile = "hack/public-api-allowed.txt"

@@ -118,7 +118,7 @@ status:
   publishedBy:
     type: Observer
     version: v0.1.0
-    schemaVersion: 3
+    schemaVersion: 4
     samplingInterval: 10s
   conditions:
   - type: Ready
