@@ -194,7 +194,7 @@ soak-kills: soak-lab ## Kill members KILLS (200) times, and ROLL_KILLS (1000) pr
 	$(call soak-part,-parallel 2 -run '$(SOAK_KILLS)' ./test/e2e/cluster)
 
 soak-matrix: soak-lab ## Try all versions, sizes and kinds of restore; restore clusters that were killed KILLS (200) times
-	$(call soak-part,-parallel 2 -run '$(SOAK_MATRIX)' -skip '$(SOAK_ALONE)' ./test/e2e/... ./test/lab)
+	$(call soak-part,-parallel 2 -run '$(SOAK_MATRIX)' -skip '$(SOAK_ALONE)' ./test/e2e/... ./test/lab ./internal/task/executor)
 
 soak-rolls: soak-lab ## Roll and upgrade clusters of all sizes under full load, beside all kinds of trouble
 	$(call soak-part,-parallel 2 -run '$(SOAK_ROLLS)' ./test/e2e/cluster)

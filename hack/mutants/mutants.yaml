@@ -1135,9 +1135,9 @@ mutants:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
   description: a quorum of sound members is restored
-  file: internal/restore/choose.go
-  old: 'len(names) >= quorum &&'
-  new: 'len(names) > quorum &&'
+  file: internal/restore/start.go
+  old: 'len(names) < model.Quorum(voters)'
+  new: 'len(names) <= model.Quorum(voters)'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
@@ -1163,23 +1163,23 @@ mutants:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
   description: newer data is passed over
-  file: internal/restore/guard.go
-  old: 'best == nil || isTrue(v.Request.AllowDataLoss)'
-  new: 'true'
+  file: internal/restore/loss.go
+  old: 'case isSource || !v.mayBeNewer(d):'
+  new: 'case true:'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
   description: a part of damaged data is restored without a word
-  file: internal/restore/damaged.go
-  old: 'if source.Recovery == v1alpha1.RecoveryPartial {'
-  new: 'if false {'
+  file: internal/restore/loss.go
+  old: 'case isSource && d.Recovery'
+  new: 'case false && d.Recovery'
   tests:
   - {package: ./internal/restore, run: '^TestDamaged$'}
 - rule: 8
   description: newer data is passed over because it is damaged
-  file: internal/restore/damaged.go
-  old: 'damaged(d) && (later ||'
-  new: 'false && (later ||'
+  file: internal/restore/loss.go
+  old: 'case !readable(d) && d.Recovery == "":'
+  new: 'case !readable(d):'
   tests:
   - {package: ./internal/restore, run: '^TestDamaged$'}
 - rule: 8
@@ -1205,16 +1205,16 @@ mutants:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
   description: the writes of another history are left out unasked
-  file: internal/restore/split.go
+  file: internal/restore/loss.go
   old: 'if v.hasWrites(h) {'
   new: 'if false {'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
   description: members of two histories make a quorum
-  file: internal/restore/view.go
-  old: 'best == nil || v.split()'
-  new: 'best == nil'
+  file: internal/restore/start.go
+  old: 'v.Source() == nil || v.split()'
+  new: 'v.Source() == nil'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
@@ -1254,14 +1254,14 @@ mutants:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
   description: keys of the v2 API are dropped unasked
-  file: internal/restore/guard.go
-  old: 'isTrue(d.V2Keys) &&'
-  new: 'false &&'
+  file: internal/restore/loss.go
+  old: 'if isTrue(d.V2Keys) {'
+  new: 'if false {'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 7
   description: a backup that could not be read counts as damaged
-  file: internal/restore/backup.go
+  file: internal/restore/loss.go
   old: 'v.Stored.State == v1alpha1.RestoreDataUnknown:'
   new: 'false:'
   tests:
@@ -1317,16 +1317,16 @@ mutants:
   - {package: ./internal/data/snapshots, run: '^Test'}
 - rule: 8
   description: a named member supersedes a newer backup unasked
-  file: internal/restore/backup.go
+  file: internal/restore/loss.go
   old: 'v.Stored == nil && v.Store &&'
   new: 'false &&'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 7
   description: data that could not be read is passed over for another member
-  file: internal/restore/guard.go
-  old: 'if v.Source() == nil {'
-  new: 'if true {'
+  file: internal/restore/loss.go
+  old: 'case d.State == v1alpha1.RestoreDataUnknown:'
+  new: 'case d.State == v1alpha1.RestoreDataUnknown && v.Elsewhere():'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 4
@@ -1366,9 +1366,9 @@ mutants:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 7
   description: data that could not be read counts as lost
-  file: internal/restore/guard.go
-  old: 'd.State == v1alpha1.RestoreDataUnknown &&'
-  new: 'false &&'
+  file: internal/restore/loss.go
+  old: 'case d.State == v1alpha1.RestoreDataUnknown:'
+  new: 'case false:'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
@@ -1387,16 +1387,16 @@ mutants:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
   description: a removed member counts for a quorum
-  file: internal/restore/view.go
-  old: 'usable(d) && !isTrue(d.Removed)'
-  new: 'usable(d)'
+  file: internal/restore/start.go
+  old: 'listed := !isTrue(d.Removed) &&'
+  new: 'listed :='
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
   description: a backup replaces writes that came after the survey
-  file: internal/restore/guard.go
-  old: 'v.NewestAtRebuild == 0 ||'
-  new: 'true ||'
+  file: internal/restore/loss.go
+  old: 'case v.NewestAtRebuild > 0 &&'
+  new: 'case false &&'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 7
@@ -1404,6 +1404,71 @@ mutants:
   file: internal/restore/guard.go
   old: 'DataOf(v.Data, v.ConfirmedMember)'
   new: 'DataOf(v.Data, "")'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+
+# Source, size and loss of a restore
+- rule: 20
+  description: a restore takes its size from the claims
+  file: internal/restore/size.go
+  old: 'd != nil && v.NewestAtRebuild == 0'
+  new: 'false'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
+- rule: 20
+  description: a snapshot's voters do not come back
+  file: internal/restore/size.go
+  old: 'max(size, v.snapshotVoters())'
+  new: 'size'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
+- rule: 20
+  description: another cluster's snapshot is restored
+  file: internal/restore/identity.go
+  old: 'identity == v1alpha1.IdentityOther'
+  new: 'identity == ""'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 21
+  description: claims above the replicas are not read
+  file: internal/restore/restorepods/members.go
+  old: 'if !late &&'
+  new: 'if late &&'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
+- rule: 21
+  description: one survivor proves that nothing is lost
+  file: internal/restore/loss.go
+  old: 'return read >= quorum'
+  new: 'return read > 0'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
+- rule: 21
+  description: published writes are lost unasked
+  file: internal/restore/loss.go
+  old: 'missing := v.missing(v.Published)'
+  new: 'missing := int64(0)'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 11
+  description: an empty member is started beside a quorum
+  file: internal/restore/start.go
+  old: '|| !startsEmpty'
+  new: '|| !startsEmpty || true'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
+- rule: 11
+  description: the survivor stops with the empty members
+  file: internal/restore/stop.go
+  old: 'emptyRuns = true'
+  new: 'emptyRuns = false'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 11
+  description: a failed restore starts the empty side
+  file: internal/restore/start.go
+  old: ', v.leftStopped() != "":'
+  new: ':'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 

@@ -16,7 +16,7 @@ const Bump int64 = 1_000_000_000
 // after decides when the restored members run. Rule 12: only what they answer proves the restore.
 func (v *View) after() *roll.Decision {
 	if v.Asleep() {
-		return cmp.Or(v.release(), &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: "the members have the restored data; " +
+		return cmp.Or(v.release(), &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: "the members have the restored data, and " + describeLoss(v.Stated) + "; " +
 			"the cluster is scaled to zero, so none was asked. When it runs again, check it with 'kubectl etcdmember doctor " + v.Cluster + " --live --hash'. The old volumes are kept"})
 	}
 	if d := cmp.Or(v.otherData(), v.allServe()); d != nil {
@@ -40,7 +40,7 @@ func (v *View) after() *roll.Decision {
 	return cmp.Or(v.release(), v.restored())
 }
 
-// Asleep says that the owner wants no members, so that none will answer. The task removes its gate and sets the replicas in one patch.
+// Asleep says that the owner wants no members, so that none will answer.
 func (v *View) Asleep() bool { return v.Hibernated || (v.Set.Replicas == 0 && !v.Set.Gated) }
 
 // otherData fails the task if a member does not run with the data that was made for it. Without a record of that, only the raised revision is known.
@@ -77,7 +77,7 @@ func (v *View) allServe() *roll.Decision {
 	var first *roll.Decision
 	for _, m := range v.Members {
 		switch l := v.Live[m.Name]; {
-		case l.Serves:
+		case l.Serves, !v.mustServe(m.Name):
 		case l.Stuck != "":
 			return wait(0, v1alpha1.TaskReasonStarting, "%s does not start: %s", m.Name, l.Stuck)
 		case first == nil:

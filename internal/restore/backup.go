@@ -85,28 +85,6 @@ func (v *View) needsBackup(source *v1alpha1.RestoreData) bool {
 	return isTrue(v.Request.CompareBackup) && v.Store && mayBeNewer
 }
 
-// unreadBackup refuses to restore a member's data over a backup that may be newer, unless the loss is accepted: the restored cluster's backups
-// supersede it. The sidecar fails alike for a damaged backup and for a store that can't be reached.
-func (v *View) unreadBackup() *roll.Decision {
-	source := v.Source()
-	if v.Elsewhere() || source == nil || isTrue(v.Request.AllowDataLoss) {
-		return nil
-	}
-	switch {
-	case v.Stored != nil && v.Stored.State == v1alpha1.RestoreDataUnknown:
-		has := "may have later writes"
-		if v.Announced > 0 {
-			has = fmt.Sprintf("by its Leases has revision %d, which is later", v.Announced)
-		}
-		return refuse(7, v1alpha1.TaskReasonNewerData, "the backup could not be read (%s), and %s than the data of %s, which has revision %d: "+
-			"make it readable, or accept the loss with --allow-data-loss", v.Stored.Message, has, source.Member, source.Revision)
-	case v.Stored == nil && v.Store && v.Announced > last(source):
-		return refuse(8, v1alpha1.TaskReasonNewerData, "the backup has revision %d by its Leases, and the data of %s only %d: "+
-			"restore it with --from backup, or accept the loss with --allow-data-loss", v.Announced, source.Member, source.Revision)
-	}
-	return nil
-}
-
 // last is the highest revision that a member's data can have.
 func last(d *v1alpha1.RestoreData) int64 { return d.Revision + d.Unapplied }
 
@@ -129,29 +107,6 @@ func (v *View) backup() string {
 		text += ", with all writes until " + utc(t.Time)
 	}
 	return text
-}
-
-// chosenBackup says why the backup is restored, and what is known to be missing in it.
-func (v *View) chosenBackup(d *v1alpha1.RestoreData) string {
-	if of := v.Request.BackupOf; of != "" {
-		return strings.TrimSuffix("the backup of "+of+" can be restored: "+v.backup()+"; "+v.Stored.Message, "; ")
-	}
-	text := "the backup can be restored: " + v.backup()
-	newest := v.Published
-	if d != nil {
-		newest = max(newest, d.Revision)
-	}
-	switch missing := newest - v.Stored.Revision; {
-	case missing > 0 && d != nil && d.Revision == newest:
-		text += fmt.Sprintf("; %s has %d later revisions, which are lost", d.Member, missing)
-	case missing > 0:
-		text += fmt.Sprintf("; revision %d was published, so the restore loses up to %s", newest, plural.Of(missing, "later write"))
-	case d != nil:
-		text += fmt.Sprintf("; it is newer than the data of %s, revision %d", d.Member, d.Revision)
-	default:
-		text += "; nothing newer was ever published, and any later writes are lost"
-	}
-	return text + v.found()
 }
 
 // besides says how the backup compares with the member's data that is restored.
@@ -189,7 +144,7 @@ func (v *View) restored() *roll.Decision {
 	if v.StatusLags {
 		backup += ". Its status does not show that yet: see 'kubectl etcdmember doctor " + v.Cluster + " --live'"
 	}
-	message := "the cluster is restored" + backup + ". Restart programs that watch keys or hold leases, such as API servers and controllers"
+	message := "the cluster is restored" + backup + "; " + describeLoss(v.Stated) + ". Restart programs that watch keys or hold leases, such as API servers and controllers"
 	if v.KeepsVolumes {
 		message += ". The old volumes are kept"
 	}

@@ -43,11 +43,11 @@ func TestChoice(t *testing.T) {
 		backup bool
 	}{
 		{"the backup is older by its Lease, so that nobody waits for it", withStore(survivor(), 150), func(w *world) { w.Announced = 150 },
-			"the data of main-2 is the newest: revision 200; the backup has revision 150", [][]string{surveyed, checked}, false},
+			"the data of main-2 is the newest that is left: revision 200; the backup has revision 150", [][]string{surveyed, checked}, false},
 		{"the backup is older, and its Lease is unreadable", withStore(survivor(), 150), nil,
-			"the data of main-2 is the newest: revision 200; the backup has revision 150", [][]string{surveyed, readBack, checked}, false},
-		{"the backup is newer", withStore(survivor(), 260), func(w *world) { w.Announced, w.Published = 260, 270 },
-			"the backup can be restored: revision 260, 7 keys, with all writes until 2001-09-09 01:46:40 UTC; revision 270 was published, so the restore loses up to 10 later writes", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
+			"the data of main-2 is the newest that is left: revision 200; the backup has revision 150", [][]string{surveyed, readBack, checked}, false},
+		{"the backup is newer", withStore(survivor(), 260), func(w *world) { w.Announced, w.Published, w.Request.AllowDataLoss = 260, 270, new(true) },
+			"the backup can be restored: revision 260, 7 keys, with all writes until 2001-09-09 01:46:40 UTC; the cluster comes back with 3 voters; the loss is at least 10 writes; revision 270 was published", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
 		{"the log may have more than the backup", withStore(survivor(), 205), func(w *world) {
 			w.Announced = 205
 			d := w.on["main-2"]
@@ -57,11 +57,11 @@ func TestChoice(t *testing.T) {
 		{"the newer backup can't be read", withStore(survivor(), 0), func(w *world) {
 			w.Announced, w.Published, w.Request.AllowDataLoss = 260, 260, new(true)
 			w.inStore = v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataUnknown, Message: "no credentials"}
-		}, "up to 60 later writes may be lost; the backup can't be restored: no credentials", [][]string{surveyed, readBack, checked}, false},
+		}, "at least 60 writes; the backup could not be read (no credentials)", [][]string{surveyed, readBack, checked}, false},
 		{"the backup is requested", withStore(survivor(), 150), func(w *world) {
 			w.Announced, w.Request.Source, w.Request.CompareBackup, w.Request.AllowDataLoss = 150, v1alpha1.RestoreFromBackup, nil, new(true)
-		}, "; main-2 has 50 later revisions, which are lost", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
-		{"nothing else is left", withStore(none(), 150), nil, "; nothing newer was ever published", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
+		}, "at least 50 writes; main-2 has data of revision 200", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
+		{"nothing else is left", withStore(none(), 150), nil, "; whether later writes are lost is unknown", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if c.change != nil {
@@ -155,7 +155,7 @@ func TestFirstBackup(t *testing.T) {
 		"but has no backup yet":     func(v *View) { v.Now = v.Now.Add(backedUpWithin) },
 		"snapshot main --to backup": func(v *View) { v.Desired = v1alpha1.DesiredAborted },
 		"does not show that yet":    func(v *View) { v.StatusLags, v.Now = true, v.Now.Add(backedUpWithin) },
-		"is restored. Restart":      func(v *View) { v.Store = false },
+		"is restored; whether":      func(v *View) { v.Store = false },
 	} {
 		v := w.View
 		change(&v)

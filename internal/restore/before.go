@@ -35,7 +35,7 @@ func (v *View) before() *roll.Decision {
 	}
 	if !v.Confirmed {
 		return wait(8, v1alpha1.TaskReasonFinishNotConfirmed, "%s%s%s. To stop all members and restore this data, run: kubectl etcdmember rollout finish %s",
-			v.choice(v.Source()), v.untried(), v.suspends(), v.Cluster)
+			v.confirmation(), v.untried(), v.suspends(), v.Cluster)
 	}
 	if v.Druid && !v.Suspended {
 		return act(roll.SuspendDruid, "", "", "suspend etcd-druid's reconciliation of the cluster")
@@ -52,15 +52,4 @@ func (v *View) suspends() string {
 		return ""
 	}
 	return "; etcd-druid will be suspended, and its protection of the cluster's objects off, for about 3 minutes with little data. " + roll.ShootWaits
-}
-
-// restarted decides after the members were started with the data that they had.
-func (v *View) restarted() *roll.Decision {
-	if v.Set.Replicas == 0 { // the step was recorded, and not taken
-		return act(StartMembers, "", v.Set.UID, "start the members with the data that they have")
-	}
-	if d := v.allServe(); d != nil {
-		return d
-	}
-	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: "the members serve again with the data that they had: nothing was restored, and nothing is lost"}
 }

@@ -1,6 +1,7 @@
 package restore
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -9,24 +10,13 @@ import (
 
 // choose decides the steps that find the data to restore. Nil: it is found and checked, and no better data is passed over.
 func (v *View) choose() *roll.Decision {
-	if d := v.otherHistory(); d != nil {
+	if d := cmp.Or(v.unnamedSide(), v.resize()); d != nil {
 		return d
 	}
-	source := v.Source()
-	// Starting the members in place of the requested snapshot would report success with other data, which may be that of an empty cluster.
-	wantsSnapshot := v.Request.Source != v1alpha1.RestoreFromSurvivor && (v.Set.Replicas == 0 || isTrue(v.Request.AllowDataLoss))
-	if names, quorum := v.startable(); len(names) >= quorum && source != nil && !wantsSnapshot {
-		if v.Hibernated {
-			return refuse(8, v1alpha1.TaskReasonQuorumPossible, "%s have sound data, which is a quorum: wake the cluster up instead, so that nothing is lost", strings.Join(names, ", "))
-		}
-		if v.Set.Replicas == 0 && v.Confirmed {
-			return act(StartMembers, "", v.Set.UID, "start the members: %s have sound data, which is a quorum, so that nothing is lost", strings.Join(names, ", "))
-		}
-		if v.Set.Replicas == 0 {
-			return wait(8, v1alpha1.TaskReasonFinishNotConfirmed, "the StatefulSet is scaled to zero, and %s have sound data, which is a quorum. To start the members as they are, without losing anything, run: kubectl etcdmember rollout finish %s", strings.Join(names, ", "), v.Cluster)
-		}
-		return refuse(8, v1alpha1.TaskReasonQuorumPossible, "%s have sound data, which is a quorum: have their pods start instead, so that nothing is lost (kubectl etcdmember doctor %s)", strings.Join(names, ", "), v.Cluster)
+	if v.canStart() {
+		return v.startInstead()
 	}
+	source := v.Source()
 	if v.needsBackup(source) {
 		if d := v.readBackup(); d != nil {
 			return d
@@ -44,8 +34,36 @@ func (v *View) choose() *roll.Decision {
 		}
 	} else if d := v.unusable(); d != nil && (source == nil || len(source.Voters) > 0) { // the membership of a running etcd is known when it is stopped
 		return d
-	} else if d := v.check(source.Member); d != nil {
+	} else if d := v.check(); d != nil {
 		return d
 	}
 	return nil
+}
+
+// receive creates a pod that receives the snapshot file or reads another source, creates the first member's new data from it, and sends it to the other
+// members' pods later.
+func (v *View) receive() *roll.Decision {
+	first := v.first()
+	if d := failed(first.Name, first.Maker); d != nil {
+		return d
+	}
+	file := v.Request.Source == v1alpha1.RestoreFromFile
+	switch {
+	case first.Maker.Ending:
+		return wait(0, v1alpha1.TaskReasonRebuilding, "the last pod that has read %s is ending", v.origin())
+	case !first.Maker.Exists && file:
+		return act(RebuildSource, first.Name, "", "create a pod that receives the snapshot file")
+	case !first.Maker.Exists:
+		return act(RebuildSource, first.Name, "", "make a new cluster from %s", v.origin())
+	case !first.Maker.Ready && file:
+		return wait(0, v1alpha1.TaskReasonAwaitingFile, "%s", strings.TrimSuffix("waiting for the snapshot file: "+first.Maker.Message, ": "))
+	case !first.Maker.Ready:
+		return wait(0, v1alpha1.TaskReasonRebuilding, "%s", strings.TrimSuffix("reading "+v.origin()+": "+first.Maker.Message, ": "))
+	}
+	return nil
+}
+
+// fileGone says that the only copy of the snapshot file in the cluster is gone.
+func (v *View) fileGone() *roll.Decision {
+	return refuse(6, v1alpha1.TaskReasonNoSource, "the pod with the snapshot is gone: create the task again")
 }

@@ -1,11 +1,9 @@
 package restore
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
 // Corrupt data is a source where no member has better: a database without its log, a log from the first write on, or a log that continues a snapshot.
@@ -44,44 +42,10 @@ func (v *View) first() Member {
 	return v.Members[max(0, slices.IndexFunc(v.Members, func(m Member) bool { return log != nil && m.Name == log.Member }))]
 }
 
-// damageLoses refuses to restore a part of corrupt data, or to pass over such data that is newer than the source, unless the loss is accepted.
-func (v *View) damageLoses() *roll.Decision {
-	source := v.Source()
-	if source == nil || v.Elsewhere() || isTrue(v.Request.AllowDataLoss) {
-		return nil
-	}
-	if source.Recovery == v1alpha1.RecoveryPartial {
-		return refuse(8, v1alpha1.TaskReasonNewerData, "the data of %s is damaged, and may have had later writes than can be restored (%s): "+
-			"accept the loss with --allow-data-loss, or restore a snapshot with --from", source.Member, source.Message)
-	}
-	if v.Request.Member != "" || source.Index == 0 {
-		return nil
-	}
-	for i := range v.Data {
-		// A running member answers with its commit index, and its log may have more.
-		d := &v.Data[i]
-		later := d.ClusterID == source.ClusterID && !answered(source) && compareLogs(d, source) > 0
-		if damaged(d) && (later || d.Revision > last(source)) {
-			return refuse(8, v1alpha1.TaskReasonNewerData, "the data of %s is damaged, but can be recovered, and may have later writes than that of %s: "+
-				"restore it with --from member=%[1]s, or accept the loss with --allow-data-loss", d.Member, source.Member)
-		}
-	}
-	return nil
-}
-
 // backupIsBetter compares the backup with damaged data, of which only the lowest revision is certain.
 func (v *View) backupIsBetter(d *v1alpha1.RestoreData) bool {
 	younger := v.Stored.TakenAt != nil && d.WrittenAt != nil && d.WrittenAt.Before(v.Stored.TakenAt)
 	return v.Stored.Revision >= d.Revision && (d.Recovery == v1alpha1.RecoveryPartial || younger)
-}
-
-// chosenDamaged says what is recovered.
-func (v *View) chosenDamaged(d *v1alpha1.RestoreData) string {
-	text := fmt.Sprintf("the data of %s is damaged, and is recovered up to entry %d: revision %d at most", d.Member, d.Index, last(d))
-	if v.Published > 0 {
-		text += fmt.Sprintf("; revision %d was published", v.Published)
-	}
-	return text + v.besides() + " (" + d.Message + ")"
 }
 
 // besideSnapshot says what the snapshot lacks, or has gained from a log, as the end of a sentence.

@@ -22,6 +22,9 @@ func Decide(v View) roll.Decision {
 			return *back
 		}
 	}
+	if left := v.leftStopped(); left != "" && v.Started && (d.Kind == roll.Refuse || d.Kind == roll.Done) {
+		d.Message += "; " + left
+	}
 	return *d
 }
 
@@ -32,12 +35,16 @@ func Unasked(v View) *roll.Decision {
 		return roll.SuspendAgain()
 	}
 	harmless := []string{
-		string(RemoveWorkers), string(CheckRebuild), string(TryTransfer), string(EndTrial),
+		string(RemoveWorkers), string(CheckRebuild), string(TryTransfer), string(EndTrial), string(RecordMembers),
 		v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonTryingTransfer, v1alpha1.TaskReasonFinishNotConfirmed,
 	}
 	d := v.decide()
+	if d.Step.Name == SurveyData || d.Reason == v1alpha1.TaskReasonSurveying {
+		return v.reading()
+	}
 	needsNoAnswers := v.Begun && v.Replicas == 0 && slices.Contains(harmless, d.Reason)
-	if needsNoAnswers || d.Reason == v1alpha1.TaskReasonStopping {
+	stopsTheRest := v.Set.Gated && (d.Step.Name == StopMembers || d.Reason == v1alpha1.TaskReasonStopping)
+	if needsNoAnswers || stopsTheRest {
 		return d
 	}
 	return nil
@@ -53,8 +60,12 @@ func (v *View) Refusal() *v1alpha1.RestoreRefusal {
 }
 
 func (v *View) decide() *roll.Decision {
+	if v.startInterrupted() {
+		return act(StartMembers, "", v.Set.UID, "start the members")
+	}
 	if v.Replicas > 0 && !v.Set.Gated {
-		for _, m := range v.Members {
+		// The StatefulSet's controller creates the lowest ordinals from the revision that it is replacing, which has the gate.
+		for _, m := range slices.Backward(v.Members) {
 			if m.Pod.Gated && !m.Pod.Held {
 				return forgetGated(&m)
 			}
@@ -89,6 +100,12 @@ func (v *View) decide() *roll.Decision {
 	}
 }
 
+// startInterrupted says that step StartMembers has removed the gate, and has not set the replicas.
+func (v *View) startInterrupted() bool {
+	ungated := v.Set.Exists && !v.Set.Gated
+	return v.Starting && ungated && v.Set.Replicas == 0 && v.StartReplicas() > 0
+}
+
 func (v *View) unsupported() *roll.Decision {
 	switch {
 	case v.Request.Archive.Mode != v1alpha1.ArchiveRetainVolume:
@@ -97,6 +114,9 @@ func (v *View) unsupported() *roll.Decision {
 		return refuse(8, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet: create it again from its manifest, with replicas: 0")
 	case slices.ContainsFunc(v.Members, func(m Member) bool { return len(m.Claims) == 0 }):
 		return refuse(7, v1alpha1.TaskReasonNoClaims, "the members have no claims: nothing of their data is left when their pods are gone")
+	case len(v.All()) > maxMembers:
+		return refuse(21, v1alpha1.TaskReasonNotSupported, "%d ordinals have claims or pods, and a restore reads at most %d: delete those that are not needed",
+			len(v.All()), maxMembers)
 	case v.Set.DeletesClaims:
 		return refusal(safety.Stop{ClaimsDeleted: true}.Check()) // first, because other refusals advise scaling to zero
 	case v.Request.Source == v1alpha1.RestoreFromBackup && !v.Store && v.Stored == nil: // once it is read, the sidecar may go
@@ -108,6 +128,9 @@ func (v *View) unsupported() *roll.Decision {
 // abort releases what the task holds. The members have their old volumes, or were started on their new ones.
 func (v *View) abort() *roll.Decision {
 	if v.Replicas > 0 && v.Set.Gated && !v.Recorded {
+		if v.StartReplicas() == 0 {
+			return act(StartMembers, "", v.Set.UID, "remove the scheduling gate, and leave the members stopped")
+		}
 		return act(StartMembers, "", v.Set.UID, "start the members with their old data")
 	}
 	return cmp.Or(v.release(), &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonAborted, Message: "aborted; the members have the data that they had"})

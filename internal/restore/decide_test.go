@@ -61,6 +61,7 @@ func oneSurvivor() *world {
 
 // take gives a step its effect.
 func (w *world) take(s roll.Step) {
+	w.Stated = w.Statement()
 	w.Refused, w.Begun = w.Refusal(), true
 	each := func(do func(m *Member)) {
 		for i := range w.Members {
@@ -183,13 +184,13 @@ var restored = []string{
 
 func TestRestoreNewest(t *testing.T) {
 	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataCorrupt), sound("main-2", 7, 100))
-	w.Published = 250
+	w.Published, w.Request.AllowDataLoss = 250, new(true)
 	steps, d := w.run(t)
-	want(t, steps, d, roll.Wait, v1alpha1.TaskReasonFinishNotConfirmed, "the data of main-2 is the newest: revision 200; revision 250 was published, so up to 50 later writes may be lost (main-0: lost, it is lost; main-1: corrupt, it is corrupt)",
+	want(t, steps, d, roll.Wait, v1alpha1.TaskReasonFinishNotConfirmed, "the data of main-2 is the newest that is left: revision 200; the cluster comes back with 3 voters; the loss is at least 50 writes; revision 250 was published (main-0: lost, it is lost; main-1: corrupt, it is corrupt)",
 		"SurveyData", "RecordSurvey", "RemoveWorkers", "CheckRebuild main-2")
 	w.Confirmed = true
 	steps, d = w.run(t)
-	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "the cluster is restored", restored...)
+	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "the cluster is restored; the loss is at least 50 writes", restored...)
 }
 
 func TestRestoreDruid(t *testing.T) {

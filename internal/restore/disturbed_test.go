@@ -68,7 +68,7 @@ func TestStartNotTaken(t *testing.T) {
 	w := newWorld(sound("main-0", 7, 100))
 	w.Set.Replicas, w.Started = 0, true
 	steps, d := w.run(t)
-	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "nothing is lost", "StartMembers")
+	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "nothing was restored", "StartMembers")
 }
 
 // TestWrittenSince: the quorum returns and is lost again while the task waits for the confirmation of a backup.

@@ -9,7 +9,7 @@ import (
 
 // unfenced says which member may still run on an unreachable node.
 func (v *View) unfenced() *roll.Decision {
-	for _, m := range v.Members {
+	for _, m := range v.All() {
 		node := m.UnfencedDisk
 		if m.Pod.Exists && m.Pod.Lost && !m.Pod.Fenced {
 			node = m.Pod.Node
@@ -25,7 +25,7 @@ func (v *View) unfenced() *roll.Decision {
 // brokenFence says which member answers although it was declared fenced. Its clients would stay with the old data. A task that can't go back
 // any more waits.
 func (v *View) brokenFence() *roll.Decision {
-	for _, m := range v.Members {
+	for _, m := range v.All() {
 		fenced := m.Pod.Fenced || slices.Contains(v.Request.Fenced, m.Name)
 		if l := v.Live[m.Name]; (fenced && (l.Answers || l.Denied)) || slices.Contains(v.Unfenced, m.Name) {
 			stop := refuse
@@ -41,7 +41,7 @@ func (v *View) brokenFence() *roll.Decision {
 // ungated decides when the StatefulSet should have its scheduling gate, and does not: it was replaced, or the controller has crashed before it was set.
 func (v *View) ungated() *roll.Decision {
 	// One side of a split serves until it is stopped.
-	serves := !v.split() && slices.ContainsFunc(v.Members, func(m Member) bool { return v.Live[m.Name].Serves })
+	serves := !v.split() && slices.ContainsFunc(v.All(), func(m Member) bool { return v.Live[m.Name].Serves })
 	read := slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return isTrue(d.Stopped) })
 	if !v.Recorded && (serves || read) {
 		return refuse(8, v1alpha1.TaskReasonNewerData, "the StatefulSet does not have the task's scheduling gate, so the members may have accepted writes since their data was read: "+

@@ -24,15 +24,18 @@ func Duties(v View) []roll.Duty {
 	case v.Recorded:
 		all, mayStart = v.placeOrHold()
 	}
-	if v.Replicas > 0 && v.Set.Gated {
+	if v.Replicas > 0 && (v.Set.Gated || v.startInterrupted()) {
 		start := roll.DutyOf(act(StartMembers, "", v.Set.UID, "start the members"), "the members are stopped: remove the scheduling gate %s from the "+
-			"StatefulSet's pod template, and scale it to %d", v1alpha1.RestoreGate, v.Replicas)
+			"StatefulSet's pod template, and scale it to %d", v1alpha1.RestoreGate, v.StartReplicas())
 		if !mayStart {
 			start.Step, start.Left = roll.Step{}, start.Left+", but only when each claim has its new volume"
 		}
 		all = append(all, start)
 	}
-	for _, m := range v.Members {
+	if left := v.leftStopped(); left != "" && v.Set.Replicas == 0 {
+		all = append(all, roll.Duty{Name: "replicas", Left: left})
+	}
+	for _, m := range slices.Backward(v.Members) {
 		if v.Replicas > 0 && !v.Set.Gated && m.Pod.Gated && !m.Pod.Held {
 			all = append(all, roll.DutyOf(forgetGated(&m), "the pod of %s has a scheduling gate, and can't start: delete it", m.Name))
 		}

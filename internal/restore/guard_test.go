@@ -166,8 +166,8 @@ func TestUnmounted(t *testing.T) {
 	steps, d := w.run(t)
 	want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNoSource, "main-0: unknown", "RecordSurvey", "RemoveWorkers")
 
-	w = newWorld(sound("main-0", 7, 100), sound("main-1", 7, 100))
-	w.Confirmed, w.Set.Replicas, w.Members[0].Pod, w.Members[1].Pod = true, 0, Pod{}, Pod{}
+	w = newWorld(sound("main-0", 7, 100), sound("main-1", 7, 100), sound("main-2", 7, 100))
+	w.Confirmed, w.Set.Replicas, w.Members[0].Pod, w.Members[1].Pod, w.Members[2].Pod = true, 0, Pod{}, Pod{}, Pod{}
 	steps, d = w.run(t)
 	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "nothing is lost", append(surveyed[:3:3], "StartMembers")...)
 }
@@ -260,7 +260,8 @@ func TestAbandonedCluster(t *testing.T) {
 func TestHibernatedWithoutClaims(t *testing.T) {
 	w := newWorld(sound("main-0", 7, 100))
 	w.Hibernated, w.Set.Replicas, w.Confirmed = true, 0, true
-	if _, d := w.run(t); d.Reason != v1alpha1.TaskReasonMemberMissing || w.Replicas != 0 {
-		t.Errorf("%s: %s", d.Reason, d.Message)
+	w.until(t, RemoveWorkers)
+	if d := Decide(w.View); d.Step.Name != RecordMembers || d.Step.Argument != "main-0,main-1,main-2" {
+		t.Errorf("got %s: %s; want all three voters to be recorded", d.Reason, d.Message)
 	}
 }

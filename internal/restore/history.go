@@ -91,6 +91,14 @@ func together(a, b *v1alpha1.RestoreData) bool {
 
 // compareLogs orders the data of one history by its last entry.
 func compareLogs(a, b *v1alpha1.RestoreData) int {
+	// A running member reports its current term, which elections raise without an entry. A database without its WAL may know no term.
+	byRevision := steady(a) && steady(b) && (answered(a) || answered(b))
+	switch {
+	case byRevision && a.Revision > last(b):
+		return 1
+	case byRevision && b.Revision > last(a):
+		return -1
+	}
 	return cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index))
 }
 
@@ -132,6 +140,22 @@ func MarkAlarms(data []v1alpha1.RestoreData, known map[string][]model.Alarm) {
 			d.Message = "alarm " + raised[0] + " is raised"
 		default:
 			d.Message += "; alarm " + raised[0] + " is raised"
+		}
+	}
+}
+
+// MarkSuperseded notes which data an earlier restore to fewer members has left behind. It would count as the other side of a split.
+func MarkSuperseded(data []v1alpha1.RestoreData) {
+	for i := range data {
+		d := &data[i]
+		supersedes := func(by v1alpha1.RestoreData) bool {
+			lists := func(member string) bool {
+				return slices.ContainsFunc(by.Voters, func(v v1alpha1.RestoreVoter) bool { return v.Name == member })
+			}
+			return by.ClusterID != d.ClusterID && restoredBetween(last(d), by.Revision) && lists(by.Member) && !lists(d.Member)
+		}
+		if d.Index > 0 && !isTrue(d.Served) && slices.ContainsFunc(data, supersedes) {
+			d.Superseded, d.Alarmed, d.Recovery, d.Message = new(true), nil, "", "it is left from before an earlier restore"
 		}
 	}
 }

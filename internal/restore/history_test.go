@@ -49,7 +49,7 @@ func TestHistories(t *testing.T) {
 	}{
 		"one lags":                   {data{at("main-0", 2, 9, 1), at("main-1", 3, 204, 196), at("main-2", 3, 200, 192)}, "main-1 main-2 main-0"},
 		"a deposed leader's tail":    {data{at("main-0", 2, 300, 100, func(d *v1alpha1.RestoreData) { d.Unapplied = 190 }), at("main-1", 3, 120, 108)}, "main-1 main-0"},
-		"a candidate's high term":    {data{at("main-0", 90, 200, 192, running), at("main-1", 90, 204, 196, running), at("main-2", 3, 203, 195)}, "main-1 main-0 main-2"},
+		"a candidate's high term":    {data{at("main-0", 90, 200, 192, running), at("main-1", 90, 204, 196, running), at("main-2", 3, 203, 195)}, "main-1 main-2 main-0"},
 		"volumes of different times": {data{at("main-0", 2, 9, 1, born("a")), at("main-1", 2, 9, 1, born("a")), at("main-2", 2, 204, 196, born("a"))}, "main-2 main-0 main-1"},
 		"a learner is asked later":   {data{at("main-0", 2, 9, 1, serving), at("main-1", 2, 9, 1, serving), at("main-2", 2, 11, 3, running, learner)}, "main-2 main-0 main-1"},
 		"an alarm explains a gap":    {data{at("main-0", 2, 204, 195, alarmed), at("main-1", 2, 204, 196)}, "main-1 main-0"},
@@ -98,26 +98,26 @@ func TestPassedOver(t *testing.T) {
 		refusal, accepted string
 	}{
 		{name: "another history", member: "main-2", data: data{at("main-0", 3, 50, 40), at("main-1", 3, 50, 40), survivor},
-			refusal:  "the writes of main-0, main-1 (revision 40, last written 2001-09-09 01:46:40 UTC) would be left out",
-			accepted: "all writes to the separate cluster of main-0, main-1 (revision 40, last written 2001-09-09 01:46:40 UTC) are left out"},
+			refusal:  "the separate cluster of main-0, main-1 (revision 40, last written 2001-09-09 01:46:40 UTC) would be left out",
+			accepted: "all writes to the separate cluster of main-0, main-1 (revision 40, last written 2001-09-09 01:46:40 UTC) would be left out"},
 		{name: "another history, for a backup", data: data{at("main-0", 3, 50, 40), lost("main-1"), survivor},
 			change:  func(w *world) { withStore(w, 196).Request.Source = v1alpha1.RestoreFromBackup },
 			refusal: "would be left out", accepted: "separate cluster of main-0 (revision 40"},
 		{name: "a later log with an alarm", data: data{lost("main-0"), at("main-1", 2, 210, 201, alarmed), survivor},
-			refusal: "main-1 has data of revision 201 with alarm CORRUPT", accepted: "main-2 has revision 196, last written 2001-09-09 01:46:40 UTC (main-0: lost, it is lost; main-1: corrupt, alarm CORRUPT"},
+			refusal: "main-1 has data of revision 201 with alarm CORRUPT", accepted: "the loss is at least 5 writes; main-1 has data of revision 201 with alarm CORRUPT"},
 		{name: "a member that could not be read", data: data{lost("main-0"), bad("main-1", v1alpha1.RestoreDataUnknown), survivor},
 			refusal: "the data of main-1 is unknown (it is unknown), and may have later writes than the data of main-2", accepted: "main-1: unknown"},
 		{name: "the same, for a named member", member: "main-2", data: data{lost("main-0"), bad("main-1", v1alpha1.RestoreDataUnknown), survivor},
 			refusal: "the data of main-1 is unknown", accepted: "main-1: unknown"},
 		{name: "a newer backup that could not be read", data: data{lost("main-0"), lost("main-1"), survivor}, change: unreadBackup(90000),
-			refusal: "the backup could not be read (timeout), and by its Leases has revision 90000", accepted: "up to 89804 later writes may be lost"},
+			refusal: "loses at least 89804 writes; the backup could not be read (timeout)", accepted: "the loss is at least 89804 writes"},
 		{name: "a backup of which nothing is known", data: data{lost("main-0"), lost("main-1"), survivor}, change: unreadBackup(0),
 			refusal: "the backup could not be read (timeout), and may have later writes", accepted: "the backup can't be restored: timeout"},
 		{name: "a newer backup, for a named member", member: "main-2", data: data{lost("main-0"), lost("main-1"), survivor},
 			change:  func(w *world) { w.Store, w.Announced, w.Published = true, 200, 200 },
-			refusal: "the backup has revision 200 by its Leases", accepted: "up to 4 later writes may be lost"},
+			refusal: "the backup has revision 200 by its Leases", accepted: "the loss is at least 4 writes"},
 		{name: "keys of the v2 API", data: data{lost("main-0"), lost("main-1"), at("main-2", 2, 204, 196, func(d *v1alpha1.RestoreData) { d.V2Keys = new(true) })},
-			refusal: "main-2 has keys of etcd's v2 API", accepted: "its keys of the v2 API are lost"},
+			refusal: "main-2 has keys of etcd's v2 API", accepted: "v2 API, which remain only on the old volumes"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			for _, accept := range []bool{false, true} {

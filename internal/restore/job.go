@@ -81,8 +81,21 @@ type Found struct {
 	V2Keys bool `json:"v2Keys,omitempty"`
 	// Voters are the membership without learners.
 	Voters []Voter `json:"voters,omitempty"`
+	// IDs are those of the present and the removed members.
+	IDs []string `json:"ids,omitempty"`
 	// Version is the minor version of the cluster.
 	Version string `json:"version,omitempty"`
+}
+
+// MaxKnownIDs is how many member IDs a pod reports.
+const MaxKnownIDs = 48
+
+// Original is what a database has said of itself before it was restored.
+type Original struct {
+	Revision int64 `json:"revision,omitempty"`
+	Voters   int   `json:"voters,omitempty"`
+	// IDs are those of the present and the removed members, with spaces between them.
+	IDs string `json:"ids,omitempty"`
 }
 
 // Job describes the work of a pod of a restore.
@@ -90,6 +103,8 @@ type Job struct {
 	// Layout is where the new data goes. From is where the source has its own, if that is a member's. Zero: in the same place.
 	Layout Layout `json:"layout"`
 	From   Layout `json:"from,omitzero"`
+	// FromMember has that data on its volumes. Empty: Member has.
+	FromMember string `json:"fromMember,omitempty"`
 	// Member is the one whose data is made, and Members are all of the new cluster.
 	Member  Peer   `json:"member"`
 	Members []Peer `json:"members"`
@@ -136,6 +151,10 @@ type Made struct {
 	// Bare: the snapshot had no checksum. Log ends a sentence about the log that was to be applied to it.
 	Bare bool   `json:"bare,omitempty"`
 	Log  string `json:"log,omitempty"`
+	// LogApplied: that log has continued the snapshot.
+	LogApplied bool `json:"logApplied,omitempty"`
+	// From is the source, with the writes of that log.
+	From Original `json:"from,omitzero"`
 	// Owner is the user who may read the snapshot, if the pod has failed because its own may not. 0: no other user, or only root.
 	Owner int64 `json:"owner,omitempty"`
 }

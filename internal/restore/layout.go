@@ -16,9 +16,9 @@ func (m *Member) podName() string { return cmp.Or(m.PodName, m.Name) }
 func (v *View) LayoutOf(member string) (Layout, error) {
 	var all []safety.MemberLayout
 	pod := member
-	for _, m := range v.Members {
+	for _, m := range v.All() {
 		known := safety.MemberLayout{Pod: m.podName(), Declared: m.Declared}
-		if d := DataOf(v.Data, m.Name); d != nil {
+		if d := DataOf(v.Data, m.Name); d != nil && (d.DataPath != "" || d.WALPath == "") { // a WAL alone does not show the data directory
 			known.Found, known.LogMissing = model.DataLayout{Data: d.DataPath, WAL: d.WALPath}, !usable(d) && d.WALPath == ""
 		}
 		if known.LogMissing && len(m.Claims) > 1 {
@@ -41,9 +41,6 @@ func (v *View) unlocated() *roll.Decision {
 	}
 	return nil
 }
-
-// mustLocate says that only the volumes of a member can prove where it has its data, so that they are read even if it answers.
-func (m *Member) mustLocate() bool { return !m.Declared.Certain }
 
 // peers are the members of the new cluster, without peer URLs.
 func (v *View) peers() (all []Peer) {

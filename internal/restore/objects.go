@@ -1,6 +1,7 @@
 package restore
 
 import (
+	"slices"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -9,8 +10,9 @@ import (
 
 // Objects is what exists in Kubernetes of the cluster and of its restore.
 type Objects struct {
-	Set     Set
-	Members []Member
+	Set Set
+	// Members are those of the restored cluster. Surplus are other ordinals that have a claim or a pod: they are read and stopped, and get no new data.
+	Members, Surplus []Member
 	// Store: a container of the StatefulSet is a backup sidecar with a store. BackupReader is the pod that reads the latest backup.
 	Store        bool
 	BackupReader Worker
@@ -23,11 +25,21 @@ type Objects struct {
 	Left bool
 }
 
+// All are the members, and then the surplus ones.
+func (o *Objects) All() []Member {
+	if len(o.Surplus) == 0 {
+		return o.Members
+	}
+	return slices.Concat(o.Members, o.Surplus)
+}
+
 // Set is the StatefulSet.
 type Set struct {
-	Exists   bool
-	UID      string
-	Replicas int
+	Exists                 bool
+	UID                    string
+	Replicas, FirstOrdinal int
+	// Agent: the agent starts etcd in its pods.
+	Agent bool
 	// Gated: its pods can't start, because the task has stopped the members.
 	Gated bool
 	// DeletesClaims: its controller deletes claims when it is scaled in.
@@ -92,7 +104,8 @@ func (c Claim) Placed() bool { return c.NewVolume != "" && c.Volume == c.NewVolu
 
 // Worker is a pod that does a part of the work.
 type Worker struct {
-	Exists bool
+	// Ending: it is being deleted, and what it has made does not count.
+	Exists, Ending bool
 	// Done: it has ended well, and Result is what it says. Ready: the source's data is made, and can be fetched at Address.
 	Done, Ready     bool
 	Result, Address string

@@ -21,7 +21,7 @@ func (v *View) serves(member string) bool {
 
 // quorumHolds refuses to restore a cluster that serves, unless it is split and a person has named the side to keep.
 func (v *View) quorumHolds() *roll.Decision {
-	i := slices.IndexFunc(v.Members, func(m Member) bool { return v.serves(m.Name) })
+	i := slices.IndexFunc(v.All(), func(m Member) bool { return v.serves(m.Name) })
 	switch {
 	case i < 0:
 		return nil
@@ -33,16 +33,16 @@ func (v *View) quorumHolds() *roll.Decision {
 		return nil
 	case v.Request.Source != v1alpha1.RestoreFromSurvivor:
 		return refuse(8, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. To replace its data with %s anyway, as after it has started empty, "+
-			"%s, and run the command again with --allow-data-loss", v.Members[i].Name, v.origin(), v.stopByHand())
+			"%s, and run the command again with --allow-data-loss", v.All()[i].Name, v.origin(), v.stopByHand())
 	}
 	return refuse(8, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with 'kubectl etcdmember replace MEMBER'%s",
-		v.Members[i].Name, v.doubt())
+		v.All()[i].Name, v.doubt())
 }
 
 // doubt says how to rule out that a member that does not serve has the only copy of the data. Those that have started empty can overtake it.
 func (v *View) doubt() string {
 	const unless = ". If those that serve have lost their volumes and may have started empty, first "
-	for _, m := range v.Members {
+	for _, m := range v.All() {
 		switch d := DataOf(v.Data, m.Name); {
 		case v.serves(m.Name):
 		case d == nil:
@@ -57,12 +57,12 @@ func (v *View) doubt() string {
 // maySplit says that the members that serve may not be the whole cluster, by what they and the others report or have published.
 func (v *View) maySplit() bool {
 	var serving Live
-	for _, m := range v.Members {
+	for _, m := range v.All() {
 		if l := v.Live[m.Name]; l.Serves && l.Revision >= serving.Revision {
 			serving = l
 		}
 	}
-	return slices.ContainsFunc(v.Members, func(m Member) bool {
+	return slices.ContainsFunc(v.All(), func(m Member) bool {
 		l := v.Live[m.Name]
 		if l.Serves {
 			return differ(l.ClusterID, serving.ClusterID) || l.Listed != serving.Listed
@@ -86,21 +86,10 @@ func (v *View) nameSide() *roll.Decision {
 		"which has your data. This keeps the one with the highest revision, and leaves out the writes of the rest: %s", strings.Join(sides, "; "), command)
 }
 
-// otherHistory refuses to leave out the writes of another history than the source's, unless a person has named the source and accepted the loss.
-func (v *View) otherHistory() *roll.Decision {
-	switch {
-	case !v.split():
-		return nil
-	case v.Request.Source == v1alpha1.RestoreFromSurvivor && v.Request.Member == "":
+// unnamedSide refuses to restore a member of a split cluster that no person has named.
+func (v *View) unnamedSide() *roll.Decision {
+	if v.split() && v.Request.Source == v1alpha1.RestoreFromSurvivor && v.Request.Member == "" {
 		return v.nameSide()
-	case isTrue(v.Request.AllowDataLoss) || (v.Request.Member != "" && v.Source() == nil):
-		return nil
-	}
-	for _, h := range v.leftOut() {
-		if v.hasWrites(h) {
-			return refuse(8, v1alpha1.TaskReasonNewerData, "the cluster is split, and the writes of %s would be left out: restore them with --from member=%s, "+
-				"or accept the loss with --allow-data-loss", v.describe(h), h[0].Member)
-		}
 	}
 	return nil
 }
@@ -138,18 +127,10 @@ func (v *View) describe(h History) string {
 	return strings.Join(names, ", ") + " (" + facts + ")"
 }
 
-// omitted says which histories a restore leaves out.
-func (v *View) omitted() (text string) {
-	for _, h := range v.leftOut() {
-		text += "; all writes to the separate cluster of " + v.describe(h) + " are left out, and remain only on the old volumes"
-	}
-	return text
-}
-
 // removingHook refuses to stop the side that is kept if it has a quorum, and its pods would use that to remove their members.
 func (v *View) removingHook() *roll.Decision {
 	source := v.Source()
-	for _, m := range v.Members {
+	for _, m := range v.All() {
 		if d := DataOf(v.Data, m.Name); source != nil && d != nil && m.Pod.Hooks.Removing != "" && together(d, source) {
 			return refuse(4, v1alpha1.TaskReasonPreStopHook, "stopping the pod of %s would remove it from its cluster, by %s. That cluster has a quorum: "+
 				"keep it, and replace the data of the other members (see finding ClusterSplit)", m.Name, m.Pod.Hooks.Removing)

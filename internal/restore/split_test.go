@@ -56,13 +56,13 @@ func TestSplitHealed(t *testing.T) {
 	w := splitWorld()
 	w.Request.Member = "main-2"
 	_, d := w.run(t)
-	want(t, nil, d, roll.Refuse, v1alpha1.TaskReasonNewerData, "the writes of main-0, main-1 (revision 378, still accepting writes) would be left out")
+	want(t, nil, d, roll.Refuse, v1alpha1.TaskReasonNewerData, "the separate cluster of main-0, main-1 (revision 378, still accepting writes) would be left out")
 
 	w = splitWorld()
 	w.Request.Member, w.Request.AllowDataLoss = "main-2", new(true)
 	_, d = w.run(t)
 	want(t, nil, d, roll.Wait, v1alpha1.TaskReasonFinishNotConfirmed,
-		"the data of main-2 has revision 1000000196; all writes to the separate cluster of main-0, main-1 (revision 378, still accepting writes) are left out")
+		"is unknown; all writes to the separate cluster of main-0, main-1 (revision 378, still accepting writes) would be left out")
 	w.Confirmed = true
 	w.until(t, StopMembers)
 	w.Set.Gated = false

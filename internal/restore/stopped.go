@@ -21,17 +21,8 @@ func (v *View) stopped() *roll.Decision {
 	if d := v.unfenced(); d != nil {
 		return d
 	}
-	for _, m := range v.Members {
-		if !m.Pod.Exists || m.Pod.Node == "" { // a pod behind the gate has no node
-			continue
-		}
-		if m.Pod.Lost {
-			return act(ForgetPod, m.Name, m.Pod.UID, "delete the pod of %s, whose node is out of service", m.Name)
-		}
-		if !m.Pod.Deleting {
-			return act(StopMembers, "", v.Set.UID, "stop %s, which still runs", m.Name)
-		}
-		return wait(0, v1alpha1.TaskReasonStopping, "the pod of %s is stopping", m.Name)
+	if d := v.stopping(); d != nil {
+		return d
 	}
 	if v.Elsewhere() {
 		return v.rebuild(v.first().Name)
@@ -45,7 +36,7 @@ func (v *View) stopped() *roll.Decision {
 	if d := v.asConfirmed(); d != nil {
 		return d
 	}
-	return v.rebuild(v.Source().Member)
+	return v.rebuild(v.sender().Name)
 }
 
 // MaxFailures is how often a pod may fail until the task does: what it reads and writes does not change.
@@ -107,7 +98,7 @@ func (v *View) rebuild(source string) *roll.Decision {
 	case !maker.Exists && v.Elsewhere():
 		return v.receive()
 	case !maker.Exists:
-		return act(RebuildSource, source, "", "make a new cluster from the data of %s, with every write of its log", source)
+		return act(RebuildSource, source, "", "make a new cluster from %s, with every write of its log", v.origin())
 	}
 	var missing, waiting []string
 	for _, m := range v.Members {

@@ -24,7 +24,7 @@ const passesWithin = 55 * time.Second
 
 // access refuses if a member runs that the controller can't ask. It might serve, and could not be verified afterwards.
 func (v *View) access() *roll.Decision {
-	for _, m := range v.Members {
+	for _, m := range v.All() {
 		l := v.Live[m.Name]
 		shutOut := l.NotAsked || (l.Denied && !l.LoginNeedsQuorum)
 		if !shutOut || !m.Pod.Exists || m.Pod.Lost {
@@ -52,7 +52,7 @@ func (v *View) untried() string {
 
 // podsStart refuses if one of the task's pods will never run. A reader only makes its member's data unknown, which a person may have accepted.
 func (v *View) podsStart() *roll.Decision {
-	for _, m := range v.Members {
+	for _, m := range v.All() {
 		for _, w := range []Worker{m.Checker, m.Trial, m.Maker} {
 			if w.CannotStart {
 				return refuse(13, v1alpha1.TaskReasonDenied, "%s", w.Message)
@@ -122,12 +122,12 @@ func (v *View) trial() *roll.Decision {
 	return endTrial()
 }
 
-// sender is the member whose pod makes the new data first.
+// sender is the member whose pod makes the new data first. The first member stands in for a source that does not come back.
 func (v *View) sender() Member {
 	if v.Elsewhere() {
 		return v.first()
 	}
-	return v.Members[slices.IndexFunc(v.Members, func(m Member) bool { return m.Name == v.Source().Member })]
+	return v.Members[max(0, slices.IndexFunc(v.Members, func(m Member) bool { return m.Name == v.Source().Member }))]
 }
 
 // tryMeanwhile takes the steps of the trial while the task waits for the sender's pod, which checks its volume or a snapshot. The trial needs only that

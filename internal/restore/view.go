@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
@@ -55,11 +54,18 @@ type View struct {
 	Druid, Suspended bool
 	// Hibernated: the Etcd has no replicas. Its members can't start, because etcd-druid's configuration then names none.
 	Hibernated bool
+	// EtcdReplicas are those of the Etcd. Adopted: the task names EtcdMembers, and not claims.
+	EtcdReplicas int
+	Adopted      bool
 	// SuspensionLost: somebody has removed the task's annotations from the Etcd since.
 	SuspensionLost bool
 	// Record is what the task has recorded. Replicas is its number of replicas; 0: the members were not stopped.
 	Replicas int
 	Data     []v1alpha1.RestoreData
+	// ScaledToZero: the StatefulSet had no replicas then.
+	ScaledToZero bool
+	// Stated is the recorded statement. Nil: there is none.
+	Stated *v1alpha1.RestoreStatement
 	// Stored is the latest backup, as it was read back; nil: it was not. FromBackup: it is what is restored.
 	Stored     *v1alpha1.RestoreBackup
 	FromBackup bool
@@ -67,8 +73,8 @@ type View struct {
 	Recorded bool
 	// Made is what the task has recorded of that data. Nil: nothing.
 	Made *v1alpha1.RestoreMade
-	// Started: the task has recorded the step that starts the members.
-	Started bool
+	// Started: the task has recorded the step that starts the members. Starting: nothing has followed it.
+	Started, Starting bool
 	// KeepsVolumes: it has recorded old volumes. A new cluster has none.
 	KeepsVolumes bool
 	// ConfirmedMember was the source when the members were stopped, and ConfirmedRevision its revision.
@@ -91,8 +97,11 @@ type View struct {
 	LastProgress time.Time
 	// Live is what the members answer, by name.
 	Live map[string]Live
-	// Published is the highest revision that any member has ever published. 0: unknown.
-	Published int64
+	// Published is the highest revision that any member has ever published, and PublishedAt when. Zero: unknown.
+	Published   int64
+	PublishedAt time.Time
+	// PublishedIDs are those of the members.
+	PublishedIDs []string
 	// Identified: a member has published the ID of a cluster.
 	Identified bool
 	// Announced is the last revision in the backup by the sidecar's Leases. 0: unknown.
@@ -158,41 +167,13 @@ func (v *View) Source() *v1alpha1.RestoreData {
 	return source
 }
 
-// newest is the data with the last entry in the source's history, or else in the first. It may have an alarm. Nil: there is none.
-func (v *View) newest() *v1alpha1.RestoreData {
-	histories, source := Histories(v.Data), v.Source()
-	if len(histories) == 0 {
-		return nil
-	}
-	i := slices.IndexFunc(histories, func(h History) bool { return slices.Contains(h, source) })
-	return slices.MaxFunc(histories[max(i, 0)], compareLogs)
-}
-
 // usable data is restored without being named, and counts for a quorum.
 func usable(d *v1alpha1.RestoreData) bool {
-	return d.State == v1alpha1.RestoreDataSound || d.State == v1alpha1.RestoreDataInUse
+	return (d.State == v1alpha1.RestoreDataSound || d.State == v1alpha1.RestoreDataInUse) && !isTrue(d.Superseded)
 }
 
 // readable data can be restored.
 func readable(d *v1alpha1.RestoreData) bool { return usable(d) || isTrue(d.Alarmed) }
-
-// startable are the members that can serve together with the data that they have, and quorum is how many are needed.
-func (v *View) startable() (names []string, quorum int) {
-	best := v.Source()
-	if best == nil || v.split() { // members of different histories crash, or diverge unnoticed
-		return nil, 1
-	}
-	voters := len(best.Voters)
-	if voters == 0 {
-		voters = len(v.Members)
-	}
-	for i := range v.Data {
-		if d := &v.Data[i]; usable(d) && !isTrue(d.Removed) && d.ClusterID == best.ClusterID && votes(d, best.Voters) {
-			names = append(names, d.Member)
-		}
-	}
-	return names, model.Quorum(voters)
-}
 
 // votes says whether data is that of a voter. A member that was replaced while it was down has the same name, and does not know it. Without IDs it may be.
 func votes(d *v1alpha1.RestoreData, voters []v1alpha1.RestoreVoter) bool {

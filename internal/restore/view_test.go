@@ -24,7 +24,7 @@ func TestRunningSurvivorLags(t *testing.T) {
 	runs.State = v1alpha1.RestoreDataInUse
 	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), runs)
 	w.Published = 250
-	if _, d := w.run(t); !strings.Contains(d.Message, "up to 50 later writes may be lost") {
+	if _, d := w.run(t); !strings.Contains(d.Message, "loses at least 50 writes") {
 		t.Error(d.Message)
 	}
 }

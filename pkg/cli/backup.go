@@ -109,7 +109,7 @@ func (o *restoreOptions) verifyBackup(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if t, err = o.followUntil(ctx, t); err != nil {
+	if t, err = o.followUntil(ctx, t, nil); err != nil {
 		o.abort(ctx, t)
 		return err
 	}

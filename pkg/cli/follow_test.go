@@ -287,7 +287,7 @@ func TestGivingUpBeforeConfirmation(t *testing.T) {
 		if tc.interrupted {
 			cancel()
 		}
-		_, err = o.followUntil(ctx, waiting)
+		_, err = o.followUntil(ctx, waiting, nil)
 		cancel()
 		if said := fmt.Sprint(stderr, err); !strings.Contains(said, tc.says) {
 			t.Errorf("%+v: %s", tc, said)

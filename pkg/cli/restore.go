@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net"
 	"os"
-	"slices"
 	"strings"
 	"time"
 
@@ -57,12 +56,13 @@ func newRestoreType(flags *restoreFlags) *taskType {
 		long: `Restore a cluster that has lost its quorum for good, from the newest data that its members have.
 
 First the data of all members is read; nothing is stopped or changed. If the members with sound data are a quorum, they only need to start: the
-command offers to scale up a StatefulSet that is scaled to zero, and refuses in other cases. If they are not, it shows what it would
-restore and which writes are missing. After your confirmation all members are stopped, each gets a new volume with the data of a new cluster, and they
+command offers to scale up a StatefulSet that is scaled to zero, and refuses in other cases. If they are not, it states the source, the number
+of voters, and the loss: none, at least so many writes, or unknown. A cluster at zero replicas comes back with the voters of its newest data.
+After your confirmation all members are stopped, each gets a new volume with the data of a new cluster, and they
 start together. The old volumes are kept.
 
 If etcd-druid's sidecar has announced a backup that is newer than the data of every member, that is restored. It is read before anything is stopped.
-Data that may be newer than the source, or could not be read, is passed over only with --allow-data-loss. If the cluster is split,
+A known loss, and data that may be newer than the source or could not be read, need --allow-data-loss. If the cluster is split,
 --from member=NAME names the side to keep; both sides are stopped.
 
 --from chooses the data:
@@ -104,7 +104,7 @@ func (r *restoreFlags) add(fs *pflag.FlagSet) {
 	fs.StringVar(&r.from, "from", "auto", "`SOURCE` of the data: auto, backup, member=NAME, archive=NAME, a file, s3://BUCKET[/PATH] or pvc/NAME[/PATH]")
 	r.s3.add(fs)
 	fs.StringSliceVar(&r.fenced, "fenced", nil, fencedUsage+"; can be repeated")
-	fs.BoolVar(&r.allowLoss, "allow-data-loss", false, "restore although other data may be newer, could not be read, or belongs to the other side of a split")
+	fs.BoolVar(&r.allowLoss, "allow-data-loss", false, "restore although writes are known to be lost, or other data may be newer, could not be read, or belongs to the other side of a split")
 	fs.StringVar(&r.target.name, "into", "",
 		"restore to this StatefulSet, which has never had data, and only read CLUSTER; default of --from: a snapshot that is taken of CLUSTER")
 	fs.StringVar(&r.image, "image", "", "image with the programs etcd and etcdutl of the cluster's minor version; default: "+
@@ -228,13 +228,15 @@ func (o *restoreOptions) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	t, err = o.followUntil(ctx, t, v1alpha1.TaskReasonFinishNotConfirmed, v1alpha1.TaskReasonAwaitingFile)
+	t, err = o.followUntil(ctx, t, func(t *v1alpha1.EtcdMemberTask) bool { return needsUser(t, 0) })
 	if err == nil && o.restore.target.name != "" {
 		err = clone.CheckEmpty(t)
 	}
-	if err == nil && t.Status.Reason == v1alpha1.TaskReasonAwaitingFile {
+	for err == nil && t.Status.Reason == v1alpha1.TaskReasonAwaitingFile {
+		// If the snapshot has more voters than the task has assumed, another pod needs it.
+		sentFor := len(t.MemberNames())
 		if err = o.send(ctx, t); err == nil {
-			t, err = o.followUntil(ctx, t, v1alpha1.TaskReasonFinishNotConfirmed)
+			t, err = o.followUntil(ctx, t, func(t *v1alpha1.EtcdMemberTask) bool { return needsUser(t, sentFor) })
 		}
 	}
 	if err != nil {
@@ -277,13 +279,19 @@ func (o *restoreOptions) run(ctx context.Context) error {
 	return o.followToEnd(ctx, o.Factory, o.client, o.results, confirmed)
 }
 
-// followUntil follows a task that is not confirmed until it waits for one of the reasons, or ends. Nobody else would confirm it, so it is aborted
+// needsUser says that a task waits for the confirmation, or for a snapshot file. sentFor is how many members it had when that was last sent.
+func needsUser(t *v1alpha1.EtcdMemberTask, sentFor int) bool {
+	needsFile := t.Status.Reason == v1alpha1.TaskReasonAwaitingFile && len(t.MemberNames()) != sentFor
+	return needsFile || t.Status.Reason == v1alpha1.TaskReasonFinishNotConfirmed
+}
+
+// followUntil follows a task that is not confirmed until it has reached a state, if any, or ends. Nobody else would confirm it, so it is aborted
 // if the command gives up.
-func (o *restoreOptions) followUntil(ctx context.Context, t *v1alpha1.EtcdMemberTask, reasons ...string) (*v1alpha1.EtcdMemberTask, error) {
+func (o *restoreOptions) followUntil(ctx context.Context, t *v1alpha1.EtcdMemberTask, reached func(*v1alpha1.EtcdMemberTask) bool) (*v1alpha1.EtcdMemberTask, error) {
 	o.onGiveUp = o.setAborted
 	defer func() { o.onGiveUp = nil }()
 	return o.follow(ctx, o.Factory, o.client, o.results, t, func(t *v1alpha1.EtcdMemberTask) bool {
-		return t.Status.Phase.Finished() || slices.Contains(reasons, t.Status.Reason)
+		return t.Status.Phase.Finished() || (reached != nil && reached(t))
 	})
 }
 
@@ -331,7 +339,7 @@ func (o *restoreOptions) abortAndWait(ctx context.Context, t *v1alpha1.EtcdMembe
 		o.abort(ctx, t)
 		return err
 	}
-	_, err = o.followUntil(ctx, aborted)
+	_, err = o.followUntil(ctx, aborted, nil)
 	return err
 }
 

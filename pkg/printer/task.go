@@ -67,13 +67,13 @@ func taskMembers(t *v1alpha1.EtcdMemberTask, typ task.Type, now time.Time) *Tabl
 	for _, m := range t.Status.Members {
 		seen[m.Name] = asEnded(t, m)
 	}
-	for _, named := range t.Spec.Members {
-		m := seen[named.Name]
+	for _, name := range t.MemberNames() {
+		m := seen[name]
 		took := ""
 		if d, begun := task.MemberTook(m, now); begun {
 			took = duration.HumanDuration(d)
 		}
-		row := []string{named.Name, cmp.Or(string(m.Phase), string(v1alpha1.TaskMemberPending)), took}
+		row := []string{name, cmp.Or(string(m.Phase), string(v1alpha1.TaskMemberPending)), took}
 		switch {
 		case typ.Has(task.ReplacesVolumes):
 			claims := m.Claims
@@ -82,7 +82,7 @@ func taskMembers(t *v1alpha1.EtcdMemberTask, typ task.Type, now time.Time) *Tabl
 			}
 			for i, c := range claims {
 				if i > 0 {
-					row = []string{named.Name, row[1], ""}
+					row = []string{name, row[1], ""}
 				}
 				table.Rows = append(table.Rows,
 					append(slices.Clone(row), change(string(m.OldID), string(m.NewID), m.Phase), c.Name, change(c.OldVolume, c.NewVolume, m.Phase)))
@@ -259,12 +259,12 @@ func TaskPage(t *v1alpha1.EtcdMemberTask, now time.Time, width int) string {
 // writeMemberProgress prints a line for each member, and reports whether one of them shows the last step.
 func writeMemberProgress(b *strings.Builder, t *v1alpha1.EtcdMemberTask, last v1alpha1.TaskStep, now time.Time) (shown bool) {
 	width := 0
-	for _, m := range t.Spec.Members {
-		width = max(width, len(m.Name))
+	for _, name := range t.MemberNames() {
+		width = max(width, len(name))
 	}
-	for _, named := range t.Spec.Members {
+	for _, name := range t.MemberNames() {
 		var m v1alpha1.TaskMemberStatus
-		if i := slices.IndexFunc(t.Status.Members, func(m v1alpha1.TaskMemberStatus) bool { return m.Name == named.Name }); i >= 0 {
+		if i := slices.IndexFunc(t.Status.Members, func(m v1alpha1.TaskMemberStatus) bool { return m.Name == name }); i >= 0 {
 			m = t.Status.Members[i]
 		}
 		mark, text := "  ", strings.ToLower(cmp.Or(string(m.Phase), string(v1alpha1.TaskMemberPending)))
@@ -280,7 +280,7 @@ func writeMemberProgress(b *strings.Builder, t *v1alpha1.EtcdMemberTask, last v1
 		case m.Phase == v1alpha1.TaskMemberDone && begun:
 			text += " in " + duration.HumanDuration(d)
 		}
-		fmt.Fprintln(b, Sanitize(fmt.Sprintf("%s%-*s   %s", mark, width, named.Name, text)))
+		fmt.Fprintln(b, Sanitize(fmt.Sprintf("%s%-*s   %s", mark, width, name, text)))
 	}
 	return shown
 }

@@ -126,10 +126,11 @@ func HibernatedMembers(c *model.Cluster, chosen func(model.Member) bool) []v1alp
 	return members
 }
 
-// ByClaim reports whether a task identifies a member by the claim that this has now.
+// ByClaim reports whether a task identifies a member by a claim that this has now.
 func ByClaim(c *model.Cluster, named v1alpha1.TaskMember) bool {
 	m := c.Member(named.Name)
-	return m != nil && m.Claim.Value.UID == string(named.UID)
+	is := func(claim model.Claim) bool { return claim.UID == string(named.UID) }
+	return m != nil && (is(m.Claim.Value) || slices.ContainsFunc(m.OtherClaims, is))
 }
 
 // Replaced describes the EtcdMembers of a task that were deleted or replaced since it was created.

@@ -68,7 +68,7 @@ type Progress struct {
 
 // ProgressOf returns the progress of a task.
 func ProgressOf(t *v1alpha1.EtcdMemberTask) Progress {
-	p := Progress{Members: len(t.Spec.Members)}
+	p := Progress{Members: len(t.MemberNames())}
 	for _, m := range t.Status.Members {
 		switch m.Phase {
 		case v1alpha1.TaskMemberPending:

@@ -24,41 +24,52 @@ import (
 // restoredMiB is the size of the keys of the cluster that is restored.
 const restoredMiB = 2048
 
-// BenchmarkRestore restores a cluster of which two of three members are corrupt, against 'etcdutl snapshot restore' of the same data, which makes one member's.
-// Budget: the first write within 5 times as long as etcdutl takes.
+// BenchmarkRestore restores a cluster of which two of three members are corrupt. Its rivals have a snapshot at hand: a script that restores all members in
+// place, and 'etcdutl snapshot restore' of one. Budgets for the first write: 1.5 times the script, and with 2 GiB 5 times etcdutl.
 func BenchmarkRestore(b *testing.B) {
+	for _, mib := range []int{20, restoredMiB} {
+		b.Run(fmt.Sprint(mib, "MiB"), func(b *testing.B) { benchmarkRestore(b, mib) })
+	}
+}
+
+func benchmarkRestore(b *testing.B, mib int) {
 	l := lab.Get(b)
 	namespace, dir, plugin := withController(b, l)
 	e := l.StartEtcd(b, namespace, lab.EtcdOptions{Size: "6Gi", QuotaBytes: 4 << 30})
-	fillWith(b, e.Client(b), restoredMiB)
+	fillWith(b, e.Client(b), mib)
 	plugin("adopt", "main")
-
-	var first, equal, rival time.Duration
+	l.Kubectl(b, "label", "--overwrite", "namespace", namespace, "pod-security.kubernetes.io/enforce=privileged") // for the script's hostPath
+	firstWrite := func(restore func()) time.Duration {
+		e.WaitReady(b)
+		loseTwo(b, l, e)
+		served, begun := make(chan time.Duration, 1), time.Now()
+		go func() { served <- serves(b, e, begun) }()
+		restore()
+		return <-served
+	}
+	var ours, script, etcdutl time.Duration
 	for b.Loop() {
-		file := filepath.Join(dir, "snapshot.db")
+		file, restored := filepath.Join(dir, "snapshot.db"), filepath.Join(dir, "restored")
 		plugin("snapshot", "main", "--to", file)
 		begun := time.Now()
-		run(b, apiserver.Binary(b, "etcd37", "etcdutl"), "snapshot", "restore", file, "--data-dir="+filepath.Join(dir, "restored"))
-		rival += time.Since(begun)
-		for _, path := range []string{file, filepath.Join(dir, "restored")} {
-			if err := os.RemoveAll(path); err != nil {
-				b.Fatal(err)
-			}
-		}
-		loseTwo(b, l, e)
-		served := make(chan time.Duration, 1)
-		begun = time.Now()
-		go func() { served <- serves(b, e, begun) }()
-		plugin("restore", "main", "--yes")
-		equal += time.Since(begun)
-		first += <-served
-		b.Log(l.Kubectl(b, "get", "etcdmembertasks", "-n", namespace, "-o", `jsonpath={range .items[*].status.steps[*]}{.recordedAt} {.name}, {end}unapplied: {..unapplied}`))
+		run(b, apiserver.Binary(b, "etcd37", "etcdutl"), "snapshot", "restore", file, "--data-dir="+restored)
+		etcdutl += time.Since(begun)
+		run(b, "rm", "-r", restored)
+		run(b, "chmod", "644", file)
+		shell := l.Image(b, "scripted-etcd")
+		script += firstWrite(func() {
+			run(b, "env", "KUBECONFIG="+l.Kubeconfig(), "bash", "testdata/restore.sh", l.KubectlPath(), namespace, file, shell)
+		})
+		run(b, "rm", file)
+		ours += firstWrite(func() { plugin("restore", "main", "--yes") })
+		b.Log(l.Kubectl(b, "get", "etcdmembertasks", "-n", namespace, "-o", `jsonpath={..creationTimestamp}: {range .items[*].status.steps[*]}{.recordedAt} {.name}, {end}`))
 	}
 	b.ReportMetric(0, "ns/op")
-	b.ReportMetric(first.Seconds()/float64(b.N), "first-write-s")
-	b.ReportMetric(equal.Seconds()/float64(b.N), "restored-s")
-	b.ReportMetric(rival.Seconds()/float64(b.N), "etcdutl-s")
-	b.ReportMetric(first.Seconds()/rival.Seconds(), "time-ratio")
+	b.ReportMetric(ours.Seconds()/float64(b.N), "first-write-s")
+	b.ReportMetric(script.Seconds()/float64(b.N), "script-s")
+	b.ReportMetric(etcdutl.Seconds()/float64(b.N), "etcdutl-s")
+	b.ReportMetric(ours.Seconds()/script.Seconds(), "script-ratio")
+	b.ReportMetric(ours.Seconds()/etcdutl.Seconds(), "etcdutl-ratio")
 }
 
 // discardVolumes has the volumes deleted that restores have kept: they are large, and outlive their namespace.

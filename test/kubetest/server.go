@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
@@ -15,9 +16,25 @@ import (
 // Answering returns clients of an API server that answers each request with an object, or with the Status of an error.
 func Answering(t *testing.T, answer func(*http.Request) any) *kubeclient.Clients {
 	t.Helper()
+	c, err := kubeclient.New(Serving(t, answer))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
+
+// Serving returns the configuration of such a server, without a limit on requests.
+func Serving(t *testing.T, answer func(*http.Request) any) *rest.Config {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		object := answer(r)
+		if message, ok := object.(interface{ Marshal() ([]byte, error) }); ok && r.Header.Get("Accept") == runtime.ContentTypeProtobuf {
+			raw, _ := message.Marshal()
+			raw, _ = (&runtime.Unknown{Raw: raw}).Marshal()
+			w.Header().Set("Content-Type", runtime.ContentTypeProtobuf)
+			_, _ = w.Write(append([]byte("k8s\x00"), raw...))
+			return
+		}
 		if status, ok := object.(metav1.Status); ok {
 			w.WriteHeader(int(status.Code))
 		}
@@ -26,11 +43,7 @@ func Answering(t *testing.T, answer func(*http.Request) any) *kubeclient.Clients
 		}
 	}))
 	t.Cleanup(server.Close)
-	c, err := kubeclient.New(&rest.Config{Host: server.URL})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return c
+	return &rest.Config{Host: server.URL, QPS: -1}
 }
 
 // ClientsOf returns clients of an API server that answers in JSON.

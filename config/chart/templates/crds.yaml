@@ -2200,6 +2200,20 @@ spec:
                           format: int64
                           minimum: 0
                           type: integer
+                        knownIDs:
+                          description: knownIDs are the IDs of the present and removed
+                            members in the data. A full list may be incomplete.
+                          items:
+                            description: |-
+                              EtcdID is an ID of etcd in lower-case hexadecimal without padding. It is a string because many JSON readers round 64-bit
+                              numbers.
+                            maxLength: 16
+                            minLength: 1
+                            pattern: ^[0-9a-f]{1,16}$
+                            type: string
+                          maxItems: 48
+                          type: array
+                          x-kubernetes-list-type: atomic
                         learner:
                           description: learner says that the member does not vote,
                             by its own data.
@@ -2276,6 +2290,11 @@ spec:
                           description: stopped says that the data was read after the
                             task had stopped all members, so that it does not change
                             any more.
+                          type: boolean
+                        superseded:
+                          description: superseded says that the data is left from
+                            before an earlier restore, on a claim that no voter uses.
+                            It is ignored.
                           type: boolean
                         term:
                           description: term is the raft term of the log's last entry.
@@ -2417,7 +2436,7 @@ spec:
                     type: object
                   replicas:
                     description: replicas is the number of replicas that the StatefulSet
-                      had before the task stopped the members.
+                      gets when the task starts the members.
                     format: int32
                     minimum: 1
                     type: integer
@@ -2442,6 +2461,64 @@ spec:
                     description: source is the member whose data is restored.
                     maxLength: 63
                     type: string
+                  statement:
+                    description: |-
+                      statement says what is restored, to how many voters, and what is lost. It is there before the confirmation, and is updated when the stopped
+                      members' data has been read.
+                    properties:
+                      formerVoters:
+                        description: 'formerVoters is the number of voters in the
+                          newest data. Absent: unknown.'
+                        format: int32
+                        minimum: 1
+                        type: integer
+                      identity:
+                        description: |-
+                          identity says whether the data is of this cluster: Same, Other or Unknown. Clusters that were bootstrapped with the same peer URLs and
+                          token have the same IDs, and count as the same.
+                        enum:
+                        - Same
+                        - Other
+                        - Unknown
+                        type: string
+                      loss:
+                        description: 'loss says whether acknowledged writes are lost:
+                          None, AtLeast or Unknown.'
+                        enum:
+                        - None
+                        - AtLeast
+                        - Unknown
+                        type: string
+                      lostWrites:
+                        description: lostWrites is the lower bound of loss AtLeast,
+                          in revisions. There is no upper bound.
+                        format: int64
+                        minimum: 1
+                        type: integer
+                      revision:
+                        description: 'revision is the revision of that data. A member''s
+                          WAL can add later ones. Absent: unknown.'
+                        format: int64
+                        minimum: 0
+                        type: integer
+                      source:
+                        description: source describes the data, such as "the data
+                          of main-2".
+                        maxLength: 2048
+                        minLength: 1
+                        type: string
+                      voters:
+                        description: voters is the number of members that the cluster
+                          comes back with. status.members names them.
+                        format: int32
+                        minimum: 1
+                        type: integer
+                    required:
+                    - identity
+                    - loss
+                    - source
+                    - voters
+                    type: object
                   version:
                     description: 'version is the cluster''s minor version of etcd,
                       such as 3.6. Absent: unknown.'

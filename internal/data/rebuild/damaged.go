@@ -55,6 +55,7 @@ func surveyDamaged(ctx context.Context, paths datadir.Paths, found *restore.Foun
 	found.Term, found.Index, found.Revision, found.Unapplied = p.Term, p.Last, p.Base.Revision, int64(p.Writes)
 	found.Size, found.Version = p.Base.DBSize, p.Version
 	addMembers(found, members, etcd.ID(d.Log.MemberID))
+	found.IDs = knownIDs(members, p.Base.Removed)
 	what := "its database"
 	switch {
 	case p.Base.Kind == rescue.Nothing:

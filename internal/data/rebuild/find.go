@@ -16,6 +16,9 @@ const maxDepth = 8
 // errNoData says that no directory looks like a member's data.
 var errNoData = errors.New("there is no data of an etcd member")
 
+// errOnlyWAL says that the database's volume is gone or empty. The paths that come with it have the WAL.
+var errOnlyWAL = errors.New("there is a WAL, but no data directory")
+
 // Find returns the directories of the only member whose data is on the volumes mounted at roots. The log can be on another volume than the database.
 func Find(roots ...string) (datadir.Paths, error) {
 	var data, logs []string
@@ -51,6 +54,10 @@ func Find(roots ...string) (datadir.Paths, error) {
 		}
 	}
 	switch {
+	case len(data) == 0 && len(logs) == 1:
+		return datadir.Paths{Data: roots[0], WAL: logs[0]}, fmt.Errorf("%s: %w", logs[0], errOnlyWAL)
+	case len(data) == 0 && len(logs) > 1:
+		return datadir.Paths{}, fmt.Errorf("there are several logs, and no database: %s: move all but one away", strings.Join(logs, ", "))
 	case len(data) == 0:
 		return datadir.Paths{}, fmt.Errorf("%s: %w", strings.Join(roots, ", "), errNoData)
 	case len(data) > 1:

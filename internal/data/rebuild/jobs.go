@@ -63,15 +63,20 @@ func (p *Pod) RunSource(ctx context.Context, address string, made func(restore.M
 			return err
 		}
 		if p.Job.AddLog {
+			snapshot := from.File
 			if report.Log, err = p.addLog(ctx, &from, work); err != nil {
 				return err
 			}
+			report.LogApplied = from.File != snapshot
 		}
 		target, err := p.target(from.File)
 		if err != nil {
 			return err
 		}
 		report.Source, report.Bare = true, from.Bare
+		if report.From, err = originalOf(from.File); err != nil {
+			return err
+		}
 		if report.Keys, err = datadir.CountKeys(ctx, from.File); err != nil {
 			return err
 		}

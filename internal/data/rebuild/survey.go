@@ -27,10 +27,15 @@ func Survey(ctx context.Context, root string) restore.Found {
 	if errors.Is(err, errNoData) {
 		return restore.Found{Empty: true}
 	}
-	if err != nil {
+	if err != nil && !errors.Is(err, errOnlyWAL) {
 		return restore.Found{Err: err.Error()}
 	}
 	found := restore.Found{Layout: layoutOf(root, paths), Written: written(paths)}
+	if err != nil {
+		found.Corrupt = errOnlyWAL.Error()
+		surveyDamaged(ctx, paths, &found)
+		return found
+	}
 	if contents, err := datadir.Look(paths); err == nil && contents != datadir.Present {
 		found.Empty = true
 		return found
@@ -85,6 +90,7 @@ func Survey(ctx context.Context, root string) restore.Found {
 		found.Alarms = append(found.Alarms, alarm)
 	}
 	addMembers(&found, s.Members, s.MemberID)
+	found.IDs = knownIDs(s.Members, s.Removed)
 	return found
 }
 

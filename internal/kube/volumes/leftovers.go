@@ -105,9 +105,9 @@ func memberOfStandIn(t *v1alpha1.EtcdMemberTask, name string) string {
 		return ""
 	}
 	claim, ordinal := strings.Join(words[:len(words)-2], "-"), words[len(words)-3]
-	for _, m := range t.Spec.Members {
-		if strings.HasSuffix(m.Name, "-"+ordinal) && (name == CopyStandIn(t, claim) || name == RestoreStandIn(t, claim)) {
-			return m.Name
+	for _, member := range t.MemberNames() {
+		if strings.HasSuffix(member, "-"+ordinal) && (name == CopyStandIn(t, claim) || name == RestoreStandIn(t, claim)) {
+			return member
 		}
 	}
 	return ""

@@ -23,10 +23,10 @@ func transferPolicyName(t *v1alpha1.EtcdMemberTask) string {
 // allowTransfer lets the pods of a restore connect to each other, if NetworkPolicies isolate them. Without the rights it does nothing: the user may
 // have such a policy, and the trial of the transfer finds out.
 func (c *Client) allowTransfer(ctx context.Context, r *objects) error {
-	if len(r.t.Spec.Members) < 2 {
+	if len(r.members) < 2 {
 		return nil
 	}
-	pod, err := r.newPod(r.t.Spec.Members[0].Name, roleSource, nil)
+	pod, err := r.newPod(r.members[0], roleSource, nil)
 	if err != nil {
 		return err
 	}

@@ -26,7 +26,8 @@ func (c *Client) RetainRestored(ctx context.Context, cluster *model.Cluster, t *
 		return err
 	}
 	for i := range r.claims {
-		if claim := &r.claims[i]; claim.Labels[v1alpha1.LabelRestoreRole] == roleVolume {
+		claim := &r.claims[i]
+		if claim.Labels[v1alpha1.LabelRestoreRole] == roleVolume && slices.Contains(r.members, claim.Labels[v1alpha1.LabelRestoreMember]) {
 			if err := c.volumes.RetainLeft(ctx, claim); err != nil {
 				return err
 			}
@@ -187,11 +188,11 @@ func (c *Client) ReleaseVolumes(ctx context.Context, cluster *model.Cluster, t *
 		return err
 	}
 	policies := map[string]corev1.PersistentVolumeReclaimPolicy{}
-	for _, named := range t.Spec.Members {
+	for _, member := range r.members {
 		for _, template := range statefulset.ClaimTemplates(&r.set.Set) {
-			name := model.ClaimName(template.Name, r.podName(named.Name))
+			name := model.ClaimName(template.Name, r.podName(member))
 			claim := r.claim(name)
-			if claim == nil || claim.Spec.VolumeName == "" || claim.Spec.VolumeName != r.newVolume(named.Name, name) || claim.Spec.StorageClassName == nil {
+			if claim == nil || claim.Spec.VolumeName == "" || claim.Spec.VolumeName != r.newVolume(member, name) || claim.Spec.StorageClassName == nil {
 				continue
 			}
 			class := *claim.Spec.StorageClassName

@@ -17,7 +17,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -63,7 +62,7 @@ func (c *Client) SurveyData(ctx context.Context, cluster *model.Cluster, t *v1al
 
 // readBeside mounts the volumes of a member that may have a pod.
 func (r *objects) readBeside(pod *corev1.Pod, member string) {
-	r.mount(pod, member, worker.OldDir, func(claim string) string { return claim })
+	r.mountOld(pod, member)
 	own := r.member(member).Pod
 	if spareLabels(pod, own); !own.Lost {
 		worker.RunOn(pod, own.Node) // most volumes can't be attached to a second node
@@ -72,7 +71,7 @@ func (r *objects) readBeside(pod *corev1.Pod, member string) {
 
 // CheckRebuild creates what the new data is made with, and a pod that tries the source's new volume and etcd's programs.
 func (c *Client) CheckRebuild(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error {
-	r, err := c.prepared(ctx, cluster, t)
+	r, err := c.prepared(ctx, cluster, t, job)
 	if err != nil {
 		return err
 	}
@@ -80,13 +79,14 @@ func (c *Client) CheckRebuild(ctx context.Context, cluster *model.Cluster, t *v1
 	if err != nil {
 		return err
 	}
-	r.mount(pod, job.Member.Name, worker.NewDir, func(claim string) string { return volumes.RestoreStandIn(t, claim) })
-	worker.RunOn(pod, r.dataNode(job.Member.Name))
+	r.mountNew(pod, job.Member.Name)
+	worker.RunOn(pod, r.dataNode(dataOwner(job)))
 	return c.workers.Create(ctx, r.builder, pod)
 }
 
-// prepared reads a restore, and creates its claims, its certificate and its NetworkPolicy if they are missing.
-func (c *Client) prepared(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*objects, error) {
+// prepared reads a restore, and creates its claims, its certificate and its NetworkPolicy if they are missing. The source's job, if any, says where its
+// new volume must be.
+func (c *Client) prepared(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, source restore.Job) (*objects, error) {
 	r, err := c.readObjects(ctx, cluster, t)
 	if err != nil {
 		return nil, err
@@ -94,7 +94,7 @@ func (c *Client) prepared(ctx context.Context, cluster *model.Cluster, t *v1alph
 	if err := c.createCertificate(ctx, t); err != nil {
 		return nil, err
 	}
-	if err := c.createClaims(ctx, r); err != nil {
+	if err := c.createClaims(ctx, r, source); err != nil {
 		return nil, err
 	}
 	return r, c.allowTransfer(ctx, r)
@@ -102,7 +102,7 @@ func (c *Client) prepared(ctx context.Context, cluster *model.Cluster, t *v1alph
 
 // RebuildSource creates the pod that makes the new data of the first member.
 func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error {
-	r, err := c.prepared(ctx, cluster, t)
+	r, err := c.prepared(ctx, cluster, t, job)
 	if err != nil {
 		return err
 	}
@@ -116,7 +116,7 @@ func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v
 	}
 	pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, fmt.Sprintf("--address=:%d", transferPort))
 	if job.AddLog {
-		r.readBeside(pod, job.Member.Name)
+		r.readBeside(pod, dataOwner(job))
 	}
 	switch {
 	case owner > 0:
@@ -130,7 +130,7 @@ func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v
 		}
 		worker.MountClaim(pod, restore.ArchiveDir, claim, worker.OldDir)
 	case !job.Upload:
-		r.mount(pod, job.Member.Name, worker.OldDir, func(claim string) string { return claim })
+		r.mountOld(pod, dataOwner(job))
 	}
 	pod.Spec.Containers[0].Env = append(pod.Spec.Containers[0].Env, corev1.EnvVar{
 		Name: restore.PodUIDVariable, ValueFrom: &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{FieldPath: "metadata.uid"}},
@@ -156,7 +156,7 @@ func (c *Client) archiveClaim(ctx context.Context, r *objects) (string, error) {
 
 // RebuildTargets creates the pods that make the new data of the other members, from the database at the address.
 func (c *Client) RebuildTargets(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, address string, jobs []restore.Job) error {
-	r, err := c.prepared(ctx, cluster, t)
+	r, err := c.prepared(ctx, cluster, t, restore.Job{})
 	if err != nil {
 		return err
 	}
@@ -176,7 +176,7 @@ func (c *Client) RebuildTargets(ctx context.Context, cluster *model.Cluster, t *
 // createMaker creates the pod that makes a member's new data.
 func (c *Client) createMaker(ctx context.Context, r *objects, pod *corev1.Pod, member string) error {
 	pod.Spec.TopologySpreadConstraints = r.spread(pod.Labels[v1alpha1.LabelRestoreRole])
-	r.mount(pod, member, worker.NewDir, func(claim string) string { return volumes.RestoreStandIn(r.t, claim) })
+	r.mountNew(pod, member)
 	r.mountCertificate(pod)
 	return c.workers.Create(ctx, r.builder, pod)
 }
@@ -202,10 +202,22 @@ func (c *Client) createCertificate(ctx context.Context, t *v1alpha1.EtcdMemberTa
 	return nil
 }
 
-// mount mounts a member's claims, each below the name of its template. claim changes their names.
-func (r *objects) mount(pod *corev1.Pod, member, dir string, claim func(string) string) {
-	for _, template := range statefulset.ClaimTemplates(&r.set.Set) {
-		worker.MountClaim(pod, template.Name, claim(model.ClaimName(template.Name, r.podName(member))), dir)
+// dataOwner is the member whose old volumes a job reads.
+func dataOwner(job restore.Job) string { return cmp.Or(job.FromMember, job.Member.Name) }
+
+// mountOld mounts the volumes that a member still has, each below the name of its template.
+func (r *objects) mountOld(pod *corev1.Pod, member string) {
+	for _, template := range r.templates() {
+		if claim := r.claim(model.ClaimName(template.Name, r.podName(member))); claim != nil && claim.Spec.VolumeName != "" {
+			worker.MountClaim(pod, template.Name, claim.Name, worker.OldDir)
+		}
+	}
+}
+
+// mountNew mounts a member's new volumes in the same way.
+func (r *objects) mountNew(pod *corev1.Pod, member string) {
+	for _, template := range r.templates() {
+		worker.MountClaim(pod, template.Name, volumes.RestoreStandIn(r.t, model.ClaimName(template.Name, r.podName(member))), worker.NewDir)
 	}
 }
 

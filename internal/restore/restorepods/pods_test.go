@@ -14,7 +14,7 @@ import (
 
 // TestRestoreHasActualLimits: an autoscaler has raised those of a member whose pod is gone by now.
 func TestRestoreHasActualLimits(t *testing.T) {
-	r := &objects{set: aManifest(t, kubetest.EtcdSet), cluster: &model.Cluster{}, t: &v1alpha1.EtcdMemberTask{}, agentImage: "agent"}
+	r := &objects{set: aManifest(t, kubetest.EtcdSet), cluster: &model.Cluster{Key: model.Key{Name: "main"}}, t: &v1alpha1.EtcdMemberTask{}, agentImage: "agent"}
 	r.t.Spec.Config.Restore = &v1alpha1.Restore{}
 	noted := metav1.ObjectMeta{Name: volumes.RestoreStandIn(r.t, "db-main-0"), Annotations: map[string]string{annotationResources: `{"limits":{"memory":"4Gi"}}`}}
 	r.claims = []corev1.PersistentVolumeClaim{{ObjectMeta: noted}}

@@ -47,6 +47,9 @@ type objects struct {
 	nodes        map[string]*corev1.Node
 	nodesUnknown bool
 	agentImage   string
+	// members are those of the restored cluster, and surplus the other ordinals. neighbours are all pods of the namespace.
+	members, surplus []string
+	neighbours       []corev1.Pod
 	// builder is set by newPod.
 	builder worker.Builder
 }
@@ -64,6 +67,10 @@ func (c *Client) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1a
 		if s.Spec.Replicas != nil {
 			o.Set.Replicas = int(*s.Spec.Replicas)
 		}
+		if s.Spec.Ordinals != nil {
+			o.Set.FirstOrdinal = int(s.Spec.Ordinals.Start)
+		}
+		o.Set.Agent = slices.ContainsFunc(s.Spec.Template.Spec.Containers, func(c corev1.Container) bool { return statefulset.RunsAgent(&c) })
 		if p := s.Spec.PersistentVolumeClaimRetentionPolicy; p != nil {
 			o.Set.DeletesClaims = p.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
 		}
@@ -79,13 +86,16 @@ func (c *Client) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1a
 	if o.Archive, o.OtherCluster, err = c.unusableArchive(ctx, r); err != nil {
 		return nil, err
 	}
-	for _, named := range t.Spec.Members {
-		o.Members = append(o.Members, r.member(named.Name))
+	var all []restore.Member
+	for _, name := range r.all() {
+		all = append(all, r.member(name))
 	}
+	o.Members, o.Surplus = slices.Clip(all[:len(r.members)]), all[len(r.members):]
+	r.addHolders(o.Members)
 	for i := range r.claims {
 		o.Left = o.Left || r.claims[i].Labels[v1alpha1.LabelRestoreOf] == string(t.UID)
 	}
-	return o, errors.Join(c.addSettings(ctx, r.set, o.Members), c.readHolders(ctx, r, o), c.addVolumes(ctx, r, o), c.addRestarts(ctx, r, o))
+	return o, errors.Join(c.addSettings(ctx, r.set, all), c.addVolumes(ctx, r, o), c.addRestarts(ctx, r, o))
 }
 
 // gate is the scheduling gate of a StatefulSet whose members are stopped.
@@ -97,29 +107,15 @@ func (c *Client) readObjects(ctx context.Context, cluster *model.Cluster, t *v1a
 	if r.set, err = c.sets.ReadSet(ctx, t.Namespace, cluster.Key.Name); err != nil {
 		return nil, err
 	}
-	ofTask := metav1.ListOptions{LabelSelector: v1alpha1.LabelRestoreOf + "=" + string(t.UID)}
-	workers, err := c.api.Core.Pods(t.Namespace).List(ctx, ofTask)
+	pods, err := c.api.Core.Pods(t.Namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
-		return nil, fmt.Errorf("listing the pods of task %s/%s: %w", t.Namespace, t.Name, err)
+		return nil, fmt.Errorf("listing the pods in namespace %s: %w", t.Namespace, err)
 	}
-	claims, err := c.api.Core.PersistentVolumeClaims(t.Namespace).List(ctx, ofTask)
+	claims, err := c.api.Core.PersistentVolumeClaims(t.Namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
-		return nil, fmt.Errorf("listing the claims of task %s/%s: %w", t.Namespace, t.Name, err)
+		return nil, fmt.Errorf("listing the claims in namespace %s: %w", t.Namespace, err)
 	}
-	r.workers, r.claims = workers.Items, claims.Items
-	for _, named := range t.Spec.Members {
-		pod, err := c.api.Core.Pods(t.Namespace).Get(ctx, r.podName(named.Name), metav1.GetOptions{})
-		if err == nil {
-			r.pods = append(r.pods, *pod)
-		} else if !apierrors.IsNotFound(err) {
-			return nil, fmt.Errorf("reading pod %s/%s: %w", t.Namespace, r.podName(named.Name), err)
-		}
-		for _, template := range r.templates() {
-			if err := c.readClaim(ctx, r, model.ClaimName(template.Name, r.podName(named.Name))); err != nil {
-				return nil, err
-			}
-		}
-	}
+	r.sortOut(pods.Items, claims.Items)
 	if len(r.workers) > 0 {
 		if r.warnings, err = c.api.Warnings(ctx, t.Namespace); err != nil {
 			return nil, err
@@ -152,9 +148,9 @@ func (c *Client) readClaim(ctx context.Context, r *objects, name string) error {
 
 // readNodes reads the nodes of the members' pods, or else of their volumes.
 func (c *Client) readNodes(ctx context.Context, r *objects) error {
-	for _, named := range r.t.Spec.Members {
-		name := r.diskNode(named.Name)
-		if pod := r.pod(r.podName(named.Name)); pod != nil {
+	for _, member := range r.all() {
+		name := r.diskNode(member)
+		if pod := r.pod(r.podName(member)); pod != nil {
 			name = cmp.Or(pod.Spec.NodeName, name)
 		}
 		if name == "" {
@@ -172,16 +168,6 @@ func (c *Client) readNodes(ctx context.Context, r *objects) error {
 		}
 	}
 	return nil
-}
-
-// podName is the name of a member's pod.
-func (r *objects) podName(member string) string {
-	for i := range r.cluster.Members {
-		if m := &r.cluster.Members[i]; m.Name == member && m.Pod != "" {
-			return m.Pod
-		}
-	}
-	return member
 }
 
 func (r *objects) pod(name string) *corev1.Pod {
@@ -236,7 +222,9 @@ func (r *objects) member(name string) restore.Member {
 				m.Trial = r.worker(w)
 			}
 		default:
-			m.Maker = r.worker(w)
+			if m.Maker = r.worker(w); w.DeletionTimestamp != nil {
+				m.Maker = restore.Worker{Exists: true, Ending: true}
+			}
 		}
 	}
 	if node, fenced := r.lostDisk(name); !fenced {

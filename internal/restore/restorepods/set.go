@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
@@ -19,7 +21,7 @@ import (
 const gatesPath = "/spec/template/spec/schedulingGates"
 
 // StopMembers scales a StatefulSet to zero. Its template gets a scheduling gate, so that no member starts if it is scaled up. First the members'
-// volumes are retained: their data must survive whatever happens to the claims.
+// volumes are retained: their data must survive whatever happens to the claims. The task's guarded pods go on running until a later call.
 func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error {
 	r, err := c.readObjects(ctx, cluster, t)
 	if err != nil {
@@ -28,13 +30,22 @@ func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1a
 	if r.set == nil || r.set.SetUID != setUID {
 		return fmt.Errorf("stopping the members of %s: StatefulSet %s/%s (UID %s) is gone, or has another UID", cluster.Key.Resource(), t.Namespace, cluster.Key.Name, setUID)
 	}
-	for _, named := range t.Spec.Members {
+	for _, member := range r.members {
 		for _, template := range statefulset.ClaimTemplates(&r.set.Set) {
-			if claim := r.claim(model.ClaimName(template.Name, r.podName(named.Name))); claim != nil {
+			if claim := r.claim(model.ClaimName(template.Name, r.podName(member))); claim != nil {
 				if err := c.volumes.RetainLeft(ctx, claim); err != nil {
 					return err
 				}
 			}
+		}
+	}
+	var later []string
+	if w := t.Status.Workload; w != nil && len(w.GuardedPods) > 0 {
+		later = w.GuardedPods
+		// The others have no data to save, and start scripts often outlive SIGTERM. Without the policy only this head start keeps the order.
+		_ = statefulset.AwaitGuard(ctx, c.api.Dynamic, t.Namespace, later[0], true)
+		if err := c.stopPods(ctx, r, later, new(int64(1))); err != nil {
+			return err
 		}
 	}
 	gates := r.set.Set.Spec.Template.Spec.SchedulingGates
@@ -45,17 +56,17 @@ func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1a
 	if err := c.patchSet(ctx, r.set, patch, "stopping the members"); err != nil {
 		return err
 	}
-	return c.stopPods(ctx, r)
+	return c.stopPods(ctx, r, later, nil)
 }
 
 // stopPods deletes the members' pods. With podManagementPolicy OrderedReady the StatefulSet's controller would wait until the others are ready.
-func (c *Client) stopPods(ctx context.Context, r *objects) error {
-	for _, named := range r.t.Spec.Members {
-		pod := r.pod(r.podName(named.Name))
-		if pod == nil || pod.DeletionTimestamp != nil {
+func (c *Client) stopPods(ctx context.Context, r *objects, except []string, grace *int64) error {
+	for _, member := range r.all() {
+		pod := r.pod(r.podName(member))
+		if pod == nil || pod.DeletionTimestamp != nil || slices.Contains(except, pod.Name) {
 			continue
 		}
-		err := c.api.Core.Pods(pod.Namespace).Delete(ctx, pod.Name, metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &pod.UID}})
+		err := c.api.Core.Pods(pod.Namespace).Delete(ctx, pod.Name, metav1.DeleteOptions{GracePeriodSeconds: grace, Preconditions: &metav1.Preconditions{UID: &pod.UID}})
 		if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsConflict(err) {
 			return fmt.Errorf("stopping pod %s/%s: %w", pod.Namespace, pod.Name, err)
 		}
@@ -63,28 +74,52 @@ func (c *Client) stopPods(ctx context.Context, r *objects) error {
 	return nil
 }
 
-// StartMembers undoes StopMembers.
+// StartMembers undoes StopMembers. At zero replicas the template with the gate has become the StatefulSet's current revision, from which a rolling
+// update creates some pods. So the gate goes first, and the replicas follow when the controller has dropped that revision.
 func (c *Client) StartMembers(ctx context.Context, cluster *model.Cluster, setUID string, replicas int) error {
-	set, err := c.sets.ReadSet(ctx, cluster.Key.Namespace, cluster.Key.Name)
+	const what = "starting the members"
+	var set *statefulset.Manifest
+	wasGated := false
+	_, err := kubeclient.Settle(ctx, func() (done bool, err error) {
+		if set, err = c.sets.ReadSet(ctx, cluster.Key.Namespace, cluster.Key.Name); err != nil {
+			return false, err
+		}
+		if set == nil || set.SetUID != setUID {
+			return false, fmt.Errorf("%s of %s: StatefulSet %s/%s (UID %s) is gone, or has another UID", what, cluster.Key.Resource(), cluster.Key.Namespace, cluster.Key.Name, setUID)
+		}
+		operations := []kubeclient.Operation{kubeclient.SameUID(setUID), kubeclient.Op("add", "/spec/replicas", 0)}
+		switch gates := set.Set.Spec.Template.Spec.SchedulingGates; {
+		case slices.Contains(gates, gate):
+			wasGated, operations = true, append(operations, removeGate(gates))
+		case createsFromTemplate(&set.Set):
+			return true, nil
+		case ptr.Deref(set.Set.Spec.Replicas, 1) == 0:
+			return false, nil
+		case !wasGated: // its members may serve by now
+			return true, nil
+		}
+		return false, c.patchSet(ctx, set, kubeclient.JSONPatch(operations...), what)
+	})
+	if err == nil {
+		err = c.patchSet(ctx, set, kubeclient.JSONPatch(kubeclient.SameUID(setUID), kubeclient.Op("add", "/spec/replicas", replicas)), what)
+	}
 	if err != nil {
 		return err
 	}
-	if set == nil || set.SetUID != setUID {
-		return fmt.Errorf("starting the members of %s: StatefulSet %s/%s (UID %s) is gone, or has another UID", cluster.Key.Resource(), cluster.Key.Namespace, cluster.Key.Name, setUID)
-	}
-	operations := []kubeclient.Operation{kubeclient.SameUID(setUID), kubeclient.Op("add", "/spec/replicas", replicas)}
-	if gates := set.Set.Spec.Template.Spec.SchedulingGates; slices.Contains(gates, gate) {
-		others := slices.DeleteFunc(slices.Clone(gates), func(g corev1.PodSchedulingGate) bool { return g == gate })
-		if len(others) == 0 {
-			operations = append(operations, kubeclient.Operation{Op: "remove", Path: gatesPath})
-		} else {
-			operations = append(operations, kubeclient.Op("replace", gatesPath, others))
-		}
-	}
-	if err := c.patchSet(ctx, set, kubeclient.JSONPatch(operations...), "starting the members"); err != nil {
-		return err
-	}
 	return c.sets.DisownReplicas(ctx, cluster.Key.Namespace, cluster.Key.Name)
+}
+
+func removeGate(gates []corev1.PodSchedulingGate) kubeclient.Operation {
+	if len(gates) == 1 {
+		return kubeclient.Operation{Op: "remove", Path: gatesPath}
+	}
+	return kubeclient.Op("replace", gatesPath, slices.DeleteFunc(slices.Clone(gates), func(g corev1.PodSchedulingGate) bool { return g == gate }))
+}
+
+// createsFromTemplate says that the StatefulSet's controller has no earlier revision to create pods from.
+func createsFromTemplate(set *appsv1.StatefulSet) bool {
+	updated := set.Status.ObservedGeneration >= set.Generation && set.Status.CurrentRevision == set.Status.UpdateRevision
+	return updated || set.Status.CurrentRevision == "" || set.Spec.UpdateStrategy.Type == appsv1.OnDeleteStatefulSetStrategyType
 }
 
 func (c *Client) patchSet(ctx context.Context, set *statefulset.Manifest, patch []byte, what string) error {

@@ -25,12 +25,12 @@ import (
 // TryTransfer creates the pods that try what those with the new data will need. With a source it creates the one that the others connect to, on the node
 // where that member's new volume was tried. With that pod's address it creates the others, on their new volumes.
 func (c *Client) TryTransfer(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, source, address string) error {
-	r, err := c.prepared(ctx, cluster, t)
+	r, err := c.prepared(ctx, cluster, t, restore.Job{})
 	if err != nil {
 		return err
 	}
-	for _, named := range t.Spec.Members {
-		m := r.member(named.Name)
+	for _, name := range r.members {
+		m := r.member(name)
 		if notSource := source != "" && m.Name != source; m.Trial.Exists || notSource {
 			continue
 		}
@@ -80,17 +80,13 @@ func unschedulable(pod *corev1.Pod) bool {
 	})
 }
 
-// readHolders adds what would keep the members' claims when they are deleted. Pods that are about to go don't count, and neither do those of restores.
-func (c *Client) readHolders(ctx context.Context, r *objects, o *restore.Objects) error {
-	list, err := c.api.Core.Pods(r.t.Namespace).List(ctx, metav1.ListOptions{})
-	if err != nil {
-		return fmt.Errorf("listing the pods that may use the claims of %s: %w", r.cluster.Key.Resource(), err)
-	}
-	pods := slices.DeleteFunc(list.Items, func(p corev1.Pod) bool {
+// addHolders adds what would keep the members' claims when they are deleted. Pods that are about to go don't count, and neither do those of restores.
+func (r *objects) addHolders(members []restore.Member) {
+	pods := slices.DeleteFunc(slices.Clone(r.neighbours), func(p corev1.Pod) bool {
 		inGracePeriod := p.DeletionTimestamp != nil && time.Now().Before(p.DeletionTimestamp.Time)
 		return p.Labels[v1alpha1.LabelComponent] == v1alpha1.ComponentRestore || inGracePeriod
 	})
-	for _, m := range o.Members {
+	for _, m := range members {
 		for i := range m.Claims {
 			claim := &m.Claims[i]
 			claim.Holder = worker.OtherUsers(map[string]string{claim.Name: r.podName(m.Name)}, pods)[claim.Name]
@@ -101,5 +97,4 @@ func (c *Client) readHolders(ctx context.Context, r *objects, o *restore.Objects
 			}
 		}
 	}
-	return nil
 }

@@ -24,9 +24,12 @@ func (r *objects) origin(member, claim string) safety.ClaimOrigin {
 }
 
 // createClaims creates the claims for the new data of all members. A quota that forbids one then does so before the members are stopped.
-func (c *Client) createClaims(ctx context.Context, r *objects) error {
-	for _, named := range r.t.Spec.Members {
-		m, node := r.member(named.Name), r.dataNode(named.Name)
+func (c *Client) createClaims(ctx context.Context, r *objects, source restore.Job) error {
+	for _, name := range r.members {
+		m, node := r.member(name), r.dataNode(name)
+		if name == source.Member.Name {
+			node = r.dataNode(dataOwner(source))
+		}
 		if !m.Pod.Lost {
 			node = cmp.Or(node, m.Pod.Node)
 		}

@@ -24,12 +24,16 @@ func (p *pass) begin(now time.Time) {
 			t.Status.ClusterID = v1alpha1.EtcdID(id.Value)
 		}
 	}
-	t.Status.Members = nil
-	for _, m := range t.Spec.Members {
-		t.Status.Members = append(t.Status.Members, v1alpha1.TaskMemberStatus{Name: m.Name, Phase: v1alpha1.TaskMemberPending})
-	}
+	t.Status.Members = pendingMembers(t.MemberNames())
 	t.Status.Workload = p.choices.DeepCopy()
 	t.Status.Workload.EtcdUID = v1alpha1.UID(c.Etcd.Value.UID)
+}
+
+func pendingMembers(names []string) (all []v1alpha1.TaskMemberStatus) {
+	for _, name := range names {
+		all = append(all, v1alpha1.TaskMemberStatus{Name: name, Phase: v1alpha1.TaskMemberPending})
+	}
+	return all
 }
 
 // markDone marks the last step as done when something else follows it.

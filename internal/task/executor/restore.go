@@ -54,6 +54,7 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 		return e.giveUp(ctx, t)
 	}
 	if d := e.decideUnasked(ctx, t); d != nil {
+		e.recordStatement()
 		return *d, nil
 	}
 	c, err := e.restorer.cluster(ctx, task.Key(t))
@@ -71,11 +72,19 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 			return roll.Decision{}, err
 		}
 	}
+	e.recordStatement()
 	if refusal := e.view.Refusal(); refusal != nil {
 		refusal.Message = truncate(refusal.Message, 4096)
 		e.restoreStatus().Refusal = refusal
 	}
 	return restore.Decide(e.view), nil
+}
+
+// recordStatement has source, size and loss saved with the decision.
+func (e *restoreEngine) recordStatement() {
+	if s := e.view.Statement(); s != nil {
+		e.restoreStatus().Statement = s
+	}
 }
 
 // giveUp decides without the members' answers.
@@ -94,7 +103,8 @@ func (e *restoreEngine) unverifiable() string { return e.view.Unverifiable() }
 
 // decideUnasked returns the next step if it does not depend on what the members answer, or nil. Errors are left to the full observation.
 func (e *restoreEngine) decideUnasked(ctx context.Context, t *v1alpha1.EtcdMemberTask) *roll.Decision {
-	if r := t.Status.Restore; r == nil || (r.Replicas != nil && t.Status.Step != string(restore.StopMembers)) {
+	stopped := t.Status.Restore != nil && t.Status.Restore.Replicas != nil && t.Status.Step != string(restore.StopMembers)
+	if t.Status.StartedAt == nil || stopped {
 		return nil
 	}
 	if c, err := e.restorer.cluster(ctx, task.Key(t)); err != nil || e.read(ctx, c, t) != nil {
@@ -105,9 +115,9 @@ func (e *restoreEngine) decideUnasked(ctx context.Context, t *v1alpha1.EtcdMembe
 
 // read builds the view from the cluster and the objects that only a restore needs.
 func (e *restoreEngine) read(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
-	for _, named := range t.Spec.Members {
-		if c.Member(named.Name) == nil { // the cluster is scaled to zero, and the member has no EtcdMember
-			c.Members = append(c.Members, model.Member{Name: named.Name, Pod: podNamed(c.Key.Name, named.Name)})
+	for _, name := range t.MemberNames() {
+		if c.Member(name) == nil { // the cluster is scaled to zero, and the member has no EtcdMember
+			c.Members = append(c.Members, model.Member{Name: name, Pod: podNamed(c.Key.Name, name)})
 		}
 	}
 	objects, err := e.restorer.ReadRestore(ctx, c, t)
@@ -178,11 +188,18 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		Live: map[string]restore.Live{}, LastProgress: progress(t), KeepsVolumes: len(st.Archives) > 0,
 	}
 	v.Hibernated = v.Druid && c.Wanted.Or(-1) == 0
+	if v.Druid {
+		v.EtcdReplicas = c.Wanted.Value
+	}
+	v.Adopted = slices.ContainsFunc(t.Spec.Members, func(named v1alpha1.TaskMember) bool {
+		m := c.Member(named.Name)
+		return m != nil && m.UID == string(named.UID)
+	})
 	if st.Restore != nil {
 		v.Data, v.Stored, v.FromBackup = st.Restore.Data, st.Restore.Backup, ptr.Deref(st.Restore.FromBackup, false)
 		v.Refused, v.ConfirmedRevision = st.Restore.Refusal, st.Restore.ConfirmedRevision
 		v.ConfirmedMember, v.NewestAtRebuild = st.Restore.Source, st.Restore.PublishedRevision
-		v.Made = st.Restore.Made
+		v.Made, v.Stated, v.ScaledToZero = st.Restore.Made, st.Restore.Statement, ptr.Deref(st.Restore.ScaledToZero, false)
 		if st.Restore.Replicas != nil {
 			v.Replicas = int(*st.Restore.Replicas)
 		}
@@ -196,9 +213,12 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	if e, known := c.Etcd.Get(); known {
 		v.SuspensionLost = v.Suspended && !(e.Suspended && e.ProtectionDisabled) && e.Deleting.IsZero()
 	}
-	v.Started = slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(restore.StartMembers) })
-	v.Tried = slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(restore.EndTrial) })
-	v.Written = slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.ProbeWrites) && s.DoneAt != nil })
+	for _, s := range st.Steps {
+		name := roll.Name(s.Name)
+		v.Started, v.Starting = v.Started || name == restore.StartMembers, name == restore.StartMembers && s.DoneAt == nil
+		v.Tried = name == restore.EndTrial || (v.Tried && name != restore.RecordMembers)
+		v.Written = v.Written || (name == roll.ProbeWrites && s.DoneAt != nil)
+	}
 	if e := st.Evidence; e != nil {
 		v.Compared, v.Unequal = e.HashRevision != 0 || e.Difference != "", e.Difference
 	}
@@ -209,11 +229,16 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 			live.Stuck = c.Set.Value.Trouble.Message
 		}
 		v.Live[m.Name] = live
-		v.Published = max(v.Published, m.Revision.Value, m.LostRevision)
+		if revision := max(m.Revision.Value, m.LostRevision); revision > v.Published {
+			v.Published, v.PublishedAt = revision, m.Revision.Time
+		}
+		v.PublishedIDs = append(v.PublishedIDs, m.ID.Value)
 		v.Identified = v.Identified || m.ClusterID.Value != "" || m.Revision.Value > 0
 	}
-	v.Announced = lastSnapshot(c.Backups.Value).Revision
-	v.Published = max(v.Published, v.Announced)
+	announced := lastSnapshot(c.Backups.Value)
+	if v.Announced = announced.Revision; v.Announced > v.Published {
+		v.Published, v.PublishedAt = announced.Revision, announced.Time
+	}
 	if v.Recorded && st.Restore != nil && len(st.Steps) > 0 {
 		v.BackedUp, v.LastStep = c.Backups.Value.Full.Revision > st.Restore.PublishedRevision, st.Steps[len(st.Steps)-1].RecordedAt.Time
 		v.StatusLags = v.Druid && statusLags(c)

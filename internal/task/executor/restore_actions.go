@@ -44,6 +44,7 @@ func (e *restoreEngine) actions() map[roll.Name]func(context.Context, roll.Step)
 			e.recordBackup()
 			return e.saveStep(ctx, s)
 		},
+		restore.RecordMembers:  e.recordMembers,
 		restore.CheckRebuild:   e.checkRebuild,
 		restore.StopMembers:    e.stopMembers,
 		restore.StartMembers:   e.startMembers,
@@ -58,13 +59,13 @@ func (e *restoreEngine) actions() map[roll.Name]func(context.Context, roll.Step)
 	}
 }
 
-func (e *restoreEngine) checkRebuild(ctx context.Context, _ roll.Step) error {
+func (e *restoreEngine) checkRebuild(ctx context.Context, step roll.Step) error {
 	source := e.view.Source()
-	layout, err := e.view.LayoutOf(source.Member)
+	layout, err := e.view.LayoutOf(step.Member)
 	if err != nil {
 		return err
 	}
-	job := restore.Job{Layout: layout, Member: restore.Peer{Name: source.Member}}
+	job := restore.Job{Layout: layout, Member: restore.Peer{Name: step.Member}, FromMember: source.Member}
 	if source.DBSize != nil {
 		job.Size = source.DBSize.Value()
 	}
@@ -72,16 +73,20 @@ func (e *restoreEngine) checkRebuild(ctx context.Context, _ roll.Step) error {
 }
 
 func (e *restoreEngine) startMembers(ctx context.Context, step roll.Step) error {
-	replicas := e.view.Replicas
-	switch {
-	case e.view.Hibernated:
-		replicas = 0
-	case replicas == 0:
-		replicas = len(e.view.Members)
-	case !e.view.Recorded && ptr.Deref(e.t.Status.Restore.ScaledToZero, false):
-		replicas = 0 // as it was: members without data would bootstrap a cluster
+	e.t.Status.Workload.GuardedPods = nil
+	if err := e.saveStep(ctx, step); err != nil {
+		return err
 	}
-	return e.restorer.StartMembers(ctx, e.c, step.UID, replicas)
+	return e.restorer.StartMembers(ctx, e.c, step.UID, e.view.StartReplicas())
+}
+
+// recordMembers deletes the pods first: data that they have made has the former member list.
+func (e *restoreEngine) recordMembers(ctx context.Context, step roll.Step) error {
+	if err := e.restorer.RemoveWorkers(ctx, e.c, e.t, false); err != nil {
+		return err
+	}
+	e.t.Status.Members = pendingMembers(strings.Split(step.Argument, ","))
+	return e.saveStep(ctx, step)
 }
 
 func (e *restoreEngine) forgetPod(ctx context.Context, step roll.Step) error {
@@ -101,9 +106,8 @@ func (e *restoreEngine) rebuildSource(ctx context.Context, step roll.Step) error
 	if err != nil {
 		return err
 	}
-	r.Source = step.Member
-	if e.view.Elsewhere() {
-		r.Source = ""
+	if r.Source = ""; !e.view.Elsewhere() {
+		r.Source = e.view.Source().Member
 	}
 	if e.view.RestoresBackup() {
 		r.FromBackup = new(true)
@@ -128,7 +132,7 @@ func (e *restoreEngine) rebuildTargets(ctx context.Context, step roll.Step) erro
 func (e *restoreEngine) stopMembers(ctx context.Context, step roll.Step) error {
 	r := e.t.Status.Restore
 	if r.Replicas == nil {
-		replicas := int32(max(e.view.Set.Replicas, len(e.view.Members)))
+		replicas := int32(len(e.view.Members))
 		r.Replicas, r.SetUID = &replicas, v1alpha1.UID(step.UID)
 		if e.view.Set.Replicas == 0 {
 			r.ScaledToZero = new(true)
@@ -137,9 +141,11 @@ func (e *restoreEngine) stopMembers(ctx context.Context, step roll.Step) error {
 			r.Source, r.ConfirmedRevision = e.view.Source().Member, e.view.Source().Revision
 		}
 		e.recordFences()
-		if err := e.saveStep(ctx, step); err != nil {
-			return err
-		}
+	}
+	// Policy etcdmember-rollouts keeps the StatefulSet's controller from stopping these.
+	e.t.Status.Workload.GuardedPods = e.view.StopLater()
+	if err := e.saveStep(ctx, step); err != nil {
+		return err
 	}
 	return e.restorer.StopMembers(ctx, e.c, e.t, step.UID)
 }
@@ -173,6 +179,9 @@ func (e *restoreEngine) jobs() ([]restore.Job, error) {
 // commonJob is what the jobs of all members have in common. The membership of a snapshot, a backup or a kept volume is known only to the pods.
 func (e *restoreEngine) commonJob() (restore.Job, error) {
 	job := restore.Job{Token: string(e.t.UID), Published: e.t.Status.Restore.PublishedRevision}
+	if members := len(e.view.Members); members != len(e.t.Spec.Members) {
+		job.Token += fmt.Sprint("-", members) // a pod keeps data with its token, which may have been made for the former members
+	}
 	job.AllowLoss = ptr.Deref(e.view.Request.AllowDataLoss, false)
 	if !e.view.Elsewhere() {
 		source, ok := e.view.Source(), false
@@ -183,7 +192,7 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 			return job, fmt.Errorf("the peer URLs of the members do not follow from the data of %s", source.Member)
 		}
 		job.From, job.Former = restore.Layout{Data: source.DataPath, WAL: source.WALPath}, string(source.ClusterID)
-		job.Damaged = source.Recovery.Suffices()
+		job.FromMember, job.Damaged = source.Member, source.Recovery.Suffices()
 		return job, nil
 	}
 	switch from := e.view.Request; from.Source {
@@ -195,10 +204,10 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 		job.Archive = true
 	}
 	if log := e.view.LogSource(); log != nil {
-		job.AddLog, job.From = true, restore.Layout{Data: log.DataPath, WAL: log.WALPath}
+		job.AddLog, job.FromMember, job.From = true, log.Member, restore.Layout{Data: log.DataPath, WAL: log.WALPath}
 	}
 	for _, d := range e.view.Data {
-		if d.DataPath != "" {
+		if d.DataPath != "" && d.Superseded == nil {
 			job.Former = string(d.ClusterID)
 		}
 	}

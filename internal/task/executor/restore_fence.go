@@ -12,7 +12,7 @@ import (
 // recordFences records the addresses of pods on nodes that can't be reached. Once these pods are deleted, no name leads to their members.
 func (e *restoreEngine) recordFences() {
 	data := e.restoreStatus().Data
-	for _, m := range e.view.Members {
+	for _, m := range e.view.All() {
 		if d := restore.DataOf(data, m.Name); d != nil && m.Pod.Lost && m.Pod.Address != "" {
 			d.FencedAddress = m.Pod.Address
 		}

@@ -35,7 +35,7 @@ func answersOf(m *model.Member, objects *restore.Objects) restore.Live {
 			alarms = append(alarms, a.Type)
 		}
 		l.Alarms = strings.Join(slices.Compact(slices.Sorted(slices.Values(alarms))), " and ")
-	case slices.ContainsFunc(objects.Members, func(o restore.Member) bool { return o.Name == m.Name && o.Pod.Exists && o.Pod.Address == "" }):
+	case slices.ContainsFunc(objects.All(), func(o restore.Member) bool { return o.Name == m.Name && o.Pod.Exists && o.Pod.Address == "" }):
 		l.NotAsked = false // a pod without an address runs nothing, for example because its volume can't be attached
 	case unreached && live.NotAsked:
 		l.NotAsked = l.Ready // most Services publish no name for a pod that is not ready, so neither clients nor peers find it

@@ -22,7 +22,7 @@ func (e *restoreEngine) recordSurvey(stopped bool) {
 		e.recordVersion(e.c.Members[i].Version.Value)
 	}
 	alarms := map[string][]model.Alarm{}
-	for _, m := range e.view.Members {
+	for _, m := range e.view.All() {
 		before := restore.DataOf(r.Data, m.Name)
 		if before != nil && (!stopped || ptr.Deref(before.Stopped, false)) {
 			continue
@@ -37,6 +37,7 @@ func (e *restoreEngine) recordSurvey(stopped bool) {
 		}
 	}
 	restore.MarkAlarms(r.Data, alarms)
+	restore.MarkSuperseded(r.Data)
 }
 
 // onlyTrue is an optional field that is left out if it is false.
@@ -60,6 +61,7 @@ func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.
 		data.Term, data.Index, data.Revision = c.RaftTerm.Value, c.RaftIndex.Value, c.Revision.Value
 		if found := (restore.Found{}); json.Unmarshal([]byte(m.Reader.Result), &found) == nil {
 			data.DataPath, data.WALPath = found.Layout.Data, found.Layout.WAL
+			data.Index, data.KnownIDs = max(data.Index, int64(found.Index)), knownIDs(&found)
 		}
 		data.Unapplied, data.Learner = max(0, data.Index-c.RaftAppliedIndex.Or(data.Index)), onlyTrue(c.Live.Value.Learner)
 		for _, listed := range c.Live.Value.List {
@@ -69,11 +71,9 @@ func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.
 		}
 		return data, c.Live.Value.Alarms
 	}
-	for _, claim := range m.Claims {
-		if claim.Volume == "" {
-			data.State, data.Message = v1alpha1.RestoreDataLost, fmt.Sprintf("claim %s has no volume", claim.Name)
-			return data, nil
-		}
+	if len(m.Claims) > 0 && !m.HasVolume() {
+		data.State, data.Message = v1alpha1.RestoreDataLost, fmt.Sprintf("claim %s has no volume", m.Claims[0].Name)
+		return data, nil
 	}
 	if !m.Reader.Done {
 		data.Message = truncate(cmp.Or(m.Unreadable, "it could not be read in time: "+m.Reader.Message), 1024)
@@ -111,7 +111,7 @@ func foundData(data v1alpha1.RestoreData, f *restore.Found) v1alpha1.RestoreData
 	if f.Needed > 0 {
 		data.NeededSize = resource.NewQuantity(f.Needed, resource.BinarySI)
 	}
-	data.DataPath, data.WALPath = f.Layout.Data, f.Layout.WAL
+	data.DataPath, data.WALPath, data.KnownIDs = f.Layout.Data, f.Layout.WAL, knownIDs(f)
 	if !f.Written.IsZero() {
 		data.WrittenAt = &metav1.Time{Time: f.Written}
 	}
@@ -123,6 +123,13 @@ func foundData(data v1alpha1.RestoreData, f *restore.Found) v1alpha1.RestoreData
 		data.Voters = append(data.Voters, v1alpha1.RestoreVoter{Name: v.Name, ID: v1alpha1.EtcdID(v.ID), PeerURLs: v.PeerURLs})
 	}
 	return data
+}
+
+func knownIDs(f *restore.Found) (ids []v1alpha1.EtcdID) {
+	for _, id := range f.IDs[:min(len(f.IDs), restore.MaxKnownIDs)] {
+		ids = append(ids, v1alpha1.EtcdID(id))
+	}
+	return ids
 }
 
 // recordVersion records the newest minor version that was found: older data is from before an upgrade.

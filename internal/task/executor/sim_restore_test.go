@@ -91,7 +91,7 @@ func (r *simRestore) cluster(context.Context, model.Key) (*model.Cluster, error)
 	if r.hibernated {
 		c.Wanted = known(0)
 	}
-	c.Backups = known(model.Backups{Full: model.Snapshot{Revision: simRevision + 1}})
+	c.Backups = known(model.Backups{})
 	r.each(func(m *restore.Member) {
 		pod := model.Pod{Ready: map[bool]string{true: "True"}[r.runsRestored(m)]}
 		if m.Name == r.stuck {

@@ -154,30 +154,32 @@ func RestoredMembers(c *model.Cluster) ([]v1alpha1.TaskMember, error) {
 	return members, nil
 }
 
-// stoppedMembers are the members of a cluster that is scaled to zero. The controller deletes the EtcdMembers that it has created, one by one as
-// their pods end, so the claims count as well. Those that a person has adopted stay, and exclude claims that are left from scaling in.
+// stoppedMembers are what is left of the members of a cluster that is scaled to zero; the task finds the others in their data. The controller deletes
+// the EtcdMembers that it has created, one by one as their pods end, so the claims count as well. Those that a person has adopted stay.
 func stoppedMembers(c *model.Cluster, members []v1alpha1.TaskMember) ([]v1alpha1.TaskMember, error) {
-	lacking := func() string {
-		for pod := range model.PodNames(c.Key.Name, c.FirstOrdinal, max(len(members), 1)) {
-			if !slices.ContainsFunc(members, func(m v1alpha1.TaskMember) bool { return c.Member(m.Name).Pod == pod }) {
-				return pod
-			}
-		}
-		return ""
+	incomplete := c.Key.Kind == model.KindEtcd || slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.PodState.Known() })
+	for pod := range model.PodNames(c.Key.Name, c.FirstOrdinal, max(len(members), 1)) {
+		incomplete = incomplete || !slices.ContainsFunc(members, func(m v1alpha1.TaskMember) bool { return c.Member(m.Name).Pod == pod })
 	}
-	if c.Key.Kind == model.KindEtcd || lacking() != "" || slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.PodState.Known() }) {
+	if incomplete {
 		members = task.HibernatedMembers(c, func(model.Member) bool { return true })
 	}
-	switch pod := lacking(); {
-	case pod != "" && c.Set.Value.NoClaims:
+	for _, m := range c.Members {
+		named := slices.ContainsFunc(members, func(named v1alpha1.TaskMember) bool { return named.Name == m.Name })
+		if incomplete && !named && len(m.OtherClaims) > 0 { // only its WAL is left
+			members = append(members, v1alpha1.TaskMember{Name: m.Name, UID: v1alpha1.UID(m.OtherClaims[0].UID)})
+		}
+	}
+	switch {
+	case len(members) > 0:
+		return members, nil
+	case c.Set.Value.NoClaims:
 		return nil, failure.Refusef("can't restore %s in namespace %s: it has no claim template, as with data on a hostPath, and a restore makes new volumes from one. "+
 			"Restore a snapshot to a StatefulSet with claims; or move each member's data directory aside, and run 'etcdutl snapshot restore' of one snapshot "+
 			"with that member's --data-dir, --name and --initial-advertise-peer-urls, and the full --initial-cluster", c.Key.Argument(), c.Key.Namespace)
-	case pod != "":
-		return nil, failure.Refusef("%s in namespace %s is scaled to zero, and pod %s has neither an EtcdMember nor a claim, so its members are unknown: "+
-			"scale it to its size, and run the command again", c.Key.Argument(), c.Key.Namespace, pod)
 	}
-	return members, nil
+	return nil, failure.Refusef("%s in namespace %s is scaled to zero, and has neither an EtcdMember nor a claim, so its members are unknown: "+
+		"restore a snapshot to a StatefulSet with --from, or scale an Etcd to its size, and run the command again", c.Key.Argument(), c.Key.Namespace)
 }
 
 // SetNotAfter sets the time by which a task must start. The zero time sets no limit.

@@ -7,11 +7,15 @@ import (
 
 // TaskRestore is what a task of type restore has found, and what it restores.
 type TaskRestore struct {
+	// statement says what is restored, to how many voters, and what is lost. It is there before the confirmation, and is updated when the stopped
+	// members' data has been read.
+	// +optional
+	Statement *RestoreStatement `json:"statement,omitempty"`
 	// source is the member whose data is restored.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Source string `json:"source,omitempty"`
-	// replicas is the number of replicas that the StatefulSet had before the task stopped the members.
+	// replicas is the number of replicas that the StatefulSet gets when the task starts the members.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	Replicas *int32 `json:"replicas,omitempty"`
@@ -56,6 +60,64 @@ type TaskRestore struct {
 	// +optional
 	Refusal *RestoreRefusal `json:"refusal,omitempty"`
 }
+
+// RestoreStatement is the source, size and loss of a restore.
+type RestoreStatement struct {
+	// source describes the data, such as "the data of main-2".
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=2048
+	Source string `json:"source,omitempty"`
+	// revision is the revision of that data. A member's WAL can add later ones. Absent: unknown.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Revision int64 `json:"revision,omitempty"`
+	// identity says whether the data is of this cluster: Same, Other or Unknown. Clusters that were bootstrapped with the same peer URLs and
+	// token have the same IDs, and count as the same.
+	// +required
+	Identity RestoreIdentity `json:"identity,omitempty"`
+	// voters is the number of members that the cluster comes back with. status.members names them.
+	// +required
+	// +kubebuilder:validation:Minimum=1
+	Voters int32 `json:"voters,omitempty"`
+	// formerVoters is the number of voters in the newest data. Absent: unknown.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	FormerVoters int32 `json:"formerVoters,omitempty"`
+	// loss says whether acknowledged writes are lost: None, AtLeast or Unknown.
+	// +required
+	Loss RestoreLoss `json:"loss,omitempty"`
+	// lostWrites is the lower bound of loss AtLeast, in revisions. There is no upper bound.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	LostWrites int64 `json:"lostWrites,omitempty"`
+}
+
+// RestoreLoss says whether a restore loses acknowledged writes.
+// +kubebuilder:validation:Enum=None;AtLeast;Unknown
+type RestoreLoss string
+
+const (
+	// LossNone is proven: every quorum has a voter whose WAL was read to its end, and the newest is restored.
+	LossNone RestoreLoss = "None"
+	// LossAtLeast: the cluster is known to have had later revisions.
+	LossAtLeast RestoreLoss = "AtLeast"
+	// LossUnknown: neither is proven.
+	LossUnknown RestoreLoss = "Unknown"
+)
+
+// RestoreIdentity says whether data is of the cluster that is restored.
+// +kubebuilder:validation:Enum=Same;Other;Unknown
+type RestoreIdentity string
+
+const (
+	// IdentitySame: it is on the cluster's own claims or in its backup store, or shares a member ID with it.
+	IdentitySame RestoreIdentity = "Same"
+	// IdentityOther: it shares no member ID, and nothing explains that.
+	IdentityOther RestoreIdentity = "Other"
+	// IdentityUnknown: the IDs can't tell.
+	IdentityUnknown RestoreIdentity = "Unknown"
+)
 
 // RestoreMade is the data that every member of the restored cluster starts with.
 type RestoreMade struct {
@@ -197,6 +259,14 @@ type RestoreData struct {
 	// removed says that the member was removed from its cluster, by its own data.
 	// +optional
 	Removed *bool `json:"removed,omitempty"`
+	// superseded says that the data is left from before an earlier restore, on a claim that no voter uses. It is ignored.
+	// +optional
+	Superseded *bool `json:"superseded,omitempty"`
+	// knownIDs are the IDs of the present and removed members in the data. A full list may be incomplete.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=48
+	KnownIDs []EtcdID `json:"knownIDs,omitempty"`
 	// learner says that the member does not vote, by its own data.
 	// +optional
 	Learner *bool `json:"learner,omitempty"`
@@ -265,4 +335,18 @@ type RestoreVoter struct {
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:items:MaxLength=1024
 	PeerURLs []string `json:"peerURLs,omitempty"`
+}
+
+// MemberNames are the members that the task works on. They are those of its spec, unless a restore has found other voters in the data.
+func (t *EtcdMemberTask) MemberNames() (names []string) {
+	if t.Spec.Config.Restore != nil && len(t.Status.Members) > 0 {
+		for _, m := range t.Status.Members {
+			names = append(names, m.Name)
+		}
+		return names
+	}
+	for _, m := range t.Spec.Members {
+		names = append(names, m.Name)
+	}
+	return names
 }

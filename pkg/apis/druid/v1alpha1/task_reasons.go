@@ -88,6 +88,7 @@ const (
 // A step failed.
 const (
 	TaskReasonStepFailed      = "StepFailed"
+	TaskReasonStepRepeats     = "StepRepeats"
 	TaskReasonEvictionRefused = "EvictionRefused"
 	TaskReasonResizeFailed    = "ResizeFailed"
 	TaskReasonNotDefragmented = "NotDefragmented"

@@ -1,0 +1,61 @@
+package restorepods
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// sortOut finds the objects of the task and of the StatefulSet among those of the namespace. The latter may have any ordinal (safety rule 21).
+func (r *objects) sortOut(pods []corev1.Pod, claims []corev1.PersistentVolumeClaim) {
+	r.members, r.neighbours = r.t.MemberNames(), pods
+	ordinals, templates := map[int]bool{}, r.templates()
+	ofSet := func(prefix, name string) bool {
+		ordinal, ok := model.Ordinal(prefix, name)
+		if ok {
+			ordinals[ordinal] = true
+		}
+		return ok
+	}
+	for _, pod := range pods {
+		if pod.Labels[v1alpha1.LabelRestoreOf] == string(r.t.UID) {
+			r.workers = append(r.workers, pod)
+		} else if ofSet(r.cluster.Key.Name, pod.Name) {
+			r.pods = append(r.pods, pod)
+		}
+	}
+	for _, claim := range claims {
+		made := func(t corev1.PersistentVolumeClaim) bool {
+			return ofSet(model.ClaimName(t.Name, r.cluster.Key.Name), claim.Name)
+		}
+		if claim.Labels[v1alpha1.LabelRestoreOf] == string(r.t.UID) || slices.ContainsFunc(templates, made) {
+			r.claims = append(r.claims, claim)
+		}
+	}
+	st := r.t.Status.Restore
+	for _, ordinal := range slices.Sorted(maps.Keys(ordinals)) {
+		name := restore.Prefix(r.members[0]) + strconv.Itoa(ordinal)
+		// What appears behind the gate has no data.
+		late := st != nil && st.Replicas != nil && restore.DataOf(st.Data, name) == nil
+		if !late && !slices.Contains(r.members, name) {
+			r.surplus = append(r.surplus, name)
+		}
+	}
+}
+
+func (r *objects) all() []string { return slices.Concat(r.members, r.surplus) }
+
+// podName is the name of a member's pod. The member's own name may have a prefix.
+func (r *objects) podName(member string) string {
+	if m := r.cluster.Member(member); m != nil && m.Pod != "" {
+		return m.Pod
+	}
+	return r.cluster.Key.Name + "-" + strings.TrimPrefix(member, restore.Prefix(member))
+}

@@ -1,0 +1,122 @@
+package executor
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
+)
+
+// outcome is what a restore makes of a disaster.
+type outcome struct {
+	// refused is the reason, and message the last one. Empty: the members serve.
+	refused, message string
+	// started: with the data that they had.
+	started  bool
+	voters   []string
+	revision int64
+	// statements are the one that was confirmed, and the last one.
+	statements []v1alpha1.RestoreStatement
+}
+
+func requestOf(from string, allowLoss bool) *v1alpha1.Restore {
+	r := &v1alpha1.Restore{Archive: v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume}, AllowDataLoss: &allowLoss}
+	switch from {
+	case fromAuto:
+		r.Source = v1alpha1.RestoreFromSurvivor
+	case fromFile, fromStaging:
+		r.Source = v1alpha1.RestoreFromFile
+	case fromClaim:
+		r.Source = v1alpha1.RestoreFromClaim
+	case fromKept:
+		r.Source = v1alpha1.RestoreFromArchive
+	case fromBackup:
+		r.Source = v1alpha1.RestoreFromBackup
+	default:
+		r.Source, r.Member = v1alpha1.RestoreFromSurvivor, from
+	}
+	return r
+}
+
+// restore plans a task, and takes its steps until its result is certain. Planner, readers, decisions and jobs are the product's; the pods are the model's.
+func (a *disasterAPI) restore(d *disaster, c *model.Cluster, from string, allowLoss bool) (out outcome) {
+	members, err := planner.RestoredMembers(c)
+	if err != nil {
+		return outcome{refused: v1alpha1.TaskReasonMemberMissing, message: err.Error()}
+	}
+	t := task.New(c.Key, members, v1alpha1.TaskConfig{Restore: requestOf(from, allowLoss)}, task.Options{})
+	t.UID = "task"
+	e, o := &restoreEngine{pass: &pass{t: t, c: c}}, a.read(c, t)
+	each := func(names string, do func(*restore.Member)) {
+		for _, list := range [][]restore.Member{o.Members, o.Surplus} {
+			for i := range list {
+				if names == "" || strings.Contains(names, list[i].Name) {
+					do(&list[i])
+				}
+			}
+		}
+	}
+	status := e.restoreStatus()
+	for range 30 {
+		o.Store = from == fromBackup
+		e.view = restoreView(t, c, o, time.Time{})
+		e.view.Tried = true
+		next := restore.Decide(e.view)
+		out.message, out.voters = next.Message, t.MemberNames()
+		switch step := next.Step; {
+		case next.Kind == roll.Refuse:
+			out.refused = next.Reason
+			return out
+		case next.Reason == v1alpha1.TaskReasonFinishNotConfirmed:
+			t.Spec.Finish, out.statements = new(true), append(out.statements, *e.view.Statement())
+		case step.Name == restore.SurveyData:
+			each(step.Argument, func(m *restore.Member) {
+				text, _ := json.Marshal(d.report(ordinalOf(m.Name)))
+				m.Reader = restore.Worker{Exists: true, Done: true, Result: string(text)}
+			})
+		case step.Name == restore.RecordSurvey:
+			e.recordSurvey(step.Argument == restore.WhileStopped)
+			each("", func(m *restore.Member) { m.Reader = restore.Worker{} })
+		case step.Name == restore.RecordMembers:
+			t.Status.Members = pendingMembers(strings.Split(step.Argument, ","))
+			o = a.read(c, t)
+		case step.Name == restore.ReadBackup:
+			status.Backup = &v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataSound, Revision: d.base() + backupAt}
+		case step.Name == restore.CheckRebuild:
+			each(step.Member, func(m *restore.Member) { m.Checker = restore.Worker{Exists: true, Done: true} })
+		case step.Name == restore.StartMembers:
+			out.started = true
+			return out
+		case step.Name == restore.StopMembers && e.view.Elsewhere():
+			return out
+		case step.Name == restore.StopMembers:
+			status.Replicas, o.Set.Replicas, o.Set.Gated = new(int32(len(o.Members))), 0, true
+			status.Source, status.ConfirmedRevision = e.view.Source().Member, e.view.Source().Revision
+		case step.Name == restore.RebuildSource:
+			status.PublishedRevision = e.view.Newest()
+			jobs, err := e.jobs()
+			if err != nil || len(jobs) != len(out.voters) {
+				a.t.Fatalf("%+v from %s: got %d jobs and error %v for %v", *d, from, len(jobs), err, out.voters)
+			}
+			job := jobs[slices.Index(out.voters, step.Member)]
+			if !e.view.Elsewhere() {
+				out.revision, out.statements = d.all()[ordinalOf(job.FromMember)].gives(), append(out.statements, *e.view.Statement())
+				return out
+			}
+			maker := restore.Worker{Exists: true, Ready: true}
+			maker.Made, out.revision = d.made(from, job)
+			each(step.Member, func(m *restore.Member) { m.Maker = maker })
+		default:
+			a.t.Fatalf("%+v from %s: the model does not expect %s: %s", *d, from, next.Reason, next.Message)
+		}
+	}
+	a.t.Fatalf("%+v from %s does not end: %s", *d, from, out.message)
+	return out
+}

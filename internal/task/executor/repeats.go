@@ -1,0 +1,43 @@
+package executor
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+const (
+	// maxRepeats is how often a step is recorded, with no new one in between, until the task says that it is stuck. Retries end sooner.
+	maxRepeats = 10
+	// effectWithin is how long a step is carried out again and again under one record until then.
+	effectWithin = 2 * time.Minute
+)
+
+// repeating says that the task's last step repeats without progress, alone or in a cycle. Each new record would count as progress otherwise.
+// Empty: it does not.
+func repeating(t *v1alpha1.EtcdMemberTask, now time.Time) string {
+	if len(t.Status.Steps) == 0 || t.Status.Phase.Finished() || awaitsPerson(t) {
+		return ""
+	}
+	var step roll.Step
+	seen, times := map[string]bool{}, map[string]int{}
+	for _, s := range t.Status.Steps {
+		if step = (roll.Step{Name: roll.Name(s.Name), Member: s.Member}); !seen[step.String()] {
+			seen[step.String()] = true
+			clear(times)
+		}
+		times[step.String()]++
+	}
+	const advice = ": find out what undoes it, or abort the task"
+	last := t.Status.Steps[len(t.Status.Steps)-1]
+	overdue := now.Sub(last.RecordedAt.Time) > effectWithin
+	switch {
+	case times[step.String()] >= maxRepeats && !overdue:
+		return fmt.Sprintf("step %s was taken %d times without progress%s", step, times[step.String()], advice)
+	case overdue && last.DoneAt == nil && t.Status.Reason == last.Name:
+		return fmt.Sprintf("step %s has had no effect for more than %s%s", step, effectWithin, advice)
+	}
+	return ""
+}
