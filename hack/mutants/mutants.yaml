@@ -1288,6 +1288,20 @@ mutants:
   tests:
   - {package: ./internal/data/snapshots, run: '^Test'}
 - rule: 4
+  description: a spared snapshot is deleted once the emptied cluster has outgrown it
+  file: internal/data/snapshots/retention.go
+  old: 'marked[snapshot] = true'
+  new: 'marked[snapshot] = false'
+  tests:
+  - {package: ./internal/data/snapshots, run: '^Test'}
+- rule: 7
+  description: the newest snapshot of several clusters is chosen
+  file: internal/data/snapshots/read.go
+  old: 'len(each) > 1'
+  new: 'false'
+  tests:
+  - {package: ./internal/data/snapshots, run: '^Test'}
+- rule: 4
   description: an emptier snapshot displaces a better one
   file: internal/data/snapshots/retention.go
   old: 'return keys > 2*than, nil'

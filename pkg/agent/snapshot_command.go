@@ -46,7 +46,8 @@ func newSnapshotCommand() *cobra.Command {
 			if err != nil {
 				return err // a result would take its place in the container's message
 			}
-			saved.Deleted = nil // that message has room for few names
+			named := min(len(saved.Deleted), 10) // that message has room for few names
+			saved.Deleted, saved.MoreDeleted = saved.Deleted[:named], len(saved.Deleted)-named
 			text, _ := json.Marshal(saved)
 			return errors.Join(failed, os.WriteFile(result, text, 0o600))
 		},

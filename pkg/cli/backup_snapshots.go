@@ -76,6 +76,8 @@ func (o *savedOptions) complete(ctx context.Context, args []string, kinds ...loc
 	return nil
 }
 
+var errWhichSnapshot = errors.New("name a cluster, or a file in --from; 'kubectl etcdmember backup list' shows both")
+
 // read lists the snapshots, or verifies the newest.
 func (o *savedOptions) read(ctx context.Context, reading snapshotjob.Reading) (found []snapshots.Snapshot, err error) {
 	dir, file := o.from.Split()
@@ -83,11 +85,21 @@ func (o *savedOptions) read(ctx context.Context, reading snapshotjob.Reading) (f
 	switch o.from.Kind {
 	case location.Claim:
 		found, err = o.readClaim(ctx, reading)
+		if parent, name := o.from.Parent(); len(found) == 1 && found[0].Name == name {
+			dir = parent
+		}
 	case location.Bucket:
 		o.s3.inherit(o.Factory, o.schedule, dir)
 		b, err := o.s3.open(ctx, o.Factory, dir)
 		if err != nil {
 			return nil, err
+		}
+		if file == "" {
+			file = b.Resolve(ctx)
+			dir = b.Dir
+		}
+		if file == "" && o.cluster.name == "" && reading == snapshotjob.Verify {
+			return nil, errWhichSnapshot
 		}
 		scratch, err := os.MkdirTemp("", "etcdmember-verify-")
 		if err != nil {
@@ -179,8 +191,8 @@ func (o *savedOptions) verify(ctx context.Context, out *results) (err error) {
 	if err := out.validate(); err != nil {
 		return err
 	}
-	if _, file := o.from.Split(); o.cluster.name == "" && o.from.Kind == location.Bucket && file == "" {
-		return errors.New("name a cluster, or a file in --from; 'kubectl etcdmember backup list' shows both")
+	if o.cluster.name == "" && o.from.Kind == location.Bucket && o.from.Path == "" {
+		return errWhichSnapshot
 	}
 	found, err := o.read(ctx, snapshotjob.Verify)
 	if err != nil || len(found) != 1 {
@@ -219,8 +231,9 @@ func newBackupListCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "list [CLUSTER]",
 		Short: "List the snapshots in a bucket or on a claim, oldest first",
-		Long: `List a cluster's snapshots in a bucket, on a claim or in a directory, oldest first. Without CLUSTER all files *.db are listed. TAKEN (UTC) and
-REVISION are those in the names; 'backup verify' reads the data. LOCATION is what 'restore --from' takes.
+		Long: `List a cluster's snapshots in a bucket, on a claim or in a directory, oldest first. Without CLUSTER all files are listed that look
+like snapshots, also those of k3s, RKE2 and Talos. TAKEN (UTC) and REVISION are those in the names; 'backup verify' reads the data. LOCATION is what
+'restore --from' takes. ORIGIN, which only a bucket records, tells clusters of one name apart: the namespace and its UID, or etcd's cluster ID.
 
 A bucket is read from this machine, and needs no Kubernetes. A claim is read by a Job, so you need the rights to create Jobs and to read logs.
 
@@ -263,13 +276,13 @@ Exit codes: 0 also if there are none; 2 an error.`,
 }
 
 func writeSnapshots(w io.Writer, found []snapshots.Snapshot, noHeaders bool) error {
-	table := &printer.Table{Header: []string{"TAKEN", "REVISION", "SIZE", "LOCATION"}, NoHeader: noHeaders}
+	table := &printer.Table{Header: []string{"TAKEN", "REVISION", "SIZE", "LOCATION", "ORIGIN"}, NoHeader: noHeaders}
 	for _, s := range found {
 		taken, revision := "<unknown>", "<unknown>"
 		if s.Cluster != "" {
 			taken, revision = s.Time.Format(time.RFC3339), fmt.Sprint(s.Revision)
 		}
-		table.Rows = append(table.Rows, []string{taken, revision, printer.Bytes(s.Size), s.Location})
+		table.Rows = append(table.Rows, []string{taken, revision, printer.Bytes(s.Size), s.Location, cmp.Or(s.Origin, "<unknown>")})
 	}
 	return table.Write(w)
 }

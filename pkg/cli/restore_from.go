@@ -79,11 +79,14 @@ func (o *restoreOptions) download(ctx context.Context, c *model.Cluster) error {
 	if err != nil {
 		return err
 	}
+	if file == "" {
+		file = b.Resolve(ctx)
+	}
 	if r.target.temporary, err = os.MkdirTemp("", "etcdmember-restore-"); err != nil {
 		return fmt.Errorf("making a directory for the snapshot: %w", err)
 	}
-	r.file, err = snapshots.InBucket(b, of.name, file, r.target.temporary).Fetch(ctx, func(name string) {
-		r.at = dir.Join(name)
+	r.file, err = snapshots.InBucket(b, of.name, file, r.target.temporary).Fetch(ctx, func(s snapshots.Snapshot) {
+		r.at = b.Dir.Join(s.Name)
 		fmt.Fprintln(o.ErrOut, printer.Sanitize("downloading "+r.at.String()))
 	})
 	if err != nil {

@@ -28,6 +28,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/snapshotjob"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -309,4 +310,10 @@ func (o *snapshotOptions) printSaved(saved *snapshots.Saved, of string) {
 		dir, _ = dir.Split()
 	}
 	fmt.Fprintln(o.Out, printer.Sanitize(fmt.Sprintf("saved %d bytes%s, revision %d or later, to %s", saved.Size, of, saved.Revision, dir.Join(path.Base(saved.File)))))
+	for _, name := range saved.Deleted {
+		fmt.Fprintln(o.ErrOut, printer.Sanitize("deleted "+dir.Join(name).String()))
+	}
+	if saved.MoreDeleted > 0 {
+		fmt.Fprintf(o.ErrOut, "deleted %s, which the Job's log names\n", plural.Of(saved.MoreDeleted, "more snapshot"))
+	}
 }

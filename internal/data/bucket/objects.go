@@ -3,11 +3,13 @@ package bucket
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"strings"
 
 	"github.com/minio/minio-go/v7"
+	"github.com/minio/minio-go/v7/pkg/encrypt"
 )
 
 // An upload has that many parts in memory, whatever its size. 10,000 parts are allowed, which makes 78 GiB.
@@ -35,6 +37,19 @@ func (b *Bucket) List(ctx context.Context) ([]Object, error) {
 	return all, b.explain("list", "", ctx.Err()) // the library ends a listing in silence then
 }
 
+// Resolve finds out whether Dir names a file and no directory. If so it returns the file's name, and Dir becomes its directory.
+func (b *Bucket) Resolve(ctx context.Context) (file string) {
+	// Credentials for a directory may not allow this request. Other errors come again with the next one.
+	if o, err := b.client.StatObject(ctx, b.Dir.Name, b.Dir.Path, minio.StatObjectOptions{}); err != nil || o.Size == 0 {
+		return ""
+	}
+	if below, _ := b.List(ctx); len(below) > 0 {
+		return ""
+	}
+	b.Dir, file = b.Dir.Parent()
+	return file
+}
+
 // Notes returns what was noted with a file, by keys in the form of HTTP's headers.
 func (b *Bucket) Notes(ctx context.Context, name string) (map[string]string, error) {
 	o, err := b.client.StatObject(ctx, b.Dir.Name, b.prefix()+name, minio.StatObjectOptions{})
@@ -52,11 +67,41 @@ func (b *Bucket) Put(ctx context.Context, name, file string, notes map[string]st
 	if err != nil {
 		return err
 	}
-	// Content-MD5 is the one checksum that all servers know, and buckets with Object Lock require it. Some servers take the framing of the newer ones for data.
-	_, err = b.client.PutObject(ctx, b.Dir.Name, b.prefix()+name, f, info.Size(), minio.PutObjectOptions{
-		UserMetadata: notes, SendContentMd5: true, DisableContentSha256: true, PartSize: partSize, NumThreads: threads, ConcurrentStreamParts: true,
-	})
-	return b.explain("upload", name, err)
+	upload := func(encryption encrypt.ServerSide) error {
+		// Content-MD5 is the one checksum that all servers know, and buckets with Object Lock require it. Some servers take the framing of the newer ones for data.
+		_, err := b.client.PutObject(ctx, b.Dir.Name, b.prefix()+name, io.NewSectionReader(f, 0, info.Size()), info.Size(), minio.PutObjectOptions{
+			UserMetadata: notes, SendContentMd5: true, DisableContentSha256: true, PartSize: partSize, NumThreads: threads, ConcurrentStreamParts: true,
+			ServerSideEncryption: encryption,
+		})
+		return err
+	}
+	// A policy that demands the encryption header only says "denied". To send it always would override the bucket's key, and fail on servers without any.
+	if err = upload(nil); minio.ToErrorResponse(err).Code != minio.AccessDenied {
+		return b.explain("upload", name, err)
+	}
+	denied := b.explain("upload", name, err)
+	for _, encryption := range b.encryptions(ctx) {
+		if err = upload(encryption); err == nil {
+			return nil
+		}
+		if minio.ToErrorResponse(err).Code != minio.AccessDenied {
+			return fmt.Errorf("%w. With the header for server-side encryption: %w", denied, b.explain("upload", name, err))
+		}
+	}
+	return fmt.Errorf("%w. It was also denied with the header for server-side encryption: if a policy demands a certain key, make that the bucket's default", denied)
+}
+
+// encryptions are those that a policy may demand. A bucket with a default key gets no other.
+func (b *Bucket) encryptions(ctx context.Context) []encrypt.ServerSide {
+	key := ""
+	if config, err := b.client.GetBucketEncryption(ctx, b.Dir.Name); err == nil && len(config.Rules) > 0 {
+		key = config.Rules[0].Apply.KmsMasterKeyID
+	}
+	kms, _ := encrypt.NewSSEKMS(key, nil) // only a context can be invalid
+	if key != "" {
+		return []encrypt.ServerSide{kms}
+	}
+	return []encrypt.ServerSide{encrypt.NewSSE(), kms}
 }
 
 // Read gives a file's content to read, and returns its error. A failure of the transfer takes the place of that.

@@ -140,9 +140,15 @@ func (l Location) String() string {
 // Split returns the directory of a location on a claim or in a bucket, and the snapshot that it names. Only a name that ends in .db is one.
 func (l Location) Split() (dir Location, file string) {
 	if path.Ext(l.Path) == ".db" {
-		l.Path, file = path.Split(l.Path)
-		l.Path = strings.TrimSuffix(l.Path, "/")
+		return l.Parent()
 	}
+	return l, ""
+}
+
+// Parent is Split for a location that is known to be a file.
+func (l Location) Parent() (dir Location, file string) {
+	l.Path, file = path.Split(l.Path)
+	l.Path = strings.TrimSuffix(l.Path, "/")
 	return l, file
 }
 

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapfile"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -41,6 +41,13 @@ func (p *Pod) snapshot(ctx context.Context, work string) (d Database, err error)
 		get = p.copySnapshot
 	}
 	if d.Unalarmed, err = get(ctx, d.File); err != nil {
+		return d, err
+	}
+	unpacked, err := snapfile.Unpack(ctx, d.File, work)
+	if err != nil {
+		return d, cmp.Or(ctx.Err(), fmt.Errorf("%w: reading the snapshot: %w", ErrFinal, err))
+	}
+	if err := os.Rename(unpacked, d.File); err != nil {
 		return d, err
 	}
 	if d.Bare, err = removeChecksum(d.File); err != nil {
@@ -164,7 +171,7 @@ func removeChecksum(file string) (bare bool, err error) {
 	if err != nil {
 		return false, fmt.Errorf("reading the snapshot: %w", err)
 	}
-	if info.Size() > 0 && !rescue.HasChecksum(info.Size()) {
+	if info.Size() > 0 && !snapfile.HasChecksum(info.Size()) {
 		return true, nil
 	}
 	if err := etcd.VerifySnapshot(f); err != nil {

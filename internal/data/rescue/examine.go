@@ -21,6 +21,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapfile"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -254,9 +255,6 @@ func (b *Base) check(ctx context.Context) error {
 	return nil
 }
 
-// HasChecksum tells a snapshot from a member's database by its size, as etcdutl does: that of a database is a multiple of any disk's sector.
-func HasChecksum(size int64) bool { return size%512 != 0 }
-
 func verifyChecksum(path string) error {
 	f, err := os.Open(path)
 	if err != nil {
@@ -264,7 +262,7 @@ func verifyChecksum(path string) error {
 	}
 	defer f.Close()
 	info, err := f.Stat()
-	if err != nil || !HasChecksum(info.Size()) {
+	if err != nil || !snapfile.HasChecksum(info.Size()) {
 		return err
 	}
 	if err := etcd.VerifySnapshot(f); err != nil {

@@ -5,10 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strconv"
+	"sync"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -21,6 +25,8 @@ const (
 	abandonedAfter = 2 * time.Hour
 	// undoWithin is how long it may take to delete what a failed upload has left.
 	undoWithin = 15 * time.Second
+	// parallelRequests is for metadata, which takes a request for each object.
+	parallelRequests = 4
 )
 
 // inBucket is a store at an S3 server.
@@ -28,11 +34,12 @@ type inBucket struct {
 	*bucket.Bucket
 	// scratch is the directory for downloads.
 	scratch, origin string
-	notes           map[string]map[string]string
+	// notes has the metadata that was read, by the names of the objects.
+	notes sync.Map
 }
 
 func newInBucket(b *bucket.Bucket, scratch, origin string) *inBucket {
-	return &inBucket{Bucket: b, scratch: scratch, origin: origin, notes: map[string]map[string]string{}}
+	return &inBucket{Bucket: b, scratch: scratch, origin: origin}
 }
 
 func (b *inBucket) list(ctx context.Context) ([]bucket.Object, error) { return b.List(ctx) }
@@ -74,14 +81,14 @@ func (b *inBucket) fetch(ctx context.Context, name string) (string, error) {
 }
 
 func (b *inBucket) note(ctx context.Context, name, key string) (string, error) {
-	if _, known := b.notes[name]; !known {
-		notes, err := b.Notes(ctx, name)
-		if err != nil {
-			return "", err
-		}
-		b.notes[name] = notes
+	if notes, known := b.notes.Load(name); known {
+		return notes.(map[string]string)[key], nil
 	}
-	return b.notes[name][key], nil
+	notes, err := b.Notes(ctx, name)
+	if err == nil {
+		b.notes.Store(name, notes)
+	}
+	return notes[key], err
 }
 
 // keys downloads only a snapshot that somebody has copied there, without its metadata.
@@ -103,6 +110,29 @@ var errNotFetched = errors.New("counting the keys")
 func (b *inBucket) foreign(ctx context.Context, name string) (bool, error) {
 	origin, err := b.note(ctx, name, noteOrigin)
 	return origin != "" && origin != b.origin, err
+}
+
+func (b *inBucket) addOrigins(ctx context.Context, all []Snapshot) error {
+	requests, ctx := errgroup.WithContext(ctx)
+	requests.SetLimit(parallelRequests)
+	for i := range all {
+		requests.Go(func() (err error) {
+			if all[i].Origin, err = b.note(ctx, all[i].Name, noteOrigin); errors.Is(err, fs.ErrNotExist) {
+				return nil // retention may have deleted it meanwhile
+			}
+			return err
+		})
+	}
+	return requests.Wait()
+}
+
+func (b *inBucket) write(ctx context.Context, name, text string) error {
+	file := filepath.Join(b.scratch, "text")
+	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+		return err
+	}
+	defer os.Remove(file)
+	return b.Put(ctx, name, file, nil)
 }
 
 func (b *inBucket) remove(ctx context.Context, name string) error { return b.Remove(ctx, name) }

@@ -1,7 +1,10 @@
 package snapshots
 
 import (
+	"archive/zip"
+	"bytes"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -15,6 +18,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapfile"
 	"github.com/etcdmember/kubectl-etcdmember/test/s3server"
 )
 
@@ -91,12 +95,12 @@ func TestSaveInBucket(t *testing.T) {
 			if err == nil {
 				said = strings.Join(saved.Warnings, "; ")
 			}
-			files := server.Names(t, dir+"/")
+			files := slices.DeleteFunc(server.Names(t, dir+"/"), func(name string) bool { return name == old+keepSuffix })
 			if slices.Contains(files, old) != c.stays || len(files) != c.files || !strings.Contains(said, c.words) || c.words == "" && said != "" {
 				t.Errorf("%v are left: %s", files, said)
 			}
-			_, err = InBucket(j.Bucket, "main", "", t.TempDir()).Fetch(t.Context(), func(string) {})
-			if doubtful := c.words == "may have lost data" || name == "the old one can't be judged"; doubtful != (err != nil && strings.Contains(err.Error(), old)) {
+			_, err = InBucket(j.Bucket, "main", "", t.TempDir()).Fetch(t.Context(), func(Snapshot) {})
+			if doubtful := c.words == "may have lost data" || c.origin != "" || name == "the old one can't be judged"; doubtful != (err != nil && strings.Contains(err.Error(), old)) {
 				t.Errorf("a restore: %v", err)
 			}
 		})
@@ -126,10 +130,6 @@ func TestAbandonedUploads(t *testing.T) {
 // TestStates: what is wrong with a snapshot is told apart from what is wrong with the way to it.
 func TestStates(t *testing.T) {
 	server, good := s3server.Start(t), database(t, 300, 150)
-	summed := func(db []byte) []byte {
-		sum := sha256.Sum256(db)
-		return slices.Concat(db, sum[:])
-	}
 	zeroed := slices.Clone(good)
 	clear(zeroed[2*4096:])
 	for name, content := range map[string][]byte{"sound.db": summed(good), "cut.db": summed(good)[:len(good)/2], "zeroed.db": summed(zeroed)} {
@@ -145,5 +145,114 @@ func TestStates(t *testing.T) {
 	server.Intercept(failing(http.MethodGet, deny))
 	if found, err := InBucket(b, "", "sound.db", t.TempDir()).Read(t.Context(), true); err == nil {
 		t.Errorf("without access: %+v", found)
+	}
+}
+
+func summed(db []byte) []byte {
+	sum := sha256.Sum256(db)
+	return slices.Concat(db, sum[:])
+}
+
+func zipped(t *testing.T, files ...[]byte) []byte {
+	var archive bytes.Buffer
+	w := zip.NewWriter(&archive)
+	for i, content := range files {
+		f, err := w.Create(fmt.Sprint("snapshot-", i))
+		must(t, err)
+		_, err = f.Write(content)
+		must(t, err)
+	}
+	must(t, w.Close())
+	return archive.Bytes()
+}
+
+// TestFormats: the backups of other programs are found and verified by their own names.
+func TestFormats(t *testing.T) {
+	server, good := s3server.Start(t), summed(database(t, 300, 150))
+	var huge bytes.Buffer
+	w := zip.NewWriter(&huge)
+	_, err := w.CreateRaw(&zip.FileHeader{Name: "huge", UncompressedSize64: snapfile.MaxUnpacked + 1})
+	must(t, errors.Join(err, w.Close()))
+	for name, c := range map[string]struct {
+		content []byte
+		listed  bool
+		want    string
+	}{
+		"on-demand-node.example-1700000000": {good, true, "Sound"},
+		"db.snapshot":                       {good, true, "Sound"},
+		"etcd-snapshot-1700000000.zip":      {zipped(t, good), true, "Sound"},
+		"cut.zip":                           {zipped(t, good)[:500], true, "Corrupt"},
+		"two.zip":                           {zipped(t, good, good), true, "has 2 files"},
+		"text.zip":                          {zipped(t, []byte("text")), true, "format is unknown"},
+		"huge.zip":                          {huge.Bytes(), true, "limit of 16 GiB"},
+		"main.db.age":                       {[]byte("age-encryption.org/v1"), false, "format is unknown"},
+	} {
+		server.Put(t, "k3s/"+name, c.content)
+		b := jobFor(t, server, "k3s/"+name, nil).Bucket
+		found, err := InBucket(b, "", b.Resolve(t.Context()), t.TempDir()).Read(t.Context(), true)
+		if got := fmt.Sprint(found[0].State, err); !strings.Contains(got, c.want) {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
+		all, err := InBucket(b, "", b.Resolve(t.Context()), "").Read(t.Context(), false)
+		if got := slices.ContainsFunc(all, func(s Snapshot) bool { return s.Name == name }); got != c.listed || err != nil {
+			t.Errorf("%s: listed is %t (%v), want %t", name, got, err, c.listed)
+		}
+	}
+}
+
+// TestOrigins: the list shows them, and no snapshot is the newest of several.
+func TestOrigins(t *testing.T) {
+	j := jobFor(t, s3server.Start(t), "shared", database(t, 20, 10))
+	for i, origin := range []string{"prod/1", "prod", "staging/2"} {
+		j.Origin, j.Name = origin, fileName("main", time.Now().Add(time.Duration(i)*time.Hour), 20)
+		_, err := j.Save(t.Context())
+		must(t, err)
+		s := InBucket(j.Bucket, "main", "", t.TempDir())
+		if all, err := s.Read(t.Context(), false); err != nil || all[i].Origin != origin {
+			t.Errorf("got %+v, %v; want origin %s last", all, err, origin)
+		}
+		if _, err := s.Read(t.Context(), true); (err != nil) != (origin == "staging/2") {
+			t.Errorf("verifying after %s: got %v, want an error only after staging", origin, err)
+		}
+	}
+}
+
+func TestDamagedNewest(t *testing.T) {
+	j := jobFor(t, s3server.Start(t), "", nil)
+	good, at := summed(database(t, 300, 150)), time.Now()
+	s := InBucket(j.Bucket, "main", "", t.TempDir())
+	for i, content := range [][]byte{good, good, good[:9000], good[:9000]} {
+		must(t, s.in.write(t.Context(), fileName("main", at.Add(time.Duration(i)*time.Hour), 300), string(content)))
+	}
+	want := fileName("main", at.Add(time.Hour), 300)
+	if found, err := s.Read(t.Context(), true); err != nil || found[0].State != "Corrupt" || !strings.HasSuffix(found[0].Message, want) {
+		t.Errorf("verifying: got %+v, %v; want Corrupt and the name %s", found, err, want)
+	}
+	if _, err := s.Fetch(t.Context(), func(Snapshot) {}); err == nil || !strings.HasSuffix(err.Error(), want) {
+		t.Errorf("restoring: got %v, want the name %s", err, want)
+	}
+}
+
+// TestEncryptionDemanded imitates the policies that deny an upload without a header.
+func TestEncryptionDemanded(t *testing.T) {
+	const header = "X-Amz-Server-Side-Encryption"
+	server := s3server.Start(t)
+	for _, c := range []struct{ algorithm, key string }{{"", ""}, {"AES256", ""}, {"aws:kms", ""}, {"aws:kms", "the-default-key"}} {
+		server.Intercept(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			switch fits := r.Header.Get(header) == c.algorithm && r.Header.Get(header+"-Aws-Kms-Key-Id") == c.key; {
+			case r.URL.Query().Has("encryption") && c.key != "":
+				fmt.Fprintf(w, "<ServerSideEncryptionConfiguration><Rule><ApplyServerSideEncryptionByDefault><KMSMasterKeyID>%s</KMSMasterKeyID>"+
+					"</ApplyServerSideEncryptionByDefault></Rule></ServerSideEncryptionConfiguration>", c.key)
+			case r.URL.Query().Has("encryption"), r.Method == http.MethodPut && !fits:
+				deny(w, r, next)
+			default:
+				r.Header.Del(header) // the server behind has no KMS
+				r.Header.Del(header + "-Aws-Kms-Key-Id")
+				next.ServeHTTP(w, r)
+			}
+		})
+		if _, err := jobFor(t, server, "prod", database(t, 20, 10)).Save(t.Context()); err != nil {
+			t.Errorf("%+v: got %v, want a saved snapshot", c, err)
+		}
 	}
 }

@@ -71,6 +71,12 @@ func (d directory) keys(ctx context.Context, name string) (int64, error) {
 // foreign is never true: a claim belongs to one namespace.
 func (directory) foreign(context.Context, string) (bool, error) { return false, nil }
 
+func (directory) addOrigins(context.Context, []Snapshot) error { return nil }
+
+func (d directory) write(_ context.Context, name, text string) error {
+	return errors.Join(os.WriteFile(d.path(name), []byte(text), 0o600), disk.Sync(string(d)))
+}
+
 func (d directory) remove(_ context.Context, name string) error { return os.Remove(d.path(name)) }
 
 func (directory) tidy(context.Context, string) error { return nil }

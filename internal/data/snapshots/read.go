@@ -12,7 +12,8 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
-	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapfile"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 )
@@ -27,6 +28,8 @@ type Snapshot struct {
 	Time     time.Time `json:"time,omitzero"`
 	Revision int64     `json:"revision,omitempty"`
 	Size     int64     `json:"sizeBytes,omitempty"`
+	// Origin tells clusters of one name apart, as Job.Origin. Only a bucket records it.
+	Origin string `json:"origin,omitempty"`
 	// State, Keys and Message are set by a verification. A sound snapshot has a message if a restore would not take it by itself.
 	State   v1alpha1.RestoreDataState `json:"state,omitempty"`
 	Keys    *int64                    `json:"keys,omitempty"`
@@ -65,7 +68,7 @@ func Find(ctx context.Context, path, cluster string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return s.Fetch(ctx, func(string) {})
+	return s.Fetch(ctx, func(Snapshot) {})
 }
 
 // Read returns the snapshots, the newest of each cluster last. With verify it returns only the newest, with its state.
@@ -74,33 +77,62 @@ func (s Selection) Read(ctx context.Context, verify bool) ([]Snapshot, error) {
 		last, err := s.verify(ctx)
 		return []Snapshot{last}, err
 	}
-	if s.file == "" {
-		return list(ctx, s.in, s.cluster)
+	files, err := s.in.list(ctx)
+	if err != nil {
+		return nil, err
 	}
-	all, err := list(ctx, s.in, "")
-	return slices.DeleteFunc(all, func(o Snapshot) bool { return o.Name != s.file }), err
+	var all []Snapshot
+	if s.file == "" {
+		all = among(files, s.cluster)
+	} else if i := slices.IndexFunc(files, func(f bucket.Object) bool { return f.Name == s.file }); i >= 0 {
+		all = []Snapshot{named(s.file, files[i].Size)}
+	}
+	_ = s.in.addOrigins(ctx, all) // the right to list is enough for the rest
+	return all, ctx.Err()
 }
 
 var errNone = errors.New("there is no snapshot")
 
-// newest returns the selected file, or the cluster's last one. Its message says why an earlier one may be better.
-func (s Selection) newest(ctx context.Context) (Snapshot, error) {
-	if s.file != "" {
-		return named(s.file, 0), nil
+// newest returns the selected file, or the cluster's last one and those before it. Its message says why an earlier one may be better.
+func (s Selection) newest(ctx context.Context) (last Snapshot, earlier []Snapshot, err error) {
+	own := []Snapshot{named(s.file, 0)}
+	if s.file == "" {
+		all, err := list(ctx, s.in, "")
+		if err != nil {
+			return last, nil, err
+		}
+		if own = slices.DeleteFunc(slices.Clone(all), func(o Snapshot) bool { return o.Cluster != s.cluster || o.Cluster == "" }); len(own) == 0 {
+			return last, nil, s.none(all)
+		}
 	}
-	all, err := list(ctx, s.in, "")
-	if err != nil {
-		return Snapshot{}, err
+	if err := s.in.addOrigins(ctx, own); err != nil {
+		return last, nil, err
 	}
-	own := slices.DeleteFunc(slices.Clone(all), func(o Snapshot) bool { return o.Cluster != s.cluster || o.Cluster == "" })
-	if len(own) == 0 {
-		return Snapshot{}, s.none(all)
+	if each := newestOfEachOrigin(own); len(each) > 1 {
+		return last, nil, fmt.Errorf("%d clusters named %s have saved snapshots there, or one that was created again. The newest of each are %s: "+
+			"name one, as in --from …/FILE, and give each cluster its own directory", len(each), s.cluster, plural.Enumerate(each))
 	}
-	last := own[len(own)-1]
+	last = own[len(own)-1]
 	if last.Message, err = doubt(ctx, s.in, own); last.Message != "" {
-		last.Message += ": name the file to restore, as in --from …/FILE"
+		last.Message += ": name the file to restore, as in --from …/FILE. If the keys were deleted on purpose, delete or move the earlier snapshots"
 	}
-	return last, err
+	return last, own[:len(own)-1], err
+}
+
+// newestOfEachOrigin describes them. An origin that is only a namespace's name, because its UID could not be read, counts as one that has the UID.
+func newestOfEachOrigin(all []Snapshot) (each []string) {
+	seen := map[string]bool{"": true}
+	for _, s := range all {
+		if namespace, _, hasUID := strings.Cut(s.Origin, "/"); hasUID {
+			seen[namespace] = true
+		}
+	}
+	for _, s := range slices.Backward(all) {
+		if !seen[s.Origin] {
+			seen[s.Origin], each = true, append(each, fmt.Sprintf("%s (origin %q)", s.Name, s.Origin))
+		}
+	}
+	return each
 }
 
 // none says what there is instead.
@@ -120,40 +152,71 @@ func (s Selection) none(others []Snapshot) error {
 	return fmt.Errorf("%w %s in that directory, but others such as %s: name one in --from", errNone, wanted, strings.Join(names, ", "))
 }
 
-// Fetch returns a file of this machine with the snapshot to restore. It refuses to choose if an earlier one may be better. chosen is told the name
-// before a download.
-func (s Selection) Fetch(ctx context.Context, chosen func(name string)) (string, error) {
-	last, err := s.newest(ctx)
+// Fetch returns a file of this machine with the snapshot to restore, which may be zipped. It refuses to choose if an earlier one may be better.
+// chosen is called before a download.
+func (s Selection) Fetch(ctx context.Context, chosen func(Snapshot)) (string, error) {
+	last, earlier, err := s.newest(ctx)
 	if err != nil {
 		return "", err
 	}
 	if last.Message != "" {
 		return "", errors.New(last.Message)
 	}
-	chosen(last.Name)
-	return s.in.fetch(ctx, last.Name)
+	chosen(last)
+	file, err := s.in.fetch(ctx, last.Name)
+	if err != nil || len(earlier) == 0 {
+		return file, err
+	}
+	// The restore checks it too, and reports other errors, but knows of no other snapshot.
+	if damage := damageIn(verifyFile(ctx, file, &last)); damage != "" {
+		return "", fmt.Errorf("the newest snapshot, %s, is damaged: %s%s", last.Name, damage, s.soundBefore(ctx, earlier))
+	}
+	return file, nil
 }
 
 // verify reads the newest snapshot, and checks what a restore would: its checksum and every page. An error means that its state is unknown.
 func (s Selection) verify(ctx context.Context) (Snapshot, error) {
-	last, err := s.newest(ctx)
+	last, earlier, err := s.newest(ctx)
 	if err == nil {
 		err = s.check(ctx, &last)
 	}
-	corrupt := (*datadir.CorruptError)(nil)
-	switch {
+	switch damage := damageIn(err); {
 	case err == nil:
 		last.State = v1alpha1.RestoreDataSound
 	case errors.Is(err, errNone), errors.Is(err, fs.ErrNotExist):
 		last.State, last.Message = v1alpha1.RestoreDataLost, err.Error()
-	case errors.As(err, &corrupt):
-		last.State, last.Message = v1alpha1.RestoreDataCorrupt, corrupt.Detail
-	case errors.Is(err, errChecksum):
-		last.State, last.Message = v1alpha1.RestoreDataCorrupt, err.Error()
+	case damage != "":
+		last.State, last.Message = v1alpha1.RestoreDataCorrupt, damage+s.soundBefore(ctx, earlier)
 	default:
 		return last, err
 	}
 	return last, nil
+}
+
+// damageIn is the damage that an error proves. Empty: none.
+func damageIn(err error) string {
+	if corrupt := (*datadir.CorruptError)(nil); errors.As(err, &corrupt) {
+		return corrupt.Detail
+	}
+	if errors.Is(err, errChecksum) {
+		return err.Error()
+	}
+	return ""
+}
+
+// soundBefore ends the message about a damaged snapshot with the last sound one of those before it.
+func (s Selection) soundBefore(ctx context.Context, earlier []Snapshot) string {
+	const mostDownloads = 5
+	if len(earlier) == 0 {
+		return ""
+	}
+	earlier = earlier[max(0, len(earlier)-mostDownloads):]
+	for _, one := range slices.Backward(earlier) {
+		if s.check(ctx, &one) == nil {
+			return fmt.Sprintf(". An earlier one is sound, with revision %d: name it, as in --from …/%s", one.Revision, one.Name)
+		}
+	}
+	return fmt.Sprintf(". The %s before it could not be verified either; 'backup list' shows all", plural.Of(len(earlier), "snapshot"))
 }
 
 func (s Selection) check(ctx context.Context, found *Snapshot) error {
@@ -161,12 +224,26 @@ func (s Selection) check(ctx context.Context, found *Snapshot) error {
 	if err != nil {
 		return err
 	}
+	if found.Cluster != "" { // a Job has saved it, so any other format is damage
+		return verifyFile(ctx, file, found)
+	}
+	unpacked, err := snapfile.Unpack(ctx, file, "")
+	if err != nil {
+		return fmt.Errorf("can't verify %s: %w", found.Name, err)
+	}
+	if unpacked != file {
+		defer os.Remove(unpacked)
+	}
+	return verifyFile(ctx, unpacked, found)
+}
+
+func verifyFile(ctx context.Context, file string, found *Snapshot) error {
 	info, err := os.Stat(file)
 	if err != nil {
 		return err
 	}
 	found.Size = info.Size()
-	if err := checkSum(file); errors.Is(err, errChecksum) && found.Cluster == "" && !rescue.HasChecksum(found.Size) {
+	if err := checkSum(file); errors.Is(err, errChecksum) && found.Cluster == "" && !snapfile.HasChecksum(found.Size) {
 		return fmt.Errorf("%w, or is a copy of member/snap/db, which has none, and which 'restore' accepts if its pages are sound", err)
 	} else if err != nil {
 		return err

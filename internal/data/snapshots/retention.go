@@ -9,10 +9,12 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapfile"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 )
 
@@ -28,6 +30,10 @@ type store interface {
 	keys(ctx context.Context, name string) (int64, error)
 	// foreign says that a snapshot is of another cluster with the same name.
 	foreign(ctx context.Context, name string) (bool, error)
+	// addOrigins sets those that were recorded with the snapshots.
+	addOrigins(ctx context.Context, all []Snapshot) error
+	// write makes a small file.
+	write(ctx context.Context, name, text string) error
 	remove(ctx context.Context, name string) error
 	// tidy deletes what interrupted attempts for a cluster have left where no listing shows it.
 	tidy(ctx context.Context, cluster string) error
@@ -57,19 +63,22 @@ func named(name string, size int64) Snapshot {
 // SavedByJob says whether a file has the name that a Job gives to a snapshot.
 func SavedByJob(file string) bool { return saved.MatchString(filepath.Base(file)) }
 
-// list returns a cluster's snapshots, the newest last. Without a cluster it returns all files *.db.
+// list returns a cluster's snapshots, the newest last. Without a cluster it returns all files that look like one.
 func list(ctx context.Context, in store, cluster string) ([]Snapshot, error) {
 	files, err := in.list(ctx)
-	var all []Snapshot
+	return among(files, cluster), err
+}
+
+func among(files []bucket.Object, cluster string) (all []Snapshot) {
 	for _, f := range files {
-		if s := named(f.Name, f.Size); filepath.Ext(f.Name) == ".db" && (cluster == "" || s.Cluster == cluster) {
+		if s := named(f.Name, f.Size); snapfile.Likely(f.Name, f.Size) && (cluster == "" || s.Cluster == cluster) {
 			all = append(all, s)
 		}
 	}
 	slices.SortFunc(all, func(a, b Snapshot) int {
 		return cmp.Or(cmp.Compare(a.Cluster, b.Cluster), a.Time.Compare(b.Time), cmp.Compare(a.Revision, b.Revision), cmp.Compare(a.Name, b.Name))
 	})
-	return all, err
+	return all
 }
 
 // doubt says why an earlier one of a cluster's snapshots may be better than the last. Empty: none is.
@@ -101,16 +110,29 @@ func doubt(ctx context.Context, in store, all []Snapshot) (string, error) {
 	return "", nil
 }
 
-// deleteOld deletes all but the last keep snapshots up to the one just saved; 0 keeps all. It spares those that are better than that, and those of
+// A file with keepSuffix after a snapshot's name records that it was spared. A cluster that has started empty outgrows the reason for that, and has
+// still not got its data back.
+const (
+	keepSuffix = ".keep"
+	keepText   = "The cluster may have lost data between %s and %s.\nWhile this file exists, --keep does not delete the former.\n"
+)
+
+// deleteOld deletes all but the last keep snapshots up to the one just saved; 0 keeps all. It spares those that are or were better than the newest, and those of
 // another cluster, and warns of both.
 func deleteOld(ctx context.Context, in store, name string, keep int, now contents) (deleted, warnings []string, err error) {
 	own := named(name, 0)
 	if err := in.tidy(ctx, own.Cluster); err != nil {
 		warnings = append(warnings, err.Error())
 	}
-	all, err := list(ctx, in, own.Cluster)
+	files, err := in.list(ctx)
 	if err != nil {
 		return nil, warnings, err
+	}
+	all, marked := among(files, own.Cluster), map[string]bool{}
+	for _, f := range files {
+		if snapshot, is := strings.CutSuffix(f.Name, keepSuffix); is {
+			marked[snapshot] = true
+		}
 	}
 	// Later ones are of another run, which may not have read its own back yet.
 	all = all[:slices.IndexFunc(all, func(s Snapshot) bool { return s.Name == name })+1]
@@ -123,9 +145,12 @@ func deleteOld(ctx context.Context, in store, name string, keep int, now content
 	}
 	better := ""
 	for i := 0; i < len(all) && err == nil; i++ {
-		old, spared := keep > 0 && i < len(all)-keep, all[i].Revision > now.revision
+		old, spared := keep > 0 && i < len(all)-keep, marked[all[i].Name] || all[i].Revision > now.revision
 		if old && !spared {
 			spared, err = fuller(ctx, in, all[i].Name, now.keys)
+		}
+		if spared && keep > 0 && !marked[all[i].Name] && err == nil {
+			err = in.write(ctx, all[i].Name+keepSuffix, fmt.Sprintf(keepText, all[i].Name, name))
 		}
 		if spared {
 			better = all[i].Name
@@ -136,7 +161,8 @@ func deleteOld(ctx context.Context, in store, name string, keep int, now content
 		}
 	}
 	if better != "" {
-		warnings = append(warnings, "the cluster may have lost data: "+better+" has a higher revision or more than twice as many keys, and is kept")
+		warnings = append(warnings, "the cluster may have lost data: "+better+" has a higher revision than a later snapshot, or more than twice its keys, "+
+			"and is kept until you delete it")
 	}
 	if err != nil {
 		err = fmt.Errorf("%s is saved, but deleting old snapshots has failed: %w", name, err)

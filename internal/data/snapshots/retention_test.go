@@ -73,6 +73,11 @@ func TestRevisionFallen(t *testing.T) {
 	if got, err := Find(t.Context(), filepath.Join(dir, last), "main"); err != nil || filepath.Base(got) != last {
 		t.Errorf("by its name: %s, %v", got, err)
 	}
+	outgrown := fileName("main", at.Add(3*time.Hour), 500)
+	write(t, dir, outgrown)
+	if deleted, _, err = deleteOld(t.Context(), directory(dir), outgrown, 1, contents{revision: 500, keys: 400}); err != nil || !slices.Equal(deleted, []string{last}) {
+		t.Errorf("after the cluster has passed the old revision: deleted %v, %v; want only %s", deleted, err, last)
+	}
 }
 
 // TestTwoAtOnce: a snapshot that another run has saved later does not count, because that run may yet find it damaged, and delete it.
@@ -89,7 +94,8 @@ func TestFind(t *testing.T) {
 	dir, at := t.TempDir(), time.Now()
 	old, last := fileName("main", at.Add(-time.Hour), 9), fileName("main", at, 10)
 	other := fileName("other", at.Add(time.Hour), 11)
-	write(t, dir, old, last, other)
+	write(t, dir, old, other)
+	must(t, os.WriteFile(filepath.Join(dir, last), summed(database(t, 10, 5)), 0o600))
 	for path, want := range map[string]string{dir: last, filepath.Join(dir, old): old, filepath.Join(dir, "other"): other} {
 		if got, err := Find(t.Context(), path, "main"); err != nil || filepath.Base(got) != want {
 			t.Errorf("%s: %s, %v", path, got, err)

@@ -45,6 +45,8 @@ type Saved struct {
 	Revision int64    `json:"revision"`
 	Size     int64    `json:"size"`
 	Deleted  []string `json:"deleted,omitempty"`
+	// MoreDeleted counts those that Deleted has no room for in the message of a container.
+	MoreDeleted int `json:"moreDeleted,omitempty"`
 	// Warnings name members whose snapshots were damaged, and older snapshots that are kept beyond Keep.
 	Warnings []string `json:"warnings,omitempty"`
 }

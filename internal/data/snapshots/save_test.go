@@ -107,7 +107,7 @@ func TestSave(t *testing.T) {
 			if err == nil {
 				said = strings.Join(saved.Warnings, "; ")
 			}
-			files := left(t, j.Dir)
+			files := slices.DeleteFunc(left(t, j.Dir), func(name string) bool { return name == old+keepSuffix })
 			if slices.Contains(files, old) != c.stays || len(files) != c.files || !strings.Contains(said, c.words) || c.words == "" && said != "" {
 				t.Errorf("%v are left: %s", files, said)
 			}

@@ -23,6 +23,9 @@ const List, Verify Reading = "list", "verify"
 func (s *Snapshots) readingPod(w worker.Builder) *corev1.Pod {
 	pod := s.podOnAnyNode(w, "backup", string(s.Reading), "--cluster="+s.Cluster.Name, "--from="+path.Join(snapshotDir, s.Dir))
 	worker.AddVolume(pod, "snapshots", snapshotDir, true, worker.ClaimSource(s.Claim))
+	if s.Reading == Verify && s.Dir != "" { // a file that is named may be zipped
+		worker.AddVolume(pod, "unzipped", "/tmp", false, corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}})
+	}
 	return pod
 }
 
