@@ -3,7 +3,9 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"os/exec"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -49,10 +51,15 @@ func (o *doctorOptions) runDataDir(cmd *cobra.Command, args []string) error {
 	}
 	defer d.Close()
 	report := newDataReport(o.data.Data, d)
-	if p, err := d.Plan(0); err != nil {
+	p, err := d.Plan(0)
+	// A scan is advised only if most keys would be lost without it.
+	if d.Salvage = d.Salvaged() > 0 && (err != nil || d.Salvaged() > 2*p.Keys()); d.Salvage {
+		p, err = d.Plan(0)
+	}
+	if err != nil {
 		report.Refusal = err.Error()
 	} else {
-		report.setPlan(p)
+		report.setPlan(d, p)
 		report.Recovery.Command = o.data.rescueCommand(d, p)
 	}
 	if o.printer != nil {
@@ -74,11 +81,14 @@ func (f *dataFlags) rescueCommand(d *rescue.Data, p *rescue.Plan) string {
 	if f.WAL != "" {
 		command += " --wal-dir " + manual.Quote(f.WAL)
 	}
-	if p.Base.Kind == rescue.Snapshot {
+	if f.Snapshot != "" { // also one that is not the base has a say in the choice
 		command += " --base " + manual.Quote(f.Snapshot)
 		if f.Trusted {
 			command += " --trust-base"
 		}
+	}
+	if p.Base.Method == rescue.Salvaged {
+		command += " --salvage"
 	}
 	if len(p.Losses) > 0 {
 		command += " --allow-data-loss"
@@ -92,8 +102,10 @@ func (f *dataFlags) rescueCommand(d *rescue.Data, p *rescue.Plan) string {
 func (o *doctorOptions) writeDataDir(r *dataReport) error {
 	verdict := "the data is damaged"
 	switch {
+	case r.Intact && r.DiskFull:
+		verdict = "the disk was full: free space and start etcd. It needs at least 128 MB, and all files in the directory. The data is intact" + asFarAsChecked(r.Unchecked)
 	case r.Intact:
-		verdict = "the data is intact. If etcd does not start, give its log to 'kubectl etcdmember doctor -f'"
+		verdict = "the data is intact" + asFarAsChecked(r.Unchecked) + ". If etcd does not start, give its log to 'kubectl etcdmember doctor -f'"
 	case r.NoStart != "":
 		verdict = "etcd can't start: " + r.NoStart
 	case r.Databases[0].State == rescue.Unknown:
@@ -110,8 +122,11 @@ func (o *doctorOptions) writeDataDir(r *dataReport) error {
 	}
 	r.writePlan(o.Out)
 	needs := ""
-	if p := r.Recovery; p.LastIndex > p.BaseIndex && p.EtcdVersion != "" {
-		needs = ", with etcd " + p.EtcdVersion + " in PATH or named by --etcd"
+	if p := r.Recovery; p.LastIndex > p.BaseIndex {
+		needs = strings.TrimSpace(", with etcd "+p.applier) + " in PATH or named by --etcd"
+		if _, err := exec.LookPath("etcd"); err != nil {
+			labelled(o.Out, "Note", "there is no etcd in PATH. "+rescue.WhereIsEtcd)
+		}
 	}
 	labelled(o.Out, "Next", "Keep the directory. If other members serve, they have the data: replace only this member. Else make a snapshot to restore"+needs+":")
 	fmt.Fprintf(o.Out, "%11s%s\n", "", printer.Sanitize(r.Recovery.Command))

@@ -28,12 +28,12 @@ func (d *dataFlags) add(cmd *cobra.Command) {
 
 type rescueOptions struct {
 	*Factory
-	data            dataFlags
-	to, etcd        string
-	before          uint64
-	list, allowLoss bool
-	output          outputFlags
-	printer         printers.ResourcePrinter // nil: text
+	data                     dataFlags
+	to, etcd                 string
+	before                   uint64
+	list, allowLoss, salvage bool
+	output                   outputFlags
+	printer                  printers.ResourcePrinter // nil: text
 }
 
 func newRescueCommand(f *Factory) *cobra.Command {
@@ -48,6 +48,8 @@ It needs no cluster. DIR is etcd's --data-dir; it is only read, and no etcd may 
 rescue takes the best sound database: the member's own, the snapshot that --base names, or an empty one if the log still has the cluster's first
 entry. It checks that database and log are one history, and has etcd apply the rest of the log to a copy beside FILE. That takes the program etcd of
 the cluster's minor version. A result that lacks writes, or may because the log's end is lost, is saved only with --allow-data-loss.
+
+Of a damaged database it takes the previous commit, or the revisions before the damage, or else the pages that can be read. --salvage is the last resort.
 
 To undo a deletion, find its index with --list, and stop there with --before.
 
@@ -76,13 +78,15 @@ would be lost.`,
 	fs.BoolVar(&o.list, "list", false, "show the deletions in the log, without values; -o wide shows each request")
 	fs.Uint64Var(&o.before, "before", 0, "leave out the log's entry with this `INDEX`, and all later ones")
 	fs.BoolVar(&o.allowLoss, "allow-data-loss", false, "save the snapshot although it lacks writes, or has values that differ from the log")
+	fs.BoolVar(&o.salvage, "salvage", false, "if nothing else gives all the data, take the keys from all pages of the database, also free ones; "+
+		"deleted keys may return, so it needs --allow-data-loss")
 	o.data.add(cmd)
 	o.output.add(cmd)
 	return cmd
 }
 
 func (o *rescueOptions) complete(cmd *cobra.Command, args []string) (err error) {
-	for _, name := range []string{"to", "before", "base", "trust-base", "etcd", "allow-data-loss"} {
+	for _, name := range []string{"to", "before", "base", "trust-base", "etcd", "allow-data-loss", "salvage"} {
 		if o.list && cmd.Flags().Changed(name) {
 			return fmt.Errorf("--%s can't be used with --list, which only reads the log", name)
 		}
@@ -118,11 +122,15 @@ func (o *rescueOptions) run(ctx context.Context) error {
 	if err := report.writeParts(o.ErrOut); err != nil {
 		return err
 	}
+	d.Salvage = o.salvage
 	p, err := d.Plan(o.before)
 	if err != nil {
+		if offer := salvageOffer(d); offer != "" && o.before == 0 {
+			return fmt.Errorf("%w. As a last resort, %s", err, offer)
+		}
 		return err
 	}
-	report.setPlan(p)
+	report.setPlan(d, p)
 	report.writePlan(o.ErrOut)
 	if len(p.Losses) > 0 && !o.allowLoss {
 		return failure.Refusef("the snapshot would not have all the data: %s. Try another member's directory, or a snapshot with --base. "+

@@ -23,6 +23,8 @@ type dataReport struct {
 	Directory  string     `json:"directory"`
 	Intact     bool       `json:"intact"`
 	NoStart    string     `json:"noStart,omitempty"`
+	DiskFull   bool       `json:"diskFull,omitempty"`
+	Unchecked  []string   `json:"unchecked,omitempty"`
 	Databases  []dataPart `json:"databases"`
 	Log        dataPart   `json:"log"`
 	// Either Recovery or Refusal says what can be done.
@@ -40,17 +42,19 @@ type dataPart struct {
 }
 
 type recovery struct {
-	Base        string   `json:"base,omitempty"`
-	BaseIndex   uint64   `json:"baseIndex"`
-	LastIndex   uint64   `json:"lastIndex"`
-	MinRevision int64    `json:"minRevision"`
-	MaxRevision int64    `json:"maxRevision"`
-	EtcdVersion string   `json:"etcdVersion,omitempty"`
-	Losses      []string `json:"losses,omitempty"`
-	Doubts      []string `json:"doubts,omitempty"`
-	Command     string   `json:"command,omitempty"`
+	Base        string        `json:"base,omitempty"`
+	Method      rescue.Method `json:"method,omitempty"`
+	BaseIndex   uint64        `json:"baseIndex"`
+	LastIndex   uint64        `json:"lastIndex"`
+	MinRevision int64         `json:"minRevision"`
+	MaxRevision int64         `json:"maxRevision"`
+	EtcdVersion string        `json:"etcdVersion,omitempty"`
+	Losses      []string      `json:"losses,omitempty"`
+	Doubts      []string      `json:"doubts,omitempty"`
+	Unchecked   []string      `json:"unchecked,omitempty"`
+	Command     string        `json:"command,omitempty"`
 
-	name string
+	name, applier string
 }
 
 type savedData struct {
@@ -76,7 +80,10 @@ func dataPrinter(output *outputFlags) (printers.ResourcePrinter, error) {
 }
 
 func newDataReport(dir string, d *rescue.Data) *dataReport {
-	r := &dataReport{APIVersion: printer.StatusAPIVersion, Kind: "DataDirectory", Directory: dir, Intact: d.Intact(), NoStart: d.NoStart}
+	r := &dataReport{APIVersion: printer.StatusAPIVersion, Kind: "DataDirectory", Directory: dir, Intact: d.Intact(), NoStart: d.NoStart, DiskFull: d.Log.DiskFull}
+	if r.Intact {
+		r.Unchecked = d.Unchecked()
+	}
 	for _, b := range d.Bases {
 		part := dataPart{Kind: string(b.Kind), Path: b.Path, State: b.State, Details: b.Why}
 		if b.State == rescue.Sound {
@@ -85,7 +92,7 @@ func newDataReport(dir string, d *rescue.Data) *dataReport {
 		if differs := b.Differs(); differs != "" {
 			part.Details += "; " + differs
 		}
-		if b.Kind != rescue.Nothing {
+		if b.Kind != rescue.Nothing && b.Method == "" {
 			r.Databases = append(r.Databases, part)
 		}
 	}
@@ -97,11 +104,30 @@ func newDataReport(dir string, d *rescue.Data) *dataReport {
 	return r
 }
 
-func (r *dataReport) setPlan(p *rescue.Plan) {
+func (r *dataReport) setPlan(d *rescue.Data, p *rescue.Plan) {
 	r.Recovery = &recovery{
 		Base: p.Base.Path, BaseIndex: p.Base.ConsistentIndex, LastIndex: p.Last, MinRevision: p.Base.Revision, MaxRevision: p.Base.Revision + int64(p.Writes),
-		EtcdVersion: p.Version, Losses: p.Losses, Doubts: p.Doubts, name: p.Base.Name(),
+		EtcdVersion: p.Version, Losses: p.Losses, Doubts: p.Doubts, Unchecked: p.Unchecked, Method: p.Base.Method, name: p.Base.Name(), applier: p.Applier(),
 	}
+	if offer := salvageOffer(d); offer != "" && len(p.Losses) > 0 && d.Salvaged() > p.Keys() {
+		r.Recovery.Doubts = append(r.Recovery.Doubts, fmt.Sprintf("this base has %s; %s", plural.Of(p.Keys(), "key"), offer))
+	}
+}
+
+// salvageOffer is empty if --salvage would change nothing.
+func salvageOffer(d *rescue.Data) string {
+	if d.Salvage || d.Salvaged() == 0 {
+		return ""
+	}
+	return fmt.Sprintf("--salvage with --allow-data-loss takes %s from all pages of the database, among which deleted keys may return", plural.Of(d.Salvaged(), "key"))
+}
+
+// asFarAsChecked ends the line of a verdict.
+func asFarAsChecked(unchecked []string) string {
+	if len(unchecked) == 0 {
+		return ""
+	}
+	return ", as far as can be checked (" + strings.Join(unchecked, "; ") + ")"
 }
 
 func (r *dataReport) setSaved(file string, s *rescue.Saved) {
@@ -145,7 +171,7 @@ func (r *dataReport) writePlan(w io.Writer) {
 		labelled(w, "Lost", loss)
 	}
 	if len(p.Losses) == 0 {
-		labelled(w, "Lost", fmt.Sprintf("nothing up to entry %d", p.LastIndex))
+		labelled(w, "Lost", fmt.Sprintf("nothing up to entry %d%s", p.LastIndex, asFarAsChecked(p.Unchecked)))
 	}
 	for _, doubt := range p.Doubts {
 		labelled(w, "Note", doubt)

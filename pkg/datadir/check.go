@@ -12,6 +12,7 @@ import (
 	"go.uber.org/zap"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -46,10 +47,10 @@ func (c *checker) check(full bool) (*Survey, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Survey{OneMetaPage: b.oneMeta}
+	s := &Survey{OneMetaPage: b.OneMeta}
 
 	start := log.newest()
-	if db.before37() {
+	if db.Before37() {
 		if start, err = c.newestFile(log); err != nil {
 			return nil, err
 		}
@@ -58,8 +59,8 @@ func (c *checker) check(full bool) (*Survey, error) {
 	if err != nil {
 		return nil, err
 	}
-	if db.index < start.index {
-		if db, err = c.received(start.index, db.index, full); err != nil {
+	if db.ConsistentIndex < start.index {
+		if db, err = c.received(start.index, db.ConsistentIndex, full); err != nil {
 			return nil, err
 		}
 		s.Received = true
@@ -74,15 +75,15 @@ func (c *checker) check(full bool) (*Survey, error) {
 	s.SnapshotIndex, s.TornTail = start.index, log.torn
 	s.V2Request = log.v2After(log.newest()) // etcd since 3.7 starts there
 	s.V2Keys = log.v2KeysInSnapshot || log.v2Write > start.index
-	if log.origin.index <= max(s.Commit, db.index) {
+	if log.origin.index <= max(s.Commit, db.ConsistentIndex) {
 		s.Origin = log.origin.sum
 	}
-	db.describe(s)
+	s.add(db)
 	return s, nil
 }
 
 // readBoth reads database and log side by side. An error of the database comes first.
-func (c *checker) readBoth(b *boltFile, full bool, segments []raftlog.Segment) (db *database, log *walScan, err error) {
+func (c *checker) readBoth(b *boltFile, full bool, segments []raftlog.Segment) (db *backend.Facts, log *walScan, err error) {
 	var scan errgroup.Group
 	scan.Go(func() (err error) {
 		log, err = c.scanWAL(c.paths.WALDir(), segments)
@@ -102,16 +103,16 @@ func (c *checker) emptyDatabase(err error) error {
 }
 
 // checkPages checks every page, or only the first ones if nothing indicates an unclean exit.
-func checkPages(b *boltFile, full bool) (*database, error) {
-	if full || b.oneMeta || b.shorter() {
-		return checkDatabase(b)
+func checkPages(b *boltFile, full bool) (*backend.Facts, error) {
+	if full || b.OneMeta || b.Shorter() {
+		return backend.Check(b.File)
 	}
-	return readDatabase(b)
+	return backend.Skim(b.File)
 }
 
 // received checks the database from the leader that replaces etcd's own at the next start: the own one has applied less than the snapshot that etcd
 // starts from.
-func (c *checker) received(snapshot, applied uint64, full bool) (*database, error) {
+func (c *checker) received(snapshot, applied uint64, full bool) (*backend.Facts, error) {
 	path := c.paths.receivedDatabase(snapshot)
 	b, err := c.openDatabase(path)
 	if err != nil {
@@ -123,8 +124,8 @@ func (c *checker) received(snapshot, applied uint64, full bool) (*database, erro
 	}
 	defer b.file.Close()
 	db, err := checkPages(b, full)
-	if err == nil && db.index < snapshot {
-		err = &CorruptError{PartDatabase, path, fmt.Sprintf("it has applied entry %d, expected %d", db.index, snapshot)}
+	if err == nil && db.ConsistentIndex < snapshot {
+		err = &CorruptError{PartDatabase, path, fmt.Sprintf("it has applied entry %d, expected %d", db.ConsistentIndex, snapshot)}
 	}
 	return db, err
 }
@@ -166,23 +167,23 @@ func (c *checker) newestFile(log *walScan) (position, error) {
 }
 
 // unlogged is how many entries the database has applied that are missing in the log. More than a crash can leave are an error.
-func unlogged(log *walScan, db *database, last position, names []string) (uint64, error) {
-	if db.index <= last.index {
+func unlogged(log *walScan, db *backend.Facts, last position, names []string) (uint64, error) {
+	if db.ConsistentIndex <= last.index {
 		return 0, nil
 	}
-	n := db.index - last.index
+	n := db.ConsistentIndex - last.index
 	voters := 0
 	self := false
-	for _, m := range db.members {
+	for _, m := range db.Members {
 		if !m.Learner {
 			voters++
 			self = self || uint64(m.ID) == log.metadata.GetNodeID()
 		}
 	}
 	// The only voter is the leader, and a leader applies entries after its log has them, except the first one, which adds the member itself.
-	alone := voters == 1 && self && (last.index > 0 || db.index > 1)
+	alone := voters == 1 && self && (last.index > 0 || db.ConsistentIndex > 1)
 	if alone || n > maxUnlogged || log.shortened(names) {
-		return 0, log.corrupt(log.dir, "it ends with entry %d, but the database has applied %d: its end is lost", last.index, db.index)
+		return 0, log.corrupt(log.dir, "it ends with entry %d, but the database has applied %d: its end is lost", last.index, db.ConsistentIndex)
 	}
 	return n, nil
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 )
 
@@ -106,10 +107,10 @@ func (c *checker) withoutLog() (Contents, error) {
 	case size < first:
 		return Fresh, nil
 	}
-	var d *database
+	var d *backend.Facts
 	b, err := openBolt(c.ctx, f, path)
 	if err == nil {
-		d, err = readDatabase(b)
+		d, err = backend.Skim(b.File)
 	}
 	if corrupt := (*CorruptError)(nil); errors.As(err, &corrupt) {
 		// A power failure before the first sync leaves zeros.
@@ -125,9 +126,9 @@ func (c *checker) withoutLog() (Contents, error) {
 	switch {
 	case err != nil:
 		return 0, err
-	case !d.fresh():
+	case !d.Fresh():
 		return Present, nil
-	case b.oneMeta || b.shorter():
+	case b.OneMeta || b.Shorter():
 		return Fresh, nil
 	default:
 		return Empty, nil

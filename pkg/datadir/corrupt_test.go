@@ -8,12 +8,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 )
 
 // TestCorrupt harms a copy of a typical member in each of the ways that a volume can.
 func TestCorrupt(t *testing.T) {
 	sound := typical(t).close()
-	branches, leaves := pagesOf(t, sound.database(), bucketKey)
+	branches, leaves := pagesOf(t, sound.database(), backend.BucketKey)
 	if len(branches) < 1 || len(leaves) < 10 {
 		t.Fatalf("too small a tree: branches %v, leaves %v", branches, leaves)
 	}
@@ -146,9 +148,10 @@ func TestCorrupt(t *testing.T) {
 		open, err := openBolt(t.Context(), f, p.database())
 		must(t, err)
 		var buf []byte
-		leaf, err := open.readPage(uint64(middle), &buf)
+		leaf, err := open.ReadPage(uint64(middle), &buf)
 		must(t, err)
-		b[middle*pageSize+len(leaf.data)-50] ^= 1
+		value, _ := leaf.Value(leaf.Count - 1)
+		b[int(leaf.Offset(leaf.Count-1))+len(value)-50] ^= 1
 		must(t, os.WriteFile(p.database(), b, 0o600))
 		_, err = Full(t.Context(), p)
 		must(t, err)
@@ -171,3 +174,6 @@ func removeSnaps(t *testing.T, p Paths) {
 		must(t, os.Remove(f))
 	}
 }
+
+// The sizes in bbolt's pages.
+const pageHeaderSize, elementSize = 16, 16

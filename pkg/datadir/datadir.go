@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
@@ -81,6 +82,15 @@ type Survey struct {
 	Received bool
 }
 
+// add sets the facts of the database.
+func (s *Survey) add(d *backend.Facts) {
+	s.ConsistentIndex, s.ConsistentTerm = d.ConsistentIndex, d.ConsistentTerm
+	s.Revision, s.CompactRevision = d.Revision, d.CompactRevision
+	s.DBSize, s.DBSizeInUse = d.DBSize, d.DBSizeInUse
+	s.StorageVersion = d.StorageVersion
+	s.Members, s.Removed, s.Alarms = d.Members, d.Removed, d.Alarms
+}
+
 // Sanity checks the data after a clean exit: the whole log, the first pages of the database, and whether both match. The time depends on the size of
 // the log, of which etcd keeps five segments of 64 MB and reads them all at its start, and not on the database. If the database shows signs of an
 // unclean exit, all of it is checked as by Full. Errors are ErrNoData, ErrLocked, *CorruptError, *ReadError, and the context's.
@@ -110,12 +120,12 @@ func CheckFile(ctx context.Context, path string) (*Survey, error) {
 		return nil, fmt.Errorf("%s: %w", path, ErrNoData)
 	}
 	defer b.file.Close()
-	db, err := checkDatabase(b)
+	db, err := backend.Check(b.File)
 	if err != nil {
 		return nil, err
 	}
-	s := &Survey{OneMetaPage: b.oneMeta}
-	db.describe(s)
+	s := &Survey{OneMetaPage: b.OneMeta}
+	s.add(db)
 	return s, nil
 }
 

@@ -10,7 +10,4 @@
 //
 // Limits: the database has no checksums of its values, so a value whose bytes have changed is only found by comparing Hash with another member's.
 // A log that lost its end after the last entry that the database has applied is only found by comparing LastIndex with what other members know.
-//
-// The package reads the database with system calls and not with bbolt, which maps the file into memory: there a page that is out of bounds or
-// unreadable ends the process by a signal. The log is read by etcd's own decoder.
 package datadir

@@ -1,6 +1,7 @@
 package datadir
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,8 @@ import (
 	"os"
 	"syscall"
 	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/boltfile"
 )
 
 // file is an open file. Tests have an implementation that fails.
@@ -107,3 +110,42 @@ func (r *contextReader) Read(p []byte) (int, error) {
 
 // FileInfo makes it a fileutil.FileReader.
 func (r *contextReader) FileInfo() (fs.FileInfo, error) { return r.info, nil }
+
+// isZero says that there are only zeros, as in parts of a file that were never synced.
+func isZero(b []byte) bool {
+	for len(b) > len(zeros) {
+		if !bytes.Equal(b[:len(zeros)], zeros[:]) {
+			return false
+		}
+		b = b[len(zeros):]
+	}
+	return bytes.Equal(b, zeros[:len(b)])
+}
+
+var zeros [4096]byte
+
+// boltFile is a database that is open for reading.
+type boltFile struct {
+	*boltfile.File
+	file file
+	path string
+}
+
+func openBolt(ctx context.Context, f file, path string) (*boltFile, error) {
+	info, err := f.Stat()
+	if err != nil {
+		return nil, &ReadError{path, err}
+	}
+	b := &boltFile{file: f, path: path}
+	b.File, err = boltfile.Open(ctx, b, info.Size(), func(detail string) error { return &CorruptError{PartDatabase, path, detail} })
+	return b, err
+}
+
+// ReadAt marks the errors that prove nothing about the data.
+func (b *boltFile) ReadAt(p []byte, offset int64) (int, error) {
+	n, err := b.file.ReadAt(p, offset)
+	if err != nil && !errors.Is(err, io.EOF) {
+		err = &ReadError{b.path, err}
+	}
+	return n, err
+}

@@ -8,6 +8,8 @@ import (
 
 	"go.etcd.io/bbolt"
 	"google.golang.org/protobuf/encoding/protowire"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 )
 
 // CountKeys counts the keys in a database file or a snapshot, without deleted ones. It trusts the pages, so check them first.
@@ -18,7 +20,7 @@ func CountKeys(ctx context.Context, file string) (n int64, err error) {
 	}
 	defer db.Close()
 	err = db.View(func(tx *bbolt.Tx) error {
-		bucket := tx.Bucket([]byte(bucketKey))
+		bucket := tx.Bucket([]byte(backend.BucketKey))
 		if bucket == nil {
 			return nil
 		}
@@ -40,7 +42,7 @@ func CountKeys(ctx context.Context, file string) (n int64, err error) {
 				continue
 			}
 			seen[hash] = struct{}{}
-			if len(revision) == revisionSize {
+			if len(revision) == backend.RevisionSize {
 				n++
 			}
 			if len(seen)%1024 == 0 && ctx.Err() != nil {

@@ -288,15 +288,15 @@ func pagesOf(t testing.TB, path, bucket string) (branches, leaves []int) {
 			info, err := tx.Page(id)
 			must(t, err)
 			var buf []byte
-			p, err := b.readPage(uint64(id), &buf)
+			p, err := b.ReadPage(uint64(id), &buf)
 			must(t, err)
 			if info.Type == "leaf" {
 				leaves = append(leaves, id)
 				return
 			}
 			branches = append(branches, id)
-			for i := range p.count {
-				walk(int(p.child(i)))
+			for i := range p.Count {
+				walk(int(p.Child(i)))
 			}
 		}
 		walk(int(tx.Bucket([]byte(bucket)).Root()))

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"io"
 	"path/filepath"
 	"slices"
@@ -237,8 +236,7 @@ func (s *walScan) shortened(names []string) bool {
 const maxUnlogged = 1<<20/16 + 1
 
 // lostRecords says whether synced records are missing at the offset where the log seems to end. A crash may leave parts of the last batch, which was
-// not synced. But etcd syncs a batch of entries and a state before it writes another entry: if an entry, a state and another entry follow, there were
-// records before them. etcd itself would treat the offset as the log's end, and overwrite what follows.
+// not synced. etcd itself would treat the offset as the log's end, and overwrite what follows.
 func lostRecords(ctx context.Context, f file, offset, size int64) (bool, error) {
 	const block = 1 << 20
 	buf := make([]byte, block)
@@ -255,43 +253,7 @@ func lostRecords(ctx context.Context, f file, offset, size int64) (bool, error) 
 			if n, err = f.ReadAt(rest, offset); err != nil && !errors.Is(err, io.EOF) {
 				return false, err
 			}
-			return hasSyncedRecords(ctx, rest[:n])
-		}
-	}
-	return false, nil
-}
-
-// hasSyncedRecords searches a chain of records with an entry, a state and an entry. Records start at multiples of eight bytes.
-func hasSyncedRecords(ctx context.Context, data []byte) (bool, error) {
-	var rec walpb.Record
-	for start := 0; start < len(data); start += raftlog.FrameSize {
-		if start%(1<<20) == 0 && ctx.Err() != nil {
-			return false, ctx.Err()
-		}
-		// The first record's checksum can't be verified, but it verifies the records that follow.
-		size := raftlog.ParseFrame(data[start:], &rec)
-		if size == 0 {
-			continue
-		}
-		wanted := []int64{wal.EntryType, wal.StateType, wal.EntryType}
-		crc, next, proven := rec.GetCrc(), start+size, false
-		for ; ; next += size {
-			if size = raftlog.ParseFrame(data[next:], &rec); size == 0 || rec.GetType() == wal.CrcType {
-				break
-			}
-			crc = crc32.Update(crc, crc32.MakeTable(crc32.Castagnoli), rec.GetData())
-			if crc != rec.GetCrc() {
-				break
-			}
-			proven = true
-			if rec.GetType() == wanted[0] {
-				if wanted = wanted[1:]; len(wanted) == 0 {
-					return true, nil
-				}
-			}
-		}
-		if proven {
-			start = next - raftlog.FrameSize // A chain that starts within this one ends at the same place.
+			return raftlog.HasSyncedRecords(ctx, rest[:n])
 		}
 	}
 	return false, nil

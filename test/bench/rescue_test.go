@@ -1,10 +1,13 @@
 package bench
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"testing"
 	"time"
+
+	"go.etcd.io/bbolt"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/controlplane"
@@ -12,7 +15,8 @@ import (
 )
 
 // BenchmarkRescue rescues a member of 2 GiB whose database lacks the log's last 32 MiB, against 'etcdutl snapshot restore' of its snapshot. First that
-// database is the member's own, then the member's is destroyed and the snapshot is the base. Budget: 3 times as long as etcdutl takes.
+// database is the member's own, then its last commit is damaged, then it is destroyed and the snapshot is the base.
+// Budget: 3 times as long as etcdutl takes.
 func BenchmarkRescue(b *testing.B) {
 	dir := b.TempDir()
 	plugin := build(b, ".", "github.com/etcdmember/kubectl-etcdmember/cmd/kubectl-etcdmember", filepath.Join(dir, "kubectl-etcdmember"))
@@ -49,8 +53,26 @@ func BenchmarkRescue(b *testing.B) {
 		}
 	}
 	b.Run("older-database", measure())
+	dropCommit(b, database)
+	b.Run("previous-commit", measure())
 	if err := lab.CorruptFile(lab.Corruption{Kind: lab.CorruptEmpty, Path: database}); err != nil {
 		b.Fatal(err)
 	}
 	b.Run("base", measure("--base", snapshot))
+}
+
+// dropCommit adds a commit to a database, and zeroes its root page.
+func dropCommit(b *testing.B, database string) {
+	db, err := bbolt.Open(database, 0o600, &bbolt.Options{NoFreelistSync: true})
+	if err != nil {
+		b.Fatal(err)
+	}
+	f, err := os.OpenFile(database, os.O_WRONLY, 0)
+	err = errors.Join(err, db.Update(func(tx *bbolt.Tx) error { return tx.Bucket([]byte("meta")).SetSequence(1) }), db.View(func(tx *bbolt.Tx) error {
+		_, err := f.WriteAt(make([]byte, os.Getpagesize()), int64(tx.Cursor().Bucket().Root())*int64(os.Getpagesize()))
+		return err
+	}), db.Close(), f.Close())
+	if err != nil {
+		b.Fatal(err)
+	}
 }

@@ -3,8 +3,11 @@
 package raftlog
 
 import (
+	"context"
 	"encoding/binary"
 	"fmt"
+	"hash/crc32"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -42,7 +45,15 @@ func Segments(dir string, names []string) []Segment {
 // it applies more entries.
 func (s Segment) Shortened(size, end int64, names []string) bool {
 	repaired := slices.Contains(names, filepath.Base(s.Path)+".broken")
-	return (size < wal.SegmentSizeBytes && !repaired) || end >= wal.SegmentSizeBytes
+	return (size < wal.SegmentSizeBytes && !repaired) || (end >= wal.SegmentSizeBytes && !s.noRoomForNext(names))
+}
+
+// noRoomForNext says that etcd could not allocate the file that it prepares as the next segment. It exits when it needs that.
+func (s Segment) noRoomForNext(names []string) bool {
+	return slices.ContainsFunc(names, func(name string) bool {
+		info, err := os.Stat(filepath.Join(filepath.Dir(s.Path), name))
+		return filepath.Ext(name) == ".tmp" && err == nil && info.Size() < wal.SegmentSizeBytes
+	})
 }
 
 // FrameSize is the size of the length field before each record. Records start at multiples of it.
@@ -76,4 +87,41 @@ func ParseFrame(data []byte, rec *walpb.Record) int {
 		return 0
 	}
 	return int(all)
+}
+
+// HasSyncedRecords searches a chain of records with an entry, a state and an entry. etcd syncs a batch of entries and a state before it
+// writes another entry, so all that is before such a chain was on the disk.
+func HasSyncedRecords(ctx context.Context, data []byte) (bool, error) {
+	var rec walpb.Record
+	for start := 0; start < len(data); start += FrameSize {
+		if start%(1<<20) == 0 && ctx.Err() != nil {
+			return false, ctx.Err()
+		}
+		// The first record's checksum can't be verified, but it verifies the records that follow.
+		size := ParseFrame(data[start:], &rec)
+		if size == 0 {
+			continue
+		}
+		wanted := []int64{wal.EntryType, wal.StateType, wal.EntryType}
+		crc, next, proven := rec.GetCrc(), start+size, false
+		for ; ; next += size {
+			if size = ParseFrame(data[next:], &rec); size == 0 || rec.GetType() == wal.CrcType {
+				break
+			}
+			crc = crc32.Update(crc, castagnoli, rec.GetData())
+			if crc != rec.GetCrc() {
+				break
+			}
+			proven = true
+			if rec.GetType() == wanted[0] {
+				if wanted = wanted[1:]; len(wanted) == 0 {
+					return true, nil
+				}
+			}
+		}
+		if proven {
+			start = next - FrameSize // A chain that starts within this one ends at the same place.
+		}
+	}
+	return false, nil
 }

@@ -25,6 +25,10 @@ type Log struct {
 	Damage []string
 	// EndLost says that entries may have followed the last one.
 	EndLost bool
+	// Torn says that parts of one more write follow the last record. etcd discards them.
+	Torn bool
+	// DiskFull says that etcd has stopped because there was no room for the next file.
+	DiskFull bool
 
 	entries []entry // by rising index, with gaps
 	// snapshots has the terms of the entries at which etcd has recorded one.
@@ -108,17 +112,29 @@ func follows(crc uint32, rec *walpb.Record) bool {
 
 // Each reads the entries from first to last again, in order.
 func (l *Log) Each(ctx context.Context, first, last uint64, visit func(*raftpb.Entry) error) error {
+	return l.each(ctx, l.between(first, last), visit)
+}
+
+// Backward is Each from last to first.
+func (l *Log) Backward(ctx context.Context, first, last uint64, visit func(*raftpb.Entry) error) error {
+	entries := slices.Clone(l.between(first, last))
+	slices.Reverse(entries)
+	return l.each(ctx, entries, visit)
+}
+
+func (l *Log) between(first, last uint64) []entry {
 	from, _ := l.find(first)
-	rest := l.entries[from:]
-	for file := range l.Files {
-		n := 0
-		for n < len(rest) && rest[n].file == file && rest[n].index <= last {
+	to, _ := l.find(min(last, l.Last()) + 1)
+	return l.entries[from:max(from, to)]
+}
+
+func (l *Log) each(ctx context.Context, rest []entry, visit func(*raftpb.Entry) error) error {
+	for len(rest) > 0 {
+		n := 1
+		for n < len(rest) && rest[n].file == rest[0].file {
 			n++
 		}
-		if n == 0 {
-			continue
-		}
-		if err := eachIn(ctx, l.Files[file].Path, rest[:n], visit); err != nil {
+		if err := eachIn(ctx, l.Files[rest[0].file].Path, rest[:n], visit); err != nil {
 			return err
 		}
 		rest = rest[n:]

@@ -71,12 +71,12 @@ func (r *reader) read(ctx context.Context, dir string) (*Log, error) {
 		if i > 0 && r.Files[i-1].Seq+1 != s.Seq {
 			r.damage("a file is missing before %s", filepath.Base(s.Path))
 		}
-		r.segment(i)
+		r.segment(ctx, i)
 	}
 	if r.EndLost = r.hole || len(r.Files) == 0; r.EndLost {
 		r.dropFrom(r.final + 1)
 	}
-	return new(r.Log), nil
+	return new(r.Log), ctx.Err()
 }
 
 func (r *reader) load(path string) error {
@@ -109,7 +109,7 @@ func (r *reader) damage(format string, args ...any) {
 }
 
 // segment reads the loaded file.
-func (r *reader) segment(file int) {
+func (r *reader) segment(ctx context.Context, file int) {
 	name, last := filepath.Base(r.Files[file].Path), file == len(r.Files)-1
 	used := len(r.data)
 	for zeros := make([]byte, sector); used >= sector && bytes.Equal(r.data[used-sector:used], zeros); {
@@ -126,12 +126,14 @@ func (r *reader) segment(file int) {
 		if r.checked {
 			break
 		}
-		next, found := r.resume(at, used)
-		if !found && last && r.torn(at, used) {
-			break
+		if last && !r.hole && r.unwritten(at) {
+			if synced, _ := HasSyncedRecords(ctx, r.data[at:min(len(r.data), used+sector)]); !synced && !r.laterBatch(at, used) {
+				r.Torn = true
+				break
+			}
 		}
 		r.damage("%s is damaged at byte %d", name, at)
-		at = next
+		at = r.resume(at, used)
 	}
 	switch {
 	case r.checked:
@@ -139,27 +141,55 @@ func (r *reader) segment(file int) {
 		r.damage("%s has no records", name)
 	case last && r.Files[file].Shortened(int64(len(r.data)), int64(at), r.names):
 		r.damage("the end of the log is cut off after byte %d of %s", at, name)
+	case last:
+		r.DiskFull = int64(at) >= wal.SegmentSizeBytes
 	}
 }
 
-// torn says that the record at an offset was written only up to the end of a sector.
-func (r *reader) torn(at, used int) bool {
+// unwritten says that etcd takes an offset for the log's end: the record there has no length, or only zeros in one of its sectors.
+func (r *reader) unwritten(at int) bool {
+	zero := func(from, to int) bool { return len(bytes.TrimLeft(r.data[from:min(to, len(r.data))], "\x00")) == 0 }
 	_, size := frameLength(r.data[at:])
-	written := (used + sector - 1) / sector * sector
-	return uint64(written) < uint64(at)+size && size <= uint64(len(r.data)-at)
+	if size == 0 || size > uint64(len(r.data)-at) {
+		return zero(at, at+FrameSize)
+	}
+	for from, end := at+FrameSize, at+int(size); from < end; from = (from/sector + 1) * sector {
+		if zero(from, min(end, (from/sector+1)*sector)) {
+			return true
+		}
+	}
+	return false
+}
+
+// laterBatch says that a state and an entry follow an offset, and that this entry is not the next one. Then the next one was in a batch that etcd had synced.
+func (r *reader) laterBatch(from, used int) bool {
+	next := r.Last() + 1
+	for index := range r.snapshots {
+		next = max(next, index+1)
+	}
+	var state, rec walpb.Record
+	var e raftpb.Entry
+	for at := from; at < used; at += FrameSize {
+		size := ParseFrame(r.data[at:], &state)
+		chained := size > 0 && state.GetType() == wal.StateType && ParseFrame(r.data[at+size:], &rec) > 0 && follows(state.GetCrc(), &rec)
+		if chained && rec.GetType() == wal.EntryType && proto.Unmarshal(rec.GetData(), &e) == nil && e.GetIndex() > next {
+			return true
+		}
+	}
+	return false
 }
 
 // resume finds the next record that can be trusted. A record's checksum continues that of the one before, so it takes two in a row: the first is lost.
-func (r *reader) resume(from, used int) (at int, found bool) {
+func (r *reader) resume(from, used int) int {
 	var first, second walpb.Record
-	for at = from; at < used; at += FrameSize {
+	for at := from; at < used; at += FrameSize {
 		size := ParseFrame(r.data[at:], &first)
 		if size > 0 && ParseFrame(r.data[at+size:], &second) > 0 && len(second.GetData()) > 0 && follows(first.GetCrc(), &second) {
 			r.crc = first.GetCrc()
-			return at + size, true
+			return at + size
 		}
 	}
-	return used, false
+	return used
 }
 
 // record reads the one at an offset, and returns its size. 0: it is damaged.
@@ -230,7 +260,7 @@ func (r *reader) take(rec *walpb.Record, place entry) bool {
 func (r *reader) add(e entry) {
 	r.dropFrom(e.index)
 	// Across a hole only the same term proves that the entries before were not replaced: they are of the same leader.
-	if r.Last()+1 != e.index || (r.hole && r.Term(r.Last()) != e.term) {
+	if (r.hole || r.Last()+1 != e.index) && r.Term(r.Last()) != e.term {
 		r.dropFrom(r.final + 1)
 	}
 	r.entries, r.hole = append(r.entries, e), false

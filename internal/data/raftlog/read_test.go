@@ -14,6 +14,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 	"go.uber.org/zap"
 	"google.golang.org/protobuf/proto"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 func must(t *testing.T, err error) {
@@ -118,7 +120,7 @@ func TestRead(t *testing.T) {
 			}
 			return nil
 		}))
-		if all += len(valid); log.Last() < last && !log.EndLost {
+		if all += len(valid); log.Last() < last && !log.EndLost && !log.Torn {
 			t.Errorf("seed %d: it ends with %d of %d, and does not say so", seed, log.Last(), last)
 		}
 	}
@@ -150,6 +152,23 @@ func TestTorn(t *testing.T) {
 		must(t, err)
 		if read.Last() != 1 || read.EndLost == torn || (len(read.Damage) == 0) != torn {
 			t.Errorf("%s: it ends with %d, %q", name, read.Last(), read.Damage)
+		}
+	}
+}
+
+// TestDiskFull: a full last segment has lost its successor, unless etcd had no room to prepare one.
+func TestDiskFull(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "wal")
+	write(t, dir, seeds.Rand(t))
+	log, err := Read(t.Context(), dir)
+	must(t, err)
+	must(t, os.Remove(log.Files[len(log.Files)-1].Path))
+	for prepared, want := range map[int64]bool{0: true, wal.SegmentSizeBytes: false} {
+		must(t, os.WriteFile(filepath.Join(dir, "0.tmp"), make([]byte, prepared), 0o600))
+		log, err = Read(t.Context(), dir)
+		must(t, err)
+		if log.DiskFull != want || log.EndLost == want {
+			t.Errorf("with %d bytes prepared: got DiskFull %t and damage %q, want DiskFull %t", prepared, log.DiskFull, log.Damage, want)
 		}
 	}
 }

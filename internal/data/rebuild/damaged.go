@@ -1,7 +1,9 @@
 package rebuild
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -23,6 +25,25 @@ func examine(ctx context.Context, s rescue.Source) (d *rescue.Data, err error) {
 		}
 	}
 	return d, err
+}
+
+var errLacksWrites = errors.New("etcd may start with the data, but it is damaged")
+
+// judge is datadir.Full with the evidence that 'doctor --data-dir' asks for: well-formed pages can still lack writes.
+func judge(ctx context.Context, paths datadir.Paths) (*datadir.Survey, error) {
+	d, err := rescue.Examine(ctx, rescue.Source{Paths: paths})
+	if failure.IsRefused(err) {
+		return nil, datadir.ErrLocked
+	}
+	if err == nil {
+		if d.Close(); !d.Intact() {
+			err = fmt.Errorf("%w: %s", errLacksWrites, d.Damage())
+		} else if d.Survey != nil && !d.Survey.Received {
+			return d.Survey, nil
+		}
+	}
+	s, full := datadir.Full(ctx, paths) // it tells damage from what can't be read
+	return s, cmp.Or(full, err)
 }
 
 // surveyDamaged adds what can be recovered from corrupt data.
@@ -68,6 +89,9 @@ func surveyDamaged(ctx context.Context, paths datadir.Paths, found *restore.Foun
 		say("a part can be recovered from %s: %s", what, lost)
 	} else {
 		found.Recovery = v1alpha1.RecoveryWhole
+		if len(p.Unchecked) > 0 {
+			what += ", as far as its files can show"
+		}
 		say("all can be recovered from %s", what)
 	}
 }

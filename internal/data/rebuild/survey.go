@@ -40,12 +40,12 @@ func Survey(ctx context.Context, root string) restore.Found {
 		found.Empty = true
 		return found
 	}
-	s, err := datadir.Full(ctx, paths)
+	s, err := judge(ctx, paths)
 	locked := errors.Is(err, datadir.ErrLocked)
 	if locked {
 		s, err = peek(ctx, paths)
 	}
-	if corrupt := (*datadir.CorruptError)(nil); errors.As(err, &corrupt) {
+	if corrupt := (*datadir.CorruptError)(nil); errors.As(err, &corrupt) || errors.Is(err, errLacksWrites) {
 		found.Corrupt = err.Error()
 		surveyDamaged(ctx, paths, &found)
 		return found

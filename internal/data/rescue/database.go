@@ -9,25 +9,20 @@ import (
 
 	"go.etcd.io/bbolt"
 	"golang.org/x/mod/semver"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 )
 
-// Buckets and keys of the database (etcd's server/storage/schema/bucket.go).
+// More buckets and keys of the database (etcd's server/storage/schema/bucket.go).
 const (
-	bucketKey     = "key"
-	bucketMeta    = "meta"
 	bucketAuth    = "auth"
+	bucketUsers   = "authUsers"
 	bucketCluster = "cluster"
-	bucketMembers = "members"
-	bucketRemoved = "members_removed"
 
-	keyIndex     = "consistent_index"
-	keyTerm      = "term"
-	keyConfState = "confState"
-	keyVersion   = "clusterVersion"
-	keyAuth      = "authEnabled"
-
-	// revisionSize is the length of a key in bucketKey. That of a deletion has one byte more.
-	revisionSize = 8 + 1 + 8
+	keyConfState    = "confState"
+	keyVersion      = "clusterVersion"
+	keyAuth         = "authEnabled"
+	keyAuthRevision = "authRevision"
 )
 
 // openDatabase opens one whose pages were checked, unless only its lock is wanted: bbolt trusts them. A copy is synced when it is complete.
@@ -79,23 +74,14 @@ func put(tx *bbolt.Tx, bucket, key string, value []byte) error {
 
 // applied is the last entry of the log that a database has.
 func applied(tx *bbolt.Tx) uint64 {
-	if value := get(tx, bucketMeta, keyIndex); len(value) == 8 {
+	if value := get(tx, backend.BucketMeta, backend.MetaIndex); len(value) == 8 {
 		return binary.BigEndian.Uint64(value)
 	}
 	return 0
 }
 
 func setApplied(tx *bbolt.Tx, index, term uint64) error {
-	return errors.Join(put(tx, bucketMeta, keyIndex, binary.BigEndian.AppendUint64(nil, index)), put(tx, bucketMeta, keyTerm, binary.BigEndian.AppendUint64(nil, term)))
-}
-
-// clusterVersion is the minor version that the members had agreed on. Empty: none yet.
-func clusterVersion(path string) (version string, err error) {
-	err = view(path, func(tx *bbolt.Tx) error {
-		version = minor(string(get(tx, bucketCluster, keyVersion)))
-		return nil
-	})
-	return version, err
+	return errors.Join(put(tx, backend.BucketMeta, backend.MetaIndex, binary.BigEndian.AppendUint64(nil, index)), put(tx, backend.BucketMeta, backend.MetaTerm, binary.BigEndian.AppendUint64(nil, term)))
 }
 
 // minor is MAJOR.MINOR of a version. Empty: it is none.

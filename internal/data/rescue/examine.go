@@ -1,30 +1,30 @@
 // Package rescue gets the data out of a member's directory that etcd can't start with, or as it was before a mistake. Any sound database of a cluster,
 // plus the log after the last entry that it has applied, gives the whole state.
 //
-// Examine judges the databases and the log separately. Plan chooses the database to begin with, the base, and says what the result will lack. Save has
+// Examine judges the databases and the log, holds them against each other, and gets what it can out of a damaged database.
+// Plan chooses the database to begin with, the base, and says what the result will lack. Save has
 // etcd itself apply the entries to a copy. The directory is only read, and nothing is taken from a page or a record that fails its check.
 package rescue
 
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"go.etcd.io/bbolt"
 	bolterrors "go.etcd.io/bbolt/errors"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
-	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapfile"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
 // Source names what is examined.
@@ -60,20 +60,6 @@ const (
 	Unknown State = "Unknown"
 )
 
-// Base is a database to which the log may be applied.
-type Base struct {
-	Kind  Kind
-	Path  string
-	State State
-	// Why it is not sound.
-	Why string
-	// Survey has the facts of a sound one.
-	datadir.Survey
-
-	version string
-	fit     fit
-}
-
 // Data is what was found. Until it is closed, no etcd can start with it.
 type Data struct {
 	// Member is the directory with snap, and WAL that of the log.
@@ -83,20 +69,27 @@ type Data struct {
 	Log   *raftlog.Log
 	// NoStart is why etcd can't start with the directory. Empty: no reason is known.
 	NoStart string
+	// Survey is what etcd would start with. Nil: it would not, or that is unknown.
+	Survey *datadir.Survey
+	// Salvage lets Plan take keys from free pages. Only a person may set it.
+	Salvage bool
 
 	// named is the directory that was asked for.
-	named string
-	// unlogged says that a crash explains why the database is ahead of the log.
-	unlogged bool
+	named    string
 	trusted  bool
 	requests *requests
 	held     *bbolt.DB
+	// snapshot is the source's, if nothing contradicts it.
+	snapshot *Base
 }
 
-// Close releases the database.
+// Close releases the files.
 func (d *Data) Close() {
 	if d.held != nil {
 		_ = d.held.Close()
+	}
+	for _, b := range d.Bases {
+		b.close()
 	}
 }
 
@@ -166,41 +159,36 @@ func (d *Data) examine(ctx context.Context, s Source) (err error) {
 	if s.Snapshot != "" {
 		d.Bases = append(d.Bases, &Base{Kind: Snapshot, Path: s.Snapshot})
 	}
-	reads, reading := errgroup.WithContext(ctx)
+	var reads errgroup.Group
 	reads.Go(func() (err error) {
-		d.Log, err = raftlog.Read(reading, d.WAL)
+		d.Log, err = raftlog.Read(ctx, d.WAL)
 		return err
 	})
 	for _, b := range d.Bases {
-		reads.Go(func() error { return b.check(reading) })
+		reads.Go(func() error { return b.check(ctx) })
 	}
 	if err := reads.Wait(); err != nil {
 		return err
-	}
-	if d.Log.Around(0).Last == 0 && !slices.ContainsFunc(d.Bases, func(b *Base) bool { return b.State == Sound }) {
-		d.requests = &requests{} // there is nothing to apply them to
-		return nil
 	}
 	if d.requests, err = readRequests(ctx, d.Log); err != nil {
 		return err
 	}
 	d.askEtcdsReader(ctx)
 	if d.fromBeginning() {
-		d.Bases = append(d.Bases, &Base{Kind: Nothing, State: Sound, Survey: datadir.Survey{Revision: 1}, fit: fit{proven: true}})
+		d.Bases = append(d.Bases, &Base{Kind: Nothing, State: Sound, Contents: &backend.Contents{Facts: backend.Facts{Revision: 1}}, fit: fit{proven: true}})
 	}
-	var snapshot *Base
 	for _, b := range slices.Backward(d.Bases) { // the snapshot first
-		if b.State != Sound || b.Kind == Nothing {
+		if b.Kind == Nothing {
 			continue
 		}
-		if b.fit, err = d.compare(ctx, b, snapshot); err != nil {
+		if err := d.judge(ctx, b); err != nil {
 			return err
 		}
-		if b.Kind == Snapshot && b.fit.differs == "" {
-			snapshot = b
+		if b.Kind == Snapshot && b.flawless() {
+			d.snapshot = b
 		}
 	}
-	return ctx.Err()
+	return cmp.Or(d.recoverOwn(ctx), ctx.Err())
 }
 
 // askEtcdsReader finds what keeps etcd from starting although each part is sound, such as a database that is older than the log's last snapshot.
@@ -219,56 +207,13 @@ func (d *Data) askEtcdsReader(ctx context.Context) {
 		d.NoStart = corrupt.Error()
 	}
 	if err == nil {
-		d.unlogged, d.requests.v2Keys = s.Unlogged > 0, d.requests.v2Keys || s.V2Keys
+		d.Survey, d.requests.v2Keys = s, d.requests.v2Keys || s.V2Keys
 	}
 }
 
 // fromBeginning says that the log has all that the cluster has ever written.
 func (d *Data) fromBeginning() bool {
 	return d.Log.Around(0).Last > 0 && !d.Log.Restored() && !d.requests.earlier
-}
-
-func (b *Base) check(ctx context.Context) error {
-	var sum errgroup.Group
-	if b.Kind == Snapshot {
-		sum.Go(func() error { return verifyChecksum(b.Path) })
-	}
-	s, err := datadir.CheckFile(ctx, b.Path)
-	err = cmp.Or(err, sum.Wait())
-	corrupt := (*datadir.CorruptError)(nil)
-	switch {
-	case err == nil:
-		b.State, b.Survey = Sound, *s
-		b.version, err = clusterVersion(b.Path)
-		return err
-	case ctx.Err() != nil, errors.Is(err, datadir.ErrLocked), errors.Is(err, fs.ErrPermission):
-		return err
-	case errors.Is(err, datadir.ErrNoData) && b.Kind == Snapshot:
-		return fmt.Errorf("the snapshot %s does not exist", b.Path)
-	case errors.Is(err, datadir.ErrNoData):
-		b.State, b.Why = Missing, "there is no such file"
-	case errors.As(err, &corrupt):
-		b.State, b.Why = Corrupt, corrupt.Detail
-	default:
-		b.State, b.Why = Unknown, err.Error()
-	}
-	return nil
-}
-
-func verifyChecksum(path string) error {
-	f, err := os.Open(path)
-	if err != nil {
-		return err
-	}
-	defer f.Close()
-	info, err := f.Stat()
-	if err != nil || !snapfile.HasChecksum(info.Size()) {
-		return err
-	}
-	if err := etcd.VerifySnapshot(f); err != nil {
-		return &datadir.CorruptError{Part: datadir.PartDatabase, Path: path, Detail: fmt.Sprintf("its last %d bytes are not the checksum of the rest", sha256.Size)}
-	}
-	return nil
 }
 
 // LogState judges the log.
@@ -283,10 +228,17 @@ func (d *Data) LogState() State {
 }
 
 // Intact says that etcd can start with the directory, and that nothing is known to be wrong in it.
-func (d *Data) Intact() bool {
-	altered := slices.ContainsFunc(d.Bases, func(b *Base) bool { return b.Kind == Database && b.fit.differs != "" })
-	return d.Bases[0].State == Sound && d.LogState() == Sound && d.NoStart == "" && !altered
-}
+func (d *Data) Intact() bool { return d.Damage() == "" }
 
-// Differs says how a sound base contradicts the log or the snapshot. Empty: it does not.
-func (b *Base) Differs() string { return b.fit.differs }
+// Damage is the first reason why the directory is not intact.
+func (d *Data) Damage() string {
+	for i, b := range d.Bases {
+		if (i == 0 && b.State != Sound) || (b.Kind == Database && b.fit.differs != "") {
+			return b.Name() + ": " + cmp.Or(b.Why, b.fit.differs)
+		}
+	}
+	if d.LogState() != Sound {
+		return "the WAL in " + d.WAL + ": " + cmp.Or(strings.Join(d.Log.Damage, "; "), "it is missing")
+	}
+	return d.NoStart
+}

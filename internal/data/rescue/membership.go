@@ -15,6 +15,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -38,14 +39,14 @@ type membership struct {
 func idKey(id uint64) string { return strconv.FormatUint(id, 16) }
 
 func (m *membership) read(tx *bbolt.Tx) (err error) {
-	m.members, m.confState = map[string]*member{}, get(tx, bucketMeta, keyConfState)
-	if b := tx.Bucket([]byte(bucketMembers)); b != nil {
+	m.members, m.confState = map[string]*member{}, get(tx, backend.BucketMeta, keyConfState)
+	if b := tx.Bucket([]byte(backend.BucketMembers)); b != nil {
 		err = b.ForEach(func(id, value []byte) error {
 			m.members[string(id)] = &member{}
 			return json.Unmarshal(value, m.members[string(id)])
 		})
 	}
-	if b := tx.Bucket([]byte(bucketRemoved)); b != nil && err == nil {
+	if b := tx.Bucket([]byte(backend.BucketRemoved)); b != nil && err == nil {
 		err = b.ForEach(func(id, _ []byte) error {
 			m.removed = append(m.removed, string(id))
 			return nil
@@ -55,7 +56,7 @@ func (m *membership) read(tx *bbolt.Tx) (err error) {
 }
 
 func clearMembers(tx *bbolt.Tx) error {
-	for _, name := range []string{bucketMembers, bucketRemoved} {
+	for _, name := range []string{backend.BucketMembers, backend.BucketRemoved} {
 		if err := tx.DeleteBucket([]byte(name)); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
 			return err
 		}
@@ -69,10 +70,11 @@ func clearMembers(tx *bbolt.Tx) error {
 // Members are those that the result has, by ID.
 func (p *Plan) Members(ctx context.Context) (all []etcd.Member, err error) {
 	m := &membership{members: map[string]*member{}}
-	if p.Base.Path != "" {
-		if err := view(p.Base.Path, m.read); err != nil {
-			return nil, err
-		}
+	for _, one := range p.Base.Members {
+		m.members[idKey(uint64(one.ID))] = &member{ID: uint64(one.ID), PeerURLs: one.PeerURLs, IsLearner: one.Learner, Name: one.Name}
+	}
+	for _, id := range p.Base.Removed {
+		m.removed = append(m.removed, idKey(uint64(id)))
 	}
 	err = p.data.Log.Each(ctx, p.Base.ConsistentIndex+1, p.Last, func(e *raftpb.Entry) error {
 		m.apply(e)
@@ -87,13 +89,13 @@ func (p *Plan) Members(ctx context.Context) (all []etcd.Member, err error) {
 
 // putBack replaces the membership of the replay.
 func (m *membership) putBack(tx *bbolt.Tx) error {
-	err := errors.Join(clearMembers(tx), put(tx, bucketMeta, keyConfState, m.confState))
+	err := errors.Join(clearMembers(tx), put(tx, backend.BucketMeta, keyConfState, m.confState))
 	for id, one := range m.members {
 		value, invalid := json.Marshal(one)
-		err = errors.Join(err, invalid, put(tx, bucketMembers, id, value))
+		err = errors.Join(err, invalid, put(tx, backend.BucketMembers, id, value))
 	}
 	for _, id := range m.removed {
-		err = errors.Join(err, put(tx, bucketRemoved, id, []byte("removed")))
+		err = errors.Join(err, put(tx, backend.BucketRemoved, id, []byte("removed")))
 	}
 	return err
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/mod/semver"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 )
@@ -17,10 +19,12 @@ type Plan struct {
 	Last, Term uint64
 	// Writes is how many of the entries may make a revision. Only etcd can tell how many do.
 	Writes int
-	// Version is the minor version of etcd that must apply them. Empty: unknown.
+	// Version is the cluster's minor version. Empty: unknown.
 	Version string
 	// Losses say what the result lacks or has wrong, so that a person must accept it. Doubts say what can't be known from one member's files.
 	Losses, Doubts []string
+	// Unchecked says which damage would leave no trace in the files. It limits the claim that nothing is lost.
+	Unchecked []string
 
 	data *Data
 }
@@ -39,6 +43,7 @@ func (d *Data) Plan(before uint64) (*Plan, error) {
 	for _, b := range d.Bases {
 		why := d.unusable(b, before)
 		switch {
+		case why == "" && b.replaced, b.Method == Salvaged && !d.Salvage:
 		case why == "":
 			plans = append(plans, d.planFrom(b, before))
 		case b.Kind == Snapshot && (b.State != Sound || b.fit.differs != ""):
@@ -51,6 +56,9 @@ func (d *Data) Plan(before uint64) (*Plan, error) {
 		return nil, failure.Refusef("there is no database to apply the log to: %s. %s", strings.Join(reasons, "; "), d.wayOut(before))
 	}
 	best := slices.MaxFunc(plans, better)
+	if best.Replays() && best.Version != "" && semver.Compare("v"+best.Version, "v"+oldestVersion) < 0 {
+		return nil, failure.Refusef("the data is of etcd %s, and rescue needs %s or later: restore a snapshot, or use another member's data", best.Version, oldestVersion)
+	}
 	if i := slices.IndexFunc(d.Bases, func(b *Base) bool { return b.Kind == Snapshot }); i >= 0 {
 		if why := d.unusable(d.Bases[i], before); why != "" {
 			best.Doubts = append(best.Doubts, why+", so it is not the base")
@@ -68,35 +76,42 @@ func (d *Data) PlanFromSnapshot() (*Plan, error) {
 	return d.planFrom(b, 0), nil
 }
 
-// better orders plans, the best last. Of two that reach as far, a snapshot's has a checksum, and a database's is faster than all of the log.
+// better orders plans, the best last. Of two that reach as far, one with checksums beats a database.
 func better(a, b *Plan) int {
-	prefer := func(has func(*Base) bool) int {
+	prefer := func(has func(*Plan) bool) int {
 		switch {
-		case has(a.Base) == has(b.Base):
+		case has(a) == has(b):
 			return 0
-		case has(a.Base):
+		case has(a):
 			return 1
 		}
 		return -1
 	}
 	return cmp.Or(
-		prefer(func(b *Base) bool { return !b.fit.other }),
+		prefer(func(p *Plan) bool { return len(p.Losses) == 0 }),
+		prefer(func(p *Plan) bool { return p.Base.Method == Salvaged }), // it is among them only on request
+		prefer(func(p *Plan) bool { return !p.Base.fit.other }),
 		cmp.Compare(a.Last, b.Last),
-		prefer(func(b *Base) bool { return b.fit.differs == "" }),
-		prefer(func(b *Base) bool { return b.fit.proven }),
-		prefer(func(b *Base) bool { return b.fit.matched == b.fit.values }),
-		prefer(func(b *Base) bool { return b.Kind == Snapshot }),
+		prefer(func(p *Plan) bool { return p.Base.flawless() }),
+		prefer(func(p *Plan) bool { return p.Base.fit.proven }),
+		prefer(func(p *Plan) bool { return !p.Replays() && len(p.Base.Unchecked()) == 0 }), // it is as sure, and needs no etcd
+		prefer(func(p *Plan) bool { return p.Base.hasChecksum() }),
+		prefer(func(p *Plan) bool { return p.Base.Kind == Snapshot }),
+		prefer(func(p *Plan) bool { return p.Base.Method == "" }),
 		cmp.Compare(a.Base.ConsistentIndex, b.Base.ConsistentIndex),
 	)
 }
 
-// Name is how a sentence calls the base.
-func (b *Base) Name() string {
-	if b.Kind == Nothing {
-		return "an empty database"
+// Salvaged counts the keys that a scan of all pages has found. 0: none, or no scan was needed.
+func (d *Data) Salvaged() int {
+	if b := d.Bases[len(d.Bases)-1]; b.Method == Salvaged {
+		return len(b.Records)
 	}
-	return "the " + strings.ToLower(string(b.Kind)) + " " + b.Path
+	return 0
 }
+
+// Keys counts those of the base.
+func (p *Plan) Keys() int { return len(newKeyspace(p.Base.Contents).current()) }
 
 // unusable says why nothing is made from a base. The member's own database is worth having without the log; a snapshot can be restored as it is.
 func (d *Data) unusable(b *Base, before uint64) string {
@@ -104,13 +119,15 @@ func (d *Data) unusable(b *Base, before uint64) string {
 	switch run := d.Log.Around(index); {
 	case b.State == Missing:
 		return b.Name() + " is missing"
+	case b.State == Unknown:
+		return fmt.Sprintf("%s can't be read (%s)", b.Name(), b.Why)
 	case b.State != Sound:
-		return fmt.Sprintf("%s is %s (%s)", b.Name(), strings.ToLower(string(b.State)), b.Why)
+		return fmt.Sprintf("%s is corrupt (%s)", b.Name(), b.Why)
 	case b.Kind == Snapshot && b.fit.differs != "":
 		return b.Name() + " and the log are not one history: " + b.fit.differs
 	case before > 0 && index >= before:
 		return fmt.Sprintf("%s has applied entry %d already", b.Name(), before)
-	case b.Kind == Database && index == 0: // etcd makes an empty one if the file is missing
+	case b.Kind == Database && index == 0 && b.Method == "": // etcd makes an empty one if the file is missing
 		return b.Name() + " has not applied any entry"
 	case b.Kind != Snapshot:
 		return ""
@@ -159,7 +176,7 @@ func (d *Data) Entries() string {
 }
 
 func (d *Data) planFrom(b *Base, before uint64) *Plan {
-	p := &Plan{Base: b, Last: b.ConsistentIndex, Term: b.ConsistentTerm, Version: b.version, data: d}
+	p := &Plan{Base: b, Last: b.ConsistentIndex, Term: b.ConsistentTerm, Version: b.version(), data: d}
 	wanted := max(d.Log.Last(), d.Log.Commit)
 	if before > 0 {
 		wanted = before - 1
@@ -178,50 +195,6 @@ func (d *Data) planFrom(b *Base, before uint64) *Plan {
 	}
 	p.findLosses(wanted, before == 0)
 	p.findDoubts(before == 0)
+	p.findUnchecked(before == 0)
 	return p
-}
-
-func (p *Plan) findLosses(wanted uint64, toEnd bool) {
-	lose := func(format string, args ...any) { p.Losses = append(p.Losses, fmt.Sprintf(format, args...)) }
-	d, b := p.data, p.Base
-	switch {
-	case b.fit.other:
-		lose("the log is not applied, because it is not of the database's history: %s", b.fit.differs)
-	case b.fit.differs != "":
-		lose("the database is altered: %s", b.fit.differs)
-	}
-	switch {
-	case b.fit.other:
-	case p.Last < wanted:
-		lose("entries %d to %d are left out, because the log lacks entry %[1]d", p.Last+1, wanted)
-	case !toEnd:
-	case len(d.Log.Files) == 0:
-		lose("there is no log in %s, so all writes after entry %d are lost, if there were any (a log elsewhere is named with --wal-dir)", d.WAL, p.Last)
-	case d.Log.EndLost, p.Last > wanted && !d.unlogged:
-		lose("the end of the log is lost, and with it all writes after entry %d, if there were any", p.Last)
-	}
-	if d.requests.v2Keys {
-		lose("keys of etcd's v2 API are left out")
-	}
-}
-
-func (p *Plan) findDoubts(toEnd bool) {
-	doubt := func(format string, args ...any) { p.Doubts = append(p.Doubts, fmt.Sprintf(format, args...)) }
-	d, b := p.data, p.Base
-	if n := len(between(d.requests.writes, max(d.Log.Commit, b.ConsistentIndex)+1, p.Last)); n > 0 && len(b.Members) != 1 {
-		doubt("it includes %s that this member had not seen committed; clients may have got no answer", plural.Of(n, "write"))
-	}
-	if toEnd && len(b.Members) != 1 {
-		doubt("other members, if there were any, may have later writes")
-	}
-	if b.Kind == Snapshot && !b.fit.proven {
-		doubt("only --trust-base says that the snapshot and the log are one history")
-	}
-	// Where the disk has lost writes to the database, it may have lost some to the log.
-	if own := d.Bases[0]; toEnd && len(p.Losses) == 0 && (own.State == Corrupt || d.NoStart != "") {
-		doubt("if the disk has zeroed the log's last records, that looks like its end: check the last writes that clients know of")
-	}
-	if n := b.fit.values - b.fit.matched - b.fit.confirmed; n > 0 && b.Kind == Database && b.fit.differs == "" {
-		doubt("a database has no checksums, and %d of its %s could not be compared with the log or a snapshot: changed bytes in those would go unnoticed", n, plural.Of(b.fit.values, "value"))
-	}
 }

@@ -43,6 +43,9 @@ type Replay struct {
 	Etcd, Version string
 	// Work is an empty directory that only this user can read.
 	Work string
+
+	// recovered takes the place of the database's own pages.
+	recovered *Base
 }
 
 // The members of the replay. Nothing can listen on port 0, and to listen there takes any free one.
@@ -97,6 +100,16 @@ func (r *Replay) Run(ctx context.Context) (string, error) {
 // copyDatabase copies all pages, and not a snapshot's checksum or the room that etcd has reserved.
 func (r *Replay) copyDatabase(ctx context.Context, to string) error {
 	if r.Database == "" {
+		return nil
+	}
+	if b := r.recovered; b != nil {
+		db, err := openDatabase(to, false)
+		if err == nil {
+			err = errors.Join(b.Write(ctx, b.file, db), db.Close())
+		}
+		if err != nil {
+			return fmt.Errorf("copying %s: %w", b.Name(), err)
+		}
 		return nil
 	}
 	if r.Move {

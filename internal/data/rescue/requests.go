@@ -10,6 +10,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 )
 
@@ -23,18 +24,25 @@ type requests struct {
 	writes []uint64
 	// dated are those that put a key without a condition, or on one that holds only once. "Create it if it is missing" may fail again and again.
 	dated []uint64
-	// plain are the puts that only authentication or an alarm can deny.
-	plain []plainPut
+	// leased has the hashes of the keys that a put gives a lease, and named those of keys with a revision that a transaction expects of them.
+	leased, named map[uint64]bool
+	leases        map[int64][]leaseEvent
+	// lastUse has the last entry that puts a key with a lease.
+	lastUse map[int64]uint64
+	// compactions has the last entry that compacts at a revision.
+	compactions map[int64]uint64
+	// touches has the entries that put or delete one key, by its hash.
+	touches map[uint64][]uint64
+	// lastPut is the last entry that puts a key, and lastSweep the last that deletes a range or revokes a lease.
+	lastPut, lastSweep uint64
 	// versions are the changes of the cluster's version.
 	versions []versionChange
-	// denies says that authentication or an alarm was turned on or off.
-	denies bool
+	// switches are the entries that turn authentication or an alarm on or off. settings also has those that change users and roles.
+	switches, settings []uint64
 	// earlier says that an entry names a revision that the entries before it can't have made.
 	earlier bool
 	v2Keys  bool
 }
-
-type plainPut struct{ index, hash uint64 }
 
 type versionChange struct {
 	index   uint64
@@ -73,7 +81,10 @@ func operations(r *pb.InternalRaftRequest, put func(*pb.PutRequest), del func(*p
 }
 
 func readRequests(ctx context.Context, log *raftlog.Log) (*requests, error) {
-	q := &requests{seed: maphash.MakeSeed(), keys: map[uint64]uint64{}, puts: map[uint64][]uint64{}}
+	q := &requests{
+		seed: maphash.MakeSeed(), keys: map[uint64]uint64{}, puts: map[uint64][]uint64{}, leased: map[uint64]bool{}, named: map[uint64]bool{},
+		leases: map[int64][]leaseEvent{}, touches: map[uint64][]uint64{}, lastUse: map[int64]uint64{}, compactions: map[int64]uint64{},
+	}
 	return q, log.Each(ctx, 0, log.Last(), func(e *raftpb.Entry) error {
 		if r := requestOf(e); r != nil {
 			q.note(e.GetIndex(), r)
@@ -87,26 +98,59 @@ func readRequests(ctx context.Context, log *raftlog.Log) (*requests, error) {
 	})
 }
 
-func (q *requests) keyHash(key []byte) uint64 { return maphash.Bytes(q.seed, key) }
+func (q *requests) keyHash(key string) uint64 { return maphash.String(q.seed, key) }
 
-// putHash is that of a key, by its hash, with a value. A put that keeps the value has the key's own.
-func (q *requests) putHash(key uint64, value []byte) uint64 {
-	return maphash.Comparable(q.seed, [2]uint64{key, maphash.Bytes(q.seed, value)})
+// putHash is that of a key with a value, by their hashes. A put that keeps the value has the key's own.
+func (q *requests) putHash(key, value uint64) uint64 {
+	return maphash.Comparable(q.seed, [2]uint64{key, value})
+}
+
+// writerOf is the entry that has made a record, if only one can have. Otherwise it is 0.
+func (q *requests) writerOf(r *backend.Record) uint64 {
+	key := q.keyHash(r.Key)
+	if entries := q.puts[q.putHash(key, r.Value)]; len(entries) == 1 && len(q.puts[key]) == 0 && !r.Tombstone {
+		return entries[0]
+	}
+	return 0
+}
+
+// isNamed says that a client has seen a record's revision.
+func (q *requests) isNamed(r *backend.Record) bool {
+	return q.named[q.putHash(q.keyHash(r.Key), uint64(r.Main))]
+}
+
+func (q *requests) noteSettings(index uint64, r *pb.InternalRaftRequest) {
+	switches := r.GetAuthEnable() != nil || r.GetAuthDisable() != nil || r.GetAlarm().GetAction() != pb.AlarmRequest_GET
+	users := r.GetAuthUserAdd() != nil || r.GetAuthUserDelete() != nil || r.GetAuthUserChangePassword() != nil
+	roles := r.GetAuthRoleAdd() != nil || r.GetAuthRoleDelete() != nil || r.GetAuthUserGrantRole() != nil || r.GetAuthUserRevokeRole() != nil
+	permissions := r.GetAuthRoleGrantPermission() != nil || r.GetAuthRoleRevokePermission() != nil
+	if switches {
+		q.switches = append(q.switches, index)
+	}
+	if switches || users || roles || permissions {
+		q.settings = append(q.settings, index)
+	}
 }
 
 func (q *requests) note(index uint64, r *pb.InternalRaftRequest) {
 	puts, deletes := false, r.GetLeaseRevoke() != nil
 	operations(r, func(p *pb.PutRequest) {
-		hash := q.keyHash(p.GetKey())
+		hash := q.keyHash(string(p.GetKey()))
+		q.touches[hash] = append(q.touches[hash], index)
 		first := q.keys[hash]
 		if q.keys[hash], puts = first, true; !p.GetIgnoreValue() {
-			q.keys[hash], hash = cmp.Or(first, index), q.putHash(hash, p.GetValue())
+			q.keys[hash], hash = cmp.Or(first, index), q.putHash(hash, backend.Sum(p.GetValue()))
 		}
 		q.puts[hash] = append(q.puts[hash], index)
-		if p == r.GetPut() && p.GetLease() == 0 && !p.GetIgnoreLease() && !p.GetIgnoreValue() {
-			q.plain = append(q.plain, plainPut{index, hash})
+		if q.lastPut = index; p.GetLease() != 0 {
+			q.leased[q.keyHash(string(p.GetKey()))], q.lastUse[p.GetLease()] = true, index
 		}
-	}, func(*pb.DeleteRangeRequest) { deletes = true })
+	}, func(del *pb.DeleteRangeRequest) {
+		hash := q.keyHash(string(del.GetKey()))
+		if deletes, q.touches[hash] = true, append(q.touches[hash], index); len(del.GetRangeEnd()) > 0 {
+			q.lastSweep = index
+		}
+	})
 	if puts || deletes {
 		q.writes = append(q.writes, index)
 	}
@@ -114,13 +158,18 @@ func (q *requests) note(index uint64, r *pb.InternalRaftRequest) {
 	for _, c := range r.GetTxn().GetCompare() {
 		if c.GetResult() == pb.Compare_EQUAL {
 			named = max(named, c.GetModRevision())
+			q.named[q.putHash(q.keyHash(string(c.GetKey())), uint64(c.GetModRevision()))] = true
 		}
 	}
 	if puts && (len(r.GetTxn().GetCompare()) == 0 || named > 0) {
 		q.dated = append(q.dated, index)
 	}
 	q.earlier = q.earlier || max(named, r.GetCompaction().GetRevision()) > int64(index)
-	q.denies = q.denies || r.GetAuthEnable() != nil || r.GetAuthDisable() != nil || r.GetAlarm().GetAction() != pb.AlarmRequest_GET
+	if c := r.GetCompaction(); c != nil {
+		q.compactions[c.GetRevision()] = index
+	}
+	q.noteLease(index, r)
+	q.noteSettings(index, r)
 	if v := r.GetClusterVersionSet(); v != nil {
 		q.versions = append(q.versions, versionChange{index, minor(v.GetVer())})
 	}

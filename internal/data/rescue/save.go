@@ -13,7 +13,6 @@ import (
 	"strings"
 
 	"go.etcd.io/bbolt"
-	"golang.org/x/mod/semver"
 	"golang.org/x/sync/errgroup"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
@@ -27,35 +26,53 @@ type Saved struct {
 	Keys, Size int64
 }
 
+// WhereIsEtcd is for a node without the program: k3s embeds it, and others have it only in an image.
+const WhereIsEtcd = "The archives at https://github.com/etcd-io/etcd/releases have etcd and etcdutl, which need no installation"
+
+// oldestVersion does not record every entry that it has applied, so nothing would show that it has finished. The next version applies its WAL, as
+// in an upgrade.
+const oldestVersion, oldestApplier = "3.4", "3.5"
+
+// Applier is the minor version of etcd that must apply the entries. Empty: unknown.
+func (p *Plan) Applier() string {
+	if p.Version == oldestVersion {
+		return oldestApplier
+	}
+	return p.Version
+}
+
 // CheckEtcd fails unless the program can apply the plan's entries. Another minor version may judge a request differently, or write what the
 // cluster's own can't read.
 func (p *Plan) CheckEtcd(ctx context.Context, program string) error {
 	if !p.Replays() {
 		return nil
 	}
-	if p.Version != "" && semver.Compare("v"+p.Version, "v3.5") < 0 {
-		return failure.Refusef("the data is of etcd %s, whose databases do not record every entry that they have applied: rescue needs 3.5 or later", p.Version)
-	}
-	wanted := strings.TrimSpace("etcd " + p.Version)
+	wanted := strings.TrimSpace("etcd " + p.Applier())
 	out, err := exec.CommandContext(ctx, program, "--version").Output()
 	if err != nil {
-		return fmt.Errorf("%s must apply the log, and does not run: %w: name the program with --etcd. "+
-			"On a node, 'find /var/lib/containerd /var/lib/containers -type f -name etcd' finds that in its image", wanted, err)
+		return fmt.Errorf("%s must apply the log, and does not run: %w: name the program with --etcd. %s", wanted, err, WhereIsEtcd)
 	}
 	line, _, _ := strings.Cut(string(out), "\n")
 	version, isEtcd := strings.CutPrefix(strings.TrimSpace(line), "etcd Version: ")
 	switch {
 	case !isEtcd:
 		return fmt.Errorf("%s is not etcd: name %s with --etcd", program, wanted)
-	case p.Version != "" && minor(version) != p.Version:
-		return failure.Refusef("%s is etcd %s, and the data is of %s: name a program of that minor version with --etcd", program, version, wanted)
+	case p.Version != "" && minor(version) != p.Applier():
+		return failure.Refusef("%s is etcd %s, and the data is of etcd %s: name %s with --etcd. %s", program, version, p.Version, wanted, WhereIsEtcd)
 	}
 	return nil
 }
 
 // Replay is the one that carries the plan out.
 func (p *Plan) Replay(etcd, work string) *Replay {
-	return &Replay{Database: p.Base.Path, After: p.Base.ConsistentIndex, Log: p.data.Log, Last: p.Last, Etcd: etcd, Version: p.Version, Work: work}
+	r := &Replay{After: p.Base.ConsistentIndex, Log: p.data.Log, Last: p.Last, Etcd: etcd, Version: p.Version, Work: work}
+	if p.Base.Kind != Nothing {
+		r.Database = p.Base.file.Name()
+	}
+	if p.Base.Method != "" {
+		r.recovered = p.Base
+	}
+	return r
 }
 
 // CheckTarget fails unless a file can be made that is not among the data.

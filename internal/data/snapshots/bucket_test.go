@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"net/http"
 	"net/http/httptest"
@@ -245,9 +246,10 @@ func TestEncryptionDemanded(t *testing.T) {
 					"</ApplyServerSideEncryptionByDefault></Rule></ServerSideEncryptionConfiguration>", c.key)
 			case r.URL.Query().Has("encryption"), r.Method == http.MethodPut && !fits:
 				deny(w, r, next)
+			case r.Method == http.MethodPut && c.algorithm == "aws:kms": // the server behind has no KMS
+				content, _ := io.ReadAll(r.Body)
+				server.Put(t, strings.TrimPrefix(r.URL.Path, "/"+s3server.Bucket+"/"), content)
 			default:
-				r.Header.Del(header) // the server behind has no KMS
-				r.Header.Del(header + "-Aws-Kms-Key-Id")
 				next.ServeHTTP(w, r)
 			}
 		})

@@ -221,6 +221,7 @@ func newCrash(t *testing.T, set string, members int, password string, r *rand.Ra
 		must(t, os.RemoveAll(m.paths.Data))
 	}
 	s := e2e.MustGet[*datadir.Survey](t)(datadir.Full(t.Context(), datadir.Paths{Data: k.dir}))
+	plugin(t, "doctor", "--data-dir", k.dir).Contains(t, 0, "the data is intact")
 	t.Logf("%s, %d members, password %q: revision %d in the database, %d in the log, compacted at %d", set, members, password, s.Revision, k.end, s.CompactRevision)
 	return k
 }

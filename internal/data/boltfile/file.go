@@ -1,4 +1,6 @@
-package datadir
+// Package boltfile reads the pages of a bbolt file, and trusts none of them. It uses system calls, where bbolt maps the file into memory: there a
+// page that is out of bounds or unreadable ends the process by a signal.
+package boltfile
 
 import (
 	"context"
@@ -7,6 +9,7 @@ import (
 	"fmt"
 	"hash/fnv"
 	"io"
+	"math"
 )
 
 // The format of a bbolt file (go.etcd.io/bbolt/internal/common, all versions): pages of one size, in the byte order of the machine that wrote them.
@@ -36,8 +39,8 @@ const (
 
 var order = binary.NativeEndian
 
-// boltMeta is the content of a meta page.
-type boltMeta struct {
+// meta is the content of a meta page.
+type meta struct {
 	pageSize int64
 	root     uint64
 	freelist uint64
@@ -47,7 +50,7 @@ type boltMeta struct {
 }
 
 // parseMeta reads a meta page after its header. ok is false if it is invalid.
-func parseMeta(b []byte) (m boltMeta, ok bool) {
+func parseMeta(b []byte) (m meta, ok bool) {
 	if len(b) < metaSize || order.Uint32(b) != boltMagic || order.Uint32(b[4:]) != boltVersion {
 		return m, false
 	}
@@ -56,7 +59,7 @@ func parseMeta(b []byte) (m boltMeta, ok bool) {
 	if h.Sum64() != order.Uint64(b[metaSumSize:]) {
 		return m, false
 	}
-	m = boltMeta{
+	m = meta{
 		pageSize: int64(order.Uint32(b[8:])),
 		root:     order.Uint64(b[16:]),
 		freelist: order.Uint64(b[32:]),
@@ -72,29 +75,26 @@ const (
 	maxPageSize = 16 << 20
 )
 
-// boltFile is a bbolt file that is open for reading.
-type boltFile struct {
-	ctx  context.Context
-	file file
-	path string
-	size int64
-	meta boltMeta
-	// oneMeta says that only one of the two meta pages is valid.
-	oneMeta bool
+// File is a bbolt file that is open for reading.
+type File struct {
+	ctx     context.Context
+	file    io.ReaderAt
+	corrupt func(detail string) error
+	size    int64
+	// meta is the meta page that counts, and previous the other one.
+	meta, previous meta
+	// OneMeta says that only one of the two meta pages is valid.
+	OneMeta bool
 }
 
-// openBolt reads the meta pages.
-func openBolt(ctx context.Context, f file, path string) (*boltFile, error) {
-	info, err := f.Stat()
-	if err != nil {
-		return nil, &ReadError{path, err}
-	}
-	b := &boltFile{ctx: ctx, file: f, path: path, size: info.Size()}
+// Open reads the meta pages. corrupt makes the errors that prove damage; those of r are passed on.
+func Open(ctx context.Context, r io.ReaderAt, size int64, corrupt func(detail string) error) (*File, error) {
+	b := &File{ctx: ctx, file: r, size: size, corrupt: corrupt}
 	first, firstOK, err := b.metaAt(0)
 	if err != nil {
 		return nil, err
 	}
-	var second boltMeta
+	var second meta
 	secondOK := false
 	if firstOK {
 		second, secondOK, err = b.metaAt(first.pageSize)
@@ -108,51 +108,67 @@ func openBolt(ctx context.Context, f file, path string) (*boltFile, error) {
 	case err != nil:
 		return nil, err
 	case !firstOK && !secondOK:
-		return nil, b.corrupt("both meta pages are invalid")
+		return nil, b.Corrupt("both meta pages are invalid")
 	case !firstOK, secondOK && second.txid > first.txid:
-		b.meta = second
+		b.meta, b.previous = second, first
 	default:
-		b.meta = first
+		b.meta, b.previous = first, second
 	}
-	b.oneMeta = firstOK != secondOK
+	b.OneMeta = firstOK != secondOK
 	return b, nil
 }
 
+// Previous returns the file as of the commit before the last, whose pages stay until the next commit begins. Nil: the other meta page shows none.
+func (b *File) Previous() *File {
+	if b.OneMeta || b.previous.root == b.meta.root {
+		return nil
+	}
+	other := *b
+	other.meta = b.previous
+	return &other
+}
+
+// Size is that of all pages up to the high water mark.
+func (b *File) Size() int64 {
+	return int64(min(b.meta.pages, math.MaxInt64/uint64(b.meta.pageSize))) * b.meta.pageSize
+}
+
 // metaAt reads the meta page at an offset. A missing one is invalid.
-func (b *boltFile) metaAt(offset int64) (boltMeta, bool, error) {
+func (b *File) metaAt(offset int64) (meta, bool, error) {
 	var buf [pageHeaderSize + metaSize]byte
 	if offset+int64(len(buf)) > b.size {
-		return boltMeta{}, false, nil
+		return meta{}, false, nil
 	}
 	if err := b.read(buf[:], offset); err != nil {
-		return boltMeta{}, false, err
+		return meta{}, false, err
 	}
 	m, ok := parseMeta(buf[pageHeaderSize:])
 	return m, ok, nil
 }
 
-func (b *boltFile) corrupt(format string, args ...any) error {
-	return &CorruptError{PartDatabase, b.path, fmt.Sprintf(format, args...)}
+// Corrupt returns the error for damage in this file.
+func (b *File) Corrupt(format string, args ...any) error {
+	return b.corrupt(fmt.Sprintf(format, args...))
 }
 
 // read fills buf. If the file is too short for that, it is corrupt.
-func (b *boltFile) read(buf []byte, offset int64) error {
+func (b *File) read(buf []byte, offset int64) error {
 	if err := b.ctx.Err(); err != nil {
-		return fmt.Errorf("reading %s: %w", b.path, err)
+		return fmt.Errorf("reading the database: %w", err)
 	}
 	n, err := b.file.ReadAt(buf, offset)
 	switch {
 	case n == len(buf):
 		return nil
 	case errors.Is(err, io.EOF):
-		return b.corrupt("it ends after %d bytes, within the data that starts at byte %d", b.size, offset)
+		return b.Corrupt("it ends after %d bytes, within the data that starts at byte %d", b.size, offset)
 	default:
-		return &ReadError{b.path, err}
+		return err
 	}
 }
 
-// shorter says that the file is shorter than its meta page says. It was truncated, or etcd ran with --unsafe-no-fsync and has not written the last,
+// Shorter says that the file is shorter than its meta page says. It was truncated, or etcd ran with --unsafe-no-fsync and has not written the last,
 // free pages.
-func (b *boltFile) shorter() bool {
+func (b *File) Shorter() bool {
 	return b.meta.pages > uint64(b.size/b.meta.pageSize)
 }

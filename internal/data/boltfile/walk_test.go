@@ -1,6 +1,7 @@
-package datadir
+package boltfile
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -25,6 +26,11 @@ func TestBolt(t *testing.T) {
 					b, err := tx.CreateBucketIfNotExists([]byte(fmt.Sprintf("bucket-%d", r.IntN(6))))
 					must(t, err)
 					key := []byte(fmt.Sprintf("%06d", r.IntN(3000)))
+					if r.IntN(100) == 0 { // as a compaction, which empties and merges pages
+						for k, _ := b.Cursor().Seek(key); k != nil && r.IntN(60) > 0; k, _ = b.Cursor().Seek(key) {
+							must(t, b.Delete(k))
+						}
+					}
 					if r.IntN(3) == 0 {
 						must(t, b.Delete(key))
 						continue
@@ -51,29 +57,45 @@ func TestBolt(t *testing.T) {
 
 		f, err := os.Open(path)
 		must(t, err)
-		b, err := openBolt(t.Context(), f, path)
+		info, err := f.Stat()
+		must(t, err)
+		b, err := Open(t.Context(), f, info.Size(), errors.New)
 		must(t, err)
 		got := map[string]int{}
-		w := b.walker()
-		must(t, w.buckets(func(name, value []byte) error {
+		w := b.Walker()
+		must(t, w.Buckets(func(name, value []byte) error {
 			last := ""
-			must(t, w.bucket(name, value, func(k, v []byte) error {
+			must(t, w.Bucket(name, value, func(k, v []byte) error {
 				last = string(k)
+				before := make([]byte, len(k))
+				if _, err := f.ReadAt(before, w.Offset-int64(len(k))); err != nil || string(before) != last {
+					t.Errorf("seed %d: got %q before the value's offset (%v), want its key %q", seed, before, err, k)
+				}
 				got[string(name)+"/"+last] = len(v)
 				return nil
 			}))
-			if key, err := b.walker().lastKey(name, value); err != nil || string(key) != last {
+			if key, err := b.Walker().LastKey(name, value); err != nil || string(key) != last {
 				t.Errorf("seed %d: the last key of %s is %q, not %q (%v)", seed, name, last, key, err)
 			}
 			return nil
 		}))
-		must(t, w.freelist())
+		must(t, w.Freelist())
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("seed %d: (-bbolt +here):\n%s", seed, diff)
 		}
 		if w.visited < uint64(inUse) {
 			t.Errorf("seed %d: %d pages visited, bbolt counts %d", seed, w.visited, inUse)
 		}
+		if got := Headless(t.Context(), f, info.Size(), errors.New).meta.pageSize; got != b.meta.pageSize {
+			t.Errorf("seed %d: without meta pages, got pages of %d bytes, want %d", seed, got, b.meta.pageSize)
+		}
 		must(t, f.Close())
+	}
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
 	}
 }

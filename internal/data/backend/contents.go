@@ -1,0 +1,217 @@
+package backend
+
+import (
+	"bytes"
+	"cmp"
+	"hash/maphash"
+	"math"
+	"slices"
+	"sort"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/boltfile"
+)
+
+// Record is one version of a key, or its deletion. The value stays in the file.
+type Record struct {
+	Revision
+	// Key is empty in the record that "etcdutl snapshot restore --bump-revision" writes.
+	Key                     string
+	Created, Version, Lease int64
+	// Value is the Sum of the value.
+	Value uint64
+
+	offset int64
+	size   int
+}
+
+var seed = maphash.MakeSeed()
+
+// Sum is a hash that is comparable within this process.
+func Sum(value []byte) uint64 { return maphash.Bytes(seed, value) }
+
+func newRecord(r Revision, kv keyValue, offset int64, size int) *Record {
+	return &Record{Revision: r, Key: string(kv.key), Created: kv.created, Version: kv.version, Lease: kv.lease, Value: Sum(kv.value), offset: offset, size: size}
+}
+
+// Equal compares two records, of any files. Either may be nil.
+func (r *Record) Equal(o *Record) bool {
+	if r == nil || o == nil {
+		return r == o
+	}
+	moved := *r
+	moved.offset, moved.size = o.offset, o.size
+	return moved == *o
+}
+
+// Span is a range of revisions, with both ends.
+type Span struct{ First, Last int64 }
+
+// Contents is what can be read of one commit of a database.
+type Contents struct {
+	Facts
+	// Records are those of bucket key, in order. Buckets are all others.
+	Records []*Record
+	Buckets map[string]map[string][]byte
+	// Damage is the first reason why something can't be read. Holes are the revisions that this affects, and Incomplete the other buckets.
+	Damage     error
+	Holes      []Span
+	Incomplete []string
+	// Freelist says what is wrong with the list of free pages, which holds no data.
+	Freelist error
+}
+
+// Reader reads commits of one file. They share nearly all their pages, and it reads each only once.
+type Reader struct{ leaves map[uint64][]*Record }
+
+// Read goes on after damage. The caller must check whether the file's context has ended.
+func (r *Reader) Read(b *boltfile.File) *Contents {
+	c, w := &Contents{Facts: *newFacts(b), Buckets: map[string]map[string][]byte{}}, b.Walker()
+	lose := func(bucket string, from, to []byte, err error) {
+		if c.Damage = cmp.Or(c.Damage, err); bucket == BucketKey {
+			c.addHole(spanOf(from, to))
+		} else if !slices.Contains(c.Incomplete, bucket) {
+			c.Incomplete = append(c.Incomplete, bucket)
+		}
+	}
+	hasKeys := false
+	err := w.Buckets(func(bucket, value []byte) error {
+		name := string(bucket)
+		w.Skip = func(from, to []byte, err error) { lose(name, from, to, err) }
+		defer func() { w.Skip, w.Known = nil, nil }()
+		read := c.readSmall
+		if name == BucketKey {
+			hasKeys, read = true, func(w *boltfile.Walker, _ string, value []byte) error { return r.readKeys(c, w, value) }
+		}
+		if err := read(w, name, value); err != nil {
+			w.Skip(nil, nil, err)
+		}
+		return nil
+	})
+	if err != nil {
+		if lose(BucketMeta, nil, nil, err); !hasKeys {
+			lose(BucketKey, nil, nil, err)
+		}
+	}
+	c.Freelist = w.Freelist()
+	c.SetRecords(c.Records)
+	return c
+}
+
+// addHole joins those that touch.
+func (c *Contents) addHole(s Span) {
+	for n := len(c.Holes); n > 0 && c.Holes[n-1].Last >= s.First-1; n-- {
+		s, c.Holes = Span{min(s.First, c.Holes[n-1].First), max(s.Last, c.Holes[n-1].Last)}, c.Holes[:n-1]
+	}
+	c.Holes = append(c.Holes, s)
+}
+
+// spanOf has the revisions from one key of bucket key up to, and without, another. Nil is no bound.
+func spanOf(from, to []byte) Span {
+	s := Span{1, math.MaxInt64}
+	if r, ok := ParseRevision(from); ok {
+		s.First = r.Main
+	}
+	if r, ok := ParseRevision(to); ok {
+		s.Last = max(s.First, r.Main-1+min(r.Sub, 1))
+	}
+	return s
+}
+
+func (c *Contents) readSmall(w *boltfile.Walker, name string, value []byte) error {
+	c.Buckets[name] = map[string][]byte{}
+	return w.Bucket([]byte(name), value, func(key, value []byte) error {
+		err := c.element(w.File, name, key, value)
+		if err == nil {
+			c.Buckets[name][string(key)] = bytes.Clone(value)
+		}
+		return err
+	})
+}
+
+func (r *Reader) readKeys(c *Contents, w *boltfile.Walker, value []byte) error {
+	w.Known = func(page uint64, from, to []byte) bool {
+		known := r.leaves[page]
+		if len(known) == 0 || !bytes.Equal(known[0].Bytes(), from) || bytes.Compare(known[len(known)-1].Bytes(), to) >= 0 {
+			return false
+		}
+		c.Records = append(c.Records, known...)
+		return true
+	}
+	leaves, damaged := map[uint64][]*Record{}, []uint64{0} // an inline page has no number
+	var keys keyChecker
+	err := w.Bucket([]byte(BucketKey), value, func(key, value []byte) error {
+		kv, err := keys.element(w.File, key, value)
+		if err != nil {
+			damaged = append(damaged, w.Leaf)
+			w.Skip(key, key, err)
+			return nil
+		}
+		record := newRecord(keys.last, kv, w.Offset, len(value))
+		c.Records, leaves[w.Leaf] = append(c.Records, record), append(leaves[w.Leaf], record)
+		return nil
+	})
+	for _, page := range damaged {
+		delete(leaves, page)
+	}
+	if len(leaves) > len(r.leaves) {
+		r.leaves = leaves
+	}
+	return err
+}
+
+// SetRecords replaces the records, and with them the revision.
+func (c *Contents) SetRecords(records []*Record) {
+	if c.Records, c.Revision = records, max(1, c.CompactRevision); len(records) > 0 {
+		c.Revision = max(c.Revision, records[len(records)-1].Main)
+	}
+}
+
+// UpTo returns the records up to a revision.
+func (c *Contents) UpTo(revision int64) []*Record {
+	return slices.Clip(c.Records[:sort.Search(len(c.Records), func(i int) bool { return c.Records[i].Main > revision })])
+}
+
+// Of returns the records of one revision.
+func (c *Contents) Of(revision int64) []*Record { return c.UpTo(revision)[len(c.UpTo(revision-1)):] }
+
+// Find returns a record, or nil.
+func (c *Contents) Find(r Revision) *Record {
+	if i, found := slices.BinarySearchFunc(c.Records, r, (*Record).Compare); found {
+		return c.Records[i]
+	}
+	return nil
+}
+
+// Scan reads all pages of a file, also the free ones. It returns the records in no order, many of them several times, and the file as each root page
+// shows it, the one that has applied most first.
+func Scan(b *boltfile.File) (records []*Record, roots []*boltfile.File, err error) {
+	applied := map[*boltfile.File]uint64{}
+	err = b.Scan(func(id uint64, p *boltfile.Page) {
+		if p.Count > 0 && string(p.Key(0)) == bucketAlarm { // the first of etcd's buckets
+			root := b.From(id)
+			if applied[root] = appliedIn(root); applied[root] > 0 {
+				roots = append(roots, root)
+			}
+		}
+		for i := 0; p.Leaf && i < p.Count; i++ {
+			value, _ := p.Value(i)
+			if r, kv, err := parseElement(b, p.Key(i), value); err == nil && len(kv.key) > 0 {
+				records = append(records, newRecord(r, kv, p.Offset(i), len(value)))
+			}
+		}
+	})
+	slices.SortStableFunc(roots, func(a, b *boltfile.File) int { return cmp.Compare(applied[b], applied[a]) })
+	return records, roots, err
+}
+
+// appliedIn reads only the consistent index. 0: there is none.
+func appliedIn(b *boltfile.File) uint64 {
+	f, w := newFacts(b), b.Walker()
+	_ = w.Buckets(func(name, value []byte) error {
+		if string(name) != BucketMeta {
+			return nil
+		}
+		return w.Bucket(name, value, func(key, value []byte) error { return f.metaElement(b, string(key), value) })
+	})
+	return f.ConsistentIndex
+}

@@ -1,0 +1,243 @@
+// Package backend reads etcd's buckets in a bbolt file that may be damaged, and writes what it has read to a new one.
+package backend
+
+import (
+	"cmp"
+	"encoding/binary"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
+	"golang.org/x/mod/semver"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/boltfile"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+)
+
+// Buckets and keys of the database (etcd's server/storage/schema/bucket.go).
+const (
+	BucketKey     = "key"
+	BucketMeta    = "meta"
+	BucketLease   = "lease"
+	bucketAlarm   = "alarm"
+	BucketMembers = "members"
+	BucketRemoved = "members_removed"
+
+	MetaIndex          = "consistent_index"
+	MetaTerm           = "term"
+	metaStorageVersion = "storageVersion"
+	metaScheduled      = "scheduledCompactRev"
+	metaFinished       = "finishedCompactRev"
+)
+
+// notCompacted is etcd's compact revision until it first compacts.
+const notCompacted = -1
+
+// Facts are those in the buckets of a database. datadir.Survey explains the fields that it shares.
+type Facts struct {
+	DBSize, DBSizeInUse             int64
+	ConsistentIndex, ConsistentTerm uint64
+	// Revision and CompactRevision are etcd's after its next start (mvcc.store.restore). Up to Swept, a compaction has finished deleting.
+	Revision, CompactRevision, Swept int64
+	StorageVersion                   string
+	Members                          []etcd.Member
+	Removed                          []etcd.ID
+	Alarms                           []etcd.Alarm
+}
+
+// Skim reads all buckets but that of the keys, of which it reads the last key. The time does not depend on the database's size.
+func Skim(b *boltfile.File) (*Facts, error) {
+	d := newFacts(b)
+	w := b.Walker()
+	err := w.Buckets(func(name, value []byte) error {
+		if string(name) == BucketKey {
+			last, err := w.LastKey(name, value)
+			if err != nil || last == nil {
+				return err
+			}
+			r, ok := ParseRevision(last)
+			if !ok {
+				return b.Corrupt("its last key %x is not a revision", last)
+			}
+			d.Revision = max(d.Revision, r.Main)
+			return nil
+		}
+		if !d.wants(name) {
+			return nil
+		}
+		return w.Bucket(name, value, func(key, value []byte) error { return d.element(b, string(name), key, value) })
+	})
+	return d, err
+}
+
+// Check reads every page and every key.
+func Check(b *boltfile.File) (*Facts, error) {
+	d := newFacts(b)
+	w := b.Walker()
+	var keys keyChecker
+	err := w.Buckets(func(bucket, value []byte) error {
+		name := string(bucket)
+		return w.Bucket(bucket, value, func(key, value []byte) error {
+			if name == BucketKey {
+				_, err := keys.element(b, key, value)
+				return err
+			}
+			return d.element(b, name, key, value)
+		})
+	})
+	if err != nil {
+		return nil, err
+	}
+	if err := w.Freelist(); err != nil {
+		return nil, err
+	}
+	d.Revision, d.DBSizeInUse = max(d.Revision, keys.last.Main), w.InUse()
+	return d, nil
+}
+
+func newFacts(b *boltfile.File) *Facts {
+	return &Facts{DBSize: b.Size(), Revision: 1, CompactRevision: notCompacted, Swept: notCompacted}
+}
+
+// wants says whether Skim reads a bucket.
+func (d *Facts) wants(name []byte) bool {
+	return slices.Contains([]string{BucketMeta, bucketAlarm, BucketMembers, BucketRemoved}, string(name))
+}
+
+// element reads an element of a bucket other than that of the keys.
+func (d *Facts) element(b *boltfile.File, bucket string, key, value []byte) error {
+	switch bucket {
+	case BucketMeta:
+		return d.metaElement(b, string(key), value)
+	case BucketLease:
+		if len(key) != 8 {
+			return b.Corrupt("%.40x is not the ID of a lease", key)
+		}
+	case bucketAlarm:
+		var a etcdserverpb.AlarmMember
+		if err := proto.Unmarshal(key, &a); err != nil {
+			return b.Corrupt("an alarm: %v", err)
+		}
+		d.Alarms = append(d.Alarms, etcd.Alarm{Member: etcd.ID(a.GetMemberID()), Type: a.GetAlarm().String()})
+	case BucketMembers:
+		m, err := parseMember(key, value)
+		if err != nil {
+			return b.Corrupt("a member: %v", err)
+		}
+		d.Members = append(d.Members, m)
+	case BucketRemoved:
+		id, err := etcd.ParseID(string(key))
+		if err != nil {
+			return b.Corrupt("a removed member: %v", err)
+		}
+		d.Removed = append(d.Removed, id)
+	}
+	return nil
+}
+
+func (d *Facts) metaElement(b *boltfile.File, key string, value []byte) error {
+	switch key {
+	case MetaIndex, MetaTerm:
+		if len(value) != 8 {
+			return b.Corrupt("its %s has %d bytes", key, len(value))
+		}
+		if n := binary.BigEndian.Uint64(value); key == MetaTerm {
+			d.ConsistentTerm = n
+		} else {
+			d.ConsistentIndex = n
+		}
+	case metaScheduled, metaFinished:
+		r, ok := ParseRevision(value)
+		if !ok {
+			return b.Corrupt("its %s is not a revision: %x", key, value)
+		}
+		d.Revision, d.CompactRevision = max(d.Revision, r.Main), max(d.CompactRevision, r.Main)
+		if key == metaFinished {
+			d.Swept = r.Main
+		}
+	case metaStorageVersion:
+		d.StorageVersion = string(value)
+	}
+	return nil
+}
+
+// parseMember reads the JSON of etcd's membership.Member.
+func parseMember(key, value []byte) (etcd.Member, error) {
+	id, err := etcd.ParseID(string(key))
+	if err != nil {
+		return etcd.Member{}, err
+	}
+	var m struct {
+		PeerURLs   []string `json:"peerURLs"`
+		IsLearner  bool     `json:"isLearner"`
+		Name       string   `json:"name"`
+		ClientURLs []string `json:"clientURLs"`
+	}
+	if err := json.Unmarshal(value, &m); err != nil {
+		return etcd.Member{}, fmt.Errorf("%s: %w", id, err)
+	}
+	return etcd.Member{ID: id, Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.IsLearner}, nil
+}
+
+// Revision is a key of bucket key (etcd's server/storage/mvcc/revision.go): main and sub in big-endian, an underscore between them, and a 't' at the
+// end if it deletes the key.
+type Revision struct {
+	Main, Sub int64
+	Tombstone bool
+}
+
+// RevisionSize is the length of a Revision. That of a deletion has one byte more.
+const RevisionSize = 8 + 1 + 8
+
+// ParseRevision is the inverse of Bytes.
+func ParseRevision(b []byte) (r Revision, ok bool) {
+	if (len(b) != RevisionSize && (len(b) != RevisionSize+1 || b[RevisionSize] != 't')) || b[8] != '_' {
+		return r, false
+	}
+	r = Revision{Main: int64(binary.BigEndian.Uint64(b)), Sub: int64(binary.BigEndian.Uint64(b[9:])), Tombstone: len(b) > RevisionSize}
+	return r, r.Main >= 0 && r.Sub >= 0
+}
+
+// Bytes is the key in the bucket.
+func (r Revision) Bytes() []byte {
+	b := binary.BigEndian.AppendUint64(make([]byte, 0, RevisionSize+1), uint64(r.Main))
+	if b = binary.BigEndian.AppendUint64(append(b, '_'), uint64(r.Sub)); r.Tombstone {
+		return append(b, 't')
+	}
+	return b
+}
+
+// Compare orders revisions.
+func (r Revision) Compare(o Revision) int {
+	return cmp.Or(cmp.Compare(r.Main, o.Main), cmp.Compare(r.Sub, o.Sub))
+}
+
+// keyChecker checks the elements of bucket key.
+type keyChecker struct {
+	any  bool
+	last Revision
+}
+
+func (c *keyChecker) element(b *boltfile.File, key, value []byte) (keyValue, error) {
+	r, kv, err := parseElement(b, key, value)
+	if err == nil && c.any && r.Compare(c.last) <= 0 {
+		err = b.Corrupt("revision %d.%d follows %d.%d", r.Main, r.Sub, c.last.Main, c.last.Sub)
+	}
+	if err == nil {
+		c.any, c.last = true, r
+	}
+	return kv, err
+}
+
+// Before37 says whether etcd's version is older than 3.7 and so starts from files *.snap. The storage version exists since 3.6.
+func (d *Facts) Before37() bool {
+	minor := semver.MajorMinor("v" + d.StorageVersion)
+	return d.StorageVersion == "" || (minor != "" && semver.Compare(minor, "v3.7") < 0)
+}
+
+// Fresh says that the database has not applied anything yet.
+func (d *Facts) Fresh() bool {
+	return d.ConsistentIndex == 0 && d.Revision == 1 && len(d.Members) == 0 && len(d.Removed) == 0
+}

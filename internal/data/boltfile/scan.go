@@ -1,0 +1,42 @@
+package boltfile
+
+import (
+	"context"
+	"io"
+)
+
+// Headless opens a file without its meta pages, for Scan. Each page begins with its number, which tells their size.
+func Headless(ctx context.Context, r io.ReaderAt, size int64, corrupt func(detail string) error) *File {
+	const sample, largestGuess = 4096, 64 << 10
+	b, most := &File{ctx: ctx, file: r, size: size, corrupt: corrupt}, -1
+	for pageSize := int64(minPageSize); pageSize <= largestGuess; pageSize *= 2 {
+		numbered, header := 0, make([]byte, pageHeaderSize)
+		for id := int64(2); id < min(sample, size/pageSize); id++ {
+			if b.read(header, id*pageSize) == nil && order.Uint64(header) == uint64(id) {
+				numbered++
+			}
+		}
+		if numbered > most {
+			most, b.meta = numbered, meta{pageSize: pageSize, pages: uint64(size / pageSize), freelist: noFreelist}
+		}
+	}
+	return b
+}
+
+// From returns the file as if a page were the root of its buckets.
+func (b *File) From(root uint64) *File {
+	other := *b
+	other.meta.root, other.meta.freelist = root, noFreelist
+	return &other
+}
+
+// Scan visits each well-formed page, whether it is in use or free. The page is valid only during the call.
+func (b *File) Scan(visit func(id uint64, p *Page)) error {
+	var buf []byte
+	for id := uint64(2); id < b.meta.pages && b.ctx.Err() == nil; id++ {
+		if p, err := b.ReadPage(id, &buf); err == nil {
+			visit(id, p)
+		}
+	}
+	return b.ctx.Err()
+}

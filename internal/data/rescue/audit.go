@@ -1,0 +1,166 @@
+package rescue
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/raft/v3/raftpb"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
+)
+
+// audit looks for writes that a database should have and has not. The WAL has requests and not their results, so it goes back through the entries
+// that the database has applied, and evaluates each against the keys as they were then.
+type audit struct {
+	*requests
+	keys *keyspace
+	// first is the entry with which the run begins.
+	first  uint64
+	denial denial
+	visits int
+
+	// possible has the revisions that the cluster can have had after the next entry to visit, each with the number of later writes that must have
+	// been denied. There are several because a request that is repeated succeeds only once. Nil: the revisions are not followed further.
+	possible map[int64]int
+	// guessing says that the true revision may have been dropped from them.
+	guessing bool
+
+	// changed are the keys that a visited entry may have brought to their last state, and deleted the ranges. expired says that a lease was revoked
+	// whose keys may be older than the run. All other keys were then as they are at the end, which is known also of compacted revisions.
+	changed map[string]bool
+	deleted map[keyRange]bool
+	expired bool
+
+	// misfit is the last entry that does not fit the revisions, and below the revision that was reached there. 0: none.
+	misfit uint64
+	below  int64
+	// unapplied is the first entry whose write the last revision lacks, and undeleted has the keys that such entries delete.
+	unapplied uint64
+	undeleted map[string]bool
+	// excused counts the writes that the database lacks and that etcd may have denied. gaveUp is an entry that was too ambiguous to go on.
+	excused int
+	gaveUp  uint64
+}
+
+// Limits that keep an audit's time linear.
+const mostPossible, mostRanges = 16, 256
+
+func (d *Data) audit(ctx context.Context, keys *keyspace) (*audit, error) {
+	a := &audit{
+		requests: d.requests, keys: keys, first: d.Log.Around(keys.ConsistentIndex).First, denial: newDenial(keys.Contents, d.requests),
+		possible: map[int64]int{keys.Revision: 0}, changed: map[string]bool{}, deleted: map[keyRange]bool{}, undeleted: map[string]bool{},
+	}
+	return a, d.Log.Backward(ctx, a.first, keys.ConsistentIndex, func(e *raftpb.Entry) error {
+		if index := e.GetIndex(); len(between(a.writes, index, index)) > 0 {
+			r := requestOf(e)
+			a.followRevisions(index, r)
+			a.followKeys(index, r)
+		}
+		return nil
+	})
+}
+
+// followRevisions steps back over an entry, which has either made the revision after it, or changed nothing.
+func (a *audit) followRevisions(index uint64, r *pb.InternalRaftRequest) {
+	oldest := max(1, a.keys.CompactRevision)
+	if _, reached := a.possible[oldest]; a.possible == nil || (reached && index < a.compactions[oldest]) {
+		a.possible = nil
+		return
+	}
+	before, revisions := map[int64]int{}, slices.Sorted(maps.Keys(a.possible))
+	allow := func(revision int64, denied int) {
+		if known, is := before[revision]; !is || denied < known {
+			before[revision] = denied
+		}
+	}
+	for _, revision := range revisions {
+		denied, records := a.possible[revision], a.keys.Of(revision)
+		if revision > oldest && a.effectOf(r, index, revision-1, nil).makes(records) {
+			allow(revision-1, denied)
+			// No earlier entry can have made it, unless that is older than the run, and nothing was written since.
+			if slices.ContainsFunc(records, func(r *backend.Record) bool { return a.writerOf(r) == index }) {
+				a.guessing = len(between(a.dated, a.first, index-1)) < mostPossible
+				break
+			}
+		}
+		if !a.effectOf(r, index, revision, nil).writes() {
+			allow(revision, denied)
+		} else if a.denial.possible(index, r.GetHeader()) {
+			allow(revision, denied+1)
+		}
+		if len(before) >= mostPossible {
+			a.guessing = true
+			break
+		}
+	}
+	switch a.possible = nil; {
+	case len(before) > 0:
+		a.possible, a.excused = before, slices.Min(slices.Collect(maps.Values(before)))
+	case a.guessing:
+		a.gaveUp = index
+	default:
+		a.misfit, a.below = index, revisions[0]
+	}
+}
+
+// followKeys steps back over an entry, which can't have written a key that has not changed since before it.
+func (a *audit) followKeys(index uint64, r *pb.InternalRaftRequest) {
+	operations(r, func(p *pb.PutRequest) {
+		if key := string(p.GetKey()); !a.changed[key] && gives(p, a.last(key)) {
+			a.changed[key] = true
+		}
+	}, func(d *pb.DeleteRangeRequest) {
+		if r := (keyRange{string(d.GetKey()), string(d.GetRangeEnd())}); r.end != "" {
+			a.deleted[r] = true
+		} else if a.last(r.key) == nil {
+			a.changed[r.key] = true
+		}
+	})
+	if revoke := r.GetLeaseRevoke(); revoke != nil {
+		_, granted := a.leaseEvent(revoke.GetID(), a.first, index-1)
+		a.expired = a.expired || !granted
+	}
+	if e := a.effectOf(r, index, a.keys.Revision, a.unchanged); e.writes() && !a.denial.possible(index, r.GetHeader()) {
+		a.unapplied = index
+		for key, put := range e.changes {
+			a.undeleted[key] = a.undeleted[key] || put == nil
+		}
+	}
+}
+
+func (a *audit) last(key string) *backend.Record { return a.keys.at(key, a.keys.Revision) }
+
+func (a *audit) unchanged(key string) bool {
+	if a.last(key) != nil {
+		return !a.changed[key]
+	}
+	return !a.expired && a.neverDeleted(key)
+}
+
+// neverDeleted says of a missing key that no visited entry can have deleted it, unless it had a lease before.
+func (a *audit) neverDeleted(key string) bool {
+	if a.changed[key] || a.leased[a.keyHash(key)] || len(a.deleted) > mostRanges {
+		return false
+	}
+	for r := range a.deleted {
+		if r.has(key) {
+			return false
+		}
+	}
+	return true
+}
+
+// flaw says what the database lacks. Empty: nothing is known.
+func (a *audit) flaw() string {
+	if own := a.keys.flaw(); own != "" {
+		return own
+	}
+	if index := cmp.Or(a.misfit, a.unapplied); index > 0 {
+		return fmt.Sprintf("it lacks what entry %d of the WAL has written, and perhaps more", index)
+	}
+	return a.leaseFlaw()
+}

@@ -1,0 +1,190 @@
+package rescue
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"strings"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/boltfile"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapfile"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+)
+
+// Method says how a base was got out of a database that can't be used as it is.
+type Method string
+
+// The methods. The last two lose data.
+const (
+	WithoutFreelist Method = "WithoutFreelist"
+	PreviousCommit  Method = "PreviousCommit"
+	NewestRoot      Method = "NewestRoot"
+	Rewound         Method = "Rewound"
+	ReadablePages   Method = "ReadablePages"
+	Salvaged        Method = "Salvaged"
+)
+
+var methodNames = map[Method]string{
+	WithoutFreelist: "the pages in use of ", PreviousCommit: "the previous commit of ", NewestRoot: "the last commit found in ",
+	Rewound: "the revisions before the damage in ", ReadablePages: "the readable part of ", Salvaged: "a scan of all pages of ",
+}
+
+// Base is a database to which the log may be applied.
+type Base struct {
+	Kind Kind
+	Path string
+	// Method is empty for a file as it is.
+	Method Method
+	State  State
+	// Why it is not sound.
+	Why string
+	// Contents are what can be read of it.
+	*backend.Contents
+
+	// file has the pages: Path, or what was unpacked from it. pages is nil without a meta page.
+	file   *os.File
+	size   int64
+	pages  *boltfile.File
+	reader *backend.Reader
+
+	fit   fit
+	audit *audit
+	// losses are those of the method.
+	losses []string
+	// replaced says that a better base was made from this one.
+	replaced bool
+}
+
+// Name is how a sentence calls the base.
+func (b *Base) Name() string {
+	if b.Kind == Nothing {
+		return "an empty database"
+	}
+	return methodNames[b.Method] + "the " + strings.ToLower(string(b.Kind)) + " " + b.Path
+}
+
+// Differs says how a sound base contradicts itself, the log or the snapshot. Empty: it does not.
+func (b *Base) Differs() string { return b.fit.differs }
+
+// flawless says that nothing is known to be wrong with the base.
+func (b *Base) flawless() bool { return b.State == Sound && b.fit.differs == "" && len(b.losses) == 0 }
+
+// version is the minor version that the members had agreed on. Empty: none yet.
+func (b *Base) version() string { return minor(string(b.Buckets[bucketCluster][keyVersion])) }
+
+func (b *Base) corrupt(detail string) error {
+	return &datadir.CorruptError{Part: datadir.PartDatabase, Path: b.Path, Detail: detail}
+}
+
+func (b *Base) close() {
+	if b.file == nil {
+		return
+	}
+	if _ = b.file.Close(); b.file.Name() != b.Path {
+		_ = os.Remove(b.file.Name())
+	}
+}
+
+// check reads the file, and sets the state.
+func (b *Base) check(ctx context.Context) error {
+	b.Contents, b.reader = &backend.Contents{}, &backend.Reader{}
+	err := b.read(ctx)
+	corrupt := (*datadir.CorruptError)(nil)
+	switch {
+	case ctx.Err() != nil, errors.Is(err, fs.ErrPermission):
+		return cmp.Or(ctx.Err(), err)
+	case err == nil:
+		b.State = Sound
+	case b.Kind == Snapshot && !exists(b.Path):
+		return fmt.Errorf("the snapshot %s does not exist", b.Path)
+	case !exists(b.Path):
+		b.State, b.Why = Missing, "there is no such file"
+	case errors.As(err, &corrupt):
+		b.State, b.Why = Corrupt, corrupt.Detail
+	default:
+		b.State, b.Why = Unknown, err.Error()
+	}
+	return nil
+}
+
+func (b *Base) read(ctx context.Context) (err error) {
+	path := b.Path
+	if b.Kind == Snapshot {
+		if path, err = snapfile.Unpack(ctx, path, ""); err != nil {
+			return err
+		}
+	}
+	if b.file, err = os.Open(path); err != nil {
+		return err
+	}
+	if b.size, err = b.file.Seek(0, io.SeekEnd); err != nil {
+		return err
+	}
+	if b.pages, err = boltfile.Open(ctx, b.file, b.size, b.corrupt); err != nil {
+		return err
+	}
+	var sum errgroup.Group
+	sum.Go(func() error {
+		if b.Kind == Snapshot && b.hasChecksum() && etcd.VerifySnapshot(io.NewSectionReader(b.file, 0, b.size)) != nil {
+			return b.corrupt(fmt.Sprintf("its last %d bytes are not the checksum of the rest", sha256.Size))
+		}
+		return nil
+	})
+	b.Contents = b.reader.Read(b.pages)
+	return cmp.Or(b.Damage, b.Freelist, sum.Wait())
+}
+
+// hasChecksum says that checksums cover all that a result has from this base and the WAL.
+func (b *Base) hasChecksum() bool {
+	return b.Kind == Nothing || (b.Kind == Snapshot && snapfile.HasChecksum(b.size))
+}
+
+// derive returns another base from the same file.
+func (b *Base) derive(m Method, c *backend.Contents) *Base {
+	derived := &Base{Kind: b.Kind, Path: b.Path, Method: m, State: Sound, Contents: c, file: b.file}
+	if c.Damage != nil || c.ConsistentIndex == 0 {
+		derived.State = Corrupt
+	}
+	return derived
+}
+
+// judge holds a sound base against itself, the WAL and the snapshot.
+func (d *Data) judge(ctx context.Context, b *Base) (err error) {
+	if b.State != Sound || b.audit != nil {
+		return nil
+	}
+	if b.audit, err = d.audit(ctx, newKeyspace(b.Contents)); err != nil {
+		return err
+	}
+	b.fit = d.compare(b, d.snapshot)
+	b.fit.differs = cmp.Or(b.fit.differs, b.audit.flaw())
+	if s := d.snapshot; s != nil && s.fit.proven && b.fit.differs == "" {
+		if what := d.disagreement(s.audit.keys, b); what != "" {
+			b.fit.differs = "its " + what + " is not the snapshot's"
+		}
+	}
+	return nil
+}
+
+// disagreement names something that differs between a base and another database of its history. Empty: nothing does.
+func (d *Data) disagreement(other *keyspace, b *Base) string {
+	earlier, later := other, b.audit.keys
+	if cmp.Or(cmp.Compare(earlier.ConsistentIndex, later.ConsistentIndex), cmp.Compare(earlier.Revision, later.Revision)) > 0 {
+		earlier, later = later, earlier
+	}
+	logged := earlier == other && b.audit.first <= earlier.ConsistentIndex+1
+	what := disagreement(earlier, later, func(key string) bool { return logged && b.audit.neverDeleted(key) })
+	if what == "" && logged {
+		return d.requests.leaseDisagreement(earlier.Contents, later.Contents)
+	}
+	return what
+}

@@ -1,0 +1,45 @@
+package rescue
+
+import (
+	"bytes"
+	"encoding/binary"
+	"slices"
+
+	"go.etcd.io/etcd/api/v3/authpb"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
+)
+
+// denial tells the requests that authentication or an alarm can have denied, among those that a database has applied.
+type denial struct {
+	// until is the last entry for which the database does not show that none was raised, or that authentication was as it is.
+	until uint64
+	// With authentication, only the users with role root are sure to be allowed, and only with a token of the current authRevision.
+	authenticates bool
+	roots         []string
+	authRevision  []byte
+}
+
+func newDenial(c *backend.Contents, q *requests) denial {
+	auth := c.Buckets[bucketAuth]
+	d := denial{authenticates: bytes.Equal(auth[keyAuth], []byte{1}), authRevision: auth[keyAuthRevision]}
+	if switches := between(q.switches, 0, c.ConsistentIndex); len(c.Alarms) > 0 {
+		d.until = c.ConsistentIndex
+	} else if len(switches) > 0 {
+		d.until = switches[len(switches)-1]
+	}
+	for name, value := range c.Buckets[bucketUsers] {
+		var user authpb.User
+		if proto.Unmarshal(value, &user) == nil && slices.Contains(user.GetRoles(), "root") {
+			d.roots = append(d.roots, name)
+		}
+	}
+	return d
+}
+
+func (d denial) possible(index uint64, by *pb.RequestHeader) bool {
+	allowed := slices.Contains(d.roots, by.GetUsername()) && bytes.Equal(binary.BigEndian.AppendUint64(nil, by.GetAuthRevision()), d.authRevision)
+	return index <= d.until || (d.authenticates && !allowed)
+}

@@ -1,0 +1,139 @@
+package rescue
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"sort"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+)
+
+// keyspace reads a database's keys at any revision since its compaction.
+type keyspace struct {
+	*backend.Contents
+	// versions has the records of each key, in order, and leased the keys that a lease has had.
+	versions map[string][]*backend.Record
+	leased   map[int64][]string
+	sorted   []string
+}
+
+func newKeyspace(c *backend.Contents) *keyspace {
+	k := &keyspace{Contents: c, versions: map[string][]*backend.Record{}, leased: map[int64][]string{}}
+	for _, r := range c.Records {
+		if r.Key != "" {
+			k.versions[r.Key] = append(k.versions[r.Key], r)
+		}
+		if r.Lease != 0 {
+			k.leased[r.Lease] = append(k.leased[r.Lease], r.Key)
+		}
+	}
+	return k
+}
+
+// at returns a key as it was at a revision. Nil: it did not exist.
+func (k *keyspace) at(key string, revision int64) *backend.Record {
+	all := k.versions[key]
+	if n := sort.Search(len(all), func(i int) bool { return all[i].Main > revision }); n > 0 && !all[n-1].Tombstone {
+		return all[n-1]
+	}
+	return nil
+}
+
+// current returns the records of the keys that exist at the last revision.
+func (k *keyspace) current() []*backend.Record {
+	return slices.DeleteFunc(slices.Clone(k.Records), func(r *backend.Record) bool { return k.at(r.Key, k.Revision) != r })
+}
+
+// keyRange is that of a request. Without an end it is one key, and the end "\x00" is no bound.
+type keyRange struct{ key, end string }
+
+func (r keyRange) has(key string) bool {
+	if r.end == "" {
+		return key == r.key
+	}
+	return key >= r.key && (r.end == "\x00" || key < r.end)
+}
+
+// in returns the keys of a range that may exist.
+func (k *keyspace) in(r keyRange) []string {
+	if r.end == "" {
+		return []string{r.key}
+	}
+	if k.sorted == nil {
+		k.sorted = slices.Sorted(maps.Keys(k.versions))
+	}
+	from, _ := slices.BinarySearch(k.sorted, r.key)
+	rest := k.sorted[from:]
+	return rest[:sort.Search(len(rest), func(i int) bool { return !r.has(rest[i]) })]
+}
+
+// gaps are the revisions after the compaction that have no record. etcd makes a revision only to write one.
+func gaps(c *backend.Contents) (all []backend.Span) {
+	last := max(1, c.CompactRevision)
+	for _, r := range c.Records {
+		if r.Main > last+1 && r.Key != "" {
+			all = append(all, backend.Span{First: last + 1, Last: r.Main - 1})
+		}
+		last = max(last, r.Main)
+	}
+	return all
+}
+
+func spansText(spans []backend.Span) string {
+	const shown = 10
+	var texts []string
+	for _, s := range spans[:min(len(spans), shown)] {
+		if s.Last == math.MaxInt64 {
+			texts = append(texts, fmt.Sprintf("from %d on", s.First))
+		} else {
+			texts = append(texts, fmt.Sprintf("%d to %d", s.First, s.Last))
+		}
+	}
+	if len(spans) > shown {
+		texts = append(texts, plural.Of(len(spans)-shown, "more range"))
+	}
+	return "revisions " + plural.Enumerate(texts)
+}
+
+// flaw says how the records contradict each other. Empty: they do not.
+func (k *keyspace) flaw() string {
+	if missing := gaps(k.Contents); len(missing) > 0 {
+		return "it lacks " + spansText(missing)
+	}
+	seen := make(map[string]*backend.Record, len(k.versions))
+	for _, r := range k.Records {
+		before := cmp.Or(seen[r.Key], &backend.Record{}) // a deletion has version 0, too
+		seen[r.Key] = r
+		follows := r.Version == before.Version+1 || (r.Tombstone && before.Version > 0)
+		switch {
+		case r.Key == "":
+		case r.Main < k.Swept && (r.Tombstone || before.Key != ""):
+			return fmt.Sprintf("it has a version of key %.200q that a compaction has removed, so deleted keys may have returned", r.Key)
+		case r.Main > k.CompactRevision && !follows:
+			return fmt.Sprintf("it lacks the version of key %.200q before revision %d", r.Key, r.Main)
+		}
+	}
+	return ""
+}
+
+// disagreement names a key that differs between a database and a later one of its history. kept says that no request has deleted a key.
+func disagreement(earlier, later *keyspace, kept func(key string) bool) string {
+	at := earlier.Revision
+	for _, r := range slices.Concat(earlier.Records, later.UpTo(at)) {
+		was, is := earlier.at(r.Key, at), later.at(r.Key, at)
+		if was.Equal(is) {
+			continue
+		}
+		if is == nil && later.CompactRevision > at {
+			if replaced := len(later.versions[r.Key]) > 0 || was.Lease != 0 || !kept(r.Key); replaced {
+				continue
+			}
+		}
+		return fmt.Sprintf("key %.200q at revision %d", r.Key, at)
+	}
+	return ""
+}

@@ -1,0 +1,219 @@
+package rescue
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/boltfile"
+)
+
+// mostRoots is how many of the root pages that a scan finds are tried.
+const mostRoots = 4
+
+// recoverOwn adds the bases that can be got out of the member's database, unless all evidence supports that as it is. bbolt writes a commit to free
+// pages, so the one before it is whole until etcd writes again.
+func (d *Data) recoverOwn(ctx context.Context) error {
+	own := d.Bases[0]
+	if own.size == 0 {
+		return nil
+	}
+	var commits []*Base
+	if own.pages != nil {
+		commits = []*Base{own}
+		if own.Damage == nil && own.Freelist != nil {
+			commits[0] = own.derive(WithoutFreelist, own.Contents)
+		}
+		if previous := own.pages.Previous(); previous != nil {
+			commits = append(commits, own.derive(PreviousCommit, own.reader.Read(previous)))
+		}
+	}
+	if found, err := d.recoverWhole(ctx, commits); found || err != nil {
+		return err
+	}
+	if slices.ContainsFunc(d.Bases, func(b *Base) bool { return b.flawless() && d.unusable(b, 0) == "" && d.reaches(b) == d.Log.Last() }) {
+		return nil // the rest could not do better
+	}
+	records, roots, err := backend.Scan(boltfile.Headless(ctx, own.file, own.size, own.corrupt))
+	if err != nil {
+		return err
+	}
+	var scanned []*Base
+	for _, root := range roots[:min(len(roots), mostRoots)] {
+		scanned = append(scanned, own.derive(NewestRoot, own.reader.Read(root)))
+	}
+	if own.pages == nil {
+		commits = scanned[:min(len(scanned), 2)] // the pages of earlier ones were used again
+		if found, err := d.recoverWhole(ctx, commits); found || err != nil {
+			return err
+		}
+	}
+	return errors.Join(d.addReadable(ctx, commits), d.addSalvaged(ctx, slices.Concat(commits, scanned), records))
+}
+
+// unloggedAfter is a revision of the member's database that neither a base has, nor an entry after that can make. 0: there is none. If etcd starts
+// with a WAL that has lost its end, it gives those indexes to other entries.
+func (d *Data) unloggedAfter(b *Base) int64 {
+	own, q, written := d.Bases[0], d.requests, map[string]int{}
+	if own.fit.other && own.fit.wrong > 0 {
+		return 0 // it is another cluster's
+	}
+	for _, r := range own.Records[len(own.UpTo(b.Revision)):] {
+		if r.Tombstone && q.lastSweep > b.ConsistentIndex {
+			continue
+		}
+		if written[r.Key]++; written[r.Key] > len(between(q.touches[q.keyHash(r.Key)], b.ConsistentIndex+1, d.Log.Last())) {
+			return r.Main
+		}
+	}
+	return 0
+}
+
+// reaches is the last entry that the WAL leads to from a base.
+func (d *Data) reaches(b *Base) uint64 { return d.Log.Around(b.ConsistentIndex).Last }
+
+// recoverWhole looks for a base without a flaw in a file's last commit and the one before it.
+func (d *Data) recoverWhole(ctx context.Context, commits []*Base) (found bool, err error) {
+	if len(commits) == 0 {
+		return false, nil
+	}
+	own, last := d.Bases[0], commits[0]
+	if err := d.judge(ctx, last); err != nil {
+		return false, err
+	}
+	if last.flawless() && last.ConsistentIndex > 0 {
+		if last != own {
+			d.Bases = append(d.Bases, last)
+		}
+		// One that is older than the WAL may have a stale root page.
+		if d.reaches(last) >= d.Log.Last() {
+			return true, d.crossCheck(ctx, last, commits[len(commits)-1])
+		}
+	}
+	take := func(b *Base) bool {
+		// Without a WAL that continues the last commit, the one before it is nearly as far.
+		continued := d.Log.Term(last.ConsistentIndex) != 0
+		if b == nil || !b.flawless() || (continued && d.reaches(b) < d.reaches(last)) {
+			return false
+		}
+		if continued && own.State == Sound && d.unloggedAfter(b) > 0 {
+			return false // it is the WAL that lacks writes
+		}
+		d.Bases, own.replaced = append(d.Bases, b), !own.flawless()
+		return continued || b.ConsistentIndex >= last.ConsistentIndex || !last.flawless()
+	}
+	for _, previous := range commits[1:] {
+		if err := d.judge(ctx, previous); err != nil || take(previous) {
+			return true, err
+		}
+	}
+	for _, b := range commits {
+		if rewound, err := d.rewind(ctx, b); err != nil || take(rewound) {
+			return true, err
+		}
+	}
+	return false, nil
+}
+
+// crossCheck compares a flawless commit with the one before it, which alone can show that it has lost keys that are older than the WAL.
+func (d *Data) crossCheck(ctx context.Context, last, previous *Base) error {
+	if previous == last || previous.State != Sound {
+		return nil
+	}
+	what := d.disagreement(newKeyspace(previous.Contents), last)
+	if what == "" && last.audit.excused == 0 && last.audit.gaveUp == 0 {
+		return nil
+	}
+	// A flaw in the previous one is no damage: a commit that was interrupted has begun to use its pages.
+	if err := d.judge(ctx, previous); err != nil || !previous.flawless() {
+		return err
+	}
+	if what != "" {
+		last.fit.differs = "its " + what + " is not that of its previous commit"
+		previous.losses = []string{"the database's last two commits differ in " + what + ", and perhaps in more; nothing shows which is right"}
+	}
+	// From the previous one, etcd itself decides about the last writes.
+	if d.reaches(previous) >= d.reaches(last) {
+		d.Bases, last.replaced = append(d.Bases, previous), what != "" || previous.audit.excused < last.audit.excused || previous.audit.gaveUp < last.audit.gaveUp
+	}
+	return nil
+}
+
+// rewind drops the revisions of a commit from its first damage on, so that the WAL makes them again. Nil: that is not possible, or not sure to be right.
+func (d *Data) rewind(ctx context.Context, b *Base) (*Base, error) {
+	if len(b.Incomplete) > 0 || b.ConsistentIndex == 0 || b.flawless() {
+		return nil, nil
+	}
+	a, err := d.audit(ctx, newKeyspace(b.Contents))
+	if err != nil || a.leaseFlaw() != "" {
+		return nil, err
+	}
+	missing := slices.Concat(b.Holes, gaps(b.Contents))
+	if altered := d.compare(b, nil).altered; altered > 0 {
+		missing = append(missing, backend.Span{First: altered, Last: altered})
+	}
+	// With no revision missing or altered, etcd has numbered on after the last one that it found. Those get other numbers now.
+	renumbers := len(missing) == 0
+	if renumbers && (a.misfit == 0 || slices.ContainsFunc(b.Records[len(b.UpTo(a.below)):], d.requests.isNamed)) {
+		return nil, nil
+	}
+	const attempts = 4 // each reads the WAL
+	revision, index := b.Revision, b.ConsistentIndex
+	if renumbers {
+		index = a.misfit - 1
+	}
+	for _, s := range missing {
+		revision = min(revision, s.First-1)
+	}
+	for range attempts {
+		c := d.cut(b.Contents, revision, index)
+		if c == nil || len(between(d.requests.settings, c.ConsistentIndex+1, b.ConsistentIndex)) > 0 {
+			return nil, nil
+		}
+		if keys := newKeyspace(c); d.setLeases(keys) > 0 || lacksKeyOf(keys, b.Records) {
+			return nil, nil
+		}
+		rewound := b.derive(Rewound, c)
+		if err := d.judge(ctx, rewound); err != nil || rewound.audit.misfit == 0 {
+			return rewound, err
+		}
+		index = rewound.audit.misfit - 1
+	}
+	return nil, nil
+}
+
+// cut returns the contents up to the last revision, within two limits, that only one entry can have made. That entry is their index. Nil: there is no
+// such revision since the compaction.
+func (d *Data) cut(c *backend.Contents, revision int64, index uint64) *backend.Contents {
+	for _, r := range slices.Backward(c.UpTo(revision)) {
+		if r.Main < c.CompactRevision {
+			break
+		}
+		if writer := d.requests.writerOf(r); writer > 0 && writer <= index {
+			earlier := withRecords(c, c.UpTo(r.Main))
+			earlier.ConsistentIndex, earlier.ConsistentTerm = writer, d.Log.Term(writer)
+			return earlier
+		}
+	}
+	return nil
+}
+
+// withRecords returns a copy that has other records, and no damage.
+func withRecords(c *backend.Contents, records []*backend.Record) *backend.Contents {
+	other := &backend.Contents{Facts: c.Facts, Buckets: map[string]map[string][]byte{}}
+	maps.Copy(other.Buckets, c.Buckets)
+	other.SetRecords(records)
+	return other
+}
+
+// lacksKeyOf says that a later record has changed a key that should exist and does not. The WAL would not make that record again.
+func lacksKeyOf(keys *keyspace, records []*backend.Record) bool {
+	return slices.ContainsFunc(records, func(r *backend.Record) bool {
+		if r.Main <= keys.Revision || r.Tombstone {
+			return false
+		}
+		return r.Created <= keys.Revision && keys.at(r.Key, keys.Revision) == nil
+	})
+}

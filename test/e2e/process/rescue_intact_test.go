@@ -1,0 +1,78 @@
+package process
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"syscall"
+	"testing"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
+)
+
+// oddRequest draws from all that the API allows, with so few keys, values and leases that many requests repeat each other or fail.
+func oddRequest(r *rand.Rand, depth int) clientv3.Op {
+	key := func() string { return fmt.Sprintf("%d/%d", r.IntN(3), r.IntN(4)) }
+	value := fmt.Sprint([]uint64{0, 1, r.Uint64()}[r.IntN(3)])
+	if depth < 2 && r.IntN(2) == 0 {
+		result := []string{"=", "!=", "<", ">"}[r.IntN(4)]
+		condition := []clientv3.Cmp{
+			clientv3.Compare(clientv3.ModRevision(key()), result, r.IntN(2)*r.IntN(300)),
+			clientv3.Compare(clientv3.CreateRevision(key()[:2]), result, r.IntN(2)*r.IntN(300)).WithPrefix(),
+			clientv3.Compare(clientv3.Version(key()), result, r.IntN(3)),
+			clientv3.Compare(clientv3.Value(key()), result, value),
+			clientv3.Compare(clientv3.LeaseValue(key()), result, r.IntN(3)),
+		}[r.IntN(5)]
+		return clientv3.OpTxn([]clientv3.Cmp{condition}, []clientv3.Op{oddRequest(r, depth+1), oddRequest(r, depth+1)}, []clientv3.Op{oddRequest(r, depth+1)})
+	}
+	ops := []clientv3.Op{
+		clientv3.OpPut(key(), value, clientv3.WithLease(clientv3.LeaseID(1+r.IntN(2)))),
+		clientv3.OpPut("0/0", "", clientv3.WithIgnoreValue()),
+		clientv3.OpPut(key(), value, clientv3.WithIgnoreLease()),
+		clientv3.OpDelete(key()),
+		clientv3.OpDelete(key()[:2], clientv3.WithPrefix()),
+		clientv3.OpDelete(key(), clientv3.WithFromKey()),
+		clientv3.OpGet(key(), clientv3.WithRev(r.Int64N(300))),
+		clientv3.OpPut(key(), value),
+	}
+	return ops[min(r.IntN(12), len(ops)-1)]
+}
+
+// TestRescueNoFalseAlarm: whatever clients ask for, each commit of real etcd fits its WAL.
+func TestRescueNoFalseAlarm(t *testing.T) {
+	t.Parallel()
+	r, sets, requests := seeds.Rand(t), []string{"etcd37"}, 600
+	if e2e.Soaking() {
+		sets, requests = slices.Sorted(maps.Keys(snapshotsOften)), 1500
+	}
+	for _, set := range sets {
+		k, ctx := startRecording(t, set), t.Context()
+		leases := pb.NewLeaseClient(k.client.ActiveConnection())
+		for i := range requests {
+			switch n := r.IntN(100); {
+			case i == 50:
+				k.fillSegment()
+			case i%200 == 199:
+				k.compact(r)
+			case n < 5:
+				_, _ = leases.LeaseGrant(ctx, &pb.LeaseGrantRequest{ID: 1 + r.Int64N(2), TTL: 3600})
+			case n < 8:
+				_, _ = leases.LeaseRevoke(ctx, &pb.LeaseRevokeRequest{ID: 1 + r.Int64N(2)})
+			default:
+				_, _ = k.client.Do(ctx, oddRequest(r, 0))
+			}
+			if i > 200 && i%19 == 0 {
+				k.note(false)
+			}
+		}
+		k.stop(k.members[0], syscall.SIGKILL)
+		for _, m := range k.moments {
+			plugin(t, "doctor", "--data-dir", k.lay(t, k.commits[m.commit], k.wal[:m.walEnd])).Contains(t, 0, "the data is intact")
+		}
+	}
+}
