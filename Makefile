@@ -186,15 +186,18 @@ define soak-part
 		| tee bin/$@.log | grep --line-buffered -E '^(---|ok|FAIL|PASS|panic)|_(kills|idle|outage|soak)_test.go' | grep --line-buffered -vE ': (after|all members serve)|is seen|: *[0-9.]+s (Pending|Running|Waiting)'
 endef
 
-.PHONY: soak soak-kills soak-matrix soak-rolls soak-shapes soak-scenarios soak-alone soak-lint soak-lab
-soak: ## Run soak-kills and soak-matrix side by side, then soak-rolls, soak-shapes, soak-scenarios, soak-alone and soak-lint; brings up the lab
-	$(call step,soak,$(MAKE) --no-print-directory -k -j2 soak-kills soak-matrix; shared=$$?; $(MAKE) --no-print-directory -k -j1 soak-rolls soak-shapes soak-scenarios soak-alone soak-lint && [ $$shared = 0 ])
+.PHONY: soak soak-seeds soak-kills soak-matrix soak-rolls soak-shapes soak-scenarios soak-alone soak-lint soak-lab
+soak: ## Run soak-kills and soak-matrix side by side, then soak-seeds, soak-rolls, soak-shapes, soak-scenarios, soak-alone and soak-lint; brings up the lab
+	$(call step,soak,$(MAKE) --no-print-directory -k -j2 soak-kills soak-matrix; shared=$$?; $(MAKE) --no-print-directory -k -j1 soak-seeds soak-rolls soak-shapes soak-scenarios soak-alone soak-lint && [ $$shared = 0 ])
 
 soak-kills: soak-lab ## Kill members KILLS (200) times, and ROLL_KILLS (1000) processes during rolls
 	$(call soak-part,-parallel 2 -run '$(SOAK_KILLS)' ./test/e2e/cluster)
 
 soak-matrix: soak-lab ## Try all versions, sizes and kinds of restore; restore clusters that were killed KILLS (200) times
 	$(call soak-part,-parallel 2 -run '$(SOAK_MATRIX)' -skip '$(SOAK_ALONE)' ./test/e2e/... ./test/lab ./internal/task/executor)
+
+soak-seeds: ## Run the unit tests of the packages that make random choices, with new seeds
+	$(call soak-part,$(addprefix ./,$(sort $(dir $(shell git grep -l '/test/seeds"' -- 'internal/*_test.go' 'pkg/*_test.go')))))
 
 soak-rolls: soak-lab ## Roll and upgrade clusters of all sizes under full load, beside all kinds of trouble
 	$(call soak-part,-parallel 2 -run '$(SOAK_ROLLS)' ./test/e2e/cluster)
@@ -214,7 +217,7 @@ bin/released: FORCE
 
 .PHONY: explore
 explore: soak-lab build ## Draw COUNT (10) scenarios from SEED, or for DURATION, or run FILES; see docs/explore.md
-	@ETCDMEMBER_LAB=1 REDUCE=$(or $(REDUCE),1) go test -tags soak -count=1 -v -timeout 0 -run '^Test$(if $(FILES),Scenarios,Explore)$$' ./test/explore
+	@ETCDMEMBER_LAB=1 SEED=$(or $(SEED),$$RANDOM$$RANDOM) REDUCE=$(or $(REDUCE),1) go test -tags soak -count=1 -v -timeout 0 -run '^Test$(if $(FILES),Scenarios,Explore)$$' ./test/explore
 
 soak-alone: soak-lab ## Measure idle members and a roll, kill the controller after each step, take the API server and a node away
 	$(call soak-part,-parallel 1 -run '$(SOAK_ALONE)' ./test/e2e/cluster ./test/lab)

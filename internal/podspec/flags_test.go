@@ -2,16 +2,17 @@ package podspec
 
 import (
 	"flag"
-	"math/rand/v2"
 	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // TestFlagsAsEtcd compares random command lines with package flag, by which etcd reads them.
 func TestFlagsAsEtcd(t *testing.T) {
-	r := rand.New(rand.NewPCG(37, 0))
+	r := seeds.Rand(t)
 	pick := func(all ...string) string { return all[r.IntN(len(all))] }
 	for range 500 {
 		line, variable := "", pick("", "v")

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 var configMaps = map[string]map[string]string{
@@ -146,7 +147,7 @@ func TestReadSidecar(t *testing.T) {
 
 // TestScriptsAsShell: a directory that is read in a random script is the one that a real shell passes to etcd.
 func TestScriptsAsShell(t *testing.T) {
-	const seed = 27
+	seed := seeds.One(t)
 	r, known := rand.New(rand.NewPCG(seed, 0)), 0
 	pick := func(all ...string) string { return all[r.IntN(len(all))] }
 	value := func() string {

@@ -1,13 +1,13 @@
 package safety
 
 import (
-	"math/rand/v2"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // TestPruneArchive asks for volume a, which was copied to b, and that to c.
@@ -61,7 +61,7 @@ func TestPruneArchive(t *testing.T) {
 
 // TestFilledOf: a record is read as it was written, but not for another volume, and not if it is cut off.
 func TestFilledOf(t *testing.T) {
-	random := rand.New(rand.NewPCG(1, 2))
+	random := seeds.Rand(t)
 	for range 100 {
 		want := Filled{Volume: string(rune(random.IntN(0x800))), Task: "roll", Since: time.Unix(random.Int64N(1<<32), 0).UTC()}
 		read := func(text, volume string) Filled {

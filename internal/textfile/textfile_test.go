@@ -2,7 +2,6 @@ package textfile
 
 import (
 	"bytes"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
@@ -10,11 +9,13 @@ import (
 
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/unicode"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // TestEncodings: any text is read back as it was written, also with characters that Plain would replace.
 func TestEncodings(t *testing.T) {
-	r, letters := rand.New(rand.NewPCG(37, 0)), []rune("aZ0 \r\n\u00a0ä€🔑")
+	r, letters := seeds.Rand(t), []rune("aZ0 \r\n\u00a0ä€🔑")
 	for range 100 {
 		want := "p"
 		for range r.IntN(12) {

@@ -9,6 +9,8 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 func (r ran) says(t *testing.T, code int, parts ...string) {
@@ -64,7 +66,7 @@ func TestEtcdctlOutput(t *testing.T) {
 		t.Run(file, func(t *testing.T) {
 			here(t, "doctor", "-f", file).says(t, 1, "Degraded. 2 of 3", "CRITICAL AlarmRaised: cp-1:", "cp-3: does not answer", "can't tell why a member fails")
 			validate(t, "clusterstatus", here(t, "doctor", "etcd", "-f", file, "-o", "json").stdout)
-			text, r := string(readFile(t, file)), rand.New(rand.NewPCG(uint64(seed), 0))
+			text, r := string(readFile(t, file)), rand.New(rand.NewPCG(seeds.One(t)+uint64(seed), 0))
 			for range 10 {
 				from := r.IntN(len(text))
 				part := text[from : from+r.IntN(len(text)-from)]

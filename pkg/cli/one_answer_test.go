@@ -24,6 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/report/collect"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // given runs the plugin with a standard input.
@@ -138,7 +139,7 @@ func TestOneAnswerFromLogs(t *testing.T) {
 	cluster := serveState(t, "testdata/cases/full-database-logged-once/objects.yaml", now, func(of source.LogOf) string {
 		return map[string]string{"etcd-1": fmt.Sprint(log.Load())}[of.Pod]
 	})
-	for seed := range uint64(10) {
+	for seed := range seeds.Range(t, 10) {
 		r, text, full, isSlow := rand.New(rand.NewPCG(seed, 0)), "", false, false
 		for _, age := range []time.Duration{2 * time.Hour, 15 * time.Minute, 5 * time.Minute, 10 * time.Second} {
 			message := messages[r.IntN(len(messages))]

@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // identity are the fields that name something, which a report keeps.
@@ -93,7 +95,7 @@ kind: ConfigMap
 metadata: {name: etcd-main, namespace: shoot--lab--a}
 data: {a: zqsecret}
 `
-	seed := rand.Uint64()
+	seed := seeds.One(t)
 	for i, share := range []float64{0.05, 0.3} {
 		p := &planter{random: rand.New(rand.NewPCG(seed, uint64(i))), share: share, secrets: []string{"zqsecret"}}
 		var planted strings.Builder

@@ -5,10 +5,12 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 func TestParseReceived(t *testing.T) {
-	for seed := range uint64(100) {
+	for seed := range seeds.Range(t, 100) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		text, want := "", map[ID]float64{}
 		for _, n := range random.Perm(40)[:20] { // some IDs begin with others

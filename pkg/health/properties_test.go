@@ -16,6 +16,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // input is a cluster whose times are relative to present.
@@ -138,7 +139,7 @@ func combined(all []input, seed uint64) input {
 func TestProperties(t *testing.T) {
 	all := inputs(t)
 	tried := slices.Clone(all)
-	for seed := range uint64(1000) {
+	for seed := range seeds.Range(t, 1000) {
 		in := combined(all, seed)
 		tried = append(tried, newInput(in.name, in.Cluster))
 	}

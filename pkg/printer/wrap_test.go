@@ -1,15 +1,16 @@
 package printer
 
 import (
-	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // TestWrap: at any width no word is lost, and a command stays on one line, whatever it has in quotes.
 func TestWrap(t *testing.T) {
 	commands := []string{`kubectl patch x -p '{"a":"b; c. d, e"}' -n ns && kubectl delete pod a b`, "kubectl etcdmember snapshot a --to a.db", "kubectl get pv | grep Released"}
-	r := rand.New(rand.NewPCG(1, 2))
+	r := seeds.Rand(t)
 	for range 1000 {
 		c, width := commands[r.IntN(len(commands))], 30+r.IntN(100)
 		text := strings.Repeat("wörd ", r.IntN(40)) + "do: " + c + []string{"", "; then wait", ". Then wait"}[r.IntN(3)]

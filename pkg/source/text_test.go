@@ -1,12 +1,13 @@
 package source
 
 import (
-	"math/rand/v2"
 	"reflect"
 	"strings"
 	"testing"
 
 	"golang.org/x/text/encoding/unicode"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // dumped are objects as 'kubectl get -o yaml' prints them, one by one.
@@ -77,7 +78,7 @@ func TestSavedAgain(t *testing.T) {
 			in(unicode.LittleEndian, unicode.IgnoreBOM), in(unicode.BigEndian, unicode.IgnoreBOM),
 		},
 	}
-	random := rand.New(rand.NewPCG(1, 2))
+	random := seeds.Rand(t)
 	for range 500 {
 		text := dumped[0]
 		for _, d := range dumped[1:] {
@@ -110,7 +111,7 @@ func TestCutOff(t *testing.T) {
 	if s, err := parse(t, list+end); err != nil || len(s.pods) != 1 {
 		t.Fatalf("%+v, %v", s, err)
 	}
-	random := rand.New(rand.NewPCG(1, 2))
+	random := seeds.Rand(t)
 	for range 200 {
 		part := list[:random.IntN(len(list)+1)]
 		if s, err := parse(t, part); err == nil {

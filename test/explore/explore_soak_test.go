@@ -9,7 +9,6 @@ import (
 	"hash/crc32"
 	"io"
 	"math"
-	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -19,6 +18,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // fromRoot resolves a path as make's user means it.
@@ -102,13 +102,12 @@ func TestScenarios(t *testing.T) {
 
 // TestExplore runs COUNT scenarios of SEED, or begins new ones for DURATION.
 func TestExplore(t *testing.T) {
-	seed := setting(t, "SEED", rand.Uint64N(1e6), func(s string) (uint64, error) { return strconv.ParseUint(s, 10, 64) })
+	seed := seeds.One(t)
 	duration, count := setting(t, "DURATION", 0, time.ParseDuration), 10
 	if duration > 0 {
 		count = math.MaxInt
 	}
 	count = setting(t, "COUNT", count, strconv.Atoi)
-	t.Logf("SEED=%d", seed)
 	s, next, begun := newSession(t), draws(seed), time.Now()
 	inTime := func() bool {
 		return duration == 0 || time.Since(begun)+time.Duration(len(s.postponed))*usualTime < duration

@@ -13,6 +13,8 @@ import (
 
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 const (
@@ -170,23 +172,24 @@ func Start(t testing.TB, o Options) *Recorder {
 		r.watching.Go(func() { w.run(watchers) })
 	}
 	interval := time.Duration(float64(time.Second) * float64(o.Writers+o.Registers) / o.Rate)
+	seed := seeds.One(t)
 	for i := range o.Writers {
 		client, name := connect(), fmt.Sprintf("writer-%d", i)
-		r.clients.Go(func() { r.write(clients, client, name, interval) })
+		r.clients.Go(func() { r.write(clients, client, name, interval, rand.New(rand.NewPCG(seed, uint64(i)))) })
 	}
 	for i := range o.Registers {
 		client, name := connect(), fmt.Sprintf("register-%d", i)
-		r.clients.Go(func() { r.swap(clients, client, name, interval) })
+		r.clients.Go(func() { r.swap(clients, client, name, interval, rand.New(rand.NewPCG(seed, uint64(o.Writers+i)))) })
 	}
 	return r
 }
 
 // pace calls do at each interval, beginning at a random time within the first, until ctx ends or the history is full.
-func (r *Recorder) pace(ctx context.Context, interval time.Duration, do func(n int)) {
+func (r *Recorder) pace(ctx context.Context, interval time.Duration, random *rand.Rand, do func(n int)) {
 	select {
 	case <-ctx.Done():
 		return
-	case <-time.After(rand.N(interval)):
+	case <-time.After(time.Duration(random.Int64N(int64(interval)))):
 	}
 	ticks := time.NewTicker(interval)
 	defer ticks.Stop()
@@ -207,11 +210,11 @@ func (r *Recorder) isFull() bool {
 }
 
 // write is what a writer does.
-func (r *Recorder) write(ctx context.Context, client *clientv3.Client, name string, interval time.Duration) {
+func (r *Recorder) write(ctx context.Context, client *clientv3.Client, name string, interval time.Duration, random *rand.Rand) {
 	const readEvery = 5
 	slots := make(chan struct{}, inFlight)
 	var requests sync.WaitGroup
-	r.pace(ctx, interval, func(n int) {
+	r.pace(ctx, interval, random, func(n int) {
 		select {
 		case slots <- struct{}{}:
 		default:
@@ -233,15 +236,15 @@ func (r *Recorder) write(ctx context.Context, client *clientv3.Client, name stri
 }
 
 // swap is what a register's client does.
-func (r *Recorder) swap(ctx context.Context, client *clientv3.Client, name string, interval time.Duration) {
+func (r *Recorder) swap(ctx context.Context, client *clientv3.Client, name string, interval time.Duration, random *rand.Rand) {
 	var key string
 	var known Version
-	r.pace(ctx, interval, func(n int) {
+	r.pace(ctx, interval, random, func(n int) {
 		o := Operation{Client: name, Kind: Get, Key: r.register()}
 		if o.Key != key {
 			key, known = o.Key, Version{}
 		}
-		switch dice := rand.N(10); {
+		switch dice := random.IntN(10); {
 		case dice < 3:
 		case dice < 5:
 			o.Kind, o.Value = Put, fmt.Sprintf("%s.%d", name, n)

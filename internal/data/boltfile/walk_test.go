@@ -10,11 +10,13 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	bolt "go.etcd.io/bbolt"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // TestBolt: every database that bbolt writes is sound, and read as bbolt reads it.
 func TestBolt(t *testing.T) {
-	for seed := range uint64(12) {
+	for seed := range seeds.Range(t, 12) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		path := filepath.Join(t.TempDir(), "db")
 		options := &bolt.Options{NoSync: true, NoFreelistSync: seed%2 == 0, PageSize: []int{0, 1 << 10, 16 << 10}[seed%3]}

@@ -1,10 +1,11 @@
 package location
 
 import (
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 var all = []Kind{File, Stream, Claim, Bucket, Backup, Member, Archive, Auto}
@@ -30,7 +31,7 @@ func TestParse(t *testing.T) {
 // TestParseProperties: a location is read back from its text, its path leads nowhere else, and a URL is a file only with file=.
 func TestParseProperties(t *testing.T) {
 	pieces := []string{"s3://", "gs://", "pvc/", "file=", "member=", "archive=", "backup", "auto", "-", "/", "/", "..", ".", "abc", "x.db", ":", "@", "?", " ", "\x1b", "ü"}
-	random, kinds := rand.New(rand.NewPCG(1, 2)), map[Kind]bool{}
+	random, kinds := seeds.Rand(t), map[Kind]bool{}
 	for range 50_000 {
 		text := ""
 		for range 1 + random.IntN(6) {

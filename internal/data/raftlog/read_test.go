@@ -101,7 +101,7 @@ func spoil(t *testing.T, path string, r *rand.Rand) {
 // TestRead: whatever is damaged, no entry is returned that a leader has replaced or that has other data, and no end is lost without a word.
 func TestRead(t *testing.T) {
 	var found, all int
-	for seed := range uint64(100) {
+	for seed := range seeds.Range(t, 100) {
 		r, dir := rand.New(rand.NewPCG(seed, 0)), filepath.Join(t.TempDir(), "wal")
 		valid, last := write(t, dir, r)
 		log, err := Read(t.Context(), dir)

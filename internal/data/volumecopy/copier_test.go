@@ -21,6 +21,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 func must(t testing.TB, err error) {
@@ -145,7 +146,7 @@ func (c *endsAfter) Done() <-chan struct{} {
 
 // TestCopyIsExact: whatever happens between and during passes, and to the copier, the last pass leaves an exact copy.
 func TestCopyIsExact(t *testing.T) {
-	for seed := range uint64(16) {
+	for seed := range seeds.Range(t, 16) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r, pairs := rand.New(rand.NewPCG(seed, 0)), []Pair{newPair(t), newPair(t)}
 			change := func() {

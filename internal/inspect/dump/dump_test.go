@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -17,6 +16,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/report"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // found is a Sink that keeps everything.
@@ -72,7 +72,7 @@ var tricky = []string{
 
 // TestListsAreStreamed: a list gives the same objects in each notation, although it is many times larger than what may be parsed at once.
 func TestListsAreStreamed(t *testing.T) {
-	random := rand.New(rand.NewPCG(1, 2))
+	random := seeds.Rand(t)
 	for round := range 24 {
 		var items []any
 		var want []string

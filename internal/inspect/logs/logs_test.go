@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // formats has logs, and their worst message as LEVEL TEXT.
@@ -74,7 +75,7 @@ func TestAnyLog(t *testing.T) {
 		lines = append(lines, strings.Split(log, "\n")...)
 	}
 	slices.Sort(lines)
-	for seed := range uint64(60) {
+	for seed := range seeds.Range(t, 60) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		noise := func() string {
 			var out strings.Builder

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 var t0 = time.Date(2026, 12, 1, 6, 0, 0, 0, time.UTC)
@@ -164,7 +165,7 @@ func TestAdvanceFromForeignStage(t *testing.T) {
 // that lag behind, what is published is legal, complete and without duplicates.
 func TestRandomWalk(t *testing.T) {
 	seen := []Stage{Learner, Follower, Leader}
-	for seed := range uint64(500) {
+	for seed := range seeds.Range(t, 500) {
 		r := rand.New(rand.NewPCG(seed, 4))
 		var mine History
 		var published []v1alpha1.Transition

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // The files in testdata are trimmed from what etcd-backup-restore 0.44 has logged and answered in pods of etcd-druid.
@@ -191,7 +192,7 @@ func TestLogInAnyParts(t *testing.T) {
 		whole := running(t, 3, true)
 		whole.silent(lines)
 		want, _ := json.Marshal([]any{whole.status.Transitions, whole.status.LastRestoration, whole.data(), whole.events})
-		for seed := range uint64(30) {
+		for seed := range seeds.Range(t, 30) {
 			r, m := rand.New(rand.NewPCG(seed, 1)), running(t, 3, true)
 			for end := 0; end < len(lines); {
 				from := r.IntN(end + 1)
@@ -219,7 +220,7 @@ func TestAnyText(t *testing.T) {
 	}
 	metrics, latest := read(t, "leader.metrics"), read(t, "latest.json")
 	stages := []lifecycle.Stage{lifecycle.Unknown, lifecycle.Unknown, lifecycle.Learner, lifecycle.Follower, lifecycle.Leader}
-	for seed := range uint64(100) {
+	for seed := range seeds.Range(t, 100) {
 		r, m := rand.New(rand.NewPCG(seed, 2)), running(t, 3, true)
 		damaged := func(text string) string {
 			at := r.IntN(len(text))

@@ -3,7 +3,6 @@ package campaign
 import (
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"strings"
 	"testing"
 	"time"
@@ -19,6 +18,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 func TestParse(t *testing.T) {
@@ -50,7 +50,7 @@ func TestParse(t *testing.T) {
 // TestWindowLength checks random windows against the number of minutes of a day at which they are open.
 func TestWindowLength(t *testing.T) {
 	const day = 24 * 60
-	random, midnight := rand.New(rand.NewPCG(1, 2)), time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC)
+	random, midnight := seeds.Rand(t), time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC)
 	for range 100 {
 		from, length := random.IntN(day), 1+random.IntN(day-1)
 		text := fmt.Sprintf("%d:%02d-%02d:%02d", from/60, from%60, (from+length)%day/60, (from+length)%60)

@@ -12,6 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // want runs the campaign, and checks its state and how many tasks there have been in all.
@@ -26,7 +27,7 @@ func (w *world) want(t *testing.T, o RunOptions, state document.CampaignState, c
 
 // TestLimitsHold checks each limit whenever a task is created, in random fleets whose command is killed at random.
 func TestLimitsHold(t *testing.T) {
-	for seed := range uint64(150) {
+	for seed := range seeds.Range(t, 150) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		w := newWorld(1+random.IntN(5), random.IntN(3), document.CampaignLimits{Concurrency: 1 + random.IntN(4), MaxFailures: 1 + random.IntN(3)})
 		sound := true

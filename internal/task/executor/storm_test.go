@@ -15,6 +15,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // storm is a series of random faults while a task works on a cluster, caused by people, GitOps tools, kubelets, nodes,
@@ -346,7 +347,7 @@ func TestStorm(t *testing.T) {
 		return otherwise
 	}
 	found := map[string]int{}
-	for seed, last := number("SEED", 0), number("SEED", 0)+number("STORMS", 100); seed < last; seed++ {
+	for seed := range seeds.Range(t, number("STORMS", 100)) {
 		task, replicas, weather := forecast(seed)
 		wrong := blow(t, task, replicas, weather, nil)
 		if len(wrong) == 0 {

@@ -10,10 +10,11 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 func TestListener(t *testing.T) {
-	for seed := range uint64(200) {
+	for seed := range seeds.Range(t, 200) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		ip := [][4]byte{{10, 0, 0, 1}, {1, 0, 0, 10}, {}}[random.IntN(3)]
 		port, state, want := 2379+random.IntN(2), 9+random.IntN(2), ""

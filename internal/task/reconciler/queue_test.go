@@ -12,11 +12,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // TestQueueLimit has passes in random order see a cache that is behind. The limit must hold, and all tasks must get their turn.
 func TestQueueLimit(t *testing.T) {
-	for seed := range uint64(100) {
+	for seed := range seeds.Range(t, 100) {
 		random, now := rand.New(rand.NewPCG(seed, 0)), time.Unix(1e9, 0)
 		tasks := make([]v1alpha1.EtcdMemberTask, 12)
 		for i := range tasks {

@@ -20,6 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // rollWithin is far beyond what a roll of three members takes on a busy machine.
@@ -208,7 +209,7 @@ func besideKills(t *testing.T) {
 
 	// The first goes to the other class, so that the StatefulSet is made anew, too.
 	r.beside(t, "the controller is killed", 1, func(t *testing.T, before map[string]*corev1.PersistentVolumeClaim) {
-		seed := e2e.EnvNumber(t, "SEED", uint64(time.Now().UnixNano()))
+		seed := seeds.One(t)
 		random := rand.New(rand.NewPCG(seed, 0))
 		task := r.ask(t, `{"rollVolumes":{"storageClassName":"`+besideClass+`","size":"`+besideSize+`","soak":"1s"}}`)
 		last, after := int32(0), []string(nil)

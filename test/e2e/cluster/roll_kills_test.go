@@ -12,14 +12,15 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // TestRollKills rolls volumes from one class to the other and back, and meanwhile kills the controller, etcd and agents at random
 // moments, ROLL_KILLS times in all: each roll succeeds, and no acknowledged write is lost. SEED repeats a run's choices.
 func TestRollKills(t *testing.T) {
 	t.Parallel()
-	kills, seed := int(e2e.EnvNumber(t, "ROLL_KILLS", 1000)), e2e.EnvNumber(t, "SEED", uint64(time.Now().UnixNano()))
-	t.Logf("SEED=%d ROLL_KILLS=%d", seed, kills)
+	kills, seed := int(e2e.EnvNumber(t, "ROLL_KILLS", 1000)), seeds.One(t)
+	t.Logf("ROLL_KILLS=%d", kills)
 	r := startRolling(t, lab.EtcdOptions{StorageClass: lab.ClassStandard, Size: "384Mi"})
 	k := &killing{supervisedPods: r.supervisedPods, random: rand.New(rand.NewPCG(seed, 0))}
 	w, begun, done := r.write(t), time.Now(), 0

@@ -16,6 +16,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // killTargets are the stages in each of which something is killed.
@@ -40,8 +41,8 @@ type killing struct {
 // cluster, one leader, no write lost. KILLS says how often (by default once in each stage), and SEED repeats a run's choices.
 func TestSupervisorKills(t *testing.T) {
 	t.Parallel()
-	kills, seed := int(e2e.EnvNumber(t, "KILLS", uint64(len(killTargets)))), e2e.EnvNumber(t, "SEED", uint64(time.Now().UnixNano()))
-	t.Logf("SEED=%d KILLS=%d", seed, kills)
+	kills, seed := int(e2e.EnvNumber(t, "KILLS", uint64(len(killTargets)))), seeds.One(t)
+	t.Logf("KILLS=%d", kills)
 	k := &killing{random: rand.New(rand.NewPCG(seed, 0)), hits: map[string]map[string]int{}}
 	begun := time.Now()
 	for i := range 1 + kills/20 {

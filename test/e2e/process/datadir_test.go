@@ -21,6 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lowcpu"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // rawCluster is a real etcd of three members, whose processes and data are the test's alone.
@@ -207,7 +208,7 @@ var snapshotsOften = map[string][]string{
 // that there are two kinds; the soak has all versions.
 func TestDataDirAfterKill(t *testing.T) {
 	t.Parallel()
-	seed := e2e.EnvNumber(t, "SEED", 1)
+	seed := seeds.One(t)
 	kills := int(e2e.EnvNumber(t, "ETCDMEMBER_KILLS", 6))
 	for set, args := range snapshotsOften {
 		if set == "etcd36" && !e2e.Soaking() {
@@ -215,7 +216,7 @@ func TestDataDirAfterKill(t *testing.T) {
 		}
 		t.Run(set, func(t *testing.T) {
 			t.Parallel()
-			t.Logf("SEED=%d ETCDMEMBER_KILLS=%d", seed, kills)
+			t.Logf("ETCDMEMBER_KILLS=%d", kills)
 			r := rand.New(rand.NewPCG(seed, uint64(len(set))))
 			seen := map[string]int{}
 			check := func(m *rawMember) datadir.Contents {

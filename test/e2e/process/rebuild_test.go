@@ -24,6 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // contentsOf has the checksum of each file below a directory.
@@ -63,8 +64,7 @@ func (c *rawCluster) newest() *rawMember {
 // acknowledged is lost, and the old data is as it was.
 func TestRebuild(t *testing.T) {
 	t.Parallel()
-	seed := e2e.EnvNumber(t, "SEED", uint64(time.Now().UnixNano()))
-	t.Logf("SEED=%d", seed)
+	seed := seeds.One(t)
 	kills := 2
 	if e2e.Soaking() {
 		kills = int(e2e.EnvNumber(t, "KILLS", 200)+2) / 3 // for each of three versions

@@ -15,7 +15,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
@@ -24,6 +23,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // rescued is what the plugin prints with -o json.
@@ -167,8 +167,7 @@ func (k *crash) rescue(t *testing.T, d damage, r *rand.Rand) (outcome string, sh
 // TestRescue kills etcd under load, damages its files, and rescues them. Each result has the original's hash at its revision, or is refused.
 func TestRescue(t *testing.T) {
 	t.Parallel()
-	seed := e2e.EnvNumber(t, "SEED", uint64(time.Now().UnixNano()))
-	t.Logf("SEED=%d", seed)
+	seed := seeds.One(t)
 	r, sets, rounds := rand.New(rand.NewPCG(seed, 0)), slices.Sorted(maps.Keys(snapshotsOften)), e2e.EnvNumber(t, "ROUNDS", 2)
 	cases := allDamage()
 	if !e2e.Soaking() {

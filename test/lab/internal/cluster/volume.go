@@ -3,10 +3,10 @@ package cluster
 import (
 	"bytes"
 	"context"
-	"crypto/rand"
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
@@ -191,7 +191,7 @@ func CorruptFile(path string, c control.Corruption) error {
 		return replaceAll(file, c.From, c.To)
 	case control.CorruptPages:
 		noise := make([]byte, used/3)
-		_, _ = rand.Read(noise) // never fails
+		_, _ = rand.NewChaCha8([32]byte{}).Read(noise) // never fails
 		_, err = file.WriteAt(noise, used/3)
 	case control.CorruptFlip:
 		err = flipHeaders(file, used)
