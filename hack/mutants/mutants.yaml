@@ -2221,6 +2221,62 @@ mutants:
   new: 'if false {'
   tests:
   - {package: ./internal/kube/mover, run: '^TestSpreadStaysMandatory$'}
+- rule: 24
+  description: the addressee may be any member
+  file: pkg/etcd/addressee.go
+  old: 'h.MemberID == a.member && '
+  new: ''
+  tests:
+  - {package: ./pkg/etcd, run: '^TestAddressee'}
+- rule: 24
+  description: the addressee may be of another cluster
+  file: pkg/etcd/addressee.go
+  old: 'a.cluster == 0 || h.ClusterID == a.cluster'
+  new: 'true'
+  tests:
+  - {package: ./pkg/etcd, run: '^TestAddressee'}
+- rule: 24
+  description: the addressee is not checked on a new connection
+  file: pkg/etcd/addressee.go
+  old: 'if a.pinned {'
+  new: 'if false {'
+  tests:
+  - {package: ./pkg/etcd, run: '^TestAddressee'}
+- rule: 24
+  description: the addressee of a snapshot is not checked
+  file: pkg/etcd/snapshot.go
+  old: '"a snapshot"); err != nil'
+  new: '"a snapshot"); false'
+  tests:
+  - {package: ./pkg/etcd, run: '^TestAddressee'}
+- rule: 24
+  description: the addressee of metrics is not checked
+  file: pkg/etcd/peers.go
+  old: 'if id != 0 &&'
+  new: 'if false &&'
+  tests:
+  - {package: ./pkg/etcd, run: '^TestAddressee'}
+- rule: 24
+  description: a client of a pod has no addressee
+  file: internal/inspect/live/live.go
+  old: 'acts: true'
+  new: 'acts: false'
+  tests:
+  - {package: ./internal/inspect/live, run: '^TestClientsCheckID$'}
+- rule: 24
+  description: a client of an endpoint has no addressee
+  file: internal/inspect/live/usage.go
+  old: 'acts: true'
+  new: 'acts: false'
+  tests:
+  - {package: ./internal/inspect/live, run: '^TestClientsCheckID$'}
+- rule: 7
+  description: remove-member takes peers that are out of reach for dead
+  file: internal/task/local/peers.go
+  old: 'case !answers:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/task/local, run: '^TestSilentAsPeer$'}
 - rule: 1
   description: remove-member removes a member that answers
   file: internal/task/removal/removal.go

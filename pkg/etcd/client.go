@@ -55,6 +55,9 @@ type Dialer func(ctx context.Context, address string) (net.Conn, error)
 type Config struct {
 	// Endpoint is the member's client URL, for example https://127.0.0.1:2379. Schemes are http and https.
 	Endpoint string
+	// MemberID and ClusterID name the member that is meant. Calls other than reads of status, keys and member list then go only over a connection on
+	// which it has answered with them, and once that has ended, all calls fail. See ErrOtherMember. 0: any.
+	MemberID, ClusterID ID
 	// TLS is used for https. Nil: the system's CAs and no client certificate.
 	TLS TLSSource
 	// Timeout is for each call, including the connection. 0: DefaultTimeout. A caller's shorter deadline counts.
@@ -70,9 +73,10 @@ type Config struct {
 	Others func(context.Context) []Config
 }
 
-// Client calls one member of an etcd cluster. It is safe for concurrent use, and its methods never exceed the timeout.
+// Client calls one member of an etcd cluster. It is safe for concurrent use, and none of its requests exceeds the timeout.
 type Client struct {
 	endpoint    string
+	addressee   addressee
 	metricsURL  string
 	timeout     time.Duration
 	tls         TLSSource
@@ -99,6 +103,7 @@ func New(config Config) (*Client, error) {
 	}
 	c := &Client{
 		endpoint:   config.Endpoint,
+		addressee:  addressee{member: config.MemberID, cluster: config.ClusterID},
 		metricsURL: config.MetricsURL,
 		timeout:    config.Timeout,
 		tls:        config.TLS,
@@ -130,7 +135,7 @@ func New(config Config) (*Client, error) {
 	}
 	c.conn, err = grpc.NewClient("passthrough:///"+hostPort(endpoint),
 		grpc.WithTransportCredentials(transport),
-		grpc.WithContextDialer(c.dialer),
+		grpc.WithContextDialer(c.addressee.dialer(c.dialer)),
 		grpc.WithConnectParams(grpc.ConnectParams{
 			Backoff:           backoff.Config{BaseDelay: 100 * time.Millisecond, Multiplier: 1.6, Jitter: 0.2, MaxDelay: maxReconnectDelay},
 			MinConnectTimeout: c.timeout,
@@ -173,6 +178,11 @@ func call[Req, Resp any](ctx context.Context, c *Client, op string, ask func(con
 // callWithin is call with a timeout of its own.
 func callWithin[Req, Resp any](ctx context.Context, c *Client, timeout time.Duration, op string, ask func(context.Context, Req, ...grpc.CallOption) (Resp, error), request Req) (Resp, error) {
 	var answer Resp
+	if !onlyReads(request) {
+		if err := c.checkAddressee(ctx, op); err != nil {
+			return answer, err
+		}
+	}
 	err := c.within(ctx, timeout, op, func(ctx context.Context) error {
 		return c.authorized(ctx, func(ctx context.Context) (err error) {
 			answer, err = ask(ctx, request)

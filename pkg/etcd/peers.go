@@ -11,11 +11,22 @@ import (
 )
 
 // ReceivedFrom reads from the member's metrics how many bytes of raft messages it has got from a peer since it started. On the leader
-// that grows with each heartbeat that the peer answers.
+// that grows with each heartbeat that the peer answers. Metrics have a connection of their own, so they must name Config.MemberID themselves.
 func (c *Client) ReceivedFrom(ctx context.Context, peer ID) (bytes float64, err error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
-	err = c.get(ctx, c.metricsURL, func(body io.Reader) (err error) { bytes, err = parseReceived(body, peer); return err })
+	err = c.get(ctx, c.metricsURL, func(body io.Reader) error {
+		raw, err := io.ReadAll(body)
+		if err != nil {
+			return err
+		}
+		text, id := string(raw), c.addressee.member
+		if id != 0 && !strings.Contains(text, `etcd_server_id{server_id="`+id.String()+`"}`) {
+			return fmt.Errorf("they are not those of member %s", id)
+		}
+		bytes, err = parseReceived(strings.NewReader(text), peer)
+		return err
+	})
 	if err != nil {
 		return 0, fmt.Errorf("reading metrics at %s: %w", c.metricsURL, err)
 	}

@@ -19,6 +19,9 @@ var errSnapshotIncomplete = errors.New("the snapshot is incomplete: its checksum
 // checksum. The member needs no quorum for it, except for a login. With authentication, only root may call it. The
 // context limits the whole transfer.
 func (c *Client) Snapshot(ctx context.Context, w io.Writer) (int64, error) {
+	if err := c.checkAddressee(ctx, "a snapshot"); err != nil {
+		return 0, err
+	}
 	fail := func(err error) error { return &CallError{Op: "a snapshot", Endpoint: c.endpoint, Err: err} }
 	var stream pb.Maintenance_SnapshotClient
 	var part *pb.SnapshotResponse

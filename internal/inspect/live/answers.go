@@ -29,7 +29,24 @@ type query struct {
 	distrusted bool
 	// mayUseTLS: it has closed a plain connection, and its workload does not say what it expects.
 	mayUseTLS bool
+	// acts: the client is for requests to the member whose IDs were observed, and not for finding these out.
+	acts bool
 }
+
+// open makes the client.
+func (m *query) open(config etcd.Config) (err error) {
+	if m.acts {
+		if config.MemberID, err = etcd.ParseID(m.ID.Value); err != nil {
+			config.MemberID = unknownID
+		}
+		config.ClusterID, _ = etcd.ParseID(m.ClusterID.Value) // a member that is only listed has none
+	}
+	m.client, err = etcd.New(config)
+	return err
+}
+
+// unknownID is that of no member: one that has not told its ID can be read, and nothing acts on it (rule 24).
+const unknownID = ^etcd.ID(0)
 
 // ask sends all requests at once, so that a member that does not answer costs one timeout.
 func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {

@@ -42,7 +42,14 @@ func (e *Endpoints) Cluster(ctx context.Context, urls []string) (model.Cluster, 
 	}
 	e.ask(ctx, given, urls)
 	members, listed, strays := sortOut(withoutProxies(&c, given))
-	e.askListed(ctx, listed, urls)
+	var again []*query
+	if len(listed) > 0 { // Otherwise each member has a URL, and those that they advertise may be out of reach.
+		again = atOwnURLs(members)
+	}
+	e.askListed(ctx, slices.Concat(listed, again), urls)
+	for _, m := range again {
+		preferOwnURL(members, m)
+	}
 	for _, m := range eliminate(listed, strays) {
 		c.Problems = append(c.Problems, model.Problem{Subject: m.live.Endpoint, Err: fmt.Errorf("no member advertises this URL, and none answers there: %s", m.live.Err)})
 	}
@@ -54,7 +61,7 @@ func (e *Endpoints) Cluster(ctx context.Context, urls []string) (model.Cluster, 
 		set(&m.Live, m.live, m.at)
 		c.Members = append(c.Members, *m.Member)
 	}
-	for _, m := range slices.Concat(given, listed) {
+	for _, m := range slices.Concat(given, listed, again) {
 		m.close()
 	}
 	model.SortMembers(c.Members)
@@ -142,9 +149,7 @@ func (e *Endpoints) connect(m *query, given []string) (*credentials, error) {
 		}
 		return others
 	}
-	var err error
-	m.client, err = etcd.New(config)
-	return &credentials{byURL: true, tls: config.TLS}, err
+	return &credentials{byURL: true, tls: config.TLS}, m.open(config)
 }
 
 func (e *Endpoints) config(endpoint string, dial etcd.Dialer) etcd.Config {
@@ -175,6 +180,8 @@ func sortOut(given []*query) (members, listed, strays []*query) {
 				m.Name = name
 			}
 			members = append(members, m)
+		default:
+			preferOwnURL(members, m)
 		}
 	}
 	for _, entry := range list {
@@ -194,14 +201,42 @@ func sortOut(given []*query) (members, listed, strays []*query) {
 	return members, listed, strays
 }
 
+// atOwnURLs returns a second query for each member that has answered at a URL which may be a load balancer's. One on this machine stays: by it, advice
+// and measurements know the local member.
+func atOwnURLs(members []*query) (again []*query) {
+	for _, m := range members {
+		if u, err := url.Parse(m.live.Endpoint); err == nil && !onlyThere(u.Hostname()) && !m.isAtOwnURL() {
+			again = append(again, listedOnly(m.ownEntry()))
+		}
+	}
+	return again
+}
+
+// preferOwnURL replaces a member's answer by a second one, if only that is from a URL which the member advertises.
+func preferOwnURL(members []*query, second *query) {
+	if i := slices.IndexFunc(members, second.isSame); i >= 0 && second.status != nil && second.isAtOwnURL() && !members[i].isAtOwnURL() {
+		second.Name = members[i].Name
+		members[i] = second
+	}
+}
+
+func (m *query) isAtOwnURL() bool { return slices.ContainsFunc(m.ownEntry().ClientURLs, m.isAt) }
+
+// ownEntry is the member in its own list. Zero: it has returned none.
+func (m *query) ownEntry() model.Listed {
+	if i := slices.IndexFunc(m.live.List, func(l model.Listed) bool { return l.ID == m.ID.Value }); i >= 0 {
+		return m.live.List[i]
+	}
+	return model.Listed{}
+}
+
 // isSame reports whether two answers are of one member. The ID does not prove that: members that were restored separately have the same.
 func (m *query) isSame(o *query) bool {
 	if m.ID.Value != o.ID.Value || m.ClusterID.Value != o.ClusterID.Value {
 		return false
 	}
-	own := func(l model.Listed) bool { return l.ID == m.ID.Value }
-	i, k := slices.IndexFunc(m.live.List, own), slices.IndexFunc(o.live.List, own)
-	return i < 0 || k < 0 || (m.live.List[i].Name == o.live.List[k].Name && slices.Equal(m.live.List[i].ClientURLs, o.live.List[k].ClientURLs))
+	a, b := m.ownEntry(), o.ownEntry()
+	return a.ID == "" || b.ID == "" || (a.Name == b.Name && slices.Equal(a.ClientURLs, b.ClientURLs))
 }
 
 func nameOf(id string, list []model.Listed) string {

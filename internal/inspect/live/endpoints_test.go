@@ -3,6 +3,7 @@ package live
 import (
 	"context"
 	"crypto/tls"
+	"errors"
 	"fmt"
 	"net"
 	"strings"
@@ -154,5 +155,39 @@ func TestEndpointsTLS(t *testing.T) {
 	}
 	if c, _ := NewEndpoints(Options{}).Cluster(t.Context(), nil); len(c.Members) != 0 || c.Unmanaged != model.ByEndpoints {
 		t.Errorf("of no URL: %+v", c)
+	}
+}
+
+// TestOwnURLs: a member is reached at the URL that it advertises, if that works, and not at a balancer's.
+func TestOwnURLs(t *testing.T) {
+	list := []*pb.Member{{ID: 0xa0, Name: "cp-1", ClientURLs: []string{"http://n1:2379"}}, {ID: 0xa1, Name: "cp-2", ClientURLs: []string{"http://n2:2379"}}}
+	first := (&fakeEtcd{id: 0xa0, quota: 1, members: list}).serve(t, nil)
+	for want, own := range map[string]string{"http://n1:2379": first, "http://balancer:2379": ""} {
+		e := NewEndpoints(Options{Timeout: inTime, Dialer: network(map[string]string{"balancer": first, "n1": own})})
+		c, err := e.Cluster(t.Context(), []string{"http://balancer:2379"})
+		if got := c.Member("cp-1").Live.Value; err != nil || got.Endpoint != want || !got.Serves {
+			t.Errorf("got %+v, %v; want it to serve at %s", got, err, want)
+		}
+	}
+}
+
+// TestClientsCheckID: the clients of controller and plugin do not act on a member with another ID than was observed, or with none.
+func TestClientsCheckID(t *testing.T) {
+	hosts := map[string]string{"main-0": (&fakeEtcd{id: 0xa0}).serve(t, nil)}
+	for id, want := range map[string]error{"a0": nil, "a1": etcd.ErrOtherMember, "": etcd.ErrOtherMember} {
+		c := clusterOf("main-0")
+		m := &c.Members[0]
+		m.ID.Value, m.Live.Value.Endpoint = id, "http://main-0:2379"
+		inPod, podErr := asks(Options{}, hosts).Client(t.Context(), c, m)
+		atURL, urlErr := NewEndpoints(Options{Timeout: inTime, Dialer: network(hosts)}).Client(m)
+		if err := errors.Join(podErr, urlErr); err != nil {
+			t.Fatal(err)
+		}
+		for where, client := range map[string]*MemberClient{"in a pod": inPod, "at a URL": atURL} {
+			if _, err := client.HashKV(t.Context(), 0); !errors.Is(err, want) {
+				t.Errorf("member %q %s: got %v, want %v", id, where, err, want)
+			}
+			client.Close()
+		}
 	}
 }

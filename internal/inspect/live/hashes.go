@@ -3,6 +3,7 @@ package live
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"sync"
 
@@ -48,6 +49,9 @@ func hashAt(ctx context.Context, members []*query, revision int64) (settled bool
 		wg.Go(func() {
 			m.live.Hash, m.live.HashErr = nil, ""
 			h, err := m.client.HashKV(ctx, revision)
+			if err == nil && h.MemberID != m.status.MemberID {
+				err = fmt.Errorf("%s: %w by now, %s", m.live.Endpoint, etcd.ErrOtherMember, h.MemberID)
+			}
 			if err != nil {
 				errs[i], m.live.HashErr = err, err.Error()
 				return

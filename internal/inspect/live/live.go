@@ -206,8 +206,7 @@ func (l *Querier) connect(ctx context.Context, c *model.Cluster, m *query, crede
 	config := l.config(c, m.Member, m.route, credentials)
 	config.Session, config.Others = l.session(c, m.Member), l.others(c, m.Name, credentials)
 	m.live.Endpoint = config.Endpoint
-	var err error
-	m.client, err = etcd.New(config)
+	err := m.open(config)
 	m.distrusted = err != nil
 	return err
 }
@@ -248,7 +247,7 @@ func (l *Querier) limited(ctx context.Context) (context.Context, context.CancelF
 // Client returns a client of one member, for requests beyond its facts. The caller closes it. The error says why the
 // member can't be reached from here, for example that a Secret may not be read.
 func (l *Querier) Client(ctx context.Context, c *model.Cluster, member *model.Member) (*MemberClient, error) {
-	m := &query{Member: member}
+	m := &query{Member: member, acts: true}
 	if err := l.connect(ctx, c, m, l.credentials(ctx, c)); err != nil {
 		m.close()
 		return nil, fmt.Errorf("can't ask member %s of %s in namespace %s: %w", member.Name, c.Key.Argument(), c.Key.Namespace, err)

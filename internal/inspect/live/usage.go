@@ -94,7 +94,7 @@ func (r *usageReading) page(ctx context.Context) (more bool, size int, err error
 
 // Client returns a client of a member that Cluster has returned, for requests beyond its facts. The caller closes it.
 func (e *Endpoints) Client(member *model.Member) (*MemberClient, error) {
-	m := &query{Member: member, live: model.Live{Endpoint: member.Live.Value.Endpoint}}
+	m := &query{Member: member, acts: true, live: model.Live{Endpoint: member.Live.Value.Endpoint}}
 	if _, err := e.connect(m, nil); err != nil {
 		return nil, fmt.Errorf("can't ask member %s: %w", member.Name, err)
 	}
