@@ -186,7 +186,6 @@ func (o *observer) add(begun, ended time.Time, s sample) {
 		s.voters = 0 // their earlier answers would hide a short loss of quorum
 	} else {
 		o.served = ended
-		s.voters = max(s.voters, s.quorum) // a linearizable read needs a quorum
 	}
 	if e.Failures == nil {
 		e.Failures = new(int64)

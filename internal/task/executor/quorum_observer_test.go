@@ -114,7 +114,8 @@ func TestObserverOfHibernatedCluster(t *testing.T) {
 func TestEvidenceOfFailedSamples(t *testing.T) {
 	healthy := sample{reads: 3, voters: 3, quorum: 2}
 	for want, between := range map[string]sample{
-		"1 failed, gap 2s, 0 voters, unobserved 0s": {voters: 3, quorum: 2}, // a short loss of quorum
+		"1 failed, gap 2s, 0 voters, unobserved 0s": {voters: 3, quorum: 2},           // a short loss of quorum
+		"0 failed, gap 1s, 1 voters, unobserved 0s": {reads: 1, voters: 1, quorum: 2}, // two are defragmented, and still vote
 		"0 failed, gap 1s, 3 voters, unobserved 2s": {quorum: 2, blind: true},
 	} {
 		o := &observer{}

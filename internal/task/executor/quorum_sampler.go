@@ -24,7 +24,7 @@ func (h *clusterActuator) sampler(c *model.Cluster) sampler {
 }
 
 func newSampler(c *model.Cluster, open Connector) sampler {
-	s := &liveSampler{open: open, cluster: *c}
+	s := &liveSampler{open: open, cluster: *c, begun: time.Now()}
 	s.access.Store(new(c.Access))
 	for _, m := range c.Members {
 		if !m.SourceCluster {
@@ -40,9 +40,12 @@ type liveSampler struct {
 	open    Connector
 	cluster model.Cluster
 	members []*sampledMember
+	begun   time.Time
 	// access names the present Secrets, which a rotation renames.
 	access     atomic.Pointer[model.Access]
 	hibernated atomic.Bool
+	// observed has by name when the task itself last saw a member serve. Its new connections find a new pod sooner than ours.
+	observed sync.Map
 	// asked is when the member list was last read, and quorum the result.
 	asked  time.Time
 	quorum int
@@ -59,6 +62,11 @@ type sampledMember struct {
 }
 
 func (s *liveSampler) update(c *model.Cluster) {
+	for i := range c.Members {
+		if m := &c.Members[i]; m.Live.Value.Serves {
+			s.observed.Store(m.Name, m.Live.Time)
+		}
+	}
 	if c.Access.Service != "" { // Otherwise its StatefulSet is being recreated.
 		s.access.Store(new(c.Access))
 		s.hibernated.Store(c.Wanted.Or(-1) == 0)
@@ -97,9 +105,14 @@ func (s *liveSampler) sample(ctx context.Context) sample {
 	wg.Wait()
 	got.quorum, got.blind = s.quorum, got.reads == 0 && (unasked.Load() || s.hibernated.Load())
 	for _, m := range s.members {
-		if time.Since(m.served) < servedWithin {
+		observed, ok := s.observed.Load(m.Name)
+		if time.Since(m.served) < servedWithin || (ok && time.Since(observed.(time.Time)) < servedWithin) {
 			got.voters++
 		}
+	}
+	// A read needs the votes of a quorum, but a member that is being defragmented votes without serving. So it stands in only for missing answers.
+	if unasked.Load() || time.Since(s.begun) < servedWithin {
+		got.voters = max(got.voters, got.quorum)
 	}
 	return got
 }
