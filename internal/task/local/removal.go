@@ -3,6 +3,7 @@ package local
 import (
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
@@ -52,9 +53,21 @@ func (r remover) Facts(ctx context.Context, t *v1alpha1.EtcdMemberTask) (removal
 		if removal.Decide(t, f).Kind != roll.Act {
 			return f, nil // even a silent member would not be removed
 		}
-		received, err := r.receivedBy(ctx, c, v.Membership.Leader, string(t.Spec.Members[0].UID))
-		if err != nil || r.leader == v.Membership.Leader {
-			f.Silent, f.Unheard = received == r.received, err
+		leader, id := c.Member(v.Membership.Leader), string(t.Spec.Members[0].UID)
+		if leader == nil {
+			f.Unheard = errors.New("the members name no leader that can be asked")
+			return f, nil
+		}
+		received, err := r.receivedBy(ctx, c, leader, id)
+		if err != nil { // With --listen-client-http-urls, as k3s and RKE2 set it, only the leader's own machine can read its metrics.
+			f.ByPeerURL = true
+			if f.Silent, f.Unheard = silentAsPeer(ctx, c, leader.Live.Value.List, id); f.Unheard != nil {
+				f.Unheard = fmt.Errorf("%w; and %w", err, f.Unheard)
+			}
+			return f, nil
+		}
+		if r.leader == v.Membership.Leader {
+			f.Silent = received == r.received
 			return f, nil
 		}
 		r.leader, r.received = v.Membership.Leader, received
@@ -66,16 +79,12 @@ func (r remover) Facts(ctx context.Context, t *v1alpha1.EtcdMemberTask) (removal
 	}
 }
 
-func (r remover) receivedBy(ctx context.Context, c *model.Cluster, leader, from string) (bytes float64, err error) {
+func (r remover) receivedBy(ctx context.Context, c *model.Cluster, leader *model.Member, from string) (bytes float64, err error) {
 	id, err := etcd.ParseID(from)
 	if err != nil {
 		return 0, err
 	}
-	m := c.Member(leader)
-	if m == nil {
-		return 0, errors.New("the members name no leader that can be asked")
-	}
-	err = r.runner.call(ctx, c, m, func(client *etcd.Client) (err error) { bytes, err = client.ReceivedFrom(ctx, id); return err })
+	err = r.runner.call(ctx, c, leader, func(client *etcd.Client) (err error) { bytes, err = client.ReceivedFrom(ctx, id); return err })
 	return bytes, err
 }
 
@@ -91,5 +100,8 @@ func (r *Runner) PlanRemoval(ctx context.Context, t *v1alpha1.EtcdMemberTask) (d
 	}
 	p := document.NewTaskPlan(t, steps, end, r.Now())
 	p.Type = string(removal.Type)
+	if facts.ByPeerURL && facts.Silent {
+		p.Notes = append(p.Notes, "the leader's metrics can't be read, so the member counts as dead because it does not answer at its peer URL, while the others do")
+	}
 	return p, nil
 }

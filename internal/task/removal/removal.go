@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/membership"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
@@ -32,6 +33,8 @@ type Facts struct {
 	// Silent: the leader has got nothing from the member for many heartbeats. Unheard says why that is unknown.
 	Silent  bool
 	Unheard error
+	// ByPeerURL: the leader does not tell, so Silent says that nothing answers at the member's peer URLs.
+	ByPeerURL bool
 	// Snapshot is the file for the snapshot. Saved: it is complete. NotSaved says why it has failed.
 	Snapshot string
 	Saved    bool
@@ -54,10 +57,14 @@ func NewTask(c *model.Cluster, nameOrID string) (*v1alpha1.EtcdMemberTask, error
 			found = append(found, v1alpha1.TaskMember{Name: cmp.Or(e.Name, e.ID), UID: v1alpha1.UID(e.ID)})
 		}
 	}
-	const shortestID = 12 // a shorter word is more likely a mistyped name
+	// An earlier run may have removed the member. But a mistyped word must not pass for that while the one that was meant is still listed.
+	removedID := notID == nil && len(nameOrID) >= shortestID && !slices.ContainsFunc(memberList(c), func(e model.Listed) bool { return resembles(e.ID, hex) })
+	removedName := nameOrID != "" && len(all) > 0 && allAnswer(c)
 	switch {
-	case len(found) == 0 && notID == nil && len(nameOrID) >= shortestID:
-		found = append(found, v1alpha1.TaskMember{Name: hex, UID: v1alpha1.UID(hex)}) // an earlier run may have removed it
+	case len(found) == 0 && removedID:
+		found = append(found, v1alpha1.TaskMember{Name: hex, UID: v1alpha1.UID(hex)})
+	case len(found) == 0 && removedName:
+		found = append(found, v1alpha1.TaskMember{Name: nameOrID, UID: noID})
 	case len(all) == 0:
 		return nil, fmt.Errorf("can't look up %q: no member of %s returns the member list", nameOrID, c.Key.Argument())
 	case len(found) == 0:
@@ -68,6 +75,34 @@ func NewTask(c *model.Cluster, nameOrID string) (*v1alpha1.EtcdMemberTask, error
 	t := task.New(c.Key, found, v1alpha1.TaskConfig{}, task.Options{})
 	t.GenerateName = c.Key.Name + "-" + Type.Command() + "-"
 	return t, nil
+}
+
+const (
+	// shortestID is a number of digits. A shorter word is more likely a name.
+	shortestID = 12
+	// noID is that of no member, so that a written plan does not remove a later one of that name.
+	noID = "0000000000000000"
+)
+
+// resembles reports whether two IDs have a run of digits in common, which random ones do not. One slip of the hand leaves at least one.
+func resembles(a, b string) bool {
+	const run = shortestID / 2
+	for i := 0; i+run <= len(a); i++ {
+		if strings.Contains(b, a[i:i+run]) {
+			return true
+		}
+	}
+	return false
+}
+
+// allAnswer reports whether no listed member is dead.
+func allAnswer(c *model.Cluster) bool {
+	for _, e := range memberList(c) {
+		if !slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.ID.Value == e.ID && m.ID.Source == model.SourceLive }) {
+			return false
+		}
+	}
+	return true
 }
 
 // memberList is that of a voter that serves, or else of any member.
@@ -93,7 +128,7 @@ func Decide(t *v1alpha1.EtcdMemberTask, f Facts) roll.Decision {
 	case !list.Known:
 		return refuse(1, v1alpha1.TaskReasonMembershipNotKnown, "no quorum confirms the member list: %s; %s", list.Why, bringBack)
 	case !listed && !sent:
-		return done("no member has ID %s", id)
+		return done("the member list has no %s", name)
 	case !listed:
 		return done("%s is removed, and %d of %d voters are healthy; the snapshot is %s", name, f.healthyWithout(id), list.Voters, f.Snapshot)
 	}
@@ -132,6 +167,8 @@ func (f Facts) objection(name, id string) roll.Decision {
 	case f.Unheard != nil:
 		return refuse(7, v1alpha1.TaskReasonNotObserved, "whether the leader hears from %s is unknown: %v. If that stays so, make sure on its node "+
 			"that it is stopped, save a snapshot, and run 'etcdctl member remove %s'", name, f.Unheard, id)
+	case !f.Silent && f.ByPeerURL:
+		return refuse(1, v1alpha1.TaskReasonMemberRuns, "%s answers at its peer URL, so it runs: check it on its node", name)
 	case !f.Silent:
 		return refuse(1, v1alpha1.TaskReasonMemberRuns, "%s does not answer here, but the leader hears from it, so it runs: check it on its node", name)
 	case f.NotSaved != nil:

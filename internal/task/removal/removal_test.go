@@ -72,10 +72,10 @@ func TestGuards(t *testing.T) {
 func TestNameOrID(t *testing.T) {
 	c := cluster("dssss")
 	list := c.Members[1].Live.Value.List
-	list[3].Name, list[4].Name = "cp-2", ""
+	list[3].Name, list[4].Name, list[3].ID = "cp-2", "", "91bc3c398fb3c146"
 	for given, want := range map[string]string{
 		"cp-0": "{cp-0 a0}", "00A0": "{cp-0 a0}", "a4": "{a4 a4}", "8e9e05c52164694d": "{8e9e05c52164694d 8e9e05c52164694d}",
-		"cp-2": "names several members", "": "has no member", "db1": "has no member",
+		"cp-2": "names several members", "": "has no member", "db1": "has no member", "91bc3c388fb3c146": "has no member", "91bc3c98fb3c146": "has no member",
 	} {
 		task, err := NewTask(c, given)
 		got := fmt.Sprint(err)

@@ -248,7 +248,6 @@ func (p plane) removeMember(t *testing.T) {
 	e2e.NoError(t, err)
 	id := fmt.Sprintf("%016x", status.Header.MemberId)
 	p.onNode(t, "move-leader", "--to="+first.Name, "--yes").Contains(t, 0)
-	remove("nobody").Contains(t, 2, `has no member "nobody"`)
 	remove(id).Contains(t, 3, last.Name+" answers")
 
 	// It votes, and no client reaches it.
@@ -275,6 +274,7 @@ func (p plane) removeMember(t *testing.T) {
 		m.Await(t)
 	}
 
+	remove("nobody").Contains(t, 2, `has no member "nobody"`)
 	remove(last.Name).Contains(t, 0, "Succeeded", last.Name+" is removed, and ", "talosctl etcd remove-member")
 	remove(id).Contains(t, 0, "nothing to do")
 	e2e.Invocation{}.Run(t, "status", "--snapshot", file).Contains(t, 0, "/registry/")
