@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/local"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -59,6 +60,7 @@ func (o *readOptions) completeEndpoints() error {
 	if err != nil {
 		return err
 	}
+	o.live.disks = local.Disks{}
 	o.live.direct = live.NewEndpoints(live.Options{
 		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", TLS: given, User: user, Hash: o.live.Hash, Details: o.live.details,
 	})
@@ -71,6 +73,7 @@ func (o *readOptions) observeEndpoints(ctx context.Context) ([]model.Cluster, he
 	if err != nil {
 		return nil, health.Options{}, fmt.Errorf("can't connect to the members: %w", err)
 	}
+	o.live.disks.Measure(&cluster, o.Now())
 	o.found, o.members, o.listError = []foundCluster{newFound(&cluster)}, map[string]model.Key{}, func(model.Kind) error { return nil }
 	return []model.Cluster{cluster}, health.Options{Now: o.Now()}, nil
 }

@@ -111,6 +111,7 @@ func (o *taskOptions) planHere(ctx context.Context, c *model.Cluster, saved *pri
 	case removes:
 		p, err = o.planRemoval(ctx, c, o.memberNames[0])
 	case saved != nil:
+		o.runner.FreeSpace, o.runner.Quota = cmp.Or(o.runner.FreeSpace, saved.FreeSpace), cmp.Or(o.runner.Quota, saved.Quota)
 		p, err = here.Replan(ctx, c, *saved, file)
 	default:
 		p, err = here.Plan(ctx, c, o.request())

@@ -73,7 +73,7 @@ func (adv *advisor) defragment(flags, after string) string {
 		return butFirst(adv.afterTasks()) + adv.connect("defrag", flags) + after
 	case compacts:
 		steps = manual.Steps{
-			manual.Do("On one member, with the revision from 'etcdctl endpoint status -w fields':", "etcdctl compact REVISION"),
+			manual.Do("On one member, with the revision from 'etcdctl endpoint status -w fields'. "+manual.CompactedAlready, "etcdctl compact REVISION"),
 			manual.Do("On one member after the other, if its disk has room for a copy of the database:", "etcdctl defrag --command-timeout 10m"),
 			manual.Do("Then:", "etcdctl alarm disarm"),
 		}

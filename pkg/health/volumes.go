@@ -35,7 +35,7 @@ func (j *volumeJudge) volumes() {
 	for _, m := range j.report.Members {
 		v, ok := m.Volume.Get()
 		if ok && v.AvailableKnown && v.Capacity > 0 && float64(v.Available) < VolumeWarning*float64(v.Capacity) {
-			j.find(DataVolumeFull, Warning, m.Name, fmt.Sprintf("%d%% of its data volume is free", percent(v.Available, v.Capacity)), j.advisor.growVolume(m.Member)+"; or find out what fills it")
+			j.find(DataVolumeFull, Warning, m.Name, fmt.Sprintf("%d%% of its data volume is free", percent(v.Available, v.Capacity)), j.advisor.growVolume(m.Member)+"; or find out what fills it, such as member/snap/db.tmp.* after a failed defragmentation")
 		}
 	}
 }

@@ -26,6 +26,8 @@ var defragment = procedure{
 	pastPointOfNoReturn: func(_ *state, m *Member) bool { return m.Record.Defragmented > 0 && !m.healthy() },
 	advance: func(s *state, m *Member) *Decision {
 		switch {
+		case m.Record.NotDefragmented != "":
+			return refuse(0, v1alpha1.TaskReasonNotDefragmented, "%s could not defragment its database: %s", m.Name, m.Record.NotDefragmented)
 		case m.Record.Defragmented > 0 && !m.healthy():
 			return wait(0, v1alpha1.TaskReasonDefragmenting, "%s is defragmenting, and %s", m.Name, s.unhealthyReason(m))
 		case !m.healthy():
@@ -35,7 +37,8 @@ var defragment = procedure{
 		case m.Record.Defragmented > 1:
 			// Once more is for a crash of ours before the first was sent. Whatever else prevented it would do so again, and each try
 			// stops the member.
-			return refuse(0, v1alpha1.TaskReasonNotDefragmented, "the database of %s was defragmented and still has %s", m.Name, m.content())
+			return refuse(0, v1alpha1.TaskReasonNotDefragmented, "the database of %s still has %s after two attempts: see its log, and delete "+
+				"member/snap/db.tmp.* in its data directory if etcd has left that", m.Name, m.content())
 		case m.Free < room(m.DBInUse):
 			return asWait(refuseNoRoom(s, m))
 		}
@@ -47,6 +50,15 @@ var defragment = procedure{
 		}
 		return act(Step{Name: DefragmentMember, Member: m.Name, UID: m.ID}, "defragment the database of %s: %s of %s in use", m.Name, bytes(m.DBInUse), bytes(m.DB))
 	},
+}
+
+// defragmentation adds the recorded failure of the member's defragmentation.
+func (l *viewBuilder) defragmentation(m *Member) {
+	for _, left := range l.task.Status.Left {
+		if left.Name == (Step{Name: DefragmentMember, Member: m.Name}).String() {
+			m.Record.NotDefragmented = left.Error
+		}
+	}
 }
 
 // content is how full the database is. DBInUse is 0 only in a plan, which can't know what compaction leaves.

@@ -262,6 +262,8 @@ type Record struct {
 	VotingSince time.Time
 	// Defragmented is how often its defragmentation was started.
 	Defragmented int
+	// NotDefragmented is the error with which etcd has given that up.
+	NotDefragmented string
 	// Revision is the one that it had before it was stopped.
 	Revision int64
 

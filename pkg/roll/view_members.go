@@ -35,6 +35,7 @@ func (l *viewBuilder) members() {
 		m.Corrupt = l.corrupt(from.ID.Or(""), m.Record.OldID)
 		l.node(&m)
 		l.measurement(&m)
+		l.defragmentation(&m)
 		l.restart(&m, from)
 		l.Members = append(l.Members, m)
 	}

@@ -247,6 +247,9 @@ func (c Cluster) SaveEach() Steps {
 	return append(steps, Do("Choose one as SNAPSHOT, and go on with its machine. They can't be merged, and the highest revision need not be the right one."))
 }
 
+// CompactedAlready ends the text of a step that compacts.
+const CompactedAlready = "The error 'required revision has been compacted' is harmless:"
+
 // Defragment frees space without a task, on the members that serve. spare says that the quorum can do without one of them.
 func (c Cluster) Defragment(compact, spare bool) Steps {
 	first := c.helper(Member{})
@@ -257,7 +260,7 @@ func (c Cluster) Defragment(compact, spare bool) Steps {
 		ctl, defrag = func(m Member) string { return talosctl(m, "etcd") }, " defrag"
 	} else if compact {
 		revision := "$(" + ctl(first) + ` endpoint status -w fields | awk '/"Revision"/ {print $3}')`
-		steps = Steps{Do("On "+first.place()+", drop the old versions of keys:", ctl(first)+" compact --physical --command-timeout 10m "+revision)}
+		steps = Steps{Do("On "+first.place()+", drop the old versions of keys. "+CompactedAlready, ctl(first)+" compact --physical --command-timeout 10m "+revision)}
 	}
 	pause := "It answers nothing meanwhile:"
 	if !spare {

@@ -24,6 +24,9 @@ type TaskPlan struct {
 	End        PlanEnd                  `json:"end"`
 	// Notes are what the plan can't check, and what to do before.
 	Notes []string `json:"notes,omitempty"`
+	// FreeSpace and Quota are the values of --free-space and --quota, in bytes. 0: none was given.
+	FreeSpace int64 `json:"freeSpace,omitempty"`
+	Quota     int64 `json:"quota,omitempty"`
 	// Summary is what a terminal shows instead of the steps. It is no part of the document, and may be nil.
 	Summary *Summary `json:"-"`
 }

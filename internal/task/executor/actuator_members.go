@@ -3,6 +3,7 @@ package executor
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -77,10 +78,14 @@ func (h *etcdActuator) defragment(ctx context.Context, c *model.Cluster, name, i
 		return err
 	}
 	defer client.Close()
-	if err := client.Defragment(ctx, defragmentTimeout); err != nil && !etcd.IsNotAnswering(err) {
+	switch err := client.Defragment(ctx, defragmentTimeout); {
+	case err == nil, etcd.IsNotAnswering(err):
+		return nil
+	case ctx.Err() != nil, etcd.IsPermissionDenied(err), errors.Is(err, etcd.ErrOtherMember):
 		return err
+	default:
+		return defragmentationError{err}
 	}
-	return nil
 }
 
 func (h *clusterActuator) compare(ctx context.Context, c *model.Cluster) (hash string, revision int64, difference string, err error) {

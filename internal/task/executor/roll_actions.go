@@ -118,7 +118,7 @@ func (e *rollEngine) actions() map[roll.Name]action {
 		roll.DefragmentMember: {
 			record:  func(s step, _ time.Time) { countDefragmentation(t, s, 1) },
 			retract: func(t *v1alpha1.EtcdMemberTask, s step) { countDefragmentation(t, s, -1) },
-			execute: func(ctx ctx, s step) error { return e.databases.defragment(ctx, c, s.Member, s.UID) },
+			execute: e.defragmentMember,
 		},
 		roll.NoteRevision:    {}, // its record is all
 		roll.CompactRevision: {execute: func(ctx ctx, _ step) error { return e.databases.compact(ctx, c, e.view.Task.Revision) }},

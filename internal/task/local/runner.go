@@ -35,9 +35,8 @@ type Runner struct {
 	// Removal is set if the task removes a member.
 	Removal *Removal
 
-	// assumed are the members for which FreeSpace counts, and databases the open database files of those on this machine, by endpoint.
-	assumed   []string
-	databases map[string]string
+	// assumed are the members for which FreeSpace counts.
+	assumed []string
 	// unlocked: the plan has said that the lock can't be taken.
 	unlocked bool
 }
@@ -72,6 +71,7 @@ func (r *Runner) observe(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*mode
 
 // Complete tries what a planned task needs with the user's own rights and network (rule 13), and notes what it must do without.
 func (r *Runner) Complete(ctx context.Context, c *model.Cluster, p *document.TaskPlan) {
+	p.FreeSpace, p.Quota = r.FreeSpace, r.Quota
 	if p.End.Kind == string(roll.Refuse) || p.Nothing() {
 		return
 	}
@@ -82,7 +82,7 @@ func (r *Runner) Complete(ctx context.Context, c *model.Cluster, p *document.Tas
 	}
 	p.Notes = append(p.Notes, "this command carries out the steps itself; if it is interrupted, run it again")
 	if p.End.Reason == v1alpha1.TaskReasonMemberUnhealthy {
-		way := "bring the unhealthy member back: 'doctor' says how"
+		way := "the command waits until --not-after, in case the member is only busy. Otherwise bring it back: 'doctor' says how"
 		if c.Unmanaged != "" {
 			way += ", and how to free a full database without it. If its machine is gone for good, use 'remove-member'"
 		}

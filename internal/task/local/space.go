@@ -9,7 +9,7 @@ import (
 // reportedWithin is how old an agent's report of free space may be to count before the user's word. It reports every five minutes.
 const reportedWithin = 10 * time.Minute
 
-// addSpace gives members their free disk space: measured on this machine, reported by an agent, or else as the user has said.
+// addSpace takes the user's word for the free disk space of members that neither Disks nor an agent has measured.
 func (r *Runner) addSpace(c *model.Cluster) {
 	now := r.Now()
 	r.assumed = nil
@@ -18,32 +18,35 @@ func (r *Runner) addSpace(c *model.Cluster) {
 		if m.DBSizeQuota.Or(0) <= 0 && r.Quota > 0 {
 			m.DBSizeQuota = model.Known(r.Quota, model.SourceLive, now)
 		}
-		free, measured := r.measure(c, m)
-		if !measured {
-			reported := m.Volume.Value.AvailableKnown && now.Sub(m.Volume.Time) < reportedWithin
-			if reported || r.FreeSpace == 0 {
-				continue
-			}
-			free, r.assumed = r.FreeSpace, append(r.assumed, m.Name)
+		reported := m.Volume.Value.AvailableKnown && now.Sub(m.Volume.Time) < reportedWithin
+		if reported || r.FreeSpace == 0 {
+			continue
 		}
+		r.assumed = append(r.assumed, m.Name)
 		volume := m.Volume.Value
-		volume.Available, volume.AvailableKnown = free, true
+		volume.Available, volume.AvailableKnown = r.FreeSpace, true
 		m.Volume = model.Known(volume, model.SourceLive, now)
 	}
 }
 
-// measure returns the free space beside the database of a member that runs on this machine.
-func (r *Runner) measure(c *model.Cluster, m *model.Member) (free int64, ok bool) {
-	endpoint := m.Live.Value.Endpoint
-	if c.Unmanaged != model.ByEndpoints || m.Live.Value.Err != "" {
-		return 0, false
+// Disks measures the disks of members that run on this machine. It remembers their open database files, by endpoint.
+type Disks map[string]string
+
+// Measure adds size and free space to the members of a cluster that was asked at its endpoints.
+func (d Disks) Measure(c *model.Cluster, now time.Time) {
+	for i := range c.Members {
+		m := &c.Members[i]
+		if m.Live.Value.Err != "" {
+			continue
+		}
+		endpoint := m.Live.Value.Endpoint
+		volume := volumeOf(d[endpoint])
+		if !volume.AvailableKnown {
+			d[endpoint] = databaseAt(endpoint)
+			volume = volumeOf(d[endpoint])
+		}
+		if volume.AvailableKnown {
+			m.Volume = model.Known(volume, model.SourceLive, now)
+		}
 	}
-	if free, ok := freeSpace(r.databases[endpoint]); ok {
-		return free, true
-	}
-	if r.databases == nil {
-		r.databases = map[string]string{}
-	}
-	r.databases[endpoint] = databaseAt(endpoint)
-	return freeSpace(r.databases[endpoint])
 }

@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // databaseAt returns the open database, as /proc/PID/fd/N, of the etcd that listens at an endpoint on this machine. Empty: there is none, or it may not be
@@ -72,11 +74,11 @@ func target(fd string) string {
 
 func isDatabase(fd string) bool { return strings.HasSuffix(target(fd), "/member/snap/db") }
 
-// freeSpace measures the file system of an open database. etcd opens it anew when it defragments, so the descriptor may be another file's by now.
-func freeSpace(fd string) (free int64, ok bool) {
+// volumeOf measures the file system of an open database. etcd opens it anew when it defragments, so the descriptor may be another file's by now.
+func volumeOf(fd string) model.Volume {
 	var fs syscall.Statfs_t
 	if syscall.Statfs(fd, &fs) != nil || !isDatabase(fd) {
-		return 0, false
+		return model.Volume{}
 	}
-	return int64(fs.Bavail) * int64(fs.Frsize), true
+	return model.Volume{Capacity: int64(fs.Blocks) * int64(fs.Frsize), Available: int64(fs.Bavail) * int64(fs.Frsize), AvailableKnown: true}
 }

@@ -2,8 +2,10 @@
 
 package local
 
+import "github.com/etcdmember/kubectl-etcdmember/pkg/model"
+
 // Control-plane nodes run Linux, so no member is on this machine.
 
 func databaseAt(string) string { return "" }
 
-func freeSpace(string) (free int64, ok bool) { return 0, false }
+func volumeOf(string) model.Volume { return model.Volume{} }
