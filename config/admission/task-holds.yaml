@@ -1,5 +1,5 @@
 # The annotations etcdmember.github.io/held-claim* of a task say which claims can't be created, and how the controller creates them again. Only the
-# controller, which has the verb control on etcdmembertasks, may set them. Whoever may change the task may remove them, to release a member by hand.
+# controller, which has the verb control on etcdmembertasks, may set them. Whoever may abort the task may remove them, to release a member by hand.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -637,7 +637,12 @@ spec:
   matchConditions:
   - expression: 'request.operation == ''DELETE'' ? !(oldObject.?status.?phase.orValue('''')
       in [''Succeeded'', ''Failed'', ''Aborted'', ''Rejected'']) : oldObject == null
-      || object.spec != oldObject.spec'
+      || object.spec != oldObject.spec || oldObject.metadata.?finalizers.orValue([]).exists(f,
+      f == ''druid.gardener.cloud/etcd-member-task'' && !(f in object.metadata.?finalizers.orValue([])))
+      || oldObject.metadata.?annotations.orValue({}).exists(k, k.startsWith(''etcdmember.github.io/'')
+      && object.metadata.?annotations[?k].orValue('''') != oldObject.metadata.annotations[k])
+      || oldObject.metadata.?labels.orValue({}).exists(k, k.startsWith(''etcdmember.github.io/'')
+      && object.metadata.?labels[?k].orValue('''') != oldObject.metadata.labels[k])'
     name: asks-something-else
   matchConstraints:
     resourceRules:
@@ -652,20 +657,27 @@ spec:
       resources:
       - etcdmembertasks
   validations:
-  - expression: variables.cleared || !variables.wildcard && variables.types.all(type,
-      variables.rights.check(type).allowed())
+  - expression: variables.cleared || !variables.wildcard && (variables.controls ||
+      variables.types.all(type, variables.rights.check(type).allowed()))
     message: an EtcdMemberTask requires the verb of its type on etcdmembertasks.druid.gardener.cloud
-    messageExpression: '''to create, pause, resume, abort or delete an EtcdMemberTask
-      of type '' + variables.types.join('', '') + '' requires the verb '' + variables.types.join('',
-      '') + '' on etcdmembertasks.druid.gardener.cloud'' + (variables.pod == ''''
-      ? '''' : '' by name, because a wildcard does not count for a pod\''s token'')
-      + ''; see ClusterRoles etcdmember-operator and etcdmember-restorer'''
+    messageExpression: '(request.operation == ''UPDATE'' && object.spec == oldObject.spec
+      ? ''to change the finalizer, annotations or labels of'' : ''to create, pause,
+      resume, abort or delete'') + '' an EtcdMemberTask of type '' + variables.types.join('',
+      '') + '' requires the verb '' + variables.types.join('', '') + '' on etcdmembertasks.druid.gardener.cloud''
+      + (variables.pod == '''' ? '''' : '' by name, because a wildcard does not count
+      for a pod\''s token'') + ''; see ClusterRoles etcdmember-operator and etcdmember-restorer'''
     reason: Forbidden
   - expression: request.operation != 'CREATE' || !object.spec.config.?restore.?image.hasValue()
       && (!has(object.spec.config.upgrade) || object.spec.config.upgrade.?sameRepository.orValue(false))
       || variables.rights.check('anyImage').allowed()
     message: to name the image of a restore, or to upgrade without spec.config.upgrade.sameRepository,
       requires the verb anyImage on etcdmembertasks.druid.gardener.cloud
+    reason: Forbidden
+  - expression: size(variables.riskyFlags) == 0 || variables.rights.check('anyImage').allowed()
+    message: to change this flag of etcd requires the verb anyImage on etcdmembertasks.druid.gardener.cloud
+    messageExpression: '''to change the flag '' + string(variables.riskyFlags[0])
+      + '' of etcd requires the verb anyImage on etcdmembertasks.druid.gardener.cloud;
+      see ClusterRole etcdmember-operator'''
     reason: Forbidden
   - expression: request.operation != 'CREATE' || !object.spec.config.?restore.?claimName.hasValue()
       || variables.rights.check('anyClaim').allowed()
@@ -683,6 +695,17 @@ spec:
     name: types
   - expression: request.operation == 'DELETE' && has(namespaceObject.metadata.deletionTimestamp)
     name: cleared
+  - expression: request.operation == 'UPDATE' && object.spec == oldObject.spec &&
+      variables.rights.check('control').allowed()
+    name: controls
+  - expression: 'request.operation != ''CREATE'' ? [] : (object.spec.config.?upgrade.?setFlags.orValue([])
+      + object.spec.config.?upgrade.?removeFlags.orValue([])).map(f, f.split(''='')[0]).filter(f,
+      !f.matches(''^(auth-token|auto-compaction|backend|bcrypt|bootstrap-defrag|compact|compaction|corrupt-check|debug|distributed-tracing|downgrade-check)(-|$)'')
+      && !f.matches(''^(election|enable|experimental|feature-gates|grpc|heartbeat|initial-election|listen-metrics|log|logger|max|memory|metrics|pre-vote)(-|$)'')
+      && !f.matches(''^(quota|raft|snapshot|socket|warning|watch)-'') && !f.matches(''^(auto-tls|cert|cipher|client|cors|host|key|listen-client|advertise-client|peer|self-signed|tls|trusted-ca)(-|$)'')
+      && !(f.startsWith(''proxy'') && !object.spec.config.upgrade.?setFlags.orValue([]).exists(s,
+      s.startsWith(''proxy''))))'
+    name: riskyFlags
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

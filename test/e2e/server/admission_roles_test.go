@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -22,7 +23,29 @@ func restrictedCases(t *testing.T, s *apiServer) []admissionCase {
 	image, claim := task("restore", map[string]any{"image": "other"}), task("restore", map[string]any{"source": "Claim", "claimName": "other"})
 	restricted, restorer := s.as(t, "restricted"), s.as(t, "restorer")
 	record := e2e.ParseObject(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: record}}`)
+	flags := func(field string, list ...any) func(context.Context, dynamic.Interface) error {
+		return task("upgrade", map[string]any{"sameRepository": true, field: list})
+	}
+	s.bind(t, "etcd", "user:only-restorer", "etcdmember-restorer-restricted")
+	s.bind(t, "etcd", "user:task-controller", "etcdmember-controller")
+	onlyRestorer, controller, holding := s.as(t, "only-restorer"), s.as(t, "task-controller"), newTask("protected", "rollPods")
+	holding.SetFinalizers([]string{v1alpha1.FinalizerTask})
+	holding.SetAnnotations(map[string]string{v1alpha1.AnnotationHeldClaims: "data-protected-0"})
+	s.in(t, "etcd", taskResource, holding)
+	unprotect := patch(taskResource, "protected", `{"metadata":{"finalizers":null}}`)
 	return []admissionCase{
+		{"restorer removes the finalizer of a roll", onlyRestorer, unprotect, "requires the verb rollPods", "etcdmember-tasks"},
+		{"restorer releases the claims of a roll", onlyRestorer, patch(taskResource, "protected", `{"metadata":{"annotations":null}}`), "the verb rollPods", "etcdmember-tasks"},
+		{"restorer labels a roll", onlyRestorer, patch(taskResource, "protected", `{"metadata":{"labels":{"team":"a"}}}`), "", ""},
+		{"operator removes the finalizer of a roll", restricted, unprotect, "", ""},
+		{"controller removes the finalizer of a roll", controller, unprotect, "", ""},
+		{"controller aborts a roll", controller, patch(taskResource, "protected", `{"spec":{"desired":"Aborted"}}`), "the verb rollPods", "etcdmember-tasks"},
+		{"restricted tunes etcd", restricted, flags("setFlags", "feature-gates=InitialCorruptCheck=true", "snapshot-count=10000", "tls-min-version=TLS1.3"), "", ""},
+		{"restricted removes old flags", restricted, flags("removeFlags", "experimental-initial-corrupt-check", "enable-v2", "proxy"), "", ""},
+		{"restricted forces a new cluster", restricted, flags("setFlags", "log-level=info", "force-new-cluster=true"), "flag force-new-cluster of etcd requires", "etcdmember-tasks"},
+		{"restricted sets an unknown flag", restricted, flags("setFlags", "unsafe-no-fsync=true"), "the verb anyImage", "etcdmember-tasks"},
+		{"restricted removes the data directory", restricted, flags("removeFlags", "data-dir"), "the verb anyImage", "etcdmember-tasks"},
+		{"operator sets any flag", s.as(t, "operator"), flags("setFlags", "unsafe-no-fsync=true"), "", ""},
 		{"restricted rolls pods", restricted, task("rollPods", nil), "", ""},
 		{"restricted upgrades within the repository", restricted, task("upgrade", map[string]any{"sameRepository": true}), "", ""},
 		{"restricted upgrades to any image", restricted, task("upgrade", nil), "requires the verb anyImage", "etcdmember-tasks"},
