@@ -28,8 +28,12 @@ type Grant struct {
 	Lack, Offer string
 	// Commands do the same with kubectl.
 	Commands []string
+	// Warning says what it gives beyond that. It may be empty.
+	Warning string
 
 	objects []*unstructured.Unstructured
+	// instead makes the right needless, and replaces the objects. It may be nil.
+	instead func(context.Context, kubeapi.DryRun) error
 	// effective reports whether the API server acts on the objects yet. It may be nil.
 	effective func(context.Context) (bool, error)
 }
@@ -44,8 +48,8 @@ var (
 	}
 )
 
-// SecretGrant returns the right to read a Secret, or nil if the controller has it. Each Secret has its own role, so a rotation only adds one.
-func (c *Controller) SecretGrant(ctx context.Context, client dynamic.Interface, namespace, name string) (*Grant, error) {
+// secretGrant returns the right to read a Secret, or nil if the controller has it. Each Secret has its own role, so a rotation only adds one.
+func (c *Controller) secretGrant(ctx context.Context, client dynamic.Interface, namespace, name string) (*Grant, error) {
 	// The name may come from an annotation, and a shell could take it for another command.
 	if len(utilvalidation.IsDNS1123Subdomain(name)) > 0 {
 		return nil, fmt.Errorf("%q is no name of a Secret", name)
@@ -134,6 +138,9 @@ func StorePullSecret(ctx context.Context, client dynamic.Interface, namespace, n
 
 // Give applies the grant's objects, and waits until they count. With a dry run it only finds out whether the user may.
 func (g *Grant) Give(ctx context.Context, client dynamic.Interface, dryRun kubeapi.DryRun) error {
+	if g.instead != nil {
+		return g.instead(ctx, dryRun)
+	}
 	options := metav1.ApplyOptions{FieldManager: v1alpha1.FieldManagerCLI, Force: true, DryRun: dryRun.Options()}
 	for _, obj := range g.objects {
 		_, err := client.Resource(grantResources[obj.GetKind()]).Namespace(obj.GetNamespace()).Apply(ctx, obj.GetName(), obj, options)

@@ -90,6 +90,9 @@ func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) (lacks []
 		if err != nil {
 			klog.V(2).InfoS("Can't check what the controller lacks", "err", err)
 		} else if g != nil {
+			if g.Warning != "" {
+				o.warn("%s", g.Warning)
+			}
 			if assumed {
 				g.Lack = "if it runs in namespace " + controller.Namespace + ", " + g.Lack
 			}
@@ -100,7 +103,7 @@ func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) (lacks []
 	asksMembers := typ != task.Archive && typ != task.Restore && c.Wanted.Or(1) > 0
 	needsLogin := slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.Live.Value.NeedsLogin })
 	for _, name := range c.Access.Secrets() {
-		g, err := controller.SecretGrant(ctx, client, c.Key.Namespace, name)
+		g, err := controller.AccessGrant(ctx, client, c, name)
 		used := c.Access.TLS
 		if name == c.Access.LoginSecret {
 			used = needsLogin

@@ -59,7 +59,7 @@ var mayImport = map[string][]string{
 	"internal/member/adopt":                  {"pkg/apis", "pkg/model", "internal/member/bootstrap", "internal/failure", "internal/kube/kubeapi", "internal/plural", "pkg/etcd"},
 	"internal/data/archives":                 {"internal/safety", "pkg/apis", "pkg/model", "pkg/health", "internal/failure", "internal/kube/kubeapi"},
 	"internal/restore/clone":                 {"pkg/apis", "pkg/model", "internal/member/adopt", "internal/failure", "internal/kube/kubeapi", "internal/kube/statefulset", "internal/restore/restorepods"},
-	"internal/install":                       {"config/crd", "pkg/apis", "internal/member/bootstrap", "internal/failure", "internal/kube/kubeapi", "internal/install/manifests", "internal/plural", "internal/task/taskclient"},
+	"internal/install":                       {"config/crd", "pkg/apis", "pkg/model", "internal/member/bootstrap", "internal/failure", "internal/kube/kubeapi", "internal/install/manifests", "internal/plural", "internal/task/taskclient"},
 	"internal/install/manifests":             {"config"},
 	"internal/podspec":                       {"pkg/apis", "pkg/model"},
 	"internal/inspect/logs":                  {"pkg/model"},

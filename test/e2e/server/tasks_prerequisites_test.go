@@ -3,11 +3,13 @@ package server
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"regexp"
 	"strings"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -15,6 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/install"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
 )
 
 // testWithoutMembers: a task's command creates the EtcdMembers that are missing. Plans, dry runs and users who may not create nothing.
@@ -104,4 +107,37 @@ func testSecretGrant(t *testing.T, s *apiServer) {
 		}
 		return nil
 	})
+	testCAKey(t, s)
+}
+
+// testCAKey: the pods mount only the certificate of a Secret that also has the CA's key, as with Kubermatic.
+func testCAKey(t *testing.T, s *apiServer) {
+	pod := e2e.ParseObject(t, `{apiVersion: v1, kind: Pod, spec: {volumes: [{name: ca, secret: {secretName: ca, items: [{key: ca.crt, path: ca.crt}]}}],
+		containers: [{name: etcd, image: "etcd:3.6.4", volumeMounts: [{name: ca, mountPath: /ca}, {name: data, mountPath: /data}],
+		command: [etcd, --data-dir=/data, --trusted-ca-file=/ca/ca.crt, --cert-file=/tls/tls.crt, --key-file=/tls/tls.key,
+		"--listen-client-urls=https://0.0.0.0:2379", "--advertise-client-urls=https://main:2379"]}]}}`)
+	ns := rollable(t, s, "ca-key", func(o *unstructured.Unstructured) {
+		o.SetAnnotations(map[string]string{v1alpha1.AnnotationClientTLSSecret: "client/tls.crt,tls.key"})
+		set(t, o, pod.Object["spec"], "spec", "template", "spec")
+	})
+	ca := e2e.MustGet[*pki.Authority](t)(pki.NewAuthority("ca"))
+	client := e2e.MustGet[pki.Pair](t)(ca.Issue(pki.Subject{CommonName: "root", Client: true}))
+	secrets := corev1.SchemeGroupVersion.WithResource("secrets")
+	const secret = `{apiVersion: v1, kind: Secret, metadata: {name: %s}, stringData: {%s: %q, tls.key: %q}}`
+	s.in(t, ns, secrets, e2e.ParseObject(t, fmt.Sprintf(secret, "ca", "ca.crt", ca.Cert, ca.Key)))
+	s.in(t, ns, secrets, e2e.ParseObject(t, fmt.Sprintf(secret, "client", "tls.crt", client.Cert, client.Key)))
+	grant := []string{"roll-pods", "main", "-n", ns, "--grant", "--yes", "--wait=false"}
+	s.plugin(t, append(grant, "--dry-run=server")...).Contains(t, 0, "warning: Secret ca also has the private key of a CA")
+
+	s.merge(t, ns, secrets, "client", fmt.Sprintf(`{"stringData":{"ca.crt":%q}}`, ca.Cert))
+	s.plugin(t, grant...).Contains(t, 0, "its CA is read from Secret client")
+	controller := e2e.MustGet[*install.Controller](t)(install.FindController(t.Context(), s.Dynamic))
+	for name, want := range map[string]bool{"ca": false, "client": true} {
+		if got, err := controller.MayReadSecret(t.Context(), s.Dynamic, ns, name); got != want || err != nil {
+			t.Errorf("the controller may read Secret %s: got %t (%v), want %t", name, got, err, want)
+		}
+	}
+	if said := s.plugin(t, "plan", "roll-pods", "main", "-n", ns).Stderr; strings.Contains(said, "may not read") {
+		t.Errorf("got %s, want nothing to be lacking", said)
+	}
 }

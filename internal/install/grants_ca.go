@@ -1,0 +1,95 @@
+package install
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/tls"
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/dynamic"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// AccessGrant returns what the controller lacks of one of a cluster's Secrets, or nil. A right covers a whole Secret, so one with the private key
+// of a CA is avoided where possible.
+func (c *Controller) AccessGrant(ctx context.Context, client dynamic.Interface, cluster *model.Cluster, name string) (*Grant, error) {
+	g, err := c.secretGrant(ctx, client, cluster.Key.Namespace, name)
+	if g == nil {
+		return nil, err
+	}
+	data, a := secretData(ctx, client, cluster.Key.Namespace, name), cluster.Access
+	if !hasCAKey(data) {
+		return g, nil
+	}
+	if onlyForCA := name != a.ClientSecret && name != a.LoginSecret; onlyForCA {
+		if better := copyOfCA(ctx, client, cluster, data[cmp.Or(a.CAKey, caFile)]); better != nil {
+			better.Lack = g.Lack
+			return better, nil
+		}
+	}
+	g.Warning = fmt.Sprintf("Secret %s also has the private key of a CA, so whoever may read it can issue certificates. "+
+		"The controller does not need that key: prefer a Secret without it (docs/inspect/query-members.md#tls)", name)
+	return g, nil
+}
+
+const caFile = "ca.crt"
+
+// copyOfCA points the controller to the same certificate in the client's Secret. Nil: there is none, the user has named the CA's Secret, or may
+// not annotate the StatefulSet.
+func copyOfCA(ctx context.Context, client dynamic.Interface, cluster *model.Cluster, ca []byte) *Grant {
+	key, secret := cluster.Key, cluster.Access.ClientSecret
+	copied := bytes.TrimSpace(secretData(ctx, client, key.Namespace, secret)[caFile])
+	if key.Kind != model.KindStatefulSet || len(copied) == 0 || !bytes.Equal(copied, bytes.TrimSpace(ca)) {
+		return nil
+	}
+	sets := client.Resource(appsv1.SchemeGroupVersion.WithResource("statefulsets")).Namespace(key.Namespace)
+	annotate := func(ctx context.Context, dryRun kubeapi.DryRun) error {
+		patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, v1alpha1.AnnotationCASecret, secret)
+		options := metav1.PatchOptions{FieldManager: v1alpha1.FieldManagerCLI, DryRun: dryRun.Options()}
+		if _, err := sets.Patch(ctx, key.Name, types.MergePatchType, patch, options); err != nil {
+			return kubeapi.Explain(err, "annotate %s in namespace %s", key.Argument(), key.Namespace)
+		}
+		return nil
+	}
+	set, err := sets.Get(ctx, key.Name, metav1.GetOptions{})
+	if err != nil || set.GetAnnotations()[v1alpha1.AnnotationCASecret] != "" || annotate(ctx, kubeapi.DryRunServer) != nil {
+		return nil
+	}
+	return &Grant{
+		Offer: fmt.Sprintf("annotate %s so that its CA is read from Secret %s, because Secret %s also has the CA's private key",
+			key.Argument(), secret, cluster.Access.CASecret),
+		Commands: []string{fmt.Sprintf("kubectl annotate %s -n %s %s=%s", key.Argument(), key.Namespace, v1alpha1.AnnotationCASecret, secret)},
+		instead:  annotate,
+	}
+}
+
+// secretData is nil if the user can't read the Secret, and so can't grant it either.
+func secretData(ctx context.Context, client dynamic.Interface, namespace, name string) map[string][]byte {
+	var secret corev1.Secret
+	obj, err := client.Resource(secretResource).Namespace(namespace).Get(ctx, name, metav1.GetOptions{})
+	if err != nil || runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, &secret) != nil {
+		return nil
+	}
+	return secret.Data
+}
+
+// hasCAKey reports whether an entry is the key of a CA's certificate in another one. A key that is encrypted or alone is known only by its name.
+func hasCAKey(data map[string][]byte) bool {
+	for _, certificate := range data {
+		for _, key := range data {
+			if pair, err := tls.X509KeyPair(certificate, key); err == nil && pair.Leaf.IsCA {
+				return true
+			}
+		}
+	}
+	return len(data["ca.key"])+len(data["ca-key.pem"]) > 0
+}
