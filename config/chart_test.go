@@ -87,6 +87,13 @@ func (h helm) wantSame(t *testing.T, values string, o manifests.Options) map[str
 	if problem != "" {
 		t.Fatal(problem)
 	}
+	const hook = "Job etcdmember-check-uninstall" // 'uninstall' makes that check itself
+	for _, want := range []string{"helm.sh/hook=pre-delete", "args=--check-uninstall", "app.kubernetes.io/name=etcdmember-check-uninstall"} {
+		if has := leaves("", got[hook]); !slices.Contains(has, want) {
+			t.Errorf("%s has %v, want %s", hook, has, want)
+		}
+	}
+	delete(got, hook)
 	o.ControllerImage, o.AgentImage = version.ControllerRepository+":v1.2.3", version.AgentRepository+":v1.2.3"
 	want := map[string]map[string]any{}
 	for _, part := range manifests.Parts() {

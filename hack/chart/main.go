@@ -74,6 +74,11 @@ func generate(dir string) error {
 				if err := addValues(obj); err != nil {
 					return err
 				}
+				hook, err := uninstallHook(obj)
+				if err != nil {
+					return err
+				}
+				out.WriteString(hook)
 			}
 			doc, err := yaml.Marshal(obj.Object)
 			if err != nil {

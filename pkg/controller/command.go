@@ -23,6 +23,7 @@ type commandOptions struct {
 	kubeconfig string
 	qps        float32
 	burst      int
+	onlyCheck  bool
 }
 
 // NewCommand returns the command etcdmember-controller.
@@ -45,6 +46,9 @@ For high availability run several with --leader-elect: one is active.`,
 			cfg, err := o.config()
 			if err != nil {
 				return err
+			}
+			if o.onlyCheck {
+				return checkUninstall(command.Context(), cfg, o.manager.Namespaces)
 			}
 			mgr, err := NewManager(cfg, o.manager)
 			if err != nil {
@@ -74,6 +78,7 @@ For high availability run several with --leader-elect: one is active.`,
 	f.StringVar(&o.kubeconfig, "kubeconfig", "", "file with access to the API server, outside of a pod; default: the pod's ServiceAccount")
 	f.Float32Var(&o.qps, "kube-api-qps", 50, "sustained requests per second to the API server")
 	f.IntVar(&o.burst, "kube-api-burst", 100, "burst of requests to the API server")
+	f.BoolVar(&o.onlyCheck, "check-uninstall", false, "only check that no task needs the controller, as the Helm chart does before it is uninstalled")
 	logging := flag.NewFlagSet("klog", flag.ContinueOnError)
 	klog.InitFlags(logging)
 	f.AddGoFlag(logging.Lookup("v"))

@@ -90,6 +90,8 @@ func (j *taskJudge) whileHeld(m model.Member) string {
 		return leave + "Repair node " + node + ". If the machine is certainly off, declare that: " + outOfService(node)
 	case j.controllerDown(t):
 		return leave + "Only the controller releases the member; " + j.ControllerCure
+	case j.unwatched(t):
+		return leave + "Only the controller releases the member, and none attends to the task: check that it runs, and install it again if it was removed"
 	}
 	return leave + "The task releases the member, also after 'rollout abort': kubectl etcdmember rollout status task/" + t.Name + j.inNamespace()
 }

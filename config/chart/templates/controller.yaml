@@ -165,6 +165,77 @@ spec:
     matchLabels:
       app.kubernetes.io/name: etcdmember-controller
 ---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    helm.sh/hook: pre-delete
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-output-log-policy: hook-failed
+  name: etcdmember-check-uninstall
+  namespace: '{{ include "etcdmember.namespace" . }}'
+spec:
+  activeDeadlineSeconds: 240
+  backoffLimit: 0
+  template:
+    metadata:
+{{- with .Values.controller.podAnnotations }}
+      annotations:
+{{ toYaml . | indent 8 }}
+{{- end }}
+{{- with (merge (dict "app.kubernetes.io/name" "etcdmember-check-uninstall" "app.kubernetes.io/part-of" "kubectl-etcdmember") (.Values.controller.podLabels | default dict) (ternary (dict "networking.gardener.cloud/to-dns" "allowed" "networking.gardener.cloud/to-runtime-apiserver" "allowed" "networking.resources.gardener.cloud/to-all-shoots-etcd-events-client-tcp-2379" "allowed" "networking.resources.gardener.cloud/to-all-shoots-etcd-events-client-tcp-8080" "allowed" "networking.resources.gardener.cloud/to-all-shoots-etcd-main-client-tcp-2379" "allowed" "networking.resources.gardener.cloud/to-all-shoots-etcd-main-client-tcp-8080" "allowed") (dict) (eq .Values.profile "gardener"))) }}
+      labels:
+{{ toYaml . | indent 8 }}
+{{- end }}
+    spec:
+{{- with (pick (.Values.controller.affinity | default dict) "nodeAffinity") }}
+      affinity:
+{{ toYaml . | indent 8 }}
+{{- end }}
+      containers:
+      - args:
+        - --check-uninstall
+{{- with .Values.controller.args }}
+{{ toYaml . | indent 8 }}
+{{- end }}
+        image: '{{ include "etcdmember.image" (list . "controller") }}'
+        name: controller
+{{- with .Values.controller.resources }}
+        resources:
+{{ toYaml . | indent 10 }}
+{{- end }}
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      enableServiceLinks: false
+{{- with .Values.controller.imagePullSecrets }}
+      imagePullSecrets:
+{{ toYaml . | indent 8 }}
+{{- end }}
+{{- with .Values.controller.nodeSelector }}
+      nodeSelector:
+{{ toYaml . | indent 8 }}
+{{- end }}
+{{- with (.Values.controller.priorityClassName | default (ternary "gardener-system-800" "" (eq .Values.profile "gardener"))) }}
+      priorityClassName:
+{{ toYaml . | indent 8 }}
+{{- end }}
+      restartPolicy: Never
+      securityContext:
+        runAsNonRoot: true
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: etcdmember-controller
+      terminationGracePeriodSeconds: 30
+{{- with .Values.controller.tolerations }}
+      tolerations:
+{{ toYaml . | indent 8 }}
+{{- end }}
+  ttlSecondsAfterFinished: 3600
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:

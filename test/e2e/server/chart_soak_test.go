@@ -12,6 +12,9 @@ import (
 	"time"
 
 	"github.com/google/go-containerregistry/pkg/registry"
+	batchv1 "k8s.io/api/batch/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/kubernetes"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
@@ -89,6 +92,13 @@ func TestChart(t *testing.T) {
 	}
 	s.plugin(t, "crd", "diff").Want(t, 0, "", "")
 
+	go s.runJobs(t)
+	s.in(t, "default", taskResource, newTask("unfinished", "rollPods"))
+	if out, err := try("uninstall", "edm", "-n", "etcdmember-system", "--timeout=60s"); err == nil || !strings.Contains(out, "etcdmember-check-uninstall") {
+		t.Fatalf("helm uninstall beside a task: got %v, want its hook to fail\n%s", err, out)
+	}
+	s.image(t) // the Deployment is still there
+	s.merge(t, "default", taskResource, "unfinished", `{"status":{"phase":"Succeeded"}}`, "status")
 	helm("uninstall", "edm", "-n", "etcdmember-system", "--wait", "--timeout=60s")
 	s.get(t, "default", v1alpha1.EtcdMemberResource, "main-0")
 
@@ -100,4 +110,24 @@ func TestChart(t *testing.T) {
 		t.Errorf("Helm takes over objects without being told to: %v\n%s", err, out)
 	}
 	helm(release("install", "1.1.0", "--take-ownership", "--force-conflicts")...)
+}
+
+// runJobs does for the chart's hook what the Job controller and a kubelet would. If it fails, Helm times out.
+func (s *apiServer) runJobs(t *testing.T) {
+	jobs := kubernetes.NewForConfigOrDie(s.Config).BatchV1().Jobs("etcdmember-system")
+	for ; t.Context().Err() == nil; time.Sleep(200 * time.Millisecond) {
+		job, err := jobs.Get(t.Context(), "etcdmember-check-uninstall", metav1.GetOptions{})
+		if err != nil || job.Status.StartTime != nil {
+			continue
+		}
+		now, ends := new(metav1.Now()), []batchv1.JobConditionType{batchv1.JobFailureTarget, batchv1.JobFailed}
+		job.Status.StartTime = now
+		if s.runHook(t, job.Spec.Template.Spec.Containers[0].Args...) == nil {
+			job.Status.CompletionTime, ends = now, []batchv1.JobConditionType{batchv1.JobSuccessCriteriaMet, batchv1.JobComplete}
+		}
+		for _, end := range ends {
+			job.Status.Conditions = append(job.Status.Conditions, batchv1.JobCondition{Type: end, Status: "True"})
+		}
+		_, _ = jobs.UpdateStatus(t.Context(), job, metav1.UpdateOptions{})
+	}
 }

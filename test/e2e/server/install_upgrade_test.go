@@ -15,6 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/bootstrap"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/controller"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
@@ -78,6 +79,8 @@ func (e earlier) wantKept(t *testing.T, s *apiServer) {
 		_, err := s.Dynamic.Resource(r).Namespace("stored").UpdateStatus(t.Context(), e.stored[r], metav1.UpdateOptions{DryRun: e2e.DryRunAll, FieldValidation: metav1.FieldValidationStrict})
 		e2e.NoError(t, err)
 	}
+	e2e.WantError(t, s.runHook(t, "--check-uninstall"), "tasks need the controller", "task/"+e.stored[taskResource].GetName()+" -n stored")
+	e2e.NoError(t, s.runHook(t, "--check-uninstall", "--namespaces=default"))
 	record, key := e.stored[e2e.ConfigMaps], model.Key{Namespace: "stored", Kind: model.KindStatefulSet, Name: "main"}
 	if record.GetName() != bootstrap.RecordName(key) || !bootstrap.IsRecord(record, key) || !bootstrap.IsComplete(record) {
 		t.Errorf("the bootstrap record is not recognised: %v", record.Object)
@@ -85,6 +88,13 @@ func (e earlier) wantKept(t *testing.T, s *apiServer) {
 	if r := s.plugin(t, "archive", "list", "-n", "stored"); r.Code != 0 || !strings.Contains(r.Stdout, "pvc-1") || !strings.Contains(r.Stdout, "main-0") {
 		t.Errorf("the kept volume is not listed: %+v", r)
 	}
+}
+
+// runHook runs the controller's program as the chart's hook does.
+func (s *apiServer) runHook(t *testing.T, args ...string) error {
+	command := controller.NewCommand()
+	command.SetArgs(append(args, "--kubeconfig="+s.Kubeconfig))
+	return command.ExecuteContext(t.Context())
 }
 
 // applyPart applies an object of an installation.
@@ -109,6 +119,9 @@ func testSameObjects(t *testing.T, s *apiServer) {
 		all := map[string]any{}
 		for _, obj := range e2e.YAMLObjects(t, path) {
 			if len(obj.Object) == 0 || obj.GetKind() == "Namespace" { // Helm creates that itself
+				continue
+			}
+			if obj.GetAnnotations()["helm.sh/hook"] != "" { // it is not installed
 				continue
 			}
 			obj = s.applyPart(t, obj, metav1.ApplyOptions{FieldManager: "test", DryRun: e2e.DryRunAll})

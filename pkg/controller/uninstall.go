@@ -1,0 +1,47 @@
+package controller
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/rest"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// checkUninstall fails while a task needs the controller, which alone can release a member that it holds. It is the Helm chart's pre-delete hook.
+func checkUninstall(ctx context.Context, cfg *rest.Config, namespaces []string) error {
+	client, err := dynamic.NewForConfig(cfg)
+	if err != nil {
+		return err
+	}
+	if len(namespaces) == 0 {
+		namespaces = []string{metav1.NamespaceAll}
+	}
+	var aborts []string
+	for _, namespace := range namespaces {
+		tasks, err := client.Resource(v1alpha1.EtcdMemberTaskResource).Namespace(namespace).List(ctx, metav1.ListOptions{})
+		if apierrors.IsNotFound(err) {
+			continue
+		}
+		if err != nil {
+			return fmt.Errorf("can't list the EtcdMemberTasks; if all have ended, uninstall with --no-hooks: %w", err)
+		}
+		for _, t := range tasks.Items {
+			phase, _, _ := unstructured.NestedString(t.Object, "status", "phase")
+			if !v1alpha1.TaskPhase(phase).Finished() || slices.Contains(t.GetFinalizers(), v1alpha1.FinalizerTask) {
+				aborts = append(aborts, "kubectl etcdmember rollout abort task/"+t.GetName()+" -n "+t.GetNamespace())
+			}
+		}
+	}
+	if len(aborts) > 0 {
+		return fmt.Errorf("tasks need the controller, so nothing was deleted; uninstall again after they have ended, or abort them:\n  %s", strings.Join(aborts, "\n  "))
+	}
+	return nil
+}
