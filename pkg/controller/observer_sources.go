@@ -100,9 +100,9 @@ func (r *ObserverReconciler) inspect(ctx context.Context, spec *clusterSpec, c *
 		s.Replacements = replacements(tasks.Items, m.object.Name)
 		for j := range members {
 			if o := &members[j]; o.Name != m.object.Name {
-				other := observe.Other{Status: &o.Status}
+				other := observe.Other{Name: o.Name, Status: &o.Status}
 				if k := slices.IndexFunc(all, func(a *reading) bool { return a.object == o }); k >= 0 {
-					other.ClusterID = all[k].sample.ClusterID
+					other.ClusterID, other.Revision = all[k].sample.ClusterID, all[k].sample.Revision
 				}
 				s.Others = append(s.Others, other)
 			}

@@ -574,6 +574,18 @@ spec:
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
+                  highestRevision:
+                    description: highestRevision is the highest revision that the
+                      member has had in that cluster, since a loss of writes was last
+                      reported.
+                    format: int64
+                    minimum: 1
+                    type: integer
+                  highestRevisionAt:
+                    description: highestRevisionAt is when it last had it.
+                    format: date-time
+                    pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                    type: string
                   id:
                     description: id is the member's ID in its last answer.
                     maxLength: 16

@@ -62,8 +62,10 @@ func (a Answer) Answers() bool { return a.Stage != lifecycle.Unknown }
 
 // Other is another member of the same workload.
 type Other struct {
-	// ClusterID is empty if it does not answer.
+	Name string
+	// ClusterID and Revision are zero if it does not answer.
 	ClusterID v1alpha1.EtcdID
+	Revision  int64
 	Status    *v1alpha1.EtcdMemberStatus
 }
 
@@ -239,6 +241,7 @@ func (u *update) lastTime() time.Time {
 
 // remember records what this sample has accounted for.
 func (u *update) remember() {
+	u.rememberPeak()
 	if u.Answers() {
 		u.seen.ID, u.seen.ClusterID, u.seen.AnsweredAt = u.ID, u.ClusterID, stamp(u.At)
 		if u.LogErr != "" {

@@ -41,6 +41,8 @@ func (u *update) findRestoration() {
 		u.news = "the member serves other data than before"
 		if changed {
 			u.news += fmt.Sprintf(", in cluster %s instead of %s", u.ClusterID, u.seen.ClusterID)
+		} else if u.Revision >= u.Last.Revision {
+			u.news = fmt.Sprintf("the cluster has gone back to this member's older data, at revision %d", u.Revision)
 		}
 		u.news += u.loss(u.Revision)
 		u.restore("", v1alpha1.RestorationReasonCauseUnknown, "", began)
@@ -135,9 +137,6 @@ func (u *update) knownSince(t *metav1.Time) bool {
 	return goesOn || succeededSince
 }
 
-// wentBack reports whether the cluster's revision is lower than one that the member has had.
-func (u *update) wentBack() bool { return u.Current && u.Revision < u.Last.Revision }
-
 // joined reports whether a member with new IDs has its data from a cluster that went on without it.
 func (u *update) joined() bool {
 	if u.Stage == lifecycle.Learner || u.ClusterID == u.seen.ClusterID {
@@ -154,14 +153,6 @@ func (u *update) joined() bool {
 // splitOff reports whether the member's former cluster goes on without it. That is a split cluster, and no restoration.
 func (u *update) splitOff() bool {
 	return slices.ContainsFunc(u.Others, func(o Other) bool { return o.ClusterID == u.seen.ClusterID })
-}
-
-// loss says what is known to be lost of data that goes up to a revision at most. 0: that is unknown.
-func (u *update) loss(revision int64) string {
-	if revision == 0 || u.Last.Revision <= revision {
-		return ": later writes may be lost"
-	}
-	return fmt.Sprintf(": the member had revision %d at %s, so the writes of at least %d revisions are lost", u.Last.Revision, clock(u.Last.At), u.Last.Revision-revision)
 }
 
 func (u *update) restores() bool {

@@ -355,6 +355,13 @@ type Observation struct {
 	// answeredAt is the time of that answer.
 	// +optional
 	AnsweredAt *metav1.Time `json:"answeredAt,omitempty"`
+	// highestRevision is the highest revision that the member has had in that cluster, since a loss of writes was last reported.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	HighestRevision int64 `json:"highestRevision,omitempty"`
+	// highestRevisionAt is when it last had it.
+	// +optional
+	HighestRevisionAt *metav1.Time `json:"highestRevisionAt,omitempty"`
 	// etcdStartedAt is when etcd's process started.
 	// +optional
 	EtcdStartedAt *metav1.Time `json:"etcdStartedAt,omitempty"`

@@ -646,6 +646,10 @@ func (in *Observation) DeepCopyInto(out *Observation) {
 		in, out := &in.AnsweredAt, &out.AnsweredAt
 		*out = (*in).DeepCopy()
 	}
+	if in.HighestRevisionAt != nil {
+		in, out := &in.HighestRevisionAt, &out.HighestRevisionAt
+		*out = (*in).DeepCopy()
+	}
 	if in.EtcdStartedAt != nil {
 		in, out := &in.EtcdStartedAt, &out.EtcdStartedAt
 		*out = (*in).DeepCopy()
