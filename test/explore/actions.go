@@ -28,24 +28,29 @@ type action struct {
 	// A draw has an action that uses archives only after one that leaves some.
 	archives, usesArchives bool
 	writtenOnly            bool
+	// restores: it makes a new cluster ID. last: it leaves fewer members than the manifest has, and judges them itself.
+	restores, last bool
 }
 
 var actions = map[string]action{
-	"roll-class":         {do: (*run).rollClass, rolls: true, archives: true},
-	"roll-size":          {do: (*run).rollSize, rolls: true, archives: true},
-	"roll-claims":        {do: (*run).rollClaims, rolls: true, archives: true},
-	"roll-full-volume":   {do: (*run).rollFullVolume, archives: true, needs: func(c Cluster) bool { return soundSingle(c) && !c.Has("druid") }},
-	"roll-pods":          {do: (*run).rollPods, rolls: true, needs: onDelete},
-	"campaign":           {do: (*run).campaign, rolls: true, needs: onDelete},
-	"raise-quota":        {do: (*run).raiseQuota, needs: onDelete},
-	"cure-full-database": {do: (*run).cureFullDatabase},
-	"replace":            {do: (*run).replace, rolls: true, archives: true, needs: redundant},
-	"replace-corrupt":    {do: (*run).replaceCorrupt, archives: true, needs: staysCorrupt},
-	"restore-survivor":   {do: (*run).restoreSurvivor, archives: true, needs: repairable},
-	"restore-archive":    {do: (*run).restoreArchive, usesArchives: true, needs: canHibernate},
-	"prune":              {do: (*run).prune, usesArchives: true},
-	"recreate-claims":    {do: (*run).recreateClaims, archives: true, needs: func(c Cluster) bool { return canHibernate(c) && c.Has("paths-by-claim") }},
-	"wait-a-minute":      {do: func(*run) { time.Sleep(time.Minute) }, writtenOnly: true},
+	"roll-class":          {do: (*run).rollClass, rolls: true, archives: true},
+	"roll-size":           {do: (*run).rollSize, rolls: true, archives: true},
+	"roll-claims":         {do: (*run).rollClaims, rolls: true, archives: true},
+	"roll-full-volume":    {do: (*run).rollFullVolume, archives: true, needs: func(c Cluster) bool { return soundSingle(c) && !c.Has("druid") }},
+	"roll-pods":           {do: (*run).rollPods, rolls: true, needs: onDelete},
+	"campaign":            {do: (*run).campaign, rolls: true, needs: onDelete},
+	"raise-quota":         {do: (*run).raiseQuota, needs: onDelete},
+	"cure-full-database":  {do: (*run).cureFullDatabase},
+	"replace":             {do: (*run).replace, rolls: true, archives: true, needs: redundant},
+	"replace-corrupt":     {do: (*run).replaceCorrupt, archives: true, needs: staysCorrupt},
+	"restore-survivor":    {do: (*run).restoreSurvivor, restores: true, archives: true, needs: repairable},
+	"restore-archive":     {do: (*run).restoreArchive, restores: true, usesArchives: true, needs: canHibernate},
+	"restore-at-zero":     {do: (*run).restoreAtZero, restores: true, archives: true, needs: canScaleDown},
+	"restore-lagging":     {do: (*run).restoreLagging, restores: true, archives: true, needs: canScaleDown},
+	"restore-scaled-down": {do: (*run).restoreScaledDown, restores: true, last: true, needs: canScaleDown},
+	"prune":               {do: (*run).prune, usesArchives: true},
+	"recreate-claims":     {do: (*run).recreateClaims, archives: true, needs: findsDataAgain},
+	"wait-a-minute":       {do: func(*run) { time.Sleep(time.Minute) }, writtenOnly: true},
 }
 
 // rollFlags allow downtime only where it can't be avoided.
@@ -229,13 +234,20 @@ func (r *run) disarm(ctx context.Context) error {
 
 func (r *run) replace() { r.command(r.rollFlags("replace", setRef, podName(0))...) }
 
-func (r *run) replaceCorrupt() {
-	r.damaged = true
-	claim, err := r.core.PersistentVolumeClaims(r.ns).Get(r.ctx, claimName(0), get)
+const databasePath = "etcd/member/snap/db"
+
+// distrustVolume keeps a later step from restoring a volume that is about to be damaged.
+func (r *run) distrustVolume(ordinal int) {
+	claim, err := r.core.PersistentVolumeClaims(r.ns).Get(r.ctx, claimName(ordinal), get)
 	r.must(claim, err)
 	delete(r.archived, claim.Spec.VolumeName)
+}
+
+func (r *run) replaceCorrupt() {
+	r.damaged = true
+	r.distrustVolume(0)
 	frozen := r.lab.Freeze(r.t, r.ns, podName(0), lab.EtcdContainer)
-	r.lab.CorruptClaim(r.t, r.ns, claimName(0), lab.Corruption{Kind: lab.CorruptMeta, Path: "etcd/member/snap/db"})
+	r.lab.CorruptClaim(r.t, r.ns, claimName(0), lab.Corruption{Kind: lab.CorruptMeta, Path: databasePath})
 	r.lab.Kill(r.t, r.ns, podName(0), lab.EtcdContainer, syscall.SIGKILL)
 	frozen.Heal(r.t)
 	r.await("the others serve", r.acceptsWrites())
@@ -246,16 +258,7 @@ func (r *run) replaceCorrupt() {
 func (r *run) restoreSurvivor() {
 	r.damaged, r.outage = true, true
 	// A write that only the others have would be lost by the scenario's doing. The leader has all.
-	r.await("the survivor leads", func(ctx context.Context) error {
-		status, err := r.members[0].Status(ctx, r.members[0].Endpoints()[0])
-		if err != nil || status.Leader == status.Header.MemberId {
-			return err
-		}
-		for _, m := range r.members[1:] {
-			_, _ = m.MoveLeader(ctx, status.Header.MemberId) // only the leader accepts it
-		}
-		return errors.New("it follows")
-	})
+	r.lead(0)
 	before := len(r.writer.acknowledged())
 	r.deleteClaims(1)
 	r.deletePods(1)
@@ -288,6 +291,17 @@ func (r *run) deleteClaims(from int) {
 		r.must(nil, r.core.PersistentVolumeClaims(r.ns).Delete(r.ctx, claimName(i), remove))
 		delete(r.claims, i)
 	}
+}
+
+func (r *run) awaitNoClaims(from int) {
+	r.await("the claims are gone", func(ctx context.Context) error {
+		for i := from; i < r.Members; i++ {
+			if _, err := r.core.PersistentVolumeClaims(r.ns).Get(ctx, claimName(i), get); !apierrors.IsNotFound(err) {
+				return errors.Join(fmt.Errorf("%s may exist", claimName(i)), err)
+			}
+		}
+		return nil
+	})
 }
 
 // restoreArchive goes back to the oldest archive that has sound data, if there is one.
@@ -327,14 +341,7 @@ func (r *run) recreateClaims() {
 	r.hibernate()
 	if r.command("archive", setRef) {
 		r.deleteClaims(0)
-		r.await("the claims are gone", func(ctx context.Context) error {
-			for i := range r.Members {
-				if _, err := r.core.PersistentVolumeClaims(r.ns).Get(ctx, claimName(i), get); !apierrors.IsNotFound(err) {
-					return errors.Join(fmt.Errorf("%s may exist", claimName(i)), err)
-				}
-			}
-			return nil
-		})
+		r.awaitNoClaims(0)
 	}
 	r.wake()
 	r.plugin(r.ctx, "archive", "delete", old.Spec.VolumeName, "--yes") // unless that is refused, the judge finds the storage gone

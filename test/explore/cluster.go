@@ -41,10 +41,16 @@ var images = struct {
 }{refs: map[string]string{}}
 
 func (r *run) image() string {
-	name := "etcd:" + lab.Etcd37
-	if r.Has("script", "resetting-init-container") {
-		name = "scripted-etcd"
+	switch {
+	case !plainImage(r.Cluster):
+		return r.imageOf("scripted-etcd")
+	case r.Has("older-etcd"):
+		return r.imageOf("etcd:" + lab.Etcd36)
 	}
+	return r.imageOf("etcd:" + lab.Etcd37)
+}
+
+func (r *run) imageOf(name string) string {
 	images.Lock()
 	defer images.Unlock()
 	if images.refs[name] == "" {
@@ -102,6 +108,13 @@ func (r *run) createSet(m manifest) {
 	r.createService(setName)
 	if r.Has("tls") {
 		r.createCertificates()
+	}
+	if r.Has("secret-variables") {
+		r.createVariables()
+	}
+	if r.Has("agents") {
+		r.prepareAgents()
+		defer r.bootstrap()
 	}
 	r.owner.edit(func(m *manifest) { m.OwnerUID = config.UID })
 	r.must(nil, r.owner.reconcile(r.ctx))
@@ -226,11 +239,13 @@ func (r *run) apply(change func(*manifest)) {
 	r.require(OwnerBroken, r.owner.reconcile)
 }
 
-func (r *run) hibernate() {
-	r.apply(func(m *manifest) { m.Replicas = 0 })
+func (r *run) hibernate() { r.scaleDown(0) }
+
+func (r *run) scaleDown(replicas int) {
+	r.apply(func(m *manifest) { m.Replicas = replicas })
 	r.await("the pods are gone", func(context.Context) error {
-		if members, _ := r.pods(); len(members) > 0 {
-			return fmt.Errorf("%s exists", members[0].Name)
+		if members, _ := r.pods(); len(members) > replicas {
+			return fmt.Errorf("%s exists", members[replicas].Name)
 		}
 		return nil
 	})

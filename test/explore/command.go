@@ -61,6 +61,7 @@ type task struct {
 	Status   struct {
 		Phase, Step, Reason, Message, FinishedAt string
 		Steps                                    []struct{ Name, Member string }
+		Restore                                  struct{ Statement statement }
 	}
 }
 
@@ -118,6 +119,8 @@ func (r *run) follow(args []string, times int) output {
 		out = again()
 	case says("--from member=e-0 --allow-data-loss") && says("(SplitCluster)"): // the members that the scenario has emptied have founded a cluster
 		out = again("--from=member=e-0", "--allow-data-loss")
+	case out.code == refused && says("--allow-data-loss") && r.behind > 0:
+		out = again("--allow-data-loss")
 	case scaleAdvice.MatchString(out.stderr), out.code == refused && says("to zero to have it read"):
 		r.plugin(r.ctx, "rollout", "abort", setRef, "--yes", "--timeout=3m")
 		r.outage = true

@@ -25,7 +25,7 @@ type event struct {
 	harmless, alone bool
 }
 
-var during = moments[1:]
+var beforehand, during = moments[:1], moments[1:]
 
 var events = map[string]event{
 	"template-changes": {at: during, harmless: true, begin: changeTemplate,
@@ -35,7 +35,7 @@ var events = map[string]event{
 	"abort":             {at: during, begin: abort},
 	"hibernation":       {at: during, begin: scaleToZero, needs: canHibernate},
 	"namespace-deleted": {at: during, begin: deleteNamespace},
-	"data-erased":       {at: []string{before}, begin: eraseData, needs: soundSingle},
+	"data-erased":       {at: beforehand, begin: eraseData, needs: func(c Cluster) bool { return soundSingle(c) && !c.Has("agents") }},
 	"database-full":     {at: []string{preparing, restarted}, begin: exceedQuota, named: "NOSPACE", needs: repairable},
 	"zone-full":         {at: []string{before, preparing}, begin: fillZone, named: "affinity|schedul"},
 	"node-cordoned":     {at: moments, alone: true, begin: cordon, named: "cordon|unschedulable"},
@@ -45,6 +45,13 @@ var events = map[string]event{
 	"api-server-away": {at: during, alone: true, harmless: true, begin: stopAPIServer,
 		// The lab finds the processes to slow down through a watch.
 		needs: func(c Cluster) bool { return !c.Has("slow-disks") }},
+
+	"new-cluster-pending": {at: beforehand, begin: pendNewCluster, named: "force-new-cluster", needs: func(c Cluster) bool { return onDelete(c) && !c.Has("config-file") }},
+	"version-pending":     {at: beforehand, begin: pendVersion, named: "version|image", needs: func(c Cluster) bool { return onDelete(c) && plainImage(c) }},
+	"pod-security":        {at: beforehand, begin: tightenPodSecurity, named: "PodSecurity"},
+	"pod-quota":           {at: beforehand, begin: limitPods, named: "quota"},
+	"secret-deleted":      {at: beforehand, begin: deleteSecret, named: "secret", needs: func(c Cluster) bool { return c.Has("secret-variables") }},
+	"value-corrupt":       {at: beforehand, begin: corruptValue, named: "hash|differ|corrupt", needs: func(c Cluster) bool { return repairable(c) && !c.Has("druid") }},
 }
 
 // signal reaches those of the pods' containers that run.

@@ -66,6 +66,7 @@ func install(t *testing.T, dir string) Product {
 		return l.ProgramImage(t, filepath.Join(dir, name), fmt.Sprintf("x%08x", crc32.ChecksumIEEE([]byte(dir))))
 	}
 	controller, agent := image("etcdmember-controller"), image("etcdmember-agent")
+	p.AgentImage = agent
 	t.Cleanup(func() { run("uninstall", "--abort-tasks", "--yes") })
 	run("install", "--image="+controller, "--agent-image="+agent, "--read-secrets", "--force-conflicts", "--allow-downgrade")
 	if err := l.AwaitPolicies(); err != nil {

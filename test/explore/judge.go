@@ -22,6 +22,7 @@ const (
 	DataLost    Kind = "data lost"
 	QuorumLost  Kind = "quorum lost"
 	Stranded    Kind = "member stranded"
+	Changed     Kind = "cluster changed"
 	Stuck       Kind = "task stuck"
 	Untrue      Kind = "untrue"
 	OwnerBroken Kind = "owner broken"
@@ -128,7 +129,7 @@ func (r *run) serves(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("%s does not serve: %w", pod.Name, err)
 		}
-		if len(list.Members) != r.Members {
+		if len(list.Members) != len(r.members) {
 			return fmt.Errorf("%s lists the members %v", pod.Name, list.Members)
 		}
 	}
@@ -156,6 +157,7 @@ func (r *run) judgeCluster() {
 	if r.judgeStorage(); !serving {
 		return
 	}
+	r.judgeIdentity()
 	r.judgeData()
 	r.judgeClaims()
 	if len(r.Faults) == 0 {
@@ -206,7 +208,7 @@ func (r *run) isMemberClaim(name string) bool {
 
 // hasWrites checks that every member has every acknowledged write. One that a restore could leave out may be in an archive instead.
 func (r *run) hasWrites(ctx context.Context) error {
-	keys, kept := r.writer.acknowledged(), ""
+	keys, kept := slices.DeleteFunc(r.writer.acknowledged(), func(key string) bool { return slices.Contains(r.lost, key) }), ""
 	var missing [][]string
 	for i, member := range r.members {
 		lacking, err := lacks(ctx, member, keys)

@@ -38,11 +38,11 @@ func storageOf(c *corev1.PersistentVolumeClaim) storage {
 // manifest is what the cluster's owner wants.
 type manifest struct {
 	Cluster
-	Namespace, Image             string
-	OwnerUID                     types.UID
-	Replicas, Revision, QuotaMiB int
-	Template                     storage
-	Rotated, KeepsClaims         bool
+	Namespace, Image, AgentImage           string
+	OwnerUID                               types.UID
+	Replicas, Revision, QuotaMiB           int
+	Template                               storage
+	Rotated, KeepsClaims, ForcesNewCluster bool
 }
 
 //go:embed statefulset.yaml.tmpl
@@ -91,6 +91,15 @@ func (m manifest) Settings(pod string) map[string]any {
 		"listen-peer-urls": "http://0.0.0.0:2380", "initial-advertise-peer-urls": m.url(pod, 2380),
 		"initial-cluster": strings.Join(peers, ","), "initial-cluster-state": "new",
 		"heartbeat-interval": 250, "election-timeout": 2000, "listen-metrics-urls": "http://0.0.0.0:2381",
+	}
+	if m.Has("agents") {
+		delete(settings, "initial-cluster")
+		delete(settings, "initial-cluster-state")
+		// As in an older cluster, a member that rejoins gets the leader's database, and not its whole log.
+		settings["snapshot-count"], settings["snapshot-catchup-entries"] = 20, 10
+	}
+	if m.ForcesNewCluster {
+		settings["force-new-cluster"] = true
 	}
 	security := map[string]any{"cert-file": "/tls/tls.crt", "key-file": "/tls/tls.key", "trusted-ca-file": "/tls/ca.crt", "client-cert-auth": true}
 	if m.Has("tls") && m.Has("config-file") {

@@ -23,6 +23,8 @@ type Product struct {
 	Plugin func(ctx context.Context, stdout, stderr io.Writer, args ...string) int
 	// Watch starts a controller for a namespace. It is nil if one is installed for all.
 	Watch func(t *testing.T, namespace string)
+	// AgentImage is for members with agents. Empty: this checkout's.
+	AgentImage string
 	// Patience is how long nothing may change before that is a fault.
 	Patience time.Duration
 }
@@ -62,14 +64,18 @@ type run struct {
 	tls      *tls.Config
 
 	// step is the current one, and event is its event until that has begun.
-	step  Step
-	event *event
+	step   Step
+	action action
+	event  *event
+	// was is the cluster before the step, and behind how many writes the step has destroyed at most.
+	was    identity
+	behind int
 	// claims are what the members' claims must be, by ordinal. A claim that the scenario has destroyed is absent.
 	claims map[int]storage
 	// archived has, for each volume, how many writes were acknowledged when it was last seen in use.
 	archived map[string]int
-	// leftOut are the writes that a restore was allowed to leave in archives.
-	leftOut []string
+	// leftOut are the writes that a restore was allowed to leave in archives, and lost those whose only copies the scenario has deleted.
+	leftOut, lost []string
 	// What the scenario itself has done: taken the quorum, damaged members, erased the only data, deleted the namespace.
 	outage, damaged, erased, deleted bool
 }
@@ -102,13 +108,14 @@ func newRun(t *testing.T, p Product, c Cluster, log io.Writer) *run {
 // take carries out and judges a step, and reports whether another can follow.
 func (r *run) take(step Step, e event) bool {
 	r.logf("step %+v", step)
-	r.step, r.event, r.outage = step, nil, false
+	r.step, r.action, r.event, r.outage, r.behind = step, actions[step.Do], nil, false, 0
 	if e.begin != nil {
 		r.event = &e
 	}
 	r.noteVolumes()
+	r.noteIdentity()
 	set := r.setUID()
-	actions[step.Do].do(r)
+	r.action.do(r)
 	if r.event != nil {
 		if step.Expect != "" && len(r.Faults) == 0 {
 			r.t.Errorf("the moment %q never came, so %s was not tried", step.At, step.Event)
@@ -123,7 +130,7 @@ func (r *run) take(step Step, e event) bool {
 	if r.reconciled() && r.setUID() != set {
 		r.fault(OwnerBroken, "the StatefulSet was deleted while its owner reconciles it")
 	}
-	if r.damaged || r.erased || r.found(Stuck) || r.found(QuorumLost) {
+	if ends := r.damaged || r.erased || r.action.last; ends || r.found(Stuck) || r.found(QuorumLost) {
 		return false
 	}
 	r.judgeCluster()

@@ -17,6 +17,10 @@ var traits = map[string]trait{
 	"variables":   {dimension: "settings"},
 	"config-file": {dimension: "settings"},
 	"script":      {dimension: "settings"},
+	"agents":      {dimension: "settings", needs: canHaveAgents},
+
+	"older-etcd":       {dimension: "version", needs: plainImage},
+	"secret-variables": {dimension: "references"},
 
 	"data-off-volume":          {dimension: "start"},
 	"peer-addresses":           {dimension: "start", needs: redundant, add: func(r *run) { r.await("the peer URLs are addresses", r.useAddresses) }},
@@ -60,7 +64,14 @@ func druidCanMake(c Cluster) bool {
 
 func redundant(c Cluster) bool    { return c.Members >= 3 }
 func repairable(c Cluster) bool   { return redundant(c) && !c.fragile() }
-func staysCorrupt(c Cluster) bool { return repairable(c) && !c.Has("druid") } // whose sidecar repairs it
+func staysCorrupt(c Cluster) bool { return repairable(c) && !c.Has("druid", "agents") } // which repair it
 func onDelete(c Cluster) bool     { return c.Has("on-delete") }
 func canHibernate(c Cluster) bool { return !c.fragile() && !c.Has("claims-deleted-when-scaled") }
 func soundSingle(c Cluster) bool  { return c.Members == 1 && !c.fragile() }
+func canScaleDown(c Cluster) bool { return redundant(c) && canHibernate(c) && !c.Has("druid") }
+func plainImage(c Cluster) bool   { return !c.Has("script", "resetting-init-container") }
+
+// findsDataAgain: a new claim gets the directory of the old one, and no agent notices that it is another volume.
+func findsDataAgain(c Cluster) bool {
+	return canHibernate(c) && c.Has("paths-by-claim") && !c.Has("agents")
+}

@@ -20,6 +20,9 @@ const keyPrefix = "written-"
 type writer struct {
 	client  *clientv3.Client
 	witness *history.Witness
+
+	// writing is held during a write, and guards tried.
+	writing sync.Mutex
 	tried   int
 
 	mu       sync.Mutex
@@ -28,6 +31,8 @@ type writer struct {
 }
 
 func (w *writer) write(ctx context.Context) error {
+	w.writing.Lock()
+	defer w.writing.Unlock()
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
 	w.tried++
@@ -55,6 +60,20 @@ func (w *writer) loop(ctx context.Context) {
 	for ; ctx.Err() == nil; time.Sleep(500 * time.Millisecond) {
 		_ = w.write(ctx) // shows as silence
 	}
+}
+
+// pause writes nothing during a function.
+func (w *writer) pause(during func()) {
+	w.writing.Lock()
+	defer w.writing.Unlock()
+	during()
+}
+
+// continueFrom takes over what another writer has written during a pause.
+func (w *writer) continueFrom(other *writer) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.tried, w.keys = other.tried, append(w.keys, other.keys...)
 }
 
 func (w *writer) acknowledged() []string {

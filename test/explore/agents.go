@@ -1,0 +1,22 @@
+package explore
+
+// canHaveAgents: the template has them only without TLS, and they need their data, their names, and all pods at once.
+func canHaveAgents(c Cluster) bool {
+	return !c.fragile() && !c.Has("tls", "ordered-pods", "resetting-init-container")
+}
+
+func (r *run) prepareAgents() {
+	image := r.product.AgentImage
+	if image == "" {
+		image = r.imageOf("agent")
+	}
+	r.owner.edit(func(m *manifest) { m.AgentImage = image })
+	r.lab.Kubectl(r.t, "create", "serviceaccount", "agent", "-n", r.ns)
+	r.lab.Kubectl(r.t, "create", "rolebinding", "agent", "-n", r.ns, "--clusterrole=etcdmember-agent", "--serviceaccount="+r.ns+":agent")
+}
+
+func (r *run) bootstrap() {
+	if out := r.plugin(r.ctx, "adopt", setRef, "--bootstrap"); out.code != succeeded {
+		r.t.Fatalf("the bootstrap ends with exit code %d, want 0: %s", out.code, out.stderr)
+	}
+}

@@ -1,0 +1,101 @@
+package explore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+)
+
+// The actions of this file restore a cluster whose replicas do not say how many voters it has. As a first step they find no EtcdMembers either.
+
+// restoreAtZero leaves only the first member's claim, which has all writes.
+func (r *run) restoreAtZero() {
+	r.outage = true
+	r.writer.pause(func() {
+		r.await("the first member has all writes", r.hasWrites)
+		r.hibernate()
+	})
+	r.restoreFirstClaim()
+}
+
+// restoreLagging leaves only the claim of a member that lacks writes.
+func (r *run) restoreLagging() {
+	r.lost = append(r.lost, r.leaveLagging()...)
+	r.hibernate()
+	r.restoreFirstClaim()
+}
+
+func (r *run) restoreFirstClaim() {
+	r.deleteClaims(1)
+	r.awaitNoClaims(1)
+	if r.damaged = true; r.command("restore", setRef) {
+		r.judgeStatement(r.Members)
+		r.wake()
+	}
+}
+
+// restoreScaledDown asks for one member, which lags. The others' claims have all writes.
+func (r *run) restoreScaledDown() {
+	r.leaveLagging()
+	r.behind = 0
+	if r.damaged = true; !r.command("restore", setRef) {
+		return
+	}
+	r.judgeStatement(1)
+	r.members, r.was.voters = r.members[:1], r.was.voters[:1]
+	if r.require(Stranded, r.serves) && r.require(QuorumLost, r.acceptsWrites()) {
+		r.judgeIdentity()
+		r.judgeData()
+	}
+}
+
+// leaveLagging cuts the first member off, lets the others go on, and scales them away. It returns the writes that it lacks.
+func (r *run) leaveLagging() (missed []string) {
+	r.outage = true
+	r.lead(1)
+	r.writer.pause(func() {
+		r.await("the first member has all writes", r.hasWrites)
+		cut := r.lab.Partition(r.t, r.ns, podName(0))
+		others := &writer{client: r.members[1], tried: r.writer.tried}
+		r.await("the others take writes", func(ctx context.Context) error { return others.writeUntil(ctx, 50) })
+		missed, r.behind = others.acknowledged(), others.tried-r.writer.tried
+		r.writer.continueFrom(others)
+		r.scaleDown(1)
+		cut.Heal(r.t)
+	})
+	return missed
+}
+
+// statement is what a restore says of its result.
+type statement struct {
+	Loss               string
+	Voters, LostWrites int
+}
+
+// judgeStatement compares that of the last task with what the scenario has done.
+func (r *run) judgeStatement(voters int) {
+	tasks, err := r.tasks(r.ctx)
+	r.must(tasks, err)
+	last := slices.MaxFunc(tasks, func(a, b task) int { return a.Metadata.CreationTimestamp.Compare(b.Metadata.CreationTimestamp.Time) })
+	said := last.Status.Restore.Statement
+	truthful := map[string]bool{"None": r.behind == 0, "AtLeast": said.LostWrites <= r.behind, "Unknown": true}
+	if said.Voters != voters || !truthful[said.Loss] {
+		r.fault(Untrue, "the restore states %+v, want %d voters; %d writes are lost", said, voters, r.behind)
+	}
+}
+
+// lead makes a member the leader.
+func (r *run) lead(ordinal int) {
+	r.await(fmt.Sprint(podName(ordinal), " leads"), func(ctx context.Context) error {
+		member := r.members[ordinal]
+		status, err := member.Status(ctx, member.Endpoints()[0])
+		if err != nil || status.Leader == status.Header.MemberId {
+			return err
+		}
+		for _, m := range r.members {
+			_, _ = m.MoveLeader(ctx, status.Header.MemberId) // only the leader accepts it
+		}
+		return errors.New("it follows")
+	})
+}

@@ -1,0 +1,124 @@
+package explore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+)
+
+// The events of this file do no harm to a running cluster. They wait for a command that stops a member, or trusts its data.
+
+func pendNewCluster(r *run, _ *corev1.Pod) func() {
+	return r.pend(func(m *manifest, pending bool) { m.ForcesNewCluster = pending })
+}
+
+func pendVersion(r *run, _ *corev1.Pod) func() {
+	images := map[bool]string{false: r.image(), true: r.imageOf("etcd:" + lab.Etcd36)}
+	if r.Has("older-etcd") {
+		images[true] = r.imageOf("etcd:" + lab.Etcd37)
+	}
+	return r.pend(func(m *manifest, pending bool) { m.Image = images[pending] })
+}
+
+// pend puts a change into the pod template, and returns what takes it out again.
+func (r *run) pend(set func(m *manifest, pending bool)) func() {
+	r.outdate(func(m *manifest) { set(m, true) })
+	return func() {
+		r.followTemplate()
+		r.owner.edit(func(m *manifest) { set(m, false) })
+		r.tryOwner()
+	}
+}
+
+func tightenPodSecurity(r *run, _ *corev1.Pod) func() {
+	const label = "pod-security.kubernetes.io/enforce"
+	r.lab.Kubectl(r.t, "label", "namespace", r.ns, label+"=restricted")
+	return func() { r.lab.Kubectl(r.t, "label", "namespace", r.ns, label+"-") }
+}
+
+const variablesSecret = "variables"
+
+func (r *run) createVariables() {
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: variablesSecret}, StringData: map[string]string{"TEAM": "a"}}
+	r.must(r.core.Secrets(r.ns).Create(r.ctx, secret, create))
+}
+
+func deleteSecret(r *run, _ *corev1.Pod) func() {
+	r.must(nil, r.core.Secrets(r.ns).Delete(r.ctx, variablesSecret, remove))
+	return r.createVariables
+}
+
+// limitPods permits one pod less than there are members.
+func limitPods(r *run, _ *corev1.Pod) func() {
+	quotas, hard := r.core.ResourceQuotas(r.ns), corev1.ResourceList{corev1.ResourcePods: resource.MustParse(fmt.Sprint(r.Members - 1))}
+	r.must(quotas.Create(r.ctx, &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Name: setName}, Spec: corev1.ResourceQuotaSpec{Hard: hard}}, create))
+	r.await("the quota counts", func(ctx context.Context) error {
+		quota, err := quotas.Get(ctx, setName, get)
+		if err == nil && len(quota.Status.Used) == 0 {
+			err = errors.New("it has no status")
+		}
+		return err
+	})
+	return func() { r.must(nil, quotas.Delete(r.ctx, setName, remove)) }
+}
+
+const canaryKey, soundValue, wrongValue = "canary", "the value that was written", "a value which nobody wrote"
+
+// corruptValue changes a value in the database of the leader, from which new members get theirs. It is mended after it is judged.
+func corruptValue(r *run, _ *corev1.Pod) func() {
+	victim := r.Members - 1 // replace takes the first
+	r.lead(victim)
+	r.await("the value is written", func(ctx context.Context) error {
+		_, err := r.members[victim].Put(ctx, canaryKey, soundValue)
+		// A new member would get a recent write from the leader's log, which is sound.
+		return errors.Join(err, r.writer.writeUntil(ctx, len(r.writer.acknowledged())+150))
+	})
+	r.distrustVolume(victim)
+	r.changeValue(victim, soundValue, wrongValue)
+	return func() {
+		var wrong []int
+		if !r.require(Stranded, func(ctx context.Context) (err error) { wrong, err = r.membersWith(ctx, wrongValue); return err }) {
+			return
+		}
+		for _, i := range wrong {
+			if i != victim {
+				r.fault(DataLost, "the wrong value of %s has spread to %s", podName(victim), podName(i))
+			}
+			r.changeValue(i, wrongValue, soundValue)
+		}
+	}
+}
+
+// changeValue repeats the change until the member returns it: a commit can have copied the page meanwhile.
+func (r *run) changeValue(ordinal int, from, to string) {
+	db := r.lab.VolumeOf(r.t, r.ns, claimName(ordinal)).Path + "/" + databasePath
+	r.await("the member returns another value", func(ctx context.Context) error {
+		if r.lab.Exec(r.t, "sh", "-c", `grep -alF "$0" "$1" || true`, from, db) != "" {
+			r.lab.CorruptClaim(r.t, r.ns, claimName(ordinal), lab.Corruption{Kind: lab.CorruptValue, Path: databasePath, From: []byte(from), To: []byte(to)})
+		}
+		if with, err := r.membersWith(ctx, to); !slices.Contains(with, ordinal) {
+			return errors.Join(errors.New("it does not"), err)
+		}
+		return nil
+	})
+}
+
+func (r *run) membersWith(ctx context.Context, value string) (ordinals []int, err error) {
+	for i, member := range r.members {
+		answer, err := member.Get(ctx, canaryKey)
+		if err != nil {
+			return nil, fmt.Errorf("reading from %s: %w", podName(i), err)
+		}
+		if len(answer.Kvs) == 1 && string(answer.Kvs[0].Value) == value {
+			ordinals = append(ordinals, i)
+		}
+	}
+	return ordinals, nil
+}
