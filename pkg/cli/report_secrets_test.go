@@ -73,7 +73,9 @@ func (p *planter) plant(field string, v any) any {
 		}
 	case map[string]any:
 		for _, name := range slices.Sorted(maps.Keys(v)) {
-			v[name] = p.plant(name, v[name])
+			if namesNodeOfVolume := field == "nodeAffinity" && name == "required"; !namesNodeOfVolume {
+				v[name] = p.plant(name, v[name])
+			}
 		}
 		if p.random.Float64() < p.share {
 			v["extra"+p.hide()] = p.hide()
