@@ -54,7 +54,7 @@ func TestFreshWithoutURLs(t *testing.T) {
 func TestBackupOf(t *testing.T) {
 	for words, change := range map[string]func(w *world){
 		"FinishNotConfirmed: the backup of old can be restored: revision 90": func(*world) {},
-		"UTC; later ones are missing; this cluster has never":                func(w *world) { w.inStore.Message = "later ones are missing" },
+		"UTC; later ones are missing; this cluster has no data":              func(w *world) { w.inStore.Message = "later ones are missing" },
 		"NoSource: the target may have had data":                             func(w *world) { w.Identified = true },
 		"which the backup of old would replace":                              func(w *world) { w.on["main-0"] = bad("main-0", v1alpha1.RestoreDataCorrupt) },
 		"NotSupported: the peer URLs":                                        func(w *world) { w.Members[0].PeerURLs = nil },

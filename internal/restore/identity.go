@@ -29,7 +29,7 @@ func (v *View) identity() (_ v1alpha1.RestoreIdentity, why string) {
 	theirs, newest := strings.Fields(read.IDs), v.membership()
 	switch {
 	case v.Fresh():
-		return v1alpha1.IdentityUnknown, "this cluster has never had data, or nothing is left of it, so nothing shows whose data that is"
+		return v1alpha1.IdentityUnknown, "this cluster has no data and no member IDs to compare it with"
 	case len(theirs) == 0 || len(ours) == 0:
 		return v1alpha1.IdentityUnknown, unknown + "there are no member IDs to compare"
 	case slices.ContainsFunc(theirs, func(id string) bool { return slices.Contains(ours, id) }):

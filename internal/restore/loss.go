@@ -21,6 +21,8 @@ type omission struct {
 	what, instead string
 	// avoidable: that way needs no consent itself.
 	avoidable bool
+	// newer: it is a member's later data, which the table of the survey shows as well.
+	newer bool
 }
 
 // help ranks what the user can do about it.
@@ -93,7 +95,7 @@ func (v *View) omissionOf(d *v1alpha1.RestoreData) omission {
 	if revision, _ := v.revisions(); revision > 0 {
 		than += fmt.Sprintf(", which has revision %d", revision)
 	}
-	return omission{writes: v.missing(d.Revision), what: has + ", and it may have later writes than " + than, instead: instead, avoidable: whole && !v.surpassed(d)}
+	return omission{writes: v.missing(d.Revision), what: has + ", and it may have later writes than " + than, instead: instead, newer: true, avoidable: whole && !v.surpassed(d)}
 }
 
 // surpassed says that another member has later entries.
@@ -152,7 +154,7 @@ func (v *View) publishedOmissions() []omission {
 	case missing > 0 && v.PublishedAt.IsZero():
 		return []omission{{writes: missing, what: fmt.Sprintf("revision %d was published", v.Published)}}
 	case missing > 0:
-		return []omission{{writes: missing, what: fmt.Sprintf("revision %d was published at %s", v.Published, utc(v.PublishedAt))}}
+		return []omission{{writes: missing, what: fmt.Sprintf("revision %d was published by %s", v.Published, utc(v.PublishedAt))}}
 	}
 	return nil
 }

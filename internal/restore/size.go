@@ -135,7 +135,8 @@ func (v *View) describeSize(s *v1alpha1.RestoreStatement) string {
 	case s.FormerVoters == 0 && v.replicas() == 0:
 		return text + ", by its claims and EtcdMembers, because no data lists its voters"
 	case s.FormerVoters > s.Voters && !(v.Fresh() && v.Adopted):
-		return fmt.Sprintf("%s, and had %d: scaling it up afterwards can start a second cluster behind the same Service, so scale it to %[2]d first if that is its size",
+		return fmt.Sprintf("%s, and had %d: scaling it up afterwards can start a second cluster behind the same Service, so if %[2]d is its size, "+
+			"scale it to zero and restore then",
 			text, s.FormerVoters)
 	case s.FormerVoters > 0 && s.FormerVoters < s.Voters:
 		return fmt.Sprintf("%s, and had %d: scaling it back afterwards can cost the quorum", text, s.FormerVoters)

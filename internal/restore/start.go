@@ -17,15 +17,15 @@ func (v *View) votersWith(list *v1alpha1.RestoreData) (all History) {
 	for i := range v.Data {
 		d := &v.Data[i]
 		listed := !isTrue(d.Removed) && d.ClusterID == list.ClusterID && votes(d, list.Voters)
-		if listed && !empty(d) && !slices.Contains(otherSide, d) {
+		if listed && !Empty(d) && !slices.Contains(otherSide, d) {
 			all = append(all, d)
 		}
 	}
 	return all
 }
 
-// empty says that a member bootstraps a cluster when it starts, or has done so and never had a leader. d is nil if it has no claim.
-func empty(d *v1alpha1.RestoreData) bool {
+// Empty says that a member bootstraps a cluster when it starts, or has done so and never had a leader. d is nil if it has no claim.
+func Empty(d *v1alpha1.RestoreData) bool {
 	if d == nil || d.State == v1alpha1.RestoreDataLost {
 		return true
 	}
@@ -66,7 +66,7 @@ func (v *View) canStart() bool {
 	if wantsSnapshot || len(names) == 0 {
 		return false
 	}
-	startsEmpty := slices.ContainsFunc(v.names(replicas), func(name string) bool { return empty(DataOf(v.Data, name)) })
+	startsEmpty := slices.ContainsFunc(v.names(replicas), func(name string) bool { return Empty(DataOf(v.Data, name)) })
 	return v.Set.Replicas >= replicas || v.rejoins() || !startsEmpty
 }
 
@@ -148,7 +148,7 @@ func (v *View) leftStopped() string {
 	var names []string
 	otherSide := slices.Concat(v.leftOut()...)
 	for _, m := range v.Members {
-		if d := DataOf(v.Data, m.Name); empty(d) || (slices.Contains(otherSide, d) && !isTrue(d.Served)) {
+		if d := DataOf(v.Data, m.Name); Empty(d) || (slices.Contains(otherSide, d) && !isTrue(d.Served)) {
 			names = append(names, m.Name)
 		}
 	}

@@ -39,8 +39,11 @@ func (v *View) confirmation() string {
 		parts = append(parts, why)
 	}
 	parts = append(parts, v.describeSize(s), describeLoss(s))
+	namesNewer := false
 	for _, o := range v.omissions() {
-		parts = append(parts, o.what)
+		if !o.newer || !namesNewer {
+			parts, namesNewer = append(parts, o.what), namesNewer || o.newer
+		}
 	}
 	return strings.Join(parts, "; ") + v.found()
 }

@@ -17,7 +17,7 @@ func (v *View) StopLater() (pods []string) {
 	for _, m := range v.All() {
 		switch d := DataOf(v.Data, m.Name); {
 		case !m.Pod.scheduled() || m.Pod.Lost:
-		case empty(d):
+		case Empty(d):
 			emptyRuns = true
 		case !m.Pod.Deleting:
 			pods = append(pods, m.podName())

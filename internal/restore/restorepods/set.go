@@ -14,6 +14,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -39,14 +40,16 @@ func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1a
 			}
 		}
 	}
-	var later []string
-	if w := t.Status.Workload; w != nil && len(w.GuardedPods) > 0 {
-		later = w.GuardedPods
-		// The others have no data to save, and start scripts often outlive SIGTERM. Without the policy only this head start keeps the order.
-		_ = statefulset.AwaitGuard(ctx, c.api.Dynamic, t.Namespace, later[0], true)
-		if err := c.stopPods(ctx, r, later, new(int64(1))); err != nil {
-			return err
-		}
+	later := ptr.Deref(t.Status.Workload, v1alpha1.TaskWorkload{}).GuardedPods
+	if len(later) > 0 {
+		_ = statefulset.AwaitGuard(ctx, c.api.Dynamic, t.Namespace, later[0], true) // without the policy, only a head start keeps the order
+	}
+	// Empty members have nothing to save, and their start scripts often outlive SIGTERM.
+	empty := func(member string) bool {
+		return t.Status.Restore != nil && restore.Empty(restore.DataOf(t.Status.Restore.Data, member))
+	}
+	if err := c.stopPods(ctx, r, empty, new(int64(1))); err != nil {
+		return err
 	}
 	gates := r.set.Set.Spec.Template.Spec.SchedulingGates
 	if !slices.Contains(gates, gate) {
@@ -56,14 +59,14 @@ func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1a
 	if err := c.patchSet(ctx, r.set, patch, "stopping the members"); err != nil {
 		return err
 	}
-	return c.stopPods(ctx, r, later, nil)
+	return c.stopPods(ctx, r, func(member string) bool { return !empty(member) && !slices.Contains(later, r.podName(member)) }, nil)
 }
 
 // stopPods deletes the members' pods. With podManagementPolicy OrderedReady the StatefulSet's controller would wait until the others are ready.
-func (c *Client) stopPods(ctx context.Context, r *objects, except []string, grace *int64) error {
+func (c *Client) stopPods(ctx context.Context, r *objects, chosen func(member string) bool, grace *int64) error {
 	for _, member := range r.all() {
 		pod := r.pod(r.podName(member))
-		if pod == nil || pod.DeletionTimestamp != nil || slices.Contains(except, pod.Name) {
+		if pod == nil || pod.DeletionTimestamp != nil || !chosen(member) {
 			continue
 		}
 		err := c.api.Core.Pods(pod.Namespace).Delete(ctx, pod.Name, metav1.DeleteOptions{GracePeriodSeconds: grace, Preconditions: &metav1.Preconditions{UID: &pod.UID}})

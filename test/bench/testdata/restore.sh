@@ -20,7 +20,7 @@ spec:
   restartPolicy: Never
   securityContext: {runAsUser: $user, runAsGroup: $user}
   initContainers:
-  - {name: erase, image: "$shell", command: [rm, -r, /volume/data], volumeMounts: [{name: data, mountPath: /volume}]}
+  - {name: erase, image: "$shell", command: [sh, -c, rm -r /volume/data], volumeMounts: [{name: data, mountPath: /volume}]}
   containers:
   - name: restore
     image: $image

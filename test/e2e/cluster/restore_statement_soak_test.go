@@ -131,7 +131,7 @@ func TestRestoreKnownLoss(t *testing.T) {
 	s.Hibernate(t)
 	s.kubectl(t, "delete", "pvc", s.Claims(pods[1])[0], s.Claims(pods[2])[0])
 	lost := 50 + int64(len(s.writes.acknowledged())-len(held))
-	s.Plugin(t, "restore", s.Ref, "--yes").Contains(t, 3, "NewerData", "loses at least", "was published at")
+	s.Plugin(t, "restore", s.Ref, "--yes").Contains(t, 3, "NewerData", "loses at least", "was published by")
 	got := s.stated(t, "--allow-data-loss")
 	// Entries that the survivor could not commit, and writes that have timed out, blur the count a little.
 	if t.Logf("revision %d is left, about %d writes are lost, and it states %d", has, lost, got.LostWrites); got.Loss != v1alpha1.LossAtLeast || got.LostWrites < 40 || got.LostWrites > lost+5 {
