@@ -44,6 +44,9 @@ func (v *View) first() Member {
 
 // backupIsBetter compares the backup with damaged data, of which only the lowest revision is certain.
 func (v *View) backupIsBetter(d *v1alpha1.RestoreData) bool {
+	if isTrue(d.Inconsistent) {
+		return true
+	}
 	younger := v.Stored.TakenAt != nil && d.WrittenAt != nil && d.WrittenAt.Before(v.Stored.TakenAt)
 	return v.Stored.Revision >= d.Revision && (d.Recovery == v1alpha1.RecoveryPartial || younger)
 }

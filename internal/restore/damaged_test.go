@@ -20,6 +20,8 @@ func TestDamaged(t *testing.T) {
 	}
 	lost := bad("main-0", v1alpha1.RestoreDataLost)
 	whole, partial, onlyLog := v1alpha1.RecoveryWhole, v1alpha1.RecoveryPartial, v1alpha1.RecoveryWithSnapshot
+	holes := corrupt("main-2", 100, partial)
+	holes.Inconsistent = new(true)
 	allow := func(w *world) { w.Request.AllowDataLoss = new(true) }
 	file := func(w *world) { w.Request.Source = v1alpha1.RestoreFromFile }
 	backup := func(revision, taken int64) func(*world) {
@@ -38,6 +40,9 @@ func TestDamaged(t *testing.T) {
 		"of equal ones the whole":      {one: corrupt("main-1", 100, partial), two: corrupt("main-2", 100, whole), source: "main-2"},
 		"a part":                       {one: corrupt("main-1", 99, whole), two: corrupt("main-2", 100, partial), words: "--allow-data-loss"},
 		"a part, accepted":             {one: corrupt("main-1", 99, whole), two: corrupt("main-2", 100, partial), change: allow, source: "main-2"},
+		"holes last":                   {one: corrupt("main-1", 99, whole), two: holes, change: allow, source: "main-1"},
+		"only holes":                   {one: corrupt("main-1", 99, onlyLog), two: holes, words: "may be missing or old"},
+		"a backup before holes":        {one: corrupt("main-1", 99, onlyLog), two: holes, change: func(w *world) { backup(150, 900)(w); allow(w) }, source: "main-0"},
 		"sound data first":             {one: corrupt("main-1", 100, whole), two: sound("main-2", 7, 100), source: "main-2"},
 		"newer than sound data":        {one: corrupt("main-1", 101, whole), two: sound("main-2", 7, 100), words: "--from member=main-1"},
 		"named":                        {one: corrupt("main-1", 101, whole), two: sound("main-2", 7, 100), change: func(w *world) { w.Request.Member = "main-1" }, source: "main-1"},

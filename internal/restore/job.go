@@ -49,6 +49,8 @@ type Found struct {
 	Empty   bool   `json:"empty,omitempty"`
 	// Recovery is what corrupt data still gives. The numbers below are then those of that, and Unapplied counts only writes.
 	Recovery v1alpha1.RestoreRecovery `json:"recovery,omitempty"`
+	// Inconsistent: it lacks more than the last writes.
+	Inconsistent bool `json:"inconsistent,omitempty"`
 	// InUse: an etcd runs on the data.
 	InUse bool `json:"inUse,omitempty"`
 	// Err is why the data could not be judged.

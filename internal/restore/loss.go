@@ -73,6 +73,8 @@ func (v *View) omissionOf(d *v1alpha1.RestoreData) omission {
 		return omission{
 			what: fmt.Sprintf("the data of %s is unknown (%s), and may have later writes than %s", d.Member, d.Message, v.origin()), instead: "make it readable",
 		}
+	case isSource && isTrue(d.Inconsistent):
+		return omission{what: "any key in the data of " + d.Member + " may be missing or old", instead: "restore a snapshot with --from"}
 	case isSource && d.Recovery == v1alpha1.RecoveryPartial:
 		return omission{
 			what: fmt.Sprintf("the data of %s may have had later writes than can be recovered", d.Member), instead: "restore a snapshot with --from",
@@ -84,6 +86,8 @@ func (v *View) omissionOf(d *v1alpha1.RestoreData) omission {
 	switch {
 	case d.Recovery == v1alpha1.RecoveryWithSnapshot:
 		has, instead = fmt.Sprintf("%s has a WAL up to entry %d without a database", d.Member, d.Index), ""
+	case isTrue(d.Inconsistent):
+		has, instead = d.Member+" has damaged data in which any key may be missing or old", ""
 	case damaged(d):
 		has = d.Member + " has damaged data that can be recovered"
 	case d.Revision == 0:

@@ -111,10 +111,12 @@ func (v *View) trial() *roll.Decision {
 			waiting = append(waiting, strings.TrimSuffix(m.Name+": "+w.Message, ": "))
 		}
 	}
+	// The others try for a while. Once the checker has run on that node, no image is pulled any more.
+	listensSoon := source.Trial.Ready || (source.Trial.Address != "" && source.Checker.Done)
 	switch {
 	case !source.Trial.Exists:
 		return act(TryTransfer, source.Name, "", "create a pod that accepts connections in place of %s", source.Name)
-	case len(missing) > 0 && source.Trial.Ready:
+	case len(missing) > 0 && listensSoon:
 		return actWith(TryTransfer, source.Trial.Address, "try new volumes for %s, and the connection between their pods", strings.Join(missing, ", "))
 	case len(waiting) > 0 || len(missing) > 0:
 		return wait(0, v1alpha1.TaskReasonTryingTransfer, "trying the new volumes, and the connection between their pods: %s", strings.Join(waiting, "; "))
@@ -137,13 +139,18 @@ func (v *View) tryMeanwhile(d *roll.Decision) *roll.Decision {
 	if d.Kind != roll.Wait || !slices.Contains(waits, d.Reason) {
 		return d
 	}
-	if m := v.sender(); m.Checker.Node == "" && m.Maker.Node == "" {
+	if m := v.sender(); m.Checker.Node == "" && m.Maker.Node == "" && !v.readOnOwnNode(m.Name) {
 		return d
 	}
 	if next := cmp.Or(v.claimsFree(), v.trial()); next != nil && next.Kind == roll.Act {
 		return next
 	}
 	return d
+}
+
+// readOnOwnNode says that a member is the source, and that the node is known on which its checker will run.
+func (v *View) readOnOwnNode(member string) bool {
+	return !v.Elsewhere() && v.Source().Member == member && v.Source().Node != ""
 }
 
 func endTrial() *roll.Decision {

@@ -1,6 +1,7 @@
 package restore
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -151,7 +152,8 @@ func (v *View) Source() *v1alpha1.RestoreData {
 				return h[0]
 			}
 		}
-		return v.bestDamaged(damaged)
+		consistent := func(d *v1alpha1.RestoreData) bool { return damaged(d) && !isTrue(d.Inconsistent) }
+		return cmp.Or(v.bestDamaged(consistent), v.bestDamaged(damaged))
 	}
 	named := DataOf(v.Data, v.Request.Member)
 	if named == nil || !(readable(named) || damaged(named)) {

@@ -6,9 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/snapshotjob"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/clone"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -88,9 +90,23 @@ func (o *restoreOptions) download(ctx context.Context, c *model.Cluster) error {
 	r.file, err = snapshots.InBucket(b, of.name, file, r.target.temporary).Fetch(ctx, func(s snapshots.Snapshot) {
 		r.at = b.Dir.Join(s.Name)
 		fmt.Fprintln(o.ErrOut, printer.Sanitize("downloading "+r.at.String()))
+		o.compareOrigin(ctx, s.Origin, c.Key.Namespace)
 	})
 	if err != nil {
 		return fmt.Errorf("can't restore from %s: %w", dir, cmp.Or(ctx.Err(), err))
 	}
 	return nil
+}
+
+// compareOrigin warns of a snapshot that was saved elsewhere. Equal manifests give equal member IDs, so only this tells staging from production then. It
+// refuses nothing, because a cluster in a new Kubernetes has another origin, too.
+func (o *restoreOptions) compareOrigin(ctx context.Context, saved, namespace string) {
+	api, _, err := o.clients()
+	if err != nil || saved == "" {
+		return
+	}
+	// Either lacks the UID if the namespace could not be read.
+	if here := snapshotjob.New(api).Origin(ctx, namespace); !strings.HasPrefix(saved+"/", here+"/") && saved != namespace {
+		o.warn("the snapshot may be of ANOTHER cluster: its origin is %s, and that of this one is %s", saved, here)
+	}
 }

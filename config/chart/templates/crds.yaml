@@ -2206,6 +2206,11 @@ spec:
                             if the member answers there.
                           maxLength: 64
                           type: string
+                        inconsistent:
+                          description: 'inconsistent says that a Partial recovery
+                            lacks more than the last writes: any key may be missing
+                            or old. Other data and the backup are preferred.'
+                          type: boolean
                         index:
                           description: index is the log's last entry. Of data with
                             the same term, that with the higher index is newer.

@@ -85,7 +85,7 @@ func surveyDamaged(ctx context.Context, paths datadir.Paths, found *restore.Foun
 		what = "its database and its log"
 	}
 	if lost := losses(d, p); lost != "" {
-		found.Recovery = v1alpha1.RecoveryPartial
+		found.Recovery, found.Inconsistent = v1alpha1.RecoveryPartial, p.Base.Method == rescue.ReadablePages || p.Base.Differs() != ""
 		say("a part can be recovered from %s: %s", what, lost)
 	} else {
 		found.Recovery = v1alpha1.RecoveryWhole

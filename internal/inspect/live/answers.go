@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/x509"
+	"errors"
 	"slices"
 	"strings"
 	"sync"
@@ -76,8 +77,12 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 		wg.Go(func() { metrics, _ = m.client.Metrics(ctx) })
 	}
 	wg.Go(func() {
-		if o.ReadAfterStatus {
+		if o.ReadAfterStatus || o.NoElection {
 			<-answered
+		}
+		if o.NoElection && statusErr == nil && m.status.Leader == 0 {
+			readErr = errors.New("it knows no leader")
+			return
 		}
 		_, readErr = m.client.LinearizableRead(ctx)
 		if etcd.IsNoLeader(readErr) {

@@ -93,3 +93,13 @@ func TestReadAfterStatus(t *testing.T) {
 		t.Errorf("%+v", live)
 	}
 }
+
+func TestNoElection(t *testing.T) {
+	for member, serves := range map[*fakeEtcd]bool{{id: 0xa0, leader: 0xa0, quota: 1}: true, {id: 0xa0, quota: 1}: false} {
+		c := clusterOf("main-0")
+		ask(t, asks(Options{NoElection: true}, map[string]string{"main-0": member.serve(t, nil)}), c)
+		if live := c.Members[0].Live.Value; live.Serves != serves || live.Err != "" {
+			t.Errorf("with leader %x: got %+v, want it to answer, and to serve: %t", member.leader, live, serves)
+		}
+	}
+}

@@ -38,6 +38,8 @@ type Options struct {
 	// ReadAfterStatus sends the linearizable read after the status is answered. If it succeeds, the member's disk has the log up to the index in
 	// that status. It takes one more round trip.
 	ReadAfterStatus bool
+	// NoElection does not wait for an election: a member that knows no leader does not serve. It would take the whole Timeout to fail the read.
+	NoElection bool
 	// Suggest looks for a client certificate among the namespace's Secrets if a cluster has no usable one, and names it in Live.Cure.
 	Suggest bool
 	// InCluster connects to the pods by their DNS names, without a port-forward.

@@ -45,7 +45,7 @@ func (c *Client) TryTransfer(ctx context.Context, cluster *model.Cluster, t *v1a
 			work.Args = append(work.Args, "--peer="+net.JoinHostPort(address, strconv.Itoa(transferPort)))
 			err = c.createMaker(ctx, r, pod, m.Name)
 		} else { // another pod may have its volume
-			worker.RunOn(pod, cmp.Or(m.Maker.Node, m.Checker.Node))
+			worker.RunOn(pod, cmp.Or(m.Maker.Node, m.Checker.Node, r.dataNode(m.Name)))
 			r.mountCertificate(pod)
 			err = c.workers.Create(ctx, r.builder, pod)
 		}

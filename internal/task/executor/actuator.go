@@ -38,6 +38,8 @@ type clusterActuator struct {
 	server     *source.Server
 	live       *live.Querier
 	hashes     *live.Querier
+	// quick waits for no election.
+	quick *live.Querier
 	// byAddress asks members at their IP addresses, which their certificates need not name.
 	byAddress *live.Querier
 }
@@ -59,6 +61,9 @@ func newActuator(o Options) (*clusterActuator, error) {
 		return nil, err
 	}
 	h.connect = h.live.Client
+	if h.quick, err = live.New(cfg, live.Options{InCluster: true, Dialer: o.Dialer, NoElection: true}); err != nil {
+		return nil, err
+	}
 	if h.byAddress, err = live.New(cfg, live.Options{Dialer: o.Dialer}); err != nil {
 		return nil, err
 	}
@@ -122,6 +127,10 @@ func (h *clusterActuator) observe(ctx context.Context, t *v1alpha1.EtcdMemberTas
 
 func (h *clusterActuator) query(ctx context.Context, c *model.Cluster) error {
 	return h.live.Ask(ctx, []*model.Cluster{c})
+}
+
+func (h *clusterActuator) queryQuickly(ctx context.Context, c *model.Cluster) error {
+	return h.quick.Ask(ctx, []*model.Cluster{c})
 }
 
 // cluster reads a cluster's objects.

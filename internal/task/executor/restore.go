@@ -38,6 +38,8 @@ type restorer interface {
 	// cluster reads a cluster's objects, and query adds what its members answer.
 	cluster(ctx context.Context, key model.Key) (*model.Cluster, error)
 	query(ctx context.Context, c *model.Cluster) error
+	// queryQuickly is query, but waits for no election.
+	queryQuickly(ctx context.Context, c *model.Cluster) error
 	// unfenced returns the members whose etcd answers at their fenced address.
 	unfenced(ctx context.Context, c *model.Cluster, data []v1alpha1.RestoreData) ([]string, error)
 }
@@ -57,9 +59,13 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 		e.recordStatement()
 		return *d, nil
 	}
+	query := e.restorer.query
+	if !ptr.Deref(t.Spec.Finish, false) { // nothing is stopped before they are asked again
+		query = e.restorer.queryQuickly
+	}
 	c, err := e.restorer.cluster(ctx, task.Key(t))
 	if err == nil {
-		err = e.restorer.query(ctx, c)
+		err = query(ctx, c)
 	}
 	if err != nil {
 		return roll.Decision{}, observeError{err}

@@ -240,3 +240,7 @@ func (r *simRestore) ReleaseVolumes(context.Context, *model.Cluster, *v1alpha1.E
 func (r *simRestore) countKeys(context.Context, *model.Cluster, string, int64) (int64, bool, error) {
 	return r.keys, true, r.s.call(func() error { return nil })
 }
+
+func (r *simRestore) queryQuickly(ctx context.Context, c *model.Cluster) error {
+	return r.query(ctx, c)
+}

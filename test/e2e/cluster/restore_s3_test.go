@@ -130,7 +130,7 @@ func TestRestoreFromS3(t *testing.T) {
 	again, plugin := site(second, 0)
 	restore := []string{"restore", "main", "--from", "s3://backups/prod", "--yes", e2e.Patiently}
 	plugin(append(restore, "--s3-secret=wrong")...).Contains(t, 2, "check the credentials")
-	if run := plugin(append(restore, "--s3-secret=s3")...); run.Code != 0 {
+	if run := plugin(append(restore, "--s3-secret=s3")...); run.Code != 0 || !strings.Contains(run.Stderr, "its origin is") {
 		t.Fatalf("exit code %d", run.Code)
 	}
 	again.WaitReady(t)

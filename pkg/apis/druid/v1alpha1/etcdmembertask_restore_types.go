@@ -277,6 +277,9 @@ type RestoreData struct {
 	// what can be recovered. Absent: nothing.
 	// +optional
 	Recovery RestoreRecovery `json:"recovery,omitempty"`
+	// inconsistent says that a Partial recovery lacks more than the last writes: any key may be missing or old. Other data and the backup are preferred.
+	// +optional
+	Inconsistent *bool `json:"inconsistent,omitempty"`
 	// served says that the member had a quorum when its data was first read.
 	// +optional
 	Served *bool `json:"served,omitempty"`

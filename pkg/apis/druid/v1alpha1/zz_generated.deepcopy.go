@@ -879,6 +879,11 @@ func (in *RestoreData) DeepCopyInto(out *RestoreData) {
 		*out = new(bool)
 		**out = **in
 	}
+	if in.Inconsistent != nil {
+		in, out := &in.Inconsistent, &out.Inconsistent
+		*out = new(bool)
+		**out = **in
+	}
 	if in.Served != nil {
 		in, out := &in.Served, &out.Served
 		*out = new(bool)
