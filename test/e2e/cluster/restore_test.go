@@ -196,7 +196,7 @@ func TestRestore(t *testing.T) {
 		id := r.identity(t)
 		r.corrupt(t, lab.DBPath, r.etcd.Pods()...)
 		unchanged := r.unchanged(t, kept)
-		r.restore(t, "", id, "--from", "archive="+kept)
+		r.restore(t, "", id, "--from", "archive="+kept, "--allow-data-loss") // the corrupt data is newer, and could be recovered
 		unchanged()
 		r.finish(t, first)
 	})
