@@ -428,7 +428,7 @@ mutants:
 - rule: 4
   description: a restart for growth runs any preStop hook
   file: pkg/roll/gates.go
-  old: 'safety.Has(d.Step.Name, safety.StopsMember) || '
+  old: 'd.Step.Effects.Has(safety.StopsMember) || '
   new: ''
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}

@@ -168,7 +168,7 @@ func refuse(rule int, reason, message string, args ...any) *roll.Decision {
 }
 
 func act(name roll.Name, member, uid, message string, args ...any) *roll.Decision {
-	s := roll.Step{Name: name, Member: member, UID: uid, Message: fmt.Sprintf(message, args...)}
+	s := roll.Step{Name: name, Member: member, UID: uid, Message: fmt.Sprintf(message, args...), Effects: Steps[name]}
 	return &roll.Decision{Kind: roll.Act, Step: s, Reason: string(name), Message: s.Message}
 }
 

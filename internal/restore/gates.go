@@ -11,12 +11,17 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// withGates replaces a step by the objection of a gate of internal/safety. Once the members are stopped, going on is what brings them back.
+// withGates replaces a step by the objection of a gate of internal/safety. It is for the steps up to the stop: once the members are stopped,
+// going on is what brings them back.
 func (v *View) withGates(d *roll.Decision) *roll.Decision {
-	if v.Replicas == 0 && safety.Has(d.Step.Name, safety.StopsMember) {
-		return cmp.Or(v.mayStop(), d)
+	var instead *roll.Decision
+	if d.Step.Effects.Has(safety.StopsMember) {
+		instead = v.mayStop()
 	}
-	return d
+	if d.Step.Effects.Has(safety.MakesVolume) {
+		instead = cmp.Or(instead, v.mayMakeVolumes())
+	}
+	return cmp.Or(instead, d)
 }
 
 // mayStop asks the gate for each member (rule 15). Where their data is, the survey finds out.

@@ -11,31 +11,9 @@ const (
 	// DeletesSet and ChangesPods: see Change.
 	DeletesSet
 	ChangesPods
+	// DiscardsData: a member gives up its data, and gets that of the others. See Discard.
+	DiscardsData
 )
 
-// Effects has the steps of rolls and restores that have any, by name. No step deletes a member's data: only archive commands do.
-// TestEffectsDeclared compares the table with what the steps call.
-var Effects = map[string]Effect{
-	"HoldMember":     StopsMember,
-	"EvictPod":       StopsMember,
-	"DeletePod":      StopsMember,
-	"DeleteOnlyPod":  StopsMember,
-	"ForceDeletePod": StopsMember,
-	"DeleteClaim":    StopsMember | MakesVolume,
-	"ProveStorage":   MakesVolume,
-	"StartCopy":      MakesVolume,
-	"PrepareVolumes": MakesVolume,
-	"GrowClaim":      MakesVolume,
-	"OrphanSet":      DeletesSet,
-	"ChangeImage":    ChangesPods,
-
-	"StopMembers":    StopsMember,
-	"ForgetPod":      StopsMember,
-	"CheckRebuild":   MakesVolume,
-	"TryTransfer":    MakesVolume,
-	"RebuildSource":  MakesVolume,
-	"RebuildTargets": MakesVolume,
-}
-
-// Has reports whether a step has an effect.
-func Has[Name ~string](step Name, e Effect) bool { return Effects[string(step)]&e != 0 }
+// Has reports whether the set has any of these effects.
+func (e Effect) Has(other Effect) bool { return e&other != 0 }

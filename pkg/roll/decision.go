@@ -35,7 +35,7 @@ func refuse(rule int, reason, message string, args ...any) *Decision {
 }
 
 func act(s Step, message string, args ...any) *Decision {
-	s.Message = fmt.Sprintf(message, args...)
+	s.Message, s.Effects = fmt.Sprintf(message, args...), stepTypes[s.Name].effects
 	return &Decision{Kind: Act, Step: s, Reason: string(s.Name), Message: s.Message}
 }
 

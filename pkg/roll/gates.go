@@ -19,15 +19,15 @@ func (s *state) withGates(d *Decision) *Decision {
 	}
 	m := s.member(d.Step.Member)
 	var instead *Decision
-	if safety.Has(d.Step.Name, safety.StopsMember) || (d.Step.Name == BeginMember && s.proc.evicts) {
+	if d.Step.Effects.Has(safety.StopsMember) || (d.Step.Name == BeginMember && s.proc.evicts) {
 		if instead = mayStop(s, m); instead == nil && s.mustFindData(m) {
 			return s.findData(m)
 		}
 	}
-	if safety.Has(d.Step.Name, safety.MakesVolume) && (m == nil || !s.pastPointOfNoReturn(m)) {
+	if d.Step.Effects.Has(safety.MakesVolume) && (m == nil || !s.pastPointOfNoReturn(m)) {
 		instead = cmp.Or(instead, volumesCanBeMade(s, m))
 	}
-	instead = cmp.Or(instead, s.mayChange(safety.Effects[string(d.Step.Name)]))
+	instead = cmp.Or(instead, s.mayChange(d.Step.Effects))
 	if s.Task.Begun {
 		instead = asWait(instead)
 	}

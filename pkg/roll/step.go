@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -23,6 +24,8 @@ type Step struct {
 	Claim, To string
 	// Message describes the step.
 	Message string
+	// Effects are the dangerous ones that its row in the table of steps declares.
+	Effects safety.Effect
 }
 
 // String names a step and whom it is about.
@@ -199,6 +202,8 @@ func Names() []Name { return slices.Sorted(maps.Keys(stepTypes)) }
 // stepType describes a step. What it does to a real cluster is I/O, and so is in the table of internal/task/executor, under the same name.
 type stepType struct {
 	traits Trait
+	// effects decide which gates it must pass.
+	effects safety.Effect
 	// simulate changes the View as the step changes the cluster, for plans. m is the step's member, if it has one.
 	simulate func(v *View, m *Member, s Step)
 	// recall reads the step's record into the Task. Nil: its effect is observed instead.
@@ -220,7 +225,7 @@ var stepTypes = map[Name]stepType{
 	}},
 
 	SetCapacity:  {traits: Remembered, simulate: func(v *View, _ *Member, _ Step) { v.Workload.CapacitySet = true }},
-	ProveStorage: {simulate: func(v *View, _ *Member, _ Step) { v.Storage.Canary = CanaryMounted }},
+	ProveStorage: {effects: safety.MakesVolume, simulate: func(v *View, _ *Member, _ Step) { v.Storage.Canary = CanaryMounted }},
 	RemoveProof:  {traits: Remembered, simulate: func(v *View, _ *Member, _ Step) { v.Storage.Canary, v.Task.Proved = CanaryNone, true }},
 
 	CreateBudget: {traits: Remembered, simulate: simulateBudget},
@@ -236,7 +241,7 @@ var stepTypes = map[Name]stepType{
 		w := &v.Workload
 		w.Kept, w.OldSetUID, w.Template.Saved = true, w.SetUID, true
 	}},
-	OrphanSet: {traits: Rechecked | Remembered, simulate: func(v *View, _ *Member, _ Step) {
+	OrphanSet: {traits: Rechecked | Remembered, effects: safety.DeletesSet, simulate: func(v *View, _ *Member, _ Step) {
 		v.Workload.Orphaned, v.Workload.Set, v.Workload.SetUID = true, SetAbsent, ""
 	}},
 	CreateSet: {traits: Remembered, simulate: func(v *View, _ *Member, _ Step) {
@@ -283,33 +288,37 @@ var stepTypes = map[Name]stepType{
 			}
 		},
 	},
-	EvictPod:      {traits: Disrupts | Rechecked, simulate: simulateStop},
-	DeletePod:     {traits: Disrupts | Rechecked, simulate: simulateStop},
-	DeleteOnlyPod: {traits: Disrupts | Rechecked, simulate: simulateStop},
+	EvictPod:      {traits: Disrupts | Rechecked, effects: safety.StopsMember, simulate: simulateStop},
+	DeletePod:     {traits: Disrupts | Rechecked, effects: safety.StopsMember, simulate: simulateStop},
+	DeleteOnlyPod: {traits: Disrupts | Rechecked, effects: safety.StopsMember, simulate: simulateStop},
 	CreatePod:     {traits: Rechecked, simulate: simulateNewPod},
-	ForceDeletePod: {traits: Disrupts | Rechecked, simulate: func(_ *View, m *Member, _ Step) {
+	ForceDeletePod: {traits: Disrupts | Rechecked, effects: safety.StopsMember, simulate: func(_ *View, m *Member, _ Step) {
 		m.Copy.Pod = model.HeldPod{}
 		if m.Pod = (Pod{}); m.Record.Phase == v1alpha1.TaskMemberPending { // its StatefulSet creates another one
 			m.Pod = Pod{Exists: true, UID: newUID, Pending: true, Owned: true, Class: PodStarting}
 		}
 	}},
 
-	RetainVolume:  {simulate: func(_ *View, m *Member, s Step) { m.claim(s.Claim).Retained = true }},
-	DeleteClaim:   {traits: Disrupts | Rechecked, simulate: func(_ *View, m *Member, s Step) { m.claim(s.Claim).Terminating = true }},
+	RetainVolume: {simulate: func(_ *View, m *Member, s Step) { m.claim(s.Claim).Retained = true }},
+	DeleteClaim: {
+		traits:   Disrupts | Rechecked,
+		effects:  safety.StopsMember | safety.MakesVolume | safety.DiscardsData,
+		simulate: func(_ *View, m *Member, s Step) { m.claim(s.Claim).Terminating = true },
+	},
 	KeepVolume:    {simulate: func(_ *View, m *Member, s Step) { m.claim(s.Claim).Kept = true }},
 	SnapshotClaim: {simulate: func(_ *View, m *Member, s Step) { m.claim(s.Claim).Snapshot = SnapshotReady }},
-	GrowClaim: {simulate: func(_ *View, m *Member, s Step) {
+	GrowClaim: {effects: safety.MakesVolume, simulate: func(_ *View, m *Member, s Step) {
 		c := m.claim(s.Claim)
 		c.Resize, c.Right = ResizeDone, true
 	}},
 	DisarmCorrupt: {simulate: func(_ *View, m *Member, _ Step) { m.Corrupt = false }},
 	CompareHashes: {traits: Expensive, simulate: func(v *View, _ *Member, _ Step) { v.Task.Compared = true }},
 
-	StartCopy:          {simulate: simulateStartCopy},
+	StartCopy:          {effects: safety.MakesVolume, simulate: simulateStartCopy},
 	RetainCopy:         {simulate: simulateRetainCopy},
-	HoldMember:         {simulate: simulateHold},
+	HoldMember:         {effects: safety.StopsMember, simulate: simulateHold},
 	CompleteCopy:       {simulate: simulateCompleteCopy},
-	SwitchVolumes:      {traits: Remembered, simulate: simulateBind},
+	SwitchVolumes:      {traits: Remembered, effects: safety.DiscardsData, simulate: simulateBind},
 	RevertVolumes:      {simulate: simulateBind},
 	StartOnCopy:        {simulate: simulateRelease},
 	ReleaseMember:      {simulate: simulateRelease},
@@ -326,9 +335,9 @@ var stepTypes = map[Name]stepType{
 
 	LocateData:     {traits: takesArgument, simulate: simulateLocate},
 	RecordLayout:   {traits: Records | takesArgument, simulate: func(_ *View, m *Member, _ Step) { m.Join.Located = true }},
-	PrepareVolumes: {traits: ByMemberID, simulate: simulatePrepare},
+	PrepareVolumes: {traits: ByMemberID, effects: safety.MakesVolume, simulate: simulatePrepare},
 	DenyEvictions:  {traits: Acknowledged | Remembered, simulate: func(_ *View, m *Member, _ Step) { m.Join.EvictionsDenied = true }},
-	RemoveMember:   {traits: Rechecked | Remembered | ByMemberID, simulate: simulateRemove},
+	RemoveMember:   {traits: Rechecked | Remembered | ByMemberID, effects: safety.DiscardsData, simulate: simulateRemove},
 	AddLearner:     {traits: Rechecked | Remembered, simulate: simulateAdd},
 	PromoteLearner: {traits: ByMemberID, simulate: simulatePromote},
 	LeaveHeld:      {traits: Remembered, simulate: func(_ *View, m *Member, _ Step) { m.Join.LeftHeld = true }},
@@ -372,6 +381,7 @@ var stepTypes = map[Name]stepType{
 	ProveVersion: acknowledged(takesArgument, func(t *Task) *bool { return &t.Image.Proven }),
 	ChangeImage: {
 		traits:   Remembered,
+		effects:  safety.ChangesPods,
 		simulate: func(v *View, _ *Member, _ Step) { v.simulateTemplate(model.TemplateNew) },
 		recall:   func(t *Task, s v1alpha1.TaskStep) { t.Image.Recorded, t.Image.Changed = true, s.DoneAt != nil },
 	},

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"testing"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -37,6 +38,7 @@ func (s *sim) DeleteBudget(context.Context, *v1alpha1.EtcdMemberTask) error {
 }
 
 func (s *sim) DeleteReadyPod(_ context.Context, _, pod, uid string) error {
+	s.has(safety.StopsMember)
 	return s.call(func() error {
 		if p := s.pod(pod, uid); p != nil {
 			if s.replicas > 1 || !s.tightBudget {

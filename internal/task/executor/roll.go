@@ -38,14 +38,14 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (ro
 	if t != e.t { // a recorded step is being checked again
 		return d, nil
 	}
-	return d, e.updateGuard(ctx, d.Step.Name)
+	return d, e.updateGuard(ctx, d.Step)
 }
 
 func (e *rollEngine) unverifiable() string { return roll.Unverifiable(e.view) }
 
 func (e *rollEngine) action(name roll.Name) (action, bool) {
 	do, ok := e.actions()[name]
-	return e.givingUp(e.guarded(name, do)), ok
+	return e.givingUp(e.guarded(do)), ok
 }
 
 // conclude removes what the task has stored, except for the volumes and archives that it keeps.

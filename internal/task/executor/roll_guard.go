@@ -25,8 +25,8 @@ type rolloutGuard interface {
 const maxGuarded = 15
 
 // guardedPods are the other desired pods if the member in progress is down, or is about to be. While all are up, a rolling update goes first.
-func (e *rollEngine) guardedPods(next roll.Name) (pods []string) {
-	down := safety.Has(next, safety.StopsMember) || next.Disrupts()
+func (e *rollEngine) guardedPods(next roll.Step) (pods []string) {
+	down := next.Effects.Has(safety.StopsMember) || next.Name.Disrupts()
 	for _, m := range e.view.Members {
 		switch {
 		case !m.Wanted:
@@ -43,7 +43,7 @@ func (e *rollEngine) guardedPods(next roll.Name) (pods []string) {
 }
 
 // updateGuard records the guarded pods, to be saved with the decision.
-func (e *rollEngine) updateGuard(ctx context.Context, next roll.Name) error {
+func (e *rollEngine) updateGuard(ctx context.Context, next roll.Step) error {
 	st := &e.t.Status
 	if st.Workload == nil {
 		return nil
@@ -66,14 +66,14 @@ func (e *rollEngine) updateGuard(ctx context.Context, next roll.Name) error {
 }
 
 // guarded makes a step that stops a member for a hold confirm the policy first. Other tasks also run where no policies are installed.
-func (e *rollEngine) guarded(name roll.Name, do action) action {
-	if !safety.Has(name, safety.StopsMember) || beingCopied(e.t) == nil || !e.view.Workload.RollingUpdate {
+func (e *rollEngine) guarded(do action) action {
+	if do.execute == nil || beingCopied(e.t) == nil || !e.view.Workload.RollingUpdate {
 		return do
 	}
 	execute := do.execute
 	do.execute = func(ctx context.Context, step roll.Step) error {
 		other := slices.IndexFunc(e.view.Members, func(m roll.Member) bool { return m.Name != step.Member && m.Wanted && m.Serves && !m.Pod.Terminating })
-		if other >= 0 && step.UID != "" {
+		if step.Effects.Has(safety.StopsMember) && other >= 0 && step.UID != "" {
 			if err := e.guard.confirmGuard(ctx, e.t.Namespace, podOf(e.c, e.view.Members[other].Name)); err != nil {
 				return err
 			}

@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -30,6 +31,7 @@ func (s *sim) Retain(_ context.Context, _, claim, uid string) (volume string, si
 }
 
 func (s *sim) DeleteClaim(_ context.Context, _, name, uid string) error {
+	s.has(safety.StopsMember | safety.MakesVolume | safety.DiscardsData)
 	return s.call(func() error {
 		c := s.claim(name, uid)
 		if c == nil {
@@ -74,6 +76,7 @@ func (s *sim) pod(name, uid string) *simPod {
 }
 
 func (s *sim) Evict(_ context.Context, _, pod, uid string, dryRun bool) error {
+	s.has(safety.StopsMember)
 	return s.call(func() error {
 		p := s.pod(pod, uid)
 		if p == nil {
@@ -111,6 +114,7 @@ func (refusedEviction) Error() string { return "the budget does not permit it" }
 func (refusedEviction) EvictionRefused() bool { return true }
 
 func (s *sim) DeletePod(_ context.Context, _, pod, uid string) error {
+	s.has(safety.StopsMember)
 	return s.call(func() error {
 		if p := s.pod(pod, uid); p != nil {
 			if s.serving(pod) && s.quorum() {
@@ -124,6 +128,7 @@ func (s *sim) DeletePod(_ context.Context, _, pod, uid string) error {
 }
 
 func (s *sim) ForceDeletePod(_ context.Context, _, pod, uid string) error {
+	s.has(safety.StopsMember)
 	return s.call(func() error {
 		if p := s.pods[pod]; p != nil && p.uid == uid {
 			if !p.lost {
@@ -170,6 +175,7 @@ func (s *sim) LabelArchive(_ context.Context, _, volume string, r v1alpha1.Archi
 }
 
 func (s *sim) GrowClaim(_ context.Context, _, name, uid string, size *resource.Quantity, _ string) error {
+	s.has(safety.MakesVolume)
 	return s.call(func() error {
 		if c := s.claim(name, uid); c != nil && size != nil {
 			c.size = size.Value()
@@ -179,6 +185,7 @@ func (s *sim) GrowClaim(_ context.Context, _, name, uid string, size *resource.Q
 }
 
 func (s *sim) ProveStorage(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask) error {
+	s.has(safety.MakesVolume)
 	return s.call(func() error { s.proof = max(s.proof, 1); return nil })
 }
 

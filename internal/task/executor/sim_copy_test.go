@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/mover"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -97,6 +98,7 @@ func (s *sim) ReadCopy(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.Mo
 }
 
 func (s *sim) StartCopy(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.Move) error {
+	s.has(safety.MakesVolume)
 	return s.call(func() error {
 		c, old := &s.copy, s.claims[m.Claims[0].Name]
 		if c.volumes == nil {
@@ -127,6 +129,7 @@ func (s *sim) RetainCopy(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.
 }
 
 func (s *sim) HoldMember(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.Move) (string, error) {
+	s.has(safety.StopsMember)
 	return "", s.call(func() error {
 		c := &s.copy
 		c.guarded = true

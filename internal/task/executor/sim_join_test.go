@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/mover"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -102,6 +103,7 @@ func (s *sim) StartLocator(_ context.Context, _ *v1alpha1.EtcdMemberTask, pod, _
 }
 
 func (s *sim) PrepareVolumes(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.Move, job model.JoinJob) error {
+	s.has(safety.MakesVolume)
 	return s.call(func() error {
 		c := &s.copy
 		clear(s.join.locators)
@@ -150,6 +152,7 @@ func (s *sim) mustBeStopped(what string) {
 }
 
 func (s *sim) removeMember(_ context.Context, _ *model.Cluster, leader, id string) error {
+	s.has(safety.DiscardsData)
 	return s.atLeader(leader, func() {
 		if s.members["main-1"].id == id {
 			s.mustBeStopped("removed")

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -156,10 +157,12 @@ func (r *simRestore) ReadBackup(context.Context, *model.Cluster, *v1alpha1.EtcdM
 }
 
 func (r *simRestore) CheckRebuild(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, job restore.Job) error {
+	r.s.has(safety.MakesVolume)
 	return r.s.call(func() error { r.member(job.Member.Name).Checker = r.ended(restore.Found{}); return nil })
 }
 
 func (r *simRestore) TryTransfer(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, source, _ string) error {
+	r.s.has(safety.MakesVolume)
 	return r.s.call(func() error {
 		r.each(func(m *restore.Member) {
 			if source == "" || m.Name == source {
@@ -175,6 +178,7 @@ func (r *simRestore) EndTrial(context.Context, *model.Cluster, *v1alpha1.EtcdMem
 }
 
 func (r *simRestore) StopMembers(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, string) error {
+	r.s.has(safety.StopsMember)
 	return r.s.call(func() error {
 		r.Set.Replicas, r.Set.Gated = 0, true
 		r.each(func(m *restore.Member) { m.Pod, r.s.retained[m.Claims[0].Volume] = restore.Pod{}, true })
@@ -187,6 +191,7 @@ func (r *simRestore) StartMembers(_ context.Context, _ *model.Cluster, _ string,
 }
 
 func (r *simRestore) RebuildSource(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, job restore.Job) error {
+	r.s.has(safety.MakesVolume)
 	return r.s.call(func() error {
 		made := restore.Made{Source: true, ClusterID: "c2", Revision: restoredRevision, Keys: restoredKeys}
 		r.member(job.Member.Name).Maker = restore.Worker{Exists: true, Ready: true, Address: "192.0.2.2", Made: made}
@@ -195,6 +200,7 @@ func (r *simRestore) RebuildSource(_ context.Context, _ *model.Cluster, _ *v1alp
 }
 
 func (r *simRestore) RebuildTargets(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, string, []restore.Job) error {
+	r.s.has(safety.MakesVolume)
 	return r.s.call(func() error {
 		r.each(func(m *restore.Member) {
 			if m.Claims[0].NewVolume = "new-" + m.Name; !m.Maker.Exists {
@@ -214,6 +220,7 @@ func (r *simRestore) PlaceVolumes(_ context.Context, _ *model.Cluster, _ *v1alph
 }
 
 func (r *simRestore) HoldUnplaced(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, member string) error {
+	r.s.has(safety.StopsMember)
 	return r.s.call(func() error {
 		r.member(member).Pod = restore.Pod{Exists: true, Gated: true, Held: true, Deleting: true}
 		return nil

@@ -11,7 +11,10 @@ import (
 
 func (s *sim) executor() *Executor {
 	s.dead = false
-	return &Executor{store: simStore{s}, actuators: actuatorsOf(s), restorer: s.restore, now: func() time.Time { return s.clock }, event: func(*v1alpha1.EtcdMemberTask, bool, string, string) {}}
+	return &Executor{
+		store: simStore{s}, actuators: actuatorsOf(s), restorer: s.restore, only: s.watchSteps(),
+		now: func() time.Time { return s.clock }, event: func(*v1alpha1.EtcdMemberTask, bool, string, string) {},
+	}
 }
 
 // run carries the task out until it is finished or the limit is reached. It restarts executors that crash.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -50,6 +51,7 @@ func (s *sim) KeepManifest(_ context.Context, _ *model.Cluster, _ *v1alpha1.Etcd
 }
 
 func (s *sim) OrphanSet(_ context.Context, _, uid string, t *v1alpha1.EtcdMemberTask) error {
+	s.has(safety.DeletesSet)
 	return s.call(func() error {
 		if s.denyOrphan {
 			return errors.New("denied")

@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
 // A simulated cluster: a StatefulSet with its controller, pods, claims and volumes, and etcd in the pods. Time passes by tick. It
@@ -147,6 +148,8 @@ type sim struct {
 	deletedUIDs   map[string]bool
 	// onCall is called before each call, and onObserve before each observation, to cause faults.
 	onCall, onObserve func(n int)
+	// step is the one that is being executed.
+	step *roll.Step
 	// change makes the calls of an actuator that change something, if it is not nil.
 	change func(method string, effect func() error) error
 }

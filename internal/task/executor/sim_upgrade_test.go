@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -51,6 +52,7 @@ func (s *sim) risen() {
 }
 
 func (s *sim) ChangeImage(_ context.Context, _ *model.Cluster, t *v1alpha1.EtcdMemberTask, uid string) error {
+	s.has(safety.ChangesPods)
 	return s.template(t, uid, newImage)
 }
 
