@@ -710,6 +710,38 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              baseline:
+                description: baseline is what etcd itself reported before the first
+                  step of a roll. Each changed member is compared with it.
+                properties:
+                  revision:
+                    description: revision is the highest one that a quorum had applied.
+                    format: int64
+                    minimum: 0
+                    type: integer
+                  voters:
+                    description: voters are those of etcd's member list.
+                    items:
+                      description: TaskVoter is a voter before a roll.
+                      properties:
+                        name:
+                          description: name is the member's name.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                        version:
+                          description: version is that of its etcd. It is absent if
+                            the member did not answer.
+                          maxLength: 64
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    maxItems: 15
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               clusterID:
                 description: clusterID is the ID of the etcd cluster on which the
                   task started. The task stops if its members report another ID.
@@ -958,6 +990,43 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                       x-kubernetes-list-type: map
+                    comparison:
+                      description: comparison is that of the voters' hashes before
+                        this member gave up its data.
+                      properties:
+                        comparedAt:
+                          description: comparedAt is when it ended.
+                          format: date-time
+                          pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                          type: string
+                        differing:
+                          description: differing are the members with another hash.
+                          items:
+                            maxLength: 63
+                            minLength: 1
+                            type: string
+                          maxItems: 15
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        majority:
+                          description: majority are the members with the hash that
+                            a majority of the voters has. It is absent if no hash
+                            has a majority.
+                          items:
+                            maxLength: 63
+                            minLength: 1
+                            type: string
+                          maxItems: 15
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        revision:
+                          description: revision is the one that was hashed.
+                          format: int64
+                          minimum: 0
+                          type: integer
+                      required:
+                      - comparedAt
+                      type: object
                     copy:
                       description: copy is the progress of copying the member's volumes.
                       properties:

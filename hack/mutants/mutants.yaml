@@ -2048,11 +2048,11 @@ mutants:
   - {package: ./internal/restore, run: '^TestGates'}
 - rule: 15
   description: an eviction declares no effect
-  file: internal/safety/effect.go
-  old: '"EvictPod":       StopsMember,'
-  new: ''
+  file: pkg/roll/step.go
+  old: 'EvictPod:      {traits: Disrupts | Rechecked, effects: safety.StopsMember,'
+  new: 'EvictPod:      {traits: Disrupts | Rechecked,'
   tests:
-  - {package: ./internal/task/executor, run: '^TestEffectsDeclared'}
+  - {package: ./internal/task/executor, run: '^TestTasks$'}
 - rule: 15
   description: the guard ends with the eviction
   file: internal/task/executor/roll_guard.go
@@ -2340,3 +2340,144 @@ mutants:
   new: 'case false &&'
   tests:
   - {package: ./internal/task/removal, run: '^TestGuards$'}
+
+# Rule 19
+- rule: 19
+  description: a roll is advised although the data is on no claim
+  file: pkg/health/gates.go
+  old: 'if fs.anyMember(offClaim) {'
+  new: 'if false {'
+  tests:
+  - {package: ./pkg/health, run: '^Test.*$'}
+- rule: 19
+  description: replace is advised although a hook removes members
+  file: pkg/health/gates.go
+  old: 'if why == "" && runsHook(m) {'
+  new: 'if false {'
+  tests:
+  - {package: ./pkg/health, run: '^Test.*$'}
+- rule: 19
+  description: replace is advised without fencing a lost node
+  file: pkg/health/gates.go
+  old: 'if adv.lostNode(m) != "" && !m.NoNode && !m.Node.Value.OutOfService {'
+  new: 'if false {'
+  tests:
+  - {package: ./pkg/health, run: '^Test.*$'}
+
+# Rule 20, for rolls
+- rule: 20
+  description: a roll accepts a revision that has gone back
+  file: pkg/roll/rules_baseline.go
+  old: 's.Revision < before.Revision'
+  new: 'false'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestBaseline$'}
+- rule: 20
+  description: a roll accepts that voters are gone
+  file: pkg/roll/rules_baseline.go
+  old: 'o.Listed != Voter'
+  new: 'false'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestBaseline$'}
+- rule: 20
+  description: a roll accepts a new minor version
+  file: pkg/roll/rules_baseline.go
+  old: 'minorNumber(m.Version) > minorNumber(was)'
+  new: 'false'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestBaseline$'}
+
+# Rule 22
+- rule: 22
+  description: a member of the majority gives up its data
+  file: internal/safety/discard.go
+  old: 'case slices.Contains(h.Majority, d.Member):'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestComparedBeforeDiscarding$'}
+- rule: 22
+  description: data spreads without a majority
+  file: internal/safety/discard.go
+  old: 'case len(h.Majority) == 0:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestComparedBeforeDiscarding$'}
+- rule: 22
+  description: a member that the task has filled outvotes the others
+  file: internal/safety/discard.go
+  old: '!disputed || !slices.Contains(filled, name)'
+  new: 'true'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestComparedBeforeDiscarding$'}
+- rule: 22
+  description: an old volume that was not found equal gets a successor
+  file: internal/safety/discard.go
+  old: 'agreed(m.Comparison) && '
+  new: ''
+  tests:
+  - {package: ./internal/task/executor, run: '^TestComparedBeforeDiscarding$'}
+- rule: 22
+  description: a new volume that was not compared is a successor
+  file: internal/safety/discard.go
+  old: '(agreedAtEnd || agreedLater)'
+  new: '(agreedAtEnd || agreedLater || true)'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestComparedBeforeDiscarding$'}
+- rule: 22
+  description: a comparison counts for ever
+  file: pkg/roll/gates_discard.go
+  old: 's.Now.Sub(c.ComparedAt.Time) > comparisonLasts'
+  new: 'false'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestComparedBeforeDiscarding$'}
+- rule: 22
+  description: a leader of the minority fills a member
+  file: pkg/roll/gates_discard.go
+  old: 'slices.Contains(c.Majority, leader.Name):'
+  new: 'true:'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestWrongDataDoesNotSpread$'}
+
+# Rule 23
+- rule: 23
+  description: a member is stopped whose next pod is denied
+  file: internal/safety/stop_next.go
+  old: 'case p.Denied != "":'
+  new: 'case false:'
+  tests:
+  - {package: ./pkg/roll, run: '^TestNextPod$'}
+- rule: 23
+  description: a member is stopped whose next pod lacks a Secret
+  file: internal/safety/stop_next.go
+  old: 'case len(p.Missing) > 0:'
+  new: 'case false:'
+  tests:
+  - {package: ./pkg/roll, run: '^TestNextPod$'}
+- rule: 23
+  description: '--force-new-cluster is rolled out'
+  file: internal/safety/stop_next.go
+  old: 'p.ForcesNewCluster && !s.Alone'
+  new: 'false'
+  tests:
+  - {package: ./pkg/roll, run: '^TestNextPod$'}
+- rule: 23
+  description: any task rolls out a new minor version
+  file: pkg/roll/gates_next_pod.go
+  old: 'if !s.proc.changesImage {'
+  new: 'if false {'
+  tests:
+  - {package: ./pkg/roll, run: '^TestNextPod$'}
+- rule: 23
+  description: a restore does not try the next pods
+  file: internal/restore/gates.go
+  old: 'Pod: m.Restart.Next, '
+  new: ''
+  tests:
+  - {package: ./internal/restore, run: '^TestNextPodsAreTried$'}
+- rule: 23
+  description: the stop frees enough of any quota
+  file: internal/kube/nextpod/quota.go
+  old: 'total.Cmp(q.limited[name]) > 0'
+  new: 'false'
+  tests:
+  - {package: ./internal/kube/nextpod, run: '^TestQuota$'}

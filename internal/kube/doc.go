@@ -3,7 +3,7 @@
 // Each subject has a package with a Client. Every change is idempotent, and is made to the object with the given UID or not at all.
 // They import no program and nothing of internal/task, and of each other only those that come later in this list:
 //
-//	facts, preflight                                  what a task must know, and whether it would be refused
+//	facts, preflight, nextpod                         what a task must know, and whether it would be refused
 //	mover, canary, measure, archivepod, snapshotjob   jobs that short-lived pods do
 //	worker                                            what all those pods share
 //	volumes, memberpods, budgets, druid, statefulset  one kind of object each

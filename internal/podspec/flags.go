@@ -4,6 +4,7 @@ import (
 	"iter"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -14,6 +15,7 @@ const (
 	flagWALDir     = "wal-dir"
 	flagPeerURLs   = "initial-advertise-peer-urls"
 	flagConfigFile = "config-file"
+	flagForce      = "force-new-cluster"
 )
 
 // variablePrefix begins the names of the variables that set etcd's flags.
@@ -85,6 +87,15 @@ func (f Flags) Has(name string) bool {
 	return ok
 }
 
+// Known reports whether all of a flag's value could be worked out.
+func (f Flags) Known(name string) bool { return !isUnknown(f[name]) }
+
+// ForcesNewCluster reports whether etcd drops all other members when it starts. It is not known if a script decides that.
+func (f Flags) ForcesNewCluster() (forces, known bool) {
+	forces, _ = strconv.ParseBool(f[flagForce]) // etcd does not start with another value
+	return forces, f.Known(flagForce)
+}
+
 // Names are those of all flags, sorted.
 func (f Flags) Names() []string { return slices.Sorted(maps.Keys(f)) }
 
@@ -103,6 +114,9 @@ func (f Flags) InitialMembers() []string {
 func parseFlags(args []string) (f Flags, more bool) {
 	f = make(Flags, len(args))
 	for a := range Arguments(args) {
+		if a.Name == flagForce && !strings.Contains(a.Words[0], "=") {
+			a.Value = "true" // so that it differs from a branch of a script that lacks it
+		}
 		if a.Name != "" {
 			f[a.Name] = a.Value
 		}

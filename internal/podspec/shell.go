@@ -58,9 +58,9 @@ func (s *shell) follow(words []string) start {
 	}
 	switch {
 	case len(s.starts) > 0:
-		return agreed(s.starts, flagDataDir, flagWALDir)
+		return agreed(s.starts, flagDataDir, flagWALDir, flagForce)
 	case len(s.others) > 0:
-		return agreed(s.others)
+		return agreed(s.others, flagForce)
 	case s.scripted:
 		return s.startWith(nil, false)
 	}

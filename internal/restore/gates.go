@@ -15,20 +15,24 @@ import (
 // going on is what brings them back.
 func (v *View) withGates(d *roll.Decision) *roll.Decision {
 	var instead *roll.Decision
-	if d.Step.Effects.Has(safety.StopsMember) {
+	if d.Step.Effects.Has(safety.StopsMember) || d.Step.Name == StartMembers { // members that are only started get the same next pods
 		instead = v.mayStop()
 	}
 	if d.Step.Effects.Has(safety.MakesVolume) {
 		instead = cmp.Or(instead, v.mayMakeVolumes())
 	}
+	if d.Step.Name == StopMembers && len(v.Members) > 0 {
+		d.Step.Message += safety.Unchecked(v.Members[0].Restart.Next) // they have one template
+	}
 	return cmp.Or(instead, d)
 }
 
-// mayStop asks the gate for each member (rule 15). Where their data is, the survey finds out.
+// mayStop asks the gate for each member (rules 15 and 23). Where their data is, the survey finds out.
 func (v *View) mayStop() *roll.Decision {
 	for i := range v.Members {
 		m := &v.Members[i]
 		stop := safety.Stop{Member: m.Name, NoNode: m.Restart.NoNodeForNew, PodURL: v.podURL(i)}
+		stop.Next = safety.Start{Pod: m.Restart.Next, Alone: len(v.Members) == 1}
 		if !m.Pod.Deleting && !m.Pod.Lost {
 			// A hook that only removes its member fails without a quorum. removingHook has the side of a split that has one.
 			stop.Hooks = model.StopHooks{Unknown: m.Pod.Hooks.Unknown, Set: m.Pod.Hooks.Set}

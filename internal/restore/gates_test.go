@@ -23,6 +23,20 @@ func TestGates(t *testing.T) {
 	}
 }
 
+func TestNextPodsAreTried(t *testing.T) {
+	for want, next := range map[string]model.NextPod{
+		v1alpha1.TaskReasonNextPodFails:   {Missing: []string{"Secret peer-tls"}},
+		v1alpha1.TaskReasonNextPodDiffers: {ForcesNewCluster: true},
+		v1alpha1.TaskReasonSucceeded:      {Unchecked: []string{"Secret peer-tls"}},
+	} {
+		w := oneSurvivor()
+		w.Members[2].Restart.Next = &next
+		if steps, d := w.run(t); d.Reason != want || slices.Contains(steps, string(StopMembers)) != (want == v1alpha1.TaskReasonSucceeded) {
+			t.Errorf("with %+v got %v, then %s; want %s, and no stop before a refusal", next, steps, d.Reason, want)
+		}
+	}
+}
+
 func TestOwnersAreNamed(t *testing.T) {
 	w := oneSurvivor()
 	w.Confirmed, w.Set.Owner = false, model.Owner{Name: "Flux", Pause: "suspend it"}

@@ -22,12 +22,13 @@ type Stop struct {
 	PodURL string
 	// NoNode says why no node fits its next pod and the volumes of that.
 	NoNode string
+	Next   Start
 }
 
-// Check is rule 15: a member is stopped only if it can come back. Unknown data is the last objection, because a caller may be able to measure it.
+// Check is rules 15 and 23: a member is stopped only if it can come back. Unknown data is the last objection, because a caller may be able to measure it.
 func (s Stop) Check() *Objection {
 	const persist = "save a snapshot, put etcd's directories on a claim in the pod template, and restore the snapshot"
-	switch h := s.Hooks; {
+	switch h, next := s.Hooks, s.Next.check(s.Member); {
 	case s.NoClaim:
 		return object(4, v1alpha1.TaskReasonNoClaims, "%s has no PersistentVolumeClaim, so its data would be lost with the pod", s.Member)
 	case s.Data.Ephemeral != "":
@@ -47,6 +48,8 @@ func (s Stop) Check() *Objection {
 			"let the members advertise their DNS names, and set these with 'etcdctl member update ID --peer-urls URL'", s.Member, s.PodURL)
 	case s.NoNode != "":
 		return object(15, v1alpha1.TaskReasonUnschedulable, "%s could not start again: %s", s.Member, s.NoNode)
+	case next != nil:
+		return next
 	case s.Data.Unknown != "":
 		return object(15, v1alpha1.TaskReasonDataDirNotKnown, "it is unknown whether the data of %s outlives its pod: %s", s.Member, s.Data.Unknown)
 	}

@@ -1,5 +1,7 @@
 package model
 
+import "time"
+
 // Restart has the facts that decide whether a member comes back from a stop. The zero value knows no obstacle.
 type Restart struct {
 	Data DataPlace
@@ -14,7 +16,28 @@ type Restart struct {
 	// Addresses are those of its pod that the next one may not have, separated by spaces. AddressKnown says that its pod has any.
 	Addresses    string
 	AddressKnown bool
+	// ReadyTakes is how long its next pod will need from its start until it is ready.
+	ReadyTakes time.Duration
+	// Next is what a trial of that pod has shown. Nil: it was not tried.
+	Next *NextPod
 }
+
+// NextPod is what is known of a member's next pod before that exists. The zero value knows no obstacle.
+type NextPod struct {
+	// Denied is the API server's refusal to create it, or a claim of it. Missing are the objects that it needs, and that do not exist.
+	Denied  string
+	Missing []string
+	// Unchecked is what could not be tried, mostly for lack of a right.
+	Unchecked []string
+	// Image and Name are etcd's image and --name, if they differ from those of the running pod. Changes describe all such differences.
+	Image, Name Difference
+	Changes     []string
+	// ForcesNewCluster says that etcd would start with --force-new-cluster.
+	ForcesNewCluster bool
+}
+
+// Difference is a setting in the running pod and in the next one. The zero value is none.
+type Difference struct{ From, To string }
 
 // Owner is an operator other than etcd-druid, or a GitOps tool, that reconciles a StatefulSet. The zero value is none.
 type Owner struct {

@@ -108,7 +108,7 @@ type Budget struct {
 	Name string
 	// Spare is how many pods it lets be evicted at once if all are ready, Allowed how many now.
 	Spare, Allowed int
-	// Other is a running pod that it selects, too, and that is not the cluster's. Empty: there is none.
+	// Other is a running pod that it selects, too, and that will finish, such as a Job's. Empty: there is none.
 	Other string
 	// Task is the UID of the EtcdMemberTask that supplies it. Empty: none does.
 	Task string

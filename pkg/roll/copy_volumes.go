@@ -251,7 +251,7 @@ func volumeNotes(v *View) (notes []string) {
 	case v.Hibernated:
 		notes = append(notes, "the cluster stays hibernated, so the copies are compared with the old volumes, and no member is asked")
 	case v.Wanted == 1 && len(v.Members) > 0:
-		notes = append(notes, downtimeNote(max(v.Members[0].DB, 0)))
+		notes = append(notes, downtimeNote(&v.Members[0]))
 	}
 	if m := v.find(func(m *Member) bool { return m.Task && len(m.Claims) > 1 }); m != nil {
 		notes = append(notes, fmt.Sprintf("claim %s is taken to have the database, so a new size applies to it, and not to %s", m.Claims[0].Name, m.Claims[1].Name))

@@ -99,10 +99,16 @@ func (s *state) fromMemberToMember(m *Member) *Decision {
 			return d
 		}
 	}
+	if d := each(mayDiscard)(s, nil); d != nil {
+		return d
+	}
 	if d := s.preflight(); d != nil {
 		if s.Task.Begun {
 			return asWait(d)
 		}
+		return d
+	}
+	if d := s.compareFirst(); d != nil {
 		return d
 	}
 	var unprepared *Decision
@@ -221,7 +227,7 @@ func (s *state) finish() *Decision {
 	if s.full() && s.Task.Type != Defragment {
 		done.Message += "; the alarm NOSPACE still refuses writes: run 'kubectl etcdmember defrag CLUSTER --disarm'"
 	}
-	done.Message += prefixed("; ", s.defectNote()) + s.stays()
+	done.Message += prefixed("; ", s.defectNote()) + s.outvoted() + s.stays()
 	return done
 }
 

@@ -117,7 +117,7 @@ func TestLeaderLosesItsClaim(t *testing.T) {
 	}
 	v.Membership.Leader = "main-0"
 	steps, end := roll.Plan(v)
-	if end.Kind != roll.Done || steps[0].String() != "BeginMember main-0" {
+	if end.Kind != roll.Done || steps[1].String() != "BeginMember main-0" {
 		t.Errorf("%v, and then %s, %s: %s", steps, end.Kind, end.Reason, end.Message)
 	}
 	if i := slices.IndexFunc(steps, func(s roll.Step) bool { return s.Name.Disrupts() }); i < 1 || steps[i-1].Name != roll.TransferLeader {

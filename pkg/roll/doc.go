@@ -6,7 +6,7 @@
 //
 //   - rules.go lists the safety rules: when a task may begin, disrupt a member, and go on to the next. rules_*.go have them by subject,
 //     evaluate.go evaluates them, violations_*.go have their messages, and versions.go the table of etcd's versions.
-//   - gates.go asks the gates of internal/safety for each step that has a dangerous effect.
+//   - gates*.go ask the gates of internal/safety for each step that has a dangerous effect.
 //   - step.go has the table of steps.
 //   - types.go has the procedure of each type of task: replace_pods.go, replace_volumes.go, copy_*.go, replace_member.go, join*.go,
 //     grow_volumes.go, upgrade.go, defragment.go, move_leader.go, archive_data.go.

@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// The gates of internal/safety (rules 15 to 18), with the facts of a View. No procedure lists them: they follow from the effects of its steps.
+// The gates of internal/safety (rules 15 to 18, 22 and 23), with the facts of a View. No procedure lists them: they follow from the effects of its steps.
 
 // withGates replaces a step by the objection of a gate.
 func (s *state) withGates(d *Decision) *Decision {
@@ -30,6 +30,12 @@ func (s *state) withGates(d *Decision) *Decision {
 	instead = cmp.Or(instead, s.mayChange(d.Step.Effects))
 	if s.Task.Begun {
 		instead = asWait(instead)
+	}
+	if instead == nil && s.leadsToDiscard(d.Step, m) {
+		instead = s.beforeDiscard(m)
+	}
+	if d.Step.Name.Disrupts() && !s.Task.Created.IsZero() { // a plan says it in its notes
+		d = act(d.Step, "%s%s", d.Message, safety.Unchecked(m.Restart.Next))
 	}
 	return cmp.Or(instead, d)
 }
@@ -79,6 +85,9 @@ func mayStop(s *state, m *Member) *Decision {
 func (s *state) stopOf(m *Member) safety.Stop {
 	stop, keepsData := safety.Stop{Member: m.Name}, !s.proc.replacesData
 	down := s.asleep() || m.Copy.Pod.Deleting || m.stopped()
+	if heldDown := m.Copy.Pod.Deleting || m.stopped() || (m.Copy.Guarded && !m.Pod.Exists); !heldDown {
+		stop.Next = s.startOf(m)
+	}
 	if down || (!keepsData && m.dying()) {
 		return stop // it is too late, and waiting would only keep it down
 	}

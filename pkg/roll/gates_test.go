@@ -130,7 +130,12 @@ func TestGatesDuringTask(t *testing.T) {
 	}{
 		"downtime is announced": {copying, func(v *roll.View, _ *roll.Member) { v.Task.MaxDowntime = time.Minute }, "it will be down for about 20s", "AbandonCopy"},
 		"downtime is too long":  {copying, func(v *roll.View, _ *roll.Member) { v.Task.MaxDowntime = 10 * time.Second }, "--max-downtime is 10s", "HoldMember"},
-		"cordoned meanwhile":    {copying, func(_ *roll.View, m *roll.Member) { m.Restart.NoNodeForNew = "cordoned" }, "Wait, rule 15, Unschedulable", "HoldMember"},
+		"a slow probe":          {copying, func(_ *roll.View, m *roll.Member) { m.Restart.ReadyTakes = 17 * time.Second }, "it will be down for about 29s", "AbandonCopy"},
+		"denied meanwhile":      {copying, func(_ *roll.View, m *roll.Member) { m.Restart.Next = &model.NextPod{Denied: "quota"} }, "Wait, rule 23, NextPodFails", "HoldMember"},
+		"a right is missing": {copying, func(v *roll.View, m *roll.Member) {
+			v.Task.Created, m.Restart.Next = now, &model.NextPod{Unchecked: []string{"Secret s"}}
+		}, "evict the pod of main-1; not checked for the next pod: Secret s", "=> Wait"},
+		"cordoned meanwhile": {copying, func(_ *roll.View, m *roll.Member) { m.Restart.NoNodeForNew = "cordoned" }, "Wait, rule 15, Unschedulable", "HoldMember"},
 		"the node dies": {copying, func(_ *roll.View, m *roll.Member) { lastPass(m); m.Restart.NodeLost = true },
 			"keeps those that it has: node a of main-1 can't be reached", "SwitchVolumes"},
 		"the last pass hangs": {copying, func(v *roll.View, m *roll.Member) { lastPass(m); v.Now = now.Add(time.Hour) }, "ReleaseMember", "SwitchVolumes"},

@@ -18,7 +18,7 @@ type rule func(s *state, m *Member) *Decision
 // Preflight: asked whenever no member is past its point of no return, so also between two members. All refusals are reported together;
 // once the task has begun it waits instead. Moving the leader and archiving disrupt no member, and have no preflight.
 var (
-	beforeCopy           = []rule{enoughMembers, statefulSetCanBeRecreated, disruptionBudget, volumesCanBeMade, inTask(canBeCopied)}
+	beforeCopy           = []rule{enoughMembers, statefulSetCanBeRecreated, disruptionBudget, volumesCanBeMade, inTask(canBeCopied), inTask(readyInTime)}
 	beforeHibernatedCopy = []rule{statefulSetCanBeRecreated, volumesCanBeMade, inTask(canBeCopied)}
 	beforePods           = []rule{enoughMembers, statefulSetReplacesPods, disruptionBudget}
 	beforeVolumes        = []rule{enoughMembers, statefulSetCanBeRecreated, readinessProbe, disruptionBudget, volumesCanBeMade, each(noKnownBadVersion), each(versionsNotMixed)}
@@ -49,7 +49,7 @@ var (
 	beforeListChange  = []rule{membershipSettled, others(settled), removable}                            // the stopped m is removed or added
 	beforeRestart     = []rule{restartAllowed, disruptionBudget}                                         // a grown volume needs an eviction
 	beforeNewImage    = slices.Concat(beforeStop, []rule{finishConfirmed})                               // an upgrade needs an eviction
-	beforeDone        = []rule{votesAgain, keptItsData, asRequested, soaked}                             // m is done, and the next may begin
+	beforeDone        = []rule{votesAgain, keptItsData, asBefore, asRequested, soaked}                   // m is done, and the next may begin
 )
 
 // The phases of a join, in their order: each returns its next step until it is complete (join.go).

@@ -99,6 +99,9 @@ func (w *setWorld) view() roll.View {
 	case finished:
 		m.Record.Phase = v1alpha1.TaskMemberDone
 	}
+	for i := range v.Members {
+		v.Members[i].Record.Comparison = equalHashes
+	}
 	return v
 }
 

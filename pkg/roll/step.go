@@ -134,8 +134,8 @@ const (
 	ProbeWrites  Name = "ProbeWrites"
 	// DisarmCorrupt disarms the alarm CORRUPT of the former self of a member that was replaced.
 	DisarmCorrupt Name = "DisarmCorrupt"
-	// CheckHashes compares the hashes of the members' data before an upgrade. GrowLog has each member write a snapshot to disk, by as
-	// many entries of the log as Step.Argument says.
+	// CheckHashes compares the hashes of the members' data before an upgrade, or before Step.Member gives up its data. GrowLog has each
+	// member write a snapshot to disk, by as many entries of the log as Step.Argument says.
 	CheckHashes Name = "CheckHashes"
 	GrowLog     Name = "GrowLog"
 	// ChangeImage sets the new image and flags in the StatefulSet's pod template, and RestoreImage the old ones.
@@ -254,7 +254,7 @@ var stepTypes = map[Name]stepType{
 	RestoreStrategy: {simulate: func(v *View, _ *Member, _ Step) { v.Workload.StrategyHeld, v.Workload.RollingUpdate = false, true }},
 
 	BeginMember: {traits: Records, simulate: func(v *View, m *Member, _ Step) {
-		m.Record = Record{Phase: v1alpha1.TaskMemberInProgress, OldID: m.ID, OldPod: m.Pod.UID, OldClaims: map[string]string{}}
+		m.Record = Record{Phase: v1alpha1.TaskMemberInProgress, OldID: m.ID, OldPod: m.Pod.UID, OldClaims: map[string]string{}, Comparison: m.Record.Comparison}
 		m.Record.Volumes, m.Copy = map[string]Volumes{}, model.Copy{}
 		if v.Storage.Join != "" {
 			m.Copy.Pod, m.Record.LastStepAt = model.HeldPod{UID: m.Pod.UID, Deleting: m.Pod.Terminating}, v.Now
@@ -376,7 +376,11 @@ var stepTypes = map[Name]stepType{
 	},
 	ProbeWrites: acknowledged(0, func(t *Task) *bool { return &t.Probed }),
 
-	CheckHashes:  acknowledged(Expensive, func(t *Task) *bool { return &t.Image.Compared }),
+	CheckHashes: {
+		traits:   Acknowledged | Remembered | Expensive,
+		simulate: simulateComparison,
+		recall:   func(t *Task, s v1alpha1.TaskStep) { t.Image.Compared = s.DoneAt != nil },
+	},
 	GrowLog:      acknowledged(takesArgument, func(t *Task) *bool { return &t.Image.Logged }),
 	ProveVersion: acknowledged(takesArgument, func(t *Task) *bool { return &t.Image.Proven }),
 	ChangeImage: {

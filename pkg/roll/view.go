@@ -12,6 +12,8 @@ import (
 type View struct {
 	// Now is when the cluster was observed.
 	Now time.Time
+	// Key names the cluster.
+	Key model.Key
 	// Task is what is requested, and what is done of it.
 	Task Task
 	// Wanted is the desired number of members. 0: unknown, or none.
@@ -84,6 +86,8 @@ type Task struct {
 	Unequal  string
 	// IntentNoted: the step RecordIntent was taken without an error.
 	IntentNoted bool
+	// Baseline is what etcd reported before the first step. Nil: it had no quorum, or an earlier release has begun the task.
+	Baseline *v1alpha1.TaskBaseline
 }
 
 // Membership is etcd's member list, as its voters return it.
@@ -266,6 +270,8 @@ type Record struct {
 	NotDefragmented string
 	// Revision is the one that it had before it was stopped.
 	Revision int64
+	// Comparison is that of the hashes before it gives up its data. Nil: there was none yet.
+	Comparison *v1alpha1.TaskComparison
 
 	// The rest is only for a copy. Volumes are the member's, by claim.
 	Volumes map[string]Volumes
@@ -336,7 +342,7 @@ type Workload struct {
 	Spare   int
 	// OwnBudget: the first of Budgets is the one that the task supplies.
 	OwnBudget bool
-	// BudgetUser is a running pod that the only budget selects, too, and that is no member's. Empty: there is none.
+	// BudgetUser is a running pod that the only budget selects, too, and that will finish. Empty: there is none.
 	BudgetUser string
 }
 

@@ -24,7 +24,7 @@ func NewView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, no
 
 func buildView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, now time.Time, copies bool) View {
 	hibernates, c := c.Wanted.Or(-1) == 0, asItRuns(c, t)
-	v := View{Now: now, Wanted: c.Wanted.Or(0), Hibernated: c.Wanted.Or(-1) == 0, Task: taskOf(t), External: External(c)}
+	v := View{Now: now, Key: c.Key, Wanted: c.Wanted.Or(0), Hibernated: c.Wanted.Or(-1) == 0, Task: taskOf(t), External: External(c)}
 	v.Hibernating = hibernates && !v.Hibernated
 	l := viewBuilder{View: &v, cluster: c, objects: w, task: t}
 	l.method(copies)
@@ -62,7 +62,7 @@ func taskOf(t *v1alpha1.EtcdMemberTask) Task {
 	to := Task{
 		Type: TypeOf(t.Spec.Config), Desired: t.Spec.Desired, Begun: t.Status.StartedAt != nil, Soak: task.Soak(t.Spec.Config),
 		AllowDowntime: ptr.Deref(t.Spec.AllowDowntime, false), Finish: ptr.Deref(t.Spec.Finish, false),
-		Created: t.CreationTimestamp.Time, Reason: t.Status.Reason,
+		Created: t.CreationTimestamp.Time, Reason: t.Status.Reason, Baseline: t.Status.Baseline,
 	}
 	if configure := taskTypes[to.Type].configure; configure != nil {
 		configure(&to, t.Spec.Config)

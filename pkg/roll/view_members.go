@@ -62,6 +62,7 @@ func (l *viewBuilder) members() {
 
 func record(s v1alpha1.TaskMemberStatus, named bool) Record {
 	r := Record{Phase: s.Phase, OldID: string(s.OldID), OldPod: string(s.OldPodUID), Revision: s.OldRevision, Defragmented: int(ptr.Deref(s.Defragmentations, 0))}
+	r.Comparison = s.Comparison
 	if r.Phase == "" && named {
 		r.Phase = v1alpha1.TaskMemberPending
 	}

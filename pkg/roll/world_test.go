@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll/internal/oracle"
@@ -232,7 +234,7 @@ func (r *viewer) view(w *world) roll.View {
 				Exists: m.pod != noPod, UID: uid(m.newPod), Terminating: m.pod == terminating, Pending: m.pod == starting, Age: time.Minute,
 				Ready: m.ready(), Class: class(m), Current: m.newPod, Owned: true,
 			},
-			Record: roll.Record{Phase: phases[m.record], Defragmented: int(m.tries)},
+			Record: roll.Record{Phase: phases[m.record], Defragmented: int(m.tries), Comparison: equalHashes},
 		}
 		o.Votes = o.Answers && (m.list == voter || m.list == unstartedVoter)
 		if m.pod == noPod {
@@ -287,6 +289,9 @@ func (r *viewer) view(w *world) roll.View {
 	}
 	return v
 }
+
+// equalHashes: no data differs in this world. The executor's simulation has data that does.
+var equalHashes = &v1alpha1.TaskComparison{ComparedAt: metav1.NewTime(now)}
 
 var budgets = []string{"pdb"}
 

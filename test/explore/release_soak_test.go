@@ -17,6 +17,7 @@ import (
 )
 
 // TestReleasedCopy: a copy that the last release has begun and paused is finished by this one, which lists, restores and prunes its archives.
+// The roles stay those of the release, as where users maintain their own.
 func TestReleasedCopy(t *testing.T) {
 	r := newRun(t, install(t, fromRoot(cmp.Or(os.Getenv("RELEASED"), "bin/released/bin"))), Cluster{Members: 3}, t.Output())
 	succeed := func(args ...string) {
@@ -37,7 +38,15 @@ func TestReleasedCopy(t *testing.T) {
 			t.Fatalf("the task is paused after %d members, and not on its way", len(volumes))
 		}
 		first = volumes[0].Name
+		roles, err := r.lab.Client().RbacV1().ClusterRoles().List(r.ctx, metav1.ListOptions{LabelSelector: "app.kubernetes.io/part-of=kubectl-etcdmember"})
+		if err != nil || len(roles.Items) == 0 {
+			t.Fatalf("got no roles (%v), want those of the release", err)
+		}
 		r.product = install(t, programs())
+		for _, role := range roles.Items {
+			role.ResourceVersion, role.ManagedFields = "", nil
+			r.must(r.lab.Client().RbacV1().ClusterRoles().Update(r.ctx, &role, metav1.UpdateOptions{}))
+		}
 		succeed("rollout", "resume", setRef, "--wait=false")
 		return nil
 	}}

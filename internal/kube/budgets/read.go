@@ -66,7 +66,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, set *appsv1.S
 			case !selector.Matches(labels.Set(p.Labels)):
 			case kubeclient.PodFinished(p):
 				ended++
-			default:
+			case p.Spec.RestartPolicy != corev1.RestartPolicyAlways: // any other never finishes
 				running = p.Name
 			}
 		}

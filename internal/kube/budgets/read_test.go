@@ -54,6 +54,7 @@ func TestBudgetWithJob(t *testing.T) {
 		"running":      {"etcd", corev1.PodRunning, 4, model.Budget{Spare: 2, Other: "compact"}},
 		"succeeded":    {"etcd", corev1.PodSucceeded, 4, model.Budget{Spare: 1}},
 		"failed":       {"etcd", corev1.PodFailed, 4, model.Budget{Spare: 1}},
+		"never ends":   {"etcd", corev1.PodRunning, 4, model.Budget{Spare: 2}},
 		"not selected": {"web", corev1.PodRunning, 3, model.Budget{Spare: 1}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -68,6 +69,9 @@ func TestBudgetWithJob(t *testing.T) {
 				{ObjectMeta: metav1.ObjectMeta{Name: "compact", Labels: map[string]string{"app": c.label}, OwnerReferences: job}, Status: corev1.PodStatus{Phase: c.phase}},
 				{ObjectMeta: metav1.ObjectMeta{Name: "main-1", Labels: set.Spec.Template.Labels}, Status: corev1.PodStatus{Phase: corev1.PodRunning}},
 			}, model.SourceWorkload, metav1.Now().Time)
+			if name == "never ends" {
+				pods.Value[0].Spec.RestartPolicy = corev1.RestartPolicyAlways
+			}
 			got, err := New(clients).Read(t.Context(), &model.Cluster{Key: model.Key{Namespace: "ns"}}, set, pods)
 			if err != nil || len(got.Value) != 1 || got.Value[0] != c.want {
 				t.Errorf("%+v, %v; want %+v", got.Value, err, c.want)

@@ -62,25 +62,8 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 		}
 	}
 	if set != nil {
-		readTemplates(w, &set.Set)
-		statefulset.CorrectDataClaims(cluster, &set.Set)
-		pods, err := c.pods(ctx, cluster.Key.Namespace)
-		if err != nil {
+		if err := c.readPods(ctx, w, cluster, t, set); err != nil {
 			return nil, err
-		}
-		if w.Budgets, err = c.budgets.Read(ctx, cluster, &set.Set, pods); err != nil {
-			return nil, err
-		}
-		w.ClaimUsers = claimUsers(cluster, pods.Value)
-		w.Hooks = memberpods.ReadHooks(cluster, &set.Set, pods.Value)
-		w.Owner = safety.OwnerOf(set.Object)
-		if w.Restarts, err = c.readRestarts(ctx, cluster, t, &set.Set, pods.Value); err != nil {
-			return nil, err
-		}
-		if t.Spec.Config.Defragment != nil || anyDataUnknown(w.Restarts) {
-			if w.Measurements, err = c.measure.Read(ctx, cluster, t, pods.Value); err != nil {
-				return nil, err
-			}
 		}
 	}
 	if rolls && set != nil {
@@ -109,6 +92,34 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 		w.Snapshots, err = c.volumes.ReadSnapshots(ctx, t)
 	}
 	return w, err
+}
+
+// readPods reads the facts about the present and the next pods of a StatefulSet.
+func (c *Client) readPods(ctx context.Context, w *model.Workload, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, set *statefulset.Manifest) error {
+	readTemplates(w, &set.Set)
+	statefulset.CorrectDataClaims(cluster, &set.Set)
+	pods, err := c.pods(ctx, cluster.Key.Namespace)
+	if err != nil {
+		return err
+	}
+	if w.Budgets, err = c.budgets.Read(ctx, cluster, &set.Set, pods); err != nil {
+		return err
+	}
+	w.ClaimUsers = claimUsers(cluster, pods.Value)
+	w.Hooks = memberpods.ReadHooks(cluster, &set.Set, pods.Value)
+	w.Owner = safety.OwnerOf(set.Object)
+	if w.Restarts, err = c.readRestarts(ctx, cluster, t, &set.Set, pods.Value); err != nil {
+		return err
+	}
+	if t.Spec.Config.Defragment != nil || anyDataUnknown(w.Restarts) {
+		if w.Measurements, err = c.measure.Read(ctx, cluster, t, pods.Value); err != nil {
+			return err
+		}
+	}
+	if cluster.NoSet { // no member is stopped until it is back
+		return nil
+	}
+	return c.tryNextPods(ctx, w, cluster, t, set, pods.Value)
 }
 
 // readNodeStates reads the nodes of the task's members. Unknown without the right to read nodes.

@@ -8,6 +8,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/nextpod"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/placement"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -27,7 +28,7 @@ func (c *Client) readRestarts(ctx context.Context, cluster *model.Cluster, t *v1
 		}
 	}
 	if len(names) == 0 {
-		return nil, nil
+		return map[string]model.Restart{}, nil
 	}
 	places, err := c.sets.ReadDataPlaces(ctx, set, pods, names)
 	if err != nil {
@@ -43,6 +44,9 @@ func (c *Client) readRestarts(ctx context.Context, cluster *model.Cluster, t *v1
 			}
 		}
 		facts.Data = places[m.Pod]
+		if at := slices.IndexFunc(pods, func(p corev1.Pod) bool { return p.Name == m.Pod }); at >= 0 {
+			facts.ReadyTakes = nextpod.ReadyTakes(set, &pods[at])
+		}
 		all[m.Pod] = facts
 	}
 	return all, nil

@@ -58,11 +58,26 @@ func (c *Client) createMemberPod(ctx context.Context, namespace, setName, setUID
 
 // CreatePodOf creates a pod of a StatefulSet from a revision. change, which may be nil, sees it before that.
 func (c *Client) CreatePodOf(ctx context.Context, set *appsv1.StatefulSet, name, revision string, change func(*unstructured.Unstructured) error) error {
-	namespace, setName := set.Namespace, set.Name
+	namespace := set.Namespace
 	pod, err := c.podTemplateOf(ctx, namespace, revision)
 	if err != nil {
 		return err
 	}
+	if err := MakePod(pod, set, name, revision); err != nil {
+		return err
+	}
+	if change != nil {
+		if err := change(pod); err != nil {
+			return err
+		}
+	}
+	_, err = c.api.Dynamic.Resource(corev1.SchemeGroupVersion.WithResource("pods")).Namespace(namespace).Create(ctx, pod, kubeclient.CreateOptions())
+	return err
+}
+
+// MakePod turns a pod template into the pod that a StatefulSet's controller would create from it.
+func MakePod(pod *unstructured.Unstructured, set *appsv1.StatefulSet, name, revision string) error {
+	namespace, setName := set.Namespace, set.Name
 	var volumes []any
 	for _, template := range set.Spec.VolumeClaimTemplates {
 		volumes = append(volumes, map[string]any{"name": template.Name, "persistentVolumeClaim": map[string]any{"claimName": model.ClaimName(template.Name, name)}})
@@ -91,13 +106,7 @@ func (c *Client) CreatePodOf(ctx context.Context, set *appsv1.StatefulSet, name,
 			return err
 		}
 	}
-	if change != nil {
-		if err := change(pod); err != nil {
-			return err
-		}
-	}
-	_, err = c.api.Dynamic.Resource(corev1.SchemeGroupVersion.WithResource("pods")).Namespace(namespace).Create(ctx, pod, kubeclient.CreateOptions())
-	return err
+	return nil
 }
 
 // revisionFor is the revision from which a StatefulSet's controller creates the replica with that index: the old one if a rolling update has not reached it.

@@ -81,7 +81,7 @@ func (c *Client) successor(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mo
 }
 
 // tryEmptyClaim returns the API server's answer to a dry run that creates a claim without a volume. Admission comes before the check that it exists.
-func (c *Client) tryEmptyClaim(ctx context.Context, namespace, name string) error {
+func (c *Client) tryEmptyClaim(ctx context.Context, namespace, name string, next *volumes.ClaimRecord) error {
 	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.PersistentVolumeClaimSpec{
 		AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 	}}
@@ -90,14 +90,17 @@ func (c *Client) tryEmptyClaim(ctx context.Context, namespace, name string) erro
 	if there, err := c.api.FindClaim(ctx, namespace, name); err == nil && there != nil {
 		claim.Labels, claim.Spec.Resources, claim.Spec.StorageClassName = there.Labels, there.Spec.Resources, there.Spec.StorageClassName
 	}
+	if next != nil { // the old size may be out of range by now
+		claim.Spec.Resources = corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: next.Size}}
+	}
 	_, err := c.api.Core.PersistentVolumeClaims(namespace).Create(ctx, claim, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 	return err
 }
 
 // guardInForce reports whether the policy denies an empty claim for each of a member's claims.
-func (c *Client) guardInForce(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) (bool, error) {
+func (c *Client) guardInForce(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, records volumes.ClaimRecords) (bool, error) {
 	for _, move := range m.Claims {
-		switch err := c.tryEmptyClaim(ctx, t.Namespace, move.Name); {
+		switch err := c.tryEmptyClaim(ctx, t.Namespace, move.Name, records[move.Name].New); {
 		case kubeclient.IsDenied(err) && strings.Contains(err.Error(), "'"+guardPolicy+"'"):
 		case err == nil, apierrors.IsAlreadyExists(err), apierrors.IsForbidden(err), kubeclient.IsDenied(err):
 			return false, nil

@@ -41,7 +41,7 @@ func (c *Client) HoldMember(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 			return "", fmt.Errorf("holding pod %s/%s: there is no claim %s of UID %s", t.Namespace, m.Pod, move.Name, move.UID)
 		}
 	}
-	if inForce, err := kubeclient.Settle(ctx, func() (bool, error) { return c.guardInForce(ctx, t, m) }); err != nil {
+	if inForce, err := kubeclient.Settle(ctx, func() (bool, error) { return c.guardInForce(ctx, t, m, records) }); err != nil {
 		return "", err
 	} else if !inForce {
 		return "", fmt.Errorf("holding pod %s/%s: ValidatingAdmissionPolicy %s is not in force, so the member could start on an empty volume: %s",
@@ -146,7 +146,7 @@ func (c *Client) checkBound(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 		if volumes.HasVolume(claim, wanted) || (on == OldVolumes && untouched) {
 			continue
 		}
-		if apierrors.HasStatusCause(c.tryEmptyClaim(ctx, t.Namespace, move.Name), corev1.NamespaceTerminatingCause) {
+		if apierrors.HasStatusCause(c.tryEmptyClaim(ctx, t.Namespace, move.Name, nil), corev1.NamespaceTerminatingCause) {
 			return nil // no pod can be created, and the finalizer would keep the namespace for ever
 		}
 		return fmt.Errorf("claim %s is not bound to the %s volume %s", move.Name, on, wanted)

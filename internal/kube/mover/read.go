@@ -64,7 +64,7 @@ func (c *Client) ReadCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mov
 	}
 	state.Guarded = slices.ContainsFunc(m.Claims, func(move ClaimMove) bool { _, held := records[move.Name]; return held })
 	if state.Guarded {
-		if state.GuardConfirmed, err = c.guardInForce(ctx, t, m); err != nil {
+		if state.GuardConfirmed, err = c.guardInForce(ctx, t, m, records); err != nil {
 			return nil, err
 		}
 	}

@@ -94,22 +94,29 @@ func dataPlace(set *appsv1.StatefulSet, name string, pod *corev1.Pod, files *Con
 	if pod == nil || pod.Status.Phase == corev1.PodPending {
 		return podspec.DataPlace(nil, next)
 	}
-	asRunning := &appsv1.StatefulSet{ObjectMeta: set.ObjectMeta}
-	asRunning.Spec.Template = corev1.PodTemplateSpec{ObjectMeta: pod.ObjectMeta, Spec: pod.Spec}
-	running := podspec.Pod{Set: asRunning, Name: name, Container: DataContainer(set, &pod.Spec)}
-	started, changed := runningSince(pod, running.Container.Name), ""
-	running.ConfigMap = func(name string) map[string]string {
-		if !started.IsZero() && files.changedSince(name, started) {
-			changed = name
-			return nil // etcd has read another text
-		}
-		return files.Data(name)
-	}
+	changed := ""
+	running := files.Running(set, pod, func(name string) { changed = name })
 	place := podspec.DataPlace(&running, next)
 	if place.Unknown != "" && changed != "" {
 		place.Unknown = fmt.Sprintf("ConfigMap %s was changed after etcd had started, so %s", changed, place.Unknown)
 	}
 	return place
+}
+
+// Running describes a pod that has started. A ConfigMap that was written since counts as unreadable, and is reported to changed when it is needed.
+func (m *ConfigMaps) Running(set *appsv1.StatefulSet, pod *corev1.Pod, changed func(name string)) podspec.Pod {
+	asRunning := &appsv1.StatefulSet{ObjectMeta: set.ObjectMeta}
+	asRunning.Spec.Template = corev1.PodTemplateSpec{ObjectMeta: pod.ObjectMeta, Spec: pod.Spec}
+	running := podspec.Pod{Set: asRunning, Name: pod.Name, Container: DataContainer(set, &pod.Spec)}
+	started := runningSince(pod, running.Container.Name)
+	running.ConfigMap = func(name string) map[string]string {
+		if !started.IsZero() && m.changedSince(name, started) {
+			changed(name)
+			return nil // etcd has read another text
+		}
+		return m.Data(name)
+	}
+	return running
 }
 
 // DataContainer is etcd's container. If nothing identifies that, it has only the mounts of the set's claims, so that the annotation can name a directory.

@@ -69,6 +69,22 @@ func upgraded(container map[string]any, u *v1alpha1.Upgrade) (map[string]any, er
 	return changed, nil
 }
 
+// Upgraded returns the StatefulSet with the image and flags of an upgrade.
+func (m *Manifest) Upgraded(u *v1alpha1.Upgrade) (*Manifest, error) {
+	container, at, err := m.container()
+	if err == nil {
+		container, err = upgraded(container, u)
+	}
+	if err != nil {
+		return nil, err
+	}
+	object := m.Object.DeepCopy()
+	if err := unstructured.SetNestedMap(object.Object, templateWith(m, container, at), "spec", "template"); err != nil {
+		return nil, err
+	}
+	return NewManifest(object, m.SetUID)
+}
+
 func toAny(words []string) []any {
 	var all []any
 	for _, w := range words {

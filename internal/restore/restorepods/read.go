@@ -341,5 +341,5 @@ func (c *Client) addRestarts(ctx context.Context, r *objects, o *restore.Objects
 			}
 		}
 	}
-	return nil
+	return c.tryNextPods(ctx, r, o)
 }

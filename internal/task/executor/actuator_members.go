@@ -88,58 +88,48 @@ func (h *etcdActuator) defragment(ctx context.Context, c *model.Cluster, name, i
 	}
 }
 
-func (h *clusterActuator) compare(ctx context.Context, c *model.Cluster) (hash string, revision int64, difference string, err error) {
+func (h *clusterActuator) hash(ctx context.Context, c *model.Cluster) (dataHashes, error) {
 	for i := range c.Members {
 		// Without this check the others would read their whole databases in vain, again and again.
 		if m := &c.Members[i]; !m.NoPod && !m.Live.Value.Serves {
-			return "", 0, "", fmt.Errorf("comparing the members' data: %s does not serve: %s", m.Name, cmp.Or(m.Live.Value.Err, m.Live.Value.ServeErr, "it is a learner"))
+			return dataHashes{}, fmt.Errorf("comparing the members' data: %s does not serve: %s", m.Name, cmp.Or(m.Live.Value.Err, m.Live.Value.ServeErr, "it is a learner"))
 		}
 	}
 	fresh, err := h.cluster(ctx, c.Key)
 	if err != nil {
-		return "", 0, "", err
+		return dataHashes{}, err
 	}
 	fresh.Members = slices.DeleteFunc(fresh.Members, func(m model.Member) bool { return c.Member(m.Name) == nil })
 	ctx, cancel := context.WithTimeout(ctx, 2*compareTimeout)
 	defer cancel()
 	if err := h.hashes.Ask(ctx, []*model.Cluster{fresh}); err != nil {
-		return "", 0, "", err
+		return dataHashes{}, err
 	}
-	return compareHashes(fresh)
+	return reportedHashes(fresh)
 }
 
-// compareHashes compares the hashes that a cluster's members have reported.
-func compareHashes(c *model.Cluster) (hash string, revision int64, difference string, err error) {
+// reportedHashes returns the hashes that a cluster's members have reported, if they can be compared.
+func reportedHashes(c *model.Cluster) (dataHashes, error) {
 	var first *model.Hash
-	var of string
+	all, of := map[string]string{}, ""
 	for i := range c.Members {
 		m := &c.Members[i]
-		live := m.Live.Value
-		if m.NoPod {
-			continue
-		}
-		h := live.Hash
-		if h == nil {
-			why := live.HashErr
-			if why == "" {
-				why = live.Err
-			}
-			return "", 0, "", fmt.Errorf("comparing the members' data: %s reports no hash: %s", m.Name, why)
-		}
-		if first == nil {
-			first, of = h, m.Name
-			continue
-		}
+		h := m.Live.Value.Hash
 		switch {
+		case m.NoPod:
+			continue
+		case h == nil:
+			return dataHashes{}, fmt.Errorf("comparing the members' data: %s reports no hash: %s", m.Name, cmp.Or(m.Live.Value.HashErr, m.Live.Value.Err))
+		case first == nil:
+			first, of = h, m.Name
 		case h.Revision != first.Revision || h.CompactRevision != first.CompactRevision:
-			return "", 0, "", fmt.Errorf("comparing the members' data: %s has hashed revision %d compacted at %d, and %s revision %d compacted at %d: a compaction is in progress",
-				of, first.Revision, first.CompactRevision, m.Name, h.Revision, h.CompactRevision)
-		case h.Hash != first.Hash:
-			return "", first.Revision, fmt.Sprintf("at revision %d %s has hash %08x and %s has %08x: their data differ", first.Revision, of, first.Hash, m.Name, h.Hash), nil
+			return dataHashes{}, fmt.Errorf("comparing the members' data: %s has hashed revision %d compacted at %d, and %s revision %d compacted at %d: "+
+				"a compaction may be in progress", of, first.Revision, first.CompactRevision, m.Name, h.Revision, h.CompactRevision)
 		}
+		all[m.Name] = fmt.Sprintf("%08x", h.Hash)
 	}
 	if first == nil {
-		return "", 0, "", fmt.Errorf("comparing the members' data: no member reports a hash")
+		return dataHashes{}, fmt.Errorf("comparing the members' data: no member reports a hash")
 	}
-	return fmt.Sprintf("%08x", first.Hash), first.Revision, "", nil
+	return dataHashes{revision: first.Revision, of: all}, nil
 }

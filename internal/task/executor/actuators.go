@@ -124,7 +124,6 @@ type membershipChanger interface {
 
 // dataComparer proves that the members have the same data.
 type dataComparer interface {
-	// compare compares the data of all members at one revision. difference says how they differ. If they can't be compared now,
-	// that is an error.
-	compare(ctx context.Context, c *model.Cluster) (hash string, revision int64, difference string, err error)
+	// hash hashes the data of all members at one revision. If they can't be compared now, that is an error.
+	hash(ctx context.Context, c *model.Cluster) (dataHashes, error)
 }

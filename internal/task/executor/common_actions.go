@@ -52,7 +52,7 @@ func (p *pass) forgetManifest(ctx context.Context) error {
 
 // compareHashes records as evidence whether all members have the same data.
 func (p *pass) compareHashes(ctx context.Context, c *model.Cluster, step roll.Step) error {
-	hash, revision, difference, err := p.comparer.compare(ctx, c)
+	hashes, err := p.comparer.hash(ctx, c)
 	if err != nil {
 		return err
 	}
@@ -60,10 +60,11 @@ func (p *pass) compareHashes(ctx context.Context, c *model.Cluster, step roll.St
 	if st.Evidence == nil {
 		st.Evidence = &v1alpha1.TaskEvidence{}
 	}
+	hash, difference := hashes.common()
 	if step.Name == roll.CheckHashes {
-		hash, revision = "", 0 // the evidence is that of the end
+		hash, hashes.revision = "", 0 // the evidence is that of the end
 	}
-	st.Evidence.Hash, st.Evidence.HashRevision, st.Evidence.Difference = hash, revision, truncate(difference, 1024)
+	st.Evidence.Hash, st.Evidence.HashRevision, st.Evidence.Difference = hash, hashes.revision, truncate(difference, 1024)
 	return p.saveStep(ctx, step)
 }
 

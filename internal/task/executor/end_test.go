@@ -172,7 +172,7 @@ func TestCompareNot(t *testing.T) {
 		{Name: "main-1", NoPod: true},
 		{Name: "main-2", Live: known(model.Live{Err: "connection refused"})},
 	}}
-	if _, _, _, err := (&clusterActuator{}).compare(t.Context(), c); err == nil || !strings.Contains(err.Error(), "main-2 does not serve: connection refused") {
+	if _, err := (&clusterActuator{}).hash(t.Context(), c); err == nil || !strings.Contains(err.Error(), "main-2 does not serve: connection refused") {
 		t.Errorf("%v", err)
 	}
 }

@@ -191,7 +191,7 @@ func TestEveryTaskEnds(t *testing.T) {
 		}
 	}
 	// These make no call, or the same as a step that is walked.
-	unwalked := []roll.Name{roll.LeaveHeld, roll.NoteRevision, roll.AwaitFinish, roll.GiveUp, restore.RecordSurvey, restore.RecordBackup, restore.ReadAsOwner, restore.ForgetPod}
+	unwalked := []roll.Name{roll.LeaveHeld, roll.NoteRevision, roll.AwaitFinish, roll.GiveUp, restore.RecordSurvey, restore.RecordBackup, restore.RecordMembers, restore.ReadAsOwner, restore.ForgetPod}
 	for _, step := range slices.Concat(roll.Names(), slices.Collect(maps.Keys((&restoreEngine{pass: &pass{Executor: &Executor{}}}).actions()))) {
 		if !walked[step] && !step.Records() && !slices.Contains(unwalked, step) {
 			t.Errorf("no task of this test takes step %s", step)
@@ -339,7 +339,10 @@ func TestRollNotVerified(t *testing.T) {
 	}{
 		"for a minute": {func(s *sim, e *Executor) { e.actuators = actuatorsOf(locked{s, roll.EvictPod, new(60)}) }, ""},
 		"for good":     {func(s *sim, e *Executor) { e.actuators = actuatorsOf(locked{s, roll.EvictPod, new(simLimit)}) }, "can't ask it: user name is empty"},
-		"for hashes":   {func(s *sim, _ *Executor) { s.change = breakdowns["is denied"](s, "compare") }, errForGood.Error()},
+		"for hashes": {func(s *sim, _ *Executor) {
+			s.passUntil(s.at(roll.TransferLeader)) // the last member has begun
+			s.change = breakdowns["is denied"](s, "hash")
+		}, errForGood.Error()},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := walkedTasks()["roll volumes of druid's"](t)

@@ -38,7 +38,7 @@ func TestRestoreIsProven(t *testing.T) {
 			answers(func(m *model.Member) { m.Live.Value.Alarms = []model.Alarm{{Type: "NOSPACE"}} }), v1alpha1.TaskReasonAlarm, "it has alarm NOSPACE",
 		},
 		"no write is accepted": {denies("probeWrites"), v1alpha1.TaskReasonNotVerified, "write and delete a test key"},
-		"hashes are denied":    {denies("compare"), v1alpha1.TaskReasonNotVerified, errForGood.Error()},
+		"hashes are denied":    {denies("hash"), v1alpha1.TaskReasonNotVerified, errForGood.Error()},
 		"no password": {
 			answers(func(m *model.Member) { m.Live.Value.Err, m.Live.Value.Refused = "user name is empty", true }), v1alpha1.TaskReasonNotVerified, "user name is empty",
 		},

@@ -35,6 +35,9 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (ro
 		return e.nextDuty(roll.Duties(e.view, onCommandLine(c.Key))), nil
 	}
 	d := e.decideAfterTrying(ctx)
+	if d.Kind == roll.Act && !e.view.Task.Begun {
+		t.Status.Baseline = baselineOf(&e.view)
+	}
 	if t != e.t { // a recorded step is being checked again
 		return d, nil
 	}
@@ -70,6 +73,9 @@ func (e *rollEngine) conclude(ctx context.Context, d roll.Decision) (v1alpha1.Ta
 	if e.view.Hibernated && e.view.Storage.Copy && finalPhase(d) == v1alpha1.TaskSucceeded {
 		e.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonHibernated,
 			"each copy was compared with its old volume; no member was asked for its ID, revision or hash")
+	}
+	if e.onlyCompared(d) {
+		return v1alpha1.TaskRejected, nil
 	}
 	return finalPhase(d), nil
 }

@@ -125,7 +125,7 @@ func (e *rollEngine) actions() map[roll.Name]action {
 		roll.DisarmAlarms:    {execute: func(ctx ctx, _ step) error { return e.databases.disarm(ctx, c) }},
 		roll.ProbeWrites:     {execute: func(ctx ctx, _ step) error { return e.databases.probeWrites(ctx, c, probeKey+string(t.UID)) }},
 
-		roll.CheckHashes: {execute: func(ctx ctx, s step) error { return e.compareHashes(ctx, c, s) }},
+		roll.CheckHashes: {execute: e.checkHashes},
 		roll.GrowLog: {execute: func(ctx ctx, s step) error {
 			entries, err := strconv.Atoi(s.Argument)
 			if err != nil {

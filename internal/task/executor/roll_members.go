@@ -26,6 +26,9 @@ func (e *rollEngine) recordMember(change func(to *memberStatus, from *roll.Membe
 func beginMember(to *memberStatus, from *roll.Member, now *metav1.Time) {
 	*to = memberStatus{Name: to.Name, Phase: v1alpha1.TaskMemberInProgress, StartedAt: now, OldID: v1alpha1.EtcdID(from.ID), OldPodUID: v1alpha1.UID(from.Pod.UID)}
 	to.OldRevision = from.Revision
+	if from.Record.Phase == v1alpha1.TaskMemberPending {
+		to.Comparison = from.Record.Comparison
+	}
 	if from.Listed == roll.Unstarted || from.Listed == roll.UnstartedLearner {
 		to.OldID = "" // it never had data, and may start with that ID
 	}

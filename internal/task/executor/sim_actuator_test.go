@@ -1,6 +1,7 @@
 package executor
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -293,6 +294,24 @@ func (s *sim) probeWrites(context.Context, *model.Cluster, string) error {
 	})
 }
 
-func (s *sim) compare(context.Context, *model.Cluster) (string, int64, string, error) {
-	return "abcd", 7, "", s.call(func() error { return nil })
+func (s *sim) hash(_ context.Context, c *model.Cluster) (dataHashes, error) {
+	all := dataHashes{revision: 7, of: map[string]string{}}
+	var err error
+	for _, m := range c.Members {
+		if all.of[m.Name] = cmp.Or(s.hashes[s.members[m.Name].id], "abcd"); all.of[m.Name] == noHash {
+			err = fmt.Errorf("%s reports no hash", m.Name)
+		}
+	}
+	return all, s.call(func() error { return err })
+}
+
+const noHash = "none"
+
+// newLearner returns the ID of a member that gets the leader's data.
+func (s *sim) newLearner() string {
+	id := s.id()
+	if hash := s.hashes[s.members[s.leader].id]; hash != "" {
+		s.hashes[id] = hash
+	}
+	return id
 }

@@ -177,7 +177,7 @@ func (s *sim) addLearner(_ context.Context, _ *model.Cluster, leader, member str
 		if !slices.Equal(peerURLs, []string{"https://main-1.main-peer:2380"}) {
 			s.violate("main-1 is added at %q", peerURLs)
 		}
-		s.join.unstarted = s.id()
+		s.join.unstarted = s.newLearner()
 		s.join.added++
 		s.members[member] = simMember{id: s.join.unstarted, learner: true}
 	})

@@ -94,6 +94,8 @@ type sim struct {
 	snapshots map[string]int
 	// corrupt is the ID of the member that alarm CORRUPT names.
 	corrupt string
+	// hashes are those of members whose data differs without an alarm, by ID.
+	hashes map[string]string
 	// rose: the cluster version is the new one. logged: each member has written a snapshot. lostPod: a pod was lost during an upgrade.
 	// panics: the new image does not start.
 	rose, logged, lostPod, panics bool
@@ -394,7 +396,7 @@ func (s *sim) keepers() {
 			return
 		case !listed && s.version == "3.6.8" && !s.allServe():
 		case !listed && learner == "":
-			id := s.id()
+			id := s.newLearner()
 			s.members[pod], s.data[c.volume] = simMember{id: id, learner: true}, &simData{id: id, copying: s.copying}
 			return
 		}

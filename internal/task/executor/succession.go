@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -155,10 +156,10 @@ func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 		r.NoSuccessor = v1alpha1.ArchiveLeftOut
 	case st.Restore != nil:
 		r.Successor, r.RestoredClusterID, r.RestoredRevision = next, st.Restore.Made.ClusterID, st.Restore.Made.Revision
-	case p.copies(m), m.OldRevision > 0:
+	case p.copies(m), safety.Continued(m, st):
 		r.Successor = next
 	default:
-		// It did not serve when it was replaced, so its volume may have another history, even the only real one.
+		// It was not found equal to the others, so its volume may have another history, even the only real one.
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified
 	}
 	return r

@@ -230,7 +230,7 @@ func (s *summary) duration() string {
 		switch roll.Name(step.Name) {
 		case roll.BeginSoak:
 			total, soaks = total+restartTakes+s.view.Task.Soak, soaks+1
-		case roll.StartCopy, roll.DeleteClaim, roll.PrepareVolumes, roll.DefragmentMember, roll.CompareHashes:
+		case roll.StartCopy, roll.DeleteClaim, roll.PrepareVolumes, roll.DefragmentMember, roll.CheckHashes, roll.CompareHashes:
 			total += s.dataTakes()
 		case roll.NoteRevision:
 			total += *cmp.Or(s.view.Task.Compact, new(time.Duration))

@@ -85,6 +85,9 @@ type EtcdMemberTaskStatus struct {
 	// clusterID is the ID of the etcd cluster on which the task started. The task stops if its members report another ID.
 	// +optional
 	ClusterID EtcdID `json:"clusterID,omitempty"`
+	// baseline is what etcd itself reported before the first step of a roll. Each changed member is compared with it.
+	// +optional
+	Baseline *TaskBaseline `json:"baseline,omitempty"`
 	// members is the progress for each member.
 	// +optional
 	// +listType=map
@@ -176,6 +179,9 @@ type TaskMemberStatus struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=8
 	Claims []TaskClaim `json:"claims,omitempty"`
+	// comparison is that of the voters' hashes before this member gave up its data.
+	// +optional
+	Comparison *TaskComparison `json:"comparison,omitempty"`
 	// copy is the progress of copying the member's volumes.
 	// +optional
 	Copy *TaskCopy `json:"copy,omitempty"`

@@ -156,6 +156,12 @@ const (
 	TaskReasonDisruptionBudgetTooLoose = "DisruptionBudgetTooLoose"
 	// TaskReasonPreStopHook: a pod has a preStop hook that removes its member, or whose effect is unknown.
 	TaskReasonPreStopHook = "PreStopHook"
+	// TaskReasonNextPodFails: the API server denies a member's next pod or its claim, or an object that the pod needs is missing.
+	TaskReasonNextPodFails = "NextPodFails"
+	// TaskReasonNextPodDiffers: a member's next pod would change etcd's minor version, the member's name or the membership.
+	TaskReasonNextPodDiffers = "NextPodDiffers"
+	// TaskReasonDowntimeTooLong: a pod needs longer to become ready than maxDowntime allows.
+	TaskReasonDowntimeTooLong = "DowntimeTooLong"
 	// TaskReasonPeerURLsUnknown: the URLs with which the task would add a member again are unknown, or would not reach its next pod.
 	TaskReasonPeerURLsUnknown = "PeerURLsUnknown"
 	// TaskReasonPreparingJoin: a pod looks up a member's directories, or prepares its new volumes.

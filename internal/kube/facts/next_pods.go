@@ -1,0 +1,88 @@
+package facts
+
+import (
+	"context"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/nextpod"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// tryNextPods adds a trial of the next pod to each member whose stop is planned or comes next.
+func (c *Client) tryNextPods(ctx context.Context, w *model.Workload, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, set *statefulset.Manifest, pods []corev1.Pod) error {
+	// A copy takes many passes, and its member is observed again before it is stopped.
+	if w.Restarts == nil || t.Status.Reason == v1alpha1.TaskReasonCopying {
+		return nil
+	}
+	if u := t.Spec.Config.Upgrade; u != nil && t.Status.StartedAt == nil {
+		if upgraded, err := set.Upgraded(u); err == nil { // otherwise the task is refused for its template
+			set = upgraded
+		}
+	}
+	trial := &nextpod.Trial{API: c.api, Set: set, Pods: pods, Task: t.UID}
+	for i := range cluster.Members {
+		m := &cluster.Members[i]
+		if !awaitsStop(t, m) {
+			continue
+		}
+		facts := w.Restarts[m.Pod]
+		facts.Next = &model.NextPod{}
+		if cluster.Wanted.Or(1) > 0 {
+			var err error
+			if facts.Next, err = trial.Pod(ctx, m.Pod); err != nil {
+				return err
+			}
+		}
+		if err := c.tryNextClaims(ctx, trial, facts.Next, t, m); err != nil {
+			return err
+		}
+		w.Restarts[m.Pod] = facts
+	}
+	return nil
+}
+
+// awaitsStop leaves out a member that is being stopped or was released: each request would keep it down for longer.
+func awaitsStop(t *v1alpha1.EtcdMemberTask, m *model.Member) bool {
+	_, concerned := newVolumesOf(t, m.Name)
+	record := recordOf(t, m.Name)
+	released := record.Copy != nil && record.Copy.ReleasedAt != nil
+	stopping := record.StartedAt != nil && !m.PodState.Value.Deleting.IsZero()
+	return concerned && !released && !stopping
+}
+
+func recordOf(t *v1alpha1.EtcdMemberTask, member string) v1alpha1.TaskMemberStatus {
+	if i := slices.IndexFunc(t.Status.Members, func(m v1alpha1.TaskMemberStatus) bool { return m.Name == member }); i >= 0 {
+		return t.Status.Members[i]
+	}
+	return v1alpha1.TaskMemberStatus{}
+}
+
+// tryNextClaims tries the claims that the task or the StatefulSet must create while the member is down.
+func (c *Client) tryNextClaims(ctx context.Context, trial *nextpod.Trial, next *model.NextPod, t *v1alpha1.EtcdMemberTask, m *model.Member) error {
+	record, config := recordOf(t, m.Name), t.Spec.Config
+	if len(record.Claims) == 0 || (config.RollVolumes == nil && config.Replace == nil) {
+		return nil
+	}
+	claims, err := c.volumes.ClaimsIn(ctx, t.Namespace)
+	if err != nil {
+		return err
+	}
+	rejoins := config.Replace != nil || (t.Status.Workload != nil && t.Status.Workload.Method == v1alpha1.VolumesReplaced)
+	for _, recorded := range record.Claims {
+		origin := volumes.ClaimOrigin(&trial.Set.Set, claims, m.Pod, recorded.Name, model.ClaimIntent{})
+		standIn := volumes.ClaimNamed(claims, volumes.CopyStandIn(t, recorded.Name))
+		fromTemplate := rejoins && record.Join == nil && origin.Template != nil
+		if !fromTemplate && (standIn == nil || standIn.Spec.VolumeName == "") {
+			continue
+		}
+		if err := trial.Claim(ctx, next, recorded.Name, origin, standIn); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,93 @@
+package nextpod
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
+)
+
+// The dry runs are tested against an API server, by TestNextPod of test/e2e/server.
+
+func TestSettings(t *testing.T) {
+	spec := func(script string) corev1.PodSpec {
+		return corev1.PodSpec{Containers: []corev1.Container{{Name: "etcd", Image: "etcd", Command: []string{"sh", "-c", script}}}}
+	}
+	const etcd, undecided = "exec etcd --data-dir=/d --name=a ", "forces false, unchecked 1"
+	for script, want := range map[string]string{
+		etcd:                                "forces false, unchecked 0, name { }, changes []",
+		etcd + "--force-new-cluster":        "forces true",
+		etcd + "-force-new-cluster $MORE":   "forces true",
+		etcd + "--force-new-cluster=false":  "forces false, unchecked 0",
+		etcd + "--name=b":                   "name {a b}",
+		etcd + "--name=$(cat /name)":        "name { }",
+		etcd + "--quota-backend-bytes 1000": "[--quota-backend-bytes (unset) -> 1000]",
+
+		"export ETCD_FORCE_NEW_CLUSTER=1; " + etcd:                        "forces true",
+		"export ETCD_ROOT_PASSWORD=hunter2; " + etcd:                      "[--root-password (unset) -> (hidden)]",
+		"if [ -f /x ]; then " + etcd + "--force-new-cluster; fi; " + etcd: undecided,
+		"F=; [ -f /x ] && F=--force-new-cluster; " + etcd + "$F":          undecided,
+	} {
+		trial := Trial{Set: &statefulset.Manifest{}, Pods: []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Name: "main-0"}, Spec: spec(etcd)}}}
+		trial.Set.Set.Spec.Template.Spec, trial.Set.Set.Status.UpdateRevision = spec(script), "newer"
+		next, err := trial.Settings(t.Context(), "main-0")
+		got := fmt.Sprintf("forces %t, unchecked %d, name %v, changes %v", next.ForcesNewCluster, len(next.Unchecked), next.Name, next.Changes)
+		if err != nil || !strings.Contains(got, want) {
+			t.Errorf("%s: got %s (%v), want %s", script, got, err, want)
+		}
+	}
+}
+
+// TestQuota: whatever units a denial has, a request fits exactly if each resource is within its limit without what is freed.
+func TestQuota(t *testing.T) {
+	random := seeds.Rand(t)
+	for range 500 {
+		var lists [3][]string
+		freed, want := corev1.ResourceList{}, true
+		for name, unit := range map[corev1.ResourceName]string{"pods": "", "requests.cpu": "00m", "a.storageclass.storage.k8s.io/requests.storage": "Gi"} {
+			requested, own, others, limit := 1+random.IntN(9), random.IntN(9), random.IntN(9), random.IntN(30)
+			for i, n := range []int{requested, own + others, limit} {
+				lists[i] = append(lists[i], fmt.Sprintf("%s=%s", name, new(resource.MustParse(fmt.Sprint(n, unit)))))
+			}
+			freed[name], want = resource.MustParse(fmt.Sprint(own, unit)), want && others+requested <= limit
+		}
+		text := "exceeded quota: q, requested: " + strings.Join(lists[0], ",") + ", used: " + strings.Join(lists[1], ",") + ", limited: " + strings.Join(lists[2], ",")
+		q, ok := exceededQuota(apierrors.NewForbidden(corev1.Resource("pods"), "main-0", errors.New(text)))
+		if got := q.fitsWithout([]corev1.ResourceList{freed}); !ok || got != want {
+			t.Fatalf("%s, without %v: parsed %t, fits %t, want %t", text, freed, ok, got, want)
+		}
+	}
+}
+
+func TestReadyTakes(t *testing.T) {
+	at := func(second int) metav1.Time { return metav1.Unix(1e9+int64(second), 0) }
+	for name, c := range map[string]struct{ replicas, delay, init, took, want int }{
+		"as last time":            {1, 15, 0, 16, 16},
+		"with an init container":  {1, 15, 6, 16, 22},
+		"a slow script":           {1, 0, 0, 40, 40},
+		"it was unready later":    {1, 15, 0, 9000, 17},
+		"the delay was raised":    {1, 15, 0, 2, 17},
+		"it has waited for peers": {3, 0, 0, 40, 2},
+	} {
+		set := &appsv1.StatefulSet{Spec: appsv1.StatefulSetSpec{Replicas: new(int32(c.replicas))}}
+		set.Spec.Template.Spec.Containers = []corev1.Container{{ReadinessProbe: &corev1.Probe{InitialDelaySeconds: int32(c.delay), PeriodSeconds: 4}}}
+		pod := &corev1.Pod{Status: corev1.PodStatus{
+			InitContainerStatuses: []corev1.ContainerStatus{{State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{StartedAt: at(-c.init), FinishedAt: at(0)}}}},
+			ContainerStatuses:     []corev1.ContainerStatus{{State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: at(0)}}}},
+			Conditions:            []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: at(c.took)}},
+		}}
+		if got := ReadyTakes(set, pod); got != time.Duration(c.want)*time.Second {
+			t.Errorf("%s: got %s, want %ds", name, got, c.want)
+		}
+	}
+}

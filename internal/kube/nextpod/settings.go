@@ -1,0 +1,83 @@
+package nextpod
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Settings is the part of Pod that only compares etcd's image and settings with those of the running pod.
+func (t *Trial) Settings(ctx context.Context, name string) (*model.NextPod, error) {
+	set, next := &t.Set.Set, &model.NextPod{}
+	if t.files == nil {
+		t.files = statefulset.New(t.API).ConfigMaps(ctx, set.Namespace)
+	}
+	container := statefulset.DataContainer(set, &set.Spec.Template.Spec)
+	flags := podspec.Read(podspec.Pod{Set: set, Name: name, Container: container, ConfigMap: t.files.Data}).Flags
+	var known bool
+	if next.ForcesNewCluster, known = flags.ForcesNewCluster(); !known {
+		next.Unchecked = []string{"--force-new-cluster (a script or a Secret decides it)"}
+	}
+	next.Image.To = container.Image
+	if i := slices.IndexFunc(t.Pods, func(p corev1.Pod) bool { return p.Name == name }); i >= 0 {
+		t.compare(next, &t.Pods[i], flags)
+	}
+	return next, t.files.Failure
+}
+
+// compare adds the differences from the running pod.
+func (t *Trial) compare(next *model.NextPod, pod *corev1.Pod, flags podspec.Flags) {
+	var rewritten []string
+	running := t.files.Running(&t.Set.Set, pod, func(name string) {
+		rewritten = append(rewritten, "ConfigMap "+name+", which was written since etcd started")
+	})
+	had := podspec.Read(running).Flags
+	next.Changes, next.Image.From = rewritten, running.Container.Image
+	// Admission may have changed the running pod, as by a mirror for its image, and will do so again.
+	sameTemplate := pod.Labels[appsv1.StatefulSetRevisionLabel] == t.Set.Set.Status.UpdateRevision
+	if next.Image.From == next.Image.To {
+		next.Image = model.Difference{}
+	} else if !sameTemplate {
+		next.Changes = append(next.Changes, "image "+next.Image.From+" -> "+next.Image.To)
+	}
+	if sameTemplate {
+		return
+	}
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(append(had.Names(), flags.Names()...)))) {
+		forgotten := len(rewritten) > 0 && (!had.Has(name) || !had.Known(name))
+		if forgotten || (had[name] == flags[name] && had.Has(name) == flags.Has(name)) {
+			continue
+		}
+		next.Changes = append(next.Changes, fmt.Sprintf("--%s %s -> %s", name, shown(had, name), shown(flags, name)))
+		if name == "name" && certain(had, name) && certain(flags, name) {
+			next.Name = model.Difference{From: had[name], To: flags[name]}
+		}
+	}
+}
+
+func certain(f podspec.Flags, name string) bool { return f[name] != "" && f.Known(name) }
+
+// confidential matches settings such as Bitnami's ETCD_ROOT_PASSWORD. Plans end up in the logs of pipelines.
+var confidential = regexp.MustCompile(`pass|pwd|secret|token|credential|user|key$`)
+
+func shown(f podspec.Flags, name string) string {
+	switch value := f.Get(name); {
+	case !f.Has(name):
+		return "(unset)"
+	case value == "":
+		return "(set)"
+	case confidential.MatchString(name), strings.Contains(value, "@"):
+		return "(hidden)"
+	default:
+		return value
+	}
+}

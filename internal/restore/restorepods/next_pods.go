@@ -1,0 +1,38 @@
+package restorepods
+
+import (
+	"context"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/nextpod"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// tryNextPods tries the pods and claims that the members get after the restore (safety rule 23).
+func (c *Client) tryNextPods(ctx context.Context, r *objects, o *restore.Objects) (err error) {
+	if st := r.t.Status.Restore; st != nil && st.Replicas != nil {
+		return nil // they were stopped
+	}
+	trial := &nextpod.Trial{API: c.api, Set: r.set, Pods: r.pods, Task: r.t.UID, PodsComeAndGo: r.t.Status.StartedAt != nil}
+	try := trial.Pod
+	if r.cluster.Key.Kind == model.KindEtcd && r.cluster.Wanted.Or(1) == 0 {
+		try = trial.Settings // it stays hibernated, and etcd-druid renews the template before a pod starts
+	}
+	for i := range o.Members {
+		m := &o.Members[i]
+		if m.Restart.Next, err = try(ctx, m.PodName); err != nil {
+			return err
+		}
+		for _, own := range m.Claims {
+			standIn := r.claim(volumes.RestoreStandIn(r.t, own.Name))
+			if standIn == nil || standIn.Spec.VolumeName == "" {
+				continue
+			}
+			if err := trial.Claim(ctx, m.Restart.Next, own.Name, r.origin(m.Name, own.Name), standIn); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,49 @@
+package safety
+
+import (
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Start describes the start that follows a member's stop.
+type Start struct {
+	// Pod is what a trial of the next pod has shown. Nil: it was not tried.
+	Pod *model.NextPod
+	// Alone says that the cluster has no other member. Serves says that this one works with its present settings.
+	Alone, Serves bool
+	// Version is set if etcd's minor version would change without an upgrade. Cluster names the cluster for the command that makes one.
+	Version model.Difference
+	Cluster model.Key
+}
+
+// check is rule 23: the next pod is tried before this one is stopped.
+func (s Start) check(member string) *Objection {
+	switch p := s.Pod; {
+	case p == nil:
+	case p.ForcesNewCluster && !s.Alone:
+		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would start etcd with --force-new-cluster, and so split the cluster: "+
+			"take that setting out of the pod template or its ConfigMap", member)
+	case p.Name.To != "" && s.Serves:
+		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would start etcd with the name %s instead of %s: "+
+			"set the old name in the pod template again", member, p.Name.To, p.Name.From)
+	case s.Version.To != "":
+		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would run etcd %s instead of %s: set the old image in the pod template again, "+
+			"or first run 'kubectl etcdmember upgrade %s -n %s --image %s'", member, s.Version.To, s.Version.From, s.Cluster.Argument(), s.Cluster.Namespace, p.Image.To)
+	case p.Denied != "":
+		return object(23, v1alpha1.TaskReasonNextPodFails, "%s could not start again, so correct what denies this dry run: %s", member, p.Denied)
+	case len(p.Missing) > 0:
+		return object(23, v1alpha1.TaskReasonNextPodFails, "%s could not start again, because its next pod lacks %s: create that, or take it out of the pod template",
+			member, strings.Join(p.Missing, ", "))
+	}
+	return nil
+}
+
+// Unchecked names what the trial of a next pod had to leave out, as the end of a sentence.
+func Unchecked(p *model.NextPod) string {
+	if p == nil || len(p.Unchecked) == 0 {
+		return ""
+	}
+	return "; not checked for the next pod: " + strings.Join(p.Unchecked, ", ")
+}

@@ -1,0 +1,71 @@
+package roll_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// TestNextPod gives main-1 of a cluster of 3.6.16 a next pod. want is in the plan or its notes.
+func TestNextPod(t *testing.T) {
+	image := func(from, to string) model.NextPod { return model.NextPod{Image: model.Difference{From: from, To: to}} }
+	const fails, differs, done = "Refuse, rule 23, NextPodFails", "Refuse, rule 23, NextPodDiffers", "=> Done"
+	copying := rollVolumes("fast", "")
+	copying.RollVolumes.Method = v1alpha1.RollByCopy
+	pods := v1alpha1.TaskConfig{RollPods: &v1alpha1.RollPods{}}
+	for name, c := range map[string]struct {
+		next   model.NextPod
+		want   string
+		change func(*roll.Member)
+	}{
+		"denied":                      {next: model.NextPod{Denied: "violates PodSecurity"}, want: fails},
+		"missing":                     {next: model.NextPod{Missing: []string{"Secret s"}}, want: fails},
+		"unchecked":                   {next: model.NextPod{Unchecked: []string{"Secret s"}}, want: "unless the controller can: Secret s"},
+		"another setting":             {next: model.NextPod{Changes: []string{"--a 1 -> 2"}}, want: "gets these changes: --a 1 -> 2"},
+		"a new cluster":               {next: model.NextPod{ForcesNewCluster: true}, want: differs},
+		"another name":                {next: model.NextPod{Name: model.Difference{From: "a", To: "b"}}, want: differs},
+		"newer":                       {next: image("etcd@sha256:1", "etcd:v3.7.3"), want: differs},
+		"older":                       {next: image("etcd:3.6.16", "etcd:3.5.35"), want: differs},
+		"a patch":                     {next: image("etcd:3.6.16", "etcd:3.6.17"), want: done},
+		"a wrapper's tag":             {next: image("etcd-wrapper:v0.6.2", "etcd-wrapper:v0.7.0"), want: done},
+		"a vendor's tag":              {next: image("store:3.1.0", "store:3.2.0"), want: done},
+		"a downgrade":                 {image("etcd:3.6.16", "etcd:3.5.35"), done, func(m *roll.Member) { m.Downgrade = "3.5.0" }},
+		"back to the others' version": {image("etcd:3.7.3", "etcd:3.6.16"), done, func(m *roll.Member) { m.Version = "3.7.3" }},
+	} {
+		configs := []v1alpha1.TaskConfig{pods, copying, rollVolumes("fast", ""), {Replace: &v1alpha1.Replace{}}}
+		if c.change != nil {
+			configs = configs[:1]
+		}
+		for _, config := range configs {
+			o := observe(config)
+			o.c.Set.Value.UpdateStrategy, o.c.Set.Value.UpdateRevision = "OnDelete", "newer"
+			o.w.Restarts = map[string]model.Restart{"main-1": {Next: &c.next}}
+			for i := range o.c.Members {
+				o.c.Members[i].Version = live("3.6.16")
+			}
+			v := roll.NewView(o.c, o.w, o.t, now)
+			if c.change != nil {
+				c.change(&v.Members[1])
+			}
+			got, refused := plan(v)+strings.Join(roll.Notes(v), "\n"), c.want == fails || c.want == differs
+			if !strings.Contains(got, c.want) || strings.Contains(got, " 1. ") == refused {
+				t.Errorf("%s, %s: want %q, and steps only without a refusal; got\n%s", name, v.Task.Type, c.want, got)
+			}
+		}
+	}
+}
+
+func TestSlowStartIsRefusedFirst(t *testing.T) {
+	v, err := shape("task rollVolumes copy\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	v.Task.MaxDowntime, v.Members[1].Restart.ReadyTakes = 10*time.Second, 17*time.Second
+	if d := roll.Decide(v); d.Reason != v1alpha1.TaskReasonDowntimeTooLong || !strings.Contains(d.Message, "at least 21s") {
+		t.Errorf("got %s: %s; want a refusal that names 21s", d.Reason, d.Message)
+	}
+}
