@@ -225,6 +225,9 @@ func Binary(t testing.TB, set, name string) string {
 			newest, at = path, info.ModTime()
 		}
 	}
+	if newest == "" && set == "etcd34" {
+		t.Skip("there is no etcd 3.4: 'make lab-ready' fetches it on systems that can have it")
+	}
 	if newest == "" {
 		t.Fatalf("there is no %s of set %s yet: build it by 'make local-ready'", name, set)
 	}

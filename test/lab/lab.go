@@ -17,6 +17,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 
+	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/build"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/control"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/host"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/launch"
@@ -201,7 +202,9 @@ func (l *Lab) LoadImages(t testing.TB, names ...string) {
 			_, err := l.launcher.Load(context.Background(), name)
 			return err
 		}))
-		if err := load.(func() error)(); err != nil {
+		if err := load.(func() error)(); errors.Is(err, build.ErrNoEtcd34) {
+			t.Skip(err)
+		} else if err != nil {
 			t.Fatalf("giving the image %s to the lab's nodes: %v", name, err)
 		}
 	}

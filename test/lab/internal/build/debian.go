@@ -7,19 +7,23 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 )
 
-// ErrNoDebian is returned where there is no Debian to take etcd 3.4 from.
-var ErrNoDebian = errors.New("etcd 3.4 is taken from Debian's package etcd-server, and this machine has no apt-get")
+// ErrNoEtcd34 is returned on a system that can't have etcd 3.4. A download that fails is another error.
+var ErrNoEtcd34 = errors.New("this system can't have etcd 3.4")
 
 // Etcd34 returns etcd 3.4, which can't be built from Go modules any more: its etcd needs versions of gRPC that its
-// module never declared. Debian still ships it. The packages are unpacked into the cache, not installed, for the
+// module never declared. Debian 12 still ships it. The packages are unpacked into the cache, not installed, for the
 // installed package would start a service.
 func (b Builder) Etcd34(ctx context.Context) (Built, error) {
+	if runtime.GOARCH != "amd64" {
+		return Built{}, fmt.Errorf("%w: the lab runs it only on amd64, and this is %s", ErrNoEtcd34, runtime.GOARCH)
+	}
 	for _, tool := range []string{"apt-get", "apt-cache", "dpkg"} {
 		if _, err := exec.LookPath(tool); err != nil {
-			return Built{}, ErrNoDebian
+			return Built{}, fmt.Errorf("%w: it comes from Debian's package etcd-server, and there is no %s", ErrNoEtcd34, tool)
 		}
 	}
 	if cached, _ := filepath.Glob(filepath.Join(b.Layout.Binaries(), "etcd34-3.4.*[0-9]")); len(cached) > 0 {
@@ -34,11 +38,11 @@ func (b Builder) Etcd34(ctx context.Context) (Built, error) {
 	upstream, _, _ := strings.Cut(version, "+")
 	upstream, _, _ = strings.Cut(upstream, "-")
 	if !strings.HasPrefix(upstream, "3.4.") {
-		return Built{}, fmt.Errorf("this Debian's etcd-server is %s, not 3.4; the lab's etcd 3.4 needs Debian 12", version)
+		return Built{}, fmt.Errorf("%w: its package etcd-server has version %s", ErrNoEtcd34, version)
 	}
 	built := Built{Dir: filepath.Join(b.Layout.Binaries(), "etcd34-"+upstream), Version: upstream}
 	err = b.cached(ctx, built.Dir, "etcd "+upstream+" (from Debian's packages)", func(tmp string) error {
-		return unpack(ctx, tmp, []string{"etcd-server", "etcd-client"}, "usr/bin/etcd", "usr/bin/etcdctl")
+		return unpack(ctx, tmp, []string{"etcd-server", "etcd-client"}, "etcd", "etcdctl")
 	})
 	return built, err
 }
@@ -50,7 +54,7 @@ func (b Builder) Busybox(ctx context.Context) (Built, error) {
 		if _, err := debianVersion(ctx, "busybox-static"); err != nil {
 			return err
 		}
-		return unpack(ctx, tmp, []string{"busybox-static"}, "bin/busybox")
+		return unpack(ctx, tmp, []string{"busybox-static"}, "busybox")
 	})
 }
 
@@ -61,12 +65,12 @@ func (b Builder) Registry(ctx context.Context) (Built, error) {
 		if _, err := debianVersion(ctx, "docker-registry"); err != nil {
 			return err
 		}
-		return unpack(ctx, tmp, []string{"docker-registry"}, "usr/bin/docker-registry")
+		return unpack(ctx, tmp, []string{"docker-registry"}, "docker-registry")
 	})
 }
 
-// unpack downloads packages, and leaves only these files of theirs in dir.
-func unpack(ctx context.Context, dir string, packages []string, files ...string) error {
+// unpack downloads packages, and leaves only these programs of theirs in dir.
+func unpack(ctx context.Context, dir string, packages []string, programs ...string) error {
 	unpacked := filepath.Join(dir, "unpacked")
 	for _, pkg := range packages {
 		if _, err := output(ctx, dir, "apt-get", "download", "-q", pkg); err != nil {
@@ -83,9 +87,13 @@ func unpack(ctx context.Context, dir string, packages []string, files ...string)
 			return fmt.Errorf("removing a package that is unpacked: %w", err)
 		}
 	}
-	for _, file := range files {
-		if err := os.Rename(filepath.Join(unpacked, file), filepath.Join(dir, filepath.Base(file))); err != nil {
-			return fmt.Errorf("taking %s from Debian's package: %w", file, err)
+	for _, name := range programs {
+		err := os.Rename(filepath.Join(unpacked, "usr/bin", name), filepath.Join(dir, name))
+		if errors.Is(err, os.ErrNotExist) { // before Debian 13, some packages use /bin
+			err = os.Rename(filepath.Join(unpacked, "bin", name), filepath.Join(dir, name))
+		}
+		if err != nil {
+			return fmt.Errorf("taking %s from /usr/bin or /bin of Debian's package: %w", name, err)
 		}
 	}
 	return os.RemoveAll(unpacked)

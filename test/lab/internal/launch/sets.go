@@ -2,6 +2,7 @@ package launch
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 
@@ -13,6 +14,9 @@ var sets = []build.Set{build.Kubernetes, build.CoreDNS, build.Etcd37, build.Etcd
 // etcd34 is a set, too, but not built from a Go module.
 const etcd34 = "etcd34"
 
+// testsOfEtcd34 skip themselves without it, which 'go test' shows only with -v.
+const testsOfEtcd34 = "TestListOf34, and the cases for 3.4 of TestLiveOldVersions, TestLogin, TestEtcdOfEachVersion and TestCauseSamples"
+
 // SetNames are the sets of binaries that can be built.
 func SetNames() []string {
 	names := []string{etcd34}
@@ -22,7 +26,8 @@ func SetNames() []string {
 	return names
 }
 
-// BuildSets builds sets of binaries into the cache, and nothing else. Unlike a lab this takes neither root nor, but for etcd34, Debian.
+// BuildSets builds sets of binaries into the cache, and nothing else. Unlike a lab this takes neither root nor Debian.
+// etcd34 is left out, with a message, on a system that can't have it.
 func (l *Launcher) BuildSets(ctx context.Context, names ...string) error {
 	b, err := l.builder()
 	if err != nil {
@@ -31,7 +36,9 @@ func (l *Launcher) BuildSets(ctx context.Context, names ...string) error {
 next:
 	for _, name := range names {
 		if name == etcd34 {
-			if _, err := b.Etcd34(ctx); err != nil {
+			if _, err := b.Etcd34(ctx); errors.Is(err, build.ErrNoEtcd34) {
+				fmt.Fprintf(l.Log, "%v. These tests are left out: %s\n", err, testsOfEtcd34)
+			} else if err != nil {
 				return err
 			}
 			continue

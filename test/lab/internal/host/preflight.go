@@ -1,0 +1,66 @@
+package host
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"syscall"
+)
+
+// In GiB: what a running lab needs at least, and an estimate for Go's caches after the first build.
+const (
+	labSpace        = 1
+	firstBuildSpace = 10
+)
+
+// Preflight says what this machine lacks for a lab that keeps its files in dirs, and installs the missing packages.
+func Preflight(ctx context.Context, log io.Writer, dirs ...string) error {
+	if err := Check(); err != nil {
+		return err
+	}
+	if lacksSysAdmin() {
+		return fmt.Errorf("%w: root lacks CAP_SYS_ADMIN. If this is a container, start it with --privileged.\n%s", ErrUnfit, OwnCluster)
+	}
+	for _, dir := range dirs {
+		switch free, err := freeGiB(dir); {
+		case err != nil:
+			return fmt.Errorf("measuring the free space for %s: %w", dir, err)
+		case free < labSpace:
+			return fmt.Errorf("%w: %s has %.1f GiB free, and needs at least %d GiB. Free some space, or set XDG_CACHE_HOME to another disk", ErrUnfit, dir, free, labSpace)
+		case free < firstBuildSpace:
+			fmt.Fprintf(log, "warning: %s has %.1f GiB free, and a first build can take %d GiB\n", dir, free, firstBuildSpace)
+		}
+	}
+	if lookPath("apt-get") == "" {
+		fmt.Fprintln(log, "warning: there is no apt-get, so the tests that take busybox or a registry from Debian's packages will fail")
+	}
+	return Install(ctx, log)
+}
+
+// lacksSysAdmin reports whether this process certainly may not mount, as in an unprivileged container.
+func lacksSysAdmin() bool {
+	const capSysAdmin = 1 << 21
+	status, _ := os.ReadFile("/proc/self/status")
+	for line := range strings.Lines(string(status)) {
+		if hex, ok := strings.CutPrefix(line, "CapEff:"); ok {
+			effective, err := strconv.ParseUint(strings.TrimSpace(hex), 16, 64)
+			return err == nil && effective&capSysAdmin == 0
+		}
+	}
+	return false
+}
+
+// freeGiB measures the file system on which an absolute path is, or would be created.
+func freeGiB(dir string) (float64, error) {
+	var fs syscall.Statfs_t
+	err := syscall.Statfs(dir, &fs)
+	if errors.Is(err, os.ErrNotExist) {
+		return freeGiB(filepath.Dir(dir))
+	}
+	return float64(fs.Bavail) * float64(fs.Bsize) / (1 << 30), err
+}
