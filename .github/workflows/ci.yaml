@@ -3,6 +3,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call: # by a release
 
 permissions:
   contents: read
@@ -44,9 +45,10 @@ jobs:
     timeout-minutes: 90
     # The lab installs Debian's packages, and makes namespaces, mounts and loop devices of its own. It needs the host's cgroup namespace,
     # because cgroup v2 enables no controllers below a group that has processes, as the root of a container's own namespace does.
+    # Without --init, process 1 is tail, and processes that tests kill would remain as zombies.
     container:
       image: debian:12
-      options: --privileged --cgroupns=host --volume /dev:/dev
+      options: --init --privileged --cgroupns=host --volume /dev:/dev
     steps:
     - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl gcc git libc6-dev make
     - uses: actions/checkout@v6.0.2

@@ -18,7 +18,7 @@ jobs:
     # As in ci.yaml.
     container:
       image: debian:12
-      options: --privileged --cgroupns=host --volume /dev:/dev
+      options: --init --privileged --cgroupns=host --volume /dev:/dev
     steps:
     - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git make
     - uses: actions/checkout@v6.0.2

@@ -1,4 +1,4 @@
-# A tag such as v0.1.0 publishes what 'make release' builds.
+# A tag such as v0.1.0 publishes what 'make release' builds, if the tests pass.
 name: release
 on:
   push:
@@ -8,7 +8,11 @@ permissions:
   contents: read
 
 jobs:
+  ci:
+    uses: ./.github/workflows/ci.yaml
+
   release:
+    needs: ci
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     permissions:

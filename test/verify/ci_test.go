@@ -18,7 +18,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/cli"
 )
 
-// TestWorkflows: GitHub would accept the repository's workflows, and the one in docs/change/pipelines.md. Actions are pinned to a version.
+// TestWorkflows: GitHub would accept the repository's workflows, and the one in docs/change/pipelines.md. Others' actions are pinned to a version.
 func TestWorkflows(t *testing.T) {
 	workflows := map[string]string{}
 	for _, path := range files(t, ".yaml") {
@@ -46,7 +46,7 @@ func TestWorkflows(t *testing.T) {
 		for _, p := range problems {
 			t.Error(p)
 		}
-		for _, action := range regexp.MustCompile(`uses: (\S+)`).FindAllStringSubmatch(text, -1) {
+		for _, action := range regexp.MustCompile(`uses: ([^.]\S+)`).FindAllStringSubmatch(text, -1) {
 			if !regexp.MustCompile(`@v\d+\.\d+\.\d+$`).MatchString(action[1]) {
 				t.Errorf("%s: %s has no exact version", path, action[1])
 			}
@@ -54,11 +54,11 @@ func TestWorkflows(t *testing.T) {
 	}
 }
 
-// TestCIJobs runs the scripts in docs/change/pipelines.md with a kubectl that only records its arguments. The plugin must accept them, and a script
+// TestCIJobs runs the jobs in the README and in docs/change/pipelines.md with a kubectl that only records its arguments. The plugin must accept them, and a script
 // ends with the exit code of the first command that fails.
 func TestCIJobs(t *testing.T) {
 	scripts := blocks(t, "docs/change/pipelines.md", "sh")
-	for _, block := range blocks(t, "docs/change/pipelines.md", "yaml") {
+	for _, block := range append(blocks(t, "docs/change/pipelines.md", "yaml"), blocks(t, "README.md", "yaml")...) {
 		scripts = append(scripts, jobScripts(t, block)...)
 	}
 	commands := 0

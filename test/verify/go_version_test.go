@@ -61,6 +61,9 @@ func TestWorkflowGoVersions(t *testing.T) {
 			t.Fatalf("%s: %v", path, err)
 		}
 		for name, job := range workflow.Jobs {
+			if len(job.Steps) == 0 { // it calls another workflow
+				continue
+			}
 			i := slices.IndexFunc(job.Steps, func(s step) bool { return strings.HasPrefix(s.Uses, "actions/setup-go@") })
 			if i < 0 {
 				t.Errorf("%s: job %s does not install Go", path, name)

@@ -33,6 +33,9 @@ func TestRunbookTutorial(t *testing.T) {
 	l.LoadImages(t, "sample-etcd")
 	e2e.BuildCommand(t, bin, "kubectl-etcdmember")
 	t.Cleanup(func() {
+		if l.IsOwn() {
+			return // the script deletes volumes, and so refuses every cluster but the lab
+		}
 		cleanUp := exec.Command(repository + "/hack/tutorial-cleanup.sh")
 		cleanUp.Env = append(os.Environ(), "KUBECONFIG="+l.Kubeconfig(), "PATH="+bin+":"+filepath.Dir(l.KubectlPath())+":"+os.Getenv("PATH"))
 		if out, err := cleanUp.CombinedOutput(); err != nil {
@@ -41,6 +44,10 @@ func TestRunbookTutorial(t *testing.T) {
 	})
 	// Other tests may have applied roles and policies of another version.
 	deploy := exec.CommandContext(t.Context(), "bash", "-c", `eval "$(go run ./test/lab/cmd/lab env)" && make deploy YES=1 INSTALL_FLAGS=--force-conflicts`)
+	if l.IsOwn() {
+		deploy = exec.CommandContext(t.Context(), "make", "deploy", "YES=1")
+		deploy.Env = append(os.Environ(), "KUBECONFIG="+l.Kubeconfig())
+	}
 	deploy.Dir = repository
 	out, err := deploy.CombinedOutput()
 	agent := regexp.MustCompile(`delivered (\S+/agent:\S+)`).FindSubmatch(out)
@@ -49,6 +56,10 @@ func TestRunbookTutorial(t *testing.T) {
 	}
 	b := newRunbook(t, repository+"/docs/get-started/tutorial", "etcd", l.Kubeconfig(), "main")
 	b.names["$AGENT"], b.onTerminal = string(agent[1]), true
+	if l.IsOwn() {
+		const defaultClass = `jsonpath={.items[?(@.metadata.annotations.storageclass\.kubernetes\.io/is-default-class=="true")].metadata.name}`
+		b.names["class stays lab-standard"] = "class stays " + strings.TrimSpace(l.Kubectl(t, "get", "storageclass", "-o", defaultClass))
+	}
 	b.run(bin)
 }
 
