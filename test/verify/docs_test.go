@@ -56,12 +56,17 @@ func TestIndex(t *testing.T) {
 	}
 }
 
-// TestPrintedPaths: the paths that released binaries and alerts print still have a link, which TestLinks follows.
+// TestPrintedPaths: the table of moved pages has each page whose old path released binaries, CRDs and alerts print.
 func TestPrintedPaths(t *testing.T) {
-	const printed = "agent backup bootstrap bring-up causes controller fencing install live permissions replace restore rolls scaling status task-reasons upgrade usage"
+	const printed = `agent api backup bootstrap bring-up causes concepts controller exit-codes fencing install live metrics permissions
+		replace restore rolls scaling status task-reasons tutorial upgrade usage`
+	_, table, _ := strings.Cut(read(t, root+"/docs/get-started/install.md"), "### Moved pages")
 	for name := range strings.FieldsSeq(printed) {
-		if path := root + "/docs/" + name + ".md"; !strings.Contains(read(t, path), "](") {
-			t.Errorf("%s does not link to the page's new place", path)
+		row := regexp.MustCompile(`(?m)^\|[^|]* ` + name + `[, ].*\]\((.+)\)`).FindStringSubmatch(table)
+		if row == nil {
+			t.Errorf("the table of moved pages has no row for %s", name)
+		} else if to := row[1]; filepath.Ext(to) != ".md" && !exists(filepath.Join(root, "docs/get-started", to, name+".md")) {
+			t.Errorf("the table of moved pages has %s in the folder %s, where it is not", name, to)
 		}
 	}
 }
