@@ -23,9 +23,8 @@ type adoptOptions struct {
 func newAdoptCommand(f *Factory) *cobra.Command {
 	o := &adoptOptions{factory: f, results: newResults(f.Out, f.ErrOut)}
 	cmd := &cobra.Command{
-		Use:     "adopt CLUSTER...",
-		Short:   "Create the EtcdMembers of a cluster",
-		GroupID: groupManage,
+		Use:   "adopt CLUSTER...",
+		Short: "Create the EtcdMembers of a cluster",
 		Long: `Creates one EtcdMember for each replica of an Etcd or a StatefulSet, and the heartbeat Lease that the member's agent
 renews. Existing ones are corrected if necessary, so it can be repeated at any time. EtcdMembers own nothing, and creating
 them does not affect etcd.

@@ -17,9 +17,8 @@ import (
 
 func newBackupCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:     "backup",
-		GroupID: groupOperate,
-		Short:   "List backups, and check whether they can be restored",
+		Use:   "backup",
+		Short: "List backups, and check whether they can be restored",
 		Long: `List the snapshots in a bucket or on a claim, and check whether they, or etcd-druid's backups, can be restored.
 
 To take a backup now or by schedule, see 'kubectl etcdmember snapshot'.`,

@@ -20,9 +20,8 @@ import (
 
 func newCampaignCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:     "campaign",
-		GroupID: groupOperate,
-		Short:   "Run a task on many clusters, a few at a time",
+		Use:   "campaign",
+		Short: "Run a task on many clusters, a few at a time",
 		Long: `Run roll-volumes, roll-pods, upgrade or defrag on many clusters, a few at a time.
 
 'plan' with -A, --all or --contexts writes the campaign's file: which clusters change, which need nothing, and which are refused. The subcommands

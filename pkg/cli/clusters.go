@@ -31,9 +31,8 @@ type clustersOptions struct {
 func newClustersCommand(f *Factory) *cobra.Command {
 	o := &clustersOptions{readOptions: newReadOptions(f)}
 	cmd := &cobra.Command{
-		Use:     "clusters [CLUSTER...]",
-		GroupID: groupRead,
-		Short:   "List clusters, one in a row, worst first",
+		Use:   "clusters [CLUSTER...]",
+		Short: "List clusters, one in a row, worst first",
 		Long: `List etcd clusters, one in a row, worst first. The last line has the totals.
 
 The verdicts are those of 'status'. VOTERS are the healthy ones of all, DB is the fullest database with its part of the quota, BACKUP the age of the

@@ -11,9 +11,8 @@ import (
 
 func newCRDCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:     "crd",
-		Short:   "Install, compare, print and uninstall the CustomResourceDefinitions",
-		GroupID: groupManage,
+		Use:   "crd",
+		Short: "Install, compare, print and uninstall the CustomResourceDefinitions",
 		Long: `Manage the CustomResourceDefinitions of EtcdMember and EtcdMemberTask, which are built into the plugin.
 
 A CustomResourceDefinition with the same name from another project is never overwritten or deleted.`,

@@ -18,9 +18,8 @@ type describeOptions struct {
 func newDescribeCommand(f *Factory) *cobra.Command {
 	o := &describeOptions{readOptions: newReadOptions(f)}
 	cmd := &cobra.Command{
-		Use:     "describe MEMBER...",
-		GroupID: groupRead,
-		Short:   "Show details of members",
+		Use:   "describe MEMBER...",
+		Short: "Show details of members",
 		Long: `Show everything that is known about members: their state with its source and age, findings, and the last changes of state.
 
 MEMBER is the name of an EtcdMember, of a member of an Etcd, or of a pod of any other StatefulSet that runs etcd.`,

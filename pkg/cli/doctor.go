@@ -23,9 +23,8 @@ type doctorOptions struct {
 func newDoctorCommand(f *Factory) *cobra.Command {
 	o := &doctorOptions{statusOptions: statusOptions{readOptions: newReadOptions(f)}}
 	cmd := &cobra.Command{
-		Use:     "doctor [CLUSTER...]",
-		GroupID: groupRead,
-		Short:   "Show what is wrong with clusters and what to do next",
+		Use:   "doctor [CLUSTER...]",
+		Short: "Show what is wrong with clusters and what to do next",
 		Long: `Show what is wrong with etcd clusters, most severe finding first, each with its evidence and the next action. doctor only reads.
 A cause that several members share is shown once; -o wide shows each member, and every step of long advice. 'explain' has the page of a finding.
 

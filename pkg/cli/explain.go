@@ -17,9 +17,8 @@ import (
 
 func newExplainCommand(f *Factory) *cobra.Command {
 	return &cobra.Command{
-		Use:     "explain [FINDING|REASON]",
-		GroupID: groupRead,
-		Short:   "Show what a finding or the reason of a task means, and what to do about it",
+		Use:   "explain [FINDING|REASON]",
+		Short: "Show what a finding or the reason of a task means, and what to do about it",
 		Long: `Show the page of a finding of 'doctor': what it means, how it is detected, what to do step by step, and when it can be wrong. Or show what
 to do when a task is refused or waits for a reason. Without an argument, list all findings. It needs no connection to a cluster.`,
 		Example: `  # What to do when the quorum is lost

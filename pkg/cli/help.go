@@ -20,11 +20,39 @@ const (
 	maxHelpWidth     = 120
 )
 
-// flagGroups are the headings of flags that several commands have. Other flags stand before them, as the command's own.
-var flagGroups = []struct {
+// helpGroup is a heading, and the commands or flags below it in their order.
+type helpGroup struct {
 	title string
 	names []string
-}{
+}
+
+// commandGroups are the parts of the manual, each with its main commands first.
+var commandGroups = []helpGroup{
+	{"Get started", []string{"install", "uninstall", "crd"}},
+	{"Inspect", []string{"status", "doctor", "clusters", "describe", "timeline", "explain", "report"}},
+	{"Change", []string{"roll-volumes", "roll-pods", "upgrade", "defrag", "move-leader", "remove-member", "plan", "rollout", "campaign", "adopt"}},
+	{"Recover", []string{"archive", "restore", "replace", "snapshot", "backup", "rescue"}},
+}
+
+// commonFlags are the few flags that most people need, of commands that have many. The plan of a command has the same.
+var commonFlags = map[string][]string{
+	"status":        {"all-namespaces", "live", "watch", "output"},
+	"clusters":      {"all-namespaces", "contexts", "live"},
+	"doctor":        {"all-namespaces", "live", "endpoints", "filename"},
+	"roll-volumes":  {"storage-class", "size", "yes", "timeout"},
+	"roll-pods":     {"soak", "yes", "timeout"},
+	"upgrade":       {"image", "finish", "yes", "timeout"},
+	"defrag":        {"compact", "disarm", "endpoints", "yes"},
+	"move-leader":   {"to", "endpoints", "yes"},
+	"remove-member": {"endpoints", "snapshot", "yes"},
+	"replace":       {"fenced", "yes", "timeout"},
+	"restore":       {"from", "into"},
+	"snapshot":      {"to", "schedule", "keep"},
+	"install":       {"image", "agent-image", "diff"},
+}
+
+// flagGroups are the headings of flags that several commands have. Other flags stand before them, as the command's own.
+var flagGroups = []helpGroup{
 	{"Selection flags", []string{"all-namespaces", "selector", "filename", "now", "chunk-size"}},
 	{"Execution flags", []string{"plan", "dry-run", "yes", "wait", "timeout", "not-after", "progress-deadline", "field-manager", "force-conflicts"}},
 	{"Flags for the connection to etcd", []string{
@@ -128,13 +156,11 @@ func (p *helpPage) usage(cmd *cobra.Command) string {
 	p.examples(cmd.Example)
 	p.commands(cmd)
 	rest, groups := visibleFlags(cmd.LocalNonPersistentFlags()), make([][]*pflag.Flag, len(flagGroups))
+	flagName := func(f *pflag.Flag) string { return f.Name }
+	path := strings.TrimPrefix(strings.TrimPrefix(cmd.CommandPath(), cmd.Root().CommandPath()+" "), "plan ")
+	p.flags("Common flags", takeNamed(&rest, commonFlags[path], flagName))
 	for i, group := range flagGroups {
-		for _, name := range group.names {
-			if at := slices.IndexFunc(rest, func(f *pflag.Flag) bool { return f.Name == name }); at >= 0 {
-				groups[i] = append(groups[i], rest[at])
-				rest = slices.Delete(rest, at, at+1)
-			}
-		}
+		groups[i] = takeNamed(&rest, group.names, flagName)
 	}
 	p.flags("Flags", rest)
 	for i, group := range flagGroups {
@@ -164,23 +190,36 @@ func (p *helpPage) examples(text string) {
 }
 
 func (p *helpPage) commands(cmd *cobra.Command) {
-	others := &cobra.Group{Title: "Commands"}
-	if len(cmd.Groups()) > 0 {
-		others.Title = "Other commands"
+	rest := slices.DeleteFunc(slices.Clone(cmd.Commands()), func(sub *cobra.Command) bool { return !sub.IsAvailableCommand() })
+	if cmd.HasParent() {
+		p.commandList("Commands", rest)
+		return
 	}
-	for _, group := range append(slices.Clone(cmd.Groups()), others) {
-		first := true
-		for _, sub := range cmd.Commands() {
-			if sub.GroupID != group.ID || !sub.IsAvailableCommand() {
-				continue
-			}
-			if first {
-				p.section(group.Title)
-			}
-			first = false
-			p.hang(fmt.Sprintf("  %-*s  ", sub.NamePadding(), sub.Name()), sub.Short)
+	for _, group := range commandGroups {
+		p.commandList(group.title, takeNamed(&rest, group.names, (*cobra.Command).Name))
+	}
+	p.commandList("Other commands", rest)
+}
+
+func (p *helpPage) commandList(title string, commands []*cobra.Command) {
+	if len(commands) > 0 {
+		p.section(title)
+	}
+	for _, sub := range commands {
+		p.hang(fmt.Sprintf("  %-*s  ", sub.NamePadding(), sub.Name()), sub.Short)
+	}
+}
+
+// takeNamed removes the items with these names from a list, and returns them in the order of the names.
+func takeNamed[T any](list *[]T, names []string, nameOf func(T) string) []T {
+	var taken []T
+	for _, name := range names {
+		if at := slices.IndexFunc(*list, func(item T) bool { return nameOf(item) == name }); at >= 0 {
+			taken = append(taken, (*list)[at])
+			*list = slices.Delete(*list, at, at+1)
 		}
 	}
+	return taken
 }
 
 func visibleFlags(set *pflag.FlagSet) []*pflag.Flag {

@@ -50,17 +50,33 @@ func TestHelpWidth(t *testing.T) {
 
 func TestHelpPages(t *testing.T) {
 	for args, want := range map[string]struct{ has, lacks string }{
-		"status --help":       {`(?s)Flags:.*--watch.*Selection flags:.*--selector.*connection to etcd:.*--live.*Output flags:.*etcdmember options`, `--kubeconfig`},
-		"--help":              {`(?s)Inspect:.*status.*Operate:.*roll-volumes.*Manage:.*install.*options`, `--kubeconfig`},
+		"status --help":       {`(?s)Common flags:.*--watch.*Flags:.*--usage.*Selection flags:.*--selector.*connection to etcd:.*--hash.*Output flags:.*etcdmember options`, `--kubeconfig`},
+		"--help":              {`(?s)Inspect:\s+status.*Change:\s+roll-volumes.*Recover:.*Other commands:\s+completion[^\n]*\s+options`, `--kubeconfig`},
 		"options":             {`(?s)--context.*--kubeconfig.*-n, --namespace`, `--live`},
 		"help archive":        {`archive COMMAND\n.*archive CLUSTER`, `--kubeconfig`},
-		"roll-volumes --help": {`RetainVolume`, `Store|KeepAside|VolumeSnapshot`},
+		"roll-volumes --help": {`(?s)Common flags:\s+--storage-class.*RetainVolume`, `Store|KeepAside|VolumeSnapshot`},
 		"report --help":       {`--to FILE`, `-o, `},
 	} {
 		f, stdout, stderr := testFactory("")
 		code := Main(t.Context(), f, strings.Fields(args))
 		if code != ExitOK || !regexp.MustCompile(want.has).Match(stdout.Bytes()) || regexp.MustCompile(want.lacks).Match(stdout.Bytes()) {
 			t.Errorf("%s: exit code %d, want %s without %s:\n%s%s", args, code, want.has, want.lacks, stdout, stderr)
+		}
+	}
+}
+
+func TestHelpCommonFlags(t *testing.T) {
+	f, _, _ := testFactory("")
+	root := NewRootCommand(f)
+	for command, flags := range commonFlags {
+		cmd, _, err := root.Find([]string{command})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, name := range flags {
+			if cmd.Flags().Lookup(name) == nil {
+				t.Errorf("commonFlags has --%s for %s, which has no such flag", name, command)
+			}
 		}
 	}
 }

@@ -34,9 +34,8 @@ type installOptions struct {
 func newInstallCommand(f *Factory) *cobra.Command {
 	o := &installOptions{factory: f, results: newResults(f.Out, f.ErrOut)}
 	cmd := &cobra.Command{
-		Use:     "install",
-		GroupID: groupManage,
-		Short:   "Install or upgrade everything in the cluster",
+		Use:   "install",
+		Short: "Install or upgrade everything in the cluster",
 		Long: `Install or upgrade what this project runs in a Kubernetes cluster: CustomResourceDefinitions (crds), ClusterRoles (roles), admission
 policies (policies), and the controller in namespace ` + manifests.DefaultNamespace + `. Nothing of it is needed to inspect clusters.
 

@@ -15,9 +15,8 @@ import (
 
 func newPlanCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:     "plan",
-		GroupID: groupOperate,
-		Short:   "Show what a task would do, without changing etcd",
+		Use:   "plan",
+		Short: "Show what a task would do, without changing etcd",
 		Long: `Show the steps that a task would take on the cluster in its current state, or the safety rule that refuses it and what to do
 about it. plan applies the same rules as the controller, and never changes etcd or its workload. Only 'plan restore' writes anything or needs the
 controller: it creates a temporary task, whose pods read the members' data.

@@ -33,9 +33,8 @@ type reportOptions struct {
 func newReportCommand(f *Factory) *cobra.Command {
 	o := &reportOptions{readOptions: newReadOptions(f)}
 	cmd := &cobra.Command{
-		Use:     "report [CLUSTER...]",
-		GroupID: groupRead,
-		Short:   "Save the state of clusters to a file for a colleague or a bug report",
+		Use:   "report [CLUSTER...]",
+		Short: "Save the state of clusters to a file for a colleague or a bug report",
 		Long: `Save the state of clusters to one file that you can send to a colleague or attach to a bug report: their status and findings, objects,
 events, tasks and the ends of their logs. 'status', 'doctor', 'describe' and 'timeline' read it with -f, and give the same verdict.
 

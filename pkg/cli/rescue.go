@@ -39,9 +39,8 @@ type rescueOptions struct {
 func newRescueCommand(f *Factory) *cobra.Command {
 	o := &rescueOptions{Factory: f}
 	cmd := &cobra.Command{
-		Use:     "rescue DIR (--to FILE | --list)",
-		GroupID: groupOperate,
-		Short:   "Make a snapshot from a damaged data directory, or from before a deletion",
+		Use:   "rescue DIR (--to FILE | --list)",
+		Short: "Make a snapshot from a damaged data directory, or from before a deletion",
 		Long: `Make a snapshot from the files of a member that etcd can't start with. 'restore --from file=' and 'etcdutl snapshot restore' accept it.
 It needs no cluster. DIR is etcd's --data-dir; it is only read, and no etcd may use it.
 

@@ -135,9 +135,8 @@ func newRestoreCommand(f *Factory, planOnly bool) *cobra.Command {
 		taskCommand: taskCommand{taskOptions: newTaskOptions(f, kind), results: newResults(f.Out, f.ErrOut)},
 	}
 	cmd := &cobra.Command{
-		Use:     o.use(kind.typ.Command()),
-		GroupID: groupOperate,
-		Short:   kind.short,
+		Use:   o.use(kind.typ.Command()),
+		Short: kind.short,
 		Long: kind.long + `
 
 etcdmember-controller carries the task out. If you interrupt the command or --timeout expires before the confirmation, the task is aborted.
@@ -161,7 +160,6 @@ not confirm; 124 --timeout expired; 130 interrupted.`,
 	o.followOptions.addTimeoutFlag(fs)
 	o.wait = true
 	if planOnly {
-		cmd.GroupID = ""
 		cmd.Short = "Read the members' data with a temporary task, and show what a restore would do"
 		cmd.Long = `Read the data of a cluster's members, and show what a restore would do and what it would lose. Nothing is stopped or restored. Unlike
 other plans this one needs the controller: it creates a temporary EtcdMemberTask, whose pods read the volumes, and then aborts it. EtcdMembers

@@ -18,9 +18,8 @@ import (
 
 func newRolloutCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:     "rollout",
-		GroupID: groupOperate,
-		Short:   "Follow, list, pause, resume, finish and abort tasks",
+		Use:   "rollout",
+		Short: "Follow, list, pause, resume, finish and abort tasks",
 		Long: `Follow, list, pause, resume, finish and abort tasks, which commands such as roll-volumes and upgrade create.
 
 Name a task by its cluster, which selects the unfinished task or else the last one, or as task/NAME.`,

@@ -54,8 +54,6 @@ one safe step at a time, and manage EtcdMembers, in which members publish their 
 	logging := flagSet()
 	cmd.PersistentFlags().AddFlagSet(logging)
 
-	cmd.AddGroup(&cobra.Group{ID: groupRead, Title: "Inspect"}, &cobra.Group{ID: groupOperate, Title: "Operate"},
-		&cobra.Group{ID: groupManage, Title: "Manage"})
 	cmd.AddCommand(
 		newStatusCommand(f),
 		newClustersCommand(f),
@@ -96,12 +94,6 @@ func knownCommand(cmd *cobra.Command, args []string) error {
 	}
 	return fmt.Errorf("unknown command %q for %q; %ssee '%s --help'", args[0], cmd.CommandPath(), suggestion, cmd.CommandPath())
 }
-
-const (
-	groupRead    = "read"
-	groupOperate = "operate"
-	groupManage  = "manage"
-)
 
 // flagSet returns kubectl's -v.
 func flagSet() *pflag.FlagSet {

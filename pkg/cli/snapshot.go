@@ -36,9 +36,8 @@ type snapshotOptions struct {
 func newSnapshotCommand(f *Factory) *cobra.Command {
 	o := &snapshotOptions{readOptions: newReadOptions(f)}
 	cmd := &cobra.Command{
-		Use:     "snapshot CLUSTER --to FILE|s3://BUCKET|pvc/NAME|backup",
-		GroupID: groupOperate,
-		Short:   "Save a snapshot of a cluster's data to a file, a bucket, a claim or its backup store",
+		Use:   "snapshot CLUSTER --to FILE|s3://BUCKET|pvc/NAME|backup",
+		Short: "Save a snapshot of a cluster's data to a file, a bucket, a claim or its backup store",
 		Long: `Save a consistent snapshot of a cluster's data to a file, as 'etcdctl snapshot save' does, from one member: a follower that is up
 to date, if there is one. Its checksum and every page are verified; on standard output only the checksum. The file is complete or does not exist.
 It contains all keys, also Secrets: keep it safe.

@@ -28,9 +28,8 @@ type statusOptions struct {
 func newStatusCommand(f *Factory) *cobra.Command {
 	o := &statusOptions{readOptions: newReadOptions(f)}
 	cmd := &cobra.Command{
-		Use:     "status [CLUSTER...]",
-		GroupID: groupRead,
-		Short:   "Show the health of clusters and their members",
+		Use:   "status [CLUSTER...]",
+		Short: "Show the health of clusters and their members",
 		Long: `Show the health of etcd clusters and their members.
 
 Each cluster has a line with its verdict and the reason, and a table of its members. The verdicts are:

@@ -48,7 +48,6 @@ func newTaskCommand(f *Factory, kind *taskType) *cobra.Command {
 	name := kind.typ.Command()
 	cmd := &cobra.Command{
 		Use:     o.use(name),
-		GroupID: groupOperate,
 		Short:   kind.short,
 		Long:    kind.long + kind.howItRuns(),
 		Example: kind.example,

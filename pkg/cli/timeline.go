@@ -25,9 +25,8 @@ type timelineOptions struct {
 func newTimelineCommand(f *Factory) *cobra.Command {
 	o := &timelineOptions{readOptions: newReadOptions(f)}
 	cmd := &cobra.Command{
-		Use:     "timeline [CLUSTER|MEMBER...]",
-		GroupID: groupRead,
-		Short:   "Show the last changes of members' states",
+		Use:   "timeline [CLUSTER|MEMBER...]",
+		Short: "Show the last changes of members' states",
 		Long: `Show the last changes of members' states, oldest first. By default all members in the namespace are shown.
 
 An EtcdMember keeps the last 20 changes of its member. Members without an EtcdMember have no timeline. The last

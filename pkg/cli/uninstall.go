@@ -20,9 +20,8 @@ type uninstallOptions struct {
 func newUninstallCommand(f *Factory) *cobra.Command {
 	o := &uninstallOptions{factory: f, results: newResults(f.Out, f.ErrOut)}
 	cmd := &cobra.Command{
-		Use:     "uninstall",
-		GroupID: groupManage,
-		Short:   "Remove the controller, or everything, from the cluster",
+		Use:   "uninstall",
+		Short: "Remove the controller, or everything, from the cluster",
 		Long: `Remove the controller from a Kubernetes cluster. What agents in the pods of etcd need stays: EtcdMembers, CustomResourceDefinitions,
 ClusterRoles and policies. With --all, these are deleted too. etcd continues to run, and its data, volumes and backups stay in both
 cases. The command lists what it deletes and what stays, and asks for confirmation.
