@@ -34,7 +34,7 @@ endef
 ##@ Two commands
 
 .PHONY: demo
-demo: ## Show an etcd of three processes within 5 minutes; then, in the lab (or with ETCDMEMBER_TEST_CONTEXT), move a StatefulSet to other volumes
+demo: preflight ## Show an etcd of three processes within 5 minutes; then, in the lab (or with ETCDMEMBER_TEST_CONTEXT), move a StatefulSet to other volumes
 	$(call step,building the plugin,$(MAKE) --no-print-directory bin/kubectl-etcdmember)
 	$(call step,demo,PATH="$(CURDIR)/bin:$$PATH" go run ./test/demo)
 
@@ -42,7 +42,7 @@ demo: ## Show an etcd of three processes within 5 minutes; then, in the lab (or 
 .PHONY: test
 test: lab-ready ## Run every test; brings up the lab (or uses ETCDMEMBER_TEST_CONTEXT)
 	@rm -f bin/test-{lab,unit,local}.log
-	@$(MAKE) --no-print-directory -k -j2 -o lab-ready -o local-ready WITH_ETCD34=$(if $(OWN_CLUSTER),,1) test-lab test-unit test-local || { $(foreach part,unit local,$(call failed-tests,bin/test-$(part).log)) false; }
+	@$(MAKE) --no-print-directory -k -j2 -o lab-ready -o local-ready test-lab test-unit test-local || { $(foreach part,unit local,$(call failed-tests,bin/test-$(part).log)) false; }
 
 ##@ Build
 
@@ -122,11 +122,11 @@ failed-tests = grep -qs '^FAIL' $(1) && echo "==> what failed; the whole output 
 # OWN_CLUSTER is not empty if tests use the cluster of ETCDMEMBER_TEST_CONTEXT instead of the lab.
 OWN_CLUSTER := $(and $(ETCDMEMBER_TEST_CONTEXT),$(if $(filter 1,$(ETCDMEMBER_LAB)),,own))
 
-# etcd 3.4 is Debian's, and comes with the lab. 'make test' has it, unless it uses a cluster of your own.
+# etcd 3.4 comes with lab-ready. Without it, its tests skip themselves.
 .PHONY: test-local
 test-local: local-ready ## Run the tests that start etcd and API servers as processes of this machine
 	@mkdir -p bin
-	$(call step,local tests,$(LOW_CPU) go test -p 1 -parallel 2 -count=1 -timeout 75m $(if $(WITH_ETCD34),,-skip '^TestListOf34$$') $(LOCAL_PACKAGES) 2>&1 | tee bin/test-local.log)
+	$(call step,local tests,$(LOW_CPU) go test -p 1 -parallel 2 -count=1 -timeout 75m $(LOCAL_PACKAGES) 2>&1 | tee bin/test-local.log)
 
 .PHONY: local-ready
 local-ready:
@@ -151,9 +151,14 @@ else
 	$(call step,tests on your cluster,go test -count=1 -timeout 75m -run '$(ANY_CLUSTER)' ./test/e2e/cluster)
 endif
 
+# Says what this machine lacks for the lab, before anything large is compiled.
+.PHONY: preflight
+preflight:
+	@$(if $(OWN_CLUSTER),,go run ./test/lab/cmd/preflight)
+
 # The builds in the background use the time in which the other command downloads, links and waits for the lab.
 .PHONY: lab-ready
-lab-ready:
+lab-ready: preflight
 	@nice -n 19 $(LAB) build etcd35 etcd36 & $(LAB) $(if $(OWN_CLUSTER),build k8s etcd37,up); code=$$?; wait $$! && exit $$code
 	@$(if $(OWN_CLUSTER),,$(LAB) build etcd34)
 
@@ -245,6 +250,10 @@ runbooks: ## Follow the tutorial and every runbook on the lab, with the commands
 	@$(LAB) build etcd36
 	ETCDMEMBER_LAB=1 SOAK=1 go test -tags soak -count=1 -v -timeout 60m -run '^TestRunbook' ./test/e2e/cluster
 
+.PHONY: test-tutorial
+test-tutorial: preflight ## Follow only the tutorial, on the lab or with ETCDMEMBER_TEST_CONTEXT on kind, k3d or minikube
+	go test -tags soak -count=1 -v -timeout 45m -run '^TestRunbookTutorial$$' ./test/e2e/cluster
+
 .PHONY: recording
 recording: build ## Record the README's terminal session, docs/recording.svg, on the lab; nothing else may use the lab meanwhile
 	@$(LAB) up
@@ -252,7 +261,7 @@ recording: build ## Record the README's terminal session, docs/recording.svg, on
 	eval "$$($(LAB) env)" && PATH="$(CURDIR)/bin:$$PATH" hack/recording.sh
 
 .PHONY: bench
-bench: build ## Measure the budgets against their rivals, in one run; brings up the lab
+bench: build ## Measure speed against the rivals, in one run; brings up the lab
 	@$(LAB) up
 	ETCDMEMBER_LAB=1 go test -run '^$$' -bench 'Version|Status' -benchtime 10x -timeout 60m ./test/bench/...
 	ETCDMEMBER_LAB=1 go test -run '^$$' -bench 'ControllerIdle|Restore|CopyRoll|Files|Fleet' -benchtime 1x -timeout 60m ./test/bench/...
@@ -363,7 +372,7 @@ bin/tools/goreleaser bin/tools/cyclonedx-gomod bin/tools/krew: bin/tools/%: hack
 ##@ Lab
 
 .PHONY: lab-up
-lab-up: ## Start a real Kubernetes on this machine (root, Debian)
+lab-up: preflight ## Start a real Kubernetes on this machine (root, Debian)
 	@$(LAB) up
 
 .PHONY: lab-down
