@@ -1444,6 +1444,27 @@ mutants:
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 21
+  description: a database that lacks the writes of transactions is intact
+  file: internal/data/rescue/audit.go
+  old: 'cmp.Or(a.misfit, a.unapplied); index > 0'
+  new: 'cmp.Or(a.misfit, a.unapplied); false'
+  tests:
+  - {package: ./test/e2e/process, run: '^TestRescueMethods$/^well-formed'}
+- rule: 21
+  description: a restore takes well-formed pages for sound data
+  file: internal/data/rebuild/damaged.go
+  old: 'd.Close(); !d.Intact()'
+  new: 'd.Close(); d.Survey == nil'
+  tests:
+  - {package: ./test/e2e/process, run: '^TestRescueMethods$/^well-formed'}
+- rule: 21
+  description: a restore takes keys from free pages by itself
+  file: internal/data/rescue/plan.go
+  old: 'b.Method == Salvaged && !d.Salvage'
+  new: 'false'
+  tests:
+  - {package: ./test/e2e/process, run: '^TestRescueMethods$/^root_of'}
+- rule: 21
   description: claims above the replicas are not read
   file: internal/restore/restorepods/members.go
   old: 'if !late &&'

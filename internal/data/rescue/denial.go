@@ -14,7 +14,7 @@ import (
 
 // denial tells the requests that authentication or an alarm can have denied, among those that a database has applied.
 type denial struct {
-	// until is the last entry for which the database does not show that none was raised, or that authentication was as it is.
+	// until is the last entry at which an alarm may have been raised, or authentication may have been other than in the database.
 	until uint64
 	// With authentication, only the users with role root are sure to be allowed, and only with a token of the current authRevision.
 	authenticates bool
@@ -25,10 +25,10 @@ type denial struct {
 func newDenial(c *backend.Contents, q *requests) denial {
 	auth := c.Buckets[bucketAuth]
 	d := denial{authenticates: bytes.Equal(auth[keyAuth], []byte{1}), authRevision: auth[keyAuthRevision]}
-	if switches := between(q.switches, 0, c.ConsistentIndex); len(c.Alarms) > 0 {
+	if len(c.Alarms) > 0 {
 		d.until = c.ConsistentIndex
-	} else if len(switches) > 0 {
-		d.until = switches[len(switches)-1]
+	} else if len(q.switches) > 0 {
+		d.until = q.switches[len(q.switches)-1]
 	}
 	for name, value := range c.Buckets[bucketUsers] {
 		var user authpb.User

@@ -2,8 +2,8 @@
 // plus the log after the last entry that it has applied, gives the whole state.
 //
 // Examine judges the databases and the log, holds them against each other, and gets what it can out of a damaged database.
-// Plan chooses the database to begin with, the base, and says what the result will lack. Save has
-// etcd itself apply the entries to a copy. The directory is only read, and nothing is taken from a page or a record that fails its check.
+// Plan chooses the database to begin with, the base, and says what the result will lack. Save has etcd itself apply the entries to a copy.
+// The directory is only read, and nothing is taken from a page or a record that fails its check.
 package rescue
 
 import (
@@ -213,7 +213,19 @@ func (d *Data) askEtcdsReader(ctx context.Context) {
 
 // fromBeginning says that the log has all that the cluster has ever written.
 func (d *Data) fromBeginning() bool {
-	return d.Log.Around(0).Last > 0 && !d.Log.Restored() && !d.requests.earlier
+	return d.Log.Around(0).Last > 0 && !d.Log.Restored() && !d.requests.earlier && !d.seeded()
+}
+
+// seeded says that the log was begun on a database with keys, as after its predecessor was deleted: the database begins with keys that no entry
+// names, and ends with one of the log's, if that has any.
+func (d *Data) seeded() bool {
+	records := d.Bases[0].Records
+	if len(records) == 0 {
+		return false
+	}
+	logged := func(r *backend.Record) bool { return len(d.requests.touches[d.requests.keyHash(r.Key)]) > 0 }
+	continued := logged(records[len(records)-1]) || len(between(d.requests.writes, 0, d.Bases[0].ConsistentIndex)) == 0
+	return continued && !logged(records[0])
 }
 
 // LogState judges the log.

@@ -1,13 +1,17 @@
 package process
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"slices"
 	"syscall"
 	"testing"
 
+	"go.etcd.io/bbolt"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
@@ -74,5 +78,26 @@ func TestRescueNoFalseAlarm(t *testing.T) {
 		for _, m := range k.moments {
 			plugin(t, "doctor", "--data-dir", k.lay(t, k.commits[m.commit], k.wal[:m.walEnd])).Contains(t, 0, "the data is intact")
 		}
+	}
+}
+
+// TestRescueSeeded: a WAL that was begun on a database with keys has the first entry, and still does not replace that database.
+func TestRescueSeeded(t *testing.T) {
+	t.Parallel()
+	c, m, client := alone(t, "etcd36")
+	e2e.MustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), "old", "value"))
+	c.stop(m, syscall.SIGTERM)
+	must(t, os.RemoveAll(m.paths.WALDir()))
+	db := e2e.MustGet[*bbolt.DB](t)(bbolt.Open(filepath.Join(m.paths.Data, "member/snap/db"), 0o600, nil))
+	must(t, errors.Join(db.Update(func(tx *bbolt.Tx) error {
+		return errors.Join(tx.DeleteBucket([]byte("meta")), tx.DeleteBucket([]byte("members")))
+	}), db.Close()))
+	c.startAll()
+	for i := range 3 {
+		e2e.MustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), fmt.Sprint("new-", i), "value"))
+	}
+	c.stop(m, syscall.SIGTERM)
+	if said, file := followDoctor(t, c.path, m.paths.Data); !said.Intact || len(stateIn(t, file)) != 4 {
+		t.Errorf("got %+v and the keys %v, want intact and 4 keys", said, stateIn(t, file))
 	}
 }
