@@ -1453,17 +1453,17 @@ mutants:
 - rule: 21
   description: a restore takes well-formed pages for sound data
   file: internal/data/rebuild/damaged.go
-  old: 'd.Close(); !d.Intact()'
-  new: 'd.Close(); d.Survey == nil'
+  old: '!d.Intact()'
+  new: 'd.Survey == nil'
   tests:
   - {package: ./test/e2e/process, run: '^TestRescueMethods$/^well-formed'}
 - rule: 21
-  description: a restore takes keys from free pages by itself
+  description: keys are taken from free pages without --salvage
   file: internal/data/rescue/plan.go
   old: 'b.Method == Salvaged && !d.Salvage'
   new: 'false'
   tests:
-  - {package: ./test/e2e/process, run: '^TestRescueMethods$/^root_of'}
+  - {package: ./test/e2e/process, run: '^TestRescueMethods$/^old_leaf'}
 - rule: 21
   description: claims above the replicas are not read
   file: internal/restore/restorepods/members.go

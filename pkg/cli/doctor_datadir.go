@@ -42,6 +42,7 @@ func (o *doctorOptions) runDataDir(cmd *cobra.Command, args []string) error {
 	if err := o.checkDataDirFlags(cmd, args); err != nil {
 		return err
 	}
+	o.data.Scan = true
 	d, err := rescue.Examine(cmd.Context(), o.data.Source)
 	if failure.IsRefused(err) {
 		return exitWith(ExitError, err)

@@ -100,7 +100,7 @@ func (o *rescueOptions) complete(cmd *cobra.Command, args []string) (err error) 
 	case cmd.Flags().Changed("before") && o.before < 2:
 		return fmt.Errorf("--before=%d leaves no entry: name an index that --list shows", o.before)
 	}
-	o.data.Data = args[0]
+	o.data.Data, o.data.Scan = args[0], !o.list
 	o.printer, err = dataPrinter(&o.output)
 	return err
 }

@@ -29,14 +29,14 @@ func examine(ctx context.Context, s rescue.Source) (d *rescue.Data, err error) {
 
 var errLacksWrites = errors.New("etcd may start with the data, but it is damaged")
 
-// judge is datadir.Full with the evidence that 'doctor --data-dir' asks for: well-formed pages can still lack writes.
-func judge(ctx context.Context, paths datadir.Paths) (*datadir.Survey, error) {
-	d, err := rescue.Examine(ctx, rescue.Source{Paths: paths})
+// judge is datadir.Full with the evidence that 'doctor --data-dir' asks for: well-formed pages can still lack writes. It takes what
+// Examine has returned.
+func judge(ctx context.Context, paths datadir.Paths, d *rescue.Data, err error) (*datadir.Survey, error) {
 	if failure.IsRefused(err) {
 		return nil, datadir.ErrLocked
 	}
 	if err == nil {
-		if d.Close(); !d.Intact() {
+		if !d.Intact() {
 			err = fmt.Errorf("%w: %s", errLacksWrites, d.Damage())
 		} else if d.Survey != nil && !d.Survey.Received {
 			return d.Survey, nil
@@ -46,17 +46,19 @@ func judge(ctx context.Context, paths datadir.Paths) (*datadir.Survey, error) {
 	return s, cmp.Or(full, err)
 }
 
-// surveyDamaged adds what can be recovered from corrupt data.
-func surveyDamaged(ctx context.Context, paths datadir.Paths, found *restore.Found) {
+// surveyDamaged adds what can be recovered from corrupt data. d is nil if that was not examined yet.
+func surveyDamaged(ctx context.Context, paths datadir.Paths, d *rescue.Data, found *restore.Found) {
 	say := func(format string, args ...any) {
 		found.Corrupt = fmt.Sprintf("%.400s; %.600s", found.Corrupt, fmt.Sprintf(format, args...))
 	}
-	d, err := examine(ctx, rescue.Source{Paths: paths})
-	if err != nil {
-		say("what can be recovered is unknown: %v", err)
-		return
+	if d == nil {
+		var err error
+		if d, err = examine(ctx, rescue.Source{Paths: paths}); err != nil {
+			say("what can be recovered is unknown: %v", err)
+			return
+		}
+		defer d.Close()
 	}
-	defer d.Close()
 	if d.Log.MemberID != 0 {
 		found.ClusterID, found.MemberID = etcd.ID(d.Log.ClusterID).String(), etcd.ID(d.Log.MemberID).String()
 	}

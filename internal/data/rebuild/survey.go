@@ -15,6 +15,7 @@ import (
 
 	"go.etcd.io/etcd/server/v3/storage/wal"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -33,21 +34,25 @@ func Survey(ctx context.Context, root string) restore.Found {
 	found := restore.Found{Layout: layoutOf(root, paths), Written: written(paths)}
 	if err != nil {
 		found.Corrupt = errOnlyWAL.Error()
-		surveyDamaged(ctx, paths, &found)
+		surveyDamaged(ctx, paths, nil, &found)
 		return found
 	}
 	if contents, err := datadir.Look(paths); err == nil && contents != datadir.Present {
 		found.Empty = true
 		return found
 	}
-	s, err := judge(ctx, paths)
+	d, err := rescue.Examine(ctx, rescue.Source{Paths: paths})
+	if err == nil {
+		defer d.Close()
+	}
+	s, err := judge(ctx, paths, d, err)
 	locked := errors.Is(err, datadir.ErrLocked)
 	if locked {
 		s, err = peek(ctx, paths)
 	}
 	if corrupt := (*datadir.CorruptError)(nil); errors.As(err, &corrupt) || errors.Is(err, errLacksWrites) {
 		found.Corrupt = err.Error()
-		surveyDamaged(ctx, paths, &found)
+		surveyDamaged(ctx, paths, d, &found)
 		return found
 	}
 	if found.InUse = locked; locked && err != nil {

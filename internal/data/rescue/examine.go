@@ -35,6 +35,8 @@ type Source struct {
 	Snapshot string
 	// Trusted takes the user's word for that, where the snapshot neither shares a write with the log nor contradicts it.
 	Trusted bool
+	// Scan also looks for keys in the free pages of a damaged database, so that Data.Salvage can be offered.
+	Scan bool
 }
 
 // Kind says where a base is from.
@@ -188,7 +190,7 @@ func (d *Data) examine(ctx context.Context, s Source) (err error) {
 			d.snapshot = b
 		}
 	}
-	return cmp.Or(d.recoverOwn(ctx), ctx.Err())
+	return cmp.Or(d.recoverOwn(ctx, s.Scan), ctx.Err())
 }
 
 // askEtcdsReader finds what keeps etcd from starting although each part is sound, such as a database that is older than the log's last snapshot.

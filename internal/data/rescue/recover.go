@@ -15,7 +15,7 @@ const mostRoots = 4
 
 // recoverOwn adds the bases that can be got out of the member's database, unless all evidence supports that as it is. bbolt writes a commit to free
 // pages, so the one before it is whole until etcd writes again.
-func (d *Data) recoverOwn(ctx context.Context) error {
+func (d *Data) recoverOwn(ctx context.Context, scan bool) error {
 	own := d.Bases[0]
 	if own.size == 0 {
 		return nil
@@ -35,6 +35,9 @@ func (d *Data) recoverOwn(ctx context.Context) error {
 	}
 	if slices.ContainsFunc(d.Bases, func(b *Base) bool { return b.flawless() && d.unusable(b, 0) == "" && d.reaches(b) == d.Log.Last() }) {
 		return nil // the rest could not do better
+	}
+	if !scan && own.pages != nil {
+		return d.addReadable(ctx, commits)
 	}
 	records, roots, err := backend.Scan(boltfile.Headless(ctx, own.file, own.size, own.corrupt))
 	if err != nil {
