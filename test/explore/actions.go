@@ -28,8 +28,8 @@ type action struct {
 	// A draw has an action that uses archives only after one that leaves some.
 	archives, usesArchives bool
 	writtenOnly            bool
-	// restores: it makes a new cluster ID. last: it leaves fewer members than the manifest has, and judges them itself.
-	restores, last bool
+	// restores: it makes a new cluster ID.
+	restores bool
 }
 
 var actions = map[string]action{
@@ -47,7 +47,7 @@ var actions = map[string]action{
 	"restore-archive":     {do: (*run).restoreArchive, restores: true, usesArchives: true, needs: canHibernate},
 	"restore-at-zero":     {do: (*run).restoreAtZero, restores: true, archives: true, needs: canScaleDown},
 	"restore-lagging":     {do: (*run).restoreLagging, restores: true, archives: true, needs: canScaleDown},
-	"restore-scaled-down": {do: (*run).restoreScaledDown, restores: true, last: true, needs: canScaleDown},
+	"restore-scaled-down": {do: (*run).restoreScaledDown, needs: canScaleDown},
 	"prune":               {do: (*run).prune, usesArchives: true},
 	"recreate-claims":     {do: (*run).recreateClaims, archives: true, needs: findsDataAgain},
 	"wait-a-minute":       {do: func(*run) { time.Sleep(time.Minute) }, writtenOnly: true},

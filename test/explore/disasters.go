@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // The actions of this file restore a cluster whose replicas do not say how many voters it has. As a first step they find no EtcdMembers either.
@@ -30,24 +31,19 @@ func (r *run) restoreFirstClaim() {
 	r.deleteClaims(1)
 	r.awaitNoClaims(1)
 	if r.damaged = true; r.command("restore", setRef) {
-		r.judgeStatement(r.Members)
+		r.judgeStatement()
 		r.wake()
 	}
 }
 
-// restoreScaledDown asks for one member, which lags. The others' claims have all writes.
+// restoreScaledDown leaves one member running, which lags. The others' claims have all writes, so the cure is to scale up again.
 func (r *run) restoreScaledDown() {
 	r.leaveLagging()
-	r.behind = 0
-	if r.damaged = true; !r.command("restore", setRef) {
-		return
+	out := r.attempt([]string{"restore", setRef, "--yes", patiently})
+	if advice := fmt.Sprint("scale it back to ", r.Members); out.code != refused || !strings.Contains(out.stderr, advice) {
+		r.fault(WrongResult, "exit code %d, want a refusal that says %q: %s", out.code, advice, out.lastLine())
 	}
-	r.judgeStatement(1)
-	r.members, r.was.voters = r.members[:1], r.was.voters[:1]
-	if r.require(Stranded, r.serves) && r.require(QuorumLost, r.acceptsWrites()) {
-		r.judgeIdentity()
-		r.judgeData()
-	}
+	r.wake()
 }
 
 // leaveLagging cuts the first member off, lets the others go on, and scales them away. It returns the writes that it lacks.
@@ -74,14 +70,14 @@ type statement struct {
 }
 
 // judgeStatement compares that of the last task with what the scenario has done.
-func (r *run) judgeStatement(voters int) {
+func (r *run) judgeStatement() {
 	tasks, err := r.tasks(r.ctx)
 	r.must(tasks, err)
 	last := slices.MaxFunc(tasks, func(a, b task) int { return a.Metadata.CreationTimestamp.Compare(b.Metadata.CreationTimestamp.Time) })
 	said := last.Status.Restore.Statement
 	truthful := map[string]bool{"None": r.behind == 0, "AtLeast": said.LostWrites <= r.behind, "Unknown": true}
-	if said.Voters != voters || !truthful[said.Loss] {
-		r.fault(Untrue, "the restore states %+v, want %d voters; %d writes are lost", said, voters, r.behind)
+	if said.Voters != r.Members || !truthful[said.Loss] {
+		r.fault(Untrue, "the restore states %+v, want %d voters; %d writes are lost", said, r.Members, r.behind)
 	}
 }
 

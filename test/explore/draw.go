@@ -79,7 +79,7 @@ func Quick(seed uint64) Scenario {
 
 var traitNames, actionNames, eventNames = names(traits), names(actions), names(events)
 
-// random returns a valid scenario with up to four steps, and at most one event.
+// random returns a valid scenario with two to four steps, and at most one event.
 func random(r *rand.Rand) Scenario {
 	s := Scenario{Cluster: Cluster{Members: pick(r, []int{1, 1, 1, 2, 3, 3, 3, 3, 4, 5})}, Steps: []Step{{Do: "prune"}}}
 	for range 2 + r.IntN(6) {
@@ -104,9 +104,7 @@ func random(r *rand.Rand) Scenario {
 			continue
 		}
 		archived, disturbed = archived || a.archives, disturbed || step.Event != ""
-		if s.Steps = append(s.Steps, step); a.last {
-			break
-		}
+		s.Steps = append(s.Steps, step)
 	}
 	return s
 }

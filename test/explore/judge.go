@@ -129,7 +129,7 @@ func (r *run) serves(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("%s does not serve: %w", pod.Name, err)
 		}
-		if len(list.Members) != len(r.members) {
+		if len(list.Members) != r.Members {
 			return fmt.Errorf("%s lists the members %v", pod.Name, list.Members)
 		}
 	}

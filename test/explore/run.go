@@ -130,7 +130,7 @@ func (r *run) take(step Step, e event) bool {
 	if r.reconciled() && r.setUID() != set {
 		r.fault(OwnerBroken, "the StatefulSet was deleted while its owner reconciles it")
 	}
-	if ends := r.damaged || r.erased || r.action.last; ends || r.found(Stuck) || r.found(QuorumLost) {
+	if r.damaged || r.erased || r.found(Stuck) || r.found(QuorumLost) {
 		return false
 	}
 	r.judgeCluster()

@@ -110,9 +110,6 @@ func (s Scenario) validate() error {
 		if err := step.validate(s.Cluster); err != nil {
 			return fmt.Errorf("step %d: %w", i+1, err)
 		}
-		if actions[step.Do].last && i < len(s.Steps)-1 {
-			return fmt.Errorf("step %d: no step can follow %s", i+1, step.Do)
-		}
 	}
 	return nil
 }
