@@ -91,7 +91,7 @@ linters:
         text: 'notimestamp: .*Snapshot\.Timestamp|nobools: .*EtcdMemberStatus\.PeerTLSEnabled'
       # A property of a mount, a permission and a request each have two values.
       - linters: [kubeapilinter]
-        text: 'nobools: .*(Volume\.ReadOnly|EtcdMemberTaskSpec\.(AllowDowntime|Finish|Force)|RollVolumes\.(Renew|KeepTemplate)|TaskWorkload\.KeepTemplate|Defragment\.Disarm|Upgrade\.SameRepository|Replace\.Fenced|RestoreData\.(Stopped|Removed|Learner|Alarmed|Served|V2Keys)|Restore\.(CompareBackup|VerifyOnly|AllowDataLoss|FromBackup|ScaledToZero))'
+        text: 'nobools: .*(Volume\.ReadOnly|EtcdMemberTaskSpec\.(AllowDowntime|Finish|Force)|RollVolumes\.(Renew|KeepTemplate)|TaskWorkload\.KeepTemplate|Defragment\.Disarm|Upgrade\.SameRepository|Replace\.Fenced|RestoreData\.(Stopped|Removed|Learner|Alarmed|Served|V2Keys|Superseded|Inconsistent)|Restore\.(CompareBackup|VerifyOnly|AllowDataLoss|FromBackup|ScaledToZero))'
       # What the observer has concluded is marked, or it is not.
       - linters: [kubeapilinter]
         text: 'nobools: .*(\.Reconstructed|Restoration\.WritesMayBeLost)'
@@ -112,7 +112,7 @@ linters:
         text: 'optionalfields: .*(EtcdMember|EtcdMemberTask)\.Status (has a valid zero value|should have the omitempty tag)'
       # A time is a string in JSON, and omitzero leaves its zero out. The analyzer takes it for an object.
       - linters: [kubeapilinter]
-        text: '(requiredfields|nonpointerstructs): .*(Transition\.TransitionTime|TaskStep\.RecordedAt)'
+        text: '(requiredfields|nonpointerstructs): .*(Transition\.TransitionTime|TaskStep\.RecordedAt|TaskComparison\.ComparedAt)'
       # It is stored in an annotation, which has no schema.
       - linters: [kubeapilinter]
         text: '(maxlength|requiredfields|optionalfields): .*ArchiveRecord\.'

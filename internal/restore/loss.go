@@ -116,7 +116,10 @@ func (v *View) mayBeNewer(d *v1alpha1.RestoreData) bool {
 	case highest > 0 && d.Revision > highest:
 		return true
 	case v.RestoresBackup():
-		return (readable(d) && (d.Revision == 0 || last(d) > highest)) || (damaged(d) && last(d) > highest && !v.backupIsBetter(d))
+		if readable(d) {
+			return d.Revision == 0 || last(d) > highest
+		}
+		return damaged(d) && last(d) > highest && !v.backupIsBetter(d)
 	case v.Elsewhere():
 		// Nothing proves that a snapshot is of the same history as sound data. Damaged data adds its WAL to it, if that fits.
 		logLeftOut := highest > 0 && damaged(d) && last(d) > highest && !v.first().Maker.Made.LogApplied

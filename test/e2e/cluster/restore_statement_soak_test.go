@@ -32,9 +32,9 @@ func startWritten(t *testing.T, kind shapes.Kind) *shapeRestores {
 	return s
 }
 
-func (s *shapeRestores) kubectl(t *testing.T, args ...string) string {
+func (s *shapeRestores) kubectl(t *testing.T, args ...string) {
 	t.Helper()
-	return s.Lab.Kubectl(t, append([]string{"-n", s.Namespace}, args...)...)
+	s.Lab.Kubectl(t, append([]string{"-n", s.Namespace}, args...)...)
 }
 
 // stated restores, and returns the task's statement.
