@@ -52,6 +52,7 @@ type recovery struct {
 	Losses      []string      `json:"losses,omitempty"`
 	Doubts      []string      `json:"doubts,omitempty"`
 	Unchecked   []string      `json:"unchecked,omitempty"`
+	TornEnd     bool          `json:"tornEnd,omitempty"`
 	Command     string        `json:"command,omitempty"`
 
 	name, applier string
@@ -107,7 +108,8 @@ func newDataReport(dir string, d *rescue.Data) *dataReport {
 func (r *dataReport) setPlan(d *rescue.Data, p *rescue.Plan) {
 	r.Recovery = &recovery{
 		Base: p.Base.Path, BaseIndex: p.Base.ConsistentIndex, LastIndex: p.Last, MinRevision: p.Base.Revision, MaxRevision: p.Base.Revision + int64(p.Writes),
-		EtcdVersion: p.Version, Losses: p.Losses, Doubts: p.Doubts, Unchecked: p.Unchecked, Method: p.Base.Method, name: p.Base.Name(), applier: p.Applier(),
+		EtcdVersion: p.Version, Losses: p.Losses, Doubts: p.Doubts, Unchecked: p.Unchecked, TornEnd: p.TornEnd,
+		Method: p.Base.Method, name: p.Base.Name(), applier: p.Applier(),
 	}
 	if offer := salvageOffer(d); offer != "" && len(p.Losses) > 0 && d.Salvaged() > p.Keys() {
 		r.Recovery.Doubts = append(r.Recovery.Doubts, fmt.Sprintf("this base has %s; %s", plural.Of(p.Keys(), "key"), offer))
@@ -171,7 +173,11 @@ func (r *dataReport) writePlan(w io.Writer) {
 		labelled(w, "Lost", loss)
 	}
 	if len(p.Losses) == 0 {
-		labelled(w, "Lost", fmt.Sprintf("nothing up to entry %d%s", p.LastIndex, asFarAsChecked(p.Unchecked)))
+		lost := fmt.Sprintf("nothing up to entry %d", p.LastIndex)
+		if p.TornEnd {
+			lost = fmt.Sprintf("only the torn end of the WAL after entry %d, which etcd discards too", p.LastIndex)
+		}
+		labelled(w, "Lost", lost+asFarAsChecked(p.Unchecked))
 	}
 	for _, doubt := range p.Doubts {
 		labelled(w, "Note", doubt)

@@ -9,6 +9,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"slices"
 	"strings"
 
 	"golang.org/x/sync/errgroup"
@@ -168,7 +169,7 @@ func (d *Data) judge(ctx context.Context, b *Base) (err error) {
 	b.fit = d.compare(b, d.snapshot)
 	b.fit.differs = cmp.Or(b.fit.differs, b.audit.flaw())
 	if s := d.snapshot; s != nil && s.fit.proven && b.fit.differs == "" {
-		if what := d.disagreement(s.audit.keys, b); what != "" {
+		if what := d.disagreement(s.Contents, b); what != "" {
 			b.fit.differs = "its " + what + " is not the snapshot's"
 		}
 	}
@@ -176,15 +177,20 @@ func (d *Data) judge(ctx context.Context, b *Base) (err error) {
 }
 
 // disagreement names something that differs between a base and another database of its history. Empty: nothing does.
-func (d *Data) disagreement(other *keyspace, b *Base) string {
-	earlier, later := other, b.audit.keys
+func (d *Data) disagreement(other *backend.Contents, b *Base) string {
+	earlier, later := other, b.Contents
 	if cmp.Or(cmp.Compare(earlier.ConsistentIndex, later.ConsistentIndex), cmp.Compare(earlier.Revision, later.Revision)) > 0 {
 		earlier, later = later, earlier
 	}
 	logged := earlier == other && b.audit.first <= earlier.ConsistentIndex+1
-	what := disagreement(earlier, later, func(key string) bool { return logged && b.audit.neverDeleted(key) })
+	what := ""
+	// Without a compaction in between, the later one has only added records. That saves a second index of all keys.
+	if !slices.EqualFunc(earlier.Records, later.UpTo(earlier.Revision), (*backend.Record).Equal) {
+		keys := map[*backend.Contents]*keyspace{b.Contents: b.audit.keys, other: newKeyspace(other)}
+		what = disagreement(keys[earlier], keys[later], func(key string) bool { return logged && b.audit.neverDeleted(key) })
+	}
 	if what == "" && logged {
-		return d.requests.leaseDisagreement(earlier.Contents, later.Contents)
+		return d.requests.leaseDisagreement(earlier, later)
 	}
 	return what
 }

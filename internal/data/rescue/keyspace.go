@@ -1,7 +1,6 @@
 package rescue
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"math"
@@ -104,10 +103,12 @@ func (k *keyspace) flaw() string {
 	if missing := gaps(k.Contents); len(missing) > 0 {
 		return "it lacks " + spansText(missing)
 	}
-	seen := make(map[string]*backend.Record, len(k.versions))
+	none := &backend.Record{} // a deletion has version 0, too
 	for _, r := range k.Records {
-		before := cmp.Or(seen[r.Key], &backend.Record{}) // a deletion has version 0, too
-		seen[r.Key] = r
+		before, all := none, k.versions[r.Key]
+		if i, _ := slices.BinarySearchFunc(all, r.Revision, (*backend.Record).Compare); i > 0 {
+			before = all[i-1]
+		}
 		follows := r.Version == before.Version+1 || (r.Tombstone && before.Version > 0)
 		switch {
 		case r.Key == "":

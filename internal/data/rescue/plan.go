@@ -25,6 +25,8 @@ type Plan struct {
 	Losses, Doubts []string
 	// Unchecked says which damage would leave no trace in the files. It limits the claim that nothing is lost.
 	Unchecked []string
+	// TornEnd says that remains of a write follow Last. Any crash can leave them, so they are not among the losses.
+	TornEnd bool
 
 	data *Data
 }

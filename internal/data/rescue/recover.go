@@ -125,7 +125,7 @@ func (d *Data) crossCheck(ctx context.Context, last, previous *Base) error {
 	if previous == last || previous.State != Sound {
 		return nil
 	}
-	what := d.disagreement(newKeyspace(previous.Contents), last)
+	what := d.disagreement(previous.Contents, last)
 	if what == "" && last.audit.excused == 0 && last.audit.gaveUp == 0 {
 		return nil
 	}

@@ -59,7 +59,7 @@ func (p *Plan) findUnchecked(toEnd bool) {
 	switch p.Unchecked = p.Base.Unchecked(); {
 	case !toEnd:
 	case p.data.Log.Torn:
-		p.Unchecked = append(p.Unchecked, tornEnd)
+		p.TornEnd, p.Unchecked = true, append(p.Unchecked, tornEnd)
 	case p.data.droppedWrites():
 		p.Unchecked = append(p.Unchecked, "if the disk has dropped the WAL's last records too, that looks like its end")
 	}

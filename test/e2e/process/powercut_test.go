@@ -32,7 +32,7 @@ const (
 	exact      = "exact"
 	lossStated = "loss stated"
 	noTrace    = "lost without a trace"
-	tornOff    = "exact up to the torn write"
+	tornOff    = "torn end named"
 )
 
 // powerCut is one state.
@@ -103,11 +103,11 @@ func (k *recording) cutsAt(at, most int, r *rand.Rand) (all []powerCut) {
 
 // verdict is what doctor and rescue print with -o json.
 type verdict struct {
-	Intact, DiskFull bool
-	Refusal          string
-	Recovery         struct {
+	Intact   bool
+	Refusal  string
+	Recovery struct {
 		Command, Method   string
-		LastIndex         uint64
+		TornEnd           bool
 		Losses, Unchecked []string
 	}
 }
@@ -153,16 +153,21 @@ func (k *recording) judge(t *testing.T, c powerCut) (outcome string, share float
 		t.Fatal("got a false alarm, want intact")
 	case (sound || c.base || previousIsWhole) && (lost || len(wrong) > 0):
 		t.Fatalf("got the losses %q and differences in %q, want none", said.Recovery.Losses, wrong)
+	case lost && share < 0.5 && c.kind == stalePage:
+		t.Fatalf("got %d of %d keys wrong, want most of them back", len(wrong), len(c.truth))
 	case lost:
 		return lossStated, share
 	case len(wrong) == 0:
 		return exact, share
 	}
-	// What remains of a torn write does not show whether it was confirmed, and etcd's start erases it.
+	// What remains of a torn write does not show whether it was confirmed, and etcd's start erases it. A write may also be dropped whole.
 	if torn && slices.ContainsFunc(k.moments, func(m moment) bool {
 		return m.walEnd <= c.walEnd && m.index >= k.lastWhole(c) && maps.Equal(m.truth, got)
 	}) {
-		return tornOff, share
+		if said.Recovery.TornEnd {
+			return tornOff, share
+		}
+		return noTrace, share
 	}
 	// No entry of the WAL has written these, and the previous commit is damaged or overwritten.
 	logged := slices.ContainsFunc(wrong, func(name string) bool { return c.truth[name] != k.purged[name] })

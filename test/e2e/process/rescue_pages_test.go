@@ -124,8 +124,8 @@ func TestRescueMethods(t *testing.T) {
 	})
 	t.Run("stray bytes after the WAL", func(t *testing.T) {
 		said, file := followDoctor(t, k.path, k.lay(t, k.commits[m.commit], slices.Concat(k.wal, make([]byte, 40_000), []byte("stray"))))
-		if wrong := m.truth.differences(stateIn(t, file)); len(wrong) > 0 || !said.Intact {
-			t.Errorf("got %+v and differences in %q, want intact and none", said, wrong)
+		if wrong := m.truth.differences(stateIn(t, file)); len(wrong) > 0 || !said.Intact || !said.Recovery.TornEnd {
+			t.Errorf("got %+v and differences in %q, want intact with a torn end, and none", said, wrong)
 		}
 	})
 }

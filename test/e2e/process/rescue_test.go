@@ -31,6 +31,7 @@ type rescued struct {
 	Intact   bool
 	Recovery struct {
 		MinRevision, MaxRevision int64
+		Method                   string
 		Losses, Doubts           []string
 	}
 	Saved struct{ Revision int64 }
@@ -154,6 +155,8 @@ func (k *crash) rescue(t *testing.T, d damage, r *rand.Rand) (outcome string, sh
 	changed := (d.file == "database" || d.file == "both") && d.kind == string(lab.CorruptValue) && !d.mustBeWhole()
 	switch {
 	case hash == k.hash(t, revision, compacted):
+	case outcome == "loss stated" && said.Recovery.Method == "ReadablePages":
+		outcome = "readable part"
 	case changed && strings.Contains(run.Stderr, "the database is altered"):
 		outcome = "changed value named"
 	case changed && strings.Contains(run.Stderr, "changed bytes in those would go unnoticed"):
@@ -164,7 +167,7 @@ func (k *crash) rescue(t *testing.T, d damage, r *rand.Rand) (outcome string, sh
 	return outcome, min(1, float64(revision)/float64(k.end))
 }
 
-// TestRescue kills etcd under load, damages its files, and rescues them. Each result has the original's hash at its revision, or is refused.
+// TestRescue kills etcd under load, damages its files, and rescues them. Each result has the original's hash at its revision, says why not, or is refused.
 func TestRescue(t *testing.T) {
 	t.Parallel()
 	seed := seeds.One(t)
