@@ -148,6 +148,8 @@ type Options struct {
 type Connection struct {
 	// Endpoints is the value of --endpoints, and Flags are the other flags for it that the user has given, quoted for a shell.
 	Endpoints, Flags string
+	// Kubectl has the flags by which the user has chosen the Kubernetes cluster, such as --context: each after a space, quoted for a shell.
+	Kubectl string
 	// CA, Cert and Key are the files in use, whether given or found. User is that of etcd's authentication.
 	CA, Cert, Key, User string
 }

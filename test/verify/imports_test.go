@@ -48,6 +48,7 @@ var mayImport = map[string][]string{
 	"internal/kube/volumes":                  {"internal/kube/kubeclient", "internal/kube/statefulset", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/kube/worker":                   {"internal/inspect/logs", "internal/kube/kubeclient", "internal/kube/statefulset", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/restore/restorepods":           {"internal/data/transfer", "internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/nextpod", "internal/kube/placement", "internal/kube/statefulset", "internal/kube/volumes", "internal/kube/worker", "internal/restore", "internal/safety", "pkg/apis", "pkg/model"},
+	"internal/advice":                        {"pkg/model"}, // every package may import it
 	"internal/failure":                       {},
 	"internal/member/lifecycle":              {"pkg/apis"},
 	"internal/member/observe":                {"internal/inspect/logs", "pkg/apis", "internal/member/lifecycle"},
@@ -148,7 +149,7 @@ func TestImports(t *testing.T) {
 			t.Errorf("%s is new: add a line to mayImport in this test", name)
 		}
 		for _, imported := range p.Imports {
-			if rest, ours := strings.CutPrefix(imported, module); ours && !matches(rest, allowed) {
+			if rest, ours := strings.CutPrefix(imported, module); ours && rest != "internal/advice" && !matches(rest, allowed) {
 				t.Errorf("%s must not import %s", name, rest)
 			}
 		}
