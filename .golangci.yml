@@ -94,7 +94,7 @@ linters:
         text: 'nobools: .*(Volume\.ReadOnly|EtcdMemberTaskSpec\.(AllowDowntime|Finish|Force)|RollVolumes\.(Renew|KeepTemplate)|TaskWorkload\.KeepTemplate|Defragment\.Disarm|Upgrade\.SameRepository|Replace\.Fenced|RestoreData\.(Stopped|Removed|Learner|Alarmed|Served|V2Keys|Superseded|Inconsistent)|Restore\.(CompareBackup|VerifyOnly|AllowDataLoss|FromBackup|ScaledToZero))'
       # What the observer has concluded is marked, or it is not.
       - linters: [kubeapilinter]
-        text: 'nobools: .*(\.Reconstructed|Restoration\.WritesMayBeLost)'
+        text: 'nobools: .*(\.Reconstructed|Restoration\.Writes(MayBe)?Lost)'
       # People write and read durations, in kubectl's own notation. CEL bounds those that are written.
       - linters: [kubeapilinter]
         text: 'nodurations: .*(Soak|MaxDowntime|ProgressDeadline|TTLAfterFinished|CompactAfter|SamplingInterval|LongestGap|LongestUnobserved)'

@@ -534,6 +534,9 @@ spec:
                     - FromSnapshot
                     - FromLeader
                     type: string
+                  writesLost:
+                    description: writesLost says whether that loss is proven.
+                    type: boolean
                   writesMayBeLost:
                     description: writesMayBeLost is true if the restored data may
                       lack writes that the cluster had acknowledged.

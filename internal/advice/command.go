@@ -12,6 +12,7 @@ import (
 const (
 	kubectl = "kubectl"
 	plugin  = "kubectl etcdmember"
+	flux    = "flux"
 )
 
 // Command is a command for a shell. Its methods return changed copies. The zero value is no command, and prints nothing.
@@ -32,6 +33,9 @@ func Kubectl(words string, values ...string) Command { return Program(kubectl).W
 
 // Plugin is one of our commands: Plugin("doctor").For(key).With("--live").
 func Plugin(words string, values ...string) Command { return Program(plugin).With(words, values...) }
+
+// Flux is a command of flux, which has kubectl's flags.
+func Flux(words string, values ...string) Command { return Program(flux).With(words, values...) }
 
 // Etcdctl is a command of etcdctl.
 func Etcdctl(words string, values ...string) Command {
@@ -73,6 +77,11 @@ func (c Command) For(cluster model.Key) Command {
 	return c.With("", cluster.Argument()).In(cluster.Namespace)
 }
 
+// ForTask names a task and its namespace.
+func (c Command) ForTask(namespace, name string) Command {
+	return c.With("", "task/"+name).In(namespace)
+}
+
 // OnNode marks a command that runs on another machine, where the user's kubeconfig means nothing.
 func (c Command) OnNode() Command {
 	c.onNode = true
@@ -103,8 +112,8 @@ func (c Command) IsZero() bool { return c.program == "" }
 // String writes the command. The route follows the program: there it can't end up behind "--", or be lost when only a part is copied.
 func (c Command) String() string {
 	text := c.program
-	if text == kubectl || text == plugin {
-		text += c.route.Kubectl
+	if text == kubectl || text == plugin || text == flux {
+		text += c.route.flagsFor(c)
 	}
 	text = strings.Join(append([]string{text}, c.args...), " ")
 	if c.input != nil {

@@ -1,14 +1,45 @@
 package advice
 
-import "regexp"
+import (
+	"strings"
 
-// commandStart matches the program of a command in one of our messages.
-var commandStart = regexp.MustCompile(`((?:^|[:;&|] |['(])kubectl(?: etcdmember)?)( [a-z])`)
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
 
-// Message adds the route to the commands in a message that was written without it, such as one that a controller has stored.
-func (r Route) Message(text string) string {
-	return commandStart.ReplaceAllStringFunc(text, func(start string) string {
-		parts := commandStart.FindStringSubmatch(start)
-		return parts[1] + r.Kubectl + parts[2]
-	})
+// Earlier releases have stored some facts only as words, in objects and in reports. Nothing else reads those words.
+
+// WritesLost reports whether a restoration is proven to have lost writes.
+func WritesLost(r *model.Restoration) bool {
+	if r.WritesLost != nil {
+		return *r.WritesLost
+	}
+	return strings.HasSuffix(r.Message, " are lost")
+}
+
+// FailedAt reports whether a replacement has failed at this member.
+func FailedAt(t *model.MemberTask, member string) bool {
+	if t.FailedMember != "" {
+		return t.FailedMember == member
+	}
+	return strings.Contains(t.Message, member+" was not replaced")
+}
+
+// RequestsNoPods ends the message of the condition Ready if the workload is gone or scaled to zero. It is part of the stored format.
+const RequestsNoPods = " requests no pods"
+
+// NoPodsRequested reports whether the controller has published that of a member.
+func NoPodsRequested(m model.Member) bool {
+	return strings.HasSuffix(m.Ready.Value.Message, RequestsNoPods)
+}
+
+// WithoutLastStep drops a message's last sentence, if that ends with a command.
+func WithoutLastStep(message string) string {
+	all := Find(message)
+	if len(all) == 0 || all[len(all)-1].End < len(message) {
+		return message
+	}
+	if at := strings.LastIndex(message[:all[len(all)-1].Start], ". "); at >= 0 {
+		return message[:at]
+	}
+	return message
 }

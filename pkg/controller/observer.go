@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/recorder"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/observe"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -154,7 +155,7 @@ func (r *ObserverReconciler) sample(ctx context.Context, key model.Key, urgent b
 	}
 	if !spec.hasMembers() {
 		// There is no member to sample. Replace what was published of the former ones.
-		none := model.Live{Err: key.Resource() + " requests no pods", NotAsked: true}
+		none := model.Live{Err: key.Resource() + advice.RequestsNoPods, NotAsked: true}
 		for _, m := range mine {
 			if publishedBy(m) != v1alpha1.PublisherObserver {
 				continue

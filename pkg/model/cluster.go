@@ -157,6 +157,8 @@ type MemberTask struct {
 	// Watched is when a controller last sampled the cluster for the task, which it does regularly once the task has
 	// begun. Zero: never.
 	Watched time.Time
+	// FailedMember is the member whose new volumes could not be prepared. Empty: none is recorded.
+	FailedMember string
 	// Stalled says why the task has missed its progress deadline. Empty: it has not.
 	Stalled string
 }
@@ -329,6 +331,8 @@ type Restoration struct {
 	Progress
 	// WritesMayBeLost says that the data may lack writes that the cluster had acknowledged.
 	WritesMayBeLost bool
+	// WritesLost says whether that is proven. Nil: the publisher does not say.
+	WritesLost *bool
 }
 
 // Defragmentation is a defragmentation of a member's database.

@@ -17,6 +17,7 @@ type progressObject struct {
 	EndTime         lax[instant] `json:"endTime"`
 	Reconstructed   lax[bool]    `json:"reconstructed"`
 	WritesMayBeLost lax[bool]    `json:"writesMayBeLost"`
+	WritesLost      lax[*bool]   `json:"writesLost"`
 	InitialDBSize   lax[size]    `json:"initialDBSize"`
 	FinalDBSize     lax[size]    `json:"finalDBSize"`
 	// An action has other names for status and times.
@@ -34,7 +35,7 @@ func (o *progressObject) progress() model.Progress {
 }
 
 func (o *progressObject) restoration() *model.Restoration {
-	return &model.Restoration{Progress: o.progress(), WritesMayBeLost: o.WritesMayBeLost.Value}
+	return &model.Restoration{Progress: o.progress(), WritesMayBeLost: o.WritesMayBeLost.Value, WritesLost: o.WritesLost.Value}
 }
 
 func (o *progressObject) defragmentation() *model.Defragmentation {

@@ -34,6 +34,10 @@ type memberTaskObject struct {
 		Message lax[string] `json:"message"`
 		Members lax[[]lax[struct {
 			Phase lax[string] `json:"phase"`
+			Name  lax[string] `json:"name"`
+			Copy  lax[struct {
+				Failure lax[string] `json:"failure"`
+			}] `json:"copy"`
 			movedMember
 		}]] `json:"members"`
 		Conditions         lax[[]lax[condition]] `json:"conditions"`
@@ -78,6 +82,9 @@ func (o *memberTaskObject) task() model.MemberTask {
 	for _, m := range st.Members.Value {
 		if phase := v1alpha1.TaskMemberPhase(m.Value.Phase.Value); phase == v1alpha1.TaskMemberDone || phase == v1alpha1.TaskMemberSkipped {
 			t.Done++
+		}
+		if m.Value.Copy.Value.Failure.Value != "" {
+			t.FailedMember = m.Value.Name.Value
 		}
 	}
 	for _, c := range st.Conditions.Value {

@@ -254,10 +254,10 @@ func (u *update) restored(at time.Time, _ []string) {
 		message += ", which ends at revision " + strconv.FormatInt(revision, 10)
 	}
 	if u.restoration.Reason == v1alpha1.RestorationReasonNewCluster {
-		u.succeed(message, false, at)
+		u.succeed(message, lossNone, at)
 		return
 	}
-	u.succeed(message+u.loss(u.restoration.Revision), true, at)
+	u.succeedUpTo(message, u.restoration.Revision, at)
 }
 
 func (u *update) emptied(at time.Time, _ []string) {
@@ -274,7 +274,7 @@ func (u *update) emptied(at time.Time, _ []string) {
 	u.discard(at)
 	u.replaced(at)
 	u.restore("", v1alpha1.RestorationReasonNoBackup, "", at)
-	u.succeed("the backup sidecar found neither usable data nor a backup, and started the member empty: all earlier writes are lost", true, at)
+	u.succeed("the backup sidecar found neither usable data nor a backup, and started the member empty: all earlier writes are lost", lossProven, at)
 }
 
 func (u *update) failed(at time.Time, match []string) {

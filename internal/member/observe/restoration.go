@@ -29,7 +29,7 @@ func (u *update) findRestoration() {
 			u.enter(lifecycle.Restoration, v1alpha1.ReasonDBValidationFailed, "the backup sidecar has counted a restoration", began)
 		}
 		u.restore(counted, v1alpha1.RestorationReasonCauseUnknown, "", began)
-		u.succeed(countedFromBackup+u.loss(u.Revision), true, u.At)
+		u.succeedUpTo(countedFromBackup, u.Revision, u.At)
 	case counted == "" && u.knownSince(u.seen.AnsweredAt):
 	case counted != "", changed && u.joined():
 		u.restore(v1alpha1.RestorationFromLeader, v1alpha1.RestorationReasonCauseUnknown, "the member has joined again as a learner", began)
@@ -44,9 +44,10 @@ func (u *update) findRestoration() {
 		} else if u.Revision >= u.Last.Revision {
 			u.news = fmt.Sprintf("the cluster has gone back to this member's older data, at revision %d", u.Revision)
 		}
-		u.news += u.loss(u.Revision)
+		what, lost := u.loss(u.Revision)
+		u.news += what
 		u.restore("", v1alpha1.RestorationReasonCauseUnknown, "", began)
-		u.succeed(u.news, true, u.At)
+		u.succeed(u.news, lost, u.At)
 	}
 }
 
@@ -82,7 +83,7 @@ func (u *update) byTask() bool {
 	}
 	u.restore(v1alpha1.RestorationFromSnapshot, v1alpha1.ReasonRestoredByTask, "", began.Time)
 	end, told := cmp.Or(t.Status.FinishedAt, stamp(u.At)).Time, u.events
-	u.succeed(message, true, end)
+	u.succeed(message, lossPossible, end)
 	if u.At.Sub(end) > lookBack {
 		u.events = told // It is no news. Each hibernation ends with new EtcdMembers, which find the task again.
 	}
@@ -115,13 +116,13 @@ func (u *update) countedEarlier(kind v1alpha1.RestorationType) {
 	if u.Etcd != nil {
 		latest = u.Etcd.Started // The sidecar restores only when etcd's container starts.
 	}
-	reason, message, lost := v1alpha1.RestorationReasonCauseUnknown, "the member has joined again as a learner", false
+	reason, message, lost := v1alpha1.RestorationReasonCauseUnknown, "the member has joined again as a learner", lossNone
 	switch {
 	case kind == v1alpha1.RestorationFromLeader:
 	case latest.Sub(u.ClusterCreated) < lookBack:
 		reason, message = v1alpha1.RestorationReasonNewCluster, countedFromBackup
 	default:
-		message, lost = countedFromBackup+": later writes may be lost", true
+		message, lost = countedFromBackup+": later writes may be lost", lossPossible
 	}
 	u.restore(kind, reason, message, started)
 	if u.Stage != lifecycle.Learner {
@@ -166,15 +167,21 @@ func (u *update) restore(kind v1alpha1.RestorationType, reason, message string, 
 	}
 }
 
+// succeedUpTo ends a restoration whose data goes up to a revision at most.
+func (u *update) succeedUpTo(message string, revision int64, at time.Time) {
+	what, lost := u.loss(revision)
+	u.succeed(message+what, lost, at)
+}
+
 // succeed ends the restoration.
-func (u *update) succeed(message string, lost bool, at time.Time) {
+func (u *update) succeed(message string, lost loss, at time.Time) {
 	r := u.restoration
 	r.Status, r.Message, r.EndTime = v1alpha1.OutcomeSucceeded, lifecycle.Clip(message), stamp(at)
 	if r.EndTime.Before(r.StartTime) {
 		r.EndTime = r.StartTime // The clocks of node and controller differ.
 	}
-	if lost {
-		r.WritesMayBeLost = new(true)
+	if lost != lossNone {
+		r.WritesMayBeLost, r.WritesLost = new(true), new(lost == lossProven)
 		u.event(true, EventWritesMayBeLost, "The data was replaced at about "+clock(r.StartTime.Time)+": "+message)
 	} else {
 		u.event(false, EventDataRestored, "The data was replaced at about "+clock(r.StartTime.Time)+": "+message)
@@ -186,8 +193,8 @@ func (u *update) rejoined(at time.Time) {
 	switch {
 	case !u.restores():
 	case u.restoration.Type == v1alpha1.RestorationFromLeader:
-		u.succeed("the member has copied the leader's data as a learner, and votes again", false, at)
+		u.succeed("the member has copied the leader's data as a learner, and votes again", lossNone, at)
 	default:
-		u.succeed(countedFromBackup+u.loss(u.Revision), true, at)
+		u.succeedUpTo(countedFromBackup, u.Revision, at)
 	}
 }

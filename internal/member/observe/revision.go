@@ -77,11 +77,20 @@ func (u *update) rememberPeak() {
 // wentBack reports whether the cluster's revision is lower than one that it has had.
 func (u *update) wentBack() bool { return u.Current && u.Revision < u.reached().revision }
 
+// loss is what a restoration means for acknowledged writes.
+type loss int
+
+const (
+	lossNone loss = iota
+	lossPossible
+	lossProven
+)
+
 // loss says what is known to be lost of data that goes up to a revision at most. 0: that is unknown.
-func (u *update) loss(revision int64) string {
+func (u *update) loss(revision int64) (string, loss) {
 	top := u.reached()
 	if revision == 0 || top.revision <= revision {
-		return ": later writes may be lost"
+		return ": later writes may be lost", lossPossible
 	}
-	return fmt.Sprintf(": %s had revision %d at %s, so the writes of at least %d revisions are lost", top.member, top.revision, clock(top.at), top.revision-revision)
+	return fmt.Sprintf(": %s had revision %d at %s, so the writes of at least %d revisions are lost", top.member, top.revision, clock(top.at), top.revision-revision), lossProven
 }

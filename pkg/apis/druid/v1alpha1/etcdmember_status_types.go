@@ -232,6 +232,9 @@ type Restoration struct {
 	// writesMayBeLost is true if the restored data may lack writes that the cluster had acknowledged.
 	// +optional
 	WritesMayBeLost *bool `json:"writesMayBeLost,omitempty"`
+	// writesLost says whether that loss is proven.
+	// +optional
+	WritesLost *bool `json:"writesLost,omitempty"`
 	// reconstructed is true if this was concluded afterwards, from logs, counters or samples. Its times are approximate then.
 	// +optional
 	Reconstructed *bool `json:"reconstructed,omitempty"`

@@ -760,6 +760,11 @@ func (in *Restoration) DeepCopyInto(out *Restoration) {
 		*out = new(bool)
 		**out = **in
 	}
+	if in.WritesLost != nil {
+		in, out := &in.WritesLost, &out.WritesLost
+		*out = new(bool)
+		**out = **in
+	}
 	if in.Reconstructed != nil {
 		in, out := &in.Reconstructed, &out.Reconstructed
 		*out = new(bool)

@@ -58,6 +58,7 @@ status:
     endTime: "2026-11-30T00:01:00Z"
     revision: 4000
     writesMayBeLost: false
+    writesLost: false
     reconstructed: true
   lastDefragmentation:
     status: Failed
