@@ -113,6 +113,8 @@ type Cluster struct {
 	ControllerSchema int
 	// Problems say what could not be read.
 	Problems []Problem
+	// PartlyRead says that the files have text that was not understood, and that may show members which serve. Problems says which.
+	PartlyRead bool
 }
 
 // Unmanaged says what the members of a cluster without a workload are.
@@ -307,6 +309,8 @@ type Volume struct {
 	// Available is the free space in bytes. 0 can be a full volume: it is known only if AvailableKnown is set.
 	Available      int64
 	AvailableKnown bool
+	// Leftover is the path of a temporary copy of the database, which a failed defragmentation leaves. Only the member's own machine shows it.
+	Leftover string `json:",omitempty"`
 }
 
 // Transition is a change of a member's state.

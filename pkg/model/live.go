@@ -55,7 +55,7 @@ type Live struct {
 	// Hash is a checksum of its keys, and HashErr is why there is none. Both are empty if none was requested.
 	Hash    *Hash
 	HashErr string
-	// Certificates are those that were seen on the way to it. Empty: none was.
+	// Certificates are those that were seen on the way to it, or in files on this machine. Empty: none was.
 	Certificates []Certificate
 	// Fsync is how long it takes to make entries of its log durable, and Commit a transaction of its database.
 	Fsync, Commit Latency
@@ -79,6 +79,8 @@ const (
 type Certificate struct {
 	Use                 CertificateUse
 	NotBefore, NotAfter time.Time
+	// File is where it was read on this machine. Empty: it was seen in a handshake.
+	File string `json:",omitempty"`
 }
 
 // DaysLeft is the number of days until the certificate expires, rounded up. It has expired at 0 or less.

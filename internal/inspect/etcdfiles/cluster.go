@@ -191,7 +191,7 @@ func (b *builder) logs(all []Log) {
 			b.Problems = append(b.Problems, model.Problem{Subject: l.File, Err: errors.New("skipped: it is the log of no member in the member list; name it MEMBER.log")})
 			continue
 		}
-		if d := distribution.ByPath(l.Text); d != nil {
+		if d := cmp.Or(distribution.ByProgram(o.Program), distribution.ByPath(l.Text)); d != nil {
 			b.Distribution = d.Name
 		}
 		entries[i], last = append(entries[i], logs.WithCutCrash(l.Text, l.Entries)...), o
@@ -219,7 +219,7 @@ func (b *builder) logs(all []Log) {
 // writer returns the index of the member that has written a log. -1: the member list does not have it.
 func (b *builder) writer(l Log, o logs.Origin) int {
 	file := strings.TrimSuffix(filepath.Base(l.File), filepath.Ext(l.File))
-	name := cmp.Or(o.Name, o.ID, strings.ReplaceAll(file, " ", "-"))
+	name := cmp.Or(o.Name, o.ID, o.Machine, strings.ReplaceAll(file, " ", "-"))
 	is := func(m model.Member) bool {
 		sameID := o.ID != "" && m.ID.Value == o.ID
 		sameURL := o.ClientURLs != "" && m.Name == host(o.ClientURLs)
@@ -252,7 +252,7 @@ func logged(m *model.Member, o logs.Origin, entries []model.LogEntry) {
 		etcd.Ready = state == logs.Working
 		entries = slices.DeleteFunc(slices.Clone(entries), func(e model.LogEntry) bool { return e.Level == model.LogFatal })
 	}
-	pod := model.Pod{Etcd: etcd, Node: cmp.Or(o.Name, m.PodState.Value.Node, "NODE"), NoAgent: true, Host: cmp.Or(o.Host, m.PodState.Value.Host), Peers: strings.Join(o.Founders, " ")}
+	pod := model.Pod{Etcd: etcd, Node: cmp.Or(o.Machine, o.Name, m.PodState.Value.Node, "NODE"), NoAgent: true, Host: cmp.Or(o.Host, m.PodState.Value.Host), Peers: strings.Join(o.Founders, " ")}
 	m.PodState, m.Logs = model.Known(pod, model.SourceLog, time.Time{}), []model.Log{{Container: etcd.Name, Entries: entries}}
 	if o.ID != "" && !m.ID.Known() {
 		m.ID = model.Known(o.ID, model.SourceLog, time.Time{})

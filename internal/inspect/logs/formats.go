@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -21,9 +20,6 @@ type parser struct {
 }
 
 var (
-	colour = pattern(`\x1b\[[0-9;]*[a-zA-Z]`)
-	// envelope is what 'kubectl logs --prefix --timestamps' and the files of container runtimes have before a line.
-	envelope = pattern(`^(?:\[pod/\S+\] )?(?:(\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)) (?:std(?:out|err) [FP] )?)?`)
 	// textFormats have the groups time, level and text.
 	textFormats = []func() *regexp.Regexp{
 		pattern(`^(\d{4}-\d\d-\d\d [\d:.]+) ([CEWNIDT]) \| (.*)`),                                        // capnslog: etcd up to 3.4
@@ -47,63 +43,58 @@ var (
 )
 
 func (p *parser) add(line string) {
-	line = colour().ReplaceAllString(strings.TrimRight(strings.TrimPrefix(line, "\ufeff"), " \r"), "")
-	line = unwrap(line)
-	around := envelope().FindStringSubmatch(line)
-	line = line[len(around[0]):]
+	c := unwrap(line)
+	line = c.line
 	e, logged := entry(strings.TrimSpace(line))
 	switch {
 	case logged:
 		p.skipping = false
 	case fatal().MatchString(line):
 		e, p.skipping = model.LogEntry{Level: model.LogFatal, Text: strings.TrimSuffix(line, " [recovered]")}, false
+	case begun().MatchString(line):
+		e, p.skipping = model.LogEntry{Text: line}, false
 	case appendix().MatchString(line), p.skipping:
 		p.skipping = true
 		return
+	case c.program == "etcd":
+		e = withFacts(model.LogEntry{Level: journalLevel(line), Text: line}, nil)
 	case failure().MatchString(line) && !strings.HasPrefix(line, "+") && !strings.HasPrefix(line, "\t") && !strings.HasPrefix(line, "    "): // a shell's trace, a continuation
 		e = model.LogEntry{Level: model.LogError, Text: line}
 	default:
 		e = model.LogEntry{Text: line}
 	}
 	if e.Time.IsZero() {
-		e.Time = parseTime(around[1])
+		e.Time = c.at
 	}
 	if strings.TrimSpace(e.Text) != "" {
 		p.entries = append(p.entries, e)
 	}
 }
 
-// carrier is what journalctl, syslog and talosctl have before a line. Its group is the program, if it names one.
-var carrier = pattern(`^(?:(?:\pL{3,4}\.? +\d+ [\d:.]{8,}|\d{4}-\d\d-\d\dT\S+|\w{3} \d{4}-\d\d-\d\d [\d:]+ \S+) [\w.-]+ ([\w.@-]+)\[\d+\]: |` +
-	`(?:\d+(?:\.\d+){3}|[0-9a-f]*:[0-9a-f]*:[0-9a-f:]*): )`)
+// Under systemd the text logger of etcd 3.4 gives the level to the journal, which does not print it.
+var (
+	journalFatal = pattern(`^(?:listen tcp |cannot (?:access|create|write to) \w+ directory|open \S+: |error (?:verifying flags|validating peerURLs|setting up initial cluster)|` +
+		`member \w+ has already been bootstrapped|couldn't find local name|cannot fetch cluster info|conflicting environment variable|--initial-[\w-]+ (?:has|must)|` +
+		`recovering backend from snapshot error|(?:read|open|create) wal error|cannot open database|tocommit\(|cluster cannot be downgraded|failed to save state)`)
+	journalWarning = pattern(`rejected connection|health check for peer|failed to (?:reach|dial|send out heartbeat)|sync duration of|took too long|likely overloaded|` +
+		`clock difference|cluster ID mismatch|raised by peer|database space exceeded|permanently removed|must be removed|lost the TCP streaming`)
+)
 
-// namedNode is talosctl's prefix for a node that was given by its name.
-var namedNode = pattern(`^[\w.-]+: (\{"level":.*)`)
-
-// unwrap returns a line as the program wrote it. The lines of the journal and of systemd themselves become empty.
-func unwrap(line string) string {
-	if strings.HasPrefix(line, `{"log":`) || strings.Contains(line, `"__CURSOR"`) { // Docker's files, journalctl -o json
-		fields := jsonFields(line)
-		return strings.TrimRight(fields["log"]+fields["MESSAGE"], "\r\n")
+func journalLevel(line string) model.LogLevel {
+	switch {
+	case journalFatal().MatchString(line):
+		return model.LogFatal
+	case journalWarning().MatchString(line):
+		return model.LogWarning
+	case failure().MatchString(line):
+		return model.LogError
+	default:
+		return model.LogInfo
 	}
-	if m := namedNode().FindStringSubmatch(line); m != nil {
-		return m[1]
-	}
-	switch m := carrier().FindStringSubmatch(line); {
-	case strings.HasPrefix(line, "-- ") && strings.HasSuffix(line, " --"), m != nil && m[1] == "systemd":
-		return ""
-	case m != nil:
-		return line[len(m[0]):]
-	}
-	return line
 }
 
-// IsCarried reports whether a text begins like the output of journalctl or talosctl.
-func IsCarried(text string) bool {
-	lines := strings.SplitN(text, "\n", 4)
-	return slices.ContainsFunc(lines[:min(3, len(lines))], func(line string) bool { return carrier().MatchString(line) || namedNode().MatchString(line) }) ||
-		strings.Contains(lines[0], `"__CURSOR"`)
-}
+// waitsForEtcd matches the messages in which k3s and RKE2 say why they can't use their etcd. They log them as information.
+var waitsForEtcd = pattern(`^(?:Failed to test (?:data store|etcd) connection|Waiting for other members to finish joining etcd cluster): `)
 
 // entry reads a line in the format of a logger.
 func entry(line string) (model.LogEntry, bool) {
@@ -139,7 +130,7 @@ func jsonFields(line string) map[string]string {
 			fields[name] = v
 		case float64:
 			fields[name] = strconv.FormatFloat(v, 'f', -1, 64)
-		case []any:
+		case []any, bool:
 			fields[name] = fmt.Sprint(v)
 		}
 	}
@@ -190,8 +181,8 @@ func structured(fields map[string]string) model.LogEntry {
 		e.Level = model.LogError
 	case "warn", "warning", "w":
 		e.Level = model.LogWarning
-	case "i":
-		if strings.Contains(text, "rejected connection") { // a warning since etcd 3.5
+	case "i", "info":
+		if strings.Contains(text, "rejected connection") || waitsForEtcd().MatchString(text) { // the first is a warning since etcd 3.5
 			e.Level = model.LogWarning
 		}
 	case "":
@@ -199,7 +190,7 @@ func structured(fields map[string]string) model.LogEntry {
 			e.Level = model.LogWarning
 		}
 	}
-	return e
+	return withFacts(e, fields)
 }
 
 // parseTime reads a time with a date. Without a zone it is UTC, as in nearly all containers.

@@ -26,6 +26,7 @@ func Parse(log string) []model.LogEntry {
 	for _, line := range tail(log) {
 		p.add(line)
 	}
+	markStops(p.entries)
 	var kept []model.LogEntry
 	at, count := map[string]int{}, map[model.LogLevel]int{}
 	disarmed, progressed := map[string]bool{}, false
@@ -41,7 +42,7 @@ func Parse(log string) []model.LogEntry {
 		progressed = progressed || (decides && alarm == "")
 		if i, seen := at[kind]; seen {
 			if e.Time.IsZero() || kept[i].Time.Sub(e.Time) <= repeatsWithin {
-				kept[i].Repeats++
+				addRepeat(&kept[i], e)
 			}
 		} else if count[e.Level]++; count[e.Level] <= perLevel || decides {
 			at[kind] = len(kept)
@@ -65,9 +66,9 @@ func tail(log string) []string {
 	return lines[max(0, len(lines)-MaxLines):]
 }
 
-// kindOf is equal for messages that differ only in their numbers.
+// kindOf is equal for messages about one peer that differ only in their numbers.
 func kindOf(e model.LogEntry) string {
-	return string(rune('a'+e.Level)) + strings.Map(func(r rune) rune {
+	return string(rune('a'+e.Level)) + e.Peer.ID + strings.Map(func(r rune) rune {
 		if unicode.IsDigit(r) {
 			return -1
 		}

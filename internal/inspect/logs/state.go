@@ -51,7 +51,7 @@ func End(entries []model.LogEntry) (state State, since int) {
 	restarted := false
 	for i, e := range entries {
 		switch {
-		case state == Working && strings.Contains(e.Text, "signal") && ended().MatchString(e.Text):
+		case state == Working && isSignal(e.Text):
 			state, since, restarted = Ended, i, false // what it logged while it worked has not stopped it
 		case e.Level == model.LogFatal, ended().MatchString(e.Text):
 			state, restarted = Ended, false
@@ -75,6 +75,8 @@ type Origin struct {
 	IsEtcd bool
 	model.Host
 	ID, Version string
+	// Machine and Program are as the journal names them. Program is etcd, or a distribution that runs it: k3s, rke2 or k0s.
+	Machine, Program string
 	// Founders are the names in --initial-cluster. Members that have joined later are not among them.
 	Founders []string
 	// Voters are the IDs of the last configuration, and Peers those that it has tried to reach.
@@ -84,8 +86,11 @@ type Origin struct {
 var (
 	ofEtcd = pattern(`"caller":"(?:etcdmain|etcdserver|embed|rafthttp|mvcc|wal|v3rpc|membership|backend|snap|etcdhttp)/|"logger":"raft"|` +
 		`\b(?:etcdmain|etcdserver|rafthttp|embed|mvcc|wal): |go\.etcd\.io/|"local-member-id"|slow fdatasync|alarm raised|\betcd \[flags\]|` +
-		`\betcd\b.* ==> |\{"level":"\w+",|\d [CEWNI] \| |(?m:^(?:panic|fatal error): )`)
-	ownName  = pattern(`"starting an etcd server".*?"name":"([\w.-]+)|"--name=([\w.-]+)|(?:embed|etcdserver): name = ([\w.-]+)|attributes":"\{Name:([\w.-]+)`)
+		`\betcd\b.* ==> |\{"level":"\w+",|\d [CEWNI] \| |(?m:^(?:panic|fatal error): )|` +
+		`msg="(?:Failed to test (?:data store|etcd) connection|[^"]*\betcd cluster)`)
+	hostName = pattern(`^([\w.-]+)$`)
+	ownName  = pattern(`"starting an etcd server".*?"name":"([\w.-]+)|"--name=([\w.-]+)|(?:embed|etcdserver|etcd\[\d+\]): name = ([\w.-]+)|` +
+		`attributes":"\{Name:([\w.-]+)|\], expect: ([\w.-]+)=`)
 	ownID    = pattern(`"local-member-id":"([0-9a-f]+)|\b([0-9a-f]{12,16}) is starting a new election`)
 	version  = pattern(`(?:"etcd-version":"|etcd Version: )(\d[\w.-]*)`)
 	dataDir  = pattern(`(?:"data-dir":"|"--data-dir=|: data dir = )(/[\w./-]+)`)
@@ -121,10 +126,25 @@ func WithCutCrash(log string, entries []model.LogEntry) []model.LogEntry {
 	return append(slices.Clone(entries), model.LogEntry{Level: model.LogFatal, Text: Quote(text)})
 }
 
+// writerOf returns the last line of etcd, or of a distribution that runs it. found is false if a distribution's lines say nothing about etcd.
+func writerOf(log string) (writer carried, found bool) {
+	for _, line := range slices.Backward(tail(log)) {
+		c := unwrap(line)
+		if c.line == "" || !slices.Contains([]string{"etcd", "k3s", "rke2", "k0s"}, c.program) {
+			continue
+		}
+		if writer = c; strings.Contains(strings.ToLower(line), "etcd") {
+			return writer, true
+		}
+	}
+	return writer, false
+}
+
 // OriginOf reads the settings in a log. Of several starts the last one counts.
 func OriginOf(log string) Origin {
-	log = strings.ReplaceAll(log, `\"`, `"`) // Docker and the journal quote the lines
-	if !ofEtcd().MatchString(log) || EtcdctlError(log) != "" {
+	writer, tagged := writerOf(log)
+	log = strings.ReplaceAll(log, `\"`, `"`) // Docker, the journal and k0s quote the lines
+	if (!tagged && !ofEtcd().MatchString(log)) || EtcdctlError(log) != "" {
 		return Origin{}
 	}
 	log = flagAndValue().ReplaceAllString(log, `"--$1=$2`)
@@ -134,7 +154,7 @@ func OriginOf(log string) Origin {
 		}
 		return value
 	}
-	o := Origin{IsEtcd: true, ID: last(ownID), Version: last(version)}
+	o := Origin{IsEtcd: true, ID: last(ownID), Version: last(version), Machine: group(hostName, writer.machine), Program: writer.program}
 	o.Host = model.Host{Name: last(ownName), DataDir: last(dataDir), WALDir: last(walDir), PeerURLs: last(peerURLs), ClientURLs: last(clients)}
 	for entry := range strings.SplitSeq(last(founders), ",") {
 		if name, url, ok := strings.Cut(entry, "="); ok && !slices.Contains(o.Founders, name) {

@@ -31,3 +31,8 @@ func ByPath(text string) *Distribution {
 	}
 	return nil
 }
+
+// ByProgram returns the distribution whose program has this name. Nil: there is none.
+func ByProgram(name string) *Distribution {
+	return map[string]*Distribution{"k3s": K3s, "rke2": RKE2, "k0s": K0s}[name]
+}

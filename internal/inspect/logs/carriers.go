@@ -1,0 +1,85 @@
+package logs
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// carried is a line as a program wrote it, and what the journal, a container runtime or a supervisor has put around it. Empty fields are unknown.
+type carried struct {
+	line             string
+	machine, program string
+	at               time.Time
+}
+
+var (
+	// journal is what journalctl and syslog have before a line. Its groups are the time, the machine and the program.
+	journal = pattern(`^(\pL{3,4}\.? +\d+ [\d:.]{8,}|\d+月 +\d+ [\d:.]{8,}|\d{4}-\d\d-\d\dT\S+|\w{3} \d{4}-\d\d-\d\d [\d:]+ \S+|\[ *\d+\.\d+\]) ([\w.-]+) ` +
+		`(?:([\w.@-]+)\[\d+\]|(etcd|k3s|rke2|k0s|systemd|kernel)): `)
+	// talos is talosctl's prefix, for a node that was given by its address or by its name.
+	talos = pattern(`^(?:\d+(?:\.\d+){3}|[0-9a-f]*:[0-9a-f]*:[0-9a-f:]*): (.*)|^[\w.-]+: (\{"level":.*)`)
+	// compose is the prefix of 'docker compose logs'.
+	compose = pattern(`^[\w.-]*etcd[\w.-]* +\| (.*)`)
+	// envelope is what 'kubectl logs --prefix --timestamps' and the files of container runtimes have before a line.
+	envelope = pattern(`^(?:\[pod/\S+\] )?(?:(\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)) (?:std(?:out|err) [FP] )?)?`)
+	colour   = pattern(`\x1b\[[0-9;]*[a-zA-Z]`)
+	// supervised is the end of a line in which k0s passes on that of a program.
+	supervised = pattern(` component=([\w-]+)(?: stream=std(?:out|err))?$`)
+)
+
+// bystanders write to the same journal. Their errors, such as a certificate that has expired, are not etcd's.
+var bystanders = []string{
+	"systemd", "kernel", "sshd", "kubelet", "containerd", "dockerd", "kube-apiserver", "kube-scheduler", "kube-controller-manager", "konnectivity",
+}
+
+// unwrap takes a line out of all that carries it. The lines of the journal itself and of bystanders become empty.
+func unwrap(line string) carried {
+	c := outermost(colour().ReplaceAllString(strings.TrimRight(strings.TrimPrefix(line, "\ufeff"), " \r\n"), ""))
+	around := envelope().FindStringSubmatch(c.line)
+	c.line, c.at = c.line[len(around[0]):], cmp.Or(parseTime(around[1]), c.at)
+	writer := c.program
+	if strings.HasPrefix(c.line, "time=") {
+		if component := group(supervised, c.line); component != "" {
+			writer = component
+		}
+		if writer == "etcd" && strings.Contains(c.line, " level=info ") { // k0s logs its own errors about etcd at other levels
+			c.line, c.program = LogrusFields(c.line)["msg"], "k0s"
+		}
+	}
+	if slices.Contains(bystanders, writer) {
+		c.line = ""
+	}
+	return c
+}
+
+func outermost(line string) carried {
+	if strings.HasPrefix(line, `{"log":`) || strings.Contains(line, `"__CURSOR"`) { // Docker's files, journalctl -o json
+		fields := jsonFields(line)
+		c := carried{line: strings.TrimRight(fields["log"]+fields["MESSAGE"], "\r\n"), machine: fields["_HOSTNAME"], program: fields["SYSLOG_IDENTIFIER"]}
+		if micro, err := strconv.ParseInt(fields["__REALTIME_TIMESTAMP"], 10, 64); err == nil {
+			c.at = time.UnixMicro(micro).UTC()
+		}
+		return c
+	}
+	if m := journal().FindStringSubmatch(line); m != nil {
+		return carried{line: line[len(m[0]):], at: parseTime(m[1]), machine: m[2], program: m[3] + m[4]}
+	}
+	if strings.HasPrefix(line, "-- ") && strings.HasSuffix(line, " --") {
+		return carried{}
+	}
+	return carried{line: cmp.Or(group(talos, line), group(compose, line), line)}
+}
+
+// IsCarried reports whether a text has lines of journalctl or 'docker compose logs', or begins like the output of talosctl.
+func IsCarried(text string) bool {
+	for i, line := range strings.Split(text, "\n") {
+		early := i < 3 && (talos().MatchString(line) || strings.Contains(line, `"__CURSOR"`))
+		if early || journal().MatchString(line) || compose().MatchString(line) {
+			return true
+		}
+	}
+	return false
+}
