@@ -144,6 +144,10 @@ type Access struct {
 	LoginSecret, LoginKey, UserKey string
 	// Service is the headless Service that gives pods their DNS names. Empty: unknown.
 	Service string
+	// PublishesUnready says that this Service is known to have publishNotReadyAddresses.
+	PublishesUnready bool `json:",omitempty"`
+	// ServerSecret is the Secret with the certificate that members show to clients. Empty: unknown.
+	ServerSecret string `json:",omitempty"`
 }
 
 // Secrets are those that a client has to read, each once.

@@ -140,6 +140,8 @@ type Container struct {
 	Bitnami bool
 	// LeavesOnStop says that its preStop hook removes the member from the cluster.
 	LeavesOnStop bool
+	// NeverCompacts says that etcd's settings are known, and do not turn on automatic compaction. A client, such as an API server, may compact.
+	NeverCompacts bool `json:",omitempty"`
 }
 
 // AlarmProbe says whether a probe fails while etcd's alarm NOSPACE is raised. Empty: it does not, or there is none.

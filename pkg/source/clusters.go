@@ -226,6 +226,7 @@ func (b *builder) workload(c *cluster) {
 	case b.workloadsRead && c.Key.Kind != "":
 		c.problem(fmt.Sprintf("%s %s", c.Key.Kind, key), fmt.Errorf("it does not exist, so the desired number of members is unknown"))
 	}
+	c.Access.PublishesUnready = slices.Contains(b.publishing, c.Key.Namespace+"/"+c.Access.Service)
 	c.quota(quota)
 }
 

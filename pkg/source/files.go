@@ -115,6 +115,10 @@ func (f *fileSink) Object(t dump.Type, raw []byte, from string) error {
 		s.addReport(raw, from)
 		return f.count(len(raw))
 	}
+	if t.Kind == "Service" && f.hasSign(raw) {
+		s.addService(raw)
+		return f.count(0)
+	}
 	if !slices.Contains(readKinds, t.Kind) {
 		s.addObject(typeMeta(t), raw, from) // it may be mistyped
 		return nil

@@ -125,14 +125,16 @@ func (o *podObject) containers(p *model.Pod) {
 		})
 		p.Etcd, p.ReadsWhenReady = runs.model(), runs.Readiness.Value.reads()
 		settings := runs.settings(nil)
-		p.EmptyDir = o.emptyDir(runs, settings)
+		p.EmptyDir, p.Etcd.NeverCompacts = o.emptyDir(runs, settings), runs.neverCompacts(settings)
 		o.shape(p, runs, settings)
 		o.files(p, settings)
 	}
 	for _, c := range st.ContainerStatuses.Value {
 		switch {
 		case ok && c.Value.Name.Value == p.Etcd.Name:
+			never := p.Etcd.NeverCompacts
 			p.Etcd = state(c)
+			p.Etcd.NeverCompacts = never
 		case !c.Value.Ready.Value && p.Other.Name == "":
 			p.Other = state(c)
 		}

@@ -3,6 +3,7 @@ package source
 import (
 	"cmp"
 	"encoding/json"
+	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -99,6 +100,9 @@ func TestSecretsOfStatefulSet(t *testing.T) {
 			}
 		}
 		typedStatefulSet(&typed, &fromServer)
+		if test.want.TLSKnown && strings.Contains(test.volume, "secret: ") {
+			test.want.ServerSecret = "s"
+		}
 		if test.want.Port = cmp.Or(test.want.Port, defaultClientPort); fromFile.access() != test.want || fromServer.access() != test.want {
 			t.Errorf("%s: from a file %+v, from a server %+v, want %+v", name, fromFile.access(), fromServer.access(), test.want)
 		}

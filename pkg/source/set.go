@@ -26,6 +26,8 @@ type Set struct {
 	events       []eventObject
 	budgets      []budgetObject
 	cronJobs     []cronJobObject
+	// publishing are the Services with publishNotReadyAddresses, as NAMESPACE/NAME.
+	publishing []string
 	// logs are by NAMESPACE/POD.
 	logs map[string][]model.Log
 

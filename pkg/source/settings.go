@@ -59,12 +59,20 @@ func (c container) bootstraps(flags podspec.Flags) bool {
 	return c.isEtcd() && flags.Has("initial-cluster")
 }
 
+// neverCompacts is false where a ConfigMap or a script in the image may have more settings.
+func (c container) neverCompacts(s podspec.Settings) bool {
+	visible := s.Flags.Has("advertise-client-urls") && !s.Given.Has("config-file") && len(c.EnvFrom.Value) == 0
+	retention := s.Flags.Get("auto-compaction-retention")
+	return visible && (retention == "" || retention == "0")
+}
+
 // templateSettings is what is kept of etcd's settings in a StatefulSet's template. Zero values are unknown.
 type templateSettings struct {
-	clientScheme, peerScheme string
-	clientPort               int
-	quota                    int64
-	bootstraps               bool
+	clientScheme, peerScheme  string
+	clientPort                int
+	quota                     int64
+	bootstraps, neverCompacts bool
+	serverSecret              string
 	// claims are the claim templates that etcd uses, that of its data first. The others are for other containers.
 	claims []string
 	// credentials are found only if clients use TLS.
@@ -81,7 +89,7 @@ func (o *statefulSetObject) settings() *templateSettings {
 	}
 	runs, _ := etcdContainer(o.Spec.Value.Template.Value.Spec.Value.Containers.Value)
 	s := runs.settings(o.Metadata.Annotations.Value)
-	o.read = &templateSettings{bootstraps: runs.bootstraps(s.Flags), claims: s.UsedVolumes(o.claimTemplates())}
+	o.read = &templateSettings{bootstraps: runs.bootstraps(s.Flags), neverCompacts: runs.neverCompacts(s), claims: s.UsedVolumes(o.claimTemplates())}
 	if m := firstURL.FindStringSubmatch(s.Flags.Get("advertise-client-urls")); m != nil {
 		o.read.clientScheme = m[1]
 		if port, err := strconv.Atoi(m[2]); err == nil {
@@ -89,7 +97,8 @@ func (o *statefulSetObject) settings() *templateSettings {
 		}
 	}
 	if o.read.clientScheme == "https" {
-		o.read.credentials = podspec.FindCredentials(o.Spec.Value.Template.Value.Spec.Value.withMounts(runs), s.Flags)
+		pod := o.Spec.Value.Template.Value.Spec.Value.withMounts(runs)
+		o.read.credentials, o.read.serverSecret = podspec.FindCredentials(pod, s.Flags), pod.SecretAt(s.Flags.Get("cert-file")).Secret
 	}
 	if m := firstURL.FindStringSubmatch(s.Flags.Get("initial-advertise-peer-urls")); m != nil {
 		o.read.peerScheme = m[1]

@@ -35,6 +35,9 @@ func (c *Server) ReadSurroundings(ctx context.Context, s *Set, namespace string)
 			}
 		})
 	}
+	for i := range s.statefulSets {
+		r.service(ctx, &s.statefulSets[i])
+	}
 	waiting := map[string]bool{}
 	for i := range s.pods {
 		o := &s.pods[i]

@@ -250,6 +250,7 @@ func (o *statefulSetObject) set() model.StatefulSet {
 		Bootstraps:     o.settings().bootstraps,
 		NoClaims:       len(spec.VolumeClaimTemplates.Value) == 0,
 	}
+	set.Template.NeverCompacts = o.settings().neverCompacts
 	if templates := spec.VolumeClaimTemplates.Value; len(templates) == 1 {
 		set.ClaimSize = int64(templates[0].Value.Spec.Value.Resources.Value.Requests.Value.Storage.Value)
 	}
@@ -297,7 +298,7 @@ func (o *statefulSetObject) claimTemplates() []string {
 // access is how clients reach the etcd in a pod of this template, according to its command line and environment.
 func (o *statefulSetObject) access() model.Access {
 	c, _ := etcdContainer(o.Spec.Value.Template.Value.Spec.Value.Containers.Value)
-	a := model.Access{Port: defaultClientPort, Service: o.Spec.Value.ServiceName.Value}
+	a := model.Access{Port: defaultClientPort, Service: o.Spec.Value.ServiceName.Value, ServerSecret: o.settings().serverSecret}
 	o.Metadata.addCertificates(&a, o.settings().credentials)
 	a.LoginSecret, a.LoginKey = o.Spec.Value.Template.Value.Spec.Value.rootPassword(c)
 	o.Metadata.addAnnotatedPassword(&a)

@@ -245,6 +245,7 @@ func logged(m *model.Member, o logs.Origin, entries []model.LogEntry) {
 		crashed := slices.ContainsFunc(entries, func(e model.LogEntry) bool { return e.Level == model.LogFatal })
 		if !crashed && strings.Contains(entries[0].Text, "signal") {
 			entries = entries[:1] // the rest is the noise of a shutdown
+			etcd.Restarts = max(0, entries[0].ShortRuns-1)
 		}
 	case state == logs.Leaderless:
 		entries = entries[since:]
