@@ -25,7 +25,9 @@ type Command struct {
 	onNode  bool
 	route   Route
 	// input is the command whose output this one reads.
-	input *Command
+	input  *Command
+	effect Effect
+	pods   []string
 }
 
 // Kubectl is a command of kubectl: Kubectl("delete pod", name).In(namespace).
@@ -85,6 +87,12 @@ func (c Command) ForTask(namespace, name string) Command {
 // OnNode marks a command that runs on another machine, where the user's kubeconfig means nothing.
 func (c Command) OnNode() Command {
 	c.onNode = true
+	return c
+}
+
+// That declares an effect, and the pods that it has it on. Each step with this command has it.
+func (c Command) That(e Effect, pods ...string) Command {
+	c.effect, c.pods = c.effect|e, slices.Concat(c.pods, pods)
 	return c
 }
 

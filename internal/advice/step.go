@@ -49,7 +49,28 @@ func Do(text string, commands ...Command) Steps {
 	if slices.ContainsFunc(commands, Command.usesAPIServer) {
 		step.Effect = UsesAPIServer
 	}
+	for _, c := range commands {
+		step.Effect, step.Pods = step.Effect|c.effect, append(step.Pods, c.pods...)
+	}
 	return Steps{step}
+}
+
+// Lead puts a text before that of the first step, or before a procedure.
+func Lead(text string, rest Steps) Steps {
+	if len(rest) == 0 || rest[0].Numbered {
+		return Do(text).Then(rest)
+	}
+	rest = slices.Clone(rest)
+	rest[0].Text = text + rest[0].Text
+	return rest
+}
+
+// Or is the steps, or others if there are none.
+func (s Steps) Or(otherwise Steps) Steps {
+	if len(s) == 0 {
+		return otherwise
+	}
+	return s
 }
 
 func (c Command) usesAPIServer() bool {

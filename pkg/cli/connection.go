@@ -3,7 +3,7 @@ package cli
 import (
 	"strings"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/manual"
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 )
 
@@ -11,11 +11,11 @@ import (
 func (o *readOptions) connection() health.Connection {
 	c := health.Connection{CA: o.live.CACert, Cert: o.live.Cert, Key: o.live.Key, User: o.live.user.name}
 	if len(o.live.urls) > 0 {
-		c.Endpoints = manual.Quote(strings.Join(o.live.urls, ","))
+		c.Endpoints = advice.Quote(strings.Join(o.live.urls, ","))
 	}
 	for _, name := range liveFlags {
 		if o.flags != nil && o.flags.Changed(name) && (name != "member-timeout" || c.Endpoints != "") {
-			c.Flags += " --" + name + " " + manual.Quote(o.flags.Lookup(name).Value.String())
+			c.Flags += " --" + name + " " + advice.Quote(o.flags.Lookup(name).Value.String())
 		}
 	}
 	return c

@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
-	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/manual"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
@@ -78,12 +78,12 @@ func (o *doctorOptions) runDataDir(cmd *cobra.Command, args []string) error {
 }
 
 func (f *dataFlags) rescueCommand(d *rescue.Data, p *rescue.Plan) string {
-	command := "kubectl etcdmember rescue " + manual.Quote(f.Data)
+	command := "kubectl etcdmember rescue " + advice.Quote(f.Data)
 	if f.WAL != "" {
-		command += " --wal-dir " + manual.Quote(f.WAL)
+		command += " --wal-dir " + advice.Quote(f.WAL)
 	}
 	if f.Snapshot != "" { // also one that is not the base has a say in the choice
-		command += " --base " + manual.Quote(f.Snapshot)
+		command += " --base " + advice.Quote(f.Snapshot)
 		if f.Trusted {
 			command += " --trust-base"
 		}

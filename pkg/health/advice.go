@@ -4,42 +4,30 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// possible leaves out the actions that can't be taken: files have no members that could be asked, and where members were asked at their URLs there may be
-// no API server. Actions are separated by "; ", or the last one by ", or ".
-func (rec *recorder) possible(advice string) string {
-	const live, logs = "--live", "read etcd's log: kubectl logs "
-	if advice = rec.inShape(advice); strings.Contains(advice, "\n") {
-		return advice // steps are written for the cluster
-	}
-	impossible := func(action string) bool {
-		if (strings.HasSuffix(action, "ask etcd with --live") || action == "--live asks them") && slices.ContainsFunc(rec.report.Cluster.Members, func(m model.Member) bool { return m.Live.Known() }) {
-			return true // that was just done
-		}
-		needsMembers, byEndpoints := strings.Contains(action, live), rec.report.Unmanaged == model.ByEndpoints
-		if needsMembers {
-			return rec.Offline || byEndpoints
-		}
-		return byEndpoints && strings.Contains(action, "kubectl ") && !strings.Contains(action, " --endpoints ")
-	}
-	if !impossible(advice) && !slices.ContainsFunc(strings.Split(advice, "; "), impossible) {
-		return advice
-	}
-	var left []string
-	for _, action := range strings.Split(advice, "; ") {
-		if first, other, either := strings.Cut(action, ", or "); either && impossible(other) {
-			action = first
-		}
+// possible leaves out the steps that can't be taken: files have no members that could be asked, and where members were asked at their URLs there may be
+// no API server.
+func (rec *recorder) possible(steps advice.Steps) (left advice.Steps) {
+	procedure := slices.ContainsFunc(steps, func(s advice.Step) bool { return s.Numbered })
+	byEndpoints := rec.report.Unmanaged == model.ByEndpoints
+	asked := rec.anyMember(func(m model.Member) bool { return m.Live.Known() })
+	for _, s := range steps {
+		s.Text = rec.inShape(s.Text)
+		justDone := asked && len(s.Commands) == 0
 		switch {
-		case !impossible(action):
-			left = append(left, action)
-		case strings.HasPrefix(action, logs) && !rec.Offline:
-			left = append(left, "read etcd's log on its node, with 'crictl logs' or 'journalctl -u etcd'")
+		case procedure: // it is written for the cluster
+			left = append(left, s)
+		case s.Effect&advice.AsksMembers != 0 && (rec.Offline || byEndpoints || justDone):
+		case s.Effect&advice.UsesAPIServer == 0 || !byEndpoints:
+			left = append(left, s)
+		case s.Effect&advice.ReadsLog != 0 && !rec.Offline:
+			left = left.Do("read etcd's log on its node, with 'crictl logs' or 'journalctl -u etcd'")
 		}
 	}
-	return strings.Join(left, "; ")
+	return left
 }
 
 // inShape corrects a text for data that is not even on an emptyDir. The same is forbidden then, and a restart of the container too.
@@ -48,4 +36,22 @@ func (rec *recorder) inShape(text string) string {
 		return text
 	}
 	return strings.ReplaceAll(text, "on an emptyDir", "on no volume")
+}
+
+func (f Finding) steps() advice.Steps {
+	if f.Steps == nil {
+		return nil
+	}
+	return *f.Steps
+}
+
+// render gives the commands the user's route to the cluster, and writes each finding's Advice.
+func (r *Report) render() {
+	for i := range r.Findings {
+		f := &r.Findings[i]
+		steps := f.steps().Via(r.route)
+		if f.Steps, f.Advice = &steps, steps.String(); len(steps) == 0 {
+			f.Steps = nil
+		}
+	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -122,19 +123,17 @@ func TestRolloutOnDelete(t *testing.T) {
 
 // TestAdviceForFiles: nothing that was read from files can be asked.
 func TestAdviceForFiles(t *testing.T) {
-	for advice, want := range map[string]string{
-		"ask etcd with --live":                                                  "",
-		"check again in a minute, or ask etcd now with --live":                  "check again in a minute",
-		"allow reading pods, or add them to the files; or ask etcd with --live": "allow reading pods, or add them to the files",
-		"ask etcd with --live; do not reconcile":                                "do not reconcile",
-		"compare them: kubectl etcdmember status main --live -n ns":             "",
-		"read etcd's log, or restart it; wait":                                  "read etcd's log, or restart it; wait",
+	compare := (&facts{}).connect("status", "--live")
+	for want, steps := range map[string]advice.Steps{
+		"":            askLive("ask etcd").Then(compare),
+		"check again": advice.Do("check again").Then(askLive(", or ask etcd now")),
+		"wait":        askLive("ask etcd").Do("wait"),
 	} {
-		if got := (&recorder{facts: &facts{Options: Options{Offline: true}}}).possible(advice); got != want {
-			t.Errorf("%q: %q, want %q", advice, got, want)
+		if got := (&recorder{facts: &facts{Options: Options{Offline: true}}}).possible(steps); got.String() != want {
+			t.Errorf("%q: %q, want %q", steps, got, want)
 		}
-		if got := (&recorder{facts: &facts{}}).possible(advice); got != advice {
-			t.Errorf("%q became %q, although members can be asked", advice, got)
+		if got := (&recorder{facts: &facts{}}).possible(steps); got.String() != steps.String() {
+			t.Errorf("%q became %q, although members can be asked", steps, got)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -14,12 +15,12 @@ func (j *databaseJudge) ownAlarms(m *MemberReport) {
 		case "CORRUPT":
 			m.set(MemberUnhealthy, string(DataCorrupt), "raises alarm CORRUPT")
 			j.corruptFound = true
-			j.find(DataCorrupt, Critical, m.Name, "raises alarm CORRUPT: members disagree about data; the alarm may name the wrong member", "compare the hashes of all members before you replace any: add --hash")
+			j.find(DataCorrupt, Critical, m.Name, "raises alarm CORRUPT: members disagree about data; the alarm may name the wrong member", advice.Do("compare the hashes of all members before you replace any: add --hash"))
 		case "NOSPACE":
-			message, advice := j.advisor.spaceAlarm(m.Member)
-			j.find(AlarmRaised, Critical, m.Name, message, advice)
+			message, next := j.advisor.spaceAlarm(m.Member)
+			j.find(AlarmRaised, Critical, m.Name, message, next)
 		default:
-			j.find(AlarmRaised, Warning, m.Name, "raises alarm "+alarm, "")
+			j.find(AlarmRaised, Warning, m.Name, "raises alarm "+alarm, nil)
 		}
 	}
 }
@@ -49,16 +50,16 @@ func (j *databaseJudge) liveAlarms() {
 				case is:
 					who = name
 				}
-				j.find(DataCorrupt, Critical, name, fmt.Sprintf("%s reports alarm CORRUPT for %s: members disagree about data; the alarm may name the wrong member", m.Name, who), "compare the hashes of all members before you disarm the alarm or replace a member: add --hash")
+				j.find(DataCorrupt, Critical, name, fmt.Sprintf("%s reports alarm CORRUPT for %s: members disagree about data; the alarm may name the wrong member", m.Name, who), advice.Do("compare the hashes of all members before you disarm the alarm or replace a member: add --hash"))
 				continue
 			}
 			switch {
 			case a.MemberID == "0" || a.MemberID == "":
-				j.find(AlarmRaised, Warning, "", "alarm "+a.Type+" is raised and names no member (etcd-io/etcd#14849)", "compare the hashes of all members before you replace any: add --hash")
+				j.find(AlarmRaised, Warning, "", "alarm "+a.Type+" is raised and names no member (etcd-io/etcd#14849)", advice.Do("compare the hashes of all members before you replace any: add --hash"))
 			case !is:
-				j.find(AlarmOfRemovedMember, Warning, "", fmt.Sprintf("alarm %s is raised for member %s, which is no longer in the membership", a.Type, a.MemberID), "if no other alarm is raised, run 'etcdctl alarm disarm': it disarms all alarms of all members")
+				j.find(AlarmOfRemovedMember, Warning, "", fmt.Sprintf("alarm %s is raised for member %s, which is no longer in the membership", a.Type, a.MemberID), advice.Do("if no other alarm is raised, run 'etcdctl alarm disarm': it disarms all alarms of all members"))
 			case !slices.Contains(j.alarmsOf(name), a.Type):
-				j.find(AlarmRaised, Warning, name, fmt.Sprintf("raises alarm %s, as %s reports", a.Type, m.Name), "")
+				j.find(AlarmRaised, Warning, name, fmt.Sprintf("raises alarm %s, as %s reports", a.Type, m.Name), nil)
 			}
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -31,7 +32,7 @@ func (j *backupJudge) backups() {
 	}
 	unreadable := func(what string, s model.Snapshot) {
 		if s.Unreadable != "" {
-			j.find(BackupUnknown, Warning, "", fmt.Sprintf("the time of the last %s snapshot is unknown: %s", what, s.Unreadable), "")
+			j.find(BackupUnknown, Warning, "", fmt.Sprintf("the time of the last %s snapshot is unknown: %s", what, s.Unreadable), nil)
 		}
 	}
 	unreadable("full", b.Full)
@@ -39,9 +40,9 @@ func (j *backupJudge) backups() {
 	if j.FreshnessUnknown {
 		return
 	}
-	see := "read the log of the leader's backup sidecar: kubectl logs " + j.leaderPod() + " -c backup-restore" + j.inNamespace()
+	see := advice.Do("read the log of the leader's backup sidecar", j.logs(j.leaderPod(), "backup-restore"))
 	if len(j.report.External) > 0 {
-		see = "read the log of the leader's backup sidecar, which is not in a pod of this cluster"
+		see = advice.Do("read the log of the leader's backup sidecar, which is not in a pod of this cluster")
 	}
 	old := func(m MemberReport) bool { return !m.Created.IsZero() && j.Now.Sub(m.Created) > backupStart }
 	if b.Full.Time.IsZero() && b.Full.Unreadable == "" && slices.ContainsFunc(j.report.Members, old) {

@@ -1,5 +1,7 @@
 package health
 
+import "github.com/etcdmember/kubectl-etcdmember/internal/advice"
+
 // knownCause is a row of the table of known causes.
 type knownCause struct {
 	// name is that of its folder of samples, in testdata/causes.
@@ -8,7 +10,7 @@ type knownCause struct {
 	pattern string
 	// meaning says what has happened, in a few words that follow the member's name.
 	meaning string
-	cure    func(*curer, diagnosis) string
+	cure    func(*curer, diagnosis) advice.Steps
 	traits  traits
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -41,7 +42,7 @@ func (j *certificateJudge) expiring() {
 	found = append(found, j.sharedExpiring()...)
 	slices.SortStableFunc(found, func(a, b expiry) int { return a.first.Compare(b.first) })
 	for _, f := range found {
-		j.find(CertificateExpires, f.Severity, f.Subject, f.Message, f.Advice)
+		j.find(CertificateExpires, f.Severity, f.Subject, f.Message, f.steps())
 		j.brief(f.Finding.brief)
 	}
 }
@@ -69,11 +70,11 @@ func (j *certificateJudge) ownExpiring(m *MemberReport) []expiry {
 	for _, c := range due {
 		parts = append(parts, fmt.Sprintf("its %s certificate %s", c.Use, j.validity(c)))
 	}
-	advice := "renew it; etcd reads the new files without a restart"
+	next := "renew it; etcd reads the new files without a restart"
 	if j.report.Unmanaged == model.StaticPods || j.report.Unmanaged == model.ByEndpoints {
-		advice += "; kubeadm renews with 'kubeadm certs renew all' on the member's node"
+		next += "; kubeadm renews with 'kubeadm certs renew all' on the member's node"
 	}
-	return []expiry{{Finding{Severity: worst, Subject: m.Name, Message: strings.Join(parts, ", "), Advice: advice, brief: parts[0]}, due[0].NotAfter}}
+	return []expiry{{Finding{Severity: worst, Subject: m.Name, Message: strings.Join(parts, ", "), Steps: new(advice.Do(next)), brief: parts[0]}, due[0].NotAfter}}
 }
 
 // sharedExpiring reports the certificates that the members have in common: ours, and the CA. Of several the first to expire counts.
@@ -88,14 +89,14 @@ func (j *certificateJudge) sharedExpiring() []expiry {
 	}
 	var found []expiry
 	if c, ok := first[model.ClientCertificate]; ok && j.expires(c) != Notice {
-		advice := "renew it, or give another one by --cert and --key"
+		next := "renew it, or give another one by --cert and --key"
 		if secret := j.report.Access.ClientSecret; secret != "" {
-			advice = "renew it in Secret " + secret + ", or give another one by --cert and --key"
+			next = "renew it in Secret " + secret + ", or give another one by --cert and --key"
 		}
-		found = append(found, expiry{Finding{Severity: j.expires(c), Message: "your client certificate " + j.validity(c), Advice: advice}, c.NotAfter})
+		found = append(found, expiry{Finding{Severity: j.expires(c), Message: "your client certificate " + j.validity(c), Steps: new(advice.Do(next))}, c.NotAfter})
 	}
 	if c, ok := first[model.CACertificate]; ok && j.expires(c) != Notice {
-		found = append(found, expiry{Finding{Severity: j.expires(c), Message: "the CA of the server certificates " + j.validity(c), Advice: "add a new CA to the trusted ones everywhere, then renew the certificates"}, c.NotAfter})
+		found = append(found, expiry{Finding{Severity: j.expires(c), Message: "the CA of the server certificates " + j.validity(c), Steps: new(advice.Do("add a new CA to the trusted ones everywhere, then renew the certificates"))}, c.NotAfter})
 	}
 	return found
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -49,7 +50,7 @@ func (j *volumeJudge) youngClaims() {
 		old, oldServes = append(old, m.Name), oldServes || m.ready()
 	}
 	for _, task := range sortedKeys(restored) {
-		j.find(ClaimYoung, Notice, "", "EtcdMemberTask "+task+" has restored the data of "+strings.Join(restored[task], ", "), "compare it with what clients expect; the volumes from before are kept: kubectl etcdmember archive list "+j.report.Key.Argument()+j.inNamespace())
+		j.find(ClaimYoung, Notice, "", "EtcdMemberTask "+task+" has restored the data of "+strings.Join(restored[task], ", "), advice.Do("compare it with what clients expect; the volumes from before are kept", j.plugin("archive list", j.report.Key.Argument())))
 	}
 	if len(young) == 0 {
 		j.lostVolumes()
@@ -63,32 +64,32 @@ func (j *volumeJudge) youngClaims() {
 	case !copied && len(old) > 0 && !oldServes && len(young) >= model.Quorum(wanted):
 		// Members that start together without data can form a new cluster.
 		kept := strings.Join(old, ", ")
-		j.find(ClaimYoung, Warning, "", message+": it started without data, and "+kept+", which has older data, does not serve", "keep claim and volume of "+kept+": they may hold the only copy. Compare the data that is served with what clients expect")
+		j.find(ClaimYoung, Warning, "", message+": it started without data, and "+kept+", which has older data, does not serve", advice.Do("keep claim and volume of "+kept+": they may hold the only copy. Compare the data that is served with what clients expect"))
 		j.brief("only " + kept + " has data from before " + age(j.Now, last) + " ago")
 	case !copied && len(old) > 0 && len(young) >= model.Quorum(wanted):
 		kept := strings.Join(old, ", ")
-		j.find(ClaimYoung, Warning, "", message+": a quorum started without data at the same time, and only "+kept+" can have kept it", "compare the data with what clients expect: writes that "+kept+" had not received are lost")
+		j.find(ClaimYoung, Warning, "", message+": a quorum started without data at the same time, and only "+kept+" can have kept it", advice.Do("compare the data with what clients expect: writes that "+kept+" had not received are lost"))
 		j.brief("a quorum started without data " + age(j.Now, last) + " ago")
 	case copied || len(old) > 0 || len(young) < wanted:
 		j.copiedData(young, message)
 	case backups && !b.Full.Time.IsZero():
-		j.find(ClaimYoung, Warning, "", message+": it started without data. If it has restored the last backup, later writes are lost", "compare its data with what clients expect, and look for the old volume: "+j.releasedVolumes())
+		j.find(ClaimYoung, Warning, "", message+": it started without data. If it has restored the last backup, later writes are lost", advice.Do("compare its data with what clients expect, and look for the old volume", releasedVolumes()))
 		j.brief("started without its data " + age(j.Now, last) + " ago")
 	case !j.report.Schedule.Value.Last.IsZero() && savedAt(j.report.Schedule.Value) == "":
 		j.find(ClaimYoung, Critical, "", message+": it started without data. CronJob "+j.report.Schedule.Value.CronJob+" may have an older snapshot",
-			"stop what writes to it, suspend that CronJob so that its snapshots stay, and look for the old volume: "+j.releasedVolumes())
+			advice.Do("stop what writes to it, suspend that CronJob so that its snapshots stay, and look for the old volume", releasedVolumes()))
 		j.brief("started without its data " + age(j.Now, last) + " ago")
 	case !j.report.Schedule.Value.Last.IsZero():
 		s := j.report.Schedule.Value
 		j.find(ClaimYoung, Critical, "", message+": it started without data. The last snapshot is "+age(j.Now, s.Last)+" old",
-			"stop what writes to it, and delete nothing. If its old volume is not among the Released ones, restore the snapshot"+j.restore("plan restore", "--from "+savedAt(s)))
+			advice.Lead("stop what writes to it, and delete nothing. If its old volume is not among the Released ones, restore the snapshot", j.restore("plan restore", "--from "+savedAt(s))))
 		j.brief("started without its data " + age(j.Now, last) + " ago")
 	default:
 		backup := "there is no backup"
 		if j.report.Key.Kind != model.KindEtcd {
 			backup = "no backup is known"
 		}
-		j.find(ClaimYoung, Critical, "", message+": it started without data, and "+backup+": what it held before is gone", "stop what writes to it, delete nothing, and look for the old volume: "+j.releasedVolumes())
+		j.find(ClaimYoung, Critical, "", message+": it started without data, and "+backup+": what it held before is gone", advice.Do("stop what writes to it, delete nothing, and look for the old volume", releasedVolumes()))
 		j.brief("started without its data " + age(j.Now, last) + " ago (" + backup + ")")
 	}
 }
@@ -142,11 +143,11 @@ func (j *volumeJudge) copiedData(young []string, message string) {
 	})
 	switch message += ": it started without data"; {
 	case slices.ContainsFunc(j.report.Findings, func(f Finding) bool { return f.Code == ClusterSplit }): // it may serve an empty cluster
-		j.find(ClaimYoung, Notice, "", message, "")
+		j.find(ClaimYoung, Notice, "", message, nil)
 	case unverified:
-		j.find(ClaimYoung, Notice, "", message+", and whether it has caught up with the others is not verified", "check with --live that it has caught up")
+		j.find(ClaimYoung, Notice, "", message+", and whether it has caught up with the others is not verified", askLive("check with --live that it has caught up"))
 	default:
-		j.find(ClaimYoung, Notice, "", message+", and has caught up with the others", "")
+		j.find(ClaimYoung, Notice, "", message+", and has caught up with the others", nil)
 	}
 }
 
@@ -170,9 +171,6 @@ func claimTimes(ms []MemberReport) []time.Time {
 	}
 	return ts
 }
-
-// releasedVolumes is the command that lists volumes whose claim was deleted.
-func (j *volumeJudge) releasedVolumes() string { return "kubectl get pv | grep Released" }
 
 // born is when a member's data began. Zero: unknown.
 func (ca *claimAges) born(m model.Member) time.Time {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -12,14 +13,14 @@ import (
 func (j *podJudge) crashedMember(m *MemberReport) vote {
 	etcd := m.PodState.Value.Etcd
 	reason := cmp.Or(etcd.Reason, "ContainerNotRunning")
-	advice := "read its last log: kubectl logs " + m.Pod + " -c " + etcd.Name + " -p" + j.inNamespace()
+	next := advice.Do("read its last log", j.logs(m.Pod, etcd.Name, "-p"))
 	if !ran(etcd) {
-		advice = "find out why: kubectl describe pod " + m.Pod + j.inNamespace()
+		next = advice.Do("find out why", j.kubectl("describe pod", m.Pod))
 	}
 	if etcd.Last.Reason == outOfMemory {
 		reason = outOfMemory
 	}
-	v := j.down(PodNotRunning, m, reason, "etcd is not running: its container "+j.containerState(etcd), advice)
+	v := j.down(PodNotRunning, m, reason, "etcd is not running: its container "+j.containerState(etcd), next)
 	j.brief("etcd is not running (" + reason + ")")
 	return v
 }
@@ -35,7 +36,7 @@ func ran(c model.Container) bool {
 // pendingPod judges a member whose pod has not started etcd.
 func (j *podJudge) pendingPod(m *MemberReport) vote {
 	pod := m.PodState.Value
-	describe := "kubectl describe pod " + m.Pod + j.inNamespace()
+	describe := j.kubectl("describe pod", m.Pod)
 	i := pod.Init
 	initBlocked := i.Reason != "" && i.Reason != "PodInitializing"
 	if i.Name != "" && (hasExited(i) || i.State == "Running" || initBlocked) {
@@ -44,22 +45,22 @@ func (j *podJudge) pendingPod(m *MemberReport) vote {
 			what, brief = "has been running"+j.lasted(i.Since), " has not finished"
 		}
 		message := fmt.Sprintf("etcd has not started%s: init container %s %s", j.lasted(pod.Created), i.Name, what)
-		advice := "read the init container's log: kubectl logs " + m.Pod + " -c " + i.Name + j.inNamespace()
+		next := advice.Do("read the init container's log", j.logs(m.Pod, i.Name))
 		if !ran(i) {
-			advice = "find out why: " + describe
+			next = advice.Do("find out why", describe)
 		}
-		v := j.down(PodNotRunning, m, "InitContainer", message, advice)
+		v := j.down(PodNotRunning, m, "InitContainer", message, next)
 		j.brief("init container " + i.Name + brief)
 		return v
 	}
 	if c := m.Claim.Value; c.NoNode && pod.Node == "" {
-		where, advice := "on node "+c.Node+", which does not exist", "unless node "+c.Node+" comes back, its data is lost. "+j.recovery.replaceMember(m.Member)
+		where, next := "on node "+c.Node+", which does not exist", advice.Lead("unless node "+c.Node+" comes back, its data is lost. ", j.recovery.replaceMember(m.Member))
 		brief := "node " + c.Node + " of its volume does not exist"
 		if c.Node == "" {
 			brief = "there is no node in " + c.Zone + " for its volume"
-			where, advice = "in "+c.Zone+", which has no node", "add a node there. If there will be none, its data is lost. "+j.recovery.replaceMember(m.Member)
+			where, next = "in "+c.Zone+", which has no node", advice.Lead("add a node there. If there will be none, its data is lost. ", j.recovery.replaceMember(m.Member))
 		}
-		v := j.down(PodNotRunning, m, "VolumeNodeMissing", fmt.Sprintf("its pod has been Pending%s: volume %s can only be used %s", j.lasted(pod.Created), c.Volume, where), advice)
+		v := j.down(PodNotRunning, m, "VolumeNodeMissing", fmt.Sprintf("its pod has been Pending%s: volume %s can only be used %s", j.lasted(pod.Created), c.Volume, where), next)
 		j.brief(brief)
 		return v
 	}
@@ -73,7 +74,7 @@ func (j *podJudge) pendingPod(m *MemberReport) vote {
 	if c := m.Claim.Value; c.Node != "" && pod.Node == "" {
 		message += "; its volume can only be used on node " + c.Node
 	}
-	v := j.down(PodNotRunning, m, reason, "its pod has been Pending"+j.lasted(pod.Created)+because(reason, message)+j.claimTrouble(m.Member), describe)
+	v := j.down(PodNotRunning, m, reason, "its pod has been Pending"+j.lasted(pod.Created)+because(reason, message)+j.claimTrouble(m.Member), advice.Do("", describe))
 	j.brief("its pod is Pending (" + reason + ")")
 	return v
 }
@@ -110,12 +111,12 @@ func (j *podJudge) containersReady() {
 	for _, m := range j.report.Members {
 		if p := m.PodState.Value; p.Gate != "" && p.Ready == "False" && p.ContainersReady == "True" && j.Now.Sub(p.Etcd.Since) > StartGrace {
 			j.find(ContainerNotReady, Warning, m.Name, "readiness gate "+p.Gate+" has kept its pod unready"+j.lasted(p.ReadySince)+", so it gets no clients although etcd is ready",
-				"do not restart etcd; find out why the controller of that gate does not set its condition")
+				advice.Do("do not restart etcd; find out why the controller of that gate does not set its condition"))
 		}
 	}
 	for _, name := range sortedKeys(names) {
 		m := example[name]
-		works, state, option := "is ready", "it "+j.containerState(m.PodState.Value.Other), " -p"
+		works, state, option := "is ready", "it "+j.containerState(m.PodState.Value.Other), "-p"
 		if name != m.PodState.Value.Etcd.Name {
 			state += j.diagnoser.diagnoseContainer(m.Member, m.PodState.Value.Other).evidence(name + state)
 		} else {
@@ -125,11 +126,11 @@ func (j *podJudge) containersReady() {
 			}
 		}
 		message := fmt.Sprintf("container %s has not been ready%s in %s: %s", name, j.lasted(m.PodState.Value.ReadySince), strings.Join(names[name], ", "), state)
-		advice := "do not restart etcd, and read that container's log: kubectl logs " + m.Pod + " -c " + name + option + j.inNamespace()
+		next := advice.Do("do not restart etcd, and read that container's log", j.logs(m.Pod, name, option))
 		if ready == 0 {
-			j.find(ContainerNotReady, Critical, "", "clients are cut off although etcd "+works+", since no pod is ready"+unless+": "+message, advice)
+			j.find(ContainerNotReady, Critical, "", "clients are cut off although etcd "+works+", since no pod is ready"+unless+": "+message, next)
 		} else {
-			j.find(ContainerNotReady, Warning, "", "clients are cut off from some members although etcd "+works+unless+": "+message, advice)
+			j.find(ContainerNotReady, Warning, "", "clients are cut off from some members although etcd "+works+unless+": "+message, next)
 		}
 		j.brief("container " + name + " keeps pods unready: " + strings.Join(names[name], ", "))
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -21,24 +22,26 @@ type curer struct {
 }
 
 // say is a cure that is the same everywhere. $1 stands for what the pattern has picked.
-func say(text string) func(*curer, diagnosis) string {
-	return func(_ *curer, d diagnosis) string { return strings.ReplaceAll(text, "$1", d.detail) }
+func say(text string) func(*curer, diagnosis) advice.Steps {
+	return func(_ *curer, d diagnosis) advice.Steps { return advice.Do(strings.ReplaceAll(text, "$1", d.detail)) }
 }
 
 // inTemplate is a cure by a change of the pod, for which there is no command.
-func inTemplate(change string) func(*curer, diagnosis) string {
-	return func(cu *curer, d diagnosis) string { return cu.editPods(d, say(change)(cu, d)) }
+func inTemplate(change string) func(*curer, diagnosis) advice.Steps {
+	return func(cu *curer, d diagnosis) advice.Steps {
+		return cu.editPods(d, strings.ReplaceAll(change, "$1", d.detail))
+	}
 }
 
 // inStore is a cure for the store of druid's backups.
-func inStore(change string) func(*curer, diagnosis) string {
+func inStore(change string) func(*curer, diagnosis) advice.Steps {
 	return say(change + "; the sidecar tries again by itself, and the volumes must stay")
 }
 
 // certificates is a cure by new certificates.
-func certificates(change string) func(*curer, diagnosis) string {
-	return func(cu *curer, d diagnosis) string {
-		return change + cu.renewal(d) + "; keep all data"
+func certificates(change string) func(*curer, diagnosis) advice.Steps {
+	return func(cu *curer, d diagnosis) advice.Steps {
+		return advice.Do(change + cu.renewal(d) + "; keep all data")
 	}
 }
 
@@ -67,21 +70,21 @@ func (cu *curer) renewal(d diagnosis) string {
 }
 
 // reach is the cure for a member that lacks its peers. If these do not run, nothing is wrong with it.
-func reach(otherwise string) func(*curer, diagnosis) string {
-	return func(cu *curer, d diagnosis) string {
-		return cmp.Or(cu.waitsForOthers(d), otherwise+"; keep all volumes")
+func reach(otherwise string) func(*curer, diagnosis) advice.Steps {
+	return func(cu *curer, d diagnosis) advice.Steps {
+		return advice.Do(cmp.Or(cu.waitsForOthers(d), otherwise+"; keep all volumes"))
 	}
 }
 
 // publishNames is for names of members that do not resolve. By default a Service has only those of ready pods, and etcd needs them to become ready.
-func (cu *curer) publishNames(d diagnosis) string {
+func (cu *curer) publishNames(d diagnosis) advice.Steps {
 	const dns = "check the cluster's DNS and domain, and "
 	if service := cu.report.Access.Service; service != "" && cu.report.Key.Kind == model.KindStatefulSet && cu.waitsForOthers(d) == "" {
 		change, fields := dns+"let the headless Service publish pods that are not ready", ""
 		if d.detail != "" { // Bitnami's script counts the addresses
 			change, fields = "let the headless Service have one address for each pod, ready or not", `,"ipFamilyPolicy":"SingleStack"`
 		}
-		return "keep all volumes; " + change + ": kubectl patch service " + service + cu.inNamespace() + ` -p '{"spec":{"publishNotReadyAddresses":true` + fields + `}}'`
+		return advice.Do("keep all volumes; "+change, cu.kubectl("patch service", service).With("-p", `{"spec":{"publishNotReadyAddresses":true`+fields+`}}`))
 	}
 	return reach(dns+"that the headless Service exists with publishNotReadyAddresses: true")(cu, d)
 }
@@ -95,31 +98,27 @@ func (cu *curer) waitsForOthers(d diagnosis) string {
 }
 
 // deleteAlike is the command that recreates the pods which fail for a cause.
-func (cu *curer) deleteAlike(d diagnosis) string {
-	command := "kubectl delete pod"
-	for _, m := range cu.diagnoser.alike(d) {
-		command += " " + m.Pod
-	}
-	return command + cu.inNamespace()
+func (cu *curer) deleteAlike(d diagnosis) advice.Command {
+	return cu.deletePods(cu.diagnoser.alike(d)...)
 }
 
 // elsewhereDefined completes a change with where to make it, if that is not the StatefulSet. Empty: it is.
-func (cu *curer) elsewhereDefined(d diagnosis, change string) string {
+func (cu *curer) elsewhereDefined(d diagnosis, change string) advice.Steps {
 	switch owner, p := cu.report.Set.Value.Owner, d.member.PodState.Value; {
 	case cu.onHosts():
-		return change + ", on " + nodeOf(d.member) + ", in " + cu.hostSettings()
+		return advice.Do(change + ", on " + nodeOf(d.member) + ", in " + cu.hostSettings())
 	case p.EmptyDir && beenReady(p) && !cu.othersReady(d) && !cu.diagnoser.dataGone(d.member):
-		return change + ", but first copy its emptyDir on node " + p.Node + ": a new pod loses the data"
+		return advice.Do(change + ", but first copy its emptyDir on node " + p.Node + ": a new pod loses the data")
 	case cu.report.Unmanaged != "" || cu.report.NoSet:
-		return change + ", where pod " + d.member.Pod + " is defined; restart no other pod"
+		return advice.Do(change + ", where pod " + d.member.Pod + " is defined; restart no other pod")
 	case cu.report.Key.Kind == model.KindEtcd:
-		return change + ", in the Etcd, and have druid apply it: " + cu.advisor.annotate(askReconcile)
+		return advice.Do(change+", in the Etcd, and have druid apply it", cu.advisor.annotate(askReconcile))
 	case owner != "":
-		return change + ", in " + owner + ", which manages the StatefulSet; restart no other pod"
+		return advice.Do(change + ", in " + owner + ", which manages the StatefulSet; restart no other pod")
 	case cu.onEmptyDir() && cu.othersReady(d):
-		return change + ", but only after you have saved a snapshot: a new template replaces the pods, and their data is on an emptyDir"
+		return advice.Do(change + ", but only after you have saved a snapshot: a new template replaces the pods, and their data is on an emptyDir")
 	default:
-		return ""
+		return nil
 	}
 }
 
@@ -128,34 +127,34 @@ func (cu *curer) othersReady(d diagnosis) bool {
 }
 
 // editPods says how to make a change so that only the failing pods restart.
-func (cu *curer) editPods(d diagnosis, change string) string {
-	if advice := cu.elsewhereDefined(d, change); advice != "" {
-		return advice
+func (cu *curer) editPods(d diagnosis, change string) advice.Steps {
+	if next := cu.elsewhereDefined(d, change); next != nil {
+		return next
 	}
-	set, name := cu.report.Set.Value, cu.report.Key.Name+cu.inNamespace()
+	set, name := cu.report.Set.Value, cu.report.Key.Name
 	switch revision := d.member.PodState.Value.RevisionHash; {
 	case revision != "" && set.UpdateRevision != "" && revision != set.UpdateRevision:
-		return change + "; if the template has that now, delete only the failing pods: " + cu.deleteAlike(d)
+		return advice.Do(change+"; if the template has that now, delete only the failing pods", cu.deleteAlike(d))
 	case set.CurrentRevision != set.UpdateRevision && cu.othersReady(d):
-		return change + ". Delete no other pod; to go back: kubectl rollout undo statefulset " + name + " && " + cu.deleteAlike(d)
-	case cu.othersReady(d) && cu.advisor.onDelete() != "":
-		return change + ", under updateStrategy OnDelete, so that healthy members do not restart; then: " + cu.deleteAlike(d)
+		return advice.Do(change+". Delete no other pod; to go back", cu.kubectl("rollout undo statefulset", name), cu.deleteAlike(d))
+	case cu.othersReady(d) && !cu.advisor.onDelete().IsZero():
+		return advice.Do(change+", under updateStrategy OnDelete, so that healthy members do not restart; then", cu.deleteAlike(d))
 	default:
-		return change + ": kubectl edit statefulset " + name + " && " + cu.deleteAlike(d)
+		return advice.Do(change, cu.kubectl("edit statefulset", name), cu.deleteAlike(d))
 	}
 }
 
 // patchPods continues advice with the command that changes the template's pod by a patch, and restarts only the failing pods.
-func (cu *curer) patchPods(d diagnosis, patch string) string {
+func (cu *curer) patchPods(d diagnosis, patch string) advice.Steps {
 	note, strategy := "", ""
-	if cu.advisor.onDelete() != "" && cu.othersReady(d) {
+	if !cu.advisor.onDelete().IsZero() && cu.othersReady(d) {
 		note, strategy = " (sets OnDelete, to spare the others)", `"updateStrategy":{"type":"OnDelete","rollingUpdate":null},`
 	}
-	return note + fmt.Sprintf(`: kubectl patch statefulset %s -p '{"spec":{%s"template":{"spec":{%s}}}}' && %s`, cu.report.Key.Name+cu.inNamespace(), strategy, patch, cu.deleteAlike(d))
+	return advice.Do(note, cu.patchSet(fmt.Sprintf(`{"spec":{%s"template":{"spec":{%s}}}}`, strategy, patch)), cu.deleteAlike(d))
 }
 
 // patchContainer is patchPods for fields of the failing container.
-func (cu *curer) patchContainer(d diagnosis, fields string) string {
+func (cu *curer) patchContainer(d diagnosis, fields string) advice.Steps {
 	list := "containers"
 	if d.container.Name == d.member.PodState.Value.Init.Name {
 		list = "initContainers"
@@ -163,22 +162,22 @@ func (cu *curer) patchContainer(d diagnosis, fields string) string {
 	return cu.patchPods(d, fmt.Sprintf(`%q:[{"name":%q,%s}]`, list, d.container.Name, fields))
 }
 
-func (cu *curer) pullImage(d diagnosis) string {
+func (cu *curer) pullImage(d diagnosis) advice.Steps {
 	const change = "correct the image or its pull secret, or let the node reach the registry"
-	if cu.elsewhereDefined(d, "") != "" {
-		return change + "; the registry's answer is in: kubectl describe pod " + d.member.Pod + cu.inNamespace()
+	if cu.elsewhereDefined(d, "") != nil {
+		return advice.Do(change+"; the registry's answer is in", cu.kubectl("describe pod", d.member.Pod))
 	}
 	return cu.editPods(d, change)
 }
 
-func (cu *curer) legacyImage(d diagnosis) string {
+func (cu *curer) legacyImage(d diagnosis) advice.Steps {
 	image := "docker.io/bitnamilegacy/" + d.detail
 	change := "use " + image + ", which gets no updates, or a copy of your own"
-	return cmp.Or(cu.elsewhereDefined(d, change), change+cu.patchContainer(d, fmt.Sprintf(`"image":%q`, image)))
+	return cu.elsewhereDefined(d, change).Or(advice.Lead(change, cu.patchContainer(d, fmt.Sprintf(`"image":%q`, image))))
 }
 
 // raiseMemory is for a container that is killed for memory.
-func (cu *curer) raiseMemory(d diagnosis) string {
+func (cu *curer) raiseMemory(d diagnosis) advice.Steps {
 	c, more := d.container, "2Gi"
 	if c.MemoryLimit > 0 {
 		more = quantity(2 * c.MemoryLimit)
@@ -187,54 +186,54 @@ func (cu *curer) raiseMemory(d diagnosis) string {
 	case c.Name == d.member.PodState.Value.Etcd.Name && (c.MemoryLimit > 0 || cu.report.Unmanaged == ""):
 		return cu.advisor.moreMemory(d.member)
 	case cu.report.Key.Kind == model.KindEtcd:
-		return fmt.Sprintf(`give it more memory, in spec.backup.resources: kubectl patch etcd %s --type merge -p '{"spec":{"backup":{"resources":{"limits":{"memory":%q}}}}}' && %s`,
-			cu.report.Key.Name+cu.inNamespace(), more, cu.advisor.annotate(askReconcile))
+		patch := fmt.Sprintf(`{"spec":{"backup":{"resources":{"limits":{"memory":%q}}}}}`, more)
+		return advice.Do("give it more memory, in spec.backup.resources", cu.kubectl("patch etcd", cu.report.Key.Name).With("--type merge -p", patch), cu.advisor.annotate(askReconcile))
 	case c.MemoryLimit == 0:
-		return "it has no memory limit, so " + nodeOf(d.member) + " is short of memory: give that more, or move other pods away"
+		return advice.Do("it has no memory limit, so " + nodeOf(d.member) + " is short of memory: give that more, or move other pods away")
 	}
 	change := "raise the memory limit of container " + c.Name
-	return cmp.Or(cu.elsewhereDefined(d, change), change+cu.patchContainer(d, fmt.Sprintf(`"resources":{"limits":{"memory":%q}}`, more)))
+	return cu.elsewhereDefined(d, change).Or(advice.Lead(change, cu.patchContainer(d, fmt.Sprintf(`"resources":{"limits":{"memory":%q}}`, more))))
 }
 
 // underQuota is for a database that has reached its quota.
-func (cu *curer) underQuota(d diagnosis) string {
+func (cu *curer) underQuota(d diagnosis) advice.Steps {
 	if d.container.State != "Running" && d.killedBy == "" {
 		return cu.advisor.freeSpace(d.member)
 	}
-	return "compact, defragment and disarm the alarm" + cu.advisor.defragment("--compact --disarm", "")
+	return advice.Lead("compact, defragment and disarm the alarm", cu.advisor.defragment("--compact --disarm", nil))
 }
 
-func (cu *curer) moreRoom(d diagnosis) string { return cu.advisor.growVolume(d.member) }
+func (cu *curer) moreRoom(d diagnosis) advice.Steps { return cu.advisor.growVolume(d.member) }
 
-func (cu *curer) fasterDisk(d diagnosis) string { return cu.advisor.fasterDisk(d.member) }
+func (cu *curer) fasterDisk(d diagnosis) advice.Steps { return cu.advisor.fasterDisk(d.member) }
 
 // freePort offers no other port: peers and clients know this one.
-func (cu *curer) freePort(d diagnosis) string {
-	return "on " + nodeOf(d.member) + ", stop what listens on " + d.detail + ", often an older etcd (ss -ltnp shows it); keep the data and the ports"
+func (cu *curer) freePort(d diagnosis) advice.Steps {
+	return advice.Do("on " + nodeOf(d.member) + ", stop what listens on " + d.detail + ", often an older etcd (ss -ltnp shows it); keep the data and the ports")
 }
 
 // remount is for storage that fails. The data may be sound.
-func (cu *curer) remount(d diagnosis) string {
+func (cu *curer) remount(d diagnosis) advice.Steps {
 	p := d.member.PodState.Value
 	check := "check that the directory is on a writable volume, and repair the storage (see the kernel log of " + nodeOf(d.member) + ")"
 	if cu.report.Unmanaged != "" || cu.report.NoSet || p.EmptyDir || d.member.Unclaimed {
-		return check
+		return advice.Do(check)
 	}
-	if cu.servesWithout(d.member) && cu.size() > 2 && !d.container.LeavesOnStop && cu.recovery.keepOnlyCopy(d.member) == "" {
-		return check + "; or give it a new volume" + cu.advisor.replace(d.member)
+	if cu.servesWithout(d.member) && cu.size() > 2 && !d.container.LeavesOnStop && cu.recovery.keepOnlyCopy(d.member) == nil {
+		return advice.Lead(check+"; or give it a new volume", cu.advisor.replace(d.member))
 	}
-	return check + ", and keep the claim; then mount it again: " + cu.deleteAlike(d)
+	return advice.Do(check+", and keep the claim; then mount it again", cu.deleteAlike(d))
 }
 
 // ownVolume is for a volume that the container's user may not write to.
-func (cu *curer) ownVolume(d diagnosis) string {
+func (cu *curer) ownVolume(d diagnosis) advice.Steps {
 	p, c := d.member.PodState.Value, d.container
 	user := "the container's user"
 	if c.User != 0 {
 		user = fmt.Sprint("user ", c.User)
 	}
 	if c.Name != p.Etcd.Name && strings.Contains(d.quote.Text, "chown") {
-		return "the storage forbids chown, as NFS with root_squash does: set the volume's owner on the storage server, and leave out container " + c.Name
+		return advice.Do("the storage forbids chown, as NFS with root_squash does: set the volume's owner on the storage server, and leave out container " + c.Name)
 	}
 	chown := "make " + user + " the owner of the volume (chown -R"
 	if c.Bitnami {
@@ -242,106 +241,106 @@ func (cu *curer) ownVolume(d diagnosis) string {
 	}
 	switch chown += ")"; {
 	case cu.onHosts():
-		return "on " + nodeOf(d.member) + ", let " + user + " write to " + path.Dir(d.detail+"/") + ": check its owner (chown -R) and its SELinux label"
+		return advice.Do("on " + nodeOf(d.member) + ", let " + user + " write to " + path.Dir(d.detail+"/") + ": check its owner (chown -R) and its SELinux label")
 	case p.FSGroup != 0:
-		return chown + ": this storage ignores fsGroup, as NFS and hostPath do. The pods then start by themselves"
-	case c.User == 0 || cu.elsewhereDefined(d, "") != "":
-		return chown + ", or set securityContext.fsGroup"
+		return advice.Do(chown + ": this storage ignores fsGroup, as NFS and hostPath do. The pods then start by themselves")
+	case c.User == 0 || cu.elsewhereDefined(d, "") != nil:
+		return advice.Do(chown + ", or set securityContext.fsGroup")
 	default:
-		return "set fsGroup, or on NFS and hostPath " + chown + cu.patchPods(d, fmt.Sprintf(`"securityContext":{"fsGroup":%d}`, c.User))
+		return advice.Lead("set fsGroup, or on NFS and hostPath "+chown, cu.patchPods(d, fmt.Sprintf(`"securityContext":{"fsGroup":%d}`, c.User)))
 	}
 }
 
-func (cu *curer) ownAddress(d diagnosis) string {
+func (cu *curer) ownAddress(d diagnosis) advice.Steps {
 	if cu.onHosts() {
-		return "give " + nodeOf(d.member) + " the address of " + d.detail + " back; or put its new one into etcd's manifest, its certificates and its peer URL ('etcdctl member update'). Keep the data"
+		return advice.Do("give " + nodeOf(d.member) + " the address of " + d.detail + " back; or put its new one into etcd's manifest, its certificates and its peer URL ('etcdctl member update'). Keep the data")
 	}
 	return cu.editPods(d, "listen on 0.0.0.0 or the pod's own IP, and not on "+d.detail)
 }
 
-func (cu *curer) compareHashes(d diagnosis) string {
+func (cu *curer) compareHashes(d diagnosis) advice.Steps {
 	if d.quote.Level == model.LogFatal && cu.servesWithout(d.member) {
 		return cu.rejoin(d) // it has compared itself with them
 	}
-	return "compare the hashes before you replace a member or disarm the alarm" + cu.connect("doctor", "--hash")
+	return advice.Lead("compare the hashes before you replace a member or disarm the alarm", cu.connect("doctor", "--hash"))
 }
 
 // newData is for a member that will never serve with what is on its volume. Where that comes from depends on the others.
-func (cu *curer) newData(d diagnosis) string {
+func (cu *curer) newData(d diagnosis) advice.Steps {
 	m := d.member
 	left := cu.others(m, func(o model.Member) bool { return !cu.diagnoser.dataGone(o) && !cu.diagnoser.diagnose(o).is(unusable) })
 	voters := cu.size() - len(cu.others(model.Member{}, func(o model.Member) bool { return cu.diagnoser.diagnose(o).name == causeRemoved }))
 	switch {
 	case cu.servesWithout(m):
 		return cu.rejoin(d)
-	case cu.recovery.askOthers() != "":
+	case cu.recovery.askOthers() != nil:
 		return cu.recovery.askOthers()
 	case cu.size() == 1 && cu.onHosts():
 		return cu.recovery.restoreHost(m)
 	case cu.size() == 1 && d.name != "DataDamaged":
 		return cu.editPods(d, "keep its volume; for a single member, --initial-cluster must name only itself, and --initial-cluster-state be new")
 	case len(left) > 0 && len(left) >= model.Quorum(voters):
-		return "keep all volumes, and first bring back " + names(left) + "; only when they serve, replace this member"
+		return advice.Do("keep all volumes, and first bring back " + names(left) + "; only when they serve, replace this member")
 	case cu.onHosts():
 		return cu.recovery.regainQuorum()
-	case cu.onEmptyDir() && cu.recovery.rebuild() != "":
+	case cu.onEmptyDir() && cu.recovery.rebuild() != nil:
 		return cu.recovery.rebuild()
 	case cu.report.Unmanaged != "" || cu.report.NoSet:
-		return "no quorum can come back: keep a copy of each member's data, and start a new cluster from the newest sound one, or from a snapshot (etcdutl snapshot restore)"
+		return advice.Do("no quorum can come back: keep a copy of each member's data, and start a new cluster from the newest sound one, or from a snapshot (etcdutl snapshot restore)")
 	case cu.size() == 1:
-		return "no other member has the data, so " + cu.restoreOnly(m, "restore")
+		return advice.Lead("no other member has the data, so ", cu.restoreOnly(m, "restore"))
 	default:
-		return "no quorum can come back, so delete no claim, and restore the newest data that is left" + cu.restore("restore", "")
+		return advice.Lead("no quorum can come back, so delete no claim, and restore the newest data that is left", cu.restore("restore", ""))
 	}
 }
 
 // rejoin gives a member the data of the others, which serve.
-func (cu *curer) rejoin(d diagnosis) string {
+func (cu *curer) rejoin(d diagnosis) advice.Steps {
 	const futile = "restarts do not help: "
 	m, p := d.member, d.member.PodState.Value
 	switch {
-	case cu.recovery.keepOnlyCopy(m) != "":
+	case cu.recovery.keepOnlyCopy(m) != nil:
 		return cu.recovery.keepOnlyCopy(m)
 	case cu.onHosts():
-		return futile + cu.recovery.rejoinHost(m)
+		return advice.Lead(futile, cu.recovery.rejoinHost(m))
 	}
-	broken := slices.DeleteFunc(cu.diagnoser.alike(d), func(o model.Member) bool { return cu.recovery.keepOnlyCopy(o) != "" || cu.replaceRefused(o) != "" })
+	broken := slices.DeleteFunc(cu.diagnoser.alike(d), func(o model.Member) bool { return cu.recovery.keepOnlyCopy(o) != nil || cu.replaceRefused(o) != "" })
 	switch refused := cu.replaceRefused(m) != ""; {
-	case runsHook(m) && !refused && cu.elsewhereDefined(d, "") == "":
+	case runsHook(m) && !refused && cu.elsewhereDefined(d, "") == nil:
 		hook := "turn off the preStop hook that removes members"
 		if p.Etcd.Bitnami {
 			hook += " (chart value removeMemberOnContainerTermination)"
 		}
 		d.container = p.Etcd
 		first := strings.Join(append(cu.beforeEviction(), hook), ", ")
-		return futile + first + ", and add it again with new data" + cu.patchContainer(d, `"lifecycle":null`) + cu.advisor.thenReplace(broken)
+		return advice.Lead(futile+first+", and add it again with new data", cu.advisor.thenReplace(cu.patchContainer(d, `"lifecycle":null`), broken))
 	case refused, runsHook(m), len(broken) == 0, cu.report.Key.Kind == model.KindEtcd:
 		broken = []model.Member{m}
 	}
-	return futile + "add it again with new data" + cu.advisor.replace(broken...)
+	return advice.Lead(futile+"add it again with new data", cu.advisor.replace(broken...))
 }
 
 // oneCluster is for members of different clusters. Those that serve can be the new, empty one.
-func (cu *curer) oneCluster(d diagnosis) string {
+func (cu *curer) oneCluster(d diagnosis) advice.Steps {
 	switch m := d.member; {
-	case cu.recovery.keepOnlyCopy(m) != "":
+	case cu.recovery.keepOnlyCopy(m) != nil:
 		return cu.recovery.keepOnlyCopy(m)
 	case !m.PodState.Value.Etcd.Ready && cu.servesWithout(m):
 		return cu.rejoin(d)
 	default:
-		return "delete nothing until you know which cluster has the real data, then replace the members of the other; " + cu.advisor.compareMembers()
+		return advice.Do("delete nothing until you know which cluster has the real data, then replace the members of the other").Then(cu.advisor.compareMembers())
 	}
 }
 
-func (cu *curer) clearMemberList(d diagnosis) string {
+func (cu *curer) clearMemberList(d diagnosis) advice.Steps {
 	if !cu.servesWithout(d.member) {
-		return cmp.Or(cu.waitsForOthers(d), "first bring the other members back; keep all volumes")
+		return advice.Do(cmp.Or(cu.waitsForOthers(d), "first bring the other members back; keep all volumes"))
 	}
-	return "bring back the members that are down, and remove entries that are left over ('etcdctl member remove'); this names them" + cu.connect("doctor", "--live")
+	return advice.Lead("bring back the members that are down, and remove entries that are left over ('etcdctl member remove'); this names them", cu.connect("doctor", "--live"))
 }
 
 // somethingToJoin is for a member without data that is told to join a cluster.
-func (cu *curer) somethingToJoin(d diagnosis) string {
+func (cu *curer) somethingToJoin(d diagnosis) advice.Steps {
 	switch all := len(cu.diagnoser.alike(d)) >= cu.size(); {
 	case all && !cu.onHosts() && !slices.ContainsFunc(cu.report.Cluster.Members, func(m model.Member) bool { return beenReady(m.PodState.Value) }):
 		setting := "--initial-cluster-state=new"
@@ -352,26 +351,26 @@ func (cu *curer) somethingToJoin(d diagnosis) string {
 	case cu.provenWithout(d.member) && len(cu.diagnoser.alike(d)) > 1:
 		return cu.rejoin(d) // Bitnami's script waits for a majority of the replicas, and not of the members
 	case cu.servesWithout(d.member):
-		return "the others serve, so let it reach them: check DNS, network policies, and the peer URLs in its --initial-cluster; keep their volumes"
+		return advice.Do("the others serve, so let it reach them: check DNS, network policies, and the peer URLs in its --initial-cluster; keep their volumes")
 	default:
 		return cu.newData(d)
 	}
 }
 
-func (cu *curer) backupFails(d diagnosis) string {
+func (cu *curer) backupFails(d diagnosis) advice.Steps {
 	if cu.servesWithout(d.member) {
 		return cu.rejoin(d)
 	}
-	return "keep the volume and the bucket, and find the snapshot that is damaged or missing: kubectl etcdmember backup verify " + cu.report.Key.Argument() + cu.inNamespace()
+	return advice.Do("keep the volume and the bucket, and find the snapshot that is damaged or missing", cu.plugin("backup verify", cu.report.Key.Argument()))
 }
 
 // brokenProbe matches the output of a probe that fails whether etcd serves or not.
 const brokenProbe = `(?i)not found|no such file|permission denied|statuscode: 4\d\d|unknown (?:flag|command)`
 
 // patientProbe is for a container that a probe ends, and whose log shows no reason for that.
-func (cu *curer) patientProbe(d diagnosis) string {
-	if advice := cu.waitsForOthers(d); advice != "" {
-		return advice
+func (cu *curer) patientProbe(d diagnosis) advice.Steps {
+	if next := cu.waitsForOthers(d); next != "" {
+		return advice.Do(next)
 	}
 	for _, e := range d.member.Events {
 		if strings.HasPrefix(strings.ToLower(e.Message), d.detail+" probe") && compiled(brokenProbe).MatchString(e.Message) {
@@ -387,9 +386,9 @@ func (cu *curer) patientProbe(d diagnosis) string {
 	case c.StartupProbe == "" || killedAfterStart:
 		change, fields = "find out what stalls it (disk, CPU), and make the liveness probe more patient", `"livenessProbe":{"failureThreshold":30,"timeoutSeconds":15}`
 	}
-	return cmp.Or(cu.elsewhereDefined(d, change), change+cu.patchContainer(d, fields))
+	return cu.elsewhereDefined(d, change).Or(advice.Lead(change, cu.patchContainer(d, fields)))
 }
 
-func (cu *curer) whoStops(d diagnosis) string {
-	return "etcd and its data are sound: read the kubelet's log on " + nodeOf(d.member) + ". If other pods restart too, give kubelet and containerd the same cgroup driver (SystemdCgroup = true)"
+func (cu *curer) whoStops(d diagnosis) advice.Steps {
+	return advice.Do("etcd and its data are sound: read the kubelet's log on " + nodeOf(d.member) + ". If other pods restart too, give kubelet and containerd the same cgroup driver (SystemdCgroup = true)")
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -22,11 +23,11 @@ func (j *databaseJudge) database(m *MemberReport) {
 	if c := m.DataCorrupt.Value; c.Status == "True" {
 		m.set(MemberUnhealthy, string(DataCorrupt), cmp.Or(c.Message, "data is corrupt"))
 		j.corruptFound = true
-		advice := "replace its volume while the others hold quorum"
+		next := advice.Do("replace its volume while the others hold quorum")
 		if j.report.Wanted.Or(0) == 1 {
-			advice = "no other member has the data, so " + j.restoreOnly(m.Member, "plan restore")
+			next = advice.Lead("no other member has the data, so ", j.restoreOnly(m.Member, "plan restore"))
 		}
-		j.find(DataCorrupt, Critical, m.Name, "data is corrupt: "+cmp.Or(c.Message, "no details were published"), advice)
+		j.find(DataCorrupt, Critical, m.Name, "data is corrupt: "+cmp.Or(c.Message, "no details were published"), next)
 	}
 	size, sizeKnown := m.DBSize.Get()
 	quota, quotaKnown := m.DBSizeQuota.Get()
@@ -38,7 +39,7 @@ func (j *databaseJudge) database(m *MemberReport) {
 				message += "; the volume has too little free space to defragment"
 			}
 		}
-		j.find(DatabaseNearQuota, Warning, m.Name, message, "compact and defragment, or "+j.advisor.changeTemplate(j.advisor.raiseQuota())+j.advisor.seeUsage(m.Member))
+		j.find(DatabaseNearQuota, Warning, m.Name, message, advice.Lead("compact and defragment, or ", j.advisor.changeTemplate(j.advisor.raiseQuota())).Then(j.advisor.seeUsage(m.Member)))
 	}
 }
 
@@ -70,7 +71,7 @@ func (j *databaseJudge) revisions() {
 				parts = append(parts, fmt.Sprintf("%s: %d", strings.Join(names, ", "), revision))
 			}
 			slices.Sort(parts)
-			j.find(RevisionsDiffer, Notice, "", fmt.Sprintf("members have different revisions at raft index %d: %s", p.applied, strings.Join(parts, "; ")), "compare their data: add --hash")
+			j.find(RevisionsDiffer, Notice, "", fmt.Sprintf("members have different revisions at raft index %d: %s", p.applied, strings.Join(parts, "; ")), advice.Do("compare their data: add --hash"))
 		}
 	}
 }
@@ -86,7 +87,7 @@ func (j *databaseJudge) hashes() {
 		if h == nil {
 			if err := m.Live.Value.HashErr; err != "" {
 				asked++
-				j.find(HashesNotCompared, Notice, m.Name, "no hash of its keys: "+err, "")
+				j.find(HashesNotCompared, Notice, m.Name, "no hash of its keys: "+err, nil)
 			}
 			continue
 		}
@@ -98,7 +99,7 @@ func (j *databaseJudge) hashes() {
 		groups[p][h.Hash] = append(groups[p][h.Hash], m.Name)
 	}
 	if len(groups) > 1 {
-		j.find(HashesNotCompared, Notice, "", "hashes can't be compared: members were hashed at different revisions, or compacted at different ones", "run it again in a minute")
+		j.find(HashesNotCompared, Notice, "", "hashes can't be compared: members were hashed at different revisions, or compacted at different ones", advice.Do("run it again in a minute"))
 	}
 	points := slices.SortedFunc(maps.Keys(groups), func(a, b point) int {
 		return cmp.Or(cmp.Compare(a.revision, b.revision), cmp.Compare(a.compacted, b.compacted))
@@ -124,25 +125,25 @@ func (j *databaseJudge) hashes() {
 }
 
 // hashAdvice says what to do about different data. Two against one is a hint; one against one is none.
-func (j *databaseJudge) hashAdvice(by map[uint32][]string) string {
+func (j *databaseJudge) hashAdvice(by map[uint32][]string) advice.Steps {
 	most, total := 0, 0
 	for _, names := range by {
 		most, total = max(most, len(names)), total+len(names)
 	}
 	keep := "copy the data of every member, and replace none until you know which data is right"
 	if 2*most > total {
-		advice := keep + "; most likely it is the majority's. Then replace the members that differ, one at a time, while the others hold quorum"
+		next := keep + "; most likely it is the majority's. Then replace the members that differ, one at a time, while the others hold quorum"
 		differ := j.others(model.Member{}, func(m model.Member) bool {
 			h := m.Live.Value.Hash
 			return h != nil && slices.Contains(by[h.Hash], m.Name) && len(by[h.Hash]) < most
 		})
 		switch {
 		case j.onHosts():
-			return advice + j.advisor.hosts().Repairs().Rejoin(j.advisor.host(differ[0])).String()
+			return advice.Lead(next, j.advisor.hosts().Rejoin(j.advisor.host(differ[0])))
 		case safety.KnownBad(versionOf(differ[0])) != "": // a task makes its exception only for a member that is down
-			return advice + j.advisor.rejoinPod(differ[0]).String()
+			return advice.Lead(next, j.advisor.rejoinPod(differ[0]))
 		}
-		return advice + j.advisor.replace(differ[0])
+		return advice.Lead(next, j.advisor.replace(differ[0]))
 	}
-	return keep + "; no majority agrees"
+	return advice.Do(keep + "; no majority agrees")
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -34,7 +35,7 @@ func alwaysUnready(p model.Pod) bool {
 }
 
 // rebuild is the advice for a cluster that has lost the data of so many members that no quorum can come back. Empty: it can.
-func (rv *recovery) rebuild() string {
+func (rv *recovery) rebuild() advice.Steps {
 	members := rv.report.Cluster.Members
 	wanted := rv.report.Wanted.Or(len(members))
 	var left []model.Member
@@ -45,24 +46,24 @@ func (rv *recovery) rebuild() string {
 	}
 	switch {
 	case len(left) == 0 && rv.diagnoser.allPodsKnown():
-		return "No member has its data: restore a backup to a new cluster"
+		return advice.Do("No member has its data: restore a backup to a new cluster")
 	case !rv.report.PodsRead, wanted == 0, len(left) >= model.Quorum(wanted), rv.provenWithout(model.Member{}):
-		return ""
+		return nil
 	case len(left) == 0:
-		return "No member has its data: restore a backup to a new cluster"
+		return advice.Do("No member has its data: restore a backup to a new cluster")
 	}
 	if !rv.onEmptyDir() {
-		return "No quorum can come back without it, so restore the newest data that is left" + rv.restore("restore", "")
+		return advice.Lead("No quorum can come back without it, so restore the newest data that is left", rv.restore("restore", ""))
 	}
-	return "Delete and restart no pod. No quorum can come back, since only " + names(left) + " has data: save it, to start a new cluster from that file (etcdutl snapshot restore): " + rv.advisor.saveSnapshot(left[0])
+	return advice.Do("Delete and restart no pod. No quorum can come back, since only "+names(left)+" has data: save it, to start a new cluster from that file (etcdutl snapshot restore)", rv.advisor.saveSnapshot(left[0]))
 }
 
 // orRebuild is the advice, unless data on emptyDirs is lost and no quorum can come back.
-func (rv *recovery) orRebuild(advice string) string {
-	if rebuild := rv.rebuild(); rebuild != "" && rv.onEmptyDir() {
+func (rv *recovery) orRebuild(next advice.Steps) advice.Steps {
+	if rebuild := rv.rebuild(); rebuild != nil && rv.onEmptyDir() {
 		return rebuild
 	}
-	return advice
+	return next
 }
 
 func names(ms []model.Member) string {
@@ -78,12 +79,12 @@ func (j *volumeJudge) unclaimed(members []string) {
 	list := strings.Join(members, ", ")
 	if !j.onEmptyDir() {
 		j.find(DataWithoutClaim, Notice, "", "no claim holds the data of "+list+": unless it is on the node's own disk, it is lost with the pod",
-			"keep each pod on its node, and save snapshots until the data is on a claim"+prefixed(": ", j.advisor.saveAny()))
+			advice.Do("keep each pod on its node, and save snapshots until the data is on a claim", j.advisor.saveAny()))
 		return
 	}
 	const keep = "delete and restart no pod, and drain no node"
 	if lost, how := j.allReplaced(); !lost.IsZero() {
-		j.find(DataWithoutClaim, Critical, "", "the data of "+list+" was on an emptyDir, and was lost when "+how+j.ago(lost), "stop what writes to the cluster, and restore a backup; then move the data to a claim")
+		j.find(DataWithoutClaim, Critical, "", "the data of "+list+" was on an emptyDir, and was lost when "+how+j.ago(lost), advice.Do("stop what writes to the cluster, and restore a backup; then move the data to a claim"))
 		j.brief("lost its data" + j.ago(lost) + " (it was on an emptyDir)")
 		return
 	}
@@ -95,11 +96,11 @@ func (j *volumeJudge) unclaimed(members []string) {
 		message += ", and the member then can't rejoin by itself"
 	}
 	if j.report.Unmanaged != "" && !slices.ContainsFunc(j.report.Members, func(m MemberReport) bool { return m.ready() || !alwaysUnready(m.PodState.Value) }) {
-		j.find(DataWithoutClaim, Notice, "", message+"; it has never been ready, so it has nothing to lose yet", "give it a claim before clients use it")
+		j.find(DataWithoutClaim, Notice, "", message+"; it has never been ready, so it has nothing to lose yet", advice.Do("give it a claim before clients use it"))
 		return
 	}
 	if !slices.ContainsFunc(j.report.Members, func(m MemberReport) bool { return !m.ready() }) {
-		save := "first save a snapshot, and " + keep + " until the data is on a claim" + prefixed(": ", j.advisor.saveAny())
+		save := advice.Do("first save a snapshot, and "+keep+" until the data is on a claim", j.advisor.saveAny())
 		switch threat := j.threat(); {
 		case threat != "":
 			j.find(DataWithoutClaim, Critical, "", threat+": "+message, save)
@@ -122,11 +123,13 @@ func (j *volumeJudge) unclaimed(members []string) {
 	default:
 		message = "only " + names(left) + " still have the data, on an emptyDir: it is lost with the pod"
 	}
-	advice := j.recovery.rebuild()
-	if advice == "" {
-		advice = keep + prefixed(". First save the data that is left: ", j.advisor.saveAny())
+	next := j.recovery.rebuild()
+	if save := j.advisor.saveAny(); next == nil {
+		if next = advice.Do(keep); !save.IsZero() {
+			next = next.Do("First save the data that is left", save)
+		}
 	}
-	j.find(DataWithoutClaim, Critical, "", message, advice)
+	j.find(DataWithoutClaim, Critical, "", message, next)
 	j.brief("data is on an emptyDir, and lost with the pod")
 }
 
@@ -170,7 +173,7 @@ func (j *volumeJudge) allReplaced() (when time.Time, how string) {
 }
 
 // freeFromNode says how a member gets away from a node that is gone. Its pod never ends by itself there.
-func (rv *recovery) freeFromNode(m model.Member) string {
+func (rv *recovery) freeFromNode(m model.Member) advice.Steps {
 	node := m.PodState.Value.Node
 	const restart = "restart no other member. "
 	repair, lost := "Repair node "+node, "If the machine is lost, so is that data. "
@@ -179,54 +182,51 @@ func (rv *recovery) freeFromNode(m model.Member) string {
 	}
 	switch c := m.Claim.Value; {
 	case rv.report.Unmanaged == model.StaticPods:
-		return restart + repair + ": only its kubelet can start this member" + rv.advisor.removeHost(m)
+		return advice.Lead(restart+repair+": only its kubelet can start this member", rv.advisor.removeHost(m))
 	case fleeting(m.PodState.Value):
-		return restart + repair + ": the member's data is on an emptyDir there. " + lost + rv.replaceMember(m)
+		return advice.Lead(restart+repair+": the member's data is on an emptyDir there. "+lost, rv.replaceMember(m))
 	case c.Node != "":
-		return restart + repair + ": the member's volume can only be used there. " + lost + rv.replaceMember(m)
+		return advice.Lead(restart+repair+": the member's volume can only be used there. "+lost, rv.replaceMember(m))
 	case m.NoNode:
-		return restart + "Kubernetes deletes the pod within minutes. If it does not, and the machine is certainly off: kubectl delete pod " + m.Pod + " --force" + rv.inNamespace()
+		return advice.Do(restart+"Kubernetes deletes the pod within minutes. If it does not, and the machine is certainly off", rv.changePod("delete pod", m.Pod, "--force"))
 	case m.Node.Value.OutOfService:
-		return restart + "The node has taint out-of-service, so Kubernetes deletes the pod within minutes"
+		return advice.Do(restart + "The node has taint out-of-service, so Kubernetes deletes the pod within minutes")
 	default:
-		return restart + "If the machine is certainly off, free the member: " + outOfService(node)
+		return advice.Do(restart+"If the machine is certainly off, free the member", outOfService(node))
 	}
 }
 
 // deleteEnded is the command to recreate a pod that has ended: it runs nothing, so that needs no quorum.
-func (rv *recovery) deleteEnded(m model.Member) string {
+func (rv *recovery) deleteEnded(m model.Member) advice.Steps {
 	ownPod := rv.report.Unmanaged == model.OwnPods && !rv.inDeployment()
 	switch {
-	case ownPod && fleeting(m.PodState.Value) && rv.rebuild() != "":
+	case ownPod && fleeting(m.PodState.Value) && rv.rebuild() != nil:
 		return rv.rebuild()
 	case ownPod && m.Claim.Known() && m.Claim.Value.Deleting.IsZero() && m.PodState.Value.OwnerUID != "":
-		command := "kubectl delete pod"
-		for _, o := range rv.others(model.Member{}, func(o model.Member) bool { return podEnded(o.PodState.Value) && o.Claim.Known() }) {
-			command += " " + o.Pod
-		}
-		return "an ended pod never starts again. Keep the claims, and delete only such pods, so that their operator creates new ones: " + command + rv.inNamespace()
+		ended := rv.others(model.Member{}, func(o model.Member) bool { return podEnded(o.PodState.Value) && o.Claim.Known() })
+		return advice.Do("an ended pod never starts again. Keep the claims, and delete only such pods, so that their operator creates new ones", rv.deletePods(ended...))
 	case rv.report.NoSet, rv.report.Unmanaged != "":
 		return rv.advisor.deletePod(m)
 	case fleeting(m.PodState.Value):
-		return "its data was on an emptyDir, and is lost. " + rv.replaceMember(m)
+		return advice.Lead("its data was on an emptyDir, and is lost. ", rv.replaceMember(m))
 	case m.NoClaim, !m.Claim.Value.Deleting.IsZero():
 		return rv.advisor.deletePod(m)
 	default:
-		return "delete this ended pod and no running one; it is then recreated with its data: kubectl delete pod " + m.Pod + rv.inNamespace()
+		return advice.Do("delete this ended pod and no running one; it is then recreated with its data", rv.changePod("delete pod", m.Pod))
 	}
 }
 
 // replaceMember says how a member without data gets the data of the others.
-func (rv *recovery) replaceMember(m model.Member) string {
+func (rv *recovery) replaceMember(m model.Member) advice.Steps {
 	switch {
 	case rv.size() == 1:
-		return "No other member has it: restore a backup"
-	case rv.rebuild() != "":
+		return advice.Do("No other member has it: restore a backup")
+	case rv.rebuild() != nil:
 		return rv.rebuild()
-	case rv.keepOnlyCopy(m) != "" && !rv.diagnoser.dataGone(m):
+	case rv.keepOnlyCopy(m) != nil && !rv.diagnoser.dataGone(m):
 		return rv.keepOnlyCopy(m)
 	case rv.onHosts():
-		return "While the others hold quorum, " + rv.rejoinHost(m)
+		return advice.Lead("While the others hold quorum, ", rv.rejoinHost(m))
 	}
-	return "Replace it while the others hold quorum" + rv.advisor.replace(m)
+	return advice.Lead("Replace it while the others hold quorum", rv.advisor.replace(m))
 }

@@ -3,8 +3,8 @@ package health
 import (
 	"regexp"
 	"slices"
-	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -15,12 +15,12 @@ import (
 // deniedMember judges a member whose authentication has denied its status.
 func (j *memberJudge) deniedMember(m *MemberReport) vote {
 	l := m.Live.Value
-	j.find(MemberNotAsked, Notice, m.Name, "denies its status, so its role, size and alarms are unknown: "+l.Err, l.Cure)
+	j.find(MemberNotAsked, Notice, m.Name, "denies its status, so its role, size and alarms are unknown: "+l.Err, advice.Do(j.report.route.Message(l.Cure)))
 	switch etcd := m.PodState.Value.Etcd; {
 	case l.Learner:
 		return j.liveLearner(m)
 	case !l.Serves:
-		v := j.down(MemberNotServing, m, "NotServing", "answers, but a linearizable read fails: "+l.ServeErr, "")
+		v := j.down(MemberNotServing, m, "NotServing", "answers, but a linearizable read fails: "+l.ServeErr, nil)
 		j.brief(servesNoReads)
 		return v
 	case etcd.Name != "" && !etcd.Ready:
@@ -35,7 +35,7 @@ func (j *memberJudge) deniedMember(m *MemberReport) vote {
 func (j *memberJudge) memberWithoutCredentials(m *MemberReport) vote {
 	l := m.Live.Value
 	v := j.publishedMember(m)
-	j.find(MemberNotAsked, Notice, m.Name, "could not be asked: "+l.Err, l.Cure)
+	j.find(MemberNotAsked, Notice, m.Name, "could not be asked: "+l.Err, advice.Do(j.report.route.Message(l.Cure)))
 	return v
 }
 
@@ -66,26 +66,29 @@ func (j *memberJudge) podDecides(m MemberReport) bool {
 // unobservedMember judges a member that the controller can't see by its pod.
 func (j *memberJudge) unobservedMember(m *MemberReport) vote {
 	m.Basis, m.Role = model.SourcePod, j.pods.leaseRole(m.Member)
-	message, advice := m.Ready.Value.Message, ""
+	message, next := j.report.route.Message(m.Ready.Value.Message), advice.Steps(nil)
 	if denial := secretDenied.FindStringSubmatch(message); denial != nil {
-		message, advice = "the controller may not get Secret "+denial[1]+", which it needs to ask etcd", j.grantSecrets(denial[1], denial[2])
+		message, next = "the controller may not get Secret "+denial[1]+", which it needs to ask etcd", j.grantSecrets(denial[1], denial[2])
 	}
 	if m.PodState.Value.Etcd.Ready && !observerDenied(m.Member) {
-		advice = "let etcdmember-controller reach the client port of the pods: check the network policies"
+		next = advice.Do("let etcdmember-controller reach the client port of the pods: check the network policies")
 	}
-	j.find(MemberNotAsked, Notice, m.Name, "is judged by its pod: "+message, advice)
+	j.find(MemberNotAsked, Notice, m.Name, "is judged by its pod: "+message, next)
 	return j.pods.seenMember(m)
 }
 
 var secretDenied = regexp.MustCompile(`secrets "([^"]+)" is forbidden: User "system:serviceaccount:([^"]+)"`)
 
 // grantSecrets says how a service account gets the right to read the cluster's Secrets for clients.
-func (j *memberJudge) grantSecrets(denied, account string) string {
+func (j *memberJudge) grantSecrets(denied, account string) advice.Steps {
 	secrets := append(j.report.Access.Secrets(), denied)
 	slices.Sort(secrets)
 	role := "etcdmember-secrets-" + j.report.Key.Name + "-" + denied // the role for a Secret from before a rotation may exist
-	return "grant it that right: kubectl create role " + role + " --verb=get --resource=secrets --resource-name=" + strings.Join(slices.Compact(secrets), " --resource-name=") + j.inNamespace() +
-		" && kubectl create rolebinding " + role + " --role=" + role + " --serviceaccount=" + account + j.inNamespace()
+	args := []string{role, "--verb=get", "--resource=secrets"}
+	for _, name := range slices.Compact(secrets) {
+		args = append(args, "--resource-name="+name)
+	}
+	return advice.Do("grant it that right", j.kubectl("create role", args...), j.kubectl("create rolebinding", role, "--role="+role, "--serviceaccount="+account))
 }
 
 // accessNote says for the first line that the verdict rests on less than was asked for. Empty: it does not.

@@ -2,9 +2,9 @@ package health
 
 import (
 	"slices"
-	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -23,19 +23,19 @@ func (j *quorumJudge) doubts() {
 	switch {
 	case r.Unmanaged == "" && len(j.others(model.Member{}, j.newPod)) > 0 && all(j.starts) && !all(MemberReport.ready):
 		d.brief, d.Message = "starting", "the cluster is starting: its pods are less than "+duration(forming)+" old, and none has failed"
-		d.Advice = "change nothing, and check again in a minute"
+		d.Steps = new(advice.Do("change nothing, and check again in a minute"))
 		implied = append(implied, ClaimYoung) // only members that druid adds have one
 	case !r.Wanted.Known() && all(j.leftOver):
 		d.Code, d.brief = StatefulSetMissing, "no pods"
 		d.Message = "there is no StatefulSet " + r.Key.Name + ", and no pod: its EtcdMembers are left over"
-		d.Advice = "if that was not intended, keep its claims and create it again; the controller deletes the EtcdMembers once the claims are gone"
+		d.Steps = new(advice.Do("if that was not intended, keep its claims and create it again; the controller deletes the EtcdMembers once the claims are gone"))
 		implied = append(implied, MemberNotServing, WantedMembersUnsure, MemberNotAsked, PodMissing)
 	case r.Quorum.State == QuorumIsLost:
 		return
 	case j.onlyLogs(), all(unseen):
 		d.brief, d.Message = "not checked", "quorum was not checked: there is no answer or state of any member, and no sign of an outage"
 	case r.Unmanaged == model.ByEndpoints && all(givesNoAnswer):
-		d.Severity, d.brief, d.Advice = Critical, "nothing serves", j.askUnknown()
+		d.Severity, d.brief, d.Steps = Critical, "nothing serves", new(j.askUnknown())
 		d.Message = "nothing serves at " + plural.Of(len(r.Members), "endpoint") + ": quorum is lost, unless the URLs are wrong or the cluster has other members"
 	default:
 		return
@@ -80,7 +80,7 @@ func (j *quorumJudge) starts(m MemberReport) bool {
 
 // leftOver reports whether a member is only the EtcdMember of a deleted StatefulSet. In files only the controller's message shows that.
 func (j *quorumJudge) leftOver(m MemberReport) bool {
-	deleted := (j.report.NoSet && m.NoPod) || strings.HasSuffix(m.Ready.Value.Message, " requests no pods")
+	deleted := (j.report.NoSet && m.NoPod) || advice.NoPodsRequested(m.Member)
 	return j.report.Key.Kind == model.KindStatefulSet && len(j.report.MemberTasks) == 0 && !m.PodState.Known() && deleted
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -138,7 +139,7 @@ func (c *clusterDrain) waiting(m *MemberReport) MemberDrain {
 	r := DrainReason{DrainVolume, DrainYes, "it is down, and its volume " + m.Claim.Value.Volume + " can only be used on this node: it can't start before the node is back", ""}
 	switch c.Quorum.State {
 	case QuorumIsLost:
-		r.Answer, r.Advice = DrainNo, "first bring it back: the cluster has no quorum. See kubectl etcdmember doctor "+c.Key.Argument()+" -n "+c.Key.Namespace
+		r.Answer, r.Advice = DrainNo, "first bring it back: the cluster has no quorum. See "+advice.Plugin("doctor").For(c.Key).Via(c.route).String()
 	case QuorumIsUnknown:
 		r.Answer = DrainUnknown
 	case QuorumHeld:
@@ -186,11 +187,11 @@ func (c *clusterDrain) quorum(*MemberReport) *DrainReason {
 	case len(c.on) > 1 && c.oneByOne():
 		return &DrainReason{DrainQuorum, DrainYes, memberNames(c.on) + " are evicted one after the other, each when the one before it is ready elsewhere", ""}
 	case healthy+unknown >= q.Needed:
-		advice := "find out whether the others serve: add --live"
+		next := "find out whether the others serve: add --live"
 		if c.offline {
-			advice = ""
+			next = ""
 		}
-		return &DrainReason{DrainQuorum, DrainUnknown, "quorum may be lost: only " + text + others, advice}
+		return &DrainReason{DrainQuorum, DrainUnknown, "quorum may be lost: only " + text + others, next}
 	case len(c.on) > 1 && others == "":
 		return &DrainReason{DrainQuorum, DrainNo, "quorum would be lost: " + memberNames(c.on) + " are on this node, and only " + text, "first move them to different nodes"}
 	case q.State == QuorumIsLost:
@@ -201,7 +202,11 @@ func (c *clusterDrain) quorum(*MemberReport) *DrainReason {
 }
 
 func (c *clusterDrain) doctor() string {
-	return "first bring the others back: kubectl etcdmember doctor " + c.Key.Argument() + " -n " + c.Key.Namespace
+	return c.say("first bring the others back", advice.Plugin("doctor").For(c.Key))
+}
+
+func (c *clusterDrain) say(text string, command advice.Command) string {
+	return advice.Do(text, command).Via(c.route).String()
 }
 
 // left counts the voters that surely serve, and those that may, while some members are down. others says why the rest does not serve.
@@ -257,8 +262,8 @@ func memberNames(members []*MemberReport) string {
 
 // change: whether something else is about to stop members. The StatefulSet controller does not ask PodDisruptionBudgets.
 func (c *clusterDrain) change(*MemberReport) *DrainReason {
-	wait := func(what, advice string) *DrainReason {
-		return &DrainReason{DrainChangeInProgress, DrainNo, what, advice}
+	wait := func(what, next string) *DrainReason {
+		return &DrainReason{DrainChangeInProgress, DrainNo, what, next}
 	}
 	for _, t := range c.MemberTasks {
 		if t.Type != "moveLeader" && t.Phase != "Paused" {
@@ -266,7 +271,7 @@ func (c *clusterDrain) change(*MemberReport) *DrainReason {
 			if t.Reason == v1alpha1.TaskReasonQueued {
 				does = " is queued, and may change the members at any time"
 			}
-			return wait("EtcdMemberTask "+t.Name+does, "wait until it has ended: kubectl etcdmember rollout status task/"+t.Name+" -n "+c.Key.Namespace)
+			return wait("EtcdMemberTask "+t.Name+does, c.say("wait until it has ended", advice.Plugin("rollout status", "task/"+t.Name).In(c.Key.Namespace)))
 		}
 	}
 	if e, known := c.Etcd.Get(); known {
@@ -283,7 +288,7 @@ func (c *clusterDrain) change(*MemberReport) *DrainReason {
 			if i := slices.IndexFunc(c.Findings, func(f Finding) bool { return f.Code == RolloutFails }); i >= 0 {
 				return wait("a rolling update fails, and is replacing the pods", c.Findings[i].Advice)
 			}
-			return wait("a rolling update is replacing the pods", "wait until it has ended: kubectl rollout status statefulset "+c.Key.Name+" -n "+c.Key.Namespace)
+			return wait("a rolling update is replacing the pods", c.say("wait until it has ended", advice.Kubectl("rollout status statefulset", c.Key.Name).In(c.Key.Namespace)))
 		}
 	}
 	return nil
@@ -298,7 +303,7 @@ func (c *clusterDrain) budget(m *MemberReport) *DrainReason {
 	budgets, known := m.Budgets.Get()
 	switch {
 	case !known:
-		return &DrainReason{DrainBudget, DrainUnknown, "PodDisruptionBudgets were not read, and one can forbid the eviction", "allow reading them, or add them to the files: kubectl get pdb -A -o yaml"}
+		return &DrainReason{DrainBudget, DrainUnknown, "PodDisruptionBudgets were not read, and one can forbid the eviction", c.say("allow reading them, or add them to the files", advice.Kubectl("get pdb -A -o yaml"))}
 	case len(budgets) == 0:
 		return &DrainReason{DrainBudget, DrainYes, "no PodDisruptionBudget protects the others: drain no second node until this member is back", ""}
 	case len(budgets) > 1:
@@ -306,7 +311,7 @@ func (c *clusterDrain) budget(m *MemberReport) *DrainReason {
 	case budgets[0].Allowed > 0, budgets[0].Unready && pod.Ready != "True":
 		return nil
 	}
-	return &DrainReason{DrainBudget, DrainNo, "PodDisruptionBudget " + budgets[0].Name + " allows no eviction now", "find out why: kubectl describe pdb " + budgets[0].Name + " -n " + c.Key.Namespace}
+	return &DrainReason{DrainBudget, DrainNo, "PodDisruptionBudget " + budgets[0].Name + " allows no eviction now", c.say("find out why", advice.Kubectl("describe pdb", budgets[0].Name).In(c.Key.Namespace))}
 }
 
 // volume: whether the member can start on another node.

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -23,7 +24,7 @@ func (j *druidJudge) druid() {
 		return
 	}
 	if !e.Deleting.IsZero() {
-		j.find(OperationInProgress, Notice, "", "the Etcd is being deleted", "")
+		j.find(OperationInProgress, Notice, "", "the Etcd is being deleted", nil)
 	}
 	j.scaling(e)
 	silent := j.druidSilent(e)
@@ -32,7 +33,7 @@ func (j *druidJudge) druid() {
 		if e.Generation > e.ObservedGeneration {
 			message += fmt.Sprintf("; generation %d of the Etcd waits for it", e.Generation)
 		}
-		j.find(DruidSilent, Warning, "", message, "check whether etcd-druid runs, and read its log: kubectl get pods -A | grep etcd-druid")
+		j.find(DruidSilent, Warning, "", message, advice.Do("check whether etcd-druid runs, and read its log", advice.Kubectl("get pods -A").Pipe(advice.Program("grep", "etcd-druid"))))
 		j.brief("druid has been silent" + j.lasted(e.StatusUpdated))
 	} else {
 		j.reconciliation(e)
@@ -40,13 +41,13 @@ func (j *druidJudge) druid() {
 	switch state := e.LastOperation.State; {
 	case silent:
 	case state == "Processing", state == "Requeue":
-		j.find(OperationInProgress, Notice, "", fmt.Sprintf("druid's operation %s is %s: %s", e.LastOperation.Type, e.LastOperation.State, strings.TrimSpace(e.LastOperation.Description)), "")
+		j.find(OperationInProgress, Notice, "", fmt.Sprintf("druid's operation %s is %s: %s", e.LastOperation.Type, e.LastOperation.State, strings.TrimSpace(e.LastOperation.Description)), nil)
 	}
 	for _, t := range j.report.Tasks {
-		j.find(OperationInProgress, Notice, "", fmt.Sprintf("EtcdOpsTask %s (%s) is not finished", t.Name, t.Type), "")
+		j.find(OperationInProgress, Notice, "", fmt.Sprintf("EtcdOpsTask %s (%s) is not finished", t.Name, t.Type), nil)
 	}
 	if e.ProtectionDisabled {
-		j.find(ProtectionDisabled, Notice, "", "druid's webhook does not protect the objects that druid manages (annotation druid.gardener.cloud/disable-etcd-component-protection)", cmp.Or(j.setByTask(e), "remove the annotation when the work is done"))
+		j.find(ProtectionDisabled, Notice, "", "druid's webhook does not protect the objects that druid manages (annotation druid.gardener.cloud/disable-etcd-component-protection)", advice.Do(cmp.Or(j.setByTask(e), "remove the annotation when the work is done")))
 	}
 	j.statusMembers(e)
 }
@@ -72,17 +73,17 @@ func (j *druidJudge) druidSilent(e model.Etcd) bool {
 // reconciliation reports changes of the Etcd that druid has not applied.
 func (j *druidJudge) reconciliation(e model.Etcd) {
 	behind := e.Generation > e.ObservedGeneration
-	reconcile := "reconcile when all members are healthy, since it may restart members"
+	reconcile := advice.Do("reconcile when all members are healthy, since it may restart members")
 	if !j.unwell() && !j.report.NoSet {
-		reconcile = "reconcile, one change at a time, since it may restart members: " + j.advisor.annotate(askReconcile)
+		reconcile = advice.Do("reconcile, one change at a time, since it may restart members", j.advisor.annotate(askReconcile))
 	}
 	if e.SkipsSnapshot {
-		reconcile = "take a full snapshot first, since druid takes none (annotation druid.gardener.cloud/skip-spec-update-snapshot); then " + reconcile
+		reconcile = advice.Lead("take a full snapshot first, since druid takes none (annotation druid.gardener.cloud/skip-spec-update-snapshot); then ", reconcile)
 	}
 	switch {
 	case e.LastOperation.State == "Error":
 		message, brief := "druid failed to reconcile the Etcd", "druid failed to reconcile the Etcd"
-		advice := "read druid's errors: kubectl get etcd " + j.report.Key.Name + " -o jsonpath='{.status.lastErrors}'" + j.inNamespace()
+		next := advice.Do("read druid's errors", advice.Kubectl("get etcd", j.report.Key.Name).With("-o jsonpath='{.status.lastErrors}'").In(j.report.Key.Namespace))
 		if n := len(e.LastErrors); n > 0 {
 			last := e.LastErrors[n-1]
 			brief += ": " + last.Code
@@ -93,22 +94,22 @@ func (j *druidJudge) reconciliation(e model.Etcd) {
 			switch wanted, has := quantity(e.StorageCapacity), quantity(j.report.Set.Value.ClaimSize); {
 			case j.sizeRefused():
 				said = "the Etcd has storageCapacity " + wanted + ", and the claim template of its StatefulSet, which can't be changed, has " + has
-				advice = j.advisor.sameSize(e)
+				next = j.advisor.sameSize(e)
 			case last.ClaimTemplatesRefused():
-				advice = "the claim template of a StatefulSet can't be changed: undo that change of the Etcd, or roll the volumes"
+				next = advice.Do("the claim template of a StatefulSet can't be changed: undo that change of the Etcd, or roll the volumes")
 			}
 			message += fmt.Sprintf(": %s: %s", last.Code, oneLine(said))
 		}
-		j.find(ReconcileFailed, Warning, "", message, advice)
+		j.find(ReconcileFailed, Warning, "", message, next)
 		j.brief(brief)
 	case e.Suspended:
 		message := "reconciliation of the Etcd is suspended (annotation druid.gardener.cloud/suspend-etcd-spec-reconcile)"
 		if behind {
 			message += fmt.Sprintf(": generation %d is pending, and %d is applied", e.Generation, e.ObservedGeneration)
 		}
-		j.find(ReconcileSuspended, Notice, "", message, j.setByTask(e))
+		j.find(ReconcileSuspended, Notice, "", message, advice.Do(j.setByTask(e)))
 	case behind && e.ObservedGeneration == 0 && e.LastOperation.State == "":
-		j.find(SpecNotReconciled, Warning, "", "druid has not reconciled the Etcd yet: it has no status", "check that etcd-druid runs, then "+reconcile)
+		j.find(SpecNotReconciled, Warning, "", "druid has not reconciled the Etcd yet: it has no status", advice.Lead("check that etcd-druid runs, then ", reconcile))
 	case behind:
 		// The Etcd does not say when its spec was changed. If druid reconciles only on request, waiting for days can
 		// be intended.
@@ -133,11 +134,11 @@ func (j *druidJudge) statusMembers(e model.Etcd) {
 	if j.report.NoSet {
 		severity = Warning // druid would create the StatefulSet with this number
 	}
-	advice := "do not delete the StatefulSet until status.members is complete"
+	next := advice.Do("do not delete the StatefulSet until status.members is complete")
 	if j.report.NoSet {
-		advice = "suspend druid until status.members is complete: " + j.advisor.annotate(askSuspend)
+		next = advice.Do("suspend druid until status.members is complete", j.advisor.annotate(askSuspend))
 	}
-	j.find(StatusMembersShort, severity, "", fmt.Sprintf("the Etcd's status.members has length %d, not %d: druid would recreate a missing StatefulSet with replicas: %d", e.StatusMembers, n, e.StatusMembers), advice)
+	j.find(StatusMembersShort, severity, "", fmt.Sprintf("the Etcd's status.members has length %d, not %d: druid would recreate a missing StatefulSet with replicas: %d", e.StatusMembers, n, e.StatusMembers), next)
 }
 
 // disagreements reports conditions of druid that contradict the verdict, so that users know which is right.
@@ -151,18 +152,18 @@ func (j *druidJudge) disagreements() {
 	}
 	lag := "druid's conditions can be a minute old, and count members by their Leases"
 	if c, ok := e.Condition("Ready"); ok && c.Status == "True" && j.report.Quorum.State == QuorumIsLost {
-		j.find(DruidDisagrees, Notice, "", fmt.Sprintf("druid's condition Ready is still True (%s)", c.Reason), lag)
+		j.find(DruidDisagrees, Notice, "", fmt.Sprintf("druid's condition Ready is still True (%s)", c.Reason), advice.Do(lag))
 	}
 	if c, ok := e.Condition("AllMembersReady"); ok && c.Status == "True" {
 		for _, m := range j.report.Members {
 			if m.Health == MemberUnhealthy || m.Health == MemberSyncing || m.Health == MemberMissing {
-				j.find(DruidDisagrees, Notice, "", "druid's condition AllMembersReady is still True, but "+m.Name+" is "+string(m.Health), lag)
+				j.find(DruidDisagrees, Notice, "", "druid's condition AllMembersReady is still True, but "+m.Name+" is "+string(m.Health), advice.Do(lag))
 				break
 			}
 		}
 	}
 	if c, ok := e.Condition("AllMembersReady"); ok && c.Status == "False" && j.allUp() {
-		j.find(DruidDisagrees, Notice, "", fmt.Sprintf("druid's condition AllMembersReady is False (%s), but all members serve", c.Reason), lag)
+		j.find(DruidDisagrees, Notice, "", fmt.Sprintf("druid's condition AllMembersReady is False (%s), but all members serve", c.Reason), advice.Do(lag))
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -51,7 +52,7 @@ func (j *causeJudge) evidence(m *MemberReport) {
 	f.Message += d.evidence(f.Message) + j.nodeEvidence(d)
 	switch {
 	case d.name != "":
-		f.Message, f.brief, f.Advice = d.says()+"; "+f.Message, d.says(), j.possible(d.cure(j.curer, d))
+		f.Message, f.brief, f.Steps = d.says()+"; "+f.Message, d.says(), new(j.possible(d.cure(j.curer, d)))
 		if f.cause = d.says(); d.name == causeProbe {
 			f.brief = "its " + d.detail + " probe fails and kills it"
 		}
@@ -128,7 +129,7 @@ func (j *causeJudge) survived(m *MemberReport) {
 		j.splitFound = true // all are ready, so both clusters serve
 		j.find(ClusterSplit, Critical, m.Name, message, d.cure(j.curer, d))
 	case rejects && d.name == "CertificateExpired":
-		j.find(EtcdComplains, Warning, m.Name, message, "renew the certificate of the client or peer that is rejected"+j.curer.renewal(d))
+		j.find(EtcdComplains, Warning, m.Name, message, advice.Do("renew the certificate of the client or peer that is rejected"+j.curer.renewal(d)))
 	default:
 		j.find(EtcdComplains, severity, m.Name, message, d.cure(j.curer, d))
 	}

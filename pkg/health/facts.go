@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -118,9 +119,6 @@ func (fs *facts) servesWithout(m model.Member) bool {
 	return fs.provenWithout(m) || len(ready) >= model.Quorum(fs.size())
 }
 
-// inNamespace completes commands in advice, so that they work in any context.
-func (fs *facts) inNamespace() string { return " -n " + fs.report.Key.Namespace }
-
 // lostNode says what is wrong with the node of the member's pod if its kubelet is gone. Empty: nothing is known to be.
 func (fs *facts) lostNode(m model.Member) string {
 	pod := m.PodState.Value
@@ -137,21 +135,21 @@ func (fs *facts) lostNode(m model.Member) string {
 }
 
 // nodeTrouble says what is wrong with a node that still reports, and what to do. Empty: nothing is.
-func (fs *facts) nodeTrouble(n model.Node) (state, advice string) {
+func (fs *facts) nodeTrouble(n model.Node) (state string, next advice.Steps) {
 	if n.Trouble.Type == "" {
-		return "", ""
+		return "", nil
 	}
-	c, describe := n.Trouble, ": kubectl describe node "+n.Name
+	c, describe := n.Trouble, advice.Kubectl("describe node", n.Name)
 	state = "node " + n.Name + " has had " + c.Type + fs.lasted(c.Since)
 	switch c.Type {
 	case "Ready":
-		return "node " + n.Name + " has been NotReady" + fs.lasted(c.Since) + because("", oneLine(c.Message)), "repair node " + n.Name + ", and restart no other member" + describe
+		return "node " + n.Name + " has been NotReady" + fs.lasted(c.Since) + because("", oneLine(c.Message)), advice.Do("repair node "+n.Name+", and restart no other member", describe)
 	case "DiskPressure":
-		return state, "free space on the disk of node " + n.Name + " (images, logs), or grow it; keep etcd's data" + describe
+		return state, advice.Do("free space on the disk of node "+n.Name+" (images, logs), or grow it; keep etcd's data", describe)
 	case "MemoryPressure":
-		return state, "free memory on node " + n.Name + ", and give etcd a memory request and a priority class" + describe
+		return state, advice.Do("free memory on node "+n.Name+", and give etcd a memory request and a priority class", describe)
 	}
-	return state + because("", oneLine(c.Message)), "repair node " + n.Name + ", and restart no other member" + describe
+	return state + because("", oneLine(c.Message)), advice.Do("repair node "+n.Name+", and restart no other member", describe)
 }
 
 // sources are the members of the cluster that this one has joined.

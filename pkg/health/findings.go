@@ -3,6 +3,8 @@ package health
 import (
 	"strings"
 	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 )
 
 // Severity says how bad a finding is.
@@ -141,12 +143,16 @@ type Finding struct {
 	Message string
 	// Advice says what to do about it. It can be empty. Further lines are numbered steps, each followed by its commands, which are indented.
 	Advice string
+	// Steps is Advice as values, for the printers of this module. Nil: there is none.
+	Steps *advice.Steps
 	// brief is a shorter Message for the summary line. Empty: Message is short enough.
 	brief string
 	// cause is the known cause that Message begins with. Empty: there is none.
 	cause string
 	// took is how slow the member is, in findings about that.
 	took time.Duration
+	// aboutClock: it says that the clock of the member's node differs.
+	aboutClock bool
 }
 
 // quotation matches the words before a message of another program.

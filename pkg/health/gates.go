@@ -2,10 +2,10 @@ package health
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/manual"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -43,8 +43,8 @@ func (fs *facts) hasWorkload() bool { return fs.report.Unmanaged == "" && len(fs
 func butFirst(first []string) string { return prefixed(", but first ", strings.Join(first, ", and ")) }
 
 // task is a command after what must come first, to follow a sentence.
-func (fs *facts) task(first []string, verb, flags string) string {
-	return butFirst(first) + ": kubectl etcdmember " + verb + " " + fs.report.Key.Argument() + prefixed(" ", flags) + fs.inNamespace()
+func (fs *facts) task(first []string, verb, flags string) advice.Steps {
+	return advice.Do(butFirst(first), fs.onCluster(verb, flags))
 }
 
 // afterTasks is what every task needs: there is one at a time.
@@ -69,9 +69,9 @@ func (fs *facts) beforeEviction() (first []string) {
 }
 
 // roll continues advice with a task that restarts each member.
-func (fs *facts) roll(verb, flags string) string {
+func (fs *facts) roll(verb, flags string) advice.Steps {
 	if !fs.hasWorkload() {
-		return ", with what runs the members"
+		return advice.Do(", with what runs the members")
 	}
 	first := fs.beforeEviction()
 	switch fs.size() {
@@ -81,7 +81,7 @@ func (fs *facts) roll(verb, flags string) string {
 		first = append(first, "add a third member")
 	}
 	if fs.anyMember(offClaim) {
-		return "; no task does that while etcd's database or log is on no claim, where a new pod may not find it: save a snapshot first"
+		return advice.Do("; no task does that while etcd's database or log is on no claim, where a new pod may not find it: save a snapshot first")
 	}
 	if fs.anyMember(runsHook) {
 		first = append(first, "take out the preStop hook that removes members, as 'plan "+verb+"' describes")
@@ -90,9 +90,9 @@ func (fs *facts) roll(verb, flags string) string {
 }
 
 // restore continues advice with that task, or its plan.
-func (fs *facts) restore(verb, flags string) string {
+func (fs *facts) restore(verb, flags string) advice.Steps {
 	if !fs.hasWorkload() || fs.anyMember(offClaim) {
-		return ": keep a copy of each member's data, and start a new cluster from a snapshot (etcdutl snapshot restore)"
+		return advice.Do(": keep a copy of each member's data, and start a new cluster from a snapshot (etcdutl snapshot restore)").That(advice.StartsCluster)
 	}
 	first := fs.afterTasks()
 	if fs.report.NoSet {
@@ -106,14 +106,14 @@ func (fs *facts) restore(verb, flags string) string {
 }
 
 // restoreOnly continues advice for a single member whose data is unusable.
-func (fs *facts) restoreOnly(m model.Member, verb string) string {
+func (fs *facts) restoreOnly(m model.Member, verb string) advice.Steps {
 	switch r := m.Restoration; {
 	case fs.report.Key.Kind != model.KindEtcd:
-		return "keep its claim, and restore a snapshot" + fs.restore(verb, "--from file="+fs.report.Key.Name+".db")
+		return advice.Lead("keep its claim, and restore a snapshot", fs.restore(verb, "--from file="+fs.report.Key.Name+".db"))
 	case r != nil && r.Status == string(v1alpha1.OutcomeFailed):
-		return "keep the volume and the bucket. Restoring the backup has failed" + because("", oneLine(r.Message)) + ", so find out how much of it is sound" + fs.task(nil, "backup verify", "")
+		return advice.Lead("keep the volume and the bucket. Restoring the backup has failed"+because("", oneLine(r.Message))+", so find out how much of it is sound", fs.task(nil, "backup verify", ""))
 	}
-	return "restore the backup" + fs.restore(verb, "--from backup")
+	return advice.Lead("restore the backup", fs.restore(verb, "--from backup"))
 }
 
 // hasKeeper reports whether something in the pod adds a member again that has no data.
@@ -130,7 +130,7 @@ func (fs *facts) replaceRefused(m model.Member) string {
 		return "its database or its log is on no claim"
 	case m.PodState.Value.LogOffClaim && !fs.hasKeeper(m):
 		return "its log (--wal-dir) is on no claim"
-	case last != nil && last.Reason == v1alpha1.TaskReasonJoinNotPrepared && strings.Contains(last.Message, m.Name+" was not replaced"):
+	case last != nil && last.Reason == v1alpha1.TaskReasonJoinNotPrepared && advice.FailedAt(last, m.Name):
 		return "task " + last.Name + " could not prepare its volumes, and another one won't until that is resolved ('rollout status task/" + last.Name + "' says why)"
 	}
 	minors := map[string]bool{}
@@ -150,33 +150,34 @@ func (fs *facts) replaceRefused(m model.Member) string {
 }
 
 // replace continues advice with how broken members get the data of the others. It may end with steps.
-func (adv *advisor) replace(members ...model.Member) string {
+func (adv *advisor) replace(members ...model.Member) advice.Steps {
 	m := members[0]
 	why := adv.replaceRefused(m)
 	if why == "" && runsHook(m) {
 		why = "its preStop hook removes members"
 	}
 	if why != "" {
-		return ". No task can: " + why + ". Delete no other pod" + adv.rejoinPod(m).String()
+		return advice.Lead(". No task can: "+why+". Delete no other pod", adv.rejoinPod(m).That(advice.DiscardsData))
 	}
 	first, flags := adv.beforeEviction(), ""
 	if adv.lostNode(m) != "" && !m.NoNode && !m.Node.Value.OutOfService {
 		first, flags = append(first, "make sure that the machine is off"), " --fenced"
 	}
-	return adv.task(first, "replace", m.Name+flags) + adv.thenReplace(members[1:])
+	return adv.thenReplace(adv.task(first, "replace", advice.Quote(m.Name)+flags), members[1:])
 }
 
-// thenReplace continues a command.
-func (adv *advisor) thenReplace(members []model.Member) (commands string) {
+// thenReplace adds commands to the last step.
+func (adv *advisor) thenReplace(steps advice.Steps, members []model.Member) advice.Steps {
+	last := &steps[len(steps)-1]
 	for _, m := range members {
-		commands += " &&" + strings.TrimPrefix(adv.task(nil, "replace", m.Name), ":")
+		last.Commands = append(last.Commands, adv.onCluster("replace", advice.Quote(m.Name)))
 	}
-	return commands
+	return steps.That(advice.DiscardsData)
 }
 
 // rejoinPod are the steps by hand for a member in a pod. It is told to join before it loses its data, or it could begin a cluster of its own.
-func (adv *advisor) rejoinPod(m model.Member) (steps manual.Steps) {
-	if save := adv.saveAny(); save != "" {
+func (adv *advisor) rejoinPod(m model.Member) (steps advice.Steps) {
+	if save := adv.saveAny(); !save.IsZero() {
 		steps = append(steps, manual.Do("Save the data:", save))
 	}
 	const flags = "--initial-cluster-state=existing, and all members in --initial-cluster"
@@ -191,26 +192,27 @@ func (adv *advisor) rejoinPod(m model.Member) (steps manual.Steps) {
 		return append(steps, manual.Do("Stop it so that nothing restarts it, and move its data aside."), manual.Do(entry+"."), manual.Do("Start it with "+flags+"."))
 	}
 	if adv.report.Key.Kind != model.KindEtcd { // druid's sidecar does this itself
-		if patch := adv.onDelete(); patch != "" {
+		if patch := adv.onDelete(); !patch.IsZero() {
 			steps = append(steps, manual.Do("Keep a changed template from restarting the others"+prefixed(", and pause what manages it, ", adv.report.Set.Value.Owner)+":", patch))
 		}
-		steps = append(steps, manual.Do("Give etcd "+flags+". Leave its directories as they are:", "kubectl edit statefulset "+adv.report.Key.Name+adv.inNamespace()), manual.Do(entry+"."))
+		steps = append(steps, manual.Do("Give etcd "+flags+". Leave its directories as they are:", adv.kubectl("edit statefulset", adv.report.Key.Name)), manual.Do(entry+"."))
 	}
-	last := manual.Do("Have it start without data:")
+	var commands []advice.Command
+	last := "Have it start without data:"
 	if m.Unclaimed {
-		last.Text = "Move aside what it has on a claim or on its node, and have it start without data:"
+		last = "Move aside what it has on a claim or on its node, and have it start without data:"
 	}
 	for _, c := range append([]model.Claim{m.Claim.Value}, m.OtherClaims...) {
 		if c.Volume != "" && c.Phase != "Lost" {
-			last.Commands = append(last.Commands, fmt.Sprintf(`kubectl patch pv %s -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`, c.Volume))
+			commands = append(commands, retain(c.Volume))
 		}
 		if c.Name != "" {
-			last.Commands = append(last.Commands, "kubectl delete pvc "+c.Name+" --wait=false"+adv.inNamespace())
+			commands = append(commands, adv.kubectl("delete pvc", c.Name, "--wait=false"))
 		}
 	}
-	last.Commands = append(last.Commands, deleteOnly(m)+adv.inNamespace())
+	commands = append(commands, adv.deletePods(m))
 	if adv.lostNode(m) != "" && !m.NoNode {
 		steps = append(steps, manual.Do("Only if its machine is certainly off:", outOfService(m.PodState.Value.Node)))
 	}
-	return append(steps, last)
+	return append(steps, manual.Do(last, commands...))
 }

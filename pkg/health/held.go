@@ -2,10 +2,9 @@ package health
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
-	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -37,7 +36,7 @@ func (j *taskJudge) holds() {
 		}
 		brief, details := "its pod is held by a task", ": it has finalizer "+v1alpha1.FinalizerHold+", and no unfinished task was found"
 		if t, ok := j.holder(); ok {
-			brief, details = "its pod is held by task/"+t.Name, ": the task is "+t.Phase+prefixed(": ", cmp.Or(t.Message, t.Step))
+			brief, details = "its pod is held by task/"+t.Name, ": the task is "+t.Phase+prefixed(": ", cmp.Or(j.report.route.Message(t.Message), t.Step))
 		}
 		code := PodTerminating
 		if lost := j.lostNode(m.Member); lost != "" {
@@ -55,9 +54,6 @@ func (j *taskJudge) holds() {
 	}
 }
 
-// changedPods matches the names of the pods that a command deletes or patches.
-var changedPods = regexp.MustCompile(`kubectl (?:delete|patch) pod((?: [a-z0-9][-.a-z0-9]*)+)`)
-
 // adviseOnHolds replaces the advice that can't work on a held pod: deleting it hangs, and without its finalizer the member may start on an
 // incomplete volume.
 func (j *taskJudge) adviseOnHolds() {
@@ -68,30 +64,27 @@ func (j *taskJudge) adviseOnHolds() {
 		}
 		for k := range j.report.Findings {
 			f := &j.report.Findings[k]
-			changes := slices.ContainsFunc(changedPods.FindAllStringSubmatch(f.Advice, -1), func(match []string) bool {
-				return slices.Contains(strings.Fields(match[1]), m.Pod)
-			})
 			onlyVoter := j.size() == 1 && (f.Code == QuorumLost || f.Code == QuorumUnknown)
-			if caused := heldDown(*m) && (f.Subject == m.Name || onlyVoter); changes || caused {
-				f.Advice = j.whileHeld(*m)
+			if caused := heldDown(*m) && (f.Subject == m.Name || onlyVoter); caused || f.steps().ChangePod(m.Pod) {
+				f.Steps = new(j.whileHeld(*m))
 			}
 		}
 	}
 }
 
-func (j *taskJudge) whileHeld(m model.Member) string {
+func (j *taskJudge) whileHeld(m model.Member) advice.Steps {
 	const leave = "delete no pod and no claim. "
 	t, found := j.holder()
 	switch {
 	case !found:
-		return leave + "A task that has ended says how to release the member: kubectl etcdmember rollout status " + j.report.Key.Argument() + j.inNamespace()
+		return advice.Do(leave+"A task that has ended says how to release the member", j.plugin("rollout status", j.report.Key.Argument()))
 	case j.lostNode(m) != "" && !offForCertain(m):
 		node := m.PodState.Value.Node
-		return leave + "Repair node " + node + ". If the machine is certainly off, declare that: " + outOfService(node)
+		return advice.Do(leave+"Repair node "+node+". If the machine is certainly off, declare that", outOfService(node))
 	case j.controllerDown(t):
-		return leave + "Only the controller releases the member; " + j.ControllerCure
+		return advice.Do(leave + "Only the controller releases the member; " + j.report.route.Message(j.ControllerCure))
 	case j.unwatched(t):
-		return leave + "Only the controller releases the member, and none attends to the task: check that it runs, and install it again if it was removed"
+		return advice.Do(leave + "Only the controller releases the member, and none attends to the task: check that it runs, and install it again if it was removed")
 	}
-	return leave + "The task releases the member, also after 'rollout abort': kubectl etcdmember rollout status task/" + t.Name + j.inNamespace()
+	return advice.Do(leave+"The task releases the member, also after 'rollout abort'", j.plugin("rollout status", "task/"+t.Name))
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/manual"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -29,24 +30,29 @@ func (fs *facts) distribution() *distribution.Distribution {
 }
 
 // connect continues advice with one of our commands that talks to the members, in the way that works for this cluster.
-func (fs *facts) connect(verb, flags string) string {
+func (fs *facts) connect(verb, flags string) advice.Steps {
 	where, command := fs.connected(verb, flags)
-	return where + ": " + command
+	return advice.Do(where, command)
 }
 
-func (fs *facts) connected(verb, flags string) (where, command string) {
-	c := fs.Connection
-	command = "kubectl etcdmember " + verb
-	if forwarded := c.Endpoints == "" && fs.someServe && fs.report.Unmanaged == model.StaticPods; forwarded || !fs.onHosts() {
-		return "", command + " " + fs.report.Key.Argument() + " " + flags + fs.inNamespace() + c.Flags
+func (fs *facts) connected(verb, flags string) (where string, command advice.Command) {
+	r := fs.report.route
+	others, live := strings.CutPrefix(flags, "--live")
+	if forwarded := r.Endpoints == "" && fs.someServe && fs.report.Unmanaged == model.StaticPods; forwarded || !fs.onHosts() {
+		if command = fs.onCluster(verb, flags).With(r.Members); live {
+			command = command.That(advice.AsksMembers)
+		}
+		return "", command
 	}
-	if c.Endpoints == "" {
-		where, c = ", as root on a node whose member runs", Connection{Endpoints: cmp.Or(fs.endpoints(), distribution.LocalEndpoint)}
+	command = advice.Plugin(verb)
+	if r.Endpoints == "" {
+		where, command = ", as root on a node whose member runs", command.OnNode()
+		r = advice.Route{Endpoints: cmp.Or(fs.endpoints(), distribution.LocalEndpoint)}
 		if d := fs.distribution(); d == nil || d.CA == "" {
 			where = ", with a member's URL and certificates (--cacert, --cert, --key)"
 		}
 	}
-	return where, command + " --endpoints " + c.Endpoints + c.Flags + prefixed(" ", strings.TrimSpace(strings.TrimPrefix(flags, "--live")))
+	return where, command.ToMembers(r).With(others)
 }
 
 // endpoints are the client URLs that the user or the files name, as a word for a shell. Empty: there are none, or the usual one on a node will do.
@@ -67,7 +73,7 @@ func (fs *facts) endpoints() string {
 	if fs.Connection.Endpoints != "" || !slices.ContainsFunc(urls, needed) {
 		return fs.Connection.Endpoints
 	}
-	return manual.Quote(strings.Join(urls, ","))
+	return advice.Quote(strings.Join(urls, ","))
 }
 
 func (fs *facts) voterCount() int {
@@ -128,11 +134,11 @@ func (adv *advisor) host(m model.Member) manual.Member {
 }
 
 func (adv *advisor) hosts() manual.Cluster {
-	c := manual.Cluster{Distribution: adv.distribution(), Namespace: adv.report.Key.Namespace, Endpoints: adv.endpoints()}
+	c := manual.Cluster{Distribution: adv.distribution(), Namespace: adv.report.Key.Namespace, Endpoints: adv.endpoints(), Route: adv.report.route}
 	if via := adv.Connection; via.Endpoints != "" {
 		c.Flags, c.EtcdctlFlags = via.Flags, manual.TLSFlags(via.CA, via.Cert, via.Key)
 		if via.User != "" {
-			c.EtcdctlFlags += " --user " + manual.Quote(via.User)
+			c.EtcdctlFlags += " --user " + advice.Quote(via.User)
 		}
 	}
 	for _, m := range adv.report.Cluster.Members {
@@ -158,7 +164,7 @@ func (adv *advisor) hosts() manual.Cluster {
 const inOrder = "Keep to this order, and stop if a command fails"
 
 // rejoinHost gives a member the data of the others, which serve.
-func (rv *recovery) rejoinHost(m model.Member) string {
+func (rv *recovery) rejoinHost(m model.Member) advice.Steps {
 	c, h := rv.advisor.hosts(), rv.advisor.host(m)
 	for i, o := range rv.report.Cluster.Members {
 		if rv.memberList() == nil && rv.diagnoser.diagnose(o).name == causeRemoved {
@@ -168,62 +174,61 @@ func (rv *recovery) rejoinHost(m model.Member) string {
 			h = c.Members[i]
 		}
 	}
-	return "give it the data of the others, and restart none of them. " + inOrder + c.Repairs().Rejoin(h).String()
+	return advice.Lead("give it the data of the others, and restart none of them. "+inOrder, c.Rejoin(h))
 }
 
 // removeHost continues advice with what to do if a member's machine does not come back. Without a quorum no member can be removed.
-func (adv *advisor) removeHost(m model.Member) string {
+func (adv *advisor) removeHost(m model.Member) advice.Steps {
 	serving := adv.others(m, func(o model.Member) bool { return adv.host(o).Serves })
 	if adv.memberList() != nil {
 		serving = adv.others(m, func(o model.Member) bool { return adv.someServe && (o.Live.Value.Serves || o.Live.Value.NotAsked) })
 	}
 	if len(serving) < model.Quorum(adv.voterCount()) {
-		return ""
+		return nil
 	}
-	return ". Only if the machine is gone for good, remove its member before you add another" + adv.hosts().Repairs().Remove(adv.host(m)).String()
+	return advice.Lead(". Only if the machine is gone for good, remove its member before you add another", adv.hosts().Remove(adv.host(m)))
 }
 
 // restoreHost is for the only member that is known, whose data is unusable.
-func (rv *recovery) restoreHost(m model.Member) string {
+func (rv *recovery) restoreHost(m model.Member) advice.Steps {
 	const others = "find out whether other members serve ('etcdctl endpoint health', on their machines)"
 	c := rv.advisor.hosts()
-	steps := c.Repairs().Restore(rv.advisor.host(m))
+	steps := c.Restore(rv.advisor.host(m))
 	first := "no other member has the data, so delete nothing, and restore a snapshot. "
 	switch {
 	case len(m.PodState.Value.PeerNames()) > 1 || rv.diagnoser.diagnose(m).name != "DataDamaged":
-		return "keep its data, and " + others + ". If none does, see 'explain QuorumLost'. Only if they do, " + rv.rejoinHost(m)
+		return advice.Lead("keep its data, and "+others+". If none does, see 'explain QuorumLost'. Only if they do, ", rv.rejoinHost(m))
 	case rv.Offline && !m.PodState.Value.Alone:
 		first = "delete nothing. The first member's flags never name those that joined later, so restore a snapshot only if you know that there are none. "
 		steps = slices.Insert(steps, 0, c.AskOthers(". Unless there are none, or all are gone for good, STOP after this step: the next ones would make a second cluster"))
 	}
-	return first + inOrder + steps.String()
+	return advice.Lead(first+inOrder, steps)
 }
 
 // askOthers is for a member without usable data, while the files say nothing about some of the others. Empty: they do.
-func (rv *recovery) askOthers() string {
+func (rv *recovery) askOthers() advice.Steps {
 	unseen := func(m model.Member) bool { return !m.PodState.Known() && (!m.Live.Known() || m.Live.Value.NotAsked) }
 	if !rv.saved() || !rv.anyMember(unseen) {
-		return ""
+		return nil
 	}
-	return "keep its data, and restore nothing: the cluster has other members, which may serve" +
-		manual.Steps{rv.advisor.hosts().AskOthers(", which gives the next steps")}.String()
+	return advice.Lead("keep its data, and restore nothing: the cluster has other members, which may serve", advice.Steps{rv.advisor.hosts().AskOthers(", which gives the next steps")})
 }
 
 // regainQuorum is the advice for machines that have none.
-func (rv *recovery) regainQuorum() string {
-	members, repairs := rv.report.Cluster.Members, rv.advisor.hosts().Repairs()
+func (rv *recovery) regainQuorum() advice.Steps {
+	members, repairs := rv.report.Cluster.Members, rv.advisor.hosts()
 	sound := slices.DeleteFunc(slices.Clone(members), rv.diagnoser.dataGone)
 	switch {
 	case len(members) == 1 && len(sound) == 0:
 		return rv.restoreHost(members[0])
 	case len(sound) == 0:
-		return "no member has sound data, so delete nothing, and restore a snapshot. " + inOrder + repairs.Restore(rv.advisor.host(members[0])).String()
+		return advice.Lead("no member has sound data, so delete nothing, and restore a snapshot. "+inOrder, repairs.Restore(rv.advisor.host(members[0])))
 	case len(members) == 1 && !rv.mayLackPeers(members[0]):
-		return "keep its data, and resolve what keeps it from serving, as the findings below say"
+		return advice.Do("keep its data, and resolve what keeps it from serving, as the findings below say")
 	}
-	advice := "bring the other members back with their own data, which loses nothing. Only if too many are gone for good, go on with "
+	next := "bring the other members back with their own data, which loses nothing. Only if too many are gone for good, go on with "
 	if len(sound) < model.Quorum(len(members)) {
-		advice = "no quorum can come back, so go on with "
+		next = "no quorum can come back, so go on with "
 	}
 	left := slices.DeleteFunc(slices.Clone(sound), func(m model.Member) bool { return !rv.answers(m) && len(sound) > 1 })
 	from, name := manual.Member{}, "the member that is left (of several, that with the highest raft term and index in its log)"
@@ -232,11 +237,11 @@ func (rv *recovery) regainQuorum() string {
 		newest := slices.MaxFunc(left, func(a, b model.Member) int { return cmp.Compare(a.RaftIndex.Value, b.RaftIndex.Value) })
 		from, name = rv.advisor.host(newest), newest.Name
 	}
-	advice += name + " alone, and lose the writes that have not reached it. " + inOrder
+	next += name + " alone, and lose the writes that have not reached it. " + inOrder
 	if rv.distribution() == nil {
-		advice += ". With k3s or RKE2, use 'server --cluster-reset' in place of etcd's flag"
+		next += ". With k3s or RKE2, use 'server --cluster-reset' in place of etcd's flag"
 	}
-	return advice + repairs.Force(from).String()
+	return advice.Lead(next, repairs.Force(from))
 }
 
 // mayLackPeers reports whether the only member that is known may wait for others.
@@ -248,11 +253,11 @@ func (rv *recovery) mayLackPeers(m model.Member) bool {
 }
 
 // reunite is for machines that serve as several clusters.
-func (adv *advisor) reunite() string {
+func (adv *advisor) reunite() advice.Steps {
 	c := adv.hosts()
 	c.Chosen = true
-	steps := append(c.SaveEach(), c.Repairs().Restore(manual.Member{})...)
-	return "delete nothing until you know which cluster has the data: save all, keep one, and join the others to it. " + inOrder + steps.String()
+	steps := append(c.SaveEach(), c.Restore(manual.Member{})...)
+	return advice.Lead("delete nothing until you know which cluster has the data: save all, keep one, and join the others to it. "+inOrder, steps)
 }
 
 // adviseOnHosts has the last word on findings whose cure depends on all members.
@@ -269,39 +274,40 @@ func (j *quorumJudge) adviseOnHosts() {
 		if k := slices.IndexFunc(r.Members, func(m MemberReport) bool { return m.Name == f.Subject }); k >= 0 {
 			m = r.Members[k].Member
 		}
+		next := f.steps()
 		silent := f.Code == MemberNotServing && m.Live.Value.Err != "" && !m.PodState.Known()
 		switch {
 		case (f.Code == QuorumUnknown || f.Code == QuorumLost) && j.onlySilentEndpoint():
-			f.Advice = "change nothing yet: this may be one broken member of a cluster that serves. Give --endpoints the URLs of all members, also of those that are gone"
+			next = advice.Do("change nothing yet: this may be one broken member of a cluster that serves. Give --endpoints the URLs of all members, also of those that are gone")
 		case f.Code == ClusterSplit:
-			f.Advice = j.advisor.reunite()
+			next = j.advisor.reunite()
 		case f.Code == QuorumLost && !j.isNew && !j.canComeBack():
-			f.Advice = j.recovery.regainQuorum()
+			next = j.recovery.regainQuorum()
 		case f.Code == QuorumUnknown && f.Severity == Critical && j.nothingServes():
-			f.Advice = "check on each machine that its member does not serve; if none does, " + j.recovery.regainQuorum()
-		case noAPIServer && strings.HasPrefix(f.Advice, findUnknown):
-			f.Advice = j.askOnHosts()
-		case noAPIServer && compiled(`^read [^:]* log: kubectl logs `).MatchString(f.Advice):
+			next = advice.Lead("check on each machine that its member does not serve; if none does, ", j.recovery.regainQuorum())
+		case noAPIServer && f.Code == QuorumUnknown && j.unexplained:
+			next = j.askOnHosts()
+		case noAPIServer && f.steps().Has(advice.ReadsLog):
 			read := cmp.Or(j.advisor.hosts().ReadLog(j.advisor.host(m)), "crictl logs $(crictl ps -a -q --name '^etcd$' | head -1) 2>&1")
-			f.Advice = "read its log as root on its node, as with 'crictl logs': the API server needs the quorum" +
-				manual.Steps{manual.Do("Have it judged:", read+" | kubectl etcdmember doctor -f -")}.String()
+			next = advice.Lead("read its log as root on its node, as with 'crictl logs': the API server needs the quorum", advice.Steps{manual.Do("Have it judged:", advice.Program(read).Pipe(advice.Plugin("doctor -f -").OnNode()))})
 		case silent:
-			f.Advice = j.advisor.readHostLog(m) + j.advisor.removeHost(m)
+			next = advice.Lead(j.advisor.readHostLog(m), j.advisor.removeHost(m))
 		case f.Code == NodeLost && r.Unmanaged == model.NotInPods:
-			f.Advice += j.advisor.removeHost(m)
+			next = next.Then(j.advisor.removeHost(m))
 		case f.Code == MemberWithoutPod, f.Code == MemberUnstarted:
-			f.Advice = "start it, and restart no other member until then" + j.advisor.removeHost(m)
+			next = advice.Lead("start it, and restart no other member until then", j.advisor.removeHost(m))
 		}
+		f.Steps = &next
 	}
 }
 
 // askOnHosts says how to learn about the quorum without an API server.
-func (j *quorumJudge) askOnHosts() string {
+func (j *quorumJudge) askOnHosts() advice.Steps {
 	if j.report.Quorum.Unknown == 0 {
-		return "keep all data, and resolve what keeps the members from serving, as the findings below say"
+		return advice.Do("keep all data, and resolve what keeps the members from serving, as the findings below say")
 	}
 	where, command := j.connected("doctor", "--live")
-	return findUnknown + manual.Steps{manual.Do("Ask them"+where+":", command)}.String()
+	return advice.Lead(findUnknown, advice.Steps{manual.Do("Ask them"+where+":", command)})
 }
 
 // onlySilentEndpoint reports whether a single URL was asked, in vain. A new cluster must not be forced on that evidence.

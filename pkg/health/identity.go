@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -38,19 +39,19 @@ func (j *membershipJudge) identity() {
 	}
 	for _, id := range sortedKeys(ids) {
 		if names := ids[id]; len(names) > 1 && !j.cloned {
-			j.find(DuplicateMemberID, Critical, "", fmt.Sprintf("%s have the same member ID %s: they run on copies of the same data, or one has published the other's status", strings.Join(names, " and "), id), "change nothing until you know which member's peer URL is listed with that ID; the other one runs on a copy: replace its volume while the rest hold quorum")
+			j.find(DuplicateMemberID, Critical, "", fmt.Sprintf("%s have the same member ID %s: they run on copies of the same data, or one has published the other's status", strings.Join(names, " and "), id), advice.Do("change nothing until you know which member's peer URL is listed with that ID; the other one runs on a copy: replace its volume while the rest hold quorum"))
 			j.splitFound = true
 		}
 	}
 }
 
 // splitAdvice must not favour the majority, which may have started empty.
-func (j *membershipJudge) splitAdvice() string {
-	const advice = "change nothing until you know which cluster has the data; there is no automatic repair"
+func (j *membershipJudge) splitAdvice() advice.Steps {
+	const next = "change nothing until you know which cluster has the data; there is no automatic repair"
 	if !j.hasWorkload() || j.anyMember(offClaim) {
-		return advice
+		return advice.Do(next)
 	}
-	return advice + ". To compare their data" + j.restore("plan restore", "")
+	return advice.Lead(next+". To compare their data", j.restore("plan restore", ""))
 }
 
 // present reports whether an ID from this source is current.
@@ -202,7 +203,7 @@ func (j *membershipJudge) leader() {
 			}) {
 				severity = Notice // there is a leader, or etcd would not serve; Leases show it up to 10 s late, and a denied status not at all
 			}
-			j.find(NoLeaderKnown, severity, "", "no healthy member reports itself as leader", "")
+			j.find(NoLeaderKnown, severity, "", "no healthy member reports itself as leader", nil)
 		}
 	case 1:
 		j.report.Leader = leaders[0].Name
@@ -216,9 +217,9 @@ func (j *membershipJudge) leader() {
 			j.splitFound = true // only etcdctl's JSON has the IDs of clusters
 			j.find(ClusterSplit, Critical, "", leaders[0].Name+" and "+leaders[1].Name+" both lead: they are separate clusters, unless the files are of different times", j.splitAdvice())
 		} else if terms := leaders[0].RaftTerm.Known() && leaders[1].RaftTerm.Known(); terms {
-			j.find(SeveralLeaders, Notice, "", fmt.Sprintf("%s and %s both report themselves as leader, in terms %d and %d", leaders[0].Name, leaders[1].Name, leaders[0].RaftTerm.Value, leaders[1].RaftTerm.Value), "")
+			j.find(SeveralLeaders, Notice, "", fmt.Sprintf("%s and %s both report themselves as leader, in terms %d and %d", leaders[0].Name, leaders[1].Name, leaders[0].RaftTerm.Value, leaders[1].RaftTerm.Value), nil)
 		} else {
-			j.find(SeveralLeaders, Notice, "", fmt.Sprintf("the Leases of %s and %s both have role Leader, renewed %s and %s ago", leaders[0].Name, leaders[1].Name, age(j.Now, leaders[0].Lease.Value), age(j.Now, leaders[1].Lease.Value)), "find the leader with --live")
+			j.find(SeveralLeaders, Notice, "", fmt.Sprintf("the Leases of %s and %s both have role Leader, renewed %s and %s ago", leaders[0].Name, leaders[1].Name, age(j.Now, leaders[0].Lease.Value), age(j.Now, leaders[1].Lease.Value)), askLive("find the leader with --live"))
 		}
 		if compare(leaders[0], leaders[1]) < 0 {
 			j.report.Leader = leaders[0].Name

@@ -3,6 +3,7 @@ package health
 import (
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -15,6 +16,7 @@ func Judge(c model.Cluster, o Options) Report {
 	j := newJudges(c, o)
 	r := &j.facts.report
 	if j.voters.noMembers() {
+		r.render()
 		return *r
 	}
 	r.Members = slices.Grow(r.Members, len(c.Members))
@@ -25,6 +27,7 @@ func Judge(c model.Cluster, o Options) Report {
 	j.summary.verdict()
 	j.task.adviseOnHolds()
 	j.voters.adviseOnHosts()
+	r.render()
 	r.Cluster.Members = nil // the report has its own copy; one is enough for ten thousand members
 	return *r
 }
@@ -126,7 +129,8 @@ type judges struct {
 func newJudges(c model.Cluster, o Options) *judges {
 	someAnswer := slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.Live.Known() && (m.Live.Value.Err == "" || m.Live.Value.Denied) })
 	someServe := slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.Live.Value.Serves })
-	j := &judges{facts: facts{Options: o, report: Report{Cluster: c, At: o.Now}}}
+	route := advice.Route{Kubectl: o.Connection.Kubectl, Endpoints: o.Connection.Endpoints, Members: o.Connection.Flags}
+	j := &judges{facts: facts{Options: o, report: Report{Cluster: c, At: o.Now, route: route}}}
 	j.facts.someServe = someServe || slices.ContainsFunc(c.Members, j.facts.followsLeader)
 	j.recorder = recorder{facts: &j.facts}
 	j.ages = claimAges{facts: &j.facts}

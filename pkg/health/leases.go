@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -11,7 +12,7 @@ import (
 // leaseMember judges by its Lease a member of druid whose etcd is ready, or that is externally managed.
 func (j *podJudge) leaseMember(m *MemberReport) vote {
 	lease, known := m.Lease.Get()
-	logs := j.advisor.sidecar(m.Member) + "; or ask etcd with --live"
+	logs := j.advisor.sidecar(m.Member).Then(askLive("or ask etcd with --live"))
 	but := "etcd is ready, but "
 	if m.Address != "" {
 		but = "" // there is no pod to tell
@@ -20,20 +21,23 @@ func (j *podJudge) leaseMember(m *MemberReport) vote {
 	case m.NoLease:
 		return j.unrenewed(LeaseMissing, m, string(LeaseMissing), but+"there is no Lease "+m.Name, j.leaseAdvice())
 	case !known:
-		return j.unrenewed(LeaseMissing, m, "LeaseUnread", but+"its Lease was not read", "allow reading Leases, or add them to the files; or ask etcd with --live")
+		return j.unrenewed(LeaseMissing, m, "LeaseUnread", but+"its Lease was not read", advice.Do("allow reading Leases, or add them to the files").Then(askLive("or ask etcd with --live")))
 	case lease.IsZero():
 		return j.unrenewed(LeaseExpired, m, "LeaseUnheld", but+"its Lease has no holder", logs)
 	case j.FreshnessUnknown:
-		return j.unsure(LeaseExpired, m, "FreshnessUnknown", "the age of its Lease is unknown: the files have no other current timestamp; give --now", "")
+		return j.unsure(LeaseExpired, m, "FreshnessUnknown", "the age of its Lease is unknown: the files have no other current timestamp; give --now", nil)
 	case lease.Sub(j.Now) > StaleAfter:
-		return j.unsure(LeaseExpired, m, string(LeaseExpired), fmt.Sprintf("its Lease is %s in the future: clocks differ", duration(lease.Sub(j.Now)))+clockOf(m.Node.Value), setClock(m.Node.Value))
+		j.unsure(LeaseExpired, m, string(LeaseExpired), fmt.Sprintf("its Lease is %s in the future: clocks differ", duration(lease.Sub(j.Now)))+clockOf(m.Node.Value), advice.Do(setClock(m.Node.Value)))
+		j.last().aboutClock = true
+		return voteUnknown
 	case j.Now.Sub(lease) > LeaseStaleAfter && j.Now.Add(m.Node.Value.ClockAhead).Sub(lease) <= LeaseStaleAfter:
-		j.find(LeaseExpired, Warning, m.Name, "its Lease looks "+age(j.Now, lease)+" old, because "+clocksDiffer+clockOf(m.Node.Value), setClock(m.Node.Value))
+		j.find(LeaseExpired, Warning, m.Name, "its Lease looks "+age(j.Now, lease)+" old, because "+clocksDiffer+clockOf(m.Node.Value), advice.Do(setClock(m.Node.Value)))
+		j.last().aboutClock = true
 	case j.Now.Sub(lease) > LeaseStaleAfter:
 		return j.unrenewed(LeaseExpired, m, string(LeaseExpired), but+"its Lease was last renewed "+age(j.Now, lease)+" ago", logs)
 	}
 	if ahead := lease.Sub(j.Now); ahead > SkewTolerated {
-		j.find(HeartbeatInFuture, Notice, m.Name, fmt.Sprintf("its Lease is %s in the future: clocks differ", duration(ahead)), "compare its node's clock with those of other nodes")
+		j.find(HeartbeatInFuture, Notice, m.Name, fmt.Sprintf("its Lease is %s in the future: clocks differ", duration(ahead)), advice.Do("compare its node's clock with those of other nodes"))
 	}
 	m.set(MemberHealthy, "", "")
 	return voteUp
@@ -44,16 +48,16 @@ func (j *podJudge) leaseMember(m *MemberReport) vote {
 const podTells = 2 * time.Minute
 
 // unrenewed reports a member whose Lease is not renewed. That is the work of the backup sidecar: if etcd's own container is still ready, etcd serves.
-func (j *podJudge) unrenewed(code Code, m *MemberReport, reason, message, advice string) (v vote) {
+func (j *podJudge) unrenewed(code Code, m *MemberReport, reason, message string, next advice.Steps) (v vote) {
 	v = voteUnknown
 	other, node := m.PodState.Value.Other, m.Node.Value.Ready
 	sidecarRuns := other.Name == "" || other.State == "Running"
 	recent := !m.Lease.Value.IsZero() && j.Now.Sub(m.Lease.Value) <= podTells
 	podUnreliable := m.Address != "" || j.FreshnessUnknown || node == "False" || node == "Unknown"
 	if podUnreliable || (recent && sidecarRuns) {
-		j.unsure(code, m, reason, message, advice)
+		j.unsure(code, m, reason, message, next)
 	} else {
-		j.find(code, Warning, m.Name, message, advice)
+		j.find(code, Warning, m.Name, message, next)
 		m.set(MemberHealthy, "", "")
 		v = voteUp
 	}
@@ -86,11 +90,11 @@ func (j *podJudge) leases() {
 		logs := j.advisor.sidecar(m.Member)
 		switch {
 		case m.NoLease:
-			advice := "druid recreates it when it reconciles"
+			next := advice.Do("druid recreates it when it reconciles")
 			if j.report.NoSet {
-				advice = "it must exist before druid recreates the StatefulSet: " + logs
+				next = advice.Lead("it must exist before druid recreates the StatefulSet: ", logs)
 			}
-			j.find(LeaseMissing, Notice, m.Name, "there is no Lease "+m.Name+", so druid does not count this member", advice)
+			j.find(LeaseMissing, Notice, m.Name, "there is no Lease "+m.Name+", so druid does not count this member", next)
 		case known && (lease.IsZero() || j.Now.Sub(lease) > LeaseStaleAfter):
 			j.find(LeaseExpired, Notice, m.Name, "its Lease is not renewed: druid counts the member as lost, and backups may have stopped", logs)
 		}
@@ -99,11 +103,11 @@ func (j *podJudge) leases() {
 
 // leaseAdvice says what to do about a missing Lease. If the StatefulSet is missing too, a reconciliation would
 // recreate it with too few replicas.
-func (j *podJudge) leaseAdvice() string {
+func (j *podJudge) leaseAdvice() advice.Steps {
 	if j.report.NoSet {
-		return "ask etcd with --live; do not reconcile while the StatefulSet is missing: druid counts members by their Leases"
+		return askLive("ask etcd with --live").Do("do not reconcile while the StatefulSet is missing: druid counts members by their Leases")
 	}
-	return "ask etcd with --live; druid recreates the Lease when it reconciles" + j.advisor.reconcile()
+	return askLive("ask etcd with --live").Then(advice.Lead("druid recreates the Lease when it reconciles", j.advisor.reconcile()))
 }
 
 // roleLeader and roleMember are the roles in druid's Leases.

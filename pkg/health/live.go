@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -22,19 +23,19 @@ func (j *memberJudge) liveMember(m *MemberReport) vote {
 	case l.Serves && l.Err != "":
 		// Only a voter answers a linearizable read. The status is not permitted, or came too late.
 		m.set(MemberHealthy, "", "")
-		j.find(MemberNotAsked, Notice, m.Name, "serves, but its status could not be read: "+l.Err, "")
+		j.find(MemberNotAsked, Notice, m.Name, "serves, but its status could not be read: "+l.Err, nil)
 		return voteUp
 	case l.Refused && l.Err != "":
 		m.set(MemberUnknown, "PermissionDenied", "access denied: "+l.Err)
-		advice := "give the certificate of a user with role root by --cert and --key"
+		next := "give the certificate of a user with role root by --cert and --key"
 		if j.invalidClient(l) {
-			advice = "renew your client certificate"
+			next = "renew your client certificate"
 		}
-		j.find(MemberNotAsked, Warning, m.Name, "access denied, so its health is unknown: "+l.Err, advice)
+		j.find(MemberNotAsked, Warning, m.Name, "access denied, so its health is unknown: "+l.Err, advice.Do(next))
 		return voteUnknown
 	case l.NotAsked && j.report.Unmanaged == model.ByEndpoints:
 		m.set(MemberUnknown, string(MemberNotAsked), "could not be asked: "+l.Err)
-		j.find(MemberNotAsked, Warning, m.Name, m.Message, "")
+		j.find(MemberNotAsked, Warning, m.Name, m.Message, nil)
 		return voteUnknown
 	case l.NotAsked:
 		v := j.publishedMember(m)
@@ -43,7 +44,7 @@ func (j *memberJudge) liveMember(m *MemberReport) vote {
 			m.set(MemberUnknown, string(MemberNotAsked), "could not be asked: "+l.Err)
 			v = voteUnknown
 		}
-		j.find(MemberNotAsked, Warning, m.Name, "could not be asked: "+l.Err, "")
+		j.find(MemberNotAsked, Warning, m.Name, "could not be asked: "+l.Err, nil)
 		return v
 	case l.Err != "" && m.PodState.Value.Phase == "Pending":
 		// Nothing runs there that could answer or log. The kubelet knows why.
@@ -60,11 +61,11 @@ func (j *memberJudge) liveMember(m *MemberReport) vote {
 			message += "; after a start etcd answers only when it has reached a quorum"
 		}
 		m.set(MemberUnhealthy, "NotAnswering", message)
-		advice := "read etcd's log: kubectl logs " + m.Pod + container(m.Member) + j.inNamespace()
+		next := advice.Do("read etcd's log", j.logs(m.Pod, m.PodState.Value.Etcd.Name))
 		if m.Address != "" {
-			advice = "read etcd's log at " + m.Address
+			next = advice.Do("read etcd's log at " + m.Address)
 		}
-		j.find(MemberNotServing, Warning, m.Name, message, advice)
+		j.find(MemberNotServing, Warning, m.Name, message, next)
 		j.brief("does not answer")
 		// The member itself is silent if its kubelet says so, or if another member answered in the same way, at the
 		// same time, at the same port. Otherwise the route can be slow or broken, or the port wrong.
@@ -89,7 +90,7 @@ func (j *memberJudge) liveMember(m *MemberReport) vote {
 			reason, message = "NoLeader", "knows no leader, so it serves nothing: "+l.ServeErr
 		}
 		m.set(MemberUnhealthy, reason, message)
-		j.find(MemberNotServing, Warning, m.Name, message, "")
+		j.find(MemberNotServing, Warning, m.Name, message, nil)
 		if reason == "NotServing" {
 			j.brief(servesNoReads)
 		}
@@ -103,7 +104,7 @@ const servesNoReads = "serves no reads"
 func (j *memberJudge) liveLearner(m *MemberReport) vote {
 	m.set(MemberSyncing, string(v1alpha1.SubStateLearner), "does not vote yet")
 	j.find(MemberNotVoting, Warning, m.Name, "is a learner, which does not vote yet"+j.progress(m.Member),
-		"wait until it has caught up and is promoted; restart no other member until then")
+		advice.Do("wait until it has caught up and is promoted; restart no other member until then"))
 	return voteNone
 }
 
@@ -148,7 +149,7 @@ func (j *memberJudge) lag() {
 		}
 		m.Lag = model.Known(max(0, last-applied), model.SourceLive, m.RaftAppliedIndex.Time)
 		if m.Lag.Value > SnapshotCatchUp && m.vote != voteNone {
-			j.find(MemberLagging, Warning, m.Name, fmt.Sprintf("is %d raft entries behind: more than a leader keeps, so it may need a snapshot of the whole database", m.Lag.Value), "wait until it has caught up; restart no other member until then")
+			j.find(MemberLagging, Warning, m.Name, fmt.Sprintf("is %d raft entries behind: more than a leader keeps, so it may need a snapshot of the whole database", m.Lag.Value), advice.Do("wait until it has caught up; restart no other member until then"))
 		}
 	}
 }
@@ -167,11 +168,3 @@ func (j *memberJudge) lastIndex(clusterID string) int64 {
 // SnapshotCatchUp is the least number of log entries that a leader keeps for followers that are behind
 // (DefaultSnapshotCatchUpEntries of etcd). A follower further behind is sent a snapshot of the whole database.
 const SnapshotCatchUp = 5000
-
-// container is the option of kubectl logs that selects a member's etcd.
-func container(m model.Member) string {
-	if name := m.PodState.Value.Etcd.Name; name != "" {
-		return " -c " + name
-	}
-	return ""
-}

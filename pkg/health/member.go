@@ -58,7 +58,7 @@ func (r *MemberReport) set(h MemberHealth, reason, message string) {
 func (j *memberJudge) complaints(m *MemberReport) {
 	for _, c := range m.Live.Value.Complaints {
 		if !strings.Contains(c, "no leader") { // MemberNotServing reports it
-			j.find(EtcdComplains, Notice, m.Name, "etcd reports: "+c, "")
+			j.find(EtcdComplains, Notice, m.Name, "etcd reports: "+c, nil)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -84,14 +85,14 @@ func (j *membershipJudge) unlisted(m *MemberReport, from MemberReport) {
 	case j.leaving(m.Member):
 		j.left(m, len(j.report.Findings))
 	case m.Live.Value.Serves || answers:
-		j.find(NotInMembership, Warning, m.Name, fmt.Sprintf("answers with ID %s, which %s does not list: the member was removed", m.ID.Or("unknown"), from.Name), "a removed member can't rejoin with its data: replace its volume while the others hold quorum")
+		j.find(NotInMembership, Warning, m.Name, fmt.Sprintf("answers with ID %s, which %s does not list: the member was removed", m.ID.Or("unknown"), from.Name), advice.Do("a removed member can't rejoin with its data: replace its volume while the others hold quorum"))
 	default:
 		m.set(MemberUnhealthy, string(MemberNotJoined), from.Name+" does not list it: the member has not joined, or was removed")
-		advice := "find out why: kubectl logs " + m.Pod + container(m.Member) + j.inNamespace()
+		next := advice.Do("find out why", j.logs(m.Pod, m.PodState.Value.Etcd.Name))
 		if j.report.Key.Kind == model.KindEtcd {
-			advice = j.advisor.sidecar(m.Member) // it makes druid's members join
+			next = j.advisor.sidecar(m.Member) // it makes druid's members join
 		}
-		j.find(MemberNotJoined, Warning, m.Name, m.Message, advice)
+		j.find(MemberNotJoined, Warning, m.Name, m.Message, next)
 	}
 }
 
@@ -128,10 +129,10 @@ func (j *membershipJudge) entry(m *MemberReport, entry model.Listed) {
 		} else if m.vote != voteUp {
 			m.vote = voteDown
 		}
-		j.find(MemberUnstarted, Warning, m.Name, fmt.Sprintf("is in the member list as %s%s, but has never started: %s", entry.ID, because(strings.Join(entry.PeerURLs, ", "), ""), effect), "start it, and restart no other member until then; if its machine is gone: etcdctl member remove "+entry.ID)
+		j.find(MemberUnstarted, Warning, m.Name, fmt.Sprintf("is in the member list as %s%s, but has never started: %s", entry.ID, because(strings.Join(entry.PeerURLs, ", "), ""), effect), advice.Do("start it, and restart no other member until then; if its machine is gone: etcdctl member remove "+entry.ID))
 	case m.Live.Known() && m.Live.Value.Err == "" && m.Live.Value.Learner != entry.Learner:
 		word := map[bool]string{true: "a learner", false: "a voter"}
-		j.find(LearnerMismatch, Warning, m.Name, fmt.Sprintf("reports itself as %s, but is in the member list as %s (etcd-io/etcd#18347, #21694)", word[m.Live.Value.Learner], word[entry.Learner]), j.advisor.restart("wait a minute; if it persists, restart it while the others hold quorum and none is a learner; as a last resort, replace its volume"))
+		j.find(LearnerMismatch, Warning, m.Name, fmt.Sprintf("reports itself as %s, but is in the member list as %s (etcd-io/etcd#18347, #21694)", word[m.Live.Value.Learner], word[entry.Learner]), j.advisor.restart(advice.Do("wait a minute; if it persists, restart it while the others hold quorum and none is a learner; as a last resort, replace its volume")))
 	case entry.Learner && m.vote != voteUp:
 		m.vote = voteNone
 		if m.Health == MemberUnknown {
@@ -149,7 +150,7 @@ func (j *membershipJudge) entry(m *MemberReport, entry model.Listed) {
 	}
 	for _, raw := range entry.PeerURLs {
 		if len(j.report.Members) > 1 && local(raw) && !j.oneMachine {
-			j.find(PeerURLUnexpected, Warning, m.Name, fmt.Sprintf("its peer URL is %s, which other members can't reach", raw), "update its peer URL: until then no other member can join")
+			j.find(PeerURLUnexpected, Warning, m.Name, fmt.Sprintf("its peer URL is %s, which other members can't reach", raw), advice.Do("update its peer URL: until then no other member can join"))
 		}
 	}
 }
@@ -178,7 +179,7 @@ func (j *membershipJudge) unmatched(entry model.Listed, match model.Match, telle
 	case j.report.PodsRead:
 		m.vote = voteDown
 	}
-	j.find(MemberWithoutPod, Warning, name, fmt.Sprintf("%s lists it with ID %s, but %s: the entry is left over, and still counts for the quorum", teller, entry.ID, why), "remove it from the membership only if it is gone for good")
+	j.find(MemberWithoutPod, Warning, name, fmt.Sprintf("%s lists it with ID %s, but %s: the entry is left over, and still counts for the quorum", teller, entry.ID, why), advice.Do("remove it from the membership only if it is gone for good"))
 	return m
 }
 
@@ -192,7 +193,7 @@ func (j *membershipJudge) compareLists(reference MemberReport) {
 		}
 	}
 	if len(differ) > 0 {
-		j.find(MembershipDiffers, Warning, "", fmt.Sprintf("%s and %s report different member lists", reference.Name, strings.Join(differ, ", ")), "compare them"+j.connect("status", "--live -o json"))
+		j.find(MembershipDiffers, Warning, "", fmt.Sprintf("%s and %s report different member lists", reference.Name, strings.Join(differ, ", ")), advice.Lead("compare them", j.connect("status", "--live -o json")))
 	}
 }
 
@@ -207,7 +208,7 @@ func (j *membershipJudge) waiting() {
 	}
 	for _, m := range j.report.Members {
 		if blocker != "" && !m.listed && m.Name != blocker && m.Reason == string(MemberNotJoined) {
-			j.find(LearnerBlocks, Notice, m.Name, "can't join until "+blocker+" is a voter: etcd allows one learner at a time", "")
+			j.find(LearnerBlocks, Notice, m.Name, "can't join until "+blocker+" is a voter: etcd allows one learner at a time", nil)
 		}
 	}
 }

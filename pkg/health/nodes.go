@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -27,11 +28,11 @@ func briefly(lost string, m model.Member) string {
 
 // onLostNode judges a member whose pod was not deleted yet, and whose node is gone.
 func (j *podJudge) onLostNode(m *MemberReport) (v vote) {
-	lost, advice := j.lostNode(m.Member), j.recovery.freeFromNode(m.Member)
+	lost, next := j.lostNode(m.Member), j.recovery.freeFromNode(m.Member)
 	if offForCertain(m.Member) {
-		v = j.down(NodeLost, m, string(NodeLost), lost, advice)
+		v = j.down(NodeLost, m, string(NodeLost), lost, next)
 	} else {
-		v = j.unsure(NodeLost, m, string(NodeLost), lost+": the state of its pod is old", advice)
+		v = j.unsure(NodeLost, m, string(NodeLost), lost+": the state of its pod is old", next)
 	}
 	j.brief(briefly(lost, m.Member))
 	return v
@@ -71,17 +72,17 @@ func (j *podJudge) terminatingPod(m *MemberReport) vote {
 		j.brief(briefly(lost, m.Member))
 	case overdue && pod.Finalizer != "" && pod.Etcd.State != "Running":
 		m.set(MemberUnhealthy, string(PodTerminating), since+": finalizer "+pod.Finalizer+" keeps it")
-		j.find(PodTerminating, Warning, m.Name, m.Message, "restart no other member. Find out why the controller of that finalizer does not remove it. If that controller is gone for good: kubectl patch pod "+m.Pod+j.inNamespace()+` --type=merge -p '{"metadata":{"finalizers":null}}'`)
+		j.find(PodTerminating, Warning, m.Name, m.Message, advice.Do("restart no other member. Find out why the controller of that finalizer does not remove it. If that controller is gone for good", j.changePod("patch pod", m.Pod).With("--type=merge -p", `{"metadata":{"finalizers":null}}`)))
 	case overdue:
 		m.set(MemberUnhealthy, string(PodTerminating), since+": the kubelet of node "+cmp.Or(pod.Node, "none")+" does not end it")
-		advice := "restart no other member, and find out why: kubectl describe pod " + m.Pod + j.inNamespace()
+		next := advice.Do("restart no other member, and find out why", j.kubectl("describe pod", m.Pod))
 		if !m.Node.Known() {
-			advice = "check node " + pod.Node + "; " + j.recovery.freeFromNode(m.Member)
+			next = advice.Do("check node " + pod.Node).Then(j.recovery.freeFromNode(m.Member))
 		}
-		j.find(PodTerminating, Warning, m.Name, m.Message, advice)
+		j.find(PodTerminating, Warning, m.Name, m.Message, next)
 	default:
 		m.set(MemberUnhealthy, string(PodTerminating), "its pod is being deleted")
-		j.find(PodTerminating, Warning, m.Name, m.Message, "wait until it is back; restart no other member until then")
+		j.find(PodTerminating, Warning, m.Name, m.Message, advice.Do("wait until it is back; restart no other member until then"))
 	}
 	return v
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -18,7 +19,10 @@ type obstacleJudge struct {
 }
 
 // obstacle is something in Kubernetes that keeps a member's pod from starting. Nothing is wrong with etcd or its data then.
-type obstacle struct{ cause, details, advice string }
+type obstacle struct {
+	cause, details string
+	next           advice.Steps
+}
 
 // obstacles names what Kubernetes holds against each member that is down, in the finding about that member.
 func (j *obstacleJudge) obstacles() {
@@ -32,11 +36,11 @@ func (j *obstacleJudge) obstacles() {
 		f := &j.report.Findings[at]
 		if o := j.obstacle(m.Member); o.cause != "" {
 			f.Message = "its pod has been Pending" + j.lasted(pod.Created) + ": " + o.cause + because("", o.details)
-			f.brief, f.Advice, m.Message, m.explained = o.cause, j.possible(o.advice), f.Message, true
-		} else if state, advice := j.nodeTrouble(m.Node.Value); m.Node.Value.Trouble.Type != "" {
+			f.brief, f.Steps, m.Message, m.explained = o.cause, new(j.possible(o.next)), f.Message, true
+		} else if state, next := j.nodeTrouble(m.Node.Value); m.Node.Value.Trouble.Type != "" {
 			f.Message += "; its " + state
 			if j.diagnoser.diagnose(m.Member).weight() < 5 && !podEnded(pod) {
-				f.brief, f.Advice, m.explained = "its "+state, advice, true
+				f.brief, f.Steps, m.explained = "its "+state, &next, true
 			}
 		}
 	}
@@ -61,22 +65,22 @@ func (j *obstacleJudge) obstacle(m model.Member) obstacle {
 	}
 	for _, c := range append([]model.Claim{claim}, m.OtherClaims...) {
 		if c.Phase == "Pending" && (c.Trouble.Reason != "" || strings.Contains(said, "unbound") || strings.Contains(said, "volumes to bind")) {
-			why, advice := j.unbound(c)
-			return obstacle{"its claim " + c.Name + " gets no volume", why, advice}
+			why, next := j.unbound(c)
+			return obstacle{"its claim " + c.Name + " gets no volume", why, next}
 		}
 	}
 	if pod.Reason == "SchedulingGated" && pod.Gate != "" {
-		return obstacle{"scheduling gate " + pod.Gate + " holds it", "", "find out why the controller of that gate does not remove it; restart no other member"}
+		return obstacle{"scheduling gate " + pod.Gate + " holds it", "", advice.Do("find out why the controller of that gate does not remove it; restart no other member")}
 	}
 	if claim.NoNode {
 		return obstacle{} // the finding says that already
 	}
 	if len(m.VolumeNodes) > 0 && !slices.ContainsFunc(m.VolumeNodes, func(n model.Node) bool { state, _ := j.closed(n, said); return state == "" }) {
-		state, advice := j.closed(m.VolumeNodes[0], said)
+		state, next := j.closed(m.VolumeNodes[0], said)
 		if len(m.VolumeNodes) == 1 {
-			return obstacle{state, "its volume can be used on no other node", advice}
+			return obstacle{state, "its volume can be used on no other node", next}
 		}
-		return obstacle{state, "no other node where its volume can be used takes the pod either", advice}
+		return obstacle{state, "no other node where its volume can be used takes the pod either", next}
 	}
 	for _, r := range schedulerReasons {
 		if found := r.pattern.FindStringSubmatch(said); found != nil {
@@ -88,7 +92,7 @@ func (j *obstacleJudge) obstacle(m model.Member) obstacle {
 				}
 			}
 			fill := strings.NewReplacer("$1", found[len(found)-1]).Replace
-			return obstacle{fill(r.cause), oneLine(strings.TrimSuffix(said, ".")) + where, fill(r.advice)}
+			return obstacle{fill(r.cause), oneLine(strings.TrimSuffix(said, ".")) + where, advice.Do(fill(r.next[0].Text), r.next[0].Commands...)}
 		}
 	}
 	return obstacle{}
@@ -97,37 +101,38 @@ func (j *obstacleJudge) obstacle(m model.Member) obstacle {
 // schedulerReasons are the reasons for which the scheduler rejects nodes. Its message has one for each node; those that rule out the
 // nodes which were never meant for the pod come last.
 var schedulerReasons = []struct {
-	pattern       *regexp.Regexp
-	cause, advice string
+	pattern *regexp.Regexp
+	cause   string
+	next    advice.Steps
 }{
 	{
 		regexp.MustCompile(`Insufficient ([\w./-]*\w)`), "no node for it has enough $1",
-		"free $1 on a node where its volume can be used, or add a node there; a priority class lets etcd displace other pods. Keep its claim",
+		advice.Do("free $1 on a node where its volume can be used, or add a node there; a priority class lets etcd displace other pods. Keep its claim"),
 	},
-	{regexp.MustCompile(`Too many pods`), "the nodes for it run as many pods as they may", "move other pods away, or add a node where its volume can be used. Keep its claim"},
+	{regexp.MustCompile(`Too many pods`), "the nodes for it run as many pods as they may", advice.Do("move other pods away, or add a node where its volume can be used. Keep its claim")},
 	{
 		regexp.MustCompile(`exceed max volume count`), "the nodes for it can attach no more volumes",
-		"move other pods with volumes away, or add a node where its volume can be used. Keep its claim",
+		advice.Do("move other pods with volumes away, or add a node where its volume can be used. Keep its claim"),
 	},
-	{regexp.MustCompile(`free ports`), "its host port is in use", "stop the pod that has this port, or add a node"},
-	{regexp.MustCompile(`enough free storage`), "no node has room for its volume", "free or add capacity in the storage class of its claim"},
+	{regexp.MustCompile(`free ports`), "its host port is in use", advice.Do("stop the pod that has this port, or add a node")},
+	{regexp.MustCompile(`enough free storage`), "no node has room for its volume", advice.Do("free or add capacity in the storage class of its claim")},
 	{
 		regexp.MustCompile(`taint \{node.kubernetes.io/([a-z]+-pressure|not-ready|unreachable|network-unavailable)`), "a node that it needs has taint $1",
-		"repair that node, and keep the claim; the pod then starts by itself: kubectl get nodes",
+		advice.Do("repair that node, and keep the claim; the pod then starts by itself", advice.Kubectl("get nodes")),
 	},
-	{regexp.MustCompile(`were unschedulable`), "a node that it needs is cordoned", "uncordon that node, and drain no other until this member is back: kubectl get nodes"},
+	{regexp.MustCompile(`were unschedulable`), "a node that it needs is cordoned", advice.Do("uncordon that node, and drain no other until this member is back", advice.Kubectl("get nodes"))},
 	{
 		regexp.MustCompile(`volume node affinity conflict|PersistentVolume's node affinity|no available volume zone`), "its volume is in a zone or on a node where it can't run",
-		"add a node where its volume is, or let the pod run there (node selector, tolerations, anti-affinity). Keep its claim",
+		advice.Do("add a node where its volume is, or let the pod run there (node selector, tolerations, anti-affinity). Keep its claim"),
 	},
 	{
 		regexp.MustCompile(`anti-affinity`), "its anti-affinity needs a node without another member or matching pod",
-		"add a node, or move other pods that the rule matches (such as a Job's); or make the rule preferred instead of required",
+		advice.Do("add a node, or move other pods that the rule matches (such as a Job's); or make the rule preferred instead of required"),
 	},
-	{regexp.MustCompile(`topology spread`), "its topology spread constraints leave no node", "add a node in the zone that lacks a member, with the label of the topology key; or relax the constraint"},
-	{regexp.MustCompile(`node affinity|node selector`), "no node matches its node selector or affinity", "label a node, or correct the selector: kubectl get nodes --show-labels"},
-	{regexp.MustCompile(`taint \{([^:}]+)`), "it does not tolerate taint $1", "add a node without that taint, remove the taint, or give the pod a toleration"},
-	{regexp.MustCompile(`no nodes available`), "there is no node", "add a node"},
+	{regexp.MustCompile(`topology spread`), "its topology spread constraints leave no node", advice.Do("add a node in the zone that lacks a member, with the label of the topology key; or relax the constraint")},
+	{regexp.MustCompile(`node affinity|node selector`), "no node matches its node selector or affinity", advice.Do("label a node, or correct the selector", advice.Kubectl("get nodes --show-labels"))},
+	{regexp.MustCompile(`taint \{([^:}]+)`), "it does not tolerate taint $1", advice.Do("add a node without that taint, remove the taint, or give the pod a toleration")},
+	{regexp.MustCompile(`no nodes available`), "there is no node", advice.Do("add a node")},
 }
 
 // obstacleOnNode finds what holds a pod that has a node.
@@ -151,25 +156,25 @@ func (j *obstacleJudge) obstacleOnNode(m model.Member) obstacle {
 	switch other, attach := m.AttachedTo, cmp.Or(last("Multi-Attach"), last("FailedAttachVolume")); {
 	case other.Ready == "Unknown":
 		return obstacle{"its volume is still attached to node " + other.Name, "that node has not reported" + j.lasted(other.Since),
-			"keep the claim. If machine " + other.Name + " is certainly off, let Kubernetes detach the volume: " + outOfService(other.Name)}
+			advice.Do("keep the claim. If machine "+other.Name+" is certainly off, let Kubernetes detach the volume", outOfService(other.Name))}
 	case strings.Contains(attach, "Multi-Attach") && j.inDeployment():
 		return obstacle{"the old pod still has its volume", attach, j.advisor.recreateStrategy()}
 	case strings.Contains(attach, "Multi-Attach"), other.Name != "" && attach != "":
 		return obstacle{"its volume is still attached to " + cmp.Or(prefixed("node ", other.Name), "another node"), attach,
-			"keep the claim, and stop what uses it there; if that machine is certainly off, taint it out-of-service: kubectl get volumeattachments | grep " + cmp.Or(m.Claim.Value.Volume, "true")}
+			advice.Do("keep the claim, and stop what uses it there; if that machine is certainly off, taint it out-of-service", advice.Kubectl("get volumeattachments").Pipe(advice.Program("grep", cmp.Or(m.Claim.Value.Volume, "true"))))}
 	case attach != "":
-		return obstacle{"its volume can't be attached to node " + pod.Node, attach, "keep the claim; check the disk at the storage provider, and the log of the storage driver's controller"}
+		return obstacle{"its volume can't be attached to node " + pod.Node, attach, advice.Do("keep the claim; check the disk at the storage provider, and the log of the storage driver's controller")}
 	}
-	if state, advice := j.nodeTrouble(m.Node.Value); m.Node.Value.Trouble.Type != "" {
-		return obstacle{"its " + state, oneLine(pod.Trouble.Message), advice}
+	if state, next := j.nodeTrouble(m.Node.Value); m.Node.Value.Trouble.Type != "" {
+		return obstacle{"its " + state, oneLine(pod.Trouble.Message), next}
 	}
 	if mount := cmp.Or(last("MountVolume"), last("FailedMount")); mount != "" {
 		return obstacle{"a volume can't be mounted on node " + pod.Node, mount,
-			"keep the claim, and repair what the message names; check the storage and its driver's pod on that node: kubectl get pods -A --field-selector spec.nodeName=" + pod.Node}
+			advice.Do("keep the claim, and repair what the message names; check the storage and its driver's pod on that node", advice.Kubectl("get pods -A --field-selector", "spec.nodeName="+pod.Node))}
 	}
 	if sandbox := last("FailedCreatePodSandBox"); sandbox != "" {
 		return obstacle{"node " + pod.Node + " can't create its network or sandbox", sandbox,
-			"check the network plugin and its free addresses, and the container runtime, on that node: kubectl get pods -A --field-selector spec.nodeName=" + pod.Node}
+			advice.Do("check the network plugin and its free addresses, and the container runtime, on that node", advice.Kubectl("get pods -A --field-selector", "spec.nodeName="+pod.Node))}
 	}
 	return obstacle{}
 }
@@ -181,42 +186,38 @@ func prefixed(prefix, name string) string {
 	return prefix + name
 }
 
-func outOfService(node string) string {
-	return "kubectl taint node " + node + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
-}
-
 // closed says why a node takes no pod, and what to do. said is the scheduler's message, which shows the taints that the pod does not tolerate.
-func (j *obstacleJudge) closed(n model.Node, said string) (state, advice string) {
+func (j *obstacleJudge) closed(n model.Node, said string) (state string, next advice.Steps) {
 	switch {
 	case n.Ready == "Unknown":
-		return "node " + n.Name + " has not reported" + j.lasted(n.Since), "bring node " + n.Name + " back, or add a node where the volume can be used; restart no other member"
+		return "node " + n.Name + " has not reported" + j.lasted(n.Since), advice.Do("bring node " + n.Name + " back, or add a node where the volume can be used; restart no other member")
 	case n.Trouble.Type != "":
 		return j.nodeTrouble(n)
 	case n.Leaving:
-		return "node " + n.Name + " has been cordoned" + j.lasted(n.LeavingSince), "drain no other node, and when its maintenance is over: kubectl uncordon " + n.Name
+		return "node " + n.Name + " has been cordoned" + j.lasted(n.LeavingSince), advice.Do("drain no other node, and when its maintenance is over", advice.Kubectl("uncordon", n.Name))
 	}
 	for taint := range strings.FieldsSeq(n.Taints) {
 		if strings.Contains(said, "{"+taint+":") {
-			return "node " + n.Name + " has taint " + taint, "give the pod a toleration, or remove the taint: kubectl taint node " + n.Name + " " + taint + "-"
+			return "node " + n.Name + " has taint " + taint, advice.Do("give the pod a toleration, or remove the taint", advice.Kubectl("taint node", n.Name, taint+"-"))
 		}
 	}
-	return "", ""
+	return "", nil
 }
 
 // unbound says why a claim gets no volume, and what to do.
-func (j *obstacleJudge) unbound(c model.Claim) (why, advice string) {
+func (j *obstacleJudge) unbound(c model.Claim) (why string, next advice.Steps) {
 	said := oneLine(c.Trouble.Message)
 	switch {
 	case c.StorageClass == "":
-		return cmp.Or(said, "it has no storage class, and no volume fits"), "mark a storage class as the default, or create a volume for the claim: kubectl get storageclass"
+		return cmp.Or(said, "it has no storage class, and no volume fits"), advice.Do("mark a storage class as the default, or create a volume for the claim", advice.Kubectl("get storageclass"))
 	case strings.Contains(said, "storageclass") && strings.Contains(said, "not found"):
-		return said, "create storage class " + c.StorageClass + "; or name one that exists in the claim template, and delete this claim, which has no data: kubectl get storageclass"
+		return said, advice.Do("create storage class "+c.StorageClass+"; or name one that exists in the claim template, and delete this claim, which has no data", advice.Kubectl("get storageclass"))
 	case c.Trouble.Reason == "ExternalProvisioning" && j.Now.Sub(c.Created) < forming:
-		return said, "wait a few minutes for its volume"
+		return said, advice.Do("wait a few minutes for its volume")
 	case c.Trouble.Reason == "ExternalProvisioning":
-		return said, "install the driver of storage class " + c.StorageClass + ", or read the log of its controller: kubectl get csidrivers"
+		return said, advice.Do("install the driver of storage class "+c.StorageClass+", or read the log of its controller", advice.Kubectl("get csidrivers"))
 	case said != "":
-		return said, "resolve what the provisioner of storage class " + c.StorageClass + " reports: kubectl describe pvc " + c.Name + j.inNamespace()
+		return said, advice.Do("resolve what the provisioner of storage class "+c.StorageClass+" reports", j.kubectl("describe pvc", c.Name))
 	}
-	return "storage class " + c.StorageClass, "check that storage class " + c.StorageClass + " exists, and that its provisioner runs or a free volume fits: kubectl describe pvc " + c.Name + j.inNamespace()
+	return "storage class " + c.StorageClass, advice.Do("check that storage class "+c.StorageClass+" exists, and that its provisioner runs or a free volume fits", j.kubectl("describe pvc", c.Name))
 }

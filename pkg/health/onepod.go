@@ -1,9 +1,9 @@
 package health
 
 import (
-	"fmt"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -11,47 +11,50 @@ import (
 // advice suspends what replaces the pods, changes the template, and deletes only the pod that is down.
 
 // moreMemory is for a container that was killed for memory.
-func (adv *advisor) moreMemory(m model.Member) string {
+func (adv *advisor) moreMemory(m model.Member) advice.Steps {
 	c := m.PodState.Value.Etcd
 	more := "2Gi"
 	if c.MemoryLimit > 0 {
 		more = quantity(2 * c.MemoryLimit)
 	}
-	change := fmt.Sprintf("kubectl set resources statefulset %s -c %s --limits=memory=%s%s", adv.report.Key.Name, c.Name, more, adv.inNamespace())
+	change := adv.kubectl("set resources statefulset", adv.report.Key.Name, "-c", c.Name, "--limits=memory="+more)
 	switch {
 	case adv.onHosts():
-		return "raise the memory limit on " + nodeOf(m) + ", in " + adv.hostSettings() + "; restart no other member"
+		return advice.Do("raise the memory limit on " + nodeOf(m) + ", in " + adv.hostSettings() + "; restart no other member")
 	case adv.onEmptyDir():
-		return "do not change the template: that replaces the pods, and their data is on an emptyDir. Raise the limit of container " + c.Name + " in the running pod (Kubernetes 1.33 or later): kubectl edit pod " + m.Pod + " --subresource resize" + adv.inNamespace()
+		return advice.Do("do not change the template: that replaces the pods, and their data is on an emptyDir. Raise the limit of container "+c.Name+" in the running pod (Kubernetes 1.33 or later)", adv.changePod("edit pod", m.Pod, "--subresource", "resize"))
 	case adv.report.Unmanaged != "" || adv.report.NoSet:
-		return "raise the memory limit of container " + c.Name + " where pod " + m.Pod + " is defined, and restart no other pod"
+		return advice.Do("raise the memory limit of container " + c.Name + " where pod " + m.Pod + " is defined, and restart no other pod")
 	case adv.isDruidsOnly():
-		return "raise the memory limit in the Etcd, spec.etcd.resources, and have druid apply it: " + adv.annotate(askReconcile)
+		return advice.Do("raise the memory limit in the Etcd, spec.etcd.resources, and have druid apply it", adv.annotate(askReconcile))
 	case adv.report.Set.Value.Owner != "" && adv.report.Key.Kind != model.KindEtcd:
 		return adv.throughOwner(m, "raise the memory limit of container "+c.Name)
 	}
-	return "raise its memory limit, and restart only this pod: " + adv.pauseRollout() + change + "; " + deleteOnly(m) + adv.inNamespace() + adv.resumeDruid("the same limit as spec.etcd.resources")
+	return advice.Do("raise its memory limit, and restart only this pod", adv.suspendDruid(), adv.onDelete(), change, adv.deletePods(m)).
+		Then(adv.resumeDruid("the same limit as spec.etcd.resources"))
 }
 
 // freeSpace is for a member that ends because its database has reached its quota. No space can be freed until it runs.
-func (adv *advisor) freeSpace(m model.Member) string {
-	const then = "; then free space and disarm the alarm"
-	free := then + adv.defragment("--compact --disarm", "")
+func (adv *advisor) freeSpace(m model.Member) advice.Steps {
+	const then = "then free space and disarm the alarm"
+	free := advice.Lead(then, adv.defragment("--compact --disarm", nil))
 	switch several := adv.report.Wanted.Or(0) > 1; {
 	case adv.onEmptyDir() && adv.servesWithout(m):
-		return "change no pod, since the data is on an emptyDir. On the members that run: etcdctl compact REVISION, etcdctl defrag, etcdctl alarm disarm"
+		return advice.Do("change no pod, since the data is on an emptyDir. On the members that run: etcdctl compact REVISION, etcdctl defrag, etcdctl alarm disarm")
 	case adv.onEmptyDir():
-		return "do not restart it with a higher quota: its data is on an emptyDir, and lost with the pod. Start a new cluster with volumes and a higher quota from a snapshot (etcdutl snapshot restore)" + prefixed(": ", adv.saveAny())
+		return advice.Do("do not restart it with a higher quota: its data is on an emptyDir, and lost with the pod. Start a new cluster with volumes and a higher quota from a snapshot (etcdutl snapshot restore)", adv.saveAny())
 	case adv.isDruidsOnly():
-		return "first raise spec.etcd.quota in the Etcd, so that etcd can start, and have druid apply it: " + adv.annotate(askReconcile) + free
+		return advice.Do("first raise spec.etcd.quota in the Etcd, so that etcd can start, and have druid apply it", adv.annotate(askReconcile)).Then(free)
 	case adv.report.Key.Kind == model.KindEtcd:
-		return "first raise quota-backend-bytes for this member alone, so that etcd can start: " + adv.suspendDruid() + "kubectl edit configmap " + adv.report.Key.Name + "-config" + adv.inNamespace() + "; " + deleteOnly(m) + adv.inNamespace() + then + adv.defragment("--compact --disarm", adv.resumeDruid("the same quota as spec.etcd.quota"))
+		return advice.Do("first raise quota-backend-bytes for this member alone, so that etcd can start", adv.suspendDruid(), adv.kubectl("edit configmap", adv.report.Key.Name+"-config"), adv.deletePods(m)).
+			Then(advice.Lead(then, adv.defragment("--compact --disarm", adv.resumeDruid("the same quota as spec.etcd.quota"))))
 	case several && adv.report.Set.Value.Owner != "":
-		return adv.throughOwner(m, "raise the quota of the database") + free
+		return adv.throughOwner(m, "raise the quota of the database").Then(free)
 	case several && adv.report.Key.Kind == model.KindStatefulSet && !adv.report.NoSet:
-		return "first raise --quota-backend-bytes of etcd, so that it can start, and restart only this pod: " + adv.pauseRollout() + "kubectl edit statefulset " + adv.report.Key.Name + adv.inNamespace() + "; " + deleteOnly(m) + adv.inNamespace() + free
+		return advice.Do("first raise --quota-backend-bytes of etcd, so that it can start, and restart only this pod",
+			adv.onDelete(), adv.kubectl("edit statefulset", adv.report.Key.Name), adv.deletePods(m)).Then(free)
 	}
-	return "first " + adv.raiseQuota() + ", so that etcd can start" + free
+	return advice.Do("first " + adv.raiseQuota() + ", so that etcd can start").Then(free)
 }
 
 // isDruidsOnly reports whether the cluster is druid's and has one member, so that no other one can be restarted.
@@ -60,45 +63,35 @@ func (adv *advisor) isDruidsOnly() bool {
 }
 
 // throughOwner is the order of steps where an operator manages the StatefulSet.
-func (adv *advisor) throughOwner(m model.Member, change string) string {
+func (adv *advisor) throughOwner(m model.Member, change string) advice.Steps {
 	owner := adv.report.Set.Value.Owner
 	change += " in " + owner + ", which manages the StatefulSet"
 	first := adv.onDelete()
 	switch {
 	case adv.report.Wanted.Or(0) == 1:
-		return change
-	case first == "":
-		return "first " + change + "; then " + deleteOnly(m) + adv.inNamespace()
+		return advice.Do(change)
+	case first.IsZero():
+		return advice.Do("first "+change+"; then", adv.deletePods(m))
 	}
-	return "first keep healthy members from being restarted: " + first + "; then " + change + " and must not change that back; then " + deleteOnly(m) + adv.inNamespace()
+	return advice.Do("first keep healthy members from being restarted", first).Do("then "+change+" and must not change that back; then", adv.deletePods(m))
 }
 
-func deleteOnly(m model.Member) string { return "kubectl delete pod " + m.Pod }
-
-// pauseRollout are the commands, if any, after which a changed template restarts no pod by itself, with a semicolon at the end.
-func (adv *advisor) pauseRollout() string {
-	if first := adv.onDelete(); first != "" {
-		return adv.suspendDruid() + first + "; "
-	}
-	return adv.suspendDruid()
-}
-
-// suspendDruid is the command, if any, after which druid leaves the cluster's objects as they are, with a semicolon at the end.
-func (adv *advisor) suspendDruid() string {
+// suspendDruid is the command, if any, after which druid leaves the cluster's objects as they are.
+func (adv *advisor) suspendDruid() advice.Command {
 	if adv.report.Key.Kind != model.KindEtcd || adv.report.Etcd.Value.Suspended {
-		return ""
+		return advice.Command{}
 	}
-	return adv.annotate(askSuspend+" "+askUnprotect) + "; "
+	return adv.annotate(askSuspend + " " + askUnprotect)
 }
 
 // resumeDruid continues advice with how druid gets to the same state. It then restarts the members one after the other, so all must be healthy.
-func (adv *advisor) resumeDruid(same string) string {
+func (adv *advisor) resumeDruid(same string) advice.Steps {
 	switch {
 	case adv.report.Key.Kind != model.KindEtcd:
-		return ""
+		return nil
 	case adv.report.Etcd.Value.Suspended:
-		return "; when all members are healthy, set " + same + " in the Etcd"
+		return advice.Do("when all members are healthy, set " + same + " in the Etcd")
 	}
 	undo := strings.ReplaceAll(askSuspend+" "+askUnprotect, "=", "-")
-	return "; when all members are healthy, set " + same + " in the Etcd, and let druid go on: " + adv.annotate(undo+" "+askReconcile)
+	return advice.Do("when all members are healthy, set "+same+" in the Etcd, and let druid go on", adv.annotate(undo+" "+askReconcile))
 }

@@ -45,7 +45,7 @@ func TestAdviceForOneMember(t *testing.T) {
 		want []string
 	}{
 		"druid's, out of memory": {druid(3, crashes(1, memory, "")), []string{
-			"restart only this pod: " + suspend + "; kubectl patch statefulset etcd-main -n shoot " + onDelete + "; kubectl set resources statefulset etcd-main -c etcd --limits=memory=1Gi -n shoot; kubectl delete pod etcd-main-1 -n shoot; ",
+			"restart only this pod: " + suspend + " && kubectl patch statefulset etcd-main -n shoot " + onDelete + " && kubectl set resources statefulset etcd-main -c etcd --limits=memory=1Gi -n shoot && kubectl delete pod etcd-main-1 -n shoot; ",
 			"when all members are healthy, set the same limit as spec.etcd.resources in the Etcd, and let druid go on: " + release,
 		}},
 		"druid's, and it is suspended": {druid(3, crashes(1, memory, ""), etcd(func(e *model.Etcd) { e.Suspended = true })), []string{
@@ -53,14 +53,14 @@ func TestAdviceForOneMember(t *testing.T) {
 		}},
 		"druid's only one, out of memory": {druid(1, crashes(0, memory, "")), []string{"raise the memory limit in the Etcd, spec.etcd.resources, and have druid apply it: kubectl annotate etcd etcd-main druid.gardener.cloud/operation=reconcile -n shoot"}},
 		"druid's, full": {druid(3, crashes(1, "Error", full)), []string{
-			"first raise quota-backend-bytes for this member alone, so that etcd can start: " + suspend + "; kubectl edit configmap etcd-main-config -n shoot; kubectl delete pod etcd-main-1 -n shoot; then free space and disarm the alarm: kubectl etcdmember defrag etcd/etcd-main --compact --disarm -n shoot; ",
+			"first raise quota-backend-bytes for this member alone, so that etcd can start: " + suspend + " && kubectl edit configmap etcd-main-config -n shoot && kubectl delete pod etcd-main-1 -n shoot; then free space and disarm the alarm: kubectl etcdmember defrag etcd/etcd-main --compact --disarm -n shoot; ",
 			"when all members are healthy, set the same quota as spec.etcd.quota", release,
 		}},
 		"of a StatefulSet, full": {druid(3, plain(""), crashes(1, "Error", full)), []string{
-			"restart only this pod: kubectl patch statefulset main -n ns " + onDelete, "kubectl edit statefulset main -n ns; kubectl delete pod etcd-main-1 -n ns; then free space",
+			"restart only this pod: kubectl patch statefulset main -n ns " + onDelete, "kubectl edit statefulset main -n ns && kubectl delete pod etcd-main-1 -n ns; then free space",
 		}},
 		"of an operator, out of memory": {druid(3, plain("EtcdCluster/main"), crashes(1, memory, "")), []string{
-			"first keep healthy members from being restarted: kubectl patch statefulset main -n ns " + onDelete, "then raise the memory limit of container etcd in EtcdCluster/main", "must not change that back; then kubectl delete pod etcd-main-1 -n ns",
+			"first keep healthy members from being restarted: kubectl patch statefulset main -n ns " + onDelete, "then raise the memory limit of container etcd in EtcdCluster/main", "must not change that back; then: kubectl delete pod etcd-main-1 -n ns",
 		}},
 		"a full volume": {druid(3, crashes(1, "Error", disk)), []string{"grow the volumes: kubectl etcdmember roll-volumes etcd/etcd-main --size 2Gi -n shoot"}},
 		"a full volume, by the sidecar": {druid(3, pod(1, unready(time.Hour)), pod(1, func(p *model.Pod) {

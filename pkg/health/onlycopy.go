@@ -3,6 +3,7 @@ package health
 import (
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -24,12 +25,12 @@ func otherCluster(members []model.Member) (of, text string) {
 }
 
 // keepOnlyCopy is the advice instead of new data for a member that may have the only copy. Empty: it has not.
-func (rv *recovery) keepOnlyCopy(m model.Member) string {
+func (rv *recovery) keepOnlyCopy(m model.Member) advice.Steps {
 	younger := rv.ages.newcomers(m)
 	if len(younger) == 0 {
-		return ""
+		return nil
 	}
-	return "delete nothing, and stop the clients: " + names(younger) + " may serve a new, empty cluster while " + m.Name + " has the real data; " + rv.advisor.compareMembers()
+	return advice.Do("delete nothing, and stop the clients: " + names(younger) + " may serve a new, empty cluster while " + m.Name + " has the real data").Then(rv.advisor.compareMembers())
 }
 
 // secondCluster reports members with newer volumes that serve, and have logged that a member which fails belongs to another cluster.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -25,10 +26,10 @@ func (j *taskJudge) ownVersions() {
 	older := fmt.Sprintf("is of a release before schema version %d", v1alpha1.SchemaVersion)
 	if len(agents) > 0 {
 		j.find(AgentOutdated, Notice, "", "the agent of "+strings.Join(agents, ", ")+" "+older,
-			"set the new image of the agent in the pod template, under updateStrategy OnDelete, and replace the pods"+j.roll("roll-pods", ""))
+			advice.Lead("set the new image of the agent in the pod template, under updateStrategy OnDelete, and replace the pods", j.roll("roll-pods", "")))
 	}
 	if controller {
 		j.find(ControllerOutdated, Notice, "", "etcdmember-controller "+older+": it lacks newer tasks and safety checks",
-			"upgrade it: kubectl etcdmember install, or helm upgrade")
+			advice.Do("upgrade it", advice.Plugin("install")).Do(", or helm upgrade"))
 	}
 }

@@ -14,10 +14,8 @@ func TestNoAdviceToAskAgain(t *testing.T) {
 		if j.report.Cluster.Members = make([]model.Member, 1); asked {
 			j.report.Cluster.Members[0].Live = by(model.SourceLive, model.Live{NotAsked: true})
 		}
-		for _, advice := range []string{"ask etcd with --live", checkController, "ask etcd with --live; do not reconcile"} {
-			if got := j.possible(advice); strings.Contains(got, "--live") == asked || strings.Contains(advice, "; ") && got == "" {
-				t.Errorf("asked %t: %q", asked, got)
-			}
+		if got := j.possible(checkController).String(); strings.Contains(got, "--live") == asked || got == "" {
+			t.Errorf("asked %t: %q, want the step with --live only if members were not asked", asked, got)
 		}
 	}
 }

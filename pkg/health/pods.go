@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -42,7 +43,7 @@ func (j *podJudge) seenMember(m *MemberReport) vote {
 	case m.NoPod:
 		return j.noPod(m)
 	case !podKnown:
-		return j.unsure(PodUnread, m, string(PodUnread), "the state of its pod is unknown", "allow reading pods, or add them to the files; or ask etcd with --live")
+		return j.unsure(PodUnread, m, string(PodUnread), "the state of its pod is unknown", advice.Do("allow reading pods, or add them to the files").Then(askLive("or ask etcd with --live")))
 	case pod.Phase == "Succeeded" || pod.Phase == "Failed":
 		v := j.down(PodNotRunning, m, "Pod"+pod.Phase, fmt.Sprintf("its pod ended%s: %s%s", j.ago(pod.ReadySince), pod.Phase, because(pod.Reason, oneLine(pod.Message))), j.recovery.deleteEnded(m.Member))
 		j.brief("its pod ended: " + pod.Phase + because(pod.Reason, ""))
@@ -52,7 +53,7 @@ func (j *podJudge) seenMember(m *MemberReport) vote {
 	case pod.Phase == "Pending" && etcd.State != "Running":
 		return j.pendingPod(m)
 	case etcd.Name == "":
-		return j.unsure(PodUnread, m, "NoEtcdContainer", "it is unknown which container of pod "+m.Pod+" runs etcd: name it etcd, or start etcd in one container only", "")
+		return j.unsure(PodUnread, m, "NoEtcdContainer", "it is unknown which container of pod "+m.Pod+" runs etcd: name it etcd, or start etcd in one container only", nil)
 	case j.lostNode(m.Member) != "":
 		return j.onLostNode(m)
 	case etcd.State != "Running" && !etcd.Ready:
@@ -69,10 +70,10 @@ func (j *podJudge) seenMember(m *MemberReport) vote {
 		return voteUp
 	case j.leaseWritten() && !seeksLeader(m.Member):
 		m.set(MemberHealthy, "", "")
-		j.find(NotProven, Notice, m.Name, "etcd runs, and the nodes renew their Leases: that proves a quorum, but not that each member serves", "ask etcd with --live")
+		j.find(NotProven, Notice, m.Name, "etcd runs, and the nodes renew their Leases: that proves a quorum, but not that each member serves", askLive("ask etcd with --live"))
 		return voteUp
 	}
-	return j.unsure(NotProven, m, string(NotProven), "its container is ready, which proves only what its readiness probe checks", "ask etcd with --live")
+	return j.unsure(NotProven, m, string(NotProven), "its container is ready, which proves only what its readiness probe checks", askLive("ask etcd with --live"))
 }
 
 // unreadyMember judges a member whose etcd runs and is not ready.
@@ -83,16 +84,16 @@ func (j *podJudge) unreadyMember(m *MemberReport) vote {
 	case druid && pod.Other.Name != "" && pod.Other.State != "Running":
 		return j.waitsForSidecar(m)
 	case druid && j.neverJoined(m.Member):
-		return j.down(MemberNotJoined, m, string(MemberNotJoined), "has never joined the cluster: its Lease never had a holder, and etcd is not ready", "find out why: kubectl logs "+m.Pod+" -c backup-restore"+j.inNamespace())
+		return j.down(MemberNotJoined, m, string(MemberNotJoined), "has never joined the cluster: its Lease never had a holder, and etcd is not ready", advice.Do("find out why", j.logs(m.Pod, "backup-restore")))
 	case druid && !etcd.Since.IsZero() && j.Now.Sub(etcd.Since) <= StartGrace:
-		return j.unsure(MemberNotServing, m, "JustStarted", fmt.Sprintf("etcd started %s ago and is not ready yet: its readiness probe may not have run", age(j.Now, etcd.Since)), "check again in a minute, or ask etcd now with --live")
+		return j.unsure(MemberNotServing, m, "JustStarted", fmt.Sprintf("etcd started %s ago and is not ready yet: its readiness probe may not have run", age(j.Now, etcd.Since)), advice.Do("check again in a minute").Then(askLive(", or ask etcd now with --live")))
 	}
 	message := "etcd runs, but has not been ready" + j.lasted(later(pod.ReadySince, etcd.Since))
 	if t := pod.Trouble; t.Reason == "Unhealthy" && t.Last.After(pod.ReadySince.Add(-time.Minute)) {
 		message += ": " + oneLine(pod.Trouble.Message)
 	}
 	m.set(MemberUnhealthy, reasonNotReady, message)
-	j.find(MemberNotServing, Warning, m.Name, message, "read etcd's log: kubectl logs "+m.Pod+" -c "+etcd.Name+j.inNamespace()+"; or ask etcd with --live")
+	j.find(MemberNotServing, Warning, m.Name, message, advice.Do("read etcd's log", j.logs(m.Pod, etcd.Name)).Then(askLive("or ask etcd with --live")))
 	j.brief("not ready" + j.roughly(later(pod.ReadySince, etcd.Since)))
 	if !druid || etcd.Since.IsZero() {
 		return voteUnknown // other probes than druid's also fail because of an alarm, or check anything
@@ -104,15 +105,15 @@ func (j *podJudge) unreadyMember(m *MemberReport) vote {
 // prepares its data and its configuration.
 func (j *podJudge) waitsForSidecar(m *MemberReport) vote {
 	c := m.PodState.Value.Other
-	advice := "read its last log: kubectl logs " + m.Pod + " -c " + c.Name + " -p" + j.inNamespace()
+	next := advice.Do("read its last log", j.logs(m.Pod, c.Name, "-p"))
 	if !ran(c) {
-		advice = "find out why: kubectl describe pod " + m.Pod + j.inNamespace()
+		next = advice.Do("find out why", j.kubectl("describe pod", m.Pod))
 	}
 	code, message := MemberNotServing, "etcd is not ready: "
 	if j.neverJoined(m.Member) {
 		code, message = MemberNotJoined, "has never joined the cluster: "
 	}
-	v := j.down(code, m, cmp.Or(c.Reason, "ContainerNotRunning"), message+"container "+c.Name+", which prepares etcd's start, "+j.containerState(c), advice)
+	v := j.down(code, m, cmp.Or(c.Reason, "ContainerNotRunning"), message+"container "+c.Name+", which prepares etcd's start, "+j.containerState(c), next)
 	j.brief("container " + c.Name + " is not running")
 	return v
 }
@@ -130,7 +131,7 @@ const createRetried = 30 * time.Minute
 func (j *podJudge) noPod(m *MemberReport) vote {
 	message := "there is no pod " + m.Pod
 	brief := message
-	why, advice := j.obstacle.notCreated()
+	why, next := j.obstacle.notCreated()
 	message += why
 	if quota := exceededQuota(why); quota != "" {
 		brief = "quota " + quota + " forbids its pod"
@@ -139,27 +140,27 @@ func (j *podJudge) noPod(m *MemberReport) vote {
 	}
 	if first := j.createdBefore(m.Member); why == "" && first != "" {
 		message += ": its StatefulSet creates it when " + first + " is ready (podManagementPolicy OrderedReady)"
-		advice = ""
+		next = nil
 	}
-	v := j.down(PodMissing, m, string(PodMissing), message, advice)
+	v := j.down(PodMissing, m, string(PodMissing), message, next)
 	j.brief(brief)
 	return v
 }
 
 // notCreated says why the StatefulSet can't create a pod, if a warning does, and what to do.
-func (j *obstacleJudge) notCreated() (why, advice string) {
+func (j *obstacleJudge) notCreated() (why string, next advice.Steps) {
 	t := j.report.Set.Value.Trouble
 	if t.Reason == "" || j.Now.Sub(t.Last) > createRetried {
-		return "", "find out why: kubectl describe statefulset " + j.report.Key.Name + j.inNamespace()
+		return "", advice.Do("find out why", j.kubectl("describe statefulset", j.report.Key.Name))
 	}
-	advice = "resolve that; the StatefulSet then creates it"
+	next = advice.Do("resolve that; the StatefulSet then creates it")
 	if i := slices.IndexFunc(refusals, func(r [2]string) bool { return strings.Contains(t.Message, r[0]) }); i >= 0 {
-		advice = refusals[i][1]
+		next = advice.Do(refusals[i][1])
 	}
 	if quota := exceededQuota(t.Message); quota != "" {
-		advice = "raise the quota or delete what is not needed: kubectl describe resourcequota " + quota + j.inNamespace()
+		next = advice.Do("raise the quota or delete what is not needed", j.kubectl("describe resourcequota", quota))
 	}
-	return fmt.Sprintf(": its StatefulSet can't create it%s: %s", j.lasted(t.First), refusal(t.Message)), advice
+	return fmt.Sprintf(": its StatefulSet can't create it%s: %s", j.lasted(t.First), refusal(t.Message)), next
 }
 
 // nodeLost reports whether the pod's node no longer reports: its pods become unready, and their containers keep their

@@ -1,6 +1,7 @@
 package health
 
 import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -15,13 +16,13 @@ func (j *databaseJudge) alarmProbes() {
 	}
 	change := j.advisor.changeTemplate("let the probe request /livez, or before etcd 3.5.11 /health?exclude=NOSPACE&serializable=true")
 	if d := j.distribution(); d != nil && d != distribution.Kubeadm {
-		change = "keep the database well below its quota: " + d.Name + " generates this probe, and undoes an edit"
+		change = advice.Do("keep the database well below its quota: " + d.Name + " generates this probe, and undoes an edit")
 	}
-	later := func() string {
+	later := func() advice.Steps {
 		if j.onEmptyDir() {
-			return "end the alarm" + j.advisor.defragment("--compact --disarm", "; "+change)
+			return advice.Lead("end the alarm", j.advisor.defragment("--compact --disarm", change))
 		}
-		return "first end the alarm" + j.advisor.defragment("--compact --disarm", "; after that, "+change)
+		return advice.Lead("first end the alarm", j.advisor.defragment("--compact --disarm", advice.Lead("after that, ", change)))
 	}
 	switch full := j.noSpace(); {
 	case liveness != "" && full:

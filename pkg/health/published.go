@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -34,7 +35,7 @@ func (j *memberJudge) publishedMember(m *MemberReport) vote {
 			v = voteUnknown // it serves until it stops
 		}
 		m.set(MemberUnhealthy, string(PodTerminating), "its pod is being deleted")
-		j.find(PodTerminating, Warning, m.Name, "its pod is being deleted", "wait until it is back; restart no other member until then")
+		j.find(PodTerminating, Warning, m.Name, "its pod is being deleted", advice.Do("wait until it is back; restart no other member until then"))
 		return v
 	case isFresh:
 		m.Basis = m.Published.Source
@@ -76,7 +77,7 @@ func (j *memberJudge) unreadyExplained(m model.Member) bool {
 	return m.Published.Source != model.SourceAgent && j.diagnoser.diagnose(m).name != ""
 }
 
-const checkController = "check etcdmember-controller: kubectl get pods -A -l app.kubernetes.io/name=etcdmember-controller; or ask etcd with --live"
+var checkController = advice.Do("check etcdmember-controller", advice.Kubectl("get pods -A -l app.kubernetes.io/name=etcdmember-controller")).Then(askLive("or ask etcd with --live"))
 
 // awaitsObserver reports whether only the controller could publish the member's status, and has not done so.
 func awaitsObserver(m model.Member) bool {
@@ -123,7 +124,7 @@ func (j *memberJudge) freshness(m model.Member) (fresh bool, reason Code, messag
 		return false, PublisherGone, fmt.Sprintf("%s %s ago", last, age(j.Now, beat))
 	}
 	if ahead := beat.Sub(j.Now); ahead > SkewTolerated {
-		j.find(HeartbeatInFuture, Notice, m.Name, fmt.Sprintf("its heartbeat is %s in the future: clocks differ", duration(ahead)), "compare its node's clock with those of other nodes")
+		j.find(HeartbeatInFuture, Notice, m.Name, fmt.Sprintf("its heartbeat is %s in the future: clocks differ", duration(ahead)), advice.Do("compare its node's clock with those of other nodes"))
 	}
 	return true, "", ""
 }
@@ -131,32 +132,32 @@ func (j *memberJudge) freshness(m model.Member) (fresh bool, reason Code, messag
 // notPublished reports a member without a current publisher. It is only a notice if the member is healthy by other
 // signs.
 func (j *memberJudge) notPublished(m model.Member, why Code, message string, v vote) {
-	advice := "check its pod and the agent in it: kubectl get pod " + m.Pod + j.inNamespace()
+	next := advice.Do("check its pod and the agent in it", j.kubectl("get pod", m.Pod))
 	if m.Heartbeat.Source == model.SourceObserver {
-		advice = checkController
+		next = checkController
 	}
 	if m.NoHeartbeat {
-		advice = "create it: kubectl etcdmember adopt " + j.report.Key.Argument() + j.inNamespace()
+		next = advice.Do("create it", j.plugin("adopt", j.report.Key.Argument()))
 	}
 	if why == NeverPublished {
-		advice = "check that its pod has an agent, and read its log: kubectl logs " + m.Pod + " -c agent" + j.inNamespace()
+		next = advice.Do("check that its pod has an agent, and read its log", j.logs(m.Pod, "agent"))
 		druidPodUnread := j.report.Key.Kind == model.KindEtcd && !m.PodState.Known()
 		if m.PodState.Value.NoAgent || druidPodUnread {
-			advice = checkController
+			next = checkController
 		}
 	}
 	severity := Warning
 	if v == voteUp {
 		severity = Notice
 	}
-	j.find(why, severity, m.Name, message, advice)
+	j.find(why, severity, m.Name, message, next)
 }
 
 // freshMember judges a member by its current published status.
 func (j *memberJudge) freshMember(m *MemberReport) vote {
 	ready, known := m.Ready.Get()
 	reason := cmp.Or(ready.Reason, "NotReady")
-	said := cmp.Or(ready.Message, "condition Ready is "+cmp.Or(ready.Status, "missing"))
+	said := cmp.Or(j.report.route.Message(ready.Message), "condition Ready is "+cmp.Or(ready.Status, "missing"))
 	// How long it has been down decides how urgent it is.
 	brief := fmt.Sprintf("does not serve (%s)", reason)
 	if ready.Status == "False" && !ready.Since.IsZero() {
@@ -165,10 +166,10 @@ func (j *memberJudge) freshMember(m *MemberReport) vote {
 	switch state := v1alpha1.MemberState(m.State.Or("")); {
 	case state == v1alpha1.StateNew || state == v1alpha1.StateInitializing:
 		last := lastTransition(m.Member)
-		next := "read its last transitions: kubectl get etcdmembers.druid.gardener.cloud " + m.Name + " -o yaml" + j.inNamespace()
+		next := advice.Do("read its last transitions", j.kubectl("get etcdmembers.druid.gardener.cloud", m.Name, "-o", "yaml"))
 		if ready.Reason == v1alpha1.ReadyReasonNotStarted {
 			// The agent reports what it waits for, and what helps.
-			next = "the agent reports: " + said + j.howToRelease(m.Member, last.Reason)
+			next = advice.Lead("the agent reports: "+said, j.howToRelease(m.Member, last.Reason))
 		}
 		m.set(MemberUnhealthy, cmp.Or(last.Reason, string(state)), cmp.Or(last.Message, "etcd has not started"))
 		j.find(MemberNotStarted, Warning, m.Name, fmt.Sprintf("etcd has not started: its state is %s (%s)", stateText(m.Member), cmp.Or(last.Reason, "no reason given")), next)
@@ -179,7 +180,7 @@ func (j *memberJudge) freshMember(m *MemberReport) vote {
 		if ready.Reason == v1alpha1.ReadyReasonNotStarted {
 			what += ", and it waits: " + said
 		}
-		j.find(MemberNotVoting, Warning, m.Name, what, "wait until it has caught up and is promoted; restart no other member until then")
+		j.find(MemberNotVoting, Warning, m.Name, what, advice.Do("wait until it has caught up and is promoted; restart no other member until then"))
 		if m.SubState.Or("") == string(v1alpha1.SubStateLearner) {
 			return voteNone
 		}
@@ -187,19 +188,19 @@ func (j *memberJudge) freshMember(m *MemberReport) vote {
 		return voteDown
 	case !known || ready.Status == "Unknown":
 		m.set(MemberUnknown, reason, said)
-		j.find(MemberNotServing, Warning, m.Name, "it is unknown whether it serves: "+said, "")
+		j.find(MemberNotServing, Warning, m.Name, "it is unknown whether it serves: "+said, nil)
 		return voteUnknown
 	case state == v1alpha1.StateStarted && m.SubState.Or("") == string(v1alpha1.SubStateLearner):
 		// DEP-04 has learners in state Starting, but this is clear as well.
 		m.set(MemberSyncing, m.SubState.Value, "does not vote yet")
-		j.find(MemberNotVoting, Warning, m.Name, "is a learner, which does not vote yet", "wait until it has caught up and is promoted; restart no other member until then")
+		j.find(MemberNotVoting, Warning, m.Name, "is a learner, which does not vote yet", advice.Do("wait until it has caught up and is promoted; restart no other member until then"))
 		return voteNone
 	case ready.Status == "True" && state == v1alpha1.StateStarted:
 		m.set(MemberHealthy, "", "")
 		return voteUp
 	case ready.Status == "True":
 		m.set(MemberUnknown, "StateNotUnderstood", fmt.Sprintf("condition Ready is True, but its state is %s, which this version does not know", stateText(m.Member)))
-		j.find(MemberNotServing, Warning, m.Name, "is Ready in a state that this version does not know: "+stateText(m.Member), "use a newer kubectl-etcdmember")
+		j.find(MemberNotServing, Warning, m.Name, "is Ready in a state that this version does not know: "+stateText(m.Member), advice.Do("use a newer kubectl-etcdmember"))
 		return voteUnknown
 	case reason == v1alpha1.ReadyReasonAlarm:
 		// It answers and votes. The alarm has its own finding.
@@ -207,18 +208,18 @@ func (j *memberJudge) freshMember(m *MemberReport) vote {
 		return voteUp
 	default:
 		m.set(MemberUnhealthy, reason, said)
-		j.find(MemberNotServing, Warning, m.Name, brief+": "+said, "read etcd's log: kubectl logs "+m.Pod+" -c etcd"+j.inNamespace())
+		j.find(MemberNotServing, Warning, m.Name, brief+": "+said, advice.Do("read etcd's log", j.logs(m.Pod, "etcd")))
 		j.brief(brief)
 		return voteDown
 	}
 }
 
 // howToRelease is the command that releases a held member.
-func (j *memberJudge) howToRelease(m model.Member, reason string) string {
+func (j *memberJudge) howToRelease(m model.Member, reason string) advice.Steps {
 	if reason != v1alpha1.ReasonHeld {
-		return ""
+		return nil
 	}
-	return `; release it: kubectl patch etcdmembers.druid.gardener.cloud ` + m.Name + j.inNamespace() + ` --type=merge -p '{"spec":{"action":null}}'`
+	return advice.Do("; release it", j.kubectl("patch etcdmembers.druid.gardener.cloud", m.Name).With("--type=merge -p", `{"spec":{"action":null}}`))
 }
 
 // stopped reports whether no members are desired and the member has no pod.

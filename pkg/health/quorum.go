@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -21,7 +22,9 @@ type quorumJudge struct {
 	// isNew: the cluster has never formed.
 	isNew bool
 	// scaleBack is the advice for a cluster that has lost its quorum by scaling down. Empty: it has not.
-	scaleBack string
+	scaleBack advice.Steps
+	// unexplained: the advice is only to find out whether the unknown members serve.
+	unexplained bool
 	// electing is how many voters answer and know no leader, if they are a quorum that may elect one.
 	electing int
 	// unjudged are the names of the unknown members.
@@ -191,38 +194,38 @@ func (j *quorumJudge) quorumFinding() {
 	switch {
 	case len(r.Members) == 0, j.onlyLogs() && r.Quorum.State == QuorumIsUnknown:
 	case j.doubt.Code != "":
-		j.find(j.doubt.Code, j.doubt.Severity, "", j.doubt.Message, j.doubt.Advice)
+		j.find(j.doubt.Code, j.doubt.Severity, "", j.doubt.Message, j.doubt.steps())
 	case j.isNew && r.Quorum.State == QuorumIsLost:
-		j.find(QuorumLost, Critical, "", j.neverFormedText()+", so nothing is lost", "resolve what keeps the members from starting, as the findings below say; they then form the cluster by themselves")
-	case j.scaleBack != "" && r.Quorum.State == QuorumIsLost:
+		j.find(QuorumLost, Critical, "", j.neverFormedText()+", so nothing is lost", advice.Do("resolve what keeps the members from starting, as the findings below say; they then form the cluster by themselves"))
+	case j.scaleBack != nil && r.Quorum.State == QuorumIsLost:
 		j.find(QuorumLost, Critical, "", "quorum is lost: no member has been ready"+j.lasted(r.Members[0].PodState.Value.ReadySince), j.scaleBack)
 	case j.isNew:
-		j.find(QuorumUnknown, Critical, "", "the cluster may not have formed yet: no member has been ready since it was created"+j.ago(j.began()), "resolve what keeps the members unready, as the findings below say")
+		j.find(QuorumUnknown, Critical, "", "the cluster may not have formed yet: no member has been ready since it was created"+j.ago(j.began()), advice.Do("resolve what keeps the members unready, as the findings below say"))
 	case r.Quorum.State == QuorumIsLost:
 		lost := "quorum is lost"
 		if since := j.lostSince(); !since.IsZero() {
 			lost = "quorum has been lost" + j.lasted(since)
 		}
-		advice := "first bring members back with their own data; only if the data of a quorum is lost"
+		first := "first bring members back with their own data; only if the data of a quorum is lost"
 		damaged := j.others(model.Member{}, func(m model.Member) bool { return j.diagnoser.diagnose(m).name == "DataDamaged" })
 		if len(damaged) > r.Quorum.Voters-r.Quorum.Needed {
-			advice = "too few members have usable data, so delete nothing, and restore"
+			first = "too few members have usable data, so delete nothing, and restore"
 		}
-		advice += j.restore("plan restore", "")
+		next := advice.Lead(first, j.restore("plan restore", ""))
 		if j.canComeBack() {
-			advice = "keep all volumes, and bring the members back with their own data, as the findings below say"
+			next = advice.Do("keep all volumes, and bring the members back with their own data, as the findings below say")
 		}
-		j.find(QuorumLost, Critical, "", fmt.Sprintf("%s: %d of %d voters healthy, %d needed", lost, r.Quorum.Healthy, r.Quorum.Voters, r.Quorum.Needed), j.recovery.orRebuild(advice))
+		j.find(QuorumLost, Critical, "", fmt.Sprintf("%s: %d of %d voters healthy, %d needed", lost, r.Quorum.Healthy, r.Quorum.Voters, r.Quorum.Needed), j.recovery.orRebuild(next))
 	case j.electing > 0 && !j.splitFound:
 		r.Findings = slices.DeleteFunc(r.Findings, func(f Finding) bool { return f.Code == NoLeaderKnown }) // this one says more
-		j.find(NoLeaderKnown, Critical, "", fmt.Sprintf("there is no leader now: %d of %d voters answer, and none of them reaches one", j.electing, r.Quorum.Voters), "ask again in some seconds: they may be electing one; if it lasts, they do not reach each other at their peer URLs")
+		j.find(NoLeaderKnown, Critical, "", fmt.Sprintf("there is no leader now: %d of %d voters answer, and none of them reaches one", j.electing, r.Quorum.Voters), advice.Do("ask again in some seconds: they may be electing one; if it lasts, they do not reach each other at their peer URLs"))
 	case r.Quorum.State == QuorumIsUnknown && !j.splitFound:
 		if _, unproven := j.onlyUnproven(); unproven {
 			return // NotProven says all that is known
 		}
 		if nodes := j.silentNodes(); len(nodes) > 0 {
 			j.find(QuorumUnknown, Critical, "", fmt.Sprintf("quorum is lost unless members still run on %s (not reporting): %d of at most %d voters healthy, %d needed", strings.Join(nodes, " and "), r.Quorum.Healthy, r.Quorum.Voters, r.Quorum.Needed),
-				j.recovery.orRebuild("find out whether these machines are off, and restart no other member until then"))
+				j.recovery.orRebuild(advice.Do("find out whether these machines are off, and restart no other member until then")))
 			return
 		}
 		who := ""
@@ -236,15 +239,16 @@ func (j *quorumJudge) quorumFinding() {
 const findUnknown = "find out whether the unknown members serve"
 
 // askUnknown says how to learn whether the unknown members serve.
-func (j *quorumJudge) askUnknown() string {
+func (j *quorumJudge) askUnknown() advice.Steps {
 	if j.report.Unmanaged == model.NotInPods {
-		return "restart no server until you know whether the unknown members serve"
+		return advice.Do("restart no server until you know whether the unknown members serve")
 	}
 	if unknown := j.others(model.Member{}, func(m model.Member) bool { return slices.Contains(j.unjudged, m.Name) }); len(unknown) > 0 &&
 		!slices.ContainsFunc(unknown, func(m model.Member) bool { return m.PodState.Value.Etcd.Ready || j.diagnoser.diagnose(m).name == "" }) {
-		return "keep all volumes, and resolve what keeps the members unready, as the findings below say; --live asks them"
+		return advice.Do("keep all volumes, and resolve what keeps the members unready, as the findings below say").Then(askLive("--live asks them"))
 	}
-	return findUnknown + "; --live asks them"
+	j.unexplained = true
+	return advice.Do(findUnknown).Then(askLive("--live asks them"))
 }
 
 // canComeBack reports whether a quorum is only down for known causes that leave its data alone. Then a restore would be the wrong thing to think of.

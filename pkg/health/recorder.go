@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -16,8 +17,8 @@ type recorder struct {
 	severalClusters bool
 }
 
-func (rec *recorder) find(code Code, s Severity, subject, message, advice string) {
-	rec.report.Findings = append(rec.report.Findings, Finding{Code: code, Severity: s, Subject: subject, Message: rec.inShape(message), Advice: rec.possible(advice)})
+func (rec *recorder) find(code Code, s Severity, subject, message string, next advice.Steps) {
+	rec.report.Findings = append(rec.report.Findings, Finding{Code: code, Severity: s, Subject: subject, Message: rec.inShape(message), Steps: new(rec.possible(next))})
 }
 
 func (rec *recorder) last() *Finding { return &rec.report.Findings[len(rec.report.Findings)-1] }
@@ -30,21 +31,21 @@ func (rec *recorder) brief(text string) {
 // problems reports what could not be read.
 func (rec *recorder) problems() {
 	for _, p := range rec.report.Problems {
-		rec.find(Unreadable, Notice, "", fmt.Sprintf("%s: %v", p.Subject, p.Err), "")
+		rec.find(Unreadable, Notice, "", fmt.Sprintf("%s: %v", p.Subject, p.Err), nil)
 	}
 }
 
 // down reports a member that does not serve.
-func (rec *recorder) down(code Code, m *MemberReport, reason, message, advice string) vote {
+func (rec *recorder) down(code Code, m *MemberReport, reason, message string, next advice.Steps) vote {
 	m.set(MemberUnhealthy, reason, message)
-	rec.find(code, Warning, m.Name, message, advice)
+	rec.find(code, Warning, m.Name, message, next)
 	return voteDown
 }
 
 // unsure reports a member that may serve or not.
-func (rec *recorder) unsure(code Code, m *MemberReport, reason, message, advice string) vote {
+func (rec *recorder) unsure(code Code, m *MemberReport, reason, message string, next advice.Steps) vote {
 	m.set(MemberUnknown, reason, message)
-	rec.find(code, Warning, m.Name, message, advice)
+	rec.find(code, Warning, m.Name, message, next)
 	return voteUnknown
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -21,25 +22,25 @@ type advisor struct {
 }
 
 // restart is advice to restart or recreate pods, unless that loses their data.
-func (adv *advisor) restart(advice string) string {
+func (adv *advisor) restart(next advice.Steps) advice.Steps {
 	if adv.onEmptyDir() {
-		return "restart and delete no pod: the data is on an emptyDir, and lost with it"
+		return advice.Do("restart and delete no pod: the data is on an emptyDir, and lost with it")
 	}
-	return advice
+	return next
 }
 
 // changeTemplate is advice to change etcd's container, which restarts the members one after the other.
-func (adv *advisor) changeTemplate(change string) string {
+func (adv *advisor) changeTemplate(change string, commands ...advice.Command) advice.Steps {
 	switch {
 	case adv.onEmptyDir():
-		return "change no pod while the data is on an emptyDir. Once it is on a claim, " + change
+		return advice.Do("change no pod while the data is on an emptyDir. Once it is on a claim, "+change, commands...)
 	case adv.someDown():
 		change = "when all members are back, " + change
 	}
 	if adv.onHosts() {
 		change += ", on one machine after the other, in " + adv.hostSettings()
 	}
-	return change
+	return advice.Do(change, commands...)
 }
 
 // someDown reports whether a member is known to be down. Members are judged one after the other, so the facts about the others count, too.
@@ -51,28 +52,28 @@ func (adv *advisor) someDown() bool {
 }
 
 // onDelete is the command after which a changed template restarts no pod by itself. Empty: none does now.
-func (adv *advisor) onDelete() string {
+func (adv *advisor) onDelete() advice.Command {
 	if adv.report.Set.Value.UpdateStrategy == "OnDelete" {
-		return ""
+		return advice.Command{}
 	}
-	return "kubectl patch statefulset " + adv.report.Key.Name + adv.inNamespace() + ` -p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'`
+	return adv.patchSet(`{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}`)
 }
 
 // deletePod is the command to recreate a pod, if something recreates it.
-func (adv *advisor) deletePod(m model.Member) string {
+func (adv *advisor) deletePod(m model.Member) advice.Steps {
 	switch {
 	case adv.report.Unmanaged == model.StaticPods:
-		return "its kubelet restarts it: read the kubelet's log on node " + m.PodState.Value.Node
+		return advice.Do("its kubelet restarts it: read the kubelet's log on node " + m.PodState.Value.Node)
 	case adv.inDeployment() && podEnded(m.PodState.Value):
-		return "its Deployment has replaced it, so it is only left over: kubectl delete pod " + m.Pod + adv.inNamespace()
+		return advice.Do("its Deployment has replaced it, so it is only left over", adv.changePod("delete pod", m.Pod))
 	case adv.report.Unmanaged != "" && !adv.inDeployment():
-		return "delete no pod: only what created it can bring it back"
+		return advice.Do("delete no pod: only what created it can bring it back")
 	case adv.report.NoSet:
-		return "delete no pod: without the StatefulSet it is not recreated"
+		return advice.Do("delete no pod: without the StatefulSet it is not recreated")
 	case fleeting(m.PodState.Value):
-		return "delete no pod: its data is on an emptyDir, and lost with it"
+		return advice.Do("delete no pod: its data is on an emptyDir, and lost with it")
 	default:
-		return "delete the pod while the others hold quorum and none is a learner; it is then recreated: kubectl delete pod " + m.Pod + adv.inNamespace()
+		return advice.Do("delete the pod while the others hold quorum and none is a learner; it is then recreated", adv.changePod("delete pod", m.Pod))
 	}
 }
 
@@ -109,75 +110,76 @@ var refusals = [][2]string{
 	{"usage per", "set requests and limits in the template that the namespace's LimitRange allows"},
 }
 
-func (adv *advisor) compareMembers() string {
-	return "compare" + adv.connect("status", "--live -o wide")
+func (adv *advisor) compareMembers() advice.Steps {
+	return advice.Lead("compare", adv.connect("status", "--live -o wide"))
 }
 
 // saveSnapshot is the command to save the data of a member. It needs no quorum.
-func (adv *advisor) saveSnapshot(m model.Member) string {
+func (adv *advisor) saveSnapshot(m model.Member) advice.Command {
 	name := m.Name
 	if adv.onHosts() && !adv.someServe {
 		name = cmp.Or(adv.host(m).Name, name)
 	}
-	_, command := adv.connected("snapshot", "--member "+name+" --to "+adv.report.Key.Name+".db")
+	_, command := adv.connected("snapshot", "--member "+advice.Quote(name)+" --to "+adv.report.Key.Name+".db")
 	return command
 }
 
 // saveAny is the command to save the data of a member that serves. Empty: none does.
-func (adv *advisor) saveAny() string {
+func (adv *advisor) saveAny() advice.Command {
 	i := slices.IndexFunc(adv.report.Cluster.Members, func(m model.Member) bool { return m.PodState.Value.Etcd.Ready })
 	if i < 0 {
-		return ""
+		return advice.Command{}
 	}
 	return adv.saveSnapshot(adv.report.Cluster.Members[i])
 }
 
 // sameSize says how the Etcd and its StatefulSet get the same size: the larger one, which the data certainly fits.
-func (adv *advisor) sameSize(e model.Etcd) string {
+func (adv *advisor) sameSize(e model.Etcd) advice.Steps {
 	has := adv.report.Set.Value.ClaimSize
 	if e.StorageCapacity > has {
-		return "give the volumes and the StatefulSet the new size" + adv.roll("roll-volumes", "--size "+quantity(e.StorageCapacity))
+		return advice.Lead("give the volumes and the StatefulSet the new size", adv.roll("roll-volumes", "--size "+quantity(e.StorageCapacity)))
 	}
 	key, value, _ := strings.Cut(askReconcile, "=")
-	return fmt.Sprintf(`if the smaller size is meant, run roll-volumes with it. Otherwise set %s in what writes the Etcd (in Gardener: the provider's settings), or it is put back; then: kubectl patch etcd %s --type=merge -p '{"metadata":{"annotations":{%q:%q}},"spec":{"storageCapacity":%q}}'`,
-		quantity(has), adv.report.Key.Name+adv.inNamespace(), key, value, quantity(has))
+	patch := fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}},"spec":{"storageCapacity":%q}}`, key, value, quantity(has))
+	return advice.Do("if the smaller size is meant, run roll-volumes with it. Otherwise set "+quantity(has)+" in what writes the Etcd (in Gardener: the provider's settings), or it is put back; then",
+		adv.kubectl("patch etcd", adv.report.Key.Name).With("--type=merge -p", patch))
 }
 
 // reconcile is the command to have druid reconcile, if that is safe: it also applies pending changes, which can
 // restart members.
-func (adv *advisor) reconcile() string {
+func (adv *advisor) reconcile() advice.Steps {
 	e, known := adv.report.Etcd.Get()
 	if !known || e.Generation != e.ObservedGeneration || adv.report.NoSet || adv.unwell() {
-		return "; reconcile when all members are healthy and no change of the Etcd is pending"
+		return advice.Do("; reconcile when all members are healthy and no change of the Etcd is pending")
 	}
-	return ": " + adv.annotate(askReconcile)
+	return advice.Do("", adv.annotate(askReconcile))
 }
 
 // annotate is the command that sets an annotation of the Etcd.
-func (adv *advisor) annotate(what string) string {
-	return "kubectl annotate etcd " + adv.report.Key.Name + " " + what + adv.inNamespace()
+func (adv *advisor) annotate(what string) advice.Command {
+	return advice.Kubectl("annotate etcd", adv.report.Key.Name).With(what).In(adv.report.Key.Namespace)
 }
 
 // releaseClaim is the advice for a claim that only a finalizer keeps.
-func (adv *advisor) releaseClaim(c model.Claim) string {
-	return fmt.Sprintf(`check or restart the controller of finalizer %s, and restart no other member. Only if it is gone for good: kubectl patch pvc %s --type=merge -p '{"metadata":{"finalizers":null}}'`,
-		c.Finalizer, c.Name+adv.inNamespace())
+func (adv *advisor) releaseClaim(c model.Claim) advice.Steps {
+	return advice.Do("check or restart the controller of finalizer "+c.Finalizer+", and restart no other member. Only if it is gone for good",
+		adv.kubectl("patch pvc", c.Name).With("--type=merge -p", `{"metadata":{"finalizers":null}}`))
 }
 
 // sidecar is the advice to check what renews a member's Lease.
-func (adv *advisor) sidecar(m model.Member) string {
+func (adv *advisor) sidecar(m model.Member) advice.Steps {
 	if m.Address != "" {
-		return "check etcd and its backup sidecar at " + m.Address
+		return advice.Do("check etcd and its backup sidecar at " + m.Address)
 	}
-	return "check its backup sidecar: kubectl logs " + m.Pod + " -c backup-restore" + adv.inNamespace()
+	return advice.Do("check its backup sidecar", adv.logs(m.Pod, "backup-restore"))
 }
 
 // moreMemoryForAll is for a container that is killed for memory from time to time. While all members serve, they can restart one after the other.
-func (adv *advisor) moreMemoryForAll(m model.Member, c model.Container) string {
+func (adv *advisor) moreMemoryForAll(m model.Member, c model.Container) advice.Steps {
 	change := "raise the memory limit of container " + c.Name
 	switch {
 	case c.MemoryLimit == 0:
-		return "it has no limit, so node " + m.PodState.Value.Node + " has run out of memory: give it a memory request, or a larger node"
+		return advice.Do("it has no limit, so node " + m.PodState.Value.Node + " has run out of memory: give it a memory request, or a larger node")
 	case adv.report.Key.Kind == model.KindEtcd && c.Name != m.PodState.Value.Etcd.Name:
 		return adv.changeTemplate(change + " in the Etcd, spec.backup.resources")
 	case adv.report.Key.Kind == model.KindEtcd:
@@ -187,21 +189,21 @@ func (adv *advisor) moreMemoryForAll(m model.Member, c model.Container) string {
 	case !adv.report.Set.Known() && !adv.inDeployment(), adv.onEmptyDir():
 		return adv.changeTemplate(change)
 	}
-	object := "statefulset " + adv.report.Key.Name
+	kind := "statefulset"
 	if adv.inDeployment() {
-		object = "deployment " + adv.report.Key.Name
+		kind = "deployment"
 	}
-	return adv.changeTemplate(fmt.Sprintf("raise the memory limit, also where the manifest comes from: kubectl set resources %s -c %s --limits=memory=%s%s", object, c.Name, quantity(2*c.MemoryLimit), adv.inNamespace()))
+	return adv.changeTemplate("raise the memory limit, also where the manifest comes from",
+		adv.kubectl("set resources "+kind, adv.report.Key.Name, "-c", c.Name, "--limits=memory="+quantity(2*c.MemoryLimit)))
 }
 
 // recreateStrategy is for a Deployment whose new pod waits for the volume of the old one.
-func (adv *advisor) recreateStrategy() string {
-	return "stop the old pod before the new one starts, with a short outage: kubectl patch deployment " + adv.report.Key.Name + adv.inNamespace() +
-		` -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'`
+func (adv *advisor) recreateStrategy() advice.Steps {
+	return advice.Do("stop the old pod before the new one starts, with a short outage", adv.kubectl("patch deployment", adv.report.Key.Name).With("-p", `{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}`))
 }
 
 // growVolume is the advice for a full volume. A task grows claims also while members are down, and without a quorum: that may be what brings them back.
-func (adv *advisor) growVolume(m model.Member) string {
+func (adv *advisor) growVolume(m model.Member) advice.Steps {
 	c, where := m.Claim.Value, nodeOf(m)
 	size := "SIZE"
 	if c.Requested > 0 {
@@ -215,19 +217,19 @@ func (adv *advisor) growVolume(m model.Member) string {
 	localVolume := c.Node != "" && c.Handle == ""
 	switch {
 	case m.Address != "":
-		return "free space on its disk, at " + m.Address
+		return advice.Do("free space on its disk, at " + m.Address)
 	case fleeting(m.PodState.Value):
-		return "free space on " + where + ", and delete no pod: the data is on an emptyDir there, and lost with it"
+		return advice.Do("free space on " + where + ", and delete no pod: the data is on an emptyDir there, and lost with it")
 	case adv.onHosts(), m.Unclaimed:
-		return "free space on the disk of " + where + ", where its data is, or move the data directory to a larger one"
+		return advice.Do("free space on the disk of " + where + ", where its data is, or move the data directory to a larger one")
 	case localVolume && adv.report.Unmanaged == "" && !adv.report.NoSet && c.Requested > 0:
-		return "free space on the disk of node " + c.Node + ", or grow that disk; only if the class of this local volume provides larger ones" + grow
+		return advice.Lead("free space on the disk of node "+c.Node+", or grow that disk; only if the class of this local volume provides larger ones", grow)
 	case localVolume:
-		return "free space on the disk of node " + c.Node + ", or grow that disk: Kubernetes can't grow local volume " + c.Volume
+		return advice.Do("free space on the disk of node " + c.Node + ", or grow that disk: Kubernetes can't grow local volume " + c.Volume)
 	case adv.report.Unmanaged != "" || adv.report.NoSet:
-		return "grow its volume: kubectl patch pvc " + cmp.Or(c.Name, "CLAIM") + ` -p '{"spec":{"resources":{"requests":{"storage":"` + size + `"}}}}'` + adv.inNamespace()
+		return advice.Do("grow its volume", adv.kubectl("patch pvc", cmp.Or(c.Name, "CLAIM"), "-p", `{"spec":{"resources":{"requests":{"storage":"`+size+`"}}}}`))
 	}
-	return "grow the volumes" + grow
+	return advice.Lead("grow the volumes", grow)
 }
 
 func nodeOf(m model.Member) string {
@@ -235,9 +237,9 @@ func nodeOf(m model.Member) string {
 }
 
 // fasterDisk is for a member that writes slowly. All members with its class will, so a new volume of the same class does not help.
-func (adv *advisor) fasterDisk(m model.Member) string {
+func (adv *advisor) fasterDisk(m model.Member) advice.Steps {
 	if class := m.Claim.Value.StorageClass; class != "" && adv.hasWorkload() {
-		return "unless something else loads its disk or CPU, storage class " + class + " is too slow: move all volumes to a CLASS with a faster disk (SSD)" + adv.roll("roll-volumes", "--storage-class CLASS")
+		return advice.Lead("unless something else loads its disk or CPU, storage class "+class+" is too slow: move all volumes to a CLASS with a faster disk (SSD)", adv.roll("roll-volumes", "--storage-class CLASS"))
 	}
-	return "give it a faster disk (SSD) that nothing else loads, and enough CPU; longer --heartbeat-interval and --election-timeout only ease it"
+	return advice.Do("give it a faster disk (SSD) that nothing else loads, and enough CPU; longer --heartbeat-interval and --election-timeout only ease it")
 }

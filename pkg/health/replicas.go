@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -20,7 +21,7 @@ func (j *quorumJudge) replicas() {
 	if !known {
 		j.unbounded = len(r.Members) < 2 || j.diagnoser.peersNamed() != len(r.Members)
 		if len(r.Members) > 0 {
-			j.find(WantedMembersUnsure, Warning, "", fmt.Sprintf("the desired number of members is unknown, so there may be more than the %d found", len(r.Members)), "allow reading the StatefulSet or Etcd, or add it to the files")
+			j.find(WantedMembersUnsure, Warning, "", fmt.Sprintf("the desired number of members is unknown, so there may be more than the %d found", len(r.Members)), advice.Do("allow reading the StatefulSet or Etcd, or add it to the files"))
 		}
 		return
 	}
@@ -47,19 +48,19 @@ func (j *quorumJudge) replicas() {
 		}
 	}
 	unread := j.Offline && !r.PodsRead // what is not in files can exist
-	adopt := "create the others: kubectl etcdmember adopt " + r.Key.Argument() + j.inNamespace()
+	adopt := advice.Do("create the others", j.plugin("adopt", r.Key.Argument()))
 	if missing := n - len(have); missing > 0 {
 		j.missing(have)
 		if unread {
-			j.find(MembersMissing, Warning, "", fmt.Sprintf("nothing is known of %d of %d desired members: the files do not have all pods", missing, n), "add them to the files: kubectl get pods -o yaml"+j.inNamespace())
+			j.find(MembersMissing, Warning, "", fmt.Sprintf("nothing is known of %d of %d desired members: the files do not have all pods", missing, n), advice.Do("add them to the files", j.kubectl("get pods -o yaml")))
 		} else if nothingSeen := len(have) == 0 && !r.PodsRead; len(adopted) > 0 || nothingSeen {
 			j.find(MembersMissing, Warning, "", fmt.Sprintf("%d of %d desired members have an EtcdMember", len(adopted), n), adopt)
 		} else {
-			why, advice := j.obstacle.notCreated()
+			why, next := j.obstacle.notCreated()
 			if j.scales(model.ScalingOut) {
-				advice = "wait until druid has added them; restart no other member until then"
+				next = advice.Do("wait until druid has added them; restart no other member until then")
 			}
-			j.find(MembersMissing, Warning, "", fmt.Sprintf("%d of %d desired members have neither a pod nor a Lease%s", missing, n, why), advice)
+			j.find(MembersMissing, Warning, "", fmt.Sprintf("%d of %d desired members have neither a pod nor a Lease%s", missing, n, why), next)
 		}
 		if missing > mostMissing {
 			j.unbounded = true
@@ -69,9 +70,9 @@ func (j *quorumJudge) replicas() {
 	}
 	if surplus > 0 && !j.scales(model.ScalingIn) {
 		if len(adopted) > 0 {
-			j.find(MembersSurplus, Warning, "", fmt.Sprintf("EtcdMembers beyond the desired members: %d", surplus), "remove those that are gone for good, first from etcd's membership (etcdctl member remove), where they count for the quorum, then their EtcdMembers: kubectl etcdmember adopt --prune "+r.Key.Argument()+j.inNamespace())
+			j.find(MembersSurplus, Warning, "", fmt.Sprintf("EtcdMembers beyond the desired members: %d", surplus), advice.Do("remove those that are gone for good, first from etcd's membership (etcdctl member remove), where they count for the quorum, then their EtcdMembers", j.plugin("adopt --prune", r.Key.Argument())))
 		} else {
-			j.find(MembersSurplus, Warning, "", fmt.Sprintf("members beyond the desired ones: %d", surplus), "check whether they are still in the membership: add --live")
+			j.find(MembersSurplus, Warning, "", fmt.Sprintf("members beyond the desired ones: %d", surplus), askLive("check whether they are still in the membership: add --live"))
 		}
 	}
 }
@@ -135,12 +136,12 @@ func (j *quorumJudge) scaledDown() {
 	r.Findings = slices.DeleteFunc(r.Findings, func(f Finding) bool { return f.Code == ClaimWithoutMember })
 	for i := range r.Findings {
 		if slices.Contains(explained, r.Findings[i].Code) {
-			r.Findings[i].Advice = ""
+			r.Findings[i].Steps = nil
 		}
 	}
-	j.scaleBack = fmt.Sprintf("delete no claim, and bring the others back; to shrink, remove each member first (etcdctl member remove): kubectl scale statefulset %s --replicas=%d%s", r.Key.Name, had, j.inNamespace())
+	j.scaleBack = advice.Do("delete no claim, and bring the others back; to shrink, remove each member first (etcdctl member remove)", j.scale(had))
 	r.Findings = slices.Insert(r.Findings, 0, Finding{
-		Code: MembersMissing, Severity: Warning, Advice: j.scaleBack, brief: fmt.Sprintf("scaled down from %d members", had),
+		Code: MembersMissing, Severity: Warning, Steps: &j.scaleBack, brief: fmt.Sprintf("scaled down from %d members", had),
 		Message: fmt.Sprintf("the StatefulSet was scaled down to %d, and has claims of %d members: unless those were removed from the member list, %d are needed for a quorum", n, had, model.Quorum(had)),
 	})
 	if !slices.ContainsFunc(r.Members, func(m MemberReport) bool { return m.vote == voteUnknown && !m.PodState.Value.ReadsWhenReady }) {

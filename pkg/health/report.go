@@ -3,6 +3,7 @@ package health
 import (
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -26,6 +27,7 @@ type Report struct {
 	// At is the time that ages were measured against.
 	At       time.Time
 	headline headline
+	route    advice.Route
 }
 
 // Verdict summarises the health of a cluster.

@@ -3,9 +3,9 @@ package health
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -36,12 +36,12 @@ func (j *backupJudge) restorations() {
 		case m.Claim.Value.RestoredBy != "" && m.Claim.Value.Created.After(r.Start): // a task has replaced that data since
 		case r.WritesMayBeLost && r.Reason != v1alpha1.ReasonRestoredByTask:
 			j.writesLost(m.Member, j.Now.Sub(r.Start) < lossWarned, "its data was replaced "+when+": "+cmp.Or(r.Message, "writes may be lost"), when)
-			if f := j.last(); f.Severity == Warning && r.Type == "" && strings.HasSuffix(r.Message, " are lost") {
+			if f := j.last(); f.Severity == Warning && r.Type == "" && advice.WritesLost(r) {
 				f.Severity, f.brief = Critical, "has lost data: it was replaced "+when
 			}
 		case r.Reason == v1alpha1.RestorationReasonDataCorrupt:
 			j.find(DataRestored, Notice, m.Name, "its data was corrupt "+when+", and it has copied the leader's since: no write is lost",
-				"check its volume and its node, if that happens again; what was found: kubectl etcdmember timeline "+m.Name+j.inNamespace())
+				advice.Do("check its volume and its node, if that happens again; what was found", j.plugin("timeline", m.Name)))
 		}
 	}
 }
@@ -83,16 +83,16 @@ func (j *backupJudge) restoredBySidecar(m model.Member) {
 }
 
 func (j *backupJudge) writesLost(m model.Member, recent bool, message, when string) {
-	advice := "restart its clients, which may cache what is lost and miss changes, and compare the data with what they expect"
+	next := advice.Do("restart its clients, which may cache what is lost and miss changes, and compare the data with what they expect")
 	if j.report.Key.Kind == model.KindEtcd {
-		advice += "; why it happened: kubectl logs " + m.Pod + " -c backup-restore" + j.inNamespace()
+		next = next.Then(advice.Do("why it happened", j.logs(m.Pod, "backup-restore")))
 	} else {
-		advice += "; if a snapshot has more, restore that" + j.restore("plan restore", "--from file="+j.report.Key.Name+".db")
+		next = next.Then(advice.Lead("if a snapshot has more, restore that", j.restore("plan restore", "--from file="+j.report.Key.Name+".db")))
 	}
 	if !recent {
-		j.find(DataRestored, Notice, m.Name, message, "compare the data with what clients expect, unless that was done")
+		j.find(DataRestored, Notice, m.Name, message, advice.Do("compare the data with what clients expect, unless that was done"))
 		return
 	}
-	j.find(DataRestored, Warning, m.Name, message, advice)
+	j.find(DataRestored, Warning, m.Name, message, next)
 	j.brief("may have lost writes: its data was replaced " + when)
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -42,7 +43,7 @@ func (j *causeJudge) restarts() {
 			if c.Last.Time.IsZero() {
 				message = "container " + c.Name + " runs now, but has restarted " + plural.Of(c.Restarts, "time")
 			}
-			brief, advice := "container "+c.Name+" keeps restarting", "read its last log: kubectl logs "+m.Pod+" -c "+c.Name+" -p"+j.inNamespace()
+			brief, next := "container "+c.Name+" keeps restarting", advice.Do("read its last log", j.logs(m.Pod, c.Name, "-p"))
 			// The diagnosis looks at the last run only if that has just ended.
 			then := *j.facts
 			then.Now = cmp.Or(c.Last.Time, j.Now)
@@ -54,17 +55,17 @@ func (j *causeJudge) restarts() {
 			goesOn := frequent && c.Last.Time.Sub(pod.Created) > settling && since < min(max(time.Hour, 2*usual), restartsMatter)
 			switch {
 			case memory:
-				brief, advice = "container "+c.Name+" is killed for memory (OOMKilled)", j.advisor.moreMemoryForAll(m.Member, c)
+				brief, next = "container "+c.Name+" is killed for memory (OOMKilled)", j.advisor.moreMemoryForAll(m.Member, c)
 			case d.name != "" && goesOn:
 				message, brief = d.says()+": "+message, "restarts: "+d.says()
 				if d.is(survivable) || d.name == causeProbe || d.name == "StoppedFromOutside" { // it has got over the others
-					advice = d.cure(j.curer, d)
+					next = d.cure(j.curer, d)
 				}
 			}
 			if recentOOMKill := memory && since < restartsMatter; goesOn || recentOOMKill {
-				j.find(ContainerRestarts, Warning, m.Name, message, advice)
+				j.find(ContainerRestarts, Warning, m.Name, message, next)
 			} else {
-				j.find(ContainerRestarts, Notice, m.Name, message, advice)
+				j.find(ContainerRestarts, Notice, m.Name, message, next)
 			}
 			j.brief(brief)
 		}
@@ -91,7 +92,7 @@ func (j *riskJudge) risks() {
 	j.placement()
 	j.unsafeVersion()
 	if n := r.Wanted.Or(0); n == 2 && len(r.Members) == 2 && j.sources() == 0 {
-		j.find(QuorumAtRisk, Notice, "", "two members have none to spare: the cluster stops when either one does", "add a third member, and restart neither until then")
+		j.find(QuorumAtRisk, Notice, "", "two members have none to spare: the cluster stops when either one does", advice.Do("add a third member, and restart neither until then"))
 	}
 	ready := len(slices.DeleteFunc(slices.Clone(r.Members), func(m MemberReport) bool { return !m.ready() }))
 	for _, m := range r.Members {
@@ -99,20 +100,20 @@ func (j *riskJudge) risks() {
 		if !m.ready() {
 			continue
 		}
-		if state, advice := j.nodeTrouble(n); state != "" {
-			j.find(QuorumAtRisk, Warning, m.Name, "its "+state+": the member can be stopped at any moment", advice)
+		if state, next := j.nodeTrouble(n); state != "" {
+			j.find(QuorumAtRisk, Warning, m.Name, "its "+state+": the member can be stopped at any moment", next)
 			j.brief("its " + state)
 		}
-		if n.ClockAhead != 0 && !slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Subject == m.Name && strings.Contains(f.Message, clocksDiffer) }) {
-			j.find(HeartbeatInFuture, Notice, m.Name, clocksDiffer+clockOf(n), setClock(n))
+		if n.ClockAhead != 0 && !slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Subject == m.Name && (f.aboutClock || f.Code == HeartbeatInFuture) }) {
+			j.find(HeartbeatInFuture, Notice, m.Name, clocksDiffer+clockOf(n), advice.Do(setClock(n)))
 		}
 		evictable := r.Unmanaged != model.StaticPods && r.Unmanaged != model.NotInPods
 		if n.Leaving && evictable && ready <= r.Quorum.Needed && !j.onEmptyDir() {
 			message := "its node " + n.Name + " has been cordoned" + j.lasted(n.LeavingSince) + ": a drain stops the cluster, which has no member to spare"
 			if r.Quorum.Voters > 1 {
-				j.find(QuorumAtRisk, Warning, m.Name, message, "stop the drain until all members serve, and force no eviction: kubectl uncordon "+n.Name)
+				j.find(QuorumAtRisk, Warning, m.Name, message, advice.Do("stop the drain until all members serve, and force no eviction", advice.Kubectl("uncordon", n.Name)))
 			} else {
-				j.find(QuorumAtRisk, Notice, m.Name, message, "drain the node when the cluster may be down; this says what else that depends on: kubectl etcdmember doctor --drain "+n.Name)
+				j.find(QuorumAtRisk, Notice, m.Name, message, advice.Do("drain the node when the cluster may be down; this says what else that depends on", advice.Plugin("doctor --drain", n.Name)))
 			}
 		}
 	}
@@ -151,7 +152,7 @@ func (j *riskJudge) placement() {
 		}
 	}
 	fatal := func(members []string) bool { return voters > 2 && voters-len(members) < model.Quorum(voters) }
-	spread := func(over string) string {
+	spread := func(over string) advice.Steps {
 		if j.report.Key.Kind == model.KindEtcd {
 			return j.advisor.changeTemplate("spread the members over " + over + " by spec.schedulingConstraints of the Etcd")
 		}
@@ -186,7 +187,7 @@ func (j *riskJudge) evictions() {
 	}
 	b, n := blocked.Budgets.Value, blocked.Node.Value
 	message := "no pod can be evicted: PodDisruptionBudget " + b[0].Name + " allows no disruption even while all members are ready"
-	advice := "let it allow one: kubectl patch pdb " + b[0].Name + j.inNamespace() + ` --type=merge -p '{"spec":{"minAvailable":null,"maxUnavailable":1}}'`
+	next := advice.Do("let it allow one", j.kubectl("patch pdb", b[0].Name).With("--type=merge -p", `{"spec":{"minAvailable":null,"maxUnavailable":1}}`))
 	switch {
 	case len(b) > 1:
 		var all []string
@@ -197,18 +198,18 @@ func (j *riskJudge) evictions() {
 			}
 		}
 		message = "no pod can be evicted: PodDisruptionBudgets " + strings.Join(all, " and ") + " select the same pods, and Kubernetes refuses that whatever they allow"
-		advice = "keep one budget; exclude these pods from the selector of the other, or delete it: kubectl delete pdb " + extra + j.inNamespace()
+		next = advice.Do("keep one budget; exclude these pods from the selector of the other, or delete it", j.kubectl("delete pdb", extra))
 	case j.onEmptyDir():
-		advice = "keep the budget, which protects the data, until that is on a claim, and save a snapshot" + prefixed(": ", j.advisor.saveAny())
+		next = advice.Do("keep the budget, which protects the data, until that is on a claim, and save a snapshot", j.advisor.saveAny())
 	case j.size() < 3:
-		advice = "the cluster has no member to spare: when it may be down, delete the pod on the cordoned node by hand; or add members"
+		next = advice.Do("the cluster has no member to spare: when it may be down, delete the pod on the cordoned node by hand; or add members")
 	case j.report.Key.Kind == model.KindEtcd || j.report.Set.Value.Owner != "":
-		advice = "let it allow one, in the settings of the operator that manages it"
+		next = advice.Do("let it allow one, in the settings of the operator that manages it")
 	}
 	if n.Leaving {
-		j.find(EvictionBlocked, Warning, "", message+"; the drain of node "+n.Name+", cordoned"+j.lasted(n.LeavingSince)+", can't finish", advice)
+		j.find(EvictionBlocked, Warning, "", message+"; the drain of node "+n.Name+", cordoned"+j.lasted(n.LeavingSince)+", can't finish", next)
 	} else {
-		j.find(EvictionBlocked, Notice, "", message, advice)
+		j.find(EvictionBlocked, Notice, "", message, next)
 	}
 }
 

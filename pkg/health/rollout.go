@@ -3,9 +3,11 @@ package health
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -23,18 +25,18 @@ func (j *workloadJudge) rollout(s model.StatefulSet) {
 		// See processReplica in pkg/controller/statefulset/stateful_set_control.go of Kubernetes, and "forced
 		// rollback" in its documentation.
 		j.find(RolloutPending, Warning, "", "pods of an older template: "+strings.Join(old, ", ")+"; etcd is not running in "+hangs+", and Kubernetes does not replace such a pod by itself",
-			j.advisor.restart("if the template is correct now, delete that pod, which runs no etcd: kubectl delete pod "+hangs+j.inNamespace()))
+			j.advisor.restart(advice.Do("if the template is correct now, delete that pod, which runs no etcd", j.changePod("delete pod", hangs))))
 	case len(old) > 0 && failing >= 0:
 		bad := r.Members[failing]
-		j.find(RolloutPending, Notice, "", "pods of an older template: "+strings.Join(old, ", ")+"; the new template fails in "+bad.Name+image(bad.PodState.Value.Etcd), "replace no other pod; "+j.undoRollout(s, bad.Pod))
+		j.find(RolloutPending, Notice, "", "pods of an older template: "+strings.Join(old, ", ")+"; the new template fails in "+bad.Name+image(bad.PodState.Value.Etcd), advice.Do("replace no other pod").Then(j.undoRollout(s, bad.Pod)))
 	case len(old) > 0 && atPartition && len(r.MemberTasks) == 0:
 		j.partitioned(s, old)
 	case len(old) > 0 && s.UpdateStrategy == "OnDelete" && r.Key.Kind == model.KindStatefulSet && len(r.MemberTasks) == 0:
-		j.find(RolloutPending, Notice, "", "pods of an older template: "+strings.Join(old, ", ")+"; update strategy OnDelete does not replace them"+j.mixedImages(), j.advisor.restart("replace them one at a time"+j.roll("roll-pods", "")))
+		j.find(RolloutPending, Notice, "", "pods of an older template: "+strings.Join(old, ", ")+"; update strategy OnDelete does not replace them"+j.mixedImages(), j.advisor.restart(advice.Lead("replace them one at a time", j.roll("roll-pods", ""))))
 	case len(old) > 0:
-		j.find(RolloutPending, Notice, "", "pods of an older template: "+strings.Join(old, ", "), "restart nothing else until all have revision "+s.UpdateRevision)
+		j.find(RolloutPending, Notice, "", "pods of an older template: "+strings.Join(old, ", "), advice.Do("restart nothing else until all have revision "+s.UpdateRevision))
 	case s.Generation > s.ObservedGeneration && s.ObservedGeneration > 0:
-		j.find(RolloutPending, Notice, "", "the StatefulSet was changed, and its controller has not processed that yet", "")
+		j.find(RolloutPending, Notice, "", "the StatefulSet was changed, and its controller has not processed that yet", nil)
 	}
 }
 
@@ -42,16 +44,15 @@ func (j *workloadJudge) rollout(s model.StatefulSet) {
 func (j *workloadJudge) partitioned(s model.StatefulSet, old []string) {
 	mixed := j.mixedImages()
 	message := fmt.Sprintf("the rollout has stopped at partition %d, and Kubernetes never updates %s%s", s.Partition, strings.Join(old, ", "), mixed)
-	advice := j.advisor.changeTemplate(fmt.Sprintf(`lower the partition by one, each time when all members are healthy: kubectl patch statefulset %s -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":%d}}}}'`,
-		j.report.Key.Name+j.inNamespace(), min(s.Partition, s.Replicas)-1))
+	cure := j.advisor.changeTemplate("lower the partition by one, each time when all members are healthy", j.setPartition(min(s.Partition, s.Replicas)-1))
 	if s.Owner != "" {
-		advice = "find out why " + s.Owner + ", which manages the StatefulSet, does not go on"
+		cure = advice.Do("find out why " + s.Owner + ", which manages the StatefulSet, does not go on")
 	}
 	if mixed == "" || j.Now.Sub(j.updatedSince()) < 24*time.Hour {
-		j.find(RolloutPending, Notice, "", message, advice)
+		j.find(RolloutPending, Notice, "", message, cure)
 		return
 	}
-	j.find(RolloutPending, Warning, "", message, advice)
+	j.find(RolloutPending, Warning, "", message, cure)
 	j.brief(fmt.Sprintf("an upgrade has stopped at partition %d", s.Partition))
 }
 
@@ -110,7 +111,7 @@ func (j *workloadJudge) failingRollout(s model.StatefulSet, after, bad MemberRep
 	if bad.PodState.Value.Etcd.State == "Running" {
 		message = fmt.Sprintf("the new template fails in %s%s, which has not been ready%s", bad.Name, image(bad.PodState.Value.Etcd), j.lasted(bad.PodState.Value.ReadySince))
 	}
-	advice := j.stopRollout(s, after.Pod, bad.Pod)
+	cure := j.stopRollout(s, after.Pod, bad.Pod)
 	left := 0
 	for _, m := range j.report.Members {
 		if m.Name != after.Name && m.ready() {
@@ -119,11 +120,11 @@ func (j *workloadJudge) failingRollout(s model.StatefulSet, after, bad MemberRep
 	}
 	switch needed := model.Quorum(j.report.Wanted.Or(0)); {
 	case bad.PodState.Value.Etcd.Probed, !ran(bad.PodState.Value.Etcd):
-		j.find(RolloutFails, Warning, "", message+fmt.Sprintf("; the rollout waits until it is ready, then replaces %s", after.Name), advice)
+		j.find(RolloutFails, Warning, "", message+fmt.Sprintf("; the rollout waits until it is ready, then replaces %s", after.Name), cure)
 	case left >= needed:
-		j.find(RolloutFails, Warning, "", message+fmt.Sprintf("; the rollout goes on to %s, since the container has no readiness probe", after.Name), advice)
+		j.find(RolloutFails, Warning, "", message+fmt.Sprintf("; the rollout goes on to %s, since the container has no readiness probe", after.Name), cure)
 	default:
-		j.find(RolloutFails, Critical, "", fmt.Sprintf("the rollout is about to replace %s, and quorum is then lost: %s; without a readiness probe the rollout does not wait for it", after.Name, message), advice)
+		j.find(RolloutFails, Critical, "", fmt.Sprintf("the rollout is about to replace %s, and quorum is then lost: %s; without a readiness probe the rollout does not wait for it", after.Name, message), cure)
 	}
 	j.brief("the rollout fails in " + bad.Name + ", and " + after.Name + " is next")
 }
@@ -147,30 +148,30 @@ func image(c model.Container) string {
 }
 
 // stopRollout says how to keep the update from the next pod, and how to undo it.
-func (j *workloadJudge) stopRollout(s model.StatefulSet, next, failing string) string {
+func (j *workloadJudge) stopRollout(s model.StatefulSet, next, failing string) advice.Steps {
 	undo := j.undoRollout(s, failing)
 	if j.report.Key.Kind == model.KindEtcd || s.Owner != "" {
-		return undo + ", and restart no other member"
+		return undo.Do(", and restart no other member")
 	}
 	ordinal, _ := model.Ordinal(j.report.Key.Name, next)
-	return fmt.Sprintf(`delete no other pod. Stop the rollout by a partition (lower it later), undo it, and recreate pod %s: kubectl patch statefulset %s -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":%d}}}}' && %s`,
-		failing, j.report.Key.Name+j.inNamespace(), ordinal+1, j.undoCommand(failing))
+	return advice.Do("delete no other pod. Stop the rollout by a partition (lower it later), undo it, and recreate pod "+failing,
+		slices.Insert(j.undoCommands(failing), 0, j.setPartition(ordinal+1))...)
 }
 
 // undoRollout says how to go back to the template before.
-func (j *workloadJudge) undoRollout(s model.StatefulSet, failing string) string {
+func (j *workloadJudge) undoRollout(s model.StatefulSet, failing string) advice.Steps {
 	switch {
 	case j.report.Key.Kind == model.KindEtcd:
-		return "undo the change in the Etcd"
+		return advice.Do("undo the change in the Etcd")
 	case s.Owner != "":
-		return fmt.Sprintf("undo the change in %s, which manages the StatefulSet", s.Owner)
+		return advice.Do(fmt.Sprintf("undo the change in %s, which manages the StatefulSet", s.Owner))
 	}
-	return "undo it: " + j.undoCommand(failing)
+	return advice.Do("undo it", j.undoCommands(failing)...)
 }
 
-// undoCommand goes back to the template before. Kubernetes does not always replace a pod that fails.
-func (j *workloadJudge) undoCommand(failing string) string {
-	return "kubectl rollout undo statefulset " + j.report.Key.Name + j.inNamespace() + " && kubectl delete pod " + failing + j.inNamespace()
+// undoCommands go back to the template before. Kubernetes does not always replace a pod that fails.
+func (j *workloadJudge) undoCommands(failing string) []advice.Command {
+	return []advice.Command{j.kubectl("rollout undo statefulset", j.report.Key.Name), j.changePod("delete pod", failing)}
 }
 
 // createsInOrder reports a StatefulSet that creates no pod because it waits for another one, which needs the missing pods for a quorum.
@@ -201,12 +202,12 @@ func (j *workloadJudge) createsInOrder(s model.StatefulSet) {
 	if !waitsForProbe || !quorumLacksPods {
 		return
 	}
-	advice := "let it create all pods at once; pods and claims stay: kubectl get statefulset " + j.report.Key.Name + j.inNamespace() +
-		" -o yaml | sed 's/: OrderedReady/: Parallel/' | kubectl replace --force --cascade=orphan -f -"
+	cure := advice.Do("let it create all pods at once; pods and claims stay", j.kubectl("get statefulset", j.report.Key.Name).With("-o yaml").
+		Pipe(advice.Program("sed", "s/: OrderedReady/: Parallel/")).Pipe(advice.Kubectl("replace --force --cascade=orphan -f -")))
 	if s.Owner != "" {
-		advice = s.Owner + " manages the StatefulSet, and must not change this back; " + advice
+		cure = advice.Do(s.Owner + " manages the StatefulSet, and must not change this back").Then(cure)
 	}
 	j.find(StatefulSetWaits, Critical, "", fmt.Sprintf("the StatefulSet waits until %s is ready before it creates %s (podManagementPolicy OrderedReady), and %s needs them for a quorum: this does not end by itself",
-		waitsFor, strings.Join(missing, " and "), waitsFor), j.recovery.orRebuild(advice))
+		waitsFor, strings.Join(missing, " and "), waitsFor), j.recovery.orRebuild(cure))
 	j.brief("the StatefulSet waits for " + waitsFor + " (before it creates " + strings.Join(missing, " and ") + ")")
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -70,16 +71,16 @@ func (j *memberJudge) loggedMember(m *MemberReport) vote {
 	const others = "keep its data, and add the logs of the other members to the files"
 	switch {
 	case p.Etcd.State == "Terminated":
-		return j.down(MemberNotServing, m, "Ended", "etcd has ended", others)
+		return j.down(MemberNotServing, m, "Ended", "etcd has ended", advice.Do(others))
 	case seeksLeader(m.Member):
-		return j.down(MemberNotServing, m, "NoLeader", "etcd has no leader where its log ends", others)
+		return j.down(MemberNotServing, m, "NoLeader", "etcd has no leader where its log ends", advice.Do(others))
 	}
 	if d := j.diagnoser.diagnose(m.Member); !p.Etcd.Ready && d.name != "" && !d.is(survivable) {
-		return j.unsure(MemberNotServing, m, "NoProgress", "nothing shows that etcd has served since", others)
+		return j.unsure(MemberNotServing, m, "NoProgress", "nothing shows that etcd has served since", advice.Do(others))
 	}
 	if quote := missedPeer(m.Member); quote != "" {
 		const brief = "it can't reach a peer"
-		j.find(EtcdComplains, Warning, m.Name, brief+"; its log says: "+quote, "check that peer and the network to it, and add its log to the files; restart no other member until then")
+		j.find(EtcdComplains, Warning, m.Name, brief+"; its log says: "+quote, advice.Do("check that peer and the network to it, and add its log to the files; restart no other member until then"))
 		j.brief(brief)
 	}
 	m.set(MemberUnknown, string(NotProven), "its log does not end with a failure")
@@ -106,11 +107,11 @@ func (j *quorumJudge) limits() {
 		}
 	}
 	unknown = append(unknown, "the state of nodes and disks", "or what has happened since")
-	advice := strings.Join(add, ", ")
-	if !strings.Contains(advice, "etcdctl") {
-		advice = strings.Replace(advice, "'", "'etcdctl ", 1)
+	next := strings.Join(add, ", ")
+	if !strings.Contains(next, "etcdctl") {
+		next = strings.Replace(next, "'", "'etcdctl ", 1)
 	}
-	j.find(NotProven, Notice, "", "the files can't tell "+strings.Join(unknown, ", "), prefixed("add these, each with -f: ", advice))
+	j.find(NotProven, Notice, "", "the files can't tell "+strings.Join(unknown, ", "), advice.Do(prefixed("add these, each with -f: ", next)))
 }
 
 func silentOrFails(m model.Member) bool {

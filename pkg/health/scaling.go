@@ -1,6 +1,7 @@
 package health
 
 import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -17,5 +18,5 @@ func (j *druidJudge) scaling(e model.Etcd) {
 	if !c.Since.IsZero() && !j.FreshnessUnknown {
 		message += " (for " + age(j.Now, c.Since) + ")"
 	}
-	j.find(OperationInProgress, Notice, "", message, "restart no member until druid has finished")
+	j.find(OperationInProgress, Notice, "", message, advice.Do("restart no member until druid has finished"))
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -20,15 +21,15 @@ func (j *backupJudge) schedule() {
 	}
 	if s.Suspended {
 		j.find(BackupStale, Warning, "", fmt.Sprintf("CronJob %s is suspended and saves no snapshots: %s", s.CronJob, last),
-			fmt.Sprintf(`kubectl patch cronjob %s -p '{"spec":{"suspend":false}}'`, s.CronJob)+j.inNamespace())
+			advice.Do("", j.kubectl("patch cronjob", s.CronJob, "-p", `{"spec":{"suspend":false}}`)))
 		return
 	}
 	if s.Due.IsZero() || j.Now.Sub(s.Due) <= max(backupStart, time.Duration(float64(s.Interval)*backupLate)) {
 		return
 	}
-	see := "read the log of its pods: kubectl logs -l " + v1alpha1.LabelComponent + "=" + v1alpha1.ComponentSnapshot + " --prefix" + j.inNamespace()
+	see := advice.Do("read the log of its pods", j.kubectl("logs -l", v1alpha1.LabelComponent+"="+v1alpha1.ComponentSnapshot, "--prefix"))
 	if savedAt(s) == "" {
-		see = "find its last pod, and read its log: kubectl get jobs,pods" + j.inNamespace() + " | grep " + s.CronJob
+		see = advice.Do("find its last pod, and read its log", j.kubectl("get jobs,pods").Pipe(advice.Program("grep", s.CronJob)))
 	}
 	if s.Last.IsZero() {
 		j.find(BackupMissing, Warning, "", fmt.Sprintf("there is no snapshot: CronJob %s has saved none in %s", s.CronJob, age(j.Now, s.Created)), see)

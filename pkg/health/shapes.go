@@ -6,7 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/manual"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -35,7 +38,7 @@ func (j *quorumJudge) noMembers() bool {
 			r.Members = append(r.Members, MemberReport{Member: m, Health: MemberUnknown, Reason: reasonProxy, Message: r.Message, vote: voteNone})
 		}
 		r.Findings = append(r.Findings, Finding{Code: MemberNotAsked, Severity: Warning, Message: message,
-			Advice: "ask the members at their own URLs, which are in the proxy's --endpoints: kubectl etcdmember doctor --endpoints URL,URL,URL"})
+			Steps: new(advice.Do("ask the members at their own URLs, which are in the proxy's --endpoints", advice.Plugin("doctor --endpoints URL,URL,URL")))})
 	case r.Unmanaged == model.NotInPods && len(members) == 0:
 		r.Message = r.Outside.Sign
 		j.find(MemberNotAsked, Warning, "", r.Message+", at "+strings.Join(r.Outside.Endpoints, ", "), j.askOutside())
@@ -47,18 +50,19 @@ func (j *quorumJudge) noMembers() bool {
 }
 
 // askOutside says how to ask members that run in no pod.
-func (j *quorumJudge) askOutside() string {
+func (j *quorumJudge) askOutside() advice.Steps {
 	o := j.report.Outside
-	command := "kubectl etcdmember doctor --endpoints " + cmp.Or(strings.Join(o.Endpoints, ","), "https://HOST:2379")
+	urls := cmp.Or(strings.Join(o.Endpoints, ","), "https://HOST:2379")
+	command := advice.Plugin("doctor").With("--endpoints", urls).OnNode()
 	switch {
 	case o.CA != "":
-		return "ask the members, as root on a node that has these files: " + command + " --cacert " + o.CA + " --cert " + o.Cert + " --key " + o.Key
-	case strings.Contains(o.Sign, "Talos"):
-		return "ask the members with 'talosctl etcd status', or with their certificates (--cacert, --cert, --key): " + command
-	case strings.Contains(command, "https:"):
-		return "ask the members, with their certificates (--cacert, --cert, --key): " + command
+		return advice.Do("ask the members, as root on a node that has these files", command.With(manual.TLSFlags(o.CA, o.Cert, o.Key)))
+	case j.distribution() == distribution.Talos:
+		return advice.Do("ask the members with 'talosctl etcd status', or with their certificates (--cacert, --cert, --key)", command)
+	case strings.Contains(urls, "https:"):
+		return advice.Do("ask the members, with their certificates (--cacert, --cert, --key)", command)
 	}
-	return "ask the members: " + command
+	return advice.Do("ask the members", command)
 }
 
 // nodeMember judges a member that a node runs by itself.
@@ -68,14 +72,14 @@ func (j *memberJudge) nodeMember(m *MemberReport) vote {
 	const gone = "bring the machine back, and restart no other server"
 	switch {
 	case n.Ready == "Unknown":
-		v := j.unsure(NodeLost, m, string(NodeLost), "its node has not reported"+j.lasted(n.Since)+"; while its member is down and listed, no new one can join", gone)
+		v := j.unsure(NodeLost, m, string(NodeLost), "its node has not reported"+j.lasted(n.Since)+"; while its member is down and listed, no new one can join", advice.Do(gone))
 		j.brief("its node has not reported" + j.lasted(n.Since))
 		return v
 	case n.Voter.Status == "False" && strings.Contains(n.Voter.Reason, "Learner"):
 		return j.liveLearner(m)
 	case n.Voter.Status == "False":
 		return j.down(MemberNotServing, m, n.Voter.Reason, "its node reports that it is no healthy voter"+because(n.Voter.Reason, oneLine(n.Voter.Message)),
-			"read the log of the server on that node (journalctl -u k3s, or -u rke2-server), and restart no other server")
+			advice.Do("read the log of the server on that node (journalctl -u k3s, or -u rke2-server), and restart no other server"))
 	case n.Voter.Status == "True" && n.Ready == "True":
 		m.set(MemberHealthy, "", "")
 		return voteUp
@@ -118,26 +122,26 @@ func (j *quorumJudge) controlPlane() {
 	}
 	n := len(r.Members)
 	check := "see the member list, and remove an entry only if its machine is gone for good (remove-member), before you add a node"
-	command := j.connect("doctor", "--live")
+	see := j.connect("doctor", "--live")
 	spare := fmt.Sprintf("; %s survive the loss of no further one", plural.Of(n, "member"))
 	if n != 2 {
 		spare = ""
 	}
-	add := func(s Severity, message, advice string) {
+	add := func(s Severity, message string, next advice.Steps) {
 		// For files too: only the members can settle it.
-		r.Findings = append(r.Findings, Finding{Code: MembersMissing, Severity: s, Message: message, Advice: advice})
+		r.Findings = append(r.Findings, Finding{Code: MembersMissing, Severity: s, Message: message, Steps: &next})
 	}
 	listed := " has no pod, and may still be in the member list, where it counts for the quorum"
 	switch {
 	case len(r.PodlessNodes) > 0:
 		add(Warning, "control-plane node "+strings.Join(r.PodlessNodes, ", ")+" runs no etcd pod, and may still be in the member list"+spare,
-			"check the kubelet and etcd's manifest on that node, restart no other member, and see the member list"+command)
+			advice.Lead("check the kubelet and etcd's manifest on that node, restart no other member, and see the member list", see))
 	case len(gone) > 0 && n%2 == 0:
-		add(Warning, strings.Join(gone, ", ")+listed+": --initial-cluster of "+newest.Name+" names it"+spare, check+command)
+		add(Warning, strings.Join(gone, ", ")+listed+": --initial-cluster of "+newest.Name+" names it"+spare, advice.Lead(check, see))
 	case len(gone) > 0 && n > 1:
-		add(Notice, strings.Join(gone, ", ")+listed+": --initial-cluster of "+newest.Name+" names it, as it also does after a clean replacement", check+command)
+		add(Notice, strings.Join(gone, ", ")+listed+": --initial-cluster of "+newest.Name+" names it, as it also does after a clean replacement", advice.Lead(check, see))
 	case n == 2:
-		add(Warning, "the control plane has only 2 members, one short of tolerating a failure", "add a third control-plane node, but first "+strings.TrimSuffix(check, ", before you add a node")+command)
+		add(Warning, "the control plane has only 2 members, one short of tolerating a failure", advice.Lead("add a third control-plane node, but first "+strings.TrimSuffix(check, ", before you add a node"), see))
 	}
 }
 
@@ -162,7 +166,7 @@ func (j *quorumJudge) independent() {
 		})
 		j.splitFound, j.severalClusters = true, true
 		j.find(ClusterSplit, Critical, "", strings.Join(serving, ", ")+" are independent single members, and no cluster: their flags name no peers, so each has its own data, and a Service gives clients any of them",
-			"delete no pod, and save a snapshot of each; then form one cluster (--initial-cluster) from the right one: "+j.advisor.saveSnapshot(r.Members[slices.IndexFunc(r.Members, MemberReport.ready)].Member))
+			advice.Do("delete no pod, and save a snapshot of each; then form one cluster (--initial-cluster) from the right one", j.advisor.saveSnapshot(r.Members[slices.IndexFunc(r.Members, MemberReport.ready)].Member)))
 		j.brief(plural.Of(len(serving), "independent single member") + ", each with its own data")
 	case len(serving) == 1 && r.Unmanaged != "":
 		for i := range r.Members {

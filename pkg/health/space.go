@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/manual"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -13,38 +14,38 @@ import (
 
 // spaceAlarm describes the alarm NOSPACE of a member, and says in which order to free the cluster. Compaction removes old versions of keys. If
 // current keys fill the database, only a higher quota or fewer keys help, and the task says so.
-func (adv *advisor) spaceAlarm(m model.Member) (message, advice string) {
+func (adv *advisor) spaceAlarm(m model.Member) (message string, next advice.Steps) {
 	message = "raises alarm NOSPACE: the whole cluster refuses writes until the alarm is disarmed"
 	used, known := m.DBSizeInUse.Get()
 	limit := QuotaWarning * float64(m.DBSizeQuota.Value)
 	switch known = known && m.DBSizeQuota.Known(); {
 	case known && float64(m.DBSize.Value) < limit:
-		return message + fmt.Sprintf("; there is space again: %d%% of the quota is in use", percent(used, m.DBSizeQuota.Value)), "disarm the alarm" + adv.defragment("--disarm", "")
+		return message + fmt.Sprintf("; there is space again: %d%% of the quota is in use", percent(used, m.DBSizeQuota.Value)), advice.Lead("disarm the alarm", adv.defragment("--disarm", nil))
 	case known && float64(used) < limit:
-		return message, "free space and disarm the alarm" + adv.defragment("--compact --disarm", "")
+		return message, advice.Lead("free space and disarm the alarm", adv.defragment("--compact --disarm", nil))
 	case known:
 		message += fmt.Sprintf("; %d%% of the quota is in use", percent(used, m.DBSizeQuota.Value))
 	}
-	return message, "free space and disarm the alarm" + adv.defragment("--compact --disarm", "; if that is not enough, current keys fill the database: "+adv.changeTemplate(adv.raiseQuota())+", then repeat it"+adv.seeUsage(m))
+	return message, advice.Lead("free space and disarm the alarm", adv.defragment("--compact --disarm", advice.Lead("if that is not enough, current keys fill the database: ", adv.changeTemplate(adv.raiseQuota())).Do(", then repeat it").Then(adv.seeUsage(m))))
 }
 
 // seeUsage continues advice with how to find out what fills a database of which most is in use. Empty: there is something to free.
-func (adv *advisor) seeUsage(m model.Member) string {
+func (adv *advisor) seeUsage(m model.Member) advice.Steps {
 	used, known := m.DBSizeInUse.Get()
 	if !known || m.DBSizeQuota.Value <= 0 || float64(used) < QuotaWarning*float64(m.DBSizeQuota.Value) {
-		return ""
+		return nil
 	}
-	return "; see which keys fill it" + adv.connect("status", "--usage")
+	return advice.Lead("see which keys fill it", adv.connect("status", "--usage"))
 }
 
 // defragment continues advice with the command that frees space, or with how to do without where that would be refused. It may end with
-// steps, so it also takes what follows, which begins with a semicolon.
-func (adv *advisor) defragment(flags, after string) string {
+// steps, so it also takes what follows.
+func (adv *advisor) defragment(flags string, after advice.Steps) advice.Steps {
 	compacts, refused := flags != "--disarm", adv.defragRefused()
 	if max(adv.size(), len(adv.memberList())) == 1 {
 		flags += " --allow-downtime"
 	}
-	var steps manual.Steps
+	var steps advice.Steps
 	switch {
 	case adv.onHosts() && refused != "":
 		steps = adv.defragByHand(compacts)
@@ -61,29 +62,30 @@ func (adv *advisor) defragment(flags, after string) string {
 			then, flags = "Then, with etcd's --quota-backend-bytes as QUOTA (by default 2Gi)", flags+" --quota QUOTA"
 		}
 		where, command := adv.connected("defrag", flags+" --free-space "+room)
-		steps = manual.Steps{
-			manual.Do("Check that each member's disk has "+room+" free, which etcd can't tell:", "df -h "+manual.Quote(dir)),
+		steps = advice.Steps{
+			manual.Do("Check that each member's disk has "+room+" free, which etcd can't tell:", advice.Program("df -h", dir)),
 			manual.Do(then+where+":", command),
 		}
 	case refused == "" && adv.anyMember(unmeasurable):
 		room := adv.roomToDefragment()
 		first := append(adv.afterTasks(), "check that each volume has "+room+" free, which no second pod can measure")
-		return butFirst(first) + adv.connect("defrag", flags+" --local --free-space "+room) + after
+		return advice.Lead(butFirst(first), adv.connect("defrag", flags+" --local --free-space "+room)).Then(after)
 	case refused == "":
-		return butFirst(adv.afterTasks()) + adv.connect("defrag", flags) + after
+		return advice.Lead(butFirst(adv.afterTasks()), adv.connect("defrag", flags)).Then(after)
 	case compacts:
-		steps = manual.Steps{
-			manual.Do("On one member, with the revision from 'etcdctl endpoint status -w fields'. "+manual.CompactedAlready, "etcdctl compact REVISION"),
-			manual.Do("On one member after the other, if its disk has room for a copy of the database:", "etcdctl defrag --command-timeout 10m"),
-			manual.Do("Then:", "etcdctl alarm disarm"),
+		steps = advice.Steps{
+			manual.Do("On one member, with the revision from 'etcdctl endpoint status -w fields'. "+manual.CompactedAlready, advice.Etcdctl("compact REVISION")),
+			manual.Do("On one member after the other, if its disk has room for a copy of the database:", advice.Etcdctl("defrag --command-timeout 10m")),
+			manual.Do("Then:", advice.Etcdctl("alarm disarm")),
 		}
 	default:
-		return ": etcdctl alarm disarm" + after
+		return advice.Do("", advice.Etcdctl("alarm disarm")).Then(after)
 	}
-	if after = strings.TrimPrefix(after, "; "); after != "" {
-		steps = append(steps, manual.Do(strings.ToUpper(after[:1])+after[1:]))
+	for _, s := range after {
+		text := strings.TrimLeft(s.Text, ", ")
+		steps = append(steps, manual.Do(strings.ToUpper(text[:1])+text[1:], s.Commands...))
 	}
-	return prefixed(" by hand, since ", refused) + steps.String()
+	return advice.Lead(prefixed(" by hand, since ", refused), steps)
 }
 
 func unmeasurable(m model.Member) bool {
@@ -113,7 +115,7 @@ func (adv *advisor) defragRefused() string {
 }
 
 // defragByHand includes members that are unready because of the alarm, and those that could not be asked from here.
-func (adv *advisor) defragByHand(compacts bool) manual.Steps {
+func (adv *advisor) defragByHand(compacts bool) advice.Steps {
 	c, serving := adv.hosts(), 0
 	for i, m := range adv.report.Cluster.Members {
 		c.Members[i].Serves = adv.answers(m) || m.Live.Value.NotAsked || !adv.anyMember(adv.answers)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -46,7 +47,8 @@ func (j *taskJudge) tasks() {
 		if t.Type != "" {
 			name += " (" + t.Type + ")"
 		}
-		argument := "task/" + t.Name + j.inNamespace()
+		rollout := func(verb string) advice.Command { return j.plugin("rollout "+verb, "task/"+t.Name) }
+		t.Message, t.Stalled = j.report.route.Message(t.Message), j.report.route.Message(t.Stalled)
 		left := "check that etcdmember-controller runs, and read its log: it then continues the task; restart no member until then"
 		switch {
 		case j.controllerDown(t):
@@ -54,33 +56,33 @@ func (j *taskJudge) tasks() {
 			if !begun(t) {
 				severity = Notice
 			}
-			j.find(TaskNotPickedUp, severity, "", brief+": it is "+cmp.Or(t.Phase, "new")+taskProgress(t), j.ControllerCure)
+			j.find(TaskNotPickedUp, severity, "", brief+": it is "+cmp.Or(t.Phase, "new")+taskProgress(t), advice.Do(j.report.route.Message(j.ControllerCure)))
 			j.brief(brief)
 		case j.unwatched(t):
-			j.find(TaskNotPickedUp, Warning, "", fmt.Sprintf("no controller has updated %s for %s: it is %s%s", name, age(j.Now, t.Watched), t.Phase, taskProgress(t)), left)
+			j.find(TaskNotPickedUp, Warning, "", fmt.Sprintf("no controller has updated %s for %s: it is %s%s", name, age(j.Now, t.Watched), t.Phase, taskProgress(t)), advice.Do(left))
 			j.brief(fmt.Sprintf("no controller has updated EtcdMemberTask %s for %s", t.Name, age(j.Now, t.Watched)))
 		case t.Phase != "" && !t.Unseen.IsZero() && !j.FreshnessUnknown && j.Now.Sub(t.Unseen) > pickedUpWithin:
 			severity := Warning
 			if t.Watched.IsZero() {
 				severity = Notice // there is no sign that it has begun
 			}
-			j.find(TaskNotPickedUp, severity, "", fmt.Sprintf("no controller has acted on the last change of %s for %s: it is %s%s", name, age(j.Now, t.Unseen), t.Phase, taskProgress(t)), left)
+			j.find(TaskNotPickedUp, severity, "", fmt.Sprintf("no controller has acted on the last change of %s for %s: it is %s%s", name, age(j.Now, t.Unseen), t.Phase, taskProgress(t)), advice.Do(left))
 			j.brief(fmt.Sprintf("no controller has acted on the last change of EtcdMemberTask %s for %s", t.Name, age(j.Now, t.Unseen)))
 		case t.Stalled != "":
-			j.find(TaskStalled, Warning, "", name+" is stalled: "+t.Stalled, "resolve what it waits for, and it continues; or end it: kubectl etcdmember rollout abort "+argument)
+			j.find(TaskStalled, Warning, "", name+" is stalled: "+t.Stalled, advice.Do("resolve what it waits for, and it continues; or end it", rollout("abort")))
 			j.brief("EtcdMemberTask " + t.Name + " is stalled")
 		case t.Phase == "" && !j.FreshnessUnknown && j.Now.Sub(t.Created) > pickedUpWithin:
-			j.find(TaskNotPickedUp, Notice, "", fmt.Sprintf("no controller has picked up %s for %s", name, age(j.Now, t.Created)), "check that etcdmember-controller runs; without it, delete the task: kubectl delete etcdmembertasks.druid.gardener.cloud "+t.Name+j.inNamespace())
+			j.find(TaskNotPickedUp, Notice, "", fmt.Sprintf("no controller has picked up %s for %s", name, age(j.Now, t.Created)), advice.Do("check that etcdmember-controller runs; without it, delete the task", j.kubectl("delete etcdmembertasks.druid.gardener.cloud", t.Name)))
 		default:
-			advice := "follow it; 'rollout pause' and 'rollout abort' stop it: kubectl etcdmember rollout status "
+			next := advice.Do("follow it; 'rollout pause' and 'rollout abort' stop it", rollout("status"))
 			switch v1alpha1.TaskDesired(t.Desired) {
 			case v1alpha1.DesiredRun:
 			case v1alpha1.DesiredPaused:
-				advice = "end it with 'rollout abort', or let it go on: kubectl etcdmember rollout resume "
+				next = advice.Do("end it with 'rollout abort', or let it go on", rollout("resume"))
 			case v1alpha1.DesiredAborted:
-				advice = "show it: kubectl etcdmember rollout status "
+				next = advice.Do("show it", rollout("status"))
 			}
-			j.find(TaskInProgress, Notice, "", name+" is "+cmp.Or(t.Phase, "new")+taskProgress(t), advice+argument)
+			j.find(TaskInProgress, Notice, "", name+" is "+cmp.Or(t.Phase, "new")+taskProgress(t), next)
 		}
 	}
 }

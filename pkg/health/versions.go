@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -26,14 +27,14 @@ func (j *druidJudge) versions() {
 		for _, v := range sortedKeys(versions) {
 			parts = append(parts, fmt.Sprintf("%s: %s", v, strings.Join(versions[v], ", ")))
 		}
-		advice := "finish the upgrade, or go back to the old version while one member still runs it"
+		next := "finish the upgrade, or go back to the old version while one member still runs it"
 		if j.report.Key.Kind == model.KindEtcd {
-			advice = "wait some minutes: a newer druid upgrades etcd by itself, one member at a time"
+			next = "wait some minutes: a newer druid upgrades etcd by itself, one member at a time"
 		}
-		j.find(VersionsMixed, Notice, "", "members run different versions of etcd: "+strings.Join(parts, "; "), advice)
+		j.find(VersionsMixed, Notice, "", "members run different versions of etcd: "+strings.Join(parts, "; "), advice.Do(next))
 	}
 	if len(tls) > 1 {
-		j.find(PeerTLSMixed, Warning, "", fmt.Sprintf("peer TLS is on for %s and off for %s", strings.Join(tls[true], ", "), strings.Join(tls[false], ", ")), j.advisor.restart("wait while druid reconciles or pods are replaced; if it persists, restart the members with the wrong setting, one at a time, while the others hold quorum and none is a learner"))
+		j.find(PeerTLSMixed, Warning, "", fmt.Sprintf("peer TLS is on for %s and off for %s", strings.Join(tls[true], ", "), strings.Join(tls[false], ", ")), j.advisor.restart(advice.Do("wait while druid reconciles or pods are replaced; if it persists, restart the members with the wrong setting, one at a time, while the others hold quorum and none is a learner")))
 	}
 }
 
@@ -46,18 +47,18 @@ func (j *druidJudge) tls() {
 		// If it runs as specified, only the Lease that has its configuration is old.
 		asSpecified := wantedKnown && wanted == runs
 		if configured, ok := m.PeerTLSConfigured.Get(); ok && known && configured != runs && !asSpecified {
-			advice := "druid assumes that the configuration is in effect: restart etcd to apply it"
+			next := "druid assumes that the configuration is in effect: restart etcd to apply it"
 			if j.changing() {
-				advice = "wait: druid is reconciling"
+				next = "wait: druid is reconciling"
 			}
-			j.find(PeerTLSNotAsConfigured, Notice, m.Name, fmt.Sprintf("peer TLS is %s in its configuration, but the running etcd advertises it %s", word[configured], word[runs]), advice)
+			j.find(PeerTLSNotAsConfigured, Notice, m.Name, fmt.Sprintf("peer TLS is %s in its configuration, but the running etcd advertises it %s", word[configured], word[runs]), advice.Do(next))
 		}
 		if wantedKnown && known && wanted != runs {
-			severity, advice := Warning, j.advisor.restart("restart it while the others hold quorum and none is a learner: etcd advertises a new setting only after a second restart")
+			severity, next := Warning, j.advisor.restart(advice.Do("restart it while the others hold quorum and none is a learner: etcd advertises a new setting only after a second restart"))
 			if j.changing() {
-				severity, advice = Notice, "wait: druid is reconciling"
+				severity, next = Notice, advice.Do("wait: druid is reconciling")
 			}
-			j.find(PeerTLSNotAsWanted, severity, m.Name, fmt.Sprintf("peer TLS should be %s, but the running etcd advertises it %s", word[wanted], word[runs]), advice)
+			j.find(PeerTLSNotAsWanted, severity, m.Name, fmt.Sprintf("peer TLS should be %s, but the running etcd advertises it %s", word[wanted], word[runs]), next)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -23,11 +24,11 @@ type volumeJudge struct {
 func (j *volumeJudge) volume(m *MemberReport) {
 	if c := m.VolumeReadOnly.Value; c.Status == "True" {
 		m.set(MemberUnhealthy, string(DataVolumeReadOnly), cmp.Or(c.Message, "its data volume is read-only"))
-		j.find(DataVolumeReadOnly, Warning, m.Name, "the file system of its data volume is read-only", "read the node's kernel log; replace the volume while the others hold quorum")
+		j.find(DataVolumeReadOnly, Warning, m.Name, "the file system of its data volume is read-only", advice.Do("read the node's kernel log; replace the volume while the others hold quorum"))
 	}
 	if id, ok := m.VolumeMismatch.Get(); ok {
 		m.set(MemberUnhealthy, string(VolumeMismatch), "the wrong volume is mounted")
-		j.find(VolumeMismatch, Warning, m.Name, fmt.Sprintf("the wrong volume is mounted, %s, so etcd does not start", id), "attach its own volume; there is no automatic repair")
+		j.find(VolumeMismatch, Warning, m.Name, fmt.Sprintf("the wrong volume is mounted, %s, so etcd does not start", id), advice.Do("attach its own volume; there is no automatic repair"))
 	}
 }
 
@@ -35,7 +36,7 @@ func (j *volumeJudge) volumes() {
 	for _, m := range j.report.Members {
 		v, ok := m.Volume.Get()
 		if ok && v.AvailableKnown && v.Capacity > 0 && float64(v.Available) < VolumeWarning*float64(v.Capacity) {
-			j.find(DataVolumeFull, Warning, m.Name, fmt.Sprintf("%d%% of its data volume is free", percent(v.Available, v.Capacity)), j.advisor.growVolume(m.Member)+"; or find out what fills it, such as member/snap/db.tmp.* after a failed defragmentation")
+			j.find(DataVolumeFull, Warning, m.Name, fmt.Sprintf("%d%% of its data volume is free", percent(v.Available, v.Capacity)), j.advisor.growVolume(m.Member).Do("or find out what fills it, such as member/snap/db.tmp.* after a failed defragmentation"))
 		}
 	}
 }
@@ -57,7 +58,7 @@ func (j *volumeJudge) claims() {
 		loose = append(loose, c.Name)
 	}
 	if len(loose) > 0 && !j.scales(model.ScalingIn) { // druid deletes them at the end
-		j.find(ClaimWithoutMember, Notice, "", "claims that no member uses: "+strings.Join(loose, ", "), "a new member with that ordinal would start on old data; delete a claim once its data is no longer needed")
+		j.find(ClaimWithoutMember, Notice, "", "claims that no member uses: "+strings.Join(loose, ", "), advice.Do("a new member with that ordinal would start on old data; delete a claim once its data is no longer needed"))
 	}
 }
 
@@ -66,7 +67,7 @@ func (j *volumeJudge) memberClaims(m MemberReport) {
 	c, known := m.Claim.Get()
 	switch running := m.PodState.Value.Phase == "Running"; {
 	case !known && m.NoClaim && running:
-		j.find(ClaimMissing, Warning, m.Name, "its pod uses a claim that no longer exists: its data is lost when the pod ends", "take a full backup, restart nothing, and check whether its volume still exists")
+		j.find(ClaimMissing, Warning, m.Name, "its pod uses a claim that no longer exists: its data is lost when the pod ends", advice.Do("take a full backup, restart nothing, and check whether its volume still exists"))
 	case !known && m.NoClaim && m.PodState.Known():
 		j.find(ClaimMissing, Warning, m.Name, "its pod waits for a claim that does not exist", j.advisor.deletePod(m.Member))
 	}
@@ -80,7 +81,7 @@ func (j *volumeJudge) memberClaims(m MemberReport) {
 	claimReplaced := v.Claim == c.Name && v.ClaimUID != "" && c.UID != "" && v.ClaimUID != c.UID
 	// The published volume of a Pending pod is that of the pod before it.
 	if published && m.PodState.Value.Phase != "Pending" && claimReplaced {
-		j.find(ClaimReplaced, Warning, m.Name, fmt.Sprintf("its pod uses claim %s with UID %s, but the claim of that name now has UID %s", c.Name, v.ClaimUID, c.UID), "recreate its pod to use the new claim, while the others hold quorum")
+		j.find(ClaimReplaced, Warning, m.Name, fmt.Sprintf("its pod uses claim %s with UID %s, but the claim of that name now has UID %s", c.Name, v.ClaimUID, c.UID), advice.Do("recreate its pod to use the new claim, while the others hold quorum"))
 	}
 }
 
@@ -117,23 +118,23 @@ func (j *volumeJudge) specifiedClaims() {
 	if class != "" && class != e.StorageClass {
 		flags = append(flags, "--storage-class", class)
 	}
-	advice := "roll the volumes, one member at a time" + j.roll("roll-volumes", strings.Join(flags, " "))
+	next := advice.Lead("roll the volumes, one member at a time", j.roll("roll-volumes", strings.Join(flags, " ")))
 	if j.sizeRefused() {
-		advice = "" // ReconcileFailed has it
+		next = nil // ReconcileFailed has it
 	}
 	if slices.ContainsFunc(j.report.MemberTasks, func(t model.MemberTask) bool { return t.Type == "rollVolumes" }) {
-		advice = "" // that is going on
+		next = nil // that is going on
 	}
 	for _, what := range sortedKeys(differ) {
-		j.find(VolumeNotAsWanted, Notice, "", what+": "+strings.Join(differ[what], ", "), advice)
+		j.find(VolumeNotAsWanted, Notice, "", what+": "+strings.Join(differ[what], ", "), next)
 	}
 }
 
 // claim reports the state of one claim. A member's data and WAL are lost together.
 func (j *volumeJudge) claim(m MemberReport, c model.Claim) {
-	keep := "the member is about to lose its data: restart no other"
+	keep := advice.Do("the member is about to lose its data: restart no other")
 	if c.Volume != "" {
-		keep += ", and keep its volume: kubectl patch pv " + c.Volume + " -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'"
+		keep = keep.Do(", and keep its volume", retain(c.Volume))
 	}
 	switch unused := m.NoPod || m.unscheduled(); {
 	case !c.Deleting.IsZero() && c.Finalizer != "" && unused:
@@ -141,16 +142,16 @@ func (j *volumeJudge) claim(m MemberReport, c model.Claim) {
 	case !c.Deleting.IsZero():
 		j.find(ClaimTerminating, Warning, m.Name, fmt.Sprintf("its claim %s is being deleted: its data is lost when its pod ends", c.Name), keep)
 	case c.ResizeFailed != "" && len(j.report.MemberTasks) == 0:
-		j.find(VolumeNotAsWanted, Notice, m.Name, "its claim "+c.Name+" can't be changed as requested: "+oneLine(c.ResizeFailed), "keep the claim, and resolve what the storage driver reports: kubectl describe pvc "+c.Name+j.inNamespace())
+		j.find(VolumeNotAsWanted, Notice, m.Name, "its claim "+c.Name+" can't be changed as requested: "+oneLine(c.ResizeFailed), advice.Do("keep the claim, and resolve what the storage driver reports", j.kubectl("describe pvc", c.Name)))
 	case c.NeedsPod && j.Now.Sub(c.NeedsPodSince) > settling && len(j.report.MemberTasks) == 0:
 		j.find(VolumeNotAsWanted, Notice, m.Name, fmt.Sprintf("its claim %s has waited%s to grow from %s to %s (FileSystemResizePending): that needs a new pod", c.Name, j.lasted(c.NeedsPodSince), quantity(c.Capacity), quantity(c.Requested)), j.advisor.deletePod(m.Member))
 	case c.Phase == "Lost":
-		j.find(ClaimPending, Warning, m.Name, fmt.Sprintf("its claim %s is Lost: volume %s no longer exists", c.Name, c.Volume), "if its disk still exists, create the volume again. "+j.recovery.replaceMember(m.Member))
+		j.find(ClaimPending, Warning, m.Name, fmt.Sprintf("its claim %s is Lost: volume %s no longer exists", c.Name, c.Volume), advice.Lead("if its disk still exists, create the volume again. ", j.recovery.replaceMember(m.Member)))
 	case c.Phase == "Pending":
-		_, advice := j.obstacle.unbound(c)
+		_, next := j.obstacle.unbound(c)
 		if m.explained && c.Trouble.Reason == "" {
-			advice = "" // it may only wait for its pod
+			next = nil // it may only wait for its pod
 		}
-		j.find(ClaimPending, Warning, m.Name, fmt.Sprintf("its claim %s has been Pending for %s (storage class %s)", c.Name, age(j.Now, c.Created), cmp.Or(c.StorageClass, "none")), advice)
+		j.find(ClaimPending, Warning, m.Name, fmt.Sprintf("its claim %s has been Pending for %s (storage class %s)", c.Name, age(j.Now, c.Created), cmp.Or(c.StorageClass, "none")), next)
 	}
 }

@@ -3,6 +3,7 @@ package health
 import (
 	"fmt"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -19,15 +20,15 @@ func (j *workloadJudge) workload() {
 	r := &j.report
 	n, wantedKnown := r.Wanted.Get()
 	if r.NoSet && wantedKnown && n > 0 && len(r.Cluster.Members) > 0 {
-		advice := "find out who deleted it, and restart no pod"
+		next := advice.Do("find out who deleted it, and restart no pod")
 		if e, druid := r.Etcd.Get(); druid && e.StatusMembers < n {
 			// druid would create it with as many replicas as it counts, and the StatefulSet controller would delete
 			// the other pods.
-			advice += "; suspend druid until status.members is complete: " + j.advisor.annotate(askSuspend)
+			next = next.Do("suspend druid until status.members is complete", j.advisor.annotate(askSuspend))
 		} else if druid {
-			advice += "; druid recreates it when it reconciles: " + j.advisor.annotate(askReconcile)
+			next = next.Do("druid recreates it when it reconciles", j.advisor.annotate(askReconcile))
 		}
-		j.find(StatefulSetMissing, Warning, "", "there is no StatefulSet "+r.Key.Name+": a pod that ends is not recreated", advice)
+		j.find(StatefulSetMissing, Warning, "", "there is no StatefulSet "+r.Key.Name+": a pod that ends is not recreated", next)
 	}
 	s, known := r.Set.Get()
 	if !known {
@@ -38,11 +39,11 @@ func (j *workloadJudge) workload() {
 		if s.Replicas < n {
 			severity = Warning // the pods with the highest ordinals are being removed
 		}
-		j.find(ReplicasDiffer, severity, "", fmt.Sprintf("the StatefulSet has %s, and the Etcd specifies %d", plural.Of(s.Replicas, "replica"), n), "wait for druid to reconcile; if it does not, check its last operation: kubectl get etcd "+r.Key.Name+" -o yaml"+j.inNamespace())
+		j.find(ReplicasDiffer, severity, "", fmt.Sprintf("the StatefulSet has %s, and the Etcd specifies %d", plural.Of(s.Replicas, "replica"), n), advice.Do("wait for druid to reconcile; if it does not, check its last operation", j.kubectl("get etcd", r.Key.Name, "-o", "yaml")))
 	}
 	if !s.Deleting.IsZero() && j.Now.Sub(s.Deleting) > terminationOverdue {
 		j.find(StatefulSetMissing, Warning, "", "StatefulSet "+r.Key.Name+" has been Terminating"+j.lasted(s.Deleting)+": a pod that ends is not recreated",
-			"restart no pod, and find out who deleted it and which finalizer keeps it: kubectl get statefulset "+r.Key.Name+" -o yaml"+j.inNamespace())
+			advice.Do("restart no pod, and find out who deleted it and which finalizer keeps it", j.kubectl("get statefulset", r.Key.Name, "-o", "yaml")))
 	}
 	j.rollout(s)
 	j.createsInOrder(s)

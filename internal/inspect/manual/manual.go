@@ -6,50 +6,29 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
-	"regexp"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Step says what to do and where. Its commands are for a shell.
-type Step struct {
-	Text     string
-	Commands []string
+// Do makes a step of a procedure.
+func Do(text string, commands ...advice.Command) advice.Step {
+	return advice.Do(text, commands...).Numbered()[0]
 }
 
-// Do makes a step.
-func Do(text string, commands ...string) Step { return Step{text, commands} }
-
-// Steps are taken in their order.
-type Steps []Step
-
-// String continues a line of advice with the numbered steps. Commands are indented, each on a line of its own.
-func (s Steps) String() string {
-	var b strings.Builder
-	oneLine := strings.NewReplacer("\n", " ", "\r", " ").Replace
-	for i, step := range s {
-		fmt.Fprintf(&b, "\n%d. %s", i+1, oneLine(step.Text))
-		for _, c := range step.Commands {
-			b.WriteString("\n   " + oneLine(c))
-		}
+// shell is a step whose commands are whole lines for a shell.
+func shell(text string, lines ...string) advice.Step {
+	var commands []advice.Command
+	for _, line := range lines {
+		commands = append(commands, advice.Program(line))
 	}
-	return b.String()
-}
-
-var plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
-
-// Quote makes one word for a shell.
-func Quote(word string) string {
-	if plainWord.MatchString(word) {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+	return Do(text, commands...)
 }
 
 // or is a value for a command, or its placeholder.
-func or(value, placeholder string) string { return Quote(cmp.Or(value, placeholder)) }
+func or(value, placeholder string) string { return advice.Quote(cmp.Or(value, placeholder)) }
 
 // Member is a member on its machine. Empty fields are unknown.
 type Member struct {
@@ -93,6 +72,8 @@ type Cluster struct {
 	Distribution *distribution.Distribution
 	Namespace    string
 	Members      []Member
+	// Route is for the commands of kubectl and oc inside a line for a shell.
+	Route advice.Route
 	// Flags and EtcdctlFlags follow --endpoints in our commands and in etcdctl's. They begin with a space.
 	Flags, EtcdctlFlags string
 	// Endpoints are the URLs at which the members were asked, with commas. Those that they advertise may not lead to them.
@@ -101,20 +82,35 @@ type Cluster struct {
 	Chosen bool
 }
 
-// Repairs are the procedures that each distribution has its own way for.
-type Repairs interface {
-	// Rejoin gives a member the data of the others, which have a quorum.
-	Rejoin(Member) Steps
-	// Remove takes out the member of a machine that is gone, while the others have a quorum.
-	Remove(Member) Steps
-	// Force makes a member with sound data the only one.
-	Force(Member) Steps
-	// Restore starts a cluster from the file SNAPSHOT on a member's machine.
-	Restore(Member) Steps
+// repairs are the procedures that each distribution has its own way for.
+type repairs interface {
+	rejoin(Member) advice.Steps
+	remove(Member) advice.Steps
+	force(Member) advice.Steps
+	restore(Member) advice.Steps
 }
 
-// Repairs returns those of the cluster's distribution.
-func (c Cluster) Repairs() Repairs {
+// Rejoin gives a member the data of the others, which have a quorum.
+func (c Cluster) Rejoin(m Member) advice.Steps {
+	return c.untried().Then(c.repairs().rejoin(m)).That(advice.DiscardsData)
+}
+
+// Remove takes out the member of a machine that is gone, while the others have a quorum.
+func (c Cluster) Remove(m Member) advice.Steps {
+	return c.untried().Then(c.repairs().remove(m)).That(advice.DiscardsData)
+}
+
+// Force makes a member with sound data the only one.
+func (c Cluster) Force(m Member) advice.Steps {
+	return c.untried().Then(c.repairs().force(m)).That(advice.StartsCluster)
+}
+
+// Restore starts a cluster from the file SNAPSHOT on a member's machine.
+func (c Cluster) Restore(m Member) advice.Steps {
+	return c.untried().Then(c.repairs().restore(m)).That(advice.StartsCluster)
+}
+
+func (c Cluster) repairs() repairs {
 	switch c.Distribution {
 	case distribution.K3s:
 		return rancher{c, "k3s", "k3s", "6443"}
@@ -134,6 +130,9 @@ func (c Cluster) Repairs() Repairs {
 func (c Cluster) helper(m Member) Member {
 	for _, o := range c.Members {
 		if o.Serves && o != m {
+			if o.Node+o.Name == "" {
+				o.Name = "a member that serves"
+			}
 			return o
 		}
 	}
@@ -148,27 +147,27 @@ func (c Cluster) dataDir(m Member) string {
 }
 
 // plugin is one of our commands, connected to a member.
-func (c Cluster) plugin(at Member, command string) string {
-	return "kubectl etcdmember " + command + " --endpoints " + at.endpoint() + c.Flags
+func (c Cluster) plugin(at Member, words string) advice.Command {
+	return advice.Plugin(words).ToMembers(advice.Route{Endpoints: at.endpoint(), Members: c.Flags}).OnNode()
 }
 
 // removeMember needs answers from a quorum, so it keeps all endpoints.
-func (c Cluster) removeMember(helper Member, name string) string {
+func (c Cluster) removeMember(helper Member, name string) advice.Command {
 	at := helper.endpoint()
 	if strings.Contains(c.Endpoints, ",") {
 		at = c.Endpoints
 	}
-	return "kubectl etcdmember remove-member " + or(name, "NAME") + " --endpoints " + at + c.Flags
+	return advice.Plugin("remove-member", cmp.Or(name, "NAME")).ToMembers(advice.Route{Endpoints: at, Members: c.Flags}).OnNode()
 }
 
 // AskOthers finds out what one member's log can't tell. The text continues the step's.
-func (c Cluster) AskOthers(text string) Step {
+func (c Cluster) AskOthers(text string) advice.Step {
 	if c.Distribution == distribution.Talos {
-		return Do("Ask the other members, and add their logs to the files"+text+":", "talosctl -n OTHER_ADDRESS etcd status", "talosctl -n OTHER_ADDRESS logs etcd > OTHER.log")
+		return shell("Ask the other members, and add their logs to the files"+text+":", "talosctl -n OTHER_ADDRESS etcd status", "talosctl -n OTHER_ADDRESS logs etcd > OTHER.log")
 	}
 	ctl := c.etcdctl(Member{Host: model.Host{ClientURLs: "URLS_OF_ALL_MEMBERS"}})
 	return Do("Ask the other members, and have their answers judged with this log"+text+":",
-		ctl+" endpoint health > health.txt 2>&1 || true", "kubectl etcdmember doctor -f LOG -f health.txt")
+		advice.Program(ctl+" endpoint health > health.txt 2>&1 || true"), advice.Plugin("doctor -f LOG -f health.txt").OnNode())
 }
 
 // etcdctl begins a command for one member. Nodes seldom have the program, and etcd's image does.
@@ -176,20 +175,23 @@ func (c Cluster) etcdctl(at Member) string {
 	command := "etcdctl --endpoints " + at.endpoint()
 	switch d := c.Distribution; {
 	case at.Pod != "" && d == distribution.OpenShift:
-		return "oc exec " + Quote(at.Pod) + " -n openshift-etcd -c etcdctl -- env ETCDCTL_ENDPOINTS=https://localhost:2379 etcdctl"
+		return c.oc("exec ") + advice.Quote(at.Pod) + " -n openshift-etcd -c etcdctl -- env ETCDCTL_ENDPOINTS=https://localhost:2379 etcdctl"
 	case at.Pod != "" && at.CA != "":
-		return "kubectl exec " + Quote(at.Pod) + " -n " + Quote(c.Namespace) + " -- " + command + TLSFlags(at.CA, at.Cert, at.Key)
+		return advice.Kubectl("exec", at.Pod).In(c.Namespace).Via(c.Route).String() + " -- " + command + TLSFlags(at.CA, at.Cert, at.Key)
 	case c.EtcdctlFlags == "" && d != nil && d.CA != "":
 		return command + TLSFlags(d.CA, d.Clients[0]+".crt", d.Clients[0]+".key")
 	}
 	return command + c.EtcdctlFlags
 }
 
+// oc begins a command of OpenShift's client, which takes the flags of kubectl.
+func (c Cluster) oc(words string) string { return "oc" + c.Route.Kubectl + " " + words }
+
 // TLSFlags are the flags for those files that are named.
 func TLSFlags(ca, cert, key string) (flags string) {
 	for _, f := range [][2]string{{"cacert", ca}, {"cert", cert}, {"key", key}} {
 		if f[1] != "" {
-			flags += " --" + f[0] + " " + Quote(f[1])
+			flags += " --" + f[0] + " " + advice.Quote(f[1])
 		}
 	}
 	return flags
@@ -201,11 +203,11 @@ const unique = "-$(date +%s)"
 func copyOf(dir string) string { return "cp -a " + dir + "/. " + dir + ".copy" + unique }
 
 // withOthers is a step that a single member does not need.
-func (c Cluster) withOthers(s Step) Steps {
+func (c Cluster) withOthers(s advice.Step) advice.Steps {
 	if len(c.Members) == 1 {
 		return nil
 	}
-	return Steps{s}
+	return advice.Steps{s}
 }
 
 var (
@@ -214,21 +216,18 @@ var (
 )
 
 // rescue makes SNAPSHOT of a member's files, unless it is chosen already. The database alone would silently lack writes.
-func (c Cluster) rescue(dir, wal string) Steps {
+func (c Cluster) rescue(dir, wal string) advice.Steps {
 	if c.Chosen {
 		return nil
 	}
-	command := "kubectl etcdmember rescue " + dir + " --to SNAPSHOT"
-	if wal != "" {
-		command += " --wal-dir " + Quote(wal)
-	}
-	return Steps{Do("Make a new file SNAPSHOT of database and log, because writes can be only in the log. This takes the etcd of your release, in PATH or by --etcd. "+
+	command := advice.Plugin("rescue "+dir+" --to SNAPSHOT").Flag("--wal-dir", wal).OnNode()
+	return advice.Steps{Do("Make a new file SNAPSHOT of database and log, because writes can be only in the log. This takes the etcd of your release, in PATH or by --etcd. "+
 		"If it refuses, add --base with your newest snapshot, and if that fails too, take that as SNAPSHOT:", command)}
 }
 
 // SaveEach saves the data of members that belong to different clusters.
-func (c Cluster) SaveEach() Steps {
-	steps := Steps{Do("Stop the clients, such as every kube-apiserver: each write adds to the difference.")}
+func (c Cluster) SaveEach() advice.Steps {
+	steps := advice.Steps{Do("Stop the clients, such as every kube-apiserver: each write adds to the difference.")}
 	for i, m := range c.Members {
 		file := or(m.Name, fmt.Sprint("member-", i+1)) + ".db"
 		save := Do("Save the data on "+m.place()+":", c.plugin(m, "snapshot --to "+file))
@@ -236,11 +235,11 @@ func (c Cluster) SaveEach() Steps {
 		case !m.Serves:
 			continue
 		case c.Distribution == distribution.Talos:
-			save.Commands = []string{talosctl(m, "etcd snapshot "+file)}
+			save = shell(save.Text, talosctl(m, "etcd snapshot "+file))
 		case c.Distribution == distribution.OpenShift:
-			save.Commands = []string{openShiftBackup}
+			save = shell(save.Text, openShiftBackup)
 		case c.Distribution == distribution.K0s:
-			save.Commands = []string{"k0s backup --save-path ."}
+			save = shell(save.Text, "k0s backup --save-path .")
 		}
 		steps = append(steps, save)
 	}
@@ -251,16 +250,16 @@ func (c Cluster) SaveEach() Steps {
 const CompactedAlready = "The error 'required revision has been compacted' is harmless:"
 
 // Defragment frees space without a task, on the members that serve. spare says that the quorum can do without one of them.
-func (c Cluster) Defragment(compact, spare bool) Steps {
+func (c Cluster) Defragment(compact, spare bool) advice.Steps {
 	first := c.helper(Member{})
 	ctl := c.etcdctl
-	var steps Steps
+	var steps advice.Steps
 	defrag := " defrag --command-timeout 10m"
 	if c.Distribution == distribution.Talos {
 		ctl, defrag = func(m Member) string { return talosctl(m, "etcd") }, " defrag"
 	} else if compact {
 		revision := "$(" + ctl(first) + ` endpoint status -w fields | awk '/"Revision"/ {print $3}')`
-		steps = Steps{Do("On "+first.place()+", drop the old versions of keys. "+CompactedAlready, ctl(first)+" compact --physical --command-timeout 10m "+revision)}
+		steps = advice.Steps{shell("On "+first.place()+", drop the old versions of keys. "+CompactedAlready, ctl(first)+" compact --physical --command-timeout 10m "+revision)}
 	}
 	pause := "It answers nothing meanwhile:"
 	if !spare {
@@ -268,10 +267,10 @@ func (c Cluster) Defragment(compact, spare bool) Steps {
 	}
 	for _, m := range c.Members {
 		if m.Serves && compact {
-			steps = append(steps, Do("Defragment on "+m.place()+", if its disk has room for a copy of the database. "+pause, ctl(m)+defrag))
+			steps = append(steps, shell("Defragment on "+m.place()+", if its disk has room for a copy of the database. "+pause, ctl(m)+defrag))
 		}
 	}
-	return append(steps, Do("Disarm the alarm:", ctl(first)+" alarm disarm"))
+	return append(steps, shell("Disarm the alarm:", ctl(first)+" alarm disarm"))
 }
 
 // ReadLog is the command that prints a member's log on its machine. Empty: unknown.
