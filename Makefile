@@ -210,8 +210,8 @@ soak-rolls: soak-lab ## Roll and upgrade clusters of all sizes under full load, 
 soak-shapes: soak-lab ## Give every command to every shape of cluster, and expect what docs/get-started/compatibility.md says
 	$(call soak-part,-parallel 2 -run '^TestShapes(Restore)?$$' ./test/e2e/cluster)
 
-soak-scenarios: soak-lab build bin/released ## Run all written scenarios, and finish a copy that the last release has begun
-	$(call soak-part,-run '^Test(ReleasedCopy|Scenarios)$$' ./test/explore)
+soak-scenarios: soak-lab build bin/released ## Run all written scenarios, and finish a copy and a restore that the last release has begun
+	$(call soak-part,-run '^Test(Released.*|Scenarios)$$' ./test/explore)
 
 # The last release, whose tasks and archives must keep working.
 RELEASE_COMMIT := 881a7769

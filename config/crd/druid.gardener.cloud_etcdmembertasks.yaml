@@ -1227,6 +1227,12 @@ spec:
                 description: restore is what a task of type restore has found, and
                   what it restores.
                 properties:
+                  askedAt:
+                    description: askedAt is when the task began to wait for its confirmation.
+                      From then on the number of voters does not change.
+                    format: date-time
+                    pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                    type: string
                   backup:
                     description: backup is the latest backup in the store, as it was
                       read back.

@@ -1478,18 +1478,32 @@ mutants:
   new: 'return read > 0'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
+- rule: 20
+  description: a restore has other voters than were confirmed
+  file: internal/restore/size.go
+  old: 'if v.Asked {'
+  new: 'if false {'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 21
+  description: every entry of a WAL counts as a write
+  file: internal/restore/loss.go
+  old: 'case v.replayed() > 0:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
 - rule: 21
   description: published writes are lost unasked
   file: internal/restore/loss.go
-  old: 'missing := v.missing(v.Published)'
-  new: 'missing := int64(0)'
+  old: 'case highest == 0 || v.Published <= highest:'
+  new: 'case true:'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 11
   description: an empty member is started beside a quorum
   file: internal/restore/start.go
-  old: '|| !startsEmpty'
-  new: '|| !startsEmpty || true'
+  old: '(!startsEmpty &&'
+  new: '((!startsEmpty || true) &&'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
 - rule: 11

@@ -40,7 +40,7 @@ func (v *View) asConfirmed() *roll.Decision {
 	if d := DataOf(v.Data, v.ConfirmedMember); d != nil && !usable(d) && d != v.Source() && !isTrue(v.Request.AllowDataLoss) {
 		return refuse(7, v1alpha1.TaskReasonNewerData, "the data of %s was confirmed, and can't be used now (%s): try again, or accept the loss with --from member=%s --allow-data-loss", d.Member, d.Message, v.Source().Member)
 	}
-	return cmp.Or(v.unnamedSide(), v.unaccepted(v.storedOmissions()))
+	return cmp.Or(v.unnamedSide(), v.unaccepted(v.omissions()))
 }
 
 // mayMakeVolumes asks the gate for each new volume (rule 16). A member's largest one must hold the source's data.

@@ -144,18 +144,25 @@ func MarkAlarms(data []v1alpha1.RestoreData, known map[string][]model.Alarm) {
 	}
 }
 
-// MarkSuperseded notes which data an earlier restore to fewer members has left behind. It would count as the other side of a split.
-func MarkSuperseded(data []v1alpha1.RestoreData) {
+// MarkSuperseded notes which data an earlier restore to fewer members has left behind, unless a person has named it. It would count as the other side
+// of a split.
+func MarkSuperseded(data []v1alpha1.RestoreData, named string) {
 	for i := range data {
 		d := &data[i]
-		supersedes := func(by v1alpha1.RestoreData) bool {
-			lists := func(member string) bool {
-				return slices.ContainsFunc(by.Voters, func(v v1alpha1.RestoreVoter) bool { return v.Name == member })
-			}
-			return by.ClusterID != d.ClusterID && restoredBetween(last(d), by.Revision) && lists(by.Member) && !lists(d.Member)
-		}
-		if d.Index > 0 && !isTrue(d.Served) && slices.ContainsFunc(data, supersedes) {
+		if d.Member != named && slices.ContainsFunc(data, func(by v1alpha1.RestoreData) bool { return supersedes(&by, d) }) {
 			d.Superseded, d.Alarmed, d.Recovery, d.Message = new(true), nil, "", "it is left from before an earlier restore"
 		}
 	}
+}
+
+// supersedes says that one member's data is restored, and that the cluster of the other can't have accepted a write since.
+func supersedes(restored, old *v1alpha1.RestoreData) bool {
+	lists := func(member string) bool {
+		return slices.ContainsFunc(restored.Voters, func(v v1alpha1.RestoreVoter) bool { return v.Name == member })
+	}
+	leftBehind := slices.DeleteFunc(slices.Clone(old.Voters), func(v v1alpha1.RestoreVoter) bool { return lists(v.Name) })
+	if isTrue(old.Served) || len(old.Voters) == 0 || len(leftBehind) >= model.Quorum(len(old.Voters)) {
+		return false
+	}
+	return restored.ClusterID != old.ClusterID && restoredBetween(last(old), restored.Revision) && lists(restored.Member) && !lists(old.Member)
 }

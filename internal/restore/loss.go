@@ -79,6 +79,8 @@ func (v *View) omissionOf(d *v1alpha1.RestoreData) omission {
 		return omission{
 			what: fmt.Sprintf("the data of %s may have had later writes than can be recovered", d.Member), instead: "restore a snapshot with --from",
 		}
+	case !v.Elsewhere() && v.apartFromSource(d) && last(d) != 1 && last(d) <= last(v.Source()):
+		return omission{what: d.Member + " has the data of a separate cluster, whose writes remain only on the old volumes"}
 	case isSource || !v.mayBeNewer(d):
 		return omission{}
 	}
@@ -134,6 +136,12 @@ func (v *View) mayBeNewer(d *v1alpha1.RestoreData) bool {
 	}
 }
 
+// apartFromSource finds the splits that Histories does not, because one side is damaged.
+func (v *View) apartFromSource(d *v1alpha1.RestoreData) bool {
+	source := v.Source()
+	return differ(d.ClusterID, source.ClusterID) || (readable(d) && damaged(source) && contradicts(slices.Concat(Histories(v.Data)...), d, source))
+}
+
 // backupOmissions has a backup that may be newer than the member's data that is restored: the new cluster's backups supersede it. The sidecar fails
 // alike for a damaged backup and for a store that can't be reached.
 func (v *View) backupOmissions() []omission {
@@ -142,6 +150,9 @@ func (v *View) backupOmissions() []omission {
 	case v.Stored != nil && v.Stored.State == v1alpha1.RestoreDataUnknown:
 		what := fmt.Sprintf("the backup could not be read (%s), and may have later writes than %s", v.Stored.Message, v.origin())
 		return []omission{{writes: v.missing(v.Announced), what: what, instead: "make it readable"}}
+	case v.Stored != nil && v.replayed() > 0 && v.Stored.Revision > highest:
+		what := fmt.Sprintf("the backup has revision %d, and %s only %d", v.Stored.Revision, v.origin(), highest)
+		return []omission{{writes: v.missing(v.Stored.Revision), what: what, instead: "restore it with --from backup"}}
 	case v.Stored == nil && v.Store && highest > 0 && v.Announced > highest:
 		what := fmt.Sprintf("the backup has revision %d by its Leases, and %s only %d", v.Announced, v.origin(), highest)
 		return []omission{{writes: v.missing(v.Announced), what: what, instead: "restore it with --from backup"}}
@@ -158,9 +169,10 @@ func (v *View) publishedOmissions() []omission {
 	case v.NewestAtRebuild > 0 && v.Published > max(v.NewestAtRebuild, highest):
 		what := fmt.Sprintf("the cluster has reached revision %d since its data was read, and had %d", v.Published, v.NewestAtRebuild)
 		return []omission{{writes: missing, what: what, instead: "run the command again"}}
-	case missing > 0 && v.PublishedAt.IsZero():
+	case highest == 0 || v.Published <= highest:
+	case v.PublishedAt.IsZero():
 		return []omission{{writes: missing, what: fmt.Sprintf("revision %d was published", v.Published)}}
-	case missing > 0:
+	default:
 		return []omission{{writes: missing, what: fmt.Sprintf("revision %d was published by %s", v.Published, utc(v.PublishedAt))}}
 	}
 	return nil
@@ -173,9 +185,19 @@ func (v *View) revisions() (certain, highest int64) {
 		return v.Stored.Revision, v.Stored.Revision
 	case v.Elsewhere():
 		return v.snapshot().Revision, v.snapshot().Revision
+	case v.replayed() > 0:
+		return v.replayed(), v.replayed()
 	}
 	source := v.Source()
 	return source.Revision, last(source)
+}
+
+// replayed is the revision that a member's data has with its WAL. It can be less than was expected, since not every entry is a write. 0: unknown.
+func (v *View) replayed() int64 {
+	if revision := v.sender().Maker.Made.From.Revision; revision > 0 && !v.Elsewhere() {
+		return max(revision, v.Source().Revision)
+	}
+	return 0
 }
 
 // missing is how many writes the source is certain to lack up to a revision of the cluster.

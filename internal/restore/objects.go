@@ -40,6 +40,8 @@ type Set struct {
 	Replicas, FirstOrdinal int
 	// Agent: the agent starts etcd in its pods.
 	Agent bool
+	// Ordered: it creates a pod only when those before it are ready.
+	Ordered bool
 	// Gated: its pods can't start, because the task has stopped the members.
 	Gated bool
 	// DeletesClaims: its controller deletes claims when it is scaled in.

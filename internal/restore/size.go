@@ -30,6 +30,10 @@ func (v *View) resize() *roll.Decision {
 	if slices.EqualFunc(names, v.Members, func(name string, m Member) bool { return m.Name == name }) {
 		return nil
 	}
+	if v.Asked {
+		return refuse(20, v1alpha1.TaskReasonWrongRevision, "the cluster was scaled since the task asked to restore %s, and would come back with %d: "+
+			"run the command again", plural.Of(len(v.Members), "voter"), size)
+	}
 	return actWith(RecordMembers, strings.Join(names, ","), "record the members that come back: %s", strings.Join(names, ", "))
 }
 

@@ -58,16 +58,18 @@ func (v *View) startable() (names []string, replicas int) {
 	return names, replicas
 }
 
-// canStart says that no restore is needed. One is if an empty member would have to start, too: under its old ID it can elect a member that lags (rule 11).
+// canStart says that no restore is needed.
 func (v *View) canStart() bool {
-	// Starting the members in place of the requested snapshot would report success with other data, which may be that of an empty cluster.
+	// Starting the members in place of the requested data would report success with other data, which may be that of an empty cluster.
 	wantsSnapshot := v.Request.Source != v1alpha1.RestoreFromSurvivor && (v.Set.Replicas == 0 || isTrue(v.Request.AllowDataLoss))
 	names, replicas := v.startable()
-	if wantsSnapshot || len(names) == 0 {
+	if wantsSnapshot || len(names) == 0 || !usable(v.Source()) {
 		return false
 	}
+	// Under its old ID, an empty member can elect one that lags (rule 11).
 	startsEmpty := slices.ContainsFunc(v.names(replicas), func(name string) bool { return Empty(DataOf(v.Data, name)) })
-	return v.Set.Replicas >= replicas || v.rejoins() || !startsEmpty
+	blocksOthers := v.Set.Ordered && slices.ContainsFunc(v.names(len(names)), func(name string) bool { return !slices.Contains(names, name) })
+	return v.Set.Replicas >= replicas || v.rejoins() || (!startsEmpty && !blocksOthers)
 }
 
 // startLosesNothing says that raft's own guarantee holds for the members that start, and that no later revision contradicts it.

@@ -67,6 +67,8 @@ type View struct {
 	ScaledToZero bool
 	// Stated is the recorded statement. Nil: there is none.
 	Stated *v1alpha1.RestoreStatement
+	// Asked: a person was asked to confirm it.
+	Asked bool
 	// Stored is the latest backup, as it was read back; nil: it was not. FromBackup: it is what is restored.
 	Stored     *v1alpha1.RestoreBackup
 	FromBackup bool

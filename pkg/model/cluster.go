@@ -210,6 +210,8 @@ type Member struct {
 	Revision Fact[int64]
 	// LostRevision is the last published revision of data that the member no longer has. 0: none.
 	LostRevision int64
+	// HighestRevision is the highest that the controller has seen it have, also before it started again without its data.
+	HighestRevision Fact[int64]
 	// RaftTerm, RaftIndex and RaftAppliedIndex are as the member itself reports them.
 	RaftTerm, RaftIndex, RaftAppliedIndex Fact[int64]
 	// Version is the version of the running etcd.

@@ -66,6 +66,9 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 	m.Defragmentation = fact(&r, "status.lastDefragmentation", st.LastDefragmentation, (*progressObject).defragmentation).Value
 	m.Action = fact(&r, "status.action", st.Action, func(o *progressObject) *model.Progress { return new(o.progress()) }).Value
 	m.Unobserved = st.Observation.Value.Unread.Value
+	if seen := st.Observation.Value; seen.HighestRevision.OK {
+		m.HighestRevision = model.Known(seen.HighestRevision.Value, r.source, time.Time(seen.HighestRevisionAt.Value))
+	}
 	bad(&r, "status.snapshots", st.Snapshots)
 	m.LastFull = r.snapshot("status.snapshots.lastFull", st.Snapshots.Value.LastFull)
 	m.LastDelta = r.snapshot("status.snapshots.lastDelta", st.Snapshots.Value.LastDelta)

@@ -130,7 +130,9 @@ type memberStatus struct {
 	LastDefragmentation lax[*progressObject] `json:"lastDefragmentation"`
 	Action              lax[*progressObject] `json:"action"`
 	Observation         lax[struct {
-		Unread lax[string] `json:"unread"`
+		Unread            lax[string]  `json:"unread"`
+		HighestRevision   lax[int64]   `json:"highestRevision"`
+		HighestRevisionAt lax[instant] `json:"highestRevisionAt"`
 	}] `json:"observation"`
 	Snapshots lax[struct {
 		LastFull  lax[snapshotObject] `json:"lastFull"`

@@ -5,6 +5,7 @@ package explore
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"regexp"
@@ -17,18 +18,11 @@ import (
 )
 
 // TestReleasedCopy: a copy that the last release has begun and paused is finished by this one, which lists, restores and prunes its archives.
-// The roles stay those of the release, as where users maintain their own.
 func TestReleasedCopy(t *testing.T) {
 	r := newRun(t, install(t, fromRoot(cmp.Or(os.Getenv("RELEASED"), "bin/released/bin"))), Cluster{Members: 3}, t.Output())
-	succeed := func(args ...string) {
-		t.Helper()
-		if out := r.plugin(r.ctx, args...); out.code != succeeded {
-			t.Fatalf("%v: exit code %d", args, out.code)
-		}
-	}
 	var first string // the volume that the release has copied
 	upgrade := event{begin: func(r *run, _ *corev1.Pod) func() {
-		succeed("rollout", "pause", setRef, "--wait", "--timeout=4m")
+		r.succeed("rollout", "pause", setRef, "--wait", "--timeout=4m")
 		volumes, err := r.volumes(r.ctx)
 		r.must(volumes, err)
 		volumes = slices.DeleteFunc(volumes, func(v corev1.PersistentVolume) bool {
@@ -38,16 +32,8 @@ func TestReleasedCopy(t *testing.T) {
 			t.Fatalf("the task is paused after %d members, and not on its way", len(volumes))
 		}
 		first = volumes[0].Name
-		roles, err := r.lab.Client().RbacV1().ClusterRoles().List(r.ctx, metav1.ListOptions{LabelSelector: "app.kubernetes.io/part-of=kubectl-etcdmember"})
-		if err != nil || len(roles.Items) == 0 {
-			t.Fatalf("got no roles (%v), want those of the release", err)
-		}
-		r.product = install(t, programs())
-		for _, role := range roles.Items {
-			role.ResourceVersion, role.ManagedFields = "", nil
-			r.must(r.lab.Client().RbacV1().ClusterRoles().Update(r.ctx, &role, metav1.UpdateOptions{}))
-		}
-		succeed("rollout", "resume", setRef, "--wait=false")
+		r.upgradeWithOldRoles(t)
+		r.succeed("rollout", "resume", setRef, "--wait=false")
 		return nil
 	}}
 	if !r.take(Step{Do: "roll-class", Event: "upgrade", At: restarted, Expect: "success"}, upgrade) {
@@ -59,7 +45,7 @@ func TestReleasedCopy(t *testing.T) {
 	r.judgeEnd()
 
 	r.createDrill()
-	succeed("restore", setRef, "--into=drill", "--from=archive="+first, "--yes", "--timeout=6m", patiently)
+	r.succeed("restore", setRef, "--into=drill", "--from=archive="+first, "--yes", "--timeout=6m", patiently)
 	pod, err := r.podCache.Get("drill-0")
 	r.must(pod, err)
 	drill := r.connect("http://" + pod.Status.PodIP + ":2379")
@@ -95,4 +81,60 @@ func (r *run) createDrill() {
 	text = regexp.MustCompile(`\b`+setName+`\b`).ReplaceAll(text, []byte("drill"))
 	r.must(r.lab.Client().AppsV1().StatefulSets(r.ns).Patch(r.ctx, "drill", types.ApplyPatchType, text, metav1.PatchOptions{FieldManager: "kubectl"}))
 	r.createService("drill")
+}
+
+// TestReleasedRestore: the last release has stopped the members and begun their new data. This one finishes the restore, with the release's roles.
+func TestReleasedRestore(t *testing.T) {
+	r := newRun(t, install(t, fromRoot(cmp.Or(os.Getenv("RELEASED"), "bin/released/bin"))), Cluster{Members: 3}, t.Output())
+	r.damaged, r.outage = true, true
+	r.lead(0)
+	r.deleteClaims(1)
+	r.deletePods(1)
+	r.await("the quorum is lost", func(ctx context.Context) error {
+		if out := r.plugin(ctx, "status", setRef, "--live", "-o", "jsonpath={..verdict}"); out.stdout != "Unhealthy" {
+			return errors.New("the cluster is " + out.stdout)
+		}
+		return nil
+	})
+	following, stop := context.WithCancel(r.ctx)
+	ended := make(chan output, 1)
+	go func() { ended <- r.plugin(following, "restore", setRef, "--yes") }()
+	r.await("the source's pod exists", func(ctx context.Context) error {
+		pods, err := r.core.Pods(r.ns).List(ctx, metav1.ListOptions{LabelSelector: "etcdmember.github.io/restore-role=source"})
+		if err == nil && len(pods.Items) == 0 {
+			return errors.New("it does not")
+		}
+		return err
+	})
+	r.succeed("rollout", "pause", setRef, "--wait", "--timeout=2m")
+	stop()
+	<-ended
+	r.upgradeWithOldRoles(t)
+	r.succeed("rollout", "resume", setRef, "--wait", "--timeout=6m")
+	r.judgeStatement()
+	r.require(Stranded, r.serves)
+	r.judgeData()
+	for _, f := range r.Faults {
+		t.Error(f)
+	}
+}
+
+func (r *run) succeed(args ...string) {
+	r.t.Helper()
+	if out := r.plugin(r.ctx, args...); out.code != succeeded {
+		r.t.Fatalf("%v: got exit code %d, want 0", args, out.code)
+	}
+}
+
+// upgradeWithOldRoles installs this version. The roles stay those of the release, as where users maintain their own.
+func (r *run) upgradeWithOldRoles(t *testing.T) {
+	roles, err := r.lab.Client().RbacV1().ClusterRoles().List(r.ctx, metav1.ListOptions{LabelSelector: "app.kubernetes.io/part-of=kubectl-etcdmember"})
+	if err != nil || len(roles.Items) == 0 {
+		t.Fatalf("got no roles (%v), want those of the release", err)
+	}
+	r.product = install(t, programs())
+	for _, role := range roles.Items {
+		role.ResourceVersion, role.ManagedFields = "", nil
+		r.must(r.lab.Client().RbacV1().ClusterRoles().Update(r.ctx, &role, metav1.UpdateOptions{}))
+	}
 }

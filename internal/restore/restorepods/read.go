@@ -70,6 +70,7 @@ func (c *Client) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1a
 		if s.Spec.Ordinals != nil {
 			o.Set.FirstOrdinal = int(s.Spec.Ordinals.Start)
 		}
+		o.Set.Ordered = s.Spec.PodManagementPolicy == appsv1.OrderedReadyPodManagement
 		o.Set.Agent = slices.ContainsFunc(s.Spec.Template.Spec.Containers, func(c corev1.Container) bool { return statefulset.RunsAgent(&c) })
 		if p := s.Spec.PersistentVolumeClaimRetentionPolicy; p != nil {
 			o.Set.DeletesClaims = p.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType

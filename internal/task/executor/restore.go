@@ -56,8 +56,7 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 		return e.giveUp(ctx, t)
 	}
 	if d := e.decideUnasked(ctx, t); d != nil {
-		e.recordStatement()
-		return *d, nil
+		return e.stated(*d), nil
 	}
 	query := e.restorer.query
 	if !ptr.Deref(t.Spec.Finish, false) { // nothing is stopped before they are asked again
@@ -78,19 +77,22 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 			return roll.Decision{}, err
 		}
 	}
-	e.recordStatement()
 	if refusal := e.view.Refusal(); refusal != nil {
 		refusal.Message = truncate(refusal.Message, 4096)
 		e.restoreStatus().Refusal = refusal
 	}
-	return restore.Decide(e.view), nil
+	return e.stated(restore.Decide(e.view)), nil
 }
 
-// recordStatement has source, size and loss saved with the decision.
-func (e *restoreEngine) recordStatement() {
+// stated has source, size and loss saved with the decision.
+func (e *restoreEngine) stated(d roll.Decision) roll.Decision {
 	if s := e.view.Statement(); s != nil {
 		e.restoreStatus().Statement = s
 	}
+	if d.Reason == v1alpha1.TaskReasonFinishNotConfirmed && !e.view.Asked {
+		e.restoreStatus().AskedAt = new(metav1.NewTime(e.now()))
+	}
+	return d
 }
 
 // giveUp decides without the members' answers.
@@ -206,6 +208,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		v.Refused, v.ConfirmedRevision = st.Restore.Refusal, st.Restore.ConfirmedRevision
 		v.ConfirmedMember, v.NewestAtRebuild = st.Restore.Source, st.Restore.PublishedRevision
 		v.Made, v.Stated, v.ScaledToZero = st.Restore.Made, st.Restore.Statement, ptr.Deref(st.Restore.ScaledToZero, false)
+		v.Asked = st.Restore.AskedAt != nil
 		if st.Restore.Replicas != nil {
 			v.Replicas = int(*st.Restore.Replicas)
 		}
@@ -237,6 +240,9 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		v.Live[m.Name] = live
 		if revision := max(m.Revision.Value, m.LostRevision); revision > v.Published {
 			v.Published, v.PublishedAt = revision, m.Revision.Time
+		}
+		if peak := m.HighestRevision; peak.Value > v.Published {
+			v.Published, v.PublishedAt = peak.Value, peak.Time
 		}
 		v.PublishedIDs = append(v.PublishedIDs, m.ID.Value)
 		v.Identified = v.Identified || m.ClusterID.Value != "" || m.Revision.Value > 0

@@ -37,7 +37,7 @@ func (e *restoreEngine) recordSurvey(stopped bool) {
 		}
 	}
 	restore.MarkAlarms(r.Data, alarms)
-	restore.MarkSuperseded(r.Data)
+	restore.MarkSuperseded(r.Data, e.view.Request.Member)
 }
 
 // onlyTrue is an optional field that is left out if it is false.

@@ -25,3 +25,13 @@ func TestNotAsked(t *testing.T) {
 		}
 	}
 }
+
+// TestPublishedPeak: a member that has started empty publishes revision 1, which hides no loss.
+func TestPublishedPeak(t *testing.T) {
+	task := &v1alpha1.EtcdMemberTask{}
+	task.Spec.Config.Restore = &v1alpha1.Restore{}
+	cluster := &model.Cluster{Members: []model.Member{{Name: "main-0", Revision: known(int64(1)), HighestRevision: known(int64(300))}}}
+	if got := restoreView(task, cluster, &restore.Objects{}, time.Time{}).Published; got != 300 {
+		t.Errorf("got revision %d, want 300", got)
+	}
+}

@@ -102,7 +102,8 @@ func TestUnusedVolumesBecomeArchives(t *testing.T) {
 func TestSuccessorOfRestore(t *testing.T) {
 	type status = v1alpha1.TaskRestore
 	for name, change := range map[string]func(*status){
-		"":                          func(*status) {},
+		"the source":                func(r *status) { r.Source = "main-1" },
+		"not compared":              func(*status) {},
 		"from an archive or a file": func(r *status) { r.Source = "" },
 		"from the backup":           func(r *status) { r.FromBackup = new(true) },
 		"a longer log":              func(r *status) { r.Data[1].Index, r.Data[1].Unapplied = 104, 25 },
@@ -120,7 +121,10 @@ func TestSuccessorOfRestore(t *testing.T) {
 			{Name: "main-1", Phase: v1alpha1.TaskMemberDone, Claims: []v1alpha1.TaskClaim{{OldVolume: "old", NewVolume: "new"}}},
 		}}}}
 		want := v1alpha1.ArchiveRecord{Member: "main-1", ClusterID: "c1", Revision: 69, NoSuccessor: v1alpha1.ArchiveLeftOut}
-		if name == "" {
+		switch name {
+		case "not compared":
+			want.NoSuccessor = v1alpha1.ArchiveNotVerified
+		case "the source":
 			want.Successor, want.NoSuccessor, want.RestoredClusterID, want.RestoredRevision = "new", "", "c2", restoredRevision
 		}
 		if got := p.archiveRecord(v1alpha1.TaskArchive{Member: "main-1", Location: "old"}); got != want {

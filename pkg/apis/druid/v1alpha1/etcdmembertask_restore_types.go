@@ -11,6 +11,9 @@ type TaskRestore struct {
 	// members' data has been read.
 	// +optional
 	Statement *RestoreStatement `json:"statement,omitempty"`
+	// askedAt is when the task began to wait for its confirmation. From then on the number of voters does not change.
+	// +optional
+	AskedAt *metav1.Time `json:"askedAt,omitempty"`
 	// source is the member whose data is restored.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63

@@ -1485,6 +1485,10 @@ func (in *TaskRestore) DeepCopyInto(out *TaskRestore) {
 		*out = new(RestoreStatement)
 		**out = **in
 	}
+	if in.AskedAt != nil {
+		in, out := &in.AskedAt, &out.AskedAt
+		*out = (*in).DeepCopy()
+	}
 	if in.Replicas != nil {
 		in, out := &in.Replicas, &out.Replicas
 		*out = new(int32)
