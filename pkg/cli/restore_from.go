@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
@@ -105,8 +104,7 @@ func (o *restoreOptions) compareOrigin(ctx context.Context, saved, namespace str
 	if err != nil || saved == "" {
 		return
 	}
-	// Either lacks the UID if the namespace could not be read.
-	if here := snapshotjob.New(api).Origin(ctx, namespace); !strings.HasPrefix(saved+"/", here+"/") && saved != namespace {
+	if here := snapshotjob.New(api).Origin(ctx, namespace); snapshotjob.OriginsDiffer(saved, here) {
 		o.warn("the snapshot may be of ANOTHER cluster: its origin is %s, and that of this one is %s", saved, here)
 	}
 }

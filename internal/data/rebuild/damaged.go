@@ -38,7 +38,7 @@ func judge(ctx context.Context, paths datadir.Paths, d *rescue.Data, err error) 
 	if err == nil {
 		if !d.Intact() {
 			err = fmt.Errorf("%w: %s", errLacksWrites, d.Damage())
-		} else if d.Survey != nil && !d.Survey.Received {
+		} else if d.Survey != nil {
 			return d.Survey, nil
 		}
 	}

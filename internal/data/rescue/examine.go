@@ -198,19 +198,38 @@ func (d *Data) askEtcdsReader(ctx context.Context) {
 	if d.Bases[0].State != Sound || len(d.Log.Damage) > 0 {
 		return
 	}
-	if filepath.Base(d.Member) != "member" { // it was moved aside, so only the entries can be judged
-		if run := d.Log.Around(d.Bases[0].ConsistentIndex); run.Last != d.Log.Last() {
-			d.NoStart = "the log does not continue the database"
+	paths := datadir.Paths{Data: filepath.Dir(d.Member), WAL: d.WAL}
+	if filepath.Base(d.Member) != "member" { // it was moved aside
+		linked, err := linkAsMember(d.Member)
+		defer os.RemoveAll(linked)
+		if paths.Data = linked; err != nil { // only the entries can be judged
+			if run := d.Log.Around(d.Bases[0].ConsistentIndex); run.Last != d.Log.Last() {
+				d.NoStart = "the log does not continue the database"
+			}
+			return
 		}
-		return
 	}
-	s, err := datadir.Sanity(ctx, datadir.Paths{Data: filepath.Dir(d.Member), WAL: d.WAL})
+	s, err := datadir.Sanity(ctx, paths)
+	if err == nil && s.Received { // etcd starts with the leader's database, of which Sanity reads only the first pages
+		s, err = datadir.Full(ctx, paths)
+	}
 	if corrupt := (*datadir.CorruptError)(nil); errors.As(err, &corrupt) {
-		d.NoStart = corrupt.Error()
+		d.NoStart = strings.ReplaceAll(corrupt.Error(), filepath.Join(paths.Data, "member"), d.Member)
 	}
 	if err == nil {
 		d.Survey, d.requests.v2Keys = s, d.requests.v2Keys || s.V2Keys
 	}
+}
+
+// linkAsMember returns a temporary data directory that has only a link to a member's.
+func linkAsMember(member string) (dir string, err error) {
+	if member, err = filepath.Abs(member); err != nil {
+		return "", err
+	}
+	if dir, err = os.MkdirTemp("", "etcdmember-"); err != nil {
+		return "", err
+	}
+	return dir, os.Symlink(member, filepath.Join(dir, "member"))
 }
 
 // fromBeginning says that the log has all that the cluster has ever written.
@@ -227,7 +246,9 @@ func (d *Data) seeded() bool {
 	}
 	logged := func(r *backend.Record) bool { return len(d.requests.touches[d.requests.keyHash(r.Key)]) > 0 }
 	continued := logged(records[len(records)-1]) || len(between(d.requests.writes, 0, d.Bases[0].ConsistentIndex)) == 0
-	return continued && !logged(records[0])
+	// Some of the oldest may have been written again. A single one that no entry names may have a changed byte.
+	unlogged := slices.DeleteFunc(slices.Clone(records[:min(len(records), 100)]), logged)
+	return continued && (!logged(records[0]) || len(unlogged) > 1)
 }
 
 // LogState judges the log.

@@ -60,9 +60,6 @@ func (d *Data) recoverOwn(ctx context.Context, scan bool) error {
 // with a WAL that has lost its end, it gives those indexes to other entries.
 func (d *Data) unloggedAfter(b *Base) int64 {
 	own, q, written := d.Bases[0], d.requests, map[string]int{}
-	if own.fit.other && own.fit.wrong > 0 {
-		return 0 // it is another cluster's
-	}
 	for _, r := range own.Records[len(own.UpTo(b.Revision)):] {
 		if r.Tombstone && q.lastSweep > b.ConsistentIndex {
 			continue

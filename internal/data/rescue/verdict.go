@@ -36,6 +36,9 @@ func (p *Plan) findLosses(wanted uint64, toEnd bool) {
 	case d.unloggedAfter(b) > 0:
 		lose("the database has a write at revision %d that the WAL lacks, and perhaps more; they are left out", d.unloggedAfter(b))
 	}
+	if s := d.snapshot; toEnd && s != nil && s.ConsistentIndex > p.Last && s.Revision > b.Revision {
+		lose("%s goes on to entry %d: unless it is from before a restore, restore it as it is to keep the writes after entry %d", s.Name(), s.ConsistentIndex, p.Last)
+	}
 	if d.requests.v2Keys {
 		lose("keys of etcd's v2 API are left out")
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -103,7 +104,11 @@ func doubt(ctx context.Context, in store, all []Snapshot) (string, error) {
 		if err != nil {
 			return "", unreachable(err) // whoever reads a damaged one is told so
 		}
-		if is, err := fuller(ctx, in, better, keys); is || err != nil {
+		is, err := fuller(ctx, in, better, keys)
+		if err != nil {
+			is, err = keys == 0, unreachable(err) // another user may have saved it
+		}
+		if is || err != nil {
 			return fmt.Sprintf("the newest snapshot, %s, has less than half the keys of %s, so the cluster may have started empty in between", last.Name, better), err
 		}
 	}
@@ -146,11 +151,16 @@ func deleteOld(ctx context.Context, in store, name string, keep int, now content
 	better := ""
 	for i := 0; i < len(all) && err == nil; i++ {
 		old, spared := keep > 0 && i < len(all)-keep, marked[all[i].Name] || all[i].Revision > now.revision
-		if old && !spared {
+		// The last one before a loss is compared at once: by the time that it is old, the cluster may have many keys again.
+		if previous := keep > 0 && i == len(all)-2; !spared && (old || previous) {
 			spared, err = fuller(ctx, in, all[i].Name, now.keys)
 		}
-		if spared && keep > 0 && !marked[all[i].Name] && err == nil {
-			err = in.write(ctx, all[i].Name+keepSuffix, fmt.Sprintf(keepText, all[i].Name, name))
+		if err != nil && unreachable(err) == nil { // another user may have saved it
+			warnings, err = append(warnings, fmt.Sprintf("%s is kept until you delete it, because its keys can't be counted: %v", all[i].Name, err)), nil
+			continue
+		}
+		if spared && !marked[all[i].Name] && err == nil {
+			err = spare(ctx, in, all[i].Name, name)
 		}
 		if spared {
 			better = all[i].Name
@@ -170,6 +180,14 @@ func deleteOld(ctx context.Context, in store, name string, keep int, now content
 	return deleted, warnings, err
 }
 
+// spare records that a snapshot is better than a later one, unless it is another cluster's.
+func spare(ctx context.Context, in store, better, later string) error {
+	if is, err := in.foreign(ctx, better); is || err != nil {
+		return err
+	}
+	return in.write(ctx, better+keepSuffix, fmt.Sprintf(keepText, better, later))
+}
+
 func withoutForeign(ctx context.Context, in store, all []Snapshot) (own []Snapshot, others int, err error) {
 	for _, s := range all {
 		is, err := in.foreign(ctx, s.Name)
@@ -186,10 +204,10 @@ func withoutForeign(ctx context.Context, in store, all []Snapshot) (own []Snapsh
 // fuller says that a sound snapshot has more than twice as many keys. A cluster that has started empty reaches the old revision in time.
 func fuller(ctx context.Context, in store, name string, than int64) (bool, error) {
 	keys, err := in.keys(ctx, name)
-	if err != nil {
-		return !Damaged(err) && than == 0, unreachable(err) // another user may have saved it
+	if Damaged(err) || errors.Is(err, fs.ErrNotExist) {
+		return false, unreachable(err)
 	}
-	return keys > 2*than, nil
+	return keys > 2*than, err
 }
 
 // unreachable returns an error that comes from a request to a bucket or from a download, and so says nothing about a snapshot.

@@ -1,6 +1,7 @@
 package snapshots
 
 import (
+	"context"
 	"crypto/sha256"
 	"os"
 	"path/filepath"
@@ -77,6 +78,36 @@ func TestRevisionFallen(t *testing.T) {
 	write(t, dir, outgrown)
 	if deleted, _, err = deleteOld(t.Context(), directory(dir), outgrown, 1, contents{revision: 500, keys: 400}); err != nil || !slices.Equal(deleted, []string{last}) {
 		t.Errorf("after the cluster has passed the old revision: deleted %v, %v; want only %s", deleted, err, last)
+	}
+}
+
+// TestSparedInTime: the last snapshot before a loss stays, although the cluster has outgrown it when its turn comes.
+func TestSparedInTime(t *testing.T) {
+	for keep, after := range map[int]contents{28: {revision: 60, keys: 2}, 0: {revision: 3, keys: 2}} {
+		dir, at := t.TempDir(), time.Now()
+		good, emptied, grown := fileName("main", at, 50), fileName("main", at.Add(time.Hour), after.revision), fileName("main", at.Add(2*time.Hour), 500)
+		must(t, os.WriteFile(filepath.Join(dir, good), summed(database(t, 50, 40)), 0o600))
+		write(t, dir, emptied, grown)
+		_, _, err := deleteOld(t.Context(), directory(dir), emptied, keep, after)
+		must(t, err)
+		deleted, _, err := deleteOld(t.Context(), directory(dir), grown, 1, contents{revision: 500, keys: 400})
+		if err != nil || !slices.Equal(deleted, []string{emptied}) {
+			t.Errorf("--keep %d: deleted %v, %v; want only %s", keep, deleted, err, emptied)
+		}
+	}
+}
+
+type ofAnotherUser struct{ directory }
+
+func (ofAnotherUser) keys(context.Context, string) (int64, error) { return 0, os.ErrPermission }
+
+func TestUnreadableStays(t *testing.T) {
+	dir, at := t.TempDir(), time.Now()
+	old, own := fileName("main", at, 5), fileName("main", at.Add(time.Hour), 9)
+	write(t, dir, old, own)
+	deleted, warnings, err := deleteOld(t.Context(), ofAnotherUser{directory(dir)}, own, 1, contents{revision: 9, keys: 1})
+	if err != nil || len(deleted) > 0 || len(warnings) != 1 {
+		t.Errorf("deleted %v, with the warnings %q and %v; want only a warning", deleted, warnings, err)
 	}
 }
 

@@ -26,6 +26,8 @@ type Clients struct {
 	Dynamic dynamic.Interface
 	// AgentPullSecret is the Secret with which short-lived pods pull the agent's image, in the namespaces that have it. It may be empty.
 	AgentPullSecret string
+	// Config is what they were made from. It may be nil.
+	Config *rest.Config
 }
 
 // New returns Clients for an API server.
@@ -35,7 +37,7 @@ func New(cfg *rest.Config) (*Clients, error) {
 		return nil, fmt.Errorf("making a client of workloads: %w", err)
 	}
 	var errs [6]error
-	c := &Clients{}
+	c := &Clients{Config: cfg}
 	c.Core, errs[0] = corev1client.NewForConfigAndClient(cfg, client)
 	c.Policy, errs[1] = policyv1client.NewForConfigAndClient(cfg, client)
 	c.Storage, errs[2] = storagev1client.NewForConfigAndClient(cfg, client)

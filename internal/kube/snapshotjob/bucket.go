@@ -37,15 +37,6 @@ func (s *Snapshots) bucketEnv() []corev1.EnvVar {
 	return env
 }
 
-// Origin tells the clusters of a namespace from those with the same names elsewhere, also in another Kubernetes. Without the right to read
-// the namespace, only its name does.
-func (c *Client) Origin(ctx context.Context, namespace string) string {
-	if ns, err := c.api.Core.Namespaces().Get(ctx, namespace, metav1.GetOptions{}); err == nil {
-		return namespace + "/" + string(ns.UID)
-	}
-	return namespace
-}
-
 // Schedule is where a CronJob saves snapshots.
 type Schedule struct {
 	CronJob string

@@ -85,7 +85,9 @@ func TestRescueNoFalseAlarm(t *testing.T) {
 func TestRescueSeeded(t *testing.T) {
 	t.Parallel()
 	c, m, client := alone(t, "etcd36")
-	e2e.MustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), "old", "value"))
+	for _, key := range []string{"new-0", "old-0", "old-1"} { // the first is written again
+		e2e.MustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), key, "old"))
+	}
 	c.stop(m, syscall.SIGTERM)
 	must(t, os.RemoveAll(m.paths.WALDir()))
 	db := e2e.MustGet[*bbolt.DB](t)(bbolt.Open(filepath.Join(m.paths.Data, "member/snap/db"), 0o600, nil))
@@ -97,7 +99,37 @@ func TestRescueSeeded(t *testing.T) {
 		e2e.MustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), fmt.Sprint("new-", i), "value"))
 	}
 	c.stop(m, syscall.SIGTERM)
-	if said, file := followDoctor(t, c.path, m.paths.Data); !said.Intact || len(stateIn(t, file)) != 4 {
-		t.Errorf("got %+v and the keys %v, want intact and 4 keys", said, stateIn(t, file))
+	if said, file := followDoctor(t, c.path, m.paths.Data); !said.Intact || len(stateIn(t, file)) != 5 {
+		t.Errorf("got %+v and the keys %v, want intact and 5 keys", said, stateIn(t, file))
+	}
+}
+
+// TestRescueOlderCopy: a directory that was copied aside is judged as any other, and a later snapshot shows what it lacks.
+func TestRescueOlderCopy(t *testing.T) {
+	t.Parallel()
+	c, m, client := alone(t, "etcd36")
+	aside, later := filepath.Join(t.TempDir(), "member.bak"), filepath.Join(t.TempDir(), "later.db")
+	e2e.MustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), "early", "value"))
+	c.stop(m, syscall.SIGTERM)
+	must(t, os.CopyFS(aside, os.DirFS(filepath.Join(m.paths.Data, "member"))))
+	c.startAll()
+	e2e.MustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), "late", "value"))
+	must(t, os.WriteFile(later, snapshotOf(t, c), 0o600))
+	plugin(t, "doctor", "--data-dir", aside).Contains(t, 0, "intact")
+	plugin(t, "rescue", aside, "--base", later, "--etcd", c.path, "--to", later+".new").Contains(t, 3, "restore it as it is")
+}
+
+// TestRescue34: etcd 3.5 applies the WAL of 3.4, as in an upgrade.
+func TestRescue34(t *testing.T) {
+	t.Parallel()
+	c, m, client := alone(t, "etcd34")
+	for i := range 5 {
+		e2e.MustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), fmt.Sprint("key-", i), "value"))
+	}
+	c.stop(m, syscall.SIGTERM)
+	plugin(t, "doctor", "--data-dir", m.paths.Data).Contains(t, 0, "intact")
+	must(t, os.Remove(filepath.Join(m.paths.Data, "member/snap/db")))
+	if said, file := followDoctor(t, newRawCluster(t, "etcd35").path, m.paths.Data); len(said.Recovery.Losses) > 0 || len(stateIn(t, file)) != 5 {
+		t.Errorf("got %+v and the keys %v, want no loss and 5 keys", said, stateIn(t, file))
 	}
 }
