@@ -2161,8 +2161,8 @@ mutants:
 - rule: 17
   description: a volume is deleted whose storage another one has
   file: internal/safety/data.go
-  old: 'case sharedWith == "":'
-  new: 'case sharedWith != name:'
+  old: 'if sharedWith == "" {'
+  new: 'if sharedWith != name {'
   tests:
   - {package: ./internal/safety, run: '^TestSharedStorage$'}
 - rule: 17

@@ -49,6 +49,11 @@ func Program(words string, values ...string) Command {
 	return Command{program: words}.With("", values...)
 }
 
+// RemoveFinalizer takes one finalizer from a pod, and leaves its others.
+func RemoveFinalizer(namespace, pod, finalizer string) Command {
+	return Kubectl("patch pod", pod).In(namespace).With("-p", `{"metadata":{"$deleteFromPrimitiveList/finalizers":["`+finalizer+`"]}}`)
+}
+
 // With adds arguments.
 func (c Command) With(words string, values ...string) Command {
 	c.args = slices.Clone(c.args)
@@ -70,6 +75,9 @@ func (c Command) Flag(name, value string) Command {
 	}
 	return c.With(name, value)
 }
+
+// Set adds an argument key=value, with quotes around a value that the user may have to edit.
+func (c Command) Set(key, value string) Command { return c.With(key + "=" + quoted(value)) }
 
 // In adds the namespace, if there is one.
 func (c Command) In(namespace string) Command { return c.Flag("-n", namespace) }
@@ -140,5 +148,9 @@ func Quote(word string) string {
 	if plainWord.MatchString(word) {
 		return word
 	}
+	return quoted(word)
+}
+
+func quoted(word string) string {
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }

@@ -24,12 +24,14 @@ var (
 	})
 	// arguments end at the punctuation of the sentence, or at the next command.
 	arguments = sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(`^(?:[ =]` + shellQuoted + `|[^;.,:'()&|\n]|[.,:][^\s']|\b\|\b)*`)
+		return regexp.MustCompile(`^(?:[ =]` + shellQuoted + `|[^;.,:'()&|\n]|[.,:][^\s']|\b\|\b|\| (?:grep|sed) )*`)
 	})
 	// atEndpoints matches a command for the cluster at --endpoints, which has this name and no namespace.
 	atEndpoints = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^( [a-z-]+) etcd(?: --live)?( --.*)?$`) })
 	// needsNoRoute matches the arguments of our commands that use no API server. All that run on a node are among them.
-	needsNoRoute = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^ (?:explain|rescue)\b| (?:--endpoints|--help|-f)\b`) })
+	needsNoRoute = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`^ (?:explain|rescue)\b| (?:--endpoints|--help|-f)\b`)
+	})
 )
 
 // Span is the place of a command in a text. Its program ends at Args.
@@ -37,6 +39,9 @@ type Span struct{ Start, Args, End int }
 
 // Find returns the commands in a message that take kubectl's flags.
 func Find(message string) (all []Span) {
+	if !strings.Contains(message, kubectl) && !strings.Contains(message, flux) {
+		return nil // as for nearly all of a fleet's messages
+	}
 	for from := 0; ; {
 		at := commandStart().FindStringSubmatchIndex(message[from:])
 		if at == nil {

@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -113,8 +114,8 @@ func (s storage) whyUnknown() string {
 	}
 	value := strings.ReplaceAll(strings.Join(append(flags, "--data-dir=DIR"), " "), "'", `'\''`)
 	return fmt.Sprintf("etcd's directories in %s can't be read in the command, variables or ConfigMaps of container %s; "+
-		"declare the data-dir that etcd has logged at its start as DIR, with $(HOSTNAME) for the pod's name, and add --wal-dir if it has one: "+
-		"kubectl annotate sts %s -n %s --overwrite %s='%s'", s.subject, s.pod.Container.Name, set.Name, set.Namespace, v1alpha1.AnnotationEtcdFlags, value)
+		"declare the data-dir that etcd has logged at its start as DIR, with $(HOSTNAME) for the pod's name, and add --wal-dir if it has one: %s",
+		s.subject, s.pod.Container.Name, advice.Kubectl("annotate sts", set.Name).In(set.Namespace).With("--overwrite").Set(v1alpha1.AnnotationEtcdFlags, value))
 }
 
 // claim is the name of the claim behind a volume of the pod. Empty: it is of another kind.

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
@@ -17,7 +18,8 @@ const Bump int64 = 1_000_000_000
 func (v *View) after() *roll.Decision {
 	if v.Asleep() {
 		return cmp.Or(v.release(), &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: "the members have the restored data, and " + describeLoss(v.Stated) + "; " +
-			"the cluster is scaled to zero, so none was asked. When it runs again, check it with 'kubectl etcdmember doctor " + v.Cluster + " --live --hash'. The old volumes are kept"})
+			"the cluster is scaled to zero, so none was asked. When it runs again, check it with " + advice.Plugin("doctor").For(v.Cluster).With("--live --hash").Quoted() +
+			". The old volumes are kept"})
 	}
 	if d := cmp.Or(v.otherData(), v.allServe()); d != nil {
 		return d

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -136,13 +137,13 @@ func (v *View) restored() *roll.Decision {
 	case patient:
 		return wait(0, v1alpha1.TaskReasonStarting, "the cluster serves; waiting for the first full snapshot of its backup sidecar")
 	default:
-		backup = fmt.Sprintf(", but has no backup yet: run 'kubectl etcdmember snapshot %s --to backup'", v.Cluster)
+		backup = fmt.Sprintf(", but has no backup yet: run '%s'", advice.Plugin("snapshot").For(v.Cluster).With("--to backup"))
 	}
 	if v.StatusLags && patient {
 		return wait(0, v1alpha1.TaskReasonStarting, "the cluster serves; waiting until etcd-druid's Leases and conditions show the new members")
 	}
 	if v.StatusLags {
-		backup += ". Its status does not show that yet: see 'kubectl etcdmember doctor " + v.Cluster + " --live'"
+		backup += ". Its status does not show that yet: see " + advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted()
 	}
 	message := "the cluster is restored" + backup + "; " + describeLoss(v.Stated) + ". Restart programs that watch keys or hold leases, such as API servers and controllers"
 	if v.KeepsVolumes {

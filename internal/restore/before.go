@@ -3,6 +3,7 @@ package restore
 import (
 	"cmp"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
@@ -34,8 +35,8 @@ func (v *View) before() *roll.Decision {
 		return wait(0, v1alpha1.TaskReasonPaused, "paused")
 	}
 	if !v.Confirmed {
-		return wait(8, v1alpha1.TaskReasonFinishNotConfirmed, "%s%s%s. To stop all members and restore this data, run: kubectl etcdmember rollout finish %s",
-			v.confirmation(), v.untried(), v.suspends(), v.Cluster)
+		return wait(8, v1alpha1.TaskReasonFinishNotConfirmed, "%s%s%s. To stop all members and restore this data, run: %s",
+			v.confirmation(), v.untried(), v.suspends(), advice.Plugin("rollout finish").For(v.Cluster))
 	}
 	if v.Druid && !v.Suspended {
 		return act(roll.SuspendDruid, "", "", "suspend etcd-druid's reconciliation of the cluster")

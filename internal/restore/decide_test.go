@@ -37,7 +37,7 @@ func bad(member string, state v1alpha1.RestoreDataState) v1alpha1.RestoreData {
 func newWorld(data ...v1alpha1.RestoreData) *world {
 	w := &world{on: map[string]v1alpha1.RestoreData{}}
 	w.View = View{
-		Cluster: "main", Now: time.Unix(1e9, 0), LastProgress: time.Unix(1e9, 0), Desired: v1alpha1.DesiredRun, Live: map[string]Live{}, Tried: true,
+		Cluster: model.Key{Name: "main"}, Now: time.Unix(1e9, 0), LastProgress: time.Unix(1e9, 0), Desired: v1alpha1.DesiredRun, Live: map[string]Live{}, Tried: true,
 		Request: v1alpha1.Restore{Source: v1alpha1.RestoreFromSurvivor, Archive: v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume}},
 		Objects: Objects{Set: Set{Exists: true, UID: "set", Replicas: len(data)}},
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -35,7 +36,7 @@ func (v *View) mayStop() *roll.Decision {
 		stop.Next = safety.Start{Pod: m.Restart.Next, Alone: len(v.Members) == 1}
 		if !m.Pod.Deleting && !m.Pod.Lost {
 			// A hook that only removes its member fails without a quorum. removingHook has the side of a split that has one.
-			stop.Hooks = model.StopHooks{Unknown: m.Pod.Hooks.Unknown, Set: m.Pod.Hooks.Set}
+			stop.Hooks = model.StopHooks{Unknown: m.Pod.Hooks.Unknown, Set: m.Pod.Hooks.Set, Namespace: m.Pod.Hooks.Namespace}
 		}
 		if d := refusal(stop.Check()); d != nil {
 			return d
@@ -70,8 +71,8 @@ func (v *View) pauseOwner() string {
 func (v *View) stopByHand() string {
 	switch {
 	case v.Druid:
-		return fmt.Sprintf(`hibernate it (kubectl patch etcd %s --type merge -p '{"metadata":{"annotations":{"gardener.cloud/operation":"reconcile"}},"spec":{"replicas":0}}')`,
-			v.Cluster)
+		return fmt.Sprintf("hibernate it (%s)", advice.Kubectl("patch etcd").For(v.Cluster).
+			With("--type merge -p", `{"metadata":{"annotations":{"gardener.cloud/operation":"reconcile"}},"spec":{"replicas":0}}`))
 	case v.Set.Owner.Name != "":
 		return "mind that " + v.Set.Owner.Name + " reconciles it: " + v.pauseOwner() + ", scale the StatefulSet to zero"
 	}

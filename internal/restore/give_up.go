@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
@@ -51,7 +52,7 @@ func Duties(v View) []roll.Duty {
 		all = append(all, release)
 	}
 	if v.Recorded {
-		all = append(all, roll.Duty{Name: "result", Left: "the restored data was not verified: run 'kubectl etcdmember doctor " + v.Cluster + " --live --hash'"})
+		all = append(all, roll.Duty{Name: "result", Left: "the restored data was not verified: run " + advice.Plugin("doctor").For(v.Cluster).With("--live --hash").Quoted()})
 	}
 	return all
 }

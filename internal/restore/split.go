@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -35,8 +36,8 @@ func (v *View) quorumHolds() *roll.Decision {
 		return refuse(8, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. To replace its data with %s anyway, as after it has started empty, "+
 			"%s, and run the command again with --allow-data-loss", v.All()[i].Name, v.origin(), v.stopByHand())
 	}
-	return refuse(8, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with 'kubectl etcdmember replace MEMBER'%s",
-		v.All()[i].Name, v.doubt())
+	return refuse(8, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with '%s'%s",
+		v.All()[i].Name, advice.Plugin("replace MEMBER").In(v.Cluster.Namespace), v.doubt())
 }
 
 // doubt says how to rule out that a member that does not serve has the only copy of the data. Those that have started empty can overtake it.
@@ -46,9 +47,9 @@ func (v *View) doubt() string {
 		switch d := DataOf(v.Data, m.Name); {
 		case v.serves(m.Name):
 		case d == nil:
-			return unless + fmt.Sprintf("compare the data: kubectl etcdmember plan restore %s --from member=%s", v.Cluster, m.Name)
+			return unless + fmt.Sprintf("compare the data: %s", advice.Plugin("plan restore").For(v.Cluster).With("--from", "member="+m.Name))
 		case readable(d) || d.State == v1alpha1.RestoreDataUnknown:
-			return unless + v.stopByHand() + ", so that their logs can be compared too: kubectl etcdmember plan restore " + v.Cluster
+			return unless + v.stopByHand() + ", so that their logs can be compared too: " + advice.Plugin("plan restore").For(v.Cluster).String()
 		}
 	}
 	return ""
@@ -78,9 +79,9 @@ func (v *View) nameSide() *roll.Decision {
 	for _, h := range histories {
 		sides = append(sides, v.describe(h))
 	}
-	command := fmt.Sprintf("kubectl etcdmember restore %s --from member=%s", v.Cluster, histories[0][0].Member)
+	command := advice.Plugin("restore").For(v.Cluster).With("--from", "member="+histories[0][0].Member)
 	if slices.ContainsFunc(histories[1:], v.hasWrites) {
-		command += " --allow-data-loss"
+		command = command.With("--allow-data-loss")
 	}
 	return refuse(8, v1alpha1.TaskReasonSplitCluster, "the cluster is split, and its members have different histories: %s. Replace no member until you know "+
 		"which has your data. This keeps the one with the highest revision, and leaves out the writes of the rest: %s", strings.Join(sides, "; "), command)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -91,7 +92,7 @@ func (v *View) startInstead() *roll.Decision {
 	case v.replicas() > 0 && v.replicas() < replicas:
 		return refuse(8, v1alpha1.TaskReasonQuorumPossible, "%s, but the cluster is scaled to %d: scale it back to %d instead", sound, v.replicas(), replicas)
 	case v.Set.Replicas > 0:
-		return refuse(8, v1alpha1.TaskReasonQuorumPossible, "%s: have their pods start instead (kubectl etcdmember doctor %s)", sound, v.Cluster)
+		return refuse(8, v1alpha1.TaskReasonQuorumPossible, "%s: have their pods start instead (%s)", sound, advice.Plugin("doctor").For(v.Cluster))
 	}
 	s := v.Statement()
 	if d := v.unaccepted(v.omissions()); d != nil && s.Loss == v1alpha1.LossAtLeast {
@@ -100,8 +101,8 @@ func (v *View) startInstead() *roll.Decision {
 	if v.Confirmed {
 		return act(StartMembers, "", v.Set.UID, "start the members: %s", sound)
 	}
-	return wait(8, v1alpha1.TaskReasonFinishNotConfirmed, "the StatefulSet is scaled to zero, and %s; %s; %s. To start the members as they are, run: "+
-		"kubectl etcdmember rollout finish %s", sound, v.describeSize(s), describeLoss(s), v.Cluster)
+	return wait(8, v1alpha1.TaskReasonFinishNotConfirmed, "the StatefulSet is scaled to zero, and %s; %s; %s. To start the members as they are, run: %s",
+		sound, v.describeSize(s), describeLoss(s), advice.Plugin("rollout finish").For(v.Cluster))
 }
 
 // restarted decides after the members were started with the data that they had.
@@ -115,7 +116,7 @@ func (v *View) restarted() *roll.Decision {
 	message := "the members serve again with the data that they had: nothing was restored, and " + describeLoss(v.Stated)
 	for _, m := range v.Members {
 		if !v.Live[m.Name].Serves {
-			message += ". " + m.Name + " does not serve: see 'kubectl etcdmember doctor " + v.Cluster + " --live'"
+			message += ". " + m.Name + " does not serve: see " + advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted()
 		}
 	}
 	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: message}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
@@ -45,8 +46,8 @@ const attachWithin = 10 * time.Minute
 type View struct {
 	Objects
 	Now time.Time
-	// Cluster is how the cluster is named on the command line, with its namespace.
-	Cluster string
+	// Cluster has the name and the namespace for commands, and no kind.
+	Cluster model.Key
 	// Desired is Run, Paused or Aborted. Begun: the first step was recorded. Confirmed: a person has confirmed the choice.
 	Desired          v1alpha1.TaskDesired
 	Begun, Confirmed bool

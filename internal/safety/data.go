@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -42,13 +43,10 @@ func (h *Heir) Add(m *model.Member) {
 
 // DeleteVolume is the gate for deleting a volume's storage, whoever asks for it. sharedWith is its entry in SharedStorage.
 func DeleteVolume(name, sharedWith string) *Objection {
-	switch {
-	case sharedWith == "":
+	if sharedWith == "" {
 		return nil
-	case strings.HasSuffix(sharedWith, "-verify"):
-		return keep("volume %s has the same storage: let 'kubectl etcdmember archive verify %s' end, or run it again", sharedWith, name)
 	}
-	return keep("volume %s has the same storage, and would lose its data. To delete only the object: kubectl delete pv %s", sharedWith, name)
+	return keep("volume %s has the same storage, and would lose its data. To delete only the object: %s", sharedWith, advice.Kubectl("delete pv", name))
 }
 
 // DeleteArchive is that gate for an archive. A volume that is about to be made does not show in SharedStorage yet, and would lose its directory, too.
@@ -56,6 +54,9 @@ func DeleteArchive(a model.Archive) *Objection {
 	if a.SharedWith == "" && a.Awaited {
 		return keep("its directory is named after claim %s, which is about to get a new volume, probably with this directory: "+
 			"try again when the claim is bound, or when the cluster is scaled to zero and has no such claim", a.Claim)
+	}
+	if strings.HasSuffix(a.SharedWith, "-verify") {
+		return keep("volume %s has the same storage: let '%s' end, or run it again", a.SharedWith, advice.Plugin("archive verify", a.Name).In(a.Cluster.Namespace))
 	}
 	return DeleteVolume(a.Name, a.SharedWith)
 }
@@ -81,7 +82,7 @@ func AwaitsVolume(c *model.Cluster, claim string) bool {
 func PruneArchive(a model.Archive, kept map[string]model.Archive, h Heir) *Objection {
 	switch {
 	case a.NoSuccessor == v1alpha1.ArchiveLeftOut:
-		return keep("a restore has left their data out" + byName)
+		return keep("a restore has left their data out, if they had any" + byName)
 	case a.NoSuccessor == v1alpha1.ArchiveInterrupted:
 		return keep("their task has ended before it was done with them" + byName)
 	case h.Gone:

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -43,11 +44,11 @@ func (d Discard) Check() *Objection {
 	case len(h.Differing) == 0:
 	case len(h.Majority) == 0:
 		return object(22, v1alpha1.TaskReasonDataDiffers, "at revision %d the data of %s differ, and no majority shows which is right, so %s keeps its own: "+
-			"see 'kubectl etcdmember explain HashesDiffer'", h.Revision, strings.Join(h.Differing, ", "), d.Member)
+			"see '%s'", h.Revision, strings.Join(h.Differing, ", "), d.Member, advice.Plugin("explain HashesDiffer"))
 	case slices.Contains(h.Majority, d.Member):
 		return object(22, v1alpha1.TaskReasonDataDiffers, "at revision %d the data of %s differs from that of the majority (%s), and could spread to %s: "+
-			"first run 'kubectl etcdmember replace %s -n %s'",
-			h.Revision, strings.Join(h.Differing, ", "), strings.Join(h.Majority, ", "), d.Member, h.Differing[0], d.Namespace)
+			"first run '%s'",
+			h.Revision, strings.Join(h.Differing, ", "), strings.Join(h.Majority, ", "), d.Member, advice.Plugin("replace", h.Differing[0]).In(d.Namespace))
 	}
 	return nil
 }

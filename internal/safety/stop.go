@@ -5,6 +5,7 @@ import (
 	"net/netip"
 	"net/url"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -38,11 +39,11 @@ func (s Stop) Check() *Objection {
 			"set persistentVolumeClaimRetentionPolicy.whenScaled to Retain")
 	case h.Removing != "" && h.Set != "":
 		return object(4, v1alpha1.TaskReasonPreStopHook, "stopping the pod of %s may remove it from the cluster, by %s: %s. Otherwise %s",
-			s.Member, h.Removing, declareHarmless(h.Set), removeHook)
+			s.Member, h.Removing, declareHarmless(h), removeHook(h.Namespace))
 	case h.Removing != "":
-		return object(4, v1alpha1.TaskReasonPreStopHook, "stopping the pod of %s would remove it from the cluster, by %s: %s", s.Member, h.Removing, removeHook)
+		return object(4, v1alpha1.TaskReasonPreStopHook, "stopping the pod of %s would remove it from the cluster, by %s: %s", s.Member, h.Removing, removeHook(h.Namespace))
 	case h.Unknown != "":
-		return object(7, v1alpha1.TaskReasonPreStopHook, "%s", UnknownHook(s.Member, h.Unknown, h.Set))
+		return object(7, v1alpha1.TaskReasonPreStopHook, "%s", UnknownHook(s.Member, h))
 	case s.PodURL != "":
 		return object(15, v1alpha1.TaskReasonPeerURLsUnknown, "the peer URL of %s (%s) has an IP address, which its next pod may not have: "+
 			"let the members advertise their DNS names, and set these with 'etcdctl member update ID --peer-urls URL'", s.Member, s.PodURL)
@@ -56,18 +57,20 @@ func (s Stop) Check() *Objection {
 	return nil
 }
 
-const removeHook = "save a snapshot, and take the hook out of the pod template (Bitnami's chart: removeMemberOnContainerTermination=false); " +
-	"each pod runs it a last time when it is replaced, so delete them one at a time under updateStrategy OnDelete, " +
-	"and run 'kubectl etcdmember replace MEMBER' for one that does not come back"
-
-// UnknownHook says why a member is not stopped whose pod has a hook with unknown effects.
-func UnknownHook(member, hook, set string) string {
-	return fmt.Sprintf("stopping the pod of %s would run %s, whose effect is unknown: %s", member, hook, declareHarmless(set))
+func removeHook(namespace string) string {
+	return "save a snapshot, and take the hook out of the pod template (Bitnami's chart: removeMemberOnContainerTermination=false); " +
+		"each pod runs it a last time when it is replaced, so delete them one at a time under updateStrategy OnDelete, " +
+		"and run " + advice.Plugin("replace MEMBER").In(namespace).Quoted() + " for one that does not come back"
 }
 
-func declareHarmless(set string) string {
-	return fmt.Sprintf("if it neither removes the member nor deletes data, declare that with 'kubectl annotate statefulset %s %s=true'",
-		set, v1alpha1.AnnotationHarmlessPreStop)
+// UnknownHook says why a member is not stopped whose pod has a hook with unknown effects.
+func UnknownHook(member string, h model.StopHooks) string {
+	return fmt.Sprintf("stopping the pod of %s would run %s, whose effect is unknown: %s", member, h.Unknown, declareHarmless(h))
+}
+
+func declareHarmless(h model.StopHooks) string {
+	return fmt.Sprintf("if it neither removes the member nor deletes data, declare that with '%s'",
+		advice.Kubectl("annotate statefulset").With(h.Set).In(h.Namespace).With(v1alpha1.AnnotationHarmlessPreStop+"=true"))
 }
 
 // AddressURL returns the first URL whose host is an IP address other than loopback, and that address. Empty: all have names.

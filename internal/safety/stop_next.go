@@ -3,6 +3,7 @@ package safety
 import (
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -30,7 +31,7 @@ func (s Start) check(member string) *Objection {
 			"set the old name in the pod template again", member, p.Name.To, p.Name.From)
 	case s.Version.To != "":
 		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would run etcd %s instead of %s: set the old image in the pod template again, "+
-			"or first run 'kubectl etcdmember upgrade %s -n %s --image %s'", member, s.Version.To, s.Version.From, s.Cluster.Argument(), s.Cluster.Namespace, p.Image.To)
+			"or first run '%s'", member, s.Version.To, s.Version.From, advice.Plugin("upgrade").For(s.Cluster).With("--image", p.Image.To))
 	case p.Denied != "":
 		return object(23, v1alpha1.TaskReasonNextPodFails, "%s could not start again, so correct what denies this dry run: %s", member, p.Denied)
 	case len(p.Missing) > 0:

@@ -14,6 +14,7 @@ import (
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -81,7 +82,7 @@ func (p NextPod) obstacle(node *corev1.Node, all []corev1.Node) string {
 	case !p.selects(node):
 		return "does not match the pod template's node selector or affinity"
 	case taint == corev1.TaintNodeUnschedulable:
-		return "is cordoned (kubectl uncordon " + node.Name + ")"
+		return "is cordoned (" + advice.Kubectl("uncordon", node.Name).String() + ")"
 	case taint != "":
 		return "has the taint " + taint
 	}

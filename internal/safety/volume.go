@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -193,7 +194,7 @@ type Volume struct {
 	// Shared names it and the old volume, if it exists and both are the same storage.
 	Shared string
 	// Workload is the StatefulSet or Etcd as arguments of kubectl, if the command has no flags for class and size. Intent is what is recorded there.
-	Workload string
+	Workload model.Key
 	Intent   model.ClaimIntent
 }
 
@@ -253,11 +254,12 @@ func (v Volume) available() *Objection {
 
 // request says how a command without flags for it gets another class or size, as the end of a message.
 func (v Volume) request(change model.ClaimIntent) string {
-	if v.Workload == "" {
+	if v.Workload.Name == "" {
 		return ""
 	}
 	intent := Origin{Asked: change, Intent: v.Intent}.Derive()
-	return fmt.Sprintf("; to request other volumes, run: kubectl annotate --overwrite %s '%s=%s'", v.Workload, v1alpha1.AnnotationClaims, intent)
+	return fmt.Sprintf("; to request other volumes, run: %s",
+		advice.Kubectl("annotate --overwrite", v.Workload.Resource()).In(v.Workload.Namespace).With("", v1alpha1.AnnotationClaims+"="+intent.String()))
 }
 
 // Bytes writes a size as people do.

@@ -9,6 +9,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -75,7 +76,8 @@ var applicationName = regexp.MustCompile(`^\w[\w./-]*$`)
 func pauseFlux(kind, group string) func(metav1.Object) string {
 	return func(set metav1.Object) string {
 		labels, prefix := set.GetLabels(), group+".toolkit.fluxcd.io/"
-		return fmt.Sprintf("suspend it (flux suspend %s %s -n %s)", kind, cmp.Or(labels[prefix+"name"], "NAME"), cmp.Or(labels[prefix+"namespace"], "NAMESPACE"))
+		return fmt.Sprintf("suspend it (%s)",
+			advice.Flux("suspend", kind, cmp.Or(labels[prefix+"name"], "NAME")).In(cmp.Or(labels[prefix+"namespace"], "NAMESPACE")))
 	}
 }
 
@@ -83,8 +85,8 @@ func pauseFlux(kind, group string) func(metav1.Object) string {
 func OwnerOf(set metav1.Object) model.Owner {
 	o := model.Owner{
 		Paused: set.GetUID() != "" && set.GetAnnotations()[v1alpha1.AnnotationOwnerPaused] == string(set.GetUID()),
-		Declare: fmt.Sprintf("kubectl annotate --overwrite statefulset %s -n %s %s=%s",
-			set.GetName(), set.GetNamespace(), v1alpha1.AnnotationOwnerPaused, set.GetUID()),
+		Declare: advice.Kubectl("annotate --overwrite statefulset", set.GetName()).In(set.GetNamespace()).
+			With("", v1alpha1.AnnotationOwnerPaused+"="+string(set.GetUID())).String(),
 	}
 	if ref := metav1.GetControllerOfNoCopy(set); ref != nil {
 		if ref.Kind == string(model.KindEtcd) && strings.HasPrefix(ref.APIVersion, v1alpha1.GroupVersion.Group+"/") {

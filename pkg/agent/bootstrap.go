@@ -35,7 +35,7 @@ var (
 	errGone = errors.New("bootstrapping a cluster: the EtcdMember is gone")
 	// errHadData is why a member whose data is gone bootstraps no cluster, although no cluster ID was ever published.
 	errHadData = errors.New("bootstrapping a cluster: this member has had data, so there was a cluster, and a second one is never bootstrapped; to give the old one up for good: " +
-		"delete the EtcdMembers, the claims and the bootstrap record (ConfigMap), and run kubectl etcdmember adopt --bootstrap again")
+		"delete the EtcdMembers, the claims and the bootstrap record (ConfigMap), and run 'adopt --bootstrap' again")
 )
 
 // usePermit records that the permit is used, on the volume and in the API. It returns before that is done if the permit turns out
@@ -116,7 +116,8 @@ func (b *bootstrapper) checkPermit(ctx context.Context, permit v1alpha1.UID) err
 	defer cancel()
 	record, err := b.api.GetConfigMap(ctx, name)
 	if apierrors.IsNotFound(err) {
-		return fmt.Errorf("%w: permit %s has no bootstrap record, ConfigMap %s; create permits with: kubectl etcdmember adopt --bootstrap", errVoid, permit, name)
+		return fmt.Errorf("%w: permit %s has no bootstrap record, ConfigMap %s; create permits with: %s",
+			errVoid, permit, name, adoptCommand(b.namespace).With("--bootstrap"))
 	}
 	if err != nil {
 		return fmt.Errorf("bootstrapping a cluster: reading the bootstrap record of permit %s, ConfigMap %s: %w", permit, name, err)

@@ -12,6 +12,9 @@ import (
 // core has what the agent knows: of its member from observations, and of the EtcdMember from the API. It decides what to
 // publish and whether that is urgent, and does no I/O. It is safe for concurrent use.
 type core struct {
+	// namespace is the pod's, and never changes.
+	namespace string
+
 	// version is the agent's own.
 	version string
 

@@ -10,6 +10,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/watch"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -134,7 +135,7 @@ func (f *follower) find(ctx context.Context) (string, error) {
 	}
 	switch len(found) {
 	case 0:
-		f.wait("there is no EtcdMember whose spec.podName is this pod: create it with: kubectl etcdmember adopt")
+		f.wait("there is no EtcdMember whose spec.podName is this pod: create it with: " + adoptCommand(f.core.namespace).String())
 		return "", nil
 	case 1:
 		return found[0], nil
@@ -205,7 +206,7 @@ func (f *follower) follow(ctx context.Context, name string) error {
 func (f *follower) see(object *v1alpha1.EtcdMember, name string) {
 	switch {
 	case object == nil:
-		f.wait(fmt.Sprintf("there is no EtcdMember %s: create it with: kubectl etcdmember adopt", name))
+		f.wait(fmt.Sprintf("there is no EtcdMember %s: create it with: %s", name, adoptCommand(f.core.namespace)))
 	case object.Spec.PodName != f.pod:
 		f.wait(fmt.Sprintf("EtcdMember %s belongs to pod %q, not to this one", object.Name, object.Spec.PodName))
 		object = nil
@@ -215,4 +216,9 @@ func (f *follower) see(object *v1alpha1.EtcdMember, name string) {
 	}
 	f.core.see(object, time.Now())
 	signal(f.wake)
+}
+
+// adoptCommand creates EtcdMembers. Only they would tell the cluster's name.
+func adoptCommand(namespace string) advice.Command {
+	return advice.Plugin("adopt CLUSTER").In(namespace)
 }

@@ -80,7 +80,7 @@ func (h *heartbeat) beat(ctx context.Context, member string) time.Duration {
 	case ctx.Err() != nil:
 	case apierrors.IsNotFound(err):
 		h.metrics.renewed("missing")
-		h.complain(err, name, "There is no heartbeat Lease: create it with: kubectl etcdmember adopt")
+		h.complain(err, name, "There is no heartbeat Lease: create it with: "+adoptCommand(h.core.namespace).String())
 	default:
 		h.metrics.renewed("error")
 		h.complain(err, name, "Renewing the heartbeat failed")

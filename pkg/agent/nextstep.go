@@ -66,7 +66,7 @@ func nextStep(s *startupState) step {
 	case s.heldBy != "":
 		message := "held by action " + s.heldBy + " until spec.action is removed"
 		if s.api == apiNone {
-			message += ", but this pod has no EtcdMember: create it with: kubectl etcdmember adopt"
+			message += ", but this pod has no EtcdMember: create it with: " + adoptCommand(s.namespace).String()
 		}
 		if s.heldForAnother {
 			message = "held by action " + s.heldBy + " of a deleted EtcdMember: to release the member, set a Hold in spec.action of the new one, and remove it"

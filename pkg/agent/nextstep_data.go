@@ -89,13 +89,14 @@ func withOldData(s *startupState, why string) step {
 	case s.alone && s.accepted:
 		return withSoundData(s)
 	case s.alone:
-		wait.message = why + "; to accept that and lose the later writes: " + acceptCommand(s.volume)
+		wait.message = why + "; to accept that and lose the later writes: " + acceptCommand(s.namespace, s.name, s.volume)
 		if s.record.Spent == s.volume {
 			wait.message += usedBefore
 		}
 		return wait
 	case !s.cluster.confirmed:
-		wait.message = why + "; " + s.cluster.whyUnconfirmed + "; if all members were rolled back, and the later writes may be lost: delete their EtcdMembers, which own nothing, and create them again with: kubectl etcdmember adopt"
+		wait.message = why + "; " + s.cluster.whyUnconfirmed + "; if all members were rolled back, and the later writes may be lost: delete their EtcdMembers, which own nothing, and create them again with: " +
+			adoptCommand(s.namespace).String()
 		return wait
 	case s.check.survey.ClusterID != s.cluster.clusterID:
 		return withSoundData(s)
@@ -108,7 +109,7 @@ func withSoundData(s *startupState) step {
 	survey := s.check.survey
 	if name := s.another(); name != "" && !s.accepted {
 		wait := step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonVolumeMismatch,
-			message: fmt.Sprintf("the data belongs to member %s (%s), and no quorum confirms that this member replaces it; to give the data to this member: %s", survey.MemberID, name, acceptCommand(s.volume))}
+			message: fmt.Sprintf("the data belongs to member %s (%s), and no quorum confirms that this member replaces it; to give the data to this member: %s", survey.MemberID, name, acceptCommand(s.namespace, s.name, s.volume))}
 		if s.record.Spent != "" && s.record.Spent == s.volume {
 			wait.message += usedBefore
 		}

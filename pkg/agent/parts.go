@@ -37,6 +37,7 @@ func newParts(config Config, client, hash *etcd.Client, others *finder, api *kub
 	p := &parts{api: api, etcd: client, metrics: newMetrics(), log: log,
 		news: make(chan struct{}, 1), act: make(chan struct{}, 1), history: make(chan struct{}, 1), promoted: make(chan struct{}, 1)}
 	p.core = newCore(config.DataDir != "", p.history)
+	p.core.namespace = config.PodNamespace
 	p.actor = &actor{core: p.core, etcd: client, hash: hash, log: log.WithName("action"), publish: p.news, finder: others}
 
 	wake, lost := make(chan struct{}, 1), make(chan struct{}, 1)

@@ -36,7 +36,7 @@ func newHandler(c *core, m *metrics, runsEtcd bool) http.Handler {
 		}
 		switch name := c.member(); {
 		case name == "":
-			http.Error(w, "waiting for the EtcdMember of this pod: create it with: kubectl etcdmember adopt", http.StatusServiceUnavailable)
+			http.Error(w, "waiting for the EtcdMember of this pod: create it with: "+adoptCommand(c.namespace).String(), http.StatusServiceUnavailable)
 		case !c.isPublished():
 			http.Error(w, fmt.Sprintf("nothing has been published to EtcdMember %s yet", name), http.StatusServiceUnavailable)
 		case !c.isCurrent(time.Now()):

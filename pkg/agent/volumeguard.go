@@ -9,6 +9,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -22,8 +23,9 @@ const (
 )
 
 // acceptCommand is how a person gives a volume to a member, whatever is on it.
-func acceptCommand(volume string) string {
-	return "kubectl annotate --overwrite etcdmembers.druid.gardener.cloud MEMBER " + v1alpha1.AnnotationAcceptVolume + "=" + volume
+func acceptCommand(namespace, member, volume string) string {
+	return advice.Kubectl("annotate --overwrite etcdmembers.druid.gardener.cloud", member).In(namespace).
+		With("", v1alpha1.AnnotationAcceptVolume+"="+volume).String()
 }
 
 // volumeGuard makes sure that the member runs only on its own volume, by the marker in the volume's record.
@@ -114,7 +116,7 @@ func (g *volumeGuard) compare(expected marker) (compared marker, why string) {
 	}
 	why = "the volume belongs to another member by its marker: " + why
 	if expected.VolumeID != "" {
-		why += "; attach this member's own volume, or accept this one: " + acceptCommand(expected.VolumeID)
+		why += "; attach this member's own volume, or accept this one: " + acceptCommand(g.namespace, g.command.Name, expected.VolumeID)
 	}
 	return expected, why
 }

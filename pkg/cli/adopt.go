@@ -3,9 +3,11 @@ package cli
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"github.com/spf13/cobra"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -79,7 +81,7 @@ first, with etcdctl member remove.`,
 
 func (o *adoptOptions) complete(args []string) (err error) {
 	if len(args) == 0 {
-		return errors.New("no cluster is named; see 'kubectl etcdmember adopt --help'")
+		return fmt.Errorf("no cluster is named; see '%s'", advice.Plugin("adopt --help"))
 	}
 	if o.FieldManager == "" {
 		return errors.New("--field-manager is empty; leave it out or name a manager")

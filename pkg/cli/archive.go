@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/cli-runtime/pkg/printers"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -34,7 +35,7 @@ The old volumes that roll-volumes, replace and restore leave are archives, too. 
   # Take VolumeSnapshots of all members
   kubectl etcdmember archive main`,
 		planSample: "kubectl etcdmember plan archive main",
-		staticPods: "save a snapshot file with 'kubectl etcdmember snapshot --endpoints URL --to FILE'",
+		staticPods: "save a snapshot file with " + advice.Plugin("snapshot --endpoints URL --to FILE").Quoted(),
 		add: func(cmd *cobra.Command, _ *Factory) {
 			cmd.Flags().StringVar(&class, "volume-snapshot-class", "", "VolumeSnapshotClass of the snapshots; default: the one of the storage driver")
 		},
@@ -95,7 +96,7 @@ func (o *archiveOptions) find(ctx context.Context, name string) (model.Archive, 
 	if i := slices.IndexFunc(all, func(a model.Archive) bool { return a.Name == name }); i >= 0 {
 		return all[i], nil
 	}
-	return model.Archive{}, fmt.Errorf("no archive %s%s; see 'kubectl etcdmember archive list -A'", name, o.where())
+	return model.Archive{}, fmt.Errorf("no archive %s%s; see '%s'", name, o.where(), advice.Plugin("archive list -A"))
 }
 
 func exactlyOneArchive(cmd *cobra.Command, args []string) error {

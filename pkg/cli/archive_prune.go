@@ -21,6 +21,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/archives"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
@@ -105,7 +106,7 @@ func (o *archivePruneOptions) inContexts(ctx context.Context, args []string) err
 		if err := one.prune(ctx, args); ctx.Err() != nil {
 			return ctx.Err()
 		} else if err != nil {
-			errs = append(errs, fmt.Errorf("context %s: %w", name, err))
+			errs = append(errs, fmt.Errorf("context %s: %w", name, routedError{err, one.route()}))
 		}
 	}
 	return errors.Join(errs...)
@@ -158,7 +159,7 @@ func (o *archivePruneOptions) selection(ctx context.Context) (due []model.Archiv
 		}
 	}
 	if len(reports) == 0 && (len(all) == 0 || !selector.Empty()) {
-		o.warn("no cluster is selected%s; see 'kubectl etcdmember archive list -A'", o.where())
+		o.warn("no cluster is selected%s; see '%s'", o.where(), advice.Plugin("archive list -A"))
 	}
 	volumes := map[string]model.Archive{}
 	for _, a := range all {
@@ -222,8 +223,8 @@ func (o *archivePruneOptions) run(ctx context.Context) error {
 	}
 	for _, why := range slices.Sorted(maps.Keys(kept)) {
 		first := kept[why][0]
-		fmt.Fprintln(list, printer.Sanitize(fmt.Sprintf("keeps %s: %s (first: %s of %s -n %s)",
-			describeArchives(kept[why]), why, first.Name, first.Cluster.Argument(), first.Cluster.Namespace)))
+		o.tell(list, fmt.Sprintf("keeps %s: %s (first: %s of %s -n %s)",
+			describeArchives(kept[why]), why, first.Name, first.Cluster.Argument(), first.Cluster.Namespace))
 	}
 	o.warnOfNFS(due...)
 	if len(due) == 0 || o.dryRun != kubeapi.DryRunNone {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 
 	"github.com/spf13/cobra"
 
@@ -64,11 +65,11 @@ func (o *archiveVerifyOptions) run(ctx context.Context, name string) error {
 		o.agent, clients.AgentPullSecret = installed.AgentImage, installed.AgentPullSecret
 	}
 	reader := archivepod.New(clients, version.AgentImage())
-	data, err := reader.ReadArchive(ctx, a, o.agent, func(progress string) { fmt.Fprintln(o.ErrOut, printer.Sanitize(progress)) })
+	data, err := reader.ReadArchive(ctx, a, o.agent, func(progress string) { o.tell(o.ErrOut, progress) })
 	if data == nil {
 		return fmt.Errorf("can't verify archive %s: %w", a.Name, err)
 	}
-	if err := errors.Join(err, printer.WriteArchivedData(o.Out, a, data)); err != nil {
+	if err := errors.Join(err, o.tellAll(o.Out, func(w io.Writer) error { return printer.WriteArchivedData(w, a, data) })); err != nil {
 		return err
 	}
 	switch {

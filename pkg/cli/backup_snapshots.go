@@ -16,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/cli-runtime/pkg/printers"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
@@ -76,7 +77,7 @@ func (o *savedOptions) complete(ctx context.Context, args []string, kinds ...loc
 	return nil
 }
 
-var errWhichSnapshot = errors.New("name a cluster, or a file in --from; 'kubectl etcdmember backup list' shows both")
+var errWhichSnapshot = fmt.Errorf("name a cluster, or a file in --from; '%s' shows both", advice.Plugin("backup list"))
 
 // read lists the snapshots, or verifies the newest.
 func (o *savedOptions) read(ctx context.Context, reading snapshotjob.Reading) (found []snapshots.Snapshot, err error) {

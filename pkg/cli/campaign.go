@@ -82,6 +82,7 @@ func (o *campaignOptions) connect() (*campaign.Campaign, error) {
 }
 
 func (o *campaignOptions) print(r document.CampaignResult) error {
+	r = o.routedResult(r)
 	switch {
 	case o.printer != nil:
 		object, err := printer.Object(r)
@@ -165,7 +166,7 @@ func newCampaignDesiredCommand(f *Factory, verb string, desired v1alpha1.TaskDes
 		}
 		changed, err := c.SetDesired(cmd.Context(), desired)
 		for _, t := range changed {
-			fmt.Fprintln(o.ErrOut, printer.Sanitize("namespace "+t.Namespace+": "+taskclient.WhatNext(t.EtcdMemberTask, desired)))
+			fmt.Fprintln(o.ErrOut, printer.Sanitize("namespace "+t.Namespace+": "+o.inContext(t.Context, taskclient.WhatNext(t.EtcdMemberTask, desired))))
 		}
 		if err != nil {
 			return err

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/cli-runtime/pkg/printers"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/campaign"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
@@ -84,12 +85,12 @@ func (o *campaignPlanner) show(ctx context.Context, args []string, output *outpu
 		if err == nil {
 			err = printDocument(to, object, o.Out)
 		}
-		return cmp.Or(err, printer.WriteCampaignPlan(o.ErrOut, p, false))
+		return cmp.Or(err, o.writeCampaignPlan(o.ErrOut, *p, false))
 	case output.is("name"):
 		_, err := fmt.Fprintln(o.Out, p.Metadata.Name)
 		return err
 	}
-	return printer.WriteCampaignPlan(o.Out, p, output.is("wide"))
+	return o.writeCampaignPlan(o.Out, *p, output.is("wide"))
 }
 
 func (o *campaignPlanner) planCampaign(ctx context.Context, args []string) (*document.CampaignPlan, error) {
@@ -167,7 +168,7 @@ func (o *campaignPlanner) selectClusters(ctx context.Context, args []string) (*d
 		return nil, nil, err
 	}
 	if len(rows) == 0 {
-		return nil, nil, fmt.Errorf("no cluster is selected%s; see 'kubectl etcdmember clusters -A'", first.where())
+		return nil, nil, fmt.Errorf("no cluster is selected%s; see '%s'", first.where(), advice.Plugin("clusters -A"))
 	}
 	return p, rows, campaign.Validate(p)
 }

@@ -113,7 +113,7 @@ func (o *campaignRunOptions) run(ctx context.Context) error {
 	}
 	defer cancel()
 	progress := &campaignProgress{statusLine: statusLine{out: o.ErrOut}}
-	o.Show, o.Warn = progress.update, progress.warn
+	o.Show, o.Warn = func(r document.CampaignResult) { progress.update(o.routedResult(r)) }, progress.warn
 	r, err := c.Run(limited, o.RunOptions)
 	progress.clear()
 	var printErr error
@@ -123,7 +123,7 @@ func (o *campaignRunOptions) run(ctx context.Context) error {
 		printErr = o.print(r)
 	}
 	if junit != nil {
-		printErr = errors.Join(printErr, printer.WriteJUnit(junit, r), junit.Sync())
+		printErr = errors.Join(printErr, printer.WriteJUnit(junit, o.routedResult(r)), junit.Sync())
 	}
 	const goOn = "the tasks that exist continue; run the command again to go on"
 	switch {
@@ -145,7 +145,7 @@ func (o *campaignRunOptions) confirm(ctx context.Context) error {
 	shown := *o.plan
 	shown.Clusters = slices.Clone(shown.Clusters)
 	campaign.Complete(&shown, 0)
-	if err := printer.WriteCampaignPlan(o.ErrOut, &shown, false); err != nil {
+	if err := o.writeCampaignPlan(o.ErrOut, shown, false); err != nil {
 		return err
 	}
 	where := "the contexts " + strings.Join(campaign.Contexts(o.plan), ", ")

@@ -52,7 +52,10 @@ func (s *campaignSite) Now() time.Time { return s.command.serverNow() }
 func (s *campaignSite) Tasks(ctx context.Context, namespace, selector string) ([]v1alpha1.EtcdMemberTask, error) {
 	var skipped error
 	tasks, err := s.Select(ctx, namespace, selector, func(err error) { skipped = err })
-	return tasks, errors.Join(err, skipped)
+	if err = errors.Join(err, skipped); err != nil {
+		return tasks, routedError{err, s.command.route()}
+	}
+	return tasks, nil
 }
 
 // read observes a cluster, without a plan. Nil: it is gone, or can't be read.

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/cli-runtime/pkg/printers"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
@@ -116,7 +117,7 @@ func (o *readOptions) warnAll(warnings []string) {
 		o.warn("%s", text)
 	}
 	if more := len(warnings) - maxWarnings; more > 0 {
-		o.warn("%d more; 'kubectl etcdmember doctor' has those of a cluster", more)
+		o.warn("%d more; '%s' has those of a cluster", more, advice.Plugin("doctor"))
 	}
 }
 

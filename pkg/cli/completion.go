@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 )
 
@@ -67,7 +68,7 @@ program, or installs it with --install. This requires kubectl's own completion: 
 
 func (o *completionOptions) complete(args []string) error {
 	if len(args) != 1 {
-		return errors.New("one argument is required: bash, zsh, fish, powershell or kubectl; see 'kubectl etcdmember completion --help'")
+		return fmt.Errorf("one argument is required: bash, zsh, fish, powershell or kubectl; see '%s'", advice.Plugin("completion --help"))
 	}
 	o.shell = args[0]
 	switch {

@@ -7,16 +7,24 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 )
 
-// connection describes how the members were asked, so that commands in advice can do the same.
+// connection describes how the cluster was reached, so that commands in advice can do the same.
 func (o *readOptions) connection() health.Connection {
-	c := health.Connection{CA: o.live.CACert, Cert: o.live.Cert, Key: o.live.Key, User: o.live.user.name}
+	r := o.route()
+	return health.Connection{
+		Kubectl: r.Kubectl, Endpoints: r.Endpoints, Flags: r.Members,
+		CA: o.live.CACert, Cert: o.live.Cert, Key: o.live.Key, User: o.live.user.name,
+	}
+}
+
+// routeToMembers is called after the flags are checked, which rules out a password in them.
+func (o *readOptions) routeToMembers() (r advice.Route) {
 	if len(o.live.urls) > 0 {
-		c.Endpoints = advice.Quote(strings.Join(o.live.urls, ","))
+		r.Endpoints = advice.Quote(strings.Join(o.live.urls, ","))
 	}
 	for _, name := range liveFlags {
-		if o.flags != nil && o.flags.Changed(name) && (name != "member-timeout" || c.Endpoints != "") {
-			c.Flags += " --" + name + " " + advice.Quote(o.flags.Lookup(name).Value.String())
+		if o.flags.Changed(name) && (name != "member-timeout" || r.Endpoints != "") {
+			r.Members += " --" + name + " " + advice.Quote(o.flags.Lookup(name).Value.String())
 		}
 	}
-	return c
+	return r
 }

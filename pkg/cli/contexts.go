@@ -12,6 +12,8 @@ import (
 
 	"github.com/spf13/pflag"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 )
 
 // contextTimeout is the default of --request-timeout among several contexts, so that one that does not answer holds up no other.
@@ -53,7 +55,7 @@ func (c *contextsFlag) names(f *Factory) ([]string, error) {
 			}
 		}
 		if !found {
-			return nil, fmt.Errorf("--contexts: no context of the kubeconfig matches %q; see 'kubectl config get-contexts'", pattern)
+			return nil, fmt.Errorf("--contexts: no context of the kubeconfig matches %q; see '%s'", pattern, advice.Kubectl("config get-contexts"))
 		}
 	}
 	return slices.Sorted(maps.Keys(selected)), nil
@@ -63,7 +65,7 @@ func (c *contextsFlag) names(f *Factory) ([]string, error) {
 func (f *Factory) forContexts(names []string) map[string]*Factory {
 	factories, errOut := map[string]*Factory{}, &lockedWriter{w: f.ErrOut}
 	for _, name := range names {
-		one := &Factory{IOStreams: f.IOStreams, Config: f.Config, Now: f.Now, PKI: f.PKI, manyClusters: true}
+		one := &Factory{IOStreams: f.IOStreams, Config: f.Config, Now: f.Now, PKI: f.PKI, ownKubeconfig: f.ownKubeconfig, manyClusters: true}
 		one.ErrOut, factories[name] = errOut, one
 		if name == "" {
 			continue

@@ -52,7 +52,7 @@ schedule at which a member is above both thresholds. With --schedule and --endpo
   # Each night, the members that are worth it
   kubectl etcdmember defrag main --schedule '0 3 * * *' --minimum-free 45% --minimum-size 100Mi`,
 		planSample: "kubectl etcdmember plan defrag main",
-		staticPods: "run 'kubectl etcdmember defrag' for this cluster alone",
+		staticPods: "run 'defrag' for this cluster alone",
 		local:      true,
 		adjust: func(c *model.Cluster, t *v1alpha1.EtcdMemberTask) {
 			// Each second of waiting would be one of an outage.

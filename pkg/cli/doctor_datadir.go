@@ -78,26 +78,23 @@ func (o *doctorOptions) runDataDir(cmd *cobra.Command, args []string) error {
 }
 
 func (f *dataFlags) rescueCommand(d *rescue.Data, p *rescue.Plan) string {
-	command := "kubectl etcdmember rescue " + advice.Quote(f.Data)
-	if f.WAL != "" {
-		command += " --wal-dir " + advice.Quote(f.WAL)
-	}
+	command := advice.Plugin("rescue", f.Data).Flag("--wal-dir", f.WAL)
 	if f.Snapshot != "" { // also one that is not the base has a say in the choice
-		command += " --base " + advice.Quote(f.Snapshot)
+		command = command.With("--base", f.Snapshot)
 		if f.Trusted {
-			command += " --trust-base"
+			command = command.With("--trust-base")
 		}
 	}
 	if p.Base.Method == rescue.Salvaged {
-		command += " --salvage"
+		command = command.With("--salvage")
 	}
 	if len(p.Losses) > 0 {
-		command += " --allow-data-loss"
+		command = command.With("--allow-data-loss")
 	}
 	if failure.IsRefused(d.CheckTarget("rescued.db")) { // the working directory is among the data
-		return command + " --to ~/rescued.db"
+		return command.With("--to ~/rescued.db").String()
 	}
-	return command + " --to rescued.db"
+	return command.With("--to rescued.db").String()
 }
 
 func (o *doctorOptions) writeDataDir(r *dataReport) error {
@@ -106,7 +103,7 @@ func (o *doctorOptions) writeDataDir(r *dataReport) error {
 	case r.Intact && r.DiskFull:
 		verdict = "the disk was full: free space and start etcd. It needs at least 128 MB, and all files in the directory. The data is intact" + asFarAsChecked(r.Unchecked)
 	case r.Intact:
-		verdict = "the data is intact" + asFarAsChecked(r.Unchecked) + ". If etcd does not start, give its log to 'kubectl etcdmember doctor -f'"
+		verdict = "the data is intact" + asFarAsChecked(r.Unchecked) + ". If etcd does not start, give its log to " + advice.Plugin("doctor -f FILE").Quoted()
 	case r.NoStart != "":
 		verdict = "etcd can't start: " + r.NoStart
 	case r.Databases[0].State == rescue.Unknown:

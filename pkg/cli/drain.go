@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -89,7 +90,8 @@ func (o *readOptions) findUnrecognized(set *source.Set, clusters []model.Cluster
 	for _, s := range found {
 		next := "find out whether it may be stopped"
 		if s.StatefulSet != "" {
-			next = fmt.Sprintf("if it does, name its StatefulSet: kubectl etcdmember doctor sts/%s --drain %s", s.StatefulSet, o.drain)
+			// The namespace of the pod would hide the other clusters on this node.
+			next = fmt.Sprintf("if it does, name its StatefulSet: %s", advice.Plugin("doctor", "sts/"+s.StatefulSet).With("--drain", o.drain).In(o.namespace).Via(o.route()))
 		}
 		text := fmt.Sprintf("pod %s in namespace %s may run etcd: %s", s.Pod, s.Namespace, next)
 		if o.namespace == "" || o.namespace == s.Namespace {

@@ -61,6 +61,7 @@ func (o *readOptions) completeEndpoints() error {
 		return err
 	}
 	o.live.disks = local.Disks{}
+	o.toMembers = o.routeToMembers()
 	o.live.direct = live.NewEndpoints(live.Options{
 		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", TLS: given, User: user, Hash: o.live.Hash, Details: o.live.details,
 	})

@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/docs/change"
 	"github.com/etcdmember/kubectl-etcdmember/docs/findings"
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
@@ -103,7 +104,7 @@ func explain(name, index string) (page string, err error) {
 		if like := slices.DeleteFunc(names, func(n string) bool { return wanted == "" || !strings.Contains(strings.ToLower(n), wanted) }); len(like) > 0 {
 			suggestion = "did you mean " + strings.Join(like, " or ") + "? "
 		}
-		return "", fmt.Errorf("there is no finding or reason %q; %s'kubectl etcdmember explain' lists all findings", name, suggestion)
+		return "", fmt.Errorf("there is no finding or reason %q; %s'%s' lists all findings", name, suggestion, advice.Plugin("explain"))
 	}
 	if name = names[i]; slices.Contains(findingCodes(), name) {
 		page, err = pageOfFinding(name, index)

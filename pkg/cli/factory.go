@@ -11,6 +11,7 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/rest"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
 )
 
@@ -25,6 +26,10 @@ type Factory struct {
 	PKI NodePKI
 
 	clock serverClock
+	// ownKubeconfig is the one that the program has set as the default, which no command needs to name.
+	ownKubeconfig string
+	// toMembers is the part of the route that leads to the members, once its flags are checked.
+	toMembers advice.Route
 	// manyClusters lifts the client's rate limit. Commands for many clusters limit how many they read at once instead.
 	manyClusters bool
 }

@@ -79,7 +79,7 @@ func (f *fleet) read(ctx context.Context) (rows []printer.ClusterRow, warnings [
 			if c.name != "" {
 				text = "context " + c.name + ": " + text
 			}
-			warnings = append(warnings, text)
+			warnings = append(warnings, c.route().Message(text))
 		}
 		for j := range selected {
 			rows = append(rows, printer.ClusterRow{Context: c.name, Report: &selected[j]})

@@ -4,12 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"time"
 
 	"github.com/spf13/pflag"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
@@ -82,13 +84,13 @@ func (o *followOptions) follow(ctx context.Context, f *Factory, client dynamic.I
 		w.finish()
 		return t, nil
 	case ctx.Err() != nil:
-		fmt.Fprintln(f.ErrOut, printer.Sanitize(fmt.Sprintf("interrupted; task/%s %s", t.Name, whatFollows(t))))
+		f.tell(f.ErrOut, fmt.Sprintf("interrupted; task/%s %s", t.Name, whatFollows(t)))
 		return t, ctx.Err()
 	case limited.Err() != nil:
 		err = failure.Timeoutf("task/%s is %s after %s, and %s", t.Name, describeUnfinished(seen), o.timeout, whatFollows(t))
 		if w.watch.warned && task.Attended(t) && !t.Status.Phase.Finished() {
-			err = failure.Timeoutf("task/%s is %s after %s, and waits for a controller. Follow it: kubectl etcdmember rollout status task/%[1]s -n %[4]s",
-				t.Name, describeUnfinished(seen), o.timeout, t.Namespace)
+			err = failure.Timeoutf("task/%s is %s after %s, and waits for a controller. Follow it: %s",
+				t.Name, describeUnfinished(seen), o.timeout, advice.Plugin("rollout status").ForTask(t.Namespace, t.Name))
 		}
 		if *r.flags.OutputFormat != "" {
 			err = errors.Join(printTask(f, r, t), err)
@@ -108,15 +110,17 @@ func describeUnfinished(t *v1alpha1.EtcdMemberTask) string {
 
 // whatFollows describes what an unfinished task will do after this command has ended, and the commands for it.
 func whatFollows(t *v1alpha1.EtcdMemberTask) string {
-	argument := fmt.Sprintf("task/%s -n %s", t.Name, t.Namespace)
-	follow := "Follow it: kubectl etcdmember rollout status " + argument
+	rollout := func(words string) string {
+		return advice.Plugin("rollout").With(words).ForTask(t.Namespace, t.Name).String()
+	}
+	follow := "Follow it: " + rollout("status")
 	becomes, verb := "continues", "pause"
 	switch {
 	case t.Status.Phase.Finished():
 		return "has ended meanwhile: " + task.PhaseLine(t)
 	case t.Spec.Desired == v1alpha1.DesiredAborted: // can't be changed back
 		if t.Status.Phase == v1alpha1.TaskWaiting && t.Status.ObservedGeneration == t.Generation && !ptr.Deref(t.Spec.Force, false) {
-			follow += "; end it without waiting: kubectl etcdmember rollout abort --force " + argument
+			follow += "; end it without waiting: " + rollout("abort --force")
 		}
 		return "is being aborted. " + follow
 	case t.Spec.Desired == v1alpha1.DesiredPaused && t.Status.Phase == v1alpha1.TaskPaused:
@@ -129,7 +133,7 @@ func whatFollows(t *v1alpha1.EtcdMemberTask) string {
 	if !task.Attended(t) {
 		becomes = "waits for a controller"
 	}
-	return fmt.Sprintf("%s. %s; %s or abort it: kubectl etcdmember rollout %s|abort %s", becomes, follow, verb, verb, argument)
+	return fmt.Sprintf("%s. %s; %s it: %s; or abort it: %s", becomes, follow, verb, rollout(verb), rollout("abort"))
 }
 
 // endError returns the error for a finished task, or nil if it has succeeded.
@@ -147,7 +151,7 @@ func endError(t *v1alpha1.EtcdMemberTask) error {
 // printTask prints the result of a task, or the object if -o is set.
 func printTask(f *Factory, r *results, t *v1alpha1.EtcdMemberTask) error {
 	if *r.flags.OutputFormat == "" {
-		return printer.WriteTask(f.Out, t, f.Now())
+		return f.tellAll(f.Out, func(w io.Writer) error { return printer.WriteTask(w, t, f.Now()) })
 	}
 	obj, err := taskclient.Object(t)
 	if err != nil {

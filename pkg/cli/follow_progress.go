@@ -16,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -98,8 +99,8 @@ func (w *taskFollower) read(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v
 	case ctx.Err() != nil, err != nil && limited && !time.Now().Before(deadline): // the client checks the deadline itself, and may be first
 		return t, nil
 	case apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err), err == nil && obj.GetUID() != t.UID: // a 404 from a gateway is no answer
-		return nil, fmt.Errorf("task/%s in namespace %s was deleted; check the cluster: kubectl etcdmember status %s -n %s --live",
-			t.Name, t.Namespace, task.Key(t).Argument(), t.Namespace)
+		return nil, fmt.Errorf("task/%s in namespace %s was deleted; check the cluster: %s",
+			t.Name, t.Namespace, advice.Plugin("status").For(task.Key(t)).With("--live"))
 	case refused && w.Now().Sub(w.permitted) > refusedFor:
 		return nil, kubeapi.Explain(err, "follow task/%s in namespace %s", t.Name, t.Namespace)
 	case err != nil:
@@ -121,7 +122,7 @@ func (w *taskFollower) fail(message string) {
 }
 
 func (w *taskFollower) printf(format string, a ...any) {
-	fmt.Fprintln(w.ErrOut, printer.Sanitize(fmt.Sprintf(format, a...)))
+	w.tell(w.ErrOut, fmt.Sprintf(format, a...))
 }
 
 // printProgress prints what has changed.
@@ -211,6 +212,11 @@ const (
 // page draws the task over the previous page.
 func (w *taskFollower) page(t *v1alpha1.EtcdMemberTask) {
 	width, height := terminalSize(w.ErrOut)
+	t, route := t.DeepCopy(), w.route()
+	t.Status.Message = route.Message(t.Status.Message)
+	for i, c := range t.Status.Conditions {
+		t.Status.Conditions[i].Message = route.Message(c.Message)
+	}
 	text := printer.TaskPage(t, w.Now(), width)
 	if w.failure != "" {
 		text += printer.Break("NOT CURRENT: "+printer.Sanitize(w.failure), width) + "\n"

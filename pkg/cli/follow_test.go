@@ -246,10 +246,10 @@ func TestWhatFollows(t *testing.T) {
 		phase   v1alpha1.TaskPhase
 		want    string
 	}{
-		{v1alpha1.DesiredRun, v1alpha1.TaskRunning, "continues" + follow + "; pause or abort it: kubectl etcdmember rollout pause|abort task/roll -n ns"},
-		{v1alpha1.DesiredPaused, v1alpha1.TaskPaused, "waits until it is resumed" + follow + "; resume or abort it: kubectl etcdmember rollout resume|abort task/roll -n ns"},
-		{v1alpha1.DesiredPaused, v1alpha1.TaskWaiting, "continues" + follow + "; resume or abort it: kubectl etcdmember rollout resume|abort task/roll -n ns"},
-		{v1alpha1.DesiredRun, v1alpha1.TaskPaused, "continues" + follow + "; pause or abort it: kubectl etcdmember rollout pause|abort task/roll -n ns"},
+		{v1alpha1.DesiredRun, v1alpha1.TaskRunning, "continues" + follow + "; pause it: kubectl etcdmember rollout pause task/roll -n ns; or abort it: kubectl etcdmember rollout abort task/roll -n ns"},
+		{v1alpha1.DesiredPaused, v1alpha1.TaskPaused, "waits until it is resumed" + follow + "; resume it: kubectl etcdmember rollout resume task/roll -n ns; or abort it: kubectl etcdmember rollout abort task/roll -n ns"},
+		{v1alpha1.DesiredPaused, v1alpha1.TaskWaiting, "continues" + follow + "; resume it: kubectl etcdmember rollout resume task/roll -n ns; or abort it: kubectl etcdmember rollout abort task/roll -n ns"},
+		{v1alpha1.DesiredRun, v1alpha1.TaskPaused, "continues" + follow + "; pause it: kubectl etcdmember rollout pause task/roll -n ns; or abort it: kubectl etcdmember rollout abort task/roll -n ns"},
 		{v1alpha1.DesiredAborted, v1alpha1.TaskPaused, "is being aborted" + follow},
 	} {
 		task := followed()
@@ -303,7 +303,7 @@ func TestGivingUpBeforeConfirmation(t *testing.T) {
 func TestWhatFollowsUnconfirmed(t *testing.T) {
 	waiting := followed()
 	waiting.Status.Reason = v1alpha1.TaskReasonFinishNotConfirmed
-	if got := whatFollows(waiting); !strings.HasPrefix(got, "waits until it is confirmed") || !strings.Contains(got, "rollout finish|abort task/roll") {
+	if got := whatFollows(waiting); !strings.HasPrefix(got, "waits until it is confirmed") || !strings.Contains(got, "rollout finish task/roll") {
 		t.Error(got)
 	}
 }

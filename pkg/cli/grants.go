@@ -124,7 +124,7 @@ func (o *readOptions) warnOfLacks(lacks []lack) {
 		if len(l.Commands) > 0 {
 			how = "A task's command allows that with --grant. Or have an administrator run:\n  " + strings.Join(l.Commands, "\n  ")
 		}
-		fmt.Fprintf(o.ErrOut, "warning: %s. %s\n", printer.Sanitize(l.Lack), printer.SanitizeMultiline(how))
+		fmt.Fprintf(o.ErrOut, "warning: %s. %s\n", printer.Sanitize(l.Lack), printer.SanitizeMultiline(o.route().Message(how)))
 	}
 }
 

@@ -103,6 +103,7 @@ func (o *readOptions) completeLive() error {
 	if err != nil {
 		return err
 	}
+	o.toMembers = o.routeToMembers()
 	o.live.querier, err = live.New(cfg, live.Options{
 		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", Suggest: true,
 		TLS: given, User: user, Hash: o.live.Hash, Details: o.live.details, InCluster: o.live.InCluster, NodeTLS: o.PKI.read,

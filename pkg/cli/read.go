@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -216,7 +217,9 @@ func (o *readOptions) read(ctx context.Context) ([]health.Report, error) {
 		o.addController(ctx, clusters, &judgement)
 	}
 	var reports []health.Report
+	route := o.route()
 	for i := range clusters {
+		addRoute(&clusters[i], route)
 		r := health.Judge(clusters[i], o.judgementOf(clusters[i].Key, judgement))
 		clusters[i].Members = nil // the report has them
 		// The verdict above considers all members. The selector only hides some of them.
@@ -282,8 +285,8 @@ func (o *readOptions) set(ctx context.Context) (*source.Set, health.Options, err
 		Causes: true, Logs: o.withLogs, Snapshots: true, Now: o.serverNow, Discover: o.discovers(), Others: o.drain != "", Hibernated: o.hibernated,
 	})
 	if kubeapi.Unreachable(err) {
-		return nil, health.Options{}, fmt.Errorf("%w%s; if it is down because of its etcd, ask that: kubectl etcdmember status --endpoints https://HOST:2379",
-			err, kubeapi.Hint(err))
+		return nil, health.Options{}, fmt.Errorf("%w%s; if it is down because of its etcd, ask that: %s",
+			err, kubeapi.Hint(err), advice.Plugin("status --endpoints https://HOST:2379"))
 	}
 	if err != nil {
 		return nil, health.Options{}, fmt.Errorf("%w%s", err, kubeapi.Hint(err))
@@ -300,7 +303,7 @@ func (o *readOptions) set(ctx context.Context) (*source.Set, health.Options, err
 }
 
 func (o *readOptions) warn(format string, a ...any) {
-	fmt.Fprintf(o.ErrOut, "warning: %s\n", printer.Sanitize(fmt.Sprintf(format, a...)))
+	o.tell(o.ErrOut, "warning: "+fmt.Sprintf(format, a...))
 }
 
 // interruptible returns a reader that fails when the context ends, even if the underlying reader blocks.

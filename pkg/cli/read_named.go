@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -126,7 +127,7 @@ func (o *readOptions) missing() error {
 			continue
 		}
 		if of, ok := o.members[a.name]; ok && a.kind == "" {
-			return fmt.Errorf("%s is a member of %s, not a cluster; use 'kubectl etcdmember describe %s'", a.name, of.Argument(), a.name)
+			return fmt.Errorf("%s is a member of %s, not a cluster; use '%s'", a.name, of.Argument(), advice.Plugin("describe", a.name).In(of.Namespace))
 		}
 		if err := o.listError(a.kind); err != nil {
 			return fmt.Errorf("can't check whether etcd cluster %s exists%s: %w%s",
@@ -145,7 +146,7 @@ func (o *readOptions) missing() error {
 	if len(o.Files) > 0 {
 		return fmt.Errorf("%s: no Etcd, EtcdMember or StatefulSet has that name", what)
 	}
-	return fmt.Errorf("%s: no Etcd, EtcdMember or StatefulSet has that name; see 'kubectl get etcds,statefulsets'", what)
+	return fmt.Errorf("%s: no Etcd, EtcdMember or StatefulSet has that name; see '%s'", what, advice.Kubectl("get etcds,statefulsets").In(o.namespace))
 }
 
 // exist returns an error unless a cluster of each name exists.
@@ -203,7 +204,7 @@ func (o *readOptions) findMember(reports []health.Report, name string) (health.R
 		return report, member, nil
 	case 0:
 		if kind, cluster, err := parseClusterArg(name); err == nil && slices.ContainsFunc(o.found, clusterArg{kind, cluster}.matches) {
-			return report, member, fmt.Errorf("%s is a cluster, not a member; use 'kubectl etcdmember status %s'", name, name)
+			return report, member, fmt.Errorf("%s is a cluster, not a member; use '%s'", name, advice.Plugin("status", name).In(o.namespace))
 		}
 		if err := o.listError(""); err != nil {
 			return report, member, fmt.Errorf("can't check whether member %s exists%s: %w%s", name, o.where(), err, kubeapi.Hint(err))

@@ -35,7 +35,7 @@ node.kubernetes.io/out-of-service or --fenced MEMBER.`,
   # Its node is switched off for good
   kubectl etcdmember replace main-1 --fenced main-1`,
 		planSample: "kubectl etcdmember plan replace main-1",
-		staticPods: "'kubectl etcdmember doctor' prints the steps by hand for a member that is damaged, or whose node is dead",
+		staticPods: "'doctor' prints the steps by hand for a member that is damaged, or whose node is dead",
 		add: func(cmd *cobra.Command, _ *Factory) {
 			soak.add(cmd.Flags())
 			cmd.Flags().StringVar(&fenced, "fenced", "", fencedUsage+"; without a name it is the member to replace")

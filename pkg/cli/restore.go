@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net"
 	"os"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -16,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
@@ -250,8 +250,7 @@ func (o *restoreOptions) run(ctx context.Context) error {
 		return errors.Join(printTask(o.Factory, o.results, t), endError(t))
 	}
 	// On a terminal the progress, which has the message, is gone. The end of the message names the command for a task that no command follows.
-	found, _, _ := strings.Cut(t.Status.Message, ". To ")
-	fmt.Fprintln(o.ErrOut, printer.Sanitize(found))
+	o.tell(o.ErrOut, advice.WithoutLastStep(t.Status.Message))
 	if o.planOnly {
 		if err := o.abortAndWait(ctx, t); err != nil || *o.results.flags.OutputFormat == "" {
 			return err
@@ -270,7 +269,7 @@ func (o *restoreOptions) run(ctx context.Context) error {
 	confirmed, err := o.tasks().Finish(ctx, t)
 	if err != nil {
 		if ctx.Err() != nil {
-			o.results.Printf("interrupted; task/%s may have been confirmed: see 'kubectl etcdmember rollout status task/%[1]s -n %s'", t.Name, t.Namespace)
+			o.results.Printf("interrupted; task/%s may have been confirmed: see '%s'", t.Name, advice.Plugin("rollout status").ForTask(t.Namespace, t.Name).Via(o.route()))
 		}
 		return err
 	}

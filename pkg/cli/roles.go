@@ -10,6 +10,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -29,15 +30,15 @@ func (o *taskCommand) withRoles(ctx context.Context, err error, t *v1alpha1.Etcd
 	}
 	var commands []string
 	if o.server.Lacks(ctx, v1alpha1.EtcdMemberTaskResource.Resource) {
-		commands = append(commands, "kubectl etcdmember install")
+		commands = append(commands, advice.Plugin("install").String())
 	}
 	user := "USER"
 	if m := forbiddenUser.FindStringSubmatch(err.Error()); m != nil {
 		user = m[1]
 	}
 	for _, role := range o.missingRoles(ctx, t) {
-		commands = append(commands, fmt.Sprintf("kubectl create rolebinding %s-%s -n %s --clusterrole=%[1]s --user=%[4]s",
-			role, strings.Trim(notInName.ReplaceAllString(strings.ToLower(user), "-"), "-"), t.Namespace, user))
+		name := role + "-" + strings.Trim(notInName.ReplaceAllString(strings.ToLower(user), "-"), "-")
+		commands = append(commands, advice.Kubectl("create rolebinding", name).In(t.Namespace).With("", "--clusterrole="+role, "--user="+user).String())
 	}
 	if len(commands) == 0 {
 		return err

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 
 	"github.com/spf13/cobra"
@@ -95,7 +96,7 @@ func (o *desiredOptions) run(ctx context.Context, arg taskArg) error {
 	if o.dryRun != kubeapi.DryRunNone {
 		return errors.Join(o.results.Changed(obj, o.verb), o.results.flush())
 	}
-	fmt.Fprintln(o.ErrOut, printer.Sanitize(taskclient.WhatNext(t, o.desired)))
+	o.tell(o.ErrOut, taskclient.WhatNext(t, o.desired))
 	if o.wait && !t.Status.Phase.Finished() {
 		if t, err = o.follow(ctx, o.Factory, o.client, o.results, t, o.reached); err != nil {
 			return err
@@ -111,8 +112,8 @@ func (o *desiredOptions) run(ctx context.Context, arg taskArg) error {
 	}
 	if t.Status.Phase.Finished() && (!wasFinished || o.force) {
 		// The message says which member is not as it was.
-		fmt.Fprintln(o.ErrOut, printer.Sanitize(t.Status.Message))
-		printer.WriteLeft(o.ErrOut, t)
+		o.tell(o.ErrOut, t.Status.Message)
+		_ = o.tellAll(o.ErrOut, func(w io.Writer) error { printer.WriteLeft(w, t); return nil })
 	}
 	return errors.Join(o.results.Changed(obj, o.verb), o.results.flush())
 }

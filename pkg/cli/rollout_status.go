@@ -3,11 +3,8 @@ package cli
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	"github.com/spf13/cobra"
-
-	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
 type rolloutStatusOptions struct {
@@ -70,7 +67,7 @@ func (o *rolloutStatusOptions) run(ctx context.Context) error {
 		return errors.Join(err, endError(t))
 	}
 	if warning := controllerWarning(o.findController(ctx), t); warning != "" {
-		fmt.Fprintln(o.ErrOut, "warning: "+printer.Sanitize(warning))
+		o.tell(o.ErrOut, "warning: "+warning)
 	}
 	return err
 }

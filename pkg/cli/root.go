@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/cli-runtime/pkg/printers"
 	"k8s.io/klog/v2"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
@@ -49,6 +50,7 @@ one safe step at a time, and manage EtcdMembers, in which members publish their 
 		}
 		return fmt.Errorf("%w; see '%s --help'", err, cmd.CommandPath())
 	})
+	f.ownKubeconfig = ptr.Deref(f.Config.KubeConfig, "")
 	f.Config.AddFlags(cmd.PersistentFlags())
 	completeConfigFlags(cmd, f)
 	logging := flagSet()
@@ -135,7 +137,7 @@ func Main(ctx context.Context, f *Factory, args []string) int {
 	}
 	var e *CodeError
 	if err != nil && !(errors.As(err, &e) && e.Err == nil) {
-		fmt.Fprintf(f.ErrOut, "error: %s\n", printer.SanitizeMultiline(err.Error()))
+		fmt.Fprintf(f.ErrOut, "error: %s\n", printer.SanitizeMultiline(f.route().Message(err.Error())))
 	}
 	return exitCode(err)
 }

@@ -9,11 +9,11 @@ import (
 	"io/fs"
 	"os"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
@@ -105,7 +105,7 @@ func (o *snapshotOptions) complete(args []string) (err error) {
 	}
 	switch {
 	case len(args) == 0 && !o.flags.Changed("endpoints"):
-		return errors.New("name a cluster; see 'kubectl etcdmember snapshot --help'")
+		return fmt.Errorf("name a cluster; see '%s'", advice.Plugin("snapshot --help"))
 	case len(args) > 1:
 		return fmt.Errorf("snapshot takes one cluster, not %d arguments", len(args))
 	case o.to.Kind == location.Backup:
@@ -193,11 +193,11 @@ func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member
 
 // fromSoundMember calls save for the best member, and for the next while it returns errDamaged. It returns the member whose snapshot was saved.
 func (o *readOptions) fromSoundMember(ctx context.Context, c *model.Cluster, member string, save func(*model.Member, *etcd.Client) error) (*model.Member, error) {
-	see := "kubectl etcdmember doctor " + c.Key.Argument() + " --live -n " + c.Key.Namespace
+	see := advice.Plugin("doctor", c.Key.Argument()).With("--live").In(c.Key.Namespace)
 	if o.flags.Changed("endpoints") {
-		see = "kubectl etcdmember doctor --endpoints " + strings.Join(o.live.Endpoints, ",")
+		see = advice.Plugin("doctor").ToMembers(o.route())
 	}
-	m, err := snapshotsource.ChooseMember(c, member, see)
+	m, err := snapshotsource.ChooseMember(c, member, see.String())
 	if err != nil {
 		return nil, err
 	}
@@ -210,7 +210,7 @@ func (o *readOptions) fromSoundMember(ctx context.Context, c *model.Cluster, mem
 		rest := *c
 		rest.Members = slices.DeleteFunc(slices.Clone(c.Members), func(other model.Member) bool { return other.Name == m.Name })
 		// A member without a quorum may have older data, so it does not take the place of one that serves.
-		if next, none := snapshotsource.ChooseMember(&rest, member, see); none == nil && next.Live.Value.Serves {
+		if next, none := snapshotsource.ChooseMember(&rest, member, see.String()); none == nil && next.Live.Value.Serves {
 			o.warn("%s: %v; trying %s", m.Name, err, next.Name)
 			return o.fromSoundMember(ctx, &rest, member, save)
 		}

@@ -8,6 +8,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
@@ -31,8 +32,8 @@ func (o *snapshotOptions) completeBucket() error {
 		return errors.New("--schedule and --s3-secret need Kubernetes, and do not work with --endpoints: " +
 			"set the credentials in variables, and let cron or a systemd timer run this command with --keep")
 	case scheduled && o.s3.Secret == "" && !o.s3.Instance:
-		return errors.New("a CronJob needs its credentials in a Secret, which --s3-secret NAME names: kubectl create secret generic NAME " +
-			"--from-env-file=FILE, with lines for " + location.EnvKeyID + " and " + location.EnvSecretKey)
+		return errors.New("a CronJob needs its credentials in a Secret, which --s3-secret NAME names: " +
+			advice.Kubectl("create secret generic NAME --from-env-file=FILE").In(*o.Config.Namespace).String() + ", with lines for " + location.EnvKeyID + " and " + location.EnvSecretKey)
 	}
 	return nil
 }
@@ -83,7 +84,7 @@ func (o *snapshotOptions) upload(ctx context.Context, c *model.Cluster) (err err
 func (o *snapshotOptions) useBucket(ctx context.Context, jobs *snapshotjob.Client, c *model.Cluster, s *snapshotjob.Snapshots) error {
 	if c.Unmanaged == model.StaticPods && c.Access.TLS && c.Access.CASecret == "" {
 		return failure.Refusef("the certificates of %s are files on its nodes, which a Job does not get: on one of them, let cron or a systemd timer run "+
-			"'kubectl etcdmember snapshot --endpoints https://127.0.0.1:2379 --to %s --keep N'", c.Key.Argument(), o.to)
+			"'%s'", c.Key.Argument(), advice.Plugin("snapshot --endpoints https://127.0.0.1:2379 --to", o.to.String()).With("--keep N").OnNode())
 	}
 	s.Bucket, s.S3, s.Origin = o.to, o.s3.S3, jobs.Origin(ctx, c.Key.Namespace)
 	getenv, err := o.s3.variables(ctx, o.Factory)

@@ -19,6 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
@@ -164,8 +165,8 @@ func endpointsForPods(c *model.Cluster) ([]string, error) {
 		return nil, fmt.Errorf("can't read the members' URLs: %w", err)
 	}
 	if len(endpoints) == 0 {
-		return nil, fmt.Errorf("no member of %s answers with a client URL that other pods can reach: see 'kubectl etcdmember doctor %s --live -n %s'",
-			c.Key.Argument(), c.Key.Argument(), c.Key.Namespace)
+		return nil, fmt.Errorf("no member of %s answers with a client URL that other pods can reach: see '%s'",
+			c.Key.Argument(), advice.Plugin("doctor", c.Key.Argument()).With("--live").In(c.Key.Namespace))
 	}
 	return endpoints, nil
 }
@@ -267,7 +268,7 @@ func (f *Factory) awaitJob(ctx context.Context, jobs *snapshotjob.Client, job *u
 			return outcome, nil
 		case outcome.Message != "" && outcome.Message != told:
 			told = outcome.Message
-			fmt.Fprintln(f.ErrOut, printer.Sanitize("waiting: "+told))
+			f.tell(f.ErrOut, "waiting: "+told)
 		}
 		select {
 		case <-ctx.Done():
@@ -279,7 +280,7 @@ func (f *Factory) awaitJob(ctx context.Context, jobs *snapshotjob.Client, job *u
 // whyFailed is the error of a Job's pod.
 func whyFailed(outcome worker.Outcome) string {
 	if strings.Contains(outcome.Message, "unknown flag") || strings.Contains(outcome.Message, "unknown command") {
-		return "the agent's image is older than this plugin: upgrade it with 'kubectl etcdmember install', or set --agent-image"
+		return "the agent's image is older than this plugin: upgrade it with " + advice.Plugin("install").Quoted() + ", or set --agent-image"
 	}
 	return strings.TrimPrefix(outcome.Message[strings.LastIndexByte(outcome.Message, '\n')+1:], "error: ")
 }

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/cli-runtime/pkg/printers"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
@@ -171,7 +172,8 @@ func (o *statusOptions) print(w io.Writer, reports []health.Report) error {
 		if o.missing() == nil {
 			fmt.Fprintln(o.ErrOut, o.nothing())
 			if o.server != nil && len(o.found) == 0 {
-				fmt.Fprintln(o.ErrOut, "note: name a StatefulSet if its containers do not show that it runs etcd: kubectl etcdmember status sts/NAME --live")
+				fmt.Fprintln(o.ErrOut, "note: name a StatefulSet if its containers do not show that it runs etcd: "+
+					advice.Plugin("status sts/NAME --live").In(o.namespace).Via(o.route()).String())
 			}
 		}
 		return nil

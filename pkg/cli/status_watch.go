@@ -137,9 +137,9 @@ func (w *watcher) failed(err error) error {
 func (w *watcher) page(failure string) error {
 	var text strings.Builder
 	if failure != "" && len(w.shown) > 0 {
-		fmt.Fprintf(&text, "NOT CURRENT, as of %s: %s\n", w.shown[0].At.Format(time.TimeOnly), printer.Sanitize(failure))
+		fmt.Fprintf(&text, "NOT CURRENT, as of %s: %s\n", w.shown[0].At.Format(time.TimeOnly), printer.Sanitize(w.route().Message(failure)))
 	} else if failure != "" {
-		fmt.Fprintf(&text, "NOT CURRENT: %s\n", printer.Sanitize(failure))
+		fmt.Fprintf(&text, "NOT CURRENT: %s\n", printer.Sanitize(w.route().Message(failure)))
 	} else if len(w.shown) == 0 {
 		fmt.Fprintln(&text, w.nothing())
 	}
@@ -150,7 +150,7 @@ func (w *watcher) page(failure string) error {
 		fmt.Fprintln(&text)
 	}
 	for _, warning := range w.warned {
-		fmt.Fprintf(&text, "warning: %s\n", printer.Sanitize(warning))
+		fmt.Fprintf(&text, "warning: %s\n", printer.Sanitize(w.route().Message(warning)))
 	}
 	return redrawScreen(w.Out, text.String())
 }

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
@@ -76,7 +77,7 @@ func newTaskCommand(f *Factory, kind *taskType) *cobra.Command {
 	o.results.addFlags(cmd)
 	fs.Lookup("output").Usage += " With wide, a terminal shows each step of the plan."
 	fs.StringVar(&o.planFile, "plan", "",
-		fmt.Sprintf("carry out exactly the plan in this file, written by 'kubectl etcdmember plan %s -o yaml'; '-' reads standard input", name))
+		fmt.Sprintf("carry out exactly the plan in this file, written by '%s'; '-' reads standard input", advice.Plugin("plan", name).With("-o yaml")))
 	fs.StringVar(&o.fieldManager, "field-manager", v1alpha1.FieldManagerCLI, "name of the manager used to track field ownership")
 	fs.BoolVarP(&o.yes, "yes", "y", false, "don't ask for confirmation")
 	fs.BoolVar(&o.grant, "grant", false, grantUsage)
@@ -137,7 +138,7 @@ func (o *taskCommand) completePlan(ctx context.Context, args []string) error {
 	}
 	typ, _ := task.TypeOf(p.Task.Spec.Config)
 	if typ = cmp.Or(typ, task.Type(p.Type)); typ != o.kind.typ {
-		return fmt.Errorf("%s is a plan to %s a cluster; use 'kubectl etcdmember %s --plan'", o.planFile, typ.Does(), typ.Command())
+		return fmt.Errorf("%s is a plan to %s a cluster; use '%s'", o.planFile, typ.Does(), advice.Plugin(typ.Command()).With("--plan", o.planFile))
 	}
 	key := task.Key(p.Task)
 	switch {
@@ -197,7 +198,7 @@ func (o *taskCommand) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := writePlan(o.ErrOut, p, o.wide); err != nil {
+	if err := o.writePlan(o.ErrOut, p, o.wide); err != nil {
 		return err
 	}
 	if refused := planner.Refusal(p); refused != nil {
@@ -288,7 +289,7 @@ func (o *taskCommand) create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*
 		obj, err = o.tasks().Create(ctx, t)
 	}
 	if ctx.Err() != nil && errors.Is(err, taskclient.ErrMayExist) { // the error of an interrupted command is not printed
-		fmt.Fprintf(o.ErrOut, "%v; %s\n", taskclient.ErrMayExist, taskclient.SeeHistory(t))
+		o.tell(o.ErrOut, taskclient.ErrMayExist.Error()+"; "+taskclient.SeeHistory(t))
 	}
 	if err == nil && o.dryRun == kubeapi.DryRunClient && o.results.lines() {
 		obj.SetName(obj.GetGenerateName() + "*") // the API server completes it

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
@@ -127,6 +128,9 @@ func (o *taskOptions) prepareRunner(c *model.Cluster) (err error) {
 	if len(c.Members) > 0 && !slices.ContainsFunc(c.Members, answers) {
 		return o.noneAnswers(c)
 	}
+	if i := slices.IndexFunc(c.Members, func(m model.Member) bool { return m.Live.Value.Proxy }); i >= 0 {
+		return failure.Refusef("%s is etcd's gRPC proxy, and no member: give the members' own URLs, which are in the proxy's --endpoints", c.Members[i].Live.Value.Endpoint)
+	}
 	o.deferWarnings = true              // they were printed once
 	ahead := o.serverNow().Sub(o.Now()) // taken once: it jumps with each response
 	now := func() time.Time { return o.Now().Add(ahead) }
@@ -161,17 +165,17 @@ func (o *taskOptions) noneAnswers(c *model.Cluster) error {
 		}
 		return name
 	}
-	words := strings.Fields(o.commandPath())
+	command := advice.Program(o.commandPath()).OnNode()
 	for _, name := range o.memberNames {
-		words = append(words, listed(name))
+		command = command.With("", listed(name))
 	}
 	for _, flag := range o.givenFlags("free-space", "quota", "snapshot", "dry-run") {
 		if to, ok := strings.CutPrefix(flag, "--to="); ok {
 			flag = "--to=" + listed(to)
 		}
-		words = append(words, flag)
+		command = command.With("", flag)
 	}
-	return fmt.Errorf("%w%s%s --endpoints %s", err, live.OnNode, strings.Join(words, " "), distribution.LocalEndpoint)
+	return fmt.Errorf("%w%s%s", err, live.OnNode, command.With("--endpoints", distribution.LocalEndpoint))
 }
 
 // givenFlags returns the flags that configure the task, and some more, as far as the user has set them.

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/pflag"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
@@ -90,13 +91,13 @@ func (o *taskOptions) addFlags(cmd *cobra.Command) {
 // complete reads the flags and the arguments, which are a cluster and optionally its members.
 func (o *taskOptions) complete(args []string) error {
 	if len(args) == 0 && o.kind.typ.Has(task.OneMember) {
-		return fmt.Errorf("name a member; see 'kubectl etcdmember %s --help'", o.kind.typ.Command())
+		return fmt.Errorf("name a member; see '%s'", advice.Plugin(o.kind.typ.Command()).With("--help"))
 	}
 	if o.byEndpoints() {
 		return o.completeAtEndpoints(args)
 	}
 	if len(args) == 0 {
-		return fmt.Errorf("name a cluster; see 'kubectl etcdmember %s --help'", o.kind.typ.Command())
+		return fmt.Errorf("name a cluster; see '%s'", advice.Plugin(o.kind.typ.Command()).With("--help"))
 	}
 	if o.kind.typ.Has(task.WholeCluster) && len(args) > 1 {
 		return fmt.Errorf("%s takes one cluster, not %d arguments%s", o.kind.typ.Command(), len(args), o.kind.extraArgs)

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/cli-runtime/pkg/printers"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -60,7 +61,7 @@ func (o *timelineOptions) complete(args []string) error {
 		return err
 	}
 	if o.output.is("name") || o.output.is("wide") {
-		return fmt.Errorf("--output %s can't be used with timeline; see 'kubectl etcdmember timeline --help' for its formats", o.output.format)
+		return fmt.Errorf("--output %s can't be used with timeline; see '%s' for its formats", o.output.format, advice.Plugin("timeline --help"))
 	}
 	// Whether a name is a cluster's or a member's is known only after reading, so everything is read.
 	o.names = args

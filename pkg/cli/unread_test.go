@@ -64,7 +64,8 @@ func plugin(ctx context.Context, kubeconfig string, stdout, stderr *buffer, args
 		IOStreams: genericiooptions.IOStreams{In: strings.NewReader(""), Out: stdout, ErrOut: stderr},
 		Config:    genericclioptions.NewConfigFlags(true), Now: time.Now,
 	}
-	return Main(ctx, f, append([]string{"--kubeconfig", kubeconfig}, args...))
+	*f.Config.KubeConfig = kubeconfig
+	return Main(ctx, f, args)
 }
 
 // TestNotReadIsNotAbsent: a cluster is not reported as absent if objects that could show it can't be read.
@@ -115,7 +116,7 @@ func TestNotReadIsNotAbsent(t *testing.T) {
 		},
 		"what must be named": {
 			objects: aSet + aPod, empty: []string{"etcds", "etcdmembers"}, args: "status",
-			code: 0, stderr: "No resources found in ns namespace.\nnote: name a StatefulSet if its containers do not show that it runs etcd: kubectl etcdmember status sts/NAME --live\n",
+			code: 0, stderr: "No resources found in ns namespace.\nnote: name a StatefulSet if its containers do not show that it runs etcd: kubectl etcdmember status sts/NAME --live -n ns\n",
 		},
 	}
 	for name, tc := range tests {
@@ -287,7 +288,7 @@ func TestFingerprint(t *testing.T) {
 // TestMemberOrCluster: who names the one where the other is asked for is told what it is.
 func TestMemberOrCluster(t *testing.T) {
 	const member = "apiVersion: druid.gardener.cloud/v1alpha1\nkind: EtcdMember\nmetadata: {name: main-0, namespace: ns}\nspec: {clusterRef: {kind: StatefulSet, name: main}}\n---\n"
-	const isMember = "error: main-0 is a member of sts/main, not a cluster; use 'kubectl etcdmember describe main-0'\n"
+	const isMember = "error: main-0 is a member of sts/main, not a cluster; use 'kubectl etcdmember describe main-0 -n ns'\n"
 	for objects, what := range map[string]string{aSet + aPod: "a plain StatefulSet", aSet + aPod + member: "one with EtcdMembers"} {
 		s := listserver.Start(t, objects)
 		for args, want := range map[string]string{
@@ -297,8 +298,8 @@ func TestMemberOrCluster(t *testing.T) {
 			"plan defrag main-0": isMember,
 			"status sts/main-0":  "error: no etcd cluster sts/main-0 in namespace ns: ",
 			"status main-7":      "error: no etcd cluster main-7 in namespace ns: ",
-			"describe main":      "error: main is a cluster, not a member; use 'kubectl etcdmember status main'\n",
-			"describe sts/main":  "error: sts/main is a cluster, not a member; use 'kubectl etcdmember status sts/main'\n",
+			"describe main":      "error: main is a cluster, not a member; use 'kubectl etcdmember status main -n ns'\n",
+			"describe sts/main":  "error: sts/main is a cluster, not a member; use 'kubectl etcdmember status sts/main -n ns'\n",
 			"describe other":     "error: no member other in namespace ns\n",
 		} {
 			var stdout, stderr buffer

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/recorder"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -115,17 +116,16 @@ func (r *ActionReconciler) withoutAgent(ctx context.Context, key model.Key, m *v
 
 // notFromOutside says why the controller can't carry out a member's action, and what does the job. Empty: it can.
 func notFromOutside(key model.Key, m *v1alpha1.EtcdMember) string {
-	cluster := key.Argument() + " -n " + key.Namespace
 	switch m.Spec.Action.Type {
 	case v1alpha1.MemberActionVerify, v1alpha1.MemberActionStepDown:
 		return ""
 	case v1alpha1.MemberActionHold:
 		return "the member has no agent, and the kubelet restarts an etcd that is stopped from outside. To stop all members: " + stopCommand(key) +
-			". To give this member new data: kubectl etcdmember replace " + m.Name + " -n " + key.Namespace
+			". To give this member new data: " + advice.Plugin("replace", m.Name).In(key.Namespace).String()
 	case v1alpha1.MemberActionArchive:
-		return "the member has no agent, and a task keeps data: kubectl etcdmember archive " + cluster
+		return "the member has no agent, and a task keeps data: " + advice.Plugin("archive").For(key).String()
 	case v1alpha1.MemberActionDefragment:
-		return "the member has no agent, and a task defragments, after it has checked quorum and free space: kubectl etcdmember defrag " + cluster
+		return "the member has no agent, and a task defragments, after it has checked quorum and free space: " + advice.Plugin("defrag").For(key).String()
 	default:
 		return fmt.Sprintf("this version of the controller does not support %s", m.Spec.Action.Type)
 	}
@@ -133,10 +133,10 @@ func notFromOutside(key model.Key, m *v1alpha1.EtcdMember) string {
 
 func stopCommand(key model.Key) string {
 	if key.Kind == model.KindEtcd {
-		return "kubectl patch " + key.Resource() + " -n " + key.Namespace +
-			` --type=merge -p '{"metadata":{"annotations":{"gardener.cloud/operation":"reconcile"}},"spec":{"replicas":0}}'`
+		return advice.Kubectl("patch", key.Resource()).In(key.Namespace).
+			With("--type=merge -p", `{"metadata":{"annotations":{"gardener.cloud/operation":"reconcile"}},"spec":{"replicas":0}}`).String()
 	}
-	return "kubectl scale " + key.Resource() + " -n " + key.Namespace + " --replicas=0"
+	return advice.Kubectl("scale", key.Resource()).In(key.Namespace).With("--replicas=0").String()
 }
 
 // carryOut carries out Verify or StepDown. After an error it is tried again.
@@ -151,7 +151,7 @@ func (r *ActionReconciler) carryOut(ctx context.Context, key model.Key, m *v1alp
 		return action.Failed(action.ReasonNotRunning, key.Resource()+" requests no pod for the member, and only an agent can read the data of a stopped one"), nil
 	case own.Live.Value.Err != "":
 		return action.Failed(action.ReasonNotAnswering, "the member has no agent, and the controller can't ask it: "+own.Live.Value.Err+
-			". See why: kubectl etcdmember doctor "+key.Argument()+" -n "+key.Namespace), nil
+			". See why: "+advice.Plugin("doctor").For(key).String()), nil
 	case m.Spec.Action.Type == v1alpha1.MemberActionVerify:
 		querier = r.patient
 	}

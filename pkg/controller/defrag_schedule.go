@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -104,7 +105,7 @@ func (r *defragScheduler) begin(ctx context.Context, key model.Key, workload cli
 	}
 	c, err := modelOf(r.now(), key, objects...)
 	if err == nil && len(members) == 0 && c.Wanted.Or(0) > 0 {
-		err = fmt.Errorf("it has no EtcdMembers; create them with 'kubectl etcdmember adopt %s -n %s'", key.Argument(), key.Namespace)
+		err = fmt.Errorf("it has no EtcdMembers; create them with '%s'", advice.Plugin("adopt").For(key))
 	}
 	if err != nil || len(members) == 0 {
 		return err

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/membership"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -45,7 +46,8 @@ func removal(c *model.Cluster, spec *clusterSpec, target *v1alpha1.EtcdMember, s
 
 func noQuorum(spec *clusterSpec, target *v1alpha1.EtcdMember, voters int) *stall {
 	if voters == 2 {
-		return stuck(reasonNoQuorum, "with 2 voters both are needed to remove one; scale out again, and then at once: etcdctl member remove %s && kubectl scale", target.Status.ID)
+		return stuck(reasonNoQuorum, "with 2 voters both are needed to remove one; scale out again, run '%s', and scale in at once",
+			advice.Etcdctl("member remove", string(target.Status.ID)))
 	}
 	return stuck(reasonNoQuorum, "the desired members (%d) are not a quorum of %d voters; scale out again, then scale in by fewer members", spec.Replicas, voters)
 }

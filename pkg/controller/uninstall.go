@@ -12,6 +12,7 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/rest"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -36,7 +37,7 @@ func checkUninstall(ctx context.Context, cfg *rest.Config, namespaces []string) 
 		for _, t := range tasks.Items {
 			phase, _, _ := unstructured.NestedString(t.Object, "status", "phase")
 			if !v1alpha1.TaskPhase(phase).Finished() || slices.Contains(t.GetFinalizers(), v1alpha1.FinalizerTask) {
-				aborts = append(aborts, "kubectl etcdmember rollout abort task/"+t.GetName()+" -n "+t.GetNamespace())
+				aborts = append(aborts, advice.Plugin("rollout abort").ForTask(t.GetNamespace(), t.GetName()).String())
 			}
 		}
 	}

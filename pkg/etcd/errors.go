@@ -52,6 +52,12 @@ func describe(err error) string {
 	return message
 }
 
+// IsTimeout reports whether a request has had no answer before its deadline.
+func IsTimeout(err error) bool {
+	st, ok := grpcStatus(err)
+	return ok && st.Code() == codes.DeadlineExceeded
+}
+
 // grpcStatus finds the status in err's chain. Unlike status.FromError it keeps the server's message.
 func grpcStatus(err error) (*status.Status, bool) {
 	var carrier interface{ GRPCStatus() *status.Status }

@@ -118,8 +118,8 @@ type Budget struct {
 type StopHooks struct {
 	// Removing is one that removes the member from its cluster. Unknown is one that may do that or delete data. Empty: there is none.
 	Removing, Unknown string
-	// Set names the StatefulSet on which the hooks can be declared harmless, as arguments of kubectl. Empty: they can't.
-	Set string
+	// Set names the StatefulSet on which the hooks can be declared harmless. Empty: they can't. Namespace is the pod's, if it has such a hook.
+	Set, Namespace string
 }
 
 // StorageClass is a StorageClass.

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/duration"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -140,9 +141,9 @@ Last written: %s
 Cluster ID:   %s
 Member ID:    %s
 Members:      %s
-To restore:   kubectl etcdmember restore %s -n %s --from archive=%s
+To restore:   %s
 `, Sanitize(a.Name), data.Revision, data.Keys, Bytes(data.Size), data.Written.UTC().Format(time.RFC3339), Sanitize(data.ClusterID), Sanitize(data.MemberID),
-		Sanitize(strings.Join(data.Voters, ", ")), Sanitize(a.Cluster.Argument()), Sanitize(a.Cluster.Namespace), Sanitize(a.Name))
+		Sanitize(strings.Join(data.Voters, ", ")), Sanitize(advice.Plugin("restore").For(a.Cluster).With("--from", "archive="+a.Name).String()))
 	return err
 }
 

@@ -60,7 +60,7 @@ func WriteCampaignPlan(w io.Writer, p *CampaignPlan, wide bool) error {
 		line("Downtime", "none")
 	}
 	if s := p.Summary.Storage; s.Before > 0 {
-		line("Storage", "%s before, %s after; %s of old volumes stay until 'kubectl etcdmember archive prune'", Bytes(s.Before), Bytes(s.After), Bytes(s.Kept))
+		line("Storage", "%s before, %s after; %s of old volumes stay until 'archive prune'", Bytes(s.Before), Bytes(s.After), Bytes(s.Kept))
 	}
 	var canaries []string
 	for _, c := range p.Clusters {

@@ -35,17 +35,19 @@ func WriteFindings(w io.Writer, reports []health.Report, o StatusOptions) error 
 			for _, part := range parts[1:] {
 				b.WriteString(wrap("    ", "    ", Sanitize(part), o.Width))
 			}
-			advice, steps, _ := strings.Cut(g.Advice, "\n")
-			advice = Sanitize(advice)
-			if advice == "" || (said[g.Advice] && !o.Wide) {
+			if g.Advice == "" || (said[g.Advice] && !o.Wide) {
 				continue
 			}
 			said[g.Advice] = true
-			if !o.Wide && steps == "" {
-				advice = shortAdvice(advice, g.Code)
+			switch {
+			case g.Steps == nil || g.Steps.String() != g.Advice: // another program has worded it
+				writeAdvice(&b, g.Advice, nil, o.Width)
+			case o.Wide:
+				writeAdvice(&b, g.Advice, *g.Steps, o.Width)
+			default:
+				short := shortAdvice(*g.Steps, g.Code)
+				writeAdvice(&b, short.String(), short, o.Width)
 			}
-			writeAdvice(&b, advice, o.Width)
-			writeSteps(&b, steps, o.Width)
 		}
 	}
 	return trimLines(w, strings.NewReader(b.String()))

@@ -25,7 +25,7 @@ func TestAddresses(t *testing.T) {
 
 func TestCommandsStandAlone(t *testing.T) {
 	var b strings.Builder
-	writeAdvice(&b, "read the log: kubectl logs a -n b; or ask etcd", 0)
+	writeAdvice(&b, "read the log: kubectl logs a -n b; or ask etcd", nil, 0)
 	if want := nextPrefix + "read the log:\n" + nextIndent + "kubectl logs a -n b\n" + nextIndent + "or ask etcd\n"; b.String() != want {
 		t.Errorf("got\n%swant\n%s", &b, want)
 	}

@@ -53,6 +53,11 @@ func WritePlan(w io.Writer, p TaskPlan) error {
 			return err
 		}
 	}
+	if s := p.Summary; s != nil && s.Afterwards != "" && p.End.Kind == string(roll.Done) {
+		if _, err := fmt.Fprintln(w, Sanitize("Afterwards: "+s.Afterwards)); err != nil {
+			return err
+		}
+	}
 	_, err := fmt.Fprintln(w, Sanitize(p.End.String()))
 	return err
 }

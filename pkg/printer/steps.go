@@ -1,6 +1,13 @@
 package printer
 
-import "strings"
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
+)
 
 // writeSteps prints the numbered steps of advice. Half a procedure can do harm, so none is left out, and no command is broken.
 func writeSteps(b *strings.Builder, steps string, width int) {
@@ -13,3 +20,81 @@ func writeSteps(b *strings.Builder, steps string, width int) {
 		}
 	}
 }
+
+// scripts locates the commands of steps in their text. Text without such steps may have commands that were stored in it.
+func scripts(text string, steps advice.Steps) (all []advice.Span) {
+	from := 0
+	add := func(start, end int) {
+		if len(all) > 0 && text[from:start] == " && " {
+			start, all = all[len(all)-1].Start, all[:len(all)-1]
+		}
+		all, from = append(all, advice.Span{Start: start, End: end}), end
+	}
+	for _, step := range steps {
+		script := Sanitize(step.Script())
+		if at := strings.Index(text[from:], script); at >= 0 && script != "" && !step.Numbered {
+			add(from+at, from+at+len(script))
+		}
+	}
+	if len(all) > 0 {
+		return all
+	}
+	for _, at := range advice.Find(text) {
+		if at.Start == 0 || text[at.Start-1] == ' ' { // one in quotes or brackets is part of its sentence
+			add(at.Start, at.End)
+		}
+	}
+	return all
+}
+
+// writeAdvice gives each command a line of its own, without the punctuation after it.
+func writeAdvice(b *strings.Builder, text string, steps advice.Steps, width int) {
+	text, numbered, _ := strings.Cut(text, "\n")
+	text = Sanitize(text)
+	prefix, from := nextPrefix, 0
+	line := func(text string, width int) {
+		if text = strings.TrimSpace(strings.TrimLeft(text, ";.,")); text != "" {
+			b.WriteString(wrap(prefix, nextIndent, text, width))
+			prefix = nextIndent
+		}
+	}
+	for _, at := range scripts(text, steps) {
+		line(text[from:at.Start], width)
+		line(text[at.Start:at.End], 0)
+		from = at.End
+	}
+	line(text[from:], width)
+	writeSteps(b, numbered, width)
+}
+
+var sentenceEnd = regexp.MustCompile(`[;.] `)
+
+// shortAdvice makes advice fit two lines. It is cut after its first commands, or after the sentences that fit if it has none, and leads to the
+// finding's page for the rest.
+func shortAdvice(steps advice.Steps, code health.Code) advice.Steps {
+	fits := func(s advice.Steps) bool {
+		return strings.Count(wrap(nextPrefix, nextIndent, s.String(), lineWidth), "\n") <= 2
+	}
+	text, explain := steps.String(), advice.Plugin("explain", string(code))
+	first := slices.IndexFunc(steps, func(s advice.Step) bool { return len(s.Commands) > 0 })
+	switch {
+	case fits(steps), first == len(steps)-1, slices.ContainsFunc(steps, func(s advice.Step) bool { return s.Numbered }):
+		return steps
+	case first >= 0:
+		return steps[:first].Do(steps[first].Text, append(slices.Clone(steps[first].Commands), explain)...)
+	case len(scripts(text, nil)) > 0:
+		return steps
+	}
+	for _, at := range slices.Backward(sentenceEnd.FindAllStringIndex(text, -1)) {
+		if short := advice.Do(text[:at[0]]).Do("then", explain); fits(short) {
+			return short
+		}
+	}
+	return steps
+}
+
+// nextPrefix begins advice, and nextIndent its second line.
+const (
+	nextPrefix = "      next: "
+	nextIndent = "            "
+)

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
@@ -29,13 +30,14 @@ func TestWrap(t *testing.T) {
 // TestShortAdvice: a long procedure ends after whole steps, and never before its first command.
 func TestShortAdvice(t *testing.T) {
 	long := strings.Repeat("word ", 45)
-	for advice, want := range map[string]string{
-		"do this: kubectl " + long + "x":              "do this: kubectl " + long + "x",
-		"do this: kubectl a; kubectl b; kubectl c":    "do this: kubectl a && kubectl b && kubectl c",
-		"do this: kubectl a; " + long + ": kubectl b": "do this: kubectl a && kubectl etcdmember explain QuorumLost",
-		"wait; look; " + long + "; and much more":     "wait; look; then: kubectl etcdmember explain QuorumLost",
+	a, b := advice.Kubectl("a"), advice.Kubectl("b")
+	for want, steps := range map[string]advice.Steps{
+		"do this: kubectl " + long + "x":                                           advice.Do("do this", advice.Kubectl(long+"x")),
+		"do this: kubectl a && kubectl b && kubectl etcdmember explain QuorumLost": advice.Do("do this", a, b).Do(long, b),
+		"wait; look; then: kubectl etcdmember explain QuorumLost":                  advice.Do("wait; look").Do(long).Do("and much more"),
+		"do this: kubectl a\n1. " + long:                                           advice.Do("do this", a).Then(advice.Do(long).Numbered()),
 	} {
-		if got := shortAdvice(advice, "QuorumLost"); got != want {
+		if got := shortAdvice(steps, "QuorumLost").String(); got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
 	}

@@ -1,6 +1,9 @@
 package roll
 
-import "github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
 
 // archiveData keeps the members' data as it is now: the volumes of stopped members, or snapshots of the volumes of others. It disrupts no member.
 var archiveData = procedure{
@@ -26,7 +29,7 @@ func (s *state) keepData() *Decision {
 		return refuse(7, v1alpha1.TaskReasonNotSupported, "archive mode %s is not supported: use RetainVolume or VolumeSnapshot", s.Task.Archive)
 	}
 	if s.Storage.Unsupported != "" {
-		return refuse(7, v1alpha1.TaskReasonNotSupported, "%s%s", s.Storage.Unsupported, fileInstead)
+		return refuse(7, v1alpha1.TaskReasonNotSupported, "%s%s", s.Storage.Unsupported, s.fileInstead())
 	}
 	var next *Decision // what is refused comes before the first step
 	for i := range s.Members {
@@ -38,7 +41,7 @@ func (s *state) keepData() *Decision {
 			return d
 		}
 		if len(m.Claims) == 0 {
-			return refuse(4, v1alpha1.TaskReasonNoClaims, "%s has no PersistentVolumeClaim%s", m.Name, fileInstead)
+			return refuse(4, v1alpha1.TaskReasonNoClaims, "%s has no PersistentVolumeClaim%s", m.Name, s.fileInstead())
 		}
 		for _, c := range m.Claims {
 			switch d := s.keepClaim(m, &c); {
@@ -53,10 +56,13 @@ func (s *state) keepData() *Decision {
 	if next != nil {
 		return next
 	}
-	return &Decision{Kind: Done, Reason: v1alpha1.TaskReasonSucceeded, Message: "the data is kept until you delete it: see 'kubectl etcdmember archive list'"}
+	return &Decision{Kind: Done, Reason: v1alpha1.TaskReasonSucceeded, Message: "the data is kept until you delete it: see " +
+		advice.Plugin("archive list").In(s.Key.Namespace).Quoted()}
 }
 
-const fileInstead = "; save a snapshot file instead: kubectl etcdmember snapshot CLUSTER --to FILE"
+func (s *state) fileInstead() string {
+	return "; save a snapshot file instead: " + advice.Plugin("snapshot").For(s.Key).With("--to FILE").String()
+}
 
 // keepClaim is the next step to keep the data of a claim. Nil: it is kept.
 func (s *state) keepClaim(m *Member, c *Claim) *Decision {
@@ -70,7 +76,7 @@ func (s *state) keepClaim(m *Member, c *Claim) *Decision {
 	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot, c.Kept:
 		return nil
 	case m.Pod.Exists:
-		return refuse(4, v1alpha1.TaskReasonMemberRuns, "%s runs, so the data on its volume changes%s", m.Name, fileInstead)
+		return refuse(4, v1alpha1.TaskReasonMemberRuns, "%s runs, so the data on its volume changes%s", m.Name, s.fileInstead())
 	}
 	return act(Step{Name: KeepVolume, Member: m.Name, Claim: c.Name, UID: c.UID}, "set volume %s of %s to Retain, and label it", c.Volume, m.Name)
 }

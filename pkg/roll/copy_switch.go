@@ -3,6 +3,7 @@ package roll
 import (
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -67,7 +68,7 @@ func (s *state) switchVolumes(m *Member) *Decision {
 		return startOnCopy(m)
 	case !c.GuardConfirmed:
 		return abandon(m, "the admission policy that denies an empty claim is no longer in force: "+
-			"if the API server has just started, try again in 30 seconds; otherwise run 'kubectl etcdmember install'")
+			"if the API server has just started, try again in 30 seconds; otherwise run "+advice.Plugin("install").Quoted())
 	case m.copyIsCurrent():
 		step.Name = SwitchVolumes
 		return act(step, "bind the claims of %s to the new volumes; the old ones are retained", m.Name)

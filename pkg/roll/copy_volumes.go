@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -124,7 +125,8 @@ func advanceCopy(s *state, m *Member) *Decision {
 	}
 	down := m.downtime()
 	if limit := s.Task.MaxDowntime; limit > 0 && down > limit && m.healthy() {
-		return abandon(m, fmt.Sprintf("it would be down for about %s, and --max-downtime is %s: allow more, or make the database smaller with 'kubectl etcdmember defrag'", down, limit))
+		return abandon(m, fmt.Sprintf("it would be down for about %s, and --max-downtime is %s: allow more, or make the database smaller with '%s'",
+			down, limit, advice.Plugin("defrag").For(s.Key)))
 	}
 	if d := s.evaluate(beforeHolding, m); d != nil {
 		return d
@@ -243,16 +245,7 @@ func lostNode(m *Member) string {
 
 // volumeNotes say what the steps of a plan don't show of a change of volumes.
 func volumeNotes(v *View) (notes []string) {
-	switch {
-	case v.Storage.Expand:
-		notes = append(notes, "the volumes are enlarged in place")
-	case !v.Storage.Copy:
-		notes = append(notes, "the method is rejoin: each member gets an empty volume and a new ID, and its data from the leader")
-	case v.Hibernated:
-		notes = append(notes, "the cluster stays hibernated, so the copies are compared with the old volumes, and no member is asked")
-	case v.Wanted == 1 && len(v.Members) > 0:
-		notes = append(notes, downtimeNote(&v.Members[0]))
-	}
+	notes = append(notes, v.methodNote())
 	if m := v.find(func(m *Member) bool { return m.Task && len(m.Claims) > 1 }); m != nil {
 		notes = append(notes, fmt.Sprintf("claim %s is taken to have the database, so a new size applies to it, and not to %s", m.Claims[0].Name, m.Claims[1].Name))
 	}
@@ -260,4 +253,19 @@ func volumeNotes(v *View) (notes []string) {
 		notes = append(notes, "only the claims change, and not their templates: a claim that is lost, or that of a new member, is created from the template")
 	}
 	return notes
+}
+
+func (v *View) methodNote() string {
+	switch {
+	case v.Task.Type != RollVolumes:
+	case v.Storage.Expand:
+		return "the volumes are enlarged in place"
+	case !v.Storage.Copy:
+		return "the method is rejoin: each member gets an empty volume and a new ID, and its data from the leader"
+	case v.Hibernated:
+		return "the cluster stays hibernated, so the copies are compared with the old volumes, and no member is asked"
+	case v.Wanted == 1 && len(v.Members) > 0:
+		return downtimeNote(&v.Members[0])
+	}
+	return ""
 }

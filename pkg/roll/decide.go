@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -225,7 +226,7 @@ func (s *state) finish() *Decision {
 		done.Message += "; set updateStrategy OnDelete before you change the template again, or the StatefulSet's controller replaces pods without checking etcd"
 	}
 	if s.full() && s.Task.Type != Defragment {
-		done.Message += "; the alarm NOSPACE still refuses writes: run 'kubectl etcdmember defrag CLUSTER --disarm'"
+		done.Message += "; the alarm NOSPACE still refuses writes: run " + advice.Plugin("defrag").For(s.Key).With("--disarm").Quoted()
 	}
 	done.Message += prefixed("; ", s.defectNote()) + s.outvoted() + s.stays()
 	return done

@@ -23,4 +23,6 @@ func (n Name) HasObject() bool { return !n.Has(takesArgument) }
 // UnknownHook says why a member is not stopped whose pod has a hook with unknown effects.
 //
 // Deprecated: Decide returns this message.
-func UnknownHook(member, hook, set string) string { return safety.UnknownHook(member, hook, set) }
+func UnknownHook(member, hook, set string) string {
+	return safety.UnknownHook(member, model.StopHooks{Unknown: hook, Set: set})
+}

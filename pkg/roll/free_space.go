@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -51,7 +52,8 @@ func (s *state) noteRevision(age time.Duration) *Decision {
 func (s *state) liveKeys() *Decision {
 	for i := range s.Members {
 		if m := &s.Members[i]; s.Task.Disarm && m.tooLarge(m.DBInUse) {
-			return refuse(8, v1alpha1.TaskReasonLiveKeys, "the database of %s still has %s in use after compaction, with a quota of %s: raise the quota, or find out what to delete: kubectl etcdmember status CLUSTER --usage", m.Name, bytes(m.DBInUse), bytes(m.Quota))
+			return refuse(8, v1alpha1.TaskReasonLiveKeys, "the database of %s still has %s in use after compaction, with a quota of %s: raise the quota, or find out what to delete: %s",
+				m.Name, bytes(m.DBInUse), bytes(m.Quota), advice.Plugin("status").For(s.Key).With("--usage"))
 		}
 	}
 	return nil

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -77,8 +78,8 @@ func (s *state) unfinished(m *Member, cluster string) []Duty {
 	if !m.Wanted || m.healthy() || s.asleep() {
 		return all
 	}
-	return append(all, Duty{Name: m.Name, Left: fmt.Sprintf("%s %s: see 'kubectl etcdmember doctor %s --live'. If it does not come back, run "+
-		"'kubectl etcdmember replace %[3]s %[1]s'", m.Name, s.unhealthyReason(m), cluster)})
+	return append(all, Duty{Name: m.Name, Left: fmt.Sprintf("%s %s: see '%s'. If it does not come back, run '%s'", m.Name, s.unhealthyReason(m),
+		advice.Plugin("doctor").With(cluster).In(s.Key.Namespace).With("--live"), advice.Plugin("replace").With(cluster).In(s.Key.Namespace).With("", m.Name))})
 }
 
 // afterRelease is the next step for a member that the task does not hold down. Nil: there is none.
@@ -114,7 +115,7 @@ func (s *state) heldMember(m *Member) (all []Duty) {
 		step = release(m) // its removal has had no effect
 	default:
 		if step = s.advance(m); step.Step.Name != SwitchVolumes && step.Step.Name != StartOnCopy {
-			step, needs = discardWorkers(m, true), fmt.Sprintf("it has no volume that it can start on, so run 'kubectl etcdmember replace %s' again", m.Name)
+			step, needs = discardWorkers(m, true), fmt.Sprintf("it has no volume that it can start on, so run '%s' again", s.replaceCommand(m))
 		}
 	}
 	if step != nil && step.Kind == Act {
@@ -158,8 +159,8 @@ func (s *state) changedTemplate(cluster string) (all []Duty) {
 			"the pod template has the new image, and a member has the old one: set the old image again, or upgrade again"))
 	}
 	const onDelete = "the StatefulSet's updateStrategy stays OnDelete"
-	setBack := fmt.Sprintf(`'kubectl patch statefulset %s -p '{"spec":{"updateStrategy":{"type":"RollingUpdate"}}}''`, cluster)
-	switch rollPods := fmt.Sprintf("run 'kubectl etcdmember roll-pods %s'", cluster); {
+	setBack := advice.Kubectl("patch statefulset").With(cluster).In(s.Key.Namespace).With("-p", `{"spec":{"updateStrategy":{"type":"RollingUpdate"}}}`).Quoted()
+	switch rollPods := fmt.Sprintf("run '%s'", advice.Plugin("roll-pods").With(cluster).In(s.Key.Namespace)); {
 	case !w.StrategyHeld && s.proc.undoes && s.anyOutdated():
 		all = append(all, Duty{Name: "pods", Left: "some pods do not have the image of the pod template: " + rollPods})
 	case !w.StrategyHeld:

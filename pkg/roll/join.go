@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -233,7 +234,7 @@ func writeLearnerID(s *state, m *Member) *Decision {
 func (s *state) awaitVoter(m *Member) *Decision {
 	switch awaitsLearner := m.Join.Learner != "" && s.Membership.Known && !m.healthy(); {
 	case awaitsLearner && (m.Listed == NotListed || m.ID != m.Join.Learner):
-		return refuseLearnerRemoved(m)
+		return refuseLearnerRemoved(s, m)
 	case !m.Pod.Exists:
 		return s.podMissing(m)
 	case m.Pod.Terminating:
@@ -246,8 +247,8 @@ func (s *state) awaitVoter(m *Member) *Decision {
 }
 
 // refuseLearnerRemoved ends a task whose member can never join: etcd does not accept a removed ID again.
-func refuseLearnerRemoved(m *Member) *Decision {
-	next := "run 'kubectl etcdmember replace " + m.Name + "' again"
+func refuseLearnerRemoved(s *state, m *Member) *Decision {
+	next := "run " + s.replaceCommand(m).Quoted() + " again"
 	if m.Listed != NotListed {
 		next = "if its pod adds the member by itself, as with an init container, delete its new claims and then its pod; otherwise " + next
 	}
@@ -260,9 +261,8 @@ func (s *state) leftOfJoin(m *Member) string {
 	case m == nil || !m.Join.Committed || m.healthy():
 		return ""
 	case m.Record.Released:
-		return "; " + m.Name + " has its new volumes, and " + s.unhealthyReason(m) + ": to begin again, run 'kubectl etcdmember replace " + m.Name + "'"
+		return "; " + m.Name + " has its new volumes, and " + s.unhealthyReason(m) + ": to begin again, run " + s.replaceCommand(m).Quoted()
 	}
 	return "; " + m.Name + " has no volume that it can start on, so the finalizer " + v1alpha1.FinalizerHold + " keeps its pod stopped: run " +
-		"'kubectl etcdmember replace " + m.Name + "' again, or release the pod with 'kubectl patch pod " + m.Name +
-		` -p '{"metadata":{"$deleteFromPrimitiveList/finalizers":["` + v1alpha1.FinalizerHold + `"]}}''`
+		s.replaceCommand(m).Quoted() + " again, or release the pod with " + advice.RemoveFinalizer(s.Key.Namespace, m.Name, v1alpha1.FinalizerHold).Quoted()
 }

@@ -88,6 +88,7 @@ func TestNotesNameTheMethod(t *testing.T) {
 // a comment.
 func shape(input string) (roll.View, error) {
 	v := roll.View{
+		Key: model.Key{Namespace: "ns", Kind: model.KindStatefulSet, Name: "main"},
 		Now: now, Wanted: 3, Task: roll.Task{Desired: v1alpha1.DesiredRun, Soak: soak, MinimumFree: 0.1},
 		Workload: roll.Workload{
 			Set: roll.SetPresent, SetUID: "set-1", Right: true, Seen: true, Parallel: true, Keeper: "Agent", ReadinessProbe: true,
@@ -361,7 +362,7 @@ func shapeMember(v *roll.View, m *roll.Member, key, value string) error {
 	case "removing-hook":
 		m.Pod.Hooks.Removing = "its preStop hook"
 	case "unknown-hook":
-		m.Pod.Hooks.Unknown, m.Pod.Hooks.Set = "its preStop hook", "main -n ns"
+		m.Pod.Hooks.Unknown, m.Pod.Hooks.Set, m.Pod.Hooks.Namespace = "its preStop hook", "main", "ns"
 	case "fits":
 		m.DB = m.DBInUse
 	case "current":

@@ -1,6 +1,10 @@
 package roll
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+)
 
 // replaceMember gives one member that does not work a new volume, as replaceVolumes does. Nothing of the member needs to work: its claim
 // may be missing, and its node may be dead.
@@ -33,4 +37,8 @@ func (s *state) disarmCorrupt() *Decision {
 		return nil
 	}
 	return s.harmless(Step{Name: DisarmCorrupt, Member: s.Members[i].Name}, "disarm the alarm CORRUPT of the former "+s.Members[i].Name+", because all members have equal data")
+}
+
+func (v *View) replaceCommand(m *Member) advice.Command {
+	return advice.Plugin("replace", m.Name).In(v.Key.Namespace)
 }

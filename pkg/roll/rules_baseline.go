@@ -3,6 +3,7 @@ package roll
 import (
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -14,13 +15,13 @@ func asBefore(s *state, m *Member) *Decision {
 	}
 	if s.Revision < before.Revision {
 		return refuse(20, v1alpha1.TaskReasonDataNotKept, "since %s is back the cluster has revision %d, and it had %d before the task: stop its clients, "+
-			"and see 'kubectl etcdmember doctor %s -n %s --live'", m.Name, s.Revision, before.Revision, s.Key.Argument(), s.Key.Namespace)
+			"and see '%s'", m.Name, s.Revision, before.Revision, advice.Plugin("doctor").For(s.Key).With("--live"))
 	}
 	for _, voter := range before.Voters {
 		// A keeper may be adding it again, so the task only waits.
 		if o := s.member(voter.Name); o != nil && o.Wanted && o.Listed != Voter {
 			return wait(20, v1alpha1.TaskReasonMemberMissing, "%s was a voter before the task, and is none since %s is back: "+
-				"see 'kubectl etcdmember doctor %s -n %s --live'", o.Name, m.Name, s.Key.Argument(), s.Key.Namespace)
+				"see '%s'", o.Name, m.Name, advice.Plugin("doctor").For(s.Key).With("--live"))
 		}
 	}
 	if was := s.expectedVersion(m); was != "" && minorNumber(m.Version) > minorNumber(was) && !s.proc.changesImage {

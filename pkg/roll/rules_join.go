@@ -3,6 +3,7 @@ package roll
 import (
 	"errors"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/membership"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -31,7 +32,7 @@ func (s *state) onlyAdds() bool {
 
 func refusePeerURLsUnknown(_ *state, m *Member) *Decision {
 	return refuse(7, v1alpha1.TaskReasonPeerURLsUnknown, "%s is not in the member list, and its peer URLs do not follow from those of the others: "+
-		"add it with 'etcdctl member add %s --learner --peer-urls URL', and run the command again", m.Name, m.Name)
+		"add it with '%s', and run the command again", m.Name, advice.Etcdctl("member add", m.Name).With("--learner --peer-urls URL"))
 }
 
 func waitStillRuns(_ *state, m *Member) *Decision {

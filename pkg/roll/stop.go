@@ -93,7 +93,7 @@ func (s *state) abort() *Decision {
 	if m, _ := s.current(); s.proc.holds {
 		left = s.leftOfJoin(m)
 	} else if m != nil && m.Record.Released && !m.healthy() && !s.asleep() {
-		left = "; " + m.Name + " has its new volumes, and " + s.unhealthyReason(m) + oldVolumesKept
+		left = "; " + m.Name + " has its new volumes, and " + s.unhealthyReason(m) + s.oldVolumesKept()
 	}
 	if s.yields {
 		return s.hibernated(left + s.stays())

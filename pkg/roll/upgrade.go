@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -42,8 +43,9 @@ var goBack = procedure{
 
 // upgradeWithDruid explains that etcd-druid chooses the version of etcd.
 var upgradeWithDruid = procedure{
-	once: func(*state) *Decision {
-		return refuse(7, v1alpha1.TaskReasonNotSupported, "etcd-druid chooses the image of etcd, and upgrades its clusters itself: upgrade etcd-druid, and follow the members' versions with 'kubectl etcdmember status CLUSTER --live -o wide'")
+	once: func(s *state) *Decision {
+		return refuse(7, v1alpha1.TaskReasonNotSupported, "etcd-druid chooses the image of etcd, and upgrades its clusters itself: upgrade etcd-druid, and follow the members' versions with '%s'",
+			advice.Plugin("status").For(s.Key).With("--live -o wide"))
 	},
 	due:                 func(*state, *Member) bool { return false },
 	pastPointOfNoReturn: func(*state, *Member) bool { return false },
@@ -201,7 +203,7 @@ func (v *View) removedFlags() (flags []string) {
 }
 
 func upgradeNotes(v *View) []string {
-	notes := []string{"the task takes no snapshot: save one first with 'kubectl etcdmember snapshot CLUSTER --to FILE'"}
+	notes := []string{"the task takes no snapshot: save one first with " + advice.Plugin("snapshot").For(v.Key).With("--to FILE").Quoted()}
 	to := minorOf(v.Task.Image.Version)
 	if ask := minorSteps[to].ask; ask != "" && slices.ContainsFunc(v.Members, func(m Member) bool { return m.Version != "" && minorOf(m.Version) != to }) {
 		notes = append(notes, ask)

@@ -14,6 +14,8 @@ type View struct {
 	Now time.Time
 	// Key names the cluster.
 	Key model.Key
+	// MethodNote is the one of Notes that says how volumes are changed. Empty: there is none.
+	MethodNote string
 	// Task is what is requested, and what is done of it.
 	Task Task
 	// Wanted is the desired number of members. 0: unknown, or none.

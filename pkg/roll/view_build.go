@@ -38,6 +38,7 @@ func buildView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, 
 	l.set()
 	l.storage()
 	l.operation()
+	v.MethodNote = v.methodNote()
 	return v
 }
 

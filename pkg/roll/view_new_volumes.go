@@ -133,7 +133,7 @@ func (l *viewBuilder) volumeOf(c newClaim) safety.Volume {
 		v.OldClass = c.Old.StorageClass
 	}
 	if !rolls {
-		v.Workload = l.cluster.Key.Resource() + " -n " + l.cluster.Key.Namespace
+		v.Workload = l.cluster.Key
 	}
 	switch {
 	case c.data && rolls:

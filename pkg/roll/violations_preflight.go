@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -19,19 +20,20 @@ func refuseDowntime(*state, *Member) *Decision {
 }
 
 func refuseTwoMembers(*state, *Member) *Decision {
-	return refuse(1, v1alpha1.TaskReasonTwoMembers, "a cluster of 2 members has no quorum while one of them is replaced: scale to 3 members first")
+	return refuse(1, v1alpha1.TaskReasonTwoMembers, "a cluster of 2 members has no quorum while one of them is out of service: add a third member first")
 }
 
-func refuseNoOtherCopy(_ *state, m *Member) *Decision {
-	return refuse(9, v1alpha1.TaskReasonSingleMember, "no other member has a copy of the data of %s: if it does not start, restore the cluster (kubectl etcdmember restore)", m.Name)
+func refuseNoOtherCopy(s *state, m *Member) *Decision {
+	return refuse(9, v1alpha1.TaskReasonSingleMember, "no other member has a copy of the data of %s: if it does not start, restore the cluster (%s)",
+		m.Name, advice.Plugin("restore").For(s.Key))
 }
 
 // othersFirst advises no restore while another member is ready and could not be asked: it may serve.
 func (s *state) othersFirst(m *Member) string {
 	if firstOf(s.Members, func(o *Member) bool { return o.Name != m.Name && o.Unknown && o.Pod.Ready }) != nil {
-		return "; the others may serve: find out why they can't be asked (kubectl etcdmember doctor CLUSTER --live)"
+		return "; the others may serve: find out why they can't be asked (" + advice.Plugin("doctor").For(s.Key).With("--live").String() + ")"
 	}
-	return "; bring the others back first (kubectl etcdmember doctor CLUSTER --live), or restore the cluster if their data is lost"
+	return "; bring the others back first (" + advice.Plugin("doctor").For(s.Key).With("--live").String() + "), or restore the cluster if their data is lost"
 }
 
 func refuseQuorumUnproven(s *state, m *Member) *Decision {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -81,7 +82,8 @@ func waitAlarm(s *state, m *Member) *Decision {
 	alarms := strings.Join(s.otherAlarms(m), ", ")
 	d := wait(2, v1alpha1.TaskReasonAlarm, "%s has alarm %s", m.Name, alarms)
 	if alarms == noSpace && s.Task.Begun {
-		d.Message += ", so the cluster refuses writes: abort the task, run 'kubectl etcdmember defrag CLUSTER --compact --disarm', and repeat the command"
+		d.Message += ", so the cluster refuses writes: abort the task, run " +
+			advice.Plugin("defrag").For(s.Key).With("--compact --disarm").Quoted() + ", and repeat the command"
 	}
 	return d
 }
@@ -162,9 +164,10 @@ func waitNoTransferee(_ *state, m *Member) *Decision {
 	return wait(3, v1alpha1.TaskReasonNoHeir, "%s is the leader, and no other voter can take over: it must be healthy, without alarms, and done or not part of the task", m.Name)
 }
 
-func waitUnconfirmed(_ *state, m *Member) *Decision {
-	d := wait(6, v1alpha1.TaskReasonFinishNotConfirmed, "%s is the last member with etcd %s, and there is no way back to the old image after its upgrade, nor after a restart of its pod: test the cluster, then run 'kubectl etcdmember rollout finish CLUSTER', or go back with 'rollout abort'", m.Name, cmp.Or(m.Version, "of the old version"))
-	d.Step = Step{Name: AwaitFinish, Member: m.Name, Message: "wait until you confirm with 'rollout finish CLUSTER': after the last member there is no way back to the old image"}
+func waitUnconfirmed(s *state, m *Member) *Decision {
+	d := wait(6, v1alpha1.TaskReasonFinishNotConfirmed, "%s is the last member with etcd %s, and there is no way back to the old image after its upgrade, nor after a restart of its pod: test the cluster, then run '%s', or go back with 'rollout abort'",
+		m.Name, cmp.Or(m.Version, "of the old version"), advice.Plugin("rollout finish").For(s.Key))
+	d.Step = Step{Name: AwaitFinish, Member: m.Name, Message: "wait until you confirm with 'rollout finish': after the last member there is no way back to the old image"}
 	return d
 }
 

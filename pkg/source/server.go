@@ -15,6 +15,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/klog/v2"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -44,8 +45,8 @@ func NewServer(cfg *rest.Config) (*Server, error) {
 type MissingCRDError struct{ Err error }
 
 func (e *MissingCRDError) Error() string {
-	return fmt.Sprintf("the server has no resource %s.%s and no etcds of etcd-druid: name a StatefulSet of etcd (sts/NAME, with --live), or install the resource with 'kubectl etcdmember crd install', then 'kubectl etcdmember adopt CLUSTER'",
-		v1alpha1.EtcdMemberResource.Resource, v1alpha1.GroupName)
+	return fmt.Sprintf("the server has no resource %s.%s and no etcds of etcd-druid: name a StatefulSet of etcd (sts/NAME, with --live), or install the resource with '%s', then '%s'",
+		v1alpha1.EtcdMemberResource.Resource, v1alpha1.GroupName, advice.Plugin("crd install"), advice.Plugin("adopt CLUSTER"))
 }
 
 func (e *MissingCRDError) Unwrap() error { return e.Err }

@@ -11,6 +11,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -74,8 +75,8 @@ type NoEtcdMemberError struct {
 }
 
 func (e *NoEtcdMemberError) Error() string {
-	return fmt.Sprintf("no EtcdMember exists for %s; create it with 'kubectl etcdmember adopt %s -n %s'",
-		strings.Join(e.Members, ", "), e.Cluster.Argument(), e.Cluster.Namespace)
+	return fmt.Sprintf("no EtcdMember exists for %s; create it with '%s'",
+		strings.Join(e.Members, ", "), advice.Plugin("adopt").For(e.Cluster))
 }
 
 // Members are the members that a cluster wants, as a task names them, in natural order: those that chosen is true for. The error

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -35,20 +36,20 @@ func Deletable(a model.Archive) error {
 	switch shared := safety.DeleteArchive(a); {
 	case a.State == model.ArchiveUnknown && a.UID == "":
 		return failure.Refusef("%s is not deleted: only its task names it, and you may not read it. PersistentVolumes belong to no namespace: have an administrator "+
-			"run 'kubectl etcdmember archive prune %s -n %s --older-than AGE'", a.Name, a.Cluster.Name, a.Cluster.Namespace)
+			"run '%s'", a.Name, advice.Plugin("archive prune", a.Cluster.Name).In(a.Cluster.Namespace).With("--older-than AGE"))
 	case a.State != model.ArchiveKept && a.State != model.ArchiveFailed && a.State != model.ArchiveUnknown:
 		return failure.Refusef("%s is not deleted: its state is %s%s", a.Name, a.State, prefixed(": ", a.Message))
 	case a.NeededBy != "":
-		return failure.Refusef("%s is not deleted: task %s is not finished and names it; see 'kubectl etcdmember rollout status task/%s -n %s'",
-			a.Name, a.NeededBy, a.NeededBy, a.Cluster.Namespace)
+		return failure.Refusef("%s is not deleted: task %s is not finished and names it; see '%s'",
+			a.Name, a.NeededBy, advice.Plugin("rollout status").ForTask(a.Cluster.Namespace, a.NeededBy))
 	case shared != nil:
 		return failure.Refusef("%s is not deleted: %s (safety rule %d)", a.Name, shared.Message, shared.Rule)
 	case !a.Recorded:
-		return failure.Refusef("%s is not deleted: no label and no task says that it was kept for %s. If you are sure: "+
-			"kubectl patch pv %s --type=merge -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Delete\"}}'", a.Name, a.Member, a.Name)
+		return failure.Refusef("%s is not deleted: no label and no task says that it was kept for %s. If you are sure: %s",
+			a.Name, a.Member, advice.Kubectl("patch pv", a.Name).With("--type=merge -p", `{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}`))
 	case a.Manual && !a.Snapshot:
 		return failure.Refusef("%s is not deleted: no storage driver has created the volume, so none would delete its data: delete that by hand, "+
-			"and then 'kubectl delete pv %s'", a.Name, a.Name)
+			"and then '%s'", a.Name, advice.Kubectl("delete pv", a.Name))
 	}
 	return nil
 }
@@ -94,8 +95,8 @@ func Delete(ctx context.Context, client dynamic.Interface, a model.Archive) erro
 		return false, err
 	})
 	if err != nil {
-		return fmt.Errorf("archive %s is being deleted, but still exists: see 'kubectl etcdmember archive show %s -n %s': %w",
-			a.Name, a.Name, a.Cluster.Namespace, err)
+		return fmt.Errorf("archive %s is being deleted, but still exists: see '%s': %w",
+			a.Name, advice.Plugin("archive show", a.Name).In(a.Cluster.Namespace), err)
 	}
 	return nil
 }

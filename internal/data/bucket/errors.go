@@ -11,6 +11,8 @@ import (
 	"unicode"
 
 	"github.com/minio/minio-go/v7"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 )
 
 // Error is a failed request. Its text has neither credentials nor control characters.
@@ -28,7 +30,7 @@ func (e *Error) Is(target error) bool { return target == fs.ErrNotExist && e.cod
 // Misconfigured says that the server has rejected the credentials or the bucket's name, as it would from any other machine.
 func Misconfigured(err error) bool {
 	e := (*Error)(nil)
-	return errors.As(err, &e) && (advice[e.code] == wrongKey || e.code == minio.NoSuchBucket)
+	return errors.As(err, &e) && (cures[e.code] == wrongKey || e.code == minio.NoSuchBucket)
 }
 
 const (
@@ -38,14 +40,14 @@ const (
 	mostText = 300
 )
 
-// advice is by the codes of S3's errors.
-var advice = map[string]string{
+// cures is by the codes of S3's errors.
+var cures = map[string]string{
 	"InvalidAccessKeyId": wrongKey, "SignatureDoesNotMatch": wrongKey, "InvalidToken": wrongKey, "ExpiredToken": wrongKey,
 	"AuthorizationHeaderMalformed": wrongRegion, "PermanentRedirect": wrongRegion,
 	"RequestTimeTooSkewed": "correct this machine's clock",
 	minio.AccessDenied:     "check the credentials, and their rights to list the bucket and to get, put and delete its objects",
 	minio.NoSuchBucket:     "create the bucket, or check its name and --s3-endpoint",
-	minio.NoSuchKey:        "'kubectl etcdmember backup list' shows the snapshots",
+	minio.NoSuchKey:        advice.Plugin("backup list").Quoted() + " shows the snapshots",
 }
 
 // explain says what was tried on which file, and what to do. It returns nil for nil.
@@ -54,7 +56,7 @@ func (b *Bucket) explain(verb, name string, err error) error {
 		return nil
 	}
 	answer, why := minio.ToErrorResponse(err), err.Error()
-	todo := advice[answer.Code]
+	todo := cures[answer.Code]
 	if failed := (*url.Error)(nil); errors.As(err, &failed) {
 		why = failed.Err.Error()
 	}

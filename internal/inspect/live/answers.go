@@ -6,7 +6,6 @@ import (
 	"crypto/x509"
 	"errors"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -103,7 +102,7 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 	} else {
 		m.failed(ctx, statusErr, credentials)
 		m.doubtPort(credentials)
-		if o.TimeoutFlag != "" && strings.HasSuffix(m.live.Err, "no answer in time") {
+		if o.TimeoutFlag != "" && etcd.IsTimeout(statusErr) && m.live.Err == statusErr.Error() {
 			m.live.Err += " (" + o.TimeoutFlag + " is " + o.Timeout.String() + ")"
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/util/flowcontrol"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -112,7 +113,7 @@ func (n namedTLS) TLSConfig() (*tls.Config, error) {
 // OnNode is followed by the command to run where the certificates of a control plane's etcd are.
 const OnNode = "; the certificates of kubeadm, k3s, RKE2 and k0s are found if you run this as root on a control-plane node: "
 
-const statusOnNode = OnNode + "kubectl etcdmember status --endpoints " + distribution.LocalEndpoint
+var statusOnNode = OnNode + advice.Plugin("status --endpoints", distribution.LocalEndpoint).OnNode().String()
 
 func (l *Querier) nodeTLS() (etcd.TLSPEM, error) {
 	if l.o.NodeTLS != nil && len(l.o.TLS.Cert) == 0 {

@@ -6,13 +6,13 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/json"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -81,7 +81,7 @@ func annotateCommand(c *model.Cluster, value string) string {
 }
 
 func annotate(c *model.Cluster, annotation string) string {
-	return fmt.Sprintf("kubectl annotate sts %s -n %s --overwrite %s", c.Key.Name, c.Key.Namespace, annotation)
+	return advice.Kubectl("annotate sts", c.Key.Name).In(c.Key.Namespace).With("--overwrite", annotation).String()
 }
 
 // suggest returns the command that names a better certificate among the namespace's Secrets, and the CA if the cluster names none. It may be empty.

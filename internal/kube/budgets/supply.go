@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -29,8 +30,8 @@ func (c *Client) CreateWith(ctx context.Context, cluster *model.Cluster, t *v1al
 	b := taskBudget(&m.Set, t)
 	switch _, err := c.api.Policy.PodDisruptionBudgets(t.Namespace).Create(ctx, b, options); {
 	case apierrors.IsForbidden(err):
-		return fmt.Errorf("creating PodDisruptionBudget %s/%s: %w; if the controller lacks the right, run 'kubectl etcdmember install'; "+
-			"or create a budget with maxUnavailable: 1 yourself", t.Namespace, b.Name, err)
+		return fmt.Errorf("creating PodDisruptionBudget %s/%s: %w; if the controller lacks the right, run '%s'; "+
+			"or create a budget with maxUnavailable: 1 yourself", t.Namespace, b.Name, err, advice.Plugin("install"))
 	case err != nil && !apierrors.IsAlreadyExists(err):
 		return fmt.Errorf("creating PodDisruptionBudget %s/%s: %w", t.Namespace, b.Name, err)
 	}

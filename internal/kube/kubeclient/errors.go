@@ -2,10 +2,13 @@ package kubeclient
 
 import (
 	"errors"
+	"fmt"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 )
 
 // IsDenied reports whether an admission webhook or policy has refused a change, for example etcd-druid's component protection. A
@@ -24,8 +27,8 @@ func IsDenied(err error) bool {
 }
 
 // ErrNoAgentImage says that no short-lived pod can be built.
-var ErrNoAgentImage = errors.New("the image of the agent is unknown: run 'kubectl etcdmember install --agent-image IMAGE', " +
-	"or start the controller with --agent-image")
+var ErrNoAgentImage = fmt.Errorf("the image of the agent is unknown: run '%s', "+
+	"or start the controller with --agent-image", advice.Plugin("install --agent-image IMAGE"))
 
 // IsRefusal reports whether a request fails until a person changes something: a right, a quota, a policy, or the agent's image. For some seconds after
 // such a change the API server may still refuse it.
@@ -44,4 +47,5 @@ type unsafeError struct{ error }
 func Refuse(err error) error { return unsafeError{err} }
 
 // PolicyAdvice is for a policy that reads tasks and is not in force. Admission looks up their kind only every 30 seconds.
-const PolicyAdvice = "if the API server has just started, try again in 30 seconds; otherwise run 'kubectl etcdmember install' (Kubernetes 1.30 or later)"
+var PolicyAdvice = "if the API server has just started, try again in 30 seconds; otherwise run " +
+	advice.Plugin("install").Quoted() + " (Kubernetes 1.30 or later)"

@@ -13,6 +13,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
@@ -26,8 +27,10 @@ const (
 	measuredDir = "/volume"
 	// envFindDatabase asks the agent whether a database is in use. An earlier agent would fail on a flag, but ignores this, and still reports the space.
 	envFindDatabase = "ETCDMEMBER_FIND_DATABASE"
-	agentTooOld     = "the agent's image is too old to look for etcd's database: run 'kubectl etcdmember install', or set the controller's --agent-image"
 )
+
+var agentTooOld = "the agent's image is too old to look for etcd's database: run " +
+	advice.Plugin("install").Quoted() + ", or set the controller's --agent-image"
 
 // MeasureVolume creates a pod beside a member's that reports the free space on its volume, and whether etcd uses a database there.
 // An existing one stays. Read reports the result.

@@ -10,6 +10,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -70,15 +71,16 @@ func StopHooks(pod *corev1.Pod, set *appsv1.StatefulSet) (hooks model.StopHooks)
 		if removes {
 			unknown = deletesFiles.MatchString(action)
 		}
-		described := fmt.Sprintf("the preStop hook of container %s (%.100s)", c.Name, strings.Join(strings.Fields(action), " "))
+		excerpt := fmt.Sprintf("%.100s", strings.Join(strings.Fields(action), " "))
+		described := fmt.Sprintf("the preStop hook of container %s (%s)", c.Name, advice.Foreign(excerpt))
 		if removes {
-			hooks.Removing = cmp.Or(hooks.Removing, described)
+			hooks.Removing, hooks.Namespace = cmp.Or(hooks.Removing, described), set.Namespace
 		}
 		if removes && !certain {
-			hooks.Set = set.Name + " -n " + set.Namespace
+			hooks.Set = set.Name
 		}
 		if unknown && !declared {
-			hooks.Unknown, hooks.Set = cmp.Or(hooks.Unknown, described), set.Name+" -n "+set.Namespace
+			hooks.Unknown, hooks.Set, hooks.Namespace = cmp.Or(hooks.Unknown, described), set.Name, set.Namespace
 		}
 	}
 	return hooks

@@ -15,6 +15,7 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -45,7 +46,7 @@ func AwaitGuard(ctx context.Context, client dynamic.Interface, namespace, pod st
 		return fmt.Errorf("checking policy %s with a dry run for pod %s/%s: %w", rolloutPolicy, namespace, pod, answer)
 	}
 	return fmt.Errorf("ValidatingAdmissionPolicy %s is not in force for pod %s/%s, so a rolling update could stop a second member: "+
-		"if the API server has just started, try again in 30 seconds; otherwise run 'kubectl etcdmember install'", rolloutPolicy, namespace, pod)
+		"if the API server has just started, try again in 30 seconds; otherwise run '%s'", rolloutPolicy, namespace, pod, advice.Plugin("install"))
 }
 
 // Wake has a StatefulSet's controller try again now what it has backed off from. The annotation is removed again, and with it our field manager.

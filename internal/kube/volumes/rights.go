@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -46,7 +47,7 @@ func (c *Client) MayRebind(ctx context.Context, namespace string) error {
 		}
 		if !review.Status.Allowed {
 			return apierrors.NewForbidden(corev1.Resource(right.resource), "",
-				fmt.Errorf("a copy requires the verb %s: run 'kubectl etcdmember install', or bind ClusterRole %s to the controller", right.verb, right.role))
+				fmt.Errorf("a copy requires the verb %s: run '%s', or bind ClusterRole %s to the controller", right.verb, advice.Plugin("install"), right.role))
 		}
 	}
 	return nil

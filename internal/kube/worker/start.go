@@ -9,6 +9,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 )
 
 // Safety rule 13: a short-lived pod that can't work is reported, and not waited for. IsRefusal tells that from the error of its creation, and
@@ -41,8 +43,8 @@ func startFailure(s corev1.ContainerStatus, retried bool) string {
 	ended := cmp.Or(s.State.Terminated, s.LastTerminationState.Terminated)
 	crashLoops := s.RestartCount > 0 && s.State.Running == nil && ended != nil && ended.ExitCode != 0
 	if s.Name == installContainer && crashLoops {
-		return fmt.Sprintf("image %s does not install the agent (%s, exit code %d): name the agent's image with 'kubectl etcdmember install --agent-image'",
-			s.Image, cmp.Or(LastWords(ended.Message), ended.Reason), ended.ExitCode)
+		return fmt.Sprintf("image %s does not install the agent (%s, exit code %d): name the agent's image with '%s'",
+			s.Image, cmp.Or(LastWords(ended.Message), ended.Reason), ended.ExitCode, advice.Plugin("install --agent-image IMAGE"))
 	}
 	waits := cmp.Or(s.State.Waiting, &corev1.ContainerStateWaiting{})
 	switch waits.Reason {

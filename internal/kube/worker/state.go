@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 )
 
@@ -123,8 +124,8 @@ func LastWords(log string) string {
 	for _, line := range slices.Backward(lines) {
 		fields := logs.LogrusFields(line)
 		if message, found := fields["msg"]; found && slices.Contains([]string{"error", "fatal", "panic"}, fields["level"]) {
-			return strings.TrimSpace(message)
+			return advice.Foreign(strings.TrimSpace(message))
 		}
 	}
-	return strings.TrimSpace(lines[len(lines)-1])
+	return advice.Foreign(strings.TrimSpace(lines[len(lines)-1]))
 }

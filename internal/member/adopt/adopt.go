@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
@@ -71,8 +72,8 @@ func (a *Adopter) execute(ctx context.Context, plans []*plan) error {
 		kept = append(kept, k...)
 	}
 	if len(kept) > 0 {
-		return failure.Refusef("not pruned, because an unfinished task needs it: %s; see 'kubectl get etcdmembertasks.druid.gardener.cloud -n %s'",
-			plural.Enumerate(kept), a.Namespace)
+		return failure.Refusef("not pruned, because an unfinished task needs it: %s; see '%s'",
+			plural.Enumerate(kept), advice.Kubectl("get etcdmembertasks.druid.gardener.cloud").In(a.Namespace))
 	}
 	return nil
 }

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	utilvalidation "k8s.io/apimachinery/pkg/util/validation"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/bootstrap"
@@ -54,7 +55,7 @@ func (a *Adopter) list(ctx context.Context) (*inventory, error) {
 		objects, err := kubeapi.ListAll(ctx, a.Client.Resource(kind.resource).Namespace(a.Namespace), "")
 		if apierrors.IsNotFound(err) && kind.resource == v1alpha1.EtcdMemberResource {
 			return nil, fmt.Errorf("EtcdMembers are not installed in this Kubernetes cluster; "+
-				"an administrator must run 'kubectl etcdmember install': %w", err)
+				"an administrator must run '%s': %w", advice.Plugin("install"), err)
 		}
 		if err != nil {
 			return nil, kubeapi.Explain(err, "list %s in namespace %s", kind.resource.GroupResource(), a.Namespace)

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -95,7 +96,7 @@ func getEtcd(ctx context.Context, client dynamic.Interface, key model.Key) (*Clu
 		return nil, fmt.Errorf("can't adopt %s in namespace %s: it is being deleted", &c, key.Namespace)
 	case c.ExternallyManaged():
 		return nil, fmt.Errorf("can't adopt %s in namespace %s: its members are externally managed and have no pods; "+
-			"'kubectl etcdmember status' judges them by their Leases", &c, key.Namespace)
+			"'%s' judges them by their Leases", &c, key.Namespace, advice.Plugin("status").In(key.Namespace))
 	}
 	return &c, nil
 }

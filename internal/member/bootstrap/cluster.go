@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -50,8 +51,8 @@ func (c Cluster) CheckRecord(record *unstructured.Unstructured) error {
 
 // HowToOverrule is what a person does to start a new cluster in place of an old one.
 func (c Cluster) HowToOverrule() string {
-	return fmt.Sprintf("To give up all of its data for good, delete the EtcdMembers and claims of %s, run 'kubectl delete configmap -n %s %s --ignore-not-found', and adopt with --bootstrap again",
-		c.Key.Resource(), c.Key.Namespace, RecordName(c.Key))
+	return fmt.Sprintf("To give up all of its data for good, delete the EtcdMembers and claims of %s, run '%s', and adopt with --bootstrap again",
+		c.Key.Resource(), advice.Kubectl("delete configmap").In(c.Key.Namespace).With("", RecordName(c.Key)).With("--ignore-not-found"))
 }
 
 // CheckMember refuses an EtcdMember that was in a cluster, unless by this very bootstrap. All EtcdMembers of the cluster must be

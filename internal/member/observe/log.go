@@ -10,6 +10,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -286,7 +287,7 @@ func (u *update) failed(at time.Time, match []string) {
 	if !u.restores() && strings.Contains(match[1], "error while restoring") {
 		u.restoring(at, []string{"", ""})
 	}
-	u.fail("the backup sidecar logs: "+match[1], at)
+	u.fail("the backup sidecar logs: "+advice.Foreign(match[1]), at)
 }
 
 // fail ends a restoration that is in progress. The attempts in one sample get one Event.

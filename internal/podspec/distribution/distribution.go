@@ -1,6 +1,8 @@
 // Package distribution says where distributions of Kubernetes keep their own etcd on a node, and how they want it changed. It does no I/O.
 package distribution
 
+import "github.com/etcdmember/kubectl-etcdmember/internal/advice"
+
 // LocalEndpoint is where a control-plane node reaches its own member.
 const LocalEndpoint = "https://127.0.0.1:2379"
 
@@ -42,6 +44,7 @@ func rancher(name, program string) *Distribution {
 	return &Distribution{
 		Name: name, DataDir: dir + "/db/etcd", CA: dir + "/tls/etcd/server-ca.crt",
 		Clients: []string{dir + "/tls/etcd/client", dir + "/tls/etcd/server-client"},
-		Remove:  "kubectl delete node NODE; or, to keep the node: kubectl annotate node NODE etcd." + program + ".cattle.io/remove=true",
+		Remove: advice.Do("", advice.Kubectl("delete node NODE")).
+			Do("or, to keep the node", advice.Kubectl("annotate node NODE", "etcd."+program+".cattle.io/remove=true")).String(),
 	}
 }

@@ -110,7 +110,7 @@ func (c *Client) addVolumes(ctx context.Context, r *objects, o *restore.Objects)
 // restoredVolume has the facts about a new volume for the gate.
 func (c *Client) restoredVolume(ctx context.Context, r *objects, member, name string) (v safety.Volume, err error) {
 	o := r.origin(member, name)
-	v = safety.Volume{Kind: safety.KindOf(o.Derive()), Workload: r.cluster.Key.Resource() + " -n " + r.t.Namespace, Intent: r.cluster.ClaimIntent}
+	v = safety.Volume{Kind: safety.KindOf(o.Derive()), Workload: r.cluster.Key, Intent: r.cluster.ClaimIntent}
 	if stand := r.claim(volumes.RestoreStandIn(r.t, name)); stand != nil {
 		v.Kind = safety.KindOf(stand)
 		v.Shared, err = c.volumes.SharedByStandIn(ctx, stand)

@@ -8,6 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -55,7 +56,7 @@ func (r *run) lock(ctx context.Context) (held bool, err error) {
 	case r.contested == value:
 		return false, nil
 	default:
-		return false, failure.Refusef("%s runs campaign %s now; follow it with 'kubectl etcdmember campaign status FILE'", holder, r.plan.Metadata.Name)
+		return false, failure.Refusef("%s runs campaign %s now; follow it with '%s'", holder, r.plan.Metadata.Name, advice.Plugin("campaign status FILE"))
 	}
 	site, from := r.sites[oldest.Context], &value
 	if !annotated {

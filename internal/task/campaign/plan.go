@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/yaml"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -93,7 +94,7 @@ func rank(c document.PlannedCluster) int {
 
 // Parse reads a plan in YAML or JSON, which a person may have edited. file is its name, for messages.
 func Parse(raw []byte, file string) (*document.CampaignPlan, error) {
-	const create = "create one with 'kubectl etcdmember plan roll-volumes -A -o yaml', for example"
+	create := "create one with " + advice.Plugin("plan roll-volumes -A -o yaml").Quoted() + ", for example"
 	var head struct {
 		APIVersion string `json:"apiVersion"`
 		Kind       string `json:"kind"`

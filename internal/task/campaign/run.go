@@ -326,7 +326,7 @@ func (r *run) holdBack(ctx context.Context, stopped bool) error {
 		case t.Status.Phase.Finished() || t.DeletionTimestamp != nil:
 		case unseen:
 			return errors.Join(fmt.Errorf("no controller has picked up the task of %s for %s, so it is withdrawn: check that etcdmember-controller runs there, "+
-				"or run 'kubectl etcdmember install'", t.cluster(), unseenFor), site.Withdraw(ctx, t.EtcdMemberTask))
+				"or install it", t.cluster(), unseenFor), site.Withdraw(ctx, t.EtcdMemberTask))
 		case desired != v1alpha1.DesiredRun && t.Spec.Desired == v1alpha1.DesiredRun:
 			err = site.SetDesired(ctx, t.EtcdMemberTask, desired)
 		case stopped && desired == v1alpha1.DesiredRun && t.Status.StartedAt == nil && t.moves():

@@ -35,6 +35,8 @@ type TaskPlan struct {
 type Summary struct {
 	Lines   []SummaryLine
 	Covered []string
+	// Afterwards says what the user has to change in the manifest. Empty: the task does not concern that.
+	Afterwards string
 }
 
 // SummaryLine answers one question about a plan.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/lock"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -54,7 +55,8 @@ func (p *pass) act(ctx context.Context, step roll.Step) (time.Duration, error) {
 	}
 	if !p.isLast(step) {
 		// Another version's schema has pruned it.
-		return idleInterval, fmt.Errorf("the API server has not kept the record of step %s in the status of EtcdMemberTask %s/%s: install this version's CustomResourceDefinitions (kubectl etcdmember crd install)", step, t.Namespace, t.Name)
+		return idleInterval, fmt.Errorf("the API server has not kept the record of step %s in the status of EtcdMemberTask %s/%s: install this version's CustomResourceDefinitions (%s)",
+			step, t.Namespace, t.Name, advice.Plugin("crd install"))
 	}
 	if step.Name.Has(roll.Rechecked) {
 		if ok, err := p.confirm(ctx, do, step, repeated); err != nil || !ok {

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -111,10 +112,9 @@ func (p *pass) lastDecision() roll.Decision {
 // howToRelease names the commands that undo the hold of a pod.
 func (p *pass) howToRelease(pod string) string {
 	t := p.t
-	text := fmt.Sprintf(`To release it: kubectl patch pod %s -n %s -p '{"metadata":{"$deleteFromPrimitiveList/finalizers":[%q]}}'`,
-		pod, t.Namespace, v1alpha1.FinalizerHold)
+	text := "To release it: " + advice.RemoveFinalizer(t.Namespace, pod, v1alpha1.FinalizerHold).String()
 	if t.Annotations[v1alpha1.AnnotationHeldClaims] != "" {
-		text += fmt.Sprintf(" && kubectl annotate etcdmembertask %s -n %s %s-", t.Name, t.Namespace, v1alpha1.AnnotationHeldClaims)
+		text += fmt.Sprintf(" && %s", advice.Kubectl("annotate etcdmembertask", t.Name).In(t.Namespace).With(v1alpha1.AnnotationHeldClaims+"-"))
 	}
 	return text
 }

@@ -126,14 +126,14 @@ type observer struct {
 	leader         string
 }
 
-// resume continues the evidence of an earlier observer of the task. The time between them counts as unobserved.
+// resume continues the evidence of an earlier observer of the task. The time between them counts as unobserved, and is no gap.
 func (o *observer) resume(e *v1alpha1.TaskEvidence) {
 	if e == nil {
 		return
 	}
 	o.seen = *e.DeepCopy()
 	if e.LastSampleAt != nil {
-		o.looked, o.served = e.LastSampleAt.Time, e.LastSampleAt.Time
+		o.looked = e.LastSampleAt.Time
 	}
 }
 

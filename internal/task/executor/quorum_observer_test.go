@@ -173,3 +173,14 @@ func TestEvidenceBeginsInOutage(t *testing.T) {
 		t.Errorf("the fewest voters are %d, want 0", got)
 	}
 }
+
+func TestAbsentControllerIsNoGap(t *testing.T) {
+	at, o := time.Unix(1e9, 0), &observer{}
+	o.resume(&v1alpha1.TaskEvidence{LastSampleAt: new(v1alpha1.NewMicroTime(at))})
+	for _, after := range []time.Duration{74 * time.Second, 75 * time.Second} {
+		o.add(at.Add(after), at.Add(after), sample{reads: 3, voters: 3, quorum: 2})
+	}
+	if gap, unobserved := o.seen.LongestGap.Duration, o.seen.LongestUnobserved.Duration; gap != time.Second || unobserved != 74*time.Second {
+		t.Errorf("got a gap of %s and %s unobserved, want 1s and 1m14s", gap, unobserved)
+	}
+}

@@ -190,7 +190,7 @@ func (e *restoreEngine) finishMembers() {
 func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.Objects, now time.Time) restore.View {
 	st := &t.Status
 	v := restore.View{
-		Objects: *objects, Now: now, Cluster: onCommandLine(c.Key), Desired: t.Spec.Desired, Begun: st.StartedAt != nil,
+		Objects: *objects, Now: now, Cluster: model.Key{Namespace: c.Key.Namespace, Name: c.Key.Name}, Desired: t.Spec.Desired, Begun: st.StartedAt != nil,
 		Confirmed: t.Spec.Finish != nil && *t.Spec.Finish, Request: *t.Spec.Config.Restore,
 		Druid: c.Key.Kind == model.KindEtcd, Suspended: st.Workload != nil && len(st.Workload.Suspended) > 0,
 		Live: map[string]restore.Live{}, LastProgress: progress(t), KeepsVolumes: len(st.Archives) > 0,

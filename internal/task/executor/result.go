@@ -3,6 +3,7 @@ package executor
 import (
 	"fmt"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -16,7 +17,7 @@ func stillDown(t *v1alpha1.EtcdMemberTask, c *model.Cluster) string {
 	if m := c.Member(current.Name); m != nil && mayServe(m) {
 		return ""
 	}
-	return fmt.Sprintf("; %s does not serve yet: see 'kubectl etcdmember doctor %s -n %s --live'", current.Name, c.Key.Argument(), t.Namespace)
+	return fmt.Sprintf("; %s does not serve yet: see '%s'", current.Name, advice.Plugin("doctor").For(c.Key).With("--live"))
 }
 
 // mayServe goes by the member's answer, or by its pod if it has given none.

@@ -7,7 +7,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
@@ -32,7 +31,7 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (ro
 	e.trackCopy(t)
 	e.hurry = heldDown(w.Copy)
 	if gaveUp(t) {
-		return e.nextDuty(roll.Duties(e.view, onCommandLine(c.Key))), nil
+		return e.nextDuty(roll.Duties(e.view, c.Key.Name)), nil
 	}
 	d := e.decideAfterTrying(ctx)
 	if d.Kind == roll.Act && !e.view.Task.Begun {
@@ -79,6 +78,3 @@ func (e *rollEngine) conclude(ctx context.Context, d roll.Decision) (v1alpha1.Ta
 	}
 	return finalPhase(d), nil
 }
-
-// onCommandLine names a cluster in advice. Without its namespace a command could change another cluster of the same name.
-func onCommandLine(key model.Key) string { return key.Name + " -n " + key.Namespace }

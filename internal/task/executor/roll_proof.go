@@ -2,13 +2,13 @@ package executor
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -91,7 +91,7 @@ func (e *rollEngine) checkHashes(ctx context.Context, step roll.Step) error {
 	}
 	if !slices.ContainsFunc(e.t.Status.Members, func(m memberStatus) bool { return m.Comparison != nil }) {
 		e.t.Status.Steps[len(e.t.Status.Steps)-1].DoneAt = nil
-		return errors.New("the API server has not kept the result: install this version's CustomResourceDefinitions (kubectl etcdmember crd install)")
+		return fmt.Errorf("the API server has not kept the result: install this version's CustomResourceDefinitions (%s)", advice.Plugin("crd install"))
 	}
 	return nil
 }

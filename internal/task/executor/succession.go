@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -36,7 +37,7 @@ func (p *pass) accountForVolumes(ctx context.Context, phase v1alpha1.TaskPhase, 
 	changes := t.Status.StartedAt != nil && (config.RollVolumes != nil || config.Replace != nil || config.Restore != nil)
 	if changes && phase != v1alpha1.TaskSucceeded && leftover(t, leftLock) == nil {
 		unused, err := p.archivist.SettleVolumes(ctx, t, reason == v1alpha1.TaskReasonNamespaceDeleted, leftHeld(t))
-		if err := p.orWarn(err, "volumes of the task may be left retained or reserved; see 'kubectl get pv'"); err != nil {
+		if err := p.orWarn(err, "volumes of the task may be left retained or reserved; see "+advice.Kubectl("get pv").Quoted()); err != nil {
 			return err
 		}
 		for _, a := range unused {

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
@@ -148,8 +149,8 @@ func RestoredMembers(c *model.Cluster) ([]v1alpha1.TaskMember, error) {
 	}
 	slices.SortStableFunc(members, func(a, b v1alpha1.TaskMember) int { return model.CompareNatural(a.Name, b.Name) })
 	if len(members) < c.Wanted.Value || len(members) == 0 {
-		return nil, fmt.Errorf("%s in namespace %s has %s and %s; create them with 'kubectl etcdmember adopt %s -n %s'",
-			c.Key.Argument(), c.Key.Namespace, plural.Of(c.Wanted.Value, "member"), plural.Of(len(members), "EtcdMember"), c.Key.Argument(), c.Key.Namespace)
+		return nil, fmt.Errorf("%s in namespace %s has %s and %s; create them with '%s'",
+			c.Key.Argument(), c.Key.Namespace, plural.Of(c.Wanted.Value, "member"), plural.Of(len(members), "EtcdMember"), advice.Plugin("adopt").For(c.Key))
 	}
 	return members, nil
 }

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/removal"
@@ -23,15 +24,15 @@ func Parse(raw []byte, file string) (document.TaskPlan, error) {
 	var p document.TaskPlan
 	var kind metav1.TypeMeta
 	if yaml.Unmarshal(raw, &kind) == nil && kind.Kind == document.CampaignPlanKind {
-		return p, fmt.Errorf("%s is the plan of a campaign; use 'kubectl etcdmember campaign run %s'", file, file)
+		return p, fmt.Errorf("%s is the plan of a campaign; use '%s'", file, advice.Plugin("campaign run", file))
 	}
 	if err := yaml.UnmarshalStrict(raw, &p); err != nil {
-		return p, fmt.Errorf("%s is not a plan; create one with 'kubectl etcdmember plan -o yaml': %w", file, err)
+		return p, fmt.Errorf("%s is not a plan; create one with '%s': %w", file, advice.Plugin("plan COMMAND -o yaml"), err)
 	}
 	switch {
 	case p.APIVersion != document.APIVersion || p.Kind != document.TaskPlanKind:
-		return p, fmt.Errorf("%s is a %s of %s, not a %s of %s; create one with 'kubectl etcdmember plan -o yaml'",
-			file, p.Kind, p.APIVersion, document.TaskPlanKind, document.APIVersion)
+		return p, fmt.Errorf("%s is a %s of %s, not a %s of %s; create one with '%s'",
+			file, p.Kind, p.APIVersion, document.TaskPlanKind, document.APIVersion, advice.Plugin("plan COMMAND -o yaml"))
 	case p.Task == nil:
 		return p, fmt.Errorf("%s has no task", file)
 	case p.Type == string(removal.Type) && len(p.Task.Spec.Members) == 1:

@@ -11,6 +11,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
@@ -87,6 +88,7 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 		steps, end = nil, roll.Decision{Kind: roll.Refuse, Rule: 13, Reason: lacks.Reason, Message: lacks.Message}
 	}
 	plan := document.NewTaskPlan(t, steps, end, now)
+	var covered []string
 	if end.Kind != roll.Refuse {
 		plan.Notes = roll.Notes(v)
 		if assumed {
@@ -96,15 +98,14 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 			plan.Notes = append(plan.Notes, "the controller will reject the task, unless this has just been corrected: "+lacks.Message)
 		}
 		if pending := Pending(t); len(pending) > 0 && !p.Local {
-			plan.Notes = append(plan.Notes, noteNoMembers+plural.Enumerate(pending)+
-				". The command creates the missing ones before the task, which does not affect etcd; a plan or a dry run does not.")
+			note := "no EtcdMember exists yet for " + plural.Enumerate(pending) +
+				". The command creates the missing ones before the task, which does not affect etcd; a plan or a dry run does not."
+			plan.Notes, covered = append(plan.Notes, note), []string{note} // the command prints what it creates
 		}
 	}
-	plan.Summary = summarize(&plan, &v, c, w)
+	plan.Summary = summarize(&plan, &v, c, w, covered...)
 	return plan, &v, nil
 }
-
-const noteNoMembers = "no EtcdMember exists yet for "
 
 // assumeClasses takes the StorageClasses to be ordinary ones if the user may not read them, as the admin of a namespace may not. The plan then has
 // all steps, and the controller checks the classes before the first.
@@ -150,8 +151,8 @@ func OtherTask(c *model.Cluster, typ task.Type) *roll.Decision {
 		}
 		return &roll.Decision{
 			Kind: roll.Refuse, Rule: 2, Reason: v1alpha1.TaskReasonOtherTask,
-			Message: fmt.Sprintf("EtcdMemberTask %s (%s) on %s %s with 'kubectl etcdmember rollout %s task/%s -n %s', or end it with rollout abort",
-				other.Name, other.Type, c.Key.Argument(), state, next, other.Name, c.Key.Namespace),
+			Message: fmt.Sprintf("EtcdMemberTask %s (%s) on %s %s with '%s', or end it with rollout abort",
+				other.Name, other.Type, c.Key.Argument(), state, advice.Plugin("rollout", next).ForTask(c.Key.Namespace, other.Name)),
 		}
 	}
 	return nil

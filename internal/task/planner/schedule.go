@@ -36,7 +36,7 @@ func ParseDefragPolicy(text string) (DefragPolicy, error) {
 		_, err = NextRun(p.Schedule, time.Now())
 	}
 	if err != nil {
-		return p, fmt.Errorf("invalid annotation %s; set it with 'kubectl etcdmember defrag --schedule': %w", v1alpha1.AnnotationDefragSchedule, err)
+		return p, fmt.Errorf("invalid annotation %s; set it with 'defrag --schedule': %w", v1alpha1.AnnotationDefragSchedule, err)
 	}
 	return p, nil
 }

@@ -34,26 +34,23 @@ type summary struct {
 }
 
 // summarize returns the summary of a plan, or nil unless it changes something and reaches its end.
-func summarize(p *document.TaskPlan, v *roll.View, c *model.Cluster, w *model.Workload) *document.Summary {
+func summarize(p *document.TaskPlan, v *roll.View, c *model.Cluster, w *model.Workload, covered ...string) *document.Summary {
 	if p.End.Kind != string(roll.Done) || p.Nothing() {
 		return nil
 	}
-	s := &summary{plan: p, view: v, cluster: c, workload: w}
-	s.take(noteNoMembers) // the command prints what it creates
+	s := &summary{plan: p, view: v, cluster: c, workload: w, covered: covered}
 	lines := []document.SummaryLine{
 		{Label: "Change", Text: s.change()}, {Label: "Method", Text: s.method()}, {Label: "Order", Text: s.order()},
 		{Label: "Downtime", Text: s.downtime()}, {Label: "Duration", Text: s.duration()}, {Label: "Kept", Text: s.kept()},
-		{Label: "Afterwards", Text: s.afterwards()},
 	}
-	return &document.Summary{Lines: slices.DeleteFunc(lines, func(l document.SummaryLine) bool { return l.Text == "" }), Covered: s.covered}
+	lines = slices.DeleteFunc(lines, func(l document.SummaryLine) bool { return l.Text == "" })
+	return &document.Summary{Lines: lines, Covered: s.covered, Afterwards: s.afterwards()}
 }
 
-// take marks the note that begins so as covered, and returns it.
-func (s *summary) take(prefix string) (note string) {
-	if i := slices.IndexFunc(s.plan.Notes, func(n string) bool { return strings.HasPrefix(n, prefix) }); i >= 0 {
-		note, s.covered = s.plan.Notes[i], append(s.covered, s.plan.Notes[i])
-	}
-	return note
+// takeMethodNote marks the note on how volumes are changed as covered, and returns it.
+func (s *summary) takeMethodNote() string {
+	s.covered = append(s.covered, s.view.MethodNote)
+	return s.view.MethodNote
 }
 
 // members are those with one of these steps, or with any that changes something, in the plan's order.
@@ -157,10 +154,10 @@ func (s *summary) method() string {
 	case v.Task.Type != roll.RollVolumes || len(s.members()) == 0:
 		return ""
 	case v.Storage.Expand:
-		s.take("the volumes are enlarged in place")
+		s.takeMethodNote()
 		return "enlarge in place, since the class allows it: no data is moved"
 	case !v.Storage.Copy:
-		s.take("the method is rejoin")
+		s.takeMethodNote()
 		return "rejoin, since the pods can do that: each member gets an empty volume, a new ID, and its data from the leader"
 	}
 	why := "rejoining is not possible or was not wanted"
@@ -201,7 +198,6 @@ func (s *summary) disrupted() (names []string) {
 
 func (s *summary) downtime() string {
 	voters := s.view.Membership.Voters
-	note := s.take("the cluster is down")
 	switch {
 	case s.view.Hibernated:
 		return ""
@@ -209,8 +205,10 @@ func (s *summary) downtime() string {
 		return "none"
 	case voters < 3 && s.has(roll.DefragmentMember):
 		return "the cluster does not answer while a database is rewritten, for about " + duration.HumanDuration(stepTakes+s.dataTakes())
+	case voters < 3 && s.view.Storage.Copy && s.view.MethodNote != "":
+		return s.takeMethodNote()
 	case voters < 3:
-		return cmp.Or(note, "the cluster is down while a pod restarts")
+		return "the cluster is down while a pod restarts"
 	}
 	return fmt.Sprintf("none: one member is out at a time, and %d of %d keep the quorum", voters-1, voters)
 }

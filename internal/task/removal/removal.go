@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/membership"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -155,8 +156,8 @@ func (f Facts) objection(name, id string) roll.Decision {
 	err := membership.Removal{Runs: m.Answers || rejectsUs, QuorumWithout: membership.QuorumWithout(healthy, v.Membership.Voters)}.Check()
 	switch key := f.Cluster.Key; {
 	case m.Wanted && f.Cluster.Unmanaged == "":
-		return refuse(18, v1alpha1.TaskReasonNotSupported, "%s requests %s, whose pod would never join again: use 'kubectl etcdmember replace %s %s -n %s'",
-			key.Argument(), m.Name, key.Argument(), m.Name, key.Namespace)
+		return refuse(18, v1alpha1.TaskReasonNotSupported, "%s requests %s, whose pod would never join again: use '%s'",
+			key.Argument(), m.Name, advice.Plugin("replace", key.Argument(), m.Name).In(key.Namespace))
 	case errors.Is(err, membership.ErrRuns):
 		return refuse(1, v1alpha1.TaskReasonMemberRuns, "%s answers, and only a dead member is removed: if it is to leave, stop it while all others are healthy", name)
 	case err != nil:
@@ -166,7 +167,7 @@ func (f Facts) objection(name, id string) roll.Decision {
 		return refuse(2, v1alpha1.TaskReasonOtherOperation, "%s: try again afterwards", v.Operation)
 	case f.Unheard != nil:
 		return refuse(7, v1alpha1.TaskReasonNotObserved, "whether the leader hears from %s is unknown: %v. If that stays so, make sure on its node "+
-			"that it is stopped, save a snapshot, and run 'etcdctl member remove %s'", name, f.Unheard, id)
+			"that it is stopped, save a snapshot, and run '%s'", name, f.Unheard, advice.Etcdctl("member remove", id))
 	case !f.Silent && f.ByPeerURL:
 		return refuse(1, v1alpha1.TaskReasonMemberRuns, "%s answers at its peer URL, so it runs: check it on its node", name)
 	case !f.Silent:

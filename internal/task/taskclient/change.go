@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -44,8 +45,8 @@ func (c Client) Force(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha
 		set: func(t *v1alpha1.EtcdMemberTask) { t.Spec.Desired, t.Spec.Force = v1alpha1.DesiredAborted, new(true) },
 	})
 	if err == nil && !t.Status.Phase.Finished() && !forced(t) {
-		return nil, fmt.Errorf("task/%s in namespace %s is being aborted, but the installed version does not know --force: run 'kubectl etcdmember install', "+
-			"and then this command again", t.Name, t.Namespace)
+		return nil, fmt.Errorf("task/%s in namespace %s is being aborted, but the installed version does not know --force: run '%s', "+
+			"and then this command again", t.Name, t.Namespace, advice.Plugin("install"))
 	}
 	return t, err
 }
@@ -136,7 +137,7 @@ func WhatNext(t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) string {
 		return name + " continues"
 	}
 	typ, _ := task.TypeOf(t.Spec.Config)
-	const orForce = "; if it can't, end it with 'kubectl etcdmember rollout abort --force'"
+	orForce := "; if it can't, end it with " + advice.Plugin("rollout abort --force").ForTask(t.Namespace, t.Name).Quoted()
 	switch member, set := pastPointOfNoReturn(t); {
 	case t.Status.StartedAt == nil && desired == v1alpha1.DesiredAborted:
 		return name + " has not started; it ends as soon as a controller reads it"

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -49,7 +50,7 @@ func (c Client) Create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*unstru
 		return nil, fmt.Errorf("%w: %w; %s", ErrMayExist, err, SeeHistory(t))
 	case apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("the CustomResourceDefinition of EtcdMemberTask is not installed, or namespace %s does not exist; "+
-			"run 'kubectl etcdmember install': %w", t.Namespace, err)
+			"run '%s': %w", t.Namespace, advice.Plugin("install"), err)
 	}
 	typ, _ := task.TypeOf(t.Spec.Config)
 	return nil, kubeapi.Explain(err, "create a task of type %s in namespace %s", typ, t.Namespace)
@@ -82,7 +83,7 @@ func (c Client) Withdraw(ctx context.Context, t *v1alpha1.EtcdMemberTask) error 
 
 // SeeHistory names the command that lists the tasks of a task's cluster.
 func SeeHistory(t *v1alpha1.EtcdMemberTask) string {
-	return fmt.Sprintf("see 'kubectl etcdmember rollout history %s -n %s'", task.Key(t).Argument(), t.Namespace)
+	return fmt.Sprintf("see '%s'", advice.Plugin("rollout history").For(task.Key(t)))
 }
 
 // Get reads a task.
@@ -90,7 +91,8 @@ func (c Client) Get(ctx context.Context, namespace, name string) (*v1alpha1.Etcd
 	obj, err := c.in(namespace).Get(ctx, name, metav1.GetOptions{})
 	switch {
 	case apierrors.IsNotFound(err):
-		return nil, fmt.Errorf("no task/%s in namespace %s; finished tasks are kept for a week: see 'kubectl etcdmember rollout history'", name, namespace)
+		return nil, fmt.Errorf("no task/%s in namespace %s; finished tasks are kept for a week: see '%s'",
+			name, namespace, advice.Plugin("rollout history").In(namespace))
 	case err != nil:
 		return nil, kubeapi.Explain(err, "read task/%s in namespace %s", name, namespace)
 	}
@@ -107,7 +109,7 @@ func (c Client) Select(ctx context.Context, namespace, selector string, skipped 
 	objects, err := kubeapi.ListAll(ctx, c.in(namespace), selector)
 	switch {
 	case apierrors.IsNotFound(err):
-		return nil, fmt.Errorf("the CustomResourceDefinition of EtcdMemberTask is not installed; run 'kubectl etcdmember install': %w", err)
+		return nil, fmt.Errorf("the CustomResourceDefinition of EtcdMemberTask is not installed; run '%s': %w", advice.Plugin("install"), err)
 	case err != nil && namespace == "":
 		return nil, kubeapi.Explain(err, "list EtcdMemberTasks in all namespaces")
 	case err != nil:

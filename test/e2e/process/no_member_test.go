@@ -40,6 +40,7 @@ func TestWhatIsNoMember(t *testing.T) {
 			t.Errorf("the answer has %q: %s", wrong, r.Stdout)
 		}
 	}
+	e2e.Invocation{Kubeconfig: "/nonexistent/kubeconfig"}.Run(t, "defrag", "--endpoints", "http://"+at, "--yes", e2e.Patiently).Contains(t, 3, "gRPC proxy, and no member")
 	doctor("http://"+at+","+strings.Join(urls, ",")).Contains(t, 0, "Healthy. 3 of 3", "it is etcd's gRPC proxy")
 
 	client, gone, id := c.client(), "http://"+apiserver.FreePort(t), uint64(0)

@@ -111,11 +111,11 @@ func TestStatus(t *testing.T) {
 		t.Fatal(r.Stderr)
 	}
 	t.Run("nothing there", func(t *testing.T) {
-		s.plugin(t, "status").Want(t, 0, "", lines("No resources found in default namespace.", mustBeNamed))
+		s.plugin(t, "status").Want(t, 0, "", lines("No resources found in default namespace.", mustBeNamed+" -n default"))
 		s.plugin(t, "status", "-A").Want(t, 0, "", lines("No resources found", mustBeNamed))
-		s.plugin(t, "status", "-n", "nosuch").Want(t, 0, "", lines("No resources found in nosuch namespace.", mustBeNamed))
-		s.plugin(t, "status", "-n", "nosuch", "--exit-code").Want(t, 2, "", lines("No resources found in nosuch namespace.", mustBeNamed))
-		s.plugin(t, "status", "main").Want(t, 2, "", lines("error: no etcd cluster main in namespace default: no Etcd, EtcdMember or StatefulSet has that name; see 'kubectl get etcds,statefulsets'"))
+		s.plugin(t, "status", "-n", "nosuch").Want(t, 0, "", lines("No resources found in nosuch namespace.", mustBeNamed+" -n nosuch"))
+		s.plugin(t, "status", "-n", "nosuch", "--exit-code").Want(t, 2, "", lines("No resources found in nosuch namespace.", mustBeNamed+" -n nosuch"))
+		s.plugin(t, "status", "main").Want(t, 2, "", lines("error: no etcd cluster main in namespace default: no Etcd, EtcdMember or StatefulSet has that name; see 'kubectl get etcds,statefulsets -n default'"))
 	})
 
 	ns := s.Namespace(t, "status")

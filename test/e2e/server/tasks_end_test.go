@@ -138,7 +138,7 @@ func testTaskEnds(t *testing.T, s *apiServer) {
 				cancel()
 			}
 		}}.RunTo(ctx, &stdout, &stderr, "roll-pods", "main", "-n", ns, "--yes")
-		(e2e.Result{Stdout: stdout.String(), Stderr: stderr.String(), Code: code}).Masked().Contains(t, 130, "interrupted; task/main-roll-pods-GEN waits for a controller. Follow it: kubectl etcdmember rollout status task/main-roll-pods-GEN -n interrupted; pause or abort it: kubectl etcdmember rollout pause|abort task/main-roll-pods-GEN -n interrupted")
+		(e2e.Result{Stdout: stdout.String(), Stderr: stderr.String(), Code: code}).Masked().Contains(t, 130, "interrupted; task/main-roll-pods-GEN waits for a controller. Follow it: kubectl etcdmember rollout status task/main-roll-pods-GEN -n interrupted; pause it: kubectl etcdmember rollout pause task/main-roll-pods-GEN -n interrupted; or abort it: kubectl etcdmember rollout abort task/main-roll-pods-GEN -n interrupted")
 		if tasks := s.tasks(t, ns); len(tasks) != 1 || tasks[0].Spec.Desired != v1alpha1.DesiredRun {
 			t.Errorf("an interrupt is no abort: %+v", tasks)
 		}

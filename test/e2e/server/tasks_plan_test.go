@@ -44,7 +44,7 @@ func testPlanFile(t *testing.T, s *apiServer) {
 	plan := r.Stdout
 	write(plan)
 	for says, args := range map[string][]string{
-		"is a plan to replace the volumes of a cluster; use 'kubectl etcdmember roll-volumes --plan'": {"roll-pods", "--plan", file},
+		"is a plan to replace the volumes of a cluster; use 'kubectl etcdmember roll-volumes --plan ": {"roll-pods", "--plan", file},
 		"--size can't be used with --plan, which contains the settings":                               {"roll-volumes", "--plan", file, "--size=3Gi"},
 		"--allow-downtime can't be used with --plan":                                                  {"roll-volumes", "--plan", file, "--allow-downtime"},
 		"members can't be named with --plan":                                                          {"roll-volumes", "main", "main-0", "--plan", file},

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -96,8 +97,8 @@ func DeniedBy(c *model.Cluster) error {
 func PodsCanLogIn(c *model.Cluster) error {
 	for i := range c.Members {
 		if c.Members[i].Live.Value.NeedsLogin && c.Access.LoginSecret == "" {
-			return fmt.Errorf("etcd asks for a password, which a pod can get only from a Secret: kubectl annotate %s -n %s %s=SECRET/KEY",
-				c.Key.Argument(), c.Key.Namespace, v1alpha1.AnnotationPasswordSecret)
+			return fmt.Errorf("etcd asks for a password, which a pod can get only from a Secret: %s",
+				advice.Kubectl("annotate").For(c.Key).With(v1alpha1.AnnotationPasswordSecret+"=SECRET/KEY"))
 		}
 	}
 	return nil

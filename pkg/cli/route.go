@@ -1,0 +1,121 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+)
+
+// route is how the user has reached the cluster. A printed command that lacked it would act on the current context.
+func (f *Factory) route() advice.Route {
+	r, c := f.toMembers, f.Config
+	if c == nil {
+		return r
+	}
+	for _, flag := range []struct {
+		name  string
+		value *string
+	}{
+		{"kubeconfig", c.KubeConfig}, {"context", c.Context}, {"cluster", c.ClusterName}, {"user", c.AuthInfoName},
+		{"server", new(withoutLogin(ptr.Deref(c.APIServer, "")))}, {"tls-server-name", c.TLSServerName},
+		{"certificate-authority", c.CAFile}, {"client-certificate", c.CertFile}, {"client-key", c.KeyFile},
+	} {
+		if value := ptr.Deref(flag.value, ""); value != "" && (flag.value != c.KubeConfig || value != f.ownKubeconfig) {
+			r.Kubectl += " --" + flag.name + " " + advice.Quote(printer.Sanitize(value))
+		}
+	}
+	if ptr.Deref(c.Insecure, false) {
+		r.Kubectl += " --insecure-skip-tls-verify"
+	}
+	if ptr.Deref(c.BearerToken, "") != "" {
+		r.Kubectl += " --token TOKEN" // without any, kubectl would send the current context's to --server
+	}
+	return r
+}
+
+// withoutLogin removes user and password from a server's address, which need not be a valid URL.
+func withoutLogin(server string) string {
+	at := strings.LastIndexByte(server, '@')
+	if scheme, _, found := strings.Cut(server[:at+1], "://"); found {
+		return scheme + "://" + server[at+1:]
+	}
+	return server[at+1:]
+}
+
+// tell prints a message of one line, with the route in its commands.
+func (f *Factory) tell(w io.Writer, message string) {
+	fmt.Fprintln(w, printer.Sanitize(f.route().Message(message)))
+}
+
+// tellAll is tell for what a printer writes.
+func (f *Factory) tellAll(w io.Writer, write func(io.Writer) error) error {
+	var text strings.Builder
+	err := write(&text)
+	_, writeErr := io.WriteString(w, f.route().Message(text.String()))
+	return cmp.Or(err, writeErr)
+}
+
+// addRoute adds the route to the facts that our own programs have worded. Logs, events and the messages of pods stay as they are.
+func addRoute(c *model.Cluster, r advice.Route) {
+	var messages []*string
+	for i := range c.MemberTasks {
+		messages = append(messages, &c.MemberTasks[i].Message, &c.MemberTasks[i].Stalled)
+	}
+	for i := range c.Members {
+		m := &c.Members[i]
+		messages = append(messages, &m.Ready.Value.Message, &m.Live.Value.Err, &m.Live.Value.Cure)
+		if m.Action != nil {
+			messages = append(messages, &m.Action.Message)
+		}
+		for k := range m.Transitions {
+			messages = append(messages, &m.Transitions[k].Message)
+		}
+	}
+	for _, m := range messages {
+		*m = r.Message(*m)
+	}
+}
+
+// inContext adds to a message the route to a context of a campaign.
+func (f *Factory) inContext(name, message string) string {
+	if message == "" {
+		return ""
+	}
+	return f.forContexts([]string{name})[name].route().Message(message)
+}
+
+// routedResult returns a copy in which each cluster's message has the route to its context.
+func (f *Factory) routedResult(r document.CampaignResult) document.CampaignResult {
+	r.Clusters = slices.Clone(r.Clusters)
+	for i, c := range r.Clusters {
+		r.Clusters[i].Message = f.inContext(c.Context, c.Message)
+	}
+	return r
+}
+
+// writeCampaignPlan prints a plan likewise. Its file has no routes, since it may be run elsewhere.
+func (f *Factory) writeCampaignPlan(w io.Writer, p document.CampaignPlan, wide bool) error {
+	p.Clusters = slices.Clone(p.Clusters)
+	for i, c := range p.Clusters {
+		p.Clusters[i].Message = f.inContext(c.Context, c.Message)
+	}
+	return printer.WriteCampaignPlan(w, &p, wide)
+}
+
+// routedError has the route of the context in which it has occurred.
+type routedError struct {
+	error
+	route advice.Route
+}
+
+func (e routedError) Error() string { return e.route.Message(e.error.Error()) }
+func (e routedError) Unwrap() error { return e.error }
