@@ -182,7 +182,7 @@ ROLL_KILLS ?= 1000
 SOAK_ALONE  := ^Test(SupervisorIdle|RollSoak|APIOutage|AgentAPIOutage|APIServerStops|RestoreFenced|Deploy|RunbookTutorial|RunbookControlPlane|RunbookDamagedData|Seed|Campaign)$$
 SOAK_KILLS  := ^Test(Supervisor|Roll)Kills$$
 SOAK_ROLLS  := ^Test(Roll(Volumes|Druid|Beside|Upgrade)|Copy(Odd|Kills|Beside|Full)|Proof.*)$$
-SOAK_MATRIX := ^Test(Supervisor(Versions|Hibernate)|DataDirAfterKill|Kinds|LiveOldVersions|EtcdOfEachVersion|CorruptFile|Rebuild|Rescue(PowerCut|NoFalseAlarm)?|UnpreparedHook|Obstacles|FoundCredentials|DefragSchedule|Cures|ControlPlaneMatrix|CauseSamples|Restore.*|SnapshotS3|Replace(Lost|ByJoin))$$
+SOAK_MATRIX := ^Test(Supervisor(Versions|Hibernate)|DataDirAfterKill|Kinds|LiveOldVersions|EtcdOfEachVersion|CorruptFile|Rebuild|Rescue(PowerCut|NoFalseAlarm)?|UnpreparedHook|Obstacles|FoundCredentials|DefragSchedule|Cures.*|ControlPlaneMatrix|CauseSamples|Restore.*|SnapshotS3|Replace(Lost|ByJoin))$$
 
 # soak-part runs go test with more arguments, and prints results and figures.
 define soak-part

@@ -2398,6 +2398,20 @@ mutants:
   new: 'if false {'
   tests:
   - {package: ./pkg/health, run: '^Test.*$'}
+- rule: 19
+  description: a new cluster is forced although a certificate has expired
+  file: pkg/health/hosts.go
+  old: 'case outage && j.mendFirst() != "":'
+  new: 'case false:'
+  tests:
+  - {package: ./pkg/health, run: '^TestObservedFirst$'}
+- rule: 19
+  description: a cure starts pods that form a second cluster
+  file: pkg/health/scaledout.go
+  old: 'canForm := cu.report.Set.Value.Bootstraps &&'
+  new: 'canForm := false &&'
+  tests:
+  - {package: ./pkg/health, run: '^TestObservedFirst$'}
 
 # Rule 20, for rolls
 - rule: 20

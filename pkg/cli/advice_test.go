@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -14,6 +15,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -39,6 +42,8 @@ func TestCures(t *testing.T) {
 		"chart-on-slow-nfs":               {[]string{"class nfs-client", "roll-volumes sts/vec-etcd --storage-class"}, []string{"etcdmember replace", "restore"}},
 		"k3s-embedded":                    {[]string{"gone for good", "kubectl delete node k3s-c"}, []string{"etcdctl", "kubeadm"}},
 		"survivor-on-a-copy":              {[]string{"restore etcd/etcd-main"}, []string{"delete pvc", "etcdmember replace"}},
+		"full-and-killed":                 {[]string{`"livenessProbe":null`, "delete pod kv-etcd-0 kv-etcd-1 kv-etcd-2", "defrag sts/kv-etcd", "/livez"}, nil},
+		"volume-read-only":                {[]string{"delete pod dcs-1", "replace sts/dcs dcs-1"}, nil},
 		"waking":                          {nil, []string{"plan restore", "etcdmember restore"}},
 		"all-damaged-without-statefulset": {[]string{"too few members have usable data"}, []string{"bring members back"}},
 	} {
@@ -232,4 +237,33 @@ func (dumpedWorkload) Read(_ context.Context, c *model.Cluster, _ *v1alpha1.Etcd
 		}
 	}
 	return w, nil
+}
+
+// TestHarmlessHook: doctor believes the annotation that tasks believe.
+func TestHarmlessHook(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS("testdata/cases/chart-member-lost-its-log")); err != nil {
+		t.Fatal(err)
+	}
+	file := filepath.Join(dir, "objects.yaml")
+	text, err := os.ReadFile(file)
+	var list struct {
+		Kind  string                       `json:"kind"`
+		Items []*unstructured.Unstructured `json:"items"`
+	}
+	if err = errors.Join(err, yaml.Unmarshal(text, &list)); err != nil {
+		t.Fatal(err)
+	}
+	for _, o := range list.Items {
+		if o.GetKind() == "StatefulSet" {
+			o.SetAnnotations(map[string]string{v1alpha1.AnnotationHarmlessPreStop: "true"})
+		}
+	}
+	text, err = yaml.Marshal(list)
+	if err = errors.Join(err, os.WriteFile(file, text, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	if got := here(t, "doctor", "-f", dir); strings.Contains(got.stdout, "lifecycle") || !strings.Contains(got.stdout, "replace sts/api-etcd api-etcd-2") {
+		t.Errorf("want replace without a patch of the hook, got:\n%s%s", got.stdout, got.stderr)
+	}
 }

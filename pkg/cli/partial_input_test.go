@@ -20,7 +20,7 @@ func TestPartialInput(t *testing.T) {
 		two     = "b=https://b:2380,c=https://c:2380"
 		three   = "a=https://a:2380," + two
 		damage  = "panic: assertion failed: Page expected to be: 237\n"
-		ask     = "1. Ask the other members|endpoint health|doctor -f LOG -f health.txt"
+		ask     = "1. Ask the other members|doctor -f LOG --endpoints URLS_OF_ALL_MEMBERS"
 		tls     = " --cacert CA_FILE --cert CERT_FILE --key KEY_FILE"
 		status  = "https://a:99, a, 3.5.21, 2 MB, true, false, 5, 9, 9,\nhttps://b:99, b, 3.5.21, 2 MB, false, false, 5, 9, 9,\n"
 		third   = "https://c:99, c, 3.5.21, 2 MB, false, false, 5, 9, 9, memberID:12 alarm:NOSPACE\n"

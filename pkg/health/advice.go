@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -11,14 +12,14 @@ import (
 // possible leaves out the steps that can't be taken: files have no members that could be asked, and where members were asked at their URLs there may be
 // no API server.
 func (rec *recorder) possible(steps advice.Steps) (left advice.Steps) {
-	procedure := slices.ContainsFunc(steps, func(s advice.Step) bool { return s.Numbered })
+	numbered := slices.ContainsFunc(steps, func(s advice.Step) bool { return s.Numbered })
 	byEndpoints := rec.report.Unmanaged == model.ByEndpoints
 	asked := rec.anyMember(func(m model.Member) bool { return m.Live.Known() })
 	for _, s := range steps {
 		s.Text = rec.inShape(s.Text)
 		justDone := asked && len(s.Commands) == 0
 		switch {
-		case procedure: // it is written for the cluster
+		case numbered: // a procedure is written for the cluster
 			left = append(left, s)
 		case s.Effect&advice.AsksMembers != 0 && (rec.Offline || byEndpoints || justDone):
 		case s.Effect&advice.UsesAPIServer == 0 || !byEndpoints:
@@ -54,4 +55,20 @@ func (r *Report) render() {
 			f.Steps = nil
 		}
 	}
+}
+
+// procedure numbers steps that were worded as parts of a sentence. A procedure is never shortened.
+func procedure(steps advice.Steps) advice.Steps {
+	steps = slices.Clone(steps)
+	for i, s := range steps {
+		if s.Numbered {
+			continue
+		}
+		text, end := cmp.Or(strings.TrimLeft(s.Text, ",;. "), "then"), "."
+		if len(s.Commands) > 0 {
+			end = ":"
+		}
+		steps[i].Text = strings.ToUpper(text[:1]) + text[1:] + end
+	}
+	return steps.Numbered()
 }

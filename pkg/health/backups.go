@@ -58,7 +58,7 @@ func (j *backupJudge) backups() {
 		j.find(BackupStale, Warning, "", fmt.Sprintf("last full snapshot %s ago, expected every %s (%s)", age(j.Now, b.Full.Time), duration(b.FullInterval), b.FullSchedule), see)
 	}
 	// druid's own limit is twice the period; the Lease is renewed even if nothing was written.
-	if b.DeltaPeriod > 0 && !b.Delta.Time.IsZero() && j.Now.Sub(b.Delta.Time) > 2*b.DeltaPeriod {
+	if b.DeltaPeriod > 0 && !b.Delta.Time.IsZero() && j.Now.Sub(later(b.Delta.Time, b.Full.Time)) > 2*b.DeltaPeriod {
 		j.find(BackupStale, Warning, "", fmt.Sprintf("last delta snapshot check %s ago, expected every %s", age(j.Now, b.Delta.Time), duration(b.DeltaPeriod)), see)
 	}
 }

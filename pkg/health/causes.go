@@ -28,6 +28,8 @@ const (
 	quiet
 	// byKubelet: the kubelet reports it. Its other errors, such as a full disk, are about the node and not about etcd.
 	byKubelet
+	// inObjects: objects show it, and no message.
+	inObjects
 )
 
 // Causes that other checks ask for.
@@ -41,6 +43,12 @@ const (
 	causeSlow    = "SlowDisk"
 	causeLogin   = "WrongPassword"
 	causeNoUser  = "NoUser"
+	causeUnnamed = "InitialCluster"
+	causeRefused = "JoinRefused"
+	causeClient  = "ClientWithoutCertificate"
+	// These have no row: see observed.go.
+	causeScaledOut = "ScaledOut"
+	causeEmptied   = "VolumeLost"
 )
 
 // knownCauses is the table. The first row that matches counts, so a cause stands before its effects: a full disk before the damage that it does. To add
@@ -92,9 +100,9 @@ func knownCauses() []knownCause {
 			"a setting is given both as a flag and as a variable", inTemplate("remove that variable, or the flag (a Service named etcd-… can cause it: then set enableServiceLinks: false)"), 0,
 		},
 		{
-			"InitialCluster", `couldn't find local name|--initial-cluster has .* but missing from|--initial-advertise-peer-urls has .* but missing from|` +
+			causeUnnamed, `couldn't find local name|--initial-cluster has .* but missing from|--initial-advertise-peer-urls has .* but missing from|` +
 				`failed to resolve \S+ to match --initial-cluster.*(?:resolved urls| != )|initial cluster .* has duplicate url|error setting up initial cluster`,
-			"its name or peer URL does not match --initial-cluster", inTemplate("make --name and --initial-advertise-peer-urls equal to its entry in --initial-cluster, with a host that resolves"), 0,
+			"its name or peer URL does not match --initial-cluster", (*curer).matchEntry, 0,
 		},
 		{
 			"VariableMissing", `(\w+): (?:unbound variable|parameter not set)`,
@@ -183,7 +191,7 @@ func knownCauses() []knownCause {
 			"it and a peer belong to different clusters", (*curer).oneCluster, survivable,
 		},
 		{
-			"JoinRefused", `Peer URLs already exists|too many learner members|not enough started members|Error: etcdserver: unhealthy cluster|adding member.*etcdserver: unhealthy cluster`,
+			causeRefused, `Peer URLs already exists|too many learner members|not enough started members|Error: etcdserver: unhealthy cluster|adding member.*etcdserver: unhealthy cluster`,
 			"the cluster refuses to add it", (*curer).clearMemberList, 0,
 		},
 		{
@@ -278,7 +286,7 @@ func knownCauses() []knownCause {
 			"one side of a connection uses TLS, and the other does not", say("use the same scheme on both sides, in probes too; peer URLs are stored in the data, and change only by 'etcdctl member update'"), symptom,
 		},
 		{
-			"CertificateRefused", `tls: (?:bad certificate|certificate required|client didn't provide a certificate)`,
+			"CertificateRefused", `tls: (?:bad certificate|certificate required)|on peer endpoint.*didn't provide a certificate`,
 			"a certificate is refused", certificates("check its dates, names and CA (the other side logs which is wrong), and replace it"), symptom | survivable,
 		},
 		{
@@ -303,6 +311,7 @@ func knownCauses() []knownCause {
 			"ClocksDiffer", `prober found high clock drift|clock difference against peer \S+ is too high`,
 			"the clocks of members differ", say("synchronise the clocks of the nodes (NTP)"), symptom | survivable,
 		},
+		{causeClient, `client didn't provide a certificate`, "a client sends no certificate", (*curer).mendClient, symptom | survivable},
 		{causeProbe, probeKill, "the kubelet kills it because a probe fails", (*curer).patientProbe, symptom | byKubelet},
 		{
 			"SlowToOpen", `another etcd process is using|db file is flocked by another process`,

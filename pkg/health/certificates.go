@@ -44,6 +44,9 @@ func (j *certificateJudge) expiring() {
 	for _, f := range found {
 		j.find(CertificateExpires, f.Severity, f.Subject, f.Message, f.steps())
 		j.brief(f.Finding.brief)
+		if j.Now.After(f.first) {
+			j.last().rank = isObserved
+		}
 	}
 }
 
@@ -71,7 +74,9 @@ func (j *certificateJudge) ownExpiring(m *MemberReport) []expiry {
 		parts = append(parts, fmt.Sprintf("its %s certificate %s", c.Use, j.validity(c)))
 	}
 	next := "renew it; etcd reads the new files without a restart"
-	if j.report.Unmanaged == model.StaticPods || j.report.Unmanaged == model.ByEndpoints {
+	if how := j.hostRenewal(); how != "" {
+		next = "renew it: " + how
+	} else if j.report.Unmanaged == model.StaticPods || j.report.Unmanaged == model.ByEndpoints {
 		next += "; kubeadm renews with 'kubeadm certs renew all' on the member's node"
 	}
 	return []expiry{{Finding{Severity: worst, Subject: m.Name, Message: strings.Join(parts, ", "), Steps: new(advice.Do(next)), brief: parts[0]}, due[0].NotAfter}}
@@ -134,4 +139,9 @@ func (j *certificateJudge) validity(c model.Certificate) string {
 	default:
 		return fmt.Sprintf("expires in %dd", c.DaysLeft(j.Now))
 	}
+}
+
+// hasInvalidCertificate reports whether a certificate that was seen on the way to a member, or on its machine, is not valid now.
+func (fs *facts) hasInvalidCertificate(m model.Member) bool {
+	return slices.ContainsFunc(m.Live.Value.Certificates, func(c model.Certificate) bool { return fs.Now.After(c.NotAfter) || fs.Now.Before(c.NotBefore) })
 }

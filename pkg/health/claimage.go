@@ -36,7 +36,7 @@ func (j *volumeJudge) youngClaims() {
 	restored := map[string][]string{} // by task
 	for _, m := range j.report.Members {
 		c, known := m.Claim.Get()
-		if !known || c.Created.IsZero() {
+		if !known || c.Created.IsZero() || j.diagnoser.scaledOut(m.Member) {
 			continue
 		}
 		if c.RestoredBy != "" && j.Now.Sub(j.ages.dataSince(c)) < claimYoung {
@@ -66,6 +66,7 @@ func (j *volumeJudge) youngClaims() {
 		kept := strings.Join(old, ", ")
 		j.find(ClaimYoung, Warning, "", message+": it started without data, and "+kept+", which has older data, does not serve", advice.Do("keep claim and volume of "+kept+": they may hold the only copy. Compare the data that is served with what clients expect"))
 		j.brief("only " + kept + " has data from before " + age(j.Now, last) + " ago")
+		j.last().rank = failsSilently
 	case !copied && len(old) > 0 && len(young) >= model.Quorum(wanted):
 		kept := strings.Join(old, ", ")
 		j.find(ClaimYoung, Warning, "", message+": a quorum started without data at the same time, and only "+kept+" can have kept it", advice.Do("compare the data with what clients expect: writes that "+kept+" had not received are lost"))
@@ -99,10 +100,7 @@ func (j *volumeJudge) lostVolumes() {
 	var lost []string
 	for _, m := range j.report.Members {
 		c := m.Claim.Value
-		served := slices.ContainsFunc(m.Transitions, func(t model.Transition) bool {
-			return t.State == string(v1alpha1.StateStarted) && !t.Time.IsZero() && t.Time.Before(c.Created)
-		})
-		if served && m.ready() && c.FilledBy+c.RestoredBy == "" && j.Now.Sub(c.Created) < claimYoung {
+		if servedBeforeClaim(m.Member) && m.ready() && c.FilledBy+c.RestoredBy == "" && j.Now.Sub(c.Created) < claimYoung {
 			lost = append(lost, m.Name)
 		}
 	}
@@ -199,4 +197,25 @@ func (ca *claimAges) newcomers(m model.Member) []model.Member {
 		return ready
 	}
 	return nil
+}
+
+func servedBeforeClaim(m model.Member) bool {
+	leased := m.LeaseRole.Known() && !m.Lease.Value.IsZero() && m.Lease.Value.Before(m.Claim.Value.Created)
+	return leased || slices.ContainsFunc(m.Transitions, func(t model.Transition) bool {
+		return t.State == string(v1alpha1.StateStarted) && !t.Time.IsZero() && t.Time.Before(m.Claim.Value.Created)
+	})
+}
+
+// usedBefore reports whether the member's claim is from before its pod, or was filled by a task.
+func usedBefore(m model.Member) bool {
+	c := m.Claim.Value
+	return c.FilledBy+c.RestoredBy != "" || m.PodState.Value.Created.Sub(c.Created) > time.Minute
+}
+
+// isEmpty reports whether a member has got a new claim with its pod, and has not served on it.
+func (ca *claimAges) isEmpty(m model.Member) bool {
+	p, c := m.PodState.Value, m.Claim.Value
+	served := p.Etcd.Ready || beenReady(p) || hasAnswered(m) || m.Lease.Value.Sub(c.Created) > SkewTolerated
+	isNew := ca.isYoung(c) || servedBeforeClaim(m)
+	return m.PodState.Known() && isNew && !usedBefore(m) && !served
 }

@@ -66,3 +66,7 @@ func releasedVolumes() advice.Command {
 
 // askLive is advice to add --live.
 func askLive(text string) advice.Steps { return advice.Do(text).That(advice.AsksMembers) }
+
+func (fs *facts) undoSet() advice.Command {
+	return fs.kubectl("rollout undo statefulset", fs.report.Key.Name)
+}

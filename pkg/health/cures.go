@@ -41,8 +41,27 @@ func inStore(change string) func(*curer, diagnosis) advice.Steps {
 // certificates is a cure by new certificates.
 func certificates(change string) func(*curer, diagnosis) advice.Steps {
 	return func(cu *curer, d diagnosis) advice.Steps {
-		return advice.Do(change + cu.renewal(d) + "; keep all data")
+		r := d.quote.Rejected
+		allServe := d.container.Ready && d.killedBy == "" && !cu.diagnoser.othersDown(d.member) && !cu.saved()
+		if allServe && r.From != "" && d.name != "CertificateExpired" {
+			return cu.mendClient(d)
+		}
+		cure := advice.Do(change + cu.renewal(d) + "; keep all data")
+		if r.ByRemote {
+			return advice.Lead("the other side refuses this member's certificate: ", cure)
+		}
+		return cure
 	}
+}
+
+// mendClient is for connections that a member rejects while its own certificates work.
+func (cu *curer) mendClient(d diagnosis) advice.Steps {
+	r := d.quote.Rejected
+	find := "find the client" + prefixed(" at ", strings.ReplaceAll(r.From, " ", ", "))
+	if r.ByRemote {
+		return advice.Do(find + ", which refuses the member's certificate: its log says whether for the CA, the name or the dates. Change no member before you know")
+	}
+	return advice.Do("change no member: " + find + ", and give it a client certificate of etcd's CA; a scraper can use --listen-metrics-urls")
 }
 
 // renewal continues advice with where certificates are replaced. A member that serves mostly logs the fault of a peer's, and must not be restarted
@@ -55,7 +74,14 @@ func (cu *curer) renewal(d diagnosis) string {
 	}
 	switch p := d.member.PodState.Value; {
 	case !cu.onHosts():
-		return ", in the Secrets that the pods mount"
+		where := ", in " + cmp.Or(prefixed("Secret ", cu.report.Access.ServerSecret), "the Secrets that the pods mount")
+		if cu.report.Access.ServerSecret != "" && cu.size() > 1 {
+			where += " and that for peers"
+		}
+		if d.name == "CertificateExpired" && !cu.onEmptyDir() && !cu.anyMember(runsHook) {
+			where += "; a new CA also needs a restart, of one pod at a time"
+		}
+		return where
 	case cu.hostRenewal() != "":
 		return ", on one node after the other, first where etcd is down (" + cu.hostRenewal() + ")"
 	case d.name == "CertificateExpired":
@@ -79,6 +105,9 @@ func reach(otherwise string) func(*curer, diagnosis) advice.Steps {
 // publishNames is for names of members that do not resolve. By default a Service has only those of ready pods, and etcd needs them to become ready.
 func (cu *curer) publishNames(d diagnosis) advice.Steps {
 	const dns = "check the cluster's DNS and domain, and "
+	if cu.report.Access.PublishesUnready && d.detail == "" {
+		return reach(dns+"that the peer URLs name Service "+cu.report.Access.Service+", which publishes unready pods already, and that its selector fits")(cu, d)
+	}
 	if service := cu.report.Access.Service; service != "" && cu.report.Key.Kind == model.KindStatefulSet && cu.waitsForOthers(d) == "" {
 		change, fields := dns+"let the headless Service publish pods that are not ready", ""
 		if d.detail != "" { // Bitnami's script counts the addresses
@@ -90,11 +119,17 @@ func (cu *curer) publishNames(d diagnosis) advice.Steps {
 }
 
 func (cu *curer) waitsForOthers(d diagnosis) string {
-	down := cu.others(d.member, func(o model.Member) bool { return cu.diagnoser.stands(o) && cu.diagnoser.diagnose(o).name != d.name })
+	down := cu.others(d.member, func(o model.Member) bool {
+		return cu.recovery.ages.isEmpty(o) || (cu.diagnoser.stands(o) && cu.diagnoser.diagnose(o).name != d.name)
+	})
 	if len(down) == 0 || cu.size()-len(down) >= model.Quorum(cu.size()) || cu.provenWithout(d.member) {
 		return ""
 	}
-	return "leave this member and its data as they are: it waits for a quorum, so bring back " + names(down)
+	const leave = "leave this member and its data as they are: it waits for a quorum"
+	if slices.ContainsFunc(down, cu.recovery.ages.isEmpty) {
+		return leave
+	}
+	return leave + ", so bring back " + names(down)
 }
 
 // deleteAlike is the command that recreates the pods which fail for a cause.
@@ -102,7 +137,7 @@ func (cu *curer) deleteAlike(d diagnosis) advice.Command {
 	return cu.deletePods(cu.diagnoser.alike(d)...)
 }
 
-// elsewhereDefined completes a change with where to make it, if that is not the StatefulSet. Empty: it is.
+// elsewhereDefined completes a change with where to make it, if that is not the StatefulSet. Nil: it is.
 func (cu *curer) elsewhereDefined(d diagnosis, change string) advice.Steps {
 	switch owner, p := cu.report.Set.Value.Owner, d.member.PodState.Value; {
 	case cu.onHosts():
@@ -136,7 +171,7 @@ func (cu *curer) editPods(d diagnosis, change string) advice.Steps {
 	case revision != "" && set.UpdateRevision != "" && revision != set.UpdateRevision:
 		return advice.Do(change+"; if the template has that now, delete only the failing pods", cu.deleteAlike(d))
 	case set.CurrentRevision != set.UpdateRevision && cu.othersReady(d):
-		return advice.Do(change+". Delete no other pod; to go back", cu.kubectl("rollout undo statefulset", name), cu.deleteAlike(d))
+		return advice.Do(change+". Delete no other pod").Do("to go back", cu.undoSet(), cu.deleteAlike(d))
 	case cu.othersReady(d) && !cu.advisor.onDelete().IsZero():
 		return advice.Do(change+", under updateStrategy OnDelete, so that healthy members do not restart; then", cu.deleteAlike(d))
 	default:
@@ -200,7 +235,7 @@ func (cu *curer) underQuota(d diagnosis) advice.Steps {
 	if d.container.State != "Running" && d.killedBy == "" {
 		return cu.advisor.freeSpace(d.member)
 	}
-	return advice.Lead("compact, defragment and disarm the alarm", cu.advisor.defragment("--compact --disarm", nil))
+	return cu.probeFirst().Or(cu.endAlarm(d))
 }
 
 func (cu *curer) moreRoom(d diagnosis) advice.Steps { return cu.advisor.growVolume(d.member) }
@@ -220,7 +255,8 @@ func (cu *curer) remount(d diagnosis) advice.Steps {
 		return advice.Do(check)
 	}
 	if cu.servesWithout(d.member) && cu.size() > 2 && !d.container.LeavesOnStop && cu.recovery.keepOnlyCopy(d.member) == nil {
-		return advice.Lead(check+"; or give it a new volume", cu.advisor.replace(d.member))
+		return advice.Lead(check, procedure(advice.Do("mount it again, which a restart of the container does not do", cu.deletePods(d.member)).
+			Then(advice.Lead("only if that does not help, give it a new volume", cu.advisor.replace(d.member)))))
 	}
 	return advice.Do(check+", and keep the claim; then mount it again", cu.deleteAlike(d))
 }
@@ -286,7 +322,7 @@ func (cu *curer) newData(d diagnosis) advice.Steps {
 	case cu.onEmptyDir() && cu.recovery.rebuild() != nil:
 		return cu.recovery.rebuild()
 	case cu.report.Unmanaged != "" || cu.report.NoSet:
-		return advice.Do("no quorum can come back: keep a copy of each member's data, and start a new cluster from the newest sound one, or from a snapshot (etcdutl snapshot restore)")
+		return advice.Do("no quorum can come back: keep a copy of each member's data, and start a new cluster from the newest sound one, or from a snapshot (etcdutl snapshot restore)").That(advice.StartsCluster)
 	case cu.size() == 1:
 		return advice.Lead("no other member has the data, so ", cu.restoreOnly(m, "restore"))
 	default:
@@ -328,7 +364,7 @@ func (cu *curer) oneCluster(d diagnosis) advice.Steps {
 	case !m.PodState.Value.Etcd.Ready && cu.servesWithout(m):
 		return cu.rejoin(d)
 	default:
-		return advice.Do("delete nothing until you know which cluster has the real data, then replace the members of the other").Then(cu.advisor.compareMembers())
+		return cu.recovery.stranger().Or(advice.Do("delete nothing until you know which cluster has the real data, then replace the members of the other").Then(cu.advisor.compareMembers()))
 	}
 }
 
@@ -390,5 +426,38 @@ func (cu *curer) patientProbe(d diagnosis) advice.Steps {
 }
 
 func (cu *curer) whoStops(d diagnosis) advice.Steps {
-	return advice.Do("etcd and its data are sound: read the kubelet's log on " + nodeOf(d.member) + ". If other pods restart too, give kubelet and containerd the same cgroup driver (SystemdCgroup = true)")
+	return advice.Do("etcd and its data are sound: read the kubelet's log on " + nodeOf(d.member) + ", which says whether a probe has failed. If other pods restart too, give kubelet and containerd the same cgroup driver (SystemdCgroup = true)")
+}
+
+func (cu *curer) endAlarm(d diagnosis) advice.Steps {
+	text := "compact, defragment and disarm the alarm"
+	if d.container.NeverCompacts && cu.report.Key.Kind == model.KindStatefulSet {
+		text += " (later set --auto-compaction-retention, or the database may fill again)"
+	}
+	return advice.Lead(text, cu.advisor.defragment("--compact --disarm", nil))
+}
+
+// probeFirst is for a full database whose members a probe keeps down, so that no space can be freed. Nil: none does.
+func (cu *curer) probeFirst() advice.Steps {
+	killed := cu.others(model.Member{}, func(m model.Member) bool {
+		if m.PodState.Value.Etcd.State != "Waiting" {
+			return false
+		}
+		d := cu.diagnoser.diagnose(m)
+		return d.killedBy != "" && (d.name == causeFull || (d.name == causeProbe && cu.noSpace()))
+	})
+	if len(killed) == 0 || cu.onEmptyDir() {
+		return nil
+	}
+	d := cu.diagnoser.diagnose(killed[0])
+	change, fields := "take out the probes that fail on the alarm", `"livenessProbe":null,"startupProbe":null`
+	if cu.report.Set.Value.PodManagement == "OrderedReady" { // or only the first pod comes back
+		fields += `,"readinessProbe":null`
+	}
+	if d.container.LeavesOnStop {
+		change, fields = change+", and the preStop hook that removes members", fields+`,"lifecycle":null`
+	}
+	steps := cu.elsewhereDefined(d, change).Or(advice.Lead(change, cu.patchContainer(d, fields))).
+		Then(advice.Lead("when all members run, ", cu.endAlarm(d))).Do("put the probes back; for liveness, " + alarmProof)
+	return advice.Lead("first keep the members running, or no space can be freed", procedure(steps))
 }

@@ -16,6 +16,7 @@ import (
 type databaseJudge struct {
 	*recorder
 	advisor *advisor
+	curer   *curer
 }
 
 // database judges the database of a member: whether it is corrupt, and how much of its quota it fills.

@@ -34,7 +34,7 @@ func alwaysUnready(p model.Pod) bool {
 	return p.Ready == "False" && !p.ReadySince.IsZero() && p.ReadySince.Sub(p.Created) < 5*time.Second
 }
 
-// rebuild is the advice for a cluster that has lost the data of so many members that no quorum can come back. Empty: it can.
+// rebuild is the advice for a cluster that has lost the data of so many members that no quorum can come back. Nil: it can.
 func (rv *recovery) rebuild() advice.Steps {
 	members := rv.report.Cluster.Members
 	wanted := rv.report.Wanted.Or(len(members))

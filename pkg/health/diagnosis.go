@@ -63,6 +63,8 @@ const (
 	oftenLogged = 3
 	// floodLogged is the same for slow requests and late heartbeats, which each busy member logs.
 	floodLogged = 50
+	// stalled is how long a write may take before a single one counts: requests time out then.
+	stalled = 5 * time.Second
 )
 
 // harmless matches what healthy members log as warnings or errors at each start or stop, some of it in the words of a real error.
@@ -111,6 +113,7 @@ func (dg *diagnoser) diagnose(m model.Member) diagnosis {
 	if d.name == causeRemoved && dg.stillListed(m) {
 		d.name, d.meaning = "DataLost", "it starts with an old ID, and the member list has it with another"
 	}
+	d = dg.observed(d)
 	if dg.diagnoses == nil {
 		dg.diagnoses = map[string]diagnosis{}
 	}
@@ -182,7 +185,10 @@ func (d diagnosis) endsByItself() bool {
 func (dg *diagnoser) explains(d diagnosis, c knownCause) bool {
 	switch c.name {
 	case "StoppedFromOutside":
-		return d.container.Restarts > 1 && d.container.Last.ExitCode%128 != 9
+		cutShort := dg.saved() && hasLogged(d.member, func(e model.LogEntry) bool { return e.ShortRuns > 0 })
+		return cutShort || (d.container.Restarts > 1 && d.container.Last.ExitCode%128 != 9)
+	case causeClient:
+		return false
 	case "NoQuorum":
 		return !d.container.Ready
 	case "PeersUnreachable", "NamesUnresolved": // every member logs these about a peer that is down
@@ -244,8 +250,10 @@ func (dg *diagnoser) clues(d *diagnosis) []clue {
 		all = append(all, ofEndedRun(logs.Parse(c.Last.Message), fromEnd)...)
 	}
 	for _, log := range d.member.Logs {
-		switch {
-		case log.Container != c.Name:
+		if log.Container != c.Name {
+			continue
+		}
+		switch log.Entries = stillTrue(d.member, c, log); {
 		case log.Previous && !ended:
 			// An alarm outlasts a restart. A server is asked for that log only for an hour.
 			all = append(all, slices.DeleteFunc(ofEndedRun(log.Entries, fromLog), func(c clue) bool { return sinceExit > time.Hour || !logs.Raises(c.Text) })...)
@@ -257,6 +265,7 @@ func (dg *diagnoser) clues(d *diagnosis) []clue {
 			all = append(all, ofEndedRun(log.Entries, fromLog)...)
 		}
 	}
+	var events []model.Event
 	for _, e := range d.member.Events {
 		otherContainer := e.Container != "" && e.Container != c.Name
 		ofEarlierRun := dg.Now.Sub(e.Last) > sameTrouble && e.Last.Before(c.Last.Time.Add(-sameTrouble))
@@ -270,6 +279,9 @@ func (dg *diagnoser) clues(d *diagnosis) []clue {
 			}
 			d.killedBy = probe[1]
 		}
+		events = append(events, e)
+	}
+	for _, e := range events { // a probe's output comes before the kill
 		if endedWithSandbox := e.Reason == "SandboxChanged" && ended; !c.Ready || d.killedBy != "" || endedWithSandbox {
 			add(fromEvent, model.LogWarning, e.Message)
 			all[len(all)-1].Time = e.Last
@@ -457,22 +469,17 @@ func (dg *diagnoser) quorumRuns() bool {
 	return dg.size()-len(dg.others(model.Member{}, dg.stands)) >= model.Quorum(dg.size()) || dg.provenWithout(model.Member{})
 }
 
-// survivor is the only member that serves, while no other one runs. Its Name is empty if there is none.
-func (dg *diagnoser) survivor() model.Member {
-	running := dg.others(model.Member{}, func(o model.Member) bool { return !dg.stands(o) })
-	if len(running) != 1 || !dg.proves(running[0]) || running[0].Live.Known() {
-		return model.Member{}
-	}
-	return running[0]
-}
-
-// outlived reports whether a member was removed: another one has served alone ever since it failed, for longer than any probe could be wrong.
+// outlived reports whether a member was removed: too few for a quorum of all have served without it, for longer than any probe could be wrong.
 func (dg *diagnoser) outlived(m model.Member) bool {
-	s, failed := dg.survivor(), m.PodState.Value.ReadySince
-	since := s.PodState.Value.ReadySince
-	otherSurvives := s.Name != "" && s.Name != m.Name
-	readyThroughout := !since.IsZero() && since.Before(failed)
-	return otherSurvives && readyThroughout && dg.Now.Sub(failed) > 5*time.Minute && ran(m.PodState.Value.Etcd)
+	p, running := m.PodState.Value, dg.running()
+	doubtful := slices.ContainsFunc(running, func(s model.Member) bool {
+		since := s.PodState.Value.ReadySince
+		// After a restart it may serve a cluster of its own, unless a hook explains that the others are gone.
+		continues := !since.IsZero() && (since.Before(p.ReadySince) || p.Etcd.LeavesOnStop)
+		long := continues && dg.Now.Sub(later(since, p.ReadySince)) > 5*time.Minute
+		return s.Name == m.Name || !dg.proves(s) || s.Live.Known() || !long
+	})
+	return len(running) > 0 && len(running) < model.Quorum(dg.size()) && !doubtful && ran(p.Etcd)
 }
 
 // allPodsKnown reports whether a cluster without a StatefulSet has no members that serve elsewhere: on nodes that are gone, or at other URLs.
@@ -499,4 +506,13 @@ func (dg *diagnoser) peersNamed() (most int) {
 // missedPeers reports whether a member has logged that its peers do not exist, or that it finds no leader.
 func (dg *diagnoser) missedPeers(m model.Member) bool {
 	return slices.Contains([]string{"NamesUnresolved", "NoQuorum"}, dg.diagnose(m).name)
+}
+
+func (dg *diagnoser) running() []model.Member {
+	return dg.others(model.Member{}, func(o model.Member) bool { return !dg.stands(o) })
+}
+
+// aboutPeers reports whether a member only misses the others.
+func (d diagnosis) aboutPeers() bool {
+	return d.name == "PeersUnreachable" || d.name == "NamesUnresolved" || d.name == "NoQuorum"
 }

@@ -24,12 +24,19 @@ func (j *quorumJudge) doubts() {
 	case r.Unmanaged == "" && len(j.others(model.Member{}, j.newPod)) > 0 && all(j.starts) && !all(MemberReport.ready):
 		d.brief, d.Message = "starting", "the cluster is starting: its pods are less than "+duration(forming)+" old, and none has failed"
 		d.Steps = new(advice.Do("change nothing, and check again in a minute"))
-		implied = append(implied, ClaimYoung) // only members that druid adds have one
+		if j.size() > 1 {
+			implied = append(implied, ClaimYoung) // it would take members that start for members that fail
+		}
 	case !r.Wanted.Known() && all(j.leftOver):
 		d.Code, d.brief = StatefulSetMissing, "no pods"
 		d.Message = "there is no StatefulSet " + r.Key.Name + ", and no pod: its EtcdMembers are left over"
 		d.Steps = new(advice.Do("if that was not intended, keep its claims and create it again; the controller deletes the EtcdMembers once the claims are gone"))
 		implied = append(implied, MemberNotServing, WantedMembersUnsure, MemberNotAsked, PodMissing)
+	case r.PartlyRead && !j.onlyLogs():
+		d.brief, d.Message = "not checked", "quorum was not checked: the text that was not understood may show members that serve"
+	case all(func(m MemberReport) bool { return m.Live.Value.Learner }):
+		d.brief, d.Message = "not checked", "quorum was not checked: only a learner was asked, which answers no reads and gives no member list"
+		d.Steps = new(advice.Do("give --endpoints the URL of another member, too"))
 	case r.Quorum.State == QuorumIsLost:
 		return
 	case j.onlyLogs(), all(unseen):
@@ -68,7 +75,7 @@ func (j *quorumJudge) starts(m MemberReport) bool {
 		return false
 	case m.explained && (!j.isNew || m.Claim.Value.Phase != "Pending"), slices.Contains(waitsFor, m.Reason), restorationFailed(m.Member):
 		return false
-	case j.diagnoser.dataGone(m.Member), j.ages.isYoung(m.Claim.Value) && !joins:
+	case j.diagnoser.dataGone(m.Member), j.ages.isYoung(m.Claim.Value) && !joins && !usedBefore(m.Member):
 		return false
 	}
 	if p.Etcd.Ready { // it has served, unless its published status is behind

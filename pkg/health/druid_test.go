@@ -332,11 +332,11 @@ func TestPlainStatefulSet(t *testing.T) {
 		},
 		"two have ended that were ready, and the third is not ready": {
 			cluster: plain(probed, pod(0, wasReady("Running")), pod(1, wasReady("Succeeded")), pod(2, wasReady("Failed"))),
-			verdict: Unhealthy, reason: QuorumLost, quorum: "Lost 0/3 2", health: "UUU", codes: "QuorumLost MemberNotServing PodNotRunning PodNotRunning",
+			verdict: Unhealthy, reason: QuorumLost, quorum: "Lost 0/3 2", health: "UUU", codes: "QuorumLost PodNotRunning PodNotRunning MemberNotServing",
 		},
 		"two have ended that were never ready, so there may be one voter, with an alarm": {
 			cluster: plain(probed, pod(0, wasReady("Running")), pod(1, neverReady("Succeeded")), pod(2, neverReady("Failed"))),
-			verdict: Unknown, reason: QuorumUnknown, quorum: "Unknown 0/3 2", health: "UUU", codes: "QuorumUnknown MemberNotServing PodNotRunning PodNotRunning",
+			verdict: Unknown, reason: QuorumUnknown, quorum: "Unknown 0/3 2", health: "UUU", codes: "QuorumUnknown PodNotRunning PodNotRunning MemberNotServing",
 		},
 		"none is ready, which an alarm can cause, too": {
 			cluster: plain(probed, pod(0, wasReady("Running")), pod(1, wasReady("Running")), pod(2, wasReady("Running"))),

@@ -29,7 +29,9 @@ func (j *causeJudge) evidence(m *MemberReport) {
 	if !known || !p.Deleting.IsZero() || podEnded(p) || j.lostNode(m.Member) != "" {
 		return
 	}
-	i := slices.IndexFunc(j.report.Findings, func(f Finding) bool { return f.Subject == m.Name && slices.Contains(explained, f.Code) })
+	i := slices.IndexFunc(j.report.Findings, func(f Finding) bool {
+		return f.Subject == m.Name && (slices.Contains(explained, f.Code) || j.stuck(m, f))
+	})
 	if i < 0 {
 		if m.ready() && len(m.Logs) > 0 {
 			j.survived(m)
@@ -38,11 +40,19 @@ func (j *causeJudge) evidence(m *MemberReport) {
 	}
 	d, f := j.diagnoser.diagnose(m.Member), &j.report.Findings[i]
 	agentReports := m.Published.Source == model.SourceAgent && !p.NoAgent
+	if agentReports && d.name == causeEmptied { // the agent's own advice stays
+		f.Message, f.brief, f.cause = d.says()+"; "+f.Message, d.says(), d.says()
+		return
+	}
 	if p.Etcd.State == "Running" && (agentReports || m.Reason == "JustStarted") && d.weight() < 6 {
 		return // it is known better what the member waits for
 	}
 	if d.name == "" && j.diagnoser.outlived(m.Member) {
-		d.knownCause = knownCause{name: causeRemoved, meaning: "it is no longer in the member list (or " + j.diagnoser.survivor().Name + " could not serve alone)", cure: (*curer).newData, traits: unusable}
+		running, is := j.diagnoser.running(), "it is"
+		if len(running) > 1 {
+			is = "it is probably" // they are a quorum of a few more
+		}
+		d.knownCause = knownCause{name: causeRemoved, meaning: is + " no longer in the member list (or " + names(running) + " could not serve alone)", cure: (*curer).newData, traits: unusable}
 	}
 	c := d.container
 	keepsExitingCleanly := c.State != "Running" && c.Restarts > 1 && c.Last.ExitCode == 0
@@ -52,7 +62,7 @@ func (j *causeJudge) evidence(m *MemberReport) {
 	f.Message += d.evidence(f.Message) + j.nodeEvidence(d)
 	switch {
 	case d.name != "":
-		f.Message, f.brief, f.Steps = d.says()+"; "+f.Message, d.says(), new(j.possible(d.cure(j.curer, d)))
+		f.Message, f.brief, f.Steps = d.says()+"; "+f.Message, d.says(), new(j.possible(j.curer.withoutSecondCluster(d, d.cure(j.curer, d))))
 		if f.cause = d.says(); d.name == causeProbe {
 			f.brief = "its " + d.detail + " probe fails and kills it"
 		}
@@ -63,6 +73,16 @@ func (j *causeJudge) evidence(m *MemberReport) {
 	if m.Health != MemberHealthy {
 		m.Message = f.Message
 	}
+}
+
+// stuck reports whether a finding says only how far a member has come, while its cause is known. An agent itself says what it waits for.
+func (j *causeJudge) stuck(m *MemberReport, f Finding) bool {
+	if f.Code != MemberNotStarted && f.Code != MemberNotVoting {
+		return false
+	}
+	d := j.diagnoser.diagnose(m.Member)
+	observerOnly := m.Basis == model.SourceObserver && (f.Code == MemberNotStarted || d.weight() == 6)
+	return d.name == causeEmptied || (observerOnly && d.name != "")
 }
 
 // nodeEvidence continues a message with the warning about the node at the time when the container ended, unless its own words say enough.
@@ -83,7 +103,7 @@ func (j *causeJudge) conclude(m *MemberReport, f *Finding, d diagnosis) {
 	loginFails := (d.name == causeLogin || d.name == causeNoUser) && d.quote.Level < model.LogFatal
 	userChecked := loginFails && (strings.Contains(d.quote.Text, "invalid authentication was requested") || strings.Contains(d.quote.Text, " probe failed"))
 	switch {
-	case d.name == causeRemoved && j.provenWithout(m.Member):
+	case d.name == causeScaledOut, d.name == causeRemoved && j.provenWithout(m.Member):
 		m.vote = voteNone
 	case d.name == causeFull && d.container.State == "Running" && !m.Live.Known():
 		f.Code, f.Severity, f.brief = AlarmRaised, Critical, "alarm NOSPACE stops all writes"
@@ -97,7 +117,9 @@ func (j *causeJudge) conclude(m *MemberReport, f *Finding, d diagnosis) {
 	case d.name == causeDiffers && d.quote.Level < model.LogFatal && !m.Live.Known():
 		j.corruptFound = true
 	case m.vote == voteUnknown && m.Reason == reasonNotReady && !d.container.Ready && !m.Live.Known():
-		if fatal := d.is(unusable) || d.quote.Level == model.LogFatal; fatal || (d.is(symptom) && !j.diagnoser.quorumRuns()) {
+		p := m.PodState.Value
+		leaderless := p.ReadsWhenReady && seeksLeader(m.Member) && j.Now.Sub(p.ReadySince) > electionWithin
+		if fatal := d.is(unusable) || d.quote.Level == model.LogFatal; fatal || leaderless || (d.is(symptom) && !j.diagnoser.quorumRuns()) {
 			m.vote = voteDown
 		}
 	}
@@ -134,9 +156,7 @@ func (j *causeJudge) survived(m *MemberReport) {
 		j.find(EtcdComplains, severity, m.Name, message, d.cure(j.curer, d))
 	}
 	j.brief(d.says())
-	if took := compiled(`(?:took=|duration of )([\w.]+)`).FindStringSubmatch(d.quote.Text); took != nil {
-		j.last().took, _ = time.ParseDuration(took[1]) // without it the order stays
-	}
+	j.last().took = d.quote.Took
 }
 
 // complaint finds the worst that the log of a member that serves has. What has stopped, or keeps only some client out, is a notice.
@@ -155,13 +175,17 @@ func (j *causeJudge) complaint(d *diagnosis) (severity Severity, found bool) {
 		switch alarm, _ := logs.Alarm(c.Text); {
 		case alarm != "":
 			return Warning, d.match([]clue{c}, survives)
+		case compiled(slowSync).MatchString(c.Text) && c.Took*time.Duration(c.Repeats+1) >= stalled:
+			grave = append(grave, c)
+		case one.name == causeSlow && c.Took >= stalled:
+			minor = append(minor, c)
 		case (one.is(symptom) || stranger) && c.Repeats+1 < oftenLogged:
 		case strings.Contains(c.Text, "does not match any of DNSNames") && !j.diagnoser.othersDown(d.member):
 			// Peers reject a new pod until DNS has its address.
 		case compiled(slowSync).MatchString(c.Text):
 			grave = append(grave, c) // a slow disk shows only now and then
 		case one.name == causeSlow && c.Repeats+1 < floodLogged:
-		case one.name == causeSlow, stopped, ownGateway, stranger && !j.diagnoser.othersDown(d.member):
+		case one.name == causeSlow, one.name == causeClient, stopped, ownGateway, stranger && !j.diagnoser.othersDown(d.member):
 			minor = append(minor, c)
 		default:
 			grave = append(grave, c)

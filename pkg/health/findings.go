@@ -149,6 +149,8 @@ type Finding struct {
 	brief string
 	// cause is the known cause that Message begins with. Empty: there is none.
 	cause string
+	// rank orders findings of one severity. Zero: it follows from the code and the member.
+	rank rank
 	// took is how slow the member is, in findings about that.
 	took time.Duration
 	// aboutClock: it says that the clock of the member's node differs.

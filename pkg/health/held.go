@@ -3,6 +3,7 @@ package health
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -44,7 +45,7 @@ func (j *taskJudge) holds() {
 		} else if podEnded(m.PodState.Value) {
 			code = PodNotRunning
 		}
-		found := Finding{Code: code, Severity: Warning, Subject: m.Name, Message: brief + details, brief: brief}
+		found := Finding{Code: code, Severity: Warning, Subject: m.Name, Message: brief + details, brief: brief, rank: byTask}
 		at := slices.IndexFunc(j.report.Findings, func(f Finding) bool { return f.Subject == m.Name && f.Severity == Warning })
 		if at < 0 || m.vote == voteUp {
 			j.report.Findings = append(j.report.Findings, found)
@@ -87,4 +88,45 @@ func (j *taskJudge) whileHeld(m model.Member) advice.Steps {
 		return advice.Do(leave + "Only the controller releases the member, and none attends to the task: check that it runs, and install it again if it was removed")
 	}
 	return advice.Do(leave+"The task releases the member, also after 'rollout abort'", j.plugin("rollout status", "task/"+t.Name))
+}
+
+// stops names the running task as the cause of what it has stopped: a restore stops all members, and other tasks the one that their step is about.
+func (j *taskJudge) stops() {
+	t, found := j.holder()
+	if !found {
+		return
+	}
+	for i := range j.report.Findings {
+		f := &j.report.Findings[i]
+		switch gone := f.Code == PodMissing || f.Code == PodTerminating; {
+		case f.Code == TaskInProgress && j.restoring():
+			f.Severity, f.rank, f.brief = Warning, byTask, "task/"+t.Name+" is restoring the cluster"
+			return
+		case gone && f.Subject != "" && slices.Contains(strings.Fields(t.Step), f.Subject):
+			f.Message, f.brief = f.Message+"; task/"+t.Name+" has stopped it", "task/"+t.Name+" has stopped it"
+			if t.Stalled == "" && j.report.Set.Value.Trouble.Reason == "" && f.Code == PodMissing {
+				f.Steps = nil // the task's finding has them
+			}
+		}
+	}
+}
+
+func (j *taskJudge) restoring() bool {
+	t, _ := j.holder()
+	return t.Type == "restore" && j.report.Quorum.State != QuorumHeld
+}
+
+// adviseOnRestore replaces the advice that would work against a running restore, or ask why it has stopped the members.
+func (j *taskJudge) adviseOnRestore() {
+	if !j.restoring() {
+		return
+	}
+	t, _ := j.holder()
+	for i, f := range j.report.Findings {
+		stopped := slices.Contains([]Code{QuorumLost, QuorumUnknown, PodMissing, MembersMissing, ReplicasDiffer}, f.Code)
+		interferes := f.Code != NodeLost && f.steps().Has(advice.DiscardsData|advice.StartsCluster)
+		if stopped || interferes {
+			j.report.Findings[i].Steps = new(advice.Do("change nothing: the restore stops the members, and starts them again", j.plugin("rollout status", "task/"+t.Name)))
+		}
+	}
 }

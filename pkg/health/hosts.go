@@ -205,7 +205,7 @@ func (rv *recovery) restoreHost(m model.Member) advice.Steps {
 	return advice.Lead(first+inOrder, steps)
 }
 
-// askOthers is for a member without usable data, while the files say nothing about some of the others. Empty: they do.
+// askOthers is for a member without usable data, while the files say nothing about some of the others. Nil: they do.
 func (rv *recovery) askOthers() advice.Steps {
 	unseen := func(m model.Member) bool { return !m.PodState.Known() && (!m.Live.Known() || m.Live.Value.NotAsked) }
 	if !rv.saved() || !rv.anyMember(unseen) {
@@ -275,9 +275,12 @@ func (j *quorumJudge) adviseOnHosts() {
 			m = r.Members[k].Member
 		}
 		next := f.steps()
+		outage := (f.Code == QuorumUnknown || f.Code == QuorumLost) && f.Severity == Critical
 		silent := f.Code == MemberNotServing && m.Live.Value.Err != "" && !m.PodState.Known()
 		switch {
-		case (f.Code == QuorumUnknown || f.Code == QuorumLost) && j.onlySilentEndpoint():
+		case outage && j.mendFirst() != "":
+			next = advice.Do("keep all data, and force no new cluster: " + j.mendFirst() + ", as the findings below say. Check the other machines for the same, then ask again")
+		case outage && j.onlySilentEndpoint():
 			next = advice.Do("change nothing yet: this may be one broken member of a cluster that serves. Give --endpoints the URLs of all members, also of those that are gone")
 		case f.Code == ClusterSplit:
 			next = j.advisor.reunite()
@@ -290,6 +293,8 @@ func (j *quorumJudge) adviseOnHosts() {
 		case noAPIServer && f.steps().Has(advice.ReadsLog):
 			read := cmp.Or(j.advisor.hosts().ReadLog(j.advisor.host(m)), "crictl logs $(crictl ps -a -q --name '^etcd$' | head -1) 2>&1")
 			next = advice.Lead("read its log as root on its node, as with 'crictl logs': the API server needs the quorum", advice.Steps{manual.Do("Have it judged:", advice.Program(read).Pipe(advice.Plugin("doctor -f -").OnNode()))})
+		case f.Code == MemberNotServing && j.mayBeLast(m):
+			next = advice.Lead("its peers do not answer, so check their machines and the network; ", j.recovery.regainQuorum())
 		case silent:
 			next = advice.Lead(j.advisor.readHostLog(m), j.advisor.removeHost(m))
 		case f.Code == NodeLost && r.Unmanaged == model.NotInPods:
@@ -362,4 +367,34 @@ func (fs *facts) hostRenewal() string {
 		return "OpenShift issues them when you delete the node's Secrets etcd-peer-* and etcd-serving-* in openshift-etcd"
 	}
 	return ""
+}
+
+// mendFirst says what is seen to keep members down, and would keep a new cluster down too. Empty: nothing is.
+func (j *quorumJudge) mendFirst() string {
+	logsExpiry := func(m model.Member) bool {
+		d := j.diagnoser.diagnose(m)
+		return d.name == "CertificateExpired" && !j.anyMember(j.diagnoser.dataGone) // it can be a client's
+	}
+	full := func(m model.Member) bool {
+		v := m.Volume.Value
+		return v.AvailableKnown && v.Available < v.Capacity/100 && !j.answers(m)
+	}
+	switch {
+	case j.anyMember(j.hasInvalidCertificate), j.anyMember(logsExpiry):
+		return "first renew the certificates"
+	case j.anyMember(full):
+		return "first free space on the disk"
+	}
+	return ""
+}
+
+// mayBeLast reports whether the only logs are those of a minority, and this member asks peers in vain where its log ends.
+func (j *quorumJudge) mayBeLast(m model.Member) bool {
+	if !j.onlyLogs() || j.report.Quorum.State != QuorumIsUnknown || !seeksLeader(m) || j.report.PartlyRead {
+		return false
+	}
+	others := j.others(m, func(o model.Member) bool { return len(o.Logs) > 0 })
+	minority := len(others) == 0 || len(others)+1 < model.Quorum(j.size())
+	someLed := slices.ContainsFunc(others, func(o model.Member) bool { return !seeksLeader(o) })
+	return minority && !someLed && j.diagnoser.diagnose(m).aboutPeers() && len(missedPeers(m)) > 0
 }

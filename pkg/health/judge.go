@@ -25,6 +25,8 @@ func Judge(c model.Cluster, o Options) Report {
 	}
 	j.cluster()
 	j.summary.verdict()
+	j.set.undoOnce()
+	j.task.adviseOnRestore()
 	j.task.adviseOnHolds()
 	j.voters.adviseOnHosts()
 	r.render()
@@ -44,6 +46,7 @@ func (j *judges) member(m model.Member) MemberReport {
 		return r
 	}
 	j.members.serves(&r)           // member.go: its health and its vote
+	j.pods.deadNode(&r)            // observed.go: its node is gone
 	j.causes.evidence(&r)          // evidence.go: the cause, by logs and events
 	j.backup.failedRestoration(&r) // restored.go: why it gets no data
 	j.storage.volume(&r)           // volumes.go: read-only, or the wrong one
@@ -95,6 +98,7 @@ func (j *judges) cluster() {
 	j.voters.limits()         // saved.go: what logs and etcdctl's output can't tell
 	j.voters.scaledDown()     // replicas.go: pods that were removed, and not their members
 	j.risk.risks()            // risks.go: what makes the next failure fatal
+	j.task.stops()            // held.go: members that a task has stopped
 	j.task.holds()            // held.go: members that a task keeps down
 	j.spec.disagreements()    // druid.go: conditions that contradict the verdict
 }
@@ -142,7 +146,7 @@ func newJudges(c model.Cluster, o Options) *judges {
 	j.pods = podJudge{recorder: &j.recorder, diagnoser: &j.diagnoser, advisor: &j.advisor, recovery: &j.recovery, obstacle: &j.obstacle}
 	j.members = memberJudge{recorder: &j.recorder, diagnoser: &j.diagnoser, pods: &j.pods, someAnswer: someAnswer}
 	j.causes = causeJudge{recorder: &j.recorder, diagnoser: &j.diagnoser, advisor: &j.advisor, curer: &j.curer}
-	j.databases = databaseJudge{recorder: &j.recorder, advisor: &j.advisor}
+	j.databases = databaseJudge{recorder: &j.recorder, curer: &j.curer, advisor: &j.advisor}
 	j.certificates = certificateJudge{recorder: &j.recorder}
 	j.backup = backupJudge{recorder: &j.recorder, ages: &j.ages}
 	j.storage = volumeJudge{recorder: &j.recorder, ages: &j.ages, diagnoser: &j.diagnoser, advisor: &j.advisor, recovery: &j.recovery, obstacle: &j.obstacle}

@@ -118,7 +118,7 @@ func TestVerdict(t *testing.T) {
 		"two of three have never started, and the third finds no leader": {
 			cluster: cluster(3, at(0, notServing("NoLeader")), at(1, inState("New", "")), at(2, inState("New", ""))),
 			verdict: Unhealthy, reason: QuorumLost, quorum: QuorumIsLost, health: "UUU",
-			codes: "QuorumLost MemberNotServing MemberNotStarted MemberNotStarted NoLeaderKnown",
+			codes: "QuorumLost MemberNotStarted MemberNotStarted MemberNotServing NoLeaderKnown",
 		},
 		"a wanted member has no EtcdMember": {
 			cluster: cluster(3, func(c *model.Cluster) { c.Members = c.Members[:2] }),
@@ -206,7 +206,7 @@ func TestVerdict(t *testing.T) {
 		"read-only volumes on two members whose publishers have gone": {
 			cluster: cluster(3, at(1, readOnly), at(2, readOnly), at(1, publisherGone), at(2, publisherGone)),
 			verdict: Unknown, reason: QuorumUnknown, quorum: QuorumIsUnknown, health: "HUU", leader: "main-0",
-			codes: "QuorumUnknown PublisherGone DataVolumeReadOnly PublisherGone DataVolumeReadOnly",
+			codes: "QuorumUnknown DataVolumeReadOnly DataVolumeReadOnly PublisherGone PublisherGone",
 		},
 		"alarm CORRUPT": {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.Alarms = known([]string{"CORRUPT"}) })),
@@ -224,7 +224,7 @@ func TestVerdict(t *testing.T) {
 		},
 		"the wrong volume": {
 			cluster: cluster(3, at(1, inState("New", "")), at(1, func(m *model.Member) { m.VolumeMismatch = known("vol-7") })),
-			verdict: Degraded, reason: MemberNotStarted, quorum: QuorumHeld, health: "HUH", leader: "main-0", codes: "MemberNotStarted VolumeMismatch",
+			verdict: Degraded, reason: VolumeMismatch, quorum: QuorumHeld, health: "HUH", leader: "main-0", codes: "VolumeMismatch MemberNotStarted",
 		},
 		"a database near its quota": {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.DBSize = known(int64(1700 << 20)) })),

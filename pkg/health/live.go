@@ -104,7 +104,7 @@ const servesNoReads = "serves no reads"
 func (j *memberJudge) liveLearner(m *MemberReport) vote {
 	m.set(MemberSyncing, string(v1alpha1.SubStateLearner), "does not vote yet")
 	j.find(MemberNotVoting, Warning, m.Name, "is a learner, which does not vote yet"+j.progress(m.Member),
-		advice.Do("wait until it has caught up and is promoted; restart no other member until then"))
+		j.pods.advisor.promote(m.Member))
 	return voteNone
 }
 

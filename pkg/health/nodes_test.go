@@ -60,7 +60,7 @@ func TestSidecarsDown(t *testing.T) {
 		},
 		"a pod says Ready on a node that does not": {
 			cluster: druid(3, at(1, lease(minutes)), at(1, onNode("False", false)), at(2, lease(minutes)), at(2, onNode("Unknown", false))),
-			verdict: Unknown, reason: QuorumUnknown, quorum: "Unknown 1/3 2", health: "H??", leader: "etcd-main-0", codes: "QuorumUnknown LeaseExpired NodeLost",
+			verdict: Unknown, reason: QuorumUnknown, quorum: "Unknown 1/3 2", health: "H??", leader: "etcd-main-0", codes: "QuorumUnknown NodeLost LeaseExpired",
 		},
 	} {
 		t.Run(name, s.check)

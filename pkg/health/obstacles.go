@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -69,6 +70,9 @@ func (j *obstacleJudge) obstacle(m model.Member) obstacle {
 			return obstacle{"its claim " + c.Name + " gets no volume", why, next}
 		}
 	}
+	if pod.Reason == "SchedulingGated" && pod.Gate == v1alpha1.RestoreGate {
+		return obstacle{"a restore holds it", "scheduling gate " + pod.Gate, advice.Do("leave the gate; the task says what it waits for", j.onCluster("rollout status", ""))}
+	}
 	if pod.Reason == "SchedulingGated" && pod.Gate != "" {
 		return obstacle{"scheduling gate " + pod.Gate + " holds it", "", advice.Do("find out why the controller of that gate does not remove it; restart no other member")}
 	}
@@ -77,6 +81,9 @@ func (j *obstacleJudge) obstacle(m model.Member) obstacle {
 	}
 	if len(m.VolumeNodes) > 0 && !slices.ContainsFunc(m.VolumeNodes, func(n model.Node) bool { state, _ := j.closed(n, said); return state == "" }) {
 		state, next := j.closed(m.VolumeNodes[0], said)
+		if claim.Node != "" && m.VolumeNodes[0].OutOfService {
+			next = advice.Lead("unless node "+claim.Node+" comes back, its data is lost. ", j.recovery.replaceMember(m))
+		}
 		if len(m.VolumeNodes) == 1 {
 			return obstacle{state, "its volume can be used on no other node", next}
 		}

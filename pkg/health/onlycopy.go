@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/manual"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -24,13 +25,20 @@ func otherCluster(members []model.Member) (of, text string) {
 	return "", ""
 }
 
-// keepOnlyCopy is the advice instead of new data for a member that may have the only copy. Empty: it has not.
+// keepOnlyCopy is the advice instead of new data for a member that may have the only copy. Nil: it has not.
 func (rv *recovery) keepOnlyCopy(m model.Member) advice.Steps {
 	younger := rv.ages.newcomers(m)
 	if len(younger) == 0 {
 		return nil
 	}
-	return advice.Do("delete nothing, and stop the clients: " + names(younger) + " may serve a new, empty cluster while " + m.Name + " has the real data").Then(rv.advisor.compareMembers())
+	keep := advice.Do("delete nothing, and stop the clients: " + names(younger) + " may serve a new, empty cluster while " + m.Name + " has the real data")
+	restorable := rv.hasWorkload() && !rv.report.NoSet && !rv.anyMember(offClaim)
+	if !restorable || rv.diagnoser.diagnose(m).name == "DataDamaged" {
+		return keep.Then(rv.advisor.compareMembers())
+	}
+	restore := rv.task(rv.afterTasks(), "restore", "--from "+advice.Quote("member="+m.Name)+" --allow-data-loss")
+	return keep.Then(procedure(advice.Do("compare their data, which changes nothing", rv.onCluster("plan restore", "")).
+		Then(advice.Lead("if it has the real data, restore that; what the others have written stays only on their retained volumes", restore))))
 }
 
 // secondCluster reports members with newer volumes that serve, and have logged that a member which fails belongs to another cluster.
@@ -46,4 +54,20 @@ func (j *membershipJudge) secondCluster() {
 			j.brief(names(younger) + " have formed a second cluster")
 		}
 	}
+}
+
+// stranger is the advice for a split in which one member serves on a new claim, and the others are a quorum on their old ones. Nil: it is not so.
+func (rv *recovery) stranger() advice.Steps {
+	young := rv.others(model.Member{}, func(m model.Member) bool { return rv.ages.isYoung(m.Claim.Value) })
+	if len(young) != 1 || !rv.hasWorkload() || rv.unwell() || rv.size() < 3 {
+		return nil
+	}
+	m := young[0]
+	old := rv.others(m, rv.proves)
+	if len(old) < model.Quorum(rv.size()) {
+		return nil
+	}
+	steps := rv.advisor.rejoinPod(m).That(advice.DiscardsData) // no task acts on a split cluster
+	steps[0] = manual.Do("Stop the clients, and save what they have written to it, which can't be merged:", rv.advisor.saveSnapshot(m))
+	return advice.Lead(m.Name+" has begun a cluster of its own on a new claim. Replace only that member, and run etcdctl through "+old[0].Name, steps)
 }

@@ -1,10 +1,14 @@
 package health
 
 import (
+	"slices"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
+
+const alarmProof = "let the probe request /livez, or before etcd 3.5.11 /health?exclude=NOSPACE&serializable=true"
 
 // alarmProbes reports probes that fail while alarm NOSPACE is raised, on every member, whichever one is full. The kubelets then restart all of them for ever,
 // which frees no space.
@@ -14,11 +18,20 @@ func (j *databaseJudge) alarmProbes() {
 		etcd := m.PodState.Value.Etcd
 		liveness, startup = worse(liveness, etcd.Liveness), worse(startup, etcd.Startup)
 	}
-	change := j.advisor.changeTemplate("let the probe request /livez, or before etcd 3.5.11 /health?exclude=NOSPACE&serializable=true")
+	change := j.advisor.changeTemplate(alarmProof)
 	if d := j.distribution(); d != nil && d != distribution.Kubeadm {
 		change = advice.Do("keep the database well below its quota: " + d.Name + " generates this probe, and undoes an edit")
 	}
+	first := j.curer.probeFirst()
+	for i, f := range j.report.Findings {
+		if first != nil && f.Code == AlarmRaised && f.Severity == Critical {
+			j.report.Findings[i].Steps = &first
+		}
+	}
 	later := func() advice.Steps {
+		if first != nil {
+			return first
+		}
 		if j.onEmptyDir() {
 			return advice.Lead("end the alarm", j.advisor.defragment("--compact --disarm", change))
 		}
@@ -32,13 +45,13 @@ func (j *databaseJudge) alarmProbes() {
 		j.find(ProbeFailsOnAlarm, Warning, "", "alarm NOSPACE is raised, and makes the startup probe fail: a member that restarts now stays in a restart loop", later())
 		j.brief("the startup probe fails while NOSPACE is raised")
 	case liveness == model.FailsOnAlarm:
-		severity := Warning
-		if j.report.Distribution == distribution.RKE2.Name {
-			severity = Notice // it generates the manifest, so each of its clusters would be Degraded for ever
+		severity := Notice // charts and RKE2 generate this probe, so their clusters would be Degraded for ever
+		if slices.ContainsFunc(j.report.Findings, func(f Finding) bool { return f.Code == DatabaseNearQuota }) {
+			severity = Warning
 		}
 		j.find(ProbeFailsOnAlarm, severity, "", "the liveness probe requests /health, which fails on every member while an alarm is raised: one full database puts all members in a restart loop", change)
 		j.brief("one full database would have all members restarted")
-	case liveness == model.MayFailOnAlarm:
+	case liveness == model.MayFailOnAlarm && !j.advisor.someDown() && !j.splitFound: // it would distract from those
 		j.find(ProbeFailsOnAlarm, Notice, "", "the liveness probe runs 'etcdctl endpoint health', which fails on every member while an alarm is raised or quorum is lost: all members are then restarted again and again", change)
 	}
 }

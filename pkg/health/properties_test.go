@@ -135,15 +135,19 @@ func combined(all []input, seed uint64) input {
 	return in
 }
 
-// TestProperties checks what must hold for every input, on all situations and on seeded combinations of them.
-func TestProperties(t *testing.T) {
+func situations(t *testing.T, combinations uint64) []input {
 	all := inputs(t)
 	tried := slices.Clone(all)
-	for seed := range seeds.Range(t, 1000) {
+	for seed := range seeds.Range(t, combinations) {
 		in := combined(all, seed)
 		tried = append(tried, newInput(in.name, in.Cluster))
 	}
-	for name, broken := range map[string]func(input) (applies bool, how string){
+	return tried
+}
+
+// TestProperties checks what must hold for every input, on all situations and on seeded combinations of them.
+func TestProperties(t *testing.T) {
+	check(t, situations(t, 1000), properties{
 		"no restore while a quorum serves":                      restoreWithQuorum,
 		"no restore for a cluster that has never formed":        restoreOfNothing,
 		"no restart where the data is on no volume":             restartWithoutVolume,
@@ -152,8 +156,24 @@ func TestProperties(t *testing.T) {
 		"trouble that kubectl get pods shows is a finding":      silentTrouble,
 		"a quorum on one node is a finding":                     silentRisk,
 		"an observer that can't see makes nothing less certain": blindObserver,
+		"each command has its effect":                           withoutEffect,
 		"the output fits, and says each thing once":             unfit,
-	} {
+	})
+}
+
+// TestMoreInput has the properties that judge each situation again, and so takes fewer combinations.
+func TestMoreInput(t *testing.T) {
+	check(t, situations(t, 60), properties{
+		"EtcdMembers remove no cause, and add no harm":  withEtcdMembers,
+		"healthy logs remove no cause, and add no harm": withHealthyLogs,
+		"each command takes the user's route":           withoutRoute,
+	})
+}
+
+type properties map[string]func(input) (applies bool, how string)
+
+func check(t *testing.T, tried []input, all properties) {
+	for name, broken := range all {
 		t.Run(name, func(t *testing.T) {
 			applied, failed := 0, map[string]bool{}
 			for _, in := range tried {
@@ -194,7 +214,7 @@ func restoreWithQuorum(in input) (bool, string) {
 	r := in.report
 	// A cluster that has started without its data serves, and is empty.
 	r.Findings = slices.DeleteFunc(slices.Clone(r.Findings), func(f health.Finding) bool {
-		return f.Severity == health.Critical && (f.Code == health.ClaimYoung || strings.Contains(f.Message, "was lost when"))
+		return keeps.MatchString(f.Advice) || f.Severity == health.Critical && (f.Code == health.ClaimYoung || strings.Contains(f.Message, "was lost when"))
 	})
 	return r.Quorum.State == health.QuorumHeld, advises(r, restores, health.DataRestored)
 }
@@ -221,7 +241,7 @@ func restartWithoutVolume(in input) (bool, string) {
 	return len(holders) > 0, advises(r, restarts)
 }
 
-var keeps = regexp.MustCompile(`keep claim and volume of (\S+):|(\S+) has the real data; `)
+var keeps = regexp.MustCompile(`keep claim and volume of (\S+):|(\S+) has the real data`)
 
 // replacesOnlyCopy gives all ready members new claims at once.
 func replacesOnlyCopy(in input) (bool, string) {

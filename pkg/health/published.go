@@ -180,7 +180,7 @@ func (j *memberJudge) freshMember(m *MemberReport) vote {
 		if ready.Reason == v1alpha1.ReadyReasonNotStarted {
 			what += ", and it waits: " + said
 		}
-		j.find(MemberNotVoting, Warning, m.Name, what, advice.Do("wait until it has caught up and is promoted; restart no other member until then"))
+		j.find(MemberNotVoting, Warning, m.Name, what, j.pods.advisor.promote(m.Member))
 		if m.SubState.Or("") == string(v1alpha1.SubStateLearner) {
 			return voteNone
 		}
@@ -193,7 +193,7 @@ func (j *memberJudge) freshMember(m *MemberReport) vote {
 	case state == v1alpha1.StateStarted && m.SubState.Or("") == string(v1alpha1.SubStateLearner):
 		// DEP-04 has learners in state Starting, but this is clear as well.
 		m.set(MemberSyncing, m.SubState.Value, "does not vote yet")
-		j.find(MemberNotVoting, Warning, m.Name, "is a learner, which does not vote yet", advice.Do("wait until it has caught up and is promoted; restart no other member until then"))
+		j.find(MemberNotVoting, Warning, m.Name, "is a learner, which does not vote yet", j.pods.advisor.promote(m.Member))
 		return voteNone
 	case ready.Status == "True" && state == v1alpha1.StateStarted:
 		m.set(MemberHealthy, "", "")

@@ -21,7 +21,7 @@ type quorumJudge struct {
 	obstacle  *obstacleJudge
 	// isNew: the cluster has never formed.
 	isNew bool
-	// scaleBack is the advice for a cluster that has lost its quorum by scaling down. Empty: it has not.
+	// scaleBack is the advice for a cluster that has lost its quorum by scaling down. Nil: it has not.
 	scaleBack advice.Steps
 	// unexplained: the advice is only to find out whether the unknown members serve.
 	unexplained bool
@@ -207,7 +207,10 @@ func (j *quorumJudge) quorumFinding() {
 			lost = "quorum has been lost" + j.lasted(since)
 		}
 		first := "first bring members back with their own data; only if the data of a quorum is lost"
-		damaged := j.others(model.Member{}, func(m model.Member) bool { return j.diagnoser.diagnose(m).name == "DataDamaged" })
+		damaged := j.others(model.Member{}, func(m model.Member) bool {
+			name := j.diagnoser.diagnose(m).name
+			return name == "DataDamaged" || name == causeEmptied
+		})
 		if len(damaged) > r.Quorum.Voters-r.Quorum.Needed {
 			first = "too few members have usable data, so delete nothing, and restore"
 		}
@@ -257,7 +260,9 @@ func (j *quorumJudge) canComeBack() bool {
 	for _, m := range j.report.Members {
 		d := j.diagnoser.diagnose(m.Member)
 		sparesData := d.name != "" && !d.is(unusable|symptom) && !strings.HasPrefix(d.name, "Volume") && d.name != "RestoreFails"
-		known := m.explained || sparesData || d.name == "VolumeFull"
+		// Members that all run, and miss each other, lack only the network.
+		cutOff := d.aboutPeers() && j.hasWorkload() && j.size() > 1 && !j.anyMember(j.diagnoser.stands)
+		known := m.explained || sparesData || cutOff || d.name == "VolumeFull"
 		switch {
 		case j.diagnoser.dataGone(m.Member), j.lostNode(m.Member) != "", j.ages.isYoung(m.Claim.Value) && j.report.Key.Kind != model.KindEtcd, !m.Claim.Value.Deleting.IsZero():
 		case j.ages.isYoung(m.Claim.Value) && j.size() > 1, m.Claim.Value.Phase == "Pending":

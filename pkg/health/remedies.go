@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -51,7 +52,7 @@ func (adv *advisor) someDown() bool {
 		})
 }
 
-// onDelete is the command after which a changed template restarts no pod by itself. Empty: none does now.
+// onDelete is the command after which a changed template restarts no pod by itself. Zero: none does now.
 func (adv *advisor) onDelete() advice.Command {
 	if adv.report.Set.Value.UpdateStrategy == "OnDelete" {
 		return advice.Command{}
@@ -124,7 +125,7 @@ func (adv *advisor) saveSnapshot(m model.Member) advice.Command {
 	return command
 }
 
-// saveAny is the command to save the data of a member that serves. Empty: none does.
+// saveAny is the command to save the data of a member that serves. Zero: none does.
 func (adv *advisor) saveAny() advice.Command {
 	i := slices.IndexFunc(adv.report.Cluster.Members, func(m model.Member) bool { return m.PodState.Value.Etcd.Ready })
 	if i < 0 {
@@ -242,4 +243,18 @@ func (adv *advisor) fasterDisk(m model.Member) advice.Steps {
 		return advice.Lead("unless something else loads its disk or CPU, storage class "+class+" is too slow: move all volumes to a CLASS with a faster disk (SSD)", adv.roll("roll-volumes", "--storage-class CLASS"))
 	}
 	return advice.Do("give it a faster disk (SSD) that nothing else loads, and enough CPU; longer --heartbeat-interval and --election-timeout only ease it")
+}
+
+// promote is for a member that does not vote yet. etcd never promotes a learner by itself.
+func (adv *advisor) promote(m model.Member) advice.Steps {
+	d := adv.distribution()
+	managed := (d != nil && d != distribution.Kubeadm) || adv.report.Set.Value.Owner != "" || len(adv.report.MemberTasks) > 0
+	if managed || adv.hasKeeper(m) || m.Published.Source == model.SourceAgent || adv.report.Unmanaged == model.NotInPods {
+		return advice.Do("wait until it has caught up and is promoted; restart no other member until then")
+	}
+	const text = "restart no other member. Unless a join is still running, nothing will promote it"
+	if adv.onHosts() {
+		return advice.Lead(text, adv.hosts().Promote(adv.host(m)))
+	}
+	return advice.Do(text+": do that through a voter, which refuses until it has caught up", advice.Etcdctl("member promote", m.ID.Or("ID")))
 }

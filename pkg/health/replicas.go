@@ -141,7 +141,7 @@ func (j *quorumJudge) scaledDown() {
 	}
 	j.scaleBack = advice.Do("delete no claim, and bring the others back; to shrink, remove each member first (etcdctl member remove)", j.scale(had))
 	r.Findings = slices.Insert(r.Findings, 0, Finding{
-		Code: MembersMissing, Severity: Warning, Steps: &j.scaleBack, brief: fmt.Sprintf("scaled down from %d members", had),
+		Code: MembersMissing, Severity: Warning, Steps: &j.scaleBack, rank: isObserved, brief: fmt.Sprintf("scaled down from %d members", had),
 		Message: fmt.Sprintf("the StatefulSet was scaled down to %d, and has claims of %d members: unless those were removed from the member list, %d are needed for a quorum", n, had, model.Quorum(had)),
 	})
 	if !slices.ContainsFunc(r.Members, func(m MemberReport) bool { return m.vote == voteUnknown && !m.PodState.Value.ReadsWhenReady }) {

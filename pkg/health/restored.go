@@ -85,7 +85,7 @@ func (j *backupJudge) restoredBySidecar(m model.Member) {
 func (j *backupJudge) writesLost(m model.Member, recent bool, message, when string) {
 	next := advice.Do("restart its clients, which may cache what is lost and miss changes, and compare the data with what they expect")
 	if j.report.Key.Kind == model.KindEtcd {
-		next = next.Then(advice.Do("why it happened", j.logs(m.Pod, "backup-restore")))
+		next = next.Do("why it happened", j.logs(m.Pod, "backup-restore"))
 	} else {
 		next = next.Then(advice.Lead("if a snapshot has more, restore that", j.restore("plan restore", "--from file="+j.report.Key.Name+".db")))
 	}

@@ -57,7 +57,7 @@ func (j *causeJudge) restarts() {
 			case memory:
 				brief, next = "container "+c.Name+" is killed for memory (OOMKilled)", j.advisor.moreMemoryForAll(m.Member, c)
 			case d.name != "" && goesOn:
-				message, brief = d.says()+": "+message, "restarts: "+d.says()
+				message, brief = d.says()+": "+message, d.says()+" (it keeps restarting)"
 				if d.is(survivable) || d.name == causeProbe || d.name == "StoppedFromOutside" { // it has got over the others
 					next = d.cure(j.curer, d)
 				}

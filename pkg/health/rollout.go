@@ -171,7 +171,7 @@ func (j *workloadJudge) undoRollout(s model.StatefulSet, failing string) advice.
 
 // undoCommands go back to the template before. Kubernetes does not always replace a pod that fails.
 func (j *workloadJudge) undoCommands(failing string) []advice.Command {
-	return []advice.Command{j.kubectl("rollout undo statefulset", j.report.Key.Name), j.changePod("delete pod", failing)}
+	return []advice.Command{j.undoSet(), j.changePod("delete pod", failing)}
 }
 
 // createsInOrder reports a StatefulSet that creates no pod because it waits for another one, which needs the missing pods for a quorum.
@@ -210,4 +210,22 @@ func (j *workloadJudge) createsInOrder(s model.StatefulSet) {
 	j.find(StatefulSetWaits, Critical, "", fmt.Sprintf("the StatefulSet waits until %s is ready before it creates %s (podManagementPolicy OrderedReady), and %s needs them for a quorum: this does not end by itself",
 		waitsFor, strings.Join(missing, " and "), waitsFor), j.recovery.orRebuild(cure))
 	j.brief("the StatefulSet waits for " + waitsFor + " (before it creates " + strings.Join(missing, " and ") + ")")
+}
+
+// undoOnce leaves the command that undoes a rollout to the first finding that has it: a second undo brings the broken template back.
+func (j *workloadJudge) undoOnce() {
+	undoes := func(s advice.Step) bool {
+		return slices.ContainsFunc(s.Commands, func(c advice.Command) bool { return c.String() == j.undoSet().String() })
+	}
+	var first *Finding
+	for i := range j.report.Findings {
+		f := &j.report.Findings[i]
+		switch at := slices.IndexFunc(f.steps(), undoes); {
+		case at < 0:
+		case first == nil:
+			first = f
+		case f.steps().String() != first.steps().String(): // the same advice is printed once
+			f.Steps = new(f.steps()[:at].Do("undo the rollout only once, by the command of " + string(first.Code)))
+		}
+	}
 }

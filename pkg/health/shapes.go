@@ -90,6 +90,9 @@ func (j *memberJudge) nodeMember(m *MemberReport) vote {
 
 // shape reports what follows from the kind of cluster.
 func (j *quorumJudge) shape() {
+	if j.gonePeers() {
+		return
+	}
 	switch j.report.Unmanaged {
 	case model.NotInPods:
 		j.find(MemberNotAsked, Notice, "", j.report.Outside.Sign+": only the nodes were judged", j.askOutside())
@@ -154,8 +157,11 @@ func (j *quorumJudge) independent() {
 		return
 	}
 	var serving []string
+	serves := func(m MemberReport) bool {
+		return m.ready() || (m.Reason == string(PublisherGone) && m.PodState.Value.Etcd.Ready)
+	}
 	for _, m := range r.Members {
-		if m.ready() {
+		if serves(m) {
 			serving = append(serving, m.Name)
 		}
 	}
@@ -166,7 +172,7 @@ func (j *quorumJudge) independent() {
 		})
 		j.splitFound, j.severalClusters = true, true
 		j.find(ClusterSplit, Critical, "", strings.Join(serving, ", ")+" are independent single members, and no cluster: their flags name no peers, so each has its own data, and a Service gives clients any of them",
-			advice.Do("delete no pod, and save a snapshot of each; then form one cluster (--initial-cluster) from the right one", j.advisor.saveSnapshot(r.Members[slices.IndexFunc(r.Members, MemberReport.ready)].Member)))
+			advice.Do("delete no pod, and save a snapshot of each; then form one cluster (--initial-cluster) from the right one", j.advisor.saveSnapshot(r.Members[slices.IndexFunc(r.Members, serves)].Member)))
 		j.brief(plural.Of(len(serving), "independent single member") + ", each with its own data")
 	case len(serving) == 1 && r.Unmanaged != "":
 		for i := range r.Members {

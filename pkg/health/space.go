@@ -3,7 +3,6 @@ package health
 import (
 	"cmp"
 	"fmt"
-	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/manual"
@@ -29,7 +28,7 @@ func (adv *advisor) spaceAlarm(m model.Member) (message string, next advice.Step
 	return message, advice.Lead("free space and disarm the alarm", adv.defragment("--compact --disarm", advice.Lead("if that is not enough, current keys fill the database: ", adv.changeTemplate(adv.raiseQuota())).Do(", then repeat it").Then(adv.seeUsage(m))))
 }
 
-// seeUsage continues advice with how to find out what fills a database of which most is in use. Empty: there is something to free.
+// seeUsage continues advice with how to find out what fills a database of which most is in use. Nil: there is something to free.
 func (adv *advisor) seeUsage(m model.Member) advice.Steps {
 	used, known := m.DBSizeInUse.Get()
 	if !known || m.DBSizeQuota.Value <= 0 || float64(used) < QuotaWarning*float64(m.DBSizeQuota.Value) {
@@ -81,9 +80,8 @@ func (adv *advisor) defragment(flags string, after advice.Steps) advice.Steps {
 	default:
 		return advice.Do("", advice.Etcdctl("alarm disarm")).Then(after)
 	}
-	for _, s := range after {
-		text := strings.TrimLeft(s.Text, ", ")
-		steps = append(steps, manual.Do(strings.ToUpper(text[:1])+text[1:], s.Commands...))
+	if after != nil {
+		steps = append(steps, procedure(after)...)
 	}
 	return advice.Lead(prefixed(" by hand, since ", refused), steps)
 }

@@ -1,7 +1,6 @@
 package health
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -61,38 +60,6 @@ func (j *verdictJudge) verdict() {
 
 // whileHibernated are the findings that still matter when no member runs.
 var whileHibernated = []Code{Unreadable, TaskStalled, TaskNotPickedUp, TaskInProgress}
-
-// sort puts the worst finding first.
-func (j *verdictJudge) sort() {
-	slices.SortStableFunc(j.report.Findings, func(a, b Finding) int {
-		return cmp.Or(cmp.Compare(a.Severity.rank(), b.Severity.rank()), cmp.Compare(leads(b.Code), leads(a.Code)))
-	})
-	// Among the findings about members that are equal so far, the worst member comes first.
-	all := j.report.Findings
-	for from, to := 0, 0; from < len(all); from = max(to, from+1) {
-		alike := func(f Finding) bool {
-			return f.Subject != "" && f.Severity == all[from].Severity && leads(f.Code) == leads(all[from].Code)
-		}
-		for to = from; to < len(all) && alike(all[to]); {
-			to++
-		}
-		slices.SortStableFunc(all[from:to], func(a, b Finding) int {
-			return cmp.Or(cmp.Compare(j.trouble(b.Subject), j.trouble(a.Subject)), cmp.Compare(b.took, a.took))
-		})
-	}
-}
-
-// trouble is higher for a member that is worse off: it serves, it does not, or it fails for a cause of its own.
-func (j *verdictJudge) trouble(name string) int {
-	i := slices.IndexFunc(j.report.Members, func(m MemberReport) bool { return m.Name == name })
-	switch {
-	case i < 0 || j.report.Members[i].ready():
-		return 0
-	case j.voters.diagnoser.diagnose(j.report.Members[i].Member).weight() < 5:
-		return 1
-	}
-	return 2
-}
 
 // causes are the findings that explain the verdict, worst first, without those that only count voters.
 func (j *verdictJudge) causes() []Finding {
@@ -161,20 +128,4 @@ func (j *verdictJudge) why(causes []Finding) string {
 		parts = append(parts, fmt.Sprintf("and %d more", more))
 	}
 	return strings.Join(parts, "; ")
-}
-
-// leads orders findings of equal severity: first those that decide the verdict, then an alarm, which stops the writes of all members.
-func leads(c Code) int {
-	switch c {
-	case ClusterSplit, DuplicateMemberID:
-		return 4
-	case DataCorrupt:
-		return 3
-	case QuorumLost, QuorumUnknown:
-		return 2
-	case AlarmRaised, AlarmOfRemovedMember:
-		return 1
-	default:
-		return 0
-	}
 }

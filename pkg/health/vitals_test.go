@@ -125,7 +125,8 @@ func TestAlarmProbes(t *testing.T) {
 		want    string
 	}{
 		"none":                         {asked(3, full), ""},
-		"/health":                      {asked(3, probes(model.FailsOnAlarm, "")), "Warning : the liveness probe requests /health, which fails on every member while an alarm is raised: one full database puts all members in a restart loop | let the probe request /livez"},
+		"/health":                      {asked(3, probes(model.FailsOnAlarm, "")), "Notice : the liveness probe requests /health, which fails on every member while an alarm is raised: one full database puts all members in a restart loop | let the probe request /livez"},
+		"/health, and nearly full":     {asked(3, probes(model.FailsOnAlarm, ""), filled(1900), at(1, func(m *model.Member) { m.DBSizeQuota = known(int64(2 << 30)) })), "Warning : "},
 		"/health, and full":            {asked(3, probes(model.FailsOnAlarm, model.FailsOnAlarm), full), "Critical : alarm NOSPACE is raised, and makes the liveness probe fail: the kubelet restarts members again and again | first end the alarm: kubectl etcdmember defrag etcd/etcd-main --compact --disarm -n shoot; after that, let the probe request /livez"},
 		"etcdctl":                      {asked(3, probes(model.MayFailOnAlarm, "")), "Notice : the liveness probe runs 'etcdctl endpoint health', which fails on every member while an alarm is raised or quorum is lost: all members are then restarted again and again"},
 		"etcdctl, and full":            {asked(3, probes(model.MayFailOnAlarm, ""), full), "Critical : "},

@@ -36,7 +36,11 @@ func (j *volumeJudge) volumes() {
 	for _, m := range j.report.Members {
 		v, ok := m.Volume.Get()
 		if ok && v.AvailableKnown && v.Capacity > 0 && float64(v.Available) < VolumeWarning*float64(v.Capacity) {
-			j.find(DataVolumeFull, Warning, m.Name, fmt.Sprintf("%d%% of its data volume is free", percent(v.Available, v.Capacity)), j.advisor.growVolume(m.Member).Do("or find out what fills it, such as member/snap/db.tmp.* after a failed defragmentation"))
+			next := j.advisor.growVolume(m.Member).Do("or find out what fills it, such as member/snap/db.tmp.* after a failed defragmentation")
+			if v.Leftover != "" {
+				next = advice.Do("unless a defragmentation runs now, delete the copy that a failed one has left", advice.Program("rm", v.Leftover))
+			}
+			j.find(DataVolumeFull, Warning, m.Name, fmt.Sprintf("%d%% of its data volume is free", percent(v.Available, v.Capacity)), next)
 		}
 	}
 }
@@ -119,6 +123,9 @@ func (j *volumeJudge) specifiedClaims() {
 		flags = append(flags, "--storage-class", class)
 	}
 	next := advice.Lead("roll the volumes, one member at a time", j.roll("roll-volumes", strings.Join(flags, " ")))
+	if j.unwell() && !j.servesWithout(model.Member{}) {
+		next = nil // a roll needs a quorum
+	}
 	if j.sizeRefused() {
 		next = nil // ReconcileFailed has it
 	}

@@ -2,6 +2,7 @@ package health
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
@@ -39,7 +40,14 @@ func (j *workloadJudge) workload() {
 		if s.Replicas < n {
 			severity = Warning // the pods with the highest ordinals are being removed
 		}
-		j.find(ReplicasDiffer, severity, "", fmt.Sprintf("the StatefulSet has %s, and the Etcd specifies %d", plural.Of(s.Replicas, "replica"), n), advice.Do("wait for druid to reconcile; if it does not, check its last operation", j.kubectl("get etcd", r.Key.Name, "-o", "yaml")))
+		next := advice.Do("wait for druid to reconcile; if it does not, check its last operation", j.kubectl("get etcd", r.Key.Name, "-o", "yaml"))
+		if e := r.Etcd.Value; e.Suspended {
+			next = advice.Do("druid changes nothing while it is suspended")
+			if i := slices.IndexFunc(r.MemberTasks, func(t model.MemberTask) bool { return t.UID == e.SuspendedBy }); i >= 0 {
+				next = advice.Do("task/" + r.MemberTasks[i].Name + " has suspended druid: let it end, or abort it")
+			}
+		}
+		j.find(ReplicasDiffer, severity, "", fmt.Sprintf("the StatefulSet has %s, and the Etcd specifies %d", plural.Of(s.Replicas, "replica"), n), next)
 	}
 	if !s.Deleting.IsZero() && j.Now.Sub(s.Deleting) > terminationOverdue {
 		j.find(StatefulSetMissing, Warning, "", "StatefulSet "+r.Key.Name+" has been Terminating"+j.lasted(s.Deleting)+": a pod that ends is not recreated",

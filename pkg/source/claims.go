@@ -67,6 +67,9 @@ func (b *builder) podsAndClaims(c *cluster) {
 func (b *builder) pod(c *cluster, m *model.Member, o *podObject) {
 	p := o.pod()
 	p.Trouble = b.lastWarning("Pod", c.Key.Namespace, m.Pod, p.UID, "")
+	if c.set != nil && c.set.harmlessHook() {
+		p.Etcd.LeavesOnStop = false
+	}
 	m.PodState = model.Known(p, model.SourcePod, b.readAt)
 	m.Events, m.NodeEvents = b.warningsAbout("Pod", c.Key.Namespace, m.Pod, p.UID), b.warningsAbout("Node", "", p.Node, "")
 	m.Budgets, m.Restarted = b.budgetsOf(o), o.restarted()

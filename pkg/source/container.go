@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -193,4 +194,13 @@ func termination(d lax[stateDetail]) model.Termination {
 		Reason: d.Value.Reason.Value, Message: d.Value.Message.Value, ExitCode: int(d.Value.ExitCode.Value), Time: time.Time(d.Value.FinishedAt.Value),
 		Started: time.Time(d.Value.StartedAt.Value),
 	}
+}
+
+// harmlessHook reports whether the preStop hook is declared harmless, and only its path suggests otherwise. Tasks accept the same.
+func (o *statefulSetObject) harmlessHook() bool {
+	if o.Metadata.Annotations.Value[v1alpha1.AnnotationHarmlessPreStop] != "true" {
+		return false
+	}
+	c, _ := etcdContainer(o.Spec.Value.Template.Value.Spec.Value.Containers.Value)
+	return !etcd.RemovesMember(strings.ReplaceAll(c.Lifecycle.Value.PreStop.Value.text(nil), "prestop.sh", ""))
 }

@@ -117,6 +117,7 @@ func (r *run) rollFullVolume() {
 		defer cancel()
 		return r.bloat(ctx)
 	})
+	r.judgeCause(fullVolume)
 	r.rollSize()
 }
 
@@ -199,6 +200,7 @@ func (r *run) cure(said string, known ...string) {
 func (r *run) cureFullDatabase() {
 	r.damaged = true
 	r.fillDatabase()
+	r.judgeCause(fullDatabase)
 	said := r.judgeDoctor()
 	switch command := advised("defrag", said); {
 	case command != nil:
@@ -251,6 +253,7 @@ func (r *run) replaceCorrupt() {
 	r.lab.Kill(r.t, r.ns, podName(0), lab.EtcdContainer, syscall.SIGKILL)
 	frozen.Heal(r.t)
 	r.await("the others serve", r.acceptsWrites())
+	r.judgeCause(corruptData)
 	r.cure(r.judgeDoctor(), "replace", setRef, podName(0))
 }
 
@@ -268,6 +271,7 @@ func (r *run) restoreSurvivor() {
 		}
 		return nil
 	})
+	r.judgeCause(lostVolumes)
 	said := r.judgeDoctor()
 	for line := range strings.Lines(said) {
 		if subject, _, found := strings.Cut(line, "started without"); found && strings.Contains(subject, podName(0)) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -354,18 +355,51 @@ func (r *run) judgeDeletion() {
 	}
 }
 
+type diagnosis struct {
+	Verdict  string
+	Findings []struct{ Severity, Code, Subject, Message, Advice string }
+}
+
+func (r *run) doctor() (diagnosis, error) {
+	var list struct{ Items []diagnosis }
+	if err := r.read(&list, "doctor", "--live", "--member-timeout=8s"); err != nil || len(list.Items) != 1 {
+		return diagnosis{}, errors.Join(fmt.Errorf("doctor shows %d clusters", len(list.Items)), err)
+	}
+	return list.Items[0], nil
+}
+
+// What names each damage, in "CODE SUBJECT: MESSAGE". Members without data may have formed a second cluster, or wait for their pods.
+var (
+	fullDatabase = regexp.MustCompile(`NOSPACE`)
+	fullVolume   = regexp.MustCompile(`^DataVolumeFull |volume is full`)
+	corruptData  = regexp.MustCompile(`^\w+ e-0: .*(damaged|corrupt)`)
+	lostVolumes  = regexp.MustCompile(`^(ClusterSplit|StatefulSetWaits) |e-[1-9].*(lost its volume|data is gone|no data|without data|different clusters)`)
+)
+
+// judgeCause demands that the first finding names the damage that the scenario has done. Findings that only count voters name no cause.
+func (r *run) judgeCause(damage *regexp.Regexp) {
+	r.require(Untrue, func(context.Context) error {
+		d, err := r.doctor()
+		for _, f := range d.Findings {
+			if slices.Contains([]string{"QuorumLost", "QuorumUnknown", "NoLeaderKnown"}, f.Code) {
+				continue
+			}
+			if first := f.Code + " " + f.Subject + ": " + f.Message; !damage.MatchString(first) {
+				return fmt.Errorf("doctor's first finding is %q, want one that matches %s", first, damage)
+			}
+			return nil
+		}
+		return errors.Join(errors.New("doctor names no cause"), err)
+	})
+}
+
 // judgeDoctor compares the verdict with what the scenario has done, and returns the findings, one in a line.
 func (r *run) judgeDoctor() (said string) {
-	type status struct {
-		Verdict  string
-		Findings []struct{ Severity, Code, Message, Advice string }
-	}
-	var list struct{ Items []status }
-	if err := r.read(&list, "doctor", "--live", "--member-timeout=8s"); err != nil || len(list.Items) != 1 {
-		r.fault(Untrue, "doctor shows %d clusters: %v", len(list.Items), err)
+	s, err := r.doctor()
+	if err != nil {
+		r.fault(Untrue, "%v", err)
 		return ""
 	}
-	s := list.Items[0]
 	for _, f := range s.Findings {
 		said += fmt.Sprintf("%s %s: %s; %s\n", f.Severity, f.Code, f.Message, f.Advice)
 	}

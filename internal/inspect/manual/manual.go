@@ -160,14 +160,18 @@ func (c Cluster) removeMember(helper Member, name string) advice.Command {
 	return advice.Plugin("remove-member", cmp.Or(name, "NAME")).ToMembers(advice.Route{Endpoints: at, Members: c.Flags}).OnNode()
 }
 
+// Promote lets a learner vote.
+func (c Cluster) Promote(m Member) advice.Steps {
+	return advice.Steps{shell("Let it vote. etcd refuses that until it has caught up:", c.etcdctl(c.helper(m))+" member promote "+or(m.ID, "ID"))}
+}
+
 // AskOthers finds out what one member's log can't tell. The text continues the step's.
 func (c Cluster) AskOthers(text string) advice.Step {
 	if c.Distribution == distribution.Talos {
 		return shell("Ask the other members, and add their logs to the files"+text+":", "talosctl -n OTHER_ADDRESS etcd status", "talosctl -n OTHER_ADDRESS logs etcd > OTHER.log")
 	}
-	ctl := c.etcdctl(Member{Host: model.Host{ClientURLs: "URLS_OF_ALL_MEMBERS"}})
-	return Do("Ask the other members, and have their answers judged with this log"+text+":",
-		advice.Program(ctl+" endpoint health > health.txt 2>&1 || true"), advice.Plugin("doctor -f LOG -f health.txt").OnNode())
+	all := Member{Host: model.Host{ClientURLs: "URLS_OF_ALL_MEMBERS"}}
+	return Do("Ask the other members, and have their answers judged with this log"+text+":", c.plugin(all, "doctor -f LOG"))
 }
 
 // etcdctl begins a command for one member. Nodes seldom have the program, and etcd's image does.

@@ -108,9 +108,9 @@ func (p plain) rejoin(m Member) advice.Steps {
 }
 
 func (p plain) joinFlags(list string) advice.Step {
-	const text = "Set --initial-cluster to the list that the last step has printed, and the state to existing, or it may begin an empty cluster"
+	text := "Set --initial-cluster to the list that the last step has printed, and the state to existing, or it may begin an empty cluster"
 	if list == "" || strings.ContainsAny(list, `|&\`) {
-		list = "LIST"
+		list, text = "LIST", text+". Put that list in place of LIST"
 	}
 	if !p.kubeadm {
 		return shell(text + ": --initial-cluster=" + list + " --initial-cluster-state=existing")

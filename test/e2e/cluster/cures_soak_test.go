@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -79,6 +80,80 @@ func TestCures(t *testing.T) {
 			tc.run(t)
 		})
 	}
+}
+
+// TestCuresScaledOut takes the steps for a single member that was scaled to three: first back to one, then to three members of one cluster.
+func TestCuresScaledOut(t *testing.T) {
+	t.Parallel()
+	c := &cureRun{shapes.Start(t, shapes.Options{Kind: shapes.Plain, Members: 1}), t.TempDir()}
+	first := c.Pods()[0]
+	_, err := c.Client(t, first).Put(t.Context(), "old", "key")
+	e2e.NoError(t, err)
+	cluster := c.Status(t, first).Header.ClusterId
+	oneCluster := func() {
+		t.Helper()
+		c.WaitReady(t)
+		for _, pod := range c.Pods() {
+			got, err := c.Client(t, pod).Get(t.Context(), "old")
+			if e2e.NoError(t, err); got.Header.ClusterId != cluster || got.Count != 1 {
+				t.Fatalf("%s is in cluster %x and has %d old keys, want %x and 1", pod, got.Header.ClusterId, got.Count, cluster)
+			}
+		}
+	}
+	c.kubectl(t, "scale", c.Ref, "--replicas=3")
+	steps := c.printedSteps(t, "never added")
+	c.enter(t, steps[0])
+	c.kubectl(t, "wait", "--for=delete", "--timeout=2m", "pod/"+c.Name+"-1", "pod/"+c.Name+"-2")
+	oneCluster()
+
+	for c.Members < 3 {
+		c.Members++
+		pod, id, list := c.Pods()[c.Members-1], "", ""
+		for _, step := range steps[1:] {
+			step = strings.NewReplacer(c.Name+"-1 ", pod+" ", "PEER_URL", "http://"+pod+"."+c.Name+":2380", "--replicas=2", fmt.Sprint("--replicas=", c.Members), " ID", " "+id).Replace(step)
+			if strings.HasPrefix(step, "etcdctl ") {
+				step = "kubectl exec -n " + c.Namespace + " " + first + " -- " + step
+			}
+			editor := `KUBE_EDITOR="sed -i -e s/state=new/state=existing/ -e '/^ *- --initial-cluster=/s|=.*|=` + list + `|'" `
+			if added := regexp.MustCompile(`(?s)Member +(\w+) added.*ETCD_INITIAL_CLUSTER="([^"]+)"`).FindStringSubmatch(c.enter(t, editor+step)); added != nil {
+				id, list = added[1], added[2]
+			}
+		}
+		oneCluster()
+	}
+}
+
+// printedSteps waits until the first finding says something, and returns the commands of its numbered steps.
+func (c *cureRun) printedSteps(t *testing.T, says string) (commands []string) {
+	t.Helper()
+	e2e.WaitFor(t, e2e.Settled, "doctor names the cause", func(ctx context.Context) error {
+		cluster, err := c.doctor(ctx)
+		if len(cluster.Findings) == 0 || !strings.Contains(cluster.Findings[0].Message, says) {
+			return errors.Join(fmt.Errorf("got %+v, want %q first", cluster, says), err)
+		}
+		t.Logf("%+v", cluster)
+		for line := range strings.Lines(cluster.Findings[0].Advice) {
+			if strings.HasPrefix(line, " ") {
+				commands = append(commands, strings.TrimSpace(line))
+			}
+		}
+		return nil
+	})
+	return commands
+}
+
+// enter repeats a command until it succeeds: etcd refuses changes of its members for some seconds after the last one.
+func (c *cureRun) enter(t *testing.T, command string) (printed string) {
+	t.Helper()
+	e2e.WaitFor(t, e2e.Settled, command, func(context.Context) error {
+		out, err := c.shell(t, command).CombinedOutput()
+		if printed = string(out); err != nil {
+			return fmt.Errorf("%w: %s", err, out)
+		}
+		return nil
+	})
+	t.Logf("$ %s\n%s", command, printed)
+	return printed
 }
 
 // before makes a chart's container run a command before etcd.

@@ -43,14 +43,12 @@ func (tc cureCase) run(t *testing.T) {
 	c := &cureRun{shapes.Start(t, tc.options), t.TempDir()}
 	tc.breaks(t, c)
 	command := c.printedCommand(t, tc.says)
-	shell := exec.CommandContext(t.Context(), "sh", "-ec", command)
+	shell := c.shell(t, command)
 	if strings.Contains(command, "kubectl etcdmember") {
 		c.StartController(t)
 		e2e.BuildCommand(t, c.dir, "kubectl-etcdmember")
 		shell.Stdin = e2e.Terminal(t, strings.Repeat(c.Name+"\n", c.Members)) // a task asks for the cluster's name
 	}
-	shell.Dir = c.dir
-	shell.Env = append(os.Environ(), "KUBECONFIG="+c.Lab.Kubeconfig(), "PATH="+c.dir+":"+filepath.Dir(c.Lab.KubectlPath())+":"+os.Getenv("PATH"))
 	out, err := shell.CombinedOutput()
 	t.Logf("$ %s\n%s", command, out)
 	e2e.NoError(t, err)
@@ -62,6 +60,13 @@ func (tc cureCase) run(t *testing.T) {
 		}
 		return err
 	})
+}
+
+func (c *cureRun) shell(t *testing.T, command string) *exec.Cmd {
+	shell := exec.CommandContext(t.Context(), "sh", "-ec", command)
+	shell.Dir = c.dir
+	shell.Env = append(os.Environ(), "KUBECONFIG="+c.Lab.Kubeconfig(), "PATH="+c.dir+":"+filepath.Dir(c.Lab.KubectlPath())+":"+os.Getenv("PATH"))
+	return shell
 }
 
 // printedCommand waits for the finding, and returns its advice from the first command on.

@@ -173,7 +173,7 @@ func takeSteps(b *runbook) error {
 		return fmt.Errorf("doctor has printed no steps:\n%s", b.shown)
 	}
 	for _, found := range stepCommand.FindAllStringSubmatch(procedures[1], -1) {
-		if strings.HasPrefix(found[1], "kubeadm ") || strings.Contains(found[1], "health.txt") {
+		if strings.HasPrefix(found[1], "kubeadm ") || strings.Contains(found[1], "URLS_OF_ALL_MEMBERS") {
 			continue
 		}
 		out, err := b.enter(found[1])
