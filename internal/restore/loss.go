@@ -130,6 +130,8 @@ func (v *View) mayBeNewer(d *v1alpha1.RestoreData) bool {
 		return d.Index > source.Index // its term may be that of elections in vain
 	case readable(d):
 		return compareLogs(d, source) > 0
+	case damaged(d) && last(d) <= source.Revision:
+		return false // its later entries write no key
 	default:
 		// A running member answers with its commit index, and its WAL may have more. It is compared when it is stopped.
 		return source.State != v1alpha1.RestoreDataInUse && compareLogs(d, source) > 0
@@ -215,7 +217,7 @@ func restoredBetween(earlier, later int64) bool { return later-earlier > Bump/2 
 // provenComplete says that every quorum has a voter whose WAL was read to its end. Each acknowledged write is then in one of these, and so in the newest.
 func (v *View) provenComplete() bool {
 	source := v.Source()
-	if v.Elsewhere() || len(source.Voters) == 0 || v.Published > last(source) {
+	if v.Elsewhere() || len(source.Voters) == 0 || v.Published > last(source) || v.surpassed(source) {
 		return false
 	}
 	read := 0

@@ -103,3 +103,12 @@ func TestEntriesThatAreNoWrites(t *testing.T) {
 		})
 	}
 }
+
+// TestLaterElection: a later entry that writes no key needs no consent. It may have changed a user or a lease, so nothing is proven either.
+func TestLaterElection(t *testing.T) {
+	elected := recoverable("main-1", 8, 101)
+	elected.Revision = 200
+	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), elected, sound("main-2", 7, 100))
+	w.Confirmed = true
+	w.ends(t, v1alpha1.TaskReasonSucceeded, "is unknown", true)
+}

@@ -379,6 +379,6 @@ func TestRestoreFile(t *testing.T) {
 
 	id = r.identity(t)
 	r.etcd.LoseClaim(t, 0)
-	r.restore(t, "", id, "--from", "pvc/"+snapshotClaim)
+	r.restore(t, "", id, "--from", "pvc/"+snapshotClaim, "--allow-data-loss") // the restored cluster has published later revisions
 	r.finish(t, w)
 }

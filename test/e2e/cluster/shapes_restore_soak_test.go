@@ -184,7 +184,7 @@ func (s *shapeRestores) fromFile(t *testing.T) {
 		})
 	}
 	before := len(s.writes.acknowledged())
-	s.restore(t, "--from", "file="+s.file)
+	s.restore(t, "--from", "file="+s.file, "--allow-data-loss") // the writes since the snapshot
 	s.Wake(t)
 	s.held = append(s.held, s.writes.grown(t)[before:]...)
 	wantKeys(t, s.Cluster, s.held)
@@ -233,7 +233,7 @@ func TestRestoreSharedClaim(t *testing.T) {
 	s.Lab.Exec(t, "chmod", "-R", "go=", dir)
 	s.Hibernate(t)
 	s.Erase(t, s.Pods()[0])
-	s.restore(t, "--from", "pvc/shared")
+	s.restore(t, "--from", "pvc/shared", "--allow-data-loss")
 	s.Wake(t)
 	wantKeys(t, s.Cluster, held)
 	s.Lab.Exec(t, "rm", "-r", dir)
