@@ -132,7 +132,7 @@ func (p *pass) execute(ctx context.Context, do action, step roll.Step, repeated 
 		return pollInterval, nil // an Event was sent the first time, and the effect takes longer
 	}
 	p.event(p.t, false, string(step.Name), step.Message)
-	if repeating(p.t, p.now()) != "" {
+	if p.repeating() != "" {
 		return idleInterval, nil
 	}
 	return afterStep, nil

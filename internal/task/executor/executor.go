@@ -93,6 +93,8 @@ type pass struct {
 	choices v1alpha1.TaskWorkload
 	// hurry: a member is down until the task goes on.
 	hurry bool
+	// retries: the step of the last pass has failed, and the task has said why.
+	retries bool
 	// engine decides. kind describes it; supported is false if it knows nothing of the task's type.
 	engine    engine
 	kind      engineType
@@ -143,6 +145,7 @@ func (e *Executor) Reconcile(ctx context.Context, namespace, name string) (time.
 
 // reconcile admits or locks the task, observes its cluster, decides and acts.
 func (p *pass) reconcile(ctx context.Context) (time.Duration, error) {
+	p.retries = p.t.Status.Reason == v1alpha1.TaskReasonStepFailed || p.t.Status.Reason == v1alpha1.TaskReasonEvictionRefused
 	t, e := p.t, p.Executor
 	if t.Status.Phase.Finished() {
 		return p.afterwards(ctx)

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
@@ -17,7 +16,8 @@ const (
 
 // repeating says that the task's last step repeats without progress, alone or in a cycle. Each new record would count as progress otherwise.
 // Empty: it does not.
-func repeating(t *v1alpha1.EtcdMemberTask, now time.Time) string {
+func (p *pass) repeating() string {
+	t := p.t
 	if len(t.Status.Steps) == 0 || t.Status.Phase.Finished() || awaitsPerson(t) {
 		return ""
 	}
@@ -32,11 +32,11 @@ func repeating(t *v1alpha1.EtcdMemberTask, now time.Time) string {
 	}
 	const advice = ": find out what undoes it, or abort the task"
 	last := t.Status.Steps[len(t.Status.Steps)-1]
-	overdue := now.Sub(last.RecordedAt.Time) > effectWithin
+	overdue := p.now().Sub(last.RecordedAt.Time) > effectWithin
 	switch {
 	case times[step.String()] >= maxRepeats && !overdue:
 		return fmt.Sprintf("step %s was taken %d times without progress%s", step, times[step.String()], advice)
-	case overdue && last.DoneAt == nil && t.Status.Reason == last.Name:
+	case overdue && last.DoneAt == nil && t.Status.Reason == last.Name && !p.retries:
 		return fmt.Sprintf("step %s has had no effect for more than %s%s", step, effectWithin, advice)
 	}
 	return ""

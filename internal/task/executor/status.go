@@ -101,7 +101,7 @@ func (p *pass) conditions() {
 		set(v1alpha1.ConditionStalled, true, t.Status.Reason, truncate(fmt.Sprintf("no progress for longer than %s: %s", deadline, t.Status.Message), 1024))
 		return
 	}
-	if why := repeating(t, p.now()); why != "" {
+	if why := p.repeating(); why != "" {
 		set(v1alpha1.ConditionStalled, true, v1alpha1.TaskReasonStepRepeats, why)
 		return
 	}

@@ -115,7 +115,7 @@ func TestRestoreStaleSurvivor(t *testing.T) {
 
 	id = r.identity(t)
 	r.corrupt(t, druidDatabase, p.Pods()...)
-	r.restore(t, "", id, "--from", "archive="+stale)
+	r.restore(t, "", id, "--from", "archive="+stale, "--allow-data-loss")
 	if message := r.lastTask(t).Status.Message; !strings.Contains(message, "has a new full backup") {
 		t.Error(message)
 	}
