@@ -43,6 +43,9 @@ drained; 1 it may not; 2 unknown, or an error. With --data-dir: 0 the data is in
   # While the API server is down: etcd's log, or what etcdctl prints
   crictl logs CONTAINER 2>&1 | kubectl etcdmember doctor -f -
 
+  # On a node whose member is down: its log, and the answers of the others
+  kubectl etcdmember doctor -f etcd.log --endpoints https://10.0.0.2:2379
+
   # etcd does not start: what is damaged, and what can be recovered
   kubectl etcdmember doctor --data-dir /var/lib/etcd
 
@@ -77,7 +80,7 @@ drained; 1 it may not; 2 unknown, or an error. With --data-dir: 0 the data is in
 }
 
 func (o *doctorOptions) complete(args []string) error {
-	o.live.details = true
+	o.live.details, o.withNode = true, true
 	if err := o.completeDrain(); err != nil {
 		return err
 	}

@@ -1,30 +1,36 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/local"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/node"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
 // completeEndpoints checks the flags for --endpoints. It reads no kubeconfig.
 func (o *readOptions) completeEndpoints() error {
 	for _, name := range []string{"filename", "in-cluster", "all-namespaces", "selector"} {
-		if o.flags.Changed(name) {
+		if logs := name == "filename" && o.withNode; o.flags.Changed(name) && !logs {
 			return fmt.Errorf("--%s can't be used with --endpoints, which asks the members of one cluster without Kubernetes", name)
 		}
 	}
 	switch {
 	case len(o.live.Endpoints) == 0:
 		return errors.New("--endpoints is empty")
+	case o.At != "" && len(o.Files) > 0:
+		return errors.New("--now can't be used with --endpoints, whose members answer now")
 	case len(o.clusters) > 0:
 		return fmt.Errorf("%s can't be used with --endpoints, which says which cluster to ask: leave it out", o.clusters[0].name)
 	case o.live.MemberTimeout <= 0:
@@ -60,8 +66,8 @@ func (o *readOptions) completeEndpoints() error {
 	if err != nil {
 		return err
 	}
-	o.live.disks = local.Disks{}
 	o.toMembers = o.routeToMembers()
+	o.live.disks = node.Disks{}
 	o.live.direct = live.NewEndpoints(live.Options{
 		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", TLS: given, User: user, Hash: o.live.Hash, Details: o.live.details,
 	})
@@ -75,6 +81,34 @@ func (o *readOptions) observeEndpoints(ctx context.Context) ([]model.Cluster, he
 		return nil, health.Options{}, fmt.Errorf("can't connect to the members: %w", err)
 	}
 	o.live.disks.Measure(&cluster, o.Now())
+	if o.withNode {
+		if err := o.addNode(ctx, &cluster); err != nil {
+			return nil, health.Options{}, err
+		}
+	}
 	o.found, o.members, o.listError = []foundCluster{newFound(&cluster)}, map[string]model.Key{}, func(model.Kind) error { return nil }
 	return []model.Cluster{cluster}, health.Options{Now: o.Now()}, nil
+}
+
+// addNode adds what a member can't tell when it is down: the logs in the files, and the certificates and the disk on this machine.
+func (o *readOptions) addNode(ctx context.Context, c *model.Cluster) error {
+	if len(o.Files) > 0 {
+		if err := source.AddLogFiles(ctx, c, o.Files, interruptible(ctx, o.In)); err != nil {
+			return err
+		}
+	}
+	node.AddClientCertificates(c, o.live.CACert, o.live.Cert)
+	m := node.Member(c)
+	if m == nil {
+		return nil
+	}
+	dataDir := m.PodState.Value.Host.DataDir
+	if ca, _, _ := o.PKI.files(); ca != "" && ca == o.live.CACert { // otherwise it is not this node's etcd that was asked
+		node.AddOwnCertificates(m, filepath.Dir(ca))
+		if d := distribution.ByPath(ca); d != nil {
+			dataDir = cmp.Or(dataDir, d.DataDir)
+		}
+	}
+	node.MeasureStopped(m, dataDir, o.Now())
+	return nil
 }

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/local"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/node"
 	"github.com/etcdmember/kubectl-etcdmember/internal/textfile"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
@@ -34,7 +34,7 @@ type liveOptions struct {
 	// direct asks the members at urls, which --endpoints has named.
 	direct *live.Endpoints
 	urls   []string
-	disks  local.Disks
+	disks  node.Disks
 }
 
 // liveFlags are the flags that work only with a connection to the members.

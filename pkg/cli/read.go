@@ -38,6 +38,8 @@ type readOptions struct {
 	allPods bool
 	// withController also reads the Deployment of the installed controller.
 	withController bool
+	// withNode adds to the answers at --endpoints the logs of -f, and what this machine shows of its member.
+	withNode bool
 	// hibernated finds the members of a cluster that is scaled to zero by their claims.
 	hibernated bool
 	// found are the clusters that were read, before --selector applies.

@@ -1,13 +1,18 @@
 package source
 
 import (
+	"context"
 	"errors"
+	"fmt"
+	"io"
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/dump"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/etcdfiles"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -19,12 +24,45 @@ const mostBareLogs = 20
 var ownLines = regexp.MustCompile(`"caller":"(?:etcdmain|etcdserver|rafthttp|mvcc|wal)/| \| (?:etcdmain|etcdserver|rafthttp): `)
 
 func (f *fileSink) keepBare(l dump.Log, entries []model.LogEntry) {
-	if l.Etcdctl || !l.Certain || len(f.bareLogs) == mostBareLogs {
+	if l.Etcdctl || !l.Certain || len(f.bareLogs) > mostBareLogs {
 		return
 	}
-	if l.Named || f.isNamed(filepath.Base(l.File)) || ownLines.Match(l.Text) {
-		f.bareLogs = append(f.bareLogs, etcdfiles.Log{File: l.File, Text: string(l.Text), Entries: entries})
+	if !l.Named && !f.isNamed(filepath.Base(l.File)) && !ownLines.Match(l.Text) {
+		return
 	}
+	parts := logs.Split(string(l.Text))
+	for _, text := range parts[:min(len(parts), mostBareLogs+1)] {
+		if len(parts) > 1 {
+			entries = logs.ParseAfter(l.Alarms, text)
+		}
+		f.bareLogs = append(f.bareLogs, etcdfiles.Log{File: l.File, Named: l.Named, Text: text, Entries: entries})
+	}
+}
+
+// limitedLogs returns the bare logs that are judged, and says so if there are more.
+func (f *fileSink) limitedLogs() ([]etcdfiles.Log, []model.Problem) {
+	if len(f.bareLogs) <= mostBareLogs {
+		return f.bareLogs, nil
+	}
+	why := fmt.Errorf("skipped, with any logs after it: without objects only %d logs are judged", mostBareLogs)
+	return f.bareLogs[:mostBareLogs], []model.Problem{{Subject: f.bareLogs[mostBareLogs].File, Err: why}}
+}
+
+// AddLogFiles gives the logs in files to the members of a cluster that was asked at its endpoints. What it can't use is a problem of the cluster.
+func AddLogFiles(ctx context.Context, c *model.Cluster, names []string, stdin io.Reader) error {
+	f := newFileSink(FileOptions{})
+	f.stopped = ctx.Err
+	if err := dump.Read(names, stdin, f); err != nil {
+		return err
+	}
+	s := f.set
+	if len(f.bareLogs) == 0 || !f.etcdctl.Empty() || len(s.pods)+len(s.statefulSets)+len(s.reports) > 0 {
+		s.problem(strings.Join(names, ", "), errors.New("beside --endpoints only etcd's logs are used; name other files without it"))
+	}
+	all, skipped := f.limitedLogs()
+	c.Problems = slices.Concat(c.Problems, s.Problems, skipped)
+	etcdfiles.AddLogs(c, all)
+	return nil
 }
 
 // addBare makes a cluster of logs and the output of etcdctl, if no object shows one. A manifest does not.
@@ -47,7 +85,9 @@ func (f *fileSink) addBare() bool {
 		})
 		return false
 	}
-	c := etcdfiles.Cluster(f.etcdctl, f.bareLogs)
+	all, skipped := f.limitedLogs()
+	c := etcdfiles.Cluster(f.etcdctl, all)
+	c.Problems = append(c.Problems, skipped...)
 	// Nodes say more than logs in which nothing fails.
 	_, onNodes := s.Outside(f.Namespace)
 	fails := slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.PodState.Known() && !m.PodState.Value.Etcd.Ready })

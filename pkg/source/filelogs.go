@@ -37,18 +37,22 @@ func (f *fileSink) SkipsLog(name string) bool {
 }
 
 func (f *fileSink) Log(l dump.Log) error {
-	if l.Etcdctl {
-		f.etcdctl.Read(string(l.Text))
+	if l.Etcdctl || l.Pasted {
+		f.etcdctl.Read(l.File, string(l.Text))
+	}
+	if l.Cut && l.Named {
+		f.Problem(l.File, fmt.Errorf("only its alarms and its end are judged (%d lines, %d KiB); for an earlier incident, cut the log there",
+			logs.MaxLines, logs.MaxBytes>>10), false)
 	}
 	f.otherLogs--
-	saved := savedLog{Log: l, entries: logs.Parse(string(l.Text))}
+	saved := savedLog{Log: l, entries: logs.ParseAfter(l.Alarms, string(l.Text))}
 	if l.Pod == "" && l.Near {
 		if m := startedAs.FindSubmatch(l.Text); m != nil {
 			saved.member = string(m[1])
 		}
 	}
 	f.keepBare(l, saved.entries)
-	saved.Text = nil
+	saved.Text, saved.Alarms = nil, nil
 	f.logs = append(f.logs, saved)
 	size := 0
 	for _, e := range saved.entries {

@@ -9,6 +9,8 @@ import (
 	"io"
 	"regexp"
 	"unicode/utf8"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 )
 
 // scanner reads text line by line, and a long line in parts.
@@ -208,7 +210,7 @@ func (p *parser) document(s *scanner) error {
 			"as Windows PowerShell's >> appends UTF-16; save each part in a file of its own")
 	case errors.Is(err, errPiece):
 		return faultOf(p.from(), "has more than %d MiB in one piece, which is the limit for an object: "+
-			"save it again with 'kubectl get -o json' or '-o yaml'", p.piece>>20)
+			"save it again with '%s' or '-o yaml'", p.piece>>20, advice.Kubectl("get -o json"))
 	case errors.Is(err, io.ErrUnexpectedEOF):
 		err = fmt.Errorf("%w: it is cut off", err)
 	case !errors.As(err, &bad) && small && p.n == first:

@@ -7,6 +7,7 @@ import (
 	"os"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/report"
 )
 
@@ -19,7 +20,8 @@ const (
 )
 
 // Advice says what to do with input that is too large.
-const Advice = "save only the namespaces of etcd with 'kubectl get " + dumpKinds + " -n NAMESPACE -o yaml', or use 'kubectl etcdmember report'"
+var Advice = "save only the namespaces of etcd with " + advice.Kubectl("get", dumpKinds).In("NAMESPACE").With("-o yaml").Quoted() +
+	", or use " + advice.Plugin("report").Quoted()
 
 // Sink is given what is found. An error of one of its methods ends all reading.
 type Sink interface {
@@ -47,6 +49,8 @@ type Type struct {
 type reader struct {
 	// etcdctlError is from a file that has nothing but that.
 	etcdctlError string
+	// worstLine continues a sentence about a log that is not etcd's.
+	worstLine string
 
 	sink Sink
 	// left is how many more bytes may be read, and piece is maxPiece.
@@ -88,10 +92,10 @@ func (r *reader) read(names []string, stdin io.Reader) error {
 	if r.objects == 0 && r.logs > 0 && !r.ofEtcd {
 		if r.etcdctlError != "" {
 			return fmt.Errorf("the files have only an error of etcdctl (%s): its endpoint is down, has no quorum, or needs other certificates; "+
-				"add etcd's log, and the output of 'etcdctl endpoint status --endpoints URL,URL,URL 2>&1', which needs no quorum", r.etcdctlError)
+				"add etcd's log, and the output of '%s', which needs no quorum", r.etcdctlError, advice.Etcdctl("endpoint status --endpoints URL,URL,URL 2>&1"))
 		}
 		return fmt.Errorf("the files have logs, and no objects, and no line is etcd's: save etcd's log with '2>&1'; or save the objects with "+
-			"'kubectl get %s -A -o yaml', and name both with -f", dumpKinds)
+			"'%s', and name both with -f%s", saveAll(dumpKinds), r.worstLine)
 	}
 	return nil
 }

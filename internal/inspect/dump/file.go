@@ -103,6 +103,7 @@ func (r *reader) file(f file, in io.Reader) error {
 func (r *reader) text(f file, head []byte, text *bufio.Reader) error {
 	class, binary := f.class(), bytes.IndexByte(head, 0) >= 0
 	meant := typeField.Match(head)
+	first, _, _ := bytes.Cut(head, []byte("\n"))
 	mayBeObjects := binary || meant || len(head) == 0
 	switch {
 	case filepath.Base(f.name) == report.FactsFile, factsBegin.Match(head):
@@ -110,7 +111,8 @@ func (r *reader) text(f file, head []byte, text *bufio.Reader) error {
 	case objectsBegin.Match(head):
 	case !binary && !meant && isEtcdctl(text):
 		return r.etcdctl(f, text)
-	case !binary && logs.IsCarried(string(head)), f.name == standardInput && !meant && logs.OriginOf(string(head)).IsEtcd:
+	case !binary && !meant && logs.IsCarried(string(head)), !binary && logs.IsCarried(string(first)),
+		f.name == standardInput && !meant && logs.OriginOf(string(head)).IsEtcd:
 		return r.logFile(f, text, true)
 	case class == classLog, !binary && logLine.Match(head) && (!meant || logLine.FindIndex(head)[0] == 0):
 		return r.logFile(f, text, true)
@@ -156,8 +158,12 @@ func isEtcdctl(text *bufio.Reader) bool {
 			return false
 		}
 	}
+	return !logs.IsCarried(string(all)) && hasEtcdctl(all)
+}
+
+func hasEtcdctl(text []byte) bool {
 	var o etcdfiles.Output
-	o.Read(string(all))
+	o.Read("", string(text))
 	return !o.Empty()
 }
 

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/etcdfiles"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 )
 
@@ -19,11 +20,14 @@ type Log struct {
 	Named, Near bool
 	// Certain says that it is a log. Otherwise it is any text, unless it has the name of one.
 	Certain bool
-	// Etcdctl says that it is the output of etcdctl.
-	Etcdctl bool
+	// Etcdctl says that it is the output of etcdctl, and Pasted that it has such output beside a log.
+	Etcdctl, Pasted bool
 	// Namespace, Pod and Container are known if the file's text has them.
 	Namespace, Pod, Container string
 	Text                      []byte
+	// Cut says that the log is longer than what is looked at. Alarms then has the lines about alarms from all of it.
+	Cut    bool
+	Alarms []string
 }
 
 // 'kubectl cluster-info dump' writes each log between two lines that begin with these.
@@ -41,21 +45,47 @@ var (
 )
 
 // tail is the end of a text.
-type tail []byte
+type tail struct {
+	text []byte
+	// alarms are the last lines that raise or disarm an alarm. etcd logs these once, and the alarm lasts.
+	alarms []string
+	lines  int
+}
 
-func (t *tail) add(text []byte) {
-	if *t = append(*t, text...); len(*t) > 2*logs.MaxBytes {
-		*t = (*t)[:copy(*t, (*t)[len(*t)-logs.MaxBytes-1:])] // one more shows that the first line is not whole
+// mostAlarms is enough for both alarms of seven members, and longestAlarm for a line of 'journalctl -o json'.
+const mostAlarms, longestAlarm = 14, 4 << 10
+
+func (t *tail) add(line []byte) {
+	t.lines++
+	if len(line) < longestAlarm && bytes.Contains(line, []byte("alarm ")) {
+		if _, ends := logs.Alarm(string(line)); ends || logs.Raises(string(line)) {
+			t.alarms = append(t.alarms[max(0, len(t.alarms)+1-mostAlarms):], string(line))
+		}
 	}
+	if t.text = append(t.text, line...); len(t.text) > 2*logs.MaxBytes {
+		t.text = t.text[:copy(t.text, t.text[len(t.text)-logs.MaxBytes-1:])] // one more shows that the first line is not whole
+	}
+}
+
+func (t *tail) into(l Log) Log {
+	if l.Text, l.Cut = t.text, t.lines > logs.MaxLines || len(t.text) > logs.MaxBytes; l.Cut {
+		l.Alarms = t.alarms
+	}
+	return l
 }
 
 func (r *reader) log(f file, l Log) {
 	l.File, l.Named, l.Near = f.name, f.named, f.depth <= 1
+	l.Pasted = l.Named && !l.Etcdctl && etcdfiles.IsPasted(l.Text) && hasEtcdctl(l.Text)
 	if l.Certain {
 		r.logs++
-		r.ofEtcd = r.ofEtcd || l.Etcdctl || (r.objects == 0 && logs.OriginOf(string(l.Text)).IsEtcd)
+		r.ofEtcd = r.ofEtcd || l.Etcdctl || l.Pasted
+		r.ofEtcd = r.ofEtcd || (r.objects == 0 && logs.OriginOf(string(l.Text)).IsEtcd)
 		if r.objects == 0 && !r.ofEtcd {
 			r.etcdctlError = cmp.Or(r.etcdctlError, logs.EtcdctlError(string(l.Text)))
+			if f.named && r.worstLine == "" {
+				r.worstLine = logs.WorstLine(logs.Parse(string(l.Text)))
+			}
 		}
 	}
 	if l.Text = l.Text[len(fromKubectl.Find(l.Text)):]; len(bytes.TrimSpace(l.Text)) > 0 {
@@ -81,7 +111,7 @@ func (r *reader) logFile(f file, text *bufio.Reader, certain bool) error {
 		current.add(s.line)
 	}
 	for _, prefix := range slices.Sorted(maps.Keys(tails)) {
-		l := Log{Certain: certain, Text: *tails[prefix]}
+		l := tails[prefix].into(Log{Certain: certain})
 		if m := prefixOf.FindStringSubmatch(prefix); m != nil {
 			l.Pod, l.Container = m[1], m[2]
 		}
@@ -108,8 +138,7 @@ func (r *reader) logSection(f file, s *scanner) {
 	}
 	if !ended {
 		r.sink.Problem(f.name, errors.New("it is cut off within a log, so objects may be missing; save it again"), true)
-		text = nil // its last lines are not those of the container
+		text = tail{} // its last lines are not those of the container
 	}
-	l.Text = text
-	r.log(f, l)
+	r.log(f, text.into(l))
 }

@@ -3,10 +3,14 @@ package dump
 import (
 	"bytes"
 	"regexp"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 )
 
 // dumpKinds are the built-in kinds that a dump needs, as kubectl takes them. Each cluster has them.
 const dumpKinds = "leases,statefulsets,pods,pvc,pv,pdb,cronjobs,nodes,events"
+
+func saveAll(kinds string) advice.Command { return advice.Kubectl("get", kinds).With("-A -o yaml") }
 
 // pasted are texts that people send instead of objects, and what they are. The first match counts.
 var pasted = []struct {
@@ -14,8 +18,8 @@ var pasted = []struct {
 	is   string
 }{
 	{regexp.MustCompile(`(?m)^[ \t]*(NAMESPACE[ \t]+)?NAME[ \t]+[A-Z]`), "the table that kubectl prints"},
-	{regexp.MustCompile(`(?m)^\+-+\+`), "a table, as etcdctl prints it, without a status, health or member of version 3.4 or later"},
-	{regexp.MustCompile(`(?m)^Name: +\S[^\n]*\n(Namespace|Labels|Priority|Roles|CreationTimestamp): `), "the text that 'kubectl describe' prints"},
+	{regexp.MustCompile(`(?m)^\+-+\+`), "a table, as etcdctl prints it, without a whole row of a status, a health check or a member"},
+	{regexp.MustCompile(`(?m)^Name: +\S[^\n]*\n(Namespace|Labels|Priority|Roles|CreationTimestamp): `), "the text that " + advice.Kubectl("describe").Quoted() + " prints"},
 	{regexp.MustCompile(`(?m)^(error: |Error from server|No resources found)`), "a message of kubectl"},
 }
 
@@ -28,7 +32,7 @@ var (
 func explain(from string, text []byte, firstLine int) *fault {
 	for _, p := range pasted {
 		if p.text.Match(text) {
-			return faultOf(from, "has %s, and no objects: save them with 'kubectl get %s -A -o yaml', and those of etcd-druid with 'kubectl get etcds -A -o yaml'", p.is, dumpKinds)
+			return faultOf(from, "has %s, and no objects: save them with '%s', and those of etcd-druid with '%s'", p.is, saveAll(dumpKinds), saveAll("etcds"))
 		}
 	}
 	line := func(at []int) int { return firstLine + bytes.Count(text[:at[0]], []byte("\n")) }

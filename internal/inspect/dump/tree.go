@@ -125,7 +125,7 @@ func (r *reader) summarize(name string, found bool) error {
 	case !found && damaged.n > 0:
 		return fmt.Errorf("nothing in %s can be read: %w%s", name, damaged.first, others)
 	case !found && skipped.n > 0:
-		return fmt.Errorf("%s has no objects of Kubernetes: save them with 'kubectl get %s -A -o yaml'", name, dumpKinds)
+		return fmt.Errorf("%s has no objects of Kubernetes: save them with '%s'", name, saveAll(dumpKinds))
 	case !found:
 		return fmt.Errorf("there are no .yaml, .yml or .json files below %s", name)
 	}

@@ -17,7 +17,9 @@ import (
 // Log is a log that belongs to no known pod.
 type Log struct {
 	File, Text string
-	Entries    []model.LogEntry
+	// Named says that a user has named its file.
+	Named   bool
+	Entries []model.LogEntry
 }
 
 // End is the time of its last message. Zero: unknown.
@@ -40,6 +42,7 @@ type builder struct {
 // Cluster returns the one cluster that the files are taken to be of. It has no members if they show none.
 func Cluster(o Output, all []Log) model.Cluster {
 	b := &builder{Cluster: model.Cluster{Key: model.Key{Name: "etcd"}, Unmanaged: model.ByEndpoints}, Output: o, byHost: map[string]int{}}
+	b.Problems, b.PartlyRead = o.problems, o.partly
 	for _, s := range b.statuses {
 		listed := slices.ContainsFunc(b.list, func(l model.Listed) bool { return l.ID == s.id })
 		if b.list != nil && !listed && !strings.Contains(s.errors, "no leader") {
@@ -59,6 +62,7 @@ func Cluster(o Output, all []Log) model.Cluster {
 	for _, c := range b.checks {
 		b.check(c)
 	}
+	b.doubtFollowers()
 	b.logs(all)
 	b.share()
 	model.SortMembers(b.Members)
@@ -153,6 +157,17 @@ func (b *builder) check(c check) {
 	}
 }
 
+// doubtFollowers takes back that a member has a leader, if its row can't say otherwise and nothing else shows one.
+func (b *builder) doubtFollowers() {
+	for _, s := range b.statuses {
+		l := &b.Members[b.byHost[host(s.endpoint)]].Live.Value
+		led := slices.ContainsFunc(b.statuses, func(o status) bool { return o.leads && o.term == s.term })
+		if checked := l.Serves || l.ServeErr != ""; s.hidesErrors && !led && !checked {
+			l.NotAsked, l.Err = true, "no row shows its leader, and an etcdctl before 3.4 does not print whether it has one"
+		}
+	}
+}
+
 // share gives the members the member list and the alarms. The files do not say which of them has answered these.
 func (b *builder) share() {
 	if len(b.Members) == 0 && len(b.alarms) > 0 {
@@ -177,26 +192,59 @@ func (b *builder) share() {
 	}
 }
 
-// logs gives the logs to their members. Several of one member are read as one, oldest first.
-func (b *builder) logs(all []Log) {
-	var last logs.Origin
+// giveLogs gives logs to the members that writer finds, and returns the origin of the newest. Several of one member are read as one, oldest first.
+func giveLogs(c *model.Cluster, all []Log, writer func(Log, logs.Origin) int) (last logs.Origin) {
 	entries := map[int][]model.LogEntry{}
 	for _, l := range slices.SortedStableFunc(slices.Values(all), func(x, y Log) int { return x.End().Compare(y.End()) }) {
 		o := logs.OriginOf(l.Text)
 		if !o.IsEtcd {
+			if l.Named {
+				c.Problems = append(c.Problems, model.Problem{Subject: l.File, Err: errors.New("skipped: no line is etcd's" + logs.WorstLine(l.Entries))})
+			}
 			continue
 		}
-		i := b.writer(l, o)
+		i := writer(l, o)
 		if i < 0 {
-			b.Problems = append(b.Problems, model.Problem{Subject: l.File, Err: errors.New("skipped: it is the log of no member in the member list; name it MEMBER.log")})
+			why := "skipped: it is the log of no member in the member list; name it MEMBER.log" + logs.WorstLine(l.Entries)
+			c.Problems = append(c.Problems, model.Problem{Subject: l.File, Err: errors.New(why)})
 			continue
 		}
-		if d := cmp.Or(distribution.ByProgram(o.Program), distribution.ByPath(l.Text)); d != nil {
-			b.Distribution = d.Name
+		if d := cmp.Or(distribution.ByPath(l.Text), distribution.ByProgram(o.Program)); d != nil {
+			c.Distribution = d.Name
 		}
 		entries[i], last = append(entries[i], logs.WithCutCrash(l.Text, l.Entries)...), o
-		logged(&b.Members[i], o, entries[i])
+		logged(&c.Members[i], o, entries[i])
 	}
+	return last
+}
+
+// AddLogs gives logs to the members of a cluster that was asked at its endpoints. A log that fits none is taken for that of the only member
+// which does not serve, unless it names another one.
+func AddLogs(c *model.Cluster, all []Log) {
+	var failing []int
+	for i, m := range c.Members {
+		if !m.Live.Value.Serves || len(c.Members) == 1 {
+			failing = append(failing, i)
+		}
+	}
+	taken := ""
+	giveLogs(c, all, func(l Log, o logs.Origin) int {
+		if i := slices.IndexFunc(c.Members, l.isOf(o)); i >= 0 || len(failing) != 1 {
+			return i
+		}
+		m, name := c.Members[failing[0]], cmp.Or(o.Name, o.ID)
+		listed := m.ID.Known() && m.ID.Source != model.SourceLog
+		if name != "" && (listed || cmp.Or(taken, name) != name) {
+			return -1
+		}
+		taken = cmp.Or(taken, name)
+		return failing[0]
+	})
+}
+
+// logs adds the logs, and without the output of etcdctl also the members that they name.
+func (b *builder) logs(all []Log) {
+	last := giveLogs(&b.Cluster, all, b.writer)
 	if !b.Empty() {
 		return
 	}
@@ -216,22 +264,32 @@ func (b *builder) logs(all []Log) {
 	}
 }
 
-// writer returns the index of the member that has written a log. -1: the member list does not have it.
-func (b *builder) writer(l Log, o logs.Origin) int {
-	file := strings.TrimSuffix(filepath.Base(l.File), filepath.Ext(l.File))
-	name := cmp.Or(o.Name, o.ID, o.Machine, strings.ReplaceAll(file, " ", "-"))
-	is := func(m model.Member) bool {
+func (l Log) baseName() string {
+	return strings.TrimSuffix(filepath.Base(l.File), filepath.Ext(l.File))
+}
+
+// writerName names the member that has written the log, if nothing else does.
+func (l Log) writerName(o logs.Origin) string {
+	return cmp.Or(o.Name, o.ID, o.Machine, strings.ReplaceAll(l.baseName(), " ", "-"))
+}
+
+func (l Log) isOf(o logs.Origin) func(model.Member) bool {
+	return func(m model.Member) bool {
 		sameID := o.ID != "" && m.ID.Value == o.ID
 		sameURL := o.ClientURLs != "" && m.Name == host(o.ClientURLs)
-		return sameID || sameURL || m.Name == name || strings.HasSuffix(file, m.Name)
+		return sameID || sameURL || m.Name == l.writerName(o) || strings.HasSuffix(l.baseName(), m.Name)
 	}
+}
+
+// writer returns the index of the member that has written a log. -1: the member list does not have it.
+func (b *builder) writer(l Log, o logs.Origin) int {
 	switch {
 	case o.Name+o.ID == "" && len(b.Members) == 1 && !b.Empty():
 		return 0
 	case len(b.list) > 0:
-		return slices.IndexFunc(b.Members, is)
+		return slices.IndexFunc(b.Members, l.isOf(o))
 	}
-	return b.member(name, is)
+	return b.member(l.writerName(o), l.isOf(o))
 }
 
 // logged adds what a member's log shows. Its own answer counts for more.

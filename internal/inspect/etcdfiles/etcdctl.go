@@ -18,6 +18,9 @@ type Output struct {
 	checks   []check
 	list     []model.Listed
 	alarms   []model.Alarm
+	// problems say what was not understood, and partly that some of it may be about members.
+	problems []model.Problem
+	partly   bool
 }
 
 // status is the answer of one endpoint. Numbers that a format does not have are 0.
@@ -25,6 +28,8 @@ type status struct {
 	endpoint, id, clusterID, version, errors           string
 	leads, learner                                     bool
 	size, inUse, quota, revision, term, index, applied int64
+	// hidesErrors says that the format does not show whether the member has a leader.
+	hidesErrors bool
 }
 
 // check is the result of a health check, or the failure of a status request.
@@ -34,34 +39,37 @@ type check struct{ endpoint, err string }
 func (o *Output) Empty() bool { return len(o.statuses)+len(o.checks)+len(o.list)+len(o.alarms) == 0 }
 
 var (
-	healthLine = regexp.MustCompile(`^(\S+:\d+) is (?:healthy: successfully|unhealthy: (?:failed to [\w ]+: )?(.+))`)
+	healthLine = regexp.MustCompile(`^(\S+:\d+)/? is (?:healthy: successfully|unhealthy: (?:failed to [\w ]+: )?(.+))`)
 	failedLine = regexp.MustCompile(`^Failed to get the status of endpoint (\S+) \((.+)\)`)
 	alarmText  = regexp.MustCompile(`(?:memberID:(\d+) +)?alarm:([A-Z]+)`)
 	hexID      = regexp.MustCompile(`^[0-9a-f]{1,16}$`)
 	address    = regexp.MustCompile(`^\S+:\d+/?$`)
-	jsonBegins = regexp.MustCompile(`(?m)^(?:\[\s*\{\s*"[Ee]ndpoint"|\{\s*"header")`)
+	// The v2 API's 'cluster-health' and 'member list'.
+	v2Health = regexp.MustCompile(`^member [0-9a-f]+ is (healthy|unhealthy|unreachable): (?:got \w+ result from |\[)(http[^\s\]]+)`)
+	v2Member = regexp.MustCompile(`^([0-9a-f]{1,16})(?:\[unstarted\]:|: name=(\S+)) peerURLs=(\S+)(?: clientURLs=(\S*))?`)
 )
 
-// Read adds a text in the formats simple, table or json. Other lines, such as prompts and the client's warnings, are skipped.
-func (o *Output) Read(text string) {
-	for _, at := range jsonBegins.FindAllStringIndex(text, -1) {
-		o.readJSON(text[at[0]:])
+// readLine reports whether it has understood the line.
+func (o *Output) readLine(line string) bool {
+	if m := healthLine.FindStringSubmatch(line); m != nil {
+		o.addCheck(m[1], m[2])
+	} else if m := failedLine.FindStringSubmatch(line); m != nil {
+		o.addCheck(m[1], m[2])
+	} else if m := v2Health.FindStringSubmatch(line); m != nil {
+		o.addCheck(m[2], strings.TrimPrefix(m[1], "healthy"))
+	} else if m := v2Member.FindStringSubmatch(line); m != nil {
+		o.addListed(model.Listed{ID: m[1], Name: m[2], PeerURLs: urls(m[3]), ClientURLs: urls(m[4])})
+	} else if strings.HasPrefix(line, "memberID:") {
+		o.addAlarms(line)
+	} else if line = strings.ReplaceAll(line, "│", "|"); strings.HasPrefix(line, "|") {
+		return o.readRow(strings.Split(strings.Trim(line, "|"), "|"))
+	} else {
+		return o.readRow(strings.Split(line+" ", ", "))
 	}
-	for line := range strings.Lines(text) {
-		line = strings.TrimSpace(line)
-		if m := healthLine.FindStringSubmatch(line); m != nil {
-			o.addCheck(m[1], m[2])
-		} else if m := failedLine.FindStringSubmatch(line); m != nil {
-			o.addCheck(m[1], m[2])
-		} else if strings.HasPrefix(line, "memberID:") {
-			o.addAlarms(line)
-		} else if line = strings.ReplaceAll(line, "│", "|"); strings.HasPrefix(line, "|") {
-			o.readRow(strings.Split(strings.Trim(line, "|"), "|"))
-		} else {
-			o.readRow(strings.Split(line+" ", ", "))
-		}
-	}
+	return true
 }
+
+func urls(cell string) []string { return strings.Fields(strings.ReplaceAll(cell, ",", " ")) }
 
 func (o *Output) addCheck(endpoint, err string) {
 	o.checks = append(o.checks, check{endpoint, logs.Quote(err)})
@@ -81,13 +89,13 @@ func (o *Output) addListed(l model.Listed) {
 func isBool(cell string) bool { return cell == "true" || cell == "false" }
 
 // readRow recognises a row by its cells, since the simple format has no header.
-func (o *Output) readRow(cells []string) {
+func (o *Output) readRow(cells []string) bool {
 	for i := range cells {
 		cells[i] = strings.TrimSpace(cells[i])
 	}
-	urls := func(cell string) []string { return strings.Fields(strings.ReplaceAll(cell, ",", " ")) }
 	switch n := len(cells); {
 	case n < 4:
+		return false
 	case n >= 5 && hexID.MatchString(cells[0]) && strings.HasSuffix(cells[1], "started"):
 		o.addListed(model.Listed{ID: cells[0], Name: cells[2], PeerURLs: urls(cells[3]), ClientURLs: urls(cells[4]), Learner: cells[n-1] == "true"})
 	case cells[0] == "" && n == 4 && len(o.checks) > 0: // a table breaks long errors into several rows
@@ -96,20 +104,29 @@ func (o *Output) readRow(cells []string) {
 	case cells[0] == "" && n > 6 && len(o.statuses) > 0:
 		o.statuses[len(o.statuses)-1].errors += " " + strings.Join(cells, "")
 	case !address.MatchString(cells[0]):
+		return false
 	case cells[1] == "true":
 		o.addCheck(cells[0], "")
 	case cells[1] == "false":
 		o.addCheck(cells[0], cmp.Or(cells[3], "unhealthy"))
-	case hexID.MatchString(cells[1]):
-		o.readStatus(cells)
+	default:
+		return hexID.MatchString(cells[1]) && o.readStatus(cells)
 	}
+	return true
 }
 
-// readStatus reads a row of etcdctl 3.4 or later. Since 3.6 it has more sizes before IS LEADER, and two columns after ERRORS.
-func (o *Output) readStatus(cells []string) {
+// readStatus reads a row of 'endpoint status'. Before 3.4 it has seven columns. Since 3.6 it has more sizes before IS LEADER, and two columns after ERRORS.
+func (o *Output) readStatus(cells []string) bool {
 	at := slices.IndexFunc(cells, isBool)
+	if at == 4 && len(cells) == 7 && amount(cells[5]) > 0 {
+		o.statuses = append(o.statuses, status{
+			endpoint: cells[0], id: cells[1], version: cells[2], size: amount(cells[3]), leads: cells[4] == "true",
+			term: amount(cells[5]), index: amount(cells[6]), hidesErrors: true,
+		})
+		return true
+	}
 	if at < 4 || len(cells) < at+6 || !isBool(cells[at+1]) {
-		return
+		return false
 	}
 	s := status{endpoint: cells[0], id: cells[1], version: cells[2], size: amount(cells[3]), leads: cells[at] == "true", learner: cells[at+1] == "true"}
 	s.term, s.index, s.applied = amount(cells[at+2]), amount(cells[at+3]), amount(cells[at+4])
@@ -120,6 +137,7 @@ func (o *Output) readStatus(cells []string) {
 	}
 	s.errors = strings.Join(errors, " ")
 	o.statuses = append(o.statuses, s)
+	return true
 }
 
 // amount reads a number, or a size such as "2.1 GB". 0: it is neither.
@@ -166,8 +184,8 @@ type jsonEndpoint struct {
 	}
 }
 
-// readJSON reads the value that a text begins with.
-func (o *Output) readJSON(text string) {
+// readJSON reads the value that a text begins with, and returns its length. 0: it is not valid.
+func (o *Output) readJSON(text string) int {
 	var endpoints []jsonEndpoint
 	var answer struct {
 		Members []struct {
@@ -182,11 +200,12 @@ func (o *Output) readJSON(text string) {
 		}
 	}
 	var into any = &answer
-	if text[0] == '[' {
+	if strings.TrimSpace(text)[0] == '[' {
 		into = &endpoints
 	}
-	if json.NewDecoder(strings.NewReader(text)).Decode(into) != nil {
-		return
+	decoder := json.NewDecoder(strings.NewReader(text))
+	if decoder.Decode(into) != nil {
+		return 0
 	}
 	for _, m := range answer.Members {
 		o.addListed(model.Listed{ID: string(m.ID), Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.IsLearner})
@@ -214,6 +233,7 @@ func (o *Output) readJSON(text string) {
 			o.addCheck(e.Endpoint, cmp.Or(e.Error, "unhealthy"))
 		}
 	}
+	return int(decoder.InputOffset())
 }
 
 const noLeader = "etcdserver: no leader"

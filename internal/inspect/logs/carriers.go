@@ -12,7 +12,9 @@ import (
 type carried struct {
 	line             string
 	machine, program string
-	at               time.Time
+	// writer tells the lines of one member from those of others in the same text.
+	writer string
+	at     time.Time
 }
 
 var (
@@ -20,9 +22,9 @@ var (
 	journal = pattern(`^(\pL{3,4}\.? +\d+ [\d:.]{8,}|\d+月 +\d+ [\d:.]{8,}|\d{4}-\d\d-\d\dT\S+|\w{3} \d{4}-\d\d-\d\d [\d:]+ \S+|\[ *\d+\.\d+\]) ([\w.-]+) ` +
 		`(?:([\w.@-]+)\[\d+\]|(etcd|k3s|rke2|k0s|systemd|kernel)): `)
 	// talos is talosctl's prefix, for a node that was given by its address or by its name.
-	talos = pattern(`^(?:\d+(?:\.\d+){3}|[0-9a-f]*:[0-9a-f]*:[0-9a-f:]*): (.*)|^[\w.-]+: (\{"level":.*)`)
+	talos = pattern(`^(\d+(?:\.\d+){3}|[0-9a-f]*:[0-9a-f]*:[0-9a-f:]*): (.*)|^([\w.-]+): (\{"level":.*)`)
 	// compose is the prefix of 'docker compose logs'.
-	compose = pattern(`^[\w.-]*etcd[\w.-]* +\| (.*)`)
+	compose = pattern(`^([\w.-]*etcd[\w.-]*) +\| (.*)`)
 	// envelope is what 'kubectl logs --prefix --timestamps' and the files of container runtimes have before a line.
 	envelope = pattern(`^(?:\[pod/\S+\] )?(?:(\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)) (?:std(?:out|err) [FP] )?)?`)
 	colour   = pattern(`\x1b\[[0-9;]*[a-zA-Z]`)
@@ -40,16 +42,16 @@ func unwrap(line string) carried {
 	c := outermost(colour().ReplaceAllString(strings.TrimRight(strings.TrimPrefix(line, "\ufeff"), " \r\n"), ""))
 	around := envelope().FindStringSubmatch(c.line)
 	c.line, c.at = c.line[len(around[0]):], cmp.Or(parseTime(around[1]), c.at)
-	writer := c.program
+	author := c.program
 	if strings.HasPrefix(c.line, "time=") {
 		if component := group(supervised, c.line); component != "" {
-			writer = component
+			author = component
 		}
-		if writer == "etcd" && strings.Contains(c.line, " level=info ") { // k0s logs its own errors about etcd at other levels
+		if author == "etcd" && strings.Contains(c.line, " level=info ") { // k0s logs its own errors about etcd at other levels
 			c.line, c.program = LogrusFields(c.line)["msg"], "k0s"
 		}
 	}
-	if slices.Contains(bystanders, writer) {
+	if slices.Contains(bystanders, author) {
 		c.line = ""
 	}
 	return c
@@ -70,7 +72,41 @@ func outermost(line string) carried {
 	if strings.HasPrefix(line, "-- ") && strings.HasSuffix(line, " --") {
 		return carried{}
 	}
-	return carried{line: cmp.Or(group(talos, line), group(compose, line), line)}
+	if m := talos().FindStringSubmatch(line); m != nil {
+		return carried{line: m[2] + m[4], writer: m[1] + m[3]}
+	}
+	if m := compose().FindStringSubmatch(line); m != nil {
+		return carried{line: m[2], writer: m[1]}
+	}
+	return carried{line: line}
+}
+
+// Split separates the logs of several machines or containers in one text. A line without a prefix belongs to the one before it.
+func Split(text string) []string {
+	var writers []string
+	parts, at := [][]byte{nil}, 0
+	for line := range strings.Lines(text) {
+		if c := unwrap(line); c.machine+c.writer != "" {
+			if at = slices.Index(writers, c.machine+c.writer); at < 0 {
+				at, writers = len(writers), append(writers, c.machine+c.writer)
+			}
+			if at == len(parts) {
+				parts = append(parts, nil)
+			}
+		}
+		parts[at] = append(parts[at], line...)
+	}
+	var all []string
+	for _, part := range parts {
+		all = append(all, string(part))
+	}
+	return all
+}
+
+// IsLogged reports whether a line has the format of a logger, or of what carries a log.
+func IsLogged(line string) bool {
+	_, logged := entry(line)
+	return logged || unwrap(line).line != line
 }
 
 // IsCarried reports whether a text has lines of journalctl or 'docker compose logs', or begins like the output of talosctl.

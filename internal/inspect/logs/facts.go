@@ -66,6 +66,18 @@ func addRepeat(last *model.LogEntry, earlier model.LogEntry) {
 	}
 }
 
+// connections are the peers with which a member has connected later in its log, which is read backwards.
+type connections map[string]bool
+
+// settles notes a message, and reports whether it is about a peer's certificate that has been accepted since.
+func (c connections) settles(e model.LogEntry) bool {
+	if strings.Contains(e.Text, "became active") {
+		c[e.Peer.ID] = true
+	}
+	connected := (e.Peer.ID != "" && c[e.Peer.ID]) || (e.Rejected.OnPeerPort && len(c) > 0)
+	return connected && e.Level < model.LogFatal && strings.Contains(e.Text, "certificate")
+}
+
 // shortRun is the longest time that etcd serves in a run that counts as cut short.
 const shortRun = 10 * time.Minute
 

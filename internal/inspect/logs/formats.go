@@ -56,7 +56,7 @@ func (p *parser) add(line string) {
 	case appendix().MatchString(line), p.skipping:
 		p.skipping = true
 		return
-	case c.program == "etcd":
+	case c.program == "etcd", journalWarning().MatchString(line) && !strings.Contains(line, `"caller"`):
 		e = withFacts(model.LogEntry{Level: journalLevel(line), Text: line}, nil)
 	case failure().MatchString(line) && !strings.HasPrefix(line, "+") && !strings.HasPrefix(line, "\t") && !strings.HasPrefix(line, "    "): // a shell's trace, a continuation
 		e = model.LogEntry{Level: model.LogError, Text: line}

@@ -21,19 +21,25 @@ const (
 )
 
 // Parse returns the last messages of a log, oldest first.
-func Parse(log string) []model.LogEntry {
+func Parse(log string) []model.LogEntry { return ParseAfter(nil, log) }
+
+// ParseAfter is Parse with some lines from before the part that is looked at.
+func ParseAfter(earlier []string, log string) []model.LogEntry {
 	var p parser
-	for _, line := range tail(log) {
+	for _, line := range slices.Concat(earlier, tail(log)) {
 		p.add(line)
 	}
 	markStops(p.entries)
 	var kept []model.LogEntry
 	at, count := map[string]int{}, map[model.LogLevel]int{}
-	disarmed, progressed := map[string]bool{}, false
+	disarmed, connected, progressed := map[string]bool{}, connections{}, false
 	for _, e := range slices.Backward(p.entries) {
 		kind := kindOf(e)
 		alarm, ends := Alarm(e.Text)
 		if disarmed[alarm] && e.Level < model.LogFatal {
+			continue
+		}
+		if _, goesOn := at[kind]; connected.settles(e) && !goesOn {
 			continue
 		}
 		disarmed[alarm] = disarmed[alarm] || ends
@@ -52,6 +58,20 @@ func Parse(log string) []model.LogEntry {
 	}
 	slices.Reverse(kept)
 	return kept
+}
+
+// WorstLine continues a sentence about a log with the last of its worst messages. Empty: it has no warning.
+func WorstLine(entries []model.LogEntry) string {
+	worst := model.LogEntry{Level: model.LogWarning}
+	for _, e := range entries {
+		if e.Level >= worst.Level {
+			worst = e
+		}
+	}
+	if worst.Text == "" {
+		return ""
+	}
+	return "; the worst line is: " + worst.Text
 }
 
 // tail returns the last lines.

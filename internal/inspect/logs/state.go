@@ -87,6 +87,7 @@ var (
 	ofEtcd = pattern(`"caller":"(?:etcdmain|etcdserver|embed|rafthttp|mvcc|wal|v3rpc|membership|backend|snap|etcdhttp)/|"logger":"raft"|` +
 		`\b(?:etcdmain|etcdserver|rafthttp|embed|mvcc|wal): |go\.etcd\.io/|"local-member-id"|slow fdatasync|alarm raised|\betcd \[flags\]|` +
 		`\betcd\b.* ==> |\{"level":"\w+",|\d [CEWNI] \| |(?m:^(?:panic|fatal error): )|` +
+		`health check for peer |rejected connection from "|is starting a new election|etcd Version: |sync duration of |failed to send out heartbeat|` +
 		`msg="(?:Failed to test (?:data store|etcd) connection|[^"]*\betcd cluster)`)
 	hostName = pattern(`^([\w.-]+)$`)
 	ownName  = pattern(`"starting an etcd server".*?"name":"([\w.-]+)|"--name=([\w.-]+)|(?:embed|etcdserver|etcd\[\d+\]): name = ([\w.-]+)|` +
@@ -133,7 +134,7 @@ func writerOf(log string) (writer carried, found bool) {
 		if c.line == "" || !slices.Contains([]string{"etcd", "k3s", "rke2", "k0s"}, c.program) {
 			continue
 		}
-		if writer = c; strings.Contains(strings.ToLower(line), "etcd") {
+		if writer = c; strings.Contains(strings.ToLower(strings.Replace(line, c.machine, "", 1)), "etcd") {
 			return writer, true
 		}
 	}

@@ -1,10 +1,9 @@
-package local
+package node
 
 import (
 	"bytes"
 	"encoding/binary"
 	"fmt"
-	"net"
 	"net/netip"
 	"os"
 	"path/filepath"
@@ -43,11 +42,6 @@ func databaseAt(endpoint string) string {
 	return ""
 }
 
-func isOwn(ip netip.Addr) bool {
-	own, _ := net.InterfaceAddrs()
-	return ip.IsLoopback() || slices.ContainsFunc(own, func(a net.Addr) bool { return strings.HasPrefix(a.String(), ip.String()+"/") })
-}
-
 // listener finds the socket that listens at an address in the table of /proc/net/tcp, and returns it as /proc/PID/fd names it.
 func listener(table string, at netip.AddrPort) string {
 	const address, state, inode, listening = 1, 3, 9, "0A"
@@ -76,8 +70,17 @@ func isDatabase(fd string) bool { return strings.HasSuffix(target(fd), "/member/
 
 // volumeOf measures the file system of an open database. etcd opens it anew when it defragments, so the descriptor may be another file's by now.
 func volumeOf(fd string) model.Volume {
+	volume := volumeAt(fd)
+	if !isDatabase(fd) {
+		return model.Volume{}
+	}
+	volume.Leftover = leftover(filepath.Join(fd, "../../root"), filepath.Dir(target(fd)))
+	return volume
+}
+
+func volumeAt(path string) model.Volume {
 	var fs syscall.Statfs_t
-	if syscall.Statfs(fd, &fs) != nil || !isDatabase(fd) {
+	if syscall.Statfs(path, &fs) != nil {
 		return model.Volume{}
 	}
 	return model.Volume{Capacity: int64(fs.Blocks) * int64(fs.Frsize), Available: int64(fs.Bavail) * int64(fs.Frsize), AvailableKnown: true}

@@ -1,6 +1,6 @@
 //go:build !linux
 
-package local
+package node
 
 import "github.com/etcdmember/kubectl-etcdmember/pkg/model"
 
@@ -9,3 +9,5 @@ import "github.com/etcdmember/kubectl-etcdmember/pkg/model"
 func databaseAt(string) string { return "" }
 
 func volumeOf(string) model.Volume { return model.Volume{} }
+
+func volumeAt(string) model.Volume { return model.Volume{} }

@@ -1,0 +1,65 @@
+package etcdfiles
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+var (
+	jsonBegins = regexp.MustCompile(`^\s*(?:\[\s*\{\s*"[Ee]ndpoint"|\{\s*"header")`)
+	// filler matches what says nothing about members: borders, headers, fences, commands, and the client's own warnings and summaries.
+	filler = regexp.MustCompile(`^[^\pL\d]*$|^[|│][ A-Z|│]+$|^\x60{3}|etcdctl|^(?:\[.*\]|\S*) ?[$#%](?: |$)|^(?:> )?--\w|^(?:export )?\w+=|` +
+		`^Error: |^cluster is |^failed to check the health of member |^command terminated |^Defaulted container `)
+	// namesMember matches an address or an ID.
+	namesMember = regexp.MustCompile(`[a-z\]]:\d{4}|\d\.\d+:\d{4}|\b[0-9a-f]{14,20}\b|"[Ee]ndpoint"|^\s*[|│]`)
+	header      = regexp.MustCompile(`^[|│] +(?:ENDPOINT|ID) `)
+	typed       = regexp.MustCompile(`(?m)^(?:\[.*\]|\S*) ?[$#%] .*etcdctl|^[|│] +ENDPOINT `)
+)
+
+// IsPasted reports whether a log also has output of etcdctl that a person has asked for. What a start script has printed is outdated.
+func IsPasted(log []byte) bool { return typed.Match(log) }
+
+// Read adds a text in the formats simple, table or json, and notes the lines that are neither these nor a logger's.
+func (o *Output) Read(file, text string) {
+	var unread []string
+	for rest := text; rest != ""; {
+		if jsonBegins.MatchString(rest[:min(len(rest), 100)]) {
+			if n := o.readJSON(rest); n > 0 {
+				rest = rest[n:]
+				continue
+			}
+		}
+		var line string
+		line, rest, _ = strings.Cut(rest, "\n")
+		line = strings.TrimSpace(line)
+		switch cutOff := header.MatchString(line) && strings.Count(strings.TrimSpace(rest), "\n") == 0 && !strings.Contains(rest, ":"); {
+		case cutOff:
+			unread = append(unread, line)
+		case o.readLine(strings.TrimLeft(line, "> ")), filler.MatchString(line), logs.IsLogged(line): // mails quote with >
+		default:
+			unread = append(unread, line)
+		}
+	}
+	o.noteUnread(file, unread)
+}
+
+// noteUnread quotes the first line that may be about a member, or else the first.
+func (o *Output) noteUnread(file string, lines []string) {
+	if len(lines) == 0 {
+		return
+	}
+	example, cure := lines[0], ""
+	for _, line := range lines {
+		if namesMember.MatchString(line) {
+			example, cure, o.partly = line, ", so members may be missing (save the whole output, best with '-w json')", true
+			break
+		}
+	}
+	err := fmt.Errorf("%s could not be understood%s: %.120s", plural.Of(len(lines), "line"), cure, logs.Quote(example))
+	o.problems = append(o.problems, model.Problem{Subject: file, Err: err})
+}

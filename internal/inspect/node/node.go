@@ -1,0 +1,43 @@
+// Package node reads what this machine shows of an etcd member that runs on it: its disk and its certificates. It changes nothing.
+package node
+
+import (
+	"net"
+	"net/netip"
+	"net/url"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Member returns the member that was asked at an address of this machine. Nil: there is none, or it can't be told from tunnels to the others.
+func Member(c *model.Cluster) *model.Member {
+	var here []*model.Member
+	for i := range c.Members {
+		if u, err := url.Parse(c.Members[i].Live.Value.Endpoint); err == nil && isHere(u.Hostname()) {
+			here = append(here, &c.Members[i])
+		}
+	}
+	if len(here) > 1 {
+		here = slices.DeleteFunc(here, func(m *model.Member) bool { return !strings.HasSuffix(m.Live.Value.Endpoint, ":2379") })
+	}
+	if len(here) != 1 {
+		return nil
+	}
+	return here[0]
+}
+
+func isHere(host string) bool {
+	if ip, err := netip.ParseAddr(host); err == nil {
+		return isOwn(ip)
+	}
+	name, err := os.Hostname()
+	return host == "localhost" || (err == nil && host == name)
+}
+
+func isOwn(ip netip.Addr) bool {
+	own, _ := net.InterfaceAddrs()
+	return ip.IsLoopback() || slices.ContainsFunc(own, func(a net.Addr) bool { return strings.HasPrefix(a.String(), ip.String()+"/") })
+}
