@@ -3,8 +3,8 @@ package install
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"strconv"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 )
@@ -25,10 +26,30 @@ type Controller struct {
 	SchemaVersion int
 	// Down says why it does not run, and Cure what to do. Empty: it may run.
 	Down, Cure string
+	// Host names the operator that it runs in, and Pods lists the pods of that. Empty: it has its own Deployment.
+	Host string
+	Pods advice.Command
+	// Conflict says that a second controller runs, and what to do. It may be empty.
+	Conflict string
 }
 
-// FindController returns the installed controller, or nil if there is none.
+// FindController returns the controller, in its own Deployment or inside another operator, or nil if there is none. Of two it prefers one that runs.
 func FindController(ctx context.Context, client dynamic.Interface) (*Controller, error) {
+	own, err := findDeployed(ctx, client)
+	switch host := findHost(ctx, client); {
+	case host == nil:
+	case own == nil:
+		return hostedController(host), nil
+	case !host.Runs(time.Now()):
+	case own.Down != "":
+		return hostedController(host), nil
+	default:
+		own.Conflict = twoControllers(host)
+	}
+	return own, err
+}
+
+func findDeployed(ctx context.Context, client dynamic.Interface) (*Controller, error) {
 	namespace, err := controllerNamespace(ctx, client)
 	if err != nil && !apierrors.IsForbidden(err) { // a user who may not read ClusterRoleBindings may still read the Deployment
 		return nil, err
@@ -54,9 +75,9 @@ func whyDown(d *unstructured.Unstructured) (why, cure string) {
 	_, reported, _ := unstructured.NestedInt64(d.Object, "status", "observedGeneration")
 	switch name, namespace := d.GetName(), d.GetNamespace(); {
 	case specified && replicas == 0:
-		return name + " is scaled to 0", fmt.Sprintf("start it: kubectl scale deployment %s -n %s --replicas=1", name, namespace)
+		return name + " is scaled to 0", "start it: " + advice.Kubectl("scale deployment", name).In(namespace).With("--replicas=1").String()
 	case reported && available == 0:
-		return name + " has no available pod", fmt.Sprintf("find out why: kubectl describe pods -n %s -l %s", namespace, controllerPods)
+		return name + " has no available pod", "find out why: " + advice.Kubectl("describe pods").In(namespace).Flag("-l", controllerPods).String()
 	}
 	return "", ""
 }

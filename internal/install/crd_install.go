@@ -9,9 +9,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 )
+
+var crdDiff = advice.Plugin("crd diff").Quoted()
 
 // CRDInstaller installs or upgrades CustomResourceDefinitions.
 type CRDInstaller struct {
@@ -48,20 +51,20 @@ func (o *CRDInstaller) Apply(ctx context.Context) error {
 func (o *CRDInstaller) check(want, live *unstructured.Unstructured) error {
 	name := crdName(want.GetName())
 	if live != nil && live.GetDeletionTimestamp() != nil {
-		return fmt.Errorf("can't install %s: it is being deleted; wait until 'kubectl get crd %s' no longer finds it", name, want.GetName())
+		return fmt.Errorf("can't install %s: it is being deleted; wait until '%s' no longer finds it", name, advice.Kubectl("get crd", want.GetName()))
 	}
 	owner, builtin := ownerOf(live), ownerOf(want)
 	switch {
 	case owner.state == crdForeign:
 		return failure.Refusef("%s belongs to another project, and nothing was changed: %s; "+
-			"the plugin reads the fields that it knows, see 'kubectl etcdmember crd diff'; "+
+			"the plugin reads the fields that it knows, see "+crdDiff+"; "+
 			"to install this plugin's version, let the owner remove the other one first", name, owner.origin())
 	case owner.state == crdTakenOver && !o.ForceConflicts:
 		return failure.Refusef("%s was installed by this plugin and then changed by others, and nothing was changed now: %s; "+
-			"see 'kubectl etcdmember crd diff', and overwrite it with --force-conflicts only if they agree", name, owner.origin())
+			"see "+crdDiff+", and overwrite it with --force-conflicts only if they agree", name, owner.origin())
 	case owner.state == crdOurs && (owner.version == 0 || owner.version > builtin.version) && !o.AllowDowngrade:
 		return failure.Refusef("%s has %s, the plugin has %d, and nothing was changed; "+
-			"upgrade the plugin, or check 'kubectl etcdmember crd diff' and use --allow-downgrade", name, owner.schemaVersion(), builtin.version)
+			"upgrade the plugin, or check "+crdDiff+" and use --allow-downgrade", name, owner.schemaVersion(), builtin.version)
 	}
 	return nil
 }
@@ -79,7 +82,7 @@ func (o *CRDInstaller) apply(ctx context.Context, want, live *unstructured.Unstr
 		metav1.ApplyOptions{FieldManager: o.FieldManager, Force: o.ForceConflicts, DryRun: o.DryRun.Options()})
 	if apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict) {
 		return nil, failure.Refusef("%s was not changed, because others manage some of its fields: %w; "+
-			"see 'kubectl etcdmember crd diff', and overwrite the fields with --force-conflicts only if they agree", crdName(want.GetName()), err)
+			"see "+crdDiff+", and overwrite the fields with --force-conflicts only if they agree", crdName(want.GetName()), err)
 	}
 	if err != nil {
 		return nil, kubeapi.Explain(err, "apply %s", crdName(want.GetName()))
@@ -120,8 +123,8 @@ func (o *CRDInstaller) Wait(ctx context.Context) error {
 			if problem == "" {
 				problem = "the API server has reported no reason"
 			}
-			return failure.Timeoutf("%s is installed but not served after %s: %s; wait with 'kubectl wait --for=condition=Established crd/%s'",
-				name, o.Timeout, problem, want.GetName())
+			return failure.Timeoutf("%s is installed but not served after %s: %s; wait with '%s'",
+				name, o.Timeout, problem, advice.Kubectl("wait --for=condition=Established", "crd/"+want.GetName()))
 		default:
 			return err
 		}

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
@@ -94,15 +95,16 @@ func (o *CRDUninstaller) checkEmpty(ctx context.Context, c *unstructured.Unstruc
 	objects, err := kubeapi.ListAll(ctx, o.Client.Resource(crdObjects(c)), "")
 	switch {
 	case apierrors.IsNotFound(err):
-		return fmt.Errorf("can't check whether %s has objects: the API server does not serve them; see 'kubectl describe crd %s'",
-			crdName(c.GetName()), c.GetName())
+		return fmt.Errorf("can't check whether %s has objects: the API server does not serve them; see '%s'",
+			crdName(c.GetName()), advice.Kubectl("describe crd", c.GetName()))
 	case err != nil:
 		return kubeapi.Explain(err, "list %s in all namespaces", c.GetName())
 	case len(objects) == 0:
 		return nil
 	}
 	return failure.Refusef("%s still has %s in %s, which would be deleted too, so nothing was changed; "+
-		"see 'kubectl get %s -A', and delete them first", crdName(c.GetName()), plural.Of(len(objects), "object"), namespaces(objects), c.GetName())
+		"see '%s', and delete them first", crdName(c.GetName()), plural.Of(len(objects), "object"), namespaces(objects),
+		advice.Kubectl("get", c.GetName()).With("-A"))
 }
 
 // namespaces lists up to ten namespaces, each with the number of its objects.

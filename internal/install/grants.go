@@ -17,6 +17,7 @@ import (
 	utilvalidation "k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -68,8 +69,9 @@ func (c *Controller) secretGrant(ctx context.Context, client dynamic.Interface, 
 		Lack:  fmt.Sprintf("the controller may not read Secret %s, which it needs to query the members", name),
 		Offer: fmt.Sprintf("let ServiceAccount %s/%s read Secret %s", c.Namespace, c.ServiceAccount, name),
 		Commands: []string{
-			fmt.Sprintf("kubectl create role %s -n %s --verb=get --resource=secrets --resource-name=%s", role.GetName(), namespace, name),
-			fmt.Sprintf("kubectl create rolebinding %s -n %s --role=%[1]s --serviceaccount=%[3]s:%s", role.GetName(), namespace, c.Namespace, c.ServiceAccount),
+			advice.Kubectl("create role", role.GetName()).In(namespace).With("--verb=get --resource=secrets", "--resource-name="+name).String(),
+			advice.Kubectl("create rolebinding", role.GetName()).In(namespace).
+				With("", "--role="+role.GetName(), "--serviceaccount="+c.Namespace+":"+c.ServiceAccount).String(),
 		},
 		objects: []*unstructured.Unstructured{role, binding}, effective: allowed,
 	}, nil

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -67,7 +68,7 @@ func copyOfCA(ctx context.Context, client dynamic.Interface, cluster *model.Clus
 	return &Grant{
 		Offer: fmt.Sprintf("annotate %s so that its CA is read from Secret %s, because Secret %s also has the CA's private key",
 			key.Argument(), secret, cluster.Access.CASecret),
-		Commands: []string{fmt.Sprintf("kubectl annotate %s -n %s %s=%s", key.Argument(), key.Namespace, v1alpha1.AnnotationCASecret, secret)},
+		Commands: []string{advice.Kubectl("annotate").For(key).With("", v1alpha1.AnnotationCASecret+"="+secret).String()},
 		instead:  annotate,
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/util/csaupgrade"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
@@ -105,7 +106,7 @@ func (o *Installer) applyOne(ctx context.Context, item *object, check bool) (*un
 		return after, nil
 	case apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict):
 		return nil, failure.Refusef("%s was not changed, because others manage some of its fields: %w; "+
-			"see 'kubectl etcdmember install --diff --force-conflicts', and overwrite the fields with --force-conflicts only if they agree", item.name(), err)
+			"see '%s', and overwrite the fields with --force-conflicts only if they agree", item.name(), err, advice.Plugin("install --diff --force-conflicts"))
 	case check && apierrors.IsNotFound(err) && item.kind.Part == manifests.Controller:
 		return item.want, nil // A binding can't be checked while its role does not exist.
 	case apierrors.IsForbidden(err):

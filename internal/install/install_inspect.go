@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
@@ -66,6 +67,9 @@ func (o *Installer) inspect(ctx context.Context) error {
 		return o.findStale(ctx)
 	}
 	if err := o.checkOtherNamespace(ctx); err != nil {
+		return err
+	}
+	if err := o.checkHost(ctx); err != nil {
 		return err
 	}
 	if err := o.checkSeed(ctx); err != nil {
@@ -139,7 +143,7 @@ func (o *Installer) checkOtherNamespace(ctx context.Context) error {
 		flag = "--profile " + manifests.ProfileGardener
 	}
 	return failure.Refusef("the controller is installed in namespace %s, and nothing was changed; upgrade it there with '%s', "+
-		"or remove it first with 'kubectl etcdmember uninstall'", there, flag)
+		"or remove it first with '%s'", there, flag, advice.Plugin("uninstall"))
 }
 
 // checkSeed returns an error if the controller belongs in Gardener's namespace, and there is none. It is not ours to create.

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 )
@@ -39,7 +40,7 @@ func (o *Installer) WaitForController(ctx context.Context) error {
 	})
 	if errors.Is(err, errTimedOut) {
 		return failure.Timeoutf("%s in namespace %s is installed, but not available after %s: %s; "+
-			"see 'kubectl get pods -n %s'", name, o.Namespace, o.Timeout, o.whyUnavailable(ctx), o.Namespace)
+			"see '%s'", name, o.Namespace, o.Timeout, o.whyUnavailable(ctx), advice.Kubectl("get pods").In(o.Namespace))
 	}
 	if err != nil {
 		return err

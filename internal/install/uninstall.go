@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
@@ -50,7 +51,11 @@ func (o *Uninstaller) Uninstall(ctx context.Context) error {
 		return err
 	}
 	if len(in.objects) == 0 && len(in.crds) == 0 {
-		o.Report.Printf("nothing is installed")
+		if in.host != nil {
+			o.Report.Printf("nothing was deleted: %s, and can be turned off only there", whereItRuns(in.host))
+		} else {
+			o.Report.Printf("nothing is installed")
+		}
 		return nil
 	}
 	if err := o.checkTasks(ctx, in); err != nil {
@@ -81,6 +86,7 @@ func (o *Uninstaller) Uninstall(ctx context.Context) error {
 		if err := o.deleteMembers(ctx, in); err != nil {
 			return err
 		}
+		o.deleteHostRecord(ctx, in)
 	}
 	if err := o.deleteObjects(ctx, in); err != nil {
 		return err
@@ -124,7 +130,7 @@ func (o *Uninstaller) stopController(ctx context.Context, in *installation) erro
 	})
 	if errors.Is(err, errTimedOut) {
 		return failure.Timeoutf("the controller's pods in namespace %s still run after %s, and the rest was not deleted; "+
-			"see 'kubectl get pods -n %s', and uninstall again", o.Namespace, o.Timeout, o.Namespace)
+			"see '%s', and uninstall again", o.Namespace, o.Timeout, advice.Kubectl("get pods").In(o.Namespace))
 	}
 	if err != nil {
 		return err
@@ -135,7 +141,7 @@ func (o *Uninstaller) stopController(ctx context.Context, in *installation) erro
 	}
 	if blocked := append(in.unfinished, in.finalizing...); len(blocked) > 0 {
 		return fmt.Errorf("%s began while the controller was being removed, and the rest was not deleted; "+
-			"run 'kubectl etcdmember install', and uninstall again", named(blocked))
+			"run '%s', and uninstall again", named(blocked), advice.Plugin("install"))
 	}
 	return nil
 }

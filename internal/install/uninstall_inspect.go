@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
@@ -28,6 +29,8 @@ type installation struct {
 	// namespace is the controller's, and nil if it stays. usedBy is then what else is in it.
 	namespace *unstructured.Unstructured
 	usedBy    string
+	// host is the record of a controller inside another operator. It may be nil.
+	host *embedded.Record
 	// members and tasks are all EtcdMembers and EtcdMemberTasks.
 	members, tasks []unstructured.Unstructured
 	// unfinished are the tasks that have not ended. finalizing are other objects that a task's finalizer still keeps.
@@ -36,7 +39,7 @@ type installation struct {
 
 // inspect reads what is installed, and returns an error if some of it must not be deleted.
 func (o *Uninstaller) inspect(ctx context.Context) (*installation, error) {
-	in := &installation{}
+	in := &installation{host: findHost(ctx, o.Client)}
 	kinds := manifests.Kinds()
 	slices.Reverse(kinds)
 	for _, kind := range kinds {
@@ -68,6 +71,9 @@ func (o *Uninstaller) inspect(ctx context.Context) (*installation, error) {
 				in.crds = append(in.crds, c)
 			}
 		}
+	}
+	if err := o.checkHost(in); err != nil {
+		return nil, err
 	}
 	if err := o.inspectNamespace(ctx, in); err != nil {
 		return nil, err

@@ -24,6 +24,9 @@ func (o *Uninstaller) reportPlan(ctx context.Context, in *installation) {
 	for _, line := range in.deleted(o.Namespace) {
 		o.Report.Printf("  %s", line)
 	}
+	if o.All && in.host != nil {
+		o.Report.Printf("  the record that %s", whereItRuns(in.host))
+	}
 	o.Report.Printf("Will stay:")
 	o.Report.Printf("  etcd with its data, volumes and backups")
 	if !o.All {
@@ -35,6 +38,9 @@ func (o *Uninstaller) reportPlan(ctx context.Context, in *installation) {
 	}
 	for _, line := range slices.Concat(o.keptVolumes(ctx, in), o.keptRecords(ctx)) {
 		o.Report.Printf("  %s", line)
+	}
+	if o.All && in.host == nil {
+		o.warnOfUnknownHosts(ctx)
 	}
 	if o.All && len(in.members) > 0 {
 		o.Report.Printf("Agents continue to run their members. But a member that loses its volume can't join again, unless etcd has --initial-cluster.")

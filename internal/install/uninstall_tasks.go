@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -19,9 +20,13 @@ func (o *Uninstaller) checkTasks(ctx context.Context, in *installation) error {
 	if err != nil {
 		return err
 	}
+	if deployment == nil && in.host != nil {
+		return failure.Refusef("%s can be ended only by the controller inside %s, so nothing was deleted; let that run until then, and uninstall again",
+			named(append(in.unfinished, in.finalizing...)), in.host.Host())
+	}
 	if deployment == nil {
 		return failure.Refusef("%s can be ended only by the controller, which is not in namespace %s, so nothing was deleted; "+
-			"run 'kubectl etcdmember install', and uninstall again", named(append(in.unfinished, in.finalizing...)), o.Namespace)
+			"run '%s', and uninstall again", named(append(in.unfinished, in.finalizing...)), o.Namespace, advice.Plugin("install"))
 	}
 	if len(in.unfinished) > 0 && !o.AbortTasks {
 		return failure.Refusef("%s: unfinished, so nothing was deleted; wait until the end, or abort with --abort-tasks", named(in.unfinished))
@@ -57,7 +62,7 @@ func (o *Uninstaller) endTasks(ctx context.Context, in *installation) error {
 		})
 		if errors.Is(err, errTimedOut) {
 			return failure.Timeoutf("%s: not released by the controller after %s, and nothing was deleted; "+
-				"see 'kubectl etcdmember rollout history -A', and uninstall again", named(waiting), o.Timeout)
+				"see '%s', and uninstall again", named(waiting), o.Timeout, advice.Plugin("rollout history -A"))
 		}
 		if err != nil {
 			return err

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -22,6 +23,9 @@ func TestFollowNamesMissingController(t *testing.T) {
 		"scaled to 0": {down, v1alpha1.TaskRunning, 999, map[int]string{20: "task/roll can't go on: it is scaled to 0; start it"}},
 		"deleted": {nil, v1alpha1.TaskWaiting, 999, map[int]string{
 			60: "no controller has updated task/roll for 1m0s; check that etcdmember-controller runs. To install it: kubectl etcdmember install",
+		}},
+		"its host restarts": {&install.Controller{Host: "druid", Pods: advice.Kubectl("get pods").In("garden")}, v1alpha1.TaskWaiting, 999, map[int]string{
+			60: "no controller has updated task/roll for 1m0s; check that the controller inside druid runs, with 'kubectl get pods -n garden'",
 		}},
 		"a long wait":        {nil, v1alpha1.TaskWaiting, 45, nil},
 		"a long step":        {&install.Controller{}, v1alpha1.TaskRunning, 999, nil},

@@ -138,8 +138,7 @@ func (w *taskFollower) printProgress(t *v1alpha1.EtcdMemberTask) {
 			what, instead = "picked up task/"+t.Name, fmt.Sprintf(". The task has not started; to delete it: kubectl delete etcdmembertasks %s -n %s",
 				t.Name, t.Namespace)
 		}
-		w.printf("warning: no controller has %s for %s; check that etcdmember-controller runs and watches namespace %s. To install it: "+
-			"kubectl etcdmember install%s", what, pickUpWithin, t.Namespace, instead)
+		w.printf("warning: no controller has %s for %s; %s%s", what, pickUpWithin, w.watch.checkThat("runs and watches namespace "+t.Namespace), instead)
 	}
 	if w.redraw {
 		w.page(t)

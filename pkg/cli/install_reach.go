@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
@@ -44,7 +45,7 @@ func (o *installOptions) reportUnreached(ctx context.Context) {
 		o.Report.Printf("  %s in namespace %s: %s", u.cluster.Argument(), u.cluster.Namespace, u.why)
 	}
 	if more := len(found) - mostUnreached; more > 0 {
-		o.Report.Printf("  and %d more: see 'kubectl etcdmember doctor -A'", more)
+		o.Report.Printf("  and %d more: see '%s'", more, advice.Plugin("doctor -A"))
 	}
 	if slices.ContainsFunc(found, func(u unreached) bool { return u.secret }) {
 		o.Report.Printf("The command of a cluster's first task offers to grant its Secrets. To grant all at once, install again with --read-secrets.")

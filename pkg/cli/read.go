@@ -243,6 +243,9 @@ func (o *readOptions) addController(ctx context.Context, clusters []model.Cluste
 	}
 	if c := o.controller(ctx); c != nil {
 		j.ControllerDown, j.ControllerCure = c.Down, c.Cure
+		if c.Conflict != "" {
+			o.warn("%s", c.Conflict)
+		}
 		for i := range clusters {
 			clusters[i].ControllerSchema = c.SchemaVersion
 		}

@@ -214,10 +214,13 @@ func indexValue(kind v1alpha1.ClusterKind, name string) string { return string(k
 var indexed sync.Map
 
 // addIndexes adds the index to a manager's cache, once.
-func addIndexes(mgr manager.Manager) error {
+func addIndexes(mgr manager.Manager) error { return indexOnce(mgr, true) }
+
+// indexOnce does what its first call for a manager asks.
+func indexOnce(mgr manager.Manager, withTasks bool) error {
 	add, _ := indexed.LoadOrStore(mgr, sync.OnceValue(func() error {
-		if err := v1alpha1.AddToScheme(mgr.GetScheme()); err != nil {
-			return fmt.Errorf("adding EtcdMembers to the manager's scheme: %w", err)
+		if err := addToScheme(mgr); err != nil {
+			return err
 		}
 		for _, kind := range []struct {
 			object client.Object
@@ -226,6 +229,9 @@ func addIndexes(mgr manager.Manager) error {
 			{&v1alpha1.EtcdMember{}, func(o client.Object) v1alpha1.ClusterReference { return o.(*v1alpha1.EtcdMember).Spec.ClusterRef }},
 			{&v1alpha1.EtcdMemberTask{}, func(o client.Object) v1alpha1.ClusterReference { return o.(*v1alpha1.EtcdMemberTask).Spec.ClusterRef }},
 		} {
+			if _, isTask := kind.object.(*v1alpha1.EtcdMemberTask); isTask && !withTasks {
+				continue
+			}
 			err := mgr.GetFieldIndexer().IndexField(context.Background(), kind.object, indexCluster, func(o client.Object) []string {
 				ref := kind.of(o)
 				return []string{indexValue(ref.Kind, ref.Name)}

@@ -54,7 +54,7 @@ For high availability run several with --leader-elect: one is active.`,
 			if err != nil {
 				return err
 			}
-			if err := Setup(mgr, o.reconciler); err != nil {
+			if err := register(mgr, o.reconciler); err != nil {
 				return err
 			}
 			if err := start(command.Context(), mgr); err != nil {

@@ -64,6 +64,8 @@ type MembersReconciler struct {
 	client  client.Client
 	dynamic dynamic.Interface
 	events  recorder.EventRecorder
+	// noTasks says that EtcdMemberTasks are not read: see Options.MembersOnly.
+	noTasks bool
 }
 
 // SetupWithManager registers it.
@@ -76,14 +78,16 @@ func (r *MembersReconciler) SetupWithManager(mgr manager.Manager) error {
 	if r.dynamic, err = dynamic.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient()); err != nil {
 		return fmt.Errorf("making a client: %w", err)
 	}
-	c, err := builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmembers").
+	b := builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmembers").
 		Watches(&appsv1.StatefulSet{}, toSet, builder.WithPredicates(specChanged)).
 		Watches(&v1alpha1.EtcdMember{}, toCluster,
 			builder.WithPredicates(predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool { return memberMatters(e.ObjectOld, e.ObjectNew) }})).
-		Watches(&v1alpha1.EtcdMemberTask{}, toCluster, builder.WithPredicates(predicate.Funcs{UpdateFunc: taskPhaseChanged})).
 		Watches(&coordinationv1.Lease{}, r.toClusterOfLease(), builder.WithPredicates(leaseGone)).
-		WithOptions(controller.TypedOptions[model.Key]{MaxConcurrentReconciles: 4}).
-		Build(r)
+		WithOptions(controller.TypedOptions[model.Key]{MaxConcurrentReconciles: 4})
+	if !r.noTasks {
+		b = b.Watches(&v1alpha1.EtcdMemberTask{}, toCluster, builder.WithPredicates(predicate.Funcs{UpdateFunc: taskPhaseChanged}))
+	}
+	c, err := b.Build(r)
 	if err != nil {
 		return fmt.Errorf("setting up the reconciler of EtcdMembers: %w", err)
 	}

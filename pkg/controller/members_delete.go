@@ -32,7 +32,7 @@ func (r *MembersReconciler) prune(ctx context.Context, spec *clusterSpec, surplu
 	if !spec.same(now) {
 		return reconcile.Result{RequeueAfter: time.Second}, nil
 	}
-	tasks, err := unfinishedTasks(ctx, r.cache, spec.Key, inCluster(spec.Key)...)
+	tasks, err := r.unfinishedTasks(ctx, r.cache, spec.Key, inCluster(spec.Key)...)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -90,7 +90,7 @@ func (r *MembersReconciler) gone(ctx context.Context, key model.Key, members []v
 			return reconcile.Result{}, err
 		}
 	}
-	tasks, err := unfinishedTasks(ctx, r.cache, key, inCluster(key)...)
+	tasks, err := r.unfinishedTasks(ctx, r.cache, key, inCluster(key)...)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -213,4 +213,11 @@ func (r *MembersReconciler) keepRecord(ctx context.Context, key model.Key, membe
 	w := bootstrap.Writer{Client: r.dynamic, FieldManager: v1alpha1.FieldManagerController}
 	_, err := w.Remember(ctx, key, id, time.Now())
 	return err
+}
+
+func (r *MembersReconciler) unfinishedTasks(ctx context.Context, c client.Reader, key model.Key, opts ...client.ListOption) ([]v1alpha1.EtcdMemberTask, error) {
+	if r.noTasks {
+		return nil, nil
+	}
+	return unfinishedTasks(ctx, c, key, opts...)
 }

@@ -24,6 +24,8 @@ type Metrics struct {
 
 	mu       sync.Mutex
 	clusters map[model.Key]*exportedCluster
+	// noTasks says that EtcdMemberTasks are not read: see Options.MembersOnly.
+	noTasks bool
 }
 
 // undecidedWithin is how long the heartbeats of a cluster may be undecided before its exported state is replaced: they are for a minute
@@ -72,10 +74,12 @@ func (m *Metrics) NeedLeaderElection() bool { return true }
 // Start exports metrics until the context ends.
 func (m *Metrics) Start(ctx context.Context) error {
 	// A scrape must never be the first to read tasks, because it would wait for their list.
-	if _, err := m.cache.GetInformer(ctx, &v1alpha1.EtcdMemberTask{}); ctx.Err() != nil {
-		return nil
-	} else if err != nil {
-		return fmt.Errorf("watching EtcdMemberTasks: %w", err)
+	if !m.noTasks {
+		if _, err := m.cache.GetInformer(ctx, &v1alpha1.EtcdMemberTask{}); ctx.Err() != nil {
+			return nil
+		} else if err != nil {
+			return fmt.Errorf("watching EtcdMemberTasks: %w", err)
+		}
 	}
 	exported.add(m)
 	defer exported.remove(m)

@@ -141,6 +141,9 @@ func (c *exportedCluster) collect(out chan<- prometheus.Metric, labels labelSet)
 
 // tasks are the unfinished tasks of each cluster, and the last finished one: finished tasks are kept for a week, and would be ever more series.
 func (m *Metrics) tasks() map[model.Key][]*v1alpha1.EtcdMemberTask {
+	if m.noTasks {
+		return nil
+	}
 	list := &v1alpha1.EtcdMemberTaskList{}
 	if err := m.cache.List(context.Background(), list, client.UnsafeDisableDeepCopy); err != nil {
 		log.Log.WithName("metrics").Error(err, "EtcdMemberTasks are missing in the metrics")

@@ -65,6 +65,8 @@ type ObserverReconciler struct {
 
 	mu      sync.Mutex
 	samples map[types.NamespacedName]memberSample
+	// noTasks says that EtcdMemberTasks are not read: see Options.MembersOnly.
+	noTasks bool
 }
 
 // memberSample is what earlier samples of a member have shown.

@@ -88,8 +88,10 @@ type reading struct {
 // inspect reads the other sources of the members whose samples are published, and adds what follows from their cluster.
 func (r *ObserverReconciler) inspect(ctx context.Context, spec *clusterSpec, c *model.Cluster, members []v1alpha1.EtcdMember, all []*reading) error {
 	tasks := &v1alpha1.EtcdMemberTaskList{}
-	if err := r.cache.List(ctx, tasks, append(inCluster(spec.Key), client.UnsafeDisableDeepCopy)...); err != nil {
-		return fmt.Errorf("listing the EtcdMemberTasks of %s in namespace %s: %w", spec.Key.Resource(), spec.Key.Namespace, err)
+	if !r.noTasks {
+		if err := r.cache.List(ctx, tasks, append(inCluster(spec.Key), client.UnsafeDisableDeepCopy)...); err != nil {
+			return fmt.Errorf("listing the EtcdMemberTasks of %s in namespace %s: %w", spec.Key.Resource(), spec.Key.Namespace, err)
+		}
 	}
 	var wg sync.WaitGroup
 	sidecars := make([]*observe.Sidecar, len(all))

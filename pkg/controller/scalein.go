@@ -86,7 +86,7 @@ func (r *MembersReconciler) removeFromMembership(ctx context.Context, spec *clus
 	if err != nil {
 		return nil, err
 	}
-	unfinished, err := unfinishedTasks(ctx, r.live, spec.Key, client.InNamespace(spec.Key.Namespace))
+	unfinished, err := r.unfinishedTasks(ctx, r.live, spec.Key, client.InNamespace(spec.Key.Namespace))
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,119 @@
+package install
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/klog/v2"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/bootstrap"
+)
+
+// A host is another operator, such as etcd-druid, in which the controller runs.
+
+var forgetHost = advice.Kubectl("delete configmap", embedded.Name).In(embedded.Namespace)
+
+// findHost returns the record of a controller inside a host. Nil: there is none, or it can't be read, which must stop no command.
+func findHost(ctx context.Context, client dynamic.Interface) *embedded.Record {
+	// The role for installers may list ConfigMaps, and not get them.
+	list, err := client.Resource(bootstrap.ConfigMapResource).Namespace(embedded.Namespace).List(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + embedded.Name})
+	var r *embedded.Record
+	if err == nil && len(list.Items) > 0 {
+		data, _, _ := unstructured.NestedStringMap(list.Items[0].Object, "data")
+		r, err = embedded.Parse(data)
+	}
+	if err != nil {
+		klog.V(2).InfoS("Can't tell whether the controller runs inside another operator", "err", err)
+	}
+	return r
+}
+
+func hostedController(r *embedded.Record) *Controller {
+	c := &Controller{
+		Host: r.Host(), Namespace: r.Namespace, ServiceAccount: r.ServiceAccount, AgentImage: r.AgentImage, AgentPullSecret: r.AgentPullSecret,
+		SchemaVersion: r.SchemaVersion,
+	}
+	c.Pods = advice.Kubectl("get pods").In(r.Namespace).Flag("--field-selector", "spec.serviceAccountName="+r.ServiceAccount)
+	switch {
+	case !r.Runs(time.Now()):
+		c.Down, c.Cure = whereItRuns(r), "find out why, and install no second controller: "+c.Pods.String()
+	case r.MembersOnly:
+		c.Down, c.Cure = "the controller inside "+r.Host()+" carries out no tasks", "turn off option MembersOnly in that operator, and give it the roles for tasks"
+	}
+	return c
+}
+
+func whereItRuns(r *embedded.Record) string {
+	if r.Runs(time.Now()) {
+		return "the controller runs inside " + r.Host()
+	}
+	return fmt.Sprintf("the controller inside %s was last seen at %s", r.Host(), r.RenewTime.UTC().Format(time.RFC3339))
+}
+
+// checkHost refuses to add a second controller, also beside a host that is down: that may be restarting.
+func (o *Installer) checkHost(ctx context.Context) error {
+	r := findHost(ctx, o.Client)
+	switch {
+	case r == nil:
+	case !slices.ContainsFunc(o.items, func(i *object) bool { return i.kind.Kind == "Deployment" && i.live != nil }):
+		return failure.Refusef("%s, and two must not run, so nothing was changed; install the rest with '%s', or, if that operator no longer has the controller, "+
+			"first run '%s'", whereItRuns(r), advice.Plugin("install --without=controller"), forgetHost)
+	case r.Runs(time.Now()):
+		o.Report.Printf("warning: %s", twoControllers(r))
+	}
+	return nil
+}
+
+func twoControllers(r *embedded.Record) string {
+	return fmt.Sprintf("a second controller runs inside %s; turn that off, or remove %s with '%s'", r.Host(), manifests.ControllerName, advice.Plugin("uninstall"))
+}
+
+// checkHost refuses to take the kinds and the roles from under a controller that uninstall can't stop.
+func (o *Uninstaller) checkHost(in *installation) error {
+	if !o.All || in.host == nil || !in.host.Runs(time.Now()) || len(in.objects)+len(in.crds) == 0 {
+		return nil
+	}
+	return failure.Refusef("%s, which needs the CustomResourceDefinitions and roles, so nothing was deleted; turn the controller off in that operator, "+
+		"run '%s', and uninstall again", whereItRuns(in.host), forgetHost)
+}
+
+// deleteHostRecord deletes the record of a controller that no longer runs.
+func (o *Uninstaller) deleteHostRecord(ctx context.Context, in *installation) {
+	if in.host == nil {
+		return
+	}
+	err := o.Client.Resource(bootstrap.ConfigMapResource).Namespace(embedded.Namespace).Delete(ctx, embedded.Name, metav1.DeleteOptions{})
+	if err != nil && !apierrors.IsNotFound(err) {
+		o.Report.Printf("warning: the record of the controller inside %s stays (%v); delete it with '%s'", in.host.Host(), err, forgetHost)
+	}
+}
+
+// warnOfUnknownHosts names others that have the controller's role. In earlier releases the controller wrote no record, and its host could not start without the kinds.
+func (o *Uninstaller) warnOfUnknownHosts(ctx context.Context) {
+	all, _ := kubeapi.ListAll(ctx, o.Client.Resource(rbacv1.SchemeGroupVersion.WithResource("clusterrolebindings")), "") // inspect has reported a failure
+	for i := range all {
+		var b rbacv1.ClusterRoleBinding
+		if runtime.DefaultUnstructuredConverter.FromUnstructured(all[i].Object, &b) != nil || b.RoleRef.Name != manifests.ControllerName {
+			continue
+		}
+		for _, s := range b.Subjects {
+			if s.Kind == rbacv1.ServiceAccountKind && s.Name != manifests.ControllerName {
+				o.Report.Printf("warning: ServiceAccount %s in namespace %s has the controller's role. If its operator runs the controller, turn that off first: "+
+					"one that was built with an earlier release can't start without the CustomResourceDefinitions", s.Name, s.Namespace)
+			}
+		}
+	}
+}

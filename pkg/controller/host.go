@@ -1,0 +1,138 @@
+package controller
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	authenticationv1 "k8s.io/api/authentication/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/wait"
+	corev1apply "k8s.io/client-go/applyconfigurations/core/v1"
+	authenticationclient "k8s.io/client-go/kubernetes/typed/authentication/v1"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// These runnables are for the manager of another operator. They return no error, because that would end the operator.
+
+// kinds are those of ours that the reconcilers watch.
+func (o Options) kinds() []schema.GroupVersionKind {
+	if o.MembersOnly {
+		return []schema.GroupVersionKind{v1alpha1.EtcdMemberKind}
+	}
+	return []schema.GroupVersionKind{v1alpha1.EtcdMemberKind, v1alpha1.EtcdMemberTaskKind}
+}
+
+// kindsEvery is how often to check whether the CustomResourceDefinitions are installed, while they are not.
+const kindsEvery = 5 * time.Second
+
+// lateSetup registers the reconcilers when their kinds can be listed. A watch that is forbidden would end the manager, and roles come after the kinds.
+type lateSetup struct {
+	mgr     manager.Manager
+	options Options
+}
+
+// NeedLeaderElection is false: each replica must be ready to take over.
+func (*lateSetup) NeedLeaderElection() bool { return false }
+
+func (s *lateSetup) Start(ctx context.Context) error {
+	logger, told := s.mgr.GetLogger().WithName("etcdmember"), ""
+	err := wait.PollUntilContextCancel(ctx, kindsEvery, true, func(ctx context.Context) (bool, error) {
+		err := s.list(ctx)
+		if err == nil {
+			return true, register(s.mgr, s.options)
+		}
+		if told != err.Error() {
+			told = err.Error()
+			logger.Info("The reconcilers wait until their CustomResourceDefinitions are installed, and can be listed in all namespaces", "why", told)
+		}
+		return false, nil
+	})
+	if err != nil && ctx.Err() == nil {
+		logger.Error(err, "The reconcilers could not be set up; restart the operator")
+	}
+	return nil
+}
+
+func (s *lateSetup) list(ctx context.Context) error {
+	for _, kind := range s.options.kinds() {
+		list := &metav1.PartialObjectMetadataList{}
+		list.SetGroupVersionKind(kind)
+		if err := s.mgr.GetAPIReader().List(ctx, list, client.Limit(1)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// hostRecorder keeps the record by which the plugin finds the controller.
+type hostRecorder struct {
+	mgr     manager.Manager
+	options Options
+	// user is the name by which the API server knows the operator. Empty: it has not said so yet.
+	user string
+}
+
+func (h *hostRecorder) Start(ctx context.Context) error {
+	failed := false
+	wait.UntilWithContext(ctx, func(ctx context.Context) {
+		err := h.write(ctx)
+		if err != nil && !failed && ctx.Err() == nil {
+			h.mgr.GetLogger().WithName("etcdmember").Info("The plugin can't be told where the controller runs; the reconcilers are not affected", "why", err.Error())
+		}
+		failed = err != nil
+	}, embedded.RenewEvery)
+	return nil
+}
+
+func (h *hostRecorder) write(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, embedded.RenewEvery)
+	defer cancel()
+	namespace, account, err := h.account(ctx)
+	if err != nil || account == LeaderElectionID { // the plugin finds the installed controller by its Deployment
+		return err
+	}
+	r := embedded.Record{
+		Namespace: namespace, ServiceAccount: account, AgentImage: h.options.AgentImage, AgentPullSecret: h.options.AgentPullSecret,
+		SchemaVersion: v1alpha1.SchemaVersion, MembersOnly: h.options.MembersOnly, RenewTime: time.Now().UTC().Truncate(time.Second),
+	}
+	data, err := r.Data()
+	if err != nil {
+		return err
+	}
+	core, err := corev1client.NewForConfigAndClient(h.mgr.GetConfig(), h.mgr.GetHTTPClient())
+	if err != nil {
+		return err
+	}
+	_, err = core.ConfigMaps(embedded.Namespace).Apply(ctx, corev1apply.ConfigMap(embedded.Name, embedded.Namespace).WithData(data),
+		metav1.ApplyOptions{FieldManager: v1alpha1.FieldManagerController, Force: true})
+	return err
+}
+
+// account returns the operator's ServiceAccount.
+func (h *hostRecorder) account(ctx context.Context) (namespace, name string, err error) {
+	if h.user == "" {
+		reviews, err := authenticationclient.NewForConfigAndClient(h.mgr.GetConfig(), h.mgr.GetHTTPClient())
+		if err != nil {
+			return "", "", err
+		}
+		review, err := reviews.SelfSubjectReviews().Create(ctx, &authenticationv1.SelfSubjectReview{}, metav1.CreateOptions{})
+		if err != nil {
+			return "", "", fmt.Errorf("asking the API server for the operator's ServiceAccount: %w", err)
+		}
+		h.user = review.Status.UserInfo.Username
+	}
+	account, is := strings.CutPrefix(h.user, "system:serviceaccount:")
+	if !is {
+		return "", "", fmt.Errorf("the operator runs as %s, which is no ServiceAccount", h.user)
+	}
+	namespace, name, _ = strings.Cut(account, ":")
+	return namespace, name, nil
+}
