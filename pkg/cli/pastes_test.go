@@ -59,14 +59,17 @@ func TestPastes(t *testing.T) {
 			"member a is healthy: got healthy result from http://a:2379\nmember b is healthy: got healthy result from http://b:2379\n" +
 				"member c is unreachable: [http://c:2379] are all unreachable\ncluster is degraded\n", 1, []string{"Degraded. 2 of 3"}, []string{"understood"},
 		},
-		"k3s has another address":      {paste("k3s-address-changed.log"), 2, []string{"address has changed", "10.60.0.21", "10.60.0.93", "k3s server --cluster-reset"}, []string{"rm "}},
+		"k3s has another address": {paste("k3s-address-changed.log"), 2, []string{"address has changed", "10.60.0.21", "10.60.0.93", "k3s server --cluster-reset"}, []string{"rm "}},
+		"k3s has another address, and peers": {
+			strings.ReplaceAll(paste("k3s-address-changed.log"), "Found [", "Found [b=https://b:2380 "), 2, []string{"address has changed"}, []string{"--cluster-reset"},
+		},
 		"the text logger in a journal": {paste("journal-text-logger.log"), 2, []string{"WARNING", "edge-1: ", "certificate", "dates, names and CA"}, []string{"restore"}},
 		"systemctl status": {
 			"● etcd.service - etcd\n   Loaded: loaded\n   Active: activating\n\nDec 28 13:59:48 a etcd[9]: listen tcp 10.0.0.1:2380: bind: address already in use\n",
 			2, []string{"another process has its port"}, nil,
 		},
 		"k0s": {
-			eachLine(damaged, `Dec 27 09:58:20 cp-1 k0s[8]: time="2026-12-27 09:58:20" level=info msg=%q component=etcd stream=stderr`),
+			eachLine(strings.ReplaceAll(damaged, "/etc/kubernetes", "/srv"), `Dec 27 09:58:20 cp-1 k0s[8]: time="2026-12-27 09:58:20" level=info msg=%q component=etcd stream=stderr`),
 			2, []string{"cp-1: its data is damaged", "k0s"}, []string{"cut off"},
 		},
 		"two containers": {
@@ -105,21 +108,12 @@ func TestMangledRows(t *testing.T) {
 	}
 }
 
-// closedURL is an address of this test at which nothing answers.
-func closedURL(t *testing.T, scheme string) string {
-	t.Helper()
-	l := listen(t)
-	go func() {
-		for c, err := l.Accept(); err == nil; c, err = l.Accept() {
-			_ = c.Close()
-		}
-	}()
-	return scheme + "://" + l.Addr().String()
-}
+// silentURL is an address of this test at which nothing answers.
+func silentURL(t *testing.T, scheme string) string { return scheme + "://" + listen(t).Addr().String() }
 
 func TestLogBesideEndpoints(t *testing.T) {
 	const log = "testdata/cases/power-cut-only-a-log/etcd.log"
-	at, g, down := listen(t), grpc.NewServer(), closedURL(t, "http")
+	at, g, down := listen(t), grpc.NewServer(), silentURL(t, "http")
 	url := "http://" + at.Addr().String()
 	s := &serving{members: []*pb.Member{
 		{ID: 0xa0, Name: "cp-2", PeerURLs: []string{"http://cp-2:2380"}, ClientURLs: []string{url}},
@@ -132,16 +126,18 @@ func TestLogBesideEndpoints(t *testing.T) {
 	go func() { _ = g.Serve(at) }()
 	t.Cleanup(g.Stop)
 	both := "--endpoints=" + url + "," + down
-	got := given(t, "", "doctor", "-o", "wide", "-f", log, both)
+	got := given(t, "", "doctor", "-o", "wide", "-f", log, both, "--member-timeout=2s")
 	got.says(t, 1, "cp-1: its data is damaged", "give it the data of the others", "cp-2=http://cp-2:2380")
 	got.omits(t, "LIST")
-	given(t, strings.ReplaceAll(string(readFile(t, log)), "cp-1", "other"), "doctor", "-f", "-", both).says(t, 1, "it is the log of no member")
-	given(t, "", "doctor", "-f", "testdata/pastes/old-table.txt", both).says(t, 1, "only etcd's logs are used")
+	given(t, strings.ReplaceAll(string(readFile(t, log)), "cp-1", "other"), "doctor", "-f", "-", both, "--member-timeout=2s").says(t, 1, "it is the log of no member")
+	given(t, "", "doctor", "-f", "testdata/pastes/old-table.txt", both, "--member-timeout=2s").says(t, 1, "only etcd's logs are used")
+
+	given(t, "", "doctor", "-f", log, "--endpoints", url).says(t, 1, "cp-1: could not be asked", "cp-1: its data is damaged")
 
 	// The others were not asked, and may serve.
-	got = given(t, "", "doctor", "-o", "wide", "-f", log, "--endpoints", down)
-	got.says(t, 2, "its data is damaged")
-	got.omits(t, "force-new-cluster", "snapshot restore")
+	got = given(t, "", "doctor", "-o", "wide", "-f", log, "--endpoints", down, "--member-timeout=1s")
+	got.says(t, 2, "its data is damaged", "restore a snapshot only if you know that there are none")
+	got.omits(t, "force-new-cluster")
 }
 
 // TestExpiredOnTheNode: after a restart with expired certificates no member answers, so only the files show the cause.
@@ -161,8 +157,8 @@ func TestExpiredOnTheNode(t *testing.T) {
 		}
 	}
 	for urls, want := range map[string]string{
-		closedURL(t, "https"): "its peer certificate expired",
-		closedURL(t, "https") + "," + closedURL(t, "https") + "," + closedURL(t, "https"): "certificate expired",
+		silentURL(t, "https"): "its peer certificate expired",
+		silentURL(t, "https") + "," + silentURL(t, "https") + "," + silentURL(t, "https"): "certificate expired",
 	} {
 		var got ran
 		got.code, got.stdout, got.stderr = withoutKubernetes(t, node, "doctor", "-o", "wide", "--endpoints", urls, "--member-timeout=1s")

@@ -243,6 +243,9 @@ func (o *readOptions) addController(ctx context.Context, clusters []model.Cluste
 	}
 	if c := o.controller(ctx); c != nil {
 		j.ControllerDown, j.ControllerCure = c.Down, c.Cure
+		if c.Host != "" {
+			j.ControllerHost = health.ControllerHost{Namespace: c.Namespace, ServiceAccount: c.ServiceAccount}
+		}
 		if c.Conflict != "" {
 			o.warn("%s", c.Conflict)
 		}

@@ -27,7 +27,6 @@ ClusterRoles and policies. With --all, these are deleted too. etcd continues to 
 cases. The command lists what it deletes and what stays, and asks for confirmation.
 
 It refuses with exit code 3 while a task is unfinished, because only the controller can end it. --abort-tasks aborts them first.
---all is also refused while the controller runs inside another operator.
 
 Exit codes: 0 removed; 2 an error; 3 refused, or not confirmed; 124 --timeout expired; 130 interrupted.`,
 		Example: `  # Remove the controller

@@ -246,6 +246,7 @@ func knownCauses() []knownCause {
 			"another process has its port", (*curer).freePort, 0,
 		},
 		{"AddressGone", `listen tcp (\S+): bind: cannot assign requested address`, "it is told to listen on an address that it does not have", (*curer).ownAddress, 0},
+		{"AddressChanged", notListed, "the member list does not have its name and address", (*curer).listedAddress, 0},
 		{
 			"BadSetting", `error verifying flags|failed to verify flags|invalid (?:boolean )?value .* for |expected IP in URL for binding|too many colons in address|` +
 				`unexpected error setting up|error (?:unmarshaling JSON|converting YAML)|unknown auto-compaction-mode|error parsing CompactionRetention|is not a valid flag`,

@@ -71,7 +71,7 @@ func (j *memberJudge) unobservedMember(m *MemberReport) vote {
 		message, next = "the controller may not get Secret "+denial[1]+", which it needs to ask etcd", j.grantSecrets(denial[1], denial[2])
 	}
 	if m.PodState.Value.Etcd.Ready && !observerDenied(m.Member) && !advice.NoPodsRequested(m.Member) && j.lostNode(m.Member) == "" {
-		next = advice.Do("let etcdmember-controller reach the client port of the pods: check the network policies")
+		next = advice.Do("let " + j.controllerName() + " reach the client port of the pods: check the network policies")
 	}
 	j.find(MemberNotAsked, Notice, m.Name, "is judged by its pod: "+message, next)
 	return j.pods.seenMember(m)

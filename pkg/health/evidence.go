@@ -131,6 +131,7 @@ func (j *causeJudge) survived(m *MemberReport) {
 	d.knownCause = knownCause{}
 	severity, found := j.complaint(&d)
 	if !found {
+		j.worstLine(m, d)
 		return
 	}
 	rejects := strings.Contains(d.quote.Text, "rejected connection")
@@ -184,6 +185,8 @@ func (j *causeJudge) complaint(d *diagnosis) (severity Severity, found bool) {
 			// Peers reject a new pod until DNS has its address.
 		case compiled(slowSync).MatchString(c.Text):
 			grave = append(grave, c) // a slow disk shows only now and then
+		case c.Rejected.ByRemote && j.onlyLogs() && !d.container.Ready:
+			grave = append(grave, c) // nothing shows that those who refuse it are only clients
 		case one.name == causeSlow && c.Repeats+1 < floodLogged:
 		case one.name == causeSlow, one.name == causeClient, stopped, ownGateway, stranger && !j.diagnoser.othersDown(d.member):
 			minor = append(minor, c)

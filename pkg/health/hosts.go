@@ -198,7 +198,7 @@ func (rv *recovery) restoreHost(m model.Member) advice.Steps {
 	switch {
 	case len(m.PodState.Value.PeerNames()) > 1 || rv.diagnoser.diagnose(m).name != "DataDamaged":
 		return advice.Lead("keep its data, and "+others+". If none does, see 'explain QuorumLost'. Only if they do, ", rv.rejoinHost(m))
-	case rv.Offline && !m.PodState.Value.Alone:
+	case (rv.Offline || m.PodState.Source == model.SourceLog) && !m.PodState.Value.Alone:
 		first = "delete nothing. The first member's flags never name those that joined later, so restore a snapshot only if you know that there are none. "
 		steps = slices.Insert(steps, 0, c.AskOthers(". Unless there are none, or all are gone for good, STOP after this step: the next ones would make a second cluster"))
 	}

@@ -36,6 +36,9 @@ func (j *memberJudge) liveMember(m *MemberReport) vote {
 	case l.NotAsked && j.report.Unmanaged == model.ByEndpoints:
 		m.set(MemberUnknown, string(MemberNotAsked), "could not be asked: "+l.Err)
 		j.find(MemberNotAsked, Warning, m.Name, m.Message, nil)
+		if m.PodState.Source == model.SourceLog {
+			j.loggedMember(m) // the log can be old, so it decides no vote
+		}
 		return voteUnknown
 	case l.NotAsked:
 		v := j.publishedMember(m)

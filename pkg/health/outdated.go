@@ -29,7 +29,6 @@ func (j *taskJudge) ownVersions() {
 			advice.Lead("set the new image of the agent in the pod template, under updateStrategy OnDelete, and replace the pods", j.roll("roll-pods", "")))
 	}
 	if controller {
-		j.find(ControllerOutdated, Notice, "", "etcdmember-controller "+older+": it lacks newer tasks and safety checks",
-			advice.Do("upgrade it", advice.Plugin("install")).Do(", or helm upgrade"))
+		j.find(ControllerOutdated, Notice, "", j.controllerName()+" "+older+": it lacks newer tasks and safety checks", j.upgradeController())
 	}
 }

@@ -14,7 +14,7 @@ func TestNoAdviceToAskAgain(t *testing.T) {
 		if j.report.Cluster.Members = make([]model.Member, 1); asked {
 			j.report.Cluster.Members[0].Live = by(model.SourceLive, model.Live{NotAsked: true})
 		}
-		if got := j.possible(checkController).String(); strings.Contains(got, "--live") == asked || got == "" {
+		if got := j.possible(j.checkController()).String(); strings.Contains(got, "--live") == asked || got == "" {
 			t.Errorf("asked %t: %q, want the step with --live only if members were not asked", asked, got)
 		}
 	}

@@ -45,7 +45,7 @@ func (j *memberJudge) publishedMember(m *MemberReport) vote {
 		return voteUnknown
 	case awaitsObserver(m.Member):
 		m.Basis, m.Role = model.SourcePod, j.pods.leaseRole(m.Member)
-		j.find(NeverPublished, Notice, m.Name, "is judged by its pod, which has no agent: the controller has published no status for it yet", checkController)
+		j.find(NeverPublished, Notice, m.Name, "is judged by its pod, which has no agent: the controller has published no status for it yet", j.checkController())
 		return j.pods.seenMember(m)
 	case seen:
 		m.Basis = model.SourcePod
@@ -76,8 +76,6 @@ func (j *memberJudge) publishedMember(m *MemberReport) vote {
 func (j *memberJudge) unreadyExplained(m model.Member) bool {
 	return m.Published.Source != model.SourceAgent && j.diagnoser.diagnose(m).name != ""
 }
-
-var checkController = advice.Do("check etcdmember-controller", advice.Kubectl("get pods -A -l app.kubernetes.io/name=etcdmember-controller")).Then(askLive("or ask etcd with --live"))
 
 // awaitsObserver reports whether only the controller could publish the member's status, and has not done so.
 func awaitsObserver(m model.Member) bool {
@@ -134,7 +132,7 @@ func (j *memberJudge) freshness(m model.Member) (fresh bool, reason Code, messag
 func (j *memberJudge) notPublished(m model.Member, why Code, message string, v vote) {
 	next := advice.Do("check its pod and the agent in it", j.kubectl("get pod", m.Pod))
 	if m.Heartbeat.Source == model.SourceObserver {
-		next = checkController
+		next = j.checkController()
 	}
 	if m.NoHeartbeat {
 		next = advice.Do("create it", j.plugin("adopt", j.report.Key.Argument()))
@@ -143,7 +141,7 @@ func (j *memberJudge) notPublished(m model.Member, why Code, message string, v v
 		next = advice.Do("check that its pod has an agent, and read its log", j.logs(m.Pod, "agent"))
 		druidPodUnread := j.report.Key.Kind == model.KindEtcd && !m.PodState.Known()
 		if m.PodState.Value.NoAgent || druidPodUnread {
-			next = checkController
+			next = j.checkController()
 		}
 	}
 	severity := Warning

@@ -142,6 +142,8 @@ type Options struct {
 	Offline bool
 	// ControllerDown says why the installed controller does not run, and ControllerCure what to do. Empty: it runs, or that is unknown.
 	ControllerDown, ControllerCure string
+	// ControllerHost is zero if the controller has its own Deployment, or if that is unknown.
+	ControllerHost ControllerHost
 	// Connection is how the members were asked. Commands in advice repeat it.
 	Connection Connection
 }

@@ -49,7 +49,7 @@ func (j *taskJudge) tasks() {
 		}
 		rollout := func(verb string) advice.Command { return j.plugin("rollout "+verb, "task/"+t.Name) }
 		t.Message, t.Stalled = j.report.route.Message(t.Message), j.report.route.Message(t.Stalled)
-		left := "check that etcdmember-controller runs, and read its log: it then continues the task; restart no member until then"
+		left := "check that " + j.controllerName() + " runs, and read its log: it then continues the task; restart no member until then"
 		switch {
 		case j.controllerDown(t):
 			severity, brief := Warning, j.ControllerDown+", so task/"+t.Name+" can't go on"
@@ -72,7 +72,7 @@ func (j *taskJudge) tasks() {
 			j.find(TaskStalled, Warning, "", name+" is stalled: "+t.Stalled, advice.Do("resolve what it waits for, and it continues; or end it", rollout("abort")))
 			j.brief("EtcdMemberTask " + t.Name + " is stalled")
 		case t.Phase == "" && !j.FreshnessUnknown && j.Now.Sub(t.Created) > pickedUpWithin:
-			j.find(TaskNotPickedUp, Notice, "", fmt.Sprintf("no controller has picked up %s for %s", name, age(j.Now, t.Created)), advice.Do("check that etcdmember-controller runs; without it, delete the task", j.kubectl("delete etcdmembertasks.druid.gardener.cloud", t.Name)))
+			j.find(TaskNotPickedUp, Notice, "", fmt.Sprintf("no controller has picked up %s for %s", name, age(j.Now, t.Created)), advice.Do("check that "+j.controllerName()+" runs; without it, delete the task", j.kubectl("delete etcdmembertasks.druid.gardener.cloud", t.Name)))
 		default:
 			next := advice.Do("follow it; 'rollout pause' and 'rollout abort' stop it", rollout("status"))
 			switch v1alpha1.TaskDesired(t.Desired) {

@@ -16,6 +16,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/client-go/dynamic"
@@ -50,6 +51,9 @@ const (
 	installAll  = "install --image=registry.example/controller:v1 --agent-image=" + agentImage + " --wait=false"
 	insideDruid = "inside etcd-druid in namespace garden"
 )
+
+// anyCode is for a verdict that the test is not about.
+const anyCode = -1
 
 // TestHost follows an operator from its first step, with only EtcdMembers, to the removal of everything.
 func TestHost(t *testing.T) {
@@ -97,7 +101,7 @@ func TestHost(t *testing.T) {
 	s.plugin(0, installAll+" -n default")
 	stop = s.start("etcd-druid", controller.Options{})
 	until(t, func(ctx context.Context) error { return s.admin.Get(ctx, client.ObjectKeyFromObject(record), record) })
-	s.plugin(1, "doctor second", "a second controller runs "+insideDruid)
+	s.plugin(anyCode, "doctor second", "a second controller runs "+insideDruid)
 	s.plugin(0, "uninstall --yes")
 	stop()
 
@@ -106,6 +110,9 @@ func TestHost(t *testing.T) {
 	s.must(err)
 	s.must(s.admin.Update(t.Context(), record))
 	s.plugin(3, installAll, insideDruid+" was last seen")
+	s.must(s.admin.Status().Patch(t.Context(), &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "second-0"}},
+		client.RawPatch(types.MergePatchType, []byte(`{"status":{"publishedAt":"2020-01-01T00:00:00.000000Z"}}`))))
+	s.plugin(anyCode, "doctor second -o wide", "get pods -n garden --field-selector spec.serviceAccountName=etcd-druid")
 	s.plugin(0, "uninstall --all --yes")
 	s.plugin(0, "uninstall --all --yes", "nothing is installed")
 
@@ -143,6 +150,7 @@ func (s *seed) start(account string, o controller.Options) (stop func()) {
 		Scheme: s.scheme(), Metrics: metricsserver.Options{BindAddress: "0"}, Controller: config.Controller{SkipNameValidation: new(true)},
 	})
 	s.must(err)
+	o.SamplingInterval, o.PublisherLostAfter = time.Second, time.Second // a member that has never answered is published only after these
 	o.Dialer = func(context.Context, string) (net.Conn, error) { return nil, errors.New("this test has no members") }
 	s.must(controller.Setup(mgr, o))
 	ctx, cancel := context.WithCancel(context.Background())
@@ -188,8 +196,8 @@ func (s *seed) plugin(code int, args string, parts ...string) {
 	f := &cli.Factory{IOStreams: streams, Config: genericclioptions.NewConfigFlags(true), Now: time.Now}
 	got := cli.Main(s.Context(), f, append(strings.Fields(args), "--kubeconfig", s.server.Kubeconfig))
 	for _, part := range append(parts, "") {
-		if text := out.String() + errOut.String(); got != code || !strings.Contains(text, part) {
-			s.Fatalf("%s: want exit code %d and %q, got %d:\n%s", args, code, part, got, text)
+		if text := out.String() + errOut.String(); (got != code && code != anyCode) || !strings.Contains(text, part) {
+			s.Errorf("%s: want exit code %d and %q, got %d:\n%s", args, code, part, got, text)
 		}
 	}
 }
