@@ -1304,8 +1304,8 @@ mutants:
 - rule: 4
   description: an emptier snapshot displaces a better one
   file: internal/data/snapshots/retention.go
-  old: 'return keys > 2*than, nil'
-  new: 'return keys < 0, nil'
+  old: 'return keys > 2*than, err'
+  new: 'return keys < 0, err'
   tests:
   - {package: ./internal/data/snapshots, run: '^Test'}
 - rule: 4
