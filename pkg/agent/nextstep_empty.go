@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/membership"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -160,8 +161,8 @@ func join(s *startupState) step {
 		if unstarted(m) {
 			name = "not started yet, at " + strings.Join(m.PeerURLs, " and ")
 		}
-		pending.message = fmt.Sprintf("one learner at a time: waiting until %s (%s) is promoted; if it is gone for good, remove it: etcdctl member remove %s",
-			m.ID, name, m.ID)
+		pending.message = fmt.Sprintf("one learner at a time: waiting until %s (%s) is promoted; if it is gone for good, remove it: %s",
+			m.ID, name, advice.Etcdctl("member remove", fmt.Sprint(m.ID)))
 	case membership.NoObstacle:
 		pending.do = doAdd
 	}

@@ -23,7 +23,7 @@ type adoptOptions struct {
 }
 
 func newAdoptCommand(f *Factory) *cobra.Command {
-	o := &adoptOptions{factory: f, results: newResults(f.Out, f.ErrOut)}
+	o := &adoptOptions{factory: f, results: f.newResults()}
 	cmd := &cobra.Command{
 		Use:   "adopt CLUSTER...",
 		Short: "Create the EtcdMembers of a cluster",

@@ -39,7 +39,7 @@ func newBackupVerifyCommand(f *Factory) *cobra.Command {
 			}}, nil
 		},
 	}
-	o := &restoreOptions{restore: &restoreFlags{}, taskCommand: taskCommand{taskOptions: newTaskOptions(f, kind), results: newResults(f.Out, f.ErrOut)}}
+	o := &restoreOptions{restore: &restoreFlags{}, taskCommand: taskCommand{taskOptions: newTaskOptions(f, kind), results: f.newResults()}}
 	saved := &savedOptions{Factory: f}
 	cmd := &cobra.Command{
 		Use:   "verify CLUSTER",

@@ -23,7 +23,7 @@ Exit codes: 0 no difference; 1 a difference; 2 an error.`,
   kubectl etcdmember crd diff && echo up to date`,
 		ValidArgsFunction: completeCRDs,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			crds := &install.CRDInstaller{Options: install.Options{Report: newResults(f.Out, f.ErrOut)}}
+			crds := &install.CRDInstaller{Options: install.Options{Report: f.newResults()}}
 			if crds.CRDs, err = install.BuiltinCRDs(args); err != nil {
 				return err
 			}

@@ -21,7 +21,7 @@ type crdInstallOptions struct {
 }
 
 func newCRDInstallCommand(f *Factory) *cobra.Command {
-	o := &crdInstallOptions{factory: f, results: newResults(f.Out, f.ErrOut)}
+	o := &crdInstallOptions{factory: f, results: f.newResults()}
 	cmd := &cobra.Command{
 		Use:   "install [NAME...]",
 		Short: "Install or upgrade the CustomResourceDefinitions",

@@ -32,7 +32,7 @@ type installOptions struct {
 }
 
 func newInstallCommand(f *Factory) *cobra.Command {
-	o := &installOptions{factory: f, results: newResults(f.Out, f.ErrOut)}
+	o := &installOptions{factory: f, results: f.newResults()}
 	cmd := &cobra.Command{
 		Use:   "install",
 		Short: "Install or upgrade everything in the cluster",

@@ -132,7 +132,7 @@ func newRestoreCommand(f *Factory, planOnly bool) *cobra.Command {
 	kind := newRestoreType(flags)
 	o := &restoreOptions{
 		restore: flags, planOnly: planOnly,
-		taskCommand: taskCommand{taskOptions: newTaskOptions(f, kind), results: newResults(f.Out, f.ErrOut)},
+		taskCommand: taskCommand{taskOptions: newTaskOptions(f, kind), results: f.newResults()},
 	}
 	cmd := &cobra.Command{
 		Use:   o.use(kind.typ.Command()),
@@ -269,7 +269,7 @@ func (o *restoreOptions) run(ctx context.Context) error {
 	confirmed, err := o.tasks().Finish(ctx, t)
 	if err != nil {
 		if ctx.Err() != nil {
-			o.results.Printf("interrupted; task/%s may have been confirmed: see '%s'", t.Name, advice.Plugin("rollout status").ForTask(t.Namespace, t.Name).Via(o.route()))
+			o.results.Printf("interrupted; task/%s may have been confirmed: see '%s'", t.Name, advice.Plugin("rollout status").ForTask(t.Namespace, t.Name))
 		}
 		return err
 	}

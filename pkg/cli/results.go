@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
@@ -17,13 +18,22 @@ import (
 type results struct {
 	flags       *genericclioptions.PrintFlags
 	out, errOut io.Writer
-	suffix      string
-	objects     []unstructured.Unstructured
+	// route is for the commands in messages. It is known only after the flags are parsed.
+	route   func() advice.Route
+	suffix  string
+	objects []unstructured.Unstructured
 }
 
 // newResults returns results that print objects to out, and messages to errOut.
 func newResults(out, errOut io.Writer) *results {
-	return &results{flags: genericclioptions.NewPrintFlags(""), out: out, errOut: errOut}
+	return &results{flags: genericclioptions.NewPrintFlags(""), out: out, errOut: errOut, route: func() advice.Route { return advice.Route{} }}
+}
+
+// newResults returns the results of a command, on its standard streams.
+func (f *Factory) newResults() *results {
+	r := newResults(f.Out, f.ErrOut)
+	r.route = f.route
+	return r
 }
 
 // addFlags adds -o and its related flags.
@@ -113,5 +123,5 @@ func (r *results) Deleted(obj *unstructured.Unstructured) error {
 
 // Printf prints a message of one line.
 func (r *results) Printf(format string, a ...any) {
-	fmt.Fprintln(r.errOut, printer.Sanitize(fmt.Sprintf(format, a...)))
+	fmt.Fprintln(r.errOut, printer.Sanitize(r.route().Message(fmt.Sprintf(format, a...))))
 }

@@ -64,7 +64,7 @@ type rolloutOptions struct {
 }
 
 func newRolloutOptions(f *Factory) rolloutOptions {
-	return rolloutOptions{Factory: f, results: newResults(f.Out, f.ErrOut)}
+	return rolloutOptions{Factory: f, results: f.newResults()}
 }
 
 func (o *rolloutOptions) complete() (err error) {

@@ -52,7 +52,7 @@ func (t *jobFlags) addFlags(cmd *cobra.Command, f *Factory) {
 	fs.StringVar(&t.image, "agent-image", "", "for a Job or CronJob, image of etcdmember-agent; "+agentImageDefault)
 	fs.BoolVar(&t.grant, "grant", false, "for a Job or CronJob, copy the pull secret of 'make deploy' to the cluster's namespace if that lacks it")
 	addDryRunFlag(cmd, &t.dryRun)
-	t.results = newResults(f.Out, f.ErrOut)
+	t.results = f.newResults()
 	t.results.addFlags(cmd)
 }
 

@@ -45,7 +45,7 @@ type taskCommand struct {
 }
 
 func newTaskCommand(f *Factory, kind *taskType) *cobra.Command {
-	o := &taskCommand{taskOptions: newTaskOptions(f, kind), results: newResults(f.Out, f.ErrOut)}
+	o := &taskCommand{taskOptions: newTaskOptions(f, kind), results: f.newResults()}
 	name := kind.typ.Command()
 	cmd := &cobra.Command{
 		Use:     o.use(name),

@@ -67,12 +67,12 @@ func (k *taskType) howItRuns() string {
 	case k.typ == removal.Type:
 		return inPluginOnly
 	case k.local:
-		return byController + orInPlugin
+		return byControllerHelp + orInPlugin
 	}
-	return byController
+	return byControllerHelp
 }
 
-const byController = `
+const byControllerHelp = `
 
 The command shows the steps first, and asks you to type the cluster's name; without a terminal it needs --yes. Then it creates the
 EtcdMembers that are missing, if any, and an EtcdMemberTask, which it follows until it ends. etcdmember-controller carries the task out,

@@ -18,7 +18,7 @@ type uninstallOptions struct {
 }
 
 func newUninstallCommand(f *Factory) *cobra.Command {
-	o := &uninstallOptions{factory: f, results: newResults(f.Out, f.ErrOut)}
+	o := &uninstallOptions{factory: f, results: f.newResults()}
 	cmd := &cobra.Command{
 		Use:   "uninstall",
 		Short: "Remove the controller, or everything, from the cluster",

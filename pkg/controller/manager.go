@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -67,7 +68,8 @@ func NewManager(cfg *rest.Config, o ManagerOptions) (manager.Manager, error) {
 		Controller:                    config.Controller{RecoverPanic: &yes, SkipNameValidation: &yes},
 	})
 	if isNoKind(err) {
-		return nil, fmt.Errorf("the API server does not know EtcdMembers and EtcdMemberTasks; install them first, for example with 'kubectl etcdmember crd install': %w", err)
+		return nil, fmt.Errorf("the API server does not know EtcdMembers and EtcdMemberTasks; install them first, for example with '%s': %w",
+			advice.Plugin("crd install"), err)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("making the manager: %w", err)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -22,7 +23,7 @@ const (
 
 var (
 	errNotJSON = errors.New("it is not JSON: copy it again")
-	errNoFacts = errors.New("it has no facts: name a report of 'kubectl etcdmember report'")
+	errNoFacts = fmt.Errorf("it has no facts: name a report of '%s'", advice.Plugin("report"))
 	errEdited  = errors.New("it lacks its time or the name of a cluster, and may have been edited: copy it again")
 	errTooMany = errors.New("it has more facts than a report can have: copy it again, or report fewer clusters")
 )

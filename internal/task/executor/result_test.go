@@ -26,7 +26,7 @@ func TestResultNamesMemberThatIsDown(t *testing.T) {
 		"hibernated": {0, model.Live{Err: "no pod"}, "", ""},
 	} {
 		cluster := &model.Cluster{
-			Key: model.Key{Kind: model.KindStatefulSet, Name: "main"}, Wanted: model.Known(c.replicas, model.SourceWorkload, time.Time{}),
+			Key: model.Key{Namespace: "ns", Kind: model.KindStatefulSet, Name: "main"}, Wanted: model.Known(c.replicas, model.SourceWorkload, time.Time{}),
 			Members: []model.Member{{Name: "main-0", Live: model.Known(c.answer, model.SourceLive, time.Time{})}},
 		}
 		cluster.Members[0].PodState.Value.Ready = c.ready
