@@ -220,6 +220,9 @@ func (dumpedWorkload) Read(_ context.Context, c *model.Cluster, _ *v1alpha1.Etcd
 		ReadinessProbe: true, Hooks: map[string]model.StopHooks{}, Nodes: fact(map[string]model.Node{}), Budgets: fact([]model.Budget{}),
 		Classes: fact(map[string]model.StorageClass{"fast": {Name: "fast"}}),
 	}
+	if c.Key.Kind == model.KindEtcd {
+		w.Keeper = model.KeeperBackupSidecar
+	}
 	for _, m := range c.Members {
 		p, claim := m.PodState.Value, m.Claim.Value
 		if m.Claim.Known() {
