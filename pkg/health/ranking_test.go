@@ -113,7 +113,7 @@ func TestWhatCounts(t *testing.T) {
 		"no quorum confirms the login": {
 			byPods(3, hangs(0, ""), endsWith(1, 1, ""), endsWith(2, 1, ""), answers, at(0, func(m *model.Member) {
 				m.Live.Value.Denied, m.Live.Value.LoginUnanswered = true, true
-			})), Unhealthy, "main-0: serves no reads", "denies access",
+			})), Unhealthy, "main-0: answers, but a linearizable read fails", "denies access",
 		},
 		"an EtcdMember is left over": {
 			cluster(1, func(c *model.Cluster) { c.Wanted, c.NoSet, c.Members[0].NoPod = model.Fact[int]{}, true, true }), Unknown, "left over", "Critical",

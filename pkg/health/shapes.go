@@ -158,7 +158,7 @@ func (j *quorumJudge) independent() {
 	}
 	var serving []string
 	serves := func(m MemberReport) bool {
-		return m.ready() || (m.Reason == string(PublisherGone) && m.PodState.Value.Etcd.Ready)
+		return m.ready() || (m.Health == MemberUnknown && m.PodState.Value.Etcd.Ready && j.lostNode(m.Member) == "")
 	}
 	for _, m := range r.Members {
 		if serves(m) {
