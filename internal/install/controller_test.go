@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/dynamic/fake"
+	"k8s.io/client-go/kubernetes/scheme"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 )
@@ -23,7 +23,7 @@ func TestControllerDown(t *testing.T) {
 		d := newObject("apps/v1", "Deployment", manifests.DefaultNamespace, manifests.ControllerName)
 		d.Object["spec"], d.Object["status"] = map[string]any{"replicas": c.replicas}, map[string]any{"observedGeneration": int64(1), "availableReplicas": c.available}
 		var o Installer
-		o.Client, o.Namespace = fake.NewSimpleDynamicClient(runtime.NewScheme(), d), manifests.DefaultNamespace
+		o.Client, o.Namespace = fake.NewSimpleDynamicClient(scheme.Scheme, d), manifests.DefaultNamespace
 		if got, err := FindController(t.Context(), o.Client); err != nil || got.Cure != c.cure || (got.Down == "") != (c.cure == "") {
 			t.Errorf("%+v: got %+v, %v", c, got, err)
 		}
