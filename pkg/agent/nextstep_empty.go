@@ -44,7 +44,7 @@ func empty(s *startupState) step {
 	case s.api == apiAway:
 		return noPermit("the data directory is empty, and the API server can't be reached to read the bootstrap permit")
 	case s.api == apiNone:
-		return noPermit("the data directory is empty, and this pod has no EtcdMember: create it with: " + adoptCommand(s.namespace).String())
+		return noPermit("the data directory is empty, and this pod has no EtcdMember: create it with: %s", adoptCommand(s.namespace))
 	case p == nil:
 		return noPermit("the data directory is empty, and spec.bootstrap has no permit to bootstrap a cluster; %s", s.noCluster())
 	case s.permitUsed == p.Permit || (s.permitUsed != "" && s.clusterID != ""):
