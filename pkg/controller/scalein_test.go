@@ -106,7 +106,7 @@ func TestRemoval(t *testing.T) {
 		{"five to three, the last first", 3, 5, nil, "a4", "", ""},
 		{"four to three", 3, 4, nil, "a3", "", ""},
 		{"it is gone already", 3, 3, nil, "", "", ""},
-		{"two to one: no quorum without it", 1, 2, nil, "", reasonNoQuorum, "then at once: etcdctl member remove"},
+		{"two to one: no quorum without it", 1, 2, nil, "", reasonNoQuorum, "run 'etcdctl member remove a1', and scale in at once"},
 		{"three to one", 1, 3, nil, "", reasonNoQuorum, "not a quorum of 3 voters"},
 		{"five to two", 2, 5, nil, "", reasonNoQuorum, "not a quorum of 5 voters"},
 		{"a wanted member does not answer", 3, 4, func(c *model.Cluster) { live(c, 1).Err = "no answer" }, "", reasonNotHealthy, "main-1 does not answer"},
