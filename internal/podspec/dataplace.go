@@ -112,7 +112,7 @@ func (s storage) whyUnknown() string {
 			flags = append(flags, a.Words...)
 		}
 	}
-	value := strings.ReplaceAll(strings.Join(append(flags, "--data-dir=DIR"), " "), "'", `'\''`)
+	value := strings.Join(append(flags, "--data-dir=DIR"), " ")
 	return fmt.Sprintf("etcd's directories in %s can't be read in the command, variables or ConfigMaps of container %s; "+
 		"declare the data-dir that etcd has logged at its start as DIR, with $(HOSTNAME) for the pod's name, and add --wal-dir if it has one: %s",
 		s.subject, s.pod.Container.Name, advice.Kubectl("annotate sts", set.Name).In(set.Namespace).With("--overwrite").Set(v1alpha1.AnnotationEtcdFlags, value))

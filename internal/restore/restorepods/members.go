@@ -39,6 +39,9 @@ func (r *objects) sortOut(pods []corev1.Pod, claims []corev1.PersistentVolumeCla
 			r.claims = append(r.claims, claim)
 		}
 	}
+	if len(r.members) == 0 { // the task is not planned yet
+		return
+	}
 	st := r.t.Status.Restore
 	for _, ordinal := range slices.Sorted(maps.Keys(ordinals)) {
 		name := restore.Prefix(r.members[0]) + strconv.Itoa(ordinal)

@@ -185,6 +185,9 @@ func (o *observer) add(begun, ended time.Time, s sample) {
 		o.served = cmp.Or(o.served, begun)
 		s.voters = 0 // their earlier answers would hide a short loss of quorum
 	} else {
+		if o.served.IsZero() {
+			s.voters = max(s.voters, s.quorum) // a slow member has no earlier answer yet, and a linearizable read needs a quorum
+		}
 		o.served = ended
 	}
 	if e.Failures == nil {

@@ -271,8 +271,10 @@ func (a *agentPods) compare(t *testing.T, pod string, truth etcdctlStatus, leads
 		t.Fatal(err)
 	}
 	s, status := m.Status, truth[0].Status
+	// A new cluster still writes its version, so the file may have grown by some pages between the two looks.
+	sameSize := max(s.DBSize.Value(), status.DBSize)-min(s.DBSize.Value(), status.DBSize) <= 8<<10
 	if string(s.ID) != fmt.Sprintf("%x", status.Header.MemberID) || string(s.ClusterID) != fmt.Sprintf("%x", status.Header.ClusterID) || s.Version != status.Version ||
-		(status.Leader == status.Header.MemberID) != leads || s.DBSize.Value() != status.DBSize || s.PeerTLSEnabled == nil || !*s.PeerTLSEnabled {
+		(status.Leader == status.Header.MemberID) != leads || !sameSize || s.PeerTLSEnabled == nil || !*s.PeerTLSEnabled {
 		t.Errorf("%s is published as %+v; etcdctl says %+v", pod, s, status)
 	}
 	claim, err := a.lab.Client().CoreV1().PersistentVolumeClaims(a.namespace).Get(t.Context(), "data-"+pod, metav1.GetOptions{})

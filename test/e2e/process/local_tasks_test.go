@@ -105,7 +105,9 @@ func (n nodes) failedDefragmentation(t *testing.T) {
 	must(t, os.WriteFile(file, []byte(n.run(t, tunnels, "plan", "defrag", m.Name, "--free-space=1Gi", "-o=yaml").Stdout), 0o600))
 	dir := filepath.Join(m.DataDir, "member/snap")
 	must(t, os.Rename(dir, dir+".away"))
+	must(t, os.Symlink("/proc/sys", dir)) // Even root creates no file there. Without a directory, etcd's next purge would end it.
 	r := n.run(t, tunnels, "defrag", "--plan", file, "--yes", "--timeout=3m")
+	must(t, os.Remove(dir))
 	must(t, os.Rename(dir+".away", dir))
 	r.Contains(t, 1, "Failed (NotDefragmented)", "cp-3 could not defragment", "no such file or directory", "member/snap/db.tmp.*")
 	n.run(t, tunnels, "defrag", m.Name, "--free-space=1Gi", "--yes", "--timeout=3m").Contains(t, 0, "Succeeded")
