@@ -107,6 +107,8 @@ status:
     id: 8211f1d0f64f3269
     clusterID: ef37ad9dc622a7c4
     answeredAt: "2026-12-01T00:06:00Z"
+    highestRevision: 98765
+    highestRevisionAt: "2026-12-01T00:06:00Z"
     etcdStartedAt: "2026-11-30T00:00:00Z"
     defragmentations: 1
     defragmentationMilliseconds: 250

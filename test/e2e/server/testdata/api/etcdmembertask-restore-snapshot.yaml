@@ -25,6 +25,8 @@ status:
   - {name: main-0, message: it has no pod, error: exceeded quota}
   restore:
     snapshotOwner: 65532
+    askedAt: "2026-12-01T10:05:00Z"
+    statement: {source: the data of main-0, revision: 98765, identity: Same, voters: 3, formerVoters: 5, loss: AtLeast, lostWrites: 12}
     made: {clusterID: cdf818194e3a8c33, revision: 1000098765, keys: 12, alarms: [NOSPACE]}
     source: main-0
     replicas: 3
@@ -53,6 +55,9 @@ status:
       learner: false
       alarmed: false
       recovery: Partial
+      inconsistent: true
+      superseded: false
+      knownIDs: [8e9e05c52164694d]
       served: true
       v2Keys: false
       origin: 0123456789abcdef
