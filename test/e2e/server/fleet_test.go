@@ -168,7 +168,7 @@ func testCampaign(t *testing.T, fleet e2e.Invocation, file string, a, b *apiServ
 	wantSchema(t, "campaign", r.Stdout)
 	e2e.NoError(t, os.WriteFile(file, []byte("\ufeff"+strings.ReplaceAll(r.Stdout, "\n", "\r\n")), 0o600))
 	fleet.Run(t, "campaign", "run", file).Contains(t, 2, "confirm with --yes")
-	fleet.Run(t, "roll-volumes", "--plan", file, "--context=seed/a").Contains(t, 2, "use 'kubectl etcdmember campaign run")
+	fleet.Run(t, "roll-volumes", "--plan", file, "--context=seed/a").Contains(t, 2, "use 'kubectl etcdmember --context seed/a campaign run")
 	closed := time.Now().UTC().Add(2*time.Hour).Format("15:04-") + time.Now().UTC().Add(3*time.Hour).Format("15:04")
 	fleet.Run(t, "campaign", "run", file, "--yes", "--window", closed).Contains(t, 124, "Unfinished. 2 Waiting, 1 Unchanged; it is outside of the window")
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -100,7 +101,7 @@ func testWorkloadFacts(t *testing.T, w *workloads) {
 		t.Helper()
 		e2e.NoError(t, err)
 		of.Budgets.Time, of.Classes.Time = want.Budgets.Time, want.Classes.Time
-		if d := cmp.Diff(want, of); d != "" {
+		if d := cmp.Diff(want, of, cmpopts.EquateEmpty()); d != "" {
 			t.Errorf("%s (-want +got):\n%s", what, d)
 		}
 	}

@@ -56,6 +56,9 @@ func testReadBeside(t *testing.T, w *workloads) {
 	defer func() {
 		e2e.NoError(t, w.client.CoreV1().Nodes().Delete(t.Context(), node.Name, metav1.DeleteOptions{}))
 	}()
+	for _, claim := range []string{"data-main-1", "wal-main-1", "data-main-2", "wal-main-2"} {
+		w.boundClaim(t, claim, "slow")
+	}
 	w.clients.AgentImage = "agent:1"
 	w.task.Spec.Config = v1alpha1.TaskConfig{Restore: &v1alpha1.Restore{Source: v1alpha1.RestoreFromSurvivor}}
 	e2e.NoError(t, json.Unmarshal([]byte(`[{"name":"main-1"},{"name":"main-2"}]`), &w.task.Spec.Members))
