@@ -1,6 +1,10 @@
 package safety
 
-import "golang.org/x/mod/semver"
+import (
+	"strings"
+
+	"golang.org/x/mod/semver"
+)
 
 // knownBad are versions of etcd that persist a wrong membership when members are removed and learners promoted, as a roll of volumes
 // does.
@@ -27,7 +31,7 @@ func KnownBad(version string) string {
 
 // HarmsOnlyUpgrades reports whether a version's known defect shows only after an upgrade to the next minor version.
 func HarmsOnlyUpgrades(version string) bool {
-	return KnownBad(version) != "" && semver.MajorMinor("v"+version) == "v3.5"
+	return KnownBad(version) != "" && Minor(version) == "3.5"
 }
 
 // BadDefragmentation says why members must not defragment with a version of etcd. Empty: no reason is known, or the version can't be
@@ -39,3 +43,6 @@ func BadDefragmentation(version string) string {
 	}
 	return ""
 }
+
+// Minor is the minor version of a version, such as 3.6 of 3.6.12. Empty: it has none.
+func Minor(version string) string { return strings.TrimPrefix(semver.MajorMinor("v"+version), "v") }

@@ -10,6 +10,7 @@ import (
 	"github.com/go-logr/logr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -140,5 +141,5 @@ func (a *actor) whileRunning(ctx context.Context) {
 // isEnding says whether etcd or the agent is ending, so that a failed call says nothing about the member. It waits a second for that: a
 // connection breaks before the process is gone.
 func (a *actor) isEnding(ctx context.Context) bool {
-	return a.core.isDown() || !sleep(ctx, nil, time.Now().Add(time.Second)) || a.core.isDown()
+	return a.core.isDown() || !sleep.For(ctx, time.Second) || a.core.isDown()
 }

@@ -14,6 +14,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/agent/internal/etcdproc"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
@@ -108,7 +109,7 @@ func Run(ctx context.Context, config Config, log logr.Logger) error {
 	ended := make(chan error, 1)
 	if command == nil {
 		p.add(func(ctx context.Context) {
-			for sleep(ctx, p.act, time.Time{}) {
+			for sleep.Until(ctx, p.act, time.Time{}) {
 				p.actor.whileRunning(ctx)
 			}
 		})
@@ -163,7 +164,7 @@ const lastPublishWithin = 2 * time.Second
 func (c *core) publishBy(ctx context.Context, within time.Duration, news chan<- struct{}) {
 	for deadline := time.Now().Add(within); time.Now().Before(deadline) && !c.isUpToDate(time.Now()); {
 		signal(news)
-		if !sleep(ctx, nil, time.Now().Add(50*time.Millisecond)) {
+		if !sleep.For(ctx, 50*time.Millisecond) {
 			return
 		}
 	}

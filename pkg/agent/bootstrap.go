@@ -12,6 +12,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/agent/internal/etcdproc"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -99,7 +100,7 @@ func (b *bootstrapper) publishUse(ctx context.Context, permit v1alpha1.UID) (boo
 			b.core.see(object, time.Now())
 			return false, nil
 		}
-		if !sleep(ctx, b.wake, time.Now().Add(500*time.Millisecond)) {
+		if !sleep.Until(ctx, b.wake, time.Now().Add(500*time.Millisecond)) {
 			return false, ctx.Err()
 		}
 	}
@@ -163,7 +164,7 @@ func (b *bootstrapper) awaitMembers(ctx context.Context) error {
 		if err != nil || why == "" {
 			return err
 		}
-		if !time.Now().Before(until) || !sleep(ctx, nil, time.Now().Add(300*time.Millisecond)) {
+		if !time.Now().Before(until) || !sleep.For(ctx, 300*time.Millisecond) {
 			return fmt.Errorf("bootstrapping a cluster: %s", why)
 		}
 	}

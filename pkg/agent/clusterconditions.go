@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -57,7 +58,7 @@ type conditionsGuard struct {
 
 // run checks until the context ends.
 func (g *conditionsGuard) run(ctx context.Context) {
-	for sleep(ctx, nil, time.Now().Add(jitter(watchControllerEvery))) {
+	for sleep.For(ctx, jitter(watchControllerEvery)) {
 		if err := g.check(ctx, time.Now()); err != nil {
 			// Without the right, or with a controller that is elsewhere, the conditions stay as they are.
 			g.log.V(1).Info("It is unknown whether the controller is gone", "because", err.Error())

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -70,7 +71,7 @@ func (f *follower) run(ctx context.Context) {
 		}
 		failures = 0
 		// Watches end now and then. If they end at once, the delay bounds the number of calls.
-		sleep(ctx, nil, time.Now().Add(jitter(time.Second)))
+		sleep.For(ctx, jitter(time.Second))
 	}
 }
 
@@ -93,7 +94,7 @@ func (f *follower) pause(ctx context.Context, err error, failures int) int {
 	} else {
 		failures = 0
 	}
-	sleep(ctx, nil, time.Now().Add(delay))
+	sleep.For(ctx, delay)
 	return failures
 }
 

@@ -9,6 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -56,7 +57,7 @@ func (h *heartbeat) run(ctx context.Context) {
 			h.metrics.renewed("withheld")
 			h.log.Info("Not renewing the heartbeat: the published status is out of date", "lease", h.last)
 		}
-		if !sleep(ctx, nil, time.Now().Add(delay)) {
+		if !sleep.For(ctx, delay) {
 			return
 		}
 	}

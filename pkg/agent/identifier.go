@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -60,7 +61,7 @@ func (i *identifier) run(ctx context.Context) {
 			logged = err.Error()
 			i.log.Info("The data volume is not completely known", "why", logged)
 		}
-		if !sleep(ctx, nil, time.Now().Add(delay)) {
+		if !sleep.For(ctx, delay) {
 			return
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/go-logr/logr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/agent/internal/etcdproc"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -46,7 +47,7 @@ func newParts(config Config, client, hash *etcd.Client, others *finder, api *kub
 	w := &publisher{core: p.core, api: api, metrics: p.metrics, log: log.WithName("publisher"), wake: wake, gone: func() { signal(lost) }}
 	h := &heartbeat{core: p.core, api: api, metrics: p.metrics, log: log.WithName("heartbeat"), holder: config.PodName + "_" + config.PodUID}
 	p.add(o.run, f.run, w.run, h.run, func(ctx context.Context) {
-		for sleep(ctx, p.news, time.Time{}) {
+		for sleep.Until(ctx, p.news, time.Time{}) {
 			signal(wake)
 			signal(p.act)
 		}

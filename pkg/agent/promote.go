@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/membership"
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -54,7 +55,7 @@ func (c *memberSyncer) promote(ctx context.Context, own *etcd.Status, check *che
 // promoted meanwhile.
 func (c *memberSyncer) catchUp(ctx context.Context, p *membership.Promotion) (promoted bool, err error) {
 	for !p.CaughtUp() {
-		if !sleep(ctx, nil, time.Now().Add(50*time.Millisecond)) {
+		if !sleep.For(ctx, 50*time.Millisecond) {
 			return false, ctx.Err()
 		}
 		now, err := c.etcd.Status(ctx)

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/time/rate"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -54,7 +55,7 @@ func (p *publisher) run(ctx context.Context) {
 		why, before := p.core.plan(time.Now())
 		if why == "" {
 			failures = 0 // The change that could not be published has been reverted, or another writer has published it.
-			if !sleep(ctx, p.wake, before) {
+			if !sleep.Until(ctx, p.wake, before) {
 				return
 			}
 			continue
@@ -76,7 +77,7 @@ func (p *publisher) run(ctx context.Context) {
 			failures++
 			delay := backoff(failures)
 			p.complain(err, failures, delay)
-			if !sleep(ctx, nil, time.Now().Add(delay)) {
+			if !sleep.For(ctx, delay) {
 				return
 			}
 		}
@@ -144,23 +145,6 @@ func backoff(failures int) time.Duration {
 		d = min(retryFirst<<shift, retryMost)
 	}
 	return d - rand.N(d/2)
-}
-
-// sleep waits until the context ends, wake is signalled, or it is time, unless until is zero. It is false if the context has ended.
-func sleep(ctx context.Context, wake <-chan struct{}, until time.Time) bool {
-	var alarm <-chan time.Time
-	if !until.IsZero() {
-		timer := time.NewTimer(time.Until(until))
-		defer timer.Stop()
-		alarm = timer.C
-	}
-	select {
-	case <-ctx.Done():
-		return false
-	case <-wake:
-	case <-alarm:
-	}
-	return true
 }
 
 // signal wakes a receiver, unless a signal is pending already.

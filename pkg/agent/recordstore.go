@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/go-logr/logr"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 )
 
 // errForeign refuses a write to another member's volume.
@@ -99,7 +101,7 @@ func (s *recordStore) claim() {
 
 // saveTransitions writes the transitions to the volume whenever they change, until the context ends.
 func (s *recordStore) saveTransitions(ctx context.Context, changed <-chan struct{}) {
-	for sleep(ctx, changed, time.Time{}) {
+	for sleep.Until(ctx, changed, time.Time{}) {
 		if err := s.change(func(*record) {}); err != nil && !errors.Is(err, errForeign) {
 			s.log.Error(err, "The transitions can't be written to the volume: a restart loses those that are not published yet")
 		}

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/agent/internal/etcdproc"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -193,7 +194,7 @@ func (s *supervisor) awaitAPI(ctx context.Context) {
 		if answered && identified {
 			return
 		}
-		sleep(ctx, s.wake, time.Now().Add(200*time.Millisecond))
+		sleep.Until(ctx, s.wake, time.Now().Add(200*time.Millisecond))
 	}
 	s.log.Info("Continuing without the API server: it is not known whether the member is held, or which volume it is on", "waited", waitForAPI.String())
 }
@@ -208,8 +209,8 @@ func (s *supervisor) wait(ctx context.Context, why string) {
 	ctx, cancel := s.signals.interrupt(ctx)
 	defer cancel()
 	// The minimum keeps frequent changes from causing as many questions to the other members.
-	if sleep(ctx, nil, time.Now().Add(200*time.Millisecond)) {
-		sleep(ctx, s.wake, time.Now().Add(jitter(askEvery)))
+	if sleep.For(ctx, 200*time.Millisecond) {
+		sleep.Until(ctx, s.wake, time.Now().Add(jitter(askEvery)))
 	}
 }
 

@@ -3,14 +3,11 @@ package cli
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"runtime/debug"
 	"slices"
-	"time"
 
-	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -21,134 +18,30 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
-// readOptions select the clusters to read and their source. All commands that show clusters share them.
-type readOptions struct {
-	*Factory
-	AllNamespaces bool
-	Selector      string
-	Files         []string
-	At            string
-	ChunkSize     int64
-
-	live     liveOptions
-	clusters []clusterArg
-	// candidates maps an argument to the StatefulSets that it may name. They count as clusters only if nothing else has that name.
-	candidates map[string][]string
-	// allPods reads pods, claims and volumes also for members that publish their status.
-	allPods bool
-	// withController also reads the Deployment of the installed controller.
-	withController bool
-	// withNode adds to the answers at --endpoints the logs of -f, and what this machine shows of its member.
-	withNode bool
-	// hibernated finds the members of a cluster that is scaled to zero by their claims.
-	hibernated bool
+// readResults are what the last read has shown beside the clusters.
+type readResults struct {
 	// found are the clusters that were read, before --selector applies.
 	found []foundCluster
 	// members maps the name of each member that was read to its cluster, to recognise members that are named as clusters.
 	members map[string]model.Key
 	// listError returns why a cluster of a kind may exist although it was not found, or nil if it does not exist.
 	listError func(model.Kind) error
-	// check returns an error if the command can't work on a cluster, whose members are then not asked. It may be nil.
-	check func(*model.Cluster) error
-	// drain is the node whose drain is judged, and hasNode reports whether a node exists. Empty: none is.
-	drain   string
+	// hasNode reports whether a node exists.
 	hasNode func(name string) (exists, known bool)
-	// unrecognized say which pods on that node may run etcd, although no cluster has them.
+	// unrecognized say which pods on the drained node may run etcd, although no cluster has them.
 	unrecognized []string
 	// reported has the clusters from reports, which are judged by the time of their report.
 	reported map[model.Key]source.Reported
-	// sink is given each object that is read. It may be nil.
-	sink source.ObjectSink
 	// problems say what could not be read beside the clusters.
 	problems []model.Problem
 	// outside is an etcd that the files show, and that runs in none of their pods. It may be nil.
 	outside *health.Report
 	// noPods says that the files have no pods at all.
 	noPods bool
-	// withLogs requests the logs of members, for commands that show findings. failingOnly leaves out those of ready pods.
-	withLogs, failingOnly bool
 	// skippedLogs is how many logs of ready pods were beyond the limit.
 	skippedLogs int
-	// warnings describe what could not be read. With deferWarnings the caller prints them.
-	warnings      []string
-	deferWarnings bool
-	flags         *pflag.FlagSet
-	selector      labels.Selector
-	namespace     string
-	now           time.Time
-	server        *source.Server
-}
-
-func newReadOptions(f *Factory) readOptions { return readOptions{Factory: f, ChunkSize: 500} }
-
-func (o *readOptions) addFlags(fs *pflag.FlagSet) {
-	o.flags = fs
-	fs.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "read all namespaces, and ignore --namespace")
-	fs.StringVarP(&o.Selector, "selector", "l", "", "show only members with these labels; the verdict still considers all members")
-	fs.StringSliceVarP(&o.Files, "filename", "f",
-		nil, "read objects, logs or a report from files, directories, archives, or '-' for standard input, without a connection to a cluster")
-	fs.StringVar(&o.At, "now", "", "with -f, the time for which ages are calculated (RFC 3339); default: the newest time in the files")
-	fs.Int64Var(&o.ChunkSize, "chunk-size", o.ChunkSize, "number of objects to read per request; 0 reads all at once")
-}
-
-func (o *readOptions) complete(args []string) error {
-	o.clusters = nil
-	for _, a := range args {
-		kind, name, err := parseClusterArg(a)
-		if err != nil {
-			return err
-		}
-		o.clusters = append(o.clusters, clusterArg{kind, name})
-		o.addCandidates(a, false, true)
-	}
-	var err error
-	if o.selector, err = labels.Parse(o.Selector); err != nil {
-		return fmt.Errorf("invalid --selector %q: %w", o.Selector, err)
-	}
-	// An unset variable in a script must not make the command read a live cluster instead of files.
-	if o.flags.Changed("filename") && (len(o.Files) == 0 || slices.Contains(o.Files, "")) {
-		return fmt.Errorf("--filename is empty")
-	}
-	if o.ChunkSize < 0 {
-		return fmt.Errorf("--chunk-size must not be negative: %d", o.ChunkSize)
-	}
-	if o.flags.Changed("endpoints") {
-		return o.completeEndpoints()
-	}
-	if err := o.completeLive(); err != nil {
-		return err
-	}
-	if o.flags.Changed("now") && o.At == "" {
-		return errors.New("--now is empty: use a time like 2026-12-01T15:04:05Z")
-	}
-	if o.At != "" {
-		if len(o.Files) == 0 {
-			return fmt.Errorf("--now works only with -f")
-		}
-		if o.now, err = time.Parse(time.RFC3339, o.At); err != nil {
-			return fmt.Errorf("invalid --now %q: use a time like 2026-12-01T15:04:05Z", o.At)
-		}
-	}
-	if len(o.Files) > 0 {
-		if *o.Config.Namespace != "" && !o.AllNamespaces {
-			o.namespace = *o.Config.Namespace
-		}
-		return nil
-	}
-	if !o.AllNamespaces {
-		if o.namespace, err = o.Namespace(); err != nil {
-			return err
-		}
-	}
-	cfg, err := o.RESTConfig()
-	if err != nil {
-		return err
-	}
-	if o.server, err = source.NewServer(cfg); err != nil {
-		return err
-	}
-	o.server.ChunkSize = o.ChunkSize
-	return nil
+	// warnings describe what could not be read.
+	warnings []string
 }
 
 // observe reads the requested clusters and, with --live, their members. It prints warnings for what could not be read.

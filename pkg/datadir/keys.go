@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"hash/maphash"
-	"time"
 
 	"go.etcd.io/bbolt"
 	"google.golang.org/protobuf/encoding/protowire"
@@ -14,12 +13,7 @@ import (
 
 // CountKeys counts the keys in a database file or a snapshot, without deleted ones. It trusts the pages, so check them first.
 func CountKeys(ctx context.Context, file string) (n int64, err error) {
-	db, err := bbolt.Open(file, 0, &bbolt.Options{ReadOnly: true, Timeout: time.Second})
-	if err != nil {
-		return 0, fmt.Errorf("counting the keys in %s: %w", file, err)
-	}
-	defer db.Close()
-	err = db.View(func(tx *bbolt.Tx) error {
+	err = backend.View(file, func(tx *bbolt.Tx) error {
 		bucket := tx.Bucket([]byte(backend.BucketKey))
 		if bucket == nil {
 			return nil
@@ -52,7 +46,7 @@ func CountKeys(ctx context.Context, file string) (n int64, err error) {
 		return nil
 	})
 	if err != nil {
-		return 0, fmt.Errorf("counting the keys in %s: %w", file, err)
+		return 0, fmt.Errorf("counting the keys: %w", err)
 	}
 	return n, nil
 }

@@ -38,6 +38,18 @@ func ContainerOf(c *corev1.Container) Container {
 	return p
 }
 
+// ContainerIn returns the container of a pod that runs etcd, as FindContainer chooses it, or nil.
+func ContainerIn(spec *corev1.PodSpec) *corev1.Container {
+	plain := make([]Container, 0, len(spec.Containers))
+	for i := range spec.Containers {
+		plain = append(plain, ContainerOf(&spec.Containers[i]))
+	}
+	if i := FindContainer(plain); i >= 0 {
+		return &spec.Containers[i]
+	}
+	return nil
+}
+
 // Mount is a volume of the pod and its path in a container.
 type Mount struct{ Volume, Path string }
 

@@ -57,7 +57,7 @@ func certificates(change string) func(*curer, diagnosis) advice.Steps {
 // mendClient is for connections that a member rejects while its own certificates work.
 func (cu *curer) mendClient(d diagnosis) advice.Steps {
 	r := d.quote.Rejected
-	find := "find the client" + prefixed(" at ", strings.ReplaceAll(r.From, " ", ", "))
+	find := "find the client" + advice.Prefixed(" at ", strings.ReplaceAll(r.From, " ", ", "))
 	if r.ByRemote {
 		return advice.Do(find + ", which refuses the member's certificate: its log says whether for the CA, the name or the dates. Change no member before you know")
 	}
@@ -74,7 +74,7 @@ func (cu *curer) renewal(d diagnosis) string {
 	}
 	switch p := d.member.PodState.Value; {
 	case !cu.onHosts():
-		where := ", in " + cmp.Or(prefixed("Secret ", cu.report.Access.ServerSecret), "the Secrets that the pods mount")
+		where := ", in " + cmp.Or(advice.Prefixed("Secret ", cu.report.Access.ServerSecret), "the Secrets that the pods mount")
 		if cu.report.Access.ServerSecret != "" && cu.size() > 1 {
 			where += " and that for peers"
 		}

@@ -40,7 +40,9 @@ func (fs *facts) anyMember(is func(model.Member) bool) bool {
 // hasWorkload reports whether the members are of a kind that tasks can stop.
 func (fs *facts) hasWorkload() bool { return fs.report.Unmanaged == "" && len(fs.report.External) == 0 }
 
-func butFirst(first []string) string { return prefixed(", but first ", strings.Join(first, ", and ")) }
+func butFirst(first []string) string {
+	return advice.Prefixed(", but first ", strings.Join(first, ", and "))
+}
 
 // task is a command after what must come first, to follow a sentence.
 func (fs *facts) task(first []string, verb, flags string) advice.Steps {
@@ -193,7 +195,7 @@ func (adv *advisor) rejoinPod(m model.Member) (steps advice.Steps) {
 	}
 	if adv.report.Key.Kind != model.KindEtcd { // druid's sidecar does this itself
 		if patch := adv.onDelete(); !patch.IsZero() {
-			steps = append(steps, manual.Do("Keep a changed template from restarting the others"+prefixed(", and pause what manages it, ", adv.report.Set.Value.Owner)+":", patch))
+			steps = append(steps, manual.Do("Keep a changed template from restarting the others"+advice.Prefixed(", and pause what manages it, ", adv.report.Set.Value.Owner)+":", patch))
 		}
 		steps = append(steps, manual.Do("Give etcd "+flags+". Leave its directories as they are:", adv.kubectl("edit statefulset", adv.report.Key.Name)), manual.Do(entry+"."))
 	}

@@ -52,7 +52,7 @@ func (j *quorumJudge) gonePeers() bool {
 		case j.onHosts():
 			next = advice.Lead(remove, j.advisor.hosts().Remove(manual.Member{ID: id, Address: host}))
 		}
-		brief := "member " + id + prefixed(" at ", cmp.Or(host, peer.Address)) + " has no pod"
+		brief := "member " + id + advice.Prefixed(" at ", cmp.Or(host, peer.Address)) + " has no pod"
 		j.find(MembersMissing, Warning, "", brief+", and is still in the member list: the others log: "+gone[id].Text, next)
 		j.brief(brief)
 	}

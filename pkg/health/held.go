@@ -37,7 +37,7 @@ func (j *taskJudge) holds() {
 		}
 		brief, details := "its pod is held by a task", ": it has finalizer "+v1alpha1.FinalizerHold+", and no unfinished task was found"
 		if t, ok := j.holder(); ok {
-			brief, details = "its pod is held by task/"+t.Name, ": the task is "+t.Phase+prefixed(": ", cmp.Or(j.report.route.Message(t.Message), t.Step))
+			brief, details = "its pod is held by task/"+t.Name, ": the task is "+t.Phase+advice.Prefixed(": ", cmp.Or(j.report.route.Message(t.Message), t.Step))
 		}
 		code := PodTerminating
 		if lost := j.lostNode(m.Member); lost != "" {

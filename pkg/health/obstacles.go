@@ -167,7 +167,7 @@ func (j *obstacleJudge) obstacleOnNode(m model.Member) obstacle {
 	case strings.Contains(attach, "Multi-Attach") && j.inDeployment():
 		return obstacle{"the old pod still has its volume", attach, j.advisor.recreateStrategy()}
 	case strings.Contains(attach, "Multi-Attach"), other.Name != "" && attach != "":
-		return obstacle{"its volume is still attached to " + cmp.Or(prefixed("node ", other.Name), "another node"), attach,
+		return obstacle{"its volume is still attached to " + cmp.Or(advice.Prefixed("node ", other.Name), "another node"), attach,
 			advice.Do("keep the claim, and stop what uses it there; if that machine is certainly off, taint it out-of-service", advice.Kubectl("get volumeattachments").Pipe(advice.Program("grep", cmp.Or(m.Claim.Value.Volume, "true"))))}
 	case attach != "":
 		return obstacle{"its volume can't be attached to node " + pod.Node, attach, advice.Do("keep the claim; check the disk at the storage provider, and the log of the storage driver's controller")}
@@ -184,13 +184,6 @@ func (j *obstacleJudge) obstacleOnNode(m model.Member) obstacle {
 			advice.Do("check the network plugin and its free addresses, and the container runtime, on that node", advice.Kubectl("get pods -A --field-selector", "spec.nodeName="+pod.Node))}
 	}
 	return obstacle{}
-}
-
-func prefixed(prefix, name string) string {
-	if name == "" {
-		return ""
-	}
-	return prefix + name
 }
 
 // closed says why a node takes no pod, and what to do. said is the scheduler's message, which shows the taints that the pod does not tolerate.

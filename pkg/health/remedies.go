@@ -234,7 +234,7 @@ func (adv *advisor) growVolume(m model.Member) advice.Steps {
 }
 
 func nodeOf(m model.Member) string {
-	return cmp.Or(prefixed("node ", m.PodState.Value.Node), "its machine")
+	return cmp.Or(advice.Prefixed("node ", m.PodState.Value.Node), "its machine")
 }
 
 // fasterDisk is for a member that writes slowly. All members with its class will, so a new volume of the same class does not help.

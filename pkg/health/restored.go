@@ -54,7 +54,7 @@ func restorationFailed(m model.Member) bool {
 func (j *backupJudge) failedRestoration(m *MemberReport) {
 	i := slices.IndexFunc(j.report.Findings, func(f Finding) bool { return f.Subject == m.Name && f.Severity != Notice })
 	if i >= 0 && !m.ready() && restorationFailed(m.Member) {
-		j.report.Findings[i].Message += "; its last restoration failed" + j.ago(m.Restoration.End) + prefixed(": ", logs.Quote(m.Restoration.Message))
+		j.report.Findings[i].Message += "; its last restoration failed" + j.ago(m.Restoration.End) + advice.Prefixed(": ", logs.Quote(m.Restoration.Message))
 	}
 }
 

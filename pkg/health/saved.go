@@ -111,7 +111,7 @@ func (j *quorumJudge) limits() {
 	if !strings.Contains(next, "etcdctl") {
 		next = strings.Replace(next, "'", "'etcdctl ", 1)
 	}
-	j.find(NotProven, Notice, "", "the files can't tell "+strings.Join(unknown, ", "), advice.Do(prefixed("add these, each with -f: ", next)))
+	j.find(NotProven, Notice, "", "the files can't tell "+strings.Join(unknown, ", "), advice.Do(advice.Prefixed("add these, each with -f: ", next)))
 }
 
 func silentOrFails(m model.Member) bool {

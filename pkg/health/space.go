@@ -83,7 +83,7 @@ func (adv *advisor) defragment(flags string, after advice.Steps) advice.Steps {
 	if after != nil {
 		steps = append(steps, procedure(after)...)
 	}
-	return advice.Lead(prefixed(" by hand, since ", refused), steps)
+	return advice.Lead(advice.Prefixed(" by hand, since ", refused), steps)
 }
 
 func unmeasurable(m model.Member) bool {

@@ -72,7 +72,7 @@ func (s *state) keepClaim(m *Member, c *Claim) *Decision {
 	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && c.Snapshot == SnapshotNone:
 		return act(Step{Name: SnapshotClaim, Member: m.Name, Claim: c.Name, UID: c.UID}, "take a VolumeSnapshot of claim %s of %s", c.Name, m.Name)
 	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && c.Snapshot == SnapshotPending:
-		return wait(0, v1alpha1.TaskReasonArchiving, "the VolumeSnapshot of claim %s is being taken%s", c.Name, prefixed(": ", c.SnapshotMessage))
+		return wait(0, v1alpha1.TaskReasonArchiving, "the VolumeSnapshot of claim %s is being taken%s", c.Name, advice.Prefixed(": ", c.SnapshotMessage))
 	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot, c.Kept:
 		return nil
 	case m.Pod.Exists:

@@ -228,7 +228,7 @@ func (s *state) finish() *Decision {
 	if s.full() && s.Task.Type != Defragment {
 		done.Message += "; the alarm NOSPACE still refuses writes: run " + advice.Plugin("defrag").For(s.Key).With("--disarm").Quoted()
 	}
-	done.Message += prefixed("; ", s.defectNote()) + s.outvoted() + s.stays()
+	done.Message += advice.Prefixed("; ", s.defectNote()) + s.outvoted() + s.stays()
 	return done
 }
 
@@ -238,13 +238,6 @@ func list(prefix string, items []string) string {
 		return ""
 	}
 	return prefix + strings.Join(items, "; ")
-}
-
-func prefixed(prefix, text string) string {
-	if text == "" {
-		return ""
-	}
-	return prefix + text
 }
 
 // anyInPhase reports whether the task has recorded that phase for a member.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -143,7 +144,7 @@ func (s *state) findData(m *Member) *Decision {
 	case p.State == model.MeasurementDone, p.State == model.MeasurementFailed, late:
 		stop.Data.Unknown = "a pod could not confirm it (" + p.Message + "), and " + stop.Data.Unknown
 	default:
-		return wait(0, v1alpha1.TaskReasonMeasuring, "a pod looks for the database of %s on its claim%s", m.Name, prefixed(": ", p.Message))
+		return wait(0, v1alpha1.TaskReasonMeasuring, "a pod looks for the database of %s on its claim%s", m.Name, advice.Prefixed(": ", p.Message))
 	}
 	o := stop.Check()
 	if s.proc.settle != nil && m.Record.Phase == v1alpha1.TaskMemberInProgress {

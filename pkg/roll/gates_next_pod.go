@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -59,7 +60,7 @@ func (v *View) nextPodNotes() []string {
 		return strings.Join(slices.Compact(slices.Sorted(slices.Values(all))), "; ")
 	}
 	return []string{
-		prefixed("a member that restarts gets these changes: ", distinct(changes)),
-		prefixed("not checked for the next pods, unless the controller can: ", distinct(unchecked)),
+		advice.Prefixed("a member that restarts gets these changes: ", distinct(changes)),
+		advice.Prefixed("not checked for the next pods, unless the controller can: ", distinct(unchecked)),
 	}
 }

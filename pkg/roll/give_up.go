@@ -207,7 +207,7 @@ func Unverifiable(v View) string {
 	// A network policy that drops the packets looks like members that are all down.
 	silent := s.find(func(m *Member) bool { return m.Answers }) == nil
 	if m := s.find(func(m *Member) bool { return m.Wanted && (m.Unknown || silent) }); changed && m != nil {
-		return "the pod of " + m.Name + " is ready, but the controller can't ask it" + prefixed(": ", m.Why)
+		return "the pod of " + m.Name + " is ready, but the controller can't ask it" + advice.Prefixed(": ", m.Why)
 	}
 	return ""
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -121,11 +122,11 @@ func (s *state) recordLayout(m, from *Member) *Decision {
 		return abandonJoin(m, fmt.Sprintf("its directories are unknown: %v: %s", err, safety.DeclareLayout))
 	}
 	return act(Step{Name: RecordLayout, Member: m.Name, Argument: from.Name}, "note where on its volumes %s has its files%s", m.Name,
-		prefixed(": ", l.String()))
+		advice.Prefixed(": ", l.String()))
 }
 
 func waitForLocator(on *Member) *Decision {
-	return wait(0, v1alpha1.TaskReasonPreparingJoin, "looking up etcd's directories on the volumes of %s%s", on.Name, prefixed(": ", on.Locator.Message))
+	return wait(0, v1alpha1.TaskReasonPreparingJoin, "looking up etcd's directories on the volumes of %s%s", on.Name, advice.Prefixed(": ", on.Locator.Message))
 }
 
 // testNewVolumes is the next step until a pod has written to the new volumes. Nil: one has.
@@ -145,7 +146,7 @@ func testNewVolumes(s *state, m *Member) *Decision {
 
 func waitForPreparer(m *Member) *Decision {
 	c := &m.Copy.Copier
-	return wait(0, v1alpha1.TaskReasonPreparingJoin, "a pod prepares the new volumes of %s%s", m.Name, prefixed(": ", cmp.Or(c.Pending, c.Failure)))
+	return wait(0, v1alpha1.TaskReasonPreparingJoin, "a pod prepares the new volumes of %s%s", m.Name, advice.Prefixed(": ", cmp.Or(c.Pending, c.Failure)))
 }
 
 // joinFailure says why a member can't be replaced, before its point of no return. Empty: it may.

@@ -3,6 +3,7 @@ package roll
 import (
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -66,11 +67,11 @@ func (m *Member) unhealthyReason() string {
 	case m.dying():
 		return "has a claim that is being deleted"
 	case m.Pod.Pending:
-		return "has a pod that has not started" + prefixed(": ", m.Pod.Message)
+		return "has a pod that has not started" + advice.Prefixed(": ", m.Pod.Message)
 	case m.Unknown:
-		return "could not be asked" + prefixed(": ", m.Why)
+		return "could not be asked" + advice.Prefixed(": ", m.Why)
 	case !m.Answers:
-		return "does not answer" + prefixed(": ", m.Why)
+		return "does not answer" + advice.Prefixed(": ", m.Why)
 	case m.Listed == NotListed:
 		return unlisted
 	case !m.Votes || m.Listed == Learner || m.Listed == UnstartedLearner:
@@ -78,7 +79,7 @@ func (m *Member) unhealthyReason() string {
 	case m.Listed == Unstarted:
 		return "was added to the cluster and has never started"
 	case !m.Serves:
-		return "has not answered a linearizable read" + prefixed(": ", m.Why)
+		return "has not answered a linearizable read" + advice.Prefixed(": ", m.Why)
 	case len(m.Alarms) > 0:
 		return "has alarm " + strings.Join(m.Alarms, ", ")
 	default:
@@ -172,5 +173,5 @@ func (v *View) unhealthyReason(m *Member) string {
 	if t := m.unhealthyReason(); t != unlisted || v.Membership.Known {
 		return t
 	}
-	return "can't be judged, because the member list is unknown" + prefixed(": ", v.Membership.Why)
+	return "can't be judged, because the member list is unknown" + advice.Prefixed(": ", v.Membership.Why)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -73,7 +74,7 @@ func replaceClaims(s *state, m *Member) *Decision {
 	}
 	for _, c := range m.Claims {
 		if !c.Bound {
-			return s.unsteady(m, v1alpha1.TaskReasonVolumeNotBound, "claim %s of %s has no volume yet%s", c.Name, m.Name, prefixed(": ", m.Pod.Message))
+			return s.unsteady(m, v1alpha1.TaskReasonVolumeNotBound, "claim %s of %s has no volume yet%s", c.Name, m.Name, advice.Prefixed(": ", m.Pod.Message))
 		}
 	}
 	return s.finishMember(m)

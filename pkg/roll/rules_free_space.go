@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -47,9 +48,9 @@ func roomKnown(s *state, m *Member) *Decision {
 	case p.Impossible != "":
 		return refuseUnmeasurable(s, m)
 	case p.State == model.MeasurementFailed, p.State == model.MeasurementRunning && late:
-		return refuse(7, v1alpha1.TaskReasonRoomNotKnown, "a pod could not measure the free space on the volume of %s%s; %s", m.Name, prefixed(": ", strings.TrimSpace(p.Message)), measureByHand)
+		return refuse(7, v1alpha1.TaskReasonRoomNotKnown, "a pod could not measure the free space on the volume of %s%s; %s", m.Name, advice.Prefixed(": ", strings.TrimSpace(p.Message)), measureByHand)
 	case p.State != model.MeasurementNone:
-		return wait(0, v1alpha1.TaskReasonMeasuring, "a pod measures the free space on the volume of %s%s", m.Name, prefixed(": ", p.Message))
+		return wait(0, v1alpha1.TaskReasonMeasuring, "a pod measures the free space on the volume of %s%s", m.Name, advice.Prefixed(": ", p.Message))
 	}
 	if d := s.evaluate(beforeHarmless, m); d != nil {
 		return d

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -81,7 +82,7 @@ func (s *state) changeImage() *Decision {
 		return s.checkAll()
 	case i.needsLog(s.Members) && !i.Logged:
 		entries := i.entries(t.SnapshotCount)
-		return s.harmless(Step{Name: GrowLog, Argument: strconv.Itoa(entries)}, fmt.Sprintf("have each member write a snapshot of the membership to disk, by %d requests that change no key: etcd %s can't read the log of 3.5", entries, minorOf(i.Version)))
+		return s.harmless(Step{Name: GrowLog, Argument: strconv.Itoa(entries)}, fmt.Sprintf("have each member write a snapshot of the membership to disk, by %d requests that change no key: etcd %s can't read the log of 3.5", entries, safety.Minor(i.Version)))
 	case changed:
 		return s.seen()
 	case !t.Saved || t.Foreign || s.Workload.OldSetUID == "":
@@ -152,7 +153,7 @@ func (s *state) proveVersion() *Decision {
 	if i := &s.Task.Image; i.Proven || (!i.Recorded && !s.anyInPhase(v1alpha1.TaskMemberDone)) {
 		return nil
 	}
-	return s.harmless(Step{Name: ProveVersion, Argument: s.Task.Image.Version}, "check that all members agree on version "+minorOf(s.Task.Image.Version))
+	return s.harmless(Step{Name: ProveVersion, Argument: s.Task.Image.Version}, "check that all members agree on version "+safety.Minor(s.Task.Image.Version))
 }
 
 // old reports whether a member may still run the old image. A pod that is lost comes back with the new one.
@@ -195,7 +196,7 @@ func (v *View) minorsBehind(m *Member) int {
 // removedFlags are the flags of the pod template that the new version does not know.
 func (v *View) removedFlags() (flags []string) {
 	for _, f := range slices.Concat(v.Workload.Template.Flags, v.Workload.Template.Settings) {
-		if removedIn(minorOf(v.Task.Image.Version), f) {
+		if removedIn(safety.Minor(v.Task.Image.Version), f) {
 			flags = append(flags, "--"+f)
 		}
 	}
@@ -204,8 +205,8 @@ func (v *View) removedFlags() (flags []string) {
 
 func upgradeNotes(v *View) []string {
 	notes := []string{"the task takes no snapshot: save one first with " + advice.Plugin("snapshot").For(v.Key).With("--to FILE").Quoted()}
-	to := minorOf(v.Task.Image.Version)
-	if ask := minorSteps[to].ask; ask != "" && slices.ContainsFunc(v.Members, func(m Member) bool { return m.Version != "" && minorOf(m.Version) != to }) {
+	to := safety.Minor(v.Task.Image.Version)
+	if ask := minorSteps[to].ask; ask != "" && slices.ContainsFunc(v.Members, func(m Member) bool { return m.Version != "" && safety.Minor(m.Version) != to }) {
 		notes = append(notes, ask)
 	}
 	if from := v.Workload.Template.Elsewhere; from != "" {

@@ -45,13 +45,13 @@ var minorSteps = map[string]struct {
 
 // knownTarget reports whether minorSteps has the upgrade to a version.
 func knownTarget(version string) bool {
-	_, known := minorSteps[minorOf(version)]
+	_, known := minorSteps[safety.Minor(version)]
 	return known
 }
 
 // patchTooOld reports whether a newer patch release is needed before the upgrade to the next minor version.
 func patchTooOld(from, to string) bool {
-	oldest := minorSteps[minorOf(to)].oldest
+	oldest := minorSteps[safety.Minor(to)].oldest
 	return oldest != "" && semver.Compare("v"+from, "v"+oldest) < 0
 }
 
@@ -63,16 +63,13 @@ func removedIn(minor, flag string) bool {
 	})
 }
 
-// minorOf is the minor version of a version, such as 3.6 of 3.6.12. Empty: it has none.
-func minorOf(version string) string { return strings.TrimPrefix(semver.MajorMinor("v"+version), "v") }
-
 // minorNumber is 6 for 3.6.12, and -1 if that is no version 3.
 func minorNumber(version string) int {
-	n, err := strconv.Atoi(strings.TrimPrefix(minorOf(version), "3."))
+	n, err := strconv.Atoi(strings.TrimPrefix(safety.Minor(version), "3."))
 	if err != nil {
 		return -1
 	}
 	return n
 }
 
-func sameMinor(a, b string) bool { return minorOf(a) != "" && minorOf(a) == minorOf(b) }
+func sameMinor(a, b string) bool { return safety.Minor(a) != "" && safety.Minor(a) == safety.Minor(b) }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -46,13 +47,13 @@ func (l *viewBuilder) answers() answers {
 		}
 		a.leaders[live.Leader] = true
 		if live.List == nil {
-			a.why = m.Name + " did not return it" + prefixed(": ", live.ListErr)
+			a.why = m.Name + " did not return it" + advice.Prefixed(": ", live.ListErr)
 			continue
 		}
 		a.who = append(a.who, m.Name)
 		a.lists[fingerprint(live.List)] = live.List
 	}
-	a.why = cmp.Or(a.why, "no member answers linearizable reads"+prefixed("; ", unasked))
+	a.why = cmp.Or(a.why, "no member answers linearizable reads"+advice.Prefixed("; ", unasked))
 	return a
 }
 

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 )
 
 // Image is what an upgrade leads to, and how far it is.
@@ -42,5 +44,5 @@ func (i *Image) entries(snapshotCount string) int {
 
 // needsLog reports whether members can have requests in their logs that the new version can't read. 3.5 writes them, and 3.7 panics.
 func (i *Image) needsLog(members []Member) bool {
-	return minorOf(i.Version) == "3.7" && slices.ContainsFunc(members, func(m Member) bool { return minorOf(m.Version) == "3.6" })
+	return safety.Minor(i.Version) == "3.7" && slices.ContainsFunc(members, func(m Member) bool { return safety.Minor(m.Version) == "3.6" })
 }

@@ -184,7 +184,7 @@ func refuseTargetUnknown(*state, *Member) *Decision {
 }
 
 func refuseTargetUnsupported(s *state, _ *Member) *Decision {
-	return refuse(10, v1alpha1.TaskReasonNotSupported, "this version of kubectl-etcdmember does not know how to upgrade to etcd %s", minorOf(s.Task.Image.Version))
+	return refuse(10, v1alpha1.TaskReasonNotSupported, "this version of kubectl-etcdmember does not know how to upgrade to etcd %s", safety.Minor(s.Task.Image.Version))
 }
 
 func refuseBadTarget(s *state, _ *Member) *Decision {
@@ -204,12 +204,12 @@ func refuseSkippedVersion(_ *state, m *Member) *Decision {
 }
 
 func refuseOldPatch(s *state, m *Member) *Decision {
-	to := minorOf(s.Task.Image.Version)
+	to := safety.Minor(s.Task.Image.Version)
 	return refuse(10, v1alpha1.TaskReasonKnownBadVersion, "%s runs etcd %s: upgrade to %s or a newer patch release before %s", m.Name, m.Version, minorSteps[to].oldest, to)
 }
 
 func waitStorageVersion(_ *state, m *Member) *Decision {
-	return wait(10, v1alpha1.TaskReasonVersionsMixed, "%s runs etcd %s, and its storage version is %s: the upgrade to %s is not complete", m.Name, m.Version, cmp.Or(m.StorageVersion, "unknown"), minorOf(m.Version))
+	return wait(10, v1alpha1.TaskReasonVersionsMixed, "%s runs etcd %s, and its storage version is %s: the upgrade to %s is not complete", m.Name, m.Version, cmp.Or(m.StorageVersion, "unknown"), safety.Minor(m.Version))
 }
 
 func refuseOtherRepository(s *state, _ *Member) *Decision {
@@ -218,7 +218,7 @@ func refuseOtherRepository(s *state, _ *Member) *Decision {
 }
 
 func refuseRemovedFlags(s *state, _ *Member) *Decision {
-	return refuse(10, v1alpha1.TaskReasonFlagsRemoved, "etcd %s does not know %s: remove them in the same change with --remove-flag, and set their successors with --set-flag", minorOf(s.Task.Image.Version), strings.Join(s.removedFlags(), ", "))
+	return refuse(10, v1alpha1.TaskReasonFlagsRemoved, "etcd %s does not know %s: remove them in the same change with --remove-flag, and set their successors with --set-flag", safety.Minor(s.Task.Image.Version), strings.Join(s.removedFlags(), ", "))
 }
 
 func refuseDuringDowngrade(_ *state, m *Member) *Decision {

@@ -9,19 +9,16 @@ import (
 	"hash/maphash"
 	"os"
 	"runtime/debug"
-	"time"
 
 	"go.etcd.io/bbolt"
 	bolterrors "go.etcd.io/bbolt/errors"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
-
-// lockTimeout is how long another process may use the file. A running etcd does so until it stops.
-const lockTimeout = 500 * time.Millisecond
 
 // FileUsage adds up the sizes of the keys in a snapshot, or in the database of a stopped member. It changes nothing. If the context ends, it returns the
 // sum up to then beside the error.
@@ -36,7 +33,7 @@ func FileUsage(ctx context.Context, path string, depth int, progress func(*model
 			u, err = nil, fmt.Errorf("%s is damaged: %v", path, r)
 		}
 	}()
-	db, err := bbolt.Open(path, 0, &bbolt.Options{ReadOnly: true, Timeout: lockTimeout})
+	db, err := backend.Open(path, backend.ReadOnly)
 	switch {
 	case errors.Is(err, bolterrors.ErrTimeout):
 		return nil, fmt.Errorf("%s is in use by a running etcd: ask that with --endpoints, or save a snapshot of it", path)

@@ -90,6 +90,9 @@ var (
 
 // command runs the step's command, follows its advice, judges its exit code, and reports whether it has succeeded.
 func (r *run) command(args ...string) bool {
+	if r.step.Expect == "rollback" {
+		defer r.judgeRollback(r.memberVolumes())
+	}
 	out := r.follow(slices.Concat(args, r.step.Args, []string{"--yes", patiently}), 2)
 	r.judgeExit(out)
 	r.damaged = r.damaged && out.code != succeeded

@@ -71,12 +71,36 @@ func (r *run) judgeExit(out output) {
 		if out.code != refused {
 			r.fault(WrongResult, "exit code %d instead of a refusal: %s", out.code, out.lastLine())
 		}
+	case r.step.Expect == "rollback":
+		if out.code != failed {
+			r.fault(WrongResult, "exit code %d instead of a failure: %s", out.code, out.lastLine())
+		}
 	case out.code == refused && r.Members == 2 && strings.Contains(out.stdout+out.stderr, "2 members"): // either stop would cost the quorum
 	case excused && out.code == unfinished && r.step.Do == "campaign": // it has postponed the cluster
 	case out.code == succeeded, excused && (out.code == refused || out.code == failed):
 	default:
 		r.fault(WrongResult, "exit code %d: %s", out.code, out.lastLine())
 	}
+}
+
+// judgeRollback demands that the task says that it was aborted, and that each member has the volume that it had.
+func (r *run) judgeRollback(volumes []string) {
+	tasks, err := r.tasks(r.ctx)
+	if !slices.ContainsFunc(tasks, func(t task) bool { return t.Status.Reason == "Aborted" }) {
+		r.fault(WrongResult, "the tasks are %v (%v), want one with the reason Aborted", tasks, err)
+	}
+	if now := r.memberVolumes(); !slices.Equal(now, volumes) {
+		r.fault(WrongResult, "the members are on the volumes %v, want %v as before", now, volumes)
+	}
+}
+
+func (r *run) memberVolumes() (names []string) {
+	for i := range r.Members {
+		if claim, err := r.core.PersistentVolumeClaims(r.ns).Get(r.ctx, claimName(i), get); err == nil {
+			names = append(names, claim.Spec.VolumeName)
+		}
+	}
+	return names
 }
 
 // judgeQuorum takes a short silence for a loss only if too few pods run, because a busy machine causes such silences, too.

@@ -31,7 +31,8 @@ type Step struct {
 	Args  []string `json:"args,omitempty"`
 	Event string   `json:"event,omitempty"`
 	At    string   `json:"at,omitempty"`
-	// Expect is "success" or "refusal", at the first attempt. Without it, the command must succeed unless the scenario gives it a reason not to.
+	// Expect is "success", "refusal" or "rollback", at the first attempt.
+	// Without it, the command must succeed unless the scenario gives it a reason not to.
 	Expect string `json:"expect,omitempty"`
 }
 
@@ -122,8 +123,8 @@ func (s Step) validate(c Cluster) error {
 		return fmt.Errorf("there is no action %q; there are %v", s.Do, names(actions))
 	case !a.needs.metBy(c):
 		return fmt.Errorf("action %s does not fit the cluster", s.Do)
-	case !slices.Contains([]string{"", "success", "refusal"}, s.Expect):
-		return fmt.Errorf("expect is %q, and must be success or refusal", s.Expect)
+	case !slices.Contains([]string{"", "success", "refusal", "rollback"}, s.Expect):
+		return fmt.Errorf("expect is %q, and must be success, refusal or rollback", s.Expect)
 	case s.Event == "" && s.At == "":
 		return nil
 	case !isEvent:

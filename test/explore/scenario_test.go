@@ -28,7 +28,7 @@ func TestParseRefuses(t *testing.T) {
 		`{cluster: {members: 1, with: [x]}, steps: [{do: prune}]}`:                     "no trait",
 		`{cluster: {members: 1, with: [helm, operator]}, steps: [{do: prune}]}`:        "operator does not fit",
 		`{cluster: {members: 1}, steps: [{do: replace}]}`:                              "replace does not fit",
-		`{cluster: {members: 1}, steps: [{do: prune, expect: luck}]}`:                  "success or refusal",
+		`{cluster: {members: 1}, steps: [{do: prune, expect: luck}]}`:                  "refusal or rollback",
 		`{cluster: {members: 1}, steps: [{do: roll-class, event: abort, at: before}]}`: "can be at",
 	} {
 		if _, err := parse([]byte(text)); err == nil || !strings.Contains(err.Error(), want) {

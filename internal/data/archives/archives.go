@@ -38,7 +38,7 @@ func Deletable(a model.Archive) error {
 		return failure.Refusef("%s is not deleted: only its task names it, and you may not read it. PersistentVolumes belong to no namespace: have an administrator "+
 			"run '%s'", a.Name, advice.Plugin("archive prune", a.Cluster.Name).In(a.Cluster.Namespace).With("--older-than AGE"))
 	case a.State != model.ArchiveKept && a.State != model.ArchiveFailed && a.State != model.ArchiveUnknown:
-		return failure.Refusef("%s is not deleted: its state is %s%s", a.Name, a.State, prefixed(": ", a.Message))
+		return failure.Refusef("%s is not deleted: its state is %s%s", a.Name, a.State, advice.Prefixed(": ", a.Message))
 	case a.NeededBy != "":
 		return failure.Refusef("%s is not deleted: task %s is not finished and names it; see '%s'",
 			a.Name, a.NeededBy, advice.Plugin("rollout status").ForTask(a.Cluster.Namespace, a.NeededBy))
@@ -54,13 +54,6 @@ func Deletable(a model.Archive) error {
 	return nil
 }
 
-func prefixed(prefix, text string) string {
-	if text == "" {
-		return ""
-	}
-	return prefix + text
-}
-
 func resource(client dynamic.Interface, a model.Archive) dynamic.ResourceInterface {
 	if a.Snapshot {
 		return client.Resource(snapshotResource).Namespace(a.Cluster.Namespace)
@@ -74,7 +67,7 @@ func Verifiable(a model.Archive) error {
 	case a.Snapshot:
 		return failure.Refusef("%s is a VolumeSnapshot: create a claim from it, and start an etcd on that", a.Name)
 	case a.State != model.ArchiveKept:
-		return failure.Refusef("%s can't be read: its state is %s%s", a.Name, a.State, prefixed(": ", a.Message))
+		return failure.Refusef("%s can't be read: its state is %s%s", a.Name, a.State, advice.Prefixed(": ", a.Message))
 	}
 	return nil
 }

@@ -12,6 +12,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -61,7 +62,7 @@ func alarmsOf(tx *bbolt.Tx) (all []alarm, err error) {
 // disarmOthers deletes the alarms CORRUPT of members whose data this is not. etcdutl keeps them, and the new cluster would refuse writes because of data
 // that it does not have.
 func disarmOthers(from Database) error {
-	err := update(from.File, func(tx *bbolt.Tx) error {
+	err := backend.Update(from.File, backend.Synced, func(tx *bbolt.Tx) error {
 		all, err := alarmsOf(tx)
 		for _, a := range all {
 			if a.ofAnother(from) {
@@ -79,7 +80,7 @@ func disarmOthers(from Database) error {
 // keptAlarms names the alarms that disarmOthers leaves. The members' names are gone after the restore.
 func keptAlarms(from Database) (string, error) {
 	var names []string
-	err := view(from.File, func(tx *bbolt.Tx) error {
+	err := backend.View(from.File, func(tx *bbolt.Tx) error {
 		all, err := alarmsOf(tx)
 		for _, a := range all {
 			name := a.kind.String()
@@ -93,7 +94,7 @@ func keptAlarms(from Database) (string, error) {
 		return err
 	})
 	if err != nil {
-		return "", fmt.Errorf("reading the alarms in %s: %w", from.File, err)
+		return "", fmt.Errorf("looking for alarms: %w", err)
 	}
 	return strings.Join(names, ","), nil
 }

@@ -17,6 +17,7 @@ import (
 	"go.uber.org/zap"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -125,7 +126,7 @@ func checkUnused(root string, p datadir.Paths) error {
 
 // isEmptyDatabase reports whether a database has no bucket. etcd creates some as soon as it starts.
 func isEmptyDatabase(file string) (empty bool) {
-	err := view(file, func(tx *bbolt.Tx) error {
+	err := backend.View(file, func(tx *bbolt.Tx) error {
 		first, _ := tx.Cursor().First()
 		empty = first == nil
 		return nil

@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 )
 
@@ -40,7 +41,7 @@ func (p *Pod) addURLs(file string) error {
 
 // membersOf reads the membership of a database.
 func membersOf(file string) (all []restore.Peer, err error) {
-	err = view(file, func(tx *bbolt.Tx) error {
+	err = backend.View(file, func(tx *bbolt.Tx) error {
 		bucket := tx.Bucket([]byte("members"))
 		if bucket == nil {
 			return nil

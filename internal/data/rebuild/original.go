@@ -8,6 +8,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -26,7 +27,7 @@ func originalOf(file string) (o restore.Original, err error) {
 		o.Revision = max(o.Revision, int64(binary.BigEndian.Uint64(compacted)))
 	}
 	var ids []etcd.ID
-	err = view(file, func(tx *bbolt.Tx) error {
+	err = backend.View(file, func(tx *bbolt.Tx) error {
 		for _, name := range []string{"members", "members_removed"} {
 			bucket := tx.Bucket([]byte(name))
 			if bucket == nil {
@@ -48,7 +49,7 @@ func originalOf(file string) (o restore.Original, err error) {
 		return nil
 	})
 	if err != nil {
-		return o, fmt.Errorf("reading the members in %s: %w", file, err)
+		return o, fmt.Errorf("listing the members: %w", err)
 	}
 	o.IDs = strings.Join(knownIDs(nil, ids), " ")
 	return o, nil

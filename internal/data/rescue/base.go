@@ -17,6 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/boltfile"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapfile"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -80,7 +81,7 @@ func (b *Base) Differs() string { return b.fit.differs }
 func (b *Base) flawless() bool { return b.State == Sound && b.fit.differs == "" && len(b.losses) == 0 }
 
 // version is the minor version that the members had agreed on. Empty: none yet.
-func (b *Base) version() string { return minor(string(b.Buckets[bucketCluster][keyVersion])) }
+func (b *Base) version() string { return safety.Minor(string(b.Buckets[bucketCluster][keyVersion])) }
 
 func (b *Base) corrupt(detail string) error {
 	return &datadir.CorruptError{Part: datadir.PartDatabase, Path: b.Path, Detail: detail}

@@ -3,12 +3,9 @@ package rescue
 import (
 	"encoding/binary"
 	"errors"
-	"fmt"
 	"slices"
-	"time"
 
 	"go.etcd.io/bbolt"
-	"golang.org/x/mod/semver"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 )
@@ -24,33 +21,6 @@ const (
 	keyAuth         = "authEnabled"
 	keyAuthRevision = "authRevision"
 )
-
-// openDatabase opens one whose pages were checked, unless only its lock is wanted: bbolt trusts them. A copy is synced when it is complete.
-func openDatabase(path string, readOnly bool) (*bbolt.DB, error) {
-	return bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: readOnly, Timeout: time.Second, NoFreelistSync: true, NoSync: true, NoGrowSync: true})
-}
-
-func view(path string, read func(*bbolt.Tx) error) error {
-	db, err := openDatabase(path, true)
-	if err == nil {
-		err = errors.Join(db.View(read), db.Close())
-	}
-	if err != nil {
-		return fmt.Errorf("reading %s: %w", path, err)
-	}
-	return nil
-}
-
-func update(path string, change func(*bbolt.Tx) error) error {
-	db, err := openDatabase(path, false)
-	if err == nil {
-		err = errors.Join(db.Update(change), db.Close())
-	}
-	if err != nil {
-		return fmt.Errorf("changing the copy %s: %w", path, err)
-	}
-	return nil
-}
 
 // get returns a copy of a value. Nil: there is none.
 func get(tx *bbolt.Tx, bucket, key string) []byte {
@@ -82,12 +52,4 @@ func applied(tx *bbolt.Tx) uint64 {
 
 func setApplied(tx *bbolt.Tx, index, term uint64) error {
 	return errors.Join(put(tx, backend.BucketMeta, backend.MetaIndex, binary.BigEndian.AppendUint64(nil, index)), put(tx, backend.BucketMeta, backend.MetaTerm, binary.BigEndian.AppendUint64(nil, term)))
-}
-
-// minor is MAJOR.MINOR of a version. Empty: it is none.
-func minor(version string) string {
-	if v := semver.MajorMinor("v" + version); v != "" {
-		return v[1:]
-	}
-	return ""
 }

@@ -150,7 +150,7 @@ func exists(path string) bool {
 func (d *Data) examine(ctx context.Context, s Source) (err error) {
 	own := filepath.Join(d.Member, "snap", "db")
 	// A kubelet starts a crashing etcd again and again. bbolt's lock keeps that from writing, and other errors are found below.
-	if d.held, err = openDatabase(own, true); errors.Is(err, bolterrors.ErrTimeout) {
+	if d.held, err = backend.Open(own, backend.ReadOnly); errors.Is(err, bolterrors.ErrTimeout) {
 		return datadir.ErrLocked
 	}
 	d.Bases = []*Base{{Kind: Database, Path: own}}

@@ -21,6 +21,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
@@ -71,7 +72,7 @@ func (r *Replay) Run(ctx context.Context) (string, error) {
 		if err := r.copyDatabase(copying, file); err != nil {
 			return err
 		}
-		return update(file, func(tx *bbolt.Tx) error { return errors.Join(old.read(tx), clearMembers(tx), setApplied(tx, 0, 0)) })
+		return backend.Update(file, backend.Unsynced, func(tx *bbolt.Tx) error { return errors.Join(old.read(tx), clearMembers(tx), setApplied(tx, 0, 0)) })
 	})
 	if err := copies.Wait(); err != nil {
 		return "", err
@@ -83,7 +84,7 @@ func (r *Replay) Run(ctx context.Context) (string, error) {
 	for _, e := range log.ofMembers {
 		old.apply(e)
 	}
-	err = update(file, func(tx *bbolt.Tx) error {
+	err = backend.Update(file, backend.Unsynced, func(tx *bbolt.Tx) error {
 		if has := applied(tx); has+1 < log.last { // the removal itself does not matter
 			return fmt.Errorf("etcd has ended after %d of %d entries: %s", has, log.last, said)
 		}
@@ -103,7 +104,7 @@ func (r *Replay) copyDatabase(ctx context.Context, to string) error {
 		return nil
 	}
 	if b := r.recovered; b != nil {
-		db, err := openDatabase(to, false)
+		db, err := backend.Open(to, backend.Unsynced)
 		if err == nil {
 			err = errors.Join(b.Write(ctx, b.file, db), db.Close())
 		}
@@ -116,7 +117,7 @@ func (r *Replay) copyDatabase(ctx context.Context, to string) error {
 		return os.Rename(r.Database, to)
 	}
 	var size int64
-	err := view(r.Database, func(tx *bbolt.Tx) error {
+	err := backend.View(r.Database, func(tx *bbolt.Tx) error {
 		if size = tx.Size(); applied(tx) != r.After {
 			return errors.New("it has changed since it was checked: stop etcd")
 		}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 )
 
 // requests is an index of what the log's entries ask for. Whether a request has succeeded is not in the log. Lists of entries are in rising order.
@@ -91,7 +92,7 @@ func readRequests(ctx context.Context, log *raftlog.Log) (*requests, error) {
 		} else if e.GetType() == raftpb.EntryNormal {
 			q.v2Keys = q.v2Keys || raftlog.WritesV2Key(e.GetData())
 			if path, value := raftlog.V2Write(e.GetData()); path == "/0/version" {
-				q.versions = append(q.versions, versionChange{e.GetIndex(), minor(value)})
+				q.versions = append(q.versions, versionChange{e.GetIndex(), safety.Minor(value)})
 			}
 		}
 		return nil
@@ -171,7 +172,7 @@ func (q *requests) note(index uint64, r *pb.InternalRaftRequest) {
 	q.noteLease(index, r)
 	q.noteSettings(index, r)
 	if v := r.GetClusterVersionSet(); v != nil {
-		q.versions = append(q.versions, versionChange{index, minor(v.GetVer())})
+		q.versions = append(q.versions, versionChange{index, safety.Minor(v.GetVer())})
 	}
 }
 

@@ -15,8 +15,10 @@ import (
 	"go.etcd.io/bbolt"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 )
 
@@ -57,7 +59,7 @@ func (p *Plan) CheckEtcd(ctx context.Context, program string) error {
 	switch {
 	case !isEtcd:
 		return fmt.Errorf("%s is not etcd: name %s with --etcd", program, wanted)
-	case p.Version != "" && minor(version) != p.Applier():
+	case p.Version != "" && safety.Minor(version) != p.Applier():
 		return failure.Refusef("%s is etcd %s, and the data is of etcd %s: name %s with --etcd. %s", program, version, p.Version, wanted, WhereIsEtcd)
 	}
 	return nil
@@ -128,7 +130,7 @@ func (p *Plan) Save(ctx context.Context, etcd, file string) (*Saved, error) {
 // seal checks a database, and makes a snapshot of it: its pages, and their checksum.
 func seal(ctx context.Context, database string) (*Saved, error) {
 	s, sum := &Saved{}, sha256.New()
-	if err := view(database, func(tx *bbolt.Tx) error { s.Size = tx.Size(); return nil }); err != nil {
+	if err := backend.View(database, func(tx *bbolt.Tx) error { s.Size = tx.Size(); return nil }); err != nil {
 		return nil, err
 	}
 	f, err := os.OpenFile(database, os.O_RDWR, 0)

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 )
 
 const (
@@ -96,7 +98,7 @@ func (c *Copier) CheckInUse(ctx context.Context, request func() string) error {
 			return fmt.Errorf("%w. They have a database, but no etcd has locked it within %s: if the member was down, run the command again; "+
 				"if pods can't see each other's locks there, annotate the StatefulSet with etcdmember.github.io/etcd-flags=--data-dir=DIR", errNoData, lockedWithin)
 		}
-		if !sleep(ctx, retryInterval) {
+		if !sleep.For(ctx, retryInterval) {
 			return ctx.Err()
 		}
 	}

@@ -3,6 +3,8 @@ package volumecopy
 import (
 	"context"
 	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 )
 
 const (
@@ -75,7 +77,7 @@ func (p *pacer) pause(ctx context.Context, w work) {
 	share := perSecond(p.rate).timeFor(max(w.written, w.read/cacheRateFactor, w.disk.bytes*diskRateDivisor))
 	p.owed += max(share-now.Sub(p.resumed), idlePerDiskRead*w.disk.took)
 	if p.owed > 0 {
-		sleep(ctx, p.owed)
+		sleep.For(ctx, p.owed)
 	}
 	p.resumed = time.Now()
 	slept := p.resumed.Sub(now)

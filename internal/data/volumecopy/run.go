@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -49,7 +50,7 @@ func (c *Copier) Run(ctx context.Context, o Options) (model.CopyResult, error) {
 	defer background.Wait()
 	defer cancel()
 	background.Go(func() {
-		for sleep(ctx, reportInterval) {
+		for sleep.For(ctx, reportInterval) {
 			r.update(func(*model.CopyProgress) {})
 		}
 	})
@@ -70,7 +71,7 @@ func (c *Copier) Run(ctx context.Context, o Options) (model.CopyResult, error) {
 			return result, err
 		}
 		r.update(func(p *model.CopyProgress) { p.Refused = err.Error() })
-		sleep(ctx, retryInterval)
+		sleep.For(ctx, retryInterval)
 	}
 	return model.CopyResult{}, ctx.Err()
 }
@@ -99,7 +100,7 @@ func (c *Copier) follow(ctx context.Context, o Options, r *reporter) error {
 	defer cancel()
 	background.Go(func() {
 		defer cancel()
-		for o.Request() == "" && sleep(ctx, requestInterval) {
+		for o.Request() == "" && sleep.For(ctx, requestInterval) {
 		}
 	})
 	for passes := 1; ; passes++ {
@@ -140,7 +141,7 @@ func (c *Copier) rest(ctx context.Context, r *reporter) error {
 			to.InSync, to.Refused, to.LastPassMilliseconds = true, "", max(1, expected.Milliseconds())
 		})
 		due := backlog > farBehind || (changed && !time.Now().Before(until))
-		if due || !sleep(ctx, reportInterval) {
+		if due || !sleep.For(ctx, reportInterval) {
 			return nil
 		}
 	}
@@ -162,15 +163,5 @@ func (r *reporter) update(change func(*model.CopyProgress)) {
 	if change(&now); now != r.last {
 		r.last = now
 		r.report(now)
-	}
-}
-
-// sleep reports whether the time has passed before the context ended.
-func sleep(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(d):
-		return true
 	}
 }

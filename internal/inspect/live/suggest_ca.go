@@ -45,17 +45,12 @@ func (l *Querier) findHidden(ctx context.Context, c *model.Cluster) hidden {
 	if err != nil || json.Unmarshal(raw, set) != nil {
 		return hidden{}
 	}
-	containers := set.Spec.Template.Spec.Containers
-	var plain []etcd.Container
-	for i := range containers {
-		plain = append(plain, etcd.ContainerOf(&containers[i]))
-	}
-	i := etcd.FindContainer(plain)
-	if i < 0 {
+	container := etcd.ContainerIn(&set.Spec.Template.Spec)
+	if container == nil {
 		return hidden{}
 	}
 	read := map[string]*corev1.ConfigMap{}
-	pod := podspec.Pod{Set: set, Container: &containers[i], ConfigMap: func(name string) map[string]string {
+	pod := podspec.Pod{Set: set, Container: container, ConfigMap: func(name string) map[string]string {
 		if read[name] == nil {
 			read[name] = &corev1.ConfigMap{}
 			_ = l.get(ctx, "ConfigMap", c.Key.Namespace, name, "", read[name]) // then it adds nothing

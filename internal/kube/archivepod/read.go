@@ -1,3 +1,4 @@
+// Package archivepod runs the pod that reads the data on a kept volume.
 package archivepod
 
 import (
@@ -16,11 +17,25 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
+
+// Client reads kept volumes.
+type Client struct {
+	api        *kubeclient.Clients
+	sets       *statefulset.Client
+	workers    *worker.Client
+	agentImage string
+}
+
+// New returns a Client. agentImage has the agent, for a cluster whose own pods have none.
+func New(api *kubeclient.Clients, agentImage string) *Client {
+	return &Client{api: api, sets: statefulset.New(api), workers: worker.New(api), agentImage: agentImage}
+}
 
 const (
 	// removeWithin is how long the pod, its claim and the second volume may take to go.

@@ -1,3 +1,4 @@
+// Package budgets reads the PodDisruptionBudgets of a cluster, and supplies one while a task runs.
 package budgets
 
 import (
@@ -15,9 +16,21 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
+
+// Client reads and supplies PodDisruptionBudgets.
+type Client struct {
+	api  *kubeclient.Clients
+	sets *statefulset.Client
+}
+
+// New returns a Client.
+func New(api *kubeclient.Clients) *Client {
+	return &Client{api: api, sets: statefulset.New(api)}
+}
 
 // Read finds the budgets that select the StatefulSet's present or future pods.
 func (c *Client) Read(ctx context.Context, cluster *model.Cluster, set *appsv1.StatefulSet, pods model.Fact[[]corev1.Pod]) (model.Fact[[]model.Budget], error) {

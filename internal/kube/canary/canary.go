@@ -1,3 +1,4 @@
+// Package canary proves with a test volume and a pod that new storage can be provisioned and mounted, before a member depends on it.
 package canary
 
 import (
@@ -16,10 +17,24 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
+
+// Client creates, reads and removes test volumes.
+type Client struct {
+	api     *kubeclient.Clients
+	sets    *statefulset.Client
+	volumes *volumes.Client
+	workers *worker.Client
+}
+
+// New returns a Client.
+func New(api *kubeclient.Clients) *Client {
+	return &Client{api: api, sets: statefulset.New(api), volumes: volumes.New(api), workers: worker.New(api)}
+}
 
 // ProveStorage creates the canary: claims as the task requests them, and pods that mount them, one for each zone of the members, or for their
 // nodes if the zones are unknown. Existing claims and pods stay, except for a pod that has failed before it mounted its volumes,

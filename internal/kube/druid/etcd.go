@@ -1,3 +1,5 @@
+// Package druid changes the Etcd of etcd-druid: it suspends and resumes reconciliation, and records the storage that a task has chosen.
+// Without an Etcd, that record goes on the StatefulSet.
 package druid
 
 import (
@@ -18,6 +20,17 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
+
+// Client reads and changes Etcds.
+type Client struct {
+	api  *kubeclient.Clients
+	sets *statefulset.Client
+}
+
+// New returns a Client.
+func New(api *kubeclient.Clients) *Client {
+	return &Client{api: api, sets: statefulset.New(api)}
+}
 
 var etcdResource = v1alpha1.GroupVersion.WithResource("etcds")
 

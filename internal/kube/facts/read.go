@@ -18,6 +18,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -169,7 +170,7 @@ func readTemplates(w *model.Workload, set *appsv1.StatefulSet) {
 		w.ClaimTemplates = append(w.ClaimTemplates, m)
 	}
 	spec := &set.Spec.Template.Spec
-	runs := statefulset.EtcdContainer(spec)
+	runs := etcd.ContainerIn(spec)
 	if runs != nil && runs.ReadinessProbe != nil {
 		w.ReadinessProbe, w.LearnersReady = true, passesLearners(runs.ReadinessProbe)
 	}

@@ -1,3 +1,4 @@
+// Package measure runs the pod that reports the free space on a member's volume, and whether etcd uses a database there.
 package measure
 
 import (
@@ -22,6 +23,19 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
+
+// Client starts, reads and ends measurements.
+type Client struct {
+	api        *kubeclient.Clients
+	sets       *statefulset.Client
+	workers    *worker.Client
+	agentImage string
+}
+
+// New returns a Client. agentImage has the agent, for a cluster whose own pods have none.
+func New(api *kubeclient.Clients, agentImage string) *Client {
+	return &Client{api: api, sets: statefulset.New(api), workers: worker.New(api), agentImage: agentImage}
+}
 
 const (
 	measuredDir = "/volume"

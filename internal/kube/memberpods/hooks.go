@@ -12,7 +12,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -49,7 +48,7 @@ func StopHooks(pod *corev1.Pod, set *appsv1.StatefulSet) (hooks model.StopHooks)
 	if kubeclient.PodFinished(pod) || pod.Spec.NodeName == "" {
 		return hooks // no container runs, so no hook will
 	}
-	runs, declared := statefulset.EtcdContainer(&pod.Spec), set.Annotations[v1alpha1.AnnotationHarmlessPreStop] == "true"
+	runs, declared := etcd.ContainerIn(&pod.Spec), set.Annotations[v1alpha1.AnnotationHarmlessPreStop] == "true"
 	for _, c := range slices.Concat(pod.Spec.Containers, pod.Spec.InitContainers) {
 		if c.Lifecycle == nil || c.Lifecycle.PreStop == nil {
 			continue

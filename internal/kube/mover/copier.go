@@ -16,10 +16,10 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -72,7 +72,7 @@ func (c *Client) StartCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mo
 }
 
 func etcdReady(pod *corev1.Pod) bool {
-	runs := statefulset.EtcdContainer(&pod.Spec)
+	runs := etcd.ContainerIn(&pod.Spec)
 	return runs != nil && slices.ContainsFunc(pod.Status.ContainerStatuses, func(s corev1.ContainerStatus) bool { return s.Name == runs.Name && s.Ready })
 }
 

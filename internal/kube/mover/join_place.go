@@ -10,7 +10,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
@@ -34,7 +33,7 @@ func placeLikeMember(pod *corev1.Pod, set *appsv1.StatefulSet, member string) {
 	pod.Spec.Affinity = cmp.Or(from.Affinity, &corev1.Affinity{})
 	apart := cmp.Or(pod.Spec.Affinity.PodAntiAffinity, &corev1.PodAntiAffinity{})
 	pod.Spec.Affinity.PodAntiAffinity = apart
-	required, preferred := &apart.RequiredDuringSchedulingIgnoredDuringExecution, &apart.PreferredDuringSchedulingIgnoredDuringExecution
+	preferred := &apart.PreferredDuringSchedulingIgnoredDuringExecution
 	// Without any rule the scheduler spreads only the StatefulSet's own pods.
 	keys := []string{corev1.LabelHostname, corev1.LabelTopologyZone}
 	for _, spread := range from.TopologySpreadConstraints {
@@ -47,18 +46,15 @@ func placeLikeMember(pod *corev1.Pod, set *appsv1.StatefulSet, member string) {
 		term := corev1.PodAffinityTerm{TopologyKey: key, LabelSelector: set.Spec.Selector}
 		*preferred = append(*preferred, corev1.WeightedPodAffinityTerm{Weight: 100, PodAffinityTerm: term})
 	}
-	for i := range *required {
-		(*required)[i].LabelSelector = others((*required)[i].LabelSelector)
-	}
-	for i := range *preferred {
-		(*preferred)[i].PodAffinityTerm.LabelSelector = others((*preferred)[i].PodAffinityTerm.LabelSelector)
+	for _, term := range worker.Terms(apart) {
+		term.LabelSelector = others(term.LabelSelector)
 	}
 }
 
 // spreadLikeMember adds a constraint that counts the worker in the member's place. With the members' labels it would get their clients, so all are
 // selected by name.
 func spreadLikeMember(pod *corev1.Pod, set *appsv1.StatefulSet, member string, spread corev1.TopologySpreadConstraint) {
-	if selector, err := metav1.LabelSelectorAsSelector(spread.LabelSelector); err == nil && selector.Matches(labels.Set(set.Spec.Template.Labels)) {
+	if worker.SelectsMembers(set, spread.LabelSelector) {
 		metav1.SetMetaDataLabel(&pod.ObjectMeta, appsv1.StatefulSetPodNameLabel, pod.Name)
 		names := append(slices.DeleteFunc(podNamesOf(set), func(name string) bool { return name == member }), pod.Name)
 		spread.MatchLabelKeys, spread.LabelSelector = nil, &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{

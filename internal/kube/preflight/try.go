@@ -1,3 +1,4 @@
+// Package preflight tries a task's changes as dry runs, so that a missing right or a policy refuses the task before it begins.
 package preflight
 
 import (
@@ -8,11 +9,34 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/budgets"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/memberpods"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
+
+// Client makes the dry runs.
+type Client struct {
+	budgets    *budgets.Client
+	members    *memberpods.Client
+	volumes    *volumes.Client
+	workers    *worker.Client
+	agentImage string
+}
+
+// New returns a Client. agentImage has the agent, for a cluster whose own pods have none.
+func New(api *kubeclient.Clients, agentImage string) *Client {
+	return &Client{
+		budgets:    budgets.New(api),
+		members:    memberpods.New(api),
+		volumes:    volumes.New(api),
+		workers:    worker.New(api),
+		agentImage: agentImage,
+	}
+}
 
 // Needs are the kinds of changes that a task is going to make.
 type Needs struct {

@@ -11,6 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -40,7 +41,7 @@ func ClaimTemplates(set *appsv1.StatefulSet) (used []corev1.PersistentVolumeClai
 		names = append(names, t.Name)
 	}
 	var settings podspec.Settings
-	if c := EtcdContainer(&set.Spec.Template.Spec); c != nil {
+	if c := etcd.ContainerIn(&set.Spec.Template.Spec); c != nil {
 		settings = podspec.Read(podspec.Pod{Set: set, Container: c})
 	}
 	for _, name := range settings.UsedVolumes(names) {

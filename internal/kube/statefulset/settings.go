@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -61,7 +62,7 @@ func (m *ConfigMaps) changedSince(name string, since time.Time) bool {
 
 // ReadSettings returns the settings that etcd has in each of these pods of a StatefulSet.
 func (c *Client) ReadSettings(ctx context.Context, set *appsv1.StatefulSet, pods []string) (map[string]podspec.Settings, error) {
-	runs := EtcdContainer(&set.Spec.Template.Spec)
+	runs := etcd.ContainerIn(&set.Spec.Template.Spec)
 	if runs == nil {
 		return nil, nil
 	}
@@ -121,7 +122,7 @@ func (m *ConfigMaps) Running(set *appsv1.StatefulSet, pod *corev1.Pod, changed f
 
 // DataContainer is etcd's container. If nothing identifies that, it has only the mounts of the set's claims, so that the annotation can name a directory.
 func DataContainer(set *appsv1.StatefulSet, spec *corev1.PodSpec) *corev1.Container {
-	if runs := EtcdContainer(spec); runs != nil {
+	if runs := etcd.ContainerIn(spec); runs != nil {
 		return runs
 	}
 	unnamed := &corev1.Container{Name: "etcd"}
@@ -147,7 +148,7 @@ func runningSince(pod *corev1.Pod, container string) time.Time {
 
 // InitialMembers is the number of members in etcd's --initial-cluster in the template of a StatefulSet. 0: it can't be read there.
 func InitialMembers(set *appsv1.StatefulSet) int {
-	c := EtcdContainer(&set.Spec.Template.Spec)
+	c := etcd.ContainerIn(&set.Spec.Template.Spec)
 	if c == nil {
 		return 0
 	}

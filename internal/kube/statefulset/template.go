@@ -8,25 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
-
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
-
-// EtcdContainer is the container that runs etcd; nil: it can't be identified.
-func EtcdContainer(spec *corev1.PodSpec) *corev1.Container {
-	plain := make([]etcd.Container, 0, len(spec.Containers))
-	for i := range spec.Containers {
-		plain = append(plain, PlainContainer(&spec.Containers[i]))
-	}
-	i := etcd.FindContainer(plain)
-	if i < 0 {
-		return nil
-	}
-	return &spec.Containers[i]
-}
-
-// PlainContainer is a container as package etcd reads it.
-func PlainContainer(c *corev1.Container) etcd.Container { return etcd.ContainerOf(c) }
 
 // RunsAgent reports whether the container runs etcd as a child of the agent.
 func RunsAgent(c *corev1.Container) bool {

@@ -27,7 +27,7 @@ var upgradedFields = []string{"image", "command", "args", "env"}
 // container is etcd's container in the pod template, and its place. It is an error if it can't be identified.
 func (m *Manifest) container() (map[string]any, int, error) {
 	all, _, err := unstructured.NestedSlice(m.Object.Object, "spec", "template", "spec", "containers")
-	runs := EtcdContainer(&m.Set.Spec.Template.Spec)
+	runs := etcd.ContainerIn(&m.Set.Spec.Template.Spec)
 	if err != nil || runs == nil {
 		return nil, 0, errors.Join(errors.New("it is unknown which container runs etcd: name it etcd"), err)
 	}
@@ -170,9 +170,9 @@ func templateWith(m *Manifest, container map[string]any, at int) map[string]any 
 
 // readFlags reads which flags etcd has after the upgrade, and where it may have others.
 func readFlags(t *model.Template, set *Manifest, requested map[string]any) {
-	now := EtcdContainer(&set.Set.Spec.Template.Spec)
-	t.SnapshotCount = PlainContainer(now).FlagAnywhere("snapshot-count")
-	next := PlainContainer(now)
+	now := etcd.ContainerIn(&set.Set.Spec.Template.Spec)
+	t.SnapshotCount = etcd.ContainerOf(now).FlagAnywhere("snapshot-count")
+	next := etcd.ContainerOf(now)
 	next.Command, _, _ = unstructured.NestedStringSlice(requested, "command")
 	next.Args, _, _ = unstructured.NestedStringSlice(requested, "args")
 	next.Env = nil

@@ -15,6 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -46,7 +47,7 @@ type Builder struct {
 
 // NewBuilder returns a Builder for the members' pod template.
 func NewBuilder(members *corev1.PodTemplateSpec) (Builder, error) {
-	runs := statefulset.EtcdContainer(&members.Spec)
+	runs := etcd.ContainerIn(&members.Spec)
 	if runs == nil {
 		return Builder{}, errors.New("none of the pod's containers can be identified as etcd")
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -44,7 +45,7 @@ var restoreFlags = []string{
 
 // backupSidecar is the container that makes the backups; nil: there is none, or it has no store.
 func backupSidecar(spec *corev1.PodSpec) *corev1.Container {
-	i := slices.IndexFunc(spec.Containers, func(c corev1.Container) bool { return statefulset.PlainContainer(&c).Flag("storage-provider") != "" })
+	i := slices.IndexFunc(spec.Containers, func(c corev1.Container) bool { return etcd.ContainerOf(&c).Flag("storage-provider") != "" })
 	if i < 0 {
 		return nil
 	}
@@ -62,7 +63,7 @@ func storeOf(set *appsv1.StatefulSet) string {
 	if sidecar == nil {
 		return ""
 	}
-	flag := statefulset.PlainContainer(sidecar).Flag
+	flag := etcd.ContainerOf(sidecar).Flag
 	container := flag("store-container")
 	for _, v := range sidecar.Env {
 		if v.Name == "STORAGE_CONTAINER" {
@@ -160,7 +161,7 @@ func readingSidecar(from *corev1.Container, peer restore.Peer) corev1.Container 
 	program := words[:max(slices.Index(words, sidecarServes), 0)]
 	args := []string{sidecarRestores}
 	for _, name := range restoreFlags {
-		if value := statefulset.PlainContainer(from).Flag(name); value != "" {
+		if value := etcd.ContainerOf(from).Flag(name); value != "" {
 			args = append(args, "--"+name+"="+value)
 		}
 	}

@@ -6,8 +6,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -25,12 +25,6 @@ func (r *objects) inPlaceOfMembers(role string) *metav1.LabelSelector {
 	}}
 }
 
-// selectsMembers reports whether a rule of placement is about the members themselves, and not about other pods.
-func (r *objects) selectsMembers(s *metav1.LabelSelector) bool {
-	selector, err := metav1.LabelSelectorAsSelector(s)
-	return err == nil && selector.Matches(labels.Set(r.set.Set.Spec.Template.Labels))
-}
-
 // affinity schedules a pod of that role where the members may run: on the same nodes, and as far apart.
 func (r *objects) affinity(role string) *corev1.Affinity {
 	from := r.set.Set.Spec.Template.Spec.Affinity.DeepCopy()
@@ -38,19 +32,10 @@ func (r *objects) affinity(role string) *corev1.Affinity {
 		return nil
 	}
 	from.PodAffinity = nil
-	if from.PodAntiAffinity == nil {
-		return from
-	}
-	replace := func(term *corev1.PodAffinityTerm) {
-		if r.selectsMembers(term.LabelSelector) {
+	for _, term := range worker.Terms(from.PodAntiAffinity) {
+		if worker.SelectsMembers(&r.set.Set, term.LabelSelector) {
 			term.LabelSelector, term.MatchLabelKeys, term.MismatchLabelKeys = r.inPlaceOfMembers(role), nil, nil
 		}
-	}
-	for i := range from.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution {
-		replace(&from.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution[i])
-	}
-	for i := range from.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution {
-		replace(&from.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution[i].PodAffinityTerm)
 	}
 	return from
 }
@@ -59,7 +44,7 @@ func (r *objects) affinity(role string) *corev1.Affinity {
 func (r *objects) spread(role string) []corev1.TopologySpreadConstraint {
 	all := slices.Clone(r.set.Set.Spec.Template.Spec.TopologySpreadConstraints)
 	for i := range all {
-		if r.selectsMembers(all[i].LabelSelector) {
+		if worker.SelectsMembers(&r.set.Set, all[i].LabelSelector) {
 			all[i].LabelSelector, all[i].MatchLabelKeys = r.inPlaceOfMembers(role), nil
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -61,16 +62,11 @@ type Campaign struct {
 // New returns the campaign of a valid plan. sites has each of its Contexts.
 func New(plan *document.CampaignPlan, sites map[string]Site) *Campaign {
 	window, _ := ParseWindow(plan.Limits.Window)
-	return &Campaign{progress: progress{plan: plan, window: window, turns: map[document.FleetCluster]turn{}}, sites: sites, sleep: sleep}
-}
-
-func sleep(ctx context.Context, d time.Duration) error {
-	select {
-	case <-ctx.Done():
+	wait := func(ctx context.Context, d time.Duration) error {
+		sleep.For(ctx, d)
 		return ctx.Err()
-	case <-time.After(d):
-		return nil
 	}
+	return &Campaign{progress: progress{plan: plan, window: window, turns: map[document.FleetCluster]turn{}}, sites: sites, sleep: wait}
 }
 
 // now is the clock of the first context. The lock uses that of its own.

@@ -1,0 +1,137 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/spf13/pflag"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
+)
+
+// readOptions select the clusters to read and their source. All commands that show clusters share them.
+type readOptions struct {
+	*Factory
+	readFlags
+	readNeeds
+	readResults
+
+	live     liveOptions
+	clusters []clusterArg
+	// candidates maps an argument to the StatefulSets that it may name. They count as clusters only if nothing else has that name.
+	candidates map[string][]string
+	flags      *pflag.FlagSet
+	selector   labels.Selector
+	namespace  string
+	now        time.Time
+	server     *source.Server
+}
+
+// readFlags are what the user has asked for.
+type readFlags struct {
+	AllNamespaces bool
+	Selector      string
+	Files         []string
+	At            string
+	ChunkSize     int64
+}
+
+// readNeeds are what a command sets before it reads.
+type readNeeds struct {
+	// allPods reads pods, claims and volumes also for members that publish their status.
+	allPods bool
+	// withController also reads the Deployment of the installed controller.
+	withController bool
+	// withNode adds to the answers at --endpoints the logs of -f, and what this machine shows of its member.
+	withNode bool
+	// hibernated finds the members of a cluster that is scaled to zero by their claims.
+	hibernated bool
+	// withLogs requests the logs of members, for commands that show findings. failingOnly leaves out those of ready pods.
+	withLogs, failingOnly bool
+	// check returns an error if the command can't work on a cluster, whose members are then not asked. It may be nil.
+	check func(*model.Cluster) error
+	// drain is the node whose drain is judged. Empty: none is.
+	drain string
+	// sink is given each object that is read. It may be nil.
+	sink source.ObjectSink
+	// deferWarnings leaves it to the caller to print the warnings.
+	deferWarnings bool
+}
+
+func newReadOptions(f *Factory) readOptions {
+	return readOptions{Factory: f, readFlags: readFlags{ChunkSize: 500}}
+}
+
+func (o *readOptions) addFlags(fs *pflag.FlagSet) {
+	o.flags = fs
+	fs.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "read all namespaces, and ignore --namespace")
+	fs.StringVarP(&o.Selector, "selector", "l", "", "show only members with these labels; the verdict still considers all members")
+	fs.StringSliceVarP(&o.Files, "filename", "f",
+		nil, "read objects, logs or a report from files, directories, archives, or '-' for standard input, without a connection to a cluster")
+	fs.StringVar(&o.At, "now", "", "with -f, the time for which ages are calculated (RFC 3339); default: the newest time in the files")
+	fs.Int64Var(&o.ChunkSize, "chunk-size", o.ChunkSize, "number of objects to read per request; 0 reads all at once")
+}
+
+func (o *readOptions) complete(args []string) error {
+	o.clusters = nil
+	for _, a := range args {
+		kind, name, err := parseClusterArg(a)
+		if err != nil {
+			return err
+		}
+		o.clusters = append(o.clusters, clusterArg{kind, name})
+		o.addCandidates(a, false, true)
+	}
+	var err error
+	if o.selector, err = labels.Parse(o.Selector); err != nil {
+		return fmt.Errorf("invalid --selector %q: %w", o.Selector, err)
+	}
+	// An unset variable in a script must not make the command read a live cluster instead of files.
+	if o.flags.Changed("filename") && (len(o.Files) == 0 || slices.Contains(o.Files, "")) {
+		return fmt.Errorf("--filename is empty")
+	}
+	if o.ChunkSize < 0 {
+		return fmt.Errorf("--chunk-size must not be negative: %d", o.ChunkSize)
+	}
+	if o.flags.Changed("endpoints") {
+		return o.completeEndpoints()
+	}
+	if err := o.completeLive(); err != nil {
+		return err
+	}
+	if o.flags.Changed("now") && o.At == "" {
+		return errors.New("--now is empty: use a time like 2026-12-01T15:04:05Z")
+	}
+	if o.At != "" {
+		if len(o.Files) == 0 {
+			return fmt.Errorf("--now works only with -f")
+		}
+		if o.now, err = time.Parse(time.RFC3339, o.At); err != nil {
+			return fmt.Errorf("invalid --now %q: use a time like 2026-12-01T15:04:05Z", o.At)
+		}
+	}
+	if len(o.Files) > 0 {
+		if *o.Config.Namespace != "" && !o.AllNamespaces {
+			o.namespace = *o.Config.Namespace
+		}
+		return nil
+	}
+	if !o.AllNamespaces {
+		if o.namespace, err = o.Namespace(); err != nil {
+			return err
+		}
+	}
+	cfg, err := o.RESTConfig()
+	if err != nil {
+		return err
+	}
+	if o.server, err = source.NewServer(cfg); err != nil {
+		return err
+	}
+	o.server.ChunkSize = o.ChunkSize
+	return nil
+}
