@@ -7,10 +7,8 @@ spec:
   clusterRef:
     kind: StatefulSet
     name: main
-  baseline: {revision: 98765, voters: [{name: main-0, version: 3.6.5}]}
   members:
   - name: main-0
-    comparison: {comparedAt: "2026-12-01T10:00:00Z", revision: 98765, majority: [main-1, main-2], differing: [main-0]}
     uid: 0d3b0a5c-6a57-4f9b-8f3a-3f6e6a3f9f10
   notAfter: "2026-12-02T00:00:00Z"
   config:
@@ -39,8 +37,10 @@ status:
   startedAt: "2026-12-01T00:00:00Z"
   finishedAt: "2026-12-01T00:10:00Z"
   clusterID: cdf818194e3a8c32
+  baseline: {revision: 98765, voters: [{name: main-0, version: 3.6.5}]}
   members:
   - name: main-0
+    comparison: {comparedAt: "2026-12-01T10:00:00Z", revision: 98765, majority: [main-1, main-2], differing: [main-0]}
     phase: InProgress
     oldID: 8211f1d0f64f3269
     newID: 9b07d41409fb93
