@@ -1,4 +1,4 @@
-// Package bench measures the budgets of the plugin, each against its rival in the same run.
+// Package bench measures the targets of the plugin, each against its rival in the same run.
 package bench
 
 import (

@@ -24,7 +24,7 @@ const (
 )
 
 // BenchmarkControllerIdle is what the controller costs that keeps 10,000 members to which nothing happens but that their agents
-// renew their heartbeats. Budget: its memory grows with the number of members alone, and no object is listed again.
+// renew their heartbeats. Target: its memory grows with the number of members alone, and no object is listed again.
 func BenchmarkControllerIdle(b *testing.B) {
 	dir := b.TempDir()
 	plugin := build(b, "../..", "./cmd/kubectl-etcdmember", filepath.Join(dir, "kubectl-etcdmember"))

@@ -31,7 +31,7 @@ func withController(b *testing.B, l *lab.Lab) (namespace, dir string, plugin fun
 	}
 }
 
-// BenchmarkCopyRoll renews the volumes of three members of the stand-in for etcd-druid by copy, against the same by rejoin, without soak. Budget: 0.5 times.
+// BenchmarkCopyRoll renews the volumes of three members of the stand-in for etcd-druid by copy, against the same by rejoin, without soak. Target: 0.5 times.
 func BenchmarkCopyRoll(b *testing.B) {
 	l := lab.Get(b)
 	namespace, _, plugin := withController(b, l)

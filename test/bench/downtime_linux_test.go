@@ -26,7 +26,7 @@ const (
 
 var announcement = regexp.MustCompile(`down for about ([0-9][0-9.hm]*[hms])`)
 
-// BenchmarkCopyDowntime copies the volume of a single member on a slow disk, once per iteration, and reports the median and the worst. Budgets: it is
+// BenchmarkCopyDowntime copies the volume of a single member on a slow disk, once per iteration, and reports the median and the worst. Targets: it is
 // down for 1.5 times as long as when its pod is deleted; the announcement is right within a factor of 1.5; the first pass at most doubles the 99th
 // percentile of writes.
 func BenchmarkCopyDowntime(b *testing.B) {

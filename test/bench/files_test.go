@@ -16,7 +16,7 @@ import (
 // captured has two healthy clusters of a real etcd-druid, in namespace capturedIn.
 const captured, capturedIn = "../../pkg/cli/testdata/druid/01-healthy-3/objects.yaml", "shoot--lab--a"
 
-// BenchmarkFiles is 'status -f' of one List. Budget: 300 MiB for 58 MB that are all about etcd.
+// BenchmarkFiles is 'status -f' of one List. Target: 300 MiB for 58 MB that are all about etcd.
 func BenchmarkFiles(b *testing.B) {
 	dir := b.TempDir()
 	plugin, measure := build(b, "../..", "./cmd/kubectl-etcdmember", filepath.Join(dir, "kubectl-etcdmember")), here(b, dir)

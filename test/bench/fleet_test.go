@@ -23,7 +23,7 @@ import (
 // BenchmarkFleet has a real API server with simulated clusters, two in a namespace: a StatefulSet with three bound claims each. No pod runs, so
 // they are hibernated, and a plan asks no member.
 //
-// Budgets: 'clusters -A' takes 1.0 of the time of 'kubectl get' of the kinds that it reads; the time to plan grows no faster than the count; a
+// Targets: 'clusters -A' takes 1.0 of the time of 'kubectl get' of the kinds that it reads; the time to plan grows no faster than the count; a
 // task that waits costs one request a second.
 func BenchmarkFleet(b *testing.B) {
 	dir := b.TempDir()

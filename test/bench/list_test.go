@@ -33,7 +33,7 @@ var (
 )
 
 // BenchmarkStatusAll is 'status -A' over 10,000 members that publish, against 'kubectl get' of their EtcdMembers from the
-// same server: budget 1.0 of its time and of its memory.
+// same server: target 1.0 of its time and of its memory.
 func BenchmarkStatusAll(b *testing.B) {
 	dir := b.TempDir()
 	plugin, kubectl := buildBoth(b, dir)

@@ -19,19 +19,19 @@ import (
 const settled = time.Minute
 
 // BenchmarkStatusLive asks three members through the API server, against what people do without the plugin, which is etcdctl in
-// a member's pod: budget 0.5 of its time. The memory of etcdctl itself, which is the pod's, is not in the rival's.
+// a member's pod: target 0.5 of its time. The memory of etcdctl itself, which is the pod's, is not in the rival's.
 func BenchmarkStatusLive(b *testing.B) {
 	c := startLive(b, b.TempDir())
 	compare(b, c.measure, c.plugin(""), c.rival(""), func() {})
 }
 
-// BenchmarkStatusLiveFrozen is the same with a member whose process is stopped: budget 1.1 of the time that one member has.
+// BenchmarkStatusLiveFrozen is the same with a member whose process is stopped: target 1.1 of the time that one member has.
 func BenchmarkStatusLiveFrozen(b *testing.B) {
 	c := startLive(b, b.TempDir())
 	c.compareWithout(b, func(pod string) { c.lab.Freeze(b, c.Namespace, pod, lab.EtcdContainer) })
 }
 
-// BenchmarkStatusLiveBlackHole is the same with a member all of whose packets are dropped, with the same budget.
+// BenchmarkStatusLiveBlackHole is the same with a member all of whose packets are dropped, with the same target.
 func BenchmarkStatusLiveBlackHole(b *testing.B) {
 	c := startLive(b, b.TempDir())
 	c.compareWithout(b, func(pod string) { c.lab.BlackHole(b, c.Namespace, pod) })

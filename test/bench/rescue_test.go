@@ -16,7 +16,7 @@ import (
 
 // BenchmarkRescue rescues a member of 2 GiB whose database lacks the log's last 32 MiB, against 'etcdutl snapshot restore' of its snapshot. First that
 // database is the member's own, then its last commit is damaged, then it is destroyed and the snapshot is the base.
-// Budget: 3 times as long as etcdutl takes.
+// Target: 3 times as long as etcdutl takes.
 func BenchmarkRescue(b *testing.B) {
 	dir := b.TempDir()
 	plugin := build(b, ".", "github.com/etcdmember/kubectl-etcdmember/cmd/kubectl-etcdmember", filepath.Join(dir, "kubectl-etcdmember"))

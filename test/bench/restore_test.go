@@ -25,7 +25,7 @@ import (
 const restoredMiB = 2048
 
 // BenchmarkRestore restores a cluster of which two of three members are corrupt. Its rivals have a snapshot at hand: a script that restores all members in
-// place, and 'etcdutl snapshot restore' of one. Budgets for the first write: 1.5 times the script, and with 2 GiB 5 times etcdutl.
+// place, and 'etcdutl snapshot restore' of one. Targets for the first write: 1.5 times the script, and with 2 GiB 5 times etcdutl.
 func BenchmarkRestore(b *testing.B) {
 	for _, mib := range []int{20, restoredMiB} {
 		b.Run(fmt.Sprint(mib, "MiB"), func(b *testing.B) { benchmarkRestore(b, mib) })

@@ -21,7 +21,7 @@ import (
 )
 
 // BenchmarkSnapshotToS3 saves a snapshot in SeaweedFS, checked and read back, against 'etcdctl snapshot save' and 'rclone copyto', which do neither.
-// Budget: 1.5 times as long, and the same memory at both sizes.
+// Target: 1.5 times as long, and the same memory at both sizes.
 func BenchmarkSnapshotToS3(b *testing.B) {
 	dir := b.TempDir()
 	plugin, rclone := build(b, "../..", "./cmd/kubectl-etcdmember", filepath.Join(dir, "kubectl-etcdmember")), s3server.Conda(b, "rclone", "rclone")
