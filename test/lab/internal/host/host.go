@@ -24,7 +24,7 @@ const OwnCluster = `To use a cluster of your own instead, name its context and l
   export ETCDMEMBER_TEST_CONTEXT=kind-kind
   go run ./test/lab/cmd/lab images save /tmp/images && for f in /tmp/images/*.tar; do kind load image-archive $f; done`
 
-// needed maps each command that the lab runs to the Debian package that has it. The CNI plugins are not in PATH, so
+// needed maps each command that the lab or a test runs to the Debian package that has it. The CNI plugins are not in PATH, so
 // they are given by their full path.
 var needed = map[string]string{
 	"containerd":               "containerd",
@@ -43,6 +43,8 @@ var needed = map[string]string{
 	"mount":                    "mount",
 	"losetup":                  "mount",
 	"nsenter":                  "util-linux",
+	"pgrep":                    "procps",
+	"pkill":                    "procps",
 }
 
 // CNIPlugins is where Debian's containernetworking-plugins puts them.
@@ -57,8 +59,9 @@ func Check() error {
 		return fmt.Errorf("%w: it needs Linux's namespaces, and this is %s.\n%s", ErrUnfit, runtime.GOOS, OwnCluster)
 	}
 	if os.Geteuid() != 0 {
-		return fmt.Errorf("%w: it makes namespaces, mounts and loop devices of its own, which needs root, and this is user %d. Try again as root (sudo -E).\n%s",
-			ErrUnfit, os.Geteuid(), OwnCluster)
+		// Even with -E, sudo replaces PATH by one without Go.
+		return fmt.Errorf("%w: it makes namespaces, mounts and loop devices of its own, which needs root, and this is user %d. "+
+			"Try again with 'sudo -E env \"PATH=$PATH\"' before the command.\n%s", ErrUnfit, os.Geteuid(), OwnCluster)
 	}
 	return nil
 }

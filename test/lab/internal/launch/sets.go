@@ -15,7 +15,7 @@ var sets = []build.Set{build.Kubernetes, build.CoreDNS, build.Etcd37, build.Etcd
 const etcd34 = "etcd34"
 
 // testsOfEtcd34 skip themselves without it, which 'go test' shows only with -v.
-const testsOfEtcd34 = "TestListOf34, and the cases for 3.4 of TestLiveOldVersions, TestLogin, TestEtcdOfEachVersion and TestCauseSamples"
+const testsOfEtcd34 = "TestListOf34, TestRescue34, and the cases for 3.4 of TestLiveOldVersions, TestLogin, TestEtcdOfEachVersion and TestCauseSamples"
 
 // SetNames are the sets of binaries that can be built.
 func SetNames() []string {
