@@ -213,7 +213,8 @@ func format(ctx context.Context, image, fs string) error {
 		return run(ctx, "mkfs.ext4", "-q", "-F", "-m", "0", "-E", "lazy_itable_init=0,lazy_journal_init=0,nodiscard", image)
 	case xfs:
 		// Unsupported are sizes below 300 MiB: those are too small to be fast, and work.
-		return run(ctx, "mkfs.xfs", "-q", "-f", "-K", "--unsupported", "-l", "size=8m", image)
+		// Reverse mapping and large extent counters, which are the default in Debian 13, would need a larger log.
+		return run(ctx, "mkfs.xfs", "-q", "-f", "-K", "--unsupported", "-m", "rmapbt=0", "-i", "nrext64=0", "-l", "size=8m", image)
 	default:
 		return fmt.Errorf("storage class parameter %s is %q; there are %s and %s", fsParameter, fs, ext4, xfs)
 	}
