@@ -12,6 +12,16 @@ cd /mnt/root
 mount -t proc proc proc
 mount --rbind /sys sys
 mount --rbind /dev dev
+# An overlay has none of the mounts below its root. With a partition for /home, or in a container, these are on such mounts.
+{ printf '%s\n' "$checkout" "${XDG_CACHE_HOME:-$HOME/.cache}" "$HOME/.gitconfig" /etc/hosts /etc/resolv.conf; go env GOROOT GOCACHE GOMODCACHE; } | while read -r path; do
+	path=$(realpath -qe "$path") && [ "$(findmnt -nfo TARGET -T "$path")" != / ] || continue
+	if [ -d "$path" ]; then
+		mkdir -p ".$path"
+		mount --rbind "$path" ".$path"
+	else
+		install -Dm 644 "$path" ".$path"
+	fi
+done
 cp "$lab" usr/local/bin/lab
 printf '#!/bin/sh\nexit 0\n' > usr/sbin/policy-rc.d
 chmod +x usr/sbin/policy-rc.d
