@@ -59,9 +59,9 @@ func Check() error {
 		return fmt.Errorf("%w: it needs Linux's namespaces, and this is %s.\n%s", ErrUnfit, runtime.GOOS, OwnCluster)
 	}
 	if os.Geteuid() != 0 {
-		// Even with -E, sudo replaces PATH by one without Go.
+		// Even with -E, sudo replaces PATH by one without Go, and a user's own lacks /usr/sbin on Debian.
 		return fmt.Errorf("%w: it makes namespaces, mounts and loop devices of its own, which needs root, and this is user %d. "+
-			"Try again with 'sudo -E env \"PATH=$PATH\"' before the command.\n%s", ErrUnfit, os.Geteuid(), OwnCluster)
+			"Try again with 'sudo -E env \"PATH=$PATH:/usr/sbin\"' before the command.\n%s", ErrUnfit, os.Geteuid(), OwnCluster)
 	}
 	return nil
 }
