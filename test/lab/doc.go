@@ -20,6 +20,5 @@
 // If ETCDMEMBER_TEST_CONTEXT names a context, and ETCDMEMBER_LAB is not 1, tests use that cluster instead. Faults need the lab, because
 // they reach below Kubernetes; tests that do harm fail there with a message that says so.
 //
-// The lab was made for, and is tested on, Debian 12 with cgroup v1 and containerd 1.6. Its code for cgroup v2 has never
-// run, nor has any of it on another distribution.
+// README.md lists the systems on which the lab has run.
 package lab
