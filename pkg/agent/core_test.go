@@ -147,6 +147,31 @@ func TestWhatIsWorthAWrite(t *testing.T) {
 	}
 }
 
+func TestFreeSpaceWorthAWrite(t *testing.T) {
+	for name, tc := range map[string]struct {
+		was, is, capacity int64
+		want              string
+	}{
+		"fills up":     {500, 70, 1000, "volume.available"},
+		"is enlarged":  {70, 1070, 2000, "volume.available"},
+		"has room":     {900, 200, 1000, ""},
+		"stays full":   {90, 20, 1000, ""},
+		"hovers":       {102, 98, 1000, ""},
+		"has no sizes": {500, 0, 0, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c, member := publishing(t, lifecycle.Follower)
+			look := func(fs fileSystem) {
+				c.observe(with(answers(t0, lifecycle.Follower), func(o *observation) { o.volume = &fs }))
+			}
+			look(fileSystem{capacity: 1000, available: tc.was})
+			publish(t, c, member, t0)
+			look(fileSystem{capacity: tc.capacity, available: tc.is})
+			wantPlan(t, c, t0, tc.want)
+		})
+	}
+}
+
 // TestVolume: another claim is worth a write, a restarted agent does not take the old one away before it knows, and what an earlier
 // agent has published of a volume is never published of this one.
 func TestVolume(t *testing.T) {

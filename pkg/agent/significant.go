@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"math"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -34,6 +35,8 @@ func significant(want, seen *v1alpha1.EtcdMemberStatus) string {
 		return common
 	case volumeIdentity(want.Volume) != volumeIdentity(seen.Volume):
 		return "volume"
+	case crossedFull(want.Volume, seen.Volume):
+		return "volume.available"
 	case want.ObservedGeneration != seen.ObservedGeneration:
 		return "observedGeneration"
 	case want.BootstrapPermitUsed != seen.BootstrapPermitUsed:
@@ -59,6 +62,22 @@ func significant(want, seen *v1alpha1.EtcdMemberStatus) string {
 }
 
 func sameTransitions(a, b []v1alpha1.Transition) bool { return slices.EqualFunc(a, b, lifecycle.Same) }
+
+// crossedFull reports whether free space has passed a tenth of the volume, below which doctor reports DataVolumeFull. A change of less than
+// a hundredth does not count, or a volume that hovers there would cause a write at each look.
+func crossedFull(want, seen *v1alpha1.Volume) bool {
+	is, known := freeShare(want)
+	was, published := freeShare(seen)
+	crossed := (is < 0.1) != (was < 0.1)
+	return known && published && crossed && math.Abs(is-was) >= 0.01
+}
+
+func freeShare(v *v1alpha1.Volume) (share float64, known bool) {
+	if v == nil || v.Available == nil || v.Capacity == nil || v.Capacity.IsZero() {
+		return 0, false
+	}
+	return float64(v.Available.Value()) / float64(v.Capacity.Value()), true
+}
 
 // volumeIdentity has the fields that identify a volume.
 func volumeIdentity(v *v1alpha1.Volume) string {
