@@ -91,6 +91,8 @@ func TestFieldsOutrankWords(t *testing.T) {
 		"an earlier release's loss counts":  lost("all earlier writes are lost", nil) && !lost("later writes may be lost", nil),
 		"a reworded failure has its member": FailedAt(&model.MemberTask{FailedMember: "a-0"}, "a-0") && !FailedAt(&model.MemberTask{FailedMember: "a-0"}, "a-1"),
 		"an earlier report's failure too":   FailedAt(&model.MemberTask{Message: "a-0 was not replaced, and keeps"}, "a-0"),
+		"it is dropped with a rule's name":  WithoutLastStep("found. Run: kubectl etcdmember rollout finish a -n b (safety rule 8)") == "found",
+		"a later sentence is kept":          strings.HasSuffix(WithoutLastStep("found. Run: kubectl get pods. Writes are lost"), "are lost"),
 		"only the last sentence is dropped": WithoutLastStep("found. To see it, look. Then run: kubectl etcdmember rollout finish a -n b") == "found. To see it, look",
 	} {
 		if !holds {

@@ -32,10 +32,10 @@ func NoPodsRequested(m model.Member) bool {
 	return strings.HasSuffix(m.Ready.Value.Message, RequestsNoPods)
 }
 
-// WithoutLastStep drops a message's last sentence, if that ends with a command.
+// WithoutLastStep drops a message's last sentence, if that has a command. The number of a safety rule may follow the command.
 func WithoutLastStep(message string) string {
 	all := Find(message)
-	if len(all) == 0 || all[len(all)-1].End < len(message) {
+	if len(all) == 0 || strings.Contains(message[all[len(all)-1].End:], ". ") {
 		return message
 	}
 	if at := strings.LastIndex(message[:all[len(all)-1].Start], ". "); at >= 0 {
