@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/rogpeppe/go-internal/txtar"
 )
 
 const dir = "../../docs/runbooks"
@@ -15,6 +17,11 @@ var headings = []string{"What you see", "What to do", "Did it work?", "If not"}
 
 // maxText is how many lines a page may have without its examples: one screen.
 const maxText = 50
+
+var (
+	consoleBlock = regexp.MustCompile("(?m)^```console\n(?:.*\n)*?```$")
+	commandLine  = regexp.MustCompile(`(?m)^\$ .*$`)
+)
 
 func TestPages(t *testing.T) {
 	sources, err := filepath.Glob(dir + "/*.txtar")
@@ -34,6 +41,7 @@ func TestPages(t *testing.T) {
 		if !strings.Contains(string(index), "]("+name+")") {
 			t.Errorf("README.md does not list %s", name)
 		}
+		wantSymptom(t, source, text)
 		var got []string
 		for _, h := range regexp.MustCompile(`(?m)^## (.*)$`).FindAllStringSubmatch(text, -1) {
 			got = append(got, h[1])
@@ -41,13 +49,51 @@ func TestPages(t *testing.T) {
 		if strings.Join(got, "|") != strings.Join(headings, "|") {
 			t.Errorf("%s has the parts %q: want %q", name, got, headings)
 		}
-		prose := regexp.MustCompile("(?m)^```console\n(?:.*\n)*?```$").ReplaceAllString(text, "")
+		prose := consoleBlock.ReplaceAllString(text, "")
 		if n := strings.Count(prose, "\n"); n > maxText {
 			t.Errorf("%s has %d lines beside its examples: want %d at most", name, n, maxText)
 		}
 		if strings.Contains(prose, "```") {
 			t.Errorf("%s has an example that is not followed: use ```console without indentation", name)
 		}
+	}
+}
+
+// wantSymptom checks that the first part of a page shows its symptom as a command's output. The test on the lab checks that it is really printed.
+func wantSymptom(t *testing.T, source, page string) {
+	t.Helper()
+	archive, err := txtar.ParseFile(source)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var symptom string
+	for _, f := range archive.Files {
+		if f.Name == "symptom" {
+			symptom = strings.TrimSpace(string(f.Data))
+		}
+	}
+	first, _, _ := strings.Cut(page, "\n## "+headings[1])
+	output := commandLine.ReplaceAllString(strings.Join(consoleBlock.FindAllString(first, -1), "\n"), "")
+	if symptom == "" || strings.Contains(symptom, "…") || !strings.Contains(output, symptom) {
+		t.Errorf("%s has the symptom %q: want a file symptom with words of the output below %q:\n%s", source, symptom, headings[0], output)
+	}
+}
+
+// TestReadmeJob: the README's job for CI is the one that a runbook runs, apart from the size.
+func TestReadmeJob(t *testing.T) {
+	commands := func(file, prefix string) (all string) {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, found := range regexp.MustCompile(`(?m)^`+prefix+`(kubectl .*\n)`).FindAllStringSubmatch(string(text), -1) {
+			all += found[1]
+		}
+		return regexp.MustCompile(`--size \S+`).ReplaceAllString(all, "--size SIZE")
+	}
+	got, want := commands("../../README.md", " +- "), commands("../../docs/runbooks/bigger-volumes.md", "")
+	if got == "" || got != want {
+		t.Errorf("the README's job runs:\n%swant the runbook's script:\n%s", got, want)
 	}
 }
 

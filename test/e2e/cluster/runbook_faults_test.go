@@ -5,6 +5,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"syscall"
 	"time"
@@ -22,9 +23,11 @@ func (b *runbook) commands() map[string]func(*testscript.TestScript, bool, []str
 	commands := map[string]func(*testscript.TestScript, bool, []string){"follow": b.follow}
 	for name, do := range map[string]func(ts *testscript.TestScript, args []string){
 		"fill-database": b.fillDatabase,
+		"fill-volume":   b.fillVolume,
 		"change-value":  b.changeValue,
 		"lose-volumes":  b.loseVolumes,
 		"stop-node":     b.stopNode,
+		"name-failing":  b.nameFailing,
 		"issue":         b.issue,
 		"images":        func(_ *testscript.TestScript, args []string) { b.lab.LoadImages(b.t, args...) },
 	} {
@@ -43,11 +46,18 @@ func (b *runbook) commands() map[string]func(*testscript.TestScript, bool, []str
 func (b *runbook) fillDatabase(ts *testscript.TestScript, _ []string) {
 	client := b.etcd.Client(b.t)
 	for range 300 {
-		if _, err := client.Put(b.t.Context(), "garbage", strings.Repeat("x", 500<<10)); errors.Is(err, rpctypes.ErrNoSpace) {
+		if _, err := client.Put(b.t.Context(), "garbage", strings.Repeat("x", 1<<20)); errors.Is(err, rpctypes.ErrNoSpace) {
 			return
 		}
 	}
 	ts.Fatalf("the database is not full")
+}
+
+// fillVolume leaves members so little space that doctor warns, and enough for etcd to go on. The ballast stays until the end of the runbook.
+func (b *runbook) fillVolume(_ *testscript.TestScript, pods []string) {
+	for _, pod := range pods {
+		b.lab.FillVolume(b.t, b.namespace(), pod, 20<<20)
+	}
 }
 
 // changeValue changes a value in a member's database, without that member's knowing.
@@ -89,6 +99,15 @@ func (b *runbook) stopNode(ts *testscript.TestScript, pods []string) {
 			b.lab.Kill(b.t, b.namespace(), pod.Name, c.Name, syscall.SIGKILL)
 		}
 	}
+}
+
+// nameFailing reads from doctor's output which pod the page's main-1 is: after an election under load, a roll begins with another member.
+func (b *runbook) nameFailing(ts *testscript.TestScript, _ []string) {
+	found := regexp.MustCompile(`template fails in (main-\d)`).FindStringSubmatch(b.shown)
+	if found == nil {
+		ts.Fatalf("want the member in which the template fails, got:\n%s", b.shown)
+	}
+	b.names["delete pod main-1"] = "delete pod " + found[1]
 }
 
 // issue writes a new certificate of etcd's servers to files, as a certificate manager does.

@@ -19,7 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
-// runbook is one page while it is followed. Its source is an archive: a script for testscript, the page, and files that the page uses.
+// runbook is one page while it is followed. Its source is an archive: a script for testscript, the page, its symptom, and files that the page uses.
 type runbook struct {
 	*rollingCluster // nil if the page needs no etcd
 	t               *testing.T
@@ -53,8 +53,6 @@ type example struct{ command, shows string }
 // consoleBlock is an example of what a terminal shows.
 var consoleBlock = regexp.MustCompile("(?m)^```console\n((?:.*\n)*?)```$")
 
-const pageFile = "page"
-
 // newRunbook reads a source. Its name is its path without the extension.
 func newRunbook(t *testing.T, name, namespace, kubeconfig, answer string) *runbook {
 	t.Helper()
@@ -76,13 +74,15 @@ func newRunbook(t *testing.T, name, namespace, kubeconfig, answer string) *runbo
 	return b
 }
 
-func (b *runbook) page() *txtar.File {
+func (b *runbook) page() *txtar.File { return b.archived("page") }
+
+func (b *runbook) archived(name string) *txtar.File {
 	for i := range b.archive.Files {
-		if b.archive.Files[i].Name == pageFile {
+		if b.archive.Files[i].Name == name {
 			return &b.archive.Files[i]
 		}
 	}
-	b.t.Fatalf("%s has no %s", b.file, pageFile)
+	b.t.Fatalf("%s has no %s", b.file, name)
 	return nil
 }
 
@@ -118,11 +118,22 @@ func (b *runbook) follow(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 1 || b.parts[args[0]] == nil {
 		ts.Fatalf("usage: follow HEADING, for one that has examples and was not followed yet: %q", args)
 	}
+	var printed strings.Builder
 	for _, e := range b.parts[args[0]] {
 		b.try(ts, e)
+		printed.WriteString(b.shown)
 	}
 	delete(b.parts, args[0])
+	if want, checked := hasSymptom[args[0]]; checked {
+		symptom := strings.TrimSpace(string(b.archived("symptom").Data))
+		if got := strings.Contains(printed.String(), symptom); got != want {
+			ts.Fatalf("the output below %q has the symptom %q: got %t, want %t", args[0], symptom, got, want)
+		}
+	}
 }
+
+// hasSymptom says which part of a runbook must print its symptom, and which must not. Neither "…" nor UPDATE_GOLDEN gets around that.
+var hasSymptom = map[string]bool{"What you see": true, "Did it work?": false}
 
 // reads are the commands that change nothing. A person looks again, and so does the test.
 var reads = regexp.MustCompile(`^(cat|kubectl (get|describe|wait|etcdmember (status|clusters|doctor|describe|timeline|plan|rollout (status|history)))) `)

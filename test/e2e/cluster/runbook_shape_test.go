@@ -20,6 +20,8 @@ var volatile = []struct {
 	{regexp.MustCompile(`\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(Z| UTC)?`), "TIME"},
 	{regexp.MustCompile(`\b(\d+(\.\d+)?(ms|µs|s|m|h|d))+\b`), "TIME"},
 	{regexp.MustCompile(`\b\d+(\.\d+)?([KMG]i?B?|B)\b`), "SIZE"},
+	{regexp.MustCompile(`\bnode\d\b`), "NODE"},
+	{regexp.MustCompile(`\d+%`), "SHARE"},
 	{regexp.MustCompile(`\d{2,}`), "NUMBER"},
 	{regexp.MustCompile(`[ \t]+`), " "},
 }

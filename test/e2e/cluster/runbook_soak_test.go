@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -110,7 +111,9 @@ func TestRunbookCI(t *testing.T) {
 
 	r.lab.Kubectl(t, "set", "env", "statefulset/main", "-n", r.namespace(), "-c", lab.EtcdContainer, "ETCD_SNAPSHOT_COUNT=20000")
 	ran := map[string]bool{}
-	for _, found := range regexp.MustCompile(`kubectl etcdmember ((?:doctor|roll-pods|rollout status) .*)`).FindAllStringSubmatch(string(page), -1) {
+	commands := regexp.MustCompile(`kubectl etcdmember ((?:doctor|roll-pods|rollout status) .*)`).FindAllStringSubmatch(string(page), -1)
+	slices.SortFunc(commands, slices.Compare) // 'rollout status' needs a task, and so comes after 'roll-pods'
+	for _, found := range commands {
 		command := strings.NewReplacer(`"$CLUSTER"`, "sts/main", " -n etcd", "").Replace(found[1])
 		if ran[command] || strings.Contains(command, "`") {
 			continue

@@ -33,20 +33,23 @@ func TestRunbooks(t *testing.T) {
 	t.Parallel()
 	bin := t.TempDir()
 	e2e.BuildCommand(t, bin, "kubectl-etcdmember")
-	names := []string{"database-full", "bigger-volumes", "stuck-task"}
+	// A member that joins after this one replays its writes, and then has a nearly full database.
+	const last = "database-full"
+	names := []string{"bigger-volumes", "stuck-task"}
 	if e2e.Soaking() {
 		all, err := filepath.Glob(runbooks + "*.txtar")
 		e2e.NoError(t, err)
 		for _, file := range all {
-			if name := strings.TrimSuffix(filepath.Base(file), ".txtar"); !slices.Contains(names, name) && !slices.Contains(ownCluster, name) {
+			if name := strings.TrimSuffix(filepath.Base(file), ".txtar"); name != last && !slices.Contains(names, name) && !slices.Contains(ownCluster, name) {
 				names = append(names, name)
 			}
 		}
 	}
-	r := startRolling(t, lab.EtcdOptions{Version: lab.Etcd36, StorageClass: lab.ClassExpandable, Size: "384Mi", QuotaBytes: 64 << 20, Mutate: func(set *appsv1.StatefulSet) {
+	// Few writes fill this quota. From a hundred on, doctor judges how long they took, and on a loaded machine the cluster would stay Degraded.
+	r := startRolling(t, lab.EtcdOptions{Version: lab.Etcd36, StorageClass: lab.ClassExpandable, Size: "384Mi", QuotaBytes: 16 << 20, Mutate: func(set *appsv1.StatefulSet) {
 		set.Spec.UpdateStrategy.Type = appsv1.OnDeleteStatefulSetStrategyType
 	}})
-	for _, name := range names {
+	for _, name := range append(names, last) {
 		if !t.Run(name, func(t *testing.T) { followRunbook(t, r, bin, name) }) {
 			return // the cluster is as nobody knows
 		}
