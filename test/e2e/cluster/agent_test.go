@@ -180,14 +180,30 @@ func TestAgent(t *testing.T) {
 	})
 
 	e2e.Step(t, "publishes when it is there", func(t *testing.T) {
-		a.adopt(t)
-		leader := a.leader(t, e2e.Settled)
-		for _, pod := range a.pods {
-			var truth etcdctlStatus
+		truthOf := func(pod string) (truth etcdctlStatus) {
 			if err := json.Unmarshal([]byte(e.EtcdctlIn(t, pod, "endpoint", "status", "-w", "json")), &truth); err != nil || len(truth) != 1 {
 				t.Fatalf("etcdctl's status of %s is %+v: %v", pod, truth, err)
 			}
-			a.compare(t, pod, truth, pod == leader)
+			return truth
+		}
+		// A new cluster records its versions within 4 s, and a changed size alone is published only after minutes.
+		sizes := map[string]int64{}
+		var grown time.Time
+		e2e.WaitFor(t, e2e.Settled, "the databases have stopped growing", func(context.Context) error {
+			for _, pod := range a.pods {
+				if size := truthOf(pod)[0].Status.DBSize; size != sizes[pod] {
+					sizes[pod], grown = size, time.Now()
+				}
+			}
+			if time.Since(grown) < 6*time.Second {
+				return fmt.Errorf("the sizes %v are new", sizes)
+			}
+			return nil
+		})
+		a.adopt(t)
+		leader := a.leader(t, e2e.Settled)
+		for _, pod := range a.pods {
+			a.compare(t, pod, truthOf(pod), pod == leader)
 		}
 		e2e.WaitFor(t, e2e.Settled, "kubectl etcdmember status is healthy", func(context.Context) error {
 			if r := a.plugin(t, "status", "--exit-code"); r.Code != 0 {
@@ -271,10 +287,8 @@ func (a *agentPods) compare(t *testing.T, pod string, truth etcdctlStatus, leads
 		t.Fatal(err)
 	}
 	s, status := m.Status, truth[0].Status
-	// A new cluster still writes its version, so the file may have grown by some pages between the two looks.
-	sameSize := max(s.DBSize.Value(), status.DBSize)-min(s.DBSize.Value(), status.DBSize) <= 8<<10
 	if string(s.ID) != fmt.Sprintf("%x", status.Header.MemberID) || string(s.ClusterID) != fmt.Sprintf("%x", status.Header.ClusterID) || s.Version != status.Version ||
-		(status.Leader == status.Header.MemberID) != leads || !sameSize || s.PeerTLSEnabled == nil || !*s.PeerTLSEnabled {
+		(status.Leader == status.Header.MemberID) != leads || s.DBSize.Value() != status.DBSize || s.PeerTLSEnabled == nil || !*s.PeerTLSEnabled {
 		t.Errorf("%s is published as %+v; etcdctl says %+v", pod, s, status)
 	}
 	claim, err := a.lab.Client().CoreV1().PersistentVolumeClaims(a.namespace).Get(t.Context(), "data-"+pod, metav1.GetOptions{})

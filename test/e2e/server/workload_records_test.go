@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"github.com/google/go-cmp/cmp/cmpopts"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -92,7 +91,7 @@ func testWorkloadFacts(t *testing.T, w *workloads) {
 
 	want := &model.Workload{
 		ClaimTemplates: []model.ClaimTemplate{{Name: "data", StorageClass: "slow", Size: 3 << 30}, {Name: "wal", StorageClass: "slow", Size: 2 << 30}},
-		ReadinessProbe: true, Keeper: model.KeeperBackupSidecar,
+		ReadinessProbe: true, Keeper: model.KeeperBackupSidecar, Restarts: map[string]model.Restart{},
 		Budgets: model.Known([]model.Budget{{Name: "selects", Spare: 1, Allowed: 1}}, model.SourceWorkload, metav1.Now().Time),
 		// The wanted one is not there, which is known.
 		Classes: model.Known(map[string]model.StorageClass{"slow": {Name: "slow", Provisioner: "test", Default: true}, "growing": {Name: "growing", Provisioner: "test", Expandable: true}}, model.SourceWorkload, metav1.Now().Time),
@@ -101,7 +100,7 @@ func testWorkloadFacts(t *testing.T, w *workloads) {
 		t.Helper()
 		e2e.NoError(t, err)
 		of.Budgets.Time, of.Classes.Time = want.Budgets.Time, want.Classes.Time
-		if d := cmp.Diff(want, of, cmpopts.EquateEmpty()); d != "" {
+		if d := cmp.Diff(want, of); d != "" {
 			t.Errorf("%s (-want +got):\n%s", what, d)
 		}
 	}
