@@ -171,8 +171,8 @@ func templateWith(m *Manifest, container map[string]any, at int) map[string]any 
 // readFlags reads which flags etcd has after the upgrade, and where it may have others.
 func readFlags(t *model.Template, set *Manifest, requested map[string]any) {
 	now := etcd.ContainerIn(&set.Set.Spec.Template.Spec)
-	t.SnapshotCount = etcd.ContainerOf(now).FlagAnywhere("snapshot-count")
 	next := etcd.ContainerOf(now)
+	t.SnapshotCount = next.FlagAnywhere("snapshot-count")
 	next.Command, _, _ = unstructured.NestedStringSlice(requested, "command")
 	next.Args, _, _ = unstructured.NestedStringSlice(requested, "args")
 	next.Env = nil

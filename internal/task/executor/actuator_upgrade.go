@@ -6,8 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"golang.org/x/mod/semver"
-
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -66,8 +65,8 @@ func agreesOn(ctx context.Context, client *etcd.Client, version string) error {
 			return err
 		}
 	}
-	if want := semver.MajorMinor("v" + version); semver.MajorMinor("v"+is) != want {
-		return fmt.Errorf("its cluster version is %s, and not %s yet", cmp.Or(is, "unknown"), want[1:])
+	if want := safety.Minor(version); safety.Minor(is) != want {
+		return fmt.Errorf("its cluster version is %s, and not %s yet", cmp.Or(is, "unknown"), want)
 	}
 	return nil
 }
