@@ -87,7 +87,8 @@ func surveyDamaged(ctx context.Context, paths datadir.Paths, d *rescue.Data, fou
 		what = "its database and its log"
 	}
 	if lost := losses(d, p); lost != "" {
-		found.Recovery, found.Inconsistent = v1alpha1.RecoveryPartial, p.Base.Method == rescue.ReadablePages || p.Base.Differs() != ""
+		mayLackOldKeys := p.Base.Method == rescue.ReadablePages || p.Base.Method == rescue.Rewound
+		found.Recovery, found.Inconsistent = v1alpha1.RecoveryPartial, mayLackOldKeys || p.Base.Differs() != ""
 		say("a part can be recovered from %s: %s", what, lost)
 	} else {
 		found.Recovery = v1alpha1.RecoveryWhole

@@ -25,7 +25,7 @@ import (
 // Method says how a base was got out of a database that can't be used as it is.
 type Method string
 
-// The methods. The last two lose data.
+// The methods. The last three can lose data.
 const (
 	WithoutFreelist Method = "WithoutFreelist"
 	PreviousCommit  Method = "PreviousCommit"

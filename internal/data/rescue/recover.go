@@ -95,7 +95,7 @@ func (d *Data) recoverWhole(ctx context.Context, commits []*Base) (found bool, e
 	take := func(b *Base) bool {
 		// Without a WAL that continues the last commit, the one before it is nearly as far.
 		continued := d.Log.Term(last.ConsistentIndex) != 0
-		if b == nil || !b.flawless() || (continued && d.reaches(b) < d.reaches(last)) {
+		if !b.flawless() || (continued && d.reaches(b) < d.reaches(last)) {
 			return false
 		}
 		if continued && own.State == Sound && d.unloggedAfter(b) > 0 {
@@ -110,8 +110,18 @@ func (d *Data) recoverWhole(ctx context.Context, commits []*Base) (found bool, e
 		}
 	}
 	for _, b := range commits {
-		if rewound, err := d.rewind(ctx, b); err != nil || take(rewound) {
-			return true, err
+		rewound, err := d.rewind(ctx, b)
+		if err != nil {
+			return false, err
+		}
+		if rewound == nil {
+			continue
+		}
+		taken := take(rewound)
+		// A stale page can hide old keys and still be well-formed. Here pages were lost, and no whole commit is left to compare with.
+		rewound.losses = []string{"no commit of the database is whole, so keys that are older than the WAL may be missing, and with them later writes to those keys"}
+		if taken {
+			return true, nil
 		}
 	}
 	return false, nil

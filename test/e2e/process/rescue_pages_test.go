@@ -73,8 +73,8 @@ func TestRescueMethods(t *testing.T) {
 		recovery v1alpha1.RestoreRecovery
 	}{
 		"well-formed, without the last writes": {nil, shorten, "PreviousCommit", v1alpha1.RecoveryWhole},
-		"the same without a previous commit":   {nil, func(db []byte) { shorten(db); onlyLastCommit(db) }, "Rewound", v1alpha1.RecoveryWhole},
-		"last leaf":                            {nil, func(db []byte) { clear(page(db, lastLeaf)); onlyLastCommit(db) }, "Rewound", v1alpha1.RecoveryWhole},
+		"the same without a previous commit":   {nil, func(db []byte) { shorten(db); onlyLastCommit(db) }, "Rewound", v1alpha1.RecoveryPartial},
+		"last leaf":                            {nil, func(db []byte) { clear(page(db, lastLeaf)); onlyLastCommit(db) }, "Rewound", v1alpha1.RecoveryPartial},
 		"meta pages":                           {nil, func(db []byte) { clear(db[:2*pageSize]) }, "NewestRoot", v1alpha1.RecoveryWhole},
 		"old leaf":                             {nil, func(db []byte) { clear(page(db, firstLeaf)) }, "ReadablePages", v1alpha1.RecoveryPartial},
 		"root of the keys":                     {nil, func(db []byte) { clear(page(db, toLast[0])); onlyLastCommit(db) }, "Salvaged", v1alpha1.RecoveryWithSnapshot},
@@ -93,7 +93,7 @@ func TestRescueMethods(t *testing.T) {
 			if said.Intact || said.Recovery.Method != c.method || whole != (len(said.Recovery.Losses) == 0) {
 				t.Errorf("got %+v, want method %s and recovery %s", said, c.method, c.recovery)
 			}
-			if (whole && len(wrong) > 0) || len(wrong) > len(m.truth)/10 {
+			if exact := whole || c.method == "Rewound"; (exact && len(wrong) > 0) || len(wrong) > len(m.truth)/10 {
 				t.Errorf("got differences in %q, want none, or few with a stated loss", wrong)
 			}
 			restoredHash(t, "etcd36", file)
@@ -109,6 +109,16 @@ func TestRescueMethods(t *testing.T) {
 		})
 	}
 
+	t.Run("old keys lost beside the last leaf", func(t *testing.T) {
+		db := slices.Clone(k.commits[m.commit])
+		page(db, firstLeaf)[count] = 1 // well-formed, as a stale page is
+		clear(page(db, lastLeaf))
+		onlyLastCommit(db)
+		said, file := followDoctor(t, k.path, k.lay(t, db, k.wal))
+		if len(said.Recovery.Losses) == 0 {
+			t.Errorf("got %+v and differences in %q, want a stated loss", said, m.truth.differences(stateIn(t, file)))
+		}
+	})
 	t.Run("zipped base", func(t *testing.T) {
 		var archive bytes.Buffer
 		w, base := zip.NewWriter(&archive), filepath.Join(t.TempDir(), "etcd-snapshot-node-1700000000.zip")
