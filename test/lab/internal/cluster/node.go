@@ -90,13 +90,19 @@ enableControllerAttachDetach: false
 podLogsDir: %[7]s/pod-logs
 volumePluginDir: %[7]s/volume-plugins
 healthzPort: 0
-# The shortest that a kubelet accepts. By default a container that crashed twice waits 10 s, and then longer and longer.
-crashLoopBackOff: {maxContainerRestartPeriod: 1s}
 # A claim or a Secret that changes should show in a pod within a test's patience.
 syncFrequency: 10s
 configMapAndSecretChangeDetectionStrategy: Watch
 shutdownGracePeriod: 0s
 `
+
+// backOff is the shortest that a kubelet accepts. By default a container that crashed twice waits 10 s, and then longer and longer.
+func (m *Manager) backOff() string {
+	if m.c.Prebuilt {
+		return "" // 1.32 to 1.34 refuse it without a feature gate, which earlier versions refuse
+	}
+	return "crashLoopBackOff: {maxContainerRestartPeriod: 1s}\n"
+}
 
 // startContainerd starts a node's containerd and imports the images that every pod or every test needs.
 func (m *Manager) startContainerd(ctx context.Context, n node) error {
@@ -112,7 +118,7 @@ func (m *Manager) startContainerd(ctx context.Context, n node) error {
 		"containerd.toml":      fmt.Sprintf(containerdConfig, n.dir, n.name, n.socket(), catalog.Pause, host.CNIPlugins, snapshotter(n.dir)),
 		"cni/10-lab.conflist":  fmt.Sprintf(cniConfig, podRange),
 		"resolv.conf":          "nameserver " + dnsAddress + "\n",
-		"kubelet.yaml":         fmt.Sprintf(kubeletConfig, n.socket(), n.address, sandbox.NodeCgroup(m.c.Layout.ID(), n.name), m.c.Layout.PKI(), n.name, dnsAddress, n.dir),
+		"kubelet.yaml":         fmt.Sprintf(kubeletConfig, n.socket(), n.address, sandbox.NodeCgroup(m.c.Layout.ID(), n.name), m.c.Layout.PKI(), n.name, dnsAddress, n.dir) + m.backOff(),
 		"volume-plugins/.keep": "",
 	} {
 		if err := os.WriteFile(filepath.Join(n.dir, path), []byte(text), 0o644); err != nil {
