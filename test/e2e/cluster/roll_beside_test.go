@@ -233,6 +233,9 @@ func besideKills(t *testing.T) {
 		}
 	})
 
+	if !e2e.Soaking() {
+		return // besidePeople takes a member away, too
+	}
 	r.beside(t, "members are killed", 6, func(t *testing.T, before map[string]*corev1.PersistentVolumeClaim) {
 		task := r.ask(t, renew(10)) // What is done to members must come while the first one soaks.
 		type window struct {
@@ -243,8 +246,8 @@ func besideKills(t *testing.T) {
 		kill := func(pod string) {
 			t.Helper()
 			t.Logf("%s is killed", pod)
-			from := time.Now().Add(500 * time.Millisecond) // what was begun before goes on
 			r.kill(t, pod, lab.EtcdProgram)
+			from := time.Now().Add(500 * time.Millisecond) // what was begun before goes on
 			still = append(still, window{from: from, to: r.lastDown(t, pod), but: pod})
 		}
 		r.reaches(t, task.Name, "the first member votes again", func(task *v1alpha1.EtcdMemberTask) bool {
@@ -259,7 +262,9 @@ func besideKills(t *testing.T) {
 		leader := r.etcd.Leader(t)
 		others := slices.DeleteFunc(r.etcd.Pods(), func(pod string) bool { return pod == at(second).Name || pod == leader })
 		r.desire(t, task.Name, v1alpha1.DesiredPaused)
-		kill(others[0])
+		begun := time.Now()
+		kill(others[0]) // one of two voters
+		r.outage = time.Since(begun)
 
 		paused := r.reaches(t, task.Name, "it is paused", func(task *v1alpha1.EtcdMemberTask) bool { return task.Status.Phase == v1alpha1.TaskPaused })
 		done := in(paused, v1alpha1.TaskMemberDone)
@@ -303,30 +308,35 @@ func besidePeople(t *testing.T) {
 		leader := r.etcd.Leader(t)
 		pending := slices.DeleteFunc(in(now, v1alpha1.TaskMemberPending), func(pod string) bool { return pod == leader })
 		victim := pending[0]
+		e2e.NoError(t, pods.Delete(t.Context(), victim, metav1.DeleteOptions{}))
 		from := time.Now().Add(500 * time.Millisecond)
-		r.lab.Kubectl(t, "delete", "pod", "-n", r.namespace(), victim, "--wait=false")
 		to := r.lastDown(t, victim)
 
 		// A drain comes while a member is away.
 		refused := 0
+		ready := func(name string) bool {
+			pod, err := pods.Get(t.Context(), name, metav1.GetOptions{})
+			return err == nil && lab.Ready(pod)
+		}
 		task = r.follow(t, task.Name, rollWithin, func(task *v1alpha1.EtcdMemberTask) {
 			if away, _ := r.away(t, task); !away {
 				return
 			}
 			gone := at(task).Name
 			for _, other := range r.etcd.Pods() {
-				if other == gone {
+				if other == gone || !ready(other) {
 					continue
 				}
 				err := r.lab.Client().PolicyV1().Evictions(r.namespace()).Evict(t.Context(), &policyv1.Eviction{
 					ObjectMeta: metav1.ObjectMeta{Name: other, Namespace: r.namespace()}, DeleteOptions: &metav1.DeleteOptions{DryRun: []string{metav1.DryRunAll}},
 				})
-				pod, readErr := pods.Get(t.Context(), gone, metav1.GetOptions{})
 				switch {
 				case apierrors.IsTooManyRequests(err):
 					refused++
-				case readErr == nil && lab.Ready(pod):
+				case ready(gone):
 					// It came back meanwhile.
+				case !ready(other):
+					// Its probe has timed out, and this budget does not protect unready pods.
 				default:
 					t.Errorf("%s may be evicted while %s is away: %v", other, gone, err)
 				}

@@ -30,6 +30,8 @@ type rollingCluster struct {
 	controller string // the pod that it runs in
 	// secrets are those that it may read.
 	secrets []string
+	// outage is for how long the test itself has taken the quorum away since the last check of a history.
+	outage time.Duration
 }
 
 // startRolling starts a cluster with a controller beside it, in the same namespace.
@@ -273,9 +275,10 @@ func (r *rollingCluster) wantHistory(t *testing.T, recorder *history.Recorder, l
 	if err != nil {
 		t.Error(err)
 	}
-	if gap := report.JudgedGap; gap > quorumGap {
-		t.Errorf("the longest time in which no write was acknowledged is %s: want %s at most", gap, quorumGap)
+	if gap, most := report.JudgedGap, quorumGap+r.outage; gap > most {
+		t.Errorf("the longest time in which no write was acknowledged is %s: want %s at most", gap, most)
 	}
+	r.outage = 0
 	if got := report.Sampled.LeaderChanges(); got > leaderChanges {
 		t.Errorf("leadership changed %d times: want %d at most", got, leaderChanges)
 	}
