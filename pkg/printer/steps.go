@@ -81,7 +81,7 @@ func shortAdvice(steps advice.Steps, code health.Code) advice.Steps {
 	case fits(steps), first == len(steps)-1, slices.ContainsFunc(steps, func(s advice.Step) bool { return s.Numbered }):
 		return steps
 	case first >= 0:
-		return steps[:first].Do(steps[first].Text, append(slices.Clone(steps[first].Commands), explain)...)
+		return steps[:first+1].Do("more steps follow", explain)
 	case len(scripts(text, nil)) > 0:
 		return steps
 	}

@@ -32,10 +32,10 @@ func TestShortAdvice(t *testing.T) {
 	long := strings.Repeat("word ", 45)
 	a, b := advice.Kubectl("a"), advice.Kubectl("b")
 	for want, steps := range map[string]advice.Steps{
-		"do this: kubectl " + long + "x":                                           advice.Do("do this", advice.Kubectl(long+"x")),
-		"do this: kubectl a && kubectl b && kubectl etcdmember explain QuorumLost": advice.Do("do this", a, b).Do(long, b),
-		"wait; look; then: kubectl etcdmember explain QuorumLost":                  advice.Do("wait; look").Do(long).Do("and much more"),
-		"do this: kubectl a\n1. " + long:                                           advice.Do("do this", a).Then(advice.Do(long).Numbered()),
+		"do this: kubectl " + long + "x": advice.Do("do this", advice.Kubectl(long+"x")),
+		"do this: kubectl a && kubectl b; more steps follow: kubectl etcdmember explain QuorumLost": advice.Do("do this", a, b).Do(long, b),
+		"wait; look; then: kubectl etcdmember explain QuorumLost":                                   advice.Do("wait; look").Do(long).Do("and much more"),
+		"do this: kubectl a\n1. " + long:                                                            advice.Do("do this", a).Then(advice.Do(long).Numbered()),
 	} {
 		if got := shortAdvice(steps, "QuorumLost").String(); got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
