@@ -55,12 +55,12 @@ func (v *View) backupIsBetter(d *v1alpha1.RestoreData) bool {
 func (v *View) besideSnapshot() (text string) {
 	made := v.first().Maker.Made
 	if made.Bare {
-		text = "; it has no checksum, so only its pages were checked, and as a copy of member/snap/db it lacks the writes that were only in the log"
+		text = "; it has no checksum, so only its pages were checked, and as a copy of member/snap/db it lacks the writes that were only in the WAL"
 	}
 	if log := v.LogSource(); log != nil && made.Log != "" {
-		text += "; the log of " + log.Member + " " + made.Log
+		text += "; the WAL of " + log.Member + " " + made.Log
 	} else if slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.Recovery != "" }) {
-		text += "; no member's log is applied to it"
+		text += "; no member's WAL is applied to it"
 	}
 	return text
 }

@@ -49,7 +49,7 @@ func (v *View) doubt() string {
 		case d == nil:
 			return unless + fmt.Sprintf("compare the data: %s", advice.Plugin("plan restore").For(v.Cluster).With("--from", "member="+m.Name))
 		case readable(d) || d.State == v1alpha1.RestoreDataUnknown:
-			return unless + v.stopByHand() + ", so that their logs can be compared too: " + advice.Plugin("plan restore").For(v.Cluster).String()
+			return unless + v.stopByHand() + ", so that their WALs can be compared too: " + advice.Plugin("plan restore").For(v.Cluster).String()
 		}
 	}
 	return ""

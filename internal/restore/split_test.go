@@ -85,7 +85,7 @@ func TestSplitSideThatServes(t *testing.T) {
 
 // TestNotSplit: a member that only lags is no side, so no flag restores a cluster that serves from it.
 func TestNotSplit(t *testing.T) {
-	for member, words := range map[string]string{"main-2": "so that their logs can be compared", "": "plan restore main --from member=main-2"} {
+	for member, words := range map[string]string{"main-2": "so that their WALs can be compared", "": "plan restore main --from member=main-2"} {
 		w := newWorld(at("main-0", 3, 386, 378, serving), at("main-1", 3, 386, 378, serving), at("main-2", 2, 204, 196))
 		serves := Live{Answers: true, Serves: true, Revision: 378}
 		w.Live = map[string]Live{"main-0": serves, "main-1": serves}

@@ -98,7 +98,7 @@ func (v *View) rebuild(source string) *roll.Decision {
 	case !maker.Exists && v.Elsewhere():
 		return v.receive()
 	case !maker.Exists:
-		return act(RebuildSource, source, "", "make a new cluster from %s, with every write of its log", v.origin())
+		return act(RebuildSource, source, "", "make a new cluster from %s, with every write of its WAL", v.origin())
 	}
 	var missing, waiting []string
 	for _, m := range v.Members {

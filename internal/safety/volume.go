@@ -231,7 +231,7 @@ func (v Volume) tooSmall() string {
 	case v.Used > size:
 		return fmt.Sprintf("%s uses %s, and the new volumes would have %s", v.Member, Bytes(v.Used), Bytes(size))
 	case v.Needed > size-size/10: // a tenth is what ext4 and XFS take of small volumes
-		return fmt.Sprintf("the database and the log of %s need %s on a new volume, and a file system on %s has less", v.Member, Bytes(v.Needed), Bytes(size))
+		return fmt.Sprintf("the database and the WAL of %s need %s on a new volume, and a file system on %s has less", v.Member, Bytes(v.Needed), Bytes(size))
 	case size < 3*v.Quota:
 		return fmt.Sprintf("with backups a volume must have 3 times the database quota (gardener#11545): 3 times %s is more than %s", Bytes(v.Quota), Bytes(size))
 	}

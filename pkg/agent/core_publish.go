@@ -183,7 +183,7 @@ func (c *core) status(now time.Time) *v1alpha1.EtcdMemberStatus {
 		status, reason, message := metav1.ConditionFalse, reasonWritable, "the data volume's file system can be written to"
 		if c.files.readOnly {
 			status, reason = metav1.ConditionTrue, reasonReadOnly
-			message = "the data volume's file system is read-only: etcd can't write its log and will stop"
+			message = "the data volume's file system is read-only: etcd can't write its WAL and will stop"
 		}
 		s.Conditions = append(s.Conditions, c.condition(v1alpha1.ConditionDataVolumeReadOnly, status, reason, message, now))
 	}

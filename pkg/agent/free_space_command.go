@@ -49,7 +49,7 @@ func dataState(volume, dir string) string {
 	if state != "in-use" || dir != "/" {
 		return state
 	}
-	state = "the claim has the database but not etcd's log, which may be lost with the pod"
+	state = "the claim has the database but not etcd's WAL, which may be lost with the pod"
 	_ = filepath.WalkDir(volume, func(path string, _ os.DirEntry, _ error) error { // a log that can't be read is not found
 		if filepath.Ext(path) != ".wal" {
 			return nil

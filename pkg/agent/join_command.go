@@ -35,7 +35,7 @@ func newJoinCommand() *cobra.Command {
 			return json.Marshal(layout)
 		}),
 	}, &cobra.Command{
-		Use: "prepare DIR JOB", Short: "Write a learner's first log to the volumes that are mounted below DIR", Args: cobra.ExactArgs(2),
+		Use: "prepare DIR JOB", Short: "Write a learner's first WAL to the volumes that are mounted below DIR", Args: cobra.ExactArgs(2),
 		RunE: run(func(args []string) ([]byte, error) {
 			var job model.JoinJob
 			if err := json.Unmarshal([]byte(args[1]), &job); err != nil {

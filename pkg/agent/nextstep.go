@@ -88,7 +88,7 @@ func nextStep(s *startupState) step {
 	todo := empty(s)
 	if *s.contents == datadir.Fresh && (todo.do == doBootstrap || todo.do == doStart) {
 		// etcd may fail with half a database. There is no data in it.
-		return step{do: doSetAside, kept: "Unstarted", message: "the first start was interrupted before etcd wrote its log"}
+		return step{do: doSetAside, kept: "Unstarted", message: "the first start was interrupted before etcd wrote its WAL"}
 	}
 	return todo
 }

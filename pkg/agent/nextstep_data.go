@@ -32,7 +32,7 @@ func withData(s *startupState) step {
 	bad, older := s.check.corrupt, ""
 	if bad == "" && s.changed != "" && s.check.survey.TornTail {
 		// A crash tears the end of a log, a clean exit does not. The member may have acknowledged the missing entries.
-		if bad = "the log's end is missing: " + why; s.alone {
+		if bad = "the WAL's end is missing: " + why; s.alone {
 			// There are no others, and a person may have restored a snapshot of the volume, which looks like data after a crash.
 			bad, older = "", bad
 		}

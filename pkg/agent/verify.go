@@ -39,7 +39,7 @@ func (a *actor) verifyStopped(ctx context.Context, asked *v1alpha1.MemberAction)
 		a.answer(asked, action.Failed(action.ReasonFailed, "the data is sound, but its keys could not be hashed: "+err.Error()))
 		return
 	}
-	result := action.Succeeded(action.ReasonVerified, "every page, key and log record of the stopped member is sound")
+	result := action.Succeeded(action.ReasonVerified, "every page, key and WAL record of the stopped member is sound")
 	result.Hash = &etcd.Hash{Hash: hash, HashRevision: revision, CompactRevision: compacted}
 	a.answer(asked, result)
 }

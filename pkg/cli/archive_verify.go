@@ -25,7 +25,7 @@ func newArchiveVerifyCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "verify NAME",
 		Short: "Check whether a cluster can be restored from a kept volume",
-		Long: `Check whether a cluster can be restored from a kept volume: a pod reads the whole log, and every page and revision of the database.
+		Long: `Check whether a cluster can be restored from a kept volume: a pod reads the whole WAL, and every page and revision of the database.
 
 The pod mounts the volume read-only, through a second PersistentVolume for the same storage, and runs as the cluster's etcd does. Both are deleted
 afterwards. This requires the right to create and delete pods, PersistentVolumeClaims and PersistentVolumes.

@@ -32,7 +32,7 @@ With --drain NODE, doctor says whether this node may be drained now, and if not,
 namespaces: whether its cluster keeps quorum and data without it, and whether the drain can finish. Name a StatefulSet if its
 containers do not show that it runs etcd.
 
-With --data-dir DIR, doctor needs no cluster. It checks the database and the log of a stopped member separately, and says what 'rescue' can
+With --data-dir DIR, doctor needs no cluster. It checks the database and the WAL of a stopped member separately, and says what 'rescue' can
 get back from them.
 
 Exit codes: 0 Healthy or Hibernated; 1 Degraded or Unhealthy; 2 Unknown, no cluster found, or an error. With --drain: 0 the node may be

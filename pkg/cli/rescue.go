@@ -19,10 +19,10 @@ import (
 type dataFlags struct{ rescue.Source }
 
 func (d *dataFlags) add(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&d.WAL, "wal-dir", "", "`DIR` of the log, if etcd has run with --wal-dir; default: member/wal in the data directory")
-	cmd.Flags().StringVar(&d.Snapshot, "base", "", "`SNAPSHOT` of the same cluster, to which the log is applied if the member's own database is damaged or too new")
-	cmd.Flags().BoolVar(&d.Trusted, "trust-base", false, "use --base although it shares no write with the log, as one that was saved right after a restore; "+
-		"one that contradicts the log is still refused")
+	cmd.Flags().StringVar(&d.WAL, "wal-dir", "", "`DIR` of the WAL, if etcd has run with --wal-dir; default: member/wal in the data directory")
+	cmd.Flags().StringVar(&d.Snapshot, "base", "", "`SNAPSHOT` of the same cluster, to which the WAL is applied if the member's own database is damaged or too new")
+	cmd.Flags().BoolVar(&d.Trusted, "trust-base", false, "use --base although it shares no write with the WAL, as one that was saved right after a restore; "+
+		"one that contradicts the WAL is still refused")
 	_ = cmd.MarkFlagDirname("wal-dir")
 }
 
@@ -44,9 +44,9 @@ func newRescueCommand(f *Factory) *cobra.Command {
 		Long: `Make a snapshot from the files of a member that etcd can't start with. 'restore --from file=' and 'etcdutl snapshot restore' accept it.
 It needs no cluster. DIR is etcd's --data-dir; it is only read, and no etcd may use it.
 
-rescue takes the best sound database: the member's own, the snapshot that --base names, or an empty one if the log still has the cluster's first
-entry. It checks that database and log are one history, and has etcd apply the rest of the log to a copy beside FILE. That takes the program etcd of
-the cluster's minor version. A result that lacks writes, or may because the log's end is lost, is saved only with --allow-data-loss.
+rescue takes the best sound database: the member's own, the snapshot that --base names, or an empty one if the WAL still has the cluster's first
+entry. It checks that database and WAL are one history, and has etcd apply the rest of the WAL to a copy beside FILE. That takes the program etcd of
+the cluster's minor version. A result that lacks writes, or may because the WAL's end is lost, is saved only with --allow-data-loss.
 
 Of a damaged database it takes the previous commit, or the revisions before the damage, or else the pages that can be read. --salvage is the last resort.
 
@@ -74,9 +74,9 @@ would be lost.`,
 	fs := cmd.Flags()
 	fs.StringVar(&o.to, "to", "", "`FILE` for the snapshot, outside of DIR; it must not exist")
 	fs.StringVar(&o.etcd, "etcd", "etcd", "`PATH` of the program etcd, of the cluster's minor version")
-	fs.BoolVar(&o.list, "list", false, "show the deletions in the log, without values; -o wide shows each request")
-	fs.Uint64Var(&o.before, "before", 0, "leave out the log's entry with this `INDEX`, and all later ones")
-	fs.BoolVar(&o.allowLoss, "allow-data-loss", false, "save the snapshot although it lacks writes, or has values that differ from the log")
+	fs.BoolVar(&o.list, "list", false, "show the deletions in the WAL, without values; -o wide shows each request")
+	fs.Uint64Var(&o.before, "before", 0, "leave out the WAL's entry with this `INDEX`, and all later ones")
+	fs.BoolVar(&o.allowLoss, "allow-data-loss", false, "save the snapshot although it lacks writes, or has values that differ from the WAL")
 	fs.BoolVar(&o.salvage, "salvage", false, "if nothing else gives all the data, take the keys from all pages of the database, also free ones; "+
 		"deleted keys may return, so it needs --allow-data-loss")
 	o.data.add(cmd)
@@ -87,14 +87,14 @@ would be lost.`,
 func (o *rescueOptions) complete(cmd *cobra.Command, args []string) (err error) {
 	for _, name := range []string{"to", "before", "base", "trust-base", "etcd", "allow-data-loss", "salvage"} {
 		if o.list && cmd.Flags().Changed(name) {
-			return fmt.Errorf("--%s can't be used with --list, which only reads the log", name)
+			return fmt.Errorf("--%s can't be used with --list, which only reads the WAL", name)
 		}
 	}
 	switch {
 	case len(args) != 1 || args[0] == "":
 		return fmt.Errorf("name one data directory, such as /var/lib/etcd; see '%s --help'", cmd.CommandPath())
 	case !o.list && o.to == "":
-		return errors.New("name the snapshot's file with --to, or list the log's deletions with --list")
+		return errors.New("name the snapshot's file with --to, or list the WAL's deletions with --list")
 	case o.to == "-", strings.Contains(o.to, "://"):
 		return fmt.Errorf("--to=%s: name a file on this machine, because etcd works on a copy beside it", o.to)
 	case cmd.Flags().Changed("before") && o.before < 2:
@@ -152,7 +152,7 @@ func (o *rescueOptions) run(ctx context.Context) error {
 
 func (o *rescueOptions) printDeletions(ctx context.Context, d *rescue.Data, report *dataReport) error {
 	if d.LogState() == rescue.Missing {
-		return fmt.Errorf("there is no log in %s: name its directory with --wal-dir", d.WAL)
+		return fmt.Errorf("there is no WAL in %s: name its directory with --wal-dir", d.WAL)
 	}
 	all, err := d.Deletions(ctx, o.output.is(""))
 	if err != nil {
@@ -170,12 +170,12 @@ func (o *rescueOptions) printDeletions(ctx context.Context, d *rescue.Data, repo
 	}
 	has := printer.Sanitize(report.Log.Details)
 	if len(all) == 0 {
-		fmt.Fprintf(o.ErrOut, "No deletions found in the log: %s.\n", has)
+		fmt.Fprintf(o.ErrOut, "No deletions found in the WAL: %s.\n", has)
 		return nil
 	}
 	if err := table.Write(o.Out); err != nil {
 		return err
 	}
-	fmt.Fprintf(o.ErrOut, "note: The log has %s. It has requests, not their results: one may have failed, or found no key.\n", has)
+	fmt.Fprintf(o.ErrOut, "note: The WAL has %s. It has requests, not their results: one may have failed, or found no key.\n", has)
 	return nil
 }

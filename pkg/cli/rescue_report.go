@@ -165,7 +165,7 @@ func (r *dataReport) writePlan(w io.Writer) {
 	p := r.Recovery
 	text := fmt.Sprintf("%s as it is, with revision %d", p.name, p.MinRevision)
 	if p.LastIndex > p.BaseIndex {
-		text = fmt.Sprintf("%s plus entries %d to %d of the log: revision %d at most", p.name, p.BaseIndex+1, p.LastIndex, p.MaxRevision)
+		text = fmt.Sprintf("%s plus entries %d to %d of the WAL: revision %d at most", p.name, p.BaseIndex+1, p.LastIndex, p.MaxRevision)
 	}
 	fmt.Fprintln(w)
 	labelled(w, "Data", text)

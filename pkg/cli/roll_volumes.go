@@ -74,7 +74,7 @@ they can, and else they are copied.`,
 			fs.BoolVar(&otherProvisioner, "other-provisioner", false,
 				"replace only the volumes of members with a volume from another provisioner than its class has now; implies --renew")
 			fs.StringVar(&method, "method", "", "how a member gets its data: copy or rejoin; default: rejoin where that is possible, and else copy")
-			fs.BoolVar(&keepTemplate, "keep-template", false, "change only the claims, and not the claim templates; default: true if these can't be changed, or an earlier roll has kept them")
+			fs.BoolVar(&keepTemplate, "keep-template", false, "change only the claims, and not the claim templates; default: true if an operator or a GitOps tool owns them, they can't be changed, or an earlier roll has kept them")
 			fs.DurationVar(&maxDowntime, "max-downtime", 0, "with method copy: give up before stopping a member whose predicted downtime is longer, for example 30s; default: no limit")
 			fs.StringVar(&archive, "archive", "", "how to keep the old data: RetainVolume, the default, keeps the old volumes")
 			mustComplete(cmd, "storage-class", completeNames(f, storageClassResource))
@@ -166,7 +166,7 @@ func littleRoom(c *model.Cluster, size int64) string {
 	}
 	// A file system keeps a tenth to itself.
 	if safe := (fullLog + 2*database) * 10 / 9; size < safe {
-		return fmt.Sprintf(". They may fill up, which stops etcd: its log grows to %dMi, and defragmenting needs a copy of the database. Use at least %dMi",
+		return fmt.Sprintf(". They may fill up, which stops etcd: its WAL grows to %dMi, and defragmenting needs a copy of the database. Use at least %dMi",
 			fullLog/mebi, safe/mebi+1)
 	}
 	return ""

@@ -31,7 +31,7 @@ func (c *checker) check(full bool) (*Survey, error) {
 	}
 	segments := raftlog.Segments(c.paths.WALDir(), names)
 	if len(segments) == 0 {
-		return nil, &CorruptError{PartWAL, c.paths.WALDir(), "there is a member's data, but no log"}
+		return nil, &CorruptError{PartWAL, c.paths.WALDir(), "there is a member's data, but no WAL"}
 	}
 
 	path := c.paths.database()
@@ -40,7 +40,7 @@ func (c *checker) check(full bool) (*Survey, error) {
 		return nil, c.emptyDatabase(err)
 	}
 	if b == nil {
-		return nil, &CorruptError{PartDatabase, path, "it is missing, but there is a log"}
+		return nil, &CorruptError{PartDatabase, path, "it is missing, but there is a WAL"}
 	}
 	defer b.file.Close()
 	db, log, err := c.readBoth(b, full, segments)
@@ -97,7 +97,7 @@ func (c *checker) readBoth(b *boltFile, full bool, segments []raftlog.Segment) (
 // emptyDatabase returns a clearer error if the database is an empty file.
 func (c *checker) emptyDatabase(err error) error {
 	if info, statErr := os.Stat(c.paths.database()); statErr == nil && info.Size() == 0 {
-		return &CorruptError{PartDatabase, c.paths.database(), "it is empty, but there is a log"}
+		return &CorruptError{PartDatabase, c.paths.database(), "it is empty, but there is a WAL"}
 	}
 	return err
 }
@@ -119,7 +119,7 @@ func (c *checker) received(snapshot, applied uint64, full bool) (*backend.Facts,
 		return nil, err
 	}
 	if b == nil {
-		return nil, &CorruptError{PartDatabase, c.paths.database(), fmt.Sprintf("it has applied entry %d, the log starts after %d, and %s is missing, which would replace it",
+		return nil, &CorruptError{PartDatabase, c.paths.database(), fmt.Sprintf("it has applied entry %d, the WAL starts after %d, and %s is missing, which would replace it",
 			applied, snapshot, filepath.Base(path))}
 	}
 	defer b.file.Close()
@@ -161,7 +161,7 @@ func (c *checker) newestFile(log *walScan) (position, error) {
 	if _, err := log.replay(position{}); err != nil && broken != nil {
 		return position{}, broken
 	} else if err != nil && log.newest().index > 0 {
-		return position{}, &CorruptError{PartSnapshot, c.paths.snap(), fmt.Sprintf("the log starts after %d, and the file of that snapshot is missing", log.newest().index)}
+		return position{}, &CorruptError{PartSnapshot, c.paths.snap(), fmt.Sprintf("the WAL starts after %d, and the file of that snapshot is missing", log.newest().index)}
 	}
 	return position{}, nil
 }

@@ -83,7 +83,7 @@ func (fs *facts) roll(verb, flags string) advice.Steps {
 		first = append(first, "add a third member")
 	}
 	if fs.anyMember(offClaim) {
-		return advice.Do("; no task does that while etcd's database or log is on no claim, where a new pod may not find it: save a snapshot first")
+		return advice.Do("; no task does that while etcd's database or WAL is on no claim, where a new pod may not find it: save a snapshot first")
 	}
 	if fs.anyMember(runsHook) {
 		first = append(first, "take out the preStop hook that removes members, as 'plan "+verb+"' describes")
@@ -129,9 +129,9 @@ func (fs *facts) replaceRefused(m model.Member) string {
 	case !fs.hasWorkload() || fs.report.NoSet:
 		return "it has no StatefulSet"
 	case m.Unclaimed || fleeting(m.PodState.Value):
-		return "its database or its log is on no claim"
+		return "its database or its WAL is on no claim"
 	case m.PodState.Value.LogOffClaim && !fs.hasKeeper(m):
-		return "its log (--wal-dir) is on no claim"
+		return "its WAL (--wal-dir) is on no claim"
 	case last != nil && last.Reason == v1alpha1.TaskReasonJoinNotPrepared && advice.FailedAt(last, m.Name):
 		return "task " + last.Name + " could not prepare its volumes, and another one won't until that is resolved ('rollout status task/" + last.Name + "' says why)"
 	}

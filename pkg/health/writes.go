@@ -26,7 +26,7 @@ func (j *databaseJudge) slowWrites(m *MemberReport) {
 		what  string
 		took  model.Latency
 		limit time.Duration
-	}{{"fsync of its log", m.Live.Value.Fsync, fsyncLimit}, {"commit of its database", m.Live.Value.Commit, commitLimit}} {
+	}{{"fsync of its WAL", m.Live.Value.Fsync, fsyncLimit}, {"commit of its database", m.Live.Value.Commit, commitLimit}} {
 		if w.took.Count >= enoughWrites && w.took.P99 > w.limit {
 			parts = append(parts, fmt.Sprintf("%s %s (limit %s)", w.what, w.took.P99.Round(time.Millisecond), w.limit))
 			worst = max(worst, w.took.P99)

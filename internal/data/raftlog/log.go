@@ -145,7 +145,7 @@ func (l *Log) each(ctx context.Context, rest []entry, visit func(*raftpb.Entry) 
 func eachIn(ctx context.Context, path string, entries []entry, visit func(*raftpb.Entry) error) error {
 	f, err := os.Open(path)
 	if err != nil {
-		return fmt.Errorf("reading the log: %w", err)
+		return fmt.Errorf("reading the WAL: %w", err)
 	}
 	defer f.Close()
 	var frame []byte

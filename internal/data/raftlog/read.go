@@ -54,7 +54,7 @@ func ReadChecked(ctx context.Context, dir string) (*Log, error) {
 func (r *reader) read(ctx context.Context, dir string) (*Log, error) {
 	files, err := os.ReadDir(dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("reading the log: %w", err)
+		return nil, fmt.Errorf("reading the WAL: %w", err)
 	}
 	r.snapshots = map[uint64]uint64{}
 	for _, f := range files {
@@ -66,7 +66,7 @@ func (r *reader) read(ctx context.Context, dir string) (*Log, error) {
 			return nil, err
 		}
 		if err := r.load(s.Path); err != nil {
-			return nil, fmt.Errorf("reading the log's file %s: %w", s.Path, err)
+			return nil, fmt.Errorf("reading the WAL's file %s: %w", s.Path, err)
 		}
 		if i > 0 && r.Files[i-1].Seq+1 != s.Seq {
 			r.damage("a file is missing before %s", filepath.Base(s.Path))
@@ -140,7 +140,7 @@ func (r *reader) segment(ctx context.Context, file int) {
 	case at == 0:
 		r.damage("%s has no records", name)
 	case last && r.Files[file].Shortened(int64(len(r.data)), int64(at), r.names):
-		r.damage("the end of the log is cut off after byte %d of %s", at, name)
+		r.damage("the end of the WAL is cut off after byte %d of %s", at, name)
 	case last:
 		r.DiskFull = int64(at) >= wal.SegmentSizeBytes
 	}

@@ -66,7 +66,7 @@ func surveyDamaged(ctx context.Context, paths datadir.Paths, d *rescue.Data, fou
 	if err != nil {
 		if runs := d.Log.Runs(); len(runs) > 0 {
 			found.Recovery, found.Term, found.Index = v1alpha1.RecoveryWithSnapshot, d.Log.Term(d.Log.Last()), d.Log.Last()
-			say("its log has %s, and can be applied to a snapshot from that time", d.Entries())
+			say("its WAL has %s, and can be applied to a snapshot from that time", d.Entries())
 		}
 		return
 	}
@@ -82,9 +82,9 @@ func surveyDamaged(ctx context.Context, paths datadir.Paths, d *rescue.Data, fou
 	what := "its database"
 	switch {
 	case p.Base.Kind == rescue.Nothing:
-		what = "its log, which begins with the first write"
+		what = "its WAL, which begins with the first write"
 	case p.Replays():
-		what = "its database and its log"
+		what = "its database and its WAL"
 	}
 	if lost := losses(d, p); lost != "" {
 		mayLackOldKeys := p.Base.Method == rescue.ReadablePages || p.Base.Method == rescue.Rewound
@@ -144,7 +144,7 @@ func (p *Pod) addLog(ctx context.Context, to *Database, work string) (said strin
 	replay := plan.Replay(p.Programs.Etcd, filepath.Join(work, "replay"))
 	replay.Move = true
 	if to.File, err = replay.Run(ctx); err != nil {
-		return "", fmt.Errorf("applying the member's log to the snapshot: %w: %s", err, without)
+		return "", fmt.Errorf("applying the member's WAL to the snapshot: %w: %s", err, without)
 	}
 	revision, err := revisionOf(to.File)
 	said = fmt.Sprintf("is applied to it, which gives revision %d instead of %d", max(revision, plan.Base.Revision), plan.Base.Revision)

@@ -57,7 +57,7 @@ func Find(roots ...string) (datadir.Paths, error) {
 	case len(data) == 0 && len(logs) == 1:
 		return datadir.Paths{Data: roots[0], WAL: logs[0]}, fmt.Errorf("%s: %w", logs[0], errOnlyWAL)
 	case len(data) == 0 && len(logs) > 1:
-		return datadir.Paths{}, fmt.Errorf("there are several logs, and no database: %s: move all but one away", strings.Join(logs, ", "))
+		return datadir.Paths{}, fmt.Errorf("there are several WALs, and no database: %s: move all but one away", strings.Join(logs, ", "))
 	case len(data) == 0:
 		return datadir.Paths{}, fmt.Errorf("%s: %w", strings.Join(roots, ", "), errNoData)
 	case len(data) > 1:
@@ -67,7 +67,7 @@ func Find(roots ...string) (datadir.Paths, error) {
 	if own := filepath.Join(p.Data, "member", "wal"); len(logs) == 1 && logs[0] != own {
 		p.WAL = logs[0]
 	} else if len(logs) > 1 {
-		return datadir.Paths{}, fmt.Errorf("there are several logs: %s: move all but one away", strings.Join(logs, ", "))
+		return datadir.Paths{}, fmt.Errorf("there are several WALs: %s: move all but one away", strings.Join(logs, ", "))
 	}
 	return p, nil
 }

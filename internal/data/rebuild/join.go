@@ -31,7 +31,7 @@ func Locate(root string) (model.DataLayout, error) {
 		return model.DataLayout{}, err
 	}
 	if len(segments(paths)) == 0 {
-		return model.DataLayout{}, fmt.Errorf("there is a data directory %s, but no log on these volumes", paths.Data)
+		return model.DataLayout{}, fmt.Errorf("there is a data directory %s, but no WAL on these volumes", paths.Data)
 	}
 	info, err := os.Stat(paths.WALDir())
 	if err != nil {
@@ -72,7 +72,7 @@ func PrepareJoin(root string, job model.JoinJob) error {
 		return fmt.Errorf("writing an empty database to %s: %w", paths.Data, err)
 	}
 	if err := writeLog(paths.WALDir(), metadata, job); err != nil {
-		return fmt.Errorf("writing a log to %s: %w", paths.WALDir(), err)
+		return fmt.Errorf("writing a WAL to %s: %w", paths.WALDir(), err)
 	}
 	return nil
 }

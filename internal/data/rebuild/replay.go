@@ -42,7 +42,7 @@ func Replay(ctx context.Context, s Source) (Database, error) {
 			return Database{}, err
 		}
 		if r.Last = r.Log.Around(r.After).Last; r.Last < found.LastIndex {
-			return Database{}, fmt.Errorf("the log in %s ends with entry %d, and can be applied only up to %d", s.WALDir(), found.LastIndex, r.Last)
+			return Database{}, fmt.Errorf("the WAL in %s ends with entry %d, and can be applied only up to %d", s.WALDir(), found.LastIndex, r.Last)
 		}
 	}
 	file, err := r.Run(ctx)

@@ -204,7 +204,7 @@ func (d *Data) askEtcdsReader(ctx context.Context) {
 		defer os.RemoveAll(linked)
 		if paths.Data = linked; err != nil { // only the entries can be judged
 			if run := d.Log.Around(d.Bases[0].ConsistentIndex); run.Last != d.Log.Last() {
-				d.NoStart = "the log does not continue the database"
+				d.NoStart = "the WAL does not continue the database"
 			}
 			return
 		}

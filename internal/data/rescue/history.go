@@ -52,7 +52,7 @@ type comparison struct {
 func (d *Data) compare(b, snapshot *Base) fit {
 	index := b.ConsistentIndex
 	if term := d.Log.Term(index); term != 0 && b.ConsistentTerm != 0 && term != b.ConsistentTerm {
-		return fit{other: true, differs: fmt.Sprintf("its entry %d is of term %d, and that in the log of term %d", index, b.ConsistentTerm, term)}
+		return fit{other: true, differs: fmt.Sprintf("its entry %d is of term %d, and that in the WAL of term %d", index, b.ConsistentTerm, term)}
 	}
 	first := d.Log.Around(index).First
 	c := &comparison{
@@ -109,7 +109,7 @@ func (c *comparison) match(revision int64, key string, value uint64) bool {
 	switch {
 	case found == 0:
 		if c.open++; c.open == 1 {
-			c.openText = fmt.Sprintf("its value of key %.200q at revision %d is not one that the log has written", key, revision)
+			c.openText = fmt.Sprintf("its value of key %.200q at revision %d is not one that the WAL has written", key, revision)
 		}
 		c.openFirst, c.openWhole = revision, c.openWhole || revision > c.compacted
 		return false

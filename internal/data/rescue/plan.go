@@ -38,7 +38,7 @@ func (p *Plan) Replays() bool { return p.Last > p.Base.ConsistentIndex }
 func (d *Data) Plan(before uint64) (*Plan, error) {
 	end := max(d.Log.Last(), d.Log.Commit)
 	if before > end {
-		return nil, failure.Refusef("the log in %s has no entry %d: it ends with %d; --list shows its deletions", d.WAL, before, end)
+		return nil, failure.Refusef("the WAL in %s has no entry %d: it ends with %d; --list shows its deletions", d.WAL, before, end)
 	}
 	var plans []*Plan
 	var reasons []string
@@ -55,7 +55,7 @@ func (d *Data) Plan(before uint64) (*Plan, error) {
 		}
 	}
 	if len(plans) == 0 {
-		return nil, failure.Refusef("there is no database to apply the log to: %s. %s", strings.Join(reasons, "; "), d.wayOut(before))
+		return nil, failure.Refusef("there is no database to apply the WAL to: %s. %s", strings.Join(reasons, "; "), d.wayOut(before))
 	}
 	best := slices.MaxFunc(plans, better)
 	if best.Replays() && best.Version != "" && semver.Compare("v"+best.Version, "v"+oldestVersion) < 0 {
@@ -126,7 +126,7 @@ func (d *Data) unusable(b *Base, before uint64) string {
 	case b.State != Sound:
 		return fmt.Sprintf("%s is corrupt (%s)", b.Name(), b.Why)
 	case b.Kind == Snapshot && b.fit.differs != "":
-		return b.Name() + " and the log are not one history: " + b.fit.differs
+		return b.Name() + " and the WAL are not one history: " + b.fit.differs
 	case before > 0 && index >= before:
 		return fmt.Sprintf("%s has applied entry %d already", b.Name(), before)
 	case b.Kind == Database && index == 0 && b.Method == "": // etcd makes an empty one if the file is missing
@@ -134,11 +134,11 @@ func (d *Data) unusable(b *Base, before uint64) string {
 	case b.Kind != Snapshot:
 		return ""
 	case index > d.Log.Last():
-		return fmt.Sprintf("%s has entry %d, and is newer than all that can be read of the log, or from before a restore", b.Name(), index)
+		return fmt.Sprintf("%s has entry %d, and is newer than all that can be read of the WAL, or from before a restore", b.Name(), index)
 	case run.Last < run.First:
-		return fmt.Sprintf("there is a gap between %s, which ends with entry %d, and the log, which has %s", b.Name(), index, d.Entries())
+		return fmt.Sprintf("there is a gap between %s, which ends with entry %d, and the WAL, which has %s", b.Name(), index, d.Entries())
 	case !b.fit.proven && !d.trusted:
-		return b.Name() + " has no write in common with the log, so nothing proves that they are one history (if you know that, as of one that was saved " +
+		return b.Name() + " has no write in common with the WAL, so nothing proves that they are one history (if you know that, as of one that was saved " +
 			"right after a restore, give it to 'rescue' with --trust-base)"
 	}
 	return ""
@@ -148,11 +148,11 @@ func (d *Data) unusable(b *Base, before uint64) string {
 func (d *Data) wayOut(before uint64) string {
 	runs := d.Log.Runs()
 	if len(runs) == 0 {
-		return "The log has no entries either: restore a snapshot as it is, or use another member's data"
+		return "The WAL has no entries either: restore a snapshot as it is, or use another member's data"
 	}
 	restored := ""
 	if d.Log.Around(0).Last > 0 && !d.fromBeginning() {
-		restored = "The cluster was restored, so its log lacks the keys that it began with, and no snapshot from before fits it. "
+		restored = "The cluster was restored, so its WAL lacks the keys that it began with, and no snapshot from before fits it. "
 	}
 	if before > 0 {
 		return restored + fmt.Sprintf("Name with --base a snapshot that was saved between entries %d and %d. "+

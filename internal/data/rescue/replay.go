@@ -153,7 +153,7 @@ func (l *newLog) write(ctx context.Context, r *Replay) error {
 		l.wal, err = wal.Create(zap.NewNop(), filepath.Join(r.Work, "member", "wal"), metadata)
 	}
 	if err != nil {
-		return fmt.Errorf("making a log for the copy: %w", err)
+		return fmt.Errorf("making a WAL for the copy: %w", err)
 	}
 	l.wal.SetUnsafeNoFsync()
 	err = errors.Join(
@@ -165,7 +165,7 @@ func (l *newLog) write(ctx context.Context, r *Replay) error {
 		l.wal.Close(),
 	)
 	if err != nil {
-		return fmt.Errorf("making a log for the copy: %w", err)
+		return fmt.Errorf("making a WAL for the copy: %w", err)
 	}
 	return nil
 }
@@ -229,7 +229,7 @@ func (r *Replay) runEtcd(ctx context.Context) (said string, err error) {
 	}
 	ended := command.Wait() // the exit code after a removal is 0 or 1, by chance
 	if ctx.Err() != nil {
-		return "", fmt.Errorf("waiting until etcd has applied the log: %w", ctx.Err())
+		return "", fmt.Errorf("waiting until etcd has applied the WAL: %w", ctx.Err())
 	}
 	return fmt.Sprintf("%s (%v)", output.Last(), ended), nil
 }

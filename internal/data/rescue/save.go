@@ -52,7 +52,7 @@ func (p *Plan) CheckEtcd(ctx context.Context, program string) error {
 	wanted := strings.TrimSpace("etcd " + p.Applier())
 	out, err := exec.CommandContext(ctx, program, "--version").Output()
 	if err != nil {
-		return fmt.Errorf("%s must apply the log, and does not run: %w: name the program with --etcd. %s", wanted, err, WhereIsEtcd)
+		return fmt.Errorf("%s must apply the WAL, and does not run: %w: name the program with --etcd. %s", wanted, err, WhereIsEtcd)
 	}
 	line, _, _ := strings.Cut(string(out), "\n")
 	version, isEtcd := strings.CutPrefix(strings.TrimSpace(line), "etcd Version: ")

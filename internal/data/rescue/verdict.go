@@ -18,21 +18,21 @@ func (p *Plan) findLosses(wanted uint64, toEnd bool) {
 	}
 	switch {
 	case b.fit.other:
-		lose("the log is not applied, because it is not of the database's history: %s", b.fit.differs)
+		lose("the WAL is not applied, because it is not of the database's history: %s", b.fit.differs)
 	case b.fit.differs != "":
 		lose("the database is altered: %s", b.fit.differs)
 	}
 	switch {
 	case b.fit.other:
 	case p.Last < wanted:
-		lose("entries %d to %d are left out, because the log lacks entry %[1]d", p.Last+1, wanted)
+		lose("entries %d to %d are left out, because the WAL lacks entry %[1]d", p.Last+1, wanted)
 	case !toEnd:
 	case len(d.Log.Files) == 0:
-		lose("there is no log in %s, so all writes after entry %d are lost, if there were any (a log elsewhere is named with --wal-dir)", d.WAL, p.Last)
+		lose("there is no WAL in %s, so all writes after entry %d are lost, if there were any (a WAL elsewhere is named with --wal-dir)", d.WAL, p.Last)
 	case d.Bases[0].ConsistentIndex > p.Last && !d.Bases[0].fit.other:
 		lose("the database had applied entry %d, and the WAL ends before: the writes after entry %d are lost", d.Bases[0].ConsistentIndex, p.Last)
 	case d.Log.EndLost, d.Log.Torn && d.droppedWrites(), p.Last > wanted && !unlogged:
-		lose("the end of the log is lost, and with it all writes after entry %d, if there were any", p.Last)
+		lose("the end of the WAL is lost, and with it all writes after entry %d, if there were any", p.Last)
 	case d.unloggedAfter(b) > 0:
 		lose("the database has a write at revision %d that the WAL lacks, and perhaps more; they are left out", d.unloggedAfter(b))
 	}
@@ -54,7 +54,7 @@ func (p *Plan) findDoubts(toEnd bool) {
 		doubt("other members, if there were any, may have later writes")
 	}
 	if b.Kind == Snapshot && !b.fit.proven {
-		doubt("only --trust-base says that the snapshot and the log are one history")
+		doubt("only --trust-base says that the snapshot and the WAL are one history")
 	}
 }
 

@@ -38,7 +38,7 @@ func TestRestoreDamaged(t *testing.T) {
 	e2e.Step(t, "the logs have every write", func(t *testing.T) {
 		put(t, "first")
 		r.corrupt(t, lab.DBPath, r.etcd.Pods()...)
-		restore(t, "all can be recovered from its log")
+		restore(t, "all can be recovered from its WAL")
 	})
 	e2e.Step(t, "a log continues the snapshot", func(t *testing.T) {
 		file := filepath.Join(t.TempDir(), "main.db")

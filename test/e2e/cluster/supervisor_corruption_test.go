@@ -133,7 +133,7 @@ func testCorruptFollower(t *testing.T) {
 			k.lab.Exec(t, "find", filepath.Join(k.dataDir(t, victim), ".etcdmember", "aside"), "-mindepth", "1", "-delete")
 			hold(t)
 			k.cutLog(t, victim)
-		}, after: func(t *testing.T) { k.Act(t, victim, "null") }, message: "the log's end is missing"},
+		}, after: func(t *testing.T) { k.Act(t, victim, "null") }, message: "the WAL's end is missing"},
 		{what: "a value that was changed", before: []string{wayUnclean}, damage: func(t *testing.T) {
 			k.lab.CorruptAndKill(t, k.namespace(), victim, lab.Corruption{Kind: lab.CorruptValue, From: []byte(soundValue), To: []byte(anotherValue)})
 		}, message: "differ from those of "},
