@@ -18,7 +18,7 @@ func TestDatabaseState(t *testing.T) {
 	if got := databaseState(dir); got != "in-use" {
 		t.Errorf("open: %q", got)
 	}
-	if got := dataState(dir, "/"); !strings.Contains(got, "not etcd's log") {
+	if got := dataState(dir, "/"); !strings.Contains(got, "not etcd's WAL") {
 		t.Errorf("without a log: %q", got)
 	}
 	if err := os.WriteFile(filepath.Join(dir, "0-0.wal"), nil, 0o600); err != nil || dataState(dir, "/") != "in-use" {
