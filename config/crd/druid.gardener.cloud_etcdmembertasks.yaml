@@ -1322,6 +1322,31 @@ spec:
                             if the member answers there.
                           maxLength: 64
                           type: string
+                        hashes:
+                          description: hashes are checksums of sound data at some
+                            of its revisions, the oldest first.
+                          items:
+                            description: RestoreHash is a checksum of keys and their
+                              values. It is not the one that etcd reports.
+                            properties:
+                              hash:
+                                description: hash is hexadecimal.
+                                maxLength: 16
+                                minLength: 1
+                                type: string
+                              revision:
+                                description: revision is the one at which the keys
+                                  existed.
+                                format: int64
+                                minimum: 1
+                                type: integer
+                            required:
+                            - hash
+                            - revision
+                            type: object
+                          maxItems: 8
+                          type: array
+                          x-kubernetes-list-type: atomic
                         inconsistent:
                           description: 'inconsistent says that a Partial recovery
                             lacks more than the last writes: any key may be missing

@@ -2530,3 +2530,10 @@ mutants:
   new: 'false'
   tests:
   - {package: ./internal/kube/nextpod, run: '^TestQuota$'}
+- rule: 22
+  description: a restore spreads values that another survivor contradicts
+  file: internal/restore/loss.go
+  old: 'v.differences(), '
+  new: ''
+  tests:
+  - {package: ./internal/restore, run: '^TestPassedOver$'}

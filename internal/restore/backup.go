@@ -146,6 +146,9 @@ func (v *View) restored() *roll.Decision {
 		backup += ". Its status does not show that yet: see " + advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted()
 	}
 	message := "the cluster is restored" + backup + "; " + describeLoss(v.Stated) + ". Restart programs that watch keys or hold leases, such as API servers and controllers"
+	if v.shrinks(v.Stated) {
+		message += fmt.Sprintf(". Put replicas: %d into your manifest, since scaling up can start a second cluster", v.Stated.Voters)
+	}
 	if v.KeepsVolumes {
 		message += ". The old volumes are kept"
 	}

@@ -38,6 +38,12 @@ func alarmed(d *v1alpha1.RestoreData) {
 	d.State, d.Alarmed, d.Message = v1alpha1.RestoreDataCorrupt, new(true), "alarm CORRUPT is raised"
 }
 
+func hashed(hash string) change {
+	return func(d *v1alpha1.RestoreData) {
+		d.Hashes = []v1alpha1.RestoreHash{{Revision: 128, Hash: "0"}, {Revision: 192, Hash: hash}, {Revision: d.Revision, Hash: hash}}
+	}
+}
+
 func lost(member string) v1alpha1.RestoreData { return bad(member, v1alpha1.RestoreDataLost) }
 
 func TestHistories(t *testing.T) {
@@ -116,6 +122,9 @@ func TestPassedOver(t *testing.T) {
 		{name: "a newer backup, for a named member", member: "main-2", data: data{lost("main-0"), lost("main-1"), survivor},
 			change:  func(w *world) { w.Store, w.Announced, w.Published = true, 200, 200 },
 			refusal: "the backup has revision 200 by its Leases", accepted: "the loss is at least 4 writes"},
+		{name: "other values", data: data{lost("main-0"), at("main-1", 2, 202, 194, hashed("a")), at("main-2", 2, 204, 196, hashed("b"))},
+			change:  func(w *world) { w.Set.Replicas = 0 },
+			refusal: "main-2 and main-1 have different keys or values at revision 192", accepted: "one is corrupt"},
 		{name: "keys of the v2 API", data: data{lost("main-0"), lost("main-1"), at("main-2", 2, 204, 196, func(d *v1alpha1.RestoreData) { d.V2Keys = new(true) })},
 			refusal: "main-2 has keys of etcd's v2 API", accepted: "v2 API, which remain only on the old volumes"},
 	} {
@@ -151,6 +160,8 @@ func TestChosen(t *testing.T) {
 		source       string
 	}{
 		{name: "an equal log with an alarm makes no quorum", data: data{lost("main-0"), at("main-1", 2, 204, 196, alarmed), survivor}, source: "main-2"},
+		{name: "equal values", data: data{lost("main-0"), at("main-1", 2, 202, 194, hashed("a")), at("main-2", 2, 204, 196, hashed("a"))},
+			change: func(w *world) { w.Set.Replicas = 0 }, source: "main-2"},
 		{name: "an alarm, by name", member: "main-1", data: data{lost("main-0"), at("main-1", 2, 204, 196, alarmed), survivor}, source: "main-1"},
 		{name: "a backup as new as an alarmed survivor", data: data{lost("main-0"), at("main-1", 2, 204, 196, alarmed), lost("main-2")},
 			change: func(w *world) { withStore(w, 196) }, source: "the backup"},
@@ -222,5 +233,18 @@ func TestSlowVolume(t *testing.T) {
 	}
 	if w.Now = w.Now.Add(attachWithin); Decide(w.View).Step.Name != RecordSurvey {
 		t.Errorf("it waits for ever: %+v", Decide(w.View))
+	}
+}
+
+// TestSizeCoversOtherSide: the members that one has left by --force-new-cluster must not stay behind as a quorum.
+func TestSizeCoversOtherSide(t *testing.T) {
+	alone := func(d *v1alpha1.RestoreData) { d.Voters = d.Voters[:1] }
+	for want, third := range map[int]v1alpha1.RestoreData{3: at("main-2", 3, 9, 2, otherID), 1: lost("main-2")} {
+		data := []v1alpha1.RestoreData{at("main-0", 2, 204, 196, alone), at("main-1", 3, 9, 2, otherID), third}
+		w := newWorld(data...)
+		w.Data, w.Set.Replicas, w.Request.Member = data, 0, "main-0"
+		if got := w.size(); got != want {
+			t.Errorf("main-2 is %s: got %d voters, want %d", third.State, got, want)
+		}
 	}
 }

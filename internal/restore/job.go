@@ -77,6 +77,8 @@ type Found struct {
 	Learner bool `json:"learner,omitempty"`
 	// Origin is a checksum of the log's first request. Empty: the log no longer has it.
 	Origin string `json:"origin,omitempty"`
+	// Hashes are those of sound data.
+	Hashes []v1alpha1.RestoreHash `json:"hashes,omitempty"`
 	// Alarms are those of all members, as the database has applied them.
 	Alarms []model.Alarm `json:"alarms,omitempty"`
 	// V2Keys: keys were written with the v2 API.

@@ -62,7 +62,7 @@ func (v *View) storedOmissions() (all []omission) {
 			all = append(all, omission{what: d.Member + " has keys of etcd's v2 API, which remain only on the old volumes"})
 		}
 	}
-	return append(all, v.backupOmissions()...)
+	return slices.Concat(all, v.differences(), v.backupOmissions())
 }
 
 // omissionOf is what the restored cluster lacks of one member's data. Zero: nothing that could be kept.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
@@ -61,7 +62,24 @@ func (v *View) size() int {
 		return size // a new cluster has the size that it was given
 	}
 	// A snapshot may be from before the cluster has grown, so it only adds members. Those that were left out would bootstrap a second cluster.
-	return max(size, v.snapshotVoters())
+	return v.coveringOtherSides(max(size, v.snapshotVoters()))
+}
+
+// coveringOtherSides raises a size until no side of a split keeps a quorum on claims above it. Applying the manifest would start that side again.
+func (v *View) coveringOtherSides(size int) int {
+	for _, h := range v.leftOut() {
+		voters := h[0].Voters
+		above := slices.DeleteFunc(slices.Clone(h), func(d *v1alpha1.RestoreData) bool { return v.position(d.Member) < size || !votes(d, voters) })
+		if len(above) >= model.Quorum(len(voters)) {
+			size = max(size, v.replicasFor(voters))
+		}
+	}
+	return size
+}
+
+// shrinks says that the cluster comes back with fewer voters than its manifest may have.
+func (v *View) shrinks(s *v1alpha1.RestoreStatement) bool {
+	return s != nil && s.FormerVoters > s.Voters && !(v.Fresh() && v.Adopted)
 }
 
 // membership is the newest data of the kept history that has a member list. Nil: there is none.
@@ -138,7 +156,7 @@ func (v *View) describeSize(s *v1alpha1.RestoreStatement) string {
 	switch {
 	case s.FormerVoters == 0 && v.replicas() == 0:
 		return text + ", by its claims and EtcdMembers, because no data lists its voters"
-	case s.FormerVoters > s.Voters && !(v.Fresh() && v.Adopted):
+	case v.shrinks(s):
 		return fmt.Sprintf("%s, and had %d: scaling it up afterwards can start a second cluster behind the same Service, so if %[2]d is its size, "+
 			"scale it to zero and restore then",
 			text, s.FormerVoters)

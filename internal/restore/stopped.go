@@ -65,7 +65,11 @@ func (v *View) unusable() *roll.Decision {
 		return nil
 	}
 	if source == nil {
-		return refuse(8, v1alpha1.TaskReasonNoSource, "no member has data that can be restored%s%s: restore a snapshot with --from file=PATH or --from pvc/NAME", v.found(), v.besides())
+		next := "restore a snapshot with --from file=PATH or --from pvc/NAME"
+		if slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.State == v1alpha1.RestoreDataUnknown }) {
+			next = "first make the unknown data readable, since it may be sound; otherwise " + next
+		}
+		return refuse(8, v1alpha1.TaskReasonNoSource, "no member has data that can be restored%s%s: %s", v.found(), v.besides(), next)
 	}
 	return v.known(source)
 }

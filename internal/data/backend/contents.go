@@ -3,7 +3,7 @@ package backend
 import (
 	"bytes"
 	"cmp"
-	"hash/maphash"
+	"hash/crc32"
 	"math"
 	"slices"
 	"sort"
@@ -24,10 +24,12 @@ type Record struct {
 	size   int
 }
 
-var seed = maphash.MakeSeed()
+var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// Sum is a hash that is comparable within this process.
-func Sum(value []byte) uint64 { return maphash.Bytes(seed, value) }
+// Sum is a checksum that is the same on every machine. Processors compute these two faster than one of 64 bits.
+func Sum(value []byte) uint64 {
+	return uint64(crc32.Checksum(value, castagnoli))<<32 | uint64(crc32.ChecksumIEEE(value))
+}
 
 func newRecord(r Revision, kv keyValue, offset int64, size int) *Record {
 	return &Record{Revision: r, Key: string(kv.key), Created: kv.created, Version: kv.version, Lease: kv.lease, Value: Sum(kv.value), offset: offset, size: size}

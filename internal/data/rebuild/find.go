@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
@@ -34,7 +35,7 @@ func Find(roots ...string) (datadir.Paths, error) {
 				return err
 			}
 			if !entry.IsDir() {
-				if strings.HasSuffix(entry.Name(), ".wal") && !contains(logs, filepath.Dir(path)) {
+				if strings.HasSuffix(entry.Name(), ".wal") && !slices.Contains(logs, filepath.Dir(path)) {
 					logs = append(logs, filepath.Dir(path))
 				}
 				return nil
@@ -57,28 +58,19 @@ func Find(roots ...string) (datadir.Paths, error) {
 	case len(data) == 0 && len(logs) == 1:
 		return datadir.Paths{Data: roots[0], WAL: logs[0]}, fmt.Errorf("%s: %w", logs[0], errOnlyWAL)
 	case len(data) == 0 && len(logs) > 1:
-		return datadir.Paths{}, fmt.Errorf("there are several WALs, and no database: %s: move all but one away", strings.Join(logs, ", "))
+		return datadir.Paths{}, fmt.Errorf("there are several WALs, and no database: %s: give all but one a name that begins with a dot", strings.Join(logs, ", "))
 	case len(data) == 0:
 		return datadir.Paths{}, fmt.Errorf("%s: %w", strings.Join(roots, ", "), errNoData)
 	case len(data) > 1:
-		return datadir.Paths{}, fmt.Errorf("there is data of several members: %s: move all but one away", strings.Join(data, ", "))
+		return datadir.Paths{}, fmt.Errorf("there is data of several members: %s: give all but one a name that begins with a dot", strings.Join(data, ", "))
 	}
 	p := datadir.Paths{Data: data[0]}
 	if own := filepath.Join(p.Data, "member", "wal"); len(logs) == 1 && logs[0] != own {
 		p.WAL = logs[0]
 	} else if len(logs) > 1 {
-		return datadir.Paths{}, fmt.Errorf("there are several WALs: %s: move all but one away", strings.Join(logs, ", "))
+		return datadir.Paths{}, fmt.Errorf("there are several WALs: %s: give all but one a name that begins with a dot", strings.Join(logs, ", "))
 	}
 	return p, nil
-}
-
-func contains(all []string, s string) bool {
-	for _, a := range all {
-		if a == s {
-			return true
-		}
-	}
-	return false
 }
 
 func depth(root, path string) int {

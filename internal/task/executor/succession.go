@@ -155,7 +155,7 @@ func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified
 	case st.Restore != nil && (st.Restore.Made == nil || !restore.Continues(st.Restore, a.Member)):
 		r.NoSuccessor = v1alpha1.ArchiveLeftOut
-	case st.Restore != nil && a.Member != st.Restore.Source: // no hashes were compared, so it may have the good copy of a value (rule 22)
+	case st.Restore != nil && a.Member != st.Restore.Source: // it is not proven equal, so it may have the good copy of a value (rule 22)
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified
 	case st.Restore != nil:
 		r.Successor, r.RestoredClusterID, r.RestoredRevision = next, st.Restore.Made.ClusterID, st.Restore.Made.Revision

@@ -279,7 +279,7 @@ func TestRescueAltered(t *testing.T) {
 		says          string
 	}{
 		"no change":       {log: []int{1, 3, 4, 20, 30}, says: "saved: revision 65, 31 keys"},
-		"before a gap":    {database: []int{15}, WAL: []int{20}, code: cli.ExitRefused, says: `"key-15" at revision 32 is not one that the WAL has written`},
+		"before a gap":    {database: []int{15}, log: []int{20}, code: cli.ExitRefused, says: `"key-15" at revision 32 is not one that the WAL has written`},
 		"between gaps":    {database: []int{15}, log: []int{10, 20, 25}, code: cli.ExitRefused, says: `"key-15" at revision 32`},
 		"in the snapshot": {database: []int{5}, log: []int{5, 20}, flags: []string{"--base", base}, code: cli.ExitRefused, says: `"key-5" at revision 12 is not the snapshot's`},
 		"in a snapshot that the log does not continue": {

@@ -148,6 +148,22 @@ func TestSurveyAlarmAndLearner(t *testing.T) {
 	}
 }
 
+// TestSurveyHashes: members that stop at different revisions have a hash in common, although only one has compacted.
+func TestSurveyHashes(t *testing.T) {
+	t.Parallel()
+	c := startWhole(t, "etcd37")
+	c.writeKeys(17, c.members...)
+	e2e.MustGet[*clientv3.DeleteResponse](t)(c.client().Delete(t.Context(), "key-0"))
+	c.writeKeys(13, c.members...)
+	early := c.survey(c.members[0])[0]
+	c.writeKeys(3, c.members[1:]...)
+	e2e.MustGet[*clientv3.CompactResponse](t)(c.client(c.members[1]).Compact(t.Context(), early.Revision, clientv3.WithCompactPhysical()))
+	late := c.survey(c.members[1])[0]
+	if last := early.Hashes[len(early.Hashes)-1]; last != late.Hashes[0] || last.Hash == late.Hashes[len(late.Hashes)-1].Hash {
+		t.Errorf("got %v and %v, want equal hashes at revision %d, and another one later", early.Hashes, late.Hashes, early.Revision)
+	}
+}
+
 // TestSurveyV2Keys: they are found in the log, and in a snapshot of it. etcd's own requests of the v2 API do not count.
 func TestSurveyV2Keys(t *testing.T) {
 	t.Parallel()

@@ -306,6 +306,24 @@ type RestoreData struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=15
 	Voters []RestoreVoter `json:"voters,omitempty"`
+	// hashes are checksums of sound data at some of its revisions, the oldest first.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	Hashes []RestoreHash `json:"hashes,omitempty"`
+}
+
+// RestoreHash is a checksum of keys and their values. It is not the one that etcd reports.
+type RestoreHash struct {
+	// revision is the one at which the keys existed.
+	// +required
+	// +kubebuilder:validation:Minimum=1
+	Revision int64 `json:"revision,omitempty"`
+	// hash is hexadecimal.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=16
+	Hash string `json:"hash,omitempty"`
 }
 
 // RestoreRecovery says what corrupt data still gives.
