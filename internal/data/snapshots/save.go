@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"os"
 	"slices"
 	"strings"
@@ -71,12 +70,18 @@ func (j *Job) Save(ctx context.Context) (*Saved, error) {
 var errNoMember = errors.New("no member serves a snapshot")
 
 func (j *Job) saveFromAny(ctx context.Context) (*Saved, error) {
-	var warnings, failures []string
-	for client, err := range j.members(ctx) {
-		if err != nil {
-			failures = append(failures, err.Error())
-			continue
-		}
+	var warnings []string
+	members, failures := j.members(ctx)
+	for _, m := range members {
+		defer m.Close()
+	}
+	// Tried again like any other failure, since an election can look the same.
+	if i := slices.IndexFunc(members, func(m member) bool { return m.side != members[0].side }); i >= 0 {
+		return nil, fmt.Errorf("%w: %s and %s have different leaders or cluster IDs, so the cluster may be split: see finding ClusterSplit",
+			errNoMember, members[0].Endpoint(), members[i].Endpoint())
+	}
+	for _, m := range members {
+		client := m.Client
 		done, err := j.SaveFrom(ctx, client)
 		if Damaged(err) {
 			warnings = append(warnings, fmt.Sprintf("the snapshot of %s is damaged, and so probably its database: %v", client.Endpoint(), err))
@@ -132,27 +137,29 @@ func (j *Job) SaveFrom(ctx context.Context, client *etcd.Client) (*Saved, error)
 	return done, err
 }
 
-// members connects to each follower that serves, and then to the leader. A member without a quorum may lack the last writes, and is an error.
-func (j *Job) members(ctx context.Context) iter.Seq2[*etcd.Client, error] {
-	return func(yield func(*etcd.Client, error) bool) {
-		var leaders []*etcd.Client
-		for _, endpoint := range j.Endpoints {
-			client, status, err := j.ask(ctx, endpoint)
-			if err == nil {
-				defer client.Close()
-			}
-			if err == nil && status.IsLeader() {
-				leaders = append(leaders, client)
-			} else if !yield(client, err) {
-				return
-			}
-		}
-		for _, client := range leaders {
-			if !yield(client, nil) {
-				return
-			}
+// member is one that serves.
+type member struct {
+	*etcd.Client
+	side side
+}
+
+// side tells the sides of a split apart, which can have the same cluster ID.
+type side struct{ cluster, leader etcd.ID }
+
+// members connects to the members that serve, the leader last. A member without a quorum may lack the last writes, and is a failure.
+func (j *Job) members(ctx context.Context) (all []member, failures []string) {
+	var leaders []member
+	for _, endpoint := range j.Endpoints {
+		client, status, err := j.ask(ctx, endpoint)
+		if err != nil {
+			failures = append(failures, err.Error())
+		} else if m := (member{client, side{status.ClusterID, status.Leader}}); status.IsLeader() {
+			leaders = append(leaders, m)
+		} else {
+			all = append(all, m)
 		}
 	}
+	return append(all, leaders...), failures
 }
 
 // ask connects to a member that has applied everything, votes, and is not corrupt.

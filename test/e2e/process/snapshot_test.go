@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
@@ -57,5 +58,22 @@ func TestSnapshotDamaged(t *testing.T) {
 	saved, err := (&snapshots.Job{Cluster: "main", Endpoints: endpoints, Dir: t.TempDir(), Keep: 1}).Save(t.Context())
 	if err != nil || saved.Endpoint != leader.client || len(saved.Warnings) != 2 {
 		t.Errorf("on a claim: %+v, %v", saved, err)
+	}
+}
+
+// TestSnapshotOfSplit: a Job can't know which side has the data, so it saves neither.
+func TestSnapshotOfSplit(t *testing.T) {
+	t.Parallel()
+	c := startWhole(t, "etcd37")
+	alone := c.members[0]
+	c.stop(alone, syscall.SIGTERM)
+	c.args = []string{"--force-new-cluster"}
+	alone.peer = "http://127.0.0.1:0" // or it would tell the others that they are removed
+	c.start(alone)
+	c.ready(alone)
+	c.ready(c.members[1])
+	job := &snapshots.Job{Cluster: "main", Endpoints: []string{alone.client, c.members[1].client}, Dir: t.TempDir()}
+	if saved, err := job.Save(t.Context()); saved != nil || !strings.Contains(err.Error(), "may be split") {
+		t.Errorf("got %+v and %v, want an error that names the split", saved, err)
 	}
 }
