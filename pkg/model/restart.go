@@ -32,6 +32,12 @@ type NextPod struct {
 	// Image and Name are etcd's image and --name, if they differ from those of the running pod. Changes describe all such differences.
 	Image, Name Difference
 	Changes     []string
+	// PeerPorts are those of --listen-peer-urls, if the two pods have none in common.
+	PeerPorts Difference
+	// ClosedPeerPort is one that etcd would newly advertise, and not listen on.
+	ClosedPeerPort string
+	// LowerQuota is etcd's quota in bytes, if it is below that of the running pod.
+	LowerQuota int64
 	// ForcesNewCluster says that etcd would start with --force-new-cluster.
 	ForcesNewCluster bool
 }

@@ -96,7 +96,7 @@ func (s *state) stopOf(m *Member) safety.Stop {
 	if keepsData && m.Pod.Exists {
 		stop.NoClaim = m.lacksClaims()
 		// Of a member that is down in a cluster that serves, the others have all data.
-		if m.Answers || !s.Membership.Known {
+		if (m.Answers || !s.Membership.Known) && !s.aboutToGoBack() {
 			stop.Data = m.Restart.Data
 		}
 	}

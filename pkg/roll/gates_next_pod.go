@@ -12,15 +12,20 @@ import (
 
 // startOf has the facts about a member's next pod (rule 23).
 func (s *state) startOf(m *Member) safety.Start {
-	aboutToGoBack := s.proc.undoes && s.Workload.Template.State != model.TemplateOld // no pod will have this template
-	if m.Restart.Next == nil || aboutToGoBack {
+	if m.Restart.Next == nil || s.aboutToGoBack() {
 		return safety.Start{}
 	}
-	start := safety.Start{Pod: m.Restart.Next, Alone: s.Wanted == 1 && s.Membership.Voters <= 1, Serves: m.Serves, Cluster: s.Key}
+	start := safety.Start{Pod: m.Restart.Next, Alone: s.Wanted == 1 && s.Membership.Voters <= 1, Serves: m.Serves, DBSize: m.DB, Cluster: s.Key}
+	start.FixedPeerURL = !start.Alone && s.Workload.Keeper == ""
 	if !s.proc.changesImage {
 		start.Version = s.pendingVersion(m)
 	}
 	return start
+}
+
+// aboutToGoBack says that an aborted upgrade will replace the template before any pod gets it.
+func (s *state) aboutToGoBack() bool {
+	return s.proc.undoes && s.Workload.Template.State != model.TemplateOld
 }
 
 // pendingVersion is the change of etcd's minor version that the tag of a member's next image shows. Going back to the version of the others is none.

@@ -28,6 +28,9 @@ func TestNextPod(t *testing.T) {
 		"another setting":             {next: model.NextPod{Changes: []string{"--a 1 -> 2"}}, want: "gets these changes: --a 1 -> 2"},
 		"a new cluster":               {next: model.NextPod{ForcesNewCluster: true}, want: differs},
 		"another name":                {next: model.NextPod{Name: model.Difference{From: "a", To: "b"}}, want: differs},
+		"a closed peer port":          {next: model.NextPod{ClosedPeerPort: "2390"}, want: differs},
+		"a quota below the database":  {model.NextPod{LowerQuota: 100}, differs, func(m *roll.Member) { m.DB = 101 }},
+		"a quota above it":            {model.NextPod{LowerQuota: 100}, done, func(m *roll.Member) { m.DB = 50 }},
 		"newer":                       {next: image("etcd@sha256:1", "etcd:v3.7.3"), want: differs},
 		"older":                       {next: image("etcd:3.6.16", "etcd:3.5.35"), want: differs},
 		"a patch":                     {next: image("etcd:3.6.16", "etcd:3.6.17"), want: done},
@@ -67,5 +70,19 @@ func TestSlowStartIsRefusedFirst(t *testing.T) {
 	v.Task.MaxDowntime, v.Members[1].Restart.ReadyTakes = 10*time.Second, 17*time.Second
 	if d := roll.Decide(v); d.Reason != v1alpha1.TaskReasonDowntimeTooLong || !strings.Contains(d.Message, "at least 21s") {
 		t.Errorf("got %s: %s; want a refusal that names 21s", d.Reason, d.Message)
+	}
+}
+
+// TestNextPeerPort: a member that nobody can call still serves over its own connections, so the roll would go on until the leader restarts.
+func TestNextPeerPort(t *testing.T) {
+	o := observe(v1alpha1.TaskConfig{RollPods: &v1alpha1.RollPods{}})
+	o.c.Set.Value.UpdateStrategy, o.c.Set.Value.UpdateRevision = "OnDelete", "newer"
+	o.w.Restarts = map[string]model.Restart{"main-1": {Next: &model.NextPod{PeerPorts: model.Difference{From: "2380", To: "2390"}}}}
+	for keeper, want := range map[string]string{"": "Refuse, rule 23, NextPodDiffers", "Agent": "=> Done"} {
+		v := roll.NewView(o.c, o.w, o.t, now)
+		v.Workload.Keeper = keeper
+		if got := plan(v); !strings.Contains(got, want) {
+			t.Errorf("keeper %q: want %q, got\n%s", keeper, want, got)
+		}
 	}
 }

@@ -142,6 +142,11 @@ func upgradePod(s *state, m *Member) *Decision {
 			return d
 		}
 		return s.removePod(m)
+	case s.Wanted == 1 && m.Pod.Class == PodDead && !s.proc.undoes:
+		// No other member can say whether the data has the new version, so the task does not go back by itself.
+		return s.unsteady(m, v1alpha1.TaskReasonRejoining, "the only member %s does not start with the new image%s. To go back before it has served, run %s, "+
+			"set the old image and flags in the StatefulSet, and run %s", m.Name, advice.Prefixed(": ", m.Pod.Message),
+			advice.Plugin("rollout abort").For(s.Key).With("--force").Quoted(), advice.Kubectl("delete pod").With(m.Name).In(s.Key.Namespace).Quoted())
 	case m.healthy() && !s.proc.undoes && m.Version != s.Task.Image.Version:
 		return wait(7, v1alpha1.TaskReasonWrongVersion, "%s runs etcd %s with the new image, and not %s: abort the task, and correct --image or --version", m.Name, cmp.Or(m.Version, "of an unknown version"), s.Task.Image.Version)
 	}

@@ -1,8 +1,11 @@
 package roll_test
 
 import (
+	"strings"
 	"testing"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
@@ -23,5 +26,20 @@ func TestVersionOfImage(t *testing.T) {
 		if got := roll.VersionOfImage(image); got != want {
 			t.Errorf("%q: %q, want %q", image, got, want)
 		}
+	}
+}
+
+// TestOnlyMemberDoesNotStart: an abort would wait for ever, so the task names the way back.
+func TestOnlyMemberDoesNotStart(t *testing.T) {
+	o := observe(v1alpha1.TaskConfig{Upgrade: &v1alpha1.Upgrade{Image: "etcd:3.6.61"}})
+	o.w.Template = &model.Template{State: model.TemplateNew, Saved: true}
+	v := roll.NewView(o.c, o.w, o.t, now)
+	v.Wanted, v.Members, v.Task.Begun, v.Task.Image.Recorded = 1, v.Members[:1], true, true
+	v.Workload.Seen, v.Workload.RollingUpdate = true, false
+	m := &v.Members[0]
+	m.Record.Phase, m.Answers, m.Serves = v1alpha1.TaskMemberInProgress, false, false
+	m.Pod = roll.Pod{Exists: true, UID: "new", Current: true, Class: roll.PodDead, Message: "ErrImagePull"}
+	if d := roll.Decide(v); d.Kind != roll.Wait || !strings.Contains(d.Message, "ErrImagePull. To go back") {
+		t.Errorf("got %s: %s, want a wait with the way back", d.Kind, d.Message)
 	}
 }

@@ -19,11 +19,6 @@ func (c *Client) tryNextPods(ctx context.Context, w *model.Workload, cluster *mo
 	if w.Restarts == nil || t.Status.Reason == v1alpha1.TaskReasonCopying {
 		return nil
 	}
-	if u := t.Spec.Config.Upgrade; u != nil && t.Status.StartedAt == nil {
-		if upgraded, err := set.Upgraded(u); err == nil { // otherwise the task is refused for its template
-			set = upgraded
-		}
-	}
 	trial := &nextpod.Trial{API: c.api, Set: set, Pods: pods, Task: t.UID}
 	for i := range cluster.Members {
 		m := &cluster.Members[i]

@@ -109,6 +109,11 @@ func (c *Client) readPods(ctx context.Context, w *model.Workload, cluster *model
 	w.ClaimUsers = claimUsers(cluster, pods.Value)
 	w.Hooks = memberpods.ReadHooks(cluster, &set.Set, pods.Value)
 	w.Owner = safety.OwnerOf(set.Object)
+	if u := t.Spec.Config.Upgrade; u != nil && t.Status.StartedAt == nil {
+		if upgraded, err := set.Upgraded(u); err == nil { // otherwise the task is refused for its template
+			set = upgraded
+		}
+	}
 	if w.Restarts, err = c.readRestarts(ctx, cluster, t, &set.Set, pods.Value); err != nil {
 		return err
 	}

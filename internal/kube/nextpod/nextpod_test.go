@@ -23,7 +23,7 @@ func TestSettings(t *testing.T) {
 	spec := func(script string) corev1.PodSpec {
 		return corev1.PodSpec{Containers: []corev1.Container{{Name: "etcd", Image: "etcd", Command: []string{"sh", "-c", script}}}}
 	}
-	const etcd, undecided = "exec etcd --data-dir=/d --name=a ", "forces false, unchecked 1"
+	const etcd, undecided = "exec etcd --data-dir=/d --name=a --listen-peer-urls=http://$IP:1 ", "forces false, unchecked 1"
 	for script, want := range map[string]string{
 		etcd:                                "forces false, unchecked 0, name { }, changes []",
 		etcd + "--force-new-cluster":        "forces true",
@@ -33,6 +33,14 @@ func TestSettings(t *testing.T) {
 		etcd + "--name=$(cat /name)":        "name { }",
 		etcd + "--quota-backend-bytes 1000": "[--quota-backend-bytes (unset) -> 1000]",
 
+		etcd + "--initial-advertise-peer-urls=http://a:2":       "closed [2]",
+		etcd + "--initial-advertise-peer-urls=http://a:1":       "closed []",
+		etcd + "--quota-backend-bytes=2000":                     "quota 2000",
+		etcd + "--quota-backend-bytes=8000000000":               "quota 0",
+		etcd + "--listen-peer-urls=http://$IP:2":                "ports {1 2}",
+		etcd + "--listen-peer-urls=http://$IP:2,https://[::]:1": "ports { }",
+		etcd + "--listen-peer-urls=http://$IP:$(cat /port)":     "ports { }",
+
 		"export ETCD_FORCE_NEW_CLUSTER=1; " + etcd:                        "forces true",
 		"export ETCD_ROOT_PASSWORD=hunter2; " + etcd:                      "[--root-password (unset) -> (hidden)]",
 		"if [ -f /x ]; then " + etcd + "--force-new-cluster; fi; " + etcd: undecided,
@@ -41,7 +49,8 @@ func TestSettings(t *testing.T) {
 		trial := Trial{Set: &statefulset.Manifest{}, Pods: []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Name: "main-0"}, Spec: spec(etcd)}}}
 		trial.Set.Set.Spec.Template.Spec, trial.Set.Set.Status.UpdateRevision = spec(script), "newer"
 		next, err := trial.Settings(t.Context(), "main-0")
-		got := fmt.Sprintf("forces %t, unchecked %d, name %v, changes %v", next.ForcesNewCluster, len(next.Unchecked), next.Name, next.Changes)
+		got := fmt.Sprintf("forces %t, unchecked %d, name %v, changes %v, ports %v, closed [%s], quota %d",
+			next.ForcesNewCluster, len(next.Unchecked), next.Name, next.Changes, next.PeerPorts, next.ClosedPeerPort, next.LowerQuota)
 		if err != nil || !strings.Contains(got, want) {
 			t.Errorf("%s: got %s (%v), want %s", script, got, err, want)
 		}

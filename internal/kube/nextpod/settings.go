@@ -1,10 +1,12 @@
 package nextpod
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -62,6 +64,48 @@ func (t *Trial) compare(next *model.NextPod, pod *corev1.Pod, flags podspec.Flag
 			next.Name = model.Difference{From: had[name], To: flags[name]}
 		}
 	}
+	comparePorts(next, had, flags)
+	if to := quotaOf(flags); to < quotaOf(had) {
+		next.LowerQuota = to
+	}
+}
+
+// quotaOf is etcd's quota in bytes. 0: unknown, or none.
+func quotaOf(f podspec.Flags) int64 {
+	const etcdDefault = 2 << 30
+	quota, err := strconv.ParseInt(cmp.Or(f.Get("quota-backend-bytes"), "0"), 0, 64)
+	if err != nil || quota < 0 {
+		return 0
+	}
+	return cmp.Or(quota, etcdDefault)
+}
+
+// comparePorts finds changes after which the peers can't call the member. It would still serve over the connections that it opens, for a while.
+func comparePorts(next *model.NextPod, had, flags podspec.Flags) {
+	const listen, advertise = "listen-peer-urls", "initial-advertise-peer-urls"
+	disjoint := func(a, b []string) bool {
+		return len(a) > 0 && len(b) > 0 && !slices.ContainsFunc(a, func(port string) bool { return slices.Contains(b, port) })
+	}
+	from, to := portsOf(had, listen), portsOf(flags, listen)
+	if disjoint(from, to) {
+		next.PeerPorts = model.Difference{From: strings.Join(from, ", "), To: strings.Join(to, ", ")}
+	}
+	forwarded := disjoint(portsOf(had, advertise), from) // as by a Service
+	if advertised := portsOf(flags, advertise); !forwarded && len(from) > 0 && disjoint(advertised, to) {
+		next.ClosedPeerPort = advertised[0]
+	}
+}
+
+// portsOf are those of a flag's URLs. Nil: unknown.
+func portsOf(f podspec.Flags, name string) (ports []string) {
+	for url := range strings.SplitSeq(f.Get(name), ",") {
+		port := url[strings.LastIndexByte(url, ':')+1:] // the host may be unknown
+		if _, err := strconv.Atoi(port); err != nil {
+			return nil
+		}
+		ports = append(ports, port)
+	}
+	return ports
 }
 
 func certain(f podspec.Flags, name string) bool { return f[name] != "" && f.Known(name) }

@@ -73,6 +73,12 @@ func (s *sim) look() (*model.Cluster, *model.Workload) {
 	if s.task != nil && s.task.Spec.Config.Upgrade != nil {
 		w.Template = s.templateOf()
 	}
+	if s.movesData && s.revision == newImage {
+		w.Restarts = map[string]model.Restart{}
+		for pod := range s.pods {
+			w.Restarts[pod] = model.Restart{Data: model.DataPlace{Ephemeral: "it moves"}}
+		}
+	}
 	if s.manifest != nil {
 		w.Manifest = &model.Manifest{SetUID: s.manifest.uid, UpdateStrategy: s.manifest.strategy, Stale: s.stale()}
 	}

@@ -99,6 +99,8 @@ type sim struct {
 	// rose: the cluster version is the new one. logged: each member has written a snapshot. lostPod: a pod was lost during an upgrade.
 	// panics: the new image does not start.
 	rose, logged, lostPod, panics bool
+	// movesData: the new template has another data directory.
+	movesData bool
 	proof                         int // ticks since the proof was created; 0: there is none
 	manifest                      *simSet
 	etcd                          struct {

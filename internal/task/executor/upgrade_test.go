@@ -90,21 +90,23 @@ func TestAbortedUpgrade(t *testing.T) {
 	}
 }
 
-// TestBrokenImage: the new version does not start. No second member gets it, and an abort brings the first one back.
+// TestBrokenImage: the new version does not start, or a gate objects to its template. No second member gets it, and an abort takes it back.
 func TestBrokenImage(t *testing.T) {
-	s := newSim(t, 3, upgradeTo37())
-	startsUpgrade(s, true)
-	s.panics = true
-	s.onObserve = func(n int) {
-		if n > 200 {
-			s.task.Spec.Desired = v1alpha1.DesiredAborted
+	for _, movesData := range []bool{false, true} {
+		s := newSim(t, 3, upgradeTo37())
+		startsUpgrade(s, true)
+		s.panics, s.movesData = true, movesData
+		s.onObserve = func(n int) {
+			if n > 200 {
+				s.task.Spec.Desired = v1alpha1.DesiredAborted
+			}
 		}
+		s.run(simLimit)
+		if s.task.Status.Phase != v1alpha1.TaskAborted || s.rose {
+			t.Errorf("%s: %s", s.task.Status.Phase, s.task.Status.Message)
+		}
+		s.wantImage(oldImage)
 	}
-	s.run(simLimit)
-	if s.task.Status.Phase != v1alpha1.TaskAborted || s.rose {
-		t.Errorf("%s: %s", s.task.Status.Phase, s.task.Status.Message)
-	}
-	s.wantImage(oldImage)
 }
 
 // TestUpgradeBesideFaults causes a fault before each look. The upgrade must reach its end.

@@ -28,6 +28,8 @@ type Command struct {
 	token string
 	// listenClients, AdvertiseClients and AdvertisePeers are the member's URLs.
 	listenClients, AdvertiseClients, AdvertisePeers []string
+	// ListenPeers is the value of --listen-peer-urls. It may be empty.
+	ListenPeers string
 	// InitialCluster is the value of --initial-cluster: the peer URLs of members whose URLs don't follow from their names.
 	InitialCluster map[string][]string
 	// MemberURLs has client URLs likewise, from the agent's --member-urls.
@@ -50,6 +52,7 @@ func Parse(line []string, env func(string) string) (*Command, error) {
 		listenClients:    f.urls("listen-client-urls"),
 		AdvertiseClients: f.urls("advertise-client-urls"),
 		AdvertisePeers:   f.urls("initial-advertise-peer-urls"),
+		ListenPeers:      f.get("listen-peer-urls"),
 	}
 	if given := f.get("initial-cluster"); given != "" {
 		if c.InitialCluster, err = ParseMemberURLs(given); err != nil {
