@@ -227,6 +227,9 @@ func (o *archivePruneOptions) run(ctx context.Context) error {
 			describeArchives(kept[why]), why, first.Name, first.Cluster.Argument(), first.Cluster.Namespace))
 	}
 	o.warnOfNFS(due...)
+	if len(due) > 0 {
+		o.tell(o.ErrOut, "note: Only etcd's data is known to be kept elsewhere. Other files on these volumes, such as snapshots, are deleted with them.")
+	}
 	if len(due) == 0 || o.dryRun != kubeapi.DryRunNone {
 		_, err := fmt.Fprintln(o.Out, "freed "+describeArchives(due)+o.dryRun.Suffix())
 		return err

@@ -12,7 +12,8 @@ import (
 // backupJudge checks snapshots, and data that was restored from them.
 type backupJudge struct {
 	*recorder
-	ages *claimAges
+	recovery *recovery
+	ages     *claimAges
 }
 
 // Limits for snapshots.

@@ -190,6 +190,11 @@ func TestEvidence(t *testing.T) {
 		"the node's disk is full":       {byPods(3, endsWith(0, 1, ""), warned(0, "Failed to create pod sandbox: no space left on device")), Degraded, "", "its volume"},
 		"one slow write":                {byPods(3, logging(0, false, slow)), Healthy, "", "slow"},
 		"many slow writes":              {byPods(3, logging(0, false, slow+slow+slow)), Degraded, "faster disk", "restore"},
+		"the new cluster has published its loss": {
+			byPods(3, hangs(0, mismatch), claim(1, young), claim(2, young), at(1, func(m *model.Member) {
+				m.Restoration = &model.Restoration{Progress: model.Progress{Status: "Succeeded", Start: now.Add(-time.Minute)}, WritesMayBeLost: true}
+			})), Degraded, "main-0 has the real data", "--from file=",
+		},
 		"a probe that can never succeed": {
 			byPods(3, endsWith(0, 137, ""), warned(0, "Liveness probe failed: HTTP probe failed with statuscode: 404"), warned(0, killed)), Degraded, "correct the liveness probe", "more patient",
 		},

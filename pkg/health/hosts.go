@@ -237,7 +237,8 @@ func (rv *recovery) regainQuorum() advice.Steps {
 		newest := slices.MaxFunc(left, func(a, b model.Member) int { return cmp.Compare(a.RaftIndex.Value, b.RaftIndex.Value) })
 		from, name = rv.advisor.host(newest), newest.Name
 	}
-	next += name + " alone, and lose the writes that have not reached it. " + inOrder
+	next += name + " alone, and lose the writes that have not reached it. etcd also drops the last ones that it has not recorded as committed: " +
+		"rescue finds those in a copy of its data from before. " + inOrder
 	if rv.distribution() == nil {
 		next += ". With k3s or RKE2, use 'server --cluster-reset' in place of etcd's flag"
 	}

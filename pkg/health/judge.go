@@ -148,7 +148,7 @@ func newJudges(c model.Cluster, o Options) *judges {
 	j.causes = causeJudge{recorder: &j.recorder, diagnoser: &j.diagnoser, advisor: &j.advisor, curer: &j.curer}
 	j.databases = databaseJudge{recorder: &j.recorder, curer: &j.curer, advisor: &j.advisor}
 	j.certificates = certificateJudge{recorder: &j.recorder}
-	j.backup = backupJudge{recorder: &j.recorder, ages: &j.ages}
+	j.backup = backupJudge{recorder: &j.recorder, ages: &j.ages, recovery: &j.recovery}
 	j.storage = volumeJudge{recorder: &j.recorder, ages: &j.ages, diagnoser: &j.diagnoser, advisor: &j.advisor, recovery: &j.recovery, obstacle: &j.obstacle}
 	j.peers = membershipJudge{recorder: &j.recorder, ages: &j.ages, advisor: &j.advisor, recovery: &j.recovery}
 	j.set = workloadJudge{recorder: &j.recorder, advisor: &j.advisor, recovery: &j.recovery}

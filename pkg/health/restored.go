@@ -93,6 +93,11 @@ func (j *backupJudge) writesLost(m model.Member, recent bool, message, when stri
 		j.find(DataRestored, Notice, m.Name, message, advice.Do("compare the data with what clients expect, unless that was done"))
 		return
 	}
+	for _, other := range j.report.Members {
+		if keep := j.recovery.keepOnlyCopy(other.Member); keep != nil && !other.ready() {
+			next = keep
+		}
+	}
 	j.find(DataRestored, Warning, m.Name, message, next)
 	j.brief("may have lost writes: its data was replaced " + when)
 }
