@@ -101,9 +101,9 @@ type sim struct {
 	rose, logged, lostPod, panics bool
 	// movesData: the new template has another data directory.
 	movesData bool
-	proof                         int // ticks since the proof was created; 0: there is none
-	manifest                      *simSet
-	etcd                          struct {
+	proof     int // ticks since the proof was created; 0: there is none
+	manifest  *simSet
+	etcd      struct {
 		suspended, foreign bool
 		by                 string
 		capacity           int64
