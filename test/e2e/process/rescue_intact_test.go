@@ -36,13 +36,14 @@ func oddRequest(r *rand.Rand, depth int) clientv3.Op {
 	}
 	ops := []clientv3.Op{
 		clientv3.OpPut(key(), value, clientv3.WithLease(clientv3.LeaseID(1+r.IntN(2)))),
-		clientv3.OpPut("0/0", "", clientv3.WithIgnoreValue()),
-		clientv3.OpPut(key(), value, clientv3.WithIgnoreLease()),
 		clientv3.OpDelete(key()),
 		clientv3.OpDelete(key()[:2], clientv3.WithPrefix()),
 		clientv3.OpDelete(key(), clientv3.WithFromKey()),
 		clientv3.OpGet(key(), clientv3.WithRev(r.Int64N(300))),
 		clientv3.OpPut(key(), value),
+	}
+	if depth == 0 { // etcd panics on these if their transaction has deleted the key
+		ops = slices.Insert(ops, 0, clientv3.OpPut("0/0", "", clientv3.WithIgnoreValue()), clientv3.OpPut(key(), value, clientv3.WithIgnoreLease()))
 	}
 	return ops[min(r.IntN(12), len(ops)-1)]
 }
