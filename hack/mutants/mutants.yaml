@@ -2383,21 +2383,21 @@ mutants:
   old: 'if fs.anyMember(offClaim) {'
   new: 'if false {'
   tests:
-  - {package: ./pkg/health, run: '^Test.*$'}
+  - {package: ./pkg/health, run: '^TestAdvicePassesGates$'}
 - rule: 19
   description: replace is advised although a hook removes members
   file: pkg/health/gates.go
   old: 'if why == "" && runsHook(m) {'
   new: 'if false {'
   tests:
-  - {package: ./pkg/health, run: '^Test.*$'}
+  - {package: ./pkg/health, run: '^TestAdvicePassesGates$'}
 - rule: 19
   description: replace is advised without fencing a lost node
   file: pkg/health/gates.go
   old: 'if adv.lostNode(m) != "" && !m.NoNode && !m.Node.Value.OutOfService {'
   new: 'if false {'
   tests:
-  - {package: ./pkg/health, run: '^Test.*$'}
+  - {package: ./pkg/health, run: '^TestAdvicePassesGates$'}
 - rule: 19
   description: a new cluster is forced although a certificate has expired
   file: pkg/health/hosts.go
