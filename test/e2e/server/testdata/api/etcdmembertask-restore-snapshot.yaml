@@ -57,6 +57,7 @@ status:
       recovery: Partial
       inconsistent: true
       superseded: false
+      hashes: [{revision: 192, hash: 7c184eec0a1b2c3d}]
       knownIDs: [8e9e05c52164694d]
       served: true
       v2Keys: false
