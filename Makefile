@@ -102,9 +102,9 @@ test-unit: ## Run the tests that need neither root nor a cluster
 	@mkdir -p bin
 	$(call step,unit tests,go test -timeout 45m ./cmd/... ./config/... ./hack/... ./internal/... ./pkg/... ./test/druid ./test/explore ./test/lab/owncluster ./test/lowcpu ./test/verify/... ./test/krew/... ./test/times 2>&1 | tee bin/test-unit.log)
 
-# Most of the time a test waits for its cluster, so that several share the processor. More of them would wait for each other.
+# Most of the time a test waits for its cluster, so that several share the processor. Four rolls saturate two cores.
 # The packages run one after the other, because the lab's own tests stop its components.
-LAB_TESTS := -p 1 -parallel 4 -count=1 -timeout 75m ./test/e2e/cluster ./test/lab/...
+LAB_TESTS := -p 1 -parallel 3 -count=1 -timeout 75m ./test/e2e/cluster ./test/lab/...
 
 # These start their own processes, so they share nothing with the tests on the lab, beside which they run.
 LOCAL_PACKAGES := ./test/history/... ./test/embed ./test/e2e/process ./test/e2e/server
@@ -115,9 +115,9 @@ ANY_CLUSTER := ^Test(Sample|Replace|RunbookUninstall|RunbookShape)$$
 # The timer slack of test/lowcpu, for the rest of a command line: the tests themselves, and what they run.
 LOW_CPU := echo 2000000 2>/dev/null >/proc/self/timerslack_ns;
 
-# failed-tests repeats the failures of a log in short, since other output stands between and after them.
+# failed-tests repeats the failures of a log in short, since other output stands between and after them. Lines of progress are left out.
 failed-tests = grep -qs '^FAIL' $(1) && echo "==> what failed; the whole output is in $(1)" && \
-	grep -E -A 5 '^ *--- FAIL|^panic:|^FAIL.*failed]' $(1) | cut -c 1-500 | tail -n 80;
+	grep -vE '\.go:[0-9]+: +([0-9.]+s |SEED=0|evidence: )|: after [0-9]' $(1) | grep -E -A 5 '^ *--- FAIL|^panic:|^FAIL.*failed]' | cut -c 1-500 | tail -n 80;
 
 # OWN_CLUSTER is not empty if tests use the cluster of ETCDMEMBER_TEST_CONTEXT instead of the lab.
 OWN_CLUSTER := $(and $(ETCDMEMBER_TEST_CONTEXT),$(if $(filter 1,$(ETCDMEMBER_LAB)),,own))

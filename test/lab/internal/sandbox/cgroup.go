@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"syscall"
 	"time"
@@ -81,7 +82,7 @@ func makeCgroups(id string, nodes []string) error {
 				return err
 			}
 			if g == CgroupRoot(id) {
-				prefer(dir)
+				prefer(dir, 8) // etcd elects another leader when it does not run for a second
 			}
 		}
 	}
@@ -93,22 +94,23 @@ func AddNodeCgroup(id, node string) (remove func() error, err error) {
 	return func() error { return removeGroup(NodeCgroup(id, node)) }, makeCgroups(id, []string{node})
 }
 
-// prefer gives a group eight times the processor time of a busy neighbour: etcd elects another leader when it does not run for a second.
+// prefer gives a group so many times the processor time of a busy neighbour.
 // It reports false in hierarchies of other controllers, and where this is not allowed. The lab works nevertheless.
-func prefer(dir string) bool {
-	for file, weight := range map[string]string{"cpu.shares": "8192", "cpu.weight": "800"} {
+func prefer(dir string, times int) bool {
+	for file, weight := range map[string]int{"cpu.shares": 1024, "cpu.weight": 100} {
 		if _, err := os.Stat(filepath.Join(dir, file)); err == nil {
-			return os.WriteFile(filepath.Join(dir, file), []byte(weight), 0o644) == nil
+			return os.WriteFile(filepath.Join(dir, file), []byte(strconv.Itoa(times*weight)), 0o644) == nil
 		}
 	}
 	return false
 }
 
 // PrecedePods gives this process and those that it starts precedence over the pods, whose load would make the API server time out.
+// With a higher weight, the starts of containers starve the running members on a slow machine.
 func PrecedePods(id string) {
 	hierarchies, _ := cgroupHierarchies() // makeCgroups has read them
 	for _, h := range hierarchies {
-		if dir := filepath.Join(h, daemonsCgroup(id)); prefer(dir) {
+		if dir := filepath.Join(h, daemonsCgroup(id)); prefer(dir, 2) {
 			_ = os.WriteFile(filepath.Join(dir, "cgroup.procs"), []byte("0"), 0o644) // 0 is the writer
 		}
 	}
