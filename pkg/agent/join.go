@@ -50,6 +50,9 @@ func (j *joiner) remove(ctx context.Context, s *startupState, id etcd.ID, waitin
 
 // update gives the membership this member's current peer URLs.
 func (j *joiner) update(ctx context.Context, s *startupState, id etcd.ID, waiting string) error {
+	if slices.ContainsFunc(s.cluster.members, func(m etcd.Member) bool { return m.ID == id && !j.mayAdvertise(ctx, m) }) {
+		return nil // memberSyncer tries again
+	}
 	return j.change(ctx, s, waiting, "Updating this member's peer URLs", func(ctx context.Context, c *etcd.Client) error {
 		return c.UpdateMember(ctx, id, j.command.AdvertisePeers)
 	})

@@ -2,8 +2,6 @@ package agent
 
 import (
 	"context"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
@@ -100,9 +98,7 @@ func (c *memberSyncer) recordMembers(ctx context.Context, own etcd.ID) error {
 		if m.ID != own && m.Name != "" && len(m.ClientURLs) > 0 {
 			others[m.Name] = m.ClientURLs
 		}
-		if m.ID == own && cutsOff(m.PeerURLs, c.command.AdvertisePeers, c.command.ListenPeers) {
-			c.log.Info("Keeping this member's peer URLs, because --listen-peer-urls lacks the port of the new ones", "new", c.command.AdvertisePeers)
-		} else if m.ID == own && !sameURLs(m.PeerURLs, c.command.AdvertisePeers) {
+		if m.ID == own && !sameURLs(m.PeerURLs, c.command.AdvertisePeers) && c.mayAdvertise(ctx, m) {
 			c.log.Info("Updating this member's peer URLs", "from", m.PeerURLs, "to", c.command.AdvertisePeers)
 			if err = c.etcd.UpdateMember(ctx, m.ID, c.command.AdvertisePeers); err != nil {
 				c.log.Error(err, "Updating this member's peer URLs")
@@ -113,13 +109,4 @@ func (c *memberSyncer) recordMembers(ctx context.Context, own etcd.ID) error {
 		c.log.Error(err, "Recording the other members' URLs")
 	}
 	return err
-}
-
-// cutsOff says that etcd listens on a port of its listed peer URLs, and on none of the advertised ones. Once all members have such URLs, no quorum is
-// left to correct them.
-func cutsOff(listed, advertised []string, listen string) bool {
-	open := func(url string) bool {
-		return strings.Contains(listen+",", ":"+url[strings.LastIndexByte(url, ':')+1:]+",")
-	}
-	return slices.ContainsFunc(listed, open) && !slices.ContainsFunc(advertised, open)
 }

@@ -139,7 +139,7 @@ func withSoundData(s *startupState) step {
 			message: fmt.Sprintf("the data belongs to member %s (%s), whose peer URLs are %s", m.ID, m.Name, strings.Join(m.PeerURLs, " and "))}
 	}
 	// A learner's URLs stay: before 3.5.31 and 3.6.12 an update makes it look like a voter (etcd#21694).
-	if !s.updated && !m.Learner && !cutsOff(m.PeerURLs, s.peerURLs, s.listenPeers) {
+	if !s.updated && !m.Learner {
 		return step{do: doUpdate, id: m.ID}
 	}
 	return step{do: doStart}

@@ -70,10 +70,6 @@ func TestNextStep(t *testing.T) {
 		{name: "sound data, alone", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, alone: true}, do: doStart},
 		{name: "sound data, no API, no member known", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: noMembers}, do: doStart},
 		{name: "sound data, a member", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doStart},
-		{name: "sound data, the new peer port is closed", s: startupState{
-			contents: contents(datadir.Present), check: &check{survey: sound}, listenPeers: "https://0.0.0.0:12380",
-			cluster: confirmedBy(etcd.Member{ID: 0xa0, Name: "main-0", PeerURLs: []string{"https://x:12380"}}, other),
-		}, do: doStart},
 		{name: "sound data, peer URLs have changed", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(etcd.Member{ID: 0xa0, Name: "main-0", PeerURLs: []string{"https://x:2380"}}, other)}, do: doUpdate, check: func(s step) bool { return s.id == 0xa0 }},
 		{name: "sound after a crash, keys not compared", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doCompare, uncompared: true},
 		{name: "sound after a clean end, keys not compared", s: startupState{contents: contents(datadir.Present), record: record{Clean: ended}, check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doStart, uncompared: true},

@@ -18,8 +18,6 @@ type startupState struct {
 	// name is the member's name as etcd has it, and peerURLs are those that it advertises.
 	name     string
 	peerURLs []string
-	// listenPeers is etcd's --listen-peer-urls.
-	listenPeers string
 	// namespace is the pod's.
 	namespace string
 
@@ -118,7 +116,7 @@ type cluster struct {
 // refreshState brings the state up to date with what is known without any request.
 func (s *supervisor) refreshState() *startupState {
 	state := &s.state
-	state.namespace, state.listenPeers = s.namespace, s.command.ListenPeers
+	state.namespace = s.namespace
 	state.name, state.peerURLs, state.version = s.command.Name, s.command.AdvertisePeers, s.data.version
 	state.record = s.record.get()
 	state.readOnly, state.available = s.core.space()

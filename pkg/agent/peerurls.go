@@ -1,0 +1,58 @@
+package agent
+
+import (
+	"context"
+	"errors"
+	"net"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+)
+
+// lookupTimeout bounds how long DNS can delay a member's start.
+const lookupTimeout = 5 * time.Second
+
+// mayAdvertise says whether the member's entry gets the peer URLs of its flags. Once all entries have unreachable ones, no quorum is left to correct them.
+func (l *localMember) mayAdvertise(ctx context.Context, entry etcd.Member) bool {
+	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
+	defer cancel()
+	err := checkPeerURLs(entry.PeerURLs, l.command.AdvertisePeers, l.command.ListenPeers, func(host string) error {
+		_, err := net.DefaultResolver.LookupHost(ctx, host)
+		return err
+	})
+	if err != nil {
+		l.log.Info("Keeping this member's peer URLs for now", "new", l.command.AdvertisePeers, "why", err.Error())
+	}
+	return err == nil
+}
+
+// checkPeerURLs returns why peers could not call the advertised URLs. A port of the listed ones on which etcd does not listen is taken as forwarded.
+func checkPeerURLs(listed, advertised []string, listen string, lookUp func(host string) error) (err error) {
+	open := func(raw string) bool {
+		return strings.Contains(listen+",", ":"+raw[strings.LastIndexByte(raw, ':')+1:]+",")
+	}
+	if slices.ContainsFunc(listed, open) && !slices.ContainsFunc(advertised, open) {
+		return errors.New("--listen-peer-urls lacks their port")
+	}
+	for _, raw := range advertised {
+		host := hostOf(raw)
+		// A pod's name may not resolve until it is ready.
+		if slices.ContainsFunc(listed, func(old string) bool { return hostOf(old) == host }) {
+			return nil
+		}
+		if err = lookUp(host); err == nil {
+			break
+		}
+	}
+	return err
+}
+
+func hostOf(raw string) string {
+	if u, err := url.Parse(raw); err == nil {
+		return u.Hostname()
+	}
+	return raw
+}
