@@ -26,7 +26,7 @@ import (
 func jobFor(t *testing.T, server *s3server.Server, dir string, database []byte) *Job {
 	b, err := bucket.Open(location.Location{Kind: location.Bucket, Name: s3server.Bucket, Path: dir}, location.S3{}, server.Getenv, nil)
 	must(t, err)
-	return &Job{Cluster: "main", Origin: "here", Dir: t.TempDir(), Bucket: b, Keep: 1, Endpoints: []string{serve(t, database)}}
+	return &Job{Cluster: "main", Origin: "here", Dir: t.TempDir(), Bucket: b, Keep: 1, Endpoints: []string{serve(t, 1, database)}}
 }
 
 // failing answers the requests of one method for snapshots, and passes the others on.

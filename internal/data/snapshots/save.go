@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"slices"
 	"strings"
@@ -159,6 +160,8 @@ func (j *Job) members(ctx context.Context) (all []member, failures []string) {
 			all = append(all, m)
 		}
 	}
+	// A value can change on one disk unnoticed, so the kept snapshots come from several. Asking for hashes would crash members with a damaged page.
+	rand.Shuffle(len(all), func(a, b int) { all[a], all[b] = all[b], all[a] })
 	return append(all, leaders...), failures
 }
 

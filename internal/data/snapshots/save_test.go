@@ -47,34 +47,36 @@ func database(t *testing.T, revision, keys int) []byte {
 	return content
 }
 
-// follower sends its database with the right checksum, whatever is in it, as etcd does.
-type follower struct {
+// server sends its database with the right checksum, whatever is in it, as etcd does.
+type server struct {
 	pb.UnimplementedKVServer
 	pb.UnimplementedMaintenanceServer
 	database []byte
+	id       uint64
 }
 
-func (*follower) Range(context.Context, *pb.RangeRequest) (*pb.RangeResponse, error) {
+func (*server) Range(context.Context, *pb.RangeRequest) (*pb.RangeResponse, error) {
 	return &pb.RangeResponse{Header: &pb.ResponseHeader{}}, nil
 }
 
-func (*follower) Status(context.Context, *pb.StatusRequest) (*pb.StatusResponse, error) {
-	return &pb.StatusResponse{Header: &pb.ResponseHeader{MemberId: 1}, Leader: 2}, nil
+func (f *server) Status(context.Context, *pb.StatusRequest) (*pb.StatusResponse, error) {
+	return &pb.StatusResponse{Header: &pb.ResponseHeader{MemberId: f.id}, Leader: 2}, nil
 }
 
-func (f *follower) Snapshot(_ *pb.SnapshotRequest, stream pb.Maintenance_SnapshotServer) error {
+func (f *server) Snapshot(_ *pb.SnapshotRequest, stream pb.Maintenance_SnapshotServer) error {
 	sum := sha256.Sum256(f.database)
 	return stream.Send(&pb.SnapshotResponse{Blob: slices.Concat(f.database, sum[:])})
 }
 
-func serve(t *testing.T, database []byte) (endpoint string) {
+// serve starts a member. Member 2 leads, and so is asked last.
+func serve(t *testing.T, id uint64, database []byte) (endpoint string) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
-	server, f := grpc.NewServer(), &follower{database: database}
-	pb.RegisterKVServer(server, f)
-	pb.RegisterMaintenanceServer(server, f)
-	go func() { _ = server.Serve(listener) }()
-	t.Cleanup(server.Stop)
+	s, f := grpc.NewServer(), &server{database: database, id: id}
+	pb.RegisterKVServer(s, f)
+	pb.RegisterMaintenanceServer(s, f)
+	go func() { _ = s.Serve(listener) }()
+	t.Cleanup(s.Stop)
 	return "http://" + listener.Addr().String()
 }
 
@@ -99,8 +101,8 @@ func TestSave(t *testing.T) {
 			j := &Job{Cluster: "main", Dir: t.TempDir(), Keep: 1}
 			old := fileName("main", time.Now().Add(-time.Hour), 200)
 			must(t, os.WriteFile(filepath.Join(j.Dir, old), database(t, 200, 199), 0o600))
-			for _, m := range c.members {
-				j.Endpoints = append(j.Endpoints, serve(t, m))
+			for i, m := range c.members {
+				j.Endpoints = append(j.Endpoints, serve(t, uint64(i+1), m))
 			}
 			saved, err := j.Save(t.Context())
 			said := fmt.Sprint(err)

@@ -77,3 +77,18 @@ func TestSnapshotOfSplit(t *testing.T) {
 		t.Errorf("got %+v and %v, want an error that names the split", saved, err)
 	}
 }
+
+// TestSnapshotsOfSeveralMembers: one member's silent corruption must not get into all snapshots that are kept.
+func TestSnapshotsOfSeveralMembers(t *testing.T) {
+	t.Parallel()
+	c := startWhole(t, "etcd37")
+	endpoints, asked := []string{c.members[0].client, c.members[1].client, c.members[2].client}, map[string]bool{}
+	for range 40 {
+		saved, err := (&snapshots.Job{Cluster: "main", Endpoints: endpoints, Dir: t.TempDir(), RetryFor: e2e.Settled}).Save(t.Context())
+		must(t, err)
+		if asked[saved.Endpoint] = true; len(asked) > 1 {
+			return
+		}
+	}
+	t.Errorf("all snapshots are from %v", asked)
+}
