@@ -52,6 +52,8 @@ func (j *memberJudge) liveMember(m *MemberReport) vote {
 	case l.Err != "" && m.PodState.Value.Phase == "Pending":
 		// Nothing runs there that could answer or log. The kubelet knows why.
 		return j.pods.seenMember(m)
+	case l.Err != "" && j.heldByAction(m.Member):
+		return j.freshMember(m)
 	case l.Err != "":
 		message := "does not answer: " + l.Err
 		switch etcd := m.PodState.Value.Etcd; {

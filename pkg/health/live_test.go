@@ -3,6 +3,7 @@ package health
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -399,5 +400,16 @@ func TestCrashLooping(t *testing.T) {
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q\nwant %q", got, want)
+	}
+}
+
+func TestHeldMemberThatWasAsked(t *testing.T) {
+	r := Judge(cluster(3, at(1, func(m *model.Member) {
+		m.State.Value, m.Transitions = "New", []model.Transition{{State: "New", Reason: "Held"}}
+		m.Ready.Value.Status, m.Ready.Value.Reason = "False", "NotStarted"
+		m.Live = by(model.SourceLive, model.Live{Reached: true, Err: "connection refused"})
+	})), Options{Now: now})
+	if !slices.ContainsFunc(r.Findings, func(f Finding) bool { return strings.Contains(f.Advice, `{"spec":{"action":null}}`) }) {
+		t.Errorf("no finding says how to release it: %+v", r.Findings)
 	}
 }

@@ -212,6 +212,12 @@ func (j *memberJudge) freshMember(m *MemberReport) vote {
 	}
 }
 
+// heldByAction reports whether the agent says that action Hold keeps etcd stopped.
+func (j *memberJudge) heldByAction(m model.Member) bool {
+	fresh, _, _ := j.freshness(m)
+	return fresh && lastTransition(m).Reason == v1alpha1.ReasonHeld && m.State.Value == string(v1alpha1.StateNew)
+}
+
 // howToRelease is the command that releases a held member.
 func (j *memberJudge) howToRelease(m model.Member, reason string) advice.Steps {
 	if reason != v1alpha1.ReasonHeld {
