@@ -46,7 +46,9 @@ var events = map[string]event{
 		// The lab finds the processes to slow down through a watch.
 		needs: func(c Cluster) bool { return !c.Has("slow-disks") }},
 
-	"new-cluster-pending": {at: beforehand, begin: pendNewCluster, named: "force-new-cluster", needs: func(c Cluster) bool { return onDelete(c) && !c.Has("config-file") }},
+	"new-cluster-pending": pendingFlag("force-new-cluster", true),
+	"peer-port-pending":   pendingFlag("listen-peer-urls", "http://0.0.0.0:2390"),
+	"low-quota-pending":   pendingFlag("quota-backend-bytes", 4096),
 	"version-pending":     {at: beforehand, begin: pendVersion, named: "version|image", needs: func(c Cluster) bool { return onDelete(c) && plainImage(c) }},
 	"pod-security":        {at: beforehand, begin: tightenPodSecurity, named: "PodSecurity"},
 	"pod-quota":           {at: beforehand, begin: limitPods, named: "quota"},

@@ -15,8 +15,16 @@ import (
 
 // The events of this file do no harm to a running cluster. They wait for a command that stops a member, or trusts its data.
 
-func pendNewCluster(r *run, _ *corev1.Pod) func() {
-	return r.pend(func(m *manifest, pending bool) { m.ForcesNewCluster = pending })
+// pendingFlag is a mistake in the template, which no pod has yet.
+func pendingFlag(name string, value any) event {
+	mistakes := map[bool]map[string]any{true: {name: value}}
+	return event{
+		at: beforehand, named: name,
+		needs: func(c Cluster) bool { return onDelete(c) && !c.Has("config-file") },
+		begin: func(r *run, _ *corev1.Pod) func() {
+			return r.pend(func(m *manifest, pending bool) { m.Mistakes = mistakes[pending] })
+		},
+	}
 }
 
 func pendVersion(r *run, _ *corev1.Pod) func() {

@@ -38,11 +38,13 @@ func storageOf(c *corev1.PersistentVolumeClaim) storage {
 // manifest is what the cluster's owner wants.
 type manifest struct {
 	Cluster
-	Namespace, Image, AgentImage           string
-	OwnerUID                               types.UID
-	Replicas, Revision, QuotaMiB           int
-	Template                               storage
-	Rotated, KeepsClaims, ForcesNewCluster bool
+	Namespace, Image, AgentImage string
+	OwnerUID                     types.UID
+	Replicas, Revision, QuotaMiB int
+	Template                     storage
+	Rotated, KeepsClaims         bool
+	// Mistakes replace settings of etcd.
+	Mistakes map[string]any
 }
 
 //go:embed statefulset.yaml.tmpl
@@ -98,9 +100,7 @@ func (m manifest) Settings(pod string) map[string]any {
 		// As in an older cluster, a member that rejoins gets the leader's database, and not its whole log.
 		settings["snapshot-count"], settings["snapshot-catchup-entries"] = 20, 10
 	}
-	if m.ForcesNewCluster {
-		settings["force-new-cluster"] = true
-	}
+	maps.Copy(settings, m.Mistakes)
 	security := map[string]any{"cert-file": "/tls/tls.crt", "key-file": "/tls/tls.key", "trusted-ca-file": "/tls/ca.crt", "client-cert-auth": true}
 	if m.Has("tls") && m.Has("config-file") {
 		settings["client-transport-security"] = security
