@@ -58,17 +58,17 @@ func Find(roots ...string) (datadir.Paths, error) {
 	case len(data) == 0 && len(logs) == 1:
 		return datadir.Paths{Data: roots[0], WAL: logs[0]}, fmt.Errorf("%s: %w", logs[0], errOnlyWAL)
 	case len(data) == 0 && len(logs) > 1:
-		return datadir.Paths{}, fmt.Errorf("there are several WALs, and no database: %s: give all but one a name that begins with a dot", strings.Join(logs, ", "))
+		return datadir.Paths{}, fmt.Errorf("there are several WALs, and no database: %s: give those that etcd does not use a name that begins with a dot", strings.Join(logs, ", "))
 	case len(data) == 0:
 		return datadir.Paths{}, fmt.Errorf("%s: %w", strings.Join(roots, ", "), errNoData)
 	case len(data) > 1:
-		return datadir.Paths{}, fmt.Errorf("there is data of several members: %s: give all but one a name that begins with a dot", strings.Join(data, ", "))
+		return datadir.Paths{}, fmt.Errorf("there is data of several members: %s: give those that etcd does not use a name that begins with a dot", strings.Join(data, ", "))
 	}
 	p := datadir.Paths{Data: data[0]}
 	if own := filepath.Join(p.Data, "member", "wal"); len(logs) == 1 && logs[0] != own {
 		p.WAL = logs[0]
 	} else if len(logs) > 1 {
-		return datadir.Paths{}, fmt.Errorf("there are several WALs: %s: give all but one a name that begins with a dot", strings.Join(logs, ", "))
+		return datadir.Paths{}, fmt.Errorf("there are several WALs: %s: give those that etcd does not use a name that begins with a dot", strings.Join(logs, ", "))
 	}
 	return p, nil
 }
