@@ -55,6 +55,10 @@ func (c *checker) check(full bool) (*Survey, error) {
 			return nil, err
 		}
 	}
+	if db.ConsistentIndex == 0 && start.index == 0 {
+		// etcd creates such a database in place of a lost one. It names no version, and the WAL of a restored cluster lacks the restored keys.
+		start = log.newest()
+	}
 	last, err := log.replay(start)
 	if err != nil {
 		return nil, err

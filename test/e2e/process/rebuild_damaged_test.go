@@ -52,6 +52,13 @@ func TestRebuildDamaged(t *testing.T) {
 	e2e.MustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), "e", "1"))
 	snapshot := snapshotOf(t, c)
 	m := crash("f", syscall.SIGKILL, "member/snap/db", v1alpha1.RecoveryWithSnapshot)
+	// As after the loss of the database's volume: etcd creates an empty database, and panics.
+	must(t, os.RemoveAll(filepath.Join(m.paths.Data, "member/snap")))
+	c.start(m)
+	c.stop(m, 0) // only waits
+	if found := rebuild.Survey(t.Context(), m.paths.Data); found.Sound || found.Recovery != v1alpha1.RecoveryWithSnapshot {
+		t.Errorf("an empty database beside the WAL of a restored member: %+v", found)
+	}
 	if made, err := withLog(otherHistory, m).make(); err != nil || made.Keys != 2 || !strings.HasPrefix(made.Log, "is not applied") {
 		t.Errorf("a snapshot of another history: %+v, %v", made, err)
 	}
