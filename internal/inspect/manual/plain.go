@@ -51,8 +51,16 @@ func (p plain) moveAside(m Member) []string {
 	return commands
 }
 
+// ifWALDir ends the text of a step that works on the data directory, while etcd's flags are unknown.
+func (p plain) ifWALDir(m Member, do string) string {
+	if m.DataDir == "" && !p.kubeadm {
+		return ". If etcd has a --wal-dir, " + do + ":"
+	}
+	return ":"
+}
+
 func (p plain) copyData(m Member) advice.Step {
-	s := shell("Keep a copy of its data:", copyOf(p.dataDir(m)))
+	s := shell("Keep a copy of its data"+p.ifWALDir(m, "do the same with that"), copyOf(p.dataDir(m)))
 	if m.WALDir != "" {
 		s.Commands = append(s.Commands, advice.Program(copyOf(advice.Quote(m.WALDir))))
 	}
@@ -96,7 +104,7 @@ func (p plain) rejoin(m Member) advice.Steps {
 		through = ", through another node's API server"
 	}
 	steps = append(steps,
-		shell("Move its data aside:", p.moveAside(m)...),
+		shell("Move its data aside"+p.ifWALDir(m, "do the same with that"), p.moveAside(m)...),
 		shell("Add it again"+through+". etcd may refuse that while another member is down:", add),
 		p.joinFlags(initialCluster(next...)),
 		p.start("grep -q initial-cluster-state=existing "+parked+" && "+putBack))
@@ -136,7 +144,7 @@ func (p plain) remove(m Member) advice.Steps {
 
 func (p plain) join() advice.Step {
 	if !p.kubeadm {
-		return shell("Add members one at a time, each with an empty data directory: 'etcdctl member add --learner', start it with the flags that this prints, " +
+		return shell("Add members one at a time, each with empty directories for data and WAL: 'etcdctl member add --learner', start it with the flags that this prints, " +
 			"then 'etcdctl member promote'.")
 	}
 	return shell("Join control-plane nodes one at a time. A former one needs 'kubeadm reset' first, which deletes its data. This prints the command to run there:",
@@ -168,7 +176,7 @@ func (p plain) restore(m Member) advice.Steps {
 	}
 	return slices.Concat(p.withOthers(fence), advice.Steps{p.stop(m), p.copyData(m)}, p.rescue(data, m.WALDir), advice.Steps{
 		shell("Restore the snapshot, with the etcdutl of etcd's release:", restore),
-		shell("Only if that has worked, exchange the data:", swap...),
+		shell("Only if that has worked, exchange the data"+p.ifWALDir(m, "move that aside, and member/wal to its place"), swap...),
 		p.start("[ -f " + data + "/member/snap/db ] && " + putBack), restartClients,
 	}, p.withOthers(p.join()))
 }
