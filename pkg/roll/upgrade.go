@@ -111,7 +111,8 @@ func (s *state) checkAll() *Decision {
 
 // restoreImage takes the new image back from the StatefulSet, and ends the task if no pod has it. Nil: some have.
 func (s *state) restoreImage() *Decision {
-	if s.Workload.Template.State != model.TemplateOld {
+	// Also if someone has applied the old manifest: only the record of this step keeps the task on its way back.
+	if s.Workload.Template.State != model.TemplateOld || !s.Task.Image.Undone {
 		return act(Step{Name: RestoreImage, UID: s.Workload.SetUID}, "set the old image and flags in the StatefulSet's pod template again")
 	}
 	if d := s.seen(); d != nil {
@@ -222,8 +223,9 @@ func upgradeNotes(v *View) []string {
 
 // simulateTemplate gives the pod template the new or the old image. Current pods become outdated, and outdated ones current.
 func (v *View) simulateTemplate(to model.TemplateState) {
+	changes := v.Workload.Template.State != to
 	v.Task.Image.Recorded, v.Task.Image.Undone, v.Workload.Template.State = true, to == model.TemplateOld, to
 	for i := range v.Members {
-		v.Members[i].Pod.Current = !v.Members[i].Pod.Current
+		v.Members[i].Pod.Current = v.Members[i].Pod.Current != changes
 	}
 }

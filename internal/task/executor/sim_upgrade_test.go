@@ -67,7 +67,7 @@ func (s *sim) template(t *v1alpha1.EtcdMemberTask, uid, image string) error {
 			return err
 		case s.set == nil || s.set.uid != uid:
 			return errors.New("another set")
-		case s.set.strategy != "OnDelete":
+		case s.set.strategy != "OnDelete" && s.revision != image:
 			return errors.New("the set's controller would replace the pods")
 		}
 		s.revision = image

@@ -90,6 +90,18 @@ func TestAbortedUpgrade(t *testing.T) {
 	}
 }
 
+func TestUpgradeAbortedAfterOldManifest(t *testing.T) {
+	s := newSim(t, 3, upgradeTo37())
+	startsUpgrade(s, false)
+	s.onObserve = func(int) {
+		if s.task.Status.Reason == v1alpha1.TaskReasonFinishNotConfirmed {
+			s.revision, s.task.Spec.Desired = oldImage, v1alpha1.DesiredAborted
+		}
+	}
+	s.run(simLimit)
+	s.wantImage(oldImage)
+}
+
 // TestBrokenImage: the new version does not start, or a gate objects to its template. No second member gets it, and an abort takes it back.
 func TestBrokenImage(t *testing.T) {
 	for _, movesData := range []bool{false, true} {
