@@ -45,13 +45,13 @@ func (j *databaseJudge) database(m *MemberReport) {
 }
 
 // revisions compares members that have applied the same entries: they have the same revision, or their data differs
-// (etcd-io/etcd#13766). During writes the two numbers of an answer can be of two moments: it is a hint, not a proof.
+// (etcd-io/etcd#13766). During writes the two numbers of an answer can be of two moments, so only idle members prove it.
 func (j *databaseJudge) revisions() {
 	type point struct {
 		cluster string
 		applied int64
 	}
-	at := map[point]map[int64][]string{}
+	at, busy := map[point]map[int64][]string{}, map[point]bool{}
 	for _, m := range j.report.Members {
 		if m.Revision.Source != model.SourceLive || m.RaftAppliedIndex.Source != model.SourceLive || m.Lag.Value > 0 {
 			continue
@@ -61,6 +61,7 @@ func (j *databaseJudge) revisions() {
 			at[p] = map[int64][]string{}
 		}
 		at[p][m.Revision.Value] = append(at[p][m.Revision.Value], m.Name)
+		busy[p] = busy[p] || !m.Live.Value.Idle
 	}
 	points := slices.SortedFunc(maps.Keys(at), func(a, b point) int {
 		return cmp.Or(cmp.Compare(a.cluster, b.cluster), cmp.Compare(a.applied, b.applied))
@@ -72,7 +73,11 @@ func (j *databaseJudge) revisions() {
 				parts = append(parts, fmt.Sprintf("%s: %d", strings.Join(names, ", "), revision))
 			}
 			slices.Sort(parts)
-			j.find(RevisionsDiffer, Notice, "", fmt.Sprintf("members have different revisions at raft index %d: %s", p.applied, strings.Join(parts, "; ")), advice.Do("compare their data: add --hash"))
+			severity, next := Notice, "compare their data: add --hash"
+			if !busy[p] {
+				severity, next = Warning, "their data differs, so save a snapshot of each member, and replace none until you know which data is right"
+			}
+			j.find(RevisionsDiffer, severity, "", fmt.Sprintf("members have different revisions at raft index %d: %s", p.applied, strings.Join(parts, "; ")), advice.Do(next))
 		}
 	}
 }

@@ -76,6 +76,8 @@ func lists(change func([]model.Listed) []model.Listed) func(*model.Cluster) {
 	}
 }
 
+func idle(l *model.Live) { l.Idle = true }
+
 func learner(m *model.Member) {
 	m.State, m.SubState = by(model.SourceLive, "Starting"), by(model.SourceLive, "Learner")
 	m.Live.Value.Learner, m.Live.Value.Serves, m.Live.Value.List = true, false, nil
@@ -269,6 +271,10 @@ func TestLive(t *testing.T) {
 		"etcd-io/etcd#13766: the same entries, and other revisions": {
 			cluster: asked(3, at(2, func(m *model.Member) { m.Revision.Value = 99 })),
 			verdict: Healthy, quorum: "Held 3/3 2", health: "HHH", leader: "etcd-main-0", codes: "RevisionsDiffer",
+		},
+		"other revisions while nobody writes": {
+			cluster: asked(3, at(2, func(m *model.Member) { m.Revision.Value = 99 }), live(0, idle), live(1, idle), live(2, idle)),
+			verdict: Degraded, reason: RevisionsDiffer, quorum: "Held 3/3 2", health: "HHH", leader: "etcd-main-0", codes: "RevisionsDiffer",
 		},
 		"all hashes are the same": {
 			cluster: asked(3, hash(0, 7, 100, 50), hash(1, 7, 100, 50), hash(2, 7, 100, 50)),

@@ -48,6 +48,10 @@ type Live struct {
 	// List is the member list that it reports. nil: unknown, and ListErr is the reason.
 	List    []Listed
 	ListErr string
+	// ActivePeers are the IDs of the members with which it has a connection. Empty: unknown.
+	ActivePeers []string `json:",omitempty"`
+	// Idle says that it has applied all committed entries, and has reported the same index and revision twice.
+	Idle bool `json:",omitempty"`
 	// Alarms are the alarms of all members, as it reports them.
 	Alarms []Alarm
 	// Complaints are other errors that it reports.

@@ -99,6 +99,7 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 	if statusErr == nil {
 		m.status.DBSizeQuota = cmp.Or(m.status.DBSizeQuota, metrics.Quota)
 		m.takeStatus()
+		m.live.Idle = (details || o.Hash) && readErr == nil && m.idle(ctx)
 	} else {
 		m.failed(ctx, statusErr, credentials)
 		m.doubtPort(credentials)
@@ -120,6 +121,12 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 	case m.live.Denied:
 		m.live.Learner = true // Its refusal of the read says so.
 	}
+}
+
+// idle asks again, because the numbers of one status can be of two moments.
+func (m *query) idle(ctx context.Context) bool {
+	again, err := m.client.Status(ctx)
+	return err == nil && again.RaftIndex == m.status.RaftAppliedIndex && again.Revision == m.status.Revision
 }
 
 // takeStatus takes the facts from a status.
