@@ -2537,3 +2537,17 @@ mutants:
   new: ''
   tests:
   - {package: ./internal/restore, run: '^TestPassedOver$'}
+- rule: 12
+  description: a member is done that reaches only the leader
+  file: pkg/roll/rules.go
+  old: 'soaked, reachesPeers}'
+  new: 'soaked}'
+  tests:
+  - {package: ./pkg/roll, run: '^TestPeersReachEachOther$'}
+- rule: 14
+  description: an aborted upgrade forgets its way back if the old manifest was applied
+  file: pkg/roll/upgrade.go
+  old: ' || !s.Task.Image.Undone {'
+  new: ' {'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestUpgradeAbortedAfterOldManifest$'}

@@ -10,6 +10,7 @@ import (
 	"math"
 	"net"
 	"net/http"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -79,6 +80,22 @@ func (c *Client) MetricsQuota(ctx context.Context) (int64, error) {
 		err = ErrNoQuota
 	}
 	return m.Quota, err
+}
+
+var activePeer = regexp.MustCompile(`(?m)^etcd_network_active_peers\{.*Remote="([0-9a-f]+)".*\} [1-9]`)
+
+// ActivePeers reads from the member's metrics with which others it has a connection. The IDs are hexadecimal.
+func (c *Client) ActivePeers(ctx context.Context) (ids []string, err error) {
+	ctx, cancel := context.WithTimeout(ctx, c.timeout)
+	defer cancel()
+	var text []byte
+	if err := c.get(ctx, c.metricsURL, func(body io.Reader) (err error) { text, err = io.ReadAll(body); return err }); err != nil {
+		return nil, fmt.Errorf("reading metrics at %s: %w", c.metricsURL, err)
+	}
+	for _, match := range activePeer.FindAllSubmatch(text, -1) {
+		ids = append(ids, string(match[1]))
+	}
+	return ids, nil
 }
 
 // get reads what a URL of the member returns.

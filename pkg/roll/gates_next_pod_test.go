@@ -86,3 +86,17 @@ func TestNextPeerPort(t *testing.T) {
 		}
 	}
 }
+
+// TestPeersReachEachOther: a connection that one side has opened carries both directions, and unknown metrics stop nothing.
+func TestPeersReachEachOther(t *testing.T) {
+	o := observe(v1alpha1.TaskConfig{RollPods: &v1alpha1.RollPods{}})
+	o.c.Set.Value.UpdateStrategy, o.c.Set.Value.UpdateRevision = "OnDelete", "newer"
+	members := o.c.Members
+	leader, first := members[0].ID.Value, members[1].ID.Value
+	for peers, want := range map[string]string{leader: "can't reach each other", leader + " " + first: "=> Done", "": "=> Done"} {
+		members[1].Live.Value.ActivePeers, members[2].Live.Value.ActivePeers = []string{leader}, strings.Fields(peers)
+		if got := plan(roll.NewView(o.c, o.w, o.t, now)); !strings.Contains(got, want) {
+			t.Errorf("peers %q: want %q, got\n%s", peers, want, got)
+		}
+	}
+}

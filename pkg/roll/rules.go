@@ -49,7 +49,7 @@ var (
 	beforeListChange  = []rule{membershipSettled, others(settled), removable}                            // the stopped m is removed or added
 	beforeRestart     = []rule{restartAllowed, disruptionBudget}                                         // a grown volume needs an eviction
 	beforeNewImage    = slices.Concat(beforeStop, []rule{finishConfirmed})                               // an upgrade needs an eviction
-	beforeDone        = []rule{votesAgain, keptItsData, asBefore, asRequested, soaked}                   // m is done, and the next may begin
+	beforeDone        = []rule{votesAgain, keptItsData, asBefore, asRequested, soaked, reachesPeers}     // m is done, and the next may begin
 )
 
 // The phases of a join, in their order: each returns its next step until it is complete (join.go).
@@ -157,6 +157,17 @@ func votesAgain(s *state, m *Member) *Decision {
 		when(s.Membership.Split != "", waitSplitCluster).
 		when(s.proc.replacesData && m.Record.OldID != "" && m.ID == m.Record.OldID, waitSameID).
 		when(s.Membership.Learners > 0, waitAnyLearner).decide(s, m)
+}
+
+// Rule 12: a read proves only the way to the leader. Members with wrong peer settings serve through an old leader, and can't reach each other.
+func reachesPeers(s *state, m *Member) *Decision {
+	misses := func(a, b *Member) bool { return len(a.ActivePeers) > 0 && !slices.Contains(a.ActivePeers, b.ID) }
+	other := s.find(func(o *Member) bool { return o != m && misses(m, o) && misses(o, m) })
+	if other == nil || s.Task.Desired == v1alpha1.DesiredAborted {
+		return nil
+	}
+	return wait(12, v1alpha1.TaskReasonRejoining, "%s and %s can't reach each other, so do not restart the leader: correct their peer URLs in the member list "+
+		"(etcdctl member update), or correct the peer settings and certificates, and delete these two pods one at a time", m.Name, other.Name)
 }
 
 // Rule 6: the member got what the task requests, so the task would not replace it again.

@@ -146,6 +146,8 @@ type Member struct {
 	Unreached bool
 	// Serves: it answered a linearizable read, so it has applied everything that the leader had committed before.
 	Serves bool
+	// ActivePeers are the IDs of the members with which it has a connection. Empty: unknown.
+	ActivePeers []string
 	// Alarms are its active alarms.
 	Alarms []string
 	// Corrupt: etcd's alarm CORRUPT names the ID that it has, or had before the task.

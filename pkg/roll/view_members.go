@@ -98,7 +98,7 @@ func (l *viewBuilder) member(from *model.Member) Member {
 		m.ID, m.StorageVersion, m.Downgrade = from.ID.Or(""), live.StorageVersion, live.Downgrade
 		m.DB, m.DBInUse = from.DBSize.Or(-1), from.DBSizeInUse.Or(-1)
 		if live.Serves {
-			m.Revision = from.Revision.Or(0)
+			m.Revision, m.ActivePeers = from.Revision.Or(0), live.ActivePeers
 			l.Revision = max(l.Revision, m.Revision)
 		}
 	}

@@ -23,6 +23,17 @@ func (l *Querier) Metrics(ctx context.Context, c *model.Cluster, member *model.M
 	return m.client.Metrics(ctx)
 }
 
+// AskActivePeers adds them to the answers of the members that serve. Where metrics can't be read, they stay unknown.
+func (l *Querier) AskActivePeers(ctx context.Context, c *model.Cluster) {
+	for i := range c.Members {
+		m := &query{Member: &c.Members[i]}
+		if m.Live.Value.Serves && l.connect(ctx, c, m, l.cachedCredentials(ctx, c)) == nil {
+			m.Live.Value.ActivePeers, _ = m.client.ActivePeers(ctx)
+		}
+		m.close()
+	}
+}
+
 // Sidecar says how to reach etcd-druid's backup sidecars of a cluster.
 type Sidecar struct {
 	Port int

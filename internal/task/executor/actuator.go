@@ -122,7 +122,11 @@ func (h *clusterActuator) observe(ctx context.Context, t *v1alpha1.EtcdMemberTas
 	if heldDown(w.Copy) {
 		return c, w, nil // waiting for the answer of a stopped member would only keep it down
 	}
-	return c, w, h.query(ctx, c)
+	err = h.query(ctx, c)
+	if slices.ContainsFunc(t.Status.Members, func(m memberStatus) bool { return m.Phase == v1alpha1.TaskMemberInProgress && m.VotingSince != nil }) {
+		h.live.AskActivePeers(ctx, c)
+	}
+	return c, w, err
 }
 
 func (h *clusterActuator) query(ctx context.Context, c *model.Cluster) error {

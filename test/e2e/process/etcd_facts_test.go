@@ -16,6 +16,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
 )
@@ -247,4 +248,28 @@ func TestCompactFreesPages(t *testing.T) {
 			}
 		})
 	}
+}
+
+// TestActivePeers: members that listen on another port than the member list has serve through the third, and only the metrics show it.
+func TestActivePeers(t *testing.T) {
+	t.Parallel()
+	c := startWhole(t, "etcd37")
+	want := func(m *rawMember, n int) {
+		t.Helper()
+		client := e2e.MustGet[*etcd.Client](t)(etcd.New(etcd.Config{Endpoint: m.client}))
+		defer client.Close()
+		e2e.Eventually(t, e2e.Settled, func() error {
+			if ids, err := client.ActivePeers(t.Context()); len(ids) != n {
+				return fmt.Errorf("%s has the peers %v (%v), want %d", m.name, ids, err, n)
+			}
+			return nil
+		})
+	}
+	for i, m := range c.members[1:] {
+		c.stop(m, syscall.SIGTERM)
+		m.peer = "http://127.0.0.1:0"
+		c.start(m)
+		want(m, 2-i)
+	}
+	want(c.members[1], 1)
 }
