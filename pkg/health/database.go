@@ -25,8 +25,12 @@ func (j *databaseJudge) database(m *MemberReport) {
 		m.set(MemberUnhealthy, string(DataCorrupt), cmp.Or(c.Message, "data is corrupt"))
 		j.corruptFound = true
 		next := advice.Do("replace its volume while the others hold quorum")
-		if j.report.Wanted.Or(0) == 1 {
+		corrupt := j.others(model.Member{}, func(o model.Member) bool { return o.DataCorrupt.Value.Status == "True" })
+		switch n := j.report.Wanted.Or(0); {
+		case n == 1:
 			next = advice.Lead("no other member has the data, so ", j.restoreOnly(m.Member, "plan restore"))
+		case n > 1 && n-len(corrupt) < model.Quorum(n) && j.hasWorkload():
+			next = advice.Lead("too few members have sound data for a quorum, so delete nothing, and see what can be restored", j.restore("plan restore", ""))
 		}
 		j.find(DataCorrupt, Critical, m.Name, "data is corrupt: "+cmp.Or(c.Message, "no details were published"), next)
 	}
@@ -105,7 +109,7 @@ func (j *databaseJudge) hashes() {
 		groups[p][h.Hash] = append(groups[p][h.Hash], m.Name)
 	}
 	if len(groups) > 1 {
-		j.find(HashesNotCompared, Notice, "", "hashes can't be compared: members were hashed at different revisions, or compacted at different ones", advice.Do("run it again in a minute"))
+		j.find(HashesNotCompared, Warning, "", "hashes can't be compared: members were hashed at different revisions, or compacted at different ones", advice.Do("run it again in a minute"))
 	}
 	points := slices.SortedFunc(maps.Keys(groups), func(a, b point) int {
 		return cmp.Or(cmp.Compare(a.revision, b.revision), cmp.Compare(a.compacted, b.compacted))

@@ -286,7 +286,7 @@ func TestLive(t *testing.T) {
 		},
 		"hashes of different compactions don't compare": {
 			cluster: asked(3, hash(0, 7, 100, 50), hash(1, 8, 100, 60), hash(2, 7, 100, 50)),
-			verdict: Healthy, quorum: "Held 3/3 2", health: "HHH", leader: "etcd-main-0", codes: "HashesNotCompared",
+			verdict: Degraded, reason: HashesNotCompared, quorum: "Held 3/3 2", health: "HHH", leader: "etcd-main-0", codes: "HashesNotCompared",
 		},
 		"one member holds different data during an upgrade: all versions hash alike": {
 			cluster: asked(3, hash(0, 7, 100, 50), hash(1, 8, 100, 50), hash(2, 7, 100, 50), at(1, func(m *model.Member) { m.Version.Value = "3.6.16" })),
@@ -417,5 +417,13 @@ func TestHeldMemberThatWasAsked(t *testing.T) {
 	})), Options{Now: now})
 	if !slices.ContainsFunc(r.Findings, func(f Finding) bool { return strings.Contains(f.Advice, `{"spec":{"action":null}}`) }) {
 		t.Errorf("no finding says how to release it: %+v", r.Findings)
+	}
+}
+
+func TestCorruptMajorityIsRestored(t *testing.T) {
+	corrupt := func(m *model.Member) { m.DataCorrupt = known(model.Condition{Status: "True"}) }
+	r := Judge(cluster(3, at(1, corrupt), at(2, corrupt)), Options{Now: now})
+	if i := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.Code == DataCorrupt }); i < 0 || !strings.Contains(r.Findings[i].Advice, "plan restore") {
+		t.Errorf("want the advice to restore: %+v", r.Findings)
 	}
 }

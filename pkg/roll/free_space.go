@@ -1,6 +1,7 @@
 package roll
 
 import (
+	"cmp"
 	"strconv"
 	"time"
 
@@ -45,7 +46,12 @@ func (s *state) noteRevision(age time.Duration) *Decision {
 	if s.Revision == 0 {
 		return wait(7, v1alpha1.TaskReasonRevisionNotKnown, "the current revision is unknown")
 	}
-	return act(Step{Name: NoteRevision, Argument: strconv.FormatInt(s.Revision, 10)}, "note revision %d, and compact to it after %s", s.Revision, age)
+	// A member whose data differs may lack the highest one. It would stay uncompacted, and its hash could no longer be compared.
+	revision := s.Revision
+	for i := range s.Members {
+		revision = min(revision, cmp.Or(s.Members[i].Revision, revision))
+	}
+	return act(Step{Name: NoteRevision, Argument: strconv.FormatInt(revision, 10)}, "note revision %d, and compact to it after %s", revision, age)
 }
 
 // liveKeys refuses if current keys fill a database, which no compaction can free.

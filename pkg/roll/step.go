@@ -347,8 +347,11 @@ var stepTypes = map[Name]stepType{
 		m.DB = m.DBInUse
 	}},
 	NoteRevision: {
-		traits:   Remembered | takesArgument,
-		simulate: func(v *View, _ *Member, _ Step) { v.Task.Revision, v.Task.RevisionAt = v.Revision, v.Now },
+		traits: Remembered | takesArgument,
+		simulate: func(v *View, _ *Member, s Step) {
+			v.Task.Revision, _ = strconv.ParseInt(s.Argument, 10, 64)
+			v.Task.RevisionAt = v.Now
+		},
 		recall: func(t *Task, s v1alpha1.TaskStep) {
 			t.Revision, _ = strconv.ParseInt(s.Object, 10, 64) // 0 if the record was edited: the revision is noted again
 			t.RevisionAt = s.RecordedAt.Time
