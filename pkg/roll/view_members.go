@@ -90,6 +90,9 @@ func (l *viewBuilder) member(from *model.Member) Member {
 		m.Unknown, m.Why = true, "it was not asked"
 	case live.Err != "":
 		m.Why = live.Err
+		if n := len(from.Transitions); n > 0 && from.Transitions[n-1].Reason == v1alpha1.ReasonHeld {
+			m.Why = "action Hold keeps it stopped until spec.action of its EtcdMember is removed"
+		}
 		// Where the way to it is what failed, or it does not let us ask, nothing is known of it.
 		m.Unknown = live.NotAsked || live.Refused
 		m.Unreached = m.Unknown || !live.Reached

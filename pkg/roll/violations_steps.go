@@ -51,7 +51,8 @@ func waitOtherOperation(s *state, _ *Member) *Decision {
 }
 
 func waitStrangers(s *state, _ *Member) *Decision {
-	return wait(2, v1alpha1.TaskReasonStrangers, "the member list has members without a desired pod: %s; after a scale-in abort the task, because they are removed only after it has ended", strings.Join(s.Membership.Strangers, ", "))
+	return wait(2, v1alpha1.TaskReasonStrangers, "the member list has members without a desired pod: %s; after a scale-in abort the task, "+
+		"because the controller removes none while it runs. If they stay, use remove-member", strings.Join(s.Membership.Strangers, ", "))
 }
 
 func waitLearner(_ *state, m *Member) *Decision {
