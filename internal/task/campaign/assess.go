@@ -24,6 +24,7 @@ const (
 	ReasonUnhealthy  = "Unhealthy"
 	ReasonUnread     = "NotObserved"
 	ReasonReplaced   = "Replaced"
+	ReasonEnlarged   = "Enlarged"
 	ReasonSidecar    = "SidecarDefragments"
 	ReasonNotCreated = "NotCreated"
 	ReasonStalled    = "Stalled"
@@ -175,6 +176,9 @@ func atTurn(planned document.PlannedCluster, typ task.Type, o Observation, other
 	}
 	if planned.ClusterID != "" && entry.ClusterID != "" && planned.ClusterID != entry.ClusterID {
 		return postpone(ReasonReplaced, "its cluster ID is %s, and the plan is for %s: check --context, or create a new plan", entry.ClusterID, planned.ClusterID)
+	}
+	if was, is := planned.Storage, entry.Storage; was.Before > 0 && is.Before > max(was.Before, is.After) {
+		return postpone(ReasonEnlarged, "it has more storage than the plan knew, and the task would shrink it: create a new plan")
 	}
 	if other := task.Holder(others); other != nil {
 		return postpone(v1alpha1.TaskReasonOtherTask, "task/%s in the same namespace has not finished", other.Name)

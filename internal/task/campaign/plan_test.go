@@ -104,6 +104,7 @@ func TestAssess(t *testing.T) {
 		"Postpone/OtherTask":          func(o *Observation) { o.Plan.End = document.PlanEnd{Kind: "Refuse", Reason: "OtherTask"} },
 		"Postpone/DruidBusy":          func(o *Observation) { o.Plan.End = document.PlanEnd{Kind: "Wait", Reason: "DruidBusy"} },
 		"Postpone/Replaced":           func(o *Observation) { o.Report.Members[0].ClusterID.Value = "b" },
+		"Postpone/Enlarged":           func(o *Observation) { o.Report.Members[0].Claim.Value.Capacity *= 2 },
 		"Postpone/SidecarDefragments": func(o *Observation) { o.Report.Etcd.Value.DefragSchedule = "0 3 * * *" },
 		"Change/":                     func(o *Observation) { o.Report.Etcd.Value.DefragSchedule = "0 4 * * *" },
 		"Refuse/SingleMember":         func(o *Observation) { o.Plan.End = document.PlanEnd{Kind: "Refuse", Reason: "SingleMember"} },
