@@ -82,9 +82,10 @@ func (c *Client) MetricsQuota(ctx context.Context) (int64, error) {
 	return m.Quota, err
 }
 
-var activePeer = regexp.MustCompile(`(?m)^etcd_network_active_peers\{.*Remote="([0-9a-f]+)".*\} [1-9]`)
+var activePeer = regexp.MustCompile(`(?m)^etcd_network_active_peers\{.*Remote="([0-9a-f]+)".*\} (\S+)`)
 
-// ActivePeers reads from the member's metrics with which others it has a connection. The IDs are hexadecimal.
+// ActivePeers reads from the member's metrics with which others it has a connection. The IDs are hexadecimal. Nil: the metrics name no peer.
+// A member that can only be called reports all as inactive.
 func (c *Client) ActivePeers(ctx context.Context) (ids []string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
@@ -92,8 +93,14 @@ func (c *Client) ActivePeers(ctx context.Context) (ids []string, err error) {
 	if err := c.get(ctx, c.metricsURL, func(body io.Reader) (err error) { text, err = io.ReadAll(body); return err }); err != nil {
 		return nil, fmt.Errorf("reading metrics at %s: %w", c.metricsURL, err)
 	}
-	for _, match := range activePeer.FindAllSubmatch(text, -1) {
-		ids = append(ids, string(match[1]))
+	matches := activePeer.FindAllStringSubmatch(string(text), -1)
+	if matches != nil {
+		ids = []string{}
+	}
+	for _, match := range matches {
+		if amount(match[2]) > 0 {
+			ids = append(ids, match[1])
+		}
 	}
 	return ids, nil
 }

@@ -48,7 +48,7 @@ type Live struct {
 	// List is the member list that it reports. nil: unknown, and ListErr is the reason.
 	List    []Listed
 	ListErr string
-	// ActivePeers are the IDs of the members with which it has a connection. Empty: unknown.
+	// ActivePeers are the IDs of the members with which it has a connection. Nil: unknown.
 	ActivePeers []string `json:",omitempty"`
 	// Idle says that it has applied all committed entries, and has reported the same index and revision twice.
 	Idle bool `json:",omitempty"`

@@ -93,8 +93,8 @@ func TestPeersReachEachOther(t *testing.T) {
 	o.c.Set.Value.UpdateStrategy, o.c.Set.Value.UpdateRevision = "OnDelete", "newer"
 	members := o.c.Members
 	leader, first := members[0].ID.Value, members[1].ID.Value
-	for peers, want := range map[string]string{leader: "can't reach each other", leader + " " + first: "=> Done", "": "=> Done"} {
-		members[1].Live.Value.ActivePeers, members[2].Live.Value.ActivePeers = []string{leader}, strings.Fields(peers)
+	for peers, want := range map[string]string{leader: "can't reach each other", leader + " " + first: "=> Done", "": "can't reach each other"} {
+		members[1].Live.Value.ActivePeers, members[2].Live.Value.ActivePeers = []string{}, strings.Fields(peers) // the leader's are unknown
 		if got := plan(roll.NewView(o.c, o.w, o.t, now)); !strings.Contains(got, want) {
 			t.Errorf("peers %q: want %q, got\n%s", peers, want, got)
 		}

@@ -161,7 +161,7 @@ func votesAgain(s *state, m *Member) *Decision {
 
 // Rule 12: a read proves only the way to the leader. Members with wrong peer settings serve through an old leader, and can't reach each other.
 func reachesPeers(s *state, m *Member) *Decision {
-	misses := func(a, b *Member) bool { return len(a.ActivePeers) > 0 && !slices.Contains(a.ActivePeers, b.ID) }
+	misses := func(a, b *Member) bool { return a.ActivePeers != nil && !slices.Contains(a.ActivePeers, b.ID) }
 	other := s.find(func(o *Member) bool { return o != m && misses(m, o) && misses(o, m) })
 	if other == nil || s.Task.Desired == v1alpha1.DesiredAborted {
 		return nil

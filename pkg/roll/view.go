@@ -146,7 +146,7 @@ type Member struct {
 	Unreached bool
 	// Serves: it answered a linearizable read, so it has applied everything that the leader had committed before.
 	Serves bool
-	// ActivePeers are the IDs of the members with which it has a connection. Empty: unknown.
+	// ActivePeers are the IDs of the members with which it has a connection. Nil: unknown.
 	ActivePeers []string
 	// Alarms are its active alarms.
 	Alarms []string

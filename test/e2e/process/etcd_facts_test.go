@@ -259,7 +259,7 @@ func TestActivePeers(t *testing.T) {
 		client := e2e.MustGet[*etcd.Client](t)(etcd.New(etcd.Config{Endpoint: m.client}))
 		defer client.Close()
 		e2e.Eventually(t, e2e.Settled, func() error {
-			if ids, err := client.ActivePeers(t.Context()); len(ids) != n {
+			if ids, err := client.ActivePeers(t.Context()); ids == nil || len(ids) != n {
 				return fmt.Errorf("%s has the peers %v (%v), want %d", m.name, ids, err, n)
 			}
 			return nil
@@ -272,4 +272,6 @@ func TestActivePeers(t *testing.T) {
 		want(m, 2-i)
 	}
 	want(c.members[1], 1)
+	c.stop(c.members[0], syscall.SIGKILL)
+	want(c.members[1], 0)
 }
