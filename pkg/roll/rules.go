@@ -161,13 +161,15 @@ func votesAgain(s *state, m *Member) *Decision {
 
 // Rule 12: a read proves only the way to the leader. Members with wrong peer settings serve through an old leader, and can't reach each other.
 func reachesPeers(s *state, m *Member) *Decision {
-	misses := func(a, b *Member) bool { return a.ActivePeers != nil && !slices.Contains(a.ActivePeers, b.ID) }
+	misses := func(a, b *Member) bool {
+		return a.Name != s.Membership.Leader && a.ActivePeers != nil && !slices.Contains(a.ActivePeers, b.ID)
+	}
 	other := s.find(func(o *Member) bool { return o != m && misses(m, o) && misses(o, m) })
 	if other == nil || s.Task.Desired == v1alpha1.DesiredAborted {
 		return nil
 	}
 	return wait(12, v1alpha1.TaskReasonRejoining, "%s and %s can't reach each other, so do not restart the leader: correct their peer URLs in the member list "+
-		"(etcdctl member update), or correct the peer settings and certificates, and delete these two pods one at a time", m.Name, other.Name)
+		"(etcdctl member update), or correct the peer settings and certificates, and delete the pods that have wrong ones, one at a time", m.Name, other.Name)
 }
 
 // Rule 6: the member got what the task requests, so the task would not replace it again.
