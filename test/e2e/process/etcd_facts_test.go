@@ -16,7 +16,6 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
 )
@@ -256,7 +255,7 @@ func TestActivePeers(t *testing.T) {
 	c := startWhole(t, "etcd37")
 	want := func(m *rawMember, n int) {
 		t.Helper()
-		client := e2e.MustGet[*etcd.Client](t)(etcd.New(etcd.Config{Endpoint: m.client}))
+		client := e2e.MustGet[*etcdclient.Client](t)(etcdclient.New(etcdclient.Config{Endpoint: m.client}))
 		defer client.Close()
 		e2e.Eventually(t, e2e.Settled, func() error {
 			if ids, err := client.ActivePeers(t.Context()); ids == nil || len(ids) != n {
