@@ -51,6 +51,11 @@ func upgraded(container map[string]any, u *v1alpha1.Upgrade) (map[string]any, er
 	if err != nil {
 		return nil, err
 	}
+	namesFile := func(word string) bool { return strings.HasPrefix(strings.TrimLeft(word, "-"), "config-file") }
+	setsOthers := slices.ContainsFunc(u.SetFlags, func(flag string) bool { return !namesFile(flag) })
+	if setsOthers && slices.ContainsFunc(slices.Concat(command, args), namesFile) {
+		return nil, errors.New("etcd ignores flags beside --config-file, so they belong in that file")
+	}
 	var gone []string
 	for _, f := range slices.Concat(u.RemoveFlags, u.SetFlags) {
 		name, _, _ := strings.Cut(f, "=")

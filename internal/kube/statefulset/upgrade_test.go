@@ -165,3 +165,12 @@ func TestValuesInShellCommand(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 }
+
+func TestFlagBesideConfigFile(t *testing.T) {
+	container := map[string]any{"command": []any{"etcd", "--config-file=/old.yml"}}
+	for flag, works := range map[string]bool{"quota-backend-bytes=1": false, "config-file=/new.yml": true} {
+		if _, err := upgraded(container, &v1alpha1.Upgrade{SetFlags: []string{flag}}); (err == nil) != works {
+			t.Errorf("%s: %v", flag, err)
+		}
+	}
+}
