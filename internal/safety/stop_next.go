@@ -16,8 +16,8 @@ type Start struct {
 	Alone, Serves bool
 	// FixedPeerURL says that nothing will tell the other members of a new one.
 	FixedPeerURL bool
-	// DBSize is that of its database in bytes. 0: unknown.
-	DBSize int64
+	// DBSize and Quota are what it reports of its database, in bytes. 0: unknown.
+	DBSize, Quota int64
 	// Version is set if etcd's minor version would change without an upgrade. Cluster names the cluster for the command that makes one.
 	Version model.Difference
 	Cluster model.Key
@@ -39,9 +39,9 @@ func (s Start) check(member string) *Objection {
 	case p.ClosedPeerPort != "" && !s.Alone && s.Serves:
 		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would advertise the peer port %s, and not listen on it: "+
 			"correct --initial-advertise-peer-urls, or add that port to --listen-peer-urls", member, p.ClosedPeerPort)
-	case p.LowerQuota > 0 && p.LowerQuota <= s.DBSize:
+	case p.LowerQuota > 0 && p.LowerQuota <= s.DBSize && (s.Quota == 0 || p.LowerQuota < s.Quota):
 		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would have a quota of %s for a database of %s, which stops all writes: "+
-			"raise --quota-backend-bytes in the pod template, or defragment first", member, Bytes(p.LowerQuota), Bytes(s.DBSize))
+			"raise --quota-backend-bytes in the pod template or its ConfigMap, or defragment first", member, Bytes(p.LowerQuota), Bytes(s.DBSize))
 	case s.Version.To != "":
 		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would run etcd %s instead of %s: set the old image in the pod template again, "+
 			"or first run '%s'", member, s.Version.To, s.Version.From, advice.Plugin("upgrade").For(s.Cluster).With("--image", p.Image.To))

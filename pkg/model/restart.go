@@ -36,7 +36,7 @@ type NextPod struct {
 	PeerPorts Difference
 	// ClosedPeerPort is one that etcd would newly advertise, and not listen on.
 	ClosedPeerPort string
-	// LowerQuota is etcd's quota in bytes, if it is below that of the running pod.
+	// LowerQuota is etcd's quota in bytes, if it may be below that of the running pod.
 	LowerQuota int64
 	// ForcesNewCluster says that etcd would start with --force-new-cluster.
 	ForcesNewCluster bool

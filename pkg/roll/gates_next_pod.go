@@ -15,7 +15,7 @@ func (s *state) startOf(m *Member) safety.Start {
 	if m.Restart.Next == nil || s.aboutToGoBack() {
 		return safety.Start{}
 	}
-	start := safety.Start{Pod: m.Restart.Next, Alone: s.Wanted == 1 && s.Membership.Voters <= 1, Serves: m.Serves, DBSize: m.DB, Cluster: s.Key}
+	start := safety.Start{Pod: m.Restart.Next, Alone: s.Wanted == 1 && s.Membership.Voters <= 1, Serves: m.Serves, DBSize: m.DB, Quota: m.Quota, Cluster: s.Key}
 	start.FixedPeerURL = !start.Alone && s.Workload.Keeper == ""
 	if !s.proc.changesImage {
 		start.Version = s.pendingVersion(m)

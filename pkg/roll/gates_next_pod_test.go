@@ -30,6 +30,7 @@ func TestNextPod(t *testing.T) {
 		"another name":                {next: model.NextPod{Name: model.Difference{From: "a", To: "b"}}, want: differs},
 		"a closed peer port":          {next: model.NextPod{ClosedPeerPort: "2390"}, want: differs},
 		"a quota below the database":  {model.NextPod{LowerQuota: 100}, differs, func(m *roll.Member) { m.DB = 101 }},
+		"the quota that it fills":     {model.NextPod{LowerQuota: 100}, done, func(m *roll.Member) { m.DB, m.Quota = 101, 100 }},
 		"a quota above it":            {model.NextPod{LowerQuota: 100}, done, func(m *roll.Member) { m.DB = 50 }},
 		"newer":                       {next: image("etcd@sha256:1", "etcd:v3.7.3"), want: differs},
 		"older":                       {next: image("etcd:3.6.16", "etcd:3.5.35"), want: differs},
@@ -98,5 +99,17 @@ func TestPeersReachEachOther(t *testing.T) {
 		if got := plan(roll.NewView(o.c, o.w, o.t, now)); !strings.Contains(got, want) {
 			t.Errorf("peers %q: want %q, got\n%s", peers, want, got)
 		}
+	}
+}
+
+func TestLeaderOfUnlinkedPeersStays(t *testing.T) {
+	o := observe(v1alpha1.TaskConfig{RollPods: &v1alpha1.RollPods{}})
+	o.c.Set.Value.UpdateStrategy, o.c.Set.Value.UpdateRevision = "OnDelete", "newer"
+	v := roll.NewView(o.c, o.w, o.t, now)
+	for i := 1; i < 3; i++ {
+		v.Members[i].Pod.Current, v.Members[i].ActivePeers = true, []string{v.Members[0].ID}
+	}
+	if got := plan(v); !strings.Contains(got, "can't reach each other") || strings.Contains(got, "TransferLeader") {
+		t.Errorf("want a wait before the transfer, got\n%s", got)
 	}
 }

@@ -144,6 +144,9 @@ func canBegin(s *state, m *Member) *Decision {
 // Rule 3: a member gives up leadership before it is stopped: to one that the task will not stop, or else to any, to avoid an election.
 func leadershipMoved(s *state, m *Member) *Decision {
 	transferee, fit := s.transferee(m), s.anyFit(m)
+	if d := each(reachesPeers)(s, m); d != nil && s.leads(m) {
+		return d // they serve only through this leader
+	}
 	return when(!s.leads(m), pass).
 		when(transferee != nil, transferTo(transferee)).
 		when(!s.pastPointOfNoReturn(m) && s.othersPending(m) && !s.proc.copies, postpone). // a copy that has begun is not thrown away

@@ -51,6 +51,9 @@ func (t *Trial) compare(next *model.NextPod, pod *corev1.Pod, flags podspec.Flag
 	} else if !sameTemplate {
 		next.Changes = append(next.Changes, "image "+next.Image.From+" -> "+next.Image.To)
 	}
+	if to := quotaOf(flags); len(rewritten) > 0 || (!sameTemplate && to < quotaOf(had)) {
+		next.LowerQuota = to
+	}
 	if sameTemplate {
 		return
 	}
@@ -65,9 +68,6 @@ func (t *Trial) compare(next *model.NextPod, pod *corev1.Pod, flags podspec.Flag
 		}
 	}
 	comparePorts(next, had, flags)
-	if to := quotaOf(flags); to < quotaOf(had) {
-		next.LowerQuota = to
-	}
 }
 
 // quotaOf is etcd's quota in bytes. 0: unknown, or none.

@@ -123,10 +123,17 @@ func (h *clusterActuator) observe(ctx context.Context, t *v1alpha1.EtcdMemberTas
 		return c, w, nil // waiting for the answer of a stopped member would only keep it down
 	}
 	err = h.query(ctx, c)
-	if slices.ContainsFunc(t.Status.Members, func(m memberStatus) bool { return m.Phase == v1alpha1.TaskMemberInProgress && m.VotingSince != nil }) {
+	if slices.ContainsFunc(t.Status.Members, func(m memberStatus) bool { return soaksOrLeads(c, m) }) {
 		h.live.AskActivePeers(ctx, c)
 	}
 	return c, w, err
+}
+
+// soaksOrLeads says that the next step for the member in progress depends on the links between the members.
+func soaksOrLeads(c *model.Cluster, m memberStatus) bool {
+	now := c.Member(m.Name)
+	leads := now != nil && now.Live.Value.Serves && now.Live.Value.Leader == now.ID.Value
+	return m.Phase == v1alpha1.TaskMemberInProgress && (m.VotingSince != nil || leads)
 }
 
 func (h *clusterActuator) query(ctx context.Context, c *model.Cluster) error {
