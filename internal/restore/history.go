@@ -48,7 +48,7 @@ func contradicts(all History, a, b *v1alpha1.RestoreData) bool {
 	case !steady(a) || !steady(b):
 		return false
 	case applied(a) >= applied(b):
-		return a.Revision < b.Revision
+		return a.Revision < b.Revision || model.Outruns(a.Revision-b.Revision, applied(a)-applied(b))
 	case !lacks(a, b):
 		return false
 	case a.Term > b.Term:

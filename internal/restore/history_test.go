@@ -62,13 +62,14 @@ func TestHistories(t *testing.T) {
 		"a voter before a learner":   {data{at("main-0", 2, 204, 196, learner), at("main-1", 2, 204, 196)}, "main-1 main-0"},
 		"a learner has more":         {data{at("main-0", 2, 204, 196), at("main-1", 2, 205, 197, learner)}, "main-1 main-0"},
 
-		"other cluster IDs":            {data{at("main-0", 9, 380, 378, otherID), at("main-2", 2, 400, 1_000_000_196)}, "main-2 | main-0"},
-		"a later term, a shorter log":  {data{at("main-0", 3, 9, 1), at("main-1", 3, 9, 1), at("main-2", 2, 204, 196)}, "main-2 | main-0 main-1"},
-		"a longer log, fewer writes":   {data{at("main-0", 3, 300, 5), at("main-2", 2, 204, 196)}, "main-2 | main-0"},
-		"only the first requests tell": {data{at("main-0", 3, 390, 378, born("b")), at("main-2", 2, 204, 196, born("a"))}, "main-0 | main-2"},
-		"new logs beside a purged one": {data{at("main-0", 2, 9, 1, born("b")), at("main-1", 2, 9, 1, born("b")), at("main-2", 7, 9e6, 8e6)}, "main-2 | main-0 main-1"},
-		"a quorum serves without it":   {data{at("main-0", 2, 9, 1, serving), at("main-1", 2, 9, 1, serving), at("main-2", 7, 204, 196)}, "main-2 | main-0 main-1"},
-		"--force-new-cluster":          {data{at("main-0", 2, 220, 210, serving), at("main-1", 2, 220, 210, serving), at("main-2", 3, 230, 215, serving, alone)}, "main-2 | main-0 main-1"},
+		"other cluster IDs":             {data{at("main-0", 9, 380, 378, otherID), at("main-2", 2, 400, 1_000_000_196)}, "main-2 | main-0"},
+		"a later term, a shorter log":   {data{at("main-0", 3, 9, 1), at("main-1", 3, 9, 1), at("main-2", 2, 204, 196)}, "main-2 | main-0 main-1"},
+		"a restored WAL without its db": {data{at("main-0", 4, 34, 7), at("main-2", 4, 36, 3_000_000_033)}, "main-2 | main-0"},
+		"a longer log, fewer writes":    {data{at("main-0", 3, 300, 5), at("main-2", 2, 204, 196)}, "main-2 | main-0"},
+		"only the first requests tell":  {data{at("main-0", 3, 390, 378, born("b")), at("main-2", 2, 204, 196, born("a"))}, "main-0 | main-2"},
+		"new logs beside a purged one":  {data{at("main-0", 2, 9, 1, born("b")), at("main-1", 2, 9, 1, born("b")), at("main-2", 7, 9e6, 8e6)}, "main-2 | main-0 main-1"},
+		"a quorum serves without it":    {data{at("main-0", 2, 9, 1, serving), at("main-1", 2, 9, 1, serving), at("main-2", 7, 204, 196)}, "main-2 | main-0 main-1"},
+		"--force-new-cluster":           {data{at("main-0", 2, 220, 210, serving), at("main-1", 2, 220, 210, serving), at("main-2", 3, 230, 215, serving, alone)}, "main-2 | main-0 main-1"},
 	} {
 		for range 2 {
 			var got []string

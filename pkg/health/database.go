@@ -51,6 +51,13 @@ func (j *databaseJudge) database(m *MemberReport) {
 // revisions compares members that have applied the same entries: they have the same revision, or their data differs
 // (etcd-io/etcd#13766). During writes the two numbers of an answer can be of two moments, so only idle members prove it.
 func (j *databaseJudge) revisions() {
+	if ahead, behind := j.report.Diverged(); ahead != nil {
+		message := fmt.Sprintf("%s has revision %d, and %s only %d, which no lag explains: they serve different data", ahead.Name, ahead.Revision.Value, behind.Name, behind.Revision.Value)
+		j.corruptFound = true
+		j.find(RevisionsDiffer, Critical, "", message, advice.Do("replace no member, since the majority may be wrong; save the data of "+ahead.Name+" first",
+			j.advisor.saveSnapshot(*ahead)).Do("then see", advice.Plugin("explain RevisionsDiffer")))
+		return
+	}
 	type point struct {
 		cluster string
 		applied int64

@@ -276,6 +276,10 @@ func TestLive(t *testing.T) {
 			cluster: asked(3, at(2, func(m *model.Member) { m.Revision.Value = 99 }), live(0, idle), live(1, idle), live(2, idle)),
 			verdict: Degraded, reason: RevisionsDiffer, quorum: "Held 3/3 2", health: "HHH", leader: "etcd-main-0", codes: "RevisionsDiffer",
 		},
+		"two restored members have rebuilt their databases from their WALs": {
+			cluster: asked(3, at(2, func(m *model.Member) { m.Revision.Value, m.RaftAppliedIndex.Value = 1_000_000_100, 118 })),
+			verdict: Unhealthy, reason: RevisionsDiffer, quorum: "Held 3/3 2", health: "HHH", leader: "etcd-main-0", codes: "RevisionsDiffer",
+		},
 		"all hashes are the same": {
 			cluster: asked(3, hash(0, 7, 100, 50), hash(1, 7, 100, 50), hash(2, 7, 100, 50)),
 			verdict: Healthy, quorum: "Held 3/3 2", health: "HHH", leader: "etcd-main-0",

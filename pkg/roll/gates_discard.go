@@ -6,6 +6,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -30,6 +31,8 @@ func (s *state) leadsToDiscard(step Step, m *Member) bool {
 func (s *state) beforeDiscard(m *Member) *Decision {
 	c, leader := m.Record.Comparison, s.member(s.Membership.Leader)
 	switch {
+	case m.Ahead: // its hash can't be compared, so the others would outvote it
+		return refuse(22, v1alpha1.TaskReasonDataDiffers, "%s has revisions that other members lack, so it keeps its data: see '%s'", m.Name, advice.Plugin("explain RevisionsDiffer"))
 	case c == nil, m.Serves && s.Now.Sub(c.ComparedAt.Time) > comparisonLasts:
 		return checkHashes(m)
 	case len(c.Majority) == 0, leader == nil, leader == m, slices.Contains(c.Majority, leader.Name):

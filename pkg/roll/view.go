@@ -146,6 +146,8 @@ type Member struct {
 	Unreached bool
 	// Serves: it answered a linearizable read, so it has applied everything that the leader had committed before.
 	Serves bool
+	// Ahead: it has revisions that another member lacks, and no lag explains that.
+	Ahead bool
 	// ActivePeers are the IDs of the members with which it has a connection. Nil: unknown.
 	ActivePeers []string
 	// Alarms are its active alarms.

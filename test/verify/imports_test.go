@@ -86,7 +86,7 @@ var mayImport = map[string][]string{
 	"internal/data/volumecopy":               {"internal/sleep", "internal/data/disk", "pkg/model"},
 	"internal/data/location":                 {},
 	"internal/data/bucket":                   {"internal/data/location"},
-	"internal/data/snapshots":                {"internal/data/bucket", "internal/data/snapfile", "internal/plural", "pkg/apis", "internal/data/disk", "pkg/etcd", "pkg/datadir"},
+	"internal/data/snapshots":                {"pkg/model", "internal/data/bucket", "internal/data/snapfile", "internal/plural", "pkg/apis", "internal/data/disk", "pkg/etcd", "pkg/datadir"},
 	"internal/data/snapshots/snapshotsource": {"pkg/etcd", "pkg/model", "pkg/apis"},
 	"pkg/founding":                           {"pkg/apis", "pkg/model", "internal/member/bootstrap"},
 	"pkg/etcd":                               {"internal/podspec", "internal/textfile"},

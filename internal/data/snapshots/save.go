@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // Job says what to save, and where.
@@ -82,6 +83,11 @@ func (j *Job) saveFromAny(ctx context.Context) (*Saved, error) {
 			errNoMember, members[0].Endpoint(), members[i].Endpoint())
 	}
 	for _, m := range members {
+		if i := slices.IndexFunc(members, m.outruns); i >= 0 {
+			return nil, fmt.Errorf("%s and %s serve different data, so neither is saved: see finding RevisionsDiffer", m.Endpoint(), members[i].Endpoint())
+		}
+	}
+	for _, m := range members {
 		client := m.Client
 		done, err := j.SaveFrom(ctx, client)
 		if Damaged(err) {
@@ -141,7 +147,12 @@ func (j *Job) SaveFrom(ctx context.Context, client *etcd.Client) (*Saved, error)
 // member is one that serves.
 type member struct {
 	*etcd.Client
-	side side
+	side   side
+	status *etcd.Status
+}
+
+func (m member) outruns(o member) bool {
+	return model.Outruns(m.status.Revision-o.status.Revision, int64(m.status.RaftAppliedIndex)-int64(o.status.RaftAppliedIndex))
 }
 
 // side tells the sides of a split apart, which can have the same cluster ID.
@@ -154,7 +165,7 @@ func (j *Job) members(ctx context.Context) (all []member, failures []string) {
 		client, status, err := j.ask(ctx, endpoint)
 		if err != nil {
 			failures = append(failures, err.Error())
-		} else if m := (member{client, side{status.ClusterID, status.Leader}}); status.IsLeader() {
+		} else if m := (member{client, side{status.ClusterID, status.Leader}, status}); status.IsLeader() {
 			leaders = append(leaders, m)
 		} else {
 			all = append(all, m)

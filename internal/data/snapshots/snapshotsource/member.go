@@ -30,6 +30,9 @@ func ChooseMember(c *model.Cluster, name, see string) (*model.Member, error) {
 	if slices.ContainsFunc(all, func(m *model.Member) bool { return m.ClusterID.Value != all[0].ClusterID.Value }) {
 		return nil, fmt.Errorf("the members belong to different clusters, so it is unclear whose data to save: name one member or endpoint; see '%s'", see)
 	}
+	if ahead, behind := c.Diverged(); ahead != nil && name == "" {
+		return nil, fmt.Errorf("%s and %s serve different data, so it is unclear whose to save: name one with --member; see '%s'", ahead.Name, behind.Name, see)
+	}
 	all = slices.DeleteFunc(all, func(m *model.Member) bool { return name == "" && corrupt(c, m) })
 	if len(all) == 0 {
 		return nil, fmt.Errorf("alarm CORRUPT is raised for all members that answer, or names no member: to save the data of one nevertheless, name it with --member; see '%s'",

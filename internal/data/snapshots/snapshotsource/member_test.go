@@ -69,3 +69,18 @@ func TestClientURLs(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestDivergedMemberNeedsName(t *testing.T) {
+	c := &model.Cluster{}
+	for name, revision := range map[string]int64{"a": 9, "b": 1_000_000_018} {
+		c.Members = append(c.Members, model.Member{
+			Name: name, Live: model.Known(model.Live{Serves: true}, model.SourceLive, time.Time{}),
+			Revision: model.Known(revision, model.SourceLive, time.Time{}), RaftAppliedIndex: model.Known(int64(87), model.SourceLive, time.Time{}),
+		})
+	}
+	for name, chosen := range map[string]bool{"": false, "b": true} {
+		if m, err := ChooseMember(c, name, "doctor"); (m != nil) != chosen {
+			t.Errorf("name %q: got %v and %v", name, m, err)
+		}
+	}
+}
