@@ -33,6 +33,15 @@ func (v *View) differences() (all []omission) {
 	return all
 }
 
+// disputed says that a voter has other data than the source. Even a minority's may be acknowledged writes that the others have forgotten.
+func (v *View) disputed() bool {
+	source := v.Source()
+	return slices.ContainsFunc(v.votersWith(source), func(d *v1alpha1.RestoreData) bool {
+		revision, equal := compareHashes(source, d)
+		return revision > 0 && !equal
+	})
+}
+
 // compareHashes compares at the last revision for which both have a hash. 0: there is none.
 func compareHashes(a, b *v1alpha1.RestoreData) (revision int64, equal bool) {
 	for _, h := range slices.Backward(a.Hashes) {

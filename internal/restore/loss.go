@@ -124,7 +124,8 @@ func (v *View) mayBeNewer(d *v1alpha1.RestoreData) bool {
 		return damaged(d) && last(d) > highest && !v.backupIsBetter(d)
 	case v.Elsewhere():
 		// Nothing proves that a snapshot is of the same history as sound data. Damaged data adds its WAL to it, if that fits.
-		logLeftOut := highest > 0 && damaged(d) && last(d) > highest && !v.first().Maker.Made.LogApplied
+		mayHaveMore := d.Recovery == v1alpha1.RecoveryWithSnapshot || (damaged(d) && last(d) > highest)
+		logLeftOut := highest > 0 && mayHaveMore && !v.first().Maker.Made.LogApplied
 		return readable(d) || logLeftOut
 	case readable(d) && answered(d):
 		return d.Index > source.Index // its term may be that of elections in vain
@@ -218,6 +219,9 @@ func restoredBetween(earlier, later int64) bool { return later-earlier > Bump/2 
 func (v *View) provenComplete() bool {
 	source := v.Source()
 	if v.Elsewhere() || len(source.Voters) == 0 || v.Published > last(source) || v.surpassed(source) {
+		return false
+	}
+	if v.disputed() {
 		return false
 	}
 	read := 0

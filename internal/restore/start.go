@@ -64,7 +64,7 @@ func (v *View) canStart() bool {
 	// Starting the members in place of the requested data would report success with other data, which may be that of an empty cluster.
 	wantsSnapshot := v.Request.Source != v1alpha1.RestoreFromSurvivor && (v.Set.Replicas == 0 || isTrue(v.Request.AllowDataLoss))
 	names, replicas := v.startable()
-	if wantsSnapshot || len(names) == 0 || !usable(v.Source()) {
+	if wantsSnapshot || len(names) == 0 || !usable(v.Source()) || v.disputed() {
 		return false
 	}
 	// Under its old ID, an empty member can elect one that lags (rule 11).
@@ -148,12 +148,17 @@ func (v *View) leftStopped() string {
 	if v.Replicas == 0 || v.Recorded || v.ScaledToZero || v.rejoins() {
 		return ""
 	}
-	var names []string
+	var names, lagging []string
 	otherSide := slices.Concat(v.leftOut()...)
 	for _, m := range v.Members {
 		if d := DataOf(v.Data, m.Name); Empty(d) || (slices.Contains(otherSide, d) && !isTrue(d.Served)) {
 			names = append(names, m.Name)
+		} else if usable(d) && !isTrue(d.Served) && v.surpassed(d) {
+			lagging = append(lagging, m.Name)
 		}
+	}
+	if len(names) > 0 && len(names) < model.Quorum(len(v.Members)) {
+		names = append(names, lagging...) // under their old IDs, empty members can elect one of these
 	}
 	if len(names) < model.Quorum(len(v.Members)) {
 		return ""

@@ -151,7 +151,7 @@ func (d *disaster) judge(from string, allowLoss bool, out outcome) (faults []str
 		fault(e.restorable > 0, "another cluster's snapshot replaces data")
 	}
 	if !allowLoss && !out.started {
-		fault(out.revision < e.restorable || (ofMember && out.revision < e.inWAL), "newer data is left out unasked")
+		fault(out.revision < e.restorable || (from != fromBackup && out.revision < e.inWAL), "newer data is left out unasked")
 		fault(out.revision < e.published, "published writes are lost unasked")
 		fault(e.unreadable, "unread data is left out unasked")
 	}
@@ -190,7 +190,8 @@ func (d *disaster) mayRefuse(from string, allowLoss bool, reason string) bool {
 		whole := gives == acknowledged || gives == laggingAt || gives == removedAt
 		safe := !mustName && whole && gives >= max(e.restorable, e.inWAL, e.published)
 		if !ofMember {
-			safe = e.restorable == 0 && e.published == 0
+			leavesWAL := e.inWAL > 0 && (from == fromKept || from == fromStaging)
+			safe = e.restorable == 0 && e.published == 0 && !leavesWAL
 		}
 		return !allowLoss && (e.unreadable || !safe)
 	}
