@@ -52,6 +52,14 @@ func DatabaseDir(p Pod) string {
 	return "/"
 }
 
+// WALDir is the directory of a pod's WAL on the volume of its database. Empty: it is on another volume, or unknown.
+func WALDir(p Pod) string {
+	if at := storageOf(p, "").annotated().places; at.known() && at[0].volume == at[1].volume {
+		return path.Join("/", at[1].within)
+	}
+	return ""
+}
+
 // storage is where one pod has a member's files.
 type storage struct {
 	pod     Pod

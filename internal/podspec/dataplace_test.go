@@ -70,6 +70,9 @@ func TestNextPodIsJudged(t *testing.T) {
 	if got := DataPlace(&named, hidden); !strings.HasSuffix(got.Ephemeral, "etcd-flags='--data-dir=DIR'") {
 		t.Errorf("a template that hides the directory: %+v", got)
 	}
+	if a, b := WALDir(named), WALDir(podOf(t, `{command: [etcd, --data-dir=/data, --wal-dir=/log]}`)); a != "/db/member/wal" || b != "" {
+		t.Errorf("the WAL is looked for in %q and %q", a, b)
+	}
 	if a, b := DatabaseDir(named), DatabaseDir(hidden); a != "/db/member/snap" || b != "/" {
 		t.Errorf("the database is looked for in %s and %s", a, b)
 	}

@@ -25,7 +25,7 @@ func newFreeSpaceCommand() *cobra.Command {
 			result := strconv.FormatInt(fs.available, 10)
 			// Only on request, because earlier controllers expect a number.
 			if dir := os.Getenv("ETCDMEMBER_FIND_DATABASE"); dir != "" {
-				result += " " + dataState(args[0], dir)
+				result += " " + dataState(args[0], dir, os.Getenv("ETCDMEMBER_FIND_WAL"))
 			}
 			return os.WriteFile(resultFile, []byte(result), 0o600)
 		},
@@ -43,14 +43,20 @@ func databaseState(dir string) string {
 	return "unused"
 }
 
-// dataState is the state of the database in dir on a volume. If dir is the root, the settings don't say where etcd's log is, so that must be there too.
-func dataState(volume, dir string) string {
+// dataState is the state of the database in dir on a volume, which must also have a WAL below wal, unless that is empty.
+func dataState(volume, dir, wal string) string {
+	if dir == "/" {
+		wal = dir // the settings don't say where either is
+	}
 	state := databaseState(filepath.Join(volume, dir))
-	if state != "in-use" || dir != "/" {
+	if state != "in-use" || wal == "" {
 		return state
 	}
 	state = "the claim has the database but not etcd's WAL, which may be lost with the pod"
-	_ = filepath.WalkDir(volume, func(path string, _ os.DirEntry, _ error) error { // a log that can't be read is not found
+	if wal != dir {
+		state = "the claim has no WAL in " + wal + ", where the next pod would look: set the old wal-dir again"
+	}
+	_ = filepath.WalkDir(filepath.Join(volume, wal), func(path string, _ os.DirEntry, _ error) error { // a log that can't be read is not found
 		if filepath.Ext(path) != ".wal" {
 			return nil
 		}

@@ -41,6 +41,8 @@ const (
 	measuredDir = "/volume"
 	// envFindDatabase asks the agent whether a database is in use. An earlier agent would fail on a flag, but ignores this, and still reports the space.
 	envFindDatabase = "ETCDMEMBER_FIND_DATABASE"
+	// envFindWAL names a directory that must have the WAL.
+	envFindWAL = "ETCDMEMBER_FIND_WAL"
 )
 
 var agentTooOld = "the agent's image is too old to look for etcd's database: run " +
@@ -63,13 +65,14 @@ func (c *Client) MeasureVolume(ctx context.Context, cluster *model.Cluster, t *v
 	}
 	// Where the next pod will look, which a changed configuration may have moved.
 	files, own := c.sets.ConfigMaps(ctx, t.Namespace), &pod.Spec.Containers[0]
-	dir := podspec.DatabaseDir(podspec.Pod{
+	next := podspec.Pod{
 		Set: &set.Set, Name: cluster.Member(member).Pod, Container: statefulset.DataContainer(&set.Set, &set.Set.Spec.Template.Spec), ConfigMap: files.Data,
-	})
+	}
+	dir, wal := podspec.DatabaseDir(next), podspec.WALDir(next)
 	if files.Failure != nil {
 		return files.Failure
 	}
-	own.Env = append(own.Env, corev1.EnvVar{Name: envFindDatabase, Value: dir})
+	own.Env = append(own.Env, corev1.EnvVar{Name: envFindDatabase, Value: dir}, corev1.EnvVar{Name: envFindWAL, Value: wal})
 	return c.workers.Create(ctx, w, pod)
 }
 
