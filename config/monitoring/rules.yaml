@@ -48,6 +48,15 @@ spec:
         summary: "two members of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} have the same ID"
         description: "They may run on copies of the same data. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DuplicateMemberID.md
+    - alert: EtcdRevisionsDiffer
+      expr: max without (instance, pod) (etcdmember_finding{code="RevisionsDiffer", severity="Critical"}) == 1
+      for: 5m
+      keep_firing_for: 5m
+      labels: {severity: critical}
+      annotations:
+        summary: "two members of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} serve different data"
+        description: "No lag explains their revisions. Details: kubectl etcdmember doctor {{ $labels.cluster }} --live -n {{ $labels.namespace }}"
+        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/RevisionsDiffer.md
     - alert: EtcdDataCorrupt
       expr: max without (instance, pod) (etcdmember_finding{code="DataCorrupt", severity="Critical"}) == 1
       for: 1m

@@ -90,6 +90,28 @@ tests:
     - alertname: EtcdDuplicateMemberID
       eval_time: 27m
       exp_alerts: []
+- name: EtcdRevisionsDiffer
+  interval: 1m
+  input_series:
+    - series: 'etcdmember_finding{namespace="etcd", cluster="main", kind="StatefulSet", member="", code="RevisionsDiffer", severity="Critical", pod="controller-a"}'
+      values: '_x2 1x8 _x30'
+    - series: 'etcdmember_finding{namespace="etcd", cluster="other", kind="StatefulSet", member="", code="RevisionsDiffer", severity="Warning", pod="controller-a"}'
+      values: '1x45'
+  alert_rule_test:
+    - alertname: EtcdRevisionsDiffer
+      eval_time: 6m
+      exp_alerts: []
+    - alertname: EtcdRevisionsDiffer
+      eval_time: 8m
+      exp_alerts:
+      - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, code: RevisionsDiffer, severity: critical}
+        exp_annotations:
+          summary: "two members of etcd cluster etcd/main serve different data"
+          description: "No lag explains their revisions. Details: kubectl etcdmember doctor main --live -n etcd"
+          runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/RevisionsDiffer.md
+    - alertname: EtcdRevisionsDiffer
+      eval_time: 27m
+      exp_alerts: []
 - name: EtcdDataCorrupt
   interval: 1m
   input_series:
