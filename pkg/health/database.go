@@ -98,7 +98,7 @@ func (j *databaseJudge) revisions() {
 func (j *databaseJudge) hashes() {
 	type point struct{ revision, compacted int64 }
 	groups := map[point]map[uint32][]string{}
-	asked := 0
+	asked, compactions := 0, map[int64]bool{}
 	for _, m := range j.report.Members {
 		h := m.Live.Value.Hash
 		if h == nil {
@@ -110,13 +110,18 @@ func (j *databaseJudge) hashes() {
 		}
 		asked++
 		p := point{h.Revision, h.CompactRevision}
+		compactions[p.compacted] = true
 		if groups[p] == nil {
 			groups[p] = map[uint32][]string{}
 		}
 		groups[p][h.Hash] = append(groups[p][h.Hash], m.Name)
 	}
 	if len(groups) > 1 {
-		j.find(HashesNotCompared, Warning, "", "hashes can't be compared: members were hashed at different revisions, or compacted at different ones", advice.Do("run it again in a minute"))
+		severity := Notice
+		if len(compactions) > 1 {
+			severity = Warning // they were asked twice, and a member with other data may reject a compaction
+		}
+		j.find(HashesNotCompared, severity, "", "hashes can't be compared: members were hashed at different revisions, or compacted at different ones", advice.Do("run it again in a minute"))
 	}
 	points := slices.SortedFunc(maps.Keys(groups), func(a, b point) int {
 		return cmp.Or(cmp.Compare(a.revision, b.revision), cmp.Compare(a.compacted, b.compacted))
