@@ -1460,6 +1460,37 @@ spec:
                           format: int64
                           minimum: 0
                           type: integer
+                        terms:
+                          description: terms are the last raft terms with committed
+                            entries in the WAL, the oldest first.
+                          items:
+                            description: RestoreTerm is a range of committed entries
+                              that one leader has written.
+                            properties:
+                              first:
+                                description: first is the index of the first one that
+                                  the WAL has.
+                                format: int64
+                                minimum: 1
+                                type: integer
+                              last:
+                                description: last is the index of the last one.
+                                format: int64
+                                minimum: 1
+                                type: integer
+                              term:
+                                description: term is that of the entries.
+                                format: int64
+                                minimum: 1
+                                type: integer
+                            required:
+                            - first
+                            - last
+                            - term
+                            type: object
+                          maxItems: 8
+                          type: array
+                          x-kubernetes-list-type: atomic
                         unapplied:
                           description: unapplied is how many entries at the end of
                             the log the database has not applied. Each can be a further

@@ -2551,3 +2551,10 @@ mutants:
   new: ' {'
   tests:
   - {package: ./internal/task/executor, run: '^TestUpgradeAbortedAfterOldManifest$'}
+- rule: 21
+  description: a log that has overwritten committed entries counts as their continuation
+  file: internal/restore/history.go
+  old: ', overwrote(a, b):'
+  new: ':'
+  tests:
+  - {package: ./internal/restore, run: '^TestHistories$'}

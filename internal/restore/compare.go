@@ -11,11 +11,20 @@ import (
 // Rule 22: a value can change on a disk and leave every page valid. Where members' data differ, only a majority's is restored without the user's consent.
 
 // differences has the voters whose keys or values are not those of the source.
-func (v *View) differences() (all []omission) {
+func (v *View) differences() []omission {
 	if v.Elsewhere() {
 		return nil
 	}
-	source, agree := v.Source(), 0
+	all, agree := v.compareVoters()
+	if agree >= model.Quorum(len(v.Source().Voters)) {
+		return nil
+	}
+	return all
+}
+
+// compareVoters has the voters that differ from the source, and counts those that agree.
+func (v *View) compareVoters() (all []omission, agree int) {
+	source := v.Source()
 	for _, d := range v.votersWith(source) {
 		switch revision, equal := compareHashes(source, d); {
 		case equal:
@@ -27,19 +36,13 @@ func (v *View) differences() (all []omission) {
 			})
 		}
 	}
-	if agree >= model.Quorum(len(source.Voters)) {
-		return nil
-	}
-	return all
+	return all, agree
 }
 
 // disputed says that a voter has other data than the source. Even a minority's may be acknowledged writes that the others have forgotten.
 func (v *View) disputed() bool {
-	source := v.Source()
-	return slices.ContainsFunc(v.votersWith(source), func(d *v1alpha1.RestoreData) bool {
-		revision, equal := compareHashes(source, d)
-		return revision > 0 && !equal
-	})
+	differing, _ := v.compareVoters()
+	return len(differing) > 0
 }
 
 // compareHashes compares at the last revision for which both have a hash. 0: there is none.

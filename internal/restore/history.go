@@ -41,7 +41,7 @@ func Histories(data []v1alpha1.RestoreData) []History {
 // contradicts says that raft can't have led to a in the cluster that has written b.
 func contradicts(all History, a, b *v1alpha1.RestoreData) bool {
 	switch {
-	case differ(a.ClusterID, b.ClusterID), differ(a.Origin, b.Origin):
+	case differ(a.ClusterID, b.ClusterID), differ(a.Origin, b.Origin), overwrote(a, b):
 		return true
 	case isTrue(a.Served) && isTrue(b.Served):
 		return !votes(b, a.Voters) // --force-new-cluster keeps the IDs and the log
@@ -60,6 +60,13 @@ func contradicts(all History, a, b *v1alpha1.RestoreData) bool {
 		return !young || !lacks(o, b) || differ(o.ClusterID, b.ClusterID) || !votes(o, b.Voters)
 	})
 	return len(b.Voters) > 0 && len(voters) >= model.Quorum(len(b.Voters))
+}
+
+// overwrote says that a leader of a later term has written a's log where b has committed entries. Members that have lost their data can elect one that lags.
+func overwrote(a, b *v1alpha1.RestoreData) bool {
+	return slices.ContainsFunc(a.Terms, func(later v1alpha1.RestoreTerm) bool {
+		return slices.ContainsFunc(b.Terms, func(t v1alpha1.RestoreTerm) bool { return later.Term > t.Term && later.First <= t.Last })
+	})
 }
 
 func differ[T ~string](a, b T) bool { return a != "" && b != "" && a != b }

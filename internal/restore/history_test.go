@@ -44,6 +44,13 @@ func hashed(hash string) change {
 	}
 }
 
+// since says at which entry the member's last term has begun.
+func since(first int64) change {
+	return func(d *v1alpha1.RestoreData) {
+		d.Terms = []v1alpha1.RestoreTerm{{Term: d.Term, First: first, Last: d.Index}}
+	}
+}
+
 func lost(member string) v1alpha1.RestoreData { return bad(member, v1alpha1.RestoreDataLost) }
 
 func TestHistories(t *testing.T) {
@@ -61,7 +68,9 @@ func TestHistories(t *testing.T) {
 		"an alarm explains a gap":    {data{at("main-0", 2, 204, 195, alarmed), at("main-1", 2, 204, 196)}, "main-1 main-0"},
 		"a voter before a learner":   {data{at("main-0", 2, 204, 196, learner), at("main-1", 2, 204, 196)}, "main-1 main-0"},
 		"a learner has more":         {data{at("main-0", 2, 204, 196), at("main-1", 2, 205, 197, learner)}, "main-1 main-0"},
+		"a new leader continues":     {data{at("main-0", 3, 19, 7, since(9)), at("main-1", 5, 36, 9, since(20))}, "main-1 main-0"},
 
+		"a lagging member was elected":  {data{at("main-0", 3, 19, 7, since(9)), at("main-1", 5, 36, 9, since(19))}, "main-1 | main-0"},
 		"other cluster IDs":             {data{at("main-0", 9, 380, 378, otherID), at("main-2", 2, 400, 1_000_000_196)}, "main-2 | main-0"},
 		"a later term, a shorter log":   {data{at("main-0", 3, 9, 1), at("main-1", 3, 9, 1), at("main-2", 2, 204, 196)}, "main-2 | main-0 main-1"},
 		"a restored WAL without its db": {data{at("main-0", 4, 34, 7), at("main-2", 4, 36, 3_000_000_033)}, "main-2 | main-0"},

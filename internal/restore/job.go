@@ -79,6 +79,8 @@ type Found struct {
 	Origin string `json:"origin,omitempty"`
 	// Hashes are those of sound data.
 	Hashes []v1alpha1.RestoreHash `json:"hashes,omitempty"`
+	// Terms are the last MaxTerms with committed entries.
+	Terms []v1alpha1.RestoreTerm `json:"terms,omitempty"`
 	// Alarms are those of all members, as the database has applied them.
 	Alarms []model.Alarm `json:"alarms,omitempty"`
 	// V2Keys: keys were written with the v2 API.
@@ -91,8 +93,11 @@ type Found struct {
 	Version string `json:"version,omitempty"`
 }
 
-// MaxKnownIDs is how many member IDs a pod reports.
-const MaxKnownIDs = 48
+// How many member IDs and terms a pod reports.
+const (
+	MaxKnownIDs = 48
+	MaxTerms    = 8
+)
 
 // Original is what a database has said of itself before it was restored.
 type Original struct {

@@ -59,6 +59,8 @@ type Survey struct {
 	// Origin is a checksum of the log's first request, which has a time in its ID. It tells clusters apart that were bootstrapped with the same flags,
 	// and so have the same IDs. 0: the log does not begin with entry 1, or has no committed request.
 	Origin uint64
+	// Terms are those of the committed entries in the log, the oldest first.
+	Terms []Term
 	// Alarms are those of all members, as the database has applied them.
 	Alarms []etcd.Alarm
 	// Revision is that of the key space.

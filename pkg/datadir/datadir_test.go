@@ -43,7 +43,7 @@ func TestSurvey(t *testing.T) {
 		ClusterID: clusterID, MemberID: selfID,
 		Term: 2, LastIndex: 403, Commit: 403, VoteTerm: 2, SnapshotIndex: 303,
 		ConsistentIndex: 403, ConsistentTerm: 2, Revision: 402, CompactRevision: 100,
-		StorageVersion: "3.7.0", Origin: 0xae7ee73742c3cf2d,
+		StorageVersion: "3.7.0", Origin: 0xae7ee73742c3cf2d, Terms: []Term{{2, 1, 403}},
 		Members: []etcd.Member{
 			{ID: 0xa1, Name: "m0", PeerURLs: []string{"https://m0:2380"}},
 			{ID: 0xa2, Name: "m1", PeerURLs: []string{"https://m1:2380"}},

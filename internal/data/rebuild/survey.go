@@ -17,6 +17,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -84,7 +85,7 @@ func Survey(ctx context.Context, root string) restore.Found {
 			found.Version = restore.Minor(string(version))
 		}
 	}
-	found.V2Keys = s.V2Keys
+	found.V2Keys, found.Terms = s.V2Keys, lastTerms(s.Terms)
 	if s.Origin != 0 {
 		found.Origin = fmt.Sprintf("%016x", s.Origin)
 	}
@@ -98,6 +99,13 @@ func Survey(ctx context.Context, root string) restore.Found {
 	addMembers(&found, s.Members, s.MemberID)
 	found.IDs = knownIDs(s.Members, s.Removed)
 	return found
+}
+
+func lastTerms(all []datadir.Term) (last []v1alpha1.RestoreTerm) {
+	for _, t := range all[max(0, len(all)-restore.MaxTerms):] {
+		last = append(last, v1alpha1.RestoreTerm{Term: int64(t.Term), First: int64(t.First), Last: int64(t.Last)})
+	}
+	return last
 }
 
 func addMembers(found *restore.Found, members []etcd.Member, self etcd.ID) {

@@ -311,6 +311,27 @@ type RestoreData struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	Hashes []RestoreHash `json:"hashes,omitempty"`
+	// terms are the last raft terms with committed entries in the WAL, the oldest first.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	Terms []RestoreTerm `json:"terms,omitempty"`
+}
+
+// RestoreTerm is a range of committed entries that one leader has written.
+type RestoreTerm struct {
+	// term is that of the entries.
+	// +required
+	// +kubebuilder:validation:Minimum=1
+	Term int64 `json:"term,omitempty"`
+	// first is the index of the first one that the WAL has.
+	// +required
+	// +kubebuilder:validation:Minimum=1
+	First int64 `json:"first,omitempty"`
+	// last is the index of the last one.
+	// +required
+	// +kubebuilder:validation:Minimum=1
+	Last int64 `json:"last,omitempty"`
 }
 
 // RestoreHash is a checksum of keys and their values. It is not the one that etcd reports.

@@ -58,6 +58,7 @@ status:
       inconsistent: true
       superseded: false
       hashes: [{revision: 192, hash: 7c184eec0a1b2c3d}]
+      terms: [{term: 2, first: 4, last: 200}]
       knownIDs: [8e9e05c52164694d]
       served: true
       v2Keys: false
