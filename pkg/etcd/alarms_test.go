@@ -1,6 +1,8 @@
 package etcd
 
 import (
+	"net/http"
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
@@ -42,6 +44,18 @@ func TestOwnAlarms(t *testing.T) {
 	for member, want := range map[ID]string{1: "NOSPACE CORRUPT", 2: "NOSPACE CORRUPT", 3: "CORRUPT"} {
 		if got := strings.Join(OwnAlarms(alarms, member), " "); got != want {
 			t.Errorf("of member %s: %q: want %q", member, got, want)
+		}
+	}
+}
+
+func TestHealthAlarm(t *testing.T) {
+	for reason, want := range map[string]string{"ALARM NOSPACE": AlarmNoSpace, "ALARM CORRUPT": AlarmCorrupt, "RAFT NO LEADER": ""} {
+		web := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			http.Error(w, `{"health":"false","reason":"`+reason+`"}`, http.StatusServiceUnavailable)
+		}))
+		t.Cleanup(web.Close)
+		if got, err := client(t, Config{Endpoint: web.URL}).HealthAlarm(t.Context()); got != want || err != nil {
+			t.Errorf("%s: %q, %v; want %q", reason, got, err, want)
 		}
 	}
 }

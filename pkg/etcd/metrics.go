@@ -11,6 +11,7 @@ import (
 	"net"
 	"net/http"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -105,8 +106,8 @@ func (c *Client) ActivePeers(ctx context.Context) (ids []string, err error) {
 	return ids, nil
 }
 
-// get reads what a URL of the member returns.
-func (c *Client) get(ctx context.Context, url string, read func(io.Reader) error) error {
+// get reads what a URL of the member returns with status OK, or one of the others.
+func (c *Client) get(ctx context.Context, url string, read func(io.Reader) error, others ...int) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
 		return err
@@ -122,7 +123,7 @@ func (c *Client) get(ctx context.Context, url string, read func(io.Reader) error
 		return err
 	}
 	defer response.Body.Close()
-	if response.StatusCode != http.StatusOK {
+	if response.StatusCode != http.StatusOK && !slices.Contains(others, response.StatusCode) {
 		return fmt.Errorf("status %s", response.Status)
 	}
 	return read(io.LimitReader(response.Body, maxMetrics))

@@ -103,6 +103,9 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 	} else {
 		m.failed(ctx, statusErr, credentials)
 		m.doubtPort(credentials)
+		if details && m.live.Denied {
+			m.askAlarm(ctx)
+		}
 		if o.TimeoutFlag != "" && etcd.IsTimeout(statusErr) && m.live.Err == statusErr.Error() {
 			m.live.Err += " (" + o.TimeoutFlag + " is " + o.Timeout.String() + ")"
 		}
@@ -120,6 +123,13 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 		m.live.ServeErr = readErr.Error()
 	case m.live.Denied:
 		m.live.Learner = true // Its refusal of the read says so.
+	}
+}
+
+// askAlarm finds an alarm without a user. Reads succeed under one, so the member would count as healthy.
+func (m *query) askAlarm(ctx context.Context) {
+	if alarm, _ := m.client.HealthAlarm(ctx); alarm != "" {
+		set(&m.Alarms, []string{alarm}, m.at)
 	}
 }
 
