@@ -51,11 +51,6 @@ func upgraded(container map[string]any, u *v1alpha1.Upgrade) (map[string]any, er
 	if err != nil {
 		return nil, err
 	}
-	namesFile := func(word string) bool { return strings.HasPrefix(strings.TrimLeft(word, "-"), "config-file") }
-	setsOthers := slices.ContainsFunc(u.SetFlags, func(flag string) bool { return !namesFile(flag) })
-	if setsOthers && slices.ContainsFunc(slices.Concat(command, args), namesFile) {
-		return nil, errors.New("etcd ignores flags beside --config-file, so they belong in that file")
-	}
 	var gone []string
 	for _, f := range slices.Concat(u.RemoveFlags, u.SetFlags) {
 		name, _, _ := strings.Cut(f, "=")
@@ -71,6 +66,10 @@ func upgraded(container map[string]any, u *v1alpha1.Upgrade) (map[string]any, er
 	put(changed, "command", toAny(command))
 	put(changed, "args", toAny(args))
 	put(changed, "env", env)
+	setsOthers := slices.ContainsFunc(u.SetFlags, func(flag string) bool { return !strings.HasPrefix(flag, "config-file=") })
+	if setsOthers && slices.Contains(startedAs(etcd.Container{}, changed).Flags(), "config-file") {
+		return nil, errors.New("etcd ignores flags beside --config-file, so they belong in that file")
+	}
 	return changed, nil
 }
 
@@ -173,19 +172,29 @@ func templateWith(m *Manifest, container map[string]any, at int) map[string]any 
 	return template
 }
 
+// startedAs gives a container the command line and the variables of a manifest.
+func startedAs(c etcd.Container, manifest map[string]any) etcd.Container {
+	c.Command, _, _ = unstructured.NestedStringSlice(manifest, "command")
+	c.Args, _, _ = unstructured.NestedStringSlice(manifest, "args")
+	c.Env = nil
+	env, _, _ := unstructured.NestedSlice(manifest, "env")
+	for _, e := range env {
+		v, _ := e.(map[string]any)
+		name, _ := v["name"].(string)
+		value, _ := v["value"].(string)
+		if v["valueFrom"] != nil {
+			value = "<" + name + ">"
+		}
+		c.Env = append(c.Env, name+"="+value)
+	}
+	return c
+}
+
 // readFlags reads which flags etcd has after the upgrade, and where it may have others.
 func readFlags(t *model.Template, set *Manifest, requested map[string]any) {
 	now := etcd.ContainerIn(&set.Set.Spec.Template.Spec)
-	next := etcd.ContainerOf(now)
-	t.SnapshotCount = next.FlagAnywhere("snapshot-count")
-	next.Command, _, _ = unstructured.NestedStringSlice(requested, "command")
-	next.Args, _, _ = unstructured.NestedStringSlice(requested, "args")
-	next.Env = nil
-	env, _, _ := unstructured.NestedSlice(requested, "env")
-	for _, e := range env {
-		v, _ := e.(map[string]any)
-		next.Env = append(next.Env, fmt.Sprintf("%v=%v", v["name"], v["value"]))
-	}
+	t.SnapshotCount = etcd.ContainerOf(now).FlagAnywhere("snapshot-count")
+	next := startedAs(etcd.ContainerOf(now), requested)
 	t.Flags = next.Flags()
 	for _, name := range []string{"v2-deprecation", "discovery-fallback"} {
 		if value := next.FlagAnywhere(name); value != "" {

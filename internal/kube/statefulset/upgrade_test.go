@@ -167,10 +167,14 @@ func TestValuesInShellCommand(t *testing.T) {
 }
 
 func TestFlagBesideConfigFile(t *testing.T) {
-	container := map[string]any{"command": []any{"etcd", "--config-file=/old.yml"}}
-	for flag, works := range map[string]bool{"quota-backend-bytes=1": false, "config-file=/new.yml": true} {
-		if _, err := upgraded(container, &v1alpha1.Upgrade{SetFlags: []string{flag}}); (err == nil) != works {
-			t.Errorf("%s: %v", flag, err)
+	for _, container := range []map[string]any{
+		{"command": []any{"etcd", "--config-file=/old.yml"}},
+		{"command": []any{"etcd"}, "env": []any{map[string]any{"name": "ETCD_CONFIG_FILE", "value": "/old.yml"}}},
+	} {
+		for flag, works := range map[string]bool{"quota-backend-bytes=1": false, "config-file=/new.yml": true} {
+			if _, err := upgraded(container, &v1alpha1.Upgrade{SetFlags: []string{flag}}); (err == nil) != works {
+				t.Errorf("%s for %v: %v", flag, container, err)
+			}
 		}
 	}
 }
