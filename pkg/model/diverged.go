@@ -8,18 +8,25 @@ func Outruns(revisions, entries int64) bool { return revisions > max(entries, 0)
 
 // Diverged returns two serving members of one cluster whose revisions prove different data. Nil: there are none.
 func (c *Cluster) Diverged() (ahead, behind *Member) {
-	var asked []*Member
 	for i := range c.Members {
-		if m := &c.Members[i]; m.Live.Value.Serves && m.Revision.Source == SourceLive && m.RaftAppliedIndex.Source == SourceLive {
-			asked = append(asked, m)
-		}
-	}
-	for _, a := range asked {
-		for _, b := range asked {
-			if a.ClusterID.Value == b.ClusterID.Value && Outruns(a.Revision.Value-b.Revision.Value, a.RaftAppliedIndex.Value-b.RaftAppliedIndex.Value) {
-				return a, b
-			}
+		if behind := c.OutrunBy(&c.Members[i]); behind != nil {
+			return &c.Members[i], behind
 		}
 	}
 	return nil, nil
+}
+
+// OutrunBy returns a serving member that lacks more revisions of another than its lag explains. Nil: there is none.
+func (c *Cluster) OutrunBy(a *Member) *Member {
+	asked := func(m *Member) bool {
+		return m.Live.Value.Serves && m.Revision.Source == SourceLive && m.RaftAppliedIndex.Source == SourceLive
+	}
+	for i := range c.Members {
+		b := &c.Members[i]
+		peers := asked(a) && asked(b) && a.ClusterID.Value == b.ClusterID.Value
+		if peers && Outruns(a.Revision.Value-b.Revision.Value, a.RaftAppliedIndex.Value-b.RaftAppliedIndex.Value) {
+			return b
+		}
+	}
+	return nil
 }

@@ -102,8 +102,7 @@ func (l *viewBuilder) member(from *model.Member) Member {
 		m.DB, m.DBInUse = from.DBSize.Or(-1), from.DBSizeInUse.Or(-1)
 		if live.Serves {
 			m.Revision, m.ActivePeers = from.Revision.Or(0), live.ActivePeers
-			ahead, _ := l.cluster.Diverged()
-			m.Ahead = ahead != nil && ahead.Name == m.Name
+			m.Ahead = l.cluster.OutrunBy(from) != nil
 			l.Revision = max(l.Revision, m.Revision)
 		}
 	}
