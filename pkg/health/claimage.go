@@ -140,7 +140,7 @@ func (j *volumeJudge) copiedData(young []string, message string) {
 		return slices.Contains(young, m.Name) && (!read || m.Health != MemberHealthy)
 	})
 	switch message += ": it started without data"; {
-	case slices.ContainsFunc(j.report.Findings, func(f Finding) bool { return f.Code == ClusterSplit }): // it may serve an empty cluster
+	case j.corruptFound, slices.ContainsFunc(j.report.Findings, func(f Finding) bool { return f.Code == ClusterSplit }): // it may serve other data
 		j.find(ClaimYoung, Notice, "", message, nil)
 	case unverified:
 		j.find(ClaimYoung, Notice, "", message+", and whether it has caught up with the others is not verified", askLive("check with --live that it has caught up"))

@@ -238,7 +238,13 @@ func (cu *curer) underQuota(d diagnosis) advice.Steps {
 	return cu.probeFirst().Or(cu.endAlarm(d))
 }
 
-func (cu *curer) moreRoom(d diagnosis) advice.Steps { return cu.advisor.growVolume(d.member) }
+func (cu *curer) moreRoom(d diagnosis) advice.Steps {
+	next := cu.advisor.growVolume(d.member)
+	for _, c := range d.member.OtherClaims {
+		next = next.Do("that is for the database's claim; if " + c.Name + " is the full one, raise its request instead")
+	}
+	return next
+}
 
 func (cu *curer) fasterDisk(d diagnosis) advice.Steps { return cu.advisor.fasterDisk(d.member) }
 

@@ -9,6 +9,9 @@ var replacePods = procedure{
 	before:              beforePods,
 	due:                 func(_ *state, m *Member) bool { return !m.Pod.Current },
 	pastPointOfNoReturn: podReplaced,
+	skips: func(m *Member) string {
+		return m.Name + " has the newest pod template; a changed ConfigMap or Secret does not count"
+	},
 	advance: func(s *state, m *Member) *Decision {
 		switch {
 		case !m.Pod.Exists:
