@@ -14,10 +14,18 @@ import (
 )
 
 // joiner changes the cluster's membership for a member that etcd does not run for yet.
-type joiner struct{ *localMember }
+type joiner struct {
+	*localMember
+	// dispute is the result of the last comparison of the voters' hashes.
+	dispute    error
+	comparedAt time.Time
+}
 
 // add adds this member as a learner, and remembers its ID.
 func (j *joiner) add(ctx context.Context, s *startupState, waiting string) error {
+	if err := j.checkSource(ctx, s); err != nil {
+		return err
+	}
 	// A preStop hook may have removed the member for good, and runs before the agent gets a signal. Without the API server the member joins.
 	read, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
@@ -35,6 +43,9 @@ func (j *joiner) add(ctx context.Context, s *startupState, waiting string) error
 
 // remove removes the member that this one was before it lost its data.
 func (j *joiner) remove(ctx context.Context, s *startupState, id etcd.ID, waiting string) error {
+	if err := j.checkSource(ctx, s); err != nil {
+		return err
+	}
 	if err := j.checkRemoval(ctx, s.cluster, id); err != nil {
 		s.cluster = nil
 		return err

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/agent/internal/etcdproc"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/archive"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
@@ -164,24 +163,7 @@ func (d *dataChecker) compare(ctx context.Context, s *startupState) error {
 
 // hashOf is the hash of another member's keys, if it can be compared with this member's.
 func (d *dataChecker) hashOf(ctx context.Context, m etcd.Member, revision, compacted int64) (uint32, error) {
-	if len(m.ClientURLs) == 0 {
-		return 0, errors.New("it has not started")
-	}
-	config := d.finder.config(m.ClientURLs[0])
-	config.Timeout = action.HashWithin
-	client, err := etcd.New(config)
-	if err != nil {
-		return 0, err
-	}
-	defer client.Close()
-	// The status has a short timeout: a member that does not answer it will not answer with a hash either.
-	short, cancel := context.WithTimeout(ctx, etcd.DefaultTimeout)
-	_, err = client.Status(short)
-	cancel()
-	if err != nil {
-		return 0, err
-	}
-	hash, err := client.HashKV(ctx, revision)
+	hash, _, err := d.finder.hash(ctx, m, revision)
 	if err != nil {
 		return 0, err
 	}
