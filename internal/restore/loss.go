@@ -255,6 +255,7 @@ func (v *View) unaccepted(all []omission) *roll.Decision {
 	})
 	if writes := mostMissing(all); writes > 0 {
 		o.what = fmt.Sprintf("restoring %s loses at least %s; %s", v.origin(), plural.Of(writes, "write"), o.what)
+		o.instead = cmp.Or(o.instead, "restore a later snapshot with --from if there is one")
 	}
 	if o.instead != "" {
 		o.instead += ", or "

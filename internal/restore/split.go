@@ -52,6 +52,9 @@ func (v *View) doubt() string {
 			return unless + v.stopByHand() + ", so that their WALs can be compared too: " + advice.Plugin("plan restore").For(v.Cluster).String()
 		}
 	}
+	if v.Request.Member != "" {
+		return ". If the members' data differ, and that of " + v.Request.Member + " is right, " + v.stopByHand() + ", and run the command again"
+	}
 	return ""
 }
 

@@ -152,6 +152,14 @@ func TestEvidence(t *testing.T) {
 	)
 	young := func(c *model.Claim) { c.Created = now.Add(-2 * time.Hour) }
 	static := func(c *model.Cluster) { c.Unmanaged, c.Set = model.StaticPods, model.Fact[model.StatefulSet]{} }
+	emptied := func(m *model.Member) {
+		m.PodState.Value.Created, m.Claim.Value.Created = now.Add(-time.Hour), now.Add(-time.Hour)
+	}
+	answers := func(i int, revision int64, leader string) func(*model.Cluster) {
+		return at(i, func(m *model.Member) {
+			m.Revision, m.Live = by(model.SourceLive, revision), by(model.SourceLive, model.Live{Reached: true, Leader: leader, Serves: leader != ""})
+		})
+	}
 	for name, c := range map[string]struct {
 		cluster   model.Cluster
 		verdict   Verdict
@@ -194,6 +202,17 @@ func TestEvidence(t *testing.T) {
 			byPods(3, hangs(0, mismatch), claim(1, young), claim(2, young), at(1, func(m *model.Member) {
 				m.Restoration = &model.Restoration{Progress: model.Progress{Status: "Succeeded", Start: now.Add(-time.Minute)}, WritesMayBeLost: true}
 			})), Degraded, "main-0 has the real data", "--from file=",
+		},
+		"an empty member could elect one that lags": {
+			byPods(3, hangs(0, refused), hangs(1, refused), hangs(2, refused), at(2, emptied)),
+			Unknown, "connect the members with data to each other first", "etcdmember replace",
+		},
+		"and the newest is known": {
+			byPods(3, hangs(0, refused), hangs(1, refused), hangs(2, refused), at(2, emptied), answers(0, 4, ""), answers(1, 8, "")),
+			Unhealthy, "connect main-1 before the others", "etcdmember replace",
+		},
+		"it has elected one that lags": {
+			byPods(3, hangs(1, refused), answers(0, 6, "a0"), answers(1, 8, ""), answers(2, 6, "a0")), Degraded, "--member main-1", "let the members reach",
 		},
 		"a probe that can never succeed": {
 			byPods(3, endsWith(0, 137, ""), warned(0, "Liveness probe failed: HTTP probe failed with statuscode: 404"), warned(0, killed)), Degraded, "correct the liveness probe", "more patient",

@@ -98,7 +98,13 @@ func (cu *curer) renewal(d diagnosis) string {
 // reach is the cure for a member that lacks its peers. If these do not run, nothing is wrong with it.
 func reach(otherwise string) func(*curer, diagnosis) advice.Steps {
 	return func(cu *curer, d diagnosis) advice.Steps {
-		return advice.Do(cmp.Or(cu.waitsForOthers(d), otherwise+"; keep all volumes"))
+		if keep := cu.recovery.keepLaterWrites(d.member); keep != nil {
+			return keep
+		}
+		if leave := cu.waitsForOthers(d); leave != "" {
+			return advice.Do(leave)
+		}
+		return cu.recovery.saveNewest().Do(otherwise + "; keep all volumes")
 	}
 }
 
@@ -332,7 +338,7 @@ func (cu *curer) newData(d diagnosis) advice.Steps {
 	case cu.size() == 1:
 		return advice.Lead("no other member has the data, so ", cu.restoreOnly(m, "restore"))
 	default:
-		return advice.Lead("no quorum can come back, so delete no claim, and restore the newest data that is left", cu.restore("restore", ""))
+		return advice.Lead("no quorum can come back with its data, so delete no claim, and restore the newest data that is left", cu.restore("restore", ""))
 	}
 }
 

@@ -1,6 +1,8 @@
 package health
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -39,6 +41,32 @@ func (rv *recovery) keepOnlyCopy(m model.Member) advice.Steps {
 	restore := rv.task(rv.afterTasks(), "restore", "--from "+advice.Quote("member="+m.Name)+" --allow-data-loss")
 	return keep.Then(procedure(advice.Do("compare their data, which changes nothing", rv.onCluster("plan restore", "")).
 		Then(advice.Lead("if it has the real data, restore that; what the others have written stays only on their retained volumes", restore))))
+}
+
+// keepLaterWrites is the advice for a member without a leader that is ahead of all that serve, and so has writes which they have lost. Nil: it is not.
+func (rv *recovery) keepLaterWrites(m model.Member) advice.Steps {
+	serving := rv.others(m, func(o model.Member) bool { return o.Live.Value.Serves && o.Revision.Source == model.SourceLive })
+	cutOff := m.Revision.Source == model.SourceLive && m.Live.Value.Leader == ""
+	if !cutOff || len(serving) == 0 || slices.ContainsFunc(serving, func(o model.Member) bool { return o.Revision.Value >= m.Revision.Value }) {
+		return nil
+	}
+	return advice.Do("it has a later revision than the members that serve, so neither connect nor replace it: stop the clients, save its data, "+
+		"and restore the side that you need", rv.advisor.saveSnapshot(m))
+}
+
+// saveNewest comes before members are connected again, if one has lost its data and still votes: it can elect one that lags (rule 11). Nil: none has.
+func (rv *recovery) saveNewest() advice.Steps {
+	empty := rv.others(model.Member{}, func(m model.Member) bool { return rv.ages.isEmpty(m) && !rv.hasKeeper(m) })
+	kept := rv.others(model.Member{}, func(m model.Member) bool { return !rv.ages.isEmpty(m) })
+	if len(empty) == 0 || len(kept) < 2 || rv.provenWithout(model.Member{}) {
+		return nil
+	}
+	risk := names(empty) + " has lost its data, and could elect a member that lacks the last writes: "
+	if slices.ContainsFunc(kept, func(m model.Member) bool { return m.Revision.Source != model.SourceLive }) {
+		return advice.Do(risk + "connect the members with data to each other first")
+	}
+	newest := slices.MaxFunc(kept, func(a, b model.Member) int { return cmp.Compare(a.Revision.Value, b.Revision.Value) })
+	return advice.Do(risk+"save the newest data, and connect "+newest.Name+" before the others", rv.advisor.saveSnapshot(newest))
 }
 
 // secondCluster reports members with newer volumes that serve, and have logged that a member which fails belongs to another cluster.

@@ -87,7 +87,7 @@ func (j *backupJudge) writesLost(m model.Member, recent bool, message, when stri
 	if j.report.Key.Kind == model.KindEtcd {
 		next = next.Do("why it happened", j.logs(m.Pod, "backup-restore"))
 	} else {
-		next = next.Then(advice.Lead("if a snapshot has more, restore that", j.restore("plan restore", "--from file="+j.report.Key.Name+".db")))
+		next = next.Then(advice.Lead("if a snapshot has more, restore that", j.restore("plan restore", "--from "+cmp.Or(savedAt(j.report.Schedule.Value), "file="+j.report.Key.Name+".db"))))
 	}
 	if !recent {
 		j.find(DataRestored, Notice, m.Name, message, advice.Do("compare the data with what clients expect, unless that was done"))
