@@ -21,6 +21,8 @@ type Start struct {
 	// Version is set if etcd's minor version would change without an upgrade. Cluster names the cluster for the command that makes one.
 	Version model.Difference
 	Cluster model.Key
+	// Downgrade says that it would be an earlier one.
+	Downgrade bool
 }
 
 // check is rule 23: the next pod is tried before this one is stopped.
@@ -42,6 +44,9 @@ func (s Start) check(member string) *Objection {
 	case p.LowerQuota > 0 && p.LowerQuota <= s.DBSize && (s.Quota == 0 || p.LowerQuota < s.Quota):
 		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would have a quota of %s for a database of %s, which stops all writes: "+
 			"raise --quota-backend-bytes in the pod template or its ConfigMap, or defragment first", member, Bytes(p.LowerQuota), Bytes(s.DBSize))
+	case s.Version.To != "" && s.Downgrade:
+		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would run etcd %s on the data of %s: set the image %s in the pod template, "+
+			"and in your manifest", member, s.Version.To, s.Version.From, p.Image.From)
 	case s.Version.To != "":
 		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would run etcd %s instead of %s: set the old image in the pod template again, "+
 			"or first run '%s'", member, s.Version.To, s.Version.From, advice.Plugin("upgrade").For(s.Cluster).With("--image", p.Image.To))

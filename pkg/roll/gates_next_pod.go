@@ -19,6 +19,7 @@ func (s *state) startOf(m *Member) safety.Start {
 	start.FixedPeerURL = !start.Alone && s.Workload.Keeper == ""
 	if !s.proc.changesImage {
 		start.Version = s.pendingVersion(m)
+		start.Downgrade = minorNumber(start.Version.To) < minorNumber(start.Version.From) && start.Pod.Image.From != ""
 	}
 	return start
 }

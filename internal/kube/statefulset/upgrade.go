@@ -75,14 +75,18 @@ func upgraded(container map[string]any, u *v1alpha1.Upgrade) (map[string]any, er
 
 // Upgraded returns the StatefulSet with the image and flags of an upgrade.
 func (m *Manifest) Upgraded(u *v1alpha1.Upgrade) (*Manifest, error) {
-	container, at, err := m.container()
-	if err == nil {
-		container, err = upgraded(container, u)
+	was, at, err := m.container()
+	if err != nil {
+		return nil, err
 	}
+	container, err := upgraded(was, u)
 	if err != nil {
 		return nil, err
 	}
 	object := m.Object.DeepCopy()
+	if !sameUpgraded(was, container) { // no pod has this template, so their settings are compared with it
+		unstructured.RemoveNestedField(object.Object, "status", "updateRevision")
+	}
 	if err := unstructured.SetNestedMap(object.Object, templateWith(m, container, at), "spec", "template"); err != nil {
 		return nil, err
 	}
