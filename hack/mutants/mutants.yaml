@@ -2558,3 +2558,10 @@ mutants:
   new: ':'
   tests:
   - {package: ./internal/restore, run: '^TestHistories$'}
+- rule: 22
+  description: a member is stopped although the data differs
+  file: pkg/roll/gates_discard.go
+  old: 'case s.Task.Unequal != "":'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestComparedBeforeStop$'}

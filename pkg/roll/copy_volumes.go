@@ -16,6 +16,7 @@ import (
 // stopped, and copy_switch.go takes over until it is released. The claim templates change last, so that nothing has changed if the first
 // copy fails.
 var copyVolumes = procedure{
+	catchesUp:           true,
 	copies:              true,
 	evicts:              true,
 	compares:            true,

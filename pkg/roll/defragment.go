@@ -9,6 +9,7 @@ import (
 
 // defragment has members rewrite their databases, one at a time, since a member does not answer meanwhile.
 var defragment = procedure{
+	catchesUp:  true,
 	asksMember: true,
 	needsSizes: true,
 	before:     beforeDefragment,

@@ -35,6 +35,9 @@ func (s *state) withGates(d *Decision) *Decision {
 	if instead == nil && s.leadsToDiscard(d.Step, m) {
 		instead = s.beforeDiscard(m)
 	}
+	if instead == nil && d.Step.Name == BeginMember && s.proc.catchesUp {
+		instead = s.beforeCatchingUp(m)
+	}
 	if d.Step.Name.Disrupts() && !s.Task.Created.IsZero() { // a plan says it in its notes
 		d = act(d.Step, "%s%s", d.Message, safety.Unchecked(m.Restart.Next))
 	}

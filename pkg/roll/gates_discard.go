@@ -11,7 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// Rule 22: hashes are compared before a member gives up its data. A copy keeps the data, and is compared with its source byte for byte.
+// Rule 22: hashes are compared before a member gives up its data. A stop can amount to that, too.
 
 // comparisonLasts is how long a comparison counts. A task that was paused or has waited makes another one.
 const comparisonLasts = 10 * time.Minute
@@ -44,6 +44,20 @@ func (s *state) beforeDiscard(m *Member) *Decision {
 		return transferTo(to)(s, leader)
 	}
 	return wait(22, v1alpha1.TaskReasonNoHeir, "%s would get the data of the leader %s, which is not known to be that of the majority", m.Name, leader.Name)
+}
+
+// beforeCatchingUp compares once, before the first healthy member is stopped.
+func (s *state) beforeCatchingUp(m *Member) *Decision {
+	switch {
+	case !m.healthy(), s.healthyVoters() < 2:
+	case s.full() && !s.proc.copies: // no member can be replaced until the database is freed
+	case s.Task.Unequal != "":
+		return refuse(22, v1alpha1.TaskReasonDataDiffers, "%s, and a member that is stopped may get the leader's: see '%s'",
+			s.Task.Unequal, advice.Plugin("explain HashesDiffer"))
+	case !s.Task.Image.Compared:
+		return act(Step{Name: CheckHashes}, "compare the members' data hashes before one is stopped")
+	}
+	return nil
 }
 
 // compareFirst compares before storage and StatefulSet are prepared, so that a refusal leaves them as they were (rule 13).

@@ -16,6 +16,8 @@ type procedure struct {
 	newTemplate bool
 	// changesImage: the task itself changes the pod template. undoes: it takes that back, because it was aborted.
 	changesImage, undoes bool
+	// catchesUp: a member keeps its data while it is stopped, but gets the leader's database if it misses too much.
+	catchesUp bool
 	// compares: the members' data are compared at the end.
 	compares bool
 	// disruptsNone: members can be begun with while others are in trouble.

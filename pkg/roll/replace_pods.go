@@ -4,6 +4,7 @@ import "github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 
 // replacePods gives members pods of the newest template: evict the pod, wait for its successor, wait until it votes.
 var replacePods = procedure{
+	catchesUp:           true,
 	evicts:              true,
 	newTemplate:         true,
 	before:              beforePods,

@@ -134,7 +134,7 @@ const (
 	ProbeWrites  Name = "ProbeWrites"
 	// DisarmCorrupt disarms the alarm CORRUPT of the former self of a member that was replaced.
 	DisarmCorrupt Name = "DisarmCorrupt"
-	// CheckHashes compares the hashes of the members' data before an upgrade, or before Step.Member gives up its data. GrowLog has each
+	// CheckHashes compares the hashes of the members' data before the first stop, or before Step.Member gives up its data. GrowLog has each
 	// member write a snapshot to disk, by as many entries of the log as Step.Argument says.
 	CheckHashes Name = "CheckHashes"
 	GrowLog     Name = "GrowLog"

@@ -15,7 +15,7 @@ type Image struct {
 	// Recorded: the step that changes the StatefulSet's image was recorded. Changed: it is done. Undone: the old image was, or is about
 	// to be, set again.
 	Recorded, Changed, Undone bool
-	// Compared, Logged and Proven: the members' data were compared before the upgrade, each has written a snapshot to disk, and all agree on
+	// Compared, Logged and Proven: the members' data were compared before the first stop, each has written a snapshot to disk, and all agree on
 	// the new version.
 	Compared, Logged, Proven bool
 }

@@ -223,6 +223,7 @@ func (r *viewer) view(w *world) roll.View {
 			Parallel: true, Keeper: "Agent", ReadinessProbe: true, Budgets: budgets, Spare: 1,
 		},
 	}
+	v.Task.Image.Compared = true // as equalHashes
 	hidden := w.hidden()
 	for i := range w.n {
 		m, o := &w.m[i], &r.members[i]

@@ -15,6 +15,32 @@ import (
 func (l *Querier) hashes(ctx context.Context, all []*query) {
 	ctx, cancel := l.limited(ctx)
 	defer cancel()
+	hashAll(ctx, all)
+}
+
+// AskHashes adds hashes at one revision to the answers of a cluster's members.
+func AskHashes(ctx context.Context, c *model.Cluster, connect func(context.Context, *model.Cluster, *model.Member) (*MemberClient, error)) error {
+	var all []*query
+	for i := range c.Members {
+		client, err := connect(ctx, c, &c.Members[i])
+		if err != nil {
+			return err
+		}
+		defer client.Close()
+		m := &query{Member: &c.Members[i], client: client.Client, live: c.Members[i].Live.Value}
+		if m.status, err = client.Status(ctx); err != nil {
+			return err
+		}
+		all = append(all, m)
+	}
+	hashAll(ctx, all)
+	for _, m := range all {
+		m.Live.Value = m.live
+	}
+	return nil
+}
+
+func hashAll(ctx context.Context, all []*query) {
 	// A learner does not answer this.
 	members := slices.DeleteFunc(slices.Clone(all), func(m *query) bool { return m.status == nil || m.status.Learner })
 	if len(members) == 0 {

@@ -56,6 +56,10 @@ func (p *pass) compareHashes(ctx context.Context, c *model.Cluster, step roll.St
 	if err != nil {
 		return err
 	}
+	return p.saveHashes(ctx, hashes, step)
+}
+
+func (p *pass) saveHashes(ctx context.Context, hashes dataHashes, step roll.Step) error {
 	st := &p.t.Status
 	if st.Evidence == nil {
 		st.Evidence = &v1alpha1.TaskEvidence{}

@@ -63,10 +63,13 @@ func (h dataHashes) common() (hash, difference string) {
 	return hash, ""
 }
 
-// checkHashes records the comparison before an upgrade, or before the step's member gives up its data.
+// checkHashes records the comparison before an upgrade or the first stop, or before the step's member gives up its data.
 func (e *rollEngine) checkHashes(ctx context.Context, step roll.Step) error {
-	if step.Member == "" {
+	switch {
+	case e.view.Task.Type == roll.Upgrade:
 		return e.compareHashes(ctx, e.c, step)
+	case step.Member == "":
+		return e.checkBeforeStop(ctx, step)
 	}
 	hashes, err := e.hashesBefore(ctx, step.Member)
 	if err != nil {
@@ -96,23 +99,40 @@ func (e *rollEngine) checkHashes(ctx context.Context, step roll.Step) error {
 	return nil
 }
 
-// hashesBefore hashes the voters that serve. It does without hashes that a repair can't wait for.
-func (e *rollEngine) hashesBefore(ctx context.Context, member string) (dataHashes, error) {
-	serves := func(name string) bool {
-		return slices.ContainsFunc(e.view.Members, func(m roll.Member) bool { return m.Name == name && m.Listed == roll.Voter && m.Serves })
-	}
-	hashWithout := func(name string) (dataHashes, error) {
-		c := *e.c
-		c.Members = slices.DeleteFunc(slices.Clone(c.Members), func(m model.Member) bool { return m.Name == name || !serves(m.Name) })
-		return e.comparer.hash(ctx, &c)
-	}
-	hashes, err := hashWithout("")
+// checkBeforeStop does without hashes that can't be had, unless old volumes will get successors. The step's message then says so.
+func (e *rollEngine) checkBeforeStop(ctx context.Context, step roll.Step) error {
+	hashes, err := e.hashServing(ctx, "")
 	switch {
 	case err == nil:
-	case !serves(member) && e.now().Sub(e.lastStepAt()) > roll.ObstacleGrace:
+		return e.saveHashes(ctx, hashes, step)
+	case e.view.Task.Type == roll.RollVolumes, e.now().Sub(e.lastStepAt()) <= roll.ObstacleGrace:
+		return err
+	}
+	step.Message = truncate("continue without a comparison: "+err.Error(), 512)
+	e.t.Status.Steps[len(e.t.Status.Steps)-1].Message = step.Message
+	return e.saveStep(ctx, step)
+}
+
+func (e *rollEngine) serves(member string) bool {
+	return slices.ContainsFunc(e.view.Members, func(m roll.Member) bool { return m.Name == member && m.Listed == roll.Voter && m.Serves })
+}
+
+// hashServing hashes the voters that serve.
+func (e *rollEngine) hashServing(ctx context.Context, except string) (dataHashes, error) {
+	c := *e.c
+	c.Members = slices.DeleteFunc(slices.Clone(c.Members), func(m model.Member) bool { return m.Name == except || !e.serves(m.Name) })
+	return e.comparer.hash(ctx, &c)
+}
+
+// hashesBefore does without hashes that a repair can't wait for.
+func (e *rollEngine) hashesBefore(ctx context.Context, member string) (dataHashes, error) {
+	hashes, err := e.hashServing(ctx, "")
+	switch {
+	case err == nil:
+	case !e.serves(member) && e.now().Sub(e.lastStepAt()) > roll.ObstacleGrace:
 		return dataHashes{}, ctx.Err()
-	case serves(member) && e.view.Task.Type == roll.Replace:
-		return hashWithout(member) // one that has diverged may have no revision in common with the others
+	case e.serves(member) && e.view.Task.Type == roll.Replace:
+		return e.hashServing(ctx, member) // one that has diverged may have no revision in common with the others
 	}
 	return hashes, err
 }

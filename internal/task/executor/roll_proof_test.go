@@ -171,3 +171,18 @@ func TestBaseline(t *testing.T) {
 		}
 	}
 }
+
+// TestComparedBeforeStop: a stopped member may catch up by the leader's snapshot. Hashes that can't be had stop nothing.
+func TestComparedBeforeStop(t *testing.T) {
+	for hash, want := range map[string]v1alpha1.TaskPhase{"bad": v1alpha1.TaskRejected, noHash: v1alpha1.TaskSucceeded} {
+		s := newSim(t, 3, v1alpha1.TaskConfig{RollPods: &v1alpha1.RollPods{Soak: soak(2)}})
+		s.set.strategy, s.revision = "OnDelete", "r2"
+		s.differ(hash, "main-1")
+		s.passes(s.executor(), 500)
+		st := s.task.Status
+		saysSo := slices.ContainsFunc(st.Steps, func(s v1alpha1.TaskStep) bool { return strings.Contains(s.Message, "without a comparison") })
+		if st.Phase != want || saysSo != (hash == noHash) {
+			t.Errorf("hash %s: the task is %s (%s) after %+v, want %s", hash, st.Phase, st.Message, st.Steps, want)
+		}
+	}
+}

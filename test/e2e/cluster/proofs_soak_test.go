@@ -79,24 +79,19 @@ func TestProofWrongLeader(t *testing.T) {
 	r := startRolling(t, lab.EtcdOptions{ExtraArgs: []string{"--snapshot-count=20", "--snapshot-catchup-entries=10"}})
 	r.fill(t)
 	writer, leader := r.write(t), r.etcd.Leader(t)
-	wantValue := func(pod, want string) {
-		t.Helper()
-		if got := e2e.MustGet[*clientv3.GetResponse](t)(r.etcd.Client(t, pod).Get(t.Context(), "fill/value")).Kvs[0].Value; string(got) != want {
-			t.Fatalf("%s has %q, want %q", pod, got, want)
-		}
-	}
 	r.lab.CorruptDB(t, r.namespace(), leader, lab.Corruption{Kind: lab.CorruptValue, From: []byte(soundValue), To: []byte(anotherValue)})
-	wantValue(leader, anotherValue)
+	r.wantValue(t, leader, anotherValue)
 	differing, untouched := r.claims(t)[r.etcd.Claim(r.ordinal(leader))].Spec.VolumeName, r.untouched(t)
 
 	advice := "replace " + leader + " -n " + r.namespace()
 	r.says(t, moveClass, 3, "DataDiffers", advice)
 	r.says(t, "replace "+r.followers(t)[0]+unattended, 3, "DataDiffers", advice)
+	r.says(t, moveClass+" --method=copy", 3, "DataDiffers")
 	untouched()
 	r.says(t, advice+unattended, 0, "differed from that of the majority")
 	r.says(t, moveClass, 0, "the method is rejoin")
 	for _, pod := range r.etcd.Pods() {
-		wantValue(pod, soundValue)
+		r.wantValue(t, pod, soundValue)
 	}
 	r.serving(t, "all members serve")
 	r.says(t, "archive prune main --older-than=0 --live --yes", 0)
@@ -109,6 +104,35 @@ func TestProofWrongLeader(t *testing.T) {
 	r.finish(t, writer)
 }
 
+// TestProofWrongLeaderAndLostVolume: an agent does not make a wrong leader the majority, and the way out works.
+func TestProofWrongLeaderAndLostVolume(t *testing.T) {
+	t.Parallel()
+	r := startRolling(t, lab.EtcdOptions{})
+	r.fill(t)
+	followers := r.followers(t)
+	lost, sound := followers[0], followers[1]
+	r.lab.CorruptDB(t, r.namespace(), r.etcd.Leader(t), lab.Corruption{Kind: lab.CorruptValue, From: []byte(soundValue), To: []byte(anotherValue)})
+	r.kubectlHere(t, "delete", "--wait=false", "pvc/"+r.etcd.Claim(r.ordinal(lost)), "pod/"+lost)
+	e2e.WaitFor(t, 2*time.Minute, "the empty member waits", func(context.Context) error {
+		if got := r.kubectlHere(t, "get", "etcdmember", lost, "-o", "jsonpath={.status.conditions}"); !strings.Contains(got, "HashesDiffer") {
+			return fmt.Errorf("its conditions are %s", got)
+		}
+		return nil
+	})
+	r.kubectlHere(t, "scale", "sts/main", "--replicas=0")
+	r.says(t, "restore main --yes --allow-data-loss --from member="+sound, 0)
+	for _, pod := range r.etcd.Pods() {
+		r.wantValue(t, pod, soundValue)
+	}
+}
+
+func (r *rollingCluster) wantValue(t *testing.T, pod, want string) {
+	t.Helper()
+	if got := e2e.MustGet[*clientv3.GetResponse](t)(r.etcd.Client(t, pod).Get(t.Context(), "fill/value")).Kvs[0].Value; string(got) != want {
+		t.Fatalf("%s has %q, want %q", pod, got, want)
+	}
+}
+
 // TestProofPendingTemplate: neither --force-new-cluster, nor a missing Secret, nor another minor version is rolled out in passing.
 func TestProofPendingTemplate(t *testing.T) {
 	t.Parallel()
@@ -116,6 +140,7 @@ func TestProofPendingTemplate(t *testing.T) {
 	newer := r.lab.Image(t, "etcd:"+lab.Etcd37)
 	writer, untouched := r.write(t), r.untouched(t)
 
+	r.says(t, "plan upgrade main --set-flag quota-backend-bytes=8 --image "+newer, 3, "stops all writes")
 	r.changeEtcd(t, `"env":[{"name":"ETCD_FORCE_NEW_CLUSTER","value":"true"}]`)
 	r.says(t, "roll-pods main"+unattended, 3, "--force-new-cluster")
 	if task := r.follow(t, r.ask(t, `{"rollPods": {}}`).Name, time.Minute, nil); task.Status.Reason != v1alpha1.TaskReasonNextPodDiffers {
