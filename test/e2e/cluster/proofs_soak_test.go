@@ -78,9 +78,10 @@ func TestProofWrongLeader(t *testing.T) {
 	// As in an older cluster, a learner gets the leader's database, and not its WAL.
 	r := startRolling(t, lab.EtcdOptions{ExtraArgs: []string{"--snapshot-count=20", "--snapshot-catchup-entries=10"}})
 	r.fill(t)
-	writer, leader := r.write(t), r.etcd.Leader(t)
+	leader := r.etcd.Leader(t)
 	r.lab.CorruptDB(t, r.namespace(), leader, lab.Corruption{Kind: lab.CorruptValue, From: []byte(soundValue), To: []byte(anotherValue)})
 	r.wantValue(t, leader, anotherValue)
+	writer := r.write(t) // only now: a commit could have copied the page while it was changed
 	differing, untouched := r.claims(t)[r.etcd.Claim(r.ordinal(leader))].Spec.VolumeName, r.untouched(t)
 
 	advice := "replace " + leader + " -n " + r.namespace()
@@ -120,6 +121,7 @@ func TestProofWrongLeaderAndLostVolume(t *testing.T) {
 		return nil
 	})
 	r.kubectlHere(t, "scale", "sts/main", "--replicas=0")
+	r.life.expectRestored()
 	r.says(t, "restore main --yes --allow-data-loss --from member="+sound, 0)
 	for _, pod := range r.etcd.Pods() {
 		r.wantValue(t, pod, soundValue)
