@@ -6,10 +6,12 @@ import (
 	"context"
 	"math/rand/v2"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
@@ -29,8 +31,22 @@ func TestRollKills(t *testing.T) {
 		task := r.ask(t, `{"rollVolumes":{"storageClassName":"`+class+`","soak":"1s"}}`)
 		ctx, stop := context.WithCancel(t.Context())
 		var killer sync.WaitGroup
-		killer.Go(func() { done += k.storm(ctx, t, r, kills-done) })
-		task = r.follow(t, task.Name, 20*time.Minute, nil)
+		var step atomic.Int32
+		killer.Go(func() {
+			for ctx.Err() == nil && done < kills {
+				began := step.Load()
+				done += k.storm(ctx, t, r, min(10, kills-done))
+				// On a slow machine members are killed faster than they start, and the task would rightly wait for ever.
+				for ctx.Err() == nil && step.Load() == began {
+					time.Sleep(100 * time.Millisecond)
+				}
+			}
+		})
+		task = r.follow(t, task.Name, 20*time.Minute, func(task *v1alpha1.EtcdMemberTask) {
+			if steps := task.Status.Steps; len(steps) > 0 {
+				step.Store(steps[len(steps)-1].Number)
+			}
+		})
 		stop()
 		killer.Wait()
 		r.wantRolled(t, task, before, class, "384Mi")
