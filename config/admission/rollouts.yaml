@@ -2,6 +2,8 @@
 # waits only for pods that it has replaced itself. So the task lists the other members' pods, and that controller may not delete these meanwhile.
 # Unlike updateStrategy OnDelete, this changes nothing that the StatefulSet's owner could see or undo.
 #
+# During a restore it may create only pods with the task's scheduling gate. If the owner scales up, a rolling update makes some from the template before.
+#
 # The policy is evaluated for each EtcdMemberTask in the pod's namespace. If tasks can't be read, pods can be deleted. Before it holds a member, a task
 # confirms that the policy is in force, by a dry run with a grace period of 2379 seconds.
 apiVersion: admissionregistration.k8s.io/v1
@@ -19,22 +21,36 @@ spec:
     resourceRules:
     - apiGroups: [""]
       apiVersions: ["*"]
-      operations: [DELETE]
+      operations: [CREATE, DELETE]
       resources: [pods]
   matchConditions:
   - name: by-the-statefulset-controller
     expression: >-
       request.userInfo.username in ['system:serviceaccount:kube-system:statefulset-controller', 'system:kube-controller-manager'] ||
       (request.?dryRun.orValue(false) && request.?options.?gracePeriodSeconds.orValue(0) == 2379)
+  variables:
+  - name: restoring
+    expression: >-
+      params.?status.?restore.?replicas.hasValue() && !has(params.status.finishedAt) && !has(params.metadata.deletionTimestamp) &&
+      !params.status.?steps.orValue([]).exists(s, s.name == 'StartMembers')
   validations:
   # A pod that has ended must be deleted to be created again.
   - expression: >-
-      params.?status.?finishedAt.hasValue() || !(oldObject.metadata.name in params.?status.?workload.?guardedPods.orValue([])) ||
+      request.operation != 'DELETE' || params.?status.?finishedAt.hasValue() ||
+      !(oldObject.metadata.name in params.?status.?workload.?guardedPods.orValue([])) ||
       has(oldObject.metadata.deletionTimestamp) || oldObject.?status.?phase.orValue('') in ['Succeeded', 'Failed']
     reason: Forbidden
     messageExpression: >-
       'pod ' + oldObject.metadata.name + ' is needed for the quorum of etcd while EtcdMemberTask ' + params.metadata.name + ' has another member down'
     message: the pod is needed for the quorum of etcd while an EtcdMemberTask has another member down
+  - expression: >-
+      request.operation != 'CREATE' || !variables.restoring ||
+      !object.metadata.?ownerReferences.orValue([]).exists(o, o.name == params.spec.clusterRef.name) ||
+      object.spec.?schedulingGates.orValue([]).exists(g, g.name == 'etcdmember.github.io/restore')
+    reason: Forbidden
+    messageExpression: >-
+      'the members must stay stopped until EtcdMemberTask ' + params.metadata.name + ' starts them, or is deleted'
+    message: the members must stay stopped until their restore starts them, or is deleted
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

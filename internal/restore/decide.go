@@ -89,8 +89,10 @@ func (v *View) decide() *roll.Decision {
 	switch {
 	case v.Replicas == 0:
 		return v.withGates(v.before())
-	case v.Recorded && (v.Started || v.placed()) && !v.Set.Gated:
+	case v.Recorded && v.Started && !v.Set.Gated:
 		return v.after()
+	case v.Recorded && v.placed() && !v.Set.Gated: // someone has removed the gate, and the policy admits pods only after this step
+		return act(StartMembers, "", v.Set.UID, "start the restored members")
 	case v.Desired == v1alpha1.DesiredPaused && !v.Recorded:
 		return wait(0, v1alpha1.TaskReasonPaused, "paused; the members are stopped")
 	case !v.Set.Gated:

@@ -427,6 +427,7 @@ spec:
       apiVersions:
       - '*'
       operations:
+      - CREATE
       - DELETE
       resources:
       - pods
@@ -434,15 +435,29 @@ spec:
     apiVersion: druid.gardener.cloud/v1alpha1
     kind: EtcdMemberTask
   validations:
-  - expression: params.?status.?finishedAt.hasValue() || !(oldObject.metadata.name
-      in params.?status.?workload.?guardedPods.orValue([])) || has(oldObject.metadata.deletionTimestamp)
-      || oldObject.?status.?phase.orValue('') in ['Succeeded', 'Failed']
+  - expression: request.operation != 'DELETE' || params.?status.?finishedAt.hasValue()
+      || !(oldObject.metadata.name in params.?status.?workload.?guardedPods.orValue([]))
+      || has(oldObject.metadata.deletionTimestamp) || oldObject.?status.?phase.orValue('')
+      in ['Succeeded', 'Failed']
     message: the pod is needed for the quorum of etcd while an EtcdMemberTask has
       another member down
     messageExpression: '''pod '' + oldObject.metadata.name + '' is needed for the
       quorum of etcd while EtcdMemberTask '' + params.metadata.name + '' has another
       member down'''
     reason: Forbidden
+  - expression: request.operation != 'CREATE' || !variables.restoring || !object.metadata.?ownerReferences.orValue([]).exists(o,
+      o.name == params.spec.clusterRef.name) || object.spec.?schedulingGates.orValue([]).exists(g,
+      g.name == 'etcdmember.github.io/restore')
+    message: the members must stay stopped until their restore starts them, or is
+      deleted
+    messageExpression: '''the members must stay stopped until EtcdMemberTask '' +
+      params.metadata.name + '' starts them, or is deleted'''
+    reason: Forbidden
+  variables:
+  - expression: params.?status.?restore.?replicas.hasValue() && !has(params.status.finishedAt)
+      && !has(params.metadata.deletionTimestamp) && !params.status.?steps.orValue([]).exists(s,
+      s.name == 'StartMembers')
+    name: restoring
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

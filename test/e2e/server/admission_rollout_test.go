@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -27,7 +28,7 @@ func tryDeletion(namespace, pod string, grace int64) func(context.Context, dynam
 	}
 }
 
-// rolloutCases are deletions of pods while a task has a member down.
+// rolloutCases are deletions and creations of pods while a task has members down.
 func rolloutCases(t *testing.T, s *apiServer) []admissionCase {
 	const namespace, policy, needed = "guarded", "etcdmember-rollouts", "is needed for the quorum"
 	s.Namespace(t, namespace)
@@ -45,6 +46,23 @@ func rolloutCases(t *testing.T, s *apiServer) []admissionCase {
 	status(taskResource, "running", `{"workload":{"guardedPods":["guarded","failed"]}}`)
 	status(taskResource, "ended", `{"finishedAt":"2026-12-01T00:00:00Z","workload":{"guardedPods":["former"]}}`)
 	status(podResource, "failed", `{"phase":"Failed"}`)
+	const started = `{"number":1,"name":"StartMembers","recordedAt":"2026-12-01T00:00:00.000000Z"}`
+	for name, steps := range map[string]string{"stopped": "", "started": started} {
+		task := newTask(name, "restore")
+		set(t, task, name, "spec", "clusterRef", "name")
+		s.in(t, namespace, taskResource, task)
+		status(taskResource, name, `{"restore":{"replicas":3},"steps":[`+steps+`]}`)
+	}
+	create := func(owner string, gates ...any) func(context.Context, dynamic.Interface) error {
+		pod := barePod(t, owner+"-0")
+		pod.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "StatefulSet", Name: owner, UID: "1"}})
+		set(t, pod, "", "spec", "nodeName")
+		set(t, pod, gates, "spec", "schedulingGates")
+		return func(ctx context.Context, c dynamic.Interface) error {
+			_, err := c.Resource(podResource).Namespace(namespace).Create(ctx, pod, metav1.CreateOptions{DryRun: e2e.DryRunAll})
+			return err
+		}
+	}
 	controller := s.as(t, "system:serviceaccount:kube-system:statefulset-controller")
 	return []admissionCase{
 		{"a rolling update deletes a guarded pod", controller, tryDeletion(namespace, "guarded", 30), needed, policy},
@@ -53,5 +71,8 @@ func rolloutCases(t *testing.T, s *apiServer) []admissionCase {
 		{"a failed pod is replaced", controller, tryDeletion(namespace, "failed", 30), "", ""},
 		{"a rolling update after the task", controller, tryDeletion(namespace, "former", 30), "", ""},
 		{"a rolling update of another set", controller, tryDeletion(namespace, "other", 30), "", ""},
+		{"a pod of the template before a restore", controller, create("stopped"), "must stay stopped", policy},
+		{"a pod behind the gate", controller, create("stopped", map[string]any{"name": v1alpha1.RestoreGate}), "", ""},
+		{"a pod of a restored member", controller, create("started"), "", ""},
 	}
 }
