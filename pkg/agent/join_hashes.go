@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,15 +20,17 @@ const comparisonLasts = time.Minute
 
 // checkSource is rule 22: a learner gets the leader's data, and would make a wrong leader the majority.
 func (j *joiner) checkSource(ctx context.Context, s *startupState) error {
-	if time.Since(j.comparedAt) > comparisonLasts {
+	begun := time.Now()
+	if begun.Sub(j.comparedAt) > comparisonLasts {
 		noSource := func(m etcd.Member) bool { return m.Learner || overlap(m.PeerURLs, s.peerURLs) }
 		j.dispute = j.finder.dispute(ctx, slices.DeleteFunc(slices.Clone(s.cluster.members), noSource))
 		j.comparedAt = time.Now()
 	}
-	if j.dispute != nil {
-		s.cluster = nil
+	if j.dispute == nil && time.Since(begun) < callTimeout {
+		return nil
 	}
-	return j.dispute
+	s.cluster = nil
+	return cmp.Or(j.dispute, errors.New("comparing the voters' hashes took long, so the member list is read again"))
 }
 
 // dispute returns an error if the voters' data differs, unless the leader has that of a majority. Hashes that can't be compared stop no repair.
