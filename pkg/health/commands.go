@@ -31,6 +31,9 @@ func (fs *facts) changePod(words, pod string, flags ...string) advice.Command {
 	return fs.kubectl(words, append([]string{pod}, flags...)...).That(advice.ChangesPods, pod)
 }
 
+// mayBeReplaced is for a deletion after a change of the template: the StatefulSet's controller can be faster.
+const mayBeReplaced = "--ignore-not-found"
+
 func (fs *facts) deletePods(members ...model.Member) advice.Command {
 	var pods []string
 	for _, m := range members {

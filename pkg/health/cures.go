@@ -140,7 +140,7 @@ func (cu *curer) waitsForOthers(d diagnosis) string {
 
 // deleteAlike is the command that recreates the pods which fail for a cause.
 func (cu *curer) deleteAlike(d diagnosis) advice.Command {
-	return cu.deletePods(cu.diagnoser.alike(d)...)
+	return cu.deletePods(cu.diagnoser.alike(d)...).With(mayBeReplaced)
 }
 
 // elsewhereDefined completes a change with where to make it, if that is not the StatefulSet. Nil: it is.

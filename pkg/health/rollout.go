@@ -171,7 +171,7 @@ func (j *workloadJudge) undoRollout(s model.StatefulSet, failing string) advice.
 
 // undoCommands go back to the template before. Kubernetes does not always replace a pod that fails.
 func (j *workloadJudge) undoCommands(failing string) []advice.Command {
-	return []advice.Command{j.undoSet(), j.changePod("delete pod", failing)}
+	return []advice.Command{j.undoSet(), j.changePod("delete pod", failing).With(mayBeReplaced)}
 }
 
 // createsInOrder reports a StatefulSet that creates no pod because it waits for another one, which needs the missing pods for a quorum.
