@@ -116,3 +116,15 @@ func TestEveryRule(t *testing.T) {
 		t.Errorf("with one description twice: %v", err)
 	}
 }
+
+// The mutants run weekly. A change that outdates one should fail at once.
+func TestTableFitsCode(t *testing.T) {
+	t.Chdir("../..")
+	table, err := readTable("hack/mutants/mutants.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := table.check(true); err != nil {
+		t.Error(err)
+	}
+}

@@ -1220,8 +1220,15 @@ mutants:
 - rule: 8
   description: equal IDs are one history
   file: internal/restore/history.go
-  old: 'case differ(a.ClusterID, b.ClusterID), differ(a.Origin, b.Origin):'
-  new: 'case differ(a.ClusterID, b.ClusterID):'
+  old: 'case differ(a.ClusterID, b.ClusterID), differ(a.Origin, b.Origin),'
+  new: 'case differ(a.ClusterID, b.ClusterID),'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a log that overwrote committed entries continues them
+  file: internal/restore/history.go
+  old: ', overwrote(a, b):'
+  new: ':'
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
