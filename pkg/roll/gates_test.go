@@ -164,3 +164,19 @@ func TestGatesDuringTask(t *testing.T) {
 		}
 	}
 }
+
+// A pod on a dead node stays until a person acts.
+func TestWaitNamesLostNode(t *testing.T) {
+	v, err := shape("task rollPods begun\nmember main-1 begun down\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	m := &v.Members[1]
+	m.Pod.Terminating, m.Pod.Node = true, "a"
+	for _, lost := range []bool{false, true} {
+		m.Restart.NodeLost = lost
+		if d := roll.Decide(v); d.Reason != v1alpha1.TaskReasonPodTerminating || strings.Contains(d.Message, "node a of main-1 can't be reached") != lost {
+			t.Errorf("node lost: %v: got %s (%s)", lost, d.Reason, d.Message)
+		}
+	}
+}

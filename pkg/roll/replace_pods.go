@@ -64,6 +64,9 @@ func (s *state) podTerminating(m *Member) *Decision {
 
 // unsteady waits for a member that is no healthy voter. Its soak starts again when it is.
 func (s *state) unsteady(m *Member, reason, message string, args ...any) *Decision {
+	if m.Restart.NodeLost {
+		message, args = message+"; %s", append(args, lostNode(m))
+	}
 	if !m.Record.VotingSince.IsZero() {
 		return act(Step{Name: RestartSoak, Member: m.Name}, message, args...)
 	}
