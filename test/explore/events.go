@@ -56,18 +56,12 @@ var events = map[string]event{
 	"value-corrupt":       {at: beforehand, begin: corruptValue, named: "hash|differ|corrupt", needs: func(c Cluster) bool { return repairable(c) && !c.Has("druid") }},
 }
 
-// signal reaches those of the pods' containers that run.
-func (r *run) signal(pods []*corev1.Pod, s syscall.Signal) {
-	for _, pod := range pods {
-		_ = r.lab.TryKill(r.ctx, r.ns, pod.Name, pod.Spec.Containers[0].Name, s)
-	}
-}
-
 // delayHelpers keeps a member down for as long as a large database would, so that an event needs no luck to fall into that time.
 func (r *run) delayHelpers() {
 	_, helpers := r.pods()
-	r.signal(helpers, syscall.SIGSTOP)
-	time.AfterFunc(12*time.Second, func() { r.signal(helpers, syscall.SIGCONT) })
+	for _, pod := range helpers {
+		_ = r.lab.TryFreeze(r.ctx, r.ns, pod.Name, pod.Spec.Containers[0].Name, 12*time.Second)
+	}
 }
 
 func changeTemplate(r *run, _ *corev1.Pod) func() {
@@ -164,7 +158,9 @@ func drain(r *run, victim *corev1.Pod) func() {
 
 func killNode(r *run, victim *corev1.Pod) func() {
 	fault := r.lab.KillComponent(r.t, "kubelet-"+victim.Spec.NodeName)
-	r.signal(r.podsBeside(victim), syscall.SIGKILL)
+	for _, pod := range r.podsBeside(victim) {
+		_ = r.lab.TryKill(r.ctx, r.ns, pod.Name, pod.Spec.Containers[0].Name, syscall.SIGKILL)
+	}
 	return func() { fault.Heal(r.t) }
 }
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/control"
 )
@@ -39,5 +40,15 @@ func (l *Lab) TryKill(ctx context.Context, namespace, pod, container string, sig
 		return err
 	}
 	_, err = c.Inject(ctx, control.Fault{Kind: control.Kill, Namespace: namespace, Pod: pod, Container: container, Processes: programs, Signal: int(signal)})
+	return err
+}
+
+// TryFreeze freezes a container for some time, if it runs. Unlike a second signal, the thaw does not need the API server to find the pod.
+func (l *Lab) TryFreeze(ctx context.Context, namespace, pod, container string, duration time.Duration) error {
+	c, err := l.control()
+	if err != nil {
+		return err
+	}
+	_, err = c.Inject(ctx, control.Fault{Kind: control.Freeze, Namespace: namespace, Pod: pod, Container: container, For: duration})
 	return err
 }
