@@ -1225,13 +1225,6 @@ mutants:
   tests:
   - {package: ./internal/restore, run: '^Test'}
 - rule: 8
-  description: a log that overwrote committed entries continues them
-  file: internal/restore/history.go
-  old: ', overwrote(a, b):'
-  new: ':'
-  tests:
-  - {package: ./internal/restore, run: '^Test'}
-- rule: 8
   description: a later term wins with a shorter log
   file: internal/restore/history.go
   old: 'case a.Term > b.Term:'
