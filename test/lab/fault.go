@@ -28,6 +28,8 @@ type Fault struct {
 	heal func(context.Context) error
 	once sync.Once
 	err  error
+	// lasts is false for what happens once, such as a kill.
+	lasts bool
 }
 
 // Heal undoes the fault. Only the first call does anything.
@@ -46,22 +48,30 @@ func (f *Fault) Heal(t testing.TB) {
 // inject does what the fault says, or fails the test.
 func (l *Lab) inject(t testing.TB, f control.Fault) *Fault {
 	t.Helper()
-	c, err := l.control()
+	fault, err := l.tryInject(t.Context(), f)
 	if err != nil {
 		t.Fatalf("%s of %s%s: %v", f.Kind, f.Pod, f.Component, err)
 	}
-	done, err := c.Inject(t.Context(), f)
-	if err != nil {
-		t.Fatalf("%s of %s%s: %v", f.Kind, f.Pod, f.Component, err)
-	}
-	fault := &Fault{
-		what: fmt.Sprintf("%s of %s%s", f.Kind, f.Pod, f.Component),
-		heal: func(ctx context.Context) error { return c.Heal(ctx, done.ID) },
-	}
-	if done.ID != "" {
+	if fault.lasts {
 		t.Cleanup(func() { fault.Heal(t) })
 	}
 	return fault
+}
+
+func (l *Lab) tryInject(ctx context.Context, f control.Fault) (*Fault, error) {
+	c, err := l.control()
+	if err != nil {
+		return nil, err
+	}
+	done, err := c.Inject(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	return &Fault{
+		what:  fmt.Sprintf("%s of %s%s", f.Kind, f.Pod, f.Component),
+		heal:  func(ctx context.Context) error { return c.Heal(ctx, done.ID) },
+		lasts: done.ID != "",
+	}, nil
 }
 
 // The programs of an etcd pod, by their file names. In the pod of a cluster with EtcdOptions.Supervisor both run in EtcdContainer.

@@ -35,20 +35,12 @@ func (l *Lab) Exec(t testing.TB, command ...string) string {
 
 // TryKill is Kill for processes that may have ended already, which is an error. Signal 0 is SIGKILL; SIGCONT finds out whether they run.
 func (l *Lab) TryKill(ctx context.Context, namespace, pod, container string, signal syscall.Signal, programs ...string) error {
-	c, err := l.control()
-	if err != nil {
-		return err
-	}
-	_, err = c.Inject(ctx, control.Fault{Kind: control.Kill, Namespace: namespace, Pod: pod, Container: container, Processes: programs, Signal: int(signal)})
+	_, err := l.tryInject(ctx, control.Fault{Kind: control.Kill, Namespace: namespace, Pod: pod, Container: container, Processes: programs, Signal: int(signal)})
 	return err
 }
 
 // TryFreeze freezes a container for some time, if it runs. Unlike a second signal, the thaw does not need the API server to find the pod.
 func (l *Lab) TryFreeze(ctx context.Context, namespace, pod, container string, duration time.Duration) error {
-	c, err := l.control()
-	if err != nil {
-		return err
-	}
-	_, err = c.Inject(ctx, control.Fault{Kind: control.Freeze, Namespace: namespace, Pod: pod, Container: container, For: duration})
+	_, err := l.tryInject(ctx, control.Fault{Kind: control.Freeze, Namespace: namespace, Pod: pod, Container: container, For: duration})
 	return err
 }
