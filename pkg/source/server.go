@@ -225,6 +225,9 @@ func lost(err error) bool {
 // quiet drops errors: the client also logs those that it returns, even of cancelled requests.
 type quiet struct{ klog.LogSink }
 
+// Init is not passed on: the sink is initialized, and other goroutines use it.
+func (quiet) Init(klog.RuntimeInfo) {}
+
 func (quiet) Error(error, string, ...any) {}
 
 func (q quiet) WithValues(values ...any) klog.LogSink { return quiet{q.LogSink.WithValues(values...)} }
