@@ -31,6 +31,8 @@ const (
 	requestVolume, requestDir = "request", "/request"
 	// annotationCopyNode is the node on which a copier must run.
 	annotationCopyNode = "etcdmember.github.io/copy-node"
+	// flagRunning makes a copier begin only when etcd has locked the database.
+	flagRunning = "--running"
 )
 
 // StartCopy creates the claims of the new volumes, and the pod that copies to them on the member's node. It replaces a pod that is stale.
@@ -154,6 +156,10 @@ func takesRequest(copier *corev1.Pod) bool {
 	return slices.ContainsFunc(copier.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == requestVolume })
 }
 
+func awaitsLock(copier *corev1.Pod) bool {
+	return slices.ContainsFunc(copier.Spec.Containers, func(c corev1.Container) bool { return slices.Contains(c.Args, flagRunning) })
+}
+
 // copyJob is what a copier does. With a token it makes only the last pass. onlyTry: it mounts only the new volumes.
 type copyJob struct {
 	sources     []*corev1.PersistentVolumeClaim
@@ -205,7 +211,7 @@ func copierPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, membe
 		case job.crashed:
 			own.Args = append(own.Args, "--crashed")
 		default:
-			own.Args = append(own.Args, "--running")
+			own.Args = append(own.Args, flagRunning)
 		}
 	} else {
 		own.Args = append(own.Args, "--rate=0") // no member shares the volume

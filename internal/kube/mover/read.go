@@ -152,7 +152,10 @@ func copierState(pod *corev1.Pod, member model.HeldPod) model.Copier {
 	}
 	forOtherPod := s.Requested != "" && s.Requested != member.UID
 	onOtherNode := member.Node != "" && s.Node != "" && s.Node != member.Node
-	s.Stale = evicted || pod.DeletionTimestamp != nil || forOtherPod || onOtherNode
+	// After a hibernation no etcd comes to lock the database.
+	waitsInVain := member.UID == "" && !s.InSync && awaitsLock(pod)
+	outdated := forOtherPod || onOtherNode || waitsInVain
+	s.Stale = evicted || pod.DeletionTimestamp != nil || outdated
 	s.InSync = s.InSync && !s.Stale
 	return s
 }

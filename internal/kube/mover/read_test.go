@@ -55,3 +55,23 @@ func TestCopierThatCannotStartHasFailed(t *testing.T) {
 		t.Errorf("%+v", c)
 	}
 }
+
+func TestCopierIsReplacedAfterHibernation(t *testing.T) {
+	for name, c := range map[string]struct {
+		flag, member  string
+		inSync, stale bool
+	}{
+		"the member runs":       {flag: flagRunning, member: "pod"},
+		"the member is gone":    {flag: flagRunning, stale: true},
+		"it has seen the lock":  {flag: flagRunning, inSync: true},
+		"it is the replacement": {flag: "--rate=0"},
+	} {
+		pod := &corev1.Pod{
+			Spec:   corev1.PodSpec{Containers: []corev1.Container{{Args: []string{c.flag}}}},
+			Status: corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{Ready: c.inSync}}},
+		}
+		if got := copierState(pod, model.HeldPod{UID: c.member}).Stale; got != c.stale {
+			t.Errorf("%s: stale is %t", name, got)
+		}
+	}
+}
