@@ -156,10 +156,10 @@ func (x *storm) hide(c *model.Cluster, w *model.Workload) error {
 	} else {
 		x.seen = x.revision
 	}
+	x.noBudget = x.lasts("budget 0")
+	w.Budgets = known(x.budgets())
 	switch b := w.Budgets.Value; {
-	case x.replicas == 1 || len(b) == 0:
-	case x.lasts("budget 0"):
-		w.Budgets = known([]model.Budget{})
+	case x.replicas == 1 || x.noBudget:
 	case x.lasts("budget 1"):
 		w.Budgets = known(append(b, model.Budget{Name: "other", Spare: 1}))
 	case x.lasts("budget 2"):
@@ -337,7 +337,7 @@ func blow(t testing.TB, c stormy, replicas int, weather []gust, trace func(forma
 }
 
 // TestStorm carries out tasks in storms, each with its own seed. To try more of them, from a certain seed on: STORMS=100000
-// SEED=7 go test -run TestStorm -timeout 0 ./pkg/controller. A storm that causes a failure is reduced to what is necessary for
+// SEED=7 go test -run TestStorm -timeout 0 ./internal/task/executor. A storm that causes a failure is reduced to what is necessary for
 // it.
 func TestStorm(t *testing.T) {
 	number := func(name string, otherwise uint64) uint64 {
