@@ -87,7 +87,8 @@ func (s *state) prepareCopy() *Decision {
 	if !s.anythingToDo() {
 		return nil
 	}
-	if d := s.unprotectDruid(); d != nil {
+	// After the last member, a task that fails would take again what it has just given back.
+	if d := s.unprotectDruid(); d != nil && !s.membersFinished() {
 		return d
 	}
 	if w := &s.Workload; !w.Right && w.OldSetUID == "" {
