@@ -96,8 +96,12 @@ func TestPeersReachEachOther(t *testing.T) {
 	leader, first := members[0].ID.Value, members[1].ID.Value
 	for peers, want := range map[string]string{leader: "can't reach each other", leader + " " + first: "=> Done", "": "can't reach each other"} {
 		members[1].Live.Value.ActivePeers, members[2].Live.Value.ActivePeers = []string{}, strings.Fields(peers) // the leader's are unknown
-		if got := plan(roll.NewView(o.c, o.w, o.t, now)); !strings.Contains(got, want) {
+		got := plan(roll.NewView(o.c, o.w, o.t, now))
+		if !strings.Contains(got, want) {
 			t.Errorf("peers %q: want %q, got\n%s", peers, want, got)
+		}
+		if want != "=> Done" && strings.Contains(got, "FinishMember") {
+			t.Errorf("peers %q: a member is done before it reaches the others:\n%s", peers, got)
 		}
 	}
 }
