@@ -78,6 +78,9 @@ func TestEtcdctlOutput(t *testing.T) {
 	}
 	const list = "a, started, cp-1, http://a:2380, http://a:2379, false\nb, started, cp-2, http://b:2380, http://b:2379, false\n"
 	given(t, "a:2379, a, 3.5.21, 2 MB, true, false, 5, 9, 9,\nb:2379, b, 3.5.21, 20 kB, true, false, 2, 4, 4,\n", "doctor", "-f", "-").says(t, 1, "ClusterSplit")
+	given(t, "0.1:2379, a, 3.5.21, 2 MB, true, false, 5, 9, 9,\nhttp://10.0.0.2:2379, b, 3.5.21, 2 MB, false, false, 5, 9, 9,\n"+
+		"http://10.0.0.1:2379 is healthy: successfully committed proposal: took = 1ms\n"+
+		"http://10.0.0.3:2379 is unhealthy: failed to commit proposal: context deadline exceeded\n", "doctor", "-f", "-").says(t, 1, "2 of 3")
 	given(t, list, "doctor", "-f", "-").says(t, 2, "quorum was not checked", "can't tell whether members serve")
 	given(t, list+"http://a:2379, a, 3.5.21, 2.1 MB, false, false, 5, 9, 9, etcdserver: no leader\n"+
 		"Failed to get the status of endpoint http://b:2379 (context deadline exceeded)\n", "doctor", "-f", "-").says(t, 1, "QuorumLost", "cp-1: knows no leader")

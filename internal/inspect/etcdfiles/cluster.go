@@ -56,6 +56,7 @@ func Cluster(o Output, all []Log) model.Cluster {
 		}
 		b.Members = append(b.Members, model.Member{Name: cmp.Or(l.Name, l.ID), ID: model.Known(l.ID, model.SourceMemberList, time.Time{})})
 	}
+	b.completeFirstEndpoint()
 	for _, s := range b.statuses {
 		b.status(s)
 	}
@@ -67,6 +68,25 @@ func Cluster(o Output, all []Log) model.Cluster {
 	b.share()
 	model.SortMembers(b.Members)
 	return b.Cluster
+}
+
+// completeFirstEndpoint repairs a paste that begins in the middle of an address, whose member would count twice.
+func (b *builder) completeFirstEndpoint() {
+	if len(b.statuses) == 0 {
+		return
+	}
+	cut := b.statuses[0].endpoint
+	if slices.ContainsFunc(b.checks, func(c check) bool { return host(c.endpoint) == host(cut) }) {
+		return
+	}
+	for _, c := range b.checks {
+		hasRow := slices.ContainsFunc(b.statuses, func(s status) bool { return host(s.endpoint) == host(c.endpoint) })
+		if c.err == "" && !hasRow && strings.HasSuffix(c.endpoint, cut) {
+			b.statuses = slices.Clone(b.statuses)
+			b.statuses[0].endpoint = c.endpoint
+			return
+		}
+	}
 }
 
 func host(endpoint string) string {
