@@ -180,7 +180,6 @@ func (o *readOptions) set(ctx context.Context) (*source.Set, health.Options, err
 			sets = append(sets, model.Key{Namespace: o.namespace, Kind: model.KindStatefulSet, Name: name})
 		}
 	}
-	o.server.Keep = o.sink
 	set, err := o.server.Read(ctx, source.ReadOptions{
 		Namespace: o.namespace, StatefulSets: sets, Pods: o.allPods || o.live.wanted(), Volumes: o.allPods,
 		Causes: true, Logs: o.withLogs, Snapshots: true, Now: o.serverNow, Discover: o.discovers(), Others: o.drain != "", Hibernated: o.hibernated,

@@ -132,6 +132,6 @@ func (o *readOptions) complete(args []string) error {
 	if o.server, err = source.NewServer(cfg); err != nil {
 		return err
 	}
-	o.server.ChunkSize = o.ChunkSize
+	o.server.ChunkSize, o.server.Keep = o.ChunkSize, o.sink
 	return nil
 }

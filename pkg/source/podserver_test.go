@@ -1,7 +1,6 @@
 package source
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"net/http"
@@ -13,6 +12,7 @@ import (
 
 	"k8s.io/client-go/rest"
 	"k8s.io/klog/v2"
+	"k8s.io/klog/v2/ktesting"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
@@ -171,24 +171,19 @@ func TestDroppedListIsNotLogged(t *testing.T) {
 		}
 	}))
 	defer api.Close()
-	var logged bytes.Buffer
-	restore := klog.CaptureState()
-	defer restore.Restore()
-	klog.LogToStderr(false)
-	klog.SetOutput(&logged)
+	logger := ktesting.NewLogger(t, ktesting.NewConfig(ktesting.BufferLogs(true), ktesting.Verbosity(0)))
 	c, err := NewServer(&rest.Config{Host: api.URL, QPS: -1})
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := c.Read(t.Context(), ReadOptions{Now: time.Now})
+	s, err := c.Read(klog.NewContext(t.Context(), logger), ReadOptions{Now: time.Now})
 	if err != nil || len(s.Clusters()) != 0 {
 		t.Fatalf("%+v, %v", s, err)
 	}
 	<-gone
 	time.Sleep(50 * time.Millisecond)
-	klog.Flush()
-	if logged.Len() > 0 {
-		t.Errorf("logged: %s", &logged)
+	if logged := logger.GetSink().(ktesting.Underlier).GetBuffer().String(); logged != "" {
+		t.Errorf("logged: %s", logged)
 	}
 }
 
