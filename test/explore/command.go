@@ -132,6 +132,9 @@ func (r *run) follow(args []string, times int) output {
 		r.followTemplate()
 		r.wake()
 		r.damaged = false // whatever is wrong now is due to the advice
+	case says("try again in 30 seconds") && r.step.Event == "api-server-away": // a restarted API server loads its policies late
+		time.Sleep(30 * time.Second)
+		out = again()
 	case out.code == failed && says("--retry-failed") && !slices.Contains(args, "--retry-failed"):
 		out = again("--retry-failed")
 	}
