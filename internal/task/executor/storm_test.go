@@ -220,7 +220,7 @@ var stormyTasks = []stormy{
 	}, func(x *storm) { x.expand = true; x.ofDruid() }},
 	{"roll pods", func() v1alpha1.TaskConfig {
 		return v1alpha1.TaskConfig{RollPods: &v1alpha1.RollPods{Soak: soak(2)}}
-	}, func(x *storm) { x.set.strategy, x.revision = "OnDelete", "r2" }},
+	}, func(x *storm) { x.set.strategy, x.revision = "OnDelete", "new-setting" }}, // not newImage, which has another version
 	{"defragment", func() v1alpha1.TaskConfig { return v1alpha1.TaskConfig{Defragment: &v1alpha1.Defragment{}} }, nil},
 	{"move the leader", func() v1alpha1.TaskConfig {
 		return v1alpha1.TaskConfig{MoveLeader: &v1alpha1.MoveLeader{To: "main-2"}}
