@@ -104,7 +104,7 @@ func (s *sim) StartCopy(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.M
 		if c.volumes == nil {
 			c.volumes, c.written = map[string]simClaim{}, map[string]int{}
 		}
-		if s.druid && s.etcd.by == "" {
+		if s.druid && s.etcd.by == "" && !s.etcd.suspended {
 			s.violate("a copy begins while etcd-druid protects the claims")
 		}
 		if c.standIn == nil {
@@ -171,6 +171,8 @@ func (s *sim) BindVolumes(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover
 		case has.volume == wanted:
 		case !pod.Held || !pod.Ended:
 			return errors.New("the pod is not held")
+		case !s.retained[has.volume] && s.storm.lasts("reclaims "+has.volume): // the mover's own last check
+			return errors.New("the volume is not retained")
 		case !s.retained[has.volume] || !s.retained[wanted]:
 			s.violate("claim %s is deleted, and its volumes are not retained", move.Name)
 		default:

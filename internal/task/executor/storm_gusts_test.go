@@ -163,6 +163,7 @@ var gusts = map[string]func(x *storm, pod string, e gust){
 	"volume not retained": func(x *storm, pod string, _ gust) {
 		if c := x.claims["data-"+pod]; c != nil && !c.deleting {
 			x.retained[c.volume] = false
+			x.last("reclaims "+c.volume, stormLimit)
 		}
 	},
 	"druid suspended": func(x *storm, _ string, _ gust) {
