@@ -81,7 +81,8 @@ func (k *recording) cutsAt(at, most int, r *rand.Rand) (all []powerCut) {
 	pages := k.written(m.commit)
 	r.Shuffle(len(pages), func(i, j int) { pages[i], pages[j] = pages[j], pages[i] })
 	add(undamaged, 0, func(*powerCut) {})
-	if !m.compacted && k.moments[at-1].commit != m.commit {
+	// etcd finishes a commit before it records a raft snapshot, and does not start with a database that is older than that.
+	if before := k.moments[at-1]; !m.compacted && before.commit != m.commit && !k.raftSnapshotAt(before.index, m.index) {
 		add(interrupted, 0, func(c *powerCut) {
 			for _, id := range append([]int{lastMeta(c.db)}, pages[:r.IntN(len(pages))]...) {
 				drop(c, m.commit, id)
@@ -99,6 +100,13 @@ func (k *recording) cutsAt(at, most int, r *rand.Rand) (all []powerCut) {
 	add(tornWAL, 0, tear)
 	add(tornAndPage, 0, func(c *powerCut) { tear(c); drop(c, m.commit, pages[0]) })
 	return all
+}
+
+func (k *recording) raftSnapshotAt(indexes ...uint64) bool {
+	return slices.ContainsFunc(indexes, func(index uint64) bool {
+		pattern := filepath.Join(k.members[0].paths.Data, fmt.Sprintf("member/snap/*-%016x.snap", index))
+		return len(e2e.MustGet[[]string](k.t)(filepath.Glob(pattern))) > 0
+	})
 }
 
 // verdict is what doctor and rescue print with -o json.
