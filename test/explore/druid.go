@@ -27,14 +27,16 @@ func (r *run) createEtcd(m manifest) {
 	}).TLSConfig(r.t)
 }
 
-// awaitLeases waits for the end of the cluster's start, when each sidecar has taken its Lease.
-func (r *run) awaitLeases() {
-	r.await("the members hold their Leases", func(ctx context.Context) error {
-		for i := range r.Members {
-			lease, err := r.lab.Client().CoordinationV1().Leases(r.ns).Get(ctx, podName(i), get)
-			if err != nil || lease.Spec.HolderIdentity == nil {
-				return errors.Join(fmt.Errorf("%s has no holder", podName(i)), err)
-			}
+// awaitStatusMembers waits for the end of the cluster's start, when each sidecar has taken its Lease and druid has seen that.
+func (r *run) awaitStatusMembers() {
+	r.await("the Etcd lists its members", func(ctx context.Context) error {
+		var etcd struct{ Status struct{ Members []any } }
+		text, err := r.core.RESTClient().Get().AbsPath(resourcePath(r.ns, "etcds"), setName).SetHeader("Accept", "application/json").DoRaw(ctx)
+		if err == nil {
+			err = json.Unmarshal(text, &etcd)
+		}
+		if n := len(etcd.Status.Members); n < r.Members {
+			return errors.Join(fmt.Errorf("it lists %d", n), err)
 		}
 		return nil
 	})

@@ -52,7 +52,7 @@ var traits = map[string]trait{
 	"gitops-forces": {dimension: "owner"},
 	"gitops-prunes": {dimension: "owner"},
 	"operator":      {dimension: "owner"},
-	"druid":         {dimension: "owner", needs: druidCanMake, add: (*run).awaitLeases},
+	"druid":         {dimension: "owner", needs: druidCanMake, add: (*run).awaitStatusMembers},
 }
 
 // druidTraits are those that need no change of the StatefulSet, which etcd-druid writes itself.
