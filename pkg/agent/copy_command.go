@@ -73,7 +73,8 @@ func (o *copyOptions) run(ctx context.Context, args []string, log io.Writer) (mo
 		return model.CopyResult{}, err
 	}
 	defer copier.Close()
-	if o.running || o.crashed {
+	copier.NeedsDatabase = o.running || o.crashed
+	if stopped := o.crashed && o.token() != ""; copier.NeedsDatabase && !stopped {
 		if err := copier.CheckDatabase(); err != nil {
 			return model.CopyResult{}, err
 		}

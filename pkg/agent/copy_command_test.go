@@ -54,16 +54,18 @@ func TestCopyCommand(t *testing.T) {
 // TestCopyWithoutDatabase: a member whose data directory is not on its volumes would lose its data by the restart.
 func TestCopyWithoutDatabase(t *testing.T) {
 	source := t.TempDir()
-	run := func() error {
+	run := func(flag string) error {
 		command := NewCommand()
-		command.SetArgs([]string{"copy", "--id=task", "--running", "--last-pass=1", "--result=" + filepath.Join(t.TempDir(), "result"), source + "=" + t.TempDir()})
+		command.SetArgs([]string{"copy", "--id=task", flag, "--last-pass=1", "--result=" + filepath.Join(t.TempDir(), "result"), source + "=" + t.TempDir()})
 		return command.ExecuteContext(t.Context())
 	}
-	if err := run(); err == nil || !volumecopy.Failure(err).Final || !strings.Contains(err.Error(), "on none of the member's volumes") {
-		t.Errorf("without a database: %v", err)
+	for flag, want := range map[string]string{"--running": "on none of the member's volumes", "--crashed": "the member has stopped"} {
+		if err := run(flag); err == nil || !volumecopy.Failure(err).Final || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s without a database: %v", flag, err)
+		}
 	}
 	dir := filepath.Join(source, "data", "member", "snap")
-	if err := errors.Join(os.MkdirAll(dir, 0o700), os.WriteFile(filepath.Join(dir, "db"), []byte("keys"), 0o600), run()); err != nil {
+	if err := errors.Join(os.MkdirAll(dir, 0o700), os.WriteFile(filepath.Join(dir, "db"), []byte("keys"), 0o600), run("--running"), run("--crashed")); err != nil {
 		t.Errorf("with a database: %v", err)
 	}
 }

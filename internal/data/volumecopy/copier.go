@@ -24,12 +24,14 @@ var (
 	errDiffers  = errors.New("the copy differs")
 	errNoData   = errors.New("etcd's database is on none of the member's volumes, so stopping its pod could lose all data: " +
 		"save a snapshot, and check etcd's data directory and its mount")
+	errDataGone = errors.New("the member has stopped, and etcd's database is on none of its volumes: it was deleted, or kept elsewhere. " +
+		"Check etcd's data directory and its mount; then replace the member, or restore a snapshot if it is the only one")
 )
 
 // Failure is the result of a copier that ends with an error.
 func Failure(err error) model.CopyResult {
 	noRoom := errors.Is(err, ErrNoRoom)
-	wrongContent := errors.Is(err, errNotEmpty) || errors.Is(err, errDiffers) || errors.Is(err, errNoData)
+	wrongContent := errors.Is(err, errNotEmpty) || errors.Is(err, errDiffers) || errors.Is(err, errNoData) || errors.Is(err, errDataGone)
 	denied := errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.EROFS)
 	final := noRoom || wrongContent || denied
 	return model.CopyResult{Err: err.Error(), Final: final, NoRoom: noRoom}
@@ -37,6 +39,9 @@ func Failure(err error) model.CopyResult {
 
 // Copier copies volumes. Its passes must not overlap.
 type Copier struct {
+	// NeedsDatabase makes the last pass fail if no source has a database, so that the member is not released onto an empty copy.
+	NeedsDatabase bool
+
 	volumes []*volume
 	current atomic.Pointer[pass]
 	sample  diskSample
@@ -128,6 +133,9 @@ func (c *Copier) LastPass(ctx context.Context) (model.CopyResult, error) {
 		if locks = append(locks, more...); err != nil {
 			return model.CopyResult{}, err
 		}
+	}
+	if c.NeedsDatabase && len(locks) == 0 {
+		return model.CopyResult{}, errDataGone
 	}
 	if err := c.update(ctx, p, sources); err != nil {
 		return model.CopyResult{}, err

@@ -185,6 +185,19 @@ func TestCopyIsExact(t *testing.T) {
 	}
 }
 
+func TestDatabaseDeletedBeforeLastPass(t *testing.T) {
+	p := newPair(t)
+	write(t, p.Source, "snap/db", random(1, blockSize))
+	c := open(t, p)
+	c.NeedsDatabase = true
+	_, err := c.Pass(t.Context(), 0)
+	must(t, err)
+	must(t, os.Remove(filepath.Join(p.Source, "snap/db")))
+	if _, err := c.LastPass(t.Context()); !errors.Is(err, errDataGone) || !Failure(err).Final {
+		t.Errorf("the last pass ends with %v", err)
+	}
+}
+
 // TestLastPassDoesLittle: it skips finished segments unless they were touched, and writes only changed blocks, also after a restart.
 func TestLastPassDoesLittle(t *testing.T) {
 	const mib = 1 << 20

@@ -207,8 +207,8 @@ func copierPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, membe
 		worker.RunOn(pod, node)
 		pod.Annotations[annotationCopyNode] = node
 		switch {
-		case token != "", onlyTry:
-		case job.crashed:
+		case onlyTry:
+		case token != "", job.crashed:
 			own.Args = append(own.Args, "--crashed")
 		default:
 			own.Args = append(own.Args, flagRunning)

@@ -1,6 +1,7 @@
 package mover
 
 import (
+	"slices"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -14,6 +15,17 @@ func TestCopierPriority(t *testing.T) {
 	for token, want := range map[string]string{"": "", "last": "high"} {
 		if got := copierPod(w, "agent", &v1alpha1.EtcdMemberTask{}, "main-0", copyJob{token: token}).Spec.PriorityClassName; got != want {
 			t.Errorf("with token %q the priority class is %q", token, got)
+		}
+	}
+}
+
+// TestLastPassLooksForDatabase: without a second mount, no earlier pod has seen it. A hibernated member may never have had one.
+func TestLastPassLooksForDatabase(t *testing.T) {
+	w := workersOf(t, &corev1.PodSpec{Containers: []corev1.Container{{Name: "etcd"}}})
+	for node, want := range map[string]bool{"node1": true, "": false} {
+		args := copierPod(w, "agent", &v1alpha1.EtcdMemberTask{}, "main-0", copyJob{token: "last", node: node}).Spec.Containers[0].Args
+		if slices.Contains(args, "--crashed") != want {
+			t.Errorf("on node %q the arguments are %v", node, args)
 		}
 	}
 }
