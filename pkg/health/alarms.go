@@ -17,12 +17,24 @@ func (j *databaseJudge) ownAlarms(m *MemberReport) {
 			j.corruptFound = true
 			j.find(DataCorrupt, Critical, m.Name, "raises alarm CORRUPT: members disagree about data; the alarm may name the wrong member", advice.Do("compare the hashes of all members before you replace any: add --hash"))
 		case "NOSPACE":
+			if j.crashedSinceAlarm(m.Member) {
+				j.find(AlarmRaised, Notice, m.Name, "had alarm NOSPACE when it last answered", advice.Do("check again when it runs"))
+				continue
+			}
 			message, next := j.advisor.spaceAlarm(m.Member)
 			j.find(AlarmRaised, Critical, m.Name, message, next)
 		default:
 			j.find(AlarmRaised, Warning, m.Name, "raises alarm "+alarm, nil)
 		}
 	}
+}
+
+// crashedSinceAlarm reports whether no member runs, and this one fails for another cause. Its published alarm may then be outdated, and can't be disarmed.
+func (j *databaseJudge) crashedSinceAlarm(m model.Member) bool {
+	dg := j.diagnoser
+	anyRuns := slices.ContainsFunc(j.report.Cluster.Members, func(o model.Member) bool { return !dg.stands(o) })
+	d := dg.diagnose(m)
+	return !anyRuns && d.weight() >= 5 && d.name != causeFull
 }
 
 // liveAlarms reports alarms that name no current member, and alarms of members that do not report them themselves.

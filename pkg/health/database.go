@@ -15,8 +15,9 @@ import (
 // databaseJudge checks etcd's databases: alarms, quota, consistency and latency.
 type databaseJudge struct {
 	*recorder
-	advisor *advisor
-	curer   *curer
+	diagnoser *diagnoser
+	advisor   *advisor
+	curer     *curer
 }
 
 // database judges the database of a member: whether it is corrupt, and how much of its quota it fills.
