@@ -110,7 +110,9 @@ func (r *run) rollFullVolume() {
 	r.await("the database file has no spare blocks", r.cureByHand)
 	r.lab.FillClaim(r.t, r.ns, claimName(0), 0)
 	r.await("the member crashes", func(ctx context.Context) error {
-		if members, _ := r.pods(); members[0].Status.ContainerStatuses[0].RestartCount > 1 {
+		members, _ := r.pods()
+		// An agent restarts etcd within its container.
+		if s := members[0].Status.ContainerStatuses[0]; s.RestartCount > 1 || (r.Has("agents") && !s.Ready) {
 			return nil
 		}
 		ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
