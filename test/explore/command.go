@@ -73,12 +73,17 @@ func resourcePath(namespace, resource string) string {
 	return "/apis/druid.gardener.cloud/v1alpha1/namespaces/" + namespace + "/" + resource
 }
 
+func (r *run) getResource(ctx context.Context, resource string, into any) error {
+	text, err := r.core.RESTClient().Get().AbsPath(resourcePath(r.ns, resource)).SetHeader("Accept", "application/json").DoRaw(ctx)
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(text, into)
+}
+
 func (r *run) tasks(ctx context.Context) ([]task, error) {
 	var list struct{ Items []task }
-	text, err := r.core.RESTClient().Get().AbsPath(resourcePath(r.ns, "etcdmembertasks")).SetHeader("Accept", "application/json").DoRaw(ctx)
-	if err == nil {
-		err = json.Unmarshal(text, &list)
-	}
+	err := r.getResource(ctx, "etcdmembertasks", &list)
 	return list.Items, err
 }
 

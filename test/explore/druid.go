@@ -31,10 +31,7 @@ func (r *run) createEtcd(m manifest) {
 func (r *run) awaitStatusMembers() {
 	r.await("the Etcd lists its members", func(ctx context.Context) error {
 		var etcd struct{ Status struct{ Members []any } }
-		text, err := r.core.RESTClient().Get().AbsPath(resourcePath(r.ns, "etcds"), setName).SetHeader("Accept", "application/json").DoRaw(ctx)
-		if err == nil {
-			err = json.Unmarshal(text, &etcd)
-		}
+		err := r.getResource(ctx, "etcds/"+setName, &etcd)
 		if n := len(etcd.Status.Members); n < r.Members {
 			return errors.Join(fmt.Errorf("it lists %d", n), err)
 		}
