@@ -15,6 +15,9 @@ import (
 // errSnapshotIncomplete is for a snapshot whose checksum is wrong or missing.
 var errSnapshotIncomplete = errors.New("the snapshot is incomplete: its checksum does not match")
 
+var errDatabaseUnreadable = errors.New("the member can't read its database file: ask another member. If the file was deleted, " +
+	"keep etcd running, stop its clients, and copy the file from /proc/PID/fd on its node")
+
 // Snapshot writes the member's database to w, followed by its SHA-256, as "etcdctl snapshot save" does, and returns the number of bytes. It verifies the
 // checksum. The member needs no quorum for it, except for a login. With authentication, only root may call it. The
 // context limits the whole transfer.
@@ -39,6 +42,9 @@ func (c *Client) Snapshot(ctx context.Context, w io.Writer) (int64, error) {
 		}
 		if err != nil {
 			return size, fail(err)
+		}
+		if len(part.GetBlob()) == 0 && part.GetRemainingBytes() > 0 { // etcd would send such parts for ever
+			return size, fail(errDatabaseUnreadable)
 		}
 		n, err := w.Write(part.GetBlob())
 		size += int64(n)
