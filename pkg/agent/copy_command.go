@@ -74,7 +74,7 @@ func (o *copyOptions) run(ctx context.Context, args []string, log io.Writer) (mo
 	}
 	defer copier.Close()
 	copier.NeedsDatabase = o.running || o.crashed
-	if stopped := o.crashed && o.token() != ""; copier.NeedsDatabase && !stopped {
+	if stopped := o.token() != ""; copier.NeedsDatabase && !stopped {
 		if err := copier.CheckDatabase(); err != nil {
 			return model.CopyResult{}, err
 		}

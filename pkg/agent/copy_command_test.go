@@ -54,18 +54,20 @@ func TestCopyCommand(t *testing.T) {
 // TestCopyWithoutDatabase: a member whose data directory is not on its volumes would lose its data by the restart.
 func TestCopyWithoutDatabase(t *testing.T) {
 	source := t.TempDir()
-	run := func(flag string) error {
+	run := func(flag, token string) error {
 		command := NewCommand()
-		command.SetArgs([]string{"copy", "--id=task", flag, "--last-pass=1", "--result=" + filepath.Join(t.TempDir(), "result"), source + "=" + t.TempDir()})
+		command.SetArgs([]string{"copy", "--id=task", flag, "--last-pass=" + token, "--result=" + filepath.Join(t.TempDir(), "result"), source + "=" + t.TempDir()})
 		return command.ExecuteContext(t.Context())
 	}
-	for flag, want := range map[string]string{"--running": "on none of the member's volumes", "--crashed": "the member has stopped"} {
-		if err := run(flag); err == nil || !volumecopy.Failure(err).Final || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s without a database: %v", flag, err)
+	for token, want := range map[string]string{"": "on none of the member's volumes", "1": "the member has stopped"} {
+		for _, flag := range []string{"--running", "--crashed"} {
+			if err := run(flag, token); err == nil || !volumecopy.Failure(err).Final || !strings.Contains(err.Error(), want) {
+				t.Errorf("%s with token %q and without a database: %v", flag, token, err)
+			}
 		}
 	}
 	dir := filepath.Join(source, "data", "member", "snap")
-	if err := errors.Join(os.MkdirAll(dir, 0o700), os.WriteFile(filepath.Join(dir, "db"), []byte("keys"), 0o600), run("--running"), run("--crashed")); err != nil {
+	if err := errors.Join(os.MkdirAll(dir, 0o700), os.WriteFile(filepath.Join(dir, "db"), []byte("keys"), 0o600), run("--running", "1"), run("--crashed", "1")); err != nil {
 		t.Errorf("with a database: %v", err)
 	}
 }

@@ -39,7 +39,7 @@ func Failure(err error) model.CopyResult {
 
 // Copier copies volumes. Its passes must not overlap.
 type Copier struct {
-	// NeedsDatabase makes the last pass fail if no source has a database, so that the member is not released onto an empty copy.
+	// NeedsDatabase makes the copy fail if no source has a database, so that the member is neither stopped nor released onto an empty copy.
 	NeedsDatabase bool
 
 	volumes []*volume

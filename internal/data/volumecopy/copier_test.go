@@ -16,6 +16,7 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"go.etcd.io/bbolt"
@@ -195,6 +196,23 @@ func TestDatabaseDeletedBeforeLastPass(t *testing.T) {
 	must(t, os.Remove(filepath.Join(p.Source, "snap/db")))
 	if _, err := c.LastPass(t.Context()); !errors.Is(err, errDataGone) || !Failure(err).Final {
 		t.Errorf("the last pass ends with %v", err)
+	}
+}
+
+func TestDatabaseDeletedWhileMemberRuns(t *testing.T) {
+	p := newPair(t)
+	write(t, p.Source, "snap/db", random(1, blockSize))
+	c := open(t, p)
+	c.NeedsDatabase = true
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	_, err := c.Run(ctx, Options{Request: func() string { return "" }, Report: func(progress model.CopyProgress) {
+		if progress.InSync {
+			_ = os.Remove(filepath.Join(p.Source, "snap/db")) // it is reported more than once
+		}
+	}})
+	if !errors.Is(err, errNoData) {
+		t.Errorf("the copy ends with %v", err)
 	}
 }
 

@@ -83,6 +83,19 @@ func (c *Copier) CheckDatabase() error {
 	return errNoData
 }
 
+// databaseVanishes watches the sources until the last pass is requested, so that a member whose files are deleted meanwhile is not stopped.
+// One listing may miss a database that a defragmentation is just replacing.
+func (c *Copier) databaseVanishes(ctx context.Context, request func() string) bool {
+	for missed := false; sleep.For(ctx, retryInterval) && request() == ""; {
+		missing := errors.Is(c.CheckDatabase(), errNoData)
+		if missing && missed {
+			return true
+		}
+		missed = missing
+	}
+	return false
+}
+
 // CheckInUse fails unless etcd uses a database in a source: any other may be left over from earlier settings. A request for the last pass ends the
 // check, because then this copier has restarted, and the member was stopped after it had passed.
 func (c *Copier) CheckInUse(ctx context.Context, request func() string) error {

@@ -45,10 +45,15 @@ func (c *Copier) Run(ctx context.Context, o Options) (model.CopyResult, error) {
 		return model.CopyResult{Token: token}, nil
 	}
 	r := &reporter{copier: c, report: o.Report}
-	ctx, cancel := context.WithCancel(ctx)
+	ctx, cancel := context.WithCancelCause(ctx)
 	var background sync.WaitGroup
 	defer background.Wait()
-	defer cancel()
+	defer cancel(nil)
+	background.Go(func() {
+		if c.NeedsDatabase && c.databaseVanishes(ctx, o.Request) {
+			cancel(errNoData)
+		}
+	})
 	background.Go(func() {
 		for sleep.For(ctx, reportInterval) {
 			r.update(func(*model.CopyProgress) {})
@@ -73,7 +78,7 @@ func (c *Copier) Run(ctx context.Context, o Options) (model.CopyResult, error) {
 		r.update(func(p *model.CopyProgress) { p.Refused = err.Error() })
 		sleep.For(ctx, retryInterval)
 	}
-	return model.CopyResult{}, ctx.Err()
+	return model.CopyResult{}, context.Cause(ctx)
 }
 
 // seal records in the targets that the last pass is complete.
