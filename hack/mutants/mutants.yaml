@@ -2054,6 +2054,20 @@ mutants:
   tests:
   - {package: ./pkg/roll, run: '^TestGates'}
 - rule: 15
+  description: a single member is stopped although its files were deleted
+  file: pkg/roll/rules_files.go
+  old: 'case p.FilesMissing:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestDeletedFiles'}
+- rule: 15
+  description: a copy goes on although the database was deleted
+  file: internal/data/volumecopy/database.go
+  old: 'if missing && missed {'
+  new: 'if false && missed {'
+  tests:
+  - {package: ./internal/data/volumecopy, run: '^TestDatabaseDeletedWhile'}
+- rule: 15
   description: the address of a pod outlives it
   file: pkg/roll/gates.go
   old: ' && v.find(namesOwnPod) == nil'

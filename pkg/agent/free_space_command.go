@@ -4,10 +4,12 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumecopy"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // newFreeSpaceCommand returns the command that runs in the pods that measure a member's volume.
@@ -25,7 +27,11 @@ func newFreeSpaceCommand() *cobra.Command {
 			result := strconv.FormatInt(fs.available, 10)
 			// Only on request, because earlier controllers expect a number.
 			if dir := os.Getenv("ETCDMEMBER_FIND_DATABASE"); dir != "" {
-				result += " " + dataState(args[0], dir, os.Getenv("ETCDMEMBER_FIND_WAL"))
+				wal := os.Getenv("ETCDMEMBER_FIND_WAL")
+				result += " " + dataState(args[0], dir, wal)
+				if filesMissing(args[0], dir, wal) {
+					result += model.FilesMissingSuffix
+				}
 			}
 			return os.WriteFile(resultFile, []byte(result), 0o600)
 		},
@@ -64,4 +70,25 @@ func dataState(volume, dir, wal string) string {
 		return filepath.SkipAll
 	})
 	return state
+}
+
+// filesMissing reports whether a volume certainly has no database below dir, or no WAL below wal, unless that is empty. It needs no locks,
+// which pods can't see everywhere. A link or an unreadable directory may hide the files.
+func filesMissing(volume, dir, wal string) bool {
+	below := func(path, dir string) bool { return strings.HasPrefix(path, filepath.Join(volume, dir)+"/") }
+	hasDatabase, hasWAL, hidden := false, wal == "", false
+	_ = filepath.WalkDir(volume, func(path string, e os.DirEntry, err error) error { // errors count as hidden
+		switch {
+		case err != nil, e.Type() == os.ModeSymlink:
+			hidden = true
+		case e.IsDir() && e.Name() == "lost+found":
+			return filepath.SkipDir
+		case e.Name() == "db" && !e.IsDir():
+			hasDatabase = hasDatabase || below(path, dir)
+		case filepath.Ext(path) == ".wal":
+			hasWAL = hasWAL || below(path, wal)
+		}
+		return nil
+	})
+	return !hidden && (!hasDatabase || !hasWAL)
 }

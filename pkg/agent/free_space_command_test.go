@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"go.etcd.io/bbolt"
 )
@@ -37,5 +38,33 @@ func TestDatabaseState(t *testing.T) {
 	}
 	if got := databaseState(filepath.Join(dir, "missing")); !strings.Contains(got, "no such file") {
 		t.Errorf("unreadable: %q", got)
+	}
+}
+
+func TestFilesMissing(t *testing.T) {
+	const db, log, walDir = "data/member/snap/db", "data/member/wal/0-0.wal", "/data/member/wal"
+	for name, c := range map[string]struct {
+		files          []string
+		link, dir, wal string
+		want           bool
+	}{
+		"complete, and not locked": {files: []string{db, log}, dir: "/data", wal: walDir},
+		"WAL on another volume":    {files: []string{db}, dir: "/"},
+		"behind a link":            {link: "data", dir: "/data", wal: walDir},
+		"empty":                    {dir: "/data", wal: walDir, want: true},
+		"no WAL":                   {files: []string{db}, dir: "/data", wal: walDir, want: true},
+		"only an old database":     {files: []string{"data.old/member/snap/db", log}, dir: "/data", wal: walDir, want: true},
+	} {
+		volume, files := t.TempDir(), fstest.MapFS{}
+		for _, file := range c.files {
+			files[file] = &fstest.MapFile{}
+		}
+		err := os.CopyFS(volume, files)
+		if err == nil && c.link != "" {
+			err = os.Symlink("elsewhere", filepath.Join(volume, c.link))
+		}
+		if got := filesMissing(volume, c.dir, c.wal); err != nil || got != c.want {
+			t.Errorf("%s: got %t, %v", name, got, err)
+		}
 	}
 }

@@ -12,6 +12,8 @@ type Measurement struct {
 	Free int64
 	// DatabaseInUse says, if it is done, that a running etcd has locked a database on the volume.
 	DatabaseInUse bool
+	// FilesMissing says that the database or the WAL is certainly not where the next pod will look.
+	FilesMissing bool
 	// Message is what it waits for, or why it has failed. If it is done, it is why DatabaseInUse is false for lack of knowledge.
 	Message string
 }
@@ -27,3 +29,6 @@ const (
 	MeasurementFailed  MeasurementState = "Failed"
 	MeasurementLeaving MeasurementState = "Leaving"
 )
+
+// FilesMissingSuffix ends the result of a measuring pod that has found Measurement.FilesMissing.
+const FilesMissingSuffix = "; files are missing"

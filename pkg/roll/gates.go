@@ -20,7 +20,8 @@ func (s *state) withGates(d *Decision) *Decision {
 	}
 	m := s.member(d.Step.Member)
 	var instead *Decision
-	if d.Step.Effects.Has(safety.StopsMember) || (d.Step.Name == BeginMember && s.proc.evicts) {
+	stops := d.Step.Effects.Has(safety.StopsMember) || (d.Step.Name == BeginMember && s.proc.evicts)
+	if stops {
 		if instead = mayStop(s, m); instead == nil && s.mustFindData(m) {
 			return s.findData(m)
 		}
@@ -31,6 +32,9 @@ func (s *state) withGates(d *Decision) *Decision {
 	instead = cmp.Or(instead, s.mayChange(d.Step.Effects))
 	if s.Task.Begun {
 		instead = asWait(instead)
+	}
+	if instead == nil && stops {
+		instead = filesExist(s, m)
 	}
 	if instead == nil && s.leadsToDiscard(d.Step, m) {
 		instead = s.beforeDiscard(m)
@@ -161,7 +165,7 @@ func (s *state) findAllData() *Decision {
 	if m := s.find(s.mustFindData); m != nil {
 		return s.findData(m)
 	}
-	return nil
+	return inTask(filesExist)(s, nil)
 }
 
 func refusal(o *safety.Objection) *Decision {

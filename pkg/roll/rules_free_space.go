@@ -108,6 +108,7 @@ func (l *viewBuilder) measurement(m *Member) {
 
 func simulateMeasurement(v *View, m *Member, _ Step) {
 	m.Measurement = model.Measurement{State: model.MeasurementDone, Created: v.Now, Free: -1, DatabaseInUse: true}
+	v.Task.FileCheckBegun = true
 }
 
 // simulateResult assumes that there is room: a plan can't know.

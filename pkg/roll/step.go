@@ -124,6 +124,8 @@ const (
 	// MeasureVolume creates a pod that measures the free space on the member's volume. EndMeasurement deletes it; Step.Argument is the result.
 	MeasureVolume  Name = "MeasureVolume"
 	EndMeasurement Name = "EndMeasurement"
+	// CheckFiles creates the same pod to look for deleted files, unless that is refused.
+	CheckFiles Name = "CheckFiles"
 	// DefragmentMember defragments the member's database.
 	DefragmentMember Name = "DefragmentMember"
 	// NoteRevision records the current revision, and CompactRevision compacts all members to it. Step.Argument is the revision.
@@ -330,7 +332,8 @@ var stepTypes = map[Name]stepType{
 		recall:   func(t *Task, s v1alpha1.TaskStep) { t.IntentNoted = s.DoneAt != nil || t.Reason == s.Name },
 	},
 
-	MeasureVolume:  {traits: Remembered, simulate: simulateMeasurement},
+	MeasureVolume:  {traits: Remembered, simulate: simulateMeasurement, recall: recallFileCheck},
+	CheckFiles:     {traits: Acknowledged | Remembered, simulate: simulateMeasurement, recall: recallFileCheck},
 	EndMeasurement: {traits: takesArgument, simulate: simulateResult},
 
 	LocateData:     {traits: takesArgument, simulate: simulateLocate},

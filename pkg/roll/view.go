@@ -88,6 +88,8 @@ type Task struct {
 	Unequal  string
 	// IntentNoted: the step RecordIntent was taken without an error.
 	IntentNoted bool
+	// FileCheckBegun: a pod was created that looks for the files of a single member, or none can be.
+	FileCheckBegun bool
 	// Baseline is what etcd reported before the first step. Nil: it had no quorum, or an earlier release has begun the task.
 	Baseline *v1alpha1.TaskBaseline
 }

@@ -61,6 +61,9 @@ func (r *run) require(kind Kind, check func(context.Context) error) bool {
 func (r *run) judgeExit(out output) {
 	disturbed := r.step.Event != "" && r.event == nil && !events[r.step.Event].harmless
 	excused := r.step.Expect == "" && (r.fragile() || disturbed)
+	if lossIsAvoidable := r.erased && !r.Has("one-pod-claims", "no-second-mount"); lossIsAvoidable {
+		r.require(DataLost, r.hasWrites)
+	}
 	switch {
 	case out.code == abandoned && len(r.Faults) > 0, r.deleted:
 	case out.code == succeeded && r.erased:

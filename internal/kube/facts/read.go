@@ -117,7 +117,7 @@ func (c *Client) readPods(ctx context.Context, w *model.Workload, cluster *model
 	if w.Restarts, err = c.readRestarts(ctx, cluster, t, &set.Set, pods.Value); err != nil {
 		return err
 	}
-	if t.Spec.Config.Defragment != nil || anyDataUnknown(w.Restarts) {
+	if t.Spec.Config.Defragment != nil || mayLookForData(w.Restarts) {
 		if w.Measurements, err = c.measure.Read(ctx, cluster, t, pods.Value); err != nil {
 			return err
 		}

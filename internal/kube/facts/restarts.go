@@ -77,7 +77,7 @@ func newVolumesOf(t *v1alpha1.EtcdMemberTask, member string) (volumes []string, 
 	return nil, t.Status.StartedAt == nil && slices.ContainsFunc(t.Spec.Members, func(m v1alpha1.TaskMember) bool { return m.Name == member })
 }
 
-// anyDataUnknown reports whether a pod may have to look for a member's database.
-func anyDataUnknown(all map[string]model.Restart) bool {
-	return slices.ContainsFunc(slices.Collect(maps.Values(all)), func(r model.Restart) bool { return r.Data.Unknown != "" })
+// mayLookForData reports whether a pod may have to look for a database: that of a single member, or one whose place is unknown.
+func mayLookForData(all map[string]model.Restart) bool {
+	return len(all) == 1 || slices.ContainsFunc(slices.Collect(maps.Values(all)), func(r model.Restart) bool { return r.Data.Unknown != "" })
 }

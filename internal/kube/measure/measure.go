@@ -162,7 +162,8 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 
 func measurementOf(pod *corev1.Pod) model.Measurement {
 	m, outcome := model.Measurement{Created: pod.CreationTimestamp.Time}, worker.OutcomeOf(pod)
-	number, database, _ := strings.Cut(outcome.Message, " ")
+	result, missing := strings.CutSuffix(outcome.Message, model.FilesMissingSuffix)
+	number, database, _ := strings.Cut(result, " ")
 	free, err := strconv.ParseInt(number, 10, 64)
 	switch {
 	case pod.DeletionTimestamp != nil:
@@ -170,7 +171,7 @@ func measurementOf(pod *corev1.Pod) model.Measurement {
 	case !outcome.Ended:
 		m.State = model.MeasurementRunning
 	case outcome.Succeeded && err == nil && free >= 0:
-		m.State, m.Free, m.DatabaseInUse = model.MeasurementDone, free, database == "in-use"
+		m.State, m.Free, m.DatabaseInUse, m.FilesMissing = model.MeasurementDone, free, database == "in-use", missing
 		if !m.DatabaseInUse && database != "unused" {
 			m.Message = cmp.Or(database, agentTooOld)
 		}

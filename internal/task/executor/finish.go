@@ -45,7 +45,7 @@ func (p *pass) sweep(ctx context.Context) error {
 	if recorded(roll.CreateBudget) {
 		err = p.budgets.DeleteBudget(ctx, p.t)
 	}
-	if recorded(roll.MeasureVolume) {
+	if recorded(roll.MeasureVolume) || recorded(roll.CheckFiles) {
 		err = errors.Join(err, p.measurer.EndMeasurement(ctx, p.t, ""))
 	}
 	return err

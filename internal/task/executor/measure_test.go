@@ -6,12 +6,16 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 func (s *sim) MeasureVolume(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, member string) error {
 	return s.call(func() error {
+		if s.measuring == nil {
+			return kubeclient.ErrNoAgentImage
+		}
 		if _, exists := s.measuring[member]; !exists {
 			s.measuring[member] = s.clock
 		}
@@ -34,7 +38,7 @@ func (s *sim) measurements() map[string]model.Measurement {
 	for member, created := range s.measuring {
 		all[member] = model.Measurement{State: model.MeasurementRunning, Created: created, Message: "ImagePullBackOff"}
 		if s.clock.Sub(created) > 2*time.Second && s.free >= 0 {
-			all[member] = model.Measurement{State: model.MeasurementDone, Created: created, Free: s.free}
+			all[member] = model.Measurement{State: model.MeasurementDone, Created: created, Free: s.free, FilesMissing: s.filesDeleted}
 		}
 	}
 	return all
@@ -86,5 +90,31 @@ func TestMeasurementExpires(t *testing.T) {
 	s.run(simLimit)
 	if st := s.task.Status; st.Reason != v1alpha1.TaskReasonNoRoom || s.db["main-1"] == s.used["main-1"] {
 		t.Errorf("the task is %s: %s; the databases have %v", st.Phase, st.Message, s.db)
+	}
+}
+
+// TestDeletedFiles: a single member keeps running if a pod finds its files deleted. A pod that can't look holds up no task.
+func TestDeletedFiles(t *testing.T) {
+	for name, arrange := range map[string]func(*sim){
+		"deleted":            func(s *sim) { s.filesDeleted = true },
+		"complete":           func(*sim) {},
+		"the pod is refused": func(s *sim) { s.measuring = nil },
+		"the pod hangs":      func(s *sim) { s.free = -1 },
+	} {
+		s := newSim(t, 1, v1alpha1.TaskConfig{RollPods: &v1alpha1.RollPods{}})
+		s.set.strategy, s.revision, s.task.Spec.AllowDowntime = "OnDelete", "r2", new(true)
+		withoutAgents(s)
+		arrange(s)
+		before := s.pods["main-0"].uid
+		s.run(simLimit)
+		st, kept := s.task.Status, s.pods["main-0"].uid == before
+		ended := st.Phase == v1alpha1.TaskSucceeded
+		if s.filesDeleted {
+			ended = st.Phase == v1alpha1.TaskFailed && st.Reason == v1alpha1.TaskReasonFilesMissing
+		}
+		if !ended || kept != s.filesDeleted {
+			t.Errorf("%s: the pod was kept: %t; the task is %s: %s", name, kept, st.Phase, st.Message)
+		}
+		s.wantQuiet()
 	}
 }

@@ -100,6 +100,7 @@ func (e *rollEngine) actions() map[roll.Name]action {
 		roll.RecordIntent:       {execute: func(ctx ctx, _ step) error { return e.druid.RecordIntent(ctx, c, e.view.Storage.Intent) }},
 
 		roll.MeasureVolume:  {execute: func(ctx ctx, s step) error { return e.measurer.MeasureVolume(ctx, c, t, s.Member) }},
+		roll.CheckFiles:     {execute: e.checkFiles},
 		roll.EndMeasurement: {execute: func(ctx ctx, s step) error { return e.measurer.EndMeasurement(ctx, t, podOf(c, s.Member)) }},
 
 		roll.LocateData:     {execute: e.locateData},

@@ -91,6 +91,17 @@ func (e *rollEngine) givingUp(do action) action {
 	return do
 }
 
+// checkFiles creates the pod that looks for a single member's files. The task does without one that can't be created.
+func (e *rollEngine) checkFiles(ctx context.Context, step roll.Step) error {
+	err := e.measurer.MeasureVolume(ctx, e.c, e.t, step.Member)
+	keepsFailing := err != nil && e.now().Sub(e.lastStepAt()) > roll.ObstacleGrace
+	if !kubeclient.IsRefusal(err) && !keepsFailing {
+		return err
+	}
+	e.event(e.t, true, string(step.Name), fmt.Sprintf("the files of %s are not checked: %v", step.Member, err))
+	return nil
+}
+
 // lastStepAt is when a task that has started recorded its last step.
 func (p *pass) lastStepAt() time.Time {
 	if steps := p.t.Status.Steps; len(steps) > 0 {

@@ -136,9 +136,10 @@ type sim struct {
 	storm *storm
 	// noBudget: the user has no PodDisruptionBudget. ownBudget: the task's exists. tightBudget: the user's never allows an eviction.
 	noBudget, ownBudget, tightBudget bool
-	// measuring has the pods that measure volumes, by member. Nil: agents report the free space. free is what those pods find.
-	measuring map[string]time.Time
-	free      int64
+	// measuring has the pods that measure volumes, by member. Nil: agents report the free space. free and filesDeleted are what those pods find.
+	measuring    map[string]time.Time
+	filesDeleted bool
+	free         int64
 	// budget is how many pods may be evicted now.
 	refuseEvictions int
 	denyOrphan      bool // a webhook denies the deletion of the set

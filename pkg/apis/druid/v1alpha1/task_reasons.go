@@ -196,6 +196,8 @@ const (
 	TaskReasonCopyFailed = "CopyFailed"
 	// TaskReasonDataNotKept: a member does not report its old ID or revision on the copy of its volume.
 	TaskReasonDataNotKept = "DataNotKept"
+	// TaskReasonFilesMissing: a single member runs, but its database or WAL was deleted, so it is not stopped.
+	TaskReasonFilesMissing = "FilesMissing"
 	// TaskReasonHibernated: the cluster has no running members that could be asked.
 	TaskReasonHibernated = "Hibernated"
 )
