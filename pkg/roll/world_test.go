@@ -224,6 +224,7 @@ func (r *viewer) view(w *world) roll.View {
 		},
 	}
 	v.Task.Image.Compared = true // as equalHashes
+	v.Task.FileCheckBegun = true // this world has no files
 	hidden := w.hidden()
 	for i := range w.n {
 		m, o := &w.m[i], &r.members[i]

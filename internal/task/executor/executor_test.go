@@ -139,6 +139,7 @@ var simCases = map[string]struct {
 		arrange: func(s *sim) {
 			s.set.strategy, s.revision = "OnDelete", "r2"
 			s.task.Spec.AllowDowntime = ptr.To(true)
+			withoutAgents(s) // so that a pod looks for its files
 		},
 		end: func(s *sim, _ map[string]*simClaim) { s.wantQuiet() },
 	},
