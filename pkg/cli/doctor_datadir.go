@@ -13,6 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
@@ -52,21 +53,20 @@ func (o *doctorOptions) runDataDir(cmd *cobra.Command, args []string) error {
 	}
 	defer d.Close()
 	report := newDataReport(o.data.Data, d)
-	p, err := d.Plan(0)
-	// A scan is advised only if most keys would be lost without it.
-	if d.Salvage = d.Salvaged() > 0 && (err != nil || d.Salvaged() > 2*p.Keys()); d.Salvage {
-		p, err = d.Plan(0)
-	}
+	advised, alternative, err := d.Advise()
 	if err != nil {
 		report.Refusal = err.Error()
 	} else {
-		report.setPlan(d, p)
-		report.Recovery.Command = o.data.rescueCommand(d, p)
+		report.setPlan(advised)
+		report.Recovery.Command = o.data.rescueCommand(d, advised)
+	}
+	if alternative != nil {
+		report.Recovery.AlternativeCommand = o.data.rescueCommand(d, alternative)
 	}
 	if o.printer != nil {
 		err = report.print(o.printer, o.Out)
 	} else {
-		err = o.writeDataDir(report)
+		err = o.writeDataDir(report, d, advised, alternative)
 	}
 	switch {
 	case err != nil, report.Intact:
@@ -97,36 +97,66 @@ func (f *dataFlags) rescueCommand(d *rescue.Data, p *rescue.Plan) string {
 	return command.With("--to rescued.db").String()
 }
 
-func (o *doctorOptions) writeDataDir(r *dataReport) error {
-	verdict := "the data is damaged"
-	switch {
+func dataDirVerdict(r *dataReport, d *rescue.Data) string {
+	switch newer := d.IgnoredByEtcd(); {
+	case r.Intact && newer != nil:
+		return "the data is intact, but etcd would start without the newer database " + newer.Path
 	case r.Intact && r.DiskFull:
-		verdict = "the disk was full: free space and start etcd. It needs at least 128 MB, and all files in the directory. The data is intact" + asFarAsChecked(r.Unchecked)
+		return "the disk was full, but the data is intact"
+	case r.Intact && d.Log.Torn:
+		return fmt.Sprintf("the data is intact up to entry %d, but the last write to the WAL is incomplete", d.Log.Last())
 	case r.Intact:
-		verdict = "the data is intact" + asFarAsChecked(r.Unchecked) + ". If etcd does not start, give its log to " + advice.Plugin("doctor -f FILE").Quoted()
+		return "the data is intact"
 	case r.NoStart != "":
-		verdict = "etcd can't start: " + r.NoStart
+		return "etcd can't start: " + r.NoStart
 	case r.Databases[0].State == rescue.Unknown:
-		verdict = "the database can't be read"
+		return "the database can't be read"
 	}
-	fmt.Fprintf(o.Out, "%s\n\n", printer.Sanitize(r.Directory+": "+verdict))
-	if err := r.writeParts(o.Out); err != nil || (r.Intact && r.Refusal == "") {
+	return "the data is damaged"
+}
+
+// writeDataDir prints the report as text. advised is nil if nothing can be recovered, and alternative is nil if there is nothing to choose.
+func (o *doctorOptions) writeDataDir(r *dataReport, d *rescue.Data, advised, alternative *rescue.Plan) error {
+	fmt.Fprintf(o.Out, "%s\n\n", printer.Sanitize(r.Directory+": "+dataDirVerdict(r, d)))
+	if err := r.writeParts(o.Out); err != nil {
 		return err
 	}
-	if r.Recovery == nil {
-		fmt.Fprintln(o.Out)
-		labelled(o.Out, "Data", r.Refusal)
+	if advised != nil && (!r.Intact || d.IgnoredByEtcd() != nil) {
+		r.writePlan(o.Out)
+		o.writeRescueAdvice(r.Recovery, advised, alternative)
 		return nil
 	}
-	r.writePlan(o.Out)
+	fmt.Fprintln(o.Out)
+	if advised == nil {
+		labelled(o.Out, "Data", r.Refusal)
+	}
+	labelEach(o.Out, "Unknown", r.Unchecked)
+	switch {
+	case r.Intact && r.DiskFull:
+		labelled(o.Out, "Next", "Free at least 128 MB on the disk, and start etcd. Do not delete any file in the data directory.")
+	case r.Intact:
+		labelled(o.Out, "Next", "If etcd does not start, give its log to "+advice.Plugin("doctor -f FILE").Quoted()+".")
+	}
+	return nil
+}
+
+func (o *doctorOptions) writeRescueAdvice(r *recovery, advised, alternative *rescue.Plan) {
 	needs := ""
-	if p := r.Recovery; p.LastIndex > p.BaseIndex {
-		needs = strings.TrimSpace(", with etcd "+p.applier) + " in PATH or named by --etcd"
+	if advised.Replays() || (alternative != nil && alternative.Replays()) {
+		needs = strings.TrimSpace(", with etcd "+advised.Applier()) + " in PATH or named by --etcd"
 		if _, err := exec.LookPath("etcd"); err != nil {
-			labelled(o.Out, "Note", "there is no etcd in PATH. "+rescue.WhereIsEtcd)
+			labelled(o.Out, "Note", "There is no etcd in PATH. "+rescue.WhereIsEtcd+".")
 		}
 	}
 	labelled(o.Out, "Next", "Keep the directory. If other members serve, they have the data: replace only this member. Else make a snapshot to restore"+needs+":")
-	fmt.Fprintf(o.Out, "%11s%s\n", "", printer.Sanitize(r.Recovery.Command))
-	return nil
+	fmt.Fprintf(o.Out, "%11s%s\n", "", printer.Sanitize(r.Command))
+	if alternative == nil {
+		return
+	}
+	if advised.Base.Method == rescue.Salvaged {
+		labelled(o.Out, "Or", fmt.Sprintf("Leave out the %s that only --salvage recovers, because deleted keys may be among them:", plural.Of(alternative.SalvageGain, "key")))
+	} else {
+		labelled(o.Out, "Or", fmt.Sprintf("Also recover the %s that only --salvage finds, although deleted keys may be among them:", plural.Of(advised.SalvageGain, "key")))
+	}
+	fmt.Fprintf(o.Out, "%11s%s\n", "", printer.Sanitize(r.AlternativeCommand))
 }

@@ -44,9 +44,10 @@ func newRescueCommand(f *Factory) *cobra.Command {
 		Long: `Make a snapshot from the files of a member that etcd can't start with. 'restore --from file=' and 'etcdutl snapshot restore' accept it.
 It needs no cluster. DIR is etcd's --data-dir; it is only read, and no etcd may use it.
 
-rescue takes the best sound database: the member's own, the snapshot that --base names, or an empty one if the WAL still has the cluster's first
-entry. It checks that database and WAL are one history, and has etcd apply the rest of the WAL to a copy beside FILE. That takes the program etcd of
-the cluster's minor version. A result that lacks writes, or may because the WAL's end is lost, is saved only with --allow-data-loss.
+rescue takes the best sound database: the member's own, one that the member has received from the leader, the snapshot that --base names, or an
+empty one if the WAL still has the cluster's first entry. It checks that database and WAL are one history, and has etcd apply the rest of the WAL to
+a copy beside FILE. That takes the program etcd of the cluster's minor version. A result that lacks writes, or may because the WAL's end is lost, is
+saved only with --allow-data-loss.
 
 Of a damaged database it takes the previous commit, or the revisions before the damage, or else the pages that can be read. --salvage is the last resort.
 
@@ -124,16 +125,20 @@ func (o *rescueOptions) run(ctx context.Context) error {
 	d.Salvage = o.salvage
 	p, err := d.Plan(o.before)
 	if err != nil {
-		if offer := salvageOffer(d); offer != "" && o.before == 0 {
-			return fmt.Errorf("%w. As a last resort, %s", err, offer)
+		if n := d.Salvaged(); n > 0 && !o.salvage && o.before == 0 {
+			return fmt.Errorf("%w. As a last resort, add --salvage and --allow-data-loss to recover %s by a scan of all pages. Deleted keys may be among them",
+				err, plural.Of(n, "key"))
 		}
 		return err
 	}
-	report.setPlan(d, p)
+	report.setPlan(p)
 	report.writePlan(o.ErrOut)
 	if len(p.Losses) > 0 && !o.allowLoss {
-		return failure.Refusef("the snapshot would not have all the data: %s. Try another member's directory, or a snapshot with --base. "+
-			"To accept the loss, add --allow-data-loss", strings.Join(p.Losses, "; "))
+		accept := "To accept the loss, add --allow-data-loss"
+		if p.SalvageGain > 0 {
+			accept += fmt.Sprintf(". To recover %s more at the risk that deleted keys return, also add --salvage", plural.Of(p.SalvageGain, "key"))
+		}
+		return failure.Refusef("the snapshot would not have all the data. Try another member's directory, or a snapshot with --base. %s", accept)
 	}
 	stop := o.reportActivity("writing " + o.to)
 	saved, err := p.Save(ctx, o.etcd, o.to)

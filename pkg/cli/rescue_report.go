@@ -55,7 +55,10 @@ type recovery struct {
 	TornEnd     bool          `json:"tornEnd,omitempty"`
 	Command     string        `json:"command,omitempty"`
 
-	name, applier string
+	AlternativeCommand string   `json:"alternativeCommand,omitempty"`
+	AffectedKeys       []string `json:"affectedKeys,omitempty"`
+
+	name string
 }
 
 type savedData struct {
@@ -90,6 +93,10 @@ func newDataReport(dir string, d *rescue.Data) *dataReport {
 		if b.State == rescue.Sound {
 			part.Details = fmt.Sprintf("revision %d, entry %d, %s", b.Revision, b.ConsistentIndex, printer.Bytes(b.DBSize))
 		}
+		if b.HasWrongContents() {
+			part.State = rescue.Corrupt
+			part.Details += ", " + plural.Of(b.Keys(), "key")
+		}
 		if differs := b.Differs(); differs != "" {
 			part.Details += "; " + differs
 		}
@@ -105,31 +112,23 @@ func newDataReport(dir string, d *rescue.Data) *dataReport {
 	return r
 }
 
-func (r *dataReport) setPlan(d *rescue.Data, p *rescue.Plan) {
+func (r *dataReport) setPlan(p *rescue.Plan) {
 	r.Recovery = &recovery{
 		Base: p.Base.Path, BaseIndex: p.Base.ConsistentIndex, LastIndex: p.Last, MinRevision: p.Base.Revision, MaxRevision: p.Base.Revision + int64(p.Writes),
 		EtcdVersion: p.Version, Losses: p.Losses, Doubts: p.Doubts, Unchecked: p.Unchecked, TornEnd: p.TornEnd,
-		Method: p.Base.Method, name: p.Base.Name(), applier: p.Applier(),
+		Method: p.Base.Method, name: p.Base.Name(),
 	}
-	if offer := salvageOffer(d); offer != "" && len(p.Losses) > 0 && d.Salvaged() > p.Keys() {
-		r.Recovery.Doubts = append(r.Recovery.Doubts, fmt.Sprintf("this base has %s; %s", plural.Of(p.Keys(), "key"), offer))
+	for _, key := range p.AffectedKeys {
+		r.Recovery.AffectedKeys = append(r.Recovery.AffectedKeys, escapeKey(key))
+	}
+	if p.SalvageGain > 0 {
+		r.Recovery.Doubts = append(r.Recovery.Doubts, describeSalvage(p.SalvageGain))
 	}
 }
 
-// salvageOffer is empty if --salvage would change nothing.
-func salvageOffer(d *rescue.Data) string {
-	if d.Salvage || d.Salvaged() == 0 {
-		return ""
-	}
-	return fmt.Sprintf("--salvage with --allow-data-loss takes %s from all pages of the database, among which deleted keys may return", plural.Of(d.Salvaged(), "key"))
-}
-
-// asFarAsChecked ends the line of a verdict.
-func asFarAsChecked(unchecked []string) string {
-	if len(unchecked) == 0 {
-		return ""
-	}
-	return ", as far as can be checked (" + strings.Join(unchecked, "; ") + ")"
+// describeSalvage says what --salvage gains and what it risks.
+func describeSalvage(gain int) string {
+	return fmt.Sprintf("With --salvage, a scan of all pages recovers %s that would otherwise be missing or old. Deleted keys may be among them.", plural.Of(gain, "key"))
 }
 
 func (r *dataReport) setSaved(file string, s *rescue.Saved) {
@@ -161,6 +160,12 @@ func labelled(w io.Writer, label, text string) {
 	fmt.Fprintf(w, "%-9s%s\n", label+":", printer.Sanitize(text))
 }
 
+func labelEach(w io.Writer, label string, texts []string) {
+	for _, text := range texts {
+		labelled(w, label, text)
+	}
+}
+
 func (r *dataReport) writePlan(w io.Writer) {
 	p := r.Recovery
 	text := fmt.Sprintf("%s as it is, with revision %d", p.name, p.MinRevision)
@@ -169,28 +174,29 @@ func (r *dataReport) writePlan(w io.Writer) {
 	}
 	fmt.Fprintln(w)
 	labelled(w, "Data", text)
-	for _, loss := range p.Losses {
-		labelled(w, "Lost", loss)
-	}
+	labelEach(w, "Lost", p.Losses)
 	if len(p.Losses) == 0 {
 		lost := fmt.Sprintf("nothing up to entry %d", p.LastIndex)
 		if p.TornEnd {
 			lost = fmt.Sprintf("only the torn end of the WAL after entry %d, which etcd discards too", p.LastIndex)
 		}
-		labelled(w, "Lost", lost+asFarAsChecked(p.Unchecked))
+		if len(p.Unchecked) > 0 {
+			lost += ", as far as can be checked"
+		}
+		labelled(w, "Lost", lost)
 	}
-	for _, doubt := range p.Doubts {
-		labelled(w, "Note", doubt)
-	}
+	labelEach(w, "Unknown", p.Unchecked)
+	labelEach(w, "Note", p.Doubts)
 }
 
-// newDeletion writes the bytes of keys that can't be printed as Go does.
+// escapeKey writes the bytes of a key that cannot be printed as Go does.
+func escapeKey(key string) string {
+	quoted := strconv.Quote(key)
+	return quoted[1 : len(quoted)-1]
+}
+
 func newDeletion(d rescue.Deletion) deletion {
-	text := func(key string) string {
-		quoted := strconv.Quote(key)
-		return quoted[1 : len(quoted)-1]
-	}
-	return deletion{Index: d.Index, Kind: d.Kind, Key: text(d.Key), End: text(d.End)}
+	return deletion{Index: d.Index, Kind: d.Kind, Key: escapeKey(d.Key), End: escapeKey(d.End)}
 }
 
 func (d deletion) keys() string {

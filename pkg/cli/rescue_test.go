@@ -84,3 +84,12 @@ func TestRescueCommands(t *testing.T) {
 		}
 	}
 }
+
+func TestRescuePrintsUnknownLossesBesideKnownOnes(t *testing.T) {
+	report := &dataReport{Recovery: &recovery{Losses: []string{"A known loss."}, Unchecked: []string{"A possible loss."}}}
+	var out strings.Builder
+	report.writePlan(&out)
+	if want := "Lost:    A known loss.\nUnknown: A possible loss.\n"; !strings.HasSuffix(out.String(), want) {
+		t.Errorf("got %q, want it to end with %q", out.String(), want)
+	}
+}

@@ -184,9 +184,9 @@ func (c *Contents) Find(r Revision) *Record {
 	return nil
 }
 
-// Scan reads all pages of a file, also the free ones. It returns the records in no order, many of them several times, and the file as each root page
-// shows it, the one that has applied most first.
-func Scan(b *boltfile.File) (records []*Record, roots []*boltfile.File, err error) {
+// Scan reads all pages of a file, also the free ones. It calls visit with each run of records that are neighbours in a page, so visit sees many
+// records several times. Scan returns the file as each root page shows it, beginning with the root that has applied the most entries.
+func Scan(b *boltfile.File, visit func(run []*Record)) (roots []*boltfile.File, err error) {
 	applied := map[*boltfile.File]uint64{}
 	err = b.Scan(func(id uint64, p *boltfile.Page) {
 		if p.Count > 0 && string(p.Key(0)) == bucketAlarm { // the first of etcd's buckets
@@ -195,15 +195,25 @@ func Scan(b *boltfile.File) (records []*Record, roots []*boltfile.File, err erro
 				roots = append(roots, root)
 			}
 		}
+		var run []*Record
+		endRun := func() {
+			if len(run) > 0 {
+				visit(run)
+			}
+			run = nil
+		}
 		for i := 0; p.Leaf && i < p.Count; i++ {
 			value, _ := p.Value(i)
 			if r, kv, err := parseElement(b, p.Key(i), value); err == nil && len(kv.key) > 0 {
-				records = append(records, newRecord(r, kv, p.Offset(i), len(value)))
+				run = append(run, newRecord(r, kv, p.Offset(i), len(value)))
+			} else {
+				endRun()
 			}
 		}
+		endRun()
 	})
 	slices.SortStableFunc(roots, func(a, b *boltfile.File) int { return cmp.Compare(applied[b], applied[a]) })
-	return records, roots, err
+	return roots, err
 }
 
 // appliedIn reads only the consistent index. 0: there is none.

@@ -103,9 +103,14 @@ func surveyDamaged(ctx context.Context, paths datadir.Paths, d *rescue.Data, fou
 func losses(d *rescue.Data, p *rescue.Plan) string {
 	all := slices.Clone(p.Losses)
 	if slices.Contains(etcd.OwnAlarms(p.Base.Alarms, etcd.ID(d.Log.MemberID)), etcd.AlarmCorrupt) {
-		all = append(all, "alarm CORRUPT is raised, so keys may be wrong or missing")
+		all = append(all, "Alarm CORRUPT is raised, so keys may be wrong or missing.")
 	}
-	return strings.Join(all, "; ")
+	return joinSentences(all)
+}
+
+// joinSentences omits the last period, because the caller's message goes on.
+func joinSentences(sentences []string) string {
+	return strings.TrimSuffix(strings.Join(sentences, " "), ".")
 }
 
 // recoverDamaged makes a database in the work directory of what corrupt data still has.
@@ -120,7 +125,7 @@ func (p *Pod) recoverDamaged(ctx context.Context, from datadir.Paths, work strin
 		return Database{}, fmt.Errorf("%w: %w", ErrFinal, err)
 	}
 	if lost := losses(d, plan); lost != "" && !p.Job.AllowLoss {
-		return Database{}, fmt.Errorf("%w: %s: accept the loss with --allow-data-loss", ErrFinal, lost)
+		return Database{}, fmt.Errorf("%w: %s. Accept the loss with --allow-data-loss", ErrFinal, lost)
 	}
 	if err := p.room(restore.Room(plan.Base.DBSize)); err != nil {
 		return Database{}, err
@@ -149,7 +154,7 @@ func (p *Pod) addLog(ctx context.Context, to *Database, work string) (said strin
 	revision, err := revisionOf(to.File)
 	said = fmt.Sprintf("is applied to it, which gives revision %d instead of %d", max(revision, plan.Base.Revision), plan.Base.Revision)
 	if len(plan.Losses) > 0 {
-		said += fmt.Sprintf(", but %.600s", strings.Join(plan.Losses, "; "))
+		said += fmt.Sprintf(". %.600s", joinSentences(plan.Losses))
 	}
 	return said, err
 }

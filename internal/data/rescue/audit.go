@@ -41,6 +41,8 @@ type audit struct {
 	// unapplied is the first entry whose write the last revision lacks, and undeleted has the keys that such entries delete.
 	unapplied uint64
 	undeleted map[string]bool
+	// unwritten has the keys that may lack a put of a visited entry.
+	unwritten map[string]bool
 	// excused counts the writes that the database lacks and that etcd may have denied. gaveUp is an entry that was too ambiguous to go on.
 	excused int
 	gaveUp  uint64
@@ -53,6 +55,7 @@ func (d *Data) audit(ctx context.Context, keys *keyspace) (*audit, error) {
 	a := &audit{
 		requests: d.requests, keys: keys, first: d.Log.Around(keys.ConsistentIndex).First, denial: newDenial(keys.Contents, d.requests),
 		possible: map[int64]int{keys.Revision: 0}, changed: map[string]bool{}, deleted: map[keyRange]bool{}, undeleted: map[string]bool{},
+		unwritten: map[string]bool{},
 	}
 	return a, d.Log.Backward(ctx, a.first, keys.ConsistentIndex, func(e *raftpb.Entry) error {
 		if index := e.GetIndex(); len(between(a.writes, index, index)) > 0 {
@@ -110,8 +113,12 @@ func (a *audit) followRevisions(index uint64, r *pb.InternalRaftRequest) {
 // followKeys steps back over an entry, which can't have written a key that has not changed since before it.
 func (a *audit) followKeys(index uint64, r *pb.InternalRaftRequest) {
 	operations(r, func(p *pb.PutRequest) {
-		if key := string(p.GetKey()); !a.changed[key] && gives(p, a.last(key)) {
+		switch key := string(p.GetKey()); {
+		case a.changed[key]:
+		case gives(p, a.last(key)):
 			a.changed[key] = true
+		case a.last(key) == nil && (a.neverDeleted(key) || (hasLease(a.keys.Contents, p.GetLease()) && !a.mayBeInDeletedRange(key))):
+			a.unwritten[key] = true
 		}
 	}, func(d *pb.DeleteRangeRequest) {
 		if r := (keyRange{string(d.GetKey()), string(d.GetRangeEnd())}); r.end != "" {
@@ -128,6 +135,7 @@ func (a *audit) followKeys(index uint64, r *pb.InternalRaftRequest) {
 		a.unapplied = index
 		for key, put := range e.changes {
 			a.undeleted[key] = a.undeleted[key] || put == nil
+			a.unwritten[key] = true
 		}
 	}
 }
@@ -143,15 +151,24 @@ func (a *audit) unchanged(key string) bool {
 
 // neverDeleted says of a missing key that no visited entry can have deleted it, unless it had a lease before.
 func (a *audit) neverDeleted(key string) bool {
-	if a.changed[key] || a.leased[a.keyHash(key)] || len(a.deleted) > mostRanges {
-		return false
+	return !a.changed[key] && !a.leased[a.keyHash(key)] && !a.mayBeInDeletedRange(key)
+}
+
+func (a *audit) mayBeInDeletedRange(key string) bool {
+	if len(a.deleted) > mostRanges {
+		return true
 	}
 	for r := range a.deleted {
 		if r.has(key) {
-			return false
+			return true
 		}
 	}
-	return true
+	return false
+}
+
+// affectedKeys returns, in order, the keys that may be missing or old. It leaves out the keys that the WAL has deleted.
+func (a *audit) affectedKeys() []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(a.unwritten)), func(key string) bool { return a.undeleted[key] })
 }
 
 // flaw says what the database lacks. Empty: nothing is known.
@@ -160,7 +177,7 @@ func (a *audit) flaw() string {
 		return own
 	}
 	if index := cmp.Or(a.misfit, a.unapplied); index > 0 {
-		return fmt.Sprintf("it lacks what entry %d of the WAL has written, and perhaps more", index)
+		return fmt.Sprintf("an unknown number of writes is missing, including entry %d of the WAL", index)
 	}
 	return a.leaseFlaw()
 }

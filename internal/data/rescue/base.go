@@ -64,6 +64,11 @@ type Base struct {
 	losses []string
 	// replaced says that a better base was made from this one.
 	replaced bool
+	// affectedKeys are the keys that may be missing or old according to the WAL.
+	affectedKeys []string
+	// isReceived is true for a database from the leader. indexInName is the entry in the name of its file, or 0 if the name has none.
+	isReceived  bool
+	indexInName uint64
 }
 
 // Name is how a sentence calls the base.
@@ -76,6 +81,14 @@ func (b *Base) Name() string {
 
 // Differs says how a sound base contradicts itself, the log or the snapshot. Empty: it does not.
 func (b *Base) Differs() string { return b.fit.differs }
+
+// HasWrongContents reports whether the pages of a member's database are well-formed, but writes are missing or altered.
+func (b *Base) HasWrongContents() bool {
+	return b.Kind == Database && b.fit.differs != "" && !b.fit.other
+}
+
+// Keys counts the keys that exist at the revision of the base.
+func (b *Base) Keys() int { return len(newKeyspace(b.Contents).current()) }
 
 // flawless says that nothing is known to be wrong with the base.
 func (b *Base) flawless() bool { return b.State == Sound && b.fit.differs == "" && len(b.losses) == 0 }
@@ -173,6 +186,9 @@ func (d *Data) judge(ctx context.Context, b *Base) (err error) {
 		if what := d.disagreement(s.Contents, b); what != "" {
 			b.fit.differs = "its " + what + " is not the snapshot's"
 		}
+	}
+	if b.HasWrongContents() {
+		b.affectedKeys = b.audit.affectedKeys()
 	}
 	return nil
 }

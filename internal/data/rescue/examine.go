@@ -35,7 +35,7 @@ type Source struct {
 	Snapshot string
 	// Trusted takes the user's word for that, where the snapshot neither shares a write with the log nor contradicts it.
 	Trusted bool
-	// Scan also looks for keys in the free pages of a damaged database, so that Data.Salvage can be offered.
+	// Scan also collects possibly deleted keys from the free pages of a damaged database, so that Data.Salvage can be offered.
 	Scan bool
 }
 
@@ -73,7 +73,7 @@ type Data struct {
 	NoStart string
 	// Survey is what etcd would start with. Nil: it would not, or that is unknown.
 	Survey *datadir.Survey
-	// Salvage lets Plan take keys from free pages. Only a person may set it.
+	// Salvage lets Plan take keys from free pages even if those keys may have been deleted. Only a person may set it.
 	Salvage bool
 
 	// named is the directory that was asked for.
@@ -153,11 +153,7 @@ func (d *Data) examine(ctx context.Context, s Source) (err error) {
 	if d.held, err = backend.Open(own, backend.ReadOnly); errors.Is(err, bolterrors.ErrTimeout) {
 		return datadir.ErrLocked
 	}
-	d.Bases = []*Base{{Kind: Database, Path: own}}
-	received, _ := filepath.Glob(filepath.Join(d.Member, "snap", "*.snap.db"))
-	for _, path := range received {
-		d.Bases = append(d.Bases, &Base{Kind: Database, Path: path})
-	}
+	d.Bases = append([]*Base{{Kind: Database, Path: own}}, d.findReceived(ctx)...)
 	if s.Snapshot != "" {
 		d.Bases = append(d.Bases, &Base{Kind: Snapshot, Path: s.Snapshot})
 	}
@@ -190,6 +186,7 @@ func (d *Data) examine(ctx context.Context, s Source) (err error) {
 			d.snapshot = b
 		}
 	}
+	d.checkReceived()
 	return cmp.Or(d.recoverOwn(ctx, s.Scan), ctx.Err())
 }
 

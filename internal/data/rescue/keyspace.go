@@ -82,18 +82,32 @@ func gaps(c *backend.Contents) (all []backend.Span) {
 	return all
 }
 
+// spansText names a few ranges of revisions, and summarizes many.
 func spansText(spans []backend.Span) string {
-	const shown = 10
+	const mostListed = 5
+	first, last := spans[0].First, spans[len(spans)-1].Last
+	switch {
+	case first == last:
+		return fmt.Sprintf("revision %d", first)
+	case len(spans) > mostListed && last == math.MaxInt64:
+		return fmt.Sprintf("%d ranges of revisions from %d on", len(spans), first)
+	case len(spans) > mostListed:
+		var count int64
+		for _, s := range spans {
+			count += s.Last - s.First + 1
+		}
+		return fmt.Sprintf("%d revisions between %d and %d", count, first, last)
+	}
 	var texts []string
-	for _, s := range spans[:min(len(spans), shown)] {
-		if s.Last == math.MaxInt64 {
+	for _, s := range spans {
+		switch s.Last {
+		case s.First:
+			texts = append(texts, fmt.Sprint(s.First))
+		case math.MaxInt64:
 			texts = append(texts, fmt.Sprintf("from %d on", s.First))
-		} else {
+		default:
 			texts = append(texts, fmt.Sprintf("%d to %d", s.First, s.Last))
 		}
-	}
-	if len(spans) > shown {
-		texts = append(texts, plural.Of(len(spans)-shown, "more range"))
 	}
 	return "revisions " + plural.Enumerate(texts)
 }

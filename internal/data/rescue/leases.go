@@ -90,37 +90,68 @@ func (q *requests) leaseDisagreement(earlier, later *backend.Contents) string {
 	return ""
 }
 
-// setLeases makes the leases of a database those that the WAL shows at its index. It also adds, and counts, the missing ones that its keys
-// or later entries need.
-func (d *Data) setLeases(keys *keyspace) (unknown int) {
-	leases, index := map[string][]byte{}, keys.ConsistentIndex
+// hasLeaseEventSince reports whether an entry from first on grants or revokes a lease.
+func (q *requests) hasLeaseEventSince(id int64, first uint64) bool {
+	_, found := q.leaseEvent(id, first, math.MaxUint64)
+	return found
+}
+
+// setLeases makes the leases of a database those that the WAL shows at its index. It uses only the entries that no gap separates from that index,
+// because any lease may have been granted or revoked in a gap. It also recreates, and counts, the missing leases that keys or later entries need.
+func (d *Data) setLeases(keys *keyspace) (recreated int) {
+	q, leases, index := d.requests, map[string][]byte{}, keys.ConsistentIndex
+	run := d.Log.Around(index)
 	maps.Copy(leases, keys.Buckets[backend.BucketLease])
 	keys.Buckets[backend.BucketLease] = leases
-	grant := func(id, ttl int64) {
-		if leases[leaseKey(id)] == nil {
-			leases[leaseKey(id)], _ = proto.Marshal(&leasepb.Lease{ID: id, TTL: ttl}) // numbers can't be invalid
+	grant := func(id int64) {
+		if leases[leaseKey(id)] != nil {
+			return
 		}
+		ttl := int64(unknownTTL)
+		if e, _ := q.leaseEvent(id, 0, index); e.granted {
+			ttl = e.ttl
+		}
+		leases[leaseKey(id)], _ = proto.Marshal(&leasepb.Lease{ID: id, TTL: ttl}) // Numbers cannot be invalid.
 	}
-	for id, events := range d.requests.leases {
-		switch e, found := d.requests.leaseEvent(id, 0, index); {
-		case e.granted:
-			grant(id, e.ttl)
-		case found, events[0].granted:
+	for id, events := range q.leases {
+		last, found := q.leaseEvent(id, run.First, index)
+		next := slices.IndexFunc(events, func(e leaseEvent) bool { return e.index > index && e.index <= run.Last })
+		switch {
+		case last.granted:
+			grant(id)
+		case found, next >= 0 && events[next].granted:
 			delete(leases, leaseKey(id))
-		default: // a later entry revokes it
-			grant(id, unknownTTL)
+		case next >= 0: // A later entry revokes the lease.
+			grant(id)
 		}
 	}
 	known := len(leases)
 	for _, r := range keys.current() {
 		if r.Lease != 0 {
-			grant(r.Lease, unknownTTL)
+			grant(r.Lease)
 		}
 	}
-	for id, used := range d.requests.lastUse {
-		if used > index && len(d.requests.leases[id]) == 0 {
-			grant(id, unknownTTL)
+	for id, used := range q.lastUse {
+		last, found := q.leaseEvent(id, 0, index)
+		if used > index && !q.hasLeaseEventSince(id, run.First) && (last.granted || !found) {
+			grant(id)
 		}
 	}
 	return len(leases) - known
+}
+
+// isLeaseRevoked reports whether the lease of a record was revoked up to the index of c, which was pieced together around a commit.
+func (d *Data) isLeaseRevoked(r *backend.Record, commit *Base, c *backend.Contents) bool {
+	first := d.Log.Around(c.ConsistentIndex).First
+	last, found := d.requests.leaseEvent(r.Lease, 0, c.ConsistentIndex)
+	switch {
+	case found && last.index >= first:
+		return !last.granted
+	case hasLease(c, r.Lease):
+		return false
+	case found && !last.granted:
+		return true
+	}
+	// A key in a page that is in use outweighs the bucket of the leases, which may be stale.
+	return !d.requests.hasLeaseEventSince(r.Lease, first) && len(commit.Incomplete) == 0 && commit.Find(r.Revision) == nil
 }

@@ -10,12 +10,19 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 )
 
-// addReadable adds a base with the records that the last commits still lead to. The earlier commit fills the holes of the later one.
-func (d *Data) addReadable(ctx context.Context, commits []*Base) error {
-	own := d.Bases[0]
-	commits = slices.DeleteFunc(slices.Clone(commits), func(b *Base) bool { return b.ConsistentIndex == 0 })
-	if len(commits) == 0 || own.flawless() || own.fit.wrong > 0 || own.fit.other {
-		return nil // there is no more to read than the database gives as it is
+// partlyReadable returns the commits from which addReadable can get more than the member's database gives as it is.
+func (d *Data) partlyReadable(commits []*Base) []*Base {
+	if own := d.Bases[0]; own.flawless() || own.fit.wrong > 0 || own.fit.other {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(commits), func(b *Base) bool { return b.ConsistentIndex == 0 })
+}
+
+// addReadable adds a base with the records that the last commit still leads to. The earlier commit fills the holes, and so do the scanned records
+// that no compaction can have removed.
+func (d *Data) addReadable(ctx context.Context, commits []*Base, runs scannedRuns) error {
+	if len(commits) == 0 {
+		return nil
 	}
 	last := commits[0]
 	records := slices.Clone(last.Records)
@@ -23,32 +30,49 @@ func (d *Data) addReadable(ctx context.Context, commits []*Base) error {
 		for _, hole := range last.Holes {
 			records = append(records, previous.UpTo(hole.Last)[len(previous.UpTo(hole.First-1)):]...)
 		}
+		// The last commit may have compacted the deletion of a key that the earlier commit has in a hole.
+		for _, r := range previous.UpTo(last.CompactRevision) {
+			if r.Tombstone {
+				records = append(records, r)
+			}
+		}
 	}
-	b, err := d.piece(ctx, ReadablePages, last, records)
-	if b == nil {
-		return err
+	if !slices.ContainsFunc(records, func(r *backend.Record) bool { return !r.Tombstone }) {
+		return nil // No commit leads to a key, so only salvaging can help.
 	}
-	if len(last.Holes) > 0 {
-		b.losses = slices.Insert(b.losses, 0, "the pages with "+spansText(last.Holes)+" can't be read: keys that were last written then may be missing or old, "+
-			"and deleted ones may return")
-	} else if last.fit.differs != "" {
-		b.losses = slices.Insert(b.losses, 0, "the database has lost writes: "+last.fit.differs)
+	found := runs.safeRecords(last, d.compactionLimit(last))
+	if readable := withRecords(last.Contents, d.distinct(records)); d.cutAtLastWriter(readable) != nil {
+		found = untilFirstGap(found, readable.Revision) // The WAL repeats the later writes without a gap.
 	}
-	d.Bases, own.replaced = append(d.Bases, b), true
-	return nil
+	b, err := d.piece(ctx, ReadablePages, last, append(records, found...))
+	if b != nil {
+		d.Bases[0].replaced = true
+		d.Bases = append(d.Bases, b)
+	}
+	return err
+}
+
+// untilFirstGap drops the sorted records from the first gap after a revision on. It also drops the revision before that gap, which may be incomplete.
+func untilFirstGap(records []*backend.Record, revision int64) []*backend.Record {
+	end := revision
+	for _, r := range records {
+		if r.Main == end+1 {
+			end++
+		}
+	}
+	return slices.DeleteFunc(records, func(r *backend.Record) bool { return r.Main > max(revision, end-1) })
 }
 
 // addSalvaged adds a base with the records of all pages. The other buckets are those of the commit that has applied most.
-func (d *Data) addSalvaged(ctx context.Context, commits []*Base, scanned []*backend.Record) error {
+func (d *Data) addSalvaged(ctx context.Context, commits []*Base, runs scannedRuns) error {
 	last := d.Bases[0].derive(Salvaged, &backend.Contents{Incomplete: []string{backend.BucketMeta}})
 	for _, b := range commits {
 		if b.ConsistentIndex > last.ConsistentIndex {
 			last = b
 		}
 	}
-	b, err := d.piece(ctx, Salvaged, last, slices.Concat(last.Records, scanned))
+	b, err := d.piece(ctx, Salvaged, last, slices.Concat(last.Records, runs.salvageableRecords(last, d.compactionLimit(last))))
 	if b != nil {
-		b.losses = slices.Insert(b.losses, 0, "the keys are also taken from free pages: deleted keys may return, and others may be missing, old or altered")
 		d.Bases = append(d.Bases, b)
 	}
 	return err
@@ -68,16 +92,9 @@ func (d *Data) piece(ctx context.Context, m Method, commit *Base, records []*bac
 	if err != nil {
 		return nil, err
 	}
-	var losses []string
-	if missing := gaps(c); len(missing) > 0 {
-		losses = append(losses, "the writes of "+spansText(missing)+" are missing")
-	}
+	losses := describePieced(m, commit, c)
 	deleted := func(r *backend.Record) bool {
-		event, logged := d.requests.leaseEvent(r.Lease, 0, c.ConsistentIndex)
-		revokedEarlier := len(d.requests.leases[r.Lease]) == 0 && len(commit.Incomplete) == 0 && !hasLease(c, r.Lease)
-		// A key in a page that is in use outweighs the bucket of the leases, which may be stale.
-		revoked := (logged && !event.granted) || (revokedEarlier && commit.Find(r.Revision) == nil)
-		return a.undeleted[r.Key] || (r.Lease != 0 && revoked)
+		return a.undeleted[r.Key] || (r.Lease != 0 && d.isLeaseRevoked(r, commit, c))
 	}
 	// A history with gaps must not be served, so the base is compacted.
 	c.CompactRevision = c.Revision
@@ -85,15 +102,16 @@ func (d *Data) piece(ctx context.Context, m Method, commit *Base, records []*bac
 		return nil, nil
 	}
 	if n := d.setLeases(newKeyspace(c)); n > 0 {
-		losses = append(losses, fmt.Sprintf("the TTL of %s is lost, and set to %d seconds", plural.Of(n, "lease"), unknownTTL))
+		losses = append(losses, fmt.Sprintf("The result recreates %s that keys refer to and that the database lacks. Such a lease may have been revoked. "+
+			"Its TTL is %d seconds unless the WAL has the original TTL.", plural.Of(n, "lease"), unknownTTL))
 	}
 	first, last := min(c.ConsistentIndex, commit.ConsistentIndex)+1, max(c.ConsistentIndex, commit.ConsistentIndex)
 	unchanged := d.Log.Around(last).First <= first && len(between(d.requests.settings, first, last)) == 0
 	if len(commit.Incomplete) > 0 || !unchanged {
-		losses = append(losses, "leases, members, users and roles may be missing or old, and authentication may be off")
+		losses = append(losses, "Leases, members, users and roles may be missing or old, and authentication may be off.")
 	}
 	b := commit.derive(m, c)
-	b.State, b.losses = Sound, append(losses, "transactions in the WAL that depend on what is lost have another result")
+	b.State, b.losses, b.affectedKeys = Sound, losses, a.affectedKeys()
 	b.DBSize = max(b.DBSize, d.Bases[0].size)
 	return b, nil
 }
@@ -108,10 +126,19 @@ func (d *Data) lastWriter(c *backend.Contents) uint64 {
 	return 0
 }
 
-// align finds the entry after which the WAL continues pieced records. That is before their first gap, if the WAL can make all later ones again.
-func (d *Data) align(c *backend.Contents) *backend.Contents {
+// cutAtLastWriter returns the contents up to the last record whose entry is known. It returns nil if the WAL does not lead from there to the index of c.
+func (d *Data) cutAtLastWriter(c *backend.Contents) *backend.Contents {
 	all := d.cut(c, c.Revision, math.MaxUint64)
 	if all == nil || d.Log.Around(all.ConsistentIndex).Last < c.ConsistentIndex {
+		return nil
+	}
+	return all
+}
+
+// align finds the entry after which the WAL continues pieced records. That is before their first gap, if the WAL can make all later ones again.
+func (d *Data) align(c *backend.Contents) *backend.Contents {
+	all := d.cutAtLastWriter(c)
+	if all == nil {
 		return c
 	}
 	if missing := gaps(all); len(missing) > 0 {
@@ -126,7 +153,7 @@ func (d *Data) align(c *backend.Contents) *backend.Contents {
 // distinct sorts records, and chooses one of each revision: the first, unless the WAL tells more. A value can be overwritten in a free page, and an
 // etcd that has started without some revisions has given their numbers to later writes.
 func (d *Data) distinct(records []*backend.Record) (all []*backend.Record) {
-	slices.SortStableFunc(records, func(a, b *backend.Record) int { return a.Compare(b.Revision) })
+	slices.SortStableFunc(records, compareRecords)
 	for _, r := range records {
 		if len(all) == 0 || all[len(all)-1].Compare(r.Revision) != 0 {
 			all = append(all, r)

@@ -23,12 +23,18 @@ type Plan struct {
 	Version string
 	// Losses say what the result lacks or has wrong, so that a person must accept it. Doubts say what can't be known from one member's files.
 	Losses, Doubts []string
-	// Unchecked says which damage would leave no trace in the files. It limits the claim that nothing is lost.
+	// Unchecked lists the further losses that would leave no trace in the files. They are possible whether or not Losses is empty.
 	Unchecked []string
+	// AffectedKeys are the keys that may be missing or old according to the WAL. Keys that are older than the WAL cannot be named.
+	AffectedKeys []string
+	// SalvageGain is the number of keys that Data.Salvage would add or update.
+	SalvageGain int
 	// TornEnd says that remains of a write follow Last. Any crash can leave them, so they are not among the losses.
 	TornEnd bool
 
 	data *Data
+	// isEndLost is true if Losses already says that the end of the WAL is lost.
+	isEndLost bool
 }
 
 // Replays says that there are entries to apply, which takes etcd.
@@ -61,11 +67,15 @@ func (d *Data) Plan(before uint64) (*Plan, error) {
 	if best.Replays() && best.Version != "" && semver.Compare("v"+best.Version, "v"+oldestVersion) < 0 {
 		return nil, failure.Refusef("the data is of etcd %s, and rescue needs %s or later: restore a snapshot, or use another member's data", best.Version, oldestVersion)
 	}
-	if i := slices.IndexFunc(d.Bases, func(b *Base) bool { return b.Kind == Snapshot }); i >= 0 {
-		if why := d.unusable(d.Bases[i], before); why != "" {
-			best.Doubts = append(best.Doubts, why+", so it is not the base")
+	for _, b := range d.Bases {
+		switch why := d.unusable(b, before); {
+		case b.Kind == Snapshot && why != "":
+			best.addDoubt("The snapshot is not used, because %s.", why)
+		case b.isReceived && b.fit.other && b != best.Base:
+			best.addDoubt("The database %s is not used, because it has a different history: %s.", b.Path, b.fit.differs)
 		}
 	}
+	best.SalvageGain = d.salvageGain(best, before)
 	return best, nil
 }
 
@@ -78,7 +88,8 @@ func (d *Data) PlanFromSnapshot() (*Plan, error) {
 	return d.planFrom(b, 0), nil
 }
 
-// better orders plans, the best last. Of two that reach as far, one with checksums beats a database.
+// better orders plans, the best last. A plan that ends before the WAL or before another database has a loss, so a plan without losses reaches
+// furthest. Of two plans that reach equally far, one with checksums beats a database.
 func better(a, b *Plan) int {
 	prefer := func(has func(*Plan) bool) int {
 		switch {
@@ -103,17 +114,6 @@ func better(a, b *Plan) int {
 		cmp.Compare(a.Base.ConsistentIndex, b.Base.ConsistentIndex),
 	)
 }
-
-// Salvaged counts the keys that a scan of all pages has found. 0: none, or no scan was needed.
-func (d *Data) Salvaged() int {
-	if b := d.Bases[len(d.Bases)-1]; b.Method == Salvaged {
-		return len(b.Records)
-	}
-	return 0
-}
-
-// Keys counts those of the base.
-func (p *Plan) Keys() int { return len(newKeyspace(p.Base.Contents).current()) }
 
 // unusable says why nothing is made from a base. The member's own database is worth having without the log; a snapshot can be restored as it is.
 func (d *Data) unusable(b *Base, before uint64) string {

@@ -30,18 +30,35 @@ func (d *Data) recoverOwn(ctx context.Context, scan bool) error {
 			commits = append(commits, own.derive(PreviousCommit, own.reader.Read(previous)))
 		}
 	}
-	if found, err := d.recoverWhole(ctx, commits); found || err != nil {
-		return err
-	}
-	if slices.ContainsFunc(d.Bases, func(b *Base) bool { return b.flawless() && d.unusable(b, 0) == "" && d.reaches(b) == d.Log.Last() }) {
-		return nil // the rest could not do better
-	}
-	if !scan && own.pages != nil {
-		return d.addReadable(ctx, commits)
-	}
-	records, roots, err := backend.Scan(boltfile.Headless(ctx, own.file, own.size, own.corrupt))
+	found, err := d.recoverWhole(ctx, commits)
 	if err != nil {
 		return err
+	}
+	isBetterThanPieces := func(b *Base) bool {
+		isWhole := found || (b.flawless() && d.reaches(b) >= d.Log.Last())
+		return isWhole && !b.replaced && d.unusable(b, 0) == "" && !d.isOwnFarAhead(b)
+	}
+	if slices.ContainsFunc(d.Bases, isBetterThanPieces) {
+		return nil
+	}
+	maySalvage := scan || own.pages == nil
+	if !maySalvage {
+		if commits = d.partlyReadable(commits); len(commits) == 0 {
+			return nil
+		}
+	}
+	var runs scannedRuns
+	roots, err := backend.Scan(boltfile.Headless(ctx, own.file, own.size, own.corrupt), func(run []*backend.Record) {
+		if !maySalvage { // This saves memory. Only salvaging needs to know which records are neighbours.
+			run = slices.DeleteFunc(run, func(r *backend.Record) bool { return r.Equal(commits[0].Find(r.Revision)) })
+		}
+		runs = append(runs, run)
+	})
+	if err != nil {
+		return err
+	}
+	if !maySalvage {
+		return d.addReadable(ctx, commits, runs)
 	}
 	var scanned []*Base
 	for _, root := range roots[:min(len(roots), mostRoots)] {
@@ -53,7 +70,20 @@ func (d *Data) recoverOwn(ctx context.Context, scan bool) error {
 			return err
 		}
 	}
-	return errors.Join(d.addReadable(ctx, commits), d.addSalvaged(ctx, slices.Concat(commits, scanned), records))
+	return errors.Join(d.addReadable(ctx, d.partlyReadable(commits), runs), d.addSalvaged(ctx, slices.Concat(commits, scanned), runs))
+}
+
+// isOwnFarAhead reports whether the readable records of the member's database give more than a base and the WAL. A consistent result is worth a few
+// writes, so more than a tenth of the records must be newer than that result, and they must outnumber the damaged revisions.
+func (d *Data) isOwnFarAhead(b *Base) bool {
+	own := d.Bases[0]
+	reached := b.Revision + int64(len(between(d.requests.writes, b.ConsistentIndex+1, d.reaches(b))))
+	newer := len(own.Records) - len(own.UpTo(reached))
+	var damaged int64
+	for _, hole := range own.Holes {
+		damaged += max(0, min(hole.Last, own.Revision)-hole.First+1)
+	}
+	return int64(newer) > damaged && newer*10 > len(own.Records)
 }
 
 // unloggedAfter is a revision of the member's database that neither a base has, nor an entry after that can make. 0: there is none. If etcd starts
@@ -118,8 +148,7 @@ func (d *Data) recoverWhole(ctx context.Context, commits []*Base) (found bool, e
 			continue
 		}
 		taken := take(rewound)
-		// A stale page can hide old keys and still be well-formed. Here pages were lost, and no whole commit is left to compare with.
-		rewound.losses = []string{"no commit of the database is whole, so keys that are older than the WAL may be missing, and with them later writes to those keys"}
+		rewound.losses = []string{noWholeCommit}
 		if taken {
 			return true, nil
 		}
@@ -142,7 +171,7 @@ func (d *Data) crossCheck(ctx context.Context, last, previous *Base) error {
 	}
 	if what != "" {
 		last.fit.differs = "its " + what + " is not that of its previous commit"
-		previous.losses = []string{"the database's last two commits differ in " + what + ", and perhaps in more; nothing shows which is right"}
+		previous.losses = []string{"The last two commits of the database differ in " + what + ", and perhaps in more. Nothing shows which is right."}
 	}
 	// From the previous one, etcd itself decides about the last writes.
 	if d.reaches(previous) >= d.reaches(last) {

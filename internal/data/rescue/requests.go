@@ -25,6 +25,8 @@ type requests struct {
 	writes []uint64
 	// dated are those that put a key without a condition, or on one that holds only once. "Create it if it is missing" may fail again and again.
 	dated []uint64
+	// conditional are the writes that depend on a comparison.
+	conditional []uint64
 	// leased has the hashes of the keys that a put gives a lease, and named those of keys with a revision that a transaction expects of them.
 	leased, named map[uint64]bool
 	leases        map[int64][]leaseEvent
@@ -154,6 +156,9 @@ func (q *requests) note(index uint64, r *pb.InternalRaftRequest) {
 	})
 	if puts || deletes {
 		q.writes = append(q.writes, index)
+		if len(r.GetTxn().GetCompare()) > 0 {
+			q.conditional = append(q.conditional, index)
+		}
 	}
 	named := int64(0)
 	for _, c := range r.GetTxn().GetCompare() {

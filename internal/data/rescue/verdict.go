@@ -8,93 +8,69 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 )
 
-func (p *Plan) findLosses(wanted uint64, toEnd bool) {
-	lose := func(format string, args ...any) { p.Losses = append(p.Losses, fmt.Sprintf(format, args...)) }
-	d, b := p.data, p.Base
-	unlogged := d.Survey != nil && d.Survey.Unlogged > 0 // a crash explains why the database is ahead of the log
-	p.Losses = slices.Clone(b.losses)
-	if b.flawless() && toEnd && d.servedDamaged() {
-		lose("etcd may have served clients from the damaged database: their transactions since then may have another result on the repaired one")
-	}
-	switch {
-	case b.fit.other:
-		lose("the WAL is not applied, because it is not of the database's history: %s", b.fit.differs)
-	case b.fit.differs != "":
-		lose("the database is altered: %s", b.fit.differs)
-	}
-	switch {
-	case b.fit.other:
-	case p.Last < wanted:
-		lose("entries %d to %d are left out, because the WAL lacks entry %[1]d", p.Last+1, wanted)
-	case !toEnd:
-	case len(d.Log.Files) == 0:
-		lose("there is no WAL in %s, so all writes after entry %d are lost, if there were any (a WAL elsewhere is named with --wal-dir)", d.WAL, p.Last)
-	case d.Bases[0].ConsistentIndex > p.Last && !d.Bases[0].fit.other:
-		lose("the database had applied entry %d, and the WAL ends before: the writes after entry %d are lost", d.Bases[0].ConsistentIndex, p.Last)
-	case d.Log.EndLost, d.Log.Torn && d.droppedWrites(), p.Last > wanted && !unlogged:
-		lose("the end of the WAL is lost, and with it all writes after entry %d, if there were any", p.Last)
-	case d.unloggedAfter(b) > 0:
-		lose("the database has a write at revision %d that the WAL lacks, and perhaps more; they are left out", d.unloggedAfter(b))
-	}
-	if s := d.snapshot; toEnd && s != nil && s.ConsistentIndex > p.Last && s.Revision > b.Revision {
-		lose("%s goes on to entry %d: unless it is from before a restore, restore it as it is to keep the writes after entry %d", s.Name(), s.ConsistentIndex, p.Last)
-	}
-	if d.requests.v2Keys {
-		lose("keys of etcd's v2 API are left out")
-	}
+func (p *Plan) addDoubt(format string, args ...any) {
+	p.Doubts = append(p.Doubts, fmt.Sprintf(format, args...))
 }
 
 func (p *Plan) findDoubts(toEnd bool) {
-	doubt := func(format string, args ...any) { p.Doubts = append(p.Doubts, fmt.Sprintf(format, args...)) }
 	d, b := p.data, p.Base
 	if n := len(between(d.requests.writes, max(d.Log.Commit, b.ConsistentIndex)+1, p.Last)); n > 0 && len(b.Members) != 1 {
-		doubt("it includes %s that this member had not seen committed; clients may have got no answer", plural.Of(n, "write"))
+		p.addDoubt("The result includes %s that this member had not seen committed. Clients may not have received a response.", plural.Of(n, "write"))
 	}
 	if toEnd && len(b.Members) != 1 {
-		doubt("other members, if there were any, may have later writes")
+		p.addDoubt("If the cluster had other members, they may have later writes.")
 	}
 	if b.Kind == Snapshot && !b.fit.proven {
-		doubt("only --trust-base says that the snapshot and the WAL are one history")
+		p.addDoubt("Only --trust-base says that the snapshot and the WAL have the same history.")
 	}
 }
 
+// findUnchecked lists the end of the WAL first, because it concerns the newest writes.
 func (p *Plan) findUnchecked(toEnd bool) {
-	switch p.Unchecked = p.Base.Unchecked(); {
-	case !toEnd:
-	case p.data.Log.Torn:
-		p.TornEnd, p.Unchecked = true, append(p.Unchecked, tornEnd)
-	case p.data.droppedWrites():
-		p.Unchecked = append(p.Unchecked, "if the disk has dropped the WAL's last records too, that looks like its end")
+	log := p.data.Log
+	p.TornEnd = toEnd && log.Torn
+	switch end := max(p.Last, log.Last()); {
+	case !toEnd, p.isEndLost:
+	case log.Torn:
+		p.Unchecked = []string{describeTornEnd(end)}
+	default:
+		p.Unchecked = []string{fmt.Sprintf("Writes after entry %d may be lost. If the disk has dropped the last records of the WAL, no trace of them is left.", end)}
 	}
+	p.Unchecked = append(p.Unchecked, p.Base.Unchecked()...)
 }
 
-const tornEnd = "the WAL ends in an incomplete write, which a client saw confirmed only if the disk ignores flushes"
+func describeTornEnd(last uint64) string {
+	return fmt.Sprintf("The WAL ends in an incomplete write after entry %d. If the disk ignores flushes, writes that clients saw confirmed may be lost there.", last)
+}
 
 // Unchecked says which damage an intact directory could still have.
 func (d *Data) Unchecked() []string {
 	if d.Log.Torn {
-		return append(d.Bases[0].Unchecked(), tornEnd)
+		return slices.Insert(d.Bases[0].Unchecked(), 0, describeTornEnd(d.Log.Last()))
 	}
 	return d.Bases[0].Unchecked()
 }
 
-// Unchecked says which damage a flawless base could still have.
+// Unchecked says which damage the base could have in addition to its known flaws.
 func (b *Base) Unchecked() (all []string) {
-	if b.hasChecksum() || !b.flawless() {
+	if b.hasChecksum() {
 		return nil
 	}
+	if !b.flawless() {
+		return []string{"A database has no checksums, so changed bytes in other values would go unnoticed."}
+	}
 	if n := b.fit.values - b.fit.matched - b.fit.confirmed; n > 0 {
-		all = append(all, fmt.Sprintf("a database has no checksums, and %d of its %s could not be compared with the WAL or a snapshot: changed bytes in those "+
-			"would go unnoticed", n, plural.Of(b.fit.values, "value")))
+		all = append(all, fmt.Sprintf("%d of the database's %s could not be compared with the WAL or a snapshot. "+
+			"A database has no checksums, so changed bytes in those values would go unnoticed.", n, plural.Of(b.fit.values, "value")))
 	}
 	if b.CompactRevision > 0 {
-		all = append(all, fmt.Sprintf("a lost write from before the compaction at revision %d need not leave a trace", b.CompactRevision))
+		all = append(all, fmt.Sprintf("A write that was lost before the compaction at revision %d may have left no trace.", b.CompactRevision))
 	}
 	if n := b.audit.excused; n > 0 {
-		all = append(all, fmt.Sprintf("the database lacks %s of the WAL that authentication or an alarm may have denied", plural.Of(n, "write")))
+		all = append(all, fmt.Sprintf("The database lacks %s of the WAL that authentication or an alarm may have denied.", plural.Of(n, "write")))
 	}
 	if b.audit.gaveUp > 0 {
-		all = append(all, fmt.Sprintf("the entries up to %d could not be matched with revisions", b.audit.gaveUp))
+		all = append(all, fmt.Sprintf("The entries up to %d could not be matched with revisions.", b.audit.gaveUp))
 	}
 	return all
 }

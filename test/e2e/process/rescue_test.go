@@ -157,9 +157,9 @@ func (k *crash) rescue(t *testing.T, d damage, r *rand.Rand) (outcome string, sh
 	case hash == k.hash(t, revision, compacted):
 	case outcome == "loss stated" && said.Recovery.Method == "ReadablePages":
 		outcome = "readable part"
-	case changed && strings.Contains(run.Stderr, "the database is altered"):
+	case changed && strings.Contains(run.Stderr, "The database is altered"):
 		outcome = "changed value named"
-	case changed && strings.Contains(run.Stderr, "changed bytes in those would go unnoticed"):
+	case changed && strings.Contains(run.Stderr, "changed bytes in those values would go unnoticed"):
 		outcome = "changed value without a copy"
 	default:
 		t.Errorf("the hash at revision %d is not the original's", revision)
@@ -285,7 +285,7 @@ func TestRescueAltered(t *testing.T) {
 		"in a snapshot that the log does not continue": {
 			database: []int{5}, log: []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11}, flags: []string{"--base", base}, code: cli.ExitRefused, says: "is not the snapshot's",
 		},
-		"no other copy": {database: []int{20}, log: []int{20}, says: "1 of its 64 values could not be compared"},
+		"no other copy": {database: []int{20}, log: []int{20}, says: "1 of the database's 64 values could not be compared"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
@@ -365,5 +365,5 @@ func TestRescueRestored(t *testing.T) {
 	if left := e2e.MustGet[[]os.DirEntry](t)(os.ReadDir(dir)); len(left) != 1 {
 		t.Errorf("beside the one snapshot: %v", left)
 	}
-	rescue("second.db", "--base", base, "--trust-base").Contains(t, 0, "only --trust-base says", "saved: revision 3, 2 keys")
+	rescue("second.db", "--base", base, "--trust-base").Contains(t, 0, "Only --trust-base says", "saved: revision 3, 2 keys")
 }
