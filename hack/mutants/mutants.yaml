@@ -1620,6 +1620,20 @@ mutants:
   new: 'mayStart'
   tests:
   - {package: ./internal/task/executor, run: '^TestForcedRestoreCannotHold$'}
+- rule: 11
+  description: a restore creates a blocked pod for a member without its data
+  file: internal/restore/ordered.go
+  old: '!m.Pod.Exists && v.hasDataToStartWith(m)'
+  new: '!m.Pod.Exists'
+  tests:
+  - {package: ./internal/restore, run: '^TestBlockedPodsAreCreated$'}
+- rule: 14
+  description: a denied pod keeps an aborted restore from ending
+  file: internal/restore/ordered.go
+  old: '(isEnding && hasTriedEnough)'
+  new: '(isEnding && hasTriedEnough && false)'
+  tests:
+  - {package: ./internal/restore, run: '^TestAbortNamesBlockedPod$'}
 - rule: 2
   description: a forced upgrade lets the StatefulSet replace pods
   file: pkg/roll/give_up.go

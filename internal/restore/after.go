@@ -21,7 +21,7 @@ func (v *View) after() *roll.Decision {
 			"the cluster is scaled to zero, so none was asked. When it runs again, check it with " + advice.Plugin("doctor").For(v.Cluster).With("--live --hash").Quoted() +
 			". The old volumes are kept"})
 	}
-	if d := cmp.Or(v.otherData(), v.allServe()); d != nil {
+	if d := cmp.Or(v.otherData(), v.awaitMembers()); d != nil {
 		return d
 	}
 	for _, m := range v.Members {
@@ -73,6 +73,14 @@ func (v *View) alarms() string {
 
 // sidecarsSearch is how long it is normal that restored members of etcd-druid do not answer.
 const sidecarsSearch = 2 * time.Minute
+
+// awaitMembers returns nil if all members serve. Until then it creates blocked pods, or waits.
+func (v *View) awaitMembers() *roll.Decision {
+	if d := v.allServe(); d != nil {
+		return cmp.Or(v.createBlockedPod(), d)
+	}
+	return nil
+}
 
 // allServe waits until all members serve. A pod that can't start comes first, because the others may only wait for it.
 func (v *View) allServe() *roll.Decision {

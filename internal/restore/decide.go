@@ -25,6 +25,11 @@ func Decide(v View) roll.Decision {
 	if left := v.leftStopped(); left != "" && v.Started && (d.Kind == roll.Refuse || d.Kind == roll.Done) {
 		d.Message += "; " + left
 	}
+	if !v.Recorded && (d.Kind == roll.Refuse || d.Kind == roll.Done) {
+		if blocked := v.blockedMembers(); len(blocked) > 0 {
+			d.Message += ". " + v.describeBlocked(blocked[0].Name)
+		}
+	}
 	return *d
 }
 
@@ -134,6 +139,9 @@ func (v *View) abort() *roll.Decision {
 			return act(StartMembers, "", v.Set.UID, "remove the scheduling gate, and leave the members stopped")
 		}
 		return act(StartMembers, "", v.Set.UID, "start the members with their old data")
+	}
+	if d := v.createBlockedPod(); d != nil && !v.Recorded {
+		return d
 	}
 	return cmp.Or(v.release(), &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonAborted, Message: "aborted; the members have the data that they had"})
 }

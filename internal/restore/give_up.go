@@ -41,6 +41,9 @@ func Duties(v View) []roll.Duty {
 			all = append(all, roll.DutyOf(forgetGated(&m), "the pod of %s has a scheduling gate, and can't start: delete it", m.Name))
 		}
 	}
+	for _, m := range v.blockedMembers() {
+		all = append(all, roll.DutyOf(v.createPod(m.Name), "%s", v.describeBlocked(m.Name)))
+	}
 	if v.Left {
 		all = append(all, roll.DutyOf(cleanUp(), roll.LeftUntilDeleted, "pods and claims"))
 	}

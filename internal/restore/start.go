@@ -110,7 +110,7 @@ func (v *View) restarted() *roll.Decision {
 	if v.Set.Replicas == 0 { // the step was recorded, and not taken
 		return act(StartMembers, "", v.Set.UID, "start the members with the data that they have")
 	}
-	if d := v.allServe(); d != nil {
+	if d := v.awaitMembers(); d != nil {
 		return d
 	}
 	message := "the members serve again with the data that they had: nothing was restored, and " + describeLoss(v.Stated)

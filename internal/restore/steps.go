@@ -32,6 +32,7 @@ var Steps = map[roll.Name]safety.Effect{
 
 	roll.ReleaseMember: noEffect,
 	StartMembers:       noEffect,
+	roll.CreatePod:     noEffect,
 	roll.CompareHashes: noEffect,
 	roll.ProbeWrites:   noEffect,
 	CleanUp:            noEffect,

@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// Names of the steps. SuspendDruid, ReleaseDruid and CompareHashes are those of package roll.
+// Names of the steps. SuspendDruid, ReleaseDruid, CreatePod and CompareHashes are those of package roll.
 const (
 	// SurveyData creates pods that read the members' data, and RecordSurvey records what they say.
 	SurveyData   roll.Name = "SurveyData"
@@ -79,6 +79,8 @@ type View struct {
 	Made *v1alpha1.RestoreMade
 	// Started: the task has recorded the step that starts the members. Starting: nothing has followed it.
 	Started, Starting bool
+	// CreatesPodsSince is when the task first recorded step CreatePod. It is zero if the task has not recorded that step.
+	CreatesPodsSince time.Time
 	// KeepsVolumes: it has recorded old volumes. A new cluster has none.
 	KeepsVolumes bool
 	// ConfirmedMember was the source when the members were stopped, and ConfirmedRevision its revision.

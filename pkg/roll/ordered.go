@@ -1,6 +1,10 @@
 package roll
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+)
 
 // Under podManagementPolicy OrderedReady, the StatefulSet's controller creates no pod while one with a lower ordinal is down or held. A
 // second member that loses its pod would stay away, and the first might never become ready without it. So a task that has begun creates
@@ -17,17 +21,19 @@ func (s *state) withPod(d *Decision) *Decision {
 	if !ordered || rejoinsByItself {
 		return d
 	}
-	blocked := false
+	pods := make([]safety.OrderedPod, len(s.Members))
 	for i := range s.Members {
 		m := &s.Members[i]
 		if !m.Wanted {
 			continue
 		}
 		noPod := !m.Pod.Exists && !m.Pod.Unknown
-		if blocked && noPod && !m.Copy.Pod.Held && s.hasVolumes(m) {
-			return act(Step{Name: CreatePod, Member: m.Name, UID: w.SetUID}, "create the pod of %s, because the StatefulSet's controller waits for one with a lower ordinal", m.Name)
-		}
-		blocked = blocked || (!m.Pod.Unknown && (!m.Pod.Ready || m.Pod.Terminating))
+		pods[i].CanBeCreated = noPod && !m.Copy.Pod.Held && s.hasVolumes(m)
+		pods[i].BlocksOthers = !m.Pod.Unknown && (!m.Pod.Ready || m.Pod.Terminating)
+	}
+	if blocked := safety.BlockedPods(pods); len(blocked) > 0 {
+		m := &s.Members[blocked[0]]
+		return act(Step{Name: CreatePod, Member: m.Name, UID: w.SetUID}, "create the pod of %s, because the StatefulSet's controller waits for one with a lower ordinal", m.Name)
 	}
 	return d
 }

@@ -45,6 +45,10 @@ func (p *pass) takeBackCapacity(ctx context.Context) error {
 		p.druid.TakeBackCapacity(ctx, p.c, p.t))
 }
 
+func (p *pass) createPod(ctx context.Context, step roll.Step) error {
+	return p.pods.CreateMemberPod(ctx, p.t.Namespace, p.c.Key.Name, step.UID, podOf(p.c, step.Member))
+}
+
 func (p *pass) forgetManifest(ctx context.Context) error {
 	return p.orLeave("manifest", "the ConfigMap that status.workload.manifest of the task names may still have that key, which nothing needs",
 		p.sets.ForgetManifest(ctx, p.c, p.t))

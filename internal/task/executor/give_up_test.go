@@ -81,7 +81,7 @@ func walkedTasks() map[string]func(testing.TB) *sim {
 			return s
 		}
 	}
-	all["restore"] = newRestoreSim
+	all["restore"], all["ordered restore"] = newRestoreSim, newOrderedRestoreSim
 	abortAt("three members", roll.SwitchVolumes)
 	abortAt("upgrade", roll.EvictPod)
 	abortAt("restore", restore.RebuildSource)

@@ -16,6 +16,9 @@ func (s *sim) waitsForLower(ordinal int) bool {
 }
 
 func (s *sim) CreateMemberPod(_ context.Context, _, _, setUID, pod string) error {
+	if s.restore != nil {
+		return s.call(func() error { s.restore.createPod(s.restore.member(pod)); return nil })
+	}
 	return s.call(func() error {
 		if c := s.claims["data-"+pod]; c == nil || c.deleting {
 			s.violate("pod %s is created without its claim", pod)

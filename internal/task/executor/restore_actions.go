@@ -26,6 +26,7 @@ func (e *restoreEngine) actions() map[roll.Name]func(context.Context, roll.Step)
 	return map[roll.Name]func(ctx, step) error{
 		roll.SuspendDruid:  e.suspendDruid,
 		roll.ReleaseDruid:  e.releaseDruid,
+		roll.CreatePod:     e.createPod,
 		roll.CompareHashes: e.compareWithSource,
 		roll.ProbeWrites:   func(ctx ctx, _ step) error { return e.databases.probeWrites(ctx, c, probeKey+string(t.UID)) },
 		roll.ReleaseMember: func(ctx ctx, s step) error { return r.ReleasePlaced(ctx, c, t, s.Member) },

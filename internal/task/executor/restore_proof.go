@@ -51,7 +51,9 @@ func (e *restoreEngine) refusingIfDenied(execute func(context.Context, roll.Step
 	return func(ctx context.Context, step roll.Step) error {
 		err := execute(ctx, step)
 		preparing := !e.view.Recorded && e.view.Refused == nil && e.view.Desired != v1alpha1.DesiredAborted
-		if kubeclient.IsRefusal(err) && preparing && e.now().Sub(e.lastStepAt()) > roll.ObstacleGrace {
+		// Without the task, nothing would create a blocked pod after the user has removed the cause of the denial.
+		mayEnd := preparing && step.Name != roll.CreatePod
+		if kubeclient.IsRefusal(err) && mayEnd && e.now().Sub(e.lastStepAt()) > roll.ObstacleGrace {
 			e.restoreStatus().Refusal = &v1alpha1.RestoreRefusal{Reason: v1alpha1.TaskReasonDenied, Message: truncate(err.Error(), 4096), Rule: 13}
 		}
 		return err

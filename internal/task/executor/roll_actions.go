@@ -67,9 +67,7 @@ func (e *rollEngine) actions() map[roll.Name]action {
 		roll.DeleteOnlyPod:  {record: e.recordVolumes, execute: func(ctx ctx, s step) error { return e.pods.DeleteReadyPod(ctx, ns, podOf(c, s.Member), s.UID) }},
 		roll.ForceDeletePod: {record: e.recordVolumes, execute: func(ctx ctx, s step) error { return e.pods.ForceDeletePod(ctx, ns, podOf(c, s.Member), s.UID) }},
 
-		roll.CreatePod: {execute: func(ctx ctx, s step) error {
-			return e.pods.CreateMemberPod(ctx, ns, c.Key.Name, s.UID, podOf(c, s.Member))
-		}},
+		roll.CreatePod: {execute: e.createPod},
 
 		roll.RetainVolume: {execute: func(ctx ctx, s step) error {
 			_, _, err := e.claims.Retain(ctx, ns, s.Claim, s.UID)

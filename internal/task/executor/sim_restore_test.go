@@ -50,23 +50,45 @@ func newRestoreSim(t testing.TB) *sim {
 
 // tick is the StatefulSet's controller. Once a claim has been replaced, no member may start on an old volume.
 func (r *simRestore) tick() {
-	replaced := slices.ContainsFunc(r.Members, func(m restore.Member) bool { return m.Claims[0].Placed() })
+	waits := r.Set.Replicas == 0
 	r.each(func(m *restore.Member) {
-		if m.Pod.Exists || r.Set.Replicas == 0 {
-			return
+		if !waits {
+			r.createPod(m)
 		}
-		if m.Pod = (restore.Pod{Exists: true, UID: r.s.uid("pod"), Gated: r.Set.Gated}); r.Set.Gated {
-			return
-		}
-		m.Pod.Node, m.Pod.Address = "node-"+m.Name, "192.0.2.1"
-		if replaced && !m.Claims[0].Placed() {
-			r.s.violate("%s starts on its old volume", m.Name)
-		}
+		waits = waits || (r.Set.Ordered && !r.serves(m))
 	})
 	unplaced := slices.ContainsFunc(r.Members, func(m restore.Member) bool { return !m.Claims[0].Placed() && !m.Pod.Held })
-	if replaced && unplaced && !r.s.etcd.suspended {
+	if r.hasReplacedClaim() && unplaced && !r.s.etcd.suspended {
 		r.s.violate("etcd-druid may start a member on its old volume")
 	}
+}
+
+func (r *simRestore) hasReplacedClaim() bool {
+	return slices.ContainsFunc(r.Members, func(m restore.Member) bool { return m.Claims[0].Placed() })
+}
+
+func (r *simRestore) createPod(m *restore.Member) {
+	if m.Pod.Exists {
+		return
+	}
+	if m.Pod = (restore.Pod{Exists: true, UID: r.s.uid("pod"), Gated: r.Set.Gated}); r.Set.Gated {
+		return
+	}
+	m.Pod.Node, m.Pod.Address = "node-"+m.Name, "192.0.2.1"
+	if r.hasReplacedClaim() && !m.Claims[0].Placed() {
+		r.s.violate("%s starts on its old volume", m.Name)
+	}
+}
+
+// serves reports whether a member runs with the restored data, and has a quorum. Only then is its pod ready.
+func (r *simRestore) serves(m *restore.Member) bool {
+	running := 0
+	r.each(func(other *restore.Member) {
+		if r.runsRestored(other) {
+			running++
+		}
+	})
+	return r.runsRestored(m) && running >= model.Quorum(len(r.Members))
 }
 
 func (r *simRestore) each(do func(m *restore.Member)) {
@@ -94,7 +116,7 @@ func (r *simRestore) cluster(context.Context, model.Key) (*model.Cluster, error)
 	}
 	c.Backups = known(model.Backups{})
 	r.each(func(m *restore.Member) {
-		pod := model.Pod{Ready: map[bool]string{true: "True"}[r.runsRestored(m)]}
+		pod := model.Pod{Ready: map[bool]string{true: "True"}[r.serves(m)]}
 		if m.Name == r.stuck {
 			pod.Etcd = model.Container{Image: "etcd:typo", State: "Waiting", Reason: "ErrImagePull"}
 		}
@@ -112,7 +134,7 @@ func (r *simRestore) query(_ context.Context, c *model.Cluster) error {
 	for i := range c.Members {
 		m := &c.Members[i]
 		if m.Live = known(model.Live{Err: "connection refused", Reached: true}); r.runsRestored(r.member(m.Name)) {
-			m.Live, m.ClusterID, m.Revision = known(model.Live{Serves: true, Reached: true}), known("c2"), known(restoredRevision)
+			m.Live, m.ClusterID, m.Revision = known(model.Live{Serves: r.serves(r.member(m.Name)), Reached: true}), known("c2"), known(restoredRevision)
 			r.answer(m)
 		}
 	}
