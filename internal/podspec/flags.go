@@ -16,6 +16,7 @@ const (
 	flagPeerURLs   = "initial-advertise-peer-urls"
 	flagConfigFile = "config-file"
 	flagForce      = "force-new-cluster"
+	flagState      = "initial-cluster-state"
 )
 
 // variablePrefix begins the names of the variables that set etcd's flags.

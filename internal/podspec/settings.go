@@ -32,6 +32,19 @@ type Settings struct {
 	mounts []corev1.VolumeMount
 }
 
+// InitialClusterState returns "new" or "existing". It returns an empty string if a script chooses the state, or if the state cannot be read.
+func (s Settings) InitialClusterState() string {
+	state := s.Flags.Get(flagState)
+	seesAllFlags := s.Layout.Certain && !s.Layout.Annotated
+	switch {
+	case state == "new", state == "existing":
+		return state
+	case state == "" && seesAllFlags:
+		return "new" // This is etcd's default.
+	}
+	return ""
+}
+
 // Read returns the settings of etcd in a pod. Flags in the StatefulSet's annotation override the others.
 func Read(p Pod) Settings {
 	if p.Set == nil {

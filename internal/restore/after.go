@@ -19,7 +19,7 @@ func (v *View) after() *roll.Decision {
 	if v.Asleep() {
 		return cmp.Or(v.release(), &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: "the members have the restored data, and " + describeLoss(v.Stated) + "; " +
 			"the cluster is scaled to zero, so none was asked. When it runs again, check it with " + advice.Plugin("doctor").For(v.Cluster).With("--live --hash").Quoted() +
-			". The old volumes are kept"})
+			". The old volumes are kept" + v.adviseInitialState()})
 	}
 	if d := cmp.Or(v.otherData(), v.awaitMembers()); d != nil {
 		return d

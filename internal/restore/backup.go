@@ -153,5 +153,6 @@ func (v *View) restored() *roll.Decision {
 	if v.KeepsVolumes {
 		message += ". The old volumes are kept"
 	}
+	message += v.describeReadiness() + v.adviseInitialState()
 	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: message}
 }

@@ -55,6 +55,8 @@ type Member struct {
 	Pod  Pod
 	// PeerURLs are those that its container's settings advertise. Empty: they can't be read there.
 	PeerURLs []string
+	// InitialState is etcd's initial cluster state, "new" or "existing". It is empty if the container's settings do not show the state.
+	InitialState string
 	// PodName differs from Name if the members' names have a prefix. Declared is what its container's settings say about its directories.
 	PodName  string
 	Declared model.DeclaredLayout

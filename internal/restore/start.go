@@ -119,7 +119,7 @@ func (v *View) restarted() *roll.Decision {
 			message += ". " + m.Name + " does not serve: see " + advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted()
 		}
 	}
-	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: message}
+	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: message + v.describeReadiness()}
 }
 
 // mustServe says that the task waits for a member that it has started. One with unusable data would never serve.

@@ -302,7 +302,7 @@ func spareLabels(reader *corev1.Pod, member restore.Pod) {
 	}
 }
 
-// addSettings adds the directories and peer URLs that their pods' settings declare to the members of a restore.
+// addSettings adds the directories, the peer URLs and the initial cluster state that their pods' settings declare to the members of a restore.
 func (c *Client) addSettings(ctx context.Context, set *statefulset.Manifest, members []restore.Member) error {
 	if set == nil {
 		return nil
@@ -314,6 +314,7 @@ func (c *Client) addSettings(ctx context.Context, set *statefulset.Manifest, mem
 	settings, err := c.sets.ReadSettings(ctx, &set.Set, pods)
 	for i, pod := range pods {
 		members[i].Declared, members[i].PeerURLs = settings[pod].Layout, settings[pod].PeerURLs
+		members[i].InitialState = settings[pod].InitialClusterState()
 	}
 	return err
 }

@@ -38,7 +38,7 @@ func TestRestoreSplit(t *testing.T) {
 	c.Plugin(t, "doctor", c.Ref).Contains(t, 0, "NOTICE BootstrapsAgain")
 	set.LoseClaim(t, 0)
 	set.LoseClaim(t, 1)
-	c.Plugin(t, "restore", c.Ref, "--yes").Contains(t, 0, "the cluster is restored")
+	c.Plugin(t, "restore", c.Ref, "--yes").Contains(t, 0, "the cluster is restored", "--initial-cluster-state=existing")
 	c.WaitReady(t)
 
 	set.LoseClaim(t, 0)
