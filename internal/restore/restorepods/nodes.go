@@ -1,9 +1,11 @@
 package restorepods
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -49,6 +51,42 @@ func (r *objects) spread(role string) []corev1.TopologySpreadConstraint {
 		}
 	}
 	return all
+}
+
+// The weights of the scheduling preferences for a new volume. A separate node matters more than the former node.
+const (
+	separateNodeWeight = 100
+	formerNodeWeight   = 25
+)
+
+// preferSeparateNodes asks the scheduler to run a pod beside its member's current pod, and apart from the pods of the other new volumes. The first
+// pod that mounts a new volume decides where the volume is created. The scheduler spreads the pods of a StatefulSet by default, but not these pods.
+//
+// These are only preferences, because a restore must also work after a node was lost. They name pods instead of nodes, because some autoscalers
+// and policies reject node names in an affinity.
+func (r *objects) preferSeparateNodes(pod *corev1.Pod, member string) {
+	byNode := func(weight int32, pods *metav1.LabelSelector) corev1.WeightedPodAffinityTerm {
+		return corev1.WeightedPodAffinityTerm{Weight: weight, PodAffinityTerm: corev1.PodAffinityTerm{LabelSelector: pods, TopologyKey: corev1.LabelHostname}}
+	}
+	affinity := cmp.Or(pod.Spec.Affinity, &corev1.Affinity{})
+	pod.Spec.Affinity = affinity
+	memberPod := &metav1.LabelSelector{MatchLabels: map[string]string{appsv1.StatefulSetPodNameLabel: r.podName(member)}}
+	affinity.PodAffinity = &corev1.PodAffinity{
+		PreferredDuringSchedulingIgnoredDuringExecution: []corev1.WeightedPodAffinityTerm{byNode(formerNodeWeight, memberPod)},
+	}
+	if r.mustRunBesideOtherPods() {
+		return // A member might not be able to run on a separate node.
+	}
+	apart := cmp.Or(affinity.PodAntiAffinity, &corev1.PodAntiAffinity{})
+	affinity.PodAntiAffinity = apart
+	apart.PreferredDuringSchedulingIgnoredDuringExecution = append(apart.PreferredDuringSchedulingIgnoredDuringExecution,
+		byNode(separateNodeWeight, r.inPlaceOfMembers(pod.Labels[v1alpha1.LabelRestoreRole])))
+}
+
+// mustRunBesideOtherPods reports whether the members have a required pod affinity.
+func (r *objects) mustRunBesideOtherPods() bool {
+	affinity := r.set.Set.Spec.Template.Spec.Affinity
+	return affinity != nil && affinity.PodAffinity != nil && len(affinity.PodAffinity.RequiredDuringSchedulingIgnoredDuringExecution) > 0
 }
 
 // dataNode is where a member's data was read. Empty: nowhere.

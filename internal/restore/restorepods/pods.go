@@ -178,6 +178,12 @@ func (c *Client) createMaker(ctx context.Context, r *objects, pod *corev1.Pod, m
 	pod.Spec.TopologySpreadConstraints = r.spread(pod.Labels[v1alpha1.LabelRestoreRole])
 	r.mountNew(pod, member)
 	r.mountCertificate(pod)
+	preferred := pod.DeepCopy()
+	r.preferSeparateNodes(preferred, member)
+	if err := c.createTransferPod(ctx, r, preferred); !kubeclient.IsDenied(err) {
+		return err
+	}
+	// A policy may restrict pod affinities. That must not prevent the restore.
 	return c.createTransferPod(ctx, r, pod)
 }
 
