@@ -14,6 +14,9 @@ var upstream = map[string]string{
 	"3.7": "gcr.io/etcd-development/etcd:v3.7.3",
 }
 
+// UpstreamImage returns the etcd project's image for a minor version. It returns an empty string if no image of that version is known to restore data.
+func UpstreamImage(minor string) string { return upstream[minor] }
+
 // Image is the default image with etcd and etcdutl, for members of that image and minor version. etcd-druid's wrapper has etcd built in, and neither program.
 func Image(own, minor string) string {
 	if image := upstream[minor]; image != "" && strings.Contains(own, "etcd-wrapper") {

@@ -1,6 +1,7 @@
 package rebuild
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -29,24 +30,37 @@ func (p *Pod) Check(ctx context.Context) error {
 
 // check fails unless both programs run, and have that minor version, if one is given. Members can't start with what a newer etcd has written.
 func (p Programs) check(ctx context.Context, minor string) error {
-	const advice = "name an image with etcd and etcdutl of the cluster's minor version with --image"
+	// Without a required version, the image is that of the members, so its programs have the cluster's version.
+	clusterMinor := minor
 	for _, command := range [][]string{{p.Etcd, "--version"}, {p.Etcdutl, "version"}} {
 		out, err := exec.CommandContext(ctx, command[0], command[1:]...).Output()
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
 		if err != nil {
-			return fmt.Errorf("%w: %w: %s", ErrFinal, err, advice)
+			return fmt.Errorf("%w: %w. %s", ErrFinal, err, adviseImage(clusterMinor))
 		}
-		if has := restore.Minor(string(out)); minor != "" && has != minor {
-			return fmt.Errorf("%w: the image has %s %s, and the cluster is of etcd %s: %s", ErrFinal, filepath.Base(command[0]), has, minor, advice)
+		has := restore.Minor(string(out))
+		if minor != "" && has != minor {
+			return fmt.Errorf("%w: the image has %s %s, and the cluster is of etcd %s. %s", ErrFinal, filepath.Base(command[0]), has, minor, adviseImage(minor))
 		}
+		clusterMinor = cmp.Or(clusterMinor, has)
 	}
-	// Releases before 3.5.10 can't raise revisions.
 	if err := exec.CommandContext(ctx, p.Etcdutl, "snapshot", "restore", "--bump-revision=1", "--help").Run(); err != nil && ctx.Err() == nil {
-		return fmt.Errorf("%w: the image's etcdutl has no --bump-revision: name an image of a newer patch release with --image", ErrFinal)
+		return fmt.Errorf("%w: the image's etcdutl has no --bump-revision, which was added in etcd %s. %s", ErrFinal, bumpRevisionSince, adviseImage(clusterMinor))
 	}
 	return ctx.Err()
+}
+
+// bumpRevisionSince is the first release whose etcdutl can raise revisions.
+const bumpRevisionSince = "3.5.10"
+
+// adviseImage tells the user which image can restore a cluster of a minor version. The version is empty if it is unknown.
+func adviseImage(minor string) string {
+	if image := restore.UpstreamImage(minor); image != "" {
+		return fmt.Sprintf("Run the command again with --image %s, or with another image that has etcd and etcdutl %s. The members keep their own image", image, minor)
+	}
+	return "Use --image to name an image that has etcd and etcdutl of the cluster's minor version, " + bumpRevisionSince + " or later"
 }
 
 // checkVersion fails if etcd would refuse to start with a database, because a newer one has written it. etcdutl restores it all the same.

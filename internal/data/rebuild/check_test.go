@@ -36,6 +36,8 @@ func TestPrograms(t *testing.T) {
 		return file
 	}
 	etcd, etcdutl := program("echo 'etcd Version: 3.5.35\nGo Version: go1.26.1'"), program("echo etcdutl version: 3.5.35")
+	oldEtcdutl := program(`echo etcdutl version: 3.5.9; [ "$1" = version ]`)
+	const addedIn = "no --bump-revision, which was added in etcd 3.5.10. Run the command again with --image gcr.io/etcd-development/etcd:v3.5."
 	for _, c := range []struct {
 		programs     Programs
 		minor, words string
@@ -43,8 +45,11 @@ func TestPrograms(t *testing.T) {
 		{Programs{etcd, etcdutl}, "3.5", ""},
 		{Programs{etcd, etcdutl}, "", ""},
 		{Programs{etcd, etcdutl}, "3.4", "3.5, and the cluster is of etcd 3.4"},
-		{Programs{etcd, etcdutl + "-none"}, "", "--image"},
-		{Programs{etcd, program(`echo etcdutl version: 3.5.9; [ "$1" = version ]`)}, "3.5", "no --bump-revision"},
+		{Programs{etcd, etcdutl}, "3.6", "--image " + restore.UpstreamImage("3.6")},
+		{Programs{etcd, etcdutl + "-none"}, "", "--image " + restore.UpstreamImage("3.5")},
+		{Programs{etcd + "-none", etcdutl}, "", "the cluster's minor version, 3.5.10 or later"},
+		{Programs{etcd, oldEtcdutl}, "3.5", addedIn},
+		{Programs{etcd, oldEtcdutl}, "", addedIn},
 	} {
 		err := c.programs.check(t.Context(), c.minor)
 		if (err == nil) != (c.words == "") || err != nil && !(errors.Is(err, ErrFinal) && strings.Contains(err.Error(), c.words)) {
