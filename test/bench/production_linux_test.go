@@ -49,10 +49,10 @@ func BenchmarkProduction(b *testing.B) {
 	}
 	options := production.Options{
 		MiB:                number("PRODUCTION_MIB", production.DefaultMiB),
-		DiskBytesPerSecond: int64(number("PRODUCTION_DISK_MBPS", 0)) * 1e6,
+		DiskBytesPerSecond: int64(number("PRODUCTION_DISK_MBPS", 125)) * 1e6,
 		Checkout:           os.Getenv("PRODUCTION_CHECKOUT"),
 	}
-	intervals := map[string]time.Duration{"compacted": time.Duration(number("PRODUCTION_COMPACTION_SECONDS", 60)) * time.Second}
+	intervals := map[string]time.Duration{"compacted": time.Duration(number("PRODUCTION_COMPACTION_SECONDS", 300)) * time.Second}
 	cases := selectProductionCases(b, cmp.Or(os.Getenv("PRODUCTION_CASES"), defaultProductionCases))
 
 	runGroups(b, cases, func(c productionCase) string { return c.cluster }, func(b *testing.B, name string, cases []productionCase) {
