@@ -13,6 +13,9 @@ const (
 	kubectl = "kubectl"
 	plugin  = "kubectl etcdmember"
 	flux    = "flux"
+
+	// fieldManagerFlag replaces kubectl's default field manager. Flux removes all fields whose manager's name starts with "kubectl".
+	fieldManagerFlag = "--field-manager=etcdmember"
 )
 
 // Command is a command for a shell. Its methods return changed copies. The zero value is no command, and prints nothing.
@@ -24,6 +27,8 @@ type Command struct {
 	args    []string
 	onNode  bool
 	route   Route
+	// setsFields is true for kubectl annotate, label and patch. Such a command ends with fieldManagerFlag.
+	setsFields bool
 	// input is the command whose output this one reads.
 	input  *Command
 	effect Effect
@@ -31,7 +36,12 @@ type Command struct {
 }
 
 // Kubectl is a command of kubectl: Kubectl("delete pod", name).In(namespace).
-func Kubectl(words string, values ...string) Command { return Program(kubectl).With(words, values...) }
+func Kubectl(words string, values ...string) Command {
+	c := Program(kubectl).With(words, values...)
+	verb, _, _ := strings.Cut(words, " ")
+	c.setsFields = verb == "annotate" || verb == "label" || verb == "patch"
+	return c
+}
 
 // Plugin is one of our commands: Plugin("doctor").For(key).With("--live").
 func Plugin(words string, values ...string) Command { return Program(plugin).With(words, values...) }
@@ -132,6 +142,9 @@ func (c Command) String() string {
 		text += c.route.flagsFor(c)
 	}
 	text = strings.Join(append([]string{text}, c.args...), " ")
+	if c.setsFields {
+		text += " " + fieldManagerFlag
+	}
 	if c.input != nil {
 		return c.input.String() + " | " + text
 	}

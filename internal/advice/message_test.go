@@ -73,7 +73,7 @@ func TestStoredCommandsAreAsValues(t *testing.T) {
 			t.Fatalf("got\n%s\nand then\n%s\nwant\n%s", got, r.Message(got), want)
 		}
 		fmt.Fprintln(&script, first.Via(r))
-		words = append(words, "--context", context, "annotate", value, "-n", "ns")
+		words = append(words, "--context", context, "annotate", value, "-n", "ns", "--field-manager=etcdmember")
 	}
 	out, err := exec.CommandContext(t.Context(), "sh", "-c", `kubectl() { printf '%s\n' "$@"; }; `+script.String()).Output()
 	if got := strings.Split(strings.TrimSuffix(string(out), "\n"), "\n"); err != nil || !slices.Equal(got, words) {

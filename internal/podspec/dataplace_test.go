@@ -46,8 +46,8 @@ func TestDataPlace(t *testing.T) {
 		"a wrong annotation":   {running: offClaim, annotation: "--data-dir=/data", ephemeral: "pod main-2 has its database in /tmp, which is on none of its claims"},
 		"a link, annotated":    {running: script("ln -s /data /d; etcd --data-dir=/d"), annotation: "--data-dir=/data"},
 		"hidden, annotated":    {running: hidden, annotation: "--data-dir=/data/$(HOSTNAME)"},
-		"hidden":               {running: hidden, next: onClaim, unknown: annotate + "'--data-dir=DIR'"},
-		"the placeholder kept": {running: hidden, annotation: "--data-dir=DIR --name a'b", unknown: annotate + `'--name a'\''b --data-dir=DIR'`},
+		"hidden":               {running: hidden, next: onClaim, unknown: annotate + "'--data-dir=DIR' --field-manager=etcdmember"},
+		"the placeholder kept": {running: hidden, annotation: "--data-dir=DIR --name a'b", unknown: annotate + `'--name a'\''b --data-dir=DIR' --field-manager=etcdmember`},
 	} {
 		annotated := func(container string) *Pod {
 			if container == "" {
@@ -67,7 +67,7 @@ func TestDataPlace(t *testing.T) {
 // TestNextPodIsJudged: a locked database proves only what the running pod uses.
 func TestNextPodIsJudged(t *testing.T) {
 	named, hidden := podOf(t, `{command: [etcd, --data-dir=/data/db]}`), podOf(t, `{command: [/start.sh]}`)
-	if got := DataPlace(&named, hidden); !strings.HasSuffix(got.Ephemeral, "etcd-flags='--data-dir=DIR'") {
+	if got := DataPlace(&named, hidden); !strings.HasSuffix(got.Ephemeral, "etcd-flags='--data-dir=DIR' --field-manager=etcdmember") {
 		t.Errorf("a template that hides the directory: %+v", got)
 	}
 	if a, b := WALDir(named), WALDir(podOf(t, `{command: [etcd, --data-dir=/data, --wal-dir=/log]}`)); a != "/db/member/wal" || b != "" {

@@ -303,7 +303,7 @@ func TestUnnamedDataOnAll(t *testing.T) {
 	}
 	const local = "http://localhost:2380"
 	for _, name := range []string{"main-1", "main-2"} {
-		if got := start(name, "default", local, ""); got.do != doWait || !strings.HasSuffix(got.message, "accept-volume=vol-1") {
+		if got := start(name, "default", local, ""); got.do != doWait || !strings.HasSuffix(got.message, "accept-volume=vol-1 --field-manager=etcdmember") {
 			t.Errorf("%s begins a cluster of its own with what main-0 may have, too: %+v", name, got)
 		}
 	}

@@ -34,9 +34,9 @@ func TestAdviceForOneMember(t *testing.T) {
 	const (
 		memory, full = "OOMKilled", "Error: etcdserver: mvcc: database space exceeded"
 		disk         = "write /var/etcd/data/member/wal/0.tmp: no space left on device"
-		suspend      = "kubectl annotate etcd etcd-main druid.gardener.cloud/suspend-etcd-spec-reconcile= druid.gardener.cloud/disable-etcd-component-protection= -n shoot"
+		suspend      = "kubectl annotate etcd etcd-main druid.gardener.cloud/suspend-etcd-spec-reconcile= druid.gardener.cloud/disable-etcd-component-protection= -n shoot --field-manager=etcdmember"
 		release      = "kubectl annotate etcd etcd-main druid.gardener.cloud/suspend-etcd-spec-reconcile- druid.gardener.cloud/disable-etcd-component-protection- druid.gardener.cloud/operation=reconcile -n shoot"
-		onDelete     = `-p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'`
+		onDelete     = `-p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}' --field-manager=etcdmember`
 	)
 	local := func(c *model.Claim) { c.Node, c.Handle = "n1", "" }
 	for name, tc := range map[string]struct {

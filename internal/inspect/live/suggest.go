@@ -75,13 +75,13 @@ func (l *Querier) WithoutGivenTLS() *Querier {
 	return bare
 }
 
-// annotateCommand names a client certificate.
-func annotateCommand(c *model.Cluster, value string) string {
-	return annotate(c, v1alpha1.AnnotationClientTLSSecret+"="+value)
+// annotateCommand names a client certificate, and sets the other annotations.
+func annotateCommand(c *model.Cluster, value string, others ...string) string {
+	return annotate(c, append([]string{v1alpha1.AnnotationClientTLSSecret + "=" + value}, others...)...)
 }
 
-func annotate(c *model.Cluster, annotation string) string {
-	return advice.Kubectl("annotate sts", c.Key.Name).In(c.Key.Namespace).With("--overwrite", annotation).String()
+func annotate(c *model.Cluster, annotations ...string) string {
+	return advice.Kubectl("annotate sts", c.Key.Name).In(c.Key.Namespace).With("--overwrite", annotations...).String()
 }
 
 // suggest returns the command that names a better certificate among the namespace's Secrets, and the CA if the cluster names none. It may be empty.
@@ -108,11 +108,11 @@ func (l *Querier) suggest(ctx context.Context, c *model.Cluster, ca []byte, only
 	best, hasCA := l.bestPair(ctx, c, wanted)
 	switch {
 	case found.ca != nil:
-		return annotateCommand(c, cmp.Or(best, anyPair)) + " " + found.caAnnotation
+		return annotateCommand(c, cmp.Or(best, anyPair), found.caAnnotation)
 	case best == "":
 		return ""
 	case lacksCA && !hasCA:
-		return annotateCommand(c, best) + " " + v1alpha1.AnnotationCASecret + "=SECRET/CA-KEY"
+		return annotateCommand(c, best, v1alpha1.AnnotationCASecret+"=SECRET/CA-KEY")
 	}
 	return annotateCommand(c, best)
 }

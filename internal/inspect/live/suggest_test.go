@@ -80,7 +80,7 @@ func TestSuggestHidden(t *testing.T) {
 			}
 			c := clusterOf("main-0")
 			c.Access = tc.access
-			if got := l.suggest(t.Context(), c, nil, false); !strings.HasSuffix(got, tc.want) {
+			if got := l.suggest(t.Context(), c, nil, false); !strings.HasSuffix(got, tc.want+" --field-manager=etcdmember") {
 				t.Errorf("got %q, want it to end with %q", got, tc.want)
 			}
 		})
