@@ -2447,6 +2447,20 @@ mutants:
   new: 'canForm := false &&'
   tests:
   - {package: ./pkg/health, run: '^TestObservedFirst$'}
+- rule: 19
+  description: replace is advised for the member that differs from an empty majority
+  file: pkg/health/hashes.go
+  old: 'return slices.Contains(empty.Older, m.Name) }); i >= 0 {'
+  new: 'return slices.Contains(empty.Older, m.Name) }); false {'
+  tests:
+  - {package: ./pkg/health, run: '^TestEmptyMajorityIsNoEvidence$'}
+- rule: 19
+  description: replace is advised for a survivor of a split
+  file: pkg/health/onlycopy.go
+  old: 'if keep == nil && j.splitFound &&'
+  new: 'if false &&'
+  tests:
+  - {package: ./pkg/health, run: '^TestSplitKeepsSurvivors$'}
 
 # Rule 20, for rolls
 - rule: 20

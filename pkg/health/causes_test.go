@@ -192,7 +192,7 @@ func TestEvidence(t *testing.T) {
 		"a static pod is damaged":       {byPods(3, static, endsWith(0, 2, damaged)), Degraded, "on node node-0", "etcdmember replace"},
 		"two were removed":              {byPods(3, endsWith(0, 0, removed), endsWith(1, 0, removed)), Degraded, "etcdmember replace sts/main main-1", "restore"},
 		"one is of another cluster":     {byPods(3, hangs(0, mismatch), claim(0, young)), Degraded, "etcdmember replace sts/main main-0", "restore"},
-		"two have begun a new cluster":  {byPods(3, hangs(0, mismatch), claim(1, young), claim(2, young)), Degraded, "main-0 has the real data", "etcdmember replace"},
+		"two have begun a new cluster":  {byPods(3, hangs(0, mismatch), claim(1, young), claim(2, young)), Unhealthy, "main-0 has the real data", "etcdmember replace"},
 		"two have no data, one has it":  {byPods(3, endsWith(0, 1, joinNoOne), endsWith(1, 1, joinNoOne), hangs(2, refused)), Unhealthy, "etcdmember restore sts/main", "state=new"},
 		"both clusters serve":           {byPods(3, logging(0, false, mismatch), logging(1, false, mismatch)), Unhealthy, "delete nothing", "etcdmember replace"},
 		"the node's disk is full":       {byPods(3, endsWith(0, 1, ""), warned(0, "Failed to create pod sandbox: no space left on device")), Degraded, "", "its volume"},
@@ -201,7 +201,7 @@ func TestEvidence(t *testing.T) {
 		"the new cluster has published its loss": {
 			byPods(3, hangs(0, mismatch), claim(1, young), claim(2, young), at(1, func(m *model.Member) {
 				m.Restoration = &model.Restoration{Progress: model.Progress{Status: "Succeeded", Start: now.Add(-time.Minute)}, WritesMayBeLost: true}
-			})), Degraded, "main-0 has the real data", "--from file=",
+			})), Unhealthy, "main-0 has the real data", "--from file=",
 		},
 		"an empty member could elect one that lags": {
 			byPods(3, hangs(0, refused), hangs(1, refused), hangs(2, refused), at(2, emptied)),

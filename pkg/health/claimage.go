@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -19,6 +19,8 @@ type claimAges struct {
 const (
 	// claimYounger is how much younger than its cluster a claim must be to count as replaced: at a bootstrap all are created within minutes.
 	claimYounger = time.Hour
+	// createdTogether is the longest time between the PVCs of pods that were deleted together.
+	createdTogether = 10 * time.Second
 	// claimYoung is how long a replaced claim is reported.
 	claimYoung = 7 * 24 * time.Hour
 )
@@ -51,6 +53,12 @@ func (j *volumeJudge) youngClaims() {
 	}
 	for _, task := range sortedKeys(restored) {
 		j.find(ClaimYoung, Notice, "", "EtcdMemberTask "+task+" has restored the data of "+strings.Join(restored[task], ", "), advice.Do("compare it with what clients expect; the volumes from before are kept", j.plugin("archive list", j.report.Key.Argument())))
+	}
+	if j.size() > 1 && j.diagnoser.areAllVolumesNew() && j.diagnoser.isQuorumDataLost() {
+		return // No member has started, and QuorumLost reports the lost volumes.
+	}
+	if j.reportEmptyMajority() {
+		return
 	}
 	if len(young) == 0 {
 		j.lostVolumes()
@@ -95,12 +103,51 @@ func (j *volumeJudge) youngClaims() {
 	}
 }
 
+// reportEmptyMajority reports a quorum that serves although it has started empty, and returns whether there is one. A read from these members does
+// not show that they have caught up, because they may serve other data than the older members have.
+func (j *volumeJudge) reportEmptyMajority() bool {
+	majority := j.ages.recentEmptyMajority()
+	var created []time.Time
+	for _, m := range j.report.Members {
+		if slices.Contains(majority.Empty, m.Name) && m.ready() {
+			created = append(created, m.Claim.Value.Created)
+		}
+	}
+	if len(created) < model.Quorum(j.size()) {
+		return false
+	}
+	older := *j.report.Member(majority.Older[0])
+	message := plural.Enumerate(majority.Empty) + " started without data on new PVCs" + j.ago(majority.Since) + ", and are a quorum: the original data may exist only on " + plural.Enumerate(majority.Older)
+	switch isTroubled := j.splitFound || j.corruptFound || j.advisor.someDown(); {
+	case j.splitFound:
+		j.find(ClaimYoung, Warning, "", message, nil) // ClusterSplit has the advice.
+	case j.report.HashesCompared && !isTroubled:
+		j.find(ClaimYoung, Notice, "", plural.Enumerate(majority.Empty)+" started without data on new PVCs"+j.ago(majority.Since)+", and all members have the same data now",
+			advice.Do("check that clients find their keys, because the empty members may have overwritten the data of "+plural.Enumerate(majority.Older)))
+	case j.ages.oneByOne(created) && !isTroubled:
+		// Volumes that were copied by hand look the same, and such a cluster is healthy.
+		j.find(ClaimYoung, Notice, "", message, advice.Lead("unless you have copied these volumes yourself, compare the data before you replace any member", j.connect("doctor", "--hash")))
+	default:
+		j.find(ClaimYoung, Warning, "", message, j.recovery.keepDataOf(older, majority.Empty))
+	}
+	j.brief("a quorum started without data" + j.ago(majority.Since))
+	return true
+}
+
+// recentEmptyMajority returns the quorum that has started empty, as long as new PVCs are reported. After that, its data is what clients rely on.
+func (ca *claimAges) recentEmptyMajority() model.EmptyMajority {
+	if majority := ca.report.EmptyMajority(); ca.Now.Sub(majority.Since) < claimYoung {
+		return majority
+	}
+	return model.EmptyMajority{}
+}
+
 // lostVolumes reports members that have served before their claims existed. That also shows a new claim in a cluster that is young itself.
 func (j *volumeJudge) lostVolumes() {
 	var lost []string
 	for _, m := range j.report.Members {
 		c := m.Claim.Value
-		if servedBeforeClaim(m.Member) && m.ready() && c.FilledBy+c.RestoredBy == "" && j.Now.Sub(c.Created) < claimYoung {
+		if m.HasServedBeforeClaim() && m.ready() && c.FilledBy+c.RestoredBy == "" && j.Now.Sub(c.Created) < claimYoung {
 			lost = append(lost, m.Name)
 		}
 	}
@@ -152,10 +199,9 @@ func (j *volumeJudge) copiedData(young []string, message string) {
 // oneByOne reports whether claims were replaced one after the other, as a roll of volumes does: each member could then copy the data. Claims
 // that were deleted together are created together, unless the StatefulSet creates its pods in order.
 func (ca *claimAges) oneByOne(created []time.Time) bool {
-	const apart = 10 * time.Second
 	created = slices.SortedFunc(slices.Values(created), time.Time.Compare)
 	for i := 1; i < len(created); i++ {
-		if created[i].Sub(created[i-1]) < apart {
+		if created[i].Sub(created[i-1]) < createdTogether {
 			return false
 		}
 	}
@@ -178,6 +224,11 @@ func (ca *claimAges) born(m model.Member) time.Time {
 	return ca.dataSince(m.Claim.Value)
 }
 
+// hasNewerData reports whether the data of m is known to have begun after the data of the other member.
+func (ca *claimAges) hasNewerData(m, other model.Member) bool {
+	return !ca.born(other).IsZero() && ca.born(m).Sub(ca.born(other)) > createdTogether
+}
+
 // newcomers are the other members that are ready, if all of them may have started without this member's data.
 func (ca *claimAges) newcomers(m model.Member) []model.Member {
 	ready := ca.others(m, func(o model.Member) bool { return o.PodState.Value.Etcd.Ready })
@@ -186,24 +237,18 @@ func (ca *claimAges) newcomers(m model.Member) []model.Member {
 	}
 	var created []time.Time
 	for _, o := range ready {
-		if ca.born(o).Sub(ca.born(m)) <= settling || o.Claim.Value.RestoredBy != "" {
+		if !ca.hasNewerData(o, m) || o.Claim.Value.RestoredBy != "" {
 			return nil
 		}
 		created = append(created, ca.born(o))
 	}
 	lately := !slices.ContainsFunc(created, func(t time.Time) bool { return t.Sub(ca.born(m)) <= claimYounger || ca.Now.Sub(t) > claimYoung })
 	_, text := otherCluster(append(ready, m))
-	if clustersDiffer := text != ""; clustersDiffer || (lately && !ca.oneByOne(created)) {
+	hasOtherID := slices.ContainsFunc(ready, func(o model.Member) bool { return isInOtherCluster(o, m) })
+	if clustersDiffer := text != "" || hasOtherID; clustersDiffer || (lately && !ca.oneByOne(created)) {
 		return ready
 	}
 	return nil
-}
-
-func servedBeforeClaim(m model.Member) bool {
-	leased := m.LeaseRole.Known() && !m.Lease.Value.IsZero() && m.Lease.Value.Before(m.Claim.Value.Created)
-	return leased || slices.ContainsFunc(m.Transitions, func(t model.Transition) bool {
-		return t.State == string(v1alpha1.StateStarted) && !t.Time.IsZero() && t.Time.Before(m.Claim.Value.Created)
-	})
 }
 
 // usedBefore reports whether the member's claim is from before its pod, or was filled by a task.
@@ -215,7 +260,7 @@ func usedBefore(m model.Member) bool {
 // isEmpty reports whether a member has got a new claim with its pod, and has not served on it.
 func (ca *claimAges) isEmpty(m model.Member) bool {
 	p, c := m.PodState.Value, m.Claim.Value
-	served := p.Etcd.Ready || beenReady(p) || hasAnswered(m) || m.Lease.Value.Sub(c.Created) > SkewTolerated
-	isNew := ca.isYoung(c) || servedBeforeClaim(m)
+	served := seemsReady(m) || beenReady(p) || hasAnswered(m) || m.Lease.Value.Sub(c.Created) > SkewTolerated
+	isNew := ca.isYoung(c) || m.HasServedBeforeClaim() || ca.report.HasLateClaim(&m)
 	return m.PodState.Known() && isNew && !usedBefore(m) && !served
 }

@@ -126,13 +126,14 @@ func (cu *curer) publishNames(d diagnosis) advice.Steps {
 
 func (cu *curer) waitsForOthers(d diagnosis) string {
 	down := cu.others(d.member, func(o model.Member) bool {
-		return cu.recovery.ages.isEmpty(o) || (cu.diagnoser.stands(o) && cu.diagnoser.diagnose(o).name != d.name)
+		return cu.recovery.ages.isEmpty(o) || cu.diagnoser.hasNoData(o) || (cu.diagnoser.stands(o) && cu.diagnoser.diagnose(o).name != d.name)
 	})
 	if len(down) == 0 || cu.size()-len(down) >= model.Quorum(cu.size()) || cu.provenWithout(d.member) {
 		return ""
 	}
 	const leave = "leave this member and its data as they are: it waits for a quorum"
-	if slices.ContainsFunc(down, cu.recovery.ages.isEmpty) {
+	down = slices.DeleteFunc(down, func(o model.Member) bool { return cu.recovery.ages.isEmpty(o) || cu.diagnoser.hasNoData(o) })
+	if len(down) == 0 || cu.diagnoser.isQuorumDataLost() {
 		return leave
 	}
 	return leave + ", so bring back " + names(down)
@@ -176,7 +177,7 @@ func (cu *curer) editPods(d diagnosis, change string) advice.Steps {
 	switch revision := d.member.PodState.Value.RevisionHash; {
 	case revision != "" && set.UpdateRevision != "" && revision != set.UpdateRevision:
 		return advice.Do(change+"; if the template has that now, delete only the failing pods", cu.deleteAlike(d))
-	case set.CurrentRevision != set.UpdateRevision && cu.othersReady(d):
+	case set.CurrentRevision != set.UpdateRevision && cu.othersReady(d) && !cu.hasOldTemplateSameImage(d.member):
 		return advice.Do(change+". Delete no other pod").Do("to go back", cu.undoSet(), cu.deleteAlike(d))
 	case cu.othersReady(d) && !cu.advisor.onDelete().IsZero():
 		return advice.Do(change+", under updateStrategy OnDelete, so that healthy members do not restart; then", cu.deleteAlike(d))
@@ -316,7 +317,9 @@ func (cu *curer) compareHashes(d diagnosis) advice.Steps {
 // newData is for a member that will never serve with what is on its volume. Where that comes from depends on the others.
 func (cu *curer) newData(d diagnosis) advice.Steps {
 	m := d.member
-	left := cu.others(m, func(o model.Member) bool { return !cu.diagnoser.dataGone(o) && !cu.diagnoser.diagnose(o).is(unusable) })
+	left := cu.others(m, func(o model.Member) bool {
+		return !cu.diagnoser.dataGone(o) && !cu.diagnoser.hasNoData(o) && !cu.diagnoser.diagnose(o).is(unusable)
+	})
 	voters := cu.size() - len(cu.others(model.Member{}, func(o model.Member) bool { return cu.diagnoser.diagnose(o).name == causeRemoved }))
 	switch {
 	case cu.servesWithout(m):
@@ -337,8 +340,10 @@ func (cu *curer) newData(d diagnosis) advice.Steps {
 		return advice.Do("no quorum can come back: keep a copy of each member's data, and start a new cluster from the newest sound one, or from a snapshot (etcdutl snapshot restore)").That(advice.StartsCluster)
 	case cu.size() == 1:
 		return advice.Lead("no other member has the data, so ", cu.restoreOnly(m, "restore"))
+	case cu.diagnoser.areAllVolumesNew():
+		return cu.recovery.restoreBackup("restore")
 	default:
-		return advice.Lead("no quorum can come back with its data, so delete no claim, and restore the newest data that is left", cu.restore("restore", ""))
+		return advice.Lead("the remaining data is not enough for a quorum. Do not delete any PVC, and restore the newest data that is left", cu.restore("restore", ""))
 	}
 }
 
@@ -360,7 +365,7 @@ func (cu *curer) rejoin(d diagnosis) advice.Steps {
 			hook += " (chart value removeMemberOnContainerTermination)"
 		}
 		d.container = p.Etcd
-		first := strings.Join(append(cu.beforeEviction(), hook), ", ")
+		first := strings.Join(append(cu.beforeReplace(), hook), ", ")
 		return advice.Lead(futile+first+", and add it again with new data", cu.advisor.thenReplace(cu.patchContainer(d, `"lifecycle":null`), broken))
 	case refused, runsHook(m), len(broken) == 0, cu.report.Key.Kind == model.KindEtcd:
 		broken = []model.Member{m}
@@ -376,7 +381,7 @@ func (cu *curer) oneCluster(d diagnosis) advice.Steps {
 	case !m.PodState.Value.Etcd.Ready && cu.servesWithout(m):
 		return cu.rejoin(d)
 	default:
-		return cu.recovery.stranger().Or(advice.Do("delete nothing until you know which cluster has the real data, then replace the members of the other").Then(cu.advisor.compareMembers()))
+		return cu.recovery.replaceLoneMember().Or(advice.Do("delete nothing until you know which cluster has the real data, then replace the members of the other").Then(cu.advisor.compareMembers()))
 	}
 }
 

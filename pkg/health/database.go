@@ -17,6 +17,7 @@ type databaseJudge struct {
 	diagnoser *diagnoser
 	advisor   *advisor
 	curer     *curer
+	recovery  *recovery
 }
 
 // database judges the database of a member: whether it is corrupt, and how much of its quota it fills.
@@ -24,7 +25,7 @@ func (j *databaseJudge) database(m *MemberReport) {
 	if c := m.DataCorrupt.Value; c.Status == "True" {
 		m.set(MemberUnhealthy, string(DataCorrupt), cmp.Or(c.Message, "data is corrupt"))
 		j.corruptFound = true
-		next := advice.Do("replace its volume while the others hold quorum")
+		next := advice.Do("replace its volume while the others hold quorum").That(advice.DiscardsData)
 		corrupt := j.others(model.Member{}, func(o model.Member) bool { return o.DataCorrupt.Value.Status == "True" })
 		switch n := j.report.Wanted.Or(0); {
 		case n == 1:

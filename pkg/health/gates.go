@@ -52,14 +52,30 @@ func (fs *facts) task(first []string, verb, flags string) advice.Steps {
 // afterTasks is what every task needs: there is one at a time.
 func (fs *facts) afterTasks() (first []string) {
 	for _, t := range fs.report.MemberTasks {
-		first = append(first, "let task "+t.Name+" end, or abort it")
+		first = append(first, letTaskEnd(t))
 	}
 	return first
 }
 
+// afterActiveTasks is afterTasks for replace and restore. A task that only waits makes way for these repairs.
+func (fs *facts) afterActiveTasks() (first []string) {
+	for _, t := range fs.report.MemberTasks {
+		if begun(t) && t.Phase != string(v1alpha1.TaskWaiting) {
+			first = append(first, letTaskEnd(t))
+		}
+	}
+	return first
+}
+
+func letTaskEnd(t model.MemberTask) string { return "let task " + t.Name + " end, or abort it" }
+
+// beforeReplace returns what must be done before a member can be replaced.
+func (fs *facts) beforeReplace() []string {
+	return append(fs.afterActiveTasks(), fs.beforeEviction()...)
+}
+
 // beforeEviction is what every task needs that evicts a member.
 func (fs *facts) beforeEviction() (first []string) {
-	first = fs.afterTasks()
 	if fs.report.NoSet {
 		first = append(first, "bring the StatefulSet back")
 	}
@@ -75,7 +91,7 @@ func (fs *facts) roll(verb, flags string) advice.Steps {
 	if !fs.hasWorkload() {
 		return advice.Do(", with what runs the members")
 	}
-	first := fs.beforeEviction()
+	first := append(fs.afterTasks(), fs.beforeEviction()...)
 	switch fs.size() {
 	case 1:
 		flags = strings.TrimSpace(flags + " --allow-downtime")
@@ -96,7 +112,7 @@ func (fs *facts) restore(verb, flags string) advice.Steps {
 	if !fs.hasWorkload() || fs.anyMember(offClaim) {
 		return advice.Do(": keep a copy of each member's data, and start a new cluster from a snapshot (etcdutl snapshot restore)").That(advice.StartsCluster)
 	}
-	first := fs.afterTasks()
+	first := fs.afterActiveTasks()
 	if fs.report.NoSet {
 		first = append(first, "create the StatefulSet again, with replicas: 0")
 	}
@@ -161,7 +177,7 @@ func (adv *advisor) replace(members ...model.Member) advice.Steps {
 	if why != "" {
 		return advice.Lead(". No task can: "+why+". Delete no other pod", adv.rejoinPod(m).That(advice.DiscardsData))
 	}
-	first, flags := adv.beforeEviction(), ""
+	first, flags := adv.beforeReplace(), ""
 	if adv.lostNode(m) != "" && !m.NoNode && !m.Node.Value.OutOfService {
 		first, flags = append(first, "make sure that the machine is off"), " --fenced"
 	}

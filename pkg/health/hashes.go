@@ -9,7 +9,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -91,6 +90,12 @@ func (j *databaseJudge) reportDifference(p hashPoint, by map[uint32][]string) {
 		}
 		subject = "the data of " + plural.Enumerate(names) + " differs from the majority's"
 		next = j.replaceDiffering(keep+"; most likely it is the majority's. Then replace the members that differ, one at a time, while the others hold quorum", differing[0])
+		// A difference proves that the empty members did not get the older data, however long ago they started.
+		empty := j.report.EmptyMajority()
+		if i := slices.IndexFunc(differing, func(m model.Member) bool { return slices.Contains(empty.Older, m.Name) }); i >= 0 {
+			subject = "the data of " + plural.Enumerate(names) + " differs from that of a majority that started empty"
+			next = j.recovery.keepDataOf(differing[i], empty.Empty)
+		}
 	}
 	j.corruptFound = true
 	j.find(HashesDiffer, Critical, "", fmt.Sprintf("%s at revision %d, %s: %s", subject, p.revision, compacted, strings.Join(parts, "; ")), next)
@@ -98,11 +103,8 @@ func (j *databaseJudge) reportDifference(p hashPoint, by map[uint32][]string) {
 
 // replaceDiffering returns the steps that give a running member the data of the others, after an introduction.
 func (j *databaseJudge) replaceDiffering(introduction string, m model.Member) advice.Steps {
-	switch {
-	case j.onHosts():
+	if j.onHosts() {
 		return advice.Lead(introduction, j.advisor.hosts().Rejoin(j.advisor.host(m)))
-	case safety.KnownBad(versionOf(m)) != "": // A task makes its exception only for a member that is down.
-		return advice.Lead(introduction, j.advisor.rejoinPod(m))
 	}
 	return advice.Lead(introduction, j.advisor.replace(m))
 }

@@ -51,7 +51,7 @@ func (j *membershipJudge) splitAdvice() advice.Steps {
 	if !j.hasWorkload() || j.anyMember(offClaim) {
 		return advice.Do(next)
 	}
-	return advice.Lead(next+". To compare their data", j.restore("plan restore", ""))
+	return j.recovery.replaceLoneMember().Or(advice.Lead(next+". To compare their data", j.restore("plan restore", "")))
 }
 
 // present reports whether an ID from this source is current.

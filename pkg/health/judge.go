@@ -26,6 +26,7 @@ func Judge(c model.Cluster, o Options) Report {
 	j.cluster()
 	j.summary.verdict()
 	j.set.undoOnce()
+	j.peers.protectOriginalData()
 	j.task.adviseOnRestore()
 	j.task.adviseOnHolds()
 	j.voters.adviseOnHosts()
@@ -146,7 +147,7 @@ func newJudges(c model.Cluster, o Options) *judges {
 	j.pods = podJudge{recorder: &j.recorder, diagnoser: &j.diagnoser, advisor: &j.advisor, recovery: &j.recovery, obstacle: &j.obstacle}
 	j.members = memberJudge{recorder: &j.recorder, diagnoser: &j.diagnoser, pods: &j.pods, someAnswer: someAnswer}
 	j.causes = causeJudge{recorder: &j.recorder, diagnoser: &j.diagnoser, advisor: &j.advisor, curer: &j.curer}
-	j.databases = databaseJudge{recorder: &j.recorder, diagnoser: &j.diagnoser, curer: &j.curer, advisor: &j.advisor}
+	j.databases = databaseJudge{recorder: &j.recorder, diagnoser: &j.diagnoser, curer: &j.curer, advisor: &j.advisor, recovery: &j.recovery}
 	j.certificates = certificateJudge{recorder: &j.recorder}
 	j.backup = backupJudge{recorder: &j.recorder, ages: &j.ages, recovery: &j.recovery}
 	j.storage = volumeJudge{recorder: &j.recorder, ages: &j.ages, diagnoser: &j.diagnoser, advisor: &j.advisor, recovery: &j.recovery, obstacle: &j.obstacle}

@@ -219,6 +219,8 @@ func (j *verdictJudge) headline(causes []Finding) headline {
 		h.voters = fmt.Sprintf("%d of %d pods ready, but etcd was not asked", ready, max(ready, q.Voters))
 		if r.Unmanaged == model.NotInPods {
 			h.voters = strings.Replace(h.voters, "pods", "etcd nodes", 1)
+		} else if !j.Offline && !j.anyMember(func(m model.Member) bool { return m.Live.Known() }) {
+			h.voters, h.few = h.voters+" (add --live)", h.few+" (add --live)"
 		}
 	case j.voters.isNew && q.State == QuorumIsLost:
 		h.lost, h.quorum = "never formed", "never formed"

@@ -114,11 +114,11 @@ func (j *memberJudge) liveLearner(m *MemberReport) vote {
 }
 
 // mayStart reports whether a silent member may have started and wait for a quorum: it was reached, no member serves, and it has not been ready since. A
-// single member needs no other for a quorum.
+// single member needs no other for a quorum, and no quorum can form if its data is lost.
 func (j *memberJudge) mayStart(m model.Member) bool {
 	etcd := m.PodState.Value.Etcd
 	mayRunUnready := !etcd.Ready && (etcd.Name == "" || etcd.State == "Running")
-	return j.report.Cluster.Wanted.Value != 1 && m.Live.Value.Reached && !j.someServe && mayRunUnready
+	return j.report.Cluster.Wanted.Value != 1 && m.Live.Value.Reached && !j.someServe && mayRunUnready && !j.diagnoser.isQuorumDataLost()
 }
 
 // podDown reports whether the member's pod certainly runs no etcd, according to its kubelet.

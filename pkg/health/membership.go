@@ -85,7 +85,7 @@ func (j *membershipJudge) unlisted(m *MemberReport, from MemberReport) {
 	case j.leaving(m.Member):
 		j.left(m, len(j.report.Findings))
 	case m.Live.Value.Serves || answers:
-		j.find(NotInMembership, Warning, m.Name, fmt.Sprintf("answers with ID %s, which %s does not list: the member was removed", m.ID.Or("unknown"), from.Name), advice.Do("a removed member can't rejoin with its data: replace its volume while the others hold quorum"))
+		j.find(NotInMembership, Warning, m.Name, fmt.Sprintf("answers with ID %s, which %s does not list: the member was removed", m.ID.Or("unknown"), from.Name), advice.Do("a removed member can't rejoin with its data: replace its volume while the others hold quorum").That(advice.DiscardsData))
 	default:
 		m.set(MemberUnhealthy, string(MemberNotJoined), from.Name+" does not list it: the member has not joined, or was removed")
 		next := advice.Do("find out why", j.logs(m.Pod, m.PodState.Value.Etcd.Name))

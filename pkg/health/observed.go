@@ -3,7 +3,6 @@ package health
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -13,7 +12,7 @@ import (
 // observed corrects a diagnosis from logs by the member's claim and flags.
 func (dg *diagnoser) observed(d diagnosis) diagnosis {
 	switch {
-	case !dg.hasWorkload() || d.member.PodState.Value.Etcd.Ready:
+	case !dg.hasWorkload() || seemsReady(d.member):
 	case dg.neverAdded(d):
 		d.knownCause = knownCause{name: causeScaledOut, meaning: "it was never added as a member (the StatefulSet was only scaled up)", cure: (*curer).scaleBack, traits: inObjects}
 	case dg.lostVolume(d):
@@ -43,9 +42,9 @@ func (dg *diagnoser) neverAdded(d diagnosis) bool {
 // lostVolume reports whether a member can't start on its new claim. While the others serve, many pods add their member again by themselves.
 func (dg *diagnoser) lostVolume(d diagnosis) bool {
 	m, ages := d.member, dg.ages()
-	keepsData := func(o model.Member) bool { return o.Claim.Known() && ages.born(m).Sub(ages.born(o)) > time.Minute }
+	keepsData := func(o model.Member) bool { return o.Claim.Known() && ages.hasNewerData(m, o) }
 	switch {
-	case len(dg.report.MemberTasks) > 0, m.PodState.Value.Phase != "Running", len(dg.others(m, keepsData)) == 0 && !servedBeforeClaim(m):
+	case dg.hasTaskBegun(), m.PodState.Value.Phase != "Running", len(dg.others(m, keepsData)) == 0 && !m.HasServedBeforeClaim():
 		return false
 	case d.name == causeRefused: // a script adds only a member that has no data
 		return dg.wasMember(m) || strings.Contains(d.quote.Text, "Peer URLs already exists")
@@ -55,12 +54,13 @@ func (dg *diagnoser) lostVolume(d diagnosis) bool {
 		return d.name == "" && hasExited(d.container) && !dg.hasKeeper(m)
 	}
 	left := len(dg.others(m, func(o model.Member) bool { return !ages.isEmpty(o) }))
-	return left > 0 && left < model.Quorum(dg.size())
+	// A single member has no other source of data than its backup, which its sidecar restores.
+	return dg.size() > 1 && left < model.Quorum(dg.size())
 }
 
 // wasMember reports whether the cluster had the member before its claim was created.
 func (dg *diagnoser) wasMember(m model.Member) bool {
-	return servedBeforeClaim(m) || m.LeaseRole.Known() || len(dg.others(m, func(o model.Member) bool {
+	return m.HasServedBeforeClaim() || m.LeaseRole.Known() || len(dg.others(m, func(o model.Member) bool {
 		p := o.PodState.Value
 		listed := slices.ContainsFunc(o.Live.Value.List, func(l model.Listed) bool { return l.Name == m.Name })
 		return listed || (p.Created.Before(m.Claim.Value.Created) && slices.Contains(p.PeerNames(), m.Name))

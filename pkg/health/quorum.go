@@ -37,6 +37,7 @@ type quorumJudge struct {
 
 // quorum counts the voters, and the healthy ones among them.
 func (j *quorumJudge) quorum() {
+	j.countLostMembers()
 	if j.membershipKnown {
 		j.exactQuorum()
 	} else {
@@ -174,6 +175,8 @@ func (j *quorumJudge) started(m model.Member) bool {
 		return true
 	case state == v1alpha1.StateStarted, state == v1alpha1.StateInitializing, m.LeaseRole.Known():
 		return true // druid's sidecar has reported it: it has joined
+	case j.isLostVoter(m):
+		return true
 	case statePublished || j.report.Key.Kind == model.KindEtcd:
 		return false
 	}
@@ -207,15 +210,14 @@ func (j *quorumJudge) quorumFinding() {
 			lost = "quorum has been lost" + j.lasted(since)
 		}
 		first := "first bring members back with their own data; only if the data of a quorum is lost"
-		damaged := j.others(model.Member{}, func(m model.Member) bool {
-			name := j.diagnoser.diagnose(m).name
-			return name == "DataDamaged" || name == causeEmptied
-		})
-		if len(damaged) > r.Quorum.Voters-r.Quorum.Needed {
+		if j.diagnoser.isQuorumDataLost() {
 			first = "too few members have usable data, so delete nothing, and restore"
 		}
 		next := advice.Lead(first, j.restore("plan restore", ""))
-		if j.canComeBack() {
+		switch {
+		case j.size() > 1 && j.diagnoser.areAllVolumesNew():
+			next = j.recovery.restoreBackup("plan restore")
+		case j.canComeBack():
 			next = advice.Do("keep all volumes, and bring the members back with their own data, as the findings below say")
 		}
 		j.find(QuorumLost, Critical, "", fmt.Sprintf("%s: %d of %d voters healthy, %d needed", lost, r.Quorum.Healthy, r.Quorum.Voters, r.Quorum.Needed), j.recovery.orRebuild(next))
@@ -264,6 +266,7 @@ func (j *quorumJudge) canComeBack() bool {
 		cutOff := d.aboutPeers() && j.hasWorkload() && j.size() > 1 && !j.anyMember(j.diagnoser.stands)
 		known := m.explained || sparesData || cutOff || d.name == "VolumeFull"
 		switch {
+		case j.diagnoser.hasNoData(m.Member):
 		case j.diagnoser.dataGone(m.Member), j.lostNode(m.Member) != "", j.ages.isYoung(m.Claim.Value) && j.report.Key.Kind != model.KindEtcd, !m.Claim.Value.Deleting.IsZero():
 		case j.ages.isYoung(m.Claim.Value) && j.size() > 1, m.Claim.Value.Phase == "Pending":
 		case known, podEnded(m.PodState.Value), m.NoPod && m.Claim.Known() && j.createdBefore(m.Member) != "":

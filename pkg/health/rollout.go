@@ -28,7 +28,7 @@ func (j *workloadJudge) rollout(s model.StatefulSet) {
 			j.advisor.restart(advice.Do("if the template is correct now, delete that pod, which runs no etcd", j.changePod("delete pod", hangs))))
 	case len(old) > 0 && failing >= 0:
 		bad := r.Members[failing]
-		j.find(RolloutPending, Notice, "", "pods of an older template: "+strings.Join(old, ", ")+"; the new template fails in "+bad.Name+image(bad.PodState.Value.Etcd), advice.Do("replace no other pod").Then(j.undoRollout(s, bad.Pod)))
+		j.find(RolloutPending, Notice, "", "pods of an older template: "+strings.Join(old, ", ")+"; the new template fails in "+bad.Name+image(bad.PodState.Value.Etcd), advice.Do("replace no other pod").Then(j.undoRollout(s, bad.Member)))
 	case len(old) > 0 && atPartition && len(r.MemberTasks) == 0:
 		j.partitioned(s, old)
 	case len(old) > 0 && s.UpdateStrategy == "OnDelete" && r.Key.Kind == model.KindStatefulSet && len(r.MemberTasks) == 0:
@@ -111,7 +111,7 @@ func (j *workloadJudge) failingRollout(s model.StatefulSet, after, bad MemberRep
 	if bad.PodState.Value.Etcd.State == "Running" {
 		message = fmt.Sprintf("the new template fails in %s%s, which has not been ready%s", bad.Name, image(bad.PodState.Value.Etcd), j.lasted(bad.PodState.Value.ReadySince))
 	}
-	cure := j.stopRollout(s, after.Pod, bad.Pod)
+	cure := j.stopRollout(s, after.Pod, bad.Member)
 	left := 0
 	for _, m := range j.report.Members {
 		if m.Name != after.Name && m.ready() {
@@ -148,25 +148,42 @@ func image(c model.Container) string {
 }
 
 // stopRollout says how to keep the update from the next pod, and how to undo it.
-func (j *workloadJudge) stopRollout(s model.StatefulSet, next, failing string) advice.Steps {
-	undo := j.undoRollout(s, failing)
+func (j *workloadJudge) stopRollout(s model.StatefulSet, next string, bad model.Member) advice.Steps {
+	undo, failing := j.undoRollout(s, bad), bad.Pod
 	if j.report.Key.Kind == model.KindEtcd || s.Owner != "" {
 		return undo.Do(", and restart no other member")
 	}
 	ordinal, _ := model.Ordinal(j.report.Key.Name, next)
+	if j.hasOldTemplateSameImage(bad) {
+		return advice.Do("do not delete any other pod. Stop the rollout by a partition, and lower it later", j.setPartition(ordinal+1)).Then(undo)
+	}
 	return advice.Do("delete no other pod. Stop the rollout by a partition (lower it later), undo it, and recreate pod "+failing,
 		slices.Insert(j.undoCommands(failing), 0, j.setPartition(ordinal+1))...)
 }
 
 // undoRollout says how to go back to the template before.
-func (j *workloadJudge) undoRollout(s model.StatefulSet, failing string) advice.Steps {
+func (j *workloadJudge) undoRollout(s model.StatefulSet, bad model.Member) advice.Steps {
 	switch {
+	case j.hasOldTemplateSameImage(bad):
+		return advice.Do("make the image available, because the previous template has the same image")
 	case j.report.Key.Kind == model.KindEtcd:
 		return advice.Do("undo the change in the Etcd")
 	case s.Owner != "":
 		return advice.Do(fmt.Sprintf("undo the change in %s, which manages the StatefulSet", s.Owner))
 	}
-	return advice.Do("undo it", j.undoCommands(failing)...)
+	return advice.Do("undo it", j.undoCommands(bad.Pod)...)
+}
+
+// hasOldTemplateSameImage reports whether the member's pod cannot pull an image that the pods of the previous template also use. Undoing the rollout
+// then creates a pod that needs this image again.
+func (fs *facts) hasOldTemplateSameImage(m model.Member) bool {
+	p := m.PodState.Value
+	return slices.ContainsFunc([]model.Container{p.Init, p.Etcd, p.Other}, func(c model.Container) bool {
+		return strings.Contains(c.Reason, "Image") && fs.anyMember(func(o model.Member) bool {
+			old := o.PodState.Value
+			return old.RevisionHash != p.RevisionHash && slices.Contains(strings.Fields(old.Images), c.Image)
+		})
+	})
 }
 
 // undoCommands go back to the template before. Kubernetes does not always replace a pod that fails.
@@ -206,6 +223,9 @@ func (j *workloadJudge) createsInOrder(s model.StatefulSet) {
 		Pipe(advice.Program("sed", "s/: OrderedReady/: Parallel/")).Pipe(advice.Kubectl("replace --force --cascade=orphan -f -")))
 	if s.Owner != "" {
 		cure = advice.Do(s.Owner + " manages the StatefulSet, and must not change this back").Then(cure)
+	}
+	if j.recovery.diagnoser.isQuorumDataLost() {
+		cure = advice.Lead("do not create the missing pods, because they have no data and can form an empty cluster. Restore the cluster instead", j.restore("plan restore", ""))
 	}
 	j.find(StatefulSetWaits, Critical, "", fmt.Sprintf("the StatefulSet waits until %s is ready before it creates %s (podManagementPolicy OrderedReady), and %s needs them for a quorum: this does not end by itself",
 		waitsFor, strings.Join(missing, " and "), waitsFor), j.recovery.orRebuild(cure))

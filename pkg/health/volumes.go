@@ -24,7 +24,7 @@ type volumeJudge struct {
 func (j *volumeJudge) volume(m *MemberReport) {
 	if c := m.VolumeReadOnly.Value; c.Status == "True" {
 		m.set(MemberUnhealthy, string(DataVolumeReadOnly), cmp.Or(c.Message, "its data volume is read-only"))
-		j.find(DataVolumeReadOnly, Warning, m.Name, "the file system of its data volume is read-only", advice.Do("read the node's kernel log; replace the volume while the others hold quorum"))
+		j.find(DataVolumeReadOnly, Warning, m.Name, "the file system of its data volume is read-only", advice.Do("read the node's kernel log; replace the volume while the others hold quorum").That(advice.DiscardsData))
 	}
 	if id, ok := m.VolumeMismatch.Get(); ok {
 		m.set(MemberUnhealthy, string(VolumeMismatch), "the wrong volume is mounted")

@@ -59,13 +59,23 @@ func (j *workloadJudge) workload() {
 }
 
 // bootstrapsAgain reports a template whose members would form an empty cluster if a quorum of them lost their volumes. Until the cluster serves, they
-// may still need that for their first start.
+// may still need that for their first start. A restored cluster does not, and etcd's own guard no longer works there, because the IDs have changed.
 func (j *workloadJudge) bootstrapsAgain(s model.StatefulSet) {
-	completeSet := j.report.Key.Kind == model.KindStatefulSet && s.Replicas >= 2 && len(j.report.Members) >= s.Replicas
-	if !s.Bootstraps || !completeSet || j.advisor.someDown() || j.onEmptyDir() {
+	if j.report.Key.Kind != model.KindStatefulSet || s.Replicas < 2 || j.onEmptyDir() {
 		return
 	}
-	j.find(BootstrapsAgain, Notice, "",
-		fmt.Sprintf("etcd starts with initial cluster state new: if %d members lose their volumes, they can form an empty cluster that accepts writes", model.Quorum(s.Replicas)),
-		j.advisor.changeTemplate("set --initial-cluster-state=existing in the template, which members with data ignore"))
+	isRestored := j.anyMember(func(m model.Member) bool { return m.Claim.Value.RestoredBy != "" })
+	isJustRestored := j.anyMember(func(m model.Member) bool {
+		return m.Claim.Value.RestoredBy != "" && j.Now.Sub(m.Claim.Value.Created) < claimYoung
+	})
+	isServing := len(j.report.Members) >= s.Replicas && !j.advisor.someDown()
+	risk := fmt.Sprintf("if %d members lose their volumes, they can form an empty cluster that accepts writes", model.Quorum(s.Replicas))
+	const fix = "set --initial-cluster-state=existing in the template, which members with data ignore"
+	switch {
+	case s.Bootstraps && (isServing || isRestored):
+		j.find(BootstrapsAgain, Notice, "", "etcd starts with initial cluster state new: "+risk, j.advisor.changeTemplate(fix))
+	case s.InitialStateUnknown && isJustRestored && !j.anyMember(j.hasKeeper):
+		j.find(BootstrapsAgain, Notice, "", "the cluster was restored, and the template does not show etcd's initial cluster state: with the state new, "+risk,
+			advice.Lead("check the ConfigMaps and the start script. Unless they choose the state existing, ", j.advisor.changeTemplate(fix)))
+	}
 }

@@ -29,6 +29,8 @@ type StatefulSet struct {
 	Template Container
 	// Bootstraps says that its etcd begins a new cluster whenever it starts without data.
 	Bootstraps bool
+	// InitialStateUnknown says that the template does not show etcd's initial cluster state, because a ConfigMap or a script may set it.
+	InitialStateUnknown bool `json:",omitempty"`
 	// ClaimSize is what the template of the data's claims requests, in bytes. 0: unknown.
 	ClaimSize int64
 	// NoClaims says that it has no claim template.
@@ -61,6 +63,8 @@ type Pod struct {
 	// Init is the init container that has not succeeded yet, and Other a container beside etcd's that is not ready. Their names are empty
 	// if there is none.
 	Init, Other Container
+	// Images are the images of all containers and init containers, separated by spaces.
+	Images string `json:",omitempty"`
 	// NoAgent says that none of its containers runs the agent.
 	NoAgent bool
 	// EmptyDir says that etcd's data is on an emptyDir: it is lost with the pod.

@@ -3,6 +3,7 @@ package source
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -112,6 +113,9 @@ func (o *podObject) containers(p *model.Pod) {
 		return m
 	}
 	p.FSGroup = int64(spec.Security.Value.FSGroup.Value)
+	for _, c := range slices.Concat(spec.Containers.Value, spec.InitContainers.Value) {
+		p.Images = strings.TrimSpace(p.Images + " " + c.Value.Image.Value)
+	}
 	for _, c := range st.InitContainerStatuses.Value {
 		if last := state(c); !last.Ready && (last.State != "Terminated" || last.Last.ExitCode != 0) {
 			p.Init = last

@@ -72,6 +72,7 @@ type templateSettings struct {
 	clientPort                int
 	quota                     int64
 	bootstraps, neverCompacts bool
+	isStateExisting           bool
 	serverSecret              string
 	// claims are the claim templates that etcd uses, that of its data first. The others are for other containers.
 	claims []string
@@ -90,6 +91,7 @@ func (o *statefulSetObject) settings() *templateSettings {
 	runs, _ := etcdContainer(o.Spec.Value.Template.Value.Spec.Value.Containers.Value)
 	s := runs.settings(o.Metadata.Annotations.Value)
 	o.read = &templateSettings{bootstraps: runs.bootstraps(s.Flags), neverCompacts: runs.neverCompacts(s), claims: s.UsedVolumes(o.claimTemplates())}
+	o.read.isStateExisting = s.InitialClusterState() == "existing"
 	if m := firstURL.FindStringSubmatch(s.Flags.Get("advertise-client-urls")); m != nil {
 		o.read.clientScheme = m[1]
 		if port, err := strconv.Atoi(m[2]); err == nil {

@@ -251,6 +251,7 @@ func (o *statefulSetObject) set() model.StatefulSet {
 		NoClaims:       len(spec.VolumeClaimTemplates.Value) == 0,
 	}
 	set.Template.NeverCompacts = o.settings().neverCompacts
+	set.InitialStateUnknown = !set.Bootstraps && !o.settings().isStateExisting
 	if templates := spec.VolumeClaimTemplates.Value; len(templates) == 1 {
 		set.ClaimSize = int64(templates[0].Value.Spec.Value.Resources.Value.Requests.Value.Storage.Value)
 	}

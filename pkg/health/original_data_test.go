@@ -1,0 +1,245 @@
+package health
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// foundedAgo makes a StatefulSet of three members that was created only a short time ago. Each pod names all members in its flags.
+func foundedAgo(ago time.Duration, changes ...func(*model.Cluster)) model.Cluster {
+	c := byPods(3)
+	c.Set.Value.Created = now.Add(-ago)
+	for i := range c.Members {
+		m := &c.Members[i]
+		p := &m.PodState.Value
+		m.Claim.Value.Created, p.Created, p.Etcd.Since, p.ReadySince = now.Add(-ago), now.Add(-ago), now.Add(-ago), now.Add(-ago+5*time.Second)
+		p.Peers = "main-0 main-1 main-2"
+	}
+	for _, change := range changes {
+		change(&c)
+	}
+	return c
+}
+
+// recreated gives members new PVCs and new pods.
+func recreated(ago time.Duration, members ...int) func(*model.Cluster) {
+	return func(c *model.Cluster) {
+		for _, i := range members {
+			m := &c.Members[i]
+			p := &m.PodState.Value
+			m.Claim.Value.Created, m.Claim.Value.RestoredBy = now.Add(-ago), ""
+			p.Created, p.Etcd.Since, p.ReadySince = now.Add(-ago), now.Add(-ago), now.Add(-ago)
+		}
+	}
+}
+
+// responding has all members serve the cluster ef37ad9dc622a7c4 with these IDs.
+func responding(ids ...string) func(*model.Cluster) {
+	return func(c *model.Cluster) {
+		var list []model.Listed
+		for i, m := range c.Members {
+			list = append(list, model.Listed{ID: ids[i], Name: m.Name})
+		}
+		for i := range c.Members {
+			m := &c.Members[i]
+			m.ID, m.ClusterID, m.SubState = by(model.SourceLive, ids[i]), by(model.SourceLive, "ef37ad9dc622a7c4"), by(model.SourceLive, "Follower")
+			m.Live = by(model.SourceLive, model.Live{Reached: true, Serves: true, Leader: ids[1], List: list})
+		}
+		c.Members[1].SubState.Value = "Leader"
+	}
+}
+
+// respondingAsFounders uses the member IDs from which etcd derives that cluster ID.
+var respondingAsFounders = responding("8211f1d0f64f3269", "91bc3c398fb3c146", "fd422379fda50e48")
+
+func restoredByTask(c *model.Cluster) {
+	for i := range c.Members {
+		c.Members[i].Claim.Value.RestoredBy = "restore"
+	}
+}
+
+func firstMemberDiffers(c *model.Cluster) {
+	for i, h := range []uint32{8, 7, 7} {
+		hash(i, h, 100, 0)(c)
+	}
+}
+
+func TestEmptyMajorityIsNoEvidence(t *testing.T) {
+	const young = 3 * time.Minute
+	emptied, served := recreated(2*time.Minute, 1, 2), func(c *model.Cluster) {
+		for i := range c.Members {
+			c.Members[i].Transitions = []model.Transition{{State: "Started", Time: c.Set.Value.Created.Add(5 * time.Second)}}
+		}
+	}
+	const logIsAhead = `{"level":"panic","msg":"found data inconsistency with peers"}`
+	for name, c := range map[string]model.Cluster{
+		"by pods":                      foundedAgo(young, emptied),
+		"with --live":                  foundedAgo(young, emptied, served, respondingAsFounders),
+		"with --hash":                  foundedAgo(young, emptied, served, respondingAsFounders, firstMemberDiffers),
+		"in an old cluster":            foundedAgo(900*time.Hour, emptied, respondingAsFounders, firstMemberDiffers),
+		"a month later":                foundedAgo(1000*time.Hour, recreated(800*time.Hour, 1, 2), respondingAsFounders, firstMemberDiffers),
+		"one volume after the other":   foundedAgo(young, emptied, recreated(time.Minute, 2), respondingAsFounders, firstMemberDiffers),
+		"the older member crashes":     foundedAgo(young, emptied, endsWith(0, 2, logIsAhead)),
+		"the older volume is readonly": foundedAgo(young, emptied, at(0, readOnly)),
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := Judge(c, Options{Now: now})
+			wantAdvice(t, r, "replace", "main-0 has the real data", "plan restore sts/main", "restore sts/main --from member=main-0")
+			if c.Members[0].PodState.Value.Etcd.Ready {
+				wantAdvice(t, r, "replace", "snapshot sts/main --member main-0", "plan restore")
+			}
+			if got := findingsOf(c, ClaimYoung); strings.Contains(got, "caught up") || r.Verdict == Healthy {
+				t.Errorf("the verdict is %s, with %s", r.Verdict, got)
+			}
+		})
+	}
+	for name, c := range map[string]model.Cluster{
+		"after a scale-up":   foundedAgo(young, emptied, responding("8211f1d0f64f3269", "a1", "a2"), firstMemberDiffers),
+		"after replacements": foundedAgo(young, emptied, claim(1, func(c *model.Claim) { c.FilledBy = "t" }), respondingAsFounders, firstMemberDiffers),
+		"on an old patch release": foundedAgo(young, respondingAsFounders, firstMemberDiffers,
+			all(func(m *model.Member) { m.Version = by(model.SourceLive, "3.5.21") })),
+	} {
+		t.Run(name, func(t *testing.T) {
+			wantAdvice(t, Judge(c, Options{Now: now}), "restore", "etcdmember replace sts/main main-0")
+		})
+	}
+}
+
+func TestSplitKeepsSurvivors(t *testing.T) {
+	const mismatch = `{"level":"warn","msg":"request cluster ID mismatch"}`
+	survives := func(c *model.Cluster) {
+		hangs(0, mismatch)(c)
+		if m := &c.Members[0]; m.Live.Known() {
+			cutOff(m)
+			m.ID.Value, m.ClusterID.Value, m.Live.Value.List = "b0", "c0", nil
+		}
+	}
+	emptied := recreated(30*time.Second, 1, 2)
+	for name, c := range map[string]model.Cluster{
+		"soon after a restore":              foundedAgo(time.Minute, restoredByTask, emptied, survives),
+		"soon after a restore, with --live": foundedAgo(time.Minute, restoredByTask, emptied, respondingAsFounders, survives),
+		"the PVCs have the same age":        foundedAgo(time.Hour, respondingAsFounders, survives),
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := Judge(c, Options{Now: now})
+			check(t, "the reason", r.Reason, ClusterSplit)
+			wantAdvice(t, r, "etcdmember replace", "plan restore sts/main")
+		})
+	}
+}
+
+func TestLoneMemberIsReplaced(t *testing.T) {
+	alone := at(2, func(m *model.Member) {
+		m.ID.Value, m.ClusterID.Value, m.Live.Value.List = "b2", "c2", []model.Listed{{ID: "b2", Name: m.Name}}
+	})
+	newPVC := foundedAgo(5*time.Minute, recreated(time.Minute, 2), respondingAsFounders, alone)
+	wantAdvice(t, Judge(newPVC, Options{Now: now}), "restore", "snapshot sts/main --member main-2", "etcdmember replace sts/main main-2")
+	oldPVC := foundedAgo(5*time.Minute, respondingAsFounders, alone)
+	wantAdvice(t, Judge(oldPVC, Options{Now: now}), "replace", "change nothing", "plan restore")
+}
+
+func TestTwoLostVolumes(t *testing.T) {
+	const (
+		noPeers   = `{"level":"warn","msg":"prober detected unhealthy status","error":"dial tcp 10.0.0.7:2380: connect: connection refused"}`
+		noCluster = `{"level":"fatal","msg":"discovery failed","error":"cannot fetch cluster info from peer urls"}`
+	)
+	type change = func(*model.Cluster)
+	both := func(f func(int) change) change {
+		return func(c *model.Cluster) { f(1)(c); f(2)(c); recreated(30*time.Second, 1, 2)(c) }
+	}
+	justRestarted := pod(0, func(p *model.Pod) { p.Etcd.Since = now.Add(-10 * time.Second) })
+	for name, changes := range map[string][]change{
+		"the empty members crash":     {both(func(i int) change { return endsWith(i, 1, noCluster) })},
+		"their scripts wait":          {both(func(i int) change { return hangs(i, "") })},
+		"their scripts try again":     {both(func(i int) change { return hangs(i, noCluster) })},
+		"the survivor has restarted":  {both(func(i int) change { return hangs(i, "") }), justRestarted},
+		"their pods have no node yet": {both(func(i int) change { return pod(i, func(p *model.Pod) { *p = model.Pod{Phase: "Pending"} }) })},
+		"their pods are not created": {func(c *model.Cluster) { c.Members, c.Set.Value.PodManagement = c.Members[:1], "OrderedReady" },
+			pod(0, func(p *model.Pod) { p.ReadySince = now.Add(-time.Minute) })},
+	} {
+		for mode, query := range map[string]change{
+			"by pods": func(*model.Cluster) {},
+			"with --live": all(func(m *model.Member) {
+				m.Live = by(model.SourceLive, model.Live{Reached: true, Err: "no answer in time"})
+			}),
+		} {
+			t.Run(name+", "+mode, func(t *testing.T) {
+				c := foundedAgo(20*time.Minute, append([]change{hangs(0, noPeers)}, changes...)...)
+				query(&c)
+				r := Judge(c, Options{Now: now})
+				if first := r.Findings[0]; r.Verdict != Unhealthy || first.Code != QuorumLost || !strings.HasPrefix(first.Advice, "too few members have usable data") {
+					t.Errorf("the verdict is %s, and the first finding is %+v", r.Verdict, first)
+				}
+				for _, harmful := range []string{"bring back", "bring members back", "Parallel"} {
+					wantAdvice(t, r, harmful, "plan restore sts/main")
+				}
+			})
+		}
+	}
+}
+
+func TestRepairsDoNotWaitForWaitingTasks(t *testing.T) {
+	const lost = `{"level":"fatal","msg":"discovery failed","error":"member 1 has already been bootstrapped"}`
+	for phase, blocks := range map[string]bool{"": false, "Pending": false, "Waiting": false, "Running": true, "Paused": true} {
+		task := func(c *model.Cluster) {
+			c.MemberTasks = []model.MemberTask{{Name: "t", Type: "rollVolumes", Phase: phase, Created: now}}
+		}
+		for command, c := range map[string]model.Cluster{
+			"replace sts/main main-1": byPods(3, task, endsWith(1, 1, lost)),
+			"restore sts/main":        byPods(3, task, hangs(0, ""), endsWith(1, 1, lost), endsWith(2, 1, lost)),
+		} {
+			if got := findingsOf(c, PodNotRunning); !strings.Contains(got, command) || strings.Contains(got, "let task t end") != blocks {
+				t.Errorf("with a task in phase %q: %s", phase, got)
+			}
+		}
+	}
+}
+
+func TestUndoNeedsAnotherImage(t *testing.T) {
+	for _, strategy := range []string{"OnDelete", "RollingUpdate"} {
+		for image, helps := range map[string]bool{"etcd:v3.7.3": false, "init:1": false, "etcd:v3.7.33": true} {
+			c := byPods(3, all(func(m *model.Member) {
+				m.PodState.Value.RevisionHash, m.PodState.Value.Images = "old", "etcd:v3.7.3 init:1"
+			}),
+				pod(2, func(p *model.Pod) {
+					unready(time.Minute)(p)
+					p.Phase, p.RevisionHash, p.Etcd.State, p.Etcd.Reason, p.Etcd.Image = "Pending", "new", "Waiting", "ImagePullBackOff", image
+				}))
+			c.Set.Value.UpdateStrategy, c.Set.Value.CurrentRevision, c.Set.Value.UpdateRevision = strategy, "old", "new"
+			if r := Judge(c, Options{Now: now}); helps {
+				wantAdvice(t, r, "the same image", "rollout undo")
+			} else {
+				wantAdvice(t, r, "undo", "the previous template has the same image")
+			}
+		}
+	}
+}
+
+func TestBootstrapsAgainAfterRestore(t *testing.T) {
+	stateNew, unknown := func(c *model.Cluster) { c.Set.Value.Bootstraps = true }, func(c *model.Cluster) { c.Set.Value.InitialStateUnknown = true }
+	notReadyYet := all(func(m *model.Member) { unready(10 * time.Second)(&m.PodState.Value) })
+	for name, tc := range map[string]struct {
+		cluster model.Cluster
+		want    string
+	}{
+		"the probes have a delay":     {foundedAgo(10*time.Second, restoredByTask, stateNew, notReadyYet), "etcd starts with initial cluster state new"},
+		"a ConfigMap sets the state":  {foundedAgo(time.Hour, restoredByTask, unknown), "does not show etcd's initial cluster state"},
+		"the restore was a month ago": {foundedAgo(720*time.Hour, restoredByTask, unknown), ""},
+		"the state is existing":       {foundedAgo(time.Hour, restoredByTask), ""},
+		"nothing was restored":        {foundedAgo(time.Hour, unknown), ""},
+	} {
+		if got := findingsOf(tc.cluster, BootstrapsAgain); !strings.Contains(got, tc.want) || (got == "") != (tc.want == "") {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestUnprovenLineMentionsLive(t *testing.T) {
+	c := byPods(3, all(func(m *model.Member) { m.PodState.Value.ReadsWhenReady = false }))
+	check(t, "the line", Judge(c, Options{Now: now}).Line(100), "3 of 3 pods ready, but etcd was not asked (add --live)")
+	check(t, "a short line", Judge(c, Options{Now: now}).Line(30), "3 of 3 ready (add --live)")
+	check(t, "the line for files", Judge(c, Options{Now: now, Offline: true}).Line(100), "3 of 3 pods ready, but etcd was not asked")
+}
