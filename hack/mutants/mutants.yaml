@@ -2535,6 +2535,13 @@ mutants:
   new: 'true:'
   tests:
   - {package: ./internal/task/executor, run: '^TestWrongDataDoesNotSpread$'}
+- rule: 22
+  description: a majority that started empty outvotes the original data
+  file: internal/safety/discard.go
+  old: 'case original != "" &&'
+  new: 'case original == "nobody" &&'
+  tests:
+  - {package: ./pkg/roll, run: '^TestRepairs$'}
 
 # Rule 23
 - rule: 23
@@ -2643,3 +2650,33 @@ mutants:
   new: 'p.copies(m)'
   tests:
   - {package: ./internal/task/executor, run: '^TestWithoutComparison$'}
+
+# Rule 26
+- rule: 26
+  description: a task that would wait for a repair is not refused
+  file: pkg/roll/plan.go
+  old: 'd.NeedsPerson && isNew && !mayCure'
+  new: 'd.NeedsPerson && isNew && !mayCure && false'
+  tests:
+  - {package: ./pkg/roll, run: '^Test(Repairs|Gates|PlanGolden)$'}
+- rule: 26
+  description: an empty volume is taken for a full one
+  file: pkg/roll/view_repair.go
+  old: 'm.LostData, m.OutOfRoom = true, false'
+  new: 'm.LostData = false'
+  tests:
+  - {package: ./pkg/roll, run: '^TestRepairs$'}
+- rule: 26
+  description: a waiting task blocks its own repair
+  file: internal/safety/repair.go
+  old: '|| !isServingWithoutAlarm(c.Member(r.Member))'
+  new: '|| isServingWithoutAlarm(c.Member(r.Member))'
+  tests:
+  - {package: ./internal/safety, run: '^TestRepairEnds$'}
+- rule: 26
+  description: a task does not continue after the template is corrected
+  file: pkg/roll/repair.go
+  old: 'if !s.proc.evicts || s.proc.changesImage ||'
+  new: 'if s.proc.evicts || s.proc.changesImage ||'
+  tests:
+  - {package: ./pkg/roll, run: '^TestCorrectedTemplate$'}

@@ -34,13 +34,24 @@ func Sides(hashes map[string]string, voters int, filled []string) (majority, dif
 
 // Discard describes a member that gives up its data for that of the others.
 type Discard struct {
-	Member, Namespace string
-	Hashes            v1alpha1.TaskComparison
+	Member  string
+	Cluster model.Key
+	Hashes  v1alpha1.TaskComparison
+	// Older are the members that have data from before a majority started empty.
+	Older []string
+	// AllowDataLoss is true if the user accepts that Member may have data that the others lack.
+	AllowDataLoss bool
 }
 
-// Check is the gate. Where hashes differ, a majority must agree, and none of its members gives up its data.
+// Check is the gate. Where hashes differ, a majority must agree, and none of its members gives up its data. A majority that started
+// empty is no evidence against an older member.
 func (d Discard) Check() *Objection {
-	switch h := d.Hashes; {
+	switch h, original := d.Hashes, d.outvotedOriginal(); {
+	case original != "" && !(d.AllowDataLoss && original == d.Member):
+		return object(22, v1alpha1.TaskReasonDataDiffers, "%s may have the only copy of the original data, because %s started empty and are not known to have its data. "+
+			"For the steps that keep its data, run %s. If the majority has the data that you need, run %s",
+			original, strings.Join(h.Majority, " and "), advice.Plugin("doctor").For(d.Cluster).With("--live --hash").Quoted(),
+			advice.Plugin("replace", original).In(d.Cluster.Namespace).With("--allow-data-loss").Quoted())
 	case len(h.Differing) == 0:
 	case len(h.Majority) == 0:
 		return object(22, v1alpha1.TaskReasonDataDiffers, "at revision %d the data of %s differ, and no majority shows which is right, so %s keeps its own: "+
@@ -48,9 +59,22 @@ func (d Discard) Check() *Objection {
 	case slices.Contains(h.Majority, d.Member):
 		return object(22, v1alpha1.TaskReasonDataDiffers, "at revision %d the data of %s differs from that of the majority (%s), and could spread to %s: "+
 			"first run '%s'",
-			h.Revision, strings.Join(h.Differing, ", "), strings.Join(h.Majority, ", "), d.Member, advice.Plugin("replace", h.Differing[0]).In(d.Namespace))
+			h.Revision, strings.Join(h.Differing, ", "), strings.Join(h.Majority, ", "), d.Member, advice.Plugin("replace", h.Differing[0]).In(d.Cluster.Namespace))
 	}
 	return nil
+}
+
+// outvotedOriginal returns an older member whose data is at stake, and that no older member outvotes. It returns an empty string if there is none.
+func (d Discard) outvotedOriginal() string {
+	isOlder := func(name string) bool { return slices.Contains(d.Older, name) }
+	if len(d.Hashes.Majority) == 0 || slices.ContainsFunc(d.Hashes.Majority, isOlder) {
+		return ""
+	}
+	atStake := append([]string{d.Member}, d.Hashes.Differing...)
+	if i := slices.IndexFunc(atStake, isOlder); i >= 0 {
+		return atStake[i]
+	}
+	return ""
 }
 
 // Continued reports whether the new volume of a member that has rejoined is proven to have the data of its old one: each had the majority's hash.

@@ -17,7 +17,7 @@ const fencedUsage = "`MEMBER` whose node can't be reached, and whose etcd you kn
 
 func newReplaceType() *taskType {
 	soak := &soakFlag{}
-	fenced := ""
+	fenced, allowLoss := "", false
 	return &taskType{
 		typ:   task.Replace,
 		short: "Replace a member that is corrupt, lost, or on a dead node",
@@ -40,6 +40,7 @@ node.kubernetes.io/out-of-service or --fenced MEMBER.`,
 			soak.add(cmd.Flags())
 			cmd.Flags().StringVar(&fenced, "fenced", "", fencedUsage+"; without a name it is the member to replace")
 			cmd.Flags().Lookup("fenced").NoOptDefVal = "true"
+			cmd.Flags().BoolVar(&allowLoss, "allow-data-loss", false, "replace the member although it may have data that the other members lack. Its old volume is kept")
 		},
 		config: func(fs *pflag.FlagSet) (v1alpha1.TaskConfig, error) {
 			r := &v1alpha1.Replace{Soak: soak.value(fs)}
@@ -49,6 +50,9 @@ node.kubernetes.io/out-of-service or --fenced MEMBER.`,
 			}
 			if is || err != nil {
 				r.Fenced = new(true)
+			}
+			if allowLoss {
+				r.AllowDataLoss = new(true)
 			}
 			return v1alpha1.TaskConfig{Replace: r}, nil
 		},

@@ -18,12 +18,14 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
+	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/clone"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
@@ -185,6 +187,9 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 	if err != nil {
 		return nil, err
 	}
+	if err := o.announceEndingTask(c); err != nil {
+		return nil, err
+	}
 	members, err := planner.RestoredMembers(c)
 	if err != nil {
 		return nil, err
@@ -214,6 +219,24 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 	}
 	fmt.Fprintf(o.ErrOut, "%s created; it reads %s\n", printer.Sanitize(kubeapi.ObjectName(created)), reads)
 	return taskclient.Typed(created)
+}
+
+// announceEndingTask says that a waiting task gives way to the restore. A plan must not end a task that has begun, so the plan is refused instead.
+func (o *restoreOptions) announceEndingTask(c *model.Cluster) error {
+	if ptr.Deref(o.config.Restore.VerifyOnly, false) {
+		return nil
+	}
+	for _, other := range c.MemberTasks {
+		if !planner.MayEndForRestore(other) {
+			continue
+		}
+		if o.planOnly {
+			return failure.Refusef("task/%s is waiting and holds the cluster's lock, and a plan does not end a task. Run %s instead. "+
+				"That command ends the waiting task, shows the same plan, and asks before it stops a member", other.Name, advice.Plugin("restore").For(c.Key).Quoted())
+		}
+		o.tell(o.ErrOut, "task/"+other.Name+" is waiting. If the cluster has no quorum, that task cleans up and ends first, and does not resume")
+	}
+	return nil
 }
 
 func (o *restoreOptions) run(ctx context.Context) error {

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -78,7 +79,7 @@ func (r *TaskReconciler) SetupWithManager(mgr manager.Manager) error {
 	c, err := ctrl.NewControllerManagedBy(mgr).
 		Named("etcdmembertask").
 		// The controller's own writes of the status need no pass.
-		For(&v1alpha1.EtcdMemberTask{}, builder.WithPredicates(predicate.Or(predicate.GenerationChangedPredicate{}, deleting()))).
+		For(&v1alpha1.EtcdMemberTask{}, builder.WithPredicates(predicate.Or(predicate.GenerationChangedPredicate{}, deleting(), givingUp()))).
 		Watches(&appsv1.StatefulSet{}, wake).
 		WithOptions(controller.Options{MaxConcurrentReconciles: tasksAtOnce}).
 		Build(r)
@@ -125,6 +126,15 @@ func (r *TaskReconciler) tasksOfWorkload(ctx context.Context, workload client.Ob
 // deleting passes events of objects that are being deleted.
 func deleting() predicate.Predicate {
 	return predicate.NewPredicateFuncs(func(o client.Object) bool { return o.GetDeletionTimestamp() != nil })
+}
+
+// givingUp passes the update by which a repair ends a task that waits. Such a task may have its next pass only much later.
+func givingUp() predicate.Predicate {
+	hasGivenUp := func(o client.Object) bool {
+		t, ok := o.(*v1alpha1.EtcdMemberTask)
+		return ok && t.Status.GaveUpAt != nil
+	}
+	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool { return hasGivenUp(e.ObjectNew) && !hasGivenUp(e.ObjectOld) }}
 }
 
 // Reconcile makes one pass over a task, and takes at most one step.

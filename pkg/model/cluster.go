@@ -159,6 +159,8 @@ type MemberTask struct {
 	// Watched is when a controller last sampled the cluster for the task, which it does regularly once the task has
 	// begun. Zero: never.
 	Watched time.Time
+	// OnlyMember is the name of the task's member. It is empty if the task has several members.
+	OnlyMember string
 	// FailedMember is the member whose new volumes could not be prepared. Empty: none is recorded.
 	FailedMember string
 	// Stalled says why the task has missed its progress deadline. Empty: it has not.

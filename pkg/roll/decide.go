@@ -10,8 +10,11 @@ import (
 
 // Decide returns the next step of a task, or why to wait, refuse or end. The executor observes the cluster, calls Decide, records the
 // step, carries it out, and starts again. Decide has no memory, so a crash at any point leads back here.
-func Decide(v View) Decision {
-	s := state{View: &v, proc: choose(&v)}
+func Decide(v View) Decision { return decideOn(v, false) }
+
+// decideOn is Decide. isPlanned is true if the steps that the task has taken are only those of a plan.
+func decideOn(v View, isPlanned bool) Decision {
+	s := state{View: &v, proc: choose(&v), isPlanned: isPlanned}
 	if s.proc == nil {
 		return *refuse(7, v1alpha1.TaskReasonNotSupported, "this version cannot carry out tasks of type %q", v.Task.Type)
 	}
@@ -22,7 +25,7 @@ func Decide(v View) Decision {
 	if !v.Local { // the plugin has tried its own access, and creates no pod
 		d = s.orRejected(s.withPod(d))
 	}
-	if d.Kind == Wait && d.Reason != v1alpha1.TaskReasonPaused {
+	if d = s.withRepair(d); d.Kind == Wait && d.Reason != v1alpha1.TaskReasonPaused {
 		d.Message += s.stopsLater()
 	}
 	if d.Kind == Refuse && v.Task.Begun {
@@ -100,7 +103,7 @@ func (s *state) fromMemberToMember(m *Member) *Decision {
 			return d
 		}
 	}
-	if d := each(mayDiscard)(s, nil); d != nil {
+	if d := s.evaluate(afterComparison, nil); d != nil {
 		return d
 	}
 	if d := s.preflight(); d != nil {

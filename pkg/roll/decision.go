@@ -1,6 +1,10 @@
 package roll
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+)
 
 // Kind is the kind of a decision.
 type Kind string
@@ -24,6 +28,10 @@ type Decision struct {
 	Rule int
 	// Reason is one of v1alpha1's TaskReason constants, or the name of the step. Message explains it.
 	Reason, Message string
+	// NeedsPerson is true for a wait that does not end with time, and for the refusal that replaces such a wait before the first change.
+	NeedsPerson bool
+	// Repair is the task that the message advises then. It is the zero value if the fix needs no such task.
+	Repair safety.Repair
 }
 
 func wait(rule int, reason, message string, args ...any) *Decision {

@@ -11,7 +11,7 @@
 //   - types.go has the procedure of each type of task: replace_pods.go, replace_volumes.go, copy_*.go, replace_member.go, join*.go,
 //     grow_volumes.go, upgrade.go, defragment.go, move_leader.go, archive_data.go.
 //   - decide.go has the order of a decision; next.go chooses the next member; prepare.go prepares storage and StatefulSet; stop.go
-//     pauses and aborts; feasible.go refuses what can't work.
+//     pauses and aborts; feasible.go refuses what can't work; repair.go names the repair for a wait that needs a person.
 //   - view.go has the View, and view_*.go build it.
 //
 // docs/get-started/concepts.md lists the safety rules, by the numbers that code and messages use.

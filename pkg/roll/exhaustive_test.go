@@ -193,6 +193,9 @@ func (c *checker) progress(t *testing.T, w world) {
 
 // justified says whether a task may fail.
 func (c *checker) justified(w *world, d *roll.Decision) bool {
+	if d.NeedsPerson { // In this world, only a PVC that somebody has deleted needs a person.
+		return !w.begun() && slices.ContainsFunc(w.m[:w.n], mem.dying)
+	}
 	switch d.Reason {
 	case "SingleMember":
 		return w.n == 1

@@ -31,7 +31,7 @@ func (s *state) leadsToDiscard(step Step, m *Member) bool {
 func (s *state) beforeDiscard(m *Member) *Decision {
 	c, leader := m.Record.Comparison, s.member(s.Membership.Leader)
 	switch {
-	case m.Ahead: // its hash can't be compared, so the others would outvote it
+	case m.Ahead && !s.Task.AllowDataLoss: // its hash can't be compared, so the others would outvote it
 		return refuse(22, v1alpha1.TaskReasonDataDiffers, "%s has revisions that other members lack, so it keeps its data: see '%s'", m.Name, advice.Plugin("explain RevisionsDiffer"))
 	case c == nil, m.Serves && s.Now.Sub(c.ComparedAt.Time) > comparisonLasts:
 		return compareBeforeDiscard(m)
@@ -86,7 +86,13 @@ func mayDiscard(s *state, m *Member) *Decision {
 	if m.Record.Comparison == nil || (!m.pending() && !inProgress) {
 		return nil
 	}
-	o := safety.Discard{Member: m.Name, Namespace: s.Key.Namespace, Hashes: *m.Record.Comparison}.Check()
+	discard := safety.Discard{Member: m.Name, Cluster: s.Key, Hashes: *m.Record.Comparison, AllowDataLoss: s.Task.AllowDataLoss}
+	for _, other := range s.Members {
+		if other.MayHaveOriginalData {
+			discard.Older = append(discard.Older, other.Name)
+		}
+	}
+	o := discard.Check()
 	if o != nil && inProgress && s.proc.holds {
 		return abandonJoin(m, o.Message)
 	}

@@ -92,10 +92,10 @@ func TestGates(t *testing.T) {
 		"all volumes are full":    {copying("20Gi"), crashed(0, 1, 2), done, "EvictPod"},
 		"no larger volume":        {copying(""), crashed(0, 1, 2), "MembershipNotKnown", anyStep},
 		"NOSPACE, pods":           {pods, full, done, "Alarm"},
-		"NOSPACE, rejoin":         {rollVolumes("fast", ""), full, "Wait, rule 2, Alarm", "DeleteClaim"},
-		"NOSPACE, begun":          {rollVolumes("fast", ""), func(o *observed) { full(o); o.t.Status.StartedAt = &metav1.Time{Time: now} }, "abort the task, run", "DeleteClaim"},
+		"NOSPACE, rejoin":         {rollVolumes("fast", ""), full, "Refuse, rule 26, Alarm", "DeleteClaim"},
+		"NOSPACE, begun":          {rollVolumes("fast", ""), func(o *observed) { full(o); o.t.Status.StartedAt = &metav1.Time{Time: now} }, "Abort the task, run", "DeleteClaim"},
 		"old etcd, member down":   {replace, oldEtcd(1), "every member is as requested; etcd 3.5.25", "Refuse"},
-		"old etcd, member sound":  {replace, oldEtcd(), "KnownBadVersion", anyStep},
+		"old etcd, member sound":  {replace, oldEtcd(), "replaced only if its data differs", "Refuse"},
 		"a quorum on one node":    {copying(""), all(func(m *model.Member) { m.PodState.Value.Node = "a" }), "main-0 and main-1 run on node a", "Refuse"},
 	} {
 		o := observe(c.config)

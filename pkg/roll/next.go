@@ -79,12 +79,14 @@ func (s *state) queue() []*Member {
 	return due
 }
 
-// open reports whether a member is not done yet. A done one is open again if its new claim is being deleted, or its image taken back.
+// open reports whether a member is not done yet. A done one is open again if its new claim is being deleted, if its image is taken back,
+// or if it has failed with a pod template that was corrected since.
 func (s *state) open(m *Member) bool {
 	if !m.Task || m.Record.Phase == v1alpha1.TaskMemberInProgress {
 		return false
 	}
-	return m.pending() || s.doomed(m) || (s.proc.undoes && s.due(m))
+	failsOnOldTemplate := s.proc.newTemplate && !s.proc.changesImage && m.Pod.Class == PodDead && m.Pod.Exists && s.due(m)
+	return m.pending() || s.doomed(m) || failsOnOldTemplate || (s.proc.undoes && s.due(m))
 }
 
 // first is the member in progress, or else the next one. Nil: none.

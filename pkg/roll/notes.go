@@ -20,7 +20,7 @@ func Notes(v View) []string {
 		notes = upgradeNotes(&v)
 	}
 	notes = append(append(notes, v.nextPodNotes()...), v.coldCacheNote())
-	return slices.DeleteFunc(append(notes, v.ownerNote(), v.sharedNodeNote(), v.crowdedNodeNote(), v.unreadNodesNote(), v.defectNote()), func(n string) bool { return n == "" })
+	return slices.DeleteFunc(append(notes, v.ownerNote(), v.sharedNodeNote(), v.crowdedNodeNote(), v.unreadNodesNote(), v.defectNote(), v.repairOnlyNote(), v.aloneNote()), func(n string) bool { return n == "" })
 }
 
 func (v *View) ownerNote() string {
@@ -75,4 +75,20 @@ func (v *View) defectNote() string {
 	}
 	return fmt.Sprintf("etcd %s can keep traces of the former member that break etcd 3.6: upgrade to %s or a newer patch release before that",
 		m.Version, minorSteps["3.6"].oldest)
+}
+
+// repairOnlyNote announces the precondition replacementIsNeeded, which a plan cannot evaluate.
+func (v *View) repairOnlyNote() string {
+	m := v.find(func(m *Member) bool { return m.pending() && m.healthy() && !m.Corrupt })
+	if m == nil || v.defectNote() == "" {
+		return ""
+	}
+	return "on this version, " + m.Name + " is replaced only if its data differs from that of the majority. The task compares the data first"
+}
+
+func (v *View) aloneNote() string {
+	if m := v.member(v.Membership.Alone); m == nil || !m.Task || v.Task.Type != Replace {
+		return ""
+	}
+	return v.Membership.Alone + " has started a cluster of its own. What clients write to that cluster stays only on the old volume, which is kept"
 }

@@ -12,7 +12,8 @@ const maxPlan = 1000
 
 // Plan simulates a task to its end, assuming that everything goes well: each step has its effect, pods
 // come back, claims become as wanted, members join again and vote, and nobody else does anything. It returns the steps, in order,
-// and the decision that ends them: Done, a refusal, or a wait for something that does not pass by itself.
+// and the decision that ends them: Done, a refusal, or a wait whose end the plan cannot foresee. A task that has not begun is refused
+// if it would wait for a repair after some steps (rule 26).
 func Plan(v View) (steps []Step, end Decision) {
 	sim := simulator{View: &v}
 	// The caller's members stay as they are.
@@ -23,15 +24,20 @@ func Plan(v View) (steps []Step, end Decision) {
 		v.Members[i].Record.Volumes = maps.Clone(v.Members[i].Record.Volumes)
 		v.Members[i].Copy.Claims = slices.Clone(v.Members[i].Copy.Claims)
 	}
+	isNew := !v.Task.Begun
+	mayCure := choose(&v) != nil && (&state{View: &v, proc: choose(&v)}).mayCureMembers()
 	for range maxPlan {
-		d := Decide(v)
+		d := decideOn(v, isNew)
 		switch {
 		case d.Kind == Act, d.Kind == Wait && d.Step.Name == AwaitFinish:
 			d.Step.Takes = v.timeOf(d.Step)
 			steps = append(steps, d.Step)
 			stepTypes[d.Step.Name].simulate(&v, v.member(d.Step.Member), d.Step)
 			v.Task.Begun = v.Task.Begun || d.Kind == Act
-		case d.Kind != Wait || !sim.await(d):
+		case d.Kind == Wait && sim.await(d):
+		case d.Kind == Wait && d.NeedsPerson && isNew && !mayCure:
+			return nil, *refuseHopeless(&d)
+		default:
 			return steps, d
 		}
 	}
@@ -135,5 +141,6 @@ func (s simulator) rejoin(m *Member) {
 	if s.Task.Type == Upgrade {
 		m.Version = s.Task.Image.Version
 	}
+	m.LostData, m.MayHaveOwnWrites = false, false
 	m.Listed, m.Answers, m.Votes, m.Serves, m.Unknown, m.Why, m.Alarms = Voter, true, true, true, false, "", nil
 }

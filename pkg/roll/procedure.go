@@ -52,6 +52,8 @@ type state struct {
 	proc *procedure
 	// yields: nobody has aborted the task, but it ends as if, because the cluster is hibernated.
 	yields bool
+	// isPlanned is true if the task does not exist yet, or has not begun, and a plan has simulated its steps so far.
+	isPlanned bool
 }
 
 func (s *state) pastPointOfNoReturn(m *Member) bool { return s.proc.pastPointOfNoReturn(s, m) }

@@ -75,6 +75,9 @@ func (s *state) unsteady(m *Member, reason, message string, args ...any) *Decisi
 
 // finishMember records that a member is done, once the rules let the next one begin.
 func (s *state) finishMember(m *Member) *Decision {
+	if d := s.restartOnCorrectedTemplate(m); d != nil {
+		return d
+	}
 	if d := s.evaluate(beforeDone, m); d != nil {
 		return d
 	}

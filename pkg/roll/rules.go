@@ -25,10 +25,10 @@ var (
 	beforeGrowth         = []rule{statefulSetCanBeRecreated, volumesCanBeMade}
 	beforeDefragment     = []rule{enoughMembers, inTask(roomCanBeKnown), inTask(roomToDefragment), inTask(livenessProbeWaits), inTask(defragmentationSafe)}
 	beforeUpgrade        = slices.Concat(beforePods, []rule{each(noneLeftBehind), templateCanChange, upgradePath, each(readyForVersion), flagsRemain, each(noDowngrade)})
-	// beforeAll follow those of each procedure. They ask the gates ahead of the steps (gates.go).
-	beforeAll = []rule{membersMayStop, setMayChange}
+	// beforeAll follow those of each procedure. They refuse what needs a repair first (repair.go), and ask the gates ahead of the steps (gates.go).
+	beforeAll = []rule{clusterIsWhole, inTask(dataIsNotLost), membersMayStop, setMayChange}
 	// beforeReplace has neither a recent backup nor the size of the volume: the member is lost already, and waiting makes nothing safer.
-	beforeReplace = []rule{othersHoldQuorum, statefulSetCanBeRecreated, readinessProbe, disruptionBudget, inTask(nodeFenced), volumesCanBeMade, each(noKnownBadVersion), each(versionsNotMixed)}
+	beforeReplace = []rule{othersHoldQuorum, inTask(ownWritesMayGo), statefulSetCanBeRecreated, readinessProbe, disruptionBudget, inTask(nodeFenced), volumesCanBeMade, each(noKnownBadVersion), each(versionsNotMixed)}
 	beforeJoin    = slices.Concat(beforeReplace, []rule{inTask(peerURLsKnown)})
 )
 
@@ -51,6 +51,9 @@ var (
 	beforeNewImage    = slices.Concat(beforeStop, []rule{finishConfirmed})                               // an upgrade needs an eviction
 	beforeDone        = []rule{votesAgain, keptItsData, asBefore, asRequested, soaked, reachesPeers}     // m is done, and the next may begin
 )
+
+// afterComparison are asked once the hashes are known. Waiting does not change the hashes, so a violation ends the task.
+var afterComparison = []rule{each(mayDiscard), inTask(replacementIsNeeded)}
 
 // The phases of a join, in their order: each returns its next step until it is complete (join.go).
 var beforeJoinRelease = []rule{locateData, testNewVolumes, retainForJoin, stopAndHold, becomeLearner, writeLearnerID}
@@ -86,6 +89,11 @@ func othersHoldQuorum(s *state, _ *Member) *Decision {
 		when(s.Wanted == 2 && m.healthy(), refuseTwoMembers).
 		when(!s.Membership.Known, refuseQuorumUnproven).
 		when(s.neededForQuorum(m), refuseNoQuorumWithout).decide(s, m)
+}
+
+// Rule 21: a member that belongs to another cluster gives up what clients wrote to that cluster only with the user's consent.
+func ownWritesMayGo(s *state, m *Member) *Decision {
+	return when(m.pending() && m.MayHaveOwnWrites && !s.Task.AllowDataLoss, refuseOwnWrites).decide(s, m)
 }
 
 // Rule 7: what a step must know of the member was read. This is asked first, also before a member is skipped.

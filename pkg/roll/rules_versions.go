@@ -1,6 +1,8 @@
 package roll
 
 import (
+	"slices"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -8,12 +10,23 @@ import (
 // Rules about etcd's versions and upgrades. rules.go says when each is evaluated.
 
 // Rule 10: no version that corrupts the membership when members are removed and promoted. A member that is broken already is
-// replaced all the same, if the defect can be repaired before it does harm.
+// replaced all the same, if the defect can be repaired before it does harm. Only a comparison shows whether a member that serves has wrong data, so
+// replacementIsNeeded decides about such a member.
 func noKnownBadVersion(s *state, m *Member) *Decision {
-	broken := s.find(func(o *Member) bool { return o.Task && (!o.healthy() || o.Corrupt) }) != nil
-	repairs := s.Task.Type == Replace && (broken || s.anyBegun())
-	return when(repairs && safety.HarmsOnlyUpgrades(m.Version), pass).
+	return when(s.Task.Type == Replace && safety.HarmsOnlyUpgrades(m.Version), pass).
 		when(m.Wanted && KnownBad(m.Version) != "", refuseBadVersion).decide(s, m)
+}
+
+// Rule 10: on such a version, a member is not replaced if it is healthy and has the data of the majority.
+func replacementIsNeeded(s *state, m *Member) *Decision {
+	bad := s.find(func(o *Member) bool { return o.Wanted && safety.HarmsOnlyUpgrades(o.Version) })
+	c := m.Record.Comparison
+	if s.Task.Type != Replace || bad == nil || !m.pending() || !m.healthy() || m.Corrupt || c == nil || !slices.Contains(c.Majority, m.Name) {
+		return nil
+	}
+	d := refuseBadVersion(s, bad)
+	d.Message = m.Name + " is healthy and has the data of the majority, so it needs no repair. " + d.Message
+	return d
 }
 
 // Rule 10: members with different minor versions are not added or removed.

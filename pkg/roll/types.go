@@ -47,7 +47,9 @@ var taskTypes = map[Type]taskType{
 	}},
 	MoveLeader: {choose: always(&moveLeader), configure: func(t *Task, c v1alpha1.TaskConfig) { t.MoveTo = c.MoveLeader.To }},
 	Archive:    {choose: always(&archiveData), configure: func(t *Task, c v1alpha1.TaskConfig) { t.Archive = c.Archive.Mode }},
-	Replace:    {choose: chooseReplacement, configure: func(t *Task, c v1alpha1.TaskConfig) { t.Fenced = ptr.Deref(c.Replace.Fenced, false) }},
+	Replace: {choose: chooseReplacement, configure: func(t *Task, c v1alpha1.TaskConfig) {
+		t.Fenced, t.AllowDataLoss = ptr.Deref(c.Replace.Fenced, false), ptr.Deref(c.Replace.AllowDataLoss, false)
+	}},
 	Upgrade: {choose: chooseUpgrade, configure: func(t *Task, c v1alpha1.TaskConfig) {
 		t.Image.Version = cmp.Or(c.Upgrade.Version, VersionOfImage(c.Upgrade.Image))
 	}},

@@ -83,6 +83,8 @@ type Task struct {
 	Archive v1alpha1.ArchiveMode
 	// Fenced: a person has confirmed that the member to replace is stopped for good, although its node can't be reached.
 	Fenced bool
+	// AllowDataLoss is true if the user accepts that the member to replace may have data that the other members lack.
+	AllowDataLoss bool
 	// Proved: a test volume was created and mounted in every zone, and was deleted again.
 	Proved bool
 	// Compared: the members' hashes were compared at the end. Unequal says how they differ.
@@ -108,6 +110,10 @@ type Membership struct {
 	Strangers []string
 	// Split says which members belong to which cluster, if there is more than one.
 	Split string
+	// Alone is the only member that belongs to another cluster than the others, who serve. It is empty if there is no such member.
+	Alone string
+	// ClusterID is the ID of the cluster. It is empty if no member responds, or if the cluster is split.
+	ClusterID string
 	// Leader is the member that all voters that answer linearizable reads name as leader. Empty: unknown.
 	Leader string
 }
@@ -191,6 +197,12 @@ type Member struct {
 	Attachable, SingleMount bool
 	// OutOfRoom: it crashes, and the task copies it to a larger volume.
 	OutOfRoom bool
+	// LostData is true if etcd crashes on a PVC that has replaced the one with the member's data.
+	LostData bool
+	// MayHaveOwnWrites is true if the member is alone in another cluster, and that cluster is not known to be empty.
+	MayHaveOwnWrites bool
+	// MayHaveOriginalData is true if a majority of the other members started empty after this member got its data.
+	MayHaveOriginalData bool
 	// Record is what the task has recorded about it.
 	Record Record
 }
@@ -219,6 +231,12 @@ type Pod struct {
 	Message string
 	// Age is the time since it was created.
 	Age time.Duration
+	// UnreadyFor is how long the pod has not been ready. It is 0 if the pod is ready, or if the time is unknown.
+	UnreadyFor time.Duration
+	// CrashLoops is true if the kubelet delays the next start of etcd after many crashes.
+	CrashLoops bool
+	// CannotStart is true if a container cannot be created, for example because its image or a Secret is missing.
+	CannotStart bool
 	// Current: it has the workload's newest template.
 	Current bool
 	// Owned: its owner is the current StatefulSet, by UID.
@@ -345,6 +363,8 @@ type Workload struct {
 	Wrong string
 	// Seen: its controller has observed the latest spec. Parallel, RollingUpdate: its pod management policy and update strategy.
 	Seen, Parallel, RollingUpdate bool
+	// Partitioned is true if a rolling update has a partition. A pod below the partition is created again with its old template.
+	Partitioned bool
 	// Denied is the last warning that its controller could not create a pod.
 	Denied string
 	// StrategyHeld: the task set its update strategy to OnDelete, and must restore it. StrategyLost: the original one was not saved.

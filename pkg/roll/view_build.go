@@ -2,6 +2,7 @@ package roll
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -30,8 +31,15 @@ func buildView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, 
 	l := viewBuilder{View: &v, cluster: c, objects: w, task: t}
 	l.method(copies)
 	l.joinMethod()
+	alone := aloneMember(c)
+	if alone != nil && v.Task.Type == Replace && slices.Contains(t.MemberNames(), alone.Name) {
+		l.cluster = withoutAnswerOf(c, alone.Name)
+	}
 	l.members()
 	l.membership()
+	l.noteAloneMember(alone)
+	l.findLostData()
+	l.findOriginalData()
 	if c.Unmanaged != "" {
 		v.Wanted = cmp.Or(v.Membership.Voters, len(v.Members))
 	}

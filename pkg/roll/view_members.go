@@ -167,9 +167,15 @@ func (l *viewBuilder) alarmsOf(m *model.Member) []string {
 	return alarms
 }
 
+const (
+	crashLoop = "CrashLoopBackOff"
+	// manyCrashes is the number of restarts that take the kubelet more than two minutes.
+	manyCrashes = 5
+)
+
 // dead are the reasons for which a container waits that won't pass by themselves.
 var dead = map[string]bool{
-	"CrashLoopBackOff": true, "RunContainerError": true, "ImagePullBackOff": true, "ErrImagePull": true, "CreateContainerConfigError": true,
+	crashLoop: true, "RunContainerError": true, "ImagePullBackOff": true, "ErrImagePull": true, "CreateContainerConfigError": true,
 }
 
 func (l *viewBuilder) pod(m *model.Member) Pod {
@@ -187,6 +193,12 @@ func (l *viewBuilder) pod(m *model.Member) Pod {
 	case c.State == "Waiting", from.Phase == "Pending":
 		p.Class = PodStarting
 	}
+	if !p.Ready && !from.ReadySince.IsZero() {
+		p.UnreadyFor = l.Now.Sub(from.ReadySince)
+	}
+	p.CrashLoops = from.Etcd.Reason == crashLoop && from.Etcd.Restarts >= manyCrashes
+	cannotStart := func(c model.Container) bool { return c.State == "Waiting" && dead[c.Reason] && c.Reason != crashLoop }
+	p.CannotStart = cannotStart(from.Etcd) || cannotStart(from.Init)
 	if l.objects != nil {
 		p.Hooks = l.objects.Hooks[m.Name]
 	}

@@ -61,6 +61,9 @@ func (l *viewBuilder) answers() answers {
 func (l *viewBuilder) membership() {
 	a, m := l.answers(), &l.Membership
 	m.Split = split(a.clusters, string(l.task.Status.ClusterID))
+	if len(a.clusters) == 1 {
+		m.ClusterID = slices.Collect(maps.Keys(a.clusters))[0]
+	}
 	switch len(a.lists) {
 	case 0:
 		m.Why = a.why

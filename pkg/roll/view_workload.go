@@ -19,6 +19,7 @@ func (l *viewBuilder) set() {
 			w.Set = SetDeleting
 		}
 		w.Parallel, w.RollingUpdate = set.PodManagement == "Parallel", set.UpdateStrategy != "OnDelete"
+		w.Partitioned = w.RollingUpdate && set.Partition > 0
 		w.Seen, w.Denied = set.ObservedGeneration >= set.Generation, set.Trouble.Message
 	} else if c.NoSet {
 		w.Set = SetAbsent

@@ -44,6 +44,12 @@ func refuseNoQuorumWithout(s *state, m *Member) *Decision {
 	return refuse(1, v1alpha1.TaskReasonQuorumAtRisk, "%s%s", waitNoQuorumWithout(s, m).Message, s.othersFirst(m))
 }
 
+func refuseOwnWrites(s *state, m *Member) *Decision {
+	return refuse(21, v1alpha1.TaskReasonSplitCluster, "%s belongs to another cluster than the other members, and may have data that they lack. "+
+		"To compare both sides, run %s. If the other members have the data that you need, run %s. The old volume of %s is kept",
+		m.Name, advice.Plugin("plan restore").For(s.Key).Quoted(), s.replaceCommand(m).With("--allow-data-loss").Quoted(), m.Name)
+}
+
 func refuseSetUnread(*state, *Member) *Decision {
 	return refuse(7, v1alpha1.TaskReasonWorkloadNotRead, "the StatefulSet could not be read")
 }

@@ -43,7 +43,7 @@ func waitMembershipUnknown(s *state, _ *Member) *Decision {
 }
 
 func waitSplitCluster(s *state, _ *Member) *Decision {
-	return wait(8, v1alpha1.TaskReasonSplitCluster, "members belong to different clusters, which a task cannot repair: %s", s.Membership.Split)
+	return wait(8, v1alpha1.TaskReasonSplitCluster, "members belong to different clusters: %s", s.Membership.Split)
 }
 
 func waitOtherOperation(s *state, _ *Member) *Decision {
@@ -51,8 +51,12 @@ func waitOtherOperation(s *state, _ *Member) *Decision {
 }
 
 func waitStrangers(s *state, _ *Member) *Decision {
-	return wait(2, v1alpha1.TaskReasonStrangers, "the member list has members without a desired pod: %s; after a scale-in abort the task, "+
-		"because the controller removes none while it runs. If they stay, use remove-member", strings.Join(s.Membership.Strangers, ", "))
+	next := "After a scale-in, wait until they are removed"
+	if s.hasReallyBegun() {
+		next = "After a scale-in, abort the task, because the controller does not remove members while a task runs"
+	}
+	return wait(2, v1alpha1.TaskReasonStrangers, "the member list has members without a desired pod: %s. %s. If they stay, use remove-member",
+		strings.Join(s.Membership.Strangers, ", "), next)
 }
 
 func waitLearner(_ *state, m *Member) *Decision {
@@ -80,13 +84,7 @@ func waitNewVolume(_ *state, m *Member) *Decision {
 }
 
 func waitAlarm(s *state, m *Member) *Decision {
-	alarms := strings.Join(s.otherAlarms(m), ", ")
-	d := wait(2, v1alpha1.TaskReasonAlarm, "%s has alarm %s", m.Name, alarms)
-	if alarms == noSpace && s.Task.Begun {
-		d.Message += ", so the cluster refuses writes: abort the task, run " +
-			advice.Plugin("defrag").For(s.Key).With("--compact --disarm").Quoted() + ", and repeat the command"
-	}
-	return d
+	return wait(2, v1alpha1.TaskReasonAlarm, "%s has alarm %s", m.Name, strings.Join(s.otherAlarms(m), ", "))
 }
 
 func waitNoQuorum(s *state, _ *Member) *Decision {
@@ -122,7 +120,7 @@ func waitUpdatedPodUnhealthy(s *state, m *Member) *Decision {
 }
 
 func waitClaimGoesWithPod(_ *state, m *Member) *Decision {
-	return wait(4, v1alpha1.TaskReasonClaimTerminating, "a claim of %s is being deleted, and its data would be lost with the pod: use roll-volumes for this member", m.Name)
+	return wait(4, v1alpha1.TaskReasonClaimTerminating, "a claim of %s is being deleted, and its data would be lost with the pod", m.Name)
 }
 
 func waitClaimBlocked(_ *state, m *Member) *Decision {

@@ -22,10 +22,12 @@ type memberTaskObject struct {
 		}]] `json:"managedFields"`
 	} `json:"metadata"`
 	Spec lax[struct {
-		ClusterRef lax[typedReference]             `json:"clusterRef"`
-		Members    lax[[]json.RawMessage]          `json:"members"`
-		Config     lax[map[string]json.RawMessage] `json:"config"`
-		Desired    lax[string]                     `json:"desired"`
+		ClusterRef lax[typedReference] `json:"clusterRef"`
+		Members    lax[[]lax[struct {
+			Name lax[string] `json:"name"`
+		}]] `json:"members"`
+		Config  lax[map[string]json.RawMessage] `json:"config"`
+		Desired lax[string]                     `json:"desired"`
 	}] `json:"spec"`
 	Status lax[struct {
 		Phase   lax[string] `json:"phase"`
@@ -65,6 +67,9 @@ func (o *memberTaskObject) task() model.MemberTask {
 		Name: o.Metadata.Name.Value, UID: o.Metadata.UID.Value, Created: time.Time(o.Metadata.CreationTimestamp.Value),
 		Phase: st.Phase.Value, Step: st.Step.Value, Reason: st.Reason.Value, Message: st.Message.Value,
 		Desired: cmp.Or(o.Spec.Value.Desired.Value, string(v1alpha1.DesiredRun)), Members: len(o.Spec.Value.Members.Value),
+	}
+	if t.Members == 1 {
+		t.OnlyMember = o.Spec.Value.Members.Value[0].Value.Name.Value
 	}
 	t.Watched = time.Time(st.Evidence.Value.LastSampleAt.Value)
 	if o.Metadata.Generation.Value > st.ObservedGeneration.Value {

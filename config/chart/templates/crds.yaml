@@ -1152,6 +1152,11 @@ spec:
                       replace gives a new volume to one member that is corrupt, has lost its volume, or is on a dead node, while the others hold the
                       quorum. The task has exactly one member.
                     properties:
+                      allowDataLoss:
+                        description: |-
+                          allowDataLoss permits replacing a member that may have data which the other members lack. Such a member belongs to another cluster,
+                          or differs from a majority that started empty. Its old volume is retained.
+                        type: boolean
                       fenced:
                         description: fenced says that the member's etcd is stopped
                           and can't start again, although its node can't be reached.
@@ -1901,8 +1906,8 @@ spec:
                 type: string
               gaveUpAt:
                 description: |-
-                  gaveUpAt is when the task stopped working towards its result, because spec.force is set or the result can't be verified.
-                  From then on it only gives back what it holds.
+                  gaveUpAt is when the task stopped working towards its result, because spec.force is set, the result cannot be verified,
+                  or another task is to repair the cluster. From then on the task only cleans up.
                 format: date-time
                 pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                 type: string

@@ -73,6 +73,8 @@ func Assess(cluster document.FleetCluster, typ task.Type, o Observation) documen
 		as(document.ActionPostpone, end.Reason, end.Message)
 	case !hibernated && !serves(r):
 		as(document.ActionPostpone, ReasonUnhealthy, string(r.Verdict)+". "+r.Message)
+	case end.Rule == roll.RuleNoHopelessWait: // Somebody may repair the cluster before its turn.
+		as(document.ActionPostpone, end.Reason, end.Message)
 	case end.Kind == string(roll.Refuse):
 		return as(document.ActionRefuse, end.Reason, end.Message)
 	case slices.ContainsFunc(o.Plan.Steps, func(s document.PlannedStep) bool { return s.Name == string(roll.AwaitFinish) }):

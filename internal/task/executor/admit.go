@@ -25,6 +25,8 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonNotSupported, "this version of the controller does not support tasks of this type")
 	case t.Spec.Desired == v1alpha1.DesiredAborted:
 		return end(v1alpha1.TaskAborted, v1alpha1.TaskReasonAborted, "aborted before it started")
+	case gaveWay(t) != "":
+		return end(v1alpha1.TaskAborted, v1alpha1.TaskReasonGaveWay, "%s", gaveWay(t))
 	case !notAfter.IsZero() && p.now().After(notAfter):
 		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonExpired, "the task has not started by %s, as spec.notAfter requires", notAfter.UTC().Format(time.RFC3339))
 	}
@@ -61,7 +63,8 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 	case err != nil:
 		return 0, false, err
 	case other != nil:
-		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonOtherTask, "task %s is not finished on %s %s: one at a time", other.Name, t.Spec.ClusterRef.Kind, t.Spec.ClusterRef.Name)
+		again, err := p.meetHolder(ctx, other.Name)
+		return again, true, err
 	}
 	return 0, false, p.setFinalizers(ctx)
 }

@@ -149,10 +149,10 @@ func (p *pass) saveComparison(ctx context.Context, step roll.Step, isKept func()
 	return fmt.Errorf("the API server has not kept the result: install this version's CustomResourceDefinitions (%s)", advice.Plugin("crd install"))
 }
 
-// onlyCompared reports whether a task has found different data before it changed anything of the cluster.
+// onlyCompared reports whether a task is refused for the result of a comparison before it has changed anything of the cluster.
 func (e *rollEngine) onlyCompared(d roll.Decision) bool {
 	changes := func(s v1alpha1.TaskStep) bool {
 		return !slices.Contains([]roll.Name{roll.CompareHashes, roll.CheckHashes, roll.CreateBudget, roll.DeleteBudget}, roll.Name(s.Name))
 	}
-	return d.Kind == roll.Refuse && d.Rule == 22 && !slices.ContainsFunc(e.t.Status.Steps, changes)
+	return d.Kind == roll.Refuse && (d.Rule == 22 || d.Reason == v1alpha1.TaskReasonKnownBadVersion) && !slices.ContainsFunc(e.t.Status.Steps, changes)
 }

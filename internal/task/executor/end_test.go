@@ -220,32 +220,28 @@ func TestGrowWithoutSize(t *testing.T) {
 	t.Log(s.task.Status.Phase, s.task.Status.Message)
 }
 
-// A roll must be able to replace two dead members of five. etcd 3.6.8 adds no member while a voter is down.
+// A roll must be able to replace two dead members of five. etcd 3.6.8 adds no member while a voter is down, so there the roll is refused.
 func TestTwoDeadOfFive(t *testing.T) {
-	for _, version := range []string{"3.7.3", "3.6.8"} {
+	for version, want := range map[string]struct {
+		phase   v1alpha1.TaskPhase
+		reason  string
+		serving int
+	}{
+		"3.7.3": {v1alpha1.TaskSucceeded, v1alpha1.TaskReasonSucceeded, 5},
+		"3.6.8": {v1alpha1.TaskRejected, v1alpha1.TaskReasonKnownBadVersion, 3},
+	} {
 		s := newSim(t, 5, v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Renew: new(true), Soak: soak(1)}})
 		s.version = version
+		s.ageClaims()
 		for _, pod := range []string{"main-3", "main-4"} {
-			s.pods[pod].age = -1 << 30 // its volume can't be mounted any more
+			s.pods[pod].unmounted, s.pods[pod].age = true, 3600
 		}
-		for range 1500 {
-			_, _ = s.executor().Reconcile(t.Context(), "ns", s.task.Name)
-			if s.task.Status.Phase.Finished() {
-				break
-			}
-			s.tick()
-		}
+		s.run(1500)
 		all, serving := s.voters()
-		t.Logf("etcd %s: %s: %s: %s; %d of %d voters serve, %d members", version, s.task.Status.Phase, s.task.Status.Reason, s.task.Status.Message, serving, all, len(s.members))
-		if !s.task.Status.Phase.Finished() && len(s.members) < 5 {
-			t.Errorf("etcd %s: a member was taken away that can't come back", version)
-			s.task.Spec.Desired = v1alpha1.DesiredAborted
-			for range 200 {
-				_, _ = s.executor().Reconcile(t.Context(), "ns", s.task.Name)
-				s.tick()
-			}
-			t.Logf("aborted: %s: %s", s.task.Status.Phase, s.task.Status.Message)
+		if st := s.task.Status; st.Phase != want.phase || st.Reason != want.reason || all != 5 || serving != want.serving {
+			t.Errorf("etcd %s: the task is %s (%s: %s), and %d of %d voters serve; want %+v", version, st.Phase, st.Reason, st.Message, serving, all, want)
 		}
+		s.wantQuiet()
 	}
 }
 

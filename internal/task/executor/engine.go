@@ -58,7 +58,7 @@ func finalPhase(d roll.Decision) v1alpha1.TaskPhase {
 	switch {
 	case d.Kind == roll.Refuse:
 		return v1alpha1.TaskFailed
-	case d.Reason == v1alpha1.TaskReasonAborted, d.Reason == v1alpha1.TaskReasonForced:
+	case d.Reason == v1alpha1.TaskReasonAborted, d.Reason == v1alpha1.TaskReasonForced, d.Reason == v1alpha1.TaskReasonGaveWay:
 		return v1alpha1.TaskAborted
 	default:
 		return v1alpha1.TaskSucceeded

@@ -91,6 +91,8 @@ type pass struct {
 	c *model.Cluster
 	// choices are what the engine has chosen for the whole task. They are recorded when it begins.
 	choices v1alpha1.TaskWorkload
+	// clusterID is the ID of the cluster on which the task works. If it is empty, the ID is the one that the members report.
+	clusterID v1alpha1.EtcdID
 	// hurry: a member is down until the task goes on.
 	hurry bool
 	// retries: the step of the last pass has failed, and the task has said why.

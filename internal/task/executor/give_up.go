@@ -20,7 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// Rule 14: a task gives up when a person forces it, or when it can't verify its result. Its engine then lists duties instead of deciding one
+// Rule 14: a task gives up when a person forces it, when it gives way to a repair, or when it can't verify its result. Its engine then lists duties instead of deciding one
 // step. Each is tried for a while, and those that remain are the task's status.left.
 
 const (
@@ -104,6 +104,9 @@ func (p *pass) nextDuty(duties []roll.Duty) roll.Decision {
 
 // lastDecision ends a task that has given up.
 func (p *pass) lastDecision() roll.Decision {
+	if message := gaveWay(p.t); message != "" {
+		return roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonGaveWay, Message: message}
+	}
 	if c := meta.FindStatusCondition(p.t.Status.Conditions, v1alpha1.ConditionVerified); c != nil && c.Status == metav1.ConditionFalse && !forced(p.t) {
 		return roll.Decision{Kind: roll.Refuse, Rule: 12, Reason: v1alpha1.TaskReasonNotVerified, Message: "the result could not be verified: " + c.Message}
 	}

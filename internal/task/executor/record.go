@@ -24,6 +24,7 @@ func (p *pass) begin(now time.Time) {
 			t.Status.ClusterID = v1alpha1.EtcdID(id.Value)
 		}
 	}
+	t.Status.ClusterID = cmp.Or(p.clusterID, t.Status.ClusterID)
 	t.Status.Members = pendingMembers(t.MemberNames())
 	t.Status.Workload = p.choices.DeepCopy()
 	t.Status.Workload.EtcdUID = v1alpha1.UID(c.Etcd.Value.UID)
@@ -48,7 +49,7 @@ func (p *pass) markDone(d roll.Decision) {
 		return
 	}
 	givenUp := leftover(t, roll.Step{Name: roll.Name(last.Name), Member: last.Member}.String()) != nil
-	interrupted := gaveUp(t) && t.Status.Reason == v1alpha1.TaskReasonForced
+	interrupted := gaveUp(t) && (t.Status.Reason == v1alpha1.TaskReasonForced || t.Status.Reason == v1alpha1.TaskReasonGaveWay)
 	if givenUp || interrupted {
 		return
 	}

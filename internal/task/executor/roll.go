@@ -28,6 +28,7 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (ro
 			e.choices.KeepTemplate = new(true)
 		}
 	}
+	e.clusterID = v1alpha1.EtcdID(e.view.Membership.ClusterID)
 	e.trackCopy(t)
 	e.hurry = heldDown(w.Copy)
 	if gaveUp(t) {

@@ -23,7 +23,10 @@ func (e *rollEngine) decideAfterTrying(ctx context.Context) roll.Decision {
 	if d.Kind != roll.Act || e.view.Task.Begun {
 		return d
 	}
-	steps, _ := roll.Plan(e.view)
+	steps, end := roll.Plan(e.view)
+	if end.Kind == roll.Refuse && end.NeedsPerson {
+		return end
+	}
 	e.view.Tried = obstacleOf(e.reader.try(ctx, e.c, e.t, steps, e.view.Membership.Leader))
 	return roll.Decide(e.view)
 }

@@ -102,6 +102,9 @@ func (s *sim) look() (*model.Cluster, *model.Workload) {
 			if !p.runs() && !p.restarts && !p.lost {
 				state.Phase = "Pending"
 			}
+			if p.unmounted {
+				state.ReadySince = state.Created
+			}
 			if s.serving(pod) && s.quorum() {
 				state.Ready = "True"
 			}

@@ -203,6 +203,13 @@ func (s *sim) bind(pod string) {
 	s.retained[volume] = false
 }
 
+// ageClaims makes all PVCs a day old. A task takes a member that is down on a new PVC for one that is still copying its data.
+func (s *sim) ageClaims() {
+	for _, claim := range s.claims {
+		claim.created = s.clock.Add(-24 * time.Hour)
+	}
+}
+
 func (s *sim) violate(format string, args ...any) {
 	s.violations = append(s.violations, fmt.Sprintf("call %d: ", s.calls)+fmt.Sprintf(format, args...))
 }

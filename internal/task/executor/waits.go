@@ -84,7 +84,7 @@ func (w *Waits) Wake(key types.NamespacedName) bool {
 // abort has limits on its waits.
 func mayIdle(t *v1alpha1.EtcdMemberTask) bool {
 	waits := t.Status.Phase == v1alpha1.TaskPending || t.Status.Phase == v1alpha1.TaskWaiting || t.Status.Phase == v1alpha1.TaskPaused
-	watchedClosely := t.Status.Reason == v1alpha1.TaskReasonSoaking || forced(t)
+	watchedClosely := t.Status.Reason == v1alpha1.TaskReasonSoaking || forced(t) || gaveUp(t)
 	return waits && task.Attended(t) && !task.Queued(t) && !watchedClosely
 }
 

@@ -15,7 +15,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/repair"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -62,6 +64,7 @@ func (p Planner) Plan(ctx context.Context, c *model.Cluster, r Request) (documen
 func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) (document.TaskPlan, *roll.View, error) {
 	now := p.Now()
 	typ, _ := task.TypeOf(t.Spec.Config)
+	c, ending := withoutEndingTasks(c, t)
 	if other := OtherTask(c, typ); other != nil {
 		return document.NewTaskPlan(t, nil, *other, now), nil, nil
 	}
@@ -90,7 +93,7 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 	plan := document.NewTaskPlan(t, steps, end, now)
 	var covered []string
 	if end.Kind != roll.Refuse {
-		plan.Notes = roll.Notes(v)
+		plan.Notes = append(roll.Notes(v), ending...)
 		if assumed {
 			plan.Notes = append(plan.Notes, "you may not read StorageClasses, so only the controller checks them; it enlarges volumes in place where that is enough")
 		}
@@ -132,6 +135,25 @@ func assumeClasses(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTa
 	}
 	w.Classes = model.Known(classes, model.SourceWorkload, time.Time{})
 	return true
+}
+
+// withoutEndingTasks returns the cluster without the unfinished tasks that give way to a new task (rule 26), and a note about each of them.
+func withoutEndingTasks(c *model.Cluster, t *v1alpha1.EtcdMemberTask) (_ *model.Cluster, notes []string) {
+	without := *c
+	without.MemberTasks = slices.DeleteFunc(slices.Clone(c.MemberTasks), func(other model.MemberTask) bool {
+		ends := other.Reason != v1alpha1.TaskReasonQueued && repair.Of(t).Ends(other, c)
+		if ends {
+			notes = append(notes, fmt.Sprintf("EtcdMemberTask %s (%s) is waiting. It cleans up and ends before this task starts, and does not resume", other.Name, other.Type))
+		}
+		return ends
+	})
+	return &without, notes
+}
+
+// MayEndForRestore reports whether a task that has begun would give way to a restore if no member served.
+func MayEndForRestore(other model.MemberTask) bool {
+	hasBegun := other.Phase != "" && other.Phase != string(v1alpha1.TaskPending)
+	return hasBegun && safety.Repair{Type: safety.RepairByRestore}.Ends(other, &model.Cluster{})
 }
 
 // OtherTask refuses a new task while another one on the cluster has not finished. Nil: there is none.

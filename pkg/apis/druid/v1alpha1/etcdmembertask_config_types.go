@@ -320,6 +320,10 @@ type Replace struct {
 	// fenced says that the member's etcd is stopped and can't start again, although its node can't be reached. A user confirms this.
 	// +optional
 	Fenced *bool `json:"fenced,omitempty"`
+	// allowDataLoss permits replacing a member that may have data which the other members lack. Such a member belongs to another cluster,
+	// or differs from a majority that started empty. Its old volume is retained.
+	// +optional
+	AllowDataLoss *bool `json:"allowDataLoss,omitempty"`
 	// soak is how long the member must be a healthy voter before the task ends. 0s to 24h.
 	// +optional
 	// +kubebuilder:default="30s"

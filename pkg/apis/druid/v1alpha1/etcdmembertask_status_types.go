@@ -72,8 +72,8 @@ type EtcdMemberTaskStatus struct {
 	// finishedAt is when the task ended.
 	// +optional
 	FinishedAt *metav1.Time `json:"finishedAt,omitempty"`
-	// gaveUpAt is when the task stopped working towards its result, because spec.force is set or the result can't be verified.
-	// From then on it only gives back what it holds.
+	// gaveUpAt is when the task stopped working towards its result, because spec.force is set, the result cannot be verified,
+	// or another task is to repair the cluster. From then on the task only cleans up.
 	// +optional
 	GaveUpAt *MicroTime `json:"gaveUpAt,omitempty"`
 	// left lists what a task that gave up could not complete or give back.

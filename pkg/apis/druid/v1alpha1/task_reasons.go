@@ -13,6 +13,8 @@ const (
 	TaskReasonNamespaceDeleted = "NamespaceDeleted"
 	// TaskReasonForced: the task was aborted with spec.force.
 	TaskReasonForced = "Forced"
+	// TaskReasonGaveWay: the task was waiting, and has ended so that a task of type replace or restore can repair the cluster.
+	TaskReasonGaveWay = "GaveWay"
 	// TaskReasonNotVerified: the members could not be asked for the result of the task.
 	TaskReasonNotVerified = "NotVerified"
 )

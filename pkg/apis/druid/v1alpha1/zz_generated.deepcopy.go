@@ -727,6 +727,11 @@ func (in *Replace) DeepCopyInto(out *Replace) {
 		*out = new(bool)
 		**out = **in
 	}
+	if in.AllowDataLoss != nil {
+		in, out := &in.AllowDataLoss, &out.AllowDataLoss
+		*out = new(bool)
+		**out = **in
+	}
 	if in.Soak != nil {
 		in, out := &in.Soak, &out.Soak
 		*out = new(v1.Duration)

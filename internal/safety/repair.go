@@ -1,0 +1,64 @@
+package safety
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Rule 26: before a repair task starts, the task that waits for the repair cleans up and ends.
+
+// The types of the tasks that repair a cluster.
+const (
+	RepairByReplace = "replace"
+	RepairByRestore = "restore"
+)
+
+// Repair is a task that repairs a cluster. The zero value is no task.
+type Repair struct {
+	// Type is RepairByReplace or RepairByRestore.
+	Type string
+	// Member is the member to replace. It is empty for a restore.
+	Member string
+}
+
+// Ends reports whether an unfinished task ends so that the repair can start. Otherwise the repair is refused.
+func (r Repair) Ends(other model.MemberTask, c *model.Cluster) bool {
+	if r.Type == "" {
+		return false
+	}
+	isRepeated := other.Type == r.Type && (r.Type == RepairByRestore || other.OnlyMember == r.Member)
+	class := ClassOfWait(other.Reason)
+	switch phase := v1alpha1.TaskPhase(other.Phase); {
+	case phase == "":
+		return !isRepeated // If the same command runs twice at once, the first task does the work.
+	case phase == v1alpha1.TaskPending:
+		return true
+	case phase != v1alpha1.TaskWaiting && phase != v1alpha1.TaskPaused, class == WaitPasses:
+		return false
+	case other.Type == RepairByRestore:
+		return other.Reason == v1alpha1.TaskReasonFinishNotConfirmed // A confirmed restore may have stopped all members.
+	case isRepeated:
+		return false
+	case r.Type == RepairByRestore:
+		return !hasOneQuorum(c)
+	}
+	// The task may be waiting for a restart that passes. Replacing a healthy member is no reason to end such a task.
+	return class == WaitRequested || class == WaitForRepair || !isServingWithoutAlarm(c.Member(r.Member))
+}
+
+// hasOneQuorum reports whether a member serves, and no member belongs to another cluster.
+func hasOneQuorum(c *model.Cluster) bool {
+	serves, clusters := false, map[string]bool{}
+	for i := range c.Members {
+		m := &c.Members[i]
+		serves = serves || m.Live.Value.Serves
+		if m.ClusterID.Source == model.SourceLive {
+			clusters[m.ClusterID.Value] = true
+		}
+	}
+	return serves && len(clusters) <= 1
+}
+
+func isServingWithoutAlarm(m *model.Member) bool {
+	return m != nil && m.Live.Value.Serves && len(m.Alarms.Value) == 0 && m.Claim.Value.Deleting.IsZero()
+}

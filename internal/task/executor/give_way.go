@@ -1,0 +1,76 @@
+package executor
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/repair"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// Rule 26: a task that waits gives way to a repair. The repair records in the waiting task's status that this task has given up. The waiting task
+// then cleans up as after a forced abort, and releases the lock. The repair starts only when it has the lock, so the two never run at once.
+
+// meetHolder decides for a new task whose cluster is locked by another task. The new task is rejected, unless the other task gives way.
+func (p *pass) meetHolder(ctx context.Context, name string) (time.Duration, error) {
+	t := p.t
+	refusal := roll.Decision{Reason: v1alpha1.TaskReasonOtherTask, Message: fmt.Sprintf(
+		"task %s is not finished on %s %s: one at a time", name, t.Spec.ClusterRef.Kind, t.Spec.ClusterRef.Name)}
+	r := repair.Of(t)
+	if r.Type == "" {
+		return p.end(ctx, v1alpha1.TaskRejected, refusal.Reason, refusal.Message)
+	}
+	holder, err := p.store.Task(ctx, t.Namespace, name)
+	if err != nil || holder == nil || holder.Status.Phase.Finished() {
+		return pollInterval, err
+	}
+	if !gaveUp(holder) {
+		c, w, err := p.reader.observe(ctx, t)
+		if err != nil {
+			return 0, err
+		}
+		if !r.Ends(repair.Summarize(holder), c) {
+			return p.end(ctx, v1alpha1.TaskRejected, refusal.Reason, refusal.Message)
+		}
+		if t.Spec.Config.Replace != nil {
+			// Do not end a task for a repair that would be refused.
+			if _, end := roll.Plan(roll.NewView(c, w, t, p.now())); end.Kind == roll.Refuse {
+				return p.end(ctx, v1alpha1.TaskRejected, end.Reason, sentence(end))
+			}
+		}
+		if err := p.makeGiveWay(ctx, holder); err != nil {
+			return 0, err
+		}
+	}
+	return pollInterval, p.save(ctx, v1alpha1.TaskPending, "", v1alpha1.TaskReasonOtherTask, "task "+name+" cleans up and ends before this task starts")
+}
+
+// makeGiveWay records that the holder of the lock has given up. If the holder has just changed, the next pass decides again.
+func (p *pass) makeGiveWay(ctx context.Context, holder *v1alpha1.EtcdMemberTask) error {
+	st := &holder.Status
+	st.GaveUpAt = new(v1alpha1.NewMicroTime(p.now()))
+	st.Reason, st.Message = v1alpha1.TaskReasonGaveWay, "ended so that task "+p.t.Name+" can repair the cluster"
+	meta.SetStatusCondition(&st.Conditions, metav1.Condition{
+		Type: v1alpha1.ConditionVerified, Status: metav1.ConditionFalse, Reason: st.Reason, Message: st.Message,
+		ObservedGeneration: holder.Generation, LastTransitionTime: metav1.NewTime(p.now()),
+	})
+	if _, err := p.store.SaveStatus(ctx, holder); err != nil && !apierrors.IsConflict(err) {
+		return fmt.Errorf("ending EtcdMemberTask %s/%s, which waits for a repair: %w", holder.Namespace, holder.Name, err)
+	}
+	return nil
+}
+
+// gaveWay returns the last message of a task that has given way to a repair. It returns an empty string for any other task.
+func gaveWay(t *v1alpha1.EtcdMemberTask) string {
+	c := meta.FindStatusCondition(t.Status.Conditions, v1alpha1.ConditionVerified)
+	if c == nil || c.Reason != v1alpha1.TaskReasonGaveWay {
+		return ""
+	}
+	return c.Message + ". This task does not resume. Repeat its command after the repair"
+}

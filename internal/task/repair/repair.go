@@ -1,0 +1,28 @@
+// Package repair describes stored tasks for safety rule 26, by which a task that waits gives way to a repair. It does no I/O.
+package repair
+
+import (
+	"k8s.io/utils/ptr"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
+)
+
+// Of returns the repair that a task makes. It returns the zero value if the task repairs nothing.
+func Of(t *v1alpha1.EtcdMemberTask) safety.Repair {
+	switch c := t.Spec.Config; {
+	case c.Replace != nil && len(t.Spec.Members) == 1:
+		return safety.Repair{Type: safety.RepairByReplace, Member: t.Spec.Members[0].Name}
+	case c.Restore != nil && !ptr.Deref(c.Restore.VerifyOnly, false):
+		return safety.Repair{Type: safety.RepairByRestore}
+	}
+	return safety.Repair{}
+}
+
+// Summarize returns the facts of an unfinished task that decide whether the task gives way.
+func Summarize(t *v1alpha1.EtcdMemberTask) model.MemberTask {
+	typ, _ := task.TypeOf(t.Spec.Config)
+	return model.MemberTask{Name: t.Name, Type: string(typ), Phase: string(t.Status.Phase), Reason: t.Status.Reason, OnlyMember: Of(t).Member}
+}
