@@ -38,6 +38,8 @@ func judge(ctx context.Context, paths datadir.Paths, d *rescue.Data, err error) 
 	if err == nil {
 		if !d.Intact() {
 			err = fmt.Errorf("%w: %s", errLacksWrites, d.Damage())
+		} else if newer := d.IgnoredByEtcd(); newer != nil {
+			err = fmt.Errorf("%w: etcd would start without the newer database %s, which the member has received from the leader", errLacksWrites, filepath.Base(newer.Path))
 		} else if d.Survey != nil {
 			return d.Survey, nil
 		}

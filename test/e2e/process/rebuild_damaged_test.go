@@ -86,3 +86,25 @@ func TestRebuildDamaged(t *testing.T) {
 	_, err = fromSnapshot(t, set, copied[:2*os.Getpagesize()]).make()
 	wantFinal(t, err, "the snapshot is damaged")
 }
+
+// TestRebuildReceived restores a member that was stopped after it had received a newer database, and before it had used that database.
+func TestRebuildReceived(t *testing.T) {
+	t.Parallel()
+	const set = "etcd37"
+	c, client := startAlone(t, set)
+	m, lagging := c.members[0], filepath.Join(t.TempDir(), "data")
+	must(t, os.CopyFS(lagging, os.DirFS(m.paths.Data)))
+	e2e.MustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), "d", "1"))
+	must(t, client.Close())
+	c.stop(m, syscall.SIGTERM)
+	must(t, os.Rename(filepath.Join(m.paths.Data, "member/snap/db"), filepath.Join(lagging, "member/snap/tmp123")))
+	must(t, os.RemoveAll(m.paths.Data))
+	must(t, os.Rename(lagging, m.paths.Data))
+
+	if found := rebuild.Survey(t.Context(), m.paths.Data); found.Sound || found.Recovery != v1alpha1.RecoveryWhole || !strings.Contains(found.Corrupt, "tmp123") {
+		t.Fatalf("the survey does not offer the received database: %+v", found)
+	}
+	r := fromMember(t, set, m)
+	r.pod.Job.Damaged = true
+	r.want("a", "c", "d")
+}
