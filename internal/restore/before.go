@@ -13,13 +13,7 @@ func (v *View) before() *roll.Decision {
 	if v.Started {
 		return v.restarted()
 	}
-	if d := cmp.Or(v.quorumHolds(), v.access()); d != nil {
-		return d
-	}
-	if d := v.unfenced(); d != nil {
-		return refuse(8, d.Reason, "%s", d.Message)
-	}
-	if d := cmp.Or(v.brokenFence(), v.podsStart()); d != nil {
+	if d := cmp.Or(v.quorumHolds(), v.access(), v.requireFence(), v.brokenFence(), v.podsStart()); d != nil {
 		return d
 	}
 	if d := v.survey(false); d != nil {

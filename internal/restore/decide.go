@@ -93,7 +93,7 @@ func (v *View) decide() *roll.Decision {
 	}
 	switch {
 	case v.Replicas == 0:
-		return v.withGates(v.before())
+		return v.withOtherRefusals(v.withGates(v.before()))
 	case v.Recorded && v.Started && !v.Set.Gated:
 		return v.after()
 	case v.Recorded && v.placed() && !v.Set.Gated: // someone has removed the gate, and the policy admits pods only after this step
@@ -125,9 +125,9 @@ func (v *View) unsupported() *roll.Decision {
 		return refuse(21, v1alpha1.TaskReasonNotSupported, "%d ordinals have claims or pods, and a restore reads at most %d: delete those that are not needed",
 			len(v.All()), maxMembers)
 	case v.Set.DeletesClaims:
-		return refusal(safety.Stop{ClaimsDeleted: true}.Check()) // first, because other refusals advise scaling to zero
+		return v.withOtherRefusals(refusal(safety.Stop{ClaimsDeleted: true}.Check())) // first, because other refusals advise scaling to zero
 	case v.Request.Source == v1alpha1.RestoreFromBackup && !v.Store && v.Stored == nil: // once it is read, the sidecar may go
-		return v.noStore()
+		return v.withOtherRefusals(v.noStore())
 	}
 	return nil
 }

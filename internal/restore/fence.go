@@ -22,6 +22,14 @@ func (v *View) unfenced() *roll.Decision {
 	return nil
 }
 
+// requireFence refuses to stop the members while one of them may still run on an unreachable node.
+func (v *View) requireFence() *roll.Decision {
+	if d := v.unfenced(); d != nil {
+		return refuse(8, d.Reason, "%s", d.Message)
+	}
+	return nil
+}
+
 // brokenFence says which member answers although it was declared fenced. Its clients would stay with the old data. A task that can't go back
 // any more waits.
 func (v *View) brokenFence() *roll.Decision {

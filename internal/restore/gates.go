@@ -29,7 +29,10 @@ func (v *View) withGates(d *roll.Decision) *roll.Decision {
 }
 
 // mayStop asks the gate for each member (rules 15 and 23). Where their data is, the survey finds out.
-func (v *View) mayStop() *roll.Decision {
+func (v *View) mayStop() *roll.Decision { return cmp.Or(v.stopRefusals()...) }
+
+// stopRefusals returns the objections of that gate. The members have one template, so each reason is reported for only one member.
+func (v *View) stopRefusals() (all []*roll.Decision) {
 	for i := range v.Members {
 		m := &v.Members[i]
 		stop := safety.Stop{Member: m.Name, NoNode: m.Restart.NoNodeForNew, PodURL: v.podURL(i)}
@@ -38,11 +41,13 @@ func (v *View) mayStop() *roll.Decision {
 			// A hook that only removes its member fails without a quorum. removingHook has the side of a split that has one.
 			stop.Hooks = model.StopHooks{Unknown: m.Pod.Hooks.Unknown, Set: m.Pod.Hooks.Set, Namespace: m.Pod.Hooks.Namespace}
 		}
-		if d := refusal(stop.Check()); d != nil {
-			return d
+		for _, o := range stop.CheckAll() {
+			if !slices.ContainsFunc(all, func(d *roll.Decision) bool { return d.Reason == o.Reason }) {
+				all = append(all, refusal(o))
+			}
 		}
 	}
-	return nil
+	return all
 }
 
 // podURL is the peer URL that a member would be restored with, if that has the address of its present pod.

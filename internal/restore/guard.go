@@ -23,12 +23,15 @@ func (v *View) Newest() int64 {
 }
 
 // guard refuses what would lose data that is there, and what can't succeed. Nothing was stopped yet.
-func (v *View) guard() *roll.Decision {
+func (v *View) guard() *roll.Decision { return cmp.Or(v.guards()...) }
+
+// guards evaluates each precondition of guard. The result has nil for those that hold.
+func (v *View) guards() []*roll.Decision {
 	var lost *roll.Decision
 	if v.hasSource() {
 		lost = v.unaccepted(v.omissions())
 	}
-	return cmp.Or(v.foreign(), v.mayStop(), v.removingHook(), lost, v.unlocated(), v.mayMakeVolumes())
+	return []*roll.Decision{v.foreign(), v.mayStop(), v.removingHook(), lost, v.unlocated(), v.mayMakeVolumes()}
 }
 
 // asConfirmed refuses if, by what was read after the members were stopped, more would be lost than a person has agreed to.

@@ -57,6 +57,20 @@ func (s Stop) Check() *Objection {
 	return nil
 }
 
+// CheckAll returns an objection for each subject that Check would object to, in the same order.
+func (s Stop) CheckAll() (all []*Objection) {
+	for _, subject := range []Stop{
+		{NoClaim: s.NoClaim, Data: model.DataPlace{Ephemeral: s.Data.Ephemeral}}, {ClaimsDeleted: s.ClaimsDeleted}, {Hooks: s.Hooks},
+		{PodURL: s.PodURL}, {NoNode: s.NoNode}, {Next: s.Next}, {Data: model.DataPlace{Unknown: s.Data.Unknown}},
+	} {
+		subject.Member = s.Member
+		if o := subject.Check(); o != nil {
+			all = append(all, o)
+		}
+	}
+	return all
+}
+
 func removeHook(namespace string) string {
 	return "save a snapshot, and take the hook out of the pod template (Bitnami's chart: removeMemberOnContainerTermination=false); " +
 		"each pod runs it a last time when it is replaced, so delete them one at a time under updateStrategy OnDelete, " +
