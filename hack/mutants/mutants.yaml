@@ -2552,6 +2552,27 @@ mutants:
   tests:
   - {package: ./pkg/roll, run: '^TestNextPod$'}
 - rule: 23
+  description: a member is stopped although an image of its replacement pod cannot be pulled
+  file: pkg/roll/gates_images.go
+  old: 'step.Effects.Has(safety.StopsMember) && m != nil'
+  new: 'step.Effects.Has(safety.DeletesSet) && m != nil'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestImageWithdrawnDuringRoll$'}
+- rule: 23
+  description: one failed pull refuses a task
+  file: internal/kube/nextpod/image_attempt.go
+  old: 'definiteFailures = 2'
+  new: 'definiteFailures = 1'
+  tests:
+  - {package: ./internal/kube/nextpod, run: '^TestTryImages$'}
+- rule: 23
+  description: any request fits a node
+  file: internal/safety/stop_requests.go
+  old: 'known && amount.Cmp(free) > 0'
+  new: 'known && false'
+  tests:
+  - {package: ./internal/kube/placement, run: '^TestRequests$'}
+- rule: 23
   description: a member is stopped whose next pod lacks a Secret
   file: internal/safety/stop_next.go
   old: 'case len(p.Missing) > 0:'

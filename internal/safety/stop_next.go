@@ -59,6 +59,14 @@ func (s Start) check(member string) *Objection {
 	return nil
 }
 
+// UncheckedRequests returns the entry for NextPod.Unchecked if it is unknown whether a replacement pod's requests fit a node.
+func UncheckedRequests(r model.Restart) []string {
+	if r.RequestsUnchecked == "" {
+		return nil
+	}
+	return []string{"whether its requests fit a node (" + r.RequestsUnchecked + ")"}
+}
+
 // Unchecked names what the trial of a next pod had to leave out, as the end of a sentence.
 func Unchecked(p *model.NextPod) string {
 	if p == nil || len(p.Unchecked) == 0 {

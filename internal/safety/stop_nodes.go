@@ -18,8 +18,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// NextPod is a member's next pod, and what limits its choice of a node. Free processor and memory do not count: an autoscaler or preemption may
-// provide them, and the member's own are freed.
+// NextPod is a member's next pod, and what limits its choice of a node. Its requests are checked separately, by Shortage.
 type NextPod struct {
 	Pod     *corev1.Pod
 	Volumes []*corev1.PersistentVolume

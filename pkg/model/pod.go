@@ -106,14 +106,24 @@ type Host struct {
 // Stuck says why etcd does not start in the pod, if a container waits for a reason that won't pass by itself. Empty: none does.
 func (p *Pod) Stuck() string {
 	for _, c := range []Container{p.Init, p.Etcd} {
-		switch c.Reason {
-		case "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName": // the first two take turns
+		if IsPullFailure(c.Reason) {
 			return strings.TrimSpace("image "+c.Image) + " can't be pulled"
+		}
+		switch c.Reason {
 		case "CrashLoopBackOff", "RunContainerError", "CreateContainerError", "CreateContainerConfigError":
 			return "container " + c.Name + " is in " + c.Reason
 		}
 	}
 	return ""
+}
+
+// IsPullFailure reports whether a container waits for this reason because the kubelet could not get its image.
+func IsPullFailure(reason string) bool {
+	switch reason {
+	case "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "ImageInspectError", "RegistryUnavailable", "SignatureValidationFailed":
+		return true
+	}
+	return false
 }
 
 // Container is a container in a pod.

@@ -9,6 +9,10 @@ type Restart struct {
 	NoNodeForOld, NoNodeForNew string
 	// Neighbours is how many other members at least will run on its node, if its next pod has to leave the present one.
 	Neighbours int
+	// OtherNode is a node that fits its replacement pod, if that has to leave the present node.
+	OtherNode string
+	// RequestsUnchecked says why it is unknown whether the requests of its replacement pod fit a node.
+	RequestsUnchecked string
 	// NodesUnread says that the right to find that out is missing.
 	NodesUnread bool
 	// NodeLost says that the node of its pod can't be reached, or is out of service.
@@ -20,6 +24,19 @@ type Restart struct {
 	ReadyTakes time.Duration
 	// Next is what a trial of that pod has shown. Nil: it was not tried.
 	Next *NextPod
+	// Images is what a trial of the images of that pod has shown.
+	Images ImageTrial
+}
+
+// ImageTrial is the state of pulling the images of a replacement pod on a node. The zero value means that they were pulled, or need no trial.
+// At most one field is set.
+type ImageTrial struct {
+	// Pod names the pod that is still pulling them.
+	Pod string
+	// Failure says which image definitely cannot be pulled, and why.
+	Failure string
+	// Skipped says why the trial has no result.
+	Skipped string
 }
 
 // NextPod is what is known of a member's next pod before that exists. The zero value knows no obstacle.

@@ -21,7 +21,7 @@ func decideOn(v View, isPlanned bool) Decision {
 	if s.yields = v.Task.Desired != v1alpha1.DesiredAborted && s.endsForHibernation(); s.yields {
 		v.Task.Desired = v1alpha1.DesiredAborted
 	}
-	d := s.withBudget(s.withGates(s.decide()))
+	d := s.withImageTrial(s.withBudget(s.withGates(s.decide())))
 	if !v.Local { // the plugin has tried its own access, and creates no pod
 		d = s.orRejected(s.withPod(d))
 	}

@@ -78,6 +78,9 @@ func (s *state) unfinished(m *Member, cluster string) []Duty {
 	if !m.Wanted || m.healthy() || s.asleep() {
 		return all
 	}
+	if repair := s.podRepair(m); repair != "" {
+		return append(all, Duty{Name: m.Name, Left: fmt.Sprintf("%s %s. %s", m.Name, s.unhealthyReason(m), repair)})
+	}
 	return append(all, Duty{Name: m.Name, Left: fmt.Sprintf("%s %s: see '%s'. If it does not come back, run '%s'", m.Name, s.unhealthyReason(m),
 		advice.Plugin("doctor").With(cluster).In(s.Key.Namespace).With("--live"), advice.Plugin("replace").With(cluster).In(s.Key.Namespace).With("", m.Name))})
 }

@@ -260,6 +260,9 @@ func (s *state) leftOfJoin(m *Member) string {
 	switch {
 	case m == nil || !m.Join.Committed || m.healthy():
 		return ""
+	case m.Record.Released && s.podRepair(m) != "":
+		return "; " + m.Name + " has its new volumes, and " + s.unhealthyReason(m) + ". " + s.podRepair(m) +
+			". If the member does not vote once its pod runs, run " + s.replaceCommand(m).Quoted()
 	case m.Record.Released:
 		return "; " + m.Name + " has its new volumes, and " + s.unhealthyReason(m) + ": to begin again, run " + s.replaceCommand(m).Quoted()
 	}

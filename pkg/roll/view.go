@@ -229,6 +229,8 @@ type Pod struct {
 	// Pending: it is not scheduled, or its volumes are not mounted. Message says why.
 	Pending bool
 	Message string
+	// LacksImage is true if the kubelet cannot pull one of its images, and LacksConfig if it cannot configure one of its containers.
+	LacksImage, LacksConfig bool
 	// Age is the time since it was created.
 	Age time.Duration
 	// UnreadyFor is how long the pod has not been ready. It is 0 if the pod is ready, or if the time is unknown.

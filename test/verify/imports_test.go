@@ -40,7 +40,7 @@ var mayImport = map[string][]string{
 	"internal/kube/measure":                  {"internal/kube/kubeclient", "internal/kube/statefulset", "internal/kube/volumes", "internal/kube/worker", "internal/podspec", "pkg/apis", "pkg/model"},
 	"internal/kube/memberpods":               {"internal/kube/kubeclient", "internal/kube/statefulset", "pkg/apis", "pkg/etcd", "pkg/model"},
 	"internal/kube/mover":                    {"pkg/etcd", "internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/statefulset", "internal/kube/volumes", "internal/kube/worker", "internal/safety", "pkg/apis", "pkg/model"},
-	"internal/kube/nextpod":                  {"internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/statefulset", "internal/podspec", "internal/safety", "pkg/model"},
+	"internal/kube/nextpod":                  {"internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/statefulset", "internal/kube/worker", "internal/podspec", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/kube/preflight":                {"internal/kube/budgets", "internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/volumes", "internal/kube/worker", "pkg/apis", "pkg/model"},
 	"internal/kube/service":                  {},
 	"internal/kube/snapshotjob":              {"internal/data/location", "internal/kube/kubeclient", "internal/kube/worker", "pkg/apis", "pkg/etcd", "pkg/model"},

@@ -9,6 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/nextpod"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -36,6 +37,7 @@ func (c *Client) tryNextPods(ctx context.Context, w *model.Workload, cluster *mo
 		if err := c.tryNextClaims(ctx, trial, facts.Next, t, m); err != nil {
 			return err
 		}
+		facts.Next.Unchecked = append(facts.Next.Unchecked, safety.UncheckedRequests(facts)...)
 		w.Restarts[m.Pod] = facts
 	}
 	return nil

@@ -1,5 +1,5 @@
 // Package nextpod tries the pod and the claims that a member would get after a stop, for the gate that stops members (safety rule 23).
-// It changes nothing.
+// A Trial changes nothing, and an ImageTester only creates and deletes idle pods.
 package nextpod
 
 import (

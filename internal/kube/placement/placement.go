@@ -2,6 +2,7 @@
 package placement
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -27,25 +28,33 @@ type Reader struct {
 	// AllStop says that the other members are stopped too, and so keep none from a node.
 	AllStop bool
 
-	nodes []corev1.Node
+	nodes      []corev1.Node
+	podsByNode map[string][]corev1.Pod
 }
 
 // Read returns the facts about the node and the address of a member's pod. old and fresh name its present and its new volumes.
 func (r *Reader) Read(ctx context.Context, name string, old, fresh []string) (model.Restart, error) {
 	facts, pod := r.Addresses(name), r.pod(name)
 	own, err := r.node(ctx, pod.Spec.NodeName)
+	var withOld, withFresh choice
 	if err == nil {
 		lost, _ := safety.NodeLost(own)
 		facts.NodeLost = pod.Spec.NodeName != "" && lost
-		_, facts.NoNodeForOld, err = r.fitting(ctx, pod, own, old)
+		withOld, err = r.choose(ctx, pod, own, old)
 	}
 	if err == nil {
-		var fit []string
-		fit, facts.NoNodeForNew, err = r.fitting(ctx, pod, own, fresh)
-		facts.Neighbours = r.neighbours(pod, fit)
+		withFresh, err = r.choose(ctx, pod, own, fresh)
+	}
+	facts.NoNodeForOld, facts.NoNodeForNew, facts.Neighbours = withOld.failure, withFresh.failure, r.neighbours(pod, withFresh.nodes)
+	facts.RequestsUnchecked = cmp.Or(withOld.skipped, withFresh.skipped)
+	if fit := slices.Concat(withOld.nodes, withFresh.nodes); len(fit) > 0 && !slices.Contains(fit, pod.Spec.NodeName) {
+		facts.OtherNode = fit[0]
 	}
 	if apierrors.IsForbidden(err) {
 		facts.NodesUnread, err = true, nil
+		if len(safety.RaisedRequests(r.next(pod).Pod, pod)) > 0 {
+			facts.RequestsUnchecked = "the permission to read nodes or volumes is missing"
+		}
 	}
 	if err != nil {
 		return facts, fmt.Errorf("finding a node for the next pod %s/%s: %w", r.Set.Namespace, name, err)
@@ -85,17 +94,33 @@ func (r *Reader) node(ctx context.Context, name string) (*corev1.Node, error) {
 	return node, err
 }
 
-// fitting returns nodes that fit the successor of a pod with these volumes, or why none does. If its own fits, others may be left out.
-func (r *Reader) fitting(ctx context.Context, pod *corev1.Pod, own *corev1.Node, volumes []string) ([]string, string, error) {
+// choice has the nodes that the rules of placement allow for a replacement pod. Its failure says why no node fits, by these rules or by its requests.
+type choice struct {
+	nodes []string
+	requestCheck
+}
+
+// choose finds the nodes for the replacement of a pod with these volumes.
+func (r *Reader) choose(ctx context.Context, pod *corev1.Pod, own *corev1.Node, volumes []string) (choice, error) {
 	next := r.next(pod)
 	for _, name := range volumes {
 		switch v, err := r.Core.PersistentVolumes().Get(ctx, name, metav1.GetOptions{}); {
 		case err == nil:
 			next.Volumes = append(next.Volumes, v)
 		case !apierrors.IsNotFound(err):
-			return nil, "", err
+			return choice{}, err
 		}
 	}
+	fit, why, err := r.fitting(ctx, next, own)
+	if err != nil || len(fit) == 0 {
+		return choice{requestCheck: requestCheck{failure: why}}, err
+	}
+	requests, err := r.checkRequests(ctx, next, pod, own, fit)
+	return choice{fit, requests}, err
+}
+
+// fitting returns nodes that fit a replacement pod, or why none does. If the old pod's own node fits, others may be left out.
+func (r *Reader) fitting(ctx context.Context, next safety.NextPod, own *corev1.Node) ([]string, string, error) {
 	var ownUnfit string
 	if own != nil {
 		fit, why := next.Nodes([]corev1.Node{*own})
@@ -107,19 +132,27 @@ func (r *Reader) fitting(ctx context.Context, pod *corev1.Pod, own *corev1.Node,
 		}
 		ownUnfit = why
 	}
+	nodes, err := r.listNodes(ctx)
+	zonal := slices.ContainsFunc(next.Volumes, func(v *corev1.PersistentVolume) bool { return v.Spec.NodeAffinity != nil })
+	if apierrors.IsForbidden(err) && ownUnfit != "" && zonal {
+		return nil, ownUnfit + "; other nodes are unknown without the right to list nodes", nil
+	}
+	if err != nil {
+		return nil, "", err
+	}
+	fit, why := next.Nodes(nodes)
+	return fit, why, nil
+}
+
+func (r *Reader) listNodes(ctx context.Context) ([]corev1.Node, error) {
 	if r.nodes == nil {
 		list, err := r.Core.Nodes().List(ctx, metav1.ListOptions{ResourceVersion: "0"})
-		zonal := slices.ContainsFunc(next.Volumes, func(v *corev1.PersistentVolume) bool { return v.Spec.NodeAffinity != nil })
-		if apierrors.IsForbidden(err) && ownUnfit != "" && zonal {
-			return nil, ownUnfit + "; other nodes are unknown without the right to list nodes", nil
-		}
 		if err != nil {
-			return nil, "", err
+			return nil, err
 		}
 		r.nodes = list.Items
 	}
-	fit, why := next.Nodes(r.nodes)
-	return fit, why, nil
+	return r.nodes, nil
 }
 
 // neighbours is the least number of other members on a node that fits.

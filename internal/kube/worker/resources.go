@@ -100,10 +100,14 @@ func (c *Client) resourceChoices(ctx context.Context, w Builder, pod *corev1.Pod
 	return []corev1.ResourceRequirements{built, withinRanges(built, ranges), withinRanges(modest, ranges), w.Etcd.Resources}
 }
 
-// withResources returns a copy of a worker with other resources for its own container, and for the container that installs the agent.
+// withResources returns a copy of a worker with other resources for its own container, for idle containers, and for the container that installs the agent.
 func withResources(pod *corev1.Pod, resources corev1.ResourceRequirements) *corev1.Pod {
 	pod = pod.DeepCopy()
-	pod.Spec.Containers[0].Resources = resources
+	for i := range pod.Spec.Containers {
+		if c := &pod.Spec.Containers[i]; i == 0 || isIdle(c) {
+			c.Resources = resources
+		}
+	}
 	if inits := pod.Spec.InitContainers; len(inits) > 0 && inits[0].Name == installContainer {
 		inits[0].Resources = resources
 	}

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // Safety rule 13: a short-lived pod that can't work is reported, and not waited for. IsRefusal tells that from the error of its creation, and
@@ -47,16 +48,13 @@ func startFailure(s corev1.ContainerStatus, retried bool) string {
 			s.Image, cmp.Or(LastWords(ended.Message), ended.Reason), ended.ExitCode, advice.Plugin("install --agent-image IMAGE"))
 	}
 	waits := cmp.Or(s.State.Waiting, &corev1.ContainerStateWaiting{})
-	switch waits.Reason {
-	case "InvalidImageName", "ErrImageNeverPull":
-		retried = true
-		fallthrough
-	case "ErrImagePull", "ImagePullBackOff", "ImageInspectError", "RegistryUnavailable", "SignatureValidationFailed":
-		if retried {
+	switch {
+	case model.IsPullFailure(waits.Reason):
+		if retried || isPermanentPullFailure(waits.Reason) {
 			return fmt.Sprintf("image %s can't be pulled (%s): correct its name, or add a pull secret to the members or to their ServiceAccount",
 				s.Image, cmp.Or(waits.Message, waits.Reason))
 		}
-	case "CreateContainerConfigError", "CreateContainerError":
+	case waits.Reason == "CreateContainerConfigError", waits.Reason == "CreateContainerError":
 		if retried {
 			return fmt.Sprintf("container %s can't be created: %s", s.Name, cmp.Or(waits.Message, waits.Reason))
 		}

@@ -83,8 +83,11 @@ func OutcomeOf(pod *corev1.Pod) Outcome {
 }
 
 // Mounted reports whether the kubelet has mounted a worker's volumes. It does so before it creates a container, so that any later state proves it.
-func Mounted(pod *corev1.Pod) bool {
-	switch s := ownStatus(pod).State; {
+func Mounted(pod *corev1.Pod) bool { return isPastCreating(ownStatus(pod).State) }
+
+// isPastCreating reports whether the kubelet has started a container, or has reported why it cannot.
+func isPastCreating(s corev1.ContainerState) bool {
+	switch {
 	case s.Running != nil:
 		return true
 	case s.Terminated != nil:

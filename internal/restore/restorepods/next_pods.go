@@ -6,6 +6,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/nextpod"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -24,6 +25,7 @@ func (c *Client) tryNextPods(ctx context.Context, r *objects, o *restore.Objects
 		if m.Restart.Next, err = try(ctx, m.PodName); err != nil {
 			return err
 		}
+		m.Restart.Next.Unchecked = append(m.Restart.Next.Unchecked, safety.UncheckedRequests(m.Restart)...)
 		for _, own := range m.Claims {
 			standIn := r.claim(volumes.RestoreStandIn(r.t, own.Name))
 			if standIn == nil || standIn.Spec.VolumeName == "" {

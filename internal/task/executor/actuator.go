@@ -19,6 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/measure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/memberpods"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/mover"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/nextpod"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorepods"
@@ -73,6 +74,7 @@ func (h *clusterActuator) parts() actuators {
 		reader: h, comparer: &h.etcdActuator, guard: h, databases: &h.etcdActuator, membership: &h.etcdActuator,
 		pods: memberpods.New(h.api), sets: statefulset.New(h.api), budgets: budgets.New(h.api), druid: druid.New(h.api),
 		storage: canary.New(h.api), measurer: measure.New(h.api, h.agentImage), claims: claims, archivist: claims, copier: moves, joiner: moves,
+		images: nextpod.NewImageTester(h.api),
 	}
 }
 

@@ -27,6 +27,7 @@ type actuators struct {
 	joiner     joiner
 	guard      rolloutGuard
 	archivist  archivist
+	images     imageTester
 }
 
 // clusterReader looks at a cluster, and changes nothing.

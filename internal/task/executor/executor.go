@@ -221,7 +221,7 @@ func (p *pass) carryOut(ctx context.Context, d roll.Decision) (time.Duration, er
 		phase, again := waitingPhase(t), pollInterval
 		if d.Reason == v1alpha1.TaskReasonPaused {
 			phase, again = v1alpha1.TaskPaused, idleInterval
-		} else if t.Status.StartedAt == nil {
+		} else if t.Status.StartedAt == nil && d.Reason != v1alpha1.TaskReasonTryingImages {
 			again = untilNotAfter(t, idleInterval, p.now())
 		}
 		return again, p.save(ctx, phase, t.Status.Step, d.Reason, sentence(d))

@@ -48,6 +48,9 @@ func (p *pass) sweep(ctx context.Context) error {
 	if recorded(roll.MeasureVolume) || recorded(roll.CheckFiles) {
 		err = errors.Join(err, p.measurer.EndMeasurement(ctx, p.t, ""))
 	}
+	if triesImages(p.t) {
+		err = errors.Join(err, p.images.EndImageTrials(ctx, p.t))
+	}
 	return err
 }
 

@@ -34,7 +34,10 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (ro
 	if gaveUp(t) {
 		return e.nextDuty(roll.Duties(e.view, c.Key.Name)), nil
 	}
-	d := e.decideAfterTrying(ctx)
+	d, err := e.decideWithImages(ctx, e.decideAfterTrying(ctx))
+	if err != nil {
+		return d, err
+	}
 	if d.Kind == roll.Act && !e.view.Task.Begun {
 		t.Status.Baseline = baselineOf(&e.view)
 	}
@@ -48,7 +51,7 @@ func (e *rollEngine) unverifiable() string { return roll.Unverifiable(e.view) }
 
 func (e *rollEngine) action(name roll.Name) (action, bool) {
 	do, ok := e.actions()[name]
-	return e.givingUp(e.guarded(do)), ok
+	return e.endingImageTrials(e.givingUp(e.guarded(do))), ok
 }
 
 // conclude removes what the task has stored, except for the volumes and archives that it keeps.

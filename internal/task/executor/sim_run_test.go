@@ -130,8 +130,9 @@ type everyActuator interface {
 	joiner
 	rolloutGuard
 	archivist
+	imageTester
 }
 
 func actuatorsOf(a everyActuator) actuators {
-	return actuators{a, a, a, a, a, a, a, a, a, a, a, a, a, a, a}
+	return actuators{a, a, a, a, a, a, a, a, a, a, a, a, a, a, a, a}
 }

@@ -59,6 +59,7 @@ const (
 	TaskReasonResizing         = "Resizing"
 	TaskReasonDefragmenting    = "Defragmenting"
 	TaskReasonMeasuring        = "Measuring"
+	TaskReasonTryingImages     = "TryingImages"
 	TaskReasonSoaking          = "Soaking"
 	TaskReasonRevisionAging    = "RevisionAging"
 	TaskReasonMemberPending    = "MemberPending"
@@ -158,7 +159,7 @@ const (
 	TaskReasonDisruptionBudgetTooLoose = "DisruptionBudgetTooLoose"
 	// TaskReasonPreStopHook: a pod has a preStop hook that removes its member, or whose effect is unknown.
 	TaskReasonPreStopHook = "PreStopHook"
-	// TaskReasonNextPodFails: the API server denies a member's next pod or its claim, or an object that the pod needs is missing.
+	// TaskReasonNextPodFails: the API server denies a member's next pod or its claim, or an object or image that the pod needs is missing.
 	TaskReasonNextPodFails = "NextPodFails"
 	// TaskReasonNextPodDiffers: a member's next pod would change etcd's minor version, the member's name or the membership.
 	TaskReasonNextPodDiffers = "NextPodDiffers"
@@ -259,7 +260,7 @@ const (
 	TaskReasonTryingTransfer = "TryingTransfer"
 	// TaskReasonNoTransfer: these pods can't connect to each other.
 	TaskReasonNoTransfer = "NoTransfer"
-	// TaskReasonUnschedulable: no node fits a member's volume and its rules of placement.
+	// TaskReasonUnschedulable: no node fits a member's volume, its rules of placement and its requests.
 	TaskReasonUnschedulable = "Unschedulable"
 	// TaskReasonOwnerNotPaused: an operator or a GitOps tool reconciles the StatefulSet that the task would change.
 	TaskReasonOwnerNotPaused = "OwnerNotPaused"
