@@ -52,7 +52,7 @@ type TaskReconciler struct {
 
 	// observer publishes for members without an agent. It may be nil.
 	observer *ObserverReconciler
-	executor *executor.Executor
+	executor *reconciler.Reconciler
 	cache    client.Reader
 	waits    executor.Waits
 }

@@ -51,6 +51,8 @@ type Locker struct {
 	mu sync.Mutex
 	// foreign are the locks of other executors, by namespace/name, and when each was last seen to change, by our clock.
 	foreign map[string]seenLock
+	// taken are the locks that this executor has taken or tried to take, and has not unlocked.
+	taken map[types.NamespacedName]bool
 }
 
 // seenLock is a version of a lock, and when it was first seen.
@@ -64,6 +66,7 @@ func (l *Locker) Lock(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*Task, e
 	key := types.NamespacedName{Namespace: t.Namespace, Name: v1alpha1.TaskLockName(t.Spec.ClusterRef)}
 	lease, err := l.Objects.Lease(ctx, key)
 	if apierrors.IsNotFound(err) {
+		l.setTaken(key, true)
 		lease = &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name, Labels: map[string]string{
 			v1alpha1.LabelPartOf: t.Spec.ClusterRef.Name, v1alpha1.LabelManagedBy: v1alpha1.ManagedBy, v1alpha1.LabelComponent: v1alpha1.ComponentTaskLock,
 		}}}
@@ -92,6 +95,7 @@ func (l *Locker) Lock(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*Task, e
 			return other, err
 		}
 	}
+	l.setTaken(key, true)
 	if ours && ptr.Deref(lease.Spec.HolderIdentity, "") == l.Identity && lease.Spec.RenewTime != nil {
 		// A time in the future means that our clock was set back. Without a renewal, others would see the lock expire.
 		if age := time.Since(lease.Spec.RenewTime.Time); age >= 0 && age < Renewal {
@@ -174,9 +178,44 @@ func (l *Locker) Unlock(ctx context.Context, t *v1alpha1.EtcdMemberTask) error {
 	if _, uid, _ := strings.Cut(lease.Annotations[v1alpha1.AnnotationTask], "/"); uid != string(t.UID) {
 		return nil
 	}
+	l.setTaken(key, false)
 	err = l.Objects.DeleteLease(ctx, lease)
 	if apierrors.IsConflict(err) || apierrors.IsNotFound(err) {
 		return nil // another task has it by now
 	}
 	return err
+}
+
+func (l *Locker) setTaken(key types.NamespacedName, isTaken bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.taken == nil {
+		l.taken = map[types.NamespacedName]bool{}
+	}
+	if isTaken {
+		l.taken[key] = true
+	} else {
+		delete(l.taken, key)
+	}
+}
+
+// HandOver lets another executor continue this executor's tasks at once, instead of after Duration. Each lock still names its task, so no other task
+// can start. Call HandOver only when this executor has stopped working on all tasks.
+func (l *Locker) HandOver(ctx context.Context) error {
+	l.mu.Lock()
+	taken := l.taken
+	l.taken = nil
+	l.mu.Unlock()
+	var errs []error
+	for key := range taken {
+		lease, err := l.Objects.Lease(ctx, key)
+		if err == nil && ptr.Deref(lease.Spec.HolderIdentity, "") == l.Identity {
+			lease.Spec.HolderIdentity = nil
+			err = l.Objects.SaveLease(ctx, lease)
+		}
+		if err != nil && !apierrors.IsNotFound(err) {
+			errs = append(errs, fmt.Errorf("handing over Lease %s: %w", key, err))
+		}
+	}
+	return errors.Join(errs...)
 }
