@@ -52,12 +52,14 @@ func (o *followOptions) validate(wait string) error {
 
 // followToEnd follows a task until it ends, and prints the result.
 func (o *followOptions) followToEnd(ctx context.Context, f *Factory, client dynamic.Interface, r *results, t *v1alpha1.EtcdMemberTask) error {
-	t, err := o.follow(ctx, f, client, r, t, func(t *v1alpha1.EtcdMemberTask) bool { return t.Status.Phase.Finished() })
+	t, err := o.follow(ctx, f, client, r, t, isFinished)
 	if err != nil {
 		return err
 	}
 	return errors.Join(printTask(f, r, t), endError(t))
 }
+
+func isFinished(t *v1alpha1.EtcdMemberTask) bool { return t.Status.Phase.Finished() }
 
 // follow follows a task until the condition holds. If the timeout expires first, it prints the current object for a script. A table needs
 // no such output, because the progress was printed.

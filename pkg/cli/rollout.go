@@ -104,7 +104,27 @@ func (o *rolloutOptions) find(ctx context.Context, arg taskArg) (*v1alpha1.EtcdM
 	if holder := task.Holder(on); holder != nil {
 		return holder, nil
 	}
-	return &on[len(on)-1], nil
+	return lastRelevant(on), nil
+}
+
+// lastRelevant returns the last of a cluster's finished tasks, which are sorted by age. If that task was rejected because another task was running,
+// it returns the other task. So two jobs that were started together both report the task that did the work.
+func lastRelevant(tasks []v1alpha1.EtcdMemberTask) *v1alpha1.EtcdMemberTask {
+	last := &tasks[len(tasks)-1]
+	if !isRejectedForOtherTask(last) {
+		return last
+	}
+	for i := len(tasks) - 2; i >= 0; i-- {
+		// A task that had ended before is not the other task, and its result would be misleading.
+		if t := &tasks[i]; !isRejectedForOtherTask(t) && !t.Status.FinishedAt.Before(&last.CreationTimestamp) {
+			return t
+		}
+	}
+	return last
+}
+
+func isRejectedForOtherTask(t *v1alpha1.EtcdMemberTask) bool {
+	return t.Status.Phase == v1alpha1.TaskRejected && t.Status.Reason == v1alpha1.TaskReasonOtherTask
 }
 
 func exactlyOneTask(cmd *cobra.Command, args []string) error {

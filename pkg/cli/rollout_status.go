@@ -19,8 +19,9 @@ func newRolloutStatusCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "status CLUSTER|task/NAME",
 		Short: "Follow a task until it ends, and show its result",
-		Long: `Follow a task until it ends: the cluster's unfinished task, or else its last one. Progress is printed to standard error, and the
-result to standard output. With --watch=false only the current state is shown.
+		Long: `Follow a task until it ends: the cluster's unfinished task, or else its last one. If a task was rejected because another task was
+running, the other task is followed instead. Progress is printed to standard error, and the result to standard output. With --watch=false only the
+current state is shown.
 
 Exit codes: 0 the task succeeded or, with --watch=false, is unfinished; 1 it failed or was aborted; 2 an error; 3 it was rejected;
 124 --timeout expired, and the task continues; 130 interrupted, and the task continues.`,
@@ -59,8 +60,16 @@ func (o *rolloutStatusOptions) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if o.wait && !t.Status.Phase.Finished() {
-		return o.followToEnd(ctx, o.Factory, o.client, o.results, t)
+	for o.wait && !t.Status.Phase.Finished() {
+		if t, err = o.follow(ctx, o.Factory, o.client, o.results, t, isFinished); err != nil {
+			return err
+		}
+		// Of two new tasks, the controller may start the newer one and reject the one that was followed.
+		if o.task.task == "" && isRejectedForOtherTask(t) {
+			if t, err = o.find(ctx, o.task); err != nil {
+				return err
+			}
+		}
 	}
 	err = printTask(o.Factory, o.results, t)
 	if t.Status.Phase.Finished() {

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"encoding/json"
 	"regexp"
 	"slices"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
 func testRollout(t *testing.T, s *apiServer) {
@@ -121,4 +123,36 @@ func testRollout(t *testing.T, s *apiServer) {
 	left := []string{"Left to do:\n  - main-1 is a learner\n    The last attempt failed: no quorum\n"}
 	s.plugin(t, "rollout", "abort", arg, "-n", ns, "--force").Contains(t, 0, left...)
 	s.plugin(t, "rollout", "status", arg, "-n", ns).Contains(t, 1, left...)
+}
+
+// testStatusOfTwoJobs checks that 'rollout status CLUSTER' reports the task that did the work, whichever of two tasks the controller has rejected.
+func testStatusOfTwoJobs(t *testing.T, s *apiServer) {
+	const rejected = `{phase: Rejected, reason: OtherTask, message: one at a time, finishedAt: "2100-01-01T00:00:00Z"}`
+	ns := rollable(t, s, "two-jobs")
+	older := s.ask(t, ns)
+	twin := s.get(t, ns, taskResource, older)
+	twin.Object["metadata"] = map[string]any{"name": "z-newer"}
+	newer := s.in(t, ns, taskResource, twin).GetName()
+
+	var progress syncBuffer
+	invocation := e2e.Invocation{Kubeconfig: s.Kubeconfig, OnStderr: func(text string) { _, _ = progress.Write([]byte(text)) }}
+	ended := make(chan e2e.Result, 1)
+	go func() {
+		ended <- invocation.Run(t, "rollout", "status", "main", "-n", ns, "--timeout=1m", "-o", "name")
+	}()
+	e2e.NoError(t, s.report(t.Context(), ns, older, `{phase: Pending, reason: Queued, message: the older task is followed}`))
+	e2e.WaitFor(t, e2e.Settled, "the older task is followed", func(context.Context) error {
+		if !strings.Contains(progress.String(), "the older task is followed") {
+			return e2e.ErrNotYet
+		}
+		return nil
+	})
+	e2e.NoError(t, s.report(t.Context(), ns, older, rejected))
+	e2e.NoError(t, s.report(t.Context(), ns, newer, `{phase: Succeeded, finishedAt: "2100-01-01T00:00:00Z"}`))
+	(<-ended).Contains(t, 0, "/"+newer)
+
+	twin.Object["metadata"] = map[string]any{"name": "zz-newest"}
+	e2e.NoError(t, s.report(t.Context(), ns, s.in(t, ns, taskResource, twin).GetName(), rejected))
+	s.plugin(t, "rollout", "status", "main", "-n", ns, "-o", "name").Contains(t, 0, "/"+newer)
+	s.plugin(t, "rollout", "status", "task/zz-newest", "-n", ns).Contains(t, 3, "OtherTask")
 }

@@ -250,6 +250,7 @@ func TestTasks(t *testing.T) {
 	t.Run("a plan in a file", func(t *testing.T) { testPlanFile(t, s) })
 	t.Run("the end of a task", func(t *testing.T) { testTaskEnds(t, s) })
 	t.Run("rollout", func(t *testing.T) { testRollout(t, s) })
+	t.Run("rollout status after two jobs at once", func(t *testing.T) { testStatusOfTwoJobs(t, s) })
 	t.Run("restore --into", func(t *testing.T) { testInto(t, s) })
 	t.Run("completion", func(t *testing.T) {
 		ns := rollable(t, s, "completion")
