@@ -29,6 +29,8 @@ type Controller struct {
 	// Host names the operator that it runs in, and Pods lists the pods of that. Empty: it has its own Deployment.
 	Host string
 	Pods advice.Command
+	// MembersOnly is true if the only controller runs inside another operator, and is configured to carry out no tasks.
+	MembersOnly bool
 	// Conflict says that a second controller runs, and what to do. It may be empty.
 	Conflict string
 }
@@ -41,7 +43,7 @@ func FindController(ctx context.Context, client dynamic.Interface) (*Controller,
 	case own == nil:
 		return hostedController(host), nil
 	case !host.Runs(time.Now()):
-	case own.Down != "":
+	case own.Down != "" && !host.MembersOnly:
 		return hostedController(host), nil
 	default:
 		own.Conflict = twoControllers(host)

@@ -51,7 +51,9 @@ func hostedController(r *embedded.Record) *Controller {
 	case !r.Runs(time.Now()):
 		c.Down, c.Cure = whereItRuns(r), "find out why, and install no second controller: "+c.Pods.String()
 	case r.MembersOnly:
-		c.Down, c.Cure = "the controller inside "+r.Host()+" carries out no tasks", "turn off option MembersOnly in that operator, and give it the roles for tasks"
+		c.MembersOnly, c.Down = true, "the controller inside "+r.Host()+" carries out no tasks"
+		c.Cure = fmt.Sprintf("run '%s', bind the controller's roles to that operator, and turn off its option MembersOnly (docs/look-up/embedding.md)",
+			advice.Plugin("install --without=controller"))
 	}
 	return c
 }

@@ -93,6 +93,9 @@ func (s *campaignSite) Observe(ctx context.Context, key model.Key, r planner.Req
 }
 
 func (s *campaignSite) Create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error) {
+	if err := s.command.checkEmbeddedController(ctx); err != nil {
+		return nil, err
+	}
 	if s.command.grant {
 		c, found := s.read(ctx, task.Key(t))
 		if c == nil {

@@ -74,6 +74,9 @@ func (o *taskCommand) scheduleDefrag(ctx context.Context) error {
 	}
 	var value *string
 	if policy.Schedule != noSchedule {
+		if err := o.checkEmbeddedController(ctx); err != nil {
+			return err
+		}
 		if value, err = o.prepareSchedule(ctx, c, policy); err != nil {
 			return err
 		}

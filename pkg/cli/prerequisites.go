@@ -7,6 +7,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/klog/v2"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
@@ -39,6 +40,20 @@ func (o *taskCommand) createMembers(ctx context.Context, t *v1alpha1.EtcdMemberT
 	planner.SetUIDs(t, uids)
 	if missing.Members = planner.Pending(t); len(missing.Members) > 0 { // it was scaled in meanwhile
 		return failure.Refusef("%w", missing)
+	}
+	return nil
+}
+
+// checkEmbeddedController refuses a task that the controller inside another operator would never start. A controller that is only down is no reason
+// to refuse, because it may come back.
+func (o *taskCommand) checkEmbeddedController(ctx context.Context) error {
+	switch c := o.findController(ctx); {
+	case c == nil || c.Host == "":
+	case c.MembersOnly:
+		return failure.Refusef("no task was created, because %s. To enable tasks, %s", c.Down, c.Cure)
+	case o.server.Lacks(ctx, v1alpha1.EtcdMemberTaskResource.Resource):
+		return failure.Refusef("no task was created, because the CustomResourceDefinition of EtcdMemberTask is not installed. The controller runs inside %s, so run '%s'",
+			c.Host, advice.Plugin("install --without=controller"))
 	}
 	return nil
 }

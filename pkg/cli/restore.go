@@ -178,6 +178,9 @@ Exit codes: 0 the cluster can be restored; 2 an error; 3 a safety rule refuses i
 
 // start creates the task.
 func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, error) {
+	if err := o.checkEmbeddedController(ctx); err != nil {
+		return nil, err
+	}
 	if o.restore.target.name != "" {
 		if err := o.prepareInto(ctx); err != nil {
 			return nil, err

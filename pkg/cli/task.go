@@ -198,6 +198,11 @@ func (o *taskCommand) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if o.runner == nil && !p.Nothing() {
+		if err := o.checkEmbeddedController(ctx); err != nil {
+			return err
+		}
+	}
 	if err := o.writePlan(o.ErrOut, p, o.wide); err != nil {
 		return err
 	}

@@ -74,6 +74,13 @@ func TestHost(t *testing.T) {
 	if c := s.waitForRecord("early"); !strings.Contains(c.Down, "carries out no tasks") {
 		t.Errorf("got %+v, want a controller that carries out no tasks", c)
 	}
+	// Tasks are refused at once, without and with their kind.
+	for range 2 {
+		for _, command := range []string{"roll-pods", "restore"} {
+			s.plugin(3, command+" etcd/first -n default --yes --timeout=30s", "no task was created", "install --without=controller", "MembersOnly")
+		}
+		s.plugin(0, "crd install")
+	}
 	s.wantDeleted("first")
 	stop()
 
