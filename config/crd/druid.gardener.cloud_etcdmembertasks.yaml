@@ -818,6 +818,38 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              declarations:
+                description: |-
+                  declarations are the annotations by which users have described the cluster, as they were at the task's last step. The task uses a
+                  recorded value if the annotation is removed, for example by a GitOps tool.
+                items:
+                  description: TaskDeclaration is an annotation of the cluster's Etcd
+                    or StatefulSet that a task depends on.
+                  properties:
+                    annotation:
+                      description: annotation is the key of the annotation.
+                      maxLength: 317
+                      minLength: 1
+                      type: string
+                    kind:
+                      description: kind is the kind of the annotated object.
+                      enum:
+                      - Etcd
+                      - StatefulSet
+                      type: string
+                    value:
+                      description: value is the value of the annotation.
+                      maxLength: 4096
+                      minLength: 1
+                      type: string
+                  required:
+                  - annotation
+                  - kind
+                  - value
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               evidence:
                 description: evidence is what the executor observed of the cluster's
                   availability while the task ran.
@@ -1424,6 +1456,11 @@ spec:
                           description: dbSize is the size of the database.
                           pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                           x-kubernetes-int-or-string: true
+                        empty:
+                          description: empty says that the member's volumes had no
+                            data when they were read after all members had stopped.
+                            Such volumes can be pruned.
+                          type: boolean
                         fencedAddress:
                           description: fencedAddress is the IP address of the member's
                             pod, if its node could not be reached. The restore stops

@@ -78,7 +78,7 @@ func (o *CRDInstaller) apply(ctx context.Context, want, live *unstructured.Unstr
 	if live != nil {
 		want.SetUID(live.GetUID()) // fails if it was replaced in the meantime
 	}
-	after, err := o.Client.Resource(crdResource).Apply(ctx, want.GetName(), want,
+	after, err := kubeapi.Apply(ctx, o.Client.Resource(crdResource), live, want,
 		metav1.ApplyOptions{FieldManager: o.FieldManager, Force: o.ForceConflicts, DryRun: o.DryRun.Options()})
 	if apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict) {
 		return nil, failure.Refusef("%s was not changed, because others manage some of its fields: %w; "+

@@ -11,10 +11,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/dynamic"
-	"k8s.io/client-go/util/csaupgrade"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
@@ -96,10 +93,10 @@ func (o *Installer) applyOne(ctx context.Context, item *object, check bool) (*un
 		options.DryRun = []string{metav1.DryRunAll}
 	}
 	c := resourceOf(o.Client, item.kind, want.GetNamespace())
-	after, err := c.Apply(ctx, want.GetName(), want, options)
+	after, err := kubeapi.Apply(ctx, c, item.live, want, options)
 	if check && onlyKubectl(err) {
 		options.Force = true // takeOver resolves the conflict
-		after, err = c.Apply(ctx, want.GetName(), want, options)
+		after, err = kubeapi.Apply(ctx, c, item.live, want, options)
 	}
 	switch {
 	case err == nil:
@@ -129,12 +126,11 @@ func explainGrant(err error, item *object) error {
 		"let a cluster-admin install, or grant you this verb", item.name(), verb, on)
 }
 
-// Field managers of kubectl. appliedByKubectl is a temporary name: see takeOver.
+// Field managers of kubectl.
 const (
 	kubectlApply       = "kubectl"
 	kubectlClientApply = "kubectl-client-side-apply"
 	kubectlCreate      = "kubectl-create"
-	appliedByKubectl   = "kubectl-server-side-apply"
 )
 
 var conflictManager = regexp.MustCompile(`^conflict with "([^"]*)"( with subresource)?`)
@@ -165,36 +161,11 @@ func (o *Installer) takeOver(ctx context.Context, item *object) error {
 	if item.live == nil {
 		return nil
 	}
-	patch, err := takeOverPatch(item.live)
-	if err != nil {
-		return fmt.Errorf("can't take over %s from kubectl: %w", item.name(), err)
-	}
-	if patch == nil {
-		return nil
-	}
-	_, err = resourceOf(o.Client, item.kind, item.live.GetNamespace()).Patch(ctx, item.live.GetName(), types.JSONPatchType, patch,
-		metav1.PatchOptions{FieldManager: v1alpha1.FieldManagerCLI})
-	if apierrors.IsConflict(err) {
-		return fmt.Errorf("can't take over %s from kubectl: it has changed since it was checked; install again: %w", item.name(), err)
-	}
-	if err != nil {
+	client := resourceOf(o.Client, item.kind, item.live.GetNamespace())
+	if err := kubeapi.TakeOver(ctx, client, item.live, []string{kubectlApply}, []string{kubectlClientApply, kubectlCreate}); err != nil {
 		return kubeapi.Explain(err, "take over %s from kubectl", item.name())
 	}
 	return nil
-}
-
-// takeOverPatch returns the patch of an object's managed fields, or nil if kubectl has applied none.
-func takeOverPatch(live *unstructured.Unstructured) ([]byte, error) {
-	live = live.DeepCopy()
-	fields := live.GetManagedFields()
-	for i := range fields {
-		// The library knows only client-side apply, whose operation is Update.
-		if fields[i].Manager == kubectlApply && fields[i].Operation == metav1.ManagedFieldsOperationApply {
-			fields[i].Manager, fields[i].Operation = appliedByKubectl, metav1.ManagedFieldsOperationUpdate
-		}
-	}
-	live.SetManagedFields(fields)
-	return csaupgrade.UpgradeManagedFieldsPatch(live, sets.New(appliedByKubectl, kubectlClientApply, kubectlCreate), v1alpha1.FieldManagerCLI)
 }
 
 // deleteObject deletes an object if it is still the same one.

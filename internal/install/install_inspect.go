@@ -15,7 +15,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // object is one object to install.
@@ -211,7 +210,8 @@ func (o *Installer) findStale(ctx context.Context) error {
 			return err
 		}
 		for _, obj := range objects {
-			if applied(obj) && !slices.ContainsFunc(o.items, func(i *object) bool { return i.kind == kind && i.want.GetName() == obj.GetName() }) {
+			// The label alone does not prove that this command has installed the object. A user's copy of a ClusterRole has the label too.
+			if kubeapi.IsAppliedByPlugin(obj) && !slices.ContainsFunc(o.items, func(i *object) bool { return i.kind == kind && i.want.GetName() == obj.GetName() }) {
 				o.stale = append(o.stale, obj)
 			}
 		}
@@ -233,12 +233,4 @@ func listPartOf(ctx context.Context, c dynamic.Interface, kind manifests.Kind, n
 		all = append(all, &list[i])
 	}
 	return all, nil
-}
-
-// applied reports whether this command has installed the object. The label alone does not prove it: a user's copy of a ClusterRole has
-// it too.
-func applied(obj *unstructured.Unstructured) bool {
-	return slices.ContainsFunc(obj.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool {
-		return e.Manager == v1alpha1.FieldManagerCLI && e.Operation == metav1.ManagedFieldsOperationApply
-	})
 }

@@ -92,7 +92,7 @@ func (o *Uninstaller) installed(ctx context.Context, kind manifests.Kind) ([]*un
 		return nil, err
 	}
 	objects = slices.DeleteFunc(objects, func(obj *unstructured.Unstructured) bool {
-		return !applied(obj) && !slices.ContainsFunc(current, func(c *unstructured.Unstructured) bool {
+		return !kubeapi.IsAppliedByPlugin(obj) && !slices.ContainsFunc(current, func(c *unstructured.Unstructured) bool {
 			return c.GetKind() == obj.GetKind() && c.GetName() == obj.GetName()
 		})
 	})

@@ -8,4 +8,5 @@
 //	worker                                            what all those pods share
 //	volumes, memberpods, budgets, druid, statefulset  one kind of object each
 //	placement, kubeclient, kubeapi                    where pods can run; requests and errors, for tasks and for commands
+//	declarations                                      the annotations that a running task has recorded
 package kube

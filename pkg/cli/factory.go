@@ -12,6 +12,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
 )
 
@@ -40,7 +41,8 @@ func (f *Factory) RESTConfig() (*rest.Config, error) {
 	if err != nil {
 		return nil, fmt.Errorf("can't read the connection to a cluster from the kubeconfig: %w; set --kubeconfig or --context, or read files with -f", err)
 	}
-	cfg.UserAgent = "kubectl-etcdmember/" + version.Version
+	// The API server derives the field manager from the user agent if a request names no manager.
+	cfg.UserAgent = v1alpha1.FieldManagerCLI + "/" + version.Version
 	// The client does not throttle a user's few requests. The API server has priority and fairness for that.
 	cfg.QPS, cfg.Burst = 50, 300
 	if f.manyClusters {

@@ -245,7 +245,7 @@ func (o *snapshotOptions) scheduleSnapshots(ctx context.Context, client dynamic.
 	}
 	after := want
 	if o.job.dryRun != kubeapi.DryRunClient {
-		after, err = jobs.Apply(ctx, want.GetName(), want,
+		after, err = kubeapi.Apply(ctx, jobs, before, want,
 			metav1.ApplyOptions{FieldManager: v1alpha1.FieldManagerCLI, Force: true, DryRun: o.job.dryRun.Options()})
 		if err != nil {
 			return kubeapi.Explain(err, "apply CronJob %s in namespace %s", want.GetName(), want.GetNamespace())

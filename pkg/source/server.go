@@ -167,6 +167,7 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 	if len(s.members) == 0 && len(s.etcds) == 0 && len(s.statefulSets) == 0 && len(s.unlisted) > 0 {
 		return nil, s.unlisted[0].err
 	}
+	s.completeDeclarations(ctx)
 	var ours, druids *listing
 	if len(s.members) > 0 {
 		ours = memberTasks() // tasks name EtcdMembers: without these, no task is unfinished

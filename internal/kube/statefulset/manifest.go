@@ -19,6 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/declarations"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/bootstrap"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -60,7 +61,15 @@ func (c *Client) ReadSet(ctx context.Context, namespace, name string) (*Manifest
 	if err != nil {
 		return nil, err
 	}
-	return c.withDataTemplate(ctx, m)
+	return c.withDataTemplate(ctx, m.withDeclarations(ctx))
+}
+
+// withDeclarations adds the annotations that a running task has recorded, and that the StatefulSet has lost since. Only the typed form gets them, so
+// they are never written back.
+func (m *Manifest) withDeclarations(ctx context.Context) *Manifest {
+	o := declarations.Object{Kind: v1alpha1.ClusterKindStatefulSet, Namespace: m.Set.Namespace, Name: m.Set.Name}
+	m.Set.Annotations = declarations.Complete(ctx, o, m.Set.Annotations)
+	return m
 }
 
 // ofServer are the fields of an object's metadata that the API server sets, so that a new object must not have them.
@@ -161,7 +170,7 @@ func (c *Client) ReadManifest(ctx context.Context, t *v1alpha1.EtcdMemberTask) (
 	if err != nil {
 		return nil, fmt.Errorf("parsing the manifest in key %s of ConfigMap %s/%s: %w", manifestKey(t), t.Namespace, name, err)
 	}
-	return c.withDataTemplate(ctx, m)
+	return c.withDataTemplate(ctx, m.withDeclarations(ctx))
 }
 
 // needManifest reads the manifest that is stored for a task, and fails if there is none or it was changed.

@@ -57,7 +57,7 @@ func (a *Adopter) applyOne(ctx context.Context, item change) (*unstructured.Unst
 	if item.before != nil {
 		want.SetUID(item.before.GetUID()) // not another object that has taken its place
 	}
-	after, err := a.Client.Resource(item.resource).Namespace(a.Namespace).Apply(ctx, want.GetName(), want,
+	after, err := kubeapi.Apply(ctx, a.Client.Resource(item.resource).Namespace(a.Namespace), item.before, want,
 		metav1.ApplyOptions{FieldManager: a.FieldManager, Force: a.ForceConflicts, DryRun: a.DryRun.Options()})
 	if apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict) {
 		return nil, failure.Refusef("%s in namespace %s is left as it is, because other managers own some of its fields: %w; "+

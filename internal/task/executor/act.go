@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/declarations"
 	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/lock"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -30,6 +31,7 @@ func (p *pass) act(ctx context.Context, step roll.Step) (time.Duration, error) {
 	if t.Status.StartedAt == nil {
 		p.begin(now)
 	}
+	t.Status.Declarations = declarations.Current(ctx)
 	switch {
 	case step.Name.Records():
 		do.record(step, now)

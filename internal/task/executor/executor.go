@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/declarations"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/lock"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -126,7 +127,7 @@ func (e *Executor) Reconcile(ctx context.Context, namespace, name string) (time.
 		p.kind, p.supported = *e.only, true
 	}
 	p.engine = p.kind.create(p)
-	again, err := p.reconcile(ctx)
+	again, err := p.reconcile(declarations.NewContext(ctx, t))
 	if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) && !p.t.Status.Phase.Finished() {
 		// Nothing can be created there any more, and our finalizers would block the deletion.
 		p.t.Status = *p.stored.Status.DeepCopy()

@@ -67,7 +67,7 @@ func testInstall(t *testing.T, s *apiServer) {
 		before.wantKept(t, s)
 		for _, obj := range s.everyPart(t) {
 			for _, e := range obj.GetManagedFields() {
-				if strings.HasPrefix(e.Manager, "kubectl") && e.Manager != v1alpha1.FieldManagerCLI {
+				if strings.HasPrefix(e.Manager, "kubectl") {
 					t.Errorf("%s %s still has fields of %s", obj.GetKind(), obj.GetName(), e.Manager)
 				}
 			}
@@ -77,9 +77,12 @@ func testInstall(t *testing.T, s *apiServer) {
 		}
 		s.installer(t, "--diff").Want(t, 0, "", "")
 	})
+	t.Run("fields of the former manager are taken over", func(t *testing.T) {
+		s.wantTakeOver(t, "", clusterRoles, "etcdmember-viewer", v1alpha1.LabelPartOf, func(flags ...string) e2e.Result { return s.installer(t, flags...) })
+	})
 	t.Run("objects of earlier versions go, copies stay", func(t *testing.T) {
 		role := e2e.ParseObject(t, `{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: etcdmember-gone, labels: {app.kubernetes.io/part-of: kubectl-etcdmember}}}`)
-		_, err := s.Dynamic.Resource(clusterRoles).Apply(t.Context(), role.GetName(), role, metav1.ApplyOptions{FieldManager: v1alpha1.FieldManagerCLI})
+		_, err := s.Dynamic.Resource(clusterRoles).Apply(t.Context(), role.GetName(), role, metav1.ApplyOptions{FieldManager: formerFieldManager})
 		e2e.NoError(t, err)
 		role.SetName("my-operators")
 		s.Create(t, clusterRoles, role, "kubectl")

@@ -34,7 +34,7 @@ func (s *apiServer) earlierRelease(t *testing.T) earlier {
 	for _, obj := range e2e.YAMLObjects(t, "testdata/install/before.yaml") {
 		manager := "kubectl"
 		if obj.GetKind() == "CustomResourceDefinition" {
-			manager = v1alpha1.FieldManagerCLI
+			manager = formerFieldManager
 		}
 		e.installed = append(e.installed, s.applyPart(t, obj, metav1.ApplyOptions{FieldManager: manager}))
 	}

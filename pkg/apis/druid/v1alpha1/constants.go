@@ -36,8 +36,9 @@ const (
 
 // Field managers of server-side apply. Each writer has its own, so that its fields can be identified and released.
 const (
-	// FieldManagerCLI is the plugin's default. The flag --field-manager changes it.
-	FieldManagerCLI = "kubectl-etcdmember"
+	// FieldManagerCLI is the plugin's default. The flag --field-manager changes it. The name must not start with "kubectl", because
+	// Flux removes the fields of such managers.
+	FieldManagerCLI = "etcdmember-cli"
 	// FieldManagerAgent is the agent's.
 	FieldManagerAgent = "etcdmember-agent"
 	// FieldManagerController is the controller's for everything that has no field manager below.

@@ -259,6 +259,9 @@ type RestoreData struct {
 	// stopped says that the data was read after the task had stopped all members, so that it does not change any more.
 	// +optional
 	Stopped *bool `json:"stopped,omitempty"`
+	// empty says that the member's volumes had no data when they were read after all members had stopped. Such volumes can be pruned.
+	// +optional
+	Empty *bool `json:"empty,omitempty"`
 	// removed says that the member was removed from its cluster, by its own data.
 	// +optional
 	Removed *bool `json:"removed,omitempty"`

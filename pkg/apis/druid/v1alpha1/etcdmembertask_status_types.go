@@ -97,6 +97,12 @@ type EtcdMemberTaskStatus struct {
 	// workload records the state of the cluster's Etcd and StatefulSet, and what the task has changed in them.
 	// +optional
 	Workload *TaskWorkload `json:"workload,omitempty"`
+	// declarations are the annotations by which users have described the cluster, as they were at the task's last step. The task uses a
+	// recorded value if the annotation is removed, for example by a GitOps tool.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	Declarations []TaskDeclaration `json:"declarations,omitempty"`
 	// steps lists the last 256 steps in order. Each is recorded before it is carried out.
 	// +optional
 	// +listType=atomic
@@ -114,6 +120,23 @@ type EtcdMemberTaskStatus struct {
 	// restore is what a task of type restore has found, and what it restores.
 	// +optional
 	Restore *TaskRestore `json:"restore,omitempty"`
+}
+
+// TaskDeclaration is an annotation of the cluster's Etcd or StatefulSet that a task depends on.
+type TaskDeclaration struct {
+	// kind is the kind of the annotated object.
+	// +required
+	Kind ClusterKind `json:"kind,omitempty"`
+	// annotation is the key of the annotation.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=317
+	Annotation string `json:"annotation,omitempty"`
+	// value is the value of the annotation.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=4096
+	Value string `json:"value,omitempty"`
 }
 
 // TaskLeftover is something that a task has left to a person.

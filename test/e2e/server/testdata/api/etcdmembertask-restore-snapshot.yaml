@@ -20,6 +20,8 @@ spec:
   desired: Aborted
   force: true
 status:
+  declarations:
+  - {kind: StatefulSet, annotation: etcdmember.github.io/ca-secret, value: etcd-client}
   gaveUpAt: "2026-12-01T10:05:00.000000Z"
   left:
   - {name: main-0, message: it has no pod, error: exceeded quota}
@@ -62,6 +64,7 @@ status:
       knownIDs: [8e9e05c52164694d]
       served: true
       v2Keys: false
+      empty: false
       origin: 0123456789abcdef
       dataPath: data/new.etcd
       walPath: wal/new.wal
