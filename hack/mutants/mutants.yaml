@@ -2180,6 +2180,27 @@ mutants:
   tests:
   - {package: ./internal/safety, run: '^TestPruneArchive$'}
 - rule: 17
+  description: a volume with quarantined data or snapshots counts as empty
+  file: internal/data/rebuild/blank.go
+  old: 'return blank && err == nil'
+  new: 'return blank || err == nil'
+  tests:
+  - {package: ./internal/data/rebuild, run: '^TestBlankWithoutMemberData$'}
+- rule: 17
+  description: a volume that could not be read counts as empty
+  file: internal/restore/empty_volumes.go
+  old: '== nil && found.Blank'
+  new: '== nil && !found.Sound'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestEmptyVolumesOfRestore$'}
+- rule: 18
+  description: a task forgets a declaration that the owner has removed
+  file: internal/kube/declarations/declarations.go
+  old: 'if len(completed) == 0 {'
+  new: 'if len(completed) >= 0 {'
+  tests:
+  - {package: ./internal/kube/declarations, run: '^TestSecondPass$'}
+- rule: 17
   description: an archive is pruned whose successor is not in use
   file: internal/safety/data.go
   old: 'if slices.Contains(used, a.Successor) {'

@@ -126,6 +126,8 @@ func (w *world) take(s roll.Step) {
 				m.Maker = Worker{Exists: true, Done: true}
 			}
 		})
+	case CheckEmptyVolumes:
+		w.ChecksEmptySince = w.Now
 	case RecordVolumes:
 		each(func(m *Member) { m.Claims[0].NewVolume = "new-" + m.Name })
 		w.Recorded = true

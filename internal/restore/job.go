@@ -47,6 +47,8 @@ type Found struct {
 	Sound   bool   `json:"sound,omitempty"`
 	Corrupt string `json:"corrupt,omitempty"`
 	Empty   bool   `json:"empty,omitempty"`
+	// Blank is true if the volumes have nothing worth keeping: etcd has never stored a write on them, and they have no other copy of data.
+	Blank bool `json:"blank,omitempty"`
 	// Recovery is what corrupt data still gives. The numbers below are then those of that, and Unapplied counts only writes.
 	Recovery v1alpha1.RestoreRecovery `json:"recovery,omitempty"`
 	// Inconsistent: it lacks more than the last writes.

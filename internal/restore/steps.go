@@ -30,6 +30,7 @@ var Steps = map[roll.Name]safety.Effect{
 	PlaceVolumes:      noEffect, // what it leaves out was stated and confirmed before the stop (rule 21)
 	roll.HoldMember:   safety.StopsMember,
 
+	CheckEmptyVolumes:  noEffect,
 	roll.ReleaseMember: noEffect,
 	StartMembers:       noEffect,
 	roll.CreatePod:     noEffect,

@@ -25,7 +25,7 @@ func (v *View) stopped() *roll.Decision {
 		return d
 	}
 	if v.Elsewhere() {
-		return v.rebuild(v.first().Name)
+		return v.withEmptyCheck(v.rebuild(v.first().Name))
 	}
 	if d := v.survey(true); d != nil {
 		return d

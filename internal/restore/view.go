@@ -26,6 +26,8 @@ const (
 	RebuildSource  roll.Name = "RebuildSource"
 	RebuildTargets roll.Name = "RebuildTargets"
 	RecordVolumes  roll.Name = "RecordVolumes"
+	// CheckEmptyVolumes starts pods that read the old volumes which seem to be empty.
+	CheckEmptyVolumes roll.Name = "CheckEmptyVolumes"
 	// RemoveWorkers deletes the pods that have made the data, and CleanUp everything else that the task has created for itself.
 	RemoveWorkers roll.Name = "RemoveWorkers"
 	CleanUp       roll.Name = "CleanUp"
@@ -81,6 +83,8 @@ type View struct {
 	Started, Starting bool
 	// CreatesPodsSince is when the task first recorded step CreatePod. It is zero if the task has not recorded that step.
 	CreatesPodsSince time.Time
+	// ChecksEmptySince is when the task recorded step CheckEmptyVolumes. It is zero if the task has not recorded that step.
+	ChecksEmptySince time.Time
 	// KeepsVolumes: it has recorded old volumes. A new cluster has none.
 	KeepsVolumes bool
 	// ConfirmedMember was the source when the members were stopped, and ConfirmedRevision its revision.

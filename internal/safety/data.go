@@ -81,29 +81,29 @@ func AwaitsVolume(c *model.Cluster, claim string) bool {
 // all archives with one obstacle, so that these can be counted.
 func PruneArchive(a model.Archive, kept map[string]model.Archive, h Heir) *Objection {
 	switch {
+	case a.NoSuccessor == v1alpha1.ArchiveEmpty:
+		return nil
 	case a.NoSuccessor == v1alpha1.ArchiveLeftOut:
-		return keep("a restore has left their data out, if they had any" + byName)
+		return keep("a restore has left out the data, and has not proven that there was none")
 	case a.NoSuccessor == v1alpha1.ArchiveInterrupted:
-		return keep("their task has ended before it was done with them" + byName)
+		return keep("the task has ended before it finished changing the volumes")
 	case h.Gone:
 		return nil
 	case a.NoSuccessor != "":
-		return keep("no task has verified that another volume has their data" + byName)
+		return keep("no task has verified that another volume has the data")
 	case h.LostWrites.After(a.Time):
-		return keep("the cluster's data was replaced since" + byName)
+		return keep("the cluster's data was replaced since")
 	case a.Successor == "" && (a.ClusterID == "" || a.Revision == 0):
-		return keep("their cluster ID or revision was not recorded" + byName)
+		return keep("the cluster ID or revision was not recorded")
 	case a.Successor == "":
 		return h.has(history{a.ClusterID, a.Revision})
 	}
 	want, found := follow(a, kept, h.Volumes)
 	if !found {
-		return keep("no volume in use is known to continue their data" + byName)
+		return keep("no volume in use is known to continue the data")
 	}
 	return h.has(want)
 }
-
-const byName = "; 'archive delete' deletes them by name"
 
 func keep(message string, args ...any) *Objection {
 	return object(17, v1alpha1.TaskReasonDataNotKept, message, args...)
@@ -135,13 +135,13 @@ func follow(a model.Archive, kept map[string]model.Archive, used []string) (want
 func (h Heir) has(want history) *Objection {
 	switch {
 	case want.revision > 0 && h.Revision == 0:
-		return keep("the cluster's revision is unknown; try --live")
+		return keep("the cluster's revision is unknown; run prune with --live")
 	case want.clusterID != "" && h.ClusterID == "":
-		return keep("the cluster's ID is unknown; try --live")
+		return keep("the cluster's ID is unknown; run prune with --live")
 	case want.clusterID != "" && h.ClusterID != want.clusterID:
-		return keep("the cluster has another ID, so it may not have their data" + byName)
+		return keep("the cluster has another ID, so it may not have the data")
 	case want.revision > h.Revision:
-		return keep("the cluster has a lower revision, so it may not have their data" + byName)
+		return keep("the cluster has a lower revision, so it may not have the data")
 	}
 	return nil
 }

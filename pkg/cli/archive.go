@@ -12,6 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -59,9 +60,15 @@ The old volumes that roll-volumes, replace and restore leave are archives, too. 
 }
 
 // archiveOptions are the options that all subcommands of archive share.
-type archiveOptions struct{ readOptions }
+type archiveOptions struct {
+	readOptions
+	// deletedNamespaces is a person's word that data without a successor is not needed. Only prune has the flag.
+	deletedNamespaces bool
+}
 
-func newArchiveOptions(f *Factory) archiveOptions { return archiveOptions{newReadOptions(f)} }
+func newArchiveOptions(f *Factory) archiveOptions {
+	return archiveOptions{readOptions: newReadOptions(f)}
+}
 
 // archives returns those in the namespace. Of named clusters, which may not exist any more, only theirs.
 func (o *archiveOptions) archives(ctx context.Context) ([]model.Archive, error) {
@@ -123,10 +130,12 @@ REVISION is that of the member when its data was kept, and AGE the time since. S
 Unknown, for example if the node no longer exists on whose disk the data is: 'archive show' says why. This requires the right to list
 PersistentVolumes. Without it only the volumes are listed that a task of the last week has kept.
 
+With -o wide, KEPT BECAUSE says why 'archive prune' keeps an archive. It is <none> if that command deletes the archive once it is old enough.
+
 Exit codes: 0 also if there are none; 2 an error.`,
 		Example: `  kubectl etcdmember archive list main
 
-  # All namespaces, also with the claims and tasks
+  # All namespaces, also with the PVCs, the tasks, and why prune keeps each archive
   kubectl etcdmember archive list -A -o wide`,
 		ValidArgsFunction: validClusterArgs(f),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -148,8 +157,35 @@ Exit codes: 0 also if there are none; 2 an error.`,
 	return cmd
 }
 
+// explainedArchives returns the archives together with the reasons why pruning keeps them.
+func (o *archiveListOptions) explainedArchives(ctx context.Context) ([]model.Archive, error) {
+	o.allPods = true
+	clusters, judgement, err := o.observe(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all, err := o.archivesOf(ctx, clusters)
+	if err != nil {
+		return nil, err
+	}
+	client, err := o.Dynamic()
+	if err != nil {
+		return nil, err
+	}
+	reports := map[model.Key]*health.Report{}
+	for _, c := range clusters {
+		reports[c.Key] = new(health.Judge(c, judgement))
+	}
+	o.explainKept(ctx, client, all, reports, o.serverNow())
+	return all, ctx.Err()
+}
+
 func (o *archiveListOptions) run(ctx context.Context, document printers.ResourcePrinter) error {
-	all, err := o.archives(ctx)
+	read := o.archives
+	if o.output.is("wide") {
+		read = o.explainedArchives
+	}
+	all, err := read(ctx)
 	if err != nil {
 		return err
 	}

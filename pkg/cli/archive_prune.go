@@ -39,9 +39,7 @@ type archivePruneOptions struct {
 	olderThan string
 	dryRun    kubeapi.DryRun
 	yes       bool
-	// deletedNamespaces is a person's word that data without a successor is not needed.
-	deletedNamespaces bool
-	contexts          contextsFlag
+	contexts  contextsFlag
 
 	age    time.Duration
 	client dynamic.Interface
@@ -55,9 +53,10 @@ func newArchivePruneCommand(f *Factory) *cobra.Command {
 		Long: `Delete the archives that are older than --older-than together with their storage, which can't be undone. The command lists them, and asks you
 to type their number; without a terminal it needs --yes.
 
-An archive is deleted only if a task has recorded which volume continues its data, and the cluster still has that data. So it keeps what a
-restore has left out. It also keeps the archives of a cluster that is not Healthy, which includes a hibernated one, or that has an unfinished
-task. Those of a cluster that no longer exists are deleted only with --deleted-namespaces. 'archive delete' deletes one that is kept.
+An archive is deleted only if a task has recorded which volume continues its data, and the cluster still has that data, or if a restore
+has found the volume empty. So the command keeps the data that a restore has left out. It also keeps the archives of a cluster that is not Healthy,
+which includes a hibernated one, or that has an unfinished task. The archives of a cluster that no longer exists are deleted only with
+--deleted-namespaces. 'archive list -o wide' shows why each archive is kept, and 'archive delete' deletes one that is kept.
 
 With --contexts it does that in one context after the other, and asks in each. An error in one does not stop the others.
 
@@ -161,42 +160,65 @@ func (o *archivePruneOptions) selection(ctx context.Context) (due []model.Archiv
 	if len(reports) == 0 && (len(all) == 0 || !selector.Empty()) {
 		o.warn("no cluster is selected%s; see '%s'", o.where(), advice.Plugin("archive list -A"))
 	}
-	volumes := map[string]model.Archive{}
-	for _, a := range all {
-		if !a.Snapshot {
-			volumes[a.Name] = a
-		}
+	if !selector.Empty() { // This saves a request for the namespace of each cluster that is not selected.
+		all = slices.DeleteFunc(all, func(a model.Archive) bool { return reports[a.Cluster] == nil })
 	}
-	kept, namespaces := map[string][]model.Archive{}, map[string]archives.Owner{}
+	o.explainKept(ctx, o.client, all, reports, o.serverNow().Add(-o.age))
+	kept = map[string][]model.Archive{}
 	for _, a := range all {
-		r, namespace := reports[a.Cluster], a.Cluster.Namespace
-		if (r == nil && !selector.Empty()) || a.State == model.ArchiveDeleting {
-			continue
-		}
-		owner, asked := namespaces[namespace]
-		if !asked && namespace != "" {
-			owner = o.readNamespace(ctx, namespace)
-			namespaces[namespace] = owner
-		}
-		if r != nil {
-			owner.Found(r)
-		}
-		if why := archives.Keep(a, volumes, owner, o.serverNow().Add(-o.age)); why != "" {
-			kept[why] = append(kept[why], a)
-		} else {
+		switch {
+		case a.State == model.ArchiveDeleting:
+		case a.KeptBecause != "":
+			kept[a.KeptBecause] = append(kept[a.KeptBecause], a)
+		default:
 			due = append(due, a)
 		}
 	}
 	return due, kept, ctx.Err()
 }
 
+// explainKept sets KeptBecause of each archive that pruning keeps. Archives that are newer than before are too young.
+func (o *archiveOptions) explainKept(ctx context.Context, client dynamic.Interface, all []model.Archive, reports map[model.Key]*health.Report, before time.Time) {
+	volumes := map[string]model.Archive{}
+	for _, a := range all {
+		if !a.Snapshot {
+			volumes[a.Name] = a
+		}
+	}
+	namespaces := map[string]archives.Owner{}
+	for i := range all {
+		a := &all[i]
+		if a.State == model.ArchiveDeleting {
+			continue
+		}
+		owner, asked := namespaces[a.Cluster.Namespace]
+		if !asked && a.Cluster.Namespace != "" {
+			owner = o.readNamespace(ctx, client, a.Cluster.Namespace)
+			namespaces[a.Cluster.Namespace] = owner
+		}
+		if r := reports[a.Cluster]; r != nil {
+			owner.Found(r)
+		}
+		a.KeptBecause = archives.Keep(*a, volumes, owner, before)
+	}
+}
+
 // readNamespace returns what a namespace says of the clusters in it: nothing, without the right to read it.
-func (o *archivePruneOptions) readNamespace(ctx context.Context, name string) archives.Owner {
-	found, err := o.client.Resource(corev1.SchemeGroupVersion.WithResource("namespaces")).Get(ctx, name, metav1.GetOptions{})
+func (o *archiveOptions) readNamespace(ctx context.Context, client dynamic.Interface, name string) archives.Owner {
+	found, err := client.Resource(corev1.SchemeGroupVersion.WithResource("namespaces")).Get(ctx, name, metav1.GetOptions{})
 	if err != nil {
 		return archives.Owner{NamespaceGone: o.deletedNamespaces && apierrors.IsNotFound(err)}
 	}
 	return archives.Owner{NamespaceCreated: found.GetCreationTimestamp().Time}
+}
+
+// listCommand returns the command that lists the archives with the reasons to keep them.
+func (o *archivePruneOptions) listCommand() advice.Command {
+	list := advice.Plugin("archive list -o wide")
+	if o.namespace == "" {
+		return list.With("-A")
+	}
+	return list.In(o.namespace)
 }
 
 func describeArchives(all []model.Archive) string {
@@ -225,6 +247,9 @@ func (o *archivePruneOptions) run(ctx context.Context) error {
 		first := kept[why][0]
 		o.tell(list, fmt.Sprintf("keeps %s: %s (first: %s of %s -n %s)",
 			describeArchives(kept[why]), why, first.Name, first.Cluster.Argument(), first.Cluster.Namespace))
+	}
+	if len(kept) > 0 {
+		o.tell(o.ErrOut, fmt.Sprintf("note: '%s' shows why each archive is kept. 'archive delete' deletes an archive by name.", o.listCommand()))
 	}
 	o.warnOfNFS(due...)
 	if len(due) > 0 {

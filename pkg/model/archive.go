@@ -60,6 +60,8 @@ type Archive struct {
 	SharedWith string
 	// Awaited says that its directory is named after its claim, and that a claim of this name is about to get a volume.
 	Awaited bool
+	// KeptBecause says why pruning keeps the archive. It is empty if pruning deletes the archive, or if that was not evaluated.
+	KeptBecause string
 	// NFS says that it is a directory on an NFS server, which a provisioner may only rename when the volume is deleted.
 	NFS bool
 }

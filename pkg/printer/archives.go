@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -42,7 +43,7 @@ type Archive struct {
 	KeptBy     string     `json:"keptBy,omitempty"`
 	NeededBy   string     `json:"neededBy,omitempty"`
 	SizeBytes  int64      `json:"sizeBytes,omitempty"`
-	// Successor is the volume that continues the data. NoSuccessor is NotVerified, LeftOut or Interrupted.
+	// Successor is the volume that continues the data. NoSuccessor is NotVerified, LeftOut, Interrupted or Empty.
 	Successor   string `json:"successor,omitempty"`
 	NoSuccessor string `json:"noSuccessor,omitempty"`
 	SharedWith  string `json:"sharedWith,omitempty"`
@@ -73,7 +74,7 @@ func archiveType(a model.Archive) string {
 func WriteArchives(w io.Writer, all []model.Archive, now time.Time, wide bool, o StatusOptions) error {
 	table := Table{Header: []string{"ARCHIVE", "CLUSTER", "MEMBER", "REVISION", "SIZE", "STATE", "AGE"}}
 	if wide {
-		table.Header = append(table.Header, "TYPE", "CLAIM", "TASK")
+		table.Header = append(table.Header, "TYPE", "CLAIM", "TASK", "KEPT BECAUSE")
 	}
 	if o.Namespaces {
 		table.Header = append([]string{"NAMESPACE"}, table.Header...)
@@ -81,7 +82,7 @@ func WriteArchives(w io.Writer, all []model.Archive, now time.Time, wide bool, o
 	for _, a := range all {
 		row := []string{a.Name, a.Cluster.Argument(), a.Member, revisionOf(a), sizeOf(a), string(a.State), ageOf(a, now)}
 		if wide {
-			row = append(row, archiveType(a), a.Claim, a.Task)
+			row = append(row, archiveType(a), a.Claim, a.Task, a.KeptBecause)
 		}
 		if o.Namespaces {
 			row = append([]string{a.Cluster.Namespace}, row...)
@@ -112,10 +113,13 @@ func WriteArchive(w io.Writer, a model.Archive, now time.Time) error {
 	}
 	line("Kept", kept)
 	line("By task", a.Task)
-	if a.NoSuccessor != "" {
-		line("Successor", "none ("+a.NoSuccessor+"), so this may be the only copy of some writes")
-	} else {
+	switch a.NoSuccessor {
+	case "":
 		line("Successor", a.Successor)
+	case v1alpha1.ArchiveEmpty:
+		line("Successor", "none is needed, because a restore has found the volume empty")
+	default:
+		line("Successor", "none ("+a.NoSuccessor+"), so this may be the only copy of some writes")
 	}
 	if a.SharedWith != "" {
 		line("Shared with", "volume "+a.SharedWith)

@@ -40,21 +40,21 @@ func Keep(a model.Archive, volumes map[string]model.Archive, owner Owner, before
 	case a.Time.After(before):
 		return "too young"
 	case a.NeededBy != "":
-		return "an unfinished task names them"
+		return "an unfinished task names the archive"
 	case a.State == model.ArchiveUnknown && a.UID == "":
-		return "you may not read them; have an administrator run this command"
+		return "you may not read the volume; have an administrator run this command"
 	case Deletable(a) != nil:
-		return "they need a person; 'archive delete' of each says why"
+		return "the archive needs a manual step, which 'archive delete' names"
 	case owner.Verdict == "" && owner.NamespaceGone:
 		owner.Heir.Gone = true
 	case owner.Verdict == "":
-		return "the cluster is missing; --deleted-namespaces deletes them if its namespace is gone"
+		return "the cluster is missing; --deleted-namespaces deletes the archive if its namespace is gone"
 	case owner.Verdict != health.Healthy:
 		return "the cluster is " + string(owner.Verdict)
 	case owner.Busy:
 		return "the cluster has an unfinished task"
 	case owner.NamespaceCreated.After(a.Time):
-		return "the namespace was created again, so the cluster may not have their data"
+		return "the namespace was created again, so the cluster may not have the data"
 	}
 	if objection := safety.PruneArchive(a, volumes, owner.Heir); objection != nil {
 		return objection.Message

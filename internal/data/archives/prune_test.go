@@ -19,18 +19,18 @@ func TestKeep(t *testing.T) {
 	}{
 		{nil, healthy, ""},
 		{nil, Owner{NamespaceGone: true}, ""},
-		{nil, Owner{}, "the cluster is missing; --deleted-namespaces deletes them if its namespace is gone"},
+		{nil, Owner{}, "the cluster is missing; --deleted-namespaces deletes the archive if its namespace is gone"},
 		{nil, Owner{Verdict: health.Degraded}, "the cluster is Degraded"},
 		{nil, Owner{Verdict: health.Hibernated}, "the cluster is Hibernated"},
 		{nil, Owner{Verdict: health.Healthy, Busy: true}, "the cluster has an unfinished task"},
 		{nil, Owner{Verdict: health.Healthy, Heir: heir, NamespaceCreated: now.Add(-time.Hour)}, ""},
-		{nil, Owner{Verdict: health.Healthy, NamespaceCreated: now}, "the namespace was created again, so the cluster may not have their data"},
-		{nil, Owner{Verdict: health.Healthy}, "the cluster's revision is unknown; try --live"},
-		{func(a *model.Archive) { a.SharedWith = "live" }, healthy, "they need a person; 'archive delete' of each says why"},
+		{nil, Owner{Verdict: health.Healthy, NamespaceCreated: now}, "the namespace was created again, so the cluster may not have the data"},
+		{nil, Owner{Verdict: health.Healthy}, "the cluster's revision is unknown; run prune with --live"},
+		{func(a *model.Archive) { a.SharedWith = "live" }, healthy, "the archive needs a manual step, which 'archive delete' names"},
 		{func(a *model.Archive) { a.Time = now.Add(time.Second) }, healthy, "too young"},
 		{func(a *model.Archive) { a.Time = time.Time{} }, healthy, "the age is unknown"},
-		{func(a *model.Archive) { a.NeededBy = "restore" }, healthy, "an unfinished task names them"},
-		{func(a *model.Archive) { a.Recorded = false }, healthy, "they need a person; 'archive delete' of each says why"},
+		{func(a *model.Archive) { a.NeededBy = "restore" }, healthy, "an unfinished task names the archive"},
+		{func(a *model.Archive) { a.Recorded = false }, healthy, "the archive needs a manual step, which 'archive delete' names"},
 	} {
 		a := model.Archive{State: model.ArchiveKept, Recorded: true, ClusterID: "c1", Revision: 11, Time: now.Add(-time.Second)}
 		if c.change != nil {

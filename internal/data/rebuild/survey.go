@@ -25,6 +25,12 @@ import (
 
 // Survey reads the data of the only member on the volumes below a directory, and judges it. It changes nothing.
 func Survey(ctx context.Context, root string) restore.Found {
+	found := surveyMember(ctx, root)
+	found.Blank = isBlank(root, &found)
+	return found
+}
+
+func surveyMember(ctx context.Context, root string) restore.Found {
 	paths, err := Find(root)
 	if errors.Is(err, errNoData) {
 		return restore.Found{Empty: true}

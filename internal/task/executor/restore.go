@@ -229,6 +229,9 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		v.Started, v.Starting = v.Started || name == restore.StartMembers, name == restore.StartMembers && s.DoneAt == nil
 		v.Tried = name == restore.EndTrial || (v.Tried && name != restore.RecordMembers)
 		v.Written = v.Written || (name == roll.ProbeWrites && s.DoneAt != nil)
+		if name == restore.CheckEmptyVolumes {
+			v.ChecksEmptySince = s.RecordedAt.Time
+		}
 		if name == roll.CreatePod && v.CreatesPodsSince.IsZero() {
 			v.CreatesPodsSince = s.RecordedAt.Time
 		}

@@ -40,7 +40,8 @@ func (e *restoreEngine) actions() map[roll.Name]func(context.Context, roll.Step)
 			e.recordSurvey(s.Argument == restore.WhileStopped)
 			return e.saveStep(ctx, s)
 		},
-		restore.ReadBackup: func(ctx ctx, _ step) error { return e.readBackup(ctx) },
+		restore.CheckEmptyVolumes: e.checkEmptyVolumes,
+		restore.ReadBackup:        func(ctx ctx, _ step) error { return e.readBackup(ctx) },
 		restore.RecordBackup: func(ctx ctx, s step) error {
 			e.recordBackup()
 			return e.saveStep(ctx, s)
@@ -223,6 +224,7 @@ func (e *restoreEngine) recordVolumes(ctx context.Context, step roll.Step) error
 	}
 	now := metav1.NewTime(e.now())
 	e.t.Status.Restore.Made = e.view.Reported()
+	e.recordEmptyVolumes()
 	for _, m := range e.view.Members {
 		i := slices.IndexFunc(e.t.Status.Members, func(s v1alpha1.TaskMemberStatus) bool { return s.Name == m.Name })
 		to := &e.t.Status.Members[i]

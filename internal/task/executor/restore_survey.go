@@ -2,8 +2,11 @@ package executor
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
+	"strings"
 
 	"golang.org/x/mod/semver"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -13,6 +16,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
 // recordSurvey records what the pods have found, or what a running member answers.
@@ -36,8 +40,36 @@ func (e *restoreEngine) recordSurvey(stopped bool) {
 			*before = data
 		}
 	}
+	if stopped {
+		e.recordEmptyVolumes()
+	}
 	restore.MarkAlarms(r.Data, alarms)
 	restore.MarkSuperseded(r.Data, e.view.Request.Member)
+}
+
+// checkEmptyVolumes starts the pods that read the old volumes. A failure only means that the volumes are kept, so it must not hold up the restore.
+func (e *restoreEngine) checkEmptyVolumes(ctx context.Context, step roll.Step) error {
+	if err := e.restorer.SurveyData(ctx, e.c, e.t, strings.Split(step.Argument, ",")); err != nil {
+		e.event(e.t, true, string(step.Name), fmt.Sprintf("could not %s, so prune will keep those volumes: %v", step.Message, err))
+	}
+	return nil
+}
+
+// recordEmptyVolumes records whose volumes the pods have found empty. Call it only while all members are stopped.
+func (e *restoreEngine) recordEmptyVolumes() {
+	// If the members had to be stopped again after the check began, they may have written data that the pods did not see.
+	steps := e.t.Status.Steps
+	isStep := func(name roll.Name) func(v1alpha1.TaskStep) bool {
+		return func(s v1alpha1.TaskStep) bool { return s.Name == string(name) }
+	}
+	if i := slices.IndexFunc(steps, isStep(restore.CheckEmptyVolumes)); i >= 0 && slices.ContainsFunc(steps[i:], isStep(restore.StopMembers)) {
+		return
+	}
+	for _, m := range e.view.Members {
+		if d := restore.DataOf(e.restoreStatus().Data, m.Name); d != nil && m.IsFoundBlank() {
+			d.Empty = new(true)
+		}
+	}
 }
 
 // onlyTrue is an optional field that is left out if it is false.

@@ -27,6 +27,8 @@ type simRestore struct {
 	stuck  string
 	// hibernated: the Etcd has no replicas.
 	hibernated bool
+	// onStoppedRead changes the pod that reads a member's data after the members were stopped. It may be nil.
+	onStoppedRead func(m *restore.Member)
 }
 
 func newRestoreSim(t testing.TB) *sim {
@@ -168,7 +170,10 @@ func (r *simRestore) SurveyData(_ context.Context, _ *model.Cluster, _ *v1alpha1
 			sound.Voters = append(sound.Voters, restore.Voter{Peer: restore.Peer{Name: m.Name, PeerURLs: []string{"https://" + m.Name + ".peer:2380"}}})
 		})
 		for _, name := range members {
-			r.member(name).Reader = r.ended(map[bool]restore.Found{true: sound, false: {Empty: true}}[name == "main-2"])
+			r.member(name).Reader = r.ended(map[bool]restore.Found{true: sound, false: {Empty: true, Blank: true}}[name == "main-2"])
+			if r.Set.Gated && r.onStoppedRead != nil {
+				r.onStoppedRead(r.member(name))
+			}
 		}
 		return nil
 	})

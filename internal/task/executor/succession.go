@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -146,10 +148,12 @@ func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 			policy = claim.NewReclaimPolicy
 		}
 	}
+	wasEmpty := false
 	if st.Restore != nil {
 		r.ClusterID, r.MemberID = "", ""
 		if d := restore.DataOf(st.Restore.Data, a.Member); d != nil && old {
 			r.ClusterID, r.MemberID, r.Revision = d.ClusterID, d.MemberID, d.Revision
+			wasEmpty = ptr.Deref(d.Empty, false)
 		}
 	}
 	switch replaced := next != "" && next != a.Location; {
@@ -159,6 +163,8 @@ func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 		r.NoSuccessor = v1alpha1.ArchiveInterrupted
 	case !replaced || !p.verified(m):
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified
+	case wasEmpty:
+		r.NoSuccessor = v1alpha1.ArchiveEmpty
 	case st.Restore != nil && (st.Restore.Made == nil || !restore.Continues(st.Restore, a.Member)):
 		r.NoSuccessor = v1alpha1.ArchiveLeftOut
 	case st.Restore != nil && a.Member != st.Restore.Source: // it is not proven equal, so it may have the good copy of a value (rule 22)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -232,7 +233,7 @@ func testPrune(t *testing.T, s *apiServer) {
 	s.plugin(t, "archive", "prune", "-A").Contains(t, 2, "--older-than is required")
 	s.plugin(t, "archive", "prune", "-A", "--older-than=2d", "--yes").Contains(t, 0, "freed 0 archives")
 	s.plugin(t, "archive", "prune", "-A", "--deleted-namespaces", "--older-than=2d", "--dry-run=client").Contains(t, 0, "of-deleted", "freed 1 archive of 1Gi (dry run)",
-		"keeps 1 archive of 1Gi: too young", "the cluster is Unhealthy (first: of-unhealthy", "the cluster is missing; --deleted-namespaces deletes them if its namespace is gone")
+		"keeps 1 archive of 1Gi: too young", "the cluster is Unhealthy (first: of-unhealthy", "the cluster is missing; --deleted-namespaces deletes the archive if its namespace is gone")
 	s.plugin(t, "archive", "prune", "-A", "--deleted-namespaces", "--older-than=2d", "-l", "role=main", "--yes").Contains(t, 0, "freed 0 archives")
 	s.plugin(t, "archive", "prune", "-A", "--deleted-namespaces", "--older-than=2d", "-l", "role=typo", "--yes").Contains(t, 0, "no cluster is selected", "freed 0 archives")
 	ended := make(chan e2e.Result, 1)
@@ -248,4 +249,10 @@ func testPrune(t *testing.T, s *apiServer) {
 	})
 	(<-ended).Contains(t, 0, "archive of-deleted deleted", "freed 1 archive of 1Gi")
 	s.plugin(t, "archive", "list", "-A").Contains(t, 0, "young", "of-unhealthy", "of-missing")
+	wide := s.plugin(t, "archive", "list", "-A", "-o", "wide").Stdout
+	for _, row := range []string{`TASK +KEPT BECAUSE\n`, `of-unhealthy .* the cluster is Unhealthy\n`, `of-missing .* the cluster is missing; `} {
+		if !regexp.MustCompile(row).MatchString(wide) {
+			t.Errorf("no line matches %q:\n%s", row, wide)
+		}
+	}
 }

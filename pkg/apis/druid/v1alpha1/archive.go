@@ -27,6 +27,8 @@ const (
 	ArchiveLeftOut = "LeftOut"
 	// ArchiveInterrupted: the task has ended while it changed the member's volumes, and this one may be meant to outlive its namespace.
 	ArchiveInterrupted = "Interrupted"
+	// ArchiveEmpty means that a restore has read the volume and found no data, so the volume needs no successor.
+	ArchiveEmpty = "Empty"
 )
 
 // ArchiveRecord says whose data is kept, since when, and which volume continues it. Earlier releases wrote neither successor nor noSuccessor.
@@ -64,7 +66,7 @@ type ArchiveRecord struct {
 	// restoredRevision is the first revision under that ID.
 	// +optional
 	RestoredRevision int64 `json:"restoredRevision,omitempty"`
-	// noSuccessor says why no volume continues the data: NotVerified, LeftOut or Interrupted.
+	// noSuccessor says why no volume continues the data: NotVerified, LeftOut, Interrupted or Empty.
 	// +optional
 	NoSuccessor string `json:"noSuccessor,omitempty"`
 }
