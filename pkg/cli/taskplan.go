@@ -48,6 +48,8 @@ type taskOptions struct {
 
 	local       localFlags
 	commandPath func() string
+	// hasAwaitedEtcdStatus is true once the command has waited for the status of an Etcd, which it does only once.
+	hasAwaitedEtcdStatus bool
 	// runner is set once a task is planned that the plugin carries out.
 	runner *local.Runner
 }
@@ -233,6 +235,9 @@ func (o *taskOptions) plan(ctx context.Context) (printer.TaskPlan, error) {
 		return printer.TaskPlan{}, err
 	}
 	p, err := o.planner.Plan(ctx, c, o.request())
+	if err == nil && o.isEtcdStatusLagging(c, p) {
+		return o.planAfterEtcdStatus(ctx)
+	}
 	if err == nil {
 		o.warnOf(ctx, c, p.Task)
 	}
