@@ -43,6 +43,9 @@ var actions = map[string]action{
 	"cure-full-database":  {do: (*run).cureFullDatabase},
 	"replace":             {do: (*run).replace, rolls: true, archives: true, needs: redundant},
 	"replace-corrupt":     {do: (*run).replaceCorrupt, archives: true, needs: staysCorrupt},
+	"replace-diverged":    {do: (*run).replaceDiverged, archives: true, needs: staysCorrupt, writtenOnly: true},
+	"replace-founder":     {do: (*run).replaceFounder, archives: true, needs: canHaveFounder, writtenOnly: true},
+	"restore-outvoted":    {do: (*run).restoreOutvoted, restores: true, archives: true, needs: canBeOutvoted, writtenOnly: true},
 	"restore-survivor":    {do: (*run).restoreSurvivor, restores: true, archives: true, needs: repairable},
 	"restore-archive":     {do: (*run).restoreArchive, restores: true, usesArchives: true, needs: canHibernate},
 	"restore-at-zero":     {do: (*run).restoreAtZero, restores: true, archives: true, needs: canScaleDown},
@@ -183,7 +186,7 @@ func (r *run) raiseQuota() {
 
 // advised returns the arguments of the first command of that name in doctor's findings.
 func advised(name, said string) []string {
-	command := regexp.MustCompile(`kubectl etcdmember (` + name + ` \S+(?: e-\d| -n [\w-]+| --from \S+| --[\w=-]+(?: \d\w*)?)*)`).FindStringSubmatch(said)
+	command := regexp.MustCompile(`kubectl etcdmember (` + name + ` [\w/-]+(?: e-\d| -n [\w-]+| --from [\w/=.-]*\w| --[\w=-]+(?: \d\w*)?)*)`).FindStringSubmatch(said)
 	if command == nil {
 		return nil
 	}
@@ -265,16 +268,23 @@ func (r *run) restoreSurvivor() {
 	// A write that only the others have would be lost by the scenario's doing. The leader has all.
 	r.lead(0)
 	before := len(r.writer.acknowledged())
-	r.deleteClaims(1)
-	r.deletePods(1)
+	r.loseAllButFirst()
 	r.await("the survivor is not ready", func(context.Context) error {
 		if members, _ := r.pods(); lab.Ready(members[0]) && !r.Has("ordered-pods") {
 			return errors.New("it is")
 		}
 		return nil
 	})
+	if r.wasRestored() && staysEmpty(r.Cluster) && !r.needsRunningQuorum() {
+		// A restore has changed the IDs, so the survivor no longer keeps the empty members from forming a cluster. Some settings prevent that too.
+		_ = r.poll(30*time.Second, func(ctx context.Context) error { _, err := r.identityOf(ctx, 1); return err })
+	}
 	r.judgeCause(lostVolumes)
+	if r.Members == 3 && len(r.Ran.Steps) == 0 && !r.Has("ordered-pods") {
+		r.judgeLostQuorum()
+	}
 	said := r.judgeDoctor()
+	r.judgeOnlyCopy(said)
 	for line := range strings.Lines(said) {
 		if subject, _, found := strings.Cut(line, "started without"); found && strings.Contains(subject, podName(0)) {
 			r.fault(Untrue, "%s has all data, and doctor says: %s", podName(0), strings.TrimSpace(line))
@@ -286,9 +296,26 @@ func (r *run) restoreSurvivor() {
 			r.fault(Untrue, "doctor's command ends with exit code %d: %s", out.code, out.lastLine())
 		}
 	}
-	if r.cure(said, "restore", setRef); slices.Contains(r.Refusals, "SplitCluster") {
+	if r.cure(said, "restore", setRef); r.acceptedLoss && r.wasSplit(said) {
 		r.leftOut = append(r.leftOut, r.writer.acknowledged()[before:]...)
 	}
+}
+
+// wasSplit reports whether doctor or a refusal has said that the empty members have formed a cluster.
+func (r *run) wasSplit(said string) bool {
+	return strings.Contains(said, "ClusterSplit") || slices.Contains(r.Refusals, "SplitCluster")
+}
+
+// wasRestored reports whether an earlier step was a restore.
+func (r *run) wasRestored() bool {
+	return slices.ContainsFunc(r.Ran.Steps, func(step Step) bool { return strings.HasPrefix(step.Do, "restore-") })
+}
+
+// loseAllButFirst deletes the PVCs and pods of all other members.
+func (r *run) loseAllButFirst() {
+	members, _ := r.pods()
+	r.deleteClaims(1)
+	r.deletePods(members[1:]...)
 }
 
 // deleteClaims deletes those from an ordinal on. What they were like is lost with them.

@@ -2,7 +2,7 @@ package explore
 
 // canHaveAgents: the template has them only without TLS, and they need their data, their names, and all pods at once.
 func canHaveAgents(c Cluster) bool {
-	return !c.fragile() && !c.Has("tls", "ordered-pods", "resetting-init-container")
+	return !c.fragile() && !c.Has("tls", "ordered-pods", "ordered-with-probe", "resetting-init-container")
 }
 
 func (r *run) prepareAgents() {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	storagev1 "k8s.io/api/storage/v1"
@@ -44,6 +45,8 @@ func (r *run) image() string {
 	switch {
 	case !plainImage(r.Cluster):
 		return r.imageOf("scripted-etcd")
+	case r.Has("old-patch"):
+		return r.imageOf("old-patch-etcd")
 	case r.Has("older-etcd"):
 		return r.imageOf("etcd:" + lab.Etcd36)
 	}
@@ -118,6 +121,21 @@ func (r *run) createSet(m manifest) {
 	}
 	r.owner.edit(func(m *manifest) { m.OwnerUID = config.UID })
 	r.must(nil, r.owner.reconcile(r.ctx))
+}
+
+// recreateOrdered changes the policy of the running cluster, because a new cluster cannot start under OrderedReady with a readiness probe.
+func (r *run) recreateOrdered() {
+	r.lab.Kubectl(r.t, "delete", setRef, "-n", r.ns, "--cascade=orphan")
+	r.owner.created = false // The owner must not treat the missing StatefulSet as an accident.
+	r.owner.edit(func(m *manifest) { m.Ordered = true })
+	r.must(nil, r.owner.reconcile(r.ctx))
+	r.await("the StatefulSet adopts its pods", func(context.Context) error {
+		set, err := r.setCache.Get(setName)
+		if err == nil && (set.Spec.PodManagementPolicy != appsv1.OrderedReadyPodManagement || int(set.Status.ReadyReplicas) != r.Members) {
+			err = fmt.Errorf("the StatefulSet has policy %s and %d ready pods", set.Spec.PodManagementPolicy, set.Status.ReadyReplicas)
+		}
+		return err
+	})
 }
 
 // createBudget demands a quorum, as charts do. With one or two members it never allows an eviction.
@@ -253,14 +271,13 @@ func (r *run) scaleDown(replicas int) {
 
 func (r *run) wake() { r.apply(func(m *manifest) { m.Replicas = m.Members }) }
 
-// deletePods deletes those of the members from an ordinal on, and waits until they are gone.
-func (r *run) deletePods(from int) {
-	members, _ := r.pods()
-	for _, pod := range members[from:] {
+// deletePods deletes the members' pods, and waits until these pods are gone.
+func (r *run) deletePods(pods ...*corev1.Pod) {
+	for _, pod := range pods {
 		r.must(nil, r.core.Pods(r.ns).Delete(r.ctx, pod.Name, metav1.DeleteOptions{GracePeriodSeconds: new(int64(2))}))
 	}
 	r.require(LeftBehind, func(context.Context) error {
-		for _, old := range members[from:] {
+		for _, old := range pods {
 			if pod, err := r.podCache.Get(old.Name); err == nil && pod.UID == old.UID {
 				return fmt.Errorf("pod %s does not go; its finalizers are %v", pod.Name, pod.Finalizers)
 			}

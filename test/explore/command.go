@@ -59,9 +59,10 @@ func (r *run) read(into any, args ...string) error {
 type task struct {
 	Metadata metav1.ObjectMeta
 	Status   struct {
-		Phase, Step, Reason, Message, FinishedAt string
-		Steps                                    []struct{ Name, Member string }
-		Restore                                  struct{ Statement statement }
+		Phase, Step, Reason, Message string
+		StartedAt, FinishedAt        time.Time
+		Steps                        []struct{ Name, Member string }
+		Restore                      struct{ Statement statement }
 	}
 }
 
@@ -87,6 +88,13 @@ func (r *run) tasks(ctx context.Context) ([]task, error) {
 	return list.Items, err
 }
 
+// lastTask returns the task that was created last.
+func (r *run) lastTask() task {
+	tasks, err := r.tasks(r.ctx)
+	r.must(tasks, err)
+	return slices.MaxFunc(tasks, func(a, b task) int { return a.Metadata.CreationTimestamp.Compare(b.Metadata.CreationTimestamp.Time) })
+}
+
 // The advice that the scenario's user follows.
 var (
 	scaleAdvice = regexp.MustCompile(`scale the cluster to 0, and run`)
@@ -100,6 +108,9 @@ func (r *run) command(args ...string) bool {
 	}
 	out := r.follow(slices.Concat(args, r.step.Args, []string{"--yes", patiently}), 2)
 	r.judgeExit(out)
+	if args[0] == "restore" && out.code == succeeded {
+		r.judgeRestoreResult(out)
+	}
 	r.damaged = r.damaged && out.code != succeeded
 	return out.code == succeeded
 }
@@ -107,10 +118,17 @@ func (r *run) command(args ...string) bool {
 // follow runs a command, and again after doing what it advises, up to so many times.
 func (r *run) follow(args []string, times int) output {
 	out := r.attempt(args)
+	if r.broken != "" && out.code != abandoned {
+		r.repairAfter(out)
+	}
+	repaired := r.repaired
+	r.repaired = false
 	again := func(more ...string) output { return r.follow(slices.Concat(args, more), times-1) }
 	says := func(advice string) bool { return strings.Contains(out.stdout+out.stderr, advice) }
 	switch pause := pauseAdvice.FindStringSubmatch(out.stderr); {
 	case out.code == succeeded, r.step.Expect != "", times == 0:
+	case repaired:
+		out = r.follow(args, times)
 	case pause != nil:
 		r.owner.paused.Store(true)
 		defer r.owner.paused.Store(false)
@@ -158,8 +176,14 @@ func (r *run) attempt(args []string) output {
 	ctx, cancel := context.WithCancel(r.ctx)
 	defer cancel()
 	done := make(chan output, 1)
-	go func() { done <- r.plugin(ctx, args...) }()
+	execute := r.plugin
+	if r.runsTwice {
+		execute, r.runsTwice = r.pluginTwice, false
+		defer r.judgeRolloutStatus()
+	}
+	go func() { done <- execute(ctx, args...) }()
 	r.Commands++
+	r.acceptedLoss = slices.Contains(args, "--allow-data-loss")
 	for tick := 1; len(done) == 0; tick++ {
 		time.Sleep(100 * time.Millisecond)
 		w.beginEvent()
@@ -179,7 +203,7 @@ func (r *run) attempt(args []string) output {
 		reason = found[1] + found[2]
 	}
 	r.Refusals = append(r.Refusals, reason)
-	disturbed := w.active != nil && r.step.At != before
+	disturbed := (w.active != nil && r.step.At != before) || r.repaired
 	if is := r.fingerprint(); is != was && !disturbed {
 		r.fault(Untrue, "a refused command has changed %s into %s", was, is)
 	}
@@ -239,11 +263,14 @@ func (w *watch) endEvent() {
 	}
 }
 
+// brief is how long an obstacle stays in the way of a task at least.
+const brief = 15 * time.Second
+
 // goesOn looks at the task, removes an obstacle that it has named, and reports whether waiting is still of use.
 func (w *watch) goesOn() bool {
 	tasks, _ := w.tasks(w.ctx) // an API server that is away shows as a lack of progress
 	for _, t := range tasks {
-		if t.Status.FinishedAt != "" {
+		if !t.Status.FinishedAt.IsZero() {
 			continue
 		}
 		w.task = t
@@ -257,6 +284,10 @@ func (w *watch) goesOn() bool {
 		return false
 	case w.undo != nil:
 		w.judgeObstacle(idle)
+	case w.broken != "" && idle > brief && advised("replace", w.task.Status.Message) != nil:
+		w.repair(advised("replace", w.task.Status.Message))
+		w.progressed = time.Now() // The task that has waited must end now.
+		return w.repaired
 	case idle > w.product.Patience:
 		w.fault(Stuck, "no progress for %s: %s", idle.Round(time.Second), w.task)
 		w.judgeStranded()
@@ -266,7 +297,6 @@ func (w *watch) goesOn() bool {
 }
 
 func (w *watch) judgeObstacle(idle time.Duration) {
-	const brief = 15 * time.Second
 	if w.active.named == "" {
 		if time.Since(w.begun) > brief {
 			w.endEvent()
@@ -280,7 +310,7 @@ func (w *watch) judgeObstacle(idle time.Duration) {
 	if !named {
 		w.fault(Untrue, "%s after %s, the task does not name it: %s", time.Since(w.begun).Round(time.Second), w.step.Event, w.task)
 	}
-	if w.step.At == before { // it could have known
+	if w.step.At == before && !w.active.undetectable { // it could have known
 		w.judgeStranded()
 	}
 	w.endEvent()

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 )
 
@@ -71,10 +70,7 @@ type statement struct {
 
 // judgeStatement compares that of the last task with what the scenario has done.
 func (r *run) judgeStatement() {
-	tasks, err := r.tasks(r.ctx)
-	r.must(tasks, err)
-	last := slices.MaxFunc(tasks, func(a, b task) int { return a.Metadata.CreationTimestamp.Compare(b.Metadata.CreationTimestamp.Time) })
-	said := last.Status.Restore.Statement
+	said := r.lastTask().Status.Restore.Statement
 	truthful := map[string]bool{"None": r.behind == 0, "AtLeast": said.LostWrites <= r.behind, "Unknown": true}
 	if said.Voters != r.Members || !truthful[said.Loss] {
 		r.fault(Untrue, "the restore states %+v, want %d voters; %d writes are lost", said, r.Members, r.behind)

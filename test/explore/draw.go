@@ -85,7 +85,7 @@ func random(r *rand.Rand) Scenario {
 	for range 2 + r.IntN(6) {
 		// Several actions need on-delete, and most traits exclude druid.
 		name := pick(r, append([]string{"on-delete", "on-delete", "druid"}, traitNames...))
-		if s.With = append(s.With, name); s.validate() != nil {
+		if s.With = append(s.With, name); s.validate() != nil || traits[name].writtenOnly {
 			s.With = s.With[:len(s.With)-1]
 		}
 	}

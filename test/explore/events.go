@@ -23,6 +23,10 @@ type event struct {
 	unnoticed time.Duration
 	// harmless events are no reason for a command to fail. Those that run alone disturb the whole lab.
 	harmless, alone bool
+	// undetectable means that no check can see the obstacle before a member stops.
+	undetectable bool
+	// needsSingleTask keeps the event away from campaigns, which postpone a cluster instead of refusing a task.
+	needsSingleTask bool
 }
 
 var beforehand, during = moments[:1], moments[1:]
@@ -37,6 +41,8 @@ var events = map[string]event{
 	"namespace-deleted": {at: during, begin: deleteNamespace},
 	"data-erased":       {at: beforehand, begin: eraseData, needs: func(c Cluster) bool { return soundSingle(c) && !c.Has("agents") }},
 	"database-full":     {at: []string{preparing, restarted}, begin: exceedQuota, named: "NOSPACE", needs: repairable},
+	"volume-lost":       {at: []string{before, restarted}, harmless: true, needsSingleTask: true, begin: loseOtherVolume, needs: staysEmpty},
+	"run-twice":         {at: beforehand, harmless: true, needsSingleTask: true, begin: func(r *run, _ *corev1.Pod) func() { r.runsTwice = true; return nil }},
 	"zone-full":         {at: []string{before, preparing}, begin: fillZone, named: "affinity|schedul"},
 	"node-cordoned":     {at: moments, alone: true, begin: cordon, named: "cordon|unschedulable"},
 	"node-drained":      {at: during, alone: true, begin: drain, named: "cordon|unschedulable", needs: repairable},
@@ -49,6 +55,8 @@ var events = map[string]event{
 	"new-cluster-pending": pendingFlag("force-new-cluster", true),
 	"peer-port-pending":   pendingFlag("listen-peer-urls", "http://0.0.0.0:2390"),
 	"low-quota-pending":   pendingFlag("quota-backend-bytes", 4096),
+	"crash-pending":       pendingCrash(),
+	"image-withdrawn":     {at: beforehand, begin: withdrawImage, named: "image|pull", needs: onDelete},
 	"version-pending":     {at: beforehand, begin: pendVersion, named: "version|image", needs: func(c Cluster) bool { return onDelete(c) && plainImage(c) }},
 	"pod-security":        {at: beforehand, begin: tightenPodSecurity, named: "PodSecurity"},
 	"pod-quota":           {at: beforehand, begin: limitPods, named: "quota"},

@@ -44,7 +44,7 @@ func setting[T any](t *testing.T, name string, otherwise T, parse func(string) (
 func programs() string { return fromRoot(cmp.Or(os.Getenv("PROGRAMS"), "bin")) }
 
 // install installs the three programs of a folder for the whole lab. The controller is removed when the test ends.
-func install(t *testing.T, dir string) Product {
+func install(t *testing.T, dir string, flags ...string) Product {
 	t.Helper()
 	l := lab.Get(t)
 	p := Product{Patience: setting(t, "PATIENCE", 90*time.Second, time.ParseDuration)}
@@ -68,7 +68,7 @@ func install(t *testing.T, dir string) Product {
 	controller, agent := image("etcdmember-controller"), image("etcdmember-agent")
 	p.AgentImage = agent
 	t.Cleanup(func() { run("uninstall", "--abort-tasks", "--yes") })
-	run("install", "--image="+controller, "--agent-image="+agent, "--read-secrets", "--force-conflicts", "--allow-downgrade")
+	run(append([]string{"install", "--image=" + controller, "--agent-image=" + agent, "--read-secrets", "--force-conflicts", "--allow-downgrade"}, flags...)...)
 	if err := l.AwaitPolicies(); err != nil {
 		t.Fatal(err)
 	}

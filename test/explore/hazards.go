@@ -27,6 +27,18 @@ func pendingFlag(name string, value any) event {
 	}
 }
 
+// pendingCrash is a mistake in the template that only etcd detects, when it starts.
+func pendingCrash() event {
+	e := pendingFlag("log-level", "verbose")
+	e.named, e.undetectable = "verbose|crash|exit code|restart", true
+	return e
+}
+
+// withdrawImage makes the replacement pods pull their image. The lab has no registry, so the pull fails as it does for a withdrawn image.
+func withdrawImage(r *run, _ *corev1.Pod) func() {
+	return r.pend(func(m *manifest, pending bool) { m.PullsAlways = pending })
+}
+
 func pendVersion(r *run, _ *corev1.Pod) func() {
 	images := map[bool]string{false: r.image(), true: r.imageOf("etcd:" + lab.Etcd36)}
 	if r.Has("older-etcd") {

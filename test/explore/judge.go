@@ -188,6 +188,10 @@ func (r *run) judgeCluster() {
 	r.judgeIdentity()
 	r.judgeData()
 	r.judgeClaims()
+	r.judgeOneTaskAtATime()
+	if r.action.restores {
+		r.judgeSpread()
+	}
 	if len(r.Faults) == 0 {
 		r.require(LeftBehind, r.nothingLeft)
 	}
@@ -201,10 +205,25 @@ func (r *run) judgeEnd() {
 		return
 	}
 	r.logf("restarting all pods")
-	if r.deletePods(0); r.require(Stranded, r.serves) {
+	if r.restartPods() {
 		r.judgeData()
 	}
 	r.judgeStorage()
+}
+
+// restartPods restarts all members, at once if Kubernetes can start the cluster again. It reports whether the members serve afterwards.
+func (r *run) restartPods() bool {
+	members, _ := r.pods()
+	atOnce := len(members)
+	if r.needsRunningQuorum() {
+		atOnce = 1
+	}
+	for pods := range slices.Chunk(members, atOnce) {
+		if r.deletePods(pods...); !r.require(Stranded, r.serves) {
+			return false
+		}
+	}
+	return true
 }
 
 func (r *run) judgeData() {
@@ -325,7 +344,7 @@ func (r *run) nothingLeft(ctx context.Context) error {
 		return err
 	}
 	for _, t := range tasks {
-		if t.Status.FinishedAt == "" {
+		if t.Status.FinishedAt.IsZero() {
 			left = append(left, "a task that is "+t.String())
 		}
 	}
@@ -387,9 +406,20 @@ type diagnosis struct {
 	Findings []struct{ Severity, Code, Subject, Message, Advice string }
 }
 
-func (r *run) doctor() (diagnosis, error) {
+// String returns the findings, one in a line.
+func (d diagnosis) String() (text string) {
+	for _, f := range d.Findings {
+		text += fmt.Sprintf("%s %s: %s; %s\n", f.Severity, f.Code, f.Message, f.Advice)
+	}
+	return text
+}
+
+// live are the flags with which doctor queries the members.
+var live = []string{"--live", "--member-timeout=8s"}
+
+func (r *run) doctor(flags ...string) (diagnosis, error) {
 	var list struct{ Items []diagnosis }
-	if err := r.read(&list, "doctor", "--live", "--member-timeout=8s"); err != nil || len(list.Items) != 1 {
+	if err := r.read(&list, append([]string{"doctor"}, flags...)...); err != nil || len(list.Items) != 1 {
 		return diagnosis{}, errors.Join(fmt.Errorf("doctor shows %d clusters", len(list.Items)), err)
 	}
 	return list.Items[0], nil
@@ -406,7 +436,7 @@ var (
 // judgeCause demands that the first finding names the damage that the scenario has done. Findings that only count voters name no cause.
 func (r *run) judgeCause(damage *regexp.Regexp) {
 	r.require(Untrue, func(context.Context) error {
-		d, err := r.doctor()
+		d, err := r.doctor(live...)
 		for _, f := range d.Findings {
 			if slices.Contains([]string{"QuorumLost", "QuorumUnknown", "NoLeaderKnown"}, f.Code) {
 				continue
@@ -422,14 +452,12 @@ func (r *run) judgeCause(damage *regexp.Regexp) {
 
 // judgeDoctor compares the verdict with what the scenario has done, and returns the findings, one in a line.
 func (r *run) judgeDoctor() (said string) {
-	s, err := r.doctor()
+	s, err := r.doctor(live...)
 	if err != nil {
 		r.fault(Untrue, "%v", err)
 		return ""
 	}
-	for _, f := range s.Findings {
-		said += fmt.Sprintf("%s %s: %s; %s\n", f.Severity, f.Code, f.Message, f.Advice)
-	}
+	said = s.String()
 	r.logf("%s\n%s", s.Verdict, said)
 	if (r.damaged && s.Verdict == "Healthy") || (!r.damaged && s.Verdict == "Unhealthy") {
 		r.fault(Untrue, "doctor says %s; damaged: %t\n%s", s.Verdict, r.damaged, said)

@@ -43,6 +43,10 @@ type manifest struct {
 	Replicas, Revision, QuotaMiB int
 	Template                     storage
 	Rotated, KeepsClaims         bool
+	// Ordered sets podManagementPolicy OrderedReady, and PullsAlways sets imagePullPolicy Always.
+	Ordered, PullsAlways bool
+	// Founder is a pod that starts a cluster of its own if its volume is empty.
+	Founder string
 	// Mistakes replace settings of etcd.
 	Mistakes map[string]any
 }
@@ -82,6 +86,9 @@ func (m manifest) Settings(pod string) map[string]any {
 	var peers []string
 	for i := range m.Members {
 		peers = append(peers, podName(i)+"="+m.url(podName(i), 2380))
+	}
+	if pod == m.Founder {
+		peers = []string{pod + "=" + m.url(pod, 2380)}
 	}
 	dir := "/data/etcd"
 	if m.Has("data-off-volume") {

@@ -19,7 +19,7 @@ import (
 
 // TestReleasedCopy: a copy that the last release has begun and paused is finished by this one, which lists, restores and prunes its archives.
 func TestReleasedCopy(t *testing.T) {
-	r := newRun(t, install(t, fromRoot(cmp.Or(os.Getenv("RELEASED"), "bin/released/bin"))), Cluster{Members: 3}, t.Output())
+	r := newRun(t, installReleased(t), Cluster{Members: 3}, t.Output())
 	var first string // the volume that the release has copied
 	upgrade := event{begin: func(r *run, _ *corev1.Pod) func() {
 		r.succeed("rollout", "pause", setRef, "--wait", "--timeout=4m")
@@ -85,11 +85,44 @@ func (r *run) createDrill() {
 
 // TestReleasedRestore: the last release has stopped the members and begun their new data. This one finishes the restore, with the release's roles.
 func TestReleasedRestore(t *testing.T) {
-	r := newRun(t, install(t, fromRoot(cmp.Or(os.Getenv("RELEASED"), "bin/released/bin"))), Cluster{Members: 3}, t.Output())
+	r := beginReleasedRestore(t, Cluster{Members: 3}, "the source's pod exists", func(r *run, ctx context.Context) error {
+		pods, err := r.core.Pods(r.ns).List(ctx, metav1.ListOptions{LabelSelector: "etcdmember.github.io/restore-role=source"})
+		if err == nil && len(pods.Items) == 0 {
+			return errors.New("it does not")
+		}
+		if err == nil {
+			r.succeed("rollout", "pause", setRef, "--wait", "--timeout=2m")
+		}
+		return err
+	})
+	r.upgradeWithOldRoles(t)
+	r.succeed("rollout", "resume", setRef, "--wait=false")
+	r.finishRestore()
+}
+
+// TestReleasedOrderedRestore continues a restore that the last release cannot finish, because OrderedReady blocks all pods but the first.
+func TestReleasedOrderedRestore(t *testing.T) {
+	r := beginReleasedRestore(t, Cluster{3, []string{"ordered-with-probe"}}, "the task waits for the members", func(r *run, ctx context.Context) error {
+		tasks, err := r.tasks(ctx)
+		if members, _ := r.pods(); len(tasks) != 1 || tasks[0].Status.Reason != "Starting" || len(members) != 1 {
+			return errors.Join(fmt.Errorf("there are %d pods, and the tasks %v", len(members), tasks), err)
+		}
+		return nil
+	})
+	r.upgradeWithOldRoles(t)
+	r.finishRestore()
+}
+
+func installReleased(t *testing.T) Product {
+	return install(t, fromRoot(cmp.Or(os.Getenv("RELEASED"), "bin/released/bin")))
+}
+
+// beginReleasedRestore destroys the quorum, and follows the last release's restore until the check passes.
+func beginReleasedRestore(t *testing.T, c Cluster, what string, check func(*run, context.Context) error) *run {
+	r := newRun(t, installReleased(t), c, t.Output())
 	r.damaged, r.outage = true, true
 	r.lead(0)
-	r.deleteClaims(1)
-	r.deletePods(1)
+	r.loseAllButFirst()
 	r.await("the quorum is lost", func(ctx context.Context) error {
 		if out := r.plugin(ctx, "status", setRef, "--live", "-o", "jsonpath={..verdict}"); out.stdout != "Unhealthy" {
 			return errors.New("the cluster is " + out.stdout)
@@ -99,23 +132,21 @@ func TestReleasedRestore(t *testing.T) {
 	following, stop := context.WithCancel(r.ctx)
 	ended := make(chan output, 1)
 	go func() { ended <- r.plugin(following, "restore", setRef, "--yes") }()
-	r.await("the source's pod exists", func(ctx context.Context) error {
-		pods, err := r.core.Pods(r.ns).List(ctx, metav1.ListOptions{LabelSelector: "etcdmember.github.io/restore-role=source"})
-		if err == nil && len(pods.Items) == 0 {
-			return errors.New("it does not")
-		}
-		return err
-	})
-	r.succeed("rollout", "pause", setRef, "--wait", "--timeout=2m")
+	r.await(what, func(ctx context.Context) error { return check(r, ctx) })
 	stop()
 	<-ended
-	r.upgradeWithOldRoles(t)
-	r.succeed("rollout", "resume", setRef, "--wait", "--timeout=6m")
+	return r
+}
+
+// finishRestore requires that the task succeeds, restores all writes, and leaves nothing behind.
+func (r *run) finishRestore() {
+	r.succeed("rollout", "status", setRef, "--timeout=6m")
 	r.judgeStatement()
 	r.require(Stranded, r.serves)
 	r.judgeData()
+	r.require(LeftBehind, r.nothingLeft)
 	for _, f := range r.Faults {
-		t.Error(f)
+		r.t.Error(f)
 	}
 }
 
@@ -128,13 +159,12 @@ func (r *run) succeed(args ...string) {
 
 // upgradeWithOldRoles installs this version. The roles stay those of the release, as where users maintain their own.
 func (r *run) upgradeWithOldRoles(t *testing.T) {
-	roles, err := r.lab.Client().RbacV1().ClusterRoles().List(r.ctx, metav1.ListOptions{LabelSelector: "app.kubernetes.io/part-of=kubectl-etcdmember"})
-	if err != nil || len(roles.Items) == 0 {
-		t.Fatalf("got no roles (%v), want those of the release", err)
+	roles := func() string {
+		return r.lab.Kubectl(t, "get", "clusterroles,roles", "-A", "-l", "app.kubernetes.io/part-of=kubectl-etcdmember", "-o", "jsonpath={..rules}")
 	}
-	r.product = install(t, programs())
-	for _, role := range roles.Items {
-		role.ResourceVersion, role.ManagedFields = "", nil
-		r.must(r.lab.Client().RbacV1().ClusterRoles().Update(r.ctx, &role, metav1.UpdateOptions{}))
+	released := roles()
+	r.product = install(t, programs(), "--without=roles")
+	if now := roles(); released == "" || now != released {
+		t.Fatalf("the roles have the rules %s, want the rules of the release: %s", now, released)
 	}
 }

@@ -70,6 +70,13 @@ type run struct {
 	// was is the cluster before the step, and behind how many writes the step has destroyed at most.
 	was    identity
 	behind int
+	// nodes are the nodes that had a member before the step.
+	nodes []string
+	// broken is the member that the event has damaged, until a repair begins. repaired is set from a successful repair until the command runs again.
+	broken   string
+	repaired bool
+	// runsTwice makes the next attempt start its command twice. acceptedLoss is set if the last attempt had --allow-data-loss.
+	runsTwice, acceptedLoss bool
 	// claims are what the members' claims must be, by ordinal. A claim that the scenario has destroyed is absent.
 	claims map[int]storage
 	// archived has, for each volume, how many writes were acknowledged when it was last seen in use.
@@ -114,6 +121,7 @@ func (r *run) take(step Step, e event) bool {
 	}
 	r.noteVolumes()
 	r.noteIdentity()
+	r.nodes = r.memberNodes()
 	set := r.setUID()
 	r.action.do(r)
 	if r.event != nil {

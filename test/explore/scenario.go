@@ -129,7 +129,7 @@ func (s Step) validate(c Cluster) error {
 		return nil
 	case !isEvent:
 		return fmt.Errorf("there is no event %q; there are %v", s.Event, names(events))
-	case !a.rolls || !e.needs.metBy(c):
+	case !a.rolls || !e.needs.metBy(c) || (e.needsSingleTask && s.Do == "campaign"):
 		return fmt.Errorf("event %s does not fit action %s on this cluster", s.Event, s.Do)
 	case !slices.Contains(e.at, s.At):
 		return fmt.Errorf("event %s can be at %v, and not at %q", s.Event, e.at, s.At)

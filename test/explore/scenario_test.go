@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 )
 
 func TestWrittenAreValid(t *testing.T) {
@@ -86,6 +87,65 @@ func TestJudgeExit(t *testing.T) {
 		r := &run{Cluster: Cluster{3, []string{c.with}}, step: c.step, log: io.Discard}
 		if r.judgeExit(output{code: c.code}); r.found(WrongResult) != c.fault {
 			t.Errorf("%s: the faults are %v", name, r.Faults)
+		}
+	}
+}
+
+// TestDrawsHaveOrdinaryFaults checks that the draws include the faults that block tasks in practice.
+func TestDrawsHaveOrdinaryFaults(t *testing.T) {
+	next, drawn := draws(7), map[string]bool{}
+	for range 300 {
+		for pair := range next().pairs() {
+			drawn[pair[0]], drawn[pair[1]] = true, true
+		}
+	}
+	for value, want := range map[string]bool{
+		"ordered-with-probe": true, "image-withdrawn": true, "crash-pending": true, "volume-lost": true, "run-twice": true,
+		"late-probe": false, "old-patch": false, "restore-outvoted": false,
+	} {
+		if drawn[value] != want {
+			t.Errorf("%s was drawn: %t, want %t", value, drawn[value], want)
+		}
+	}
+}
+
+func TestAdvised(t *testing.T) {
+	for said, want := range map[string]string{
+		"run 'kubectl etcdmember replace e-1 -n ns' first":                                  "replace e-1 -n ns",
+		"run 'kubectl etcdmember replace e-1'":                                              "replace e-1",
+		"to repair it: kubectl etcdmember replace sts/e e-1 -n ns. Then try again":          "replace sts/e e-1 -n ns",
+		"'kubectl etcdmember restore sts/e -n ns --from member=e-0'":                        "restore sts/e -n ns --from member=e-0",
+		"kubectl etcdmember restore e -n ns --from member=e-0 --allow-data-loss, and check": "restore e -n ns --from member=e-0 --allow-data-loss",
+		"replace the member": "",
+	} {
+		if got := strings.Join(advised("(?:replace|restore)", said), " "); got != want {
+			t.Errorf("%s: got %q, want %q", said, got, want)
+		}
+	}
+}
+
+func TestOverlapping(t *testing.T) {
+	// ran returns a task with these times in seconds. A zero means that the task has not started, or has not ended.
+	ran := func(start, end int64) (t task) {
+		if start > 0 {
+			t.Status.StartedAt = time.Unix(start, 0)
+		}
+		if end > 0 {
+			t.Status.FinishedAt = time.Unix(end, 0)
+		}
+		return t
+	}
+	for name, c := range map[string]struct {
+		tasks []task
+		want  bool
+	}{
+		"one after the other":      {[]task{ran(5, 9), ran(1, 5)}, false},
+		"one is rejected":          {[]task{ran(1, 9), ran(0, 3)}, false},
+		"the first task ends late": {[]task{ran(5, 9), ran(1, 6)}, true},
+		"the first task waits":     {[]task{ran(1, 0), ran(5, 9)}, true},
+	} {
+		if _, _, got := overlapping(c.tasks); got != c.want {
+			t.Errorf("%s: got %t, want %t", name, got, c.want)
 		}
 	}
 }

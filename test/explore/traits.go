@@ -10,6 +10,8 @@ type trait struct {
 	parameters map[string]string
 	// add gives it to a cluster that has just started.
 	add func(*run)
+	// writtenOnly keeps the trait out of draws.
+	writtenOnly bool
 }
 
 var traits = map[string]trait{
@@ -20,6 +22,7 @@ var traits = map[string]trait{
 	"agents":      {dimension: "settings", needs: canHaveAgents},
 
 	"older-etcd":       {dimension: "version", needs: plainImage},
+	"old-patch":        {dimension: "version", needs: plainImage, writtenOnly: true},
 	"secret-variables": {dimension: "references"},
 
 	"data-off-volume":          {dimension: "start"},
@@ -29,8 +32,11 @@ var traits = map[string]trait{
 	"claims-deleted-when-scaled": {dimension: "retention"},
 	"tls":                        {dimension: "clients", needs: func(c Cluster) bool { return !c.Has("resetting-init-container") }},
 	"ordered-pods":               {dimension: "management"},
+	"ordered-with-probe":         {dimension: "management", add: (*run).recreateOrdered},
+	"late-probe":                 {dimension: "management", writtenOnly: true},
 	"on-delete":                  {dimension: "updates"},
 	"mandatory-spread":           {dimension: "placement", needs: func(c Cluster) bool { return c.Members == 3 && !c.Has("immediate") }},
+	"no-spread":                  {dimension: "placement"},
 	"budget":                     {dimension: "evictions", add: (*run).createBudget},
 
 	"expandable":      {dimension: "storage", parameters: map[string]string{"fsType": "xfs"}},
@@ -66,10 +72,21 @@ func redundant(c Cluster) bool    { return c.Members >= 3 }
 func repairable(c Cluster) bool   { return redundant(c) && !c.fragile() }
 func staysCorrupt(c Cluster) bool { return repairable(c) && !c.Has("druid", "agents") } // which repair it
 func onDelete(c Cluster) bool     { return c.Has("on-delete") }
-func canHibernate(c Cluster) bool { return !c.fragile() && !c.Has("claims-deleted-when-scaled") }
 func soundSingle(c Cluster) bool  { return c.Members == 1 && !c.fragile() }
 func canScaleDown(c Cluster) bool { return redundant(c) && canHibernate(c) && !c.Has("druid") }
 func plainImage(c Cluster) bool   { return !c.Has("script", "resetting-init-container") }
+
+func canHibernate(c Cluster) bool {
+	return !c.fragile() && !c.Has("claims-deleted-when-scaled") && !c.needsRunningQuorum()
+}
+
+// needsRunningQuorum reports whether Kubernetes cannot start the cluster from zero pods, because the first pod never becomes ready.
+func (c Cluster) needsRunningQuorum() bool { return c.Has("ordered-with-probe") && c.Members > 1 }
+
+// staysEmpty reports whether a member that loses its volume stays without data until a task replaces the member.
+func staysEmpty(c Cluster) bool {
+	return staysCorrupt(c) && !c.Has("resetting-init-container", "paths-by-claim")
+}
 
 // findsDataAgain: a new claim gets the directory of the old one, and no agent notices that it is another volume.
 func findsDataAgain(c Cluster) bool {

@@ -53,6 +53,13 @@ var (
 	Etcd37  = etcd("etcd37")
 )
 
+// Etcd35Reporting returns the set of etcd 3.5 whose programs report another version. They do not have the defects of that version.
+func Etcd35Reporting(version string) Set {
+	s := Etcd35
+	s.Stamp = func(string) []string { return []string{"-X", "go.etcd.io/etcd/api/v3/version.Version=" + version} }
+	return s
+}
+
 func etcd(name string) Set {
 	return Set{Name: name, Pin: "go.etcd.io/etcd/server/v3", Packages: map[string]string{
 		"etcd":    "go.etcd.io/etcd/server/v3",

@@ -19,6 +19,9 @@ const (
 	BackupRestore = Registry + "/backup-restore-standin:dev"
 )
 
+// OldPatch is a patch release of etcd with known defects in its membership changes. The lab's etcd 3.5 can report this version.
+const OldPatch = "3.5.21"
+
 // Etcd is the reference of an etcd version ("3.7.3").
 func Etcd(version string) string { return Registry + "/etcd:" + version }
 

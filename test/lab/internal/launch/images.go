@@ -74,7 +74,7 @@ func (l *Launcher) forgetOthers(current images.Archive) error {
 
 // Names of images that can be asked for, besides those of single etcd versions.
 func Names() []string {
-	return []string{"agent", "controller", "backup-restore-standin", "scripted-etcd", "sample-etcd", "etcd:3.7", "etcd:3.6", "etcd:3.5", "etcd:3.4"}
+	return []string{"agent", "controller", "backup-restore-standin", "scripted-etcd", "sample-etcd", "old-patch-etcd", "etcd:3.7", "etcd:3.6", "etcd:3.5", "etcd:3.4"}
 }
 
 // OwnNames are the names of the project's own images, as far as the checkout has their commands.
@@ -127,6 +127,15 @@ func (l *Launcher) Archive(ctx context.Context, name string) (images.Archive, er
 		}
 		spec := catalog.EtcdSpec(etcd)
 		spec.Ref = "gcr.io/etcd-development/etcd:v" + etcd.Version
+		return images.Cache(l.Layout.Images(), spec)
+	}
+	if name == "old-patch-etcd" {
+		etcd, err := b.Build(ctx, build.Etcd35Reporting(catalog.OldPatch))
+		if err != nil {
+			return images.Archive{}, err
+		}
+		spec := catalog.EtcdSpec(etcd)
+		spec.Ref = catalog.Etcd(catalog.OldPatch)
 		return images.Cache(l.Layout.Images(), spec)
 	}
 	if name == "scripted-etcd" {

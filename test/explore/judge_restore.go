@@ -1,0 +1,52 @@
+package explore
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+)
+
+// judgeRestoreResult requires that a successful restore tells the user what is left to do.
+func (r *run) judgeRestoreResult(out output) {
+	says := func(words string) bool {
+		return strings.Contains(strings.Join(strings.Fields(out.stdout+out.stderr), " "), words)
+	}
+	pods, err := r.core.Pods(r.ns).List(r.ctx, every)
+	r.must(pods, err)
+	members := slices.DeleteFunc(pods.Items, func(p corev1.Pod) bool { return p.Labels["app"] != setName })
+	// A pod that is not ready now was not ready when the task ended.
+	isUnreachable := len(members) > 0 && !slices.ContainsFunc(members, func(p corev1.Pod) bool { return lab.Ready(&p) })
+	if isUnreachable && !says("clients cannot connect") {
+		r.fault(Untrue, "no pod is ready, and the restore does not say that clients cannot connect: %s", out.stdout)
+	}
+	if !isUnreachable && r.Has("late-probe") && r.step.Expect != "" {
+		r.t.Error("a pod was ready before the restore ended, so the late probe had no effect")
+	}
+	if startsAsNew := r.Members > 1 && !r.Has("agents", "druid"); startsAsNew && !says("nothing was restored") && !says("initial-cluster-state=existing") {
+		r.fault(Untrue, "the template has the initial cluster state new, and the restore does not advise the state existing: %s", out.stdout)
+	}
+}
+
+// memberNodes returns the nodes that have a member, each node once.
+func (r *run) memberNodes() (nodes []string) {
+	members, _ := r.pods()
+	for _, pod := range members {
+		nodes = append(nodes, pod.Spec.NodeName)
+	}
+	slices.Sort(nodes)
+	return slices.Compact(nodes)
+}
+
+// judgeSpread requires that members on separate local volumes stay on separate nodes. Where volumes can move, the scheduler alone places the members.
+func (r *run) judgeSpread() {
+	wereSeparate := len(r.nodes) == r.Members
+	if !wereSeparate && r.Has("no-spread") && r.step.Expect != "" {
+		r.t.Errorf("the members began on the nodes %v, so the restore did not have to keep them apart", r.nodes)
+	}
+	if now := r.memberNodes(); wereSeparate && len(now) < r.Members && !r.Has("movable", "paths-by-claim", "immediate") {
+		r.fault(Changed, "the members were on the nodes %v, and now share the nodes %v", r.nodes, now)
+	}
+}
