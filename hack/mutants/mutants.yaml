@@ -1713,6 +1713,13 @@ mutants:
   new: 'return false'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreHibernated$'}
+- rule: 26
+  description: a restore keeps waiting for a stuck pod after the template was corrected
+  file: internal/restore/after.go
+  old: 'v.isStuck(m) && live.Outdated'
+  new: 'false && live.Outdated'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreAdviceEndsTask$'}
 - rule: 12
   description: a member is done as soon as it is released
   file: pkg/roll/copy_volumes.go

@@ -2,6 +2,7 @@ package restore
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -74,10 +75,32 @@ func (v *View) alarms() string {
 // sidecarsSearch is how long it is normal that restored members of etcd-druid do not answer.
 const sidecarsSearch = 2 * time.Minute
 
-// awaitMembers returns nil if all members serve. Until then it creates blocked pods, or waits.
+// awaitMembers returns nil if all members serve. Until then it creates blocked pods, replaces outdated pods that cannot start, or waits.
 func (v *View) awaitMembers() *roll.Decision {
-	if d := v.allServe(); d != nil {
-		return cmp.Or(v.createBlockedPod(), d)
+	d := v.allServe()
+	if d == nil {
+		return nil
+	}
+	if slices.ContainsFunc(v.Members, v.isStuck) {
+		d.Message += ". Fix the cause, for example in the pod template. The task then continues automatically"
+	}
+	return cmp.Or(v.createBlockedPod(), v.deleteOutdatedPod(), d)
+}
+
+// isStuck reports whether the task waits for a member whose etcd cannot start.
+func (v *View) isStuck(m Member) bool {
+	live := v.Live[m.Name]
+	return v.mustServe(m.Name) && !live.Serves && live.Stuck != ""
+}
+
+// deleteOutdatedPod returns the step that gives a stuck member the corrected template, or nil. The StatefulSet controller does not do that
+// under OnDelete, or while another pod is not ready.
+func (v *View) deleteOutdatedPod() *roll.Decision {
+	for _, m := range slices.Backward(v.Members) {
+		live := v.Live[m.Name]
+		if v.isStuck(m) && live.Outdated && !live.Ready && m.Pod.Exists && !m.Pod.Deleting && !m.Pod.Lost {
+			return act(roll.DeletePod, m.Name, m.Pod.UID, "delete the pod of %s, which cannot start and has an outdated template", m.Name)
+		}
 	}
 	return nil
 }

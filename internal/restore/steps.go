@@ -33,6 +33,7 @@ var Steps = map[roll.Name]safety.Effect{
 	CheckEmptyVolumes:  noEffect,
 	roll.ReleaseMember: noEffect,
 	StartMembers:       noEffect,
+	roll.DeletePod:     safety.StopsMember,
 	roll.CreatePod:     noEffect,
 	roll.CompareHashes: noEffect,
 	roll.ProbeWrites:   noEffect,

@@ -142,6 +142,8 @@ type Live struct {
 	// Ready: its pod is. Stuck says why etcd does not start there.
 	Ready bool
 	Stuck string
+	// Outdated is set if the pod template has changed since the member's pod was created.
+	Outdated bool
 }
 
 // DataOf finds the data of a member. Nil: none is recorded.

@@ -29,6 +29,7 @@ func reviewed() []disaster {
 }
 
 // TestRestoreModel restores a sample of the small disasters, or with SOAK=1 all, from each kind of source, and holds the result against the truth.
+// The advice of each refusal must lead to a cluster that serves.
 func TestRestoreModel(t *testing.T) {
 	t.Parallel()
 	all, random := reviewed(), seeds.Rand(t)
@@ -41,11 +42,13 @@ func TestRestoreModel(t *testing.T) {
 	for _, d := range all {
 		api.show(&d)
 		c := api.cluster(&d)
+		user := &adviceFollower{api: api, d: &d, c: c, outcomes: map[restoreCommand]outcome{}}
 		for _, from := range d.sources() {
 			for _, allowLoss := range []bool{false, true} {
-				out := api.restore(&d, c, from, allowLoss)
+				command := restoreCommand{from, allowLoss}
+				out := user.run(command)
 				ends[out.end()]++
-				for _, fault := range d.judge(from, allowLoss, out) {
+				for _, fault := range append(d.judge(from, allowLoss, out), user.judgeAdvice(command)...) {
 					if faults[fault]++; faults[fault] <= 3 {
 						t.Errorf("%s\n%+v, from %s, loss allowed: %t\n%+v", fault, d, from, allowLoss, out)
 					}

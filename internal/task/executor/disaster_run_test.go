@@ -75,6 +75,9 @@ func (a *disasterAPI) restore(d *disaster, c *model.Cluster, from string, allowL
 			out.refused = next.Reason
 			return out
 		case next.Reason == v1alpha1.TaskReasonFinishNotConfirmed:
+			if !strings.Contains(next.Message, "kubectl etcdmember rollout finish main -n ns") {
+				a.t.Fatalf("%+v from %s: the task waits for a confirmation, and does not print the command: %s", *d, from, next.Message)
+			}
 			t.Spec.Finish, out.statements = new(true), append(out.statements, *e.view.Statement())
 		case step.Name == restore.SurveyData:
 			each(step.Argument, func(m *restore.Member) {

@@ -245,6 +245,9 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		if m.NoPod {
 			live.Stuck = c.Set.Value.Trouble.Message
 		}
+		if set, revision := c.Set.Value, m.PodState.Value.RevisionHash; revision != "" && set.UpdateRevision != "" {
+			live.Outdated = set.Generation == set.ObservedGeneration && revision != set.UpdateRevision
+		}
 		v.Live[m.Name] = live
 		if revision := max(m.Revision.Value, m.LostRevision); revision > v.Published {
 			v.Published, v.PublishedAt = revision, m.Revision.Time

@@ -27,6 +27,7 @@ func (e *restoreEngine) actions() map[roll.Name]func(context.Context, roll.Step)
 		roll.SuspendDruid:  e.suspendDruid,
 		roll.ReleaseDruid:  e.releaseDruid,
 		roll.CreatePod:     e.createPod,
+		roll.DeletePod:     func(ctx ctx, s step) error { return e.pods.DeletePod(ctx, t.Namespace, podOf(c, s.Member), s.UID) },
 		roll.CompareHashes: e.compareWithSource,
 		roll.ProbeWrites:   func(ctx ctx, _ step) error { return e.databases.probeWrites(ctx, c, probeKey+string(t.UID)) },
 		roll.ReleaseMember: func(ctx ctx, s step) error { return r.ReleasePlaced(ctx, c, t, s.Member) },

@@ -117,6 +117,9 @@ func (refusedEviction) EvictionRefused() bool { return true }
 
 func (s *sim) DeletePod(_ context.Context, _, pod, uid string) error {
 	s.has(safety.StopsMember)
+	if s.restore != nil {
+		return s.call(func() error { s.restore.deletePod(pod, uid); return nil })
+	}
 	return s.call(func() error {
 		if p := s.pod(pod, uid); p != nil {
 			if s.serving(pod) && s.quorum() {
@@ -131,6 +134,9 @@ func (s *sim) DeletePod(_ context.Context, _, pod, uid string) error {
 
 func (s *sim) ForceDeletePod(_ context.Context, _, pod, uid string) error {
 	s.has(safety.StopsMember)
+	if s.restore != nil {
+		return s.call(func() error { s.restore.deletePod(pod, uid); return nil })
+	}
 	return s.call(func() error {
 		if p := s.pods[pod]; p != nil && p.uid == uid {
 			if !p.lost {

@@ -15,6 +15,8 @@ import (
 const (
 	restoredRevision = restore.Bump + simRevision
 	restoredKeys     = 20
+	// A pod of badTemplate has an image that cannot be pulled.
+	goodTemplate, badTemplate = "good", "bad"
 )
 
 // simRestore is an Etcd that has lost its quorum: only main-2 has data. It takes the place of sim's pods and claims.
@@ -25,6 +27,9 @@ type simRestore struct {
 	answer func(m *model.Member)
 	keys   int64
 	stuck  string
+	// template is the revision of the pod template, and revisions has the revision of each member's pod.
+	template  string
+	revisions map[string]string
 	// hibernated: the Etcd has no replicas.
 	hibernated bool
 	// onStoppedRead changes the pod that reads a member's data after the members were stopped. It may be nil.
@@ -36,7 +41,7 @@ func newRestoreSim(t testing.TB) *sim {
 		Source: v1alpha1.RestoreFromSurvivor, CompareBackup: new(true), Archive: v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume},
 	}})
 	s.druid, s.task.Spec.Finish, s.task.Spec.ClusterRef.Kind = true, new(true), "Etcd"
-	r := &simRestore{s: s, keys: restoredKeys, answer: func(*model.Member) {}}
+	r := &simRestore{s: s, keys: restoredKeys, answer: func(*model.Member) {}, template: goodTemplate, revisions: map[string]string{}}
 	r.Set, r.Store = restore.Set{Exists: true, UID: "set", Replicas: 3}, true
 	for _, named := range s.task.Spec.Members {
 		s.objects[named.Name].Spec.ClusterRef.Kind = "Etcd"
@@ -73,6 +78,7 @@ func (r *simRestore) createPod(m *restore.Member) {
 	if m.Pod.Exists {
 		return
 	}
+	r.revisions[m.Name] = r.template
 	if m.Pod = (restore.Pod{Exists: true, UID: r.s.uid("pod"), Gated: r.Set.Gated}); r.Set.Gated {
 		return
 	}
@@ -80,6 +86,21 @@ func (r *simRestore) createPod(m *restore.Member) {
 	if r.hasReplacedClaim() && !m.Claims[0].Placed() {
 		r.s.violate("%s starts on its old volume", m.Name)
 	}
+}
+
+func (r *simRestore) deletePod(member, uid string) {
+	m := r.member(member)
+	if m.Pod.UID != uid {
+		return
+	}
+	if r.runsRestored(m) || (m.Pod.Lost && !m.Pod.Fenced) {
+		r.s.violate("the pod of %s is deleted although etcd may run there", member)
+	}
+	m.Pod = restore.Pod{}
+}
+
+func (r *simRestore) isStuck(m *restore.Member) bool {
+	return m.Name == r.stuck || (m.Pod.Exists && r.revisions[m.Name] == badTemplate)
 }
 
 // serves reports whether a member runs with the restored data, and has a quorum. Only then is its pod ready.
@@ -104,7 +125,7 @@ func (r *simRestore) member(name string) *restore.Member {
 }
 
 func (r *simRestore) runsRestored(m *restore.Member) bool {
-	return m.Pod.Node != "" && m.Claims[0].Placed() && m.Name != r.stuck
+	return m.Pod.Node != "" && m.Claims[0].Placed() && !r.isStuck(m)
 }
 
 func (r *simRestore) cluster(context.Context, model.Key) (*model.Cluster, error) {
@@ -116,10 +137,10 @@ func (r *simRestore) cluster(context.Context, model.Key) (*model.Cluster, error)
 	if r.hibernated {
 		c.Wanted = known(0)
 	}
-	c.Backups = known(model.Backups{})
+	c.Backups, c.Set = known(model.Backups{}), known(model.StatefulSet{UID: r.Set.UID, UpdateRevision: r.template})
 	r.each(func(m *restore.Member) {
-		pod := model.Pod{Ready: map[bool]string{true: "True"}[r.serves(m)]}
-		if m.Name == r.stuck {
+		pod := model.Pod{Ready: map[bool]string{true: "True"}[r.serves(m)], RevisionHash: r.revisions[m.Name]}
+		if r.isStuck(m) {
 			pod.Etcd = model.Container{Image: "etcd:typo", State: "Waiting", Reason: "ErrImagePull"}
 		}
 		c.Members = append(c.Members, model.Member{
@@ -208,7 +229,11 @@ func (r *simRestore) StopMembers(context.Context, *model.Cluster, *v1alpha1.Etcd
 	r.s.has(safety.StopsMember)
 	return r.s.call(func() error {
 		r.Set.Replicas, r.Set.Gated = 0, true
-		r.each(func(m *restore.Member) { m.Pod, r.s.retained[m.Claims[0].Volume] = restore.Pod{}, true })
+		r.each(func(m *restore.Member) {
+			if r.s.retained[m.Claims[0].Volume] = true; !m.Pod.Lost { // No kubelet ends a pod on a lost node.
+				m.Pod = restore.Pod{}
+			}
+		})
 		return nil
 	})
 }
