@@ -149,7 +149,10 @@ func TestSuspensionIsPartOfDuration(t *testing.T) {
 	o.druid(model.Etcd{StatusMembers: 3})
 	v := roll.NewView(o.c, o.w, o.t, now)
 	v.Workload.Keeper = string(model.KeeperBackupSidecar)
-	steps, _ := roll.Plan(v)
+	steps, end := roll.Plan(v)
+	if end.Kind != roll.Done {
+		t.Fatalf("the plan ends with %s, want Done: %s", end.Kind, end.Message)
+	}
 	var total time.Duration
 	for _, s := range steps {
 		total += s.Takes

@@ -51,6 +51,10 @@ func TestLimitsHold(t *testing.T) {
 		if err != nil || sound && (r.State != document.StateDone || len(w.created) != len(w.clusters)) {
 			t.Fatalf("seed %d: %s after %d tasks for %d clusters: %v", seed, r.State, len(w.created), len(w.clusters), err)
 		}
+		hasEnded := r.State == document.StateDone || r.State == document.StateFailed || r.State == document.StateUnfinished
+		if allDone := r.Counts[document.StateDone] == len(w.clusters); !hasEnded || allDone != (r.State == document.StateDone) {
+			t.Fatalf("seed %d: the campaign is %s, and its clusters are %v", seed, r.State, r.Counts)
+		}
 		for _, c := range r.Clusters {
 			if done := w.clusters[c.Key()].done; done != (c.State == document.StateDone) {
 				t.Fatalf("seed %d: %s is %s, and was changed: %t", seed, c, c.State, done)

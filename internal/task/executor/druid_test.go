@@ -147,7 +147,7 @@ func TestHibernationDuringOtherTasks(t *testing.T) {
 			s.etcd.sleeps = s.task.Status.StartedAt != nil
 			ended, st := s.passes(e, 200), s.task.Status
 			if s.tick(); !ended || s.hibernated != s.etcd.sleeps || s.etcd.by != "" || len(s.violations) > 0 ||
-				st.Phase != v1alpha1.TaskSucceeded && !strings.Contains(st.Message, "hibernated") {
+				st.Phase != v1alpha1.TaskSucceeded && (st.Phase != v1alpha1.TaskAborted || !strings.Contains(st.Message, "hibernated")) {
 				t.Errorf("%s, after %d passes: %s: %s; the Etcd is %+v; violations: %q", name, k, st.Phase, st.Message, s.etcd, s.violations)
 			}
 			s.wantOwnData()

@@ -39,7 +39,7 @@ func (s *sim) until(what string, so func() bool) time.Duration {
 func TestExpiry(t *testing.T) {
 	s := newSim(t, 3, simCases["move the leader"].config())
 	again := s.until("finished", func() bool { return s.task.Status.Phase.Finished() })
-	if again != v1alpha1.DefaultTTLAfterFinished {
+	if s.wantPhase(); again != v1alpha1.DefaultTTLAfterFinished {
 		t.Fatalf("it is looked at again after %s", again)
 	}
 	s.clock = s.clock.Add(again)
@@ -217,7 +217,11 @@ func TestGrowWithoutSize(t *testing.T) {
 		c.size, c.capacity = 256*mega, 256*mega
 	}
 	s.run(500)
-	t.Log(s.task.Status.Phase, s.task.Status.Message)
+	for name, c := range s.claims {
+		if c.class != "slow" || c.capacity != 512*mega {
+			t.Errorf("PVC %s is %+v, want its class and the size of the template", name, c)
+		}
+	}
 }
 
 // A roll must be able to replace two dead members of five. etcd 3.6.8 adds no member while a voter is down, so there the roll is refused.
@@ -236,7 +240,7 @@ func TestTwoDeadOfFive(t *testing.T) {
 		for _, pod := range []string{"main-3", "main-4"} {
 			s.pods[pod].unmounted, s.pods[pod].age = true, 3600
 		}
-		s.run(1500)
+		s.run(1500, want.phase)
 		all, serving := s.voters()
 		if st := s.task.Status; st.Phase != want.phase || st.Reason != want.reason || all != 5 || serving != want.serving {
 			t.Errorf("etcd %s: the task is %s (%s: %s), and %d of %d voters serve; want %+v", version, st.Phase, st.Reason, st.Message, serving, all, want)
@@ -292,7 +296,7 @@ func TestReleasedCapacity(t *testing.T) {
 	c.arrange(s)
 	s.until("set", func() bool { return s.etcd.capacity != s.set.size })
 	s.etcd.suspended, s.etcd.by, s.task.Spec.Desired = false, "", v1alpha1.DesiredAborted
-	s.until("finished", func() bool { return s.task.Status.Phase.Finished() })
+	s.run(simLimit, v1alpha1.TaskAborted)
 	if s.etcd.capacity != s.set.size {
 		t.Errorf("%s: the Etcd asks for %d, and its set for %d", s.task.Status.Phase, s.etcd.capacity, s.set.size)
 	}

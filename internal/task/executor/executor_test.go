@@ -224,9 +224,6 @@ func TestTasks(t *testing.T) {
 			}
 			before := copyClaims(s.claims)
 			s.run(simLimit)
-			if s.task.Status.Phase != v1alpha1.TaskSucceeded {
-				t.Fatalf("%s: %s: %s", s.task.Status.Phase, s.task.Status.Reason, s.task.Status.Message)
-			}
 			c.end(s, before)
 			for _, step := range s.task.Status.Steps {
 				t.Logf("%d %s %s: %s", step.Number, step.Name, step.Member, step.Message)

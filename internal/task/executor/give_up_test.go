@@ -22,6 +22,7 @@ import (
 var errForGood = errors.New("it fails for good")
 
 // passes makes at most so many passes, whatever fails, and reports whether the task has ended and holds no lock or finalizer.
+// It does not fail at the limit, so use finish or waitsFor for the last passes of a test.
 func (s *sim) passes(e *Executor, most int) bool {
 	for range most {
 		_, _ = e.Reconcile(s.t.Context(), "ns", s.task.Name)
@@ -151,8 +152,12 @@ func TestEveryTaskEnds(t *testing.T) {
 			}
 			return effect()
 		}
-		if !whole.passes(whole.executor(), simLimit) || whole.task.Status.Phase == v1alpha1.TaskRejected {
-			t.Fatalf("%s does not run: %s", name, whole.left())
+		want := v1alpha1.TaskSucceeded
+		if strings.HasSuffix(name, ", aborted") {
+			want = v1alpha1.TaskAborted
+		}
+		if !whole.passes(whole.executor(), simLimit) || whole.task.Status.Phase != want {
+			t.Fatalf("%s is %s, want %s: %s", name, whole.task.Status.Phase, want, whole.left())
 		}
 		for _, at := range calls {
 			walked[at.step], walked[roll.Name(at.method)] = true, true
@@ -170,8 +175,11 @@ func TestEveryTaskEnds(t *testing.T) {
 					for i := 0; !broken && i < simLimit; i++ {
 						ended = s.passes(e, 1)
 					}
+					if !broken {
+						t.Fatalf("the task is %s, and has not made the call: %s", s.task.Status.Phase, s.left())
+					}
 					if ended || s.passes(e, 8) {
-						return
+						return // The task has ended without --force, in a phase that depends on the step.
 					}
 					if how == "has no effect" {
 						s.violations = nil // so far the task has relied on calls that do what they report
@@ -248,6 +256,7 @@ func TestForcedUpgrade(t *testing.T) {
 	if !s.passes(s.executor(), 10) || s.revision != oldImage || s.set.strategy != "OnDelete" || !strings.Contains(s.left(), "kubectl etcdmember roll-pods main -n ") {
 		t.Errorf("the template has image %s and strategy %s: %s", s.revision, s.set.strategy, s.left())
 	}
+	s.wantPhase(v1alpha1.TaskAborted)
 }
 
 // TestForcedRestoreReleases: a held member is released if it gets its volume before the task has ended.
@@ -259,9 +268,9 @@ func TestForcedRestoreReleases(t *testing.T) {
 			m.Claims[0].Volume = m.Claims[0].NewVolume
 		}
 	}
-	s.passes(s.executor(), 30)
+	s.waitsFor(s.executor(), 30, v1alpha1.TaskReasonStepFailed)
 	s.force()
-	if !s.passes(s.executor(), 100) || !s.restore.runsRestored(s.restore.member("main-0")) || !s.restore.member("main-1").Pod.Held || len(s.violations) > 0 {
+	if s.finish(s.executor(), v1alpha1.TaskAborted); !s.restore.runsRestored(s.restore.member("main-0")) || !s.restore.member("main-1").Pod.Held || len(s.violations) > 0 {
 		t.Errorf("%s\nviolations: %q", s.left(), s.violations)
 	}
 }
@@ -277,7 +286,7 @@ func TestForcedRestoreCannotHold(t *testing.T) {
 		return effect()
 	}
 	s.force()
-	if !s.passes(s.executor(), 100) || !s.restore.Set.Gated || len(s.violations) > 0 || !strings.Contains(s.left(), "only when each claim has its new volume") {
+	if s.finish(s.executor(), v1alpha1.TaskAborted); !s.restore.Set.Gated || len(s.violations) > 0 || !strings.Contains(s.left(), "only when each claim has its new volume") {
 		t.Errorf("%s\nviolations: %q", s.left(), s.violations)
 	}
 }
@@ -310,6 +319,7 @@ func TestForcedBlindly(t *testing.T) {
 		if !s.passes(e, 40) || !strings.Contains(s.left(), words) || s.copy.held == "" || (s.etcd.by == "") != strings.Contains(words, "read") {
 			t.Errorf("%s: %s; the member is held: %t, etcd-druid by %q", s.task.Status.Phase, s.left(), s.copy.held != "", s.etcd.by)
 		}
+		s.wantPhase(v1alpha1.TaskAborted)
 	}
 }
 
@@ -362,9 +372,12 @@ func TestRollNotVerified(t *testing.T) {
 // wantVerdict checks why a task has ended by itself, and that etcd-druid has the cluster again.
 func (s *sim) wantVerdict(reason, words string) {
 	s.t.Helper()
-	st := s.task.Status
+	st, phase := s.task.Status, v1alpha1.TaskFailed
+	if reason == v1alpha1.TaskReasonSucceeded {
+		phase = v1alpha1.TaskSucceeded
+	}
 	verified := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionVerified)
-	if st.Reason != reason || !strings.Contains(st.Message, words) || (st.Phase == v1alpha1.TaskFailed) == (reason == v1alpha1.TaskReasonSucceeded) {
+	if st.Reason != reason || !strings.Contains(st.Message, words) || st.Phase != phase {
 		s.t.Errorf("%s, %s: %s", st.Phase, st.Reason, s.left())
 	}
 	if (verified != nil && verified.Status != metav1.ConditionTrue) != (reason == v1alpha1.TaskReasonNotVerified) {

@@ -90,7 +90,7 @@ func TestWaitingTaskGivesWay(t *testing.T) {
 			if got.Phase != v1alpha1.TaskPending || got.StartedAt != nil {
 				t.Fatalf("the repair is %s (%s) while the other task holds the lock", got.Phase, got.Message)
 			}
-			s.run(100)
+			s.run(100, v1alpha1.TaskAborted)
 			if st := s.task.Status; st.Phase != v1alpha1.TaskAborted || st.Reason != v1alpha1.TaskReasonGaveWay || !strings.Contains(st.Message, "task second") {
 				t.Errorf("the first task is %s (%s): %s", st.Phase, st.Reason, st.Message)
 			}

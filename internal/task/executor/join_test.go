@@ -183,6 +183,7 @@ func TestJoinTriedFirst(t *testing.T) {
 		s := newJoinSim(t, func(s *sim, _ *simPod) { change(s) })
 		pod := s.pods["main-1"]
 		s.runJoin()
+		s.wantPhase(v1alpha1.TaskFailed)
 		st := s.task.Status
 		if st.Reason != v1alpha1.TaskReasonJoinNotPrepared || !strings.Contains(st.Message, want) || pod.stopping > 0 || !s.serving("main-1") {
 			t.Errorf("%s: %s: %s; the pod is %+v", want, st.Reason, st.Message, pod)
@@ -225,6 +226,7 @@ func TestJoinGivenUp(t *testing.T) {
 func TestJoinNotLocatedAlone(t *testing.T) {
 	s := newJoinSim(t, func(s *sim, _ *simPod) { s.join.exclusive, s.join.layouts = true, nil })
 	s.runJoin()
+	s.wantPhase(v1alpha1.TaskFailed)
 	if st := s.task.Status; st.Reason != v1alpha1.TaskReasonJoinNotPrepared || !strings.Contains(st.Message, v1alpha1.AnnotationEtcdFlags) {
 		t.Errorf("%s: %s", st.Reason, st.Message)
 	}
@@ -242,10 +244,7 @@ func TestJoinLearnerRemoved(t *testing.T) {
 				}
 			}
 		}
-		for e, passes := s.executor(), 0; !s.task.Status.Phase.Finished() && passes < 100; passes++ {
-			_, _ = e.Reconcile(t.Context(), "ns", s.task.Name)
-			s.tick()
-		}
+		s.finish(s.executor(), v1alpha1.TaskFailed)
 		if st := s.task.Status; st.Reason != v1alpha1.TaskReasonLearnerRemoved || !strings.Contains(st.Message, advice) {
 			t.Errorf("%s: %s", st.Reason, st.Message)
 		}

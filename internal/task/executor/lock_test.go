@@ -24,6 +24,9 @@ func TestLockLostMeanwhile(t *testing.T) {
 		}
 		s.tick()
 	}
+	if st := s.task.Status; st.Phase.Finished() || st.Reason != string(roll.OrphanSet) {
+		t.Errorf("the task is %s with reason %s, want it to stay at step OrphanSet", st.Phase, st.Reason)
+	}
 	if s.orphaned != 0 || s.set == nil || !s.recorded(roll.OrphanSet) {
 		t.Errorf("the set was deleted %d times; recorded: %v", s.orphaned, s.recorded(roll.OrphanSet))
 	}

@@ -71,8 +71,8 @@ func TestMeasurementEndsTask(t *testing.T) {
 		s := newSim(t, 3, v1alpha1.TaskConfig{Defragment: &v1alpha1.Defragment{}})
 		withoutAgents(s)
 		s.free = free
-		s.run(simLimit)
-		if st := s.task.Status; st.Phase != v1alpha1.TaskFailed || !strings.Contains(st.Message, want) || s.db["main-1"] == s.used["main-1"] {
+		s.run(simLimit, v1alpha1.TaskFailed)
+		if st := s.task.Status; !strings.Contains(st.Message, want) || s.db["main-1"] == s.used["main-1"] {
 			t.Errorf("the task is %s: %s; the databases have %v", st.Phase, st.Message, s.db)
 		}
 		s.wantQuiet()
@@ -87,7 +87,7 @@ func TestMeasurementExpires(t *testing.T) {
 		return len(s.task.Status.Members) > 1 && s.task.Status.Members[1].Phase == v1alpha1.TaskMemberInProgress
 	})
 	s.clock, s.free = s.clock.Add(time.Hour), mega
-	s.run(simLimit)
+	s.run(simLimit, v1alpha1.TaskFailed)
 	if st := s.task.Status; st.Reason != v1alpha1.TaskReasonNoRoom || s.db["main-1"] == s.used["main-1"] {
 		t.Errorf("the task is %s: %s; the databases have %v", st.Phase, st.Message, s.db)
 	}
@@ -106,7 +106,7 @@ func TestDeletedFiles(t *testing.T) {
 		withoutAgents(s)
 		arrange(s)
 		before := s.pods["main-0"].uid
-		s.run(simLimit)
+		s.run(simLimit, v1alpha1.TaskSucceeded, v1alpha1.TaskFailed)
 		st, kept := s.task.Status, s.pods["main-0"].uid == before
 		ended := st.Phase == v1alpha1.TaskSucceeded
 		if s.filesDeleted {

@@ -69,7 +69,7 @@ func TestRestoreIsProven(t *testing.T) {
 func TestRestoredMemberDoesNotStart(t *testing.T) {
 	s := newRestoreSim(t)
 	s.restore.stuck = "main-1"
-	if s.passes(s.executor(), 200) || !strings.HasPrefix(s.task.Status.Message, "main-1 does not start: image etcd:typo can't be pulled. Fix the cause") {
+	if s.waitsFor(s.executor(), 200, v1alpha1.TaskReasonStarting); !strings.HasPrefix(s.task.Status.Message, "main-1 does not start: image etcd:typo can't be pulled. Fix the cause") {
 		t.Errorf("%s: %s", s.task.Status.Phase, s.left())
 	}
 	s.abort()

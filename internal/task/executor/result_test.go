@@ -45,10 +45,7 @@ func TestRefreshBeforeEnd(t *testing.T) {
 			t.Errorf("%v is refreshed while the task is %s at %s", key, s.task.Status.Phase, s.task.Status.Step)
 		}
 	}
-	for passes := 0; !s.task.Status.Phase.Finished() && passes < simLimit; passes++ {
-		_, _ = e.Reconcile(t.Context(), "ns", s.task.Name)
-		s.tick()
-	}
+	s.finish(e)
 	if refreshed != 1 {
 		t.Errorf("it was refreshed %d times, and is %s", refreshed, s.task.Status.Phase)
 	}

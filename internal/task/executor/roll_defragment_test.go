@@ -39,7 +39,7 @@ func TestNoDefragmentationWhileDataDiffers(t *testing.T) {
 	s := newSim(t, 3, simCases["defragment"].config())
 	s.differ("bad", s.leader)
 	before := maps.Clone(s.db)
-	s.passes(s.executor(), 100)
+	s.finish(s.executor(), v1alpha1.TaskRejected)
 	if st := s.task.Status; st.Phase != v1alpha1.TaskRejected || st.Reason != v1alpha1.TaskReasonDataDiffers || !maps.Equal(s.db, before) {
 		t.Errorf("got %s (%s) and the sizes %v, want Rejected for DataDiffers and %v", st.Phase, st.Message, s.db, before)
 	}

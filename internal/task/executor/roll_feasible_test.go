@@ -121,6 +121,9 @@ func TestRejectedWithinAMinute(t *testing.T) {
 				rejected && (st.Reason != c.reason || !strings.Contains(st.Message, c.words) || len(st.Steps) > 0) {
 				t.Errorf("%s (%s): %s; steps: %v", st.Phase, st.Reason, st.Message, st.Steps)
 			}
+			if c.reason == "" { // After an obstacle that passes, the task must succeed.
+				h.finish(h.executor())
+			}
 		})
 	}
 }
@@ -179,7 +182,7 @@ func TestMissingPodHasCause(t *testing.T) {
 			}
 		}
 	}
-	if st := h.runFor(time.Minute); st.Reason != v1alpha1.TaskReasonPodMissing || !strings.Contains(st.Message, "exceeded quota: full") {
+	if st := h.runFor(time.Minute); st.Phase != v1alpha1.TaskWaiting || st.Reason != v1alpha1.TaskReasonPodMissing || !strings.Contains(st.Message, "exceeded quota: full") {
 		t.Errorf("%s (%s): %s", st.Phase, st.Reason, st.Message)
 	}
 }

@@ -78,10 +78,15 @@ func TestWrongDataDoesNotSpread(t *testing.T) {
 					s.leader = fmt.Sprint("main-", leader)
 					s.differ("bad", wrong...)
 					had := len(s.hashes)
-					ended := s.passes(s.executor(), 600)
+					s.finish(s.executor(), v1alpha1.TaskSucceeded, v1alpha1.TaskRejected, v1alpha1.TaskFailed)
+					repaired := strings.HasPrefix(s.outcome(), "Succeeded, wrong []")
+					mustRepair := len(s.task.Spec.Members) == 1 && first == 1 && second == 1
+					if !repaired && (mustRepair || s.task.Status.Reason != v1alpha1.TaskReasonDataDiffers) {
+						t.Errorf("%s, main-%d leads, %v differ: got %s, want a repair, or the reason DataDiffers if the task cannot repair", name, leader, wrong, s.outcome())
+					}
 					_, pruned, _ := strings.Cut(s.outcome(), "pruned")
-					if !ended || len(s.hashes) > had || strings.Contains(pruned, wrong[0]) || strings.Contains(pruned, wrong[1]) {
-						t.Errorf("%s, main-%d leads, %v differ: got %s; want an end, and their data neither spread nor pruned", name, leader, wrong, s.outcome())
+					if len(s.hashes) > had || strings.Contains(pruned, wrong[0]) || strings.Contains(pruned, wrong[1]) {
+						t.Errorf("%s, main-%d leads, %v differ: got %s; want their data neither spread nor pruned", name, leader, wrong, s.outcome())
 					}
 					s.wantQuiet()
 				}
@@ -126,6 +131,8 @@ func TestComparedBeforeDiscarding(t *testing.T) {
 		c.change(s)
 		if s.passes(s.executor(), 300) {
 			s.wantQuiet()
+		} else {
+			s.waitsFor(s.executor(), 1, v1alpha1.TaskReasonStepFailed)
 		}
 		if got, message := s.outcome(), s.task.Status.Message; got != c.want || !strings.Contains(message, c.says) {
 			t.Errorf("%s: got %s (%s), want %s (%s)", name, got, message, c.want, c.says)
@@ -149,6 +156,10 @@ func (r reportsOtherwise) observe(ctx context.Context, t *v1alpha1.EtcdMemberTas
 
 // TestBaseline: the first member is not done if the cluster differs afterwards from what it was.
 func TestBaseline(t *testing.T) {
+	phases := map[string]v1alpha1.TaskPhase{
+		v1alpha1.TaskReasonDataNotKept: v1alpha1.TaskFailed, v1alpha1.TaskReasonSplitCluster: v1alpha1.TaskWaiting,
+		v1alpha1.TaskReasonWrongVersion: v1alpha1.TaskFailed, v1alpha1.TaskReasonMemberMissing: v1alpha1.TaskWaiting,
+	}
 	for want, change := range map[string]func(*model.Member){
 		v1alpha1.TaskReasonDataNotKept:  func(m *model.Member) { m.Revision.Value = 5 },
 		v1alpha1.TaskReasonSplitCluster: func(m *model.Member) { m.ClusterID.Value = "c2" },
@@ -166,6 +177,7 @@ func TestBaseline(t *testing.T) {
 		e := s.executor()
 		e.reader = reportsOtherwise{s, change}
 		s.passes(e, 60)
+		s.wantPhase(phases[want])
 		if st := s.task.Status; st.Reason != want || st.Members[1].Phase == v1alpha1.TaskMemberDone {
 			t.Errorf("got %s (%s), and main-1 is %s; want %s before it is done", st.Reason, st.Message, st.Members[1].Phase, want)
 		}

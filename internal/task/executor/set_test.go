@@ -60,15 +60,8 @@ func TestOnDeleteMeanwhile(t *testing.T) {
 			s.set.strategy = "OnDelete"
 		}
 	}
-	for range 1000 {
-		_, _ = s.executor().Reconcile(t.Context(), "ns", s.task.Name)
-		if s.task.Status.Phase.Finished() {
-			break
-		}
-		s.tick()
-	}
-	if !done || !s.task.Status.Phase.Finished() {
-		t.Errorf("done %v: %s: %s: %s", done, s.task.Status.Phase, s.task.Status.Reason, s.task.Status.Message)
+	if s.finish(s.executor()); !done {
+		t.Error("the task has no step HoldStrategy")
 	}
 }
 
@@ -107,7 +100,7 @@ func TestStrategyChanged(t *testing.T) {
 	s.set.strategy = "OnDelete"
 	s.until("at a member", func() bool { return s.recorded(roll.EvictPod) })
 	s.set.strategy = "RollingUpdate"
-	s.until("finished", func() bool { return s.task.Status.Phase.Finished() })
+	s.run(simLimit)
 	if s.set.strategy != "RollingUpdate" && !strings.Contains(s.task.Status.Message, "the StatefulSet's updateStrategy stays OnDelete") {
 		t.Errorf("the set is %s, and nobody is told: %s", s.set.strategy, s.task.Status.Message)
 	}

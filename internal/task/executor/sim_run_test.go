@@ -17,8 +17,8 @@ func (s *sim) executor() *Executor {
 	}
 }
 
-// run carries the task out until it is finished or the limit is reached. It restarts executors that crash.
-func (s *sim) run(limit int) {
+// run carries the task out, and restarts executors that crash. The task must end within the limit, in one of the phases, by default Succeeded.
+func (s *sim) run(limit int, phases ...v1alpha1.TaskPhase) {
 	s.t.Helper()
 	e := s.executor()
 	for range limit {
@@ -29,6 +29,7 @@ func (s *sim) run(limit int) {
 			s.t.Fatalf("call %d: %v", s.calls, err)
 		}
 		if s.task.Status.Phase.Finished() && s.locked == "" && len(s.task.Finalizers) == 0 {
+			s.wantPhase(phases...)
 			return
 		}
 		s.tick()
@@ -39,6 +40,34 @@ func (s *sim) run(limit int) {
 	}
 	s.t.Fatalf("crash at call %d (after it: %v): not finished: phase %s, step %s, %s: %s; last step recorded: %s; violations %v", s.failAt, s.after,
 		s.task.Status.Phase, s.task.Status.Step, s.task.Status.Reason, s.task.Status.Message, last, s.violations)
+}
+
+// finish is run for a given executor whose calls may fail.
+func (s *sim) finish(e *Executor, phases ...v1alpha1.TaskPhase) {
+	s.t.Helper()
+	if !s.passes(e, simLimit) {
+		s.t.Fatalf("the task does not end, and is %s with reason %s: %s", s.task.Status.Phase, s.task.Status.Reason, s.left())
+	}
+	s.wantPhase(phases...)
+}
+
+// waitsFor requires that the task is unfinished after that many passes, and has the reason.
+func (s *sim) waitsFor(e *Executor, passes int, reason string) {
+	s.t.Helper()
+	if s.passes(e, passes); s.task.Status.Phase.Finished() || s.task.Status.Reason != reason {
+		s.t.Fatalf("the task is %s with reason %s, want it to wait with reason %s: %s", s.task.Status.Phase, s.task.Status.Reason, reason, s.left())
+	}
+}
+
+// wantPhase requires that the task is in one of the phases, by default Succeeded.
+func (s *sim) wantPhase(phases ...v1alpha1.TaskPhase) {
+	s.t.Helper()
+	if len(phases) == 0 {
+		phases = []v1alpha1.TaskPhase{v1alpha1.TaskSucceeded}
+	}
+	if st := s.task.Status; !slices.Contains(phases, st.Phase) {
+		s.t.Fatalf("crash at call %d (after it: %t): the task is %s with reason %s, want %v: %s", s.failAt, s.after, st.Phase, st.Reason, phases, s.left())
+	}
 }
 
 // wantEnd checks the result of a roll of volumes.

@@ -83,6 +83,9 @@ func (x *storm) judge(task *v1alpha1.EtcdMemberTask, before map[string]*simClaim
 		add("it does not end: %s %s: %s", st.Phase, st.Reason, st.Message)
 		return wrong
 	}
+	if len(x.weather) == 0 && x.replicas > 1 && st.Phase != v1alpha1.TaskSucceeded {
+		add("the task is %s without any fault: %s: %s", st.Phase, st.Reason, st.Message)
+	}
 	for _, o := range x.objects {
 		if len(o.Finalizers) > 0 {
 			add("EtcdMember %s is held", o.Name)

@@ -324,7 +324,7 @@ func blow(t testing.TB, c stormy, replicas int, weather []gust, trace func(forma
 		}
 	}
 	if last == nil {
-		return nil
+		return []string{"the task was gone before its first pass"}
 	}
 	for _, v := range x.violations {
 		_, v, _ = strings.Cut(v, ": ")
@@ -334,6 +334,17 @@ func blow(t testing.TB, c stormy, replicas int, weather []gust, trace func(forma
 		return wrong
 	}
 	return x.afterwards(c.config())
+}
+
+// TestStormyTasksSucceed checks the fixtures of TestStorm, whose judge accepts a task that a fault has ended early.
+func TestStormyTasksSucceed(t *testing.T) {
+	for _, task := range stormyTasks {
+		for _, replicas := range []int{3, 5} {
+			if wrong := blow(t, task, replicas, nil, nil); len(wrong) > 0 {
+				t.Errorf("%s, %d members: %s", task.name, replicas, strings.Join(wrong, "; "))
+			}
+		}
+	}
 }
 
 // TestStorm carries out tasks in storms, each with its own seed. To try more of them, from a certain seed on: STORMS=100000

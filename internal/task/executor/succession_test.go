@@ -63,6 +63,7 @@ func TestSuccessorOfRoll(t *testing.T) {
 	healthy.runJoin()
 	down.runJoin()
 	for _, s := range []*sim{copied, healthy, down} {
+		s.wantPhase()
 		l, st := &ledger{sim: s}, &s.task.Status
 		claim := st.Members[0].Claims[0]
 		err := l.account(v1alpha1.TaskSucceeded, "")
@@ -83,6 +84,7 @@ func TestSuccessorOfRoll(t *testing.T) {
 func TestUnusedVolumesBecomeArchives(t *testing.T) {
 	s := copySims["one member of druid"](t)
 	s.runCopy()
+	s.wantPhase()
 	m := &s.task.Status.Members[0]
 	claim := &m.Claims[0]
 	m.Phase, claim.OldReclaimPolicy, claim.NewReclaimPolicy = v1alpha1.TaskMemberInProgress, "Retain", "Delete"

@@ -72,12 +72,13 @@ func TestAbortedUpgrade(t *testing.T) {
 				s.task.Spec.Desired = v1alpha1.DesiredAborted
 			}
 		}
-		s.run(simLimit)
+		s.run(simLimit, v1alpha1.TaskAborted, v1alpha1.TaskSucceeded)
 		image := oldImage
 		if s.rose {
 			image = newImage
 			through++
 		} else {
+			s.wantPhase(v1alpha1.TaskAborted)
 			back++
 		}
 		s.wantImage(image)
@@ -98,7 +99,7 @@ func TestUpgradeAbortedAfterOldManifest(t *testing.T) {
 			s.revision, s.task.Spec.Desired = oldImage, v1alpha1.DesiredAborted
 		}
 	}
-	s.run(simLimit)
+	s.run(simLimit, v1alpha1.TaskAborted)
 	s.wantImage(oldImage)
 }
 
@@ -113,8 +114,7 @@ func TestBrokenImage(t *testing.T) {
 				s.task.Spec.Desired = v1alpha1.DesiredAborted
 			}
 		}
-		s.run(simLimit)
-		if s.task.Status.Phase != v1alpha1.TaskAborted || s.rose {
+		if s.run(simLimit, v1alpha1.TaskAborted); s.rose {
 			t.Errorf("%s: %s", s.task.Status.Phase, s.task.Status.Message)
 		}
 		s.wantImage(oldImage)
