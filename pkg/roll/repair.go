@@ -2,7 +2,6 @@ package roll
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -119,7 +118,7 @@ func (s *state) repairOfMembers() (safety.Repair, string) {
 	case !hasQuorum:
 		return safety.Repair{Type: safety.RepairByRestore}, fmt.Sprintf("The cluster has no quorum. To bring members back, run %s. If their data is lost, run %s%s",
 			s.doctorCommand(), advice.Plugin("restore").For(s.Key).Quoted(), s.endsThisTask())
-	case s.full(), s.Task.Type == Replace && m.Task, m.Pod.CannotStart, m.MayHaveOriginalData:
+	case s.full(), s.Task.Type == Replace && m.Task, m.Pod.LacksImage, m.Pod.LacksConfig, m.MayHaveOriginalData:
 		// A new volume would not help, or replace would be refused.
 		return safety.Repair{}, fmt.Sprintf("%s does not come back without a fix. For the cause and the fix, run %s", m.Name, s.doctorCommand())
 	case m.LostData:
@@ -184,7 +183,8 @@ func (s *state) restartOnCorrectedTemplate(m *Member) *Decision {
 	case !m.Answers && !m.Pod.Ready && (m.Pod.Class == PodDead || (m.Pod.Pending && isStuck)):
 		// etcd does not run in the pod, so its deletion needs no quorum.
 		return act(Step{Name: DeletePod, Member: m.Name, UID: m.Pod.UID}, "delete the pod of %s, which does not start, because the pod template has changed", m.Name)
-	case s.proc.newTemplate && isStuck && !m.Unknown && !slices.Contains([]Listing{Learner, UnstartedLearner}, m.Listed):
+	case isStuck && !m.Unknown && (s.proc.newTemplate || !m.Answers):
+		// The container of a supervisor keeps running while etcd crashes. A member that responds on a new volume may still be catching up.
 		return s.removePod(m)
 	}
 	return nil

@@ -155,10 +155,12 @@ func TestCorrectedTemplate(t *testing.T) {
 		change func(*roll.View)
 		want   string
 	}{
-		"a roll of pods":            {"task rollPods begun\n" + stuck, nil, "DeletePod"},
-		"a copy":                    {"task rollVolumes copy begun keep-template\nmember main-1 begun released=1m pod=wrong down", nil, "DeletePod"},
-		"a rejoin":                  {"task rollVolumes renew proved\n" + stuck + " claim=new", nil, "DeletePod"},
-		"the only member":           {"task rollPods begun allow-downtime\nmembers 1 unknown\nmember main-0 begun pod=wrong down", nil, "DeletePod"},
+		"a roll of pods":  {"task rollPods begun\n" + stuck, nil, "DeletePod"},
+		"a copy":          {"task rollVolumes copy begun keep-template\nmember main-1 begun released=1m pod=wrong down", nil, "DeletePod"},
+		"a rejoin":        {"task rollVolumes renew proved\n" + stuck + " claim=new", nil, "DeletePod"},
+		"the only member": {"task rollPods begun allow-downtime\nmembers 1 unknown\nmember main-0 begun pod=wrong down", nil, "DeletePod"},
+		"under a supervisor": {"task rollVolumes renew proved\n" + stuck + " claim=new",
+			func(v *roll.View) { v.Members[1].Pod.Class, v.Members[1].Pod.Age = roll.PodAlive, time.Minute }, "DeletePod"},
 		"a member that was done":    {"task rollPods begun\nmember main-1 done pod=wrong down", nil, "BeginMember"},
 		"the template is unchanged": {"task rollPods begun\nmember main-1 begun pod=new down", nil, v1alpha1.TaskReasonRejoining},
 		"the PVC is being deleted":  {"task rollPods begun\n" + stuck + " claim=dying", nil, v1alpha1.TaskReasonRejoining},

@@ -237,8 +237,6 @@ type Pod struct {
 	UnreadyFor time.Duration
 	// CrashLoops is true if the kubelet delays the next start of etcd after many crashes.
 	CrashLoops bool
-	// CannotStart is true if a container cannot be created, for example because its image or a Secret is missing.
-	CannotStart bool
 	// Current: it has the workload's newest template.
 	Current bool
 	// Owned: its owner is the current StatefulSet, by UID.

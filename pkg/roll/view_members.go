@@ -197,8 +197,6 @@ func (l *viewBuilder) pod(m *model.Member) Pod {
 		p.UnreadyFor = l.Now.Sub(from.ReadySince)
 	}
 	p.CrashLoops = from.Etcd.Reason == crashLoop && from.Etcd.Restarts >= manyCrashes
-	cannotStart := func(c model.Container) bool { return c.State == "Waiting" && dead[c.Reason] && c.Reason != crashLoop }
-	p.CannotStart = cannotStart(from.Etcd) || cannotStart(from.Init)
 	for _, c := range []model.Container{from.Init, from.Etcd, from.Other} {
 		p.LacksImage, p.LacksConfig = p.LacksImage || model.IsPullFailure(c.Reason), p.LacksConfig || c.Reason == "CreateContainerConfigError"
 	}

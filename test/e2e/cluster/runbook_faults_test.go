@@ -5,7 +5,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"syscall"
 	"time"
@@ -27,7 +26,6 @@ func (b *runbook) commands() map[string]func(*testscript.TestScript, bool, []str
 		"change-value":  b.changeValue,
 		"lose-volumes":  b.loseVolumes,
 		"stop-node":     b.stopNode,
-		"name-failing":  b.nameFailing,
 		"issue":         b.issue,
 		"images":        func(_ *testscript.TestScript, args []string) { b.lab.LoadImages(b.t, args...) },
 	} {
@@ -99,15 +97,6 @@ func (b *runbook) stopNode(ts *testscript.TestScript, pods []string) {
 			b.lab.Kill(b.t, b.namespace(), pod.Name, c.Name, syscall.SIGKILL)
 		}
 	}
-}
-
-// nameFailing reads from doctor's output which pod the page's main-1 is: after an election under load, a roll begins with another member.
-func (b *runbook) nameFailing(ts *testscript.TestScript, _ []string) {
-	found := regexp.MustCompile(`template fails in (main-\d)`).FindStringSubmatch(b.shown)
-	if found == nil {
-		ts.Fatalf("want the member in which the template fails, got:\n%s", b.shown)
-	}
-	b.names["delete pod main-1"] = "delete pod " + found[1]
 }
 
 // issue writes a new certificate of etcd's servers to files, as a certificate manager does.
