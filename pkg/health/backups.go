@@ -46,7 +46,9 @@ func (j *backupJudge) backups() {
 		see = advice.Do("read the log of the leader's backup sidecar, which is not in a pod of this cluster")
 	}
 	old := func(m MemberReport) bool { return !m.Created.IsZero() && j.Now.Sub(m.Created) > backupStart }
-	if b.Full.Time.IsZero() && b.Full.Unreadable == "" && slices.ContainsFunc(j.report.Members, old) {
+	// The Leases of an Etcd that was created again do not show the backups that its store has.
+	isRecreated := j.anyMember(func(m model.Member) bool { return j.recovery.diagnoser.diagnose(m).name == causeRecreated })
+	if b.Full.Time.IsZero() && b.Full.Unreadable == "" && !isRecreated && slices.ContainsFunc(j.report.Members, old) {
 		j.find(BackupMissing, Warning, "", "there is no full snapshot", see)
 	}
 	if len(j.report.Members) > 0 && !slices.ContainsFunc(j.report.Members, func(m MemberReport) bool { return !j.newPod(m.Member) }) {

@@ -49,6 +49,8 @@ const (
 	// These have no row: see observed.go.
 	causeScaledOut = "ScaledOut"
 	causeEmptied   = "VolumeLost"
+	causeOtherPath = "PathNotOnVolume"
+	causeRecreated = "RecreatedEmpty"
 )
 
 // knownCauses is the table. The first row that matches counts, so a cause stands before its effects: a full disk before the damage that it does. To add
@@ -113,7 +115,11 @@ func knownCauses() []knownCause {
 			"Bitnami's script needs a root password", inTemplate("set ETCD_ROOT_PASSWORD (chart value auth.rbac.rootPassword), or ALLOW_NONE_AUTHENTICATION=yes"), 0,
 		},
 
-		// Its volume.
+		// Its volume. etcd-druid's sidecar gets the same errors from a local store of backups.
+		{
+			"StoreUnwritable", `(?i:(?:snapstore|storage provider).*(?:permission denied|operation not permitted|read-only file system))`,
+			"it cannot write to the store of its backups", inStore("let the sidecar's user write to the directory of spec.backup.store. The data volume is not affected"), survivable,
+		},
 		{"VolumeFull", `(?i:no space left on device|disk quota exceeded)`, "its volume is full", (*curer).moreRoom, 0},
 		{"VolumeReadOnly", `(?i:read-only file system)`, "it can't write: the file system is read-only", (*curer).remount, 0},
 		{
@@ -165,7 +171,8 @@ func knownCauses() []knownCause {
 				`(?:walpb|wal|snap): (?:crc mismatch|file not found|snapshot (?:not found|mismatch)|max entry size|slice bounds)|read wal error|failed to (?:read|open|repair) WAL|` +
 				`invalid database|(?:open|bolt).*(?:checksum error|version mismatch|file size too small)|invalid (?:page type|freelist page)|page \d+ already freed|` +
 				`[Pp]age expected to be|unexpected fault address|SIGBUS|fatal error: fault|cannot unmarshal event|failed to unmarshal (?:mvccpb|lease)|proto: .*(?:illegal|wrong wireType)|` +
-				`cannot use none as id|state\.commit \d+ is out of range|database file .* missing|failed to find \S*snap\.db|(?:failed to find|cannot find) revision|store.keyindex: put with unexpected`,
+				`cannot use none as id|state\.commit \d+ is out of range|database file .* missing|failed to find \S*snap\.db|(?:failed to find|cannot find) revision|store.keyindex: put with unexpected|` +
+				`panic: .*(?:invalid page|cannot free page|above high water mark|misplaced bucket header|circular dependency occurred|inode overflow|zero-length (?:inode|old|new) key)`,
 			"its data is damaged", (*curer).newData, unusable,
 		},
 

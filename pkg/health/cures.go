@@ -447,6 +447,14 @@ func (cu *curer) whoStops(d diagnosis) advice.Steps {
 }
 
 func (cu *curer) endAlarm(d diagnosis) advice.Steps {
+	if hasLogged(d.member, func(e model.LogEntry) bool { return e.FreedNothing }) && !cu.onEmptyDir() {
+		raise := cu.advisor.raiseQuota()
+		if cu.onHosts() {
+			raise += " in " + cu.hostSettings()
+		}
+		return advice.Lead("a defragmentation has freed nothing, so do not just repeat it. Unless a compaction frees space, delete keys, or "+raise+
+			". Then compact, defragment and disarm the alarm", cu.advisor.defragment("--compact --disarm", nil))
+	}
 	text := "compact, defragment and disarm the alarm"
 	if d.container.NeverCompacts && cu.report.Key.Kind == model.KindStatefulSet {
 		text += " (later set --auto-compaction-retention, or the database may fill again)"

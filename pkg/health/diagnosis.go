@@ -72,7 +72,8 @@ const harmless = `(?i)recognized (?:and used )?environment variable|deprecated|s
 	`check file permission|recommended permission|found invalid file|use of closed network connection|Server closed|server has (?:been )?stopped|` +
 	`serving (?:client traffic insecurely|insecure)|it isn't recommended|failed to (?:update|detect) (?:storage version|default host)|` +
 	`cannot detect storage schema version|exclude=NOSPACE|excluded alarm|scheme is http|server is stopping|rejected connection.*\bEOF\b|` +
-	`alarm disarmed|rejected connection.*"(?:::1|127\.[\d.]+)\\?" does not match|rejected connection.*, not (?:::1|127\.)`
+	`alarm disarmed|rejected connection.*"(?:::1|127\.[\d.]+)\\?" does not match|rejected connection.*, not (?:::1|127\.)|` +
+	`failed to lock file|timeout waiting for ReadyNotify signal|error in checking if exitCodeFile exists`
 
 var patterns sync.Map
 

@@ -2,6 +2,7 @@ package health
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -150,6 +151,9 @@ func (j *causeJudge) survived(m *MemberReport) {
 		j.find(DataCorrupt, Critical, m.Name, message, d.cure(j.curer, d))
 	case d.name == causeSplit && len(j.others(model.Member{}, func(o model.Member) bool { return j.diagnoser.diagnose(o).name == causeSplit })) > 1:
 		j.splitFound = true // all are ready, so both clusters serve
+		if j.isLoggedAsAlone(m.Member) {
+			message = m.Name + " is a cluster of its own: " + message
+		}
 		j.find(ClusterSplit, Critical, m.Name, message, d.cure(j.curer, d))
 	case rejects && d.name == "CertificateExpired":
 		j.find(EtcdComplains, Warning, m.Name, message, advice.Do("renew the certificate of the client or peer that is rejected"+j.curer.renewal(d)))
@@ -158,6 +162,29 @@ func (j *causeJudge) survived(m *MemberReport) {
 	}
 	j.brief(d.says())
 	j.last().took = d.quote.Took
+}
+
+// isLoggedAsAlone reports whether the logs show that a quorum of the other members shares a cluster ID which this member does not have.
+func (j *causeJudge) isLoggedAsAlone(m model.Member) bool {
+	byID := map[string]int{}
+	for _, o := range j.report.Cluster.Members {
+		byID[loggedClusterID(o)]++
+	}
+	own := loggedClusterID(m)
+	delete(byID, "")
+	return byID[own] == 1 && slices.Max(slices.Collect(maps.Values(byID))) >= max(2, model.Quorum(j.size()))
+}
+
+// loggedClusterID returns the cluster ID that a member last logged as its own, or an empty string.
+func loggedClusterID(m model.Member) (id string) {
+	for _, l := range m.Logs {
+		for _, e := range l.Entries {
+			if found := compiled(`local-member-cluster-id=(\w+)`).FindStringSubmatch(e.Text); found != nil && !l.Previous {
+				id = found[1]
+			}
+		}
+	}
+	return id
 }
 
 // complaint finds the worst that the log of a member that serves has. What has stopped, or keeps only some client out, is a notice.
@@ -181,6 +208,8 @@ func (j *causeJudge) complaint(d *diagnosis) (severity Severity, found bool) {
 		case one.name == causeSlow && c.Took >= stalled:
 			minor = append(minor, c)
 		case (one.is(symptom) || stranger) && c.Repeats+1 < oftenLogged:
+		case strings.Contains(c.Text, "does not match any of DNSNames") && j.onlyLogs() && !stopped && c.Repeats+1 >= 3*oftenLogged:
+			grave = append(grave, c) // It goes on where the log ends, and nothing shows that the peer serves.
 		case strings.Contains(c.Text, "does not match any of DNSNames") && !j.diagnoser.othersDown(d.member):
 			// Peers reject a new pod until DNS has its address.
 		case compiled(slowSync).MatchString(c.Text):

@@ -226,7 +226,7 @@ func TestLive(t *testing.T) {
 		"the alarm of a removed member comes before a nearly full database": {
 			cluster: asked(3, at(0, func(m *model.Member) { m.DBSize, m.DBSizeQuota = known[int64](2<<30), known[int64](2<<30) }),
 				live(0, func(l *model.Live) { l.Alarms = []model.Alarm{{MemberID: "dead", Type: "NOSPACE"}} })),
-			verdict: Degraded, reason: AlarmOfRemovedMember, quorum: "Held 3/3 2", health: "HHH", leader: "etcd-main-0", codes: "AlarmOfRemovedMember DatabaseNearQuota",
+			verdict: Degraded, reason: AlarmOfRemovedMember, quorum: "Held 3/3 2", health: "HHH", leader: "etcd-main-0", codes: "AlarmOfRemovedMember DatabaseNearQuota VolumeNotAsWanted",
 		},
 		"CORRUPT of a member that does not answer, by the word of others": {
 			cluster: asked(3, at(2, silent(true)), live(0, func(l *model.Live) { l.Alarms = []model.Alarm{{MemberID: "a2", Type: "CORRUPT"}} })),

@@ -64,7 +64,8 @@ func (dg *diagnoser) isQuorumDataLost() bool {
 
 // areAllVolumesNew reports whether every member has an empty PVC, so that only a backup or an old volume has data.
 func (dg *diagnoser) areAllVolumesNew() bool {
-	return len(dg.others(model.Member{}, dg.ages().isEmpty)) >= dg.size()
+	isEmpty := func(m model.Member) bool { return dg.ages().isEmpty(m) || dg.diagnose(m).name == causeRecreated }
+	return len(dg.others(model.Member{}, isEmpty)) >= dg.size()
 }
 
 // restoreBackup returns the advice for a cluster whose members have all lost their volumes. The verb is restore, or its plan.

@@ -1,6 +1,7 @@
 package health
 
 import (
+	"path"
 	"slices"
 	"strings"
 
@@ -13,6 +14,13 @@ import (
 func (dg *diagnoser) observed(d diagnosis) diagnosis {
 	switch {
 	case !dg.hasWorkload() || seemsReady(d.member):
+	case pathOffVolume(d) != "":
+		d.detail = pathOffVolume(d)
+		d.knownCause = knownCause{name: causeOtherPath, meaning: "it cannot write to " + d.detail + ", which is not on its data volume",
+			cure: inTemplate("keep the data volume. Correct the path $1, or mount a writable volume there")}
+	case dg.isRecreatedEmpty(d):
+		d.container = d.member.PodState.Value.Etcd
+		d.knownCause = knownCause{name: causeRecreated, meaning: "it has no data, and its sidecar waits for the cluster of its backups, which no longer exists", cure: (*curer).newData, traits: unusable}
 	case dg.neverAdded(d):
 		d.knownCause = knownCause{name: causeScaledOut, meaning: "it was never added as a member (the StatefulSet was only scaled up)", cure: (*curer).scaleBack, traits: inObjects}
 	case dg.lostVolume(d):
@@ -23,6 +31,28 @@ func (dg *diagnoser) observed(d diagnosis) diagnosis {
 		d.knownCause = knownCause{name: causeEmptied, meaning: "it has lost its volume (its claim is new)", cure: (*curer).newData, traits: unusable | inObjects}
 	}
 	return d
+}
+
+// pathOffVolume returns the path in an error about a volume, if the pod mounts no PVC there. Otherwise it returns an empty string.
+func pathOffVolume(d diagnosis) string {
+	mounts := strings.Fields(d.member.PodState.Value.ClaimMounts)
+	if len(mounts) == 0 || !slices.Contains([]string{"VolumeFull", "VolumeReadOnly", "PermissionDenied"}, d.name) {
+		return ""
+	}
+	found := compiled(`(?:^|[\s'"‘])(/[^\s:'"’]+)['"’]?: (?i:permission denied|operation not permitted|read-only file system|no space left on device)`).FindStringSubmatch(d.quote.Text)
+	if found == nil || slices.ContainsFunc(mounts, func(mount string) bool { return strings.HasPrefix(path.Clean(found[1])+"/", path.Clean(mount)+"/") }) {
+		return ""
+	}
+	return found[1]
+}
+
+// isRecreatedEmpty reports whether an Etcd was created again on the backups of an earlier one. A sidecar that finds backups tries to rejoin, and
+// never starts a cluster.
+func (dg *diagnoser) isRecreatedEmpty(d diagnosis) bool {
+	hasJoined := func(m model.Member) bool {
+		return m.LeaseRole.Known() || !m.Lease.Value.IsZero() || m.PodState.Value.Etcd.Ready || usedBefore(m)
+	}
+	return dg.report.Backups.Known() && strings.Contains(d.quote.Text, "unable to remove the member") && !dg.anyMember(hasJoined) && len(dg.report.MemberTasks) == 0
 }
 
 // neverAdded reports whether a pod without data is beyond those that its own --initial-cluster names.
@@ -70,6 +100,7 @@ func (dg *diagnoser) wasMember(m model.Member) bool {
 // startCauses are the causes that an etcd which runs has got over. Start scripts also complain of them, and go on.
 var startCauses = []string{
 	"WrongArchitecture", "CommandMissing", "UnknownFlag", "VariableMissing", "VolumeReadOnly", "PermissionDenied", "MemberIDLost", causeRefused, "NoSnapshot", "BadSetting",
+	"DataLocked", "AddressInUse",
 }
 
 // stillTrue returns the messages of a container's log without those that its later state has overtaken.
@@ -81,20 +112,27 @@ func stillTrue(m model.Member, c model.Container, log model.Log) (left []model.L
 	runs := c.State == "Running" && !log.Previous
 	wasReady := c.Probed && !c.Since.IsZero() && p.ReadySince.Sub(c.Since) > StartGrace
 	started, end := runs && (hasAnswered(m) || wasReady), log.Entries[len(log.Entries)-1].Time
+	servedLater := false
 	for _, e := range slices.Backward(log.Entries) {
 		overcome := started && e.Level > model.LogInfo && (runs || e.Level < model.LogFatal)
 		// Peers connect every few seconds, so a certificate that is still wrong is still logged.
 		ceased := runs && !c.Ready && !e.Time.IsZero() && end.Sub(e.Time) > 2*stillLogged
 		switch {
 		case overcome && preventsStart(e.Text):
+		case servedLater && e.Level == model.LogError && !hasKnownCause(e.Text):
 		case ceased && e.Peer.ID+e.Rejected.From != "" && strings.Contains(e.Text, "certificate"):
 		default:
 			left = append(left, e)
 		}
-		started = started || strings.Contains(e.Text, "ready to serve client requests") || strings.Contains(e.Text, "is starting a new election")
+		servedLater = servedLater || strings.Contains(e.Text, "ready to serve client requests")
+		started = started || servedLater || strings.Contains(e.Text, "is starting a new election")
 	}
 	slices.Reverse(left)
 	return left
+}
+
+func hasKnownCause(message string) bool {
+	return slices.ContainsFunc(knownCauses(), func(c knownCause) bool { return compiled(c.pattern).MatchString(message) })
 }
 
 func preventsStart(message string) bool {

@@ -76,6 +76,12 @@ func (j *obstacleJudge) obstacle(m model.Member) obstacle {
 	if pod.Reason == "SchedulingGated" && pod.Gate != "" {
 		return obstacle{"scheduling gate " + pod.Gate + " holds it", "", advice.Do("find out why the controller of that gate does not remove it; restart no other member")}
 	}
+	if isMisplaced(m, said) {
+		return obstacle{"its volume was created where its pod cannot run",
+			"StorageClass " + claim.StorageClass + " binds immediately, and chose " + cmp.Or(claim.Node, claim.Zone) + " without regard to the pod",
+			advice.Do("use a StorageClass with volumeBindingMode WaitForFirstConsumer. Then delete the pod and PVC " + claim.Name +
+				", which has never held data unless you bound an existing volume to it")}
+	}
 	if claim.NoNode {
 		return obstacle{} // the finding says that already
 	}
@@ -105,6 +111,17 @@ func (j *obstacleJudge) obstacle(m model.Member) obstacle {
 	return obstacle{}
 }
 
+// isMisplaced reports whether the only pod that a PVC has ever had cannot be scheduled, because the volume was created before the pod had a node.
+func isMisplaced(m model.Member, schedulerMessage string) bool {
+	c := m.Claim.Value
+	isUnused := m.PodState.Value.Created.Sub(c.Created).Abs() < createdTogether && c.FilledBy+c.RestoredBy == ""
+	// Other reasons may rule out a node that is in the right place, and can pass.
+	hasOtherReason := compiled(`Insufficient|Too many pods|max volume count|free ports|unschedulable|node\.kubernetes\.io/`).MatchString(schedulerMessage)
+	return c.ProvisionedEarly && isUnused && c.Node+c.Zone != "" && compiled(volumeElsewhere).MatchString(schedulerMessage) && !hasOtherReason
+}
+
+const volumeElsewhere = `volume node affinity conflict|PersistentVolume's node affinity|no available volume zone`
+
 // schedulerReasons are the reasons for which the scheduler rejects nodes. Its message has one for each node; those that rule out the
 // nodes which were never meant for the pod come last.
 var schedulerReasons = []struct {
@@ -129,7 +146,7 @@ var schedulerReasons = []struct {
 	},
 	{regexp.MustCompile(`were unschedulable`), "a node that it needs is cordoned", advice.Do("uncordon that node, and drain no other until this member is back", advice.Kubectl("get nodes"))},
 	{
-		regexp.MustCompile(`volume node affinity conflict|PersistentVolume's node affinity|no available volume zone`), "its volume is in a zone or on a node where it can't run",
+		regexp.MustCompile(volumeElsewhere), "its volume is in a zone or on a node where it can't run",
 		advice.Do("add a node where its volume is, or let the pod run there (node selector, tolerations, anti-affinity). Keep its claim"),
 	},
 	{

@@ -68,6 +68,9 @@ func (j *podJudge) seenMember(m *MemberReport) vote {
 	case j.report.Unmanaged == model.StaticPods && m.Node.Value.Voter.Status == "True" && m.Node.Value.Ready == "True":
 		m.set(MemberHealthy, "", "") // RKE2's server checks its member, and says so in a condition of its node
 		return voteUp
+	case j.report.APIServerReady && j.size() == 1 && !m.Live.Known() && !seeksLeader(m.Member):
+		m.set(MemberHealthy, "", "") // kube-apiserver is ready only while its etcd responds.
+		return voteUp
 	case j.leaseWritten() && !seeksLeader(m.Member):
 		m.set(MemberHealthy, "", "")
 		j.find(NotProven, Notice, m.Name, "etcd runs, and the nodes renew their Leases: that proves a quorum, but not that each member serves", askLive("ask etcd with --live"))

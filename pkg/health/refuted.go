@@ -26,6 +26,13 @@ func (dg *diagnoser) refuted(m model.Member, c clue) bool {
 			absent := o.NoPod || p.Phase == "Pending" || c.Time.Before(p.Created.Add(stillLogged))
 			return absent && strings.Contains(c.Text, "lookup "+o.Pod+".")
 		})
+	case c.Level == model.LogError && !m.PodState.Value.Etcd.Ready:
+		// An error of unknown meaning does not explain a failure if a member that serves logs the same error.
+		return some(func(o model.Member) bool {
+			return dg.proves(o) && slices.ContainsFunc(o.Logs, func(l model.Log) bool {
+				return !l.Previous && slices.ContainsFunc(l.Entries, func(e model.LogEntry) bool { return e.Text == c.Text })
+			})
+		}) && !hasKnownCause(c.Text)
 	}
 	return false
 }

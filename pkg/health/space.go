@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// defaultQuota is etcd's default for --quota-backend-bytes.
+const defaultQuota = 2 << 30
+
 // spaceAlarm describes the alarm NOSPACE of a member, and says in which order to free the cluster. Compaction removes old versions of keys. If
 // current keys fill the database, only a higher quota or fewer keys help, and the task says so.
 func (adv *advisor) spaceAlarm(m model.Member) (message string, next advice.Steps) {
@@ -126,7 +129,7 @@ func (adv *advisor) defragByHand(compacts bool) advice.Steps {
 
 // roomToDefragment is enough for a copy of the largest database, or of one that fills its quota.
 func (adv *advisor) roomToDefragment() string {
-	const mebi, defaultQuota = 1 << 20, 2 << 30
+	const mebi = 1 << 20
 	var most int64
 	for _, m := range adv.report.Cluster.Members {
 		most = max(most, cmp.Or(m.DBSize.Value, m.DBSizeQuota.Value, defaultQuota))

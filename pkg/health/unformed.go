@@ -22,7 +22,9 @@ func (j *quorumJudge) neverFormed() bool {
 	if b := r.Backups.Value; !b.Full.Time.IsZero() || b.Full.Revision > 0 || !r.Schedule.Value.Last.IsZero() {
 		return false
 	}
-	return !slices.ContainsFunc(r.Members, func(m MemberReport) bool { return m.ready() || !j.neverServed(m.Member, began) })
+	return !slices.ContainsFunc(r.Members, func(m MemberReport) bool {
+		return m.ready() || !j.neverServed(m.Member, began) || j.diagnoser.diagnose(m.Member).name == causeRecreated
+	})
 }
 
 // neverServed reports whether a member has certainly not served since the cluster began.

@@ -3,8 +3,6 @@ package health
 import (
 	"cmp"
 	"fmt"
-	"slices"
-	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -47,7 +45,7 @@ func (j *volumeJudge) volumes() {
 
 // claims reports the members' claims, and claims that no member uses.
 func (j *volumeJudge) claims() {
-	var unclaimed, loose []string
+	var unclaimed []string
 	for _, m := range j.report.Members {
 		j.memberClaims(m)
 		if m.Unclaimed && !m.Claim.Known() && j.report.Unmanaged != model.StaticPods { // these have their data on the node
@@ -55,15 +53,11 @@ func (j *volumeJudge) claims() {
 		}
 	}
 	j.specifiedClaims()
+	j.quotaFits()
 	if len(unclaimed) > 0 {
 		j.unclaimed(unclaimed)
 	}
-	for _, c := range j.report.LooseClaims {
-		loose = append(loose, c.Name)
-	}
-	if len(loose) > 0 && !j.scales(model.ScalingIn) { // druid deletes them at the end
-		j.find(ClaimWithoutMember, Notice, "", "claims that no member uses: "+strings.Join(loose, ", "), advice.Do("a new member with that ordinal would start on old data; delete a claim once its data is no longer needed"))
-	}
+	j.unusedClaims()
 }
 
 // memberClaims reports claims of a member that are missing, replaced, or not bound.
@@ -86,54 +80,6 @@ func (j *volumeJudge) memberClaims(m MemberReport) {
 	// The published volume of a Pending pod is that of the pod before it.
 	if published && m.PodState.Value.Phase != "Pending" && claimReplaced {
 		j.find(ClaimReplaced, Warning, m.Name, fmt.Sprintf("its pod uses claim %s with UID %s, but the claim of that name now has UID %s", c.Name, v.ClaimUID, c.UID), advice.Do("recreate its pod to use the new claim, while the others hold quorum"))
-	}
-}
-
-// specifiedClaims compares the members' claims with the size and the class that the Etcd specifies.
-func (j *volumeJudge) specifiedClaims() {
-	e, druid := j.report.Etcd.Get()
-	if !druid {
-		return
-	}
-	// A task has given the claims other values on purpose.
-	size, class, source := e.StorageCapacity, e.StorageClass, "the Etcd specifies"
-	if i := j.report.ClaimIntent; i != (model.ClaimIntent{}) {
-		size, class, source = cmp.Or(i.Size, size), cmp.Or(i.StorageClass, class), "the last roll of volumes requested"
-	}
-	differ := map[string][]string{} // what differs: the members
-	for _, m := range j.report.Members {
-		c := m.Claim.Value
-		if size > 0 && c.Requested > 0 && c.Requested != size {
-			what := fmt.Sprintf("claims request %s, and %s %s", quantity(c.Requested), source, quantity(size))
-			differ[what] = append(differ[what], m.Name)
-		}
-		if class != "" && c.StorageClass != "" && c.StorageClass != class {
-			what := fmt.Sprintf("claims have storage class %s, and %s %s", c.StorageClass, source, class)
-			differ[what] = append(differ[what], m.Name)
-		}
-	}
-	if len(differ) == 0 {
-		return
-	}
-	var flags []string
-	if size > 0 {
-		flags = append(flags, "--size", quantity(size))
-	}
-	if class != "" && class != e.StorageClass {
-		flags = append(flags, "--storage-class", class)
-	}
-	next := advice.Lead("roll the volumes, one member at a time", j.roll("roll-volumes", strings.Join(flags, " ")))
-	if j.unwell() && !j.servesWithout(model.Member{}) {
-		next = nil // a roll needs a quorum
-	}
-	if j.sizeRefused() {
-		next = nil // ReconcileFailed has it
-	}
-	if slices.ContainsFunc(j.report.MemberTasks, func(t model.MemberTask) bool { return t.Type == "rollVolumes" }) {
-		next = nil // that is going on
-	}
-	for _, what := range sortedKeys(differ) {
-		j.find(VolumeNotAsWanted, Notice, "", what+": "+strings.Join(differ[what], ", "), next)
 	}
 }
 

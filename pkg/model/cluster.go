@@ -75,6 +75,8 @@ type Cluster struct {
 	PodlessNodes []string
 	// NodeRenewed is when the node of one of its static pods last renewed its Lease. Zero: unknown.
 	NodeRenewed time.Time
+	// APIServerReady says that a kube-apiserver is ready on the node of one of its static pods, and uses the etcd on that node.
+	APIServerReady bool `json:",omitempty"`
 	// Zones is the number of zones that nodes are known to be in.
 	Zones int
 	// Members are all known members, sorted by name with numbers in their natural order.

@@ -37,6 +37,8 @@ type Etcd struct {
 	// StorageClass and StorageCapacity (in bytes; 0: unset) are specified for the members' volumes.
 	StorageClass    string
 	StorageCapacity int64
+	// Quota is spec.etcd.quota in bytes. It is 0 if the Etcd leaves the default.
+	Quota int64 `json:",omitempty"`
 	// DefragSchedule is the cron schedule by which the sidecar defragments. Empty: the Etcd has none.
 	DefragSchedule string
 }
@@ -161,6 +163,8 @@ type Claim struct {
 	// or that is unknown. NoNode says that no node is there.
 	Node, Zone string
 	NoNode     bool
+	// ProvisionedEarly says that an empty volume was created for this PVC before a pod had a node, as a StorageClass with volumeBindingMode Immediate does.
+	ProvisionedEarly bool `json:",omitempty"`
 	// RestoredBy is the EtcdMemberTask that has restored the data on it. Empty: none has.
 	RestoredBy string
 	// FilledBy is the EtcdMemberTask that has put the cluster's data on its volume. Empty: none is known. DataSince is when the first claim with that data

@@ -30,6 +30,8 @@ type LogEntry struct {
 	Rejected Rejection `json:",omitzero"`
 	// NoData says that it is the message with which etcd starts, and that etcd has found no data.
 	NoData bool `json:",omitempty"`
+	// FreedNothing says that it is the message at the end of a defragmentation, and that the database has hardly become smaller.
+	FreedNothing bool `json:",omitempty"`
 	// Served is how long etcd had served when it logged this message about a signal. 0: it had not, or that is unknown.
 	Served time.Duration `json:",omitempty"`
 	// ShortRuns is how many runs in a row, up to this message, have served and got a signal within ten minutes.

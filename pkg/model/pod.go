@@ -33,6 +33,10 @@ type StatefulSet struct {
 	InitialStateUnknown bool `json:",omitempty"`
 	// ClaimSize is what the template of the data's claims requests, in bytes. 0: unknown.
 	ClaimSize int64
+	// ClaimClass is the StorageClass of that template. It is empty if the template names none, or if that is unknown.
+	ClaimClass string `json:",omitempty"`
+	// Quota is the template's --quota-backend-bytes. It is 0 if the template does not show one.
+	Quota int64 `json:",omitempty"`
 	// NoClaims says that it has no claim template.
 	NoClaims bool
 	// Trouble is the last warning that no pod could be created.
@@ -65,6 +69,8 @@ type Pod struct {
 	Init, Other Container
 	// Images are the images of all containers and init containers, separated by spaces.
 	Images string `json:",omitempty"`
+	// ClaimMounts are the paths at which any container mounts a PVC, separated by spaces.
+	ClaimMounts string `json:",omitempty"`
 	// NoAgent says that none of its containers runs the agent.
 	NoAgent bool
 	// EmptyDir says that etcd's data is on an emptyDir: it is lost with the pod.

@@ -2,7 +2,9 @@ package source
 
 import (
 	"cmp"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -61,6 +63,7 @@ func (b *builder) podsAndClaims(c *cluster) {
 		m.NoLease = m.NoLease || (c.etcd != nil && b.leasesRead && !m.Lease.Known())
 	}
 	b.looseClaims(c, templates)
+	c.APIServerReady = storesLeases(&c.Cluster) && b.hasReadyAPIServer(c)
 }
 
 // pod adds the facts from a member's pod.
@@ -135,6 +138,9 @@ func (b *builder) readClaim(o *claimObject) model.Claim {
 	if v := b.volumesByName[claim.Volume]; v != nil {
 		claim.ReclaimPolicy, claim.Handle = v.Spec.Value.ReclaimPolicy.Value, v.Spec.Value.CSI.Value.VolumeHandle.Value
 		claim.Provisioner = v.Metadata.Annotations.Value[annotationProvisioner]
+		// A volume that an administrator has created, or that is a clone, may have data.
+		isNewVolume := strings.HasPrefix(claim.Volume, "pvc-") && !time.Time(v.Metadata.CreationTimestamp.Value).Before(claim.Created) && !o.Spec.Value.DataSource.OK
+		claim.ProvisionedEarly = isNewVolume && o.Metadata.Annotations.Value[annotationSelectedNode] == ""
 		if at := v.place(); at.isNode() {
 			claim.Node = at.values[0]
 		} else {
@@ -166,10 +172,25 @@ func (b *builder) looseClaims(c *cluster, templates []string) {
 			continue
 		}
 		// The claim of a desired member without a pod waits for the pod.
-		if pod := c.claimant(o, templates); pod != "" && !c.IsDesired(pod) {
+		if pod := c.claimant(o, templates); (pod != "" && !c.IsDesired(pod)) || (pod == "" && c.isOfEarlierTemplate(o)) {
 			c.LooseClaims = append(c.LooseClaims, b.readClaim(o))
 		}
 	}
+}
+
+// isOfEarlierTemplate reports whether an earlier StatefulSet of the same name has created the PVC for one of the members. Such a PVC has the labels
+// of the selector, which tells it from the PVC of another StatefulSet whose name has the same ending.
+func (c *cluster) isOfEarlierTemplate(o *claimObject) bool {
+	if c.set == nil || !time.Time(o.Metadata.CreationTimestamp.Value).Before(c.Set.Value.Created) {
+		return false
+	}
+	selector := c.set.Spec.Value.Selector.Value.MatchLabels.Value
+	for label, value := range selector {
+		if o.Metadata.Labels.Value[label] != value {
+			return false
+		}
+	}
+	return len(selector) > 0 && slices.ContainsFunc(c.members, func(m *model.Member) bool { return strings.HasSuffix(o.Metadata.Name.Value, "-"+m.Pod) })
 }
 
 // claimant is the name of the pod that a claim was made for. Empty: it is not one of the cluster's.

@@ -115,6 +115,11 @@ func (o *podObject) containers(p *model.Pod) {
 	p.FSGroup = int64(spec.Security.Value.FSGroup.Value)
 	for _, c := range slices.Concat(spec.Containers.Value, spec.InitContainers.Value) {
 		p.Images = strings.TrimSpace(p.Images + " " + c.Value.Image.Value)
+		for _, mount := range c.Value.VolumeMounts.Value {
+			if slices.ContainsFunc(spec.Volumes.Value, func(v lax[podVolume]) bool { return v.Value.Claim.OK && v.Value.Name.Value == mount.Value.Name.Value }) {
+				p.ClaimMounts = strings.TrimSpace(p.ClaimMounts + " " + mount.Value.MountPath.Value)
+			}
+		}
 	}
 	for _, c := range st.InitContainerStatuses.Value {
 		if last := state(c); !last.Ready && (last.State != "Terminated" || last.Last.ExitCode != 0) {

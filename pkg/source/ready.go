@@ -73,6 +73,28 @@ func storesLeases(c *model.Cluster) bool {
 	return c.Unmanaged == model.StaticPods && c.Key.Name == "etcd" && (c.Key.Namespace == systemNamespace || c.Key.Namespace == "openshift-etcd")
 }
 
+// isOwnAPIServer reports whether the pod is a kube-apiserver of the Kubernetes cluster that it runs in.
+func (o *podObject) isOwnAPIServer() bool {
+	return o.Metadata.Namespace.Value == systemNamespace && o.Metadata.Labels.Value["component"] == "kube-apiserver"
+}
+
+// hasReadyAPIServer reports whether a ready kube-apiserver uses a member of the cluster on its own node.
+func (b *builder) hasReadyAPIServer(c *cluster) bool {
+	for i := range b.pods {
+		o := &b.pods[i]
+		isBesideMember := slices.ContainsFunc(c.pods, func(p *podObject) bool { return p.Spec.Value.NodeName.Value == o.Spec.Value.NodeName.Value })
+		if !o.isOwnAPIServer() || !isBesideMember || o.pod().Ready != "True" {
+			continue
+		}
+		for _, l := range o.Spec.Value.Containers.Value {
+			if servers := l.Value.plain().FlagAnywhere("etcd-servers"); servers == "https://127.0.0.1:2379" || servers == "https://localhost:2379" {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 func (r *causeReading) nodeLease(ctx context.Context, c *model.Cluster, node string) {
 	raw, err := r.client.Get().AbsPath("/" + apiCoordination).Namespace(nodeLeaseNamespace).Resource("leases").Name(node).Do(ctx).Raw()
 	var l leaseObject

@@ -124,6 +124,9 @@ func typedStatefulSet(from *appsv1.StatefulSet, o *statefulSetObject) {
 		f, template := &from.Spec.VolumeClaimTemplates[i], &spec.VolumeClaimTemplates.Value[i].Value
 		template.Metadata.Name = given(f.Name)
 		template.Spec.Value.Resources.Value.Requests.Value.Storage = given(size(f.Spec.Resources.Requests.Storage().Value()))
+		if class := f.Spec.StorageClassName; class != nil {
+			template.Spec.Value.StorageClassName = given(*class)
+		}
 	}
 	st := &o.Status.Value
 	st.ObservedGeneration = lax[number]{Value: number(from.Status.ObservedGeneration), OK: from.Status.ObservedGeneration > 0}

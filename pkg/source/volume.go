@@ -18,6 +18,7 @@ type claimObject struct {
 		AttributesClass  lax[string]   `json:"volumeAttributesClassName"`
 		VolumeName       lax[string]   `json:"volumeName"`
 		AccessModes      lax[[]string] `json:"accessModes"`
+		DataSource       lax[struct{}] `json:"dataSource"`
 		Resources        lax[struct {
 			Requests lax[struct {
 				Storage lax[size] `json:"storage"`

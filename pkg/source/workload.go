@@ -104,7 +104,7 @@ func (o *etcdObject) etcd() model.Etcd {
 			Description: st.LastOperation.Value.Description.Value, Time: time.Time(st.LastOperation.Value.LastUpdateTime.Value),
 		},
 		StatusMembers: len(st.Members.Value), DefragSchedule: spec.Etcd.Value.DefragSchedule.Value,
-		StorageClass: spec.StorageClass.Value, StorageCapacity: int64(spec.StorageCapacity.Value),
+		StorageClass: spec.StorageClass.Value, StorageCapacity: int64(spec.StorageCapacity.Value), Quota: int64(spec.Etcd.Value.Quota.Value),
 	}
 	for _, c := range st.Conditions.Value {
 		if c.OK {
@@ -225,7 +225,8 @@ type statefulSetObject struct {
 type claimTemplate = lax[struct {
 	Metadata objectMeta `json:"metadata"`
 	Spec     lax[struct {
-		Resources lax[struct {
+		StorageClassName lax[string] `json:"storageClassName"`
+		Resources        lax[struct {
 			Requests lax[struct {
 				Storage lax[size] `json:"storage"`
 			}] `json:"requests"`
@@ -248,12 +249,14 @@ func (o *statefulSetObject) set() model.StatefulSet {
 		MaxUnavailable: max(1, int(spec.UpdateStrategy.Value.RollingUpdate.Value.MaxUnavailable.Value)),
 		Template:       runs.model(),
 		Bootstraps:     o.settings().bootstraps,
+		Quota:          o.settings().quota,
 		NoClaims:       len(spec.VolumeClaimTemplates.Value) == 0,
 	}
 	set.Template.NeverCompacts = o.settings().neverCompacts
 	set.InitialStateUnknown = !set.Bootstraps && !o.settings().isStateExisting
 	if templates := spec.VolumeClaimTemplates.Value; len(templates) == 1 {
 		set.ClaimSize = int64(templates[0].Value.Spec.Value.Resources.Value.Requests.Value.Storage.Value)
+		set.ClaimClass = templates[0].Value.Spec.Value.StorageClassName.Value
 	}
 	if owner.Name != "" {
 		set.Owner = owner.Kind + "/" + owner.Name

@@ -172,9 +172,19 @@ func (b *builder) check(c check) {
 		l.Learner = true
 	case m.DBSize.Known(), strings.Contains(c.err, "no leader"):
 		l.Serves, l.ServeErr = false, cmp.Or(l.ServeErr, c.err)
+	case b.mayLackTLS(c.endpoint):
+		l.Serves, l.NotAsked = false, true
+		l.Err = "the server closed the connection, as etcd does if it requires TLS. Run etcdctl again with an https:// endpoint, --cacert, --cert and --key"
 	default:
 		l.Serves, l.Err = false, c.err
 	}
+}
+
+// mayLackTLS reports whether etcdctl has connected to the endpoint without TLS, and the server has closed that connection.
+func (b *builder) mayLackTLS(endpoint string) bool {
+	return !strings.HasPrefix(endpoint, "https://") && slices.ContainsFunc(b.closedConnections, func(warning string) bool {
+		return len(b.checks) == 1 || strings.Contains(warning, host(endpoint))
+	})
 }
 
 // doubtFollowers takes back that a member has a leader, if its row can't say otherwise and nothing else shows one.
@@ -307,6 +317,9 @@ func (b *builder) writer(l Log, o logs.Origin) int {
 	case o.Name+o.ID == "" && len(b.Members) == 1 && !b.Empty():
 		return 0
 	case len(b.list) > 0:
+		if i, isListed := b.byHost[host(o.ClientURLs)]; isListed && !isLocal(o.ClientURLs) {
+			return i
+		}
 		return slices.IndexFunc(b.Members, l.isOf(o))
 	}
 	return b.member(l.writerName(o), l.isOf(o))

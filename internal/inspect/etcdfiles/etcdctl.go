@@ -18,6 +18,8 @@ type Output struct {
 	checks   []check
 	list     []model.Listed
 	alarms   []model.Alarm
+	// closedConnections are etcdctl's warnings about connections that a server has accepted and closed.
+	closedConnections []string
 	// problems say what was not understood, and partly that some of it may be about members.
 	problems []model.Problem
 	partly   bool
@@ -39,11 +41,12 @@ type check struct{ endpoint, err string }
 func (o *Output) Empty() bool { return len(o.statuses)+len(o.checks)+len(o.list)+len(o.alarms) == 0 }
 
 var (
-	healthLine = regexp.MustCompile(`^(\S+:\d+)/? is (?:healthy: successfully|unhealthy: (?:failed to [\w ]+: )?(.+))`)
-	failedLine = regexp.MustCompile(`^Failed to get the status of endpoint (\S+) \((.+)\)`)
-	alarmText  = regexp.MustCompile(`(?:memberID:(\d+) +)?alarm:([A-Z]+)`)
-	hexID      = regexp.MustCompile(`^[0-9a-f]{1,16}$`)
-	address    = regexp.MustCompile(`^\S+:\d+/?$`)
+	healthLine       = regexp.MustCompile(`^(\S+:\d+)/? is (?:healthy: successfully|unhealthy: (?:failed to [\w ]+: )?(.+))`)
+	failedLine       = regexp.MustCompile(`^Failed to get the status of endpoint (\S+) \((.+)\)`)
+	alarmText        = regexp.MustCompile(`(?:memberID:(\d+) +)?alarm:([A-Z]+)`)
+	hexID            = regexp.MustCompile(`^[0-9a-f]{1,16}$`)
+	address          = regexp.MustCompile(`^\S+:\d+/?$`)
+	closedConnection = regexp.MustCompile(`latest (?:connection|balancer) error: .*(?:connection closed|reading server preface: (?:EOF|.*reset by peer))`)
 	// The v2 API's 'cluster-health' and 'member list'.
 	v2Health = regexp.MustCompile(`^member [0-9a-f]+ is (healthy|unhealthy|unreachable): (?:got \w+ result from |\[)(http[^\s\]]+)`)
 	v2Member = regexp.MustCompile(`^([0-9a-f]{1,16})(?:\[unstarted\]:|: name=(\S+)) peerURLs=(\S+)(?: clientURLs=(\S*))?`)
@@ -51,7 +54,9 @@ var (
 
 // readLine reports whether it has understood the line.
 func (o *Output) readLine(line string) bool {
-	if m := healthLine.FindStringSubmatch(line); m != nil {
+	if closedConnection.MatchString(line) && logs.IsLogged(line) {
+		o.closedConnections = append(o.closedConnections, line)
+	} else if m := healthLine.FindStringSubmatch(line); m != nil {
 		o.addCheck(m[1], m[2])
 	} else if m := failedLine.FindStringSubmatch(line); m != nil {
 		o.addCheck(m[1], m[2])

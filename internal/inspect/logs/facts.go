@@ -5,6 +5,7 @@ import (
 	"net"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -34,6 +35,10 @@ func withFacts(e model.LogEntry, fields map[string]string) model.LogEntry {
 		e.Took, _ = time.ParseDuration(cmp.Or(fields["took"], group(tookInText, e.Text))) // most messages have none
 	}
 	e.NoData = fields["member-initialized"] == "false"
+	if change, err := strconv.ParseInt(fields["current-db-size-bytes-diff"], 10, 64); err == nil {
+		size, _ := strconv.ParseInt(fields["current-db-size-bytes"], 10, 64)
+		e.FreedNothing = -change < size/100
+	}
 	id := cmp.Or(fields["remote-peer-id"], fields["remote-member-id"], fields["peer-id"], fields["removed-remote-peer-id"])
 	if e.Peer.ID = cmp.Or(group(memberID, id), group(peerInText, e.Text)); e.Peer.ID != "" {
 		e.Peer.Address = group(dialled, e.Text)

@@ -90,7 +90,7 @@ var (
 		`health check for peer |rejected connection from "|is starting a new election|etcd Version: |sync duration of |failed to send out heartbeat|` +
 		`msg="(?:Failed to test (?:data store|etcd) connection|[^"]*\betcd cluster)`)
 	hostName = pattern(`^([\w.-]+)$`)
-	ownName  = pattern(`"starting an etcd server".*?"name":"([\w.-]+)|"--name=([\w.-]+)|(?:embed|etcdserver|etcd\[\d+\]): name = ([\w.-]+)|` +
+	ownName  = pattern(`"(?:starting an|closing|closed) etcd server".*?"name":"([\w.-]+)|"--name=([\w.-]+)|(?:embed|etcdserver|etcd\[\d+\]): name = ([\w.-]+)|` +
 		`attributes":"\{Name:([\w.-]+)|\], expect: ([\w.-]+)=`)
 	ownID    = pattern(`"local-member-id":"([0-9a-f]+)|\b([0-9a-f]{12,16}) is starting a new election`)
 	version  = pattern(`(?:"etcd-version":"|etcd Version: )(\d[\w.-]*)`)
