@@ -83,6 +83,11 @@ func walkedTasks() map[string]func(testing.TB) *sim {
 		}
 	}
 	all["restore"], all["ordered restore"] = newRestoreSim, newOrderedRestoreSim
+	all["restore from a backup"] = func(t testing.TB) *sim {
+		s := newRestoreSim(t)
+		s.task.Spec.Config.Restore.Source, s.task.Spec.Config.Restore.AllowDataLoss = v1alpha1.RestoreFromBackup, new(true)
+		return s
+	}
 	abortAt("three members", roll.SwitchVolumes)
 	abortAt("upgrade", roll.EvictPod)
 	abortAt("restore", restore.RebuildSource)
