@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/node"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
@@ -70,7 +71,7 @@ func (o *readOptions) completeEndpoints() error {
 	o.live.disks = node.Disks{}
 	o.live.direct = live.NewEndpoints(live.Options{
 		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", TLS: given, User: user, Details: o.live.details,
-		Hash: o.live.Hash, HashProgress: hashProgress(o.ErrOut),
+		Hash: o.live.Hash, Hasher: compare.Each, HashProgress: hashProgress(o.ErrOut),
 	})
 	return nil
 }

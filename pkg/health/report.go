@@ -162,9 +162,8 @@ type Connection struct {
 const (
 	// StaleAfter is how old a heartbeat may be. Agents renew it every 20 s, so three are missed.
 	StaleAfter = model.SupersededAfter
-	// ObserverRefresh is how often the controller publishes an unchanged status, which is its only heartbeat. For
-	// 10,000 members that is 56 writes a second; as many agents write 500 heartbeats.
-	ObserverRefresh = 3 * time.Minute
+	// ObserverRefresh is how often the controller publishes an unchanged status, which is its only heartbeat.
+	ObserverRefresh = model.ObserverRefresh
 	// SkewTolerated is how far in the future a heartbeat may be without a finding.
 	SkewTolerated = 10 * time.Second
 	// QuotaWarning is the part of its quota that a database may fill. At 100 % etcd raises NOSPACE and refuses

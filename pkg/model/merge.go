@@ -6,6 +6,10 @@ import "time"
 // of a heartbeat: within it, the nearer source is still current.
 const SupersededAfter = 60 * time.Second
 
+// ObserverRefresh is how often the controller publishes an unchanged status, which is its only heartbeat. For 10,000 members that is 56 writes a
+// second; as many agents write 500 heartbeats.
+const ObserverRefresh = 3 * time.Minute
+
 // Merge chooses between two observations of the same value: that of the nearer source, unless the other is newer by
 // more than SupersededAfter. An observation without a time is never the newer one.
 func Merge[T any](a, b Fact[T]) Fact[T] {

@@ -7,6 +7,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -40,12 +41,20 @@ type ForwardError = live.ForwardError
 // NewLive makes a Live. It sends nothing yet.
 //
 // Deprecated: use live.New in this module, and controller.NewMemberQuerier in others.
-func NewLive(cfg *rest.Config, o LiveOptions) (*Live, error) { return live.New(cfg, o) }
+func NewLive(cfg *rest.Config, o LiveOptions) (*Live, error) { return live.New(cfg, withHasher(o)) }
 
 // NewEndpoints makes an Endpoints.
 //
 // Deprecated: use live.NewEndpoints.
-func NewEndpoints(o LiveOptions) *Endpoints { return live.NewEndpoints(o) }
+func NewEndpoints(o LiveOptions) *Endpoints { return live.NewEndpoints(withHasher(o)) }
+
+// withHasher keeps the option Hash working for callers that set no Hasher.
+func withHasher(o live.Options) live.Options {
+	if o.Hasher == nil {
+		o.Hasher = compare.Each
+	}
+	return o
+}
 
 // DialPod opens a connection to a port of a pod through the API server, as a port-forward does.
 //

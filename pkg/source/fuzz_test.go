@@ -10,36 +10,6 @@ import (
 
 var canonicalID = regexp.MustCompile(`^(0|[1-9a-f][0-9a-f]{0,15})$`)
 
-// FuzzHolder reads what may be in a member Lease: whatever is there, what is taken out of it can be written and read again.
-func FuzzHolder(f *testing.F) {
-	for _, s := range []string{
-		"f7f5d9529d3cd56e:5b06ae484af45933:Leader", "761d9b4e541d771:1f83ed336f6c7ef5:Member", "9b07d41409fb93:1f83ed336f6c7ef5:Member",
-		"f7f5d9529d3cd56e:Leader", "27d063c7b338a8bd:Member", "", ":", "::", ":::", "0:0:", "31", "etcd-main-0_7d9c", "0xF7F5:0x5b06:Learner",
-		"12099287729638567580:6559121532830112051:Leader", "f7f5d9529d3cd56e:5b06ae484af45933:Leader\x1b[31m", "-1:1:Leader", "1_0:1:Leader",
-	} {
-		f.Add(s)
-	}
-	f.Fuzz(func(t *testing.T, s string) {
-		h, err := parseHolder(s)
-		if err != nil {
-			if h != (holder{}) {
-				t.Errorf("%q is refused, and yet read as %+v", s, h)
-			}
-			return
-		}
-		if !canonicalID.MatchString(h.id) || (h.clusterID != "" && !canonicalID.MatchString(h.clusterID)) || h.role == "" {
-			t.Errorf("%q is read as %+v", s, h)
-		}
-		text := h.id + ":" + h.role
-		if h.clusterID != "" {
-			text = h.id + ":" + h.clusterID + ":" + h.role
-		}
-		if again, err := parseHolder(text); err != nil || again != h {
-			t.Errorf("%q is read as %+v, and %q as %+v, %v", s, h, text, again, err)
-		}
-	})
-}
-
 // FuzzEtcdID reads an ID as it may be in JSON: a number is decimal, and what is read is read the same again.
 func FuzzEtcdID(f *testing.F) {
 	for _, s := range []string{

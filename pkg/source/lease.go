@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/holder"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -55,32 +55,6 @@ func (o *leaseObject) renewed() (time.Time, error) {
 	return time.Time(o.Spec.Value.RenewTime.Value), nil
 }
 
-// holder is what druid's backup sidecar writes into its member's Lease.
-type holder struct{ id, clusterID, role string }
-
-// parseHolder parses the holderIdentity of a member Lease: ID:CLUSTERID:ROLE, or ID:ROLE from sidecars up to v0.39.0.
-// IDs are hexadecimal without padding (etcd-backup-restore, pkg/health/heartbeat). Unknown roles are kept.
-func parseHolder(s string) (holder, error) {
-	parts := strings.Split(s, ":")
-	if len(parts) < 2 || len(parts) > 3 || parts[len(parts)-1] == "" {
-		return holder{}, fmt.Errorf("holderIdentity %.80q is none of ID:CLUSTERID:ROLE and ID:ROLE", s)
-	}
-	h := holder{role: parts[len(parts)-1]}
-	id, err := etcd.ParseID(parts[0])
-	if err != nil {
-		return holder{}, fmt.Errorf("holderIdentity %.80q: %w", s, err)
-	}
-	h.id = id.String()
-	if len(parts) == 3 {
-		cluster, err := etcd.ParseID(parts[1])
-		if err != nil {
-			return holder{}, fmt.Errorf("holderIdentity %.80q: %w", s, err)
-		}
-		h.clusterID = cluster.String()
-	}
-	return h, nil
-}
-
 // memberLease takes the facts from the Lease that druid's sidecar renews for its member.
 func memberLease(o *leaseObject) (model.Member, []model.Problem) {
 	var m model.Member
@@ -108,17 +82,17 @@ func memberLease(o *leaseObject) (model.Member, []model.Problem) {
 		m.Lease.Value = time.Time{}
 		return m, problems
 	}
-	h, err := parseHolder(identity.Value)
+	h, err := holder.Parse(identity.Value)
 	if err != nil {
 		addProblem(err)
 		m.Lease.Value = time.Time{}
 		return m, problems
 	}
-	m.ID = model.Known(h.id, model.SourceMemberLease, renewed)
-	if h.clusterID != "" {
-		m.ClusterID = model.Known(h.clusterID, model.SourceMemberLease, renewed)
+	m.ID = model.Known(h.ID, model.SourceMemberLease, renewed)
+	if h.ClusterID != "" {
+		m.ClusterID = model.Known(h.ClusterID, model.SourceMemberLease, renewed)
 	}
-	m.LeaseRole = model.Known(h.role, model.SourceMemberLease, renewed)
+	m.LeaseRole = model.Known(h.Role, model.SourceMemberLease, renewed)
 	return m, problems
 }
 

@@ -3,22 +3,17 @@ package source
 import (
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // Members of an Etcd that have no pod here, and URLs that do not name one (druid's api/core/v1alpha1/etcd.go).
 
-// external gives the externally managed members their addresses. druid names such a member, and its Lease, after its
-// address; numbered ones are in the order of the addresses.
+// external gives the externally managed members their addresses.
 func (c *cluster) external(addresses []string) {
 	c.External = addresses
-	numbered := slices.Collect(model.PodNames(c.Key.Name, 0, len(addresses)))
-	for i, address := range addresses {
-		name := c.Key.Name + "-" + address
-		if c.byPod[name] == nil && c.byPod[numbered[i]] != nil {
-			name = numbered[i]
-		}
-		c.member(name).Address = address
+	for i, name := range access.ExternalNames(c.Key.Name, addresses, func(name string) bool { return c.byPod[name] != nil }) {
+		c.member(name).Address = addresses[i]
 	}
 	if len(addresses) > 0 {
 		for _, m := range c.members {

@@ -9,10 +9,11 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"sigs.k8s.io/yaml"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// TestSecretsOfStatefulSet: the Secrets are found alike in files and in a server's protobuf.
+// TestSecretsOfStatefulSet: the Secrets are found alike in files, in a server's protobuf, and by the controller.
 func TestSecretsOfStatefulSet(t *testing.T) {
 	const file = `env: [{name: ETCD_ROOT_PASSWORD_FILE, value: /etc/secrets/root}], `
 	const mounted = file + `volumeMounts: [{name: other, mountPath: /etc}, {name: v, mountPath: /etc/secrets/}]`
@@ -103,8 +104,11 @@ func TestSecretsOfStatefulSet(t *testing.T) {
 		if test.want.TLSKnown && strings.Contains(test.volume, "secret: ") {
 			test.want.ServerSecret = "s"
 		}
-		if test.want.Port = cmp.Or(test.want.Port, defaultClientPort); fromFile.access() != test.want || fromServer.access() != test.want {
+		if test.want.Port = cmp.Or(test.want.Port, access.DefaultClientPort); fromFile.access() != test.want || fromServer.access() != test.want {
 			t.Errorf("%s: from a file %+v, from a server %+v, want %+v", name, fromFile.access(), fromServer.access(), test.want)
+		}
+		if got := access.OfStatefulSet(&typed); got != test.want {
+			t.Errorf("%s: the controller finds %+v, want %+v", name, got, test.want)
 		}
 	}
 }

@@ -2,23 +2,23 @@ package source
 
 import (
 	"path"
-	"regexp"
+	"slices"
 	"strconv"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // settings are those of etcd in the container, as far as they are known without ConfigMaps. annotations are those of its StatefulSet.
 func (c container) settings(annotations map[string]string) podspec.Settings {
-	set := &appsv1.StatefulSet{}
-	set.Annotations = annotations
-	return podspec.Read(podspec.Pod{Set: set, Container: c.typed()})
+	return access.Settings(annotations, c.typed())
 }
 
-// typed is the container as far as podspec reads it.
+// typed is the container as far as the packages podspec and access read it.
 func (c container) typed() *corev1.Container {
 	typed := &corev1.Container{
 		Name: c.Name.Value, Image: c.Image.Value, Command: c.Command.Value, Args: c.Args.Value, WorkingDir: c.WorkingDir.Value,
@@ -28,14 +28,32 @@ func (c container) typed() *corev1.Container {
 	for _, e := range c.Env.Value {
 		v := corev1.EnvVar{Name: e.Value.Name.Value, Value: e.Value.Value.Value}
 		if e.Value.From.OK {
-			v = podspec.Unresolved(v.Name)
+			v.ValueFrom = &corev1.EnvVarSource{SecretKeyRef: e.Value.From.Value.SecretKeyRef}
 		}
 		typed.Env = append(typed.Env, v)
 	}
 	for _, m := range c.VolumeMounts.Value {
 		typed.VolumeMounts = append(typed.VolumeMounts, corev1.VolumeMount{Name: m.Value.Name.Value, MountPath: m.Value.MountPath.Value, SubPath: m.Value.SubPath.Value})
 	}
+	for _, p := range c.Ports.Value {
+		typed.Ports = append(typed.Ports, corev1.ContainerPort{Name: p.Value.Name.Value, ContainerPort: int32(p.Value.ContainerPort.Value)})
+	}
 	return typed
+}
+
+// typed is the StatefulSet as far as package access reads it.
+func (o *statefulSetObject) typed() *appsv1.StatefulSet {
+	set := &appsv1.StatefulSet{}
+	set.Annotations, set.Spec.ServiceName = o.Metadata.Annotations.Value, o.Spec.Value.ServiceName.Value
+	from, spec := &o.Spec.Value.Template.Value.Spec.Value, &set.Spec.Template.Spec
+	for _, c := range slices.Concat(from.Containers.Value, from.InitContainers.Value) {
+		spec.Containers = append(spec.Containers, *c.Value.typed())
+	}
+	for _, v := range from.Volumes.Value {
+		source := corev1.VolumeSource{Secret: v.Value.Secret.Value, ConfigMap: v.Value.ConfigMap.Value, Projected: v.Value.Projected.Value}
+		spec.Volumes = append(spec.Volumes, corev1.Volume{Name: v.Value.Name.Value, VolumeSource: source})
+	}
+	return set
 }
 
 // typed is the probe's command. Nil: it has none.
@@ -68,20 +86,14 @@ func (c container) neverCompacts(s podspec.Settings) bool {
 
 // templateSettings is what is kept of etcd's settings in a StatefulSet's template. Zero values are unknown.
 type templateSettings struct {
-	clientScheme, peerScheme  string
-	clientPort                int
+	access                    model.Access
+	peerScheme                string
 	quota                     int64
 	bootstraps, neverCompacts bool
 	isStateExisting           bool
-	serverSecret              string
 	// claims are the claim templates that etcd uses, that of its data first. The others are for other containers.
 	claims []string
-	// credentials are found only if clients use TLS.
-	credentials podspec.Credentials
 }
-
-// firstURL matches the scheme and port of the first URL in a list, whose host may be unknown.
-var firstURL = regexp.MustCompile(`^(https?)://(?:[^,]*:(\d+)/?(?:,|$))?`)
 
 // settings reads the template once.
 func (o *statefulSetObject) settings() *templateSettings {
@@ -92,19 +104,8 @@ func (o *statefulSetObject) settings() *templateSettings {
 	s := runs.settings(o.Metadata.Annotations.Value)
 	o.read = &templateSettings{bootstraps: runs.bootstraps(s.Flags), neverCompacts: runs.neverCompacts(s), claims: s.UsedVolumes(o.claimTemplates())}
 	o.read.isStateExisting = s.InitialClusterState() == "existing"
-	if m := firstURL.FindStringSubmatch(s.Flags.Get("advertise-client-urls")); m != nil {
-		o.read.clientScheme = m[1]
-		if port, err := strconv.Atoi(m[2]); err == nil {
-			o.read.clientPort = port
-		}
-	}
-	if o.read.clientScheme == "https" {
-		pod := o.Spec.Value.Template.Value.Spec.Value.withMounts(runs)
-		o.read.credentials, o.read.serverSecret = podspec.FindCredentials(pod, s.Flags), pod.SecretAt(s.Flags.Get("cert-file")).Secret
-	}
-	if m := firstURL.FindStringSubmatch(s.Flags.Get("initial-advertise-peer-urls")); m != nil {
-		o.read.peerScheme = m[1]
-	}
+	o.read.access = access.OfContainer(o.typed(), runs.typed(), s.Flags)
+	o.read.peerScheme, _ = access.FirstURL(s.Flags.Get("initial-advertise-peer-urls"))
 	if quota, err := strconv.ParseInt(s.Flags.Get("quota-backend-bytes"), 0, 64); err == nil {
 		o.read.quota = max(quota, 0)
 	}

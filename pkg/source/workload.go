@@ -2,9 +2,9 @@ package source
 
 import (
 	"encoding/json"
-	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -81,9 +81,6 @@ const (
 // defaultQuota is druid's default for etcd's quota.
 const defaultQuota = 8 << 30
 
-// defaultClientPort is etcd's.
-const defaultClientPort = 2379
-
 // etcd takes the facts from an Etcd, except those of its members.
 func (o *etcdObject) etcd() model.Etcd {
 	spec, st := o.Spec.Value, o.Status.Value
@@ -127,20 +124,11 @@ func (o *etcdObject) etcd() model.Etcd {
 // access is how clients reach an Etcd's members.
 func (o *etcdObject) access() model.Access {
 	e := o.Spec.Value.Etcd
-	a := model.Access{Port: defaultClientPort, Service: o.Metadata.Name.Value + "-peer", TLSKnown: e.OK}
-	if e.Value.ClientPort.OK {
-		a.Port = int(e.Value.ClientPort.Value)
-	}
-	if tls := e.Value.ClientURLTLS; tls.OK {
-		a.TLS = true
-		a.CASecret, a.CAKey = tls.Value.CA.Value.Name, tls.Value.CA.Value.DataKey
-		if a.CAKey == "" {
-			a.CAKey = "ca.crt" // druid's default
-		}
-		a.ClientSecret = tls.Value.Client.Value.Name
-	}
-	o.Metadata.addAnnotatedPassword(&a)
-	return a
+	tls := e.Value.ClientURLTLS
+	return access.OfEtcd(access.Etcd{
+		Name: o.Metadata.Name.Value, Annotations: o.Metadata.Annotations.Value, HasSpec: e.OK, ClientPort: int(e.Value.ClientPort.Value),
+		HasTLS: tls.OK, CASecret: tls.Value.CA.Value.Name, CAKey: tls.Value.CA.Value.DataKey, ClientSecret: tls.Value.Client.Value.Name,
+	})
 }
 
 // peerTLS says whether the Etcd specifies TLS between members.
@@ -299,30 +287,8 @@ func (o *statefulSetObject) claimTemplates() []string {
 	return names
 }
 
-// access is how clients reach the etcd in a pod of this template, according to its command line and environment.
-func (o *statefulSetObject) access() model.Access {
-	c, _ := etcdContainer(o.Spec.Value.Template.Value.Spec.Value.Containers.Value)
-	a := model.Access{Port: defaultClientPort, Service: o.Spec.Value.ServiceName.Value, ServerSecret: o.settings().serverSecret}
-	o.Metadata.addCertificates(&a, o.settings().credentials)
-	a.LoginSecret, a.LoginKey = o.Spec.Value.Template.Value.Spec.Value.rootPassword(c)
-	o.Metadata.addAnnotatedPassword(&a)
-	s := o.settings()
-	// A configuration file or a script can hide the scheme. Then whoever has named certificates means them to be used.
-	a.TLSKnown = s.clientScheme != ""
-	a.TLS = s.clientScheme == "https" || (!a.TLSKnown && a.CAKey != "")
-	if s.clientPort != 0 {
-		a.Port = s.clientPort
-		return a
-	}
-	for _, p := range c.Ports.Value {
-		name := p.Value.Name.Value
-		forClients := name == "client" || (a.Port == defaultClientPort && strings.Contains(name, "client"))
-		if p.Value.ContainerPort.OK && forClients {
-			a.Port = int(p.Value.ContainerPort.Value)
-		}
-	}
-	return a
-}
+// access is how clients reach the etcd in a pod of this template.
+func (o *statefulSetObject) access() model.Access { return o.settings().access }
 
 func (o *statefulSetObject) peerTLS() model.Fact[bool] {
 	if scheme := o.settings().peerScheme; scheme != "" {

@@ -24,7 +24,7 @@ type Endpoints struct {
 	session *etcd.Session
 }
 
-// NewEndpoints makes an Endpoints. Of the options it uses Timeout, TLS, User, Hash, HashProgress, Details and Dialer.
+// NewEndpoints makes an Endpoints. Of the options it uses Timeout, TLS, User, Hash, Hasher, HashProgress, Details and Dialer.
 func NewEndpoints(o Options) *Endpoints {
 	o.Timeout = cmp.Or(max(o.Timeout, 0), etcd.DefaultTimeout)
 	l := &Querier{o: o, slots: semaphore.NewWeighted(atOnce)}

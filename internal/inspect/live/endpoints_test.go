@@ -12,6 +12,7 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -80,7 +81,7 @@ func TestEndpoints(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			e := NewEndpoints(Options{Timeout: patience, Dialer: network(hosts), Hash: true})
+			e := NewEndpoints(Options{Timeout: patience, Dialer: network(hosts), Hash: true, Hasher: compare.Each})
 			var urls []string
 			for _, host := range tc.urls {
 				urls = append(urls, "http://"+host+":2379")

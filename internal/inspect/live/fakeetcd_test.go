@@ -17,6 +17,7 @@ import (
 	grpccredentials "google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/fakedb"
 )
@@ -162,6 +163,7 @@ func asks(o Options, addresses map[string]string) *Querier {
 	if o.Timeout == 0 {
 		o.Timeout = inTime
 	}
+	o.Hasher = compare.Each
 	return &Querier{o: o, slots: semaphore.NewWeighted(atOnce), reach: func(_ context.Context, _ *model.Cluster, m *model.Member) route {
 		return &straight{to: addresses[m.Pod]}
 	}}

@@ -4,10 +4,12 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
+
+// Hasher hashes the keys of members at one revision, and calls result once for each client. progress may be nil.
+type Hasher func(ctx context.Context, clients []*etcd.Client, progress func(read, total int64), result func(i int, hash *etcd.Hash, isDamaged bool, err error))
 
 type withoutHashes struct{}
 
@@ -28,6 +30,8 @@ func (l *Querier) hashes(ctx context.Context, cluster model.Key, all []*query) {
 		case m.SourceCluster:
 		case m.status == nil:
 			m.live.HashErr = "the member has not reported its status"
+		case l.o.Hasher == nil:
+			m.live.HashErr = "this program cannot hash keys"
 		case !m.status.Learner:
 			voters = append(voters, m)
 		}
@@ -36,18 +40,18 @@ func (l *Querier) hashes(ctx context.Context, cluster model.Key, all []*query) {
 	for i, m := range voters {
 		clients[i] = m.client
 	}
-	var o compare.Options
+	var progress func(read, total int64)
 	if report := l.o.HashProgress; report != nil {
-		o.Progress = func(read, total int64) { report(cluster, read, total) }
+		progress = func(read, total int64) { report(cluster, read, total) }
 	}
-	for i, r := range compare.Hashes(ctx, clients, o) {
+	l.o.Hasher(ctx, clients, progress, func(i int, hash *etcd.Hash, isDamaged bool, err error) {
 		switch m := voters[i]; {
-		case r.Err != nil:
-			m.live.HashErr, m.live.Damaged = r.Err.Error(), r.Damage() != ""
-		case r.Hash.MemberID != m.status.MemberID:
-			m.live.HashErr = fmt.Sprintf("%s: %v by now, %s", m.live.Endpoint, etcd.ErrOtherMember, r.Hash.MemberID)
+		case err != nil:
+			m.live.HashErr, m.live.Damaged = err.Error(), isDamaged
+		case hash.MemberID != m.status.MemberID:
+			m.live.HashErr = fmt.Sprintf("%s: %v by now, %s", m.live.Endpoint, etcd.ErrOtherMember, hash.MemberID)
 		default:
-			m.live.Hash = &model.Hash{Hash: r.Hash.Hash, Revision: r.Hash.HashRevision, CompactRevision: r.Hash.CompactRevision}
+			m.live.Hash = &model.Hash{Hash: hash.Hash, Revision: hash.HashRevision, CompactRevision: hash.CompactRevision}
 		}
-	}
+	})
 }

@@ -32,6 +32,8 @@ type Options struct {
 	User etcd.User
 	// Hash also hashes the members' keys, for which each member sends its whole database. Timeout does not limit that transfer.
 	Hash bool
+	// Hasher computes those hashes. Set it to compare.Each. It is an option so that programs that never hash do not link a reader of databases.
+	Hasher Hasher
 	// HashProgress is called regularly with the number of bytes that have been hashed for a cluster, and their total. It may be nil.
 	HashProgress func(cluster model.Key, read, total int64)
 	// Details also reads the members' metrics and peer certificates. It makes two more connections to each.

@@ -85,6 +85,13 @@ func Hashes(ctx context.Context, clients []*etcd.Client, o Options) []Result {
 	return resultsOf(members)
 }
 
+// Each is Hashes for a caller that does not import this package, such as a live.Querier. It calls result once for each client, in their order.
+func Each(ctx context.Context, clients []*etcd.Client, progress func(read, total int64), result func(i int, hash *etcd.Hash, isDamaged bool, err error)) {
+	for i, r := range Hashes(ctx, clients, Options{Progress: progress}) {
+		result(i, r.Hash, r.Damage() != "", r.Err)
+	}
+}
+
 func hashAll(ctx context.Context, members []*member, o Options) {
 	together(members, func(m *member) { m.readStatus(ctx) })
 	var largest, total int64

@@ -1,4 +1,4 @@
-package source
+package access
 
 import (
 	"cmp"
@@ -14,23 +14,24 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// A workload only names the Secrets for connections to its members. Their content never enters the model, which reports and documents print.
+// annotations are those of an Etcd or a StatefulSet.
+type annotations map[string]string
 
 // annotatedSecret reads an annotation of the form NAME or NAME/KEY. name is empty if there is none.
-func (m *objectMeta) annotatedSecret(annotation, defaultKey string) (name, key string) {
-	name, key, _ = strings.Cut(strings.TrimSpace(m.Annotations.Value[annotation]), "/")
+func (m annotations) annotatedSecret(annotation, defaultKey string) (name, key string) {
+	name, key, _ = strings.Cut(strings.TrimSpace(m[annotation]), "/")
 	return name, cmp.Or(key, defaultKey)
 }
 
 // addAnnotatedPassword adds the password that the workload's annotation names, if it does.
-func (m *objectMeta) addAnnotatedPassword(a *model.Access) {
+func (m annotations) addAnnotatedPassword(a *model.Access) {
 	if name, key := m.annotatedSecret(v1alpha1.AnnotationPasswordSecret, corev1.BasicAuthPasswordKey); name != "" {
 		a.LoginSecret, a.LoginKey, a.UserKey = name, key, corev1.BasicAuthUsernameKey
 	}
 }
 
 // addCertificates adds the CA and the client's certificate: those that annotations name, or else those that were found in the pod.
-func (m *objectMeta) addCertificates(a *model.Access, found podspec.Credentials) {
+func (m annotations) addCertificates(a *model.Access, found podspec.Credentials) {
 	a.CASecret, a.CAConfigMap, a.CAKey = found.CA.Secret, found.CA.ConfigMap, found.CA.Key
 	a.ClientSecret, a.ClientCertKey, a.ClientKeyKey, a.ClientFound = found.Cert.Secret, found.Cert.Key, found.Key.Key, found.Cert.Secret != ""
 	if name, keys := m.annotatedSecret(v1alpha1.AnnotationClientTLSSecret, ""); name != "" {
@@ -49,38 +50,35 @@ func (m *objectMeta) addCertificates(a *model.Access, found podspec.Credentials)
 }
 
 // rootPassword finds the Secret from which a container gets the password of root: by a file, which takes precedence in Bitnami's image, or by a variable.
-func (s podSpec) rootPassword(c container) (secret, key string) {
-	if file := c.variable(etcd.EnvRootPasswordFile).Value.Value; file != "" {
-		at := s.withMounts(c).SecretAt(file)
+func rootPassword(spec *corev1.PodSpec, c *corev1.Container) (secret, key string) {
+	if file := variable(c, etcd.EnvRootPasswordFile).Value; file != "" {
+		at := withMounts(spec, c).SecretAt(file)
 		return at.Secret, at.Key
 	}
-	ref := c.variable(etcd.EnvRootPassword).From.Value.SecretKeyRef
-	if ref == nil {
+	from := variable(c, etcd.EnvRootPassword).ValueFrom
+	if from == nil || from.SecretKeyRef == nil {
 		return "", ""
 	}
-	return ref.Name, ref.Key
+	return from.SecretKeyRef.Name, from.SecretKeyRef.Key
 }
 
 // variable is the last definition of a variable, which is the one that counts.
-func (c container) variable(name string) envVar {
-	for _, e := range slices.Backward(c.Env.Value) {
-		if e.Value.Name.Value == name {
-			return e.Value
+func variable(c *corev1.Container, name string) corev1.EnvVar {
+	for _, e := range slices.Backward(c.Env) {
+		if e.Name == name {
+			return e
 		}
 	}
-	return envVar{}
+	return corev1.EnvVar{}
 }
 
 // withMounts returns one of the pod's containers, with what it takes to follow its files to Secrets and ConfigMaps.
-func (s podSpec) withMounts(c container) podspec.Pod {
+func withMounts(spec *corev1.PodSpec, c *corev1.Container) podspec.Pod {
 	set := &appsv1.StatefulSet{}
-	spec := &set.Spec.Template.Spec
-	for _, other := range slices.Concat(s.Containers.Value, s.InitContainers.Value) {
-		spec.Containers = append(spec.Containers, *other.Value.typed())
+	kept := &set.Spec.Template.Spec
+	kept.Volumes = spec.Volumes
+	for _, other := range slices.Concat(spec.Containers, spec.InitContainers) {
+		kept.Containers = append(kept.Containers, *unresolved(&other))
 	}
-	for _, v := range s.Volumes.Value {
-		from := corev1.VolumeSource{Secret: v.Value.Secret.Value, ConfigMap: v.Value.ConfigMap.Value, Projected: v.Value.Projected.Value}
-		spec.Volumes = append(spec.Volumes, corev1.Volume{Name: v.Value.Name.Value, VolumeSource: from})
-	}
-	return podspec.Pod{Set: set, Container: c.typed()}
+	return podspec.Pod{Set: set, Container: unresolved(c)}
 }

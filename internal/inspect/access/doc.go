@@ -1,0 +1,8 @@
+// Package access derives from an Etcd or a StatefulSet how clients reach its members. It does no I/O. Both pkg/source and the controller's
+// observer call it, so the plugin and the controller connect in the same way.
+//
+// A workload only names the Secrets for these connections. Their content never enters the model, which reports and documents print.
+package access
+
+// DefaultClientPort is etcd's default.
+const DefaultClientPort = 2379

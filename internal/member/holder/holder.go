@@ -1,0 +1,35 @@
+// Package holder parses what etcd-druid's backup sidecar writes into the Lease of its member.
+package holder
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+)
+
+// Identity is the holder of a member Lease. ClusterID is empty if the sidecar is too old to write it.
+type Identity struct{ ID, ClusterID, Role string }
+
+// Parse parses the holderIdentity of a member Lease: ID:CLUSTERID:ROLE, or ID:ROLE from sidecars up to v0.39.0.
+// IDs are hexadecimal without padding (etcd-backup-restore, pkg/health/heartbeat). Unknown roles are kept.
+func Parse(s string) (Identity, error) {
+	parts := strings.Split(s, ":")
+	if len(parts) < 2 || len(parts) > 3 || parts[len(parts)-1] == "" {
+		return Identity{}, fmt.Errorf("holderIdentity %.80q is none of ID:CLUSTERID:ROLE and ID:ROLE", s)
+	}
+	h := Identity{Role: parts[len(parts)-1]}
+	id, err := etcd.ParseID(parts[0])
+	if err != nil {
+		return Identity{}, fmt.Errorf("holderIdentity %.80q: %w", s, err)
+	}
+	h.ID = id.String()
+	if len(parts) == 3 {
+		cluster, err := etcd.ParseID(parts[1])
+		if err != nil {
+			return Identity{}, fmt.Errorf("holderIdentity %.80q: %w", s, err)
+		}
+		h.ClusterID = cluster.String()
+	}
+	return h, nil
+}
