@@ -865,67 +865,67 @@ mutants:
 # Scaling in removes members from the membership by the same rules
 - rule: 1
   description: a member is removed although the desired ones are no quorum
-  file: pkg/controller/scalein_rules.go
+  file: pkg/controller/internal/core/scalein_rules.go
   old: QuorumWithout(len(desired), voters)
   new: QuorumWithout(len(desired)+1, voters)
   tests:
-  - {package: ./pkg/controller, run: '^TestRemoval$'}
+  - {package: ./pkg/controller/internal/core, run: '^TestRemoval$'}
 - rule: 1
   description: learners count for the quorum when a member is removed
   file: internal/member/membership/voter.go
   old: 'if !e.Learner {'
   new: 'if !e.Learner || e.ID != "" {'
   tests:
-  - {package: ./pkg/controller, run: '^TestRemoval$'}
+  - {package: ./pkg/controller/internal/core, run: '^TestRemoval$'}
 - rule: 1
   description: a member is removed although it is requested again
-  file: pkg/controller/scalein.go
-  old: if !spec.same(now) || pod
+  file: pkg/controller/internal/core/scalein.go
+  old: if !spec.Same(now) || pod
   new: if now == nil || pod
   tests:
-  - {package: ./pkg/controller, run: '^TestRemovalLooksAgain$'}
+  - {package: ./pkg/controller/internal/core, run: '^TestRemovalLooksAgain$'}
 - rule: 2
   description: a member is removed while a desired one is a learner in the list
-  file: pkg/controller/scalein_rules.go
+  file: pkg/controller/internal/core/scalein_rules.go
   old: 'entry >= 0 && !l.List[entry].Learner'
   new: 'entry >= 0'
   tests:
-  - {package: ./pkg/controller, run: '^TestRemoval$'}
+  - {package: ./pkg/controller/internal/core, run: '^TestRemoval$'}
 - rule: 2
   description: a member is removed while another one raises an alarm
-  file: pkg/controller/scalein_rules.go
+  file: pkg/controller/internal/core/scalein_rules.go
   old: case len(l.Alarms) > 0
   new: case len(l.Alarms) > 1
   tests:
-  - {package: ./pkg/controller, run: '^TestRemoval$'}
+  - {package: ./pkg/controller/internal/core, run: '^TestRemoval$'}
 - rule: 2
   description: a member is removed although a task has begun meanwhile
-  file: pkg/controller/scalein.go
+  file: pkg/controller/internal/core/scalein.go
   old: '|| pod || len(unfinished) > 0 {'
   new: '|| pod || len(unfinished) > 9 {'
   tests:
-  - {package: ./pkg/controller, run: '^TestRemovalLooksAgain$'}
+  - {package: ./pkg/controller/internal/core, run: '^TestRemovalLooksAgain$'}
 - rule: 7
   description: a member is removed although a desired one does not serve
-  file: pkg/controller/scalein_rules.go
+  file: pkg/controller/internal/core/scalein_rules.go
   old: 'Serves: l.Serves,'
   new: 'Serves: true,'
   tests:
-  - {package: ./pkg/controller, run: '^TestRemoval$'}
+  - {package: ./pkg/controller/internal/core, run: '^TestRemoval$'}
 - rule: 7
   description: a member is removed although the member lists differ
-  file: pkg/controller/scalein_rules.go
+  file: pkg/controller/internal/core/scalein_rules.go
   old: case !membership.Equal(
   new: case false && !membership.Equal(
   tests:
-  - {package: ./pkg/controller, run: '^TestRemoval$'}
+  - {package: ./pkg/controller/internal/core, run: '^TestRemoval$'}
 - rule: 7
   description: a member is removed although one could not be asked
-  file: pkg/controller/scalein_rules.go
+  file: pkg/controller/internal/core/scalein_rules.go
   old: '!m.Live.Known() || l.NotAsked'
   new: '!m.Live.Known()'
   tests:
-  - {package: ./pkg/controller, run: '^TestRemoval$'}
+  - {package: ./pkg/controller/internal/core, run: '^TestRemoval$'}
 - rule: 5
   description: a claim is deleted that another pod holds
   file: pkg/roll/rules_volumes.go

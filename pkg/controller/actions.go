@@ -20,6 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -39,7 +40,7 @@ type ActionReconciler struct {
 
 // SetupWithManager registers it.
 func (r *ActionReconciler) SetupWithManager(mgr manager.Manager) (err error) {
-	if err := addIndexes(mgr); err != nil {
+	if err := core.AddIndexes(mgr); err != nil {
 		return err
 	}
 	r.cache, r.live, r.client, r.events = mgr.GetCache(), mgr.GetAPIReader(), mgr.GetClient(), mgr.GetEventRecorder(v1alpha1.FieldManagerController)
@@ -66,7 +67,7 @@ func (r *ActionReconciler) Reconcile(ctx context.Context, request reconcile.Requ
 	if err := r.cache.Get(ctx, request.NamespacedName, m); err != nil || !unanswered(m) {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
-	key := keyOf(m.Namespace, m.Spec.ClusterRef)
+	key := core.KeyOf(m.Namespace, m.Spec.ClusterRef)
 	if !r.withoutAgent(ctx, key, m) {
 		return reconcile.Result{RequeueAfter: DefaultSamplingInterval}, nil // The agent may be removed.
 	}
@@ -97,11 +98,11 @@ func (r *ActionReconciler) Reconcile(ctx context.Context, request reconcile.Requ
 
 // withoutAgent reports whether no agent will answer for a member.
 func (r *ActionReconciler) withoutAgent(ctx context.Context, key model.Key, m *v1alpha1.EtcdMember) bool {
-	if r.Heartbeats.hasAgent(m) {
-		return agentRemoved(ctx, r.cache, key, m)
+	if core.HasAgent(r.Heartbeats, m) {
+		return core.AgentRemoved(ctx, r.cache, key, m)
 	}
 	set := &appsv1.StatefulSet{}
-	if key.Kind != model.KindStatefulSet || r.cache.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Name}, set) != nil || !hasAgentIn(set) {
+	if key.Kind != model.KindStatefulSet || r.cache.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Name}, set) != nil || !core.HasAgentIn(set) {
 		return true
 	}
 	// The template may have an agent. It must get a Hold that was requested before its start, so it counts as absent only if etcd has run without it.
@@ -172,15 +173,15 @@ func (r *ActionReconciler) carryOut(ctx context.Context, key model.Key, m *v1alp
 
 // ask queries all members of a cluster, if it has pods.
 func (r *ActionReconciler) ask(ctx context.Context, key model.Key) (*model.Cluster, error) {
-	spec, err := readSpec(ctx, r.cache, key)
-	if err != nil || !spec.hasMembers() {
-		return &model.Cluster{Key: key}, ignoreNotUnderstood(err)
+	spec, err := core.ReadSpec(ctx, r.cache, key)
+	if err != nil || !spec.HasMembers() {
+		return &model.Cluster{Key: key}, core.IgnoreNotUnderstood(err)
 	}
-	members, err := membersOf(ctx, r.cache, key)
+	members, err := core.MembersOf(ctx, r.cache, key)
 	if err != nil {
 		return nil, err
 	}
-	objects := []runtime.Object{spec.object}
+	objects := []runtime.Object{spec.Object}
 	for i := range members {
 		objects = append(objects, &members[i])
 	}
@@ -199,12 +200,12 @@ func (r *ActionReconciler) answer(ctx context.Context, m *v1alpha1.EtcdMember, r
 	if err != nil {
 		return fmt.Errorf("encoding the answer to action %s: %w", asked.ID, err)
 	}
-	if err := applyStatus(ctx, r.client, m, v1alpha1.FieldManagerActions, map[string]any{"action": status}, false); err != nil {
+	if err := core.ApplyStatus(ctx, r.client, m, v1alpha1.FieldManagerActions, map[string]any{"action": status}, false); err != nil {
 		return client.IgnoreNotFound(err)
 	}
 	if result.State == v1alpha1.OutcomeFailed {
 		note := fmt.Sprintf("Action %s (%s) has failed: %s", asked.ID, asked.Type, result.Message)
-		r.events.Eventf(m, nil, corev1.EventTypeWarning, "ActionFailed", string(asked.Type), "%s", clip(note, maxNote))
+		r.events.Eventf(m, nil, corev1.EventTypeWarning, "ActionFailed", string(asked.Type), "%s", core.Clip(note, core.MaxNote))
 	}
 	return nil
 }

@@ -28,6 +28,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/bootstrap"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -58,7 +59,7 @@ type BootstrapReconciler struct {
 
 // SetupWithManager registers it.
 func (r *BootstrapReconciler) SetupWithManager(mgr manager.Manager) error {
-	if err := addIndexes(mgr); err != nil {
+	if err := core.AddIndexes(mgr); err != nil {
 		return err
 	}
 	r.cache, r.live, r.events = mgr.GetCache(), mgr.GetAPIReader(), mgr.GetEventRecorder(v1alpha1.FieldManagerController)
@@ -67,8 +68,8 @@ func (r *BootstrapReconciler) SetupWithManager(mgr manager.Manager) error {
 		return fmt.Errorf("making a client: %w", err)
 	}
 	err = builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmember-founding"). // as its metrics have it
-												Watches(&appsv1.StatefulSet{}, toSet, builder.WithPredicates(specChanged)).
-												Watches(&v1alpha1.EtcdMember{}, toCluster, builder.WithPredicates(predicate.Funcs{
+												Watches(&appsv1.StatefulSet{}, core.ToSet, builder.WithPredicates(core.SpecChanged)).
+												Watches(&v1alpha1.EtcdMember{}, core.ToCluster, builder.WithPredicates(predicate.Funcs{
 			UpdateFunc: func(e event.UpdateEvent) bool {
 				a, b := e.ObjectOld.(*v1alpha1.EtcdMember), e.ObjectNew.(*v1alpha1.EtcdMember)
 				return a.UID != b.UID || a.Status.ClusterID != b.Status.ClusterID || (a.Spec.Bootstrap == nil) != (b.Spec.Bootstrap == nil)
@@ -114,11 +115,11 @@ func (r *BootstrapReconciler) Reconcile(ctx context.Context, key model.Key) (rec
 			return reconcile.Result{}, err
 		}
 	}
-	spec, err := readSpec(ctx, r.cache, key)
+	spec, err := core.ReadSpec(ctx, r.cache, key)
 	if err != nil || spec == nil || !requestsBootstrap(spec) {
-		return reconcile.Result{}, client.IgnoreNotFound(ignoreNotUnderstood(err))
+		return reconcile.Result{}, client.IgnoreNotFound(core.IgnoreNotUnderstood(err))
 	}
-	members, err := membersOf(ctx, r.cache, key)
+	members, err := core.MembersOf(ctx, r.cache, key)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -151,27 +152,27 @@ func (r *BootstrapReconciler) Reconcile(ctx context.Context, key model.Key) (rec
 }
 
 // refused reports why a cluster is not bootstrapped.
-func (r *BootstrapReconciler) refused(ctx context.Context, spec *clusterSpec, why error) {
-	r.events.Eventf(spec.Set, nil, corev1.EventTypeWarning, reasonBootstrapRefused, "Bootstrap", "%s", clip(why.Error(), maxNote))
+func (r *BootstrapReconciler) refused(ctx context.Context, spec *core.ClusterSpec, why error) {
+	r.events.Eventf(spec.Set, nil, corev1.EventTypeWarning, reasonBootstrapRefused, "Bootstrap", "%s", core.Clip(why.Error(), core.MaxNote))
 	log.FromContext(ctx).Info("Not bootstrapping a cluster", "cluster", spec.Key.Resource(), "namespace", spec.Key.Namespace, "because", why.Error())
 }
 
 // isLeftOver reports whether a record is that of a former StatefulSet with the same name: it is older than this one, and no member is
 // in a cluster.
-func isLeftOver(spec *clusterSpec, record metav1.Object, members []v1alpha1.EtcdMember) bool {
+func isLeftOver(spec *core.ClusterSpec, record metav1.Object, members []v1alpha1.EtcdMember) bool {
 	made, recorded := spec.Set.CreationTimestamp, record.GetCreationTimestamp()
 	return recorded.Before(&made) && !slices.ContainsFunc(members, func(m v1alpha1.EtcdMember) bool { return m.Status.ClusterID != "" })
 }
 
 // requestsBootstrap reports whether a StatefulSet requests the bootstrap of its cluster.
-func requestsBootstrap(spec *clusterSpec) bool {
+func requestsBootstrap(spec *core.ClusterSpec) bool {
 	sizeFits := spec.Replicas > 0 && spec.Replicas <= v1alpha1.MaxInitialMembers
-	return spec.kept && spec.object.GetDeletionTimestamp().IsZero() && spec.Set.Annotations[v1alpha1.AnnotationBootstrap] == "true" && sizeFits
+	return spec.Kept && spec.Object.GetDeletionTimestamp().IsZero() && spec.Set.Annotations[v1alpha1.AnnotationBootstrap] == "true" && sizeFits
 }
 
 // bootstrap bootstraps a cluster, or continues what was interrupted. It decides by what the API server itself has.
-func (r *BootstrapReconciler) bootstrap(ctx context.Context, cached *clusterSpec, c bootstrap.Cluster) error {
-	spec, err := readSpec(ctx, r.live, c.Key)
+func (r *BootstrapReconciler) bootstrap(ctx context.Context, cached *core.ClusterSpec, c bootstrap.Cluster) error {
+	spec, err := core.ReadSpec(ctx, r.live, c.Key)
 	if err != nil {
 		return err
 	}
@@ -207,19 +208,12 @@ func givePermits(ctx context.Context, p *bootstrap.Procedure, set *appsv1.Statef
 	return err
 }
 
-func ignoreNotUnderstood(err error) error {
-	if err == nil || isNoKind(err) || isNotUnderstood(err) {
-		return nil
-	}
-	return err
-}
-
 // recordClusterID writes the ID of a cluster into its record as soon as a majority of its initial members publish the same.
 func (r *BootstrapReconciler) recordClusterID(ctx context.Context, key model.Key, uid types.UID) error {
 	if _, known := r.recorded.Load(uid); known {
 		return nil
 	}
-	members, err := membersOf(ctx, r.cache, key)
+	members, err := core.MembersOf(ctx, r.cache, key)
 	if err != nil {
 		return err
 	}
@@ -251,8 +245,8 @@ func (r *BootstrapReconciler) recordClusterID(ctx context.Context, key model.Key
 			return err
 		}
 		log.FromContext(ctx).Info("Recorded the ID of a cluster", "cluster", key.Resource(), "namespace", key.Namespace, "id", id)
-		if spec, err := readSpec(ctx, r.cache, key); err == nil && spec != nil {
-			r.events.Eventf(spec.object, nil, corev1.EventTypeNormal, reasonClusterIDRecorded, "Record", "Recorded the new cluster's ID in ConfigMap %s: %s", record.GetName(), id)
+		if spec, err := core.ReadSpec(ctx, r.cache, key); err == nil && spec != nil {
+			r.events.Eventf(spec.Object, nil, corev1.EventTypeNormal, reasonClusterIDRecorded, "Record", "Recorded the new cluster's ID in ConfigMap %s: %s", record.GetName(), id)
 		}
 	}
 	r.recorded.Store(record.GetUID(), true)

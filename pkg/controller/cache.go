@@ -1,43 +1,25 @@
 package controller
 
 import (
-	"context"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 
 	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/selection"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/bootstrap"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
-
-// etcdKind is etcd-druid's Etcd, whose types this project does not import.
-var etcdKind = v1alpha1.GroupVersion.WithKind("Etcd")
-
-// componentDruidMemberLease is the label value of the Leases that etcd-druid's backup sidecar renews
-// (api/core/v1alpha1/constants.go there).
-const componentDruidMemberLease = "etcd-member-lease"
-
-func newEtcd() *unstructured.Unstructured {
-	o := &unstructured.Unstructured{}
-	o.SetGroupVersionKind(etcdKind)
-	return o
-}
 
 func newRecordMeta() *metav1.PartialObjectMetadata {
 	o := &metav1.PartialObjectMetadata{}
@@ -55,7 +37,7 @@ func CacheOptions(namespaces []string) cache.Options {
 		DefaultTransform: strip,
 		ByObject: map[client.Object]cache.ByObject{
 			&v1alpha1.EtcdMember{}:  {Transform: stripMember},
-			&coordinationv1.Lease{}: {Label: component(v1alpha1.ComponentHeartbeat, componentDruidMemberLease)},
+			&coordinationv1.Lease{}: {Label: component(v1alpha1.ComponentHeartbeat, core.ComponentDruidMemberLease)},
 			&appsv1.StatefulSet{}:   {Transform: stripStatefulSet},
 			&corev1.ConfigMap{}:     {Label: component(v1alpha1.ComponentBootstrapRecord)}, // only their metadata is watched
 		},
@@ -99,16 +81,6 @@ func stripMember(in any) (any, error) {
 	return in, nil
 }
 
-// manages reports whether a field manager owns any field of an EtcdMember, or of its status.
-func manages(m *v1alpha1.EtcdMember, manager, subresource string) bool {
-	for _, e := range m.ManagedFields {
-		if e.Manager == manager && e.Subresource == subresource && e.Operation == metav1.ManagedFieldsOperationApply {
-			return true
-		}
-	}
-	return false
-}
-
 // stripStatefulSet keeps the desired replicas and the containers that may run etcd, which say how to reach the members, and in which
 // Secret their password is. With TLS it also keeps the other containers, and all that leads to certificates.
 func stripStatefulSet(in any) (any, error) {
@@ -119,8 +91,8 @@ func stripStatefulSet(in any) (any, error) {
 	stripMeta(s)
 	spec, kept := &s.Spec.Template.Spec, corev1.PodSpec{}
 	withTLS := slices.ContainsFunc(spec.Containers, mentionsTLS) || strings.Contains(s.Annotations[v1alpha1.AnnotationEtcdFlags], "https://")
-	if hasAgentIn(s) {
-		kept.InitContainers = []corev1.Container{{Name: "agent"}} // enough for hasAgentIn
+	if core.HasAgentIn(s) {
+		kept.InitContainers = []corev1.Container{{Name: "agent"}} // enough for HasAgentIn
 	}
 	for _, c := range spec.Containers {
 		if withTLS || mentionsEtcd(c) {
@@ -164,14 +136,6 @@ func mentionsTLS(c corev1.Container) bool {
 	return mentionsEtcd(c) && (inVariable || slices.ContainsFunc(slices.Concat(c.Command, c.Args), secure))
 }
 
-// hasAgentIn reports whether the pod template may have the agent.
-func hasAgentIn(s *appsv1.StatefulSet) bool {
-	spec := &s.Spec.Template.Spec
-	return slices.ContainsFunc(slices.Concat(spec.InitContainers, spec.Containers), func(c corev1.Container) bool {
-		return etcd.Container{Name: c.Name, Image: c.Image, Command: c.Command, Args: c.Args}.MayRunAgent()
-	})
-}
-
 func mentionsEtcd(c corev1.Container) bool {
 	words := append([]string{c.Name, c.Image}, append(append([]string{}, c.Command...), c.Args...)...)
 	for _, w := range words {
@@ -189,7 +153,7 @@ func strip(in any) (any, error) {
 		stripMeta(o)
 	}
 	u, ok := in.(*unstructured.Unstructured)
-	if !ok || u.GroupVersionKind() != etcdKind {
+	if !ok || u.GroupVersionKind() != core.EtcdKind {
 		return in, nil
 	}
 	if backup, ok, _ := unstructured.NestedFieldNoCopy(u.Object, "spec", "backup"); ok {
@@ -204,60 +168,3 @@ func strip(in any) (any, error) {
 	}
 	return u, nil
 }
-
-// indexCluster is the index of EtcdMembers and EtcdMemberTasks by their cluster.
-const indexCluster = "cluster"
-
-func indexValue(kind v1alpha1.ClusterKind, name string) string { return string(kind) + "/" + name }
-
-// indexed are the managers whose caches have the index.
-var indexed sync.Map
-
-// addIndexes adds the index to a manager's cache, once.
-func addIndexes(mgr manager.Manager) error { return indexOnce(mgr, true) }
-
-// indexOnce does what its first call for a manager asks.
-func indexOnce(mgr manager.Manager, withTasks bool) error {
-	add, _ := indexed.LoadOrStore(mgr, sync.OnceValue(func() error {
-		if err := addToScheme(mgr); err != nil {
-			return err
-		}
-		for _, kind := range []struct {
-			object client.Object
-			of     func(client.Object) v1alpha1.ClusterReference
-		}{
-			{&v1alpha1.EtcdMember{}, func(o client.Object) v1alpha1.ClusterReference { return o.(*v1alpha1.EtcdMember).Spec.ClusterRef }},
-			{&v1alpha1.EtcdMemberTask{}, func(o client.Object) v1alpha1.ClusterReference { return o.(*v1alpha1.EtcdMemberTask).Spec.ClusterRef }},
-		} {
-			if _, isTask := kind.object.(*v1alpha1.EtcdMemberTask); isTask && !withTasks {
-				continue
-			}
-			err := mgr.GetFieldIndexer().IndexField(context.Background(), kind.object, indexCluster, func(o client.Object) []string {
-				ref := kind.of(o)
-				return []string{indexValue(ref.Kind, ref.Name)}
-			})
-			if err != nil {
-				return fmt.Errorf("indexing %T by its cluster: %w", kind.object, err)
-			}
-		}
-		return nil
-	}))
-	return add.(func() error)()
-}
-
-func inCluster(key model.Key) []client.ListOption {
-	return []client.ListOption{client.InNamespace(key.Namespace), client.MatchingFields{indexCluster: indexValue(v1alpha1.ClusterKind(key.Kind), key.Name)}}
-}
-
-// membersOf are the EtcdMembers of a cluster, from the cache's index, in natural order.
-func membersOf(ctx context.Context, c client.Reader, key model.Key) ([]v1alpha1.EtcdMember, error) {
-	list := &v1alpha1.EtcdMemberList{}
-	if err := c.List(ctx, list, inCluster(key)...); err != nil {
-		return nil, fmt.Errorf("listing the EtcdMembers of %s in namespace %s: %w", key.Resource(), key.Namespace, err)
-	}
-	sortMembers(list.Items)
-	return list.Items, nil
-}
-
-// isNoKind reports that the API server does not know a kind: its CustomResourceDefinition is not installed.
-func isNoKind(err error) bool { return meta.IsNoMatchError(err) }

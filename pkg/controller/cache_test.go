@@ -2,12 +2,13 @@ package controller
 
 import (
 	"testing"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
@@ -25,11 +26,8 @@ func TestCacheKeepsPasswordSecret(t *testing.T) {
 		if _, err := stripStatefulSet(set); err != nil {
 			t.Fatal(err)
 		}
-		member := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: set.Namespace, Name: "main-0"}}
-		member.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: set.Name}
-		c, err := modelOf(time.Now(), readSet(t, set).Key, set, member)
-		if err != nil || c.Access.LoginSecret != "s" || c.Access.LoginKey != "k" {
-			t.Errorf("by %s: %+v, %v", variable.Name, c, err)
+		if a := access.OfStatefulSet(set); a.LoginSecret != "s" || a.LoginKey != "k" {
+			t.Errorf("by %s: %+v", variable.Name, a)
 		}
 	}
 }
@@ -48,10 +46,26 @@ func TestCacheKeepsCertificates(t *testing.T) {
 	if _, err := stripStatefulSet(set); err != nil {
 		t.Fatal(err)
 	}
-	member := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: set.Namespace, Name: "main-0"}}
-	member.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: set.Name}
-	c, err := modelOf(time.Now(), readSet(t, set).Key, set, member)
-	if err != nil || c.Access.CAKey != "ca" || c.Access.ClientSecret != "s" || c.Access.ClientCertKey != "c" {
-		t.Errorf("%+v, %v", c, err)
+	if a := access.OfStatefulSet(set); a.CAKey != "ca" || a.ClientSecret != "s" || a.ClientCertKey != "c" {
+		t.Errorf("%+v", a)
+	}
+}
+
+// TestStripMember: the names of field managers stay, but not which fields they own.
+func TestStripMember(t *testing.T) {
+	m := &v1alpha1.EtcdMember{}
+	m.Annotations = map[string]string{corev1.LastAppliedConfigAnnotation: "large", "a": "b"}
+	m.ManagedFields = []metav1.ManagedFieldsEntry{
+		{Manager: "x", Operation: metav1.ManagedFieldsOperationApply, Subresource: "status", FieldsV1: metav1.NewFieldsV1(`{}`)},
+		{Manager: "y", Operation: metav1.ManagedFieldsOperationUpdate, FieldsV1: metav1.NewFieldsV1(`{}`)},
+	}
+	if _, err := stripMember(m); err != nil {
+		t.Fatal(err)
+	}
+	if len(m.Annotations) != 1 || len(m.ManagedFields) != 2 || m.ManagedFields[0].FieldsV1 != nil {
+		t.Errorf("%+v", m.ObjectMeta)
+	}
+	if !core.Manages(m, "x", "status") || core.Manages(m, "x", "") || core.Manages(m, "y", "") || core.Manages(m, "z", "status") {
+		t.Error("who manages what is not told apart")
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
 )
 
@@ -54,7 +55,7 @@ For high availability run several with --leader-elect: one is active.`,
 			if err != nil {
 				return err
 			}
-			if err := register(mgr, o.reconciler); err != nil {
+			if err := core.Register(mgr, o.reconciler.core(), o.reconciler.parts); err != nil {
 				return err
 			}
 			if err := start(command.Context(), mgr); err != nil {

@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -32,8 +33,9 @@ type ConditionsReconciler struct {
 	// Metrics exports the clusters. Nil: they are not exported.
 	Metrics *Metrics
 
-	cache  client.Reader
-	client client.Client
+	cache      client.Reader
+	client     client.Client
+	livenessOf core.LivenessFunc
 
 	// missing is when the StatefulSet of a cluster that has members was first found missing, by its key.
 	missing sync.Map
@@ -45,27 +47,27 @@ const madeAnewWithin = 15 * time.Second
 
 // SetupWithManager registers it.
 func (r *ConditionsReconciler) SetupWithManager(mgr manager.Manager) error {
-	if err := addIndexes(mgr); err != nil {
+	if err := core.AddIndexes(mgr); err != nil {
 		return err
 	}
-	r.cache, r.client = mgr.GetCache(), mgr.GetClient()
+	r.cache, r.client, r.livenessOf = mgr.GetCache(), mgr.GetClient(), core.LivenessBy(r.Heartbeats)
 	c, err := builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmember-conditions").
-		Watches(&appsv1.StatefulSet{}, toSet, builder.WithPredicates(specChanged)).
-		Watches(&v1alpha1.EtcdMember{}, toCluster, builder.WithPredicates(predicate.Funcs{UpdateFunc: clusterMatters})).
+		Watches(&appsv1.StatefulSet{}, core.ToSet, builder.WithPredicates(core.SpecChanged)).
+		Watches(&v1alpha1.EtcdMember{}, core.ToCluster, builder.WithPredicates(predicate.Funcs{UpdateFunc: clusterMatters})).
 		WithOptions(controller.TypedOptions[model.Key]{MaxConcurrentReconciles: 4}).
 		Build(r)
 	if err != nil {
 		return fmt.Errorf("setting up the reconciler of conditions: %w", err)
 	}
-	return watchEtcds(mgr, c)
+	return core.WatchEtcds(mgr, c)
 }
 
 // clusterMatters reports whether a member has published anything that may change the conditions of its cluster.
 func clusterMatters(e event.UpdateEvent) bool {
 	a, b := e.ObjectOld.(*v1alpha1.EtcdMember), e.ObjectNew.(*v1alpha1.EtcdMember)
 	otherIdentity := a.UID != b.UID || a.Status.ID != b.Status.ID || a.Status.ClusterID != b.Status.ClusterID
-	otherPublisher := withdrawn(b) || publishedBy(a) != publishedBy(b)
-	otherState := readyReason(a) != readyReason(b) || a.Status.State != b.Status.State || a.Status.SubState != b.Status.SubState
+	otherPublisher := withdrawn(b) || core.PublishedBy(a) != core.PublishedBy(b)
+	otherState := core.ReadyReason(a) != core.ReadyReason(b) || a.Status.State != b.Status.State || a.Status.SubState != b.Status.SubState
 	return otherIdentity || otherPublisher || otherState || !equality.Semantic.DeepEqual(a.Status.LastRestoration, b.Status.LastRestoration)
 }
 
@@ -76,7 +78,7 @@ func withdrawn(m *v1alpha1.EtcdMember) bool {
 
 // Reconcile writes the conditions of one cluster.
 func (r *ConditionsReconciler) Reconcile(ctx context.Context, key model.Key) (reconcile.Result, error) {
-	members, err := membersOf(ctx, r.cache, key)
+	members, err := core.MembersOf(ctx, r.cache, key)
 	if err != nil || len(members) == 0 {
 		r.missing.Delete(key)
 		if err == nil {
@@ -84,8 +86,8 @@ func (r *ConditionsReconciler) Reconcile(ctx context.Context, key model.Key) (re
 		}
 		return reconcile.Result{}, err
 	}
-	spec, err := readSpec(ctx, r.cache, key)
-	if err := ignoreNotUnderstood(err); err != nil {
+	spec, err := core.ReadSpec(ctx, r.cache, key)
+	if err := core.IgnoreNotUnderstood(err); err != nil {
 		return reconcile.Result{}, err
 	}
 	if err != nil {
@@ -107,7 +109,7 @@ func (r *ConditionsReconciler) Reconcile(ctx context.Context, key model.Key) (re
 	}
 	conditions := health.ClusterConditions(*c, now)
 	for i := range members {
-		if _, err := applyConditions(ctx, r.client, &members[i], v1alpha1.FieldManagerConditions, conditions); client.IgnoreNotFound(err) != nil {
+		if _, err := core.ApplyConditions(ctx, r.client, &members[i], v1alpha1.FieldManagerConditions, conditions); client.IgnoreNotFound(err) != nil {
 			return reconcile.Result{}, err
 		}
 	}
@@ -116,10 +118,10 @@ func (r *ConditionsReconciler) Reconcile(ctx context.Context, key model.Key) (re
 
 // judged is a cluster with the state of its members' heartbeats, and when to reconcile again. decided is false until all
 // heartbeats were watched for long enough: until then the conditions stay as they are.
-func (r *ConditionsReconciler) judged(now time.Time, key model.Key, spec *clusterSpec, members []v1alpha1.EtcdMember) (c *model.Cluster, again time.Duration, decided bool, err error) {
+func (r *ConditionsReconciler) judged(now time.Time, key model.Key, spec *core.ClusterSpec, members []v1alpha1.EtcdMember) (c *model.Cluster, again time.Duration, decided bool, err error) {
 	var objects []runtime.Object
 	if spec != nil {
-		objects = append(objects, spec.object)
+		objects = append(objects, spec.Object)
 	}
 	for i := range members {
 		objects = append(objects, &members[i])
@@ -134,13 +136,13 @@ func (r *ConditionsReconciler) judged(now time.Time, key model.Key, spec *cluste
 		if m.Status.PublishedBy == nil {
 			continue // Its status was never published.
 		}
-		is, next := r.Heartbeats.of(m)
+		is, next := r.livenessOf(m)
 		switch is {
-		case undecided:
+		case core.Undecided:
 			decided = false
-		case alive:
+		case core.Alive:
 			beats[m.Name] = model.Known(now, model.SourceHeartbeat, now) // fresh, as Heartbeats has judged
-		case lost:
+		case core.Lost:
 			beats[m.Name] = model.Known(time.Time{}, model.SourceHeartbeat, time.Time{})
 			next = r.Heartbeats.LostAfter // A heartbeat that returns causes no event if the status has not changed.
 		}
@@ -153,7 +155,7 @@ func (r *ConditionsReconciler) judged(now time.Time, key model.Key, spec *cluste
 		m.Heartbeat, m.NoHeartbeat = beats[m.Name], false
 	}
 	if !decided {
-		again = min(again, probeEvery)
+		again = min(again, core.ProbeEvery)
 	}
 	return c, again, decided, nil
 }

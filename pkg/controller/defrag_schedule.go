@@ -19,6 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
@@ -41,30 +42,30 @@ type defragScheduler struct {
 // SetupWithManager registers it.
 func (r *defragScheduler) SetupWithManager(mgr manager.Manager) error {
 	r.cache, r.client, r.recorder, r.now = mgr.GetCache(), mgr.GetClient(), mgr.GetEventRecorder("etcdmember-controller"), time.Now
-	if err := addIndexes(mgr); err != nil {
+	if err := core.AddIndexes(mgr); err != nil {
 		return err
 	}
 	c, err := controller.NewTyped("defrag-schedules", mgr, controller.TypedOptions[model.Key]{Reconciler: r})
 	if err == nil {
-		err = c.Watch(source.TypedKind[client.Object](mgr.GetCache(), &appsv1.StatefulSet{}, toSet, specChanged))
+		err = c.Watch(source.TypedKind[client.Object](mgr.GetCache(), &appsv1.StatefulSet{}, core.ToSet, core.SpecChanged))
 	}
 	if err != nil {
 		return fmt.Errorf("setting up the reconciler of scheduled defragmentations: %w", err)
 	}
-	return watchEtcds(mgr, c)
+	return core.WatchEtcds(mgr, c)
 }
 
 // Reconcile creates the task of one cluster if its time has come, and waits for the next time.
 func (r *defragScheduler) Reconcile(ctx context.Context, key model.Key) (reconcile.Result, error) {
 	var workload client.Object = &appsv1.StatefulSet{}
 	if key.Kind == model.KindEtcd {
-		workload = newEtcd()
+		workload = core.NewEtcd()
 	}
 	if err := r.cache.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Name}, workload); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	text := workload.GetAnnotations()[v1alpha1.AnnotationDefragSchedule]
-	if owner := metav1.GetControllerOf(workload); text == "" || (owner != nil && owner.Kind == etcdKind.Kind) {
+	if owner := metav1.GetControllerOf(workload); text == "" || (owner != nil && owner.Kind == core.EtcdKind.Kind) {
 		return reconcile.Result{}, nil
 	}
 	policy, err := planner.ParseDefragPolicy(text)
@@ -91,11 +92,11 @@ func (r *defragScheduler) Reconcile(ctx context.Context, key model.Key) (reconci
 
 // begin creates the task for a time of the schedule, unless it exists, the cluster is busy, or no member needs it.
 func (r *defragScheduler) begin(ctx context.Context, key model.Key, workload client.Object, policy planner.DefragPolicy, due time.Time) error {
-	busy, err := unfinishedTasks(ctx, r.cache, key)
+	busy, err := core.UnfinishedTasks(ctx, r.cache, key)
 	if err != nil || len(busy) > 0 {
 		return err
 	}
-	members, err := membersOf(ctx, r.cache, key)
+	members, err := core.MembersOf(ctx, r.cache, key)
 	if err != nil {
 		return err
 	}

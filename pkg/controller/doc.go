@@ -11,4 +11,6 @@
 //
 // Setup registers all of them with a manager of controller-runtime: the command's own (NewManager) or another operator's. Each
 // can also be set up alone. They do not depend on how the manager's cache is filtered.
+//
+// An operator that needs only EtcdMembers imports the much smaller package members instead. Both packages run the same code from internal/core.
 package controller

@@ -18,10 +18,11 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
 )
 
 // LeaderElectionID is the name of the Lease that the active one of several controllers holds.
-const LeaderElectionID = "etcdmember-controller"
+const LeaderElectionID = core.InstalledName
 
 // Times of leader election, the same as in Kubernetes' own controllers.
 const (
@@ -67,7 +68,7 @@ func NewManager(cfg *rest.Config, o ManagerOptions) (manager.Manager, error) {
 		Client:                        ClientOptions(),
 		Controller:                    config.Controller{RecoverPanic: &yes, SkipNameValidation: &yes},
 	})
-	if isNoKind(err) {
+	if core.IsNoKind(err) {
 		return nil, fmt.Errorf("the API server does not know EtcdMembers and EtcdMemberTasks; install them first, for example with '%s': %w",
 			advice.Plugin("crd install"), err)
 	}

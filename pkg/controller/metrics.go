@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -123,8 +124,8 @@ func (m *Metrics) withoutMembers(ctx context.Context, c client.Reader, key model
 	if m == nil {
 		return
 	}
-	spec, err := readSpec(ctx, c, key)
-	if err == nil && spec != nil && spec.kept && spec.Replicas == 0 {
+	spec, err := core.ReadSpec(ctx, c, key)
+	if err == nil && spec != nil && spec.Kept && spec.Replicas == 0 {
 		now := time.Now()
 		m.judged(&model.Cluster{Key: key, Wanted: model.Known(0, model.SourceWorkload, now)}, true, now)
 		return

@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -97,17 +98,11 @@ func watched(t *testing.T) (*ConditionsReconciler, []v1alpha1.EtcdMember) {
 	t.Helper()
 	set := v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: "main"}
 	members := []v1alpha1.EtcdMember{votingMember(set, 0, v1alpha1.SubStateLeader), votingMember(set, 1, v1alpha1.SubStateFollower), votingMember(set, 2, v1alpha1.SubStateFollower)}
-	h := &Heartbeats{}
-	h.init()
-	h.watching = time.Now().Add(-time.Hour)
-	for i := range members {
-		h.leases[leaseOf(namespacedName(&members[i]))] = beat{renewed: &metav1.MicroTime{}, first: h.watching, changed: time.Now()}
-	}
 	kept := keptStatefulSet(3)
 	if _, err := stripStatefulSet(kept); err != nil {
 		t.Fatal(err)
 	}
-	return &ConditionsReconciler{Heartbeats: h, Metrics: &Metrics{cache: tasksCache{}}, cache: withMembers{oneSet{set: kept}, members}, client: &countsStatus{}}, members
+	return &ConditionsReconciler{livenessOf: always(core.Alive), Metrics: &Metrics{cache: tasksCache{}}, cache: withMembers{oneSet{set: kept}, members}, client: &countsStatus{}}, members
 }
 
 func reconcileConditions(t *testing.T, r *ConditionsReconciler) string {
@@ -171,7 +166,7 @@ func TestMetrics(t *testing.T) {
 // TestMetricsOfWorkloads: what the cache leaves out of a workload is not taken for absent.
 func TestMetricsOfWorkloads(t *testing.T) {
 	now := time.Now()
-	etcd := newEtcd()
+	etcd := core.NewEtcd()
 	etcd.Object["metadata"] = map[string]any{"namespace": "n", "name": "main", "generation": int64(3), "uid": "u"}
 	etcd.Object["spec"] = map[string]any{"replicas": int64(1), "etcd": map[string]any{}}
 	if _, err := strip(etcd); err != nil {
@@ -247,17 +242,16 @@ func TestMetricsOfReplicas(t *testing.T) {
 // TestMetricsUndecided: after a start nothing is exported until it is known who lives, and old news do not stay when the API server is away.
 func TestMetricsUndecided(t *testing.T) {
 	r, _ := watched(t)
-	watching := r.Heartbeats.watching
-	r.Heartbeats.watching = time.Time{}
+	r.livenessOf = always(core.Undecided)
 	if text := reconcileConditions(t, r); strings.Contains(text, "etcdmember_cluster") {
 		t.Errorf("nothing is decided yet:\n%s", text)
 	}
-	r.Heartbeats.watching = watching
+	r.livenessOf = always(core.Alive)
 	healthy := reconcileConditions(t, r)
 	if !strings.Contains(healthy, `verdict="Healthy"} 1`) {
 		t.Fatalf("decided:\n%s", healthy)
 	}
-	r.Heartbeats.watching = time.Time{}
+	r.livenessOf = always(core.Undecided)
 	if d := cmp.Diff(healthy, reconcileConditions(t, r)); d != "" {
 		t.Errorf("undecided for a moment (-before +now):\n%s", d)
 	}
@@ -363,7 +357,7 @@ func BenchmarkScrape(b *testing.B) {
 	m := &Metrics{cache: tasksCache{}}
 	for i := range 3334 {
 		set := v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: fmt.Sprintf("etcd-main-%04d", i)}
-		c, now := &model.Cluster{Key: keyOf("n", set), Wanted: model.Known(3, model.SourceWorkload, time.Now())}, time.Now()
+		c, now := &model.Cluster{Key: core.KeyOf("n", set), Wanted: model.Known(3, model.SourceWorkload, time.Now())}, time.Now()
 		for j := range 3 {
 			c.Members = append(c.Members, model.Member{
 				Name: fmt.Sprintf("%s-%d", set.Name, j), SubState: model.Known("Follower", model.SourceAgent, now),

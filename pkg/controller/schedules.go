@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/snapshotjob"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
@@ -38,7 +39,7 @@ func (r *scheduleReconciler) SetupWithManager(mgr manager.Manager) (err error) {
 	if err != nil {
 		return fmt.Errorf("setting up the reconciler of scheduled snapshots: %w", err)
 	}
-	return watchEtcds(mgr, c)
+	return core.WatchEtcds(mgr, c)
 }
 
 // Reconcile updates the CronJob of one Etcd, if it has one.

@@ -1,17 +1,17 @@
 package controller
 
 import (
-	"fmt"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
 // DefaultSamplingInterval is the time between two queries of a member that has no agent.
-const DefaultSamplingInterval = 15 * time.Second
+const DefaultSamplingInterval = core.DefaultSamplingInterval
 
 // Options configure the reconcilers. The zero value has the defaults.
 type Options struct {
@@ -31,46 +31,25 @@ type Options struct {
 	// and replacements never do. 0: DefaultMaxDisruptedClusters. Negative: any number.
 	MaxDisruptedClusters int
 	// MembersOnly creates, observes and deletes EtcdMembers, and runs no tasks, actions, bootstraps or schedules. It needs neither the kind
-	// EtcdMemberTask nor a right to change pods, volumes or workloads.
+	// EtcdMemberTask nor a right to change pods, volumes or workloads. Package members does nearly the same, and links far less code.
 	MembersOnly bool
 }
 
 // Setup registers the reconcilers with a manager, and records for the plugin where they run. While the CustomResourceDefinitions of EtcdMember and
 // EtcdMemberTask are not installed, the manager runs without the reconcilers. Those of etcd-druid are not needed.
 func Setup(mgr manager.Manager, o Options) error {
-	if err := addToScheme(mgr); err != nil {
-		return err
-	}
-	if err := mgr.Add(&hostRecorder{mgr: mgr, options: o}); err != nil {
-		return fmt.Errorf("setting up the record of where the controller runs: %w", err)
-	}
-	for _, kind := range o.kinds() {
-		if _, err := mgr.GetRESTMapper().RESTMapping(kind.GroupKind(), kind.Version); isNoKind(err) {
-			return mgr.Add(&lateSetup{mgr: mgr, options: o})
-		}
-	}
-	return register(mgr, o)
+	return core.Setup(mgr, o.core(), embedded.Record{AgentImage: o.AgentImage, AgentPullSecret: o.AgentPullSecret}, o.parts)
 }
 
-// register fails if a CustomResourceDefinition is missing.
-func register(mgr manager.Manager, o Options) error {
-	if err := indexOnce(mgr, !o.MembersOnly); err != nil {
-		return err
-	}
-	querier, err := NewMemberQuerier(mgr.GetConfig(), o.Dialer)
-	if err != nil {
-		return err
-	}
-	heartbeats, metrics := &Heartbeats{LostAfter: o.PublisherLostAfter}, &Metrics{noTasks: o.MembersOnly}
-	observer := &ObserverReconciler{Heartbeats: heartbeats, Asker: querier, Interval: o.SamplingInterval, noTasks: o.MembersOnly}
-	parts := []interface{ SetupWithManager(manager.Manager) error }{
-		heartbeats,
-		metrics,
-		&MembersReconciler{Asker: querier, noTasks: o.MembersOnly},
-		&PublisherReconciler{Heartbeats: heartbeats},
-		&ConditionsReconciler{Heartbeats: heartbeats, Metrics: metrics},
-		observer,
-	}
+// core returns the options of the reconcilers that package members also runs.
+func (o Options) core() core.Options {
+	return core.Options{SamplingInterval: o.SamplingInterval, PublisherLostAfter: o.PublisherLostAfter, Dialer: o.Dialer, WithTasks: !o.MembersOnly}
+}
+
+// parts returns what this package runs in addition to those reconcilers.
+func (o Options) parts(mgr manager.Manager, shared core.Shared) []core.Part {
+	heartbeats, observer, metrics := shared.Heartbeats, shared.Observer, &Metrics{noTasks: o.MembersOnly}
+	parts := []core.Part{metrics, &ConditionsReconciler{Heartbeats: heartbeats, Metrics: metrics}}
 	if !o.MembersOnly {
 		parts = append(parts,
 			&BootstrapReconciler{},
@@ -83,21 +62,5 @@ func register(mgr manager.Manager, o Options) error {
 			&defragScheduler{},
 		)
 	}
-	for _, part := range parts {
-		if err := part.SetupWithManager(mgr); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// addToScheme leaves a scheme alone that has the kinds: a running manager reads it without a lock.
-func addToScheme(mgr manager.Manager) error {
-	if mgr.GetScheme().Recognizes(v1alpha1.EtcdMemberTaskKind) {
-		return nil
-	}
-	if err := v1alpha1.AddToScheme(mgr.GetScheme()); err != nil {
-		return fmt.Errorf("adding EtcdMembers to the manager's scheme: %w", err)
-	}
-	return nil
+	return parts
 }

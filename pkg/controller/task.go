@@ -24,6 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/executor"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/reconciler"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
@@ -70,7 +71,7 @@ func (r *TaskReconciler) SetupWithManager(mgr manager.Manager) error {
 	var err error
 	maxDisrupted := max(cmp.Or(r.MaxDisruptedClusters, DefaultMaxDisruptedClusters), 0)
 	if r.executor, err = reconciler.New(mgr, identity, maxDisrupted, executor.Options{
-		Config: r.Config, Dialer: r.Dialer, KeepTLS: keepTLS, AgentImage: r.AgentImage, AgentPullSecret: r.AgentPullSecret, Refresh: r.observer.refresh,
+		Config: r.Config, Dialer: r.Dialer, KeepTLS: core.KeepTLS, AgentImage: r.AgentImage, AgentPullSecret: r.AgentPullSecret, Refresh: core.RefreshBy(r.observer),
 	}); err != nil {
 		return err
 	}
@@ -86,7 +87,7 @@ func (r *TaskReconciler) SetupWithManager(mgr manager.Manager) error {
 	if err != nil {
 		return err
 	}
-	return watchEtcdsBy(mgr, c, wake)
+	return core.WatchEtcdsBy(mgr, c, wake)
 }
 
 const (

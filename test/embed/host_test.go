@@ -57,12 +57,7 @@ const anyCode = -1
 
 // TestHost follows an operator from its first step, with only EtcdMembers, to the removal of everything.
 func TestHost(t *testing.T) {
-	log.SetLogger(klog.Background())
-	s := &seed{T: t, server: apiserver.Start(t)}
-	s.must(druid.Install(t.Context(), s.server.Config))
-	var err error
-	s.admin, err = client.New(s.server.Config, client.Options{Scheme: s.scheme(AddToScheme, v1alpha1.AddToScheme)})
-	s.must(err)
+	s := newSeed(t)
 
 	// It starts without our kinds and without any right, and gets the kind before the role.
 	stop := s.start("early", controller.Options{MembersOnly: true})
@@ -113,6 +108,7 @@ func TestHost(t *testing.T) {
 	stop()
 
 	record.ResourceVersion = ""
+	var err error
 	record.Data, err = (&embedded.Record{Namespace: "garden", ServiceAccount: "etcd-druid", RenewTime: time.Now().Add(-time.Hour)}).Data()
 	s.must(err)
 	s.must(s.admin.Update(t.Context(), record))
@@ -127,6 +123,17 @@ func TestHost(t *testing.T) {
 	s.start("etcd-druid", controller.Options{})
 	s.plugin(0, "install --without=controller")
 	s.wantObserved("third")
+}
+
+func newSeed(t *testing.T) *seed {
+	t.Helper()
+	log.SetLogger(klog.Background())
+	s := &seed{T: t, server: apiserver.Start(t)}
+	s.must(druid.Install(t.Context(), s.server.Config))
+	var err error
+	s.admin, err = client.New(s.server.Config, client.Options{Scheme: s.scheme(AddToScheme, v1alpha1.AddToScheme)})
+	s.must(err)
+	return s
 }
 
 func (s *seed) must(err error) {
@@ -153,13 +160,25 @@ func (s *seed) as(account string) *rest.Config {
 // start runs an operator, and waits until its own work has begun.
 func (s *seed) start(account string, o controller.Options) (stop func()) {
 	s.Helper()
-	mgr, err := manager.New(s.as(account), manager.Options{
-		Scheme: s.scheme(), Metrics: metricsserver.Options{BindAddress: "0"}, Controller: config.Controller{SkipNameValidation: new(true)},
-	})
+	mgr, err := manager.New(s.as(account), s.managerOptions())
 	s.must(err)
 	o.SamplingInterval, o.PublisherLostAfter = time.Second, time.Second // a member that has never answered is published only after these
-	o.Dialer = func(context.Context, string) (net.Conn, error) { return nil, errors.New("this test has no members") }
+	o.Dialer = noMembers
 	s.must(controller.Setup(mgr, o))
+	return s.run(mgr)
+}
+
+func noMembers(context.Context, string) (net.Conn, error) {
+	return nil, errors.New("this test has no members")
+}
+
+func (s *seed) managerOptions() manager.Options {
+	return manager.Options{Scheme: s.scheme(), Metrics: metricsserver.Options{BindAddress: "0"}, Controller: config.Controller{SkipNameValidation: new(true)}}
+}
+
+// run starts a manager, and waits until it is the leader.
+func (s *seed) run(mgr manager.Manager) (stop func()) {
+	s.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
 	go func() { ended <- mgr.Start(ctx) }()

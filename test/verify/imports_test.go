@@ -109,7 +109,9 @@ var mayImport = map[string][]string{
 	"pkg/archive":                            {"internal/data/disk", "pkg/apis", "pkg/model", "pkg/etcd"},
 	"pkg/printer":                            {"internal/estimate", "pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "internal/plural", "internal/task/document", "internal/restore", "internal/textfile"},
 	"pkg/cli":                                {"internal/sleep", "internal/estimate", "internal/data/rescue", "internal/inspect/node", "internal/task/local", "internal/task/removal", "internal/podspec/distribution", "docs/change", "docs/findings", "internal/inspect/manual", "pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "pkg/archive", "internal/install/manifests", "internal/inspect/report", "internal/data/transfer", "pkg/printer", "pkg/version", "internal/plural", "internal/inspect/live", "internal/failure", "internal/kube/kubeapi", "internal/task/planner", "internal/task/taskclient", "internal/member/adopt", "internal/data/archives", "internal/restore/clone", "internal/data/snapshots", "internal/install", "internal/data/disk", "internal/task/campaign", "internal/task/document", "internal/inspect/dump", "internal/textfile", "internal/kube/archivepod", "internal/kube/facts", "internal/kube/kubeclient", "internal/kube/snapshotjob", "internal/kube/worker", "internal/kube/service", "internal/data/location", "internal/data/bucket", "internal/member/compare"},
-	"pkg/controller":                         {"internal/install/embedded", "internal/task/reconciler", "internal/member/action", "internal/member/lifecycle", "internal/member/observe", "pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "pkg/archive", "internal/member/bootstrap", "internal/task/executor", "pkg/version", "internal/member/membership", "internal/inspect/live", "internal/member/adopt", "internal/task/planner", "internal/kube/kubeclient", "internal/kube/snapshotjob"},
+	"pkg/controller":                         {"pkg/controller/internal/core", "internal/install/embedded", "internal/task/reconciler", "internal/member/action", "pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "pkg/archive", "internal/member/bootstrap", "internal/task/executor", "pkg/version", "internal/task/planner", "internal/kube/kubeclient", "internal/kube/snapshotjob"},
+	"pkg/controller/members":                 {"internal/install/embedded", "pkg/apis", "pkg/controller/internal/core", "pkg/etcd"},
+	"pkg/controller/internal/core":           {"internal/inspect/access", "internal/inspect/live", "internal/install/embedded", "internal/member/adopt", "internal/member/bootstrap", "internal/member/holder", "internal/member/lifecycle", "internal/member/membership", "internal/member/observe", "pkg/apis", "pkg/etcd", "pkg/model", "pkg/version"},
 	"pkg/agent":                              {"internal/member/compare", "internal/sleep", "internal/member/action", "internal/member/lifecycle", "internal/data/disk", "pkg/agent/internal", "internal/data/rebuild", "internal/restore", "internal/data/snapshots", "internal/data/bucket", "internal/data/location", "internal/data/transfer", "internal/data/volumecopy", "pkg/apis", "pkg/model", "pkg/etcd", "pkg/datadir", "pkg/archive", "pkg/version", "internal/member/membership"},
 	"cmd/kubectl-etcdmember":                 {"pkg/cli"},
 	"hack/deploy":                            {"hack/image/images", "internal/install", "internal/kube/kubeapi", "internal/kube/kubeclient"},
@@ -132,6 +134,12 @@ var mayNotDepend = map[string][]string{
 	// The plugin starts fast and stays small. Of etcd's server it has only the formats of the log.
 	"cmd/kubectl-etcdmember": {"sigs.k8s.io/controller-runtime", "go.etcd.io/etcd/server/v3/storage/backend", "go.etcd.io/etcd/server/v3/etcdserver/api/rafthttp"},
 	"internal/task/executor": {"sigs.k8s.io/controller-runtime"},
+	// Other operators import this package because it is small.
+	"pkg/controller/members": {
+		module + "internal/task", module + "pkg/task", module + "pkg/roll", module + "internal/restore", module + "internal/data", module + "pkg/datadir",
+		module + "pkg/source", module + "pkg/health", module + "internal/inspect/dump", module + "internal/inspect/etcdfiles", module + "internal/inspect/report",
+		"go.etcd.io/bbolt", "go.etcd.io/etcd/server", "github.com/spf13/cobra", "github.com/minio", "github.com/aws",
+	},
 	// Health checks and decisions do no I/O.
 	"pkg/model":       {"net/http", "k8s.io/client-go", "go.etcd.io/etcd/client"},
 	"pkg/health":      {"k8s.io/client-go", "go.etcd.io/etcd/client"},

@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"net/http"
@@ -27,51 +27,51 @@ func TestHeartbeats(t *testing.T) {
 		lease.Spec.RenewTime = &renewed
 		h.see(lease.DeepCopy())
 	}
-	want := func(what string, want liveness) {
+	want := func(what string, want Liveness) {
 		t.Helper()
-		if got, again := h.of(m); got != want || got != lost && again < 0 {
+		if got, again := h.of(m); got != want || got != Lost && again < 0 {
 			t.Errorf("%s: %d, again in %s, want %d", what, got, again, want)
 		}
 	}
 
 	// The agent's clock is years behind, which must not matter.
 	renew(now.AddDate(-3, 0, 0))
-	want("not watched at all", undecided)
+	want("not watched at all", Undecided)
 	pass(time.Hour)
-	want("and not after an hour", undecided)
+	want("and not after an hour", Undecided)
 	h.probed(now, true)
-	want("just begun", undecided)
+	want("just begun", Undecided)
 	pass(59 * time.Second)
 	h.see(lease.DeepCopy()) // a relist brings the same again
-	want("59 s without a change", undecided)
+	want("59 s without a change", Undecided)
 	pass(2 * time.Second)
-	want("61 s without a change", lost)
+	want("61 s without a change", Lost)
 	renew(now.AddDate(-3, 0, 1))
-	want("a change, whatever it says", alive)
+	want("a change, whatever it says", Alive)
 	pass(time.Minute)
-	want("a minute later", alive)
+	want("a minute later", Alive)
 	pass(time.Second)
-	want("a minute and a second later", lost)
+	want("a minute and a second later", Lost)
 
 	// While the API server is away no heartbeat can be renewed.
 	renew(now)
 	pass(30 * time.Second)
 	h.probed(now, false)
-	want("while it is away", undecided)
+	want("while it is away", Undecided)
 	pass(10 * time.Minute)
 	h.probed(now, true)
 	pass(30 * time.Second)
-	want("30 s after it is back", undecided)
+	want("30 s after it is back", Undecided)
 	pass(31 * time.Second)
-	want("61 s after it is back", lost)
+	want("61 s after it is back", Lost)
 
 	// An observer has no Lease: its samples count.
 	m.Status.PublishedBy.Type = v1alpha1.PublisherObserver
-	want("never sampled", lost)
+	want("never sampled", Lost)
 	h.sampled(namespacedName(m), now)
-	want("sampled", alive)
+	want("sampled", Alive)
 	pass(61 * time.Second)
-	want("sampled a minute ago", lost)
+	want("sampled a minute ago", Lost)
 
 	if !h.everRenewed(namespacedName(m)) {
 		t.Error("it was renewed")
@@ -99,9 +99,9 @@ func TestHeartbeatsBegin(t *testing.T) {
 		at := v1alpha1.NewMicroTime(now)
 		m.Status.PublishedAt, m.Status.PublishedBy = &at, &v1alpha1.Publisher{Type: by}
 	}
-	want := func(what string, want liveness) {
+	want := func(what string, want Liveness) {
 		t.Helper()
-		if got, again := h.of(m); got != want || got != lost && again < 0 {
+		if got, again := h.of(m); got != want || got != Lost && again < 0 {
 			t.Errorf("%s: %d, again in %s, want %d", what, got, again, want)
 		}
 	}
@@ -109,51 +109,32 @@ func TestHeartbeatsBegin(t *testing.T) {
 	// Creating the volume and pulling the image took ten minutes. An agent publishes first, and then renews its heartbeat.
 	now = now.Add(10 * time.Minute)
 	publish(v1alpha1.PublisherAgent)
-	want("its agent has just begun", undecided)
+	want("its agent has just begun", Undecided)
 	now = now.Add(time.Second)
 	renewed := metav1.NewMicroTime(now)
 	lease.Spec.RenewTime = &renewed
 	h.see(lease.DeepCopy())
-	want("and beats", alive)
+	want("and beats", Alive)
 	now = now.Add(time.Hour)
-	want("it is gone", lost)
+	want("it is gone", Lost)
 	publish(v1alpha1.PublisherAgent)
-	want("it is back", undecided)
+	want("it is back", Undecided)
 	now = now.Add(beatsWithin)
-	want("it has published once, and not renewed anything", lost)
+	want("it has published once, and not renewed anything", Lost)
 
 	// A new leader has watched the Leases, but does not know the former leader's samples.
 	m.Name = "main-1"
 	publish(v1alpha1.PublisherObserver)
 	m.Status.PublishedBy.SamplingInterval = &metav1.Duration{Duration: 3 * time.Minute}
-	want("not sampled yet", undecided)
+	want("not sampled yet", Undecided)
 	now = now.Add(time.Minute)
-	want("nor a minute later", undecided)
+	want("nor a minute later", Undecided)
 	h.sampled(namespacedName(m), now)
-	want("sampled", alive)
+	want("sampled", Alive)
 	now = now.Add(3 * time.Minute)
-	want("it is sampled every three minutes", alive)
+	want("it is sampled every three minutes", Alive)
 	now = now.Add(61 * time.Second)
-	want("it is sampled no more", lost)
-}
-
-// TestConditionsLookAgain: a publisher that was late once has nothing new to publish when it is back, so no event
-// leads to its cluster.
-func TestConditionsLookAgain(t *testing.T) {
-	now := time.Now()
-	h := &Heartbeats{now: func() time.Time { return now }}
-	h.init()
-	h.probed(now, true)
-	m := v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main-0"}}
-	m.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: "main"}
-	m.Status.PublishedBy = &v1alpha1.Publisher{Type: v1alpha1.PublisherAgent}
-	h.of(&m)
-	now = now.Add(time.Hour)
-	r := &ConditionsReconciler{Heartbeats: h}
-	_, again, decided, err := r.judged(now, keyOf(m.Namespace, m.Spec.ClusterRef), nil, []v1alpha1.EtcdMember{m})
-	if err != nil || !decided || again <= 0 {
-		t.Errorf("decided %v, again in %s, %v", decided, again, err)
-	}
+	want("it is sampled no more", Lost)
 }
 
 // TestReadyzForbidden: a refused readiness request proves that the API server answers. Otherwise no publisher would

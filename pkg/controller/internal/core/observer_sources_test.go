@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"cmp"
@@ -63,7 +63,7 @@ func TestObserverRequests(t *testing.T) {
 		start := time.Date(2026, 12, 1, 6, 0, 0, 0, time.UTC)
 		from, api := &counting{started: start.Add(-time.Hour), requests: map[string]int{}}, fake.NewClientset()
 		r := &ObserverReconciler{Asker: from, live: from, pods: api.CoreV1()}
-		spec := &clusterSpec{object: &unstructured.Unstructured{Object: map[string]any{"metadata": map[string]any{"name": "main"}}}}
+		spec := &ClusterSpec{Object: &unstructured.Unstructured{Object: map[string]any{"metadata": map[string]any{"name": "main"}}}}
 		m := &reading{
 			object: &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Name: "main-0"}, Spec: v1alpha1.EtcdMemberSpec{PodName: "main-0"}},
 			facts:  &model.Member{Live: model.Known(model.Live{Reached: true}, model.SourceLive, start)},

@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"context"
@@ -23,13 +23,13 @@ import (
 )
 
 // prune deletes the EtcdMembers that no replica needs any more, or starts to.
-func (r *MembersReconciler) prune(ctx context.Context, spec *clusterSpec, surplus []v1alpha1.EtcdMember) (reconcile.Result, error) {
+func (r *MembersReconciler) prune(ctx context.Context, spec *ClusterSpec, surplus []v1alpha1.EtcdMember) (reconcile.Result, error) {
 	// The cache may be behind. If the cluster was scaled out again meanwhile, a deleted EtcdMember would lose its bootstrap permit.
-	now, err := readSpec(ctx, r.live, spec.Key)
+	now, err := ReadSpec(ctx, r.live, spec.Key)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	if !spec.same(now) {
+	if !spec.Same(now) {
 		return reconcile.Result{RequeueAfter: time.Second}, nil
 	}
 	tasks, err := r.unfinishedTasks(ctx, r.cache, spec.Key, inCluster(spec.Key)...)
@@ -62,7 +62,7 @@ func (r *MembersReconciler) prune(ctx context.Context, spec *clusterSpec, surplu
 		if spec.Replicas == 0 {
 			why = spec.Key.Resource() + " is scaled to 0"
 		}
-		if err := r.delete(ctx, spec.object, &m, tasks, why); err != nil {
+		if err := r.delete(ctx, spec.Object, &m, tasks, why); err != nil {
 			return result, err
 		}
 	}
@@ -81,11 +81,11 @@ func (r *MembersReconciler) gone(ctx context.Context, key model.Key, members []v
 	if len(members) == 0 {
 		return reconcile.Result{}, nil
 	}
-	if spec, err := readSpec(ctx, r.live, key); spec != nil || err != nil {
+	if spec, err := ReadSpec(ctx, r.live, key); spec != nil || err != nil {
 		return reconcile.Result{}, err // The cache is behind.
 	}
 	if key.Kind == model.KindStatefulSet {
-		// readSpec ignores one that an Etcd owns.
+		// ReadSpec ignores one that an Etcd owns.
 		if is, err := there(ctx, r.live, appsv1.SchemeGroupVersion.WithKind("StatefulSet"), key.Namespace, key.Name); is || err != nil {
 			return reconcile.Result{}, err
 		}
@@ -122,7 +122,7 @@ func endWithWorkload(members []v1alpha1.EtcdMember) []v1alpha1.EtcdMember {
 	ran := slices.ContainsFunc(members, func(m v1alpha1.EtcdMember) bool { return m.Status.ClusterID != "" })
 	return slices.DeleteFunc(slices.Clone(members), func(m v1alpha1.EtcdMember) bool {
 		adopted := m.Spec.ClusterRef.Kind == v1alpha1.ClusterKindStatefulSet && m.Labels[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy
-		return !manages(&m, v1alpha1.FieldManagerController, "") && (!ran || !adopted)
+		return !Manages(&m, v1alpha1.FieldManagerController, "") && (!ran || !adopted)
 	})
 }
 
@@ -166,8 +166,8 @@ func (r *MembersReconciler) delete(ctx context.Context, about client.Object, m *
 	switch {
 	case m.Labels[v1alpha1.LabelManagedBy] != v1alpha1.ManagedBy:
 		r.events.Eventf(about, nil, corev1.EventTypeWarning, reasonNotOurs, "Leave", "%s",
-			clip(fmt.Sprintf("EtcdMember %s has no replica any more (%s), but label %s is %q, so it is left alone: delete it yourself",
-				m.Name, why, v1alpha1.LabelManagedBy, m.Labels[v1alpha1.LabelManagedBy]), maxNote))
+			Clip(fmt.Sprintf("EtcdMember %s has no replica any more (%s), but label %s is %q, so it is left alone: delete it yourself",
+				m.Name, why, v1alpha1.LabelManagedBy, m.Labels[v1alpha1.LabelManagedBy]), MaxNote))
 		return nil
 	case !m.DeletionTimestamp.IsZero():
 		return nil
@@ -219,5 +219,5 @@ func (r *MembersReconciler) unfinishedTasks(ctx context.Context, c client.Reader
 	if r.noTasks {
 		return nil, nil
 	}
-	return unfinishedTasks(ctx, c, key, opts...)
+	return UnfinishedTasks(ctx, c, key, opts...)
 }

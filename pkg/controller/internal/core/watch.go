@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"context"
@@ -23,18 +23,18 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// toSet maps a StatefulSet to its cluster, whether or not it runs etcd.
-var toSet = handler.TypedEnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []model.Key {
+// ToSet maps a StatefulSet to its cluster, whether or not it runs etcd.
+var ToSet = handler.TypedEnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []model.Key {
 	return []model.Key{{Namespace: o.GetNamespace(), Kind: model.KindStatefulSet, Name: o.GetName()}}
 })
 
-// toCluster maps an EtcdMember or an EtcdMemberTask to its cluster.
-var toCluster = handler.TypedEnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []model.Key {
+// ToCluster maps an EtcdMember or an EtcdMemberTask to its cluster.
+var ToCluster = handler.TypedEnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []model.Key {
 	switch o := o.(type) {
 	case *v1alpha1.EtcdMember:
-		return []model.Key{keyOf(o.Namespace, o.Spec.ClusterRef)}
+		return []model.Key{KeyOf(o.Namespace, o.Spec.ClusterRef)}
 	case *v1alpha1.EtcdMemberTask:
-		return []model.Key{keyOf(o.Namespace, o.Spec.ClusterRef)}
+		return []model.Key{KeyOf(o.Namespace, o.Spec.ClusterRef)}
 	default:
 		return nil
 	}
@@ -48,12 +48,12 @@ func (r *MembersReconciler) toClusterOfLease() handler.TypedEventHandler[client.
 		if !ok || r.cache.Get(ctx, types.NamespacedName{Namespace: o.GetNamespace(), Name: name}, m) != nil {
 			return nil
 		}
-		return []model.Key{keyOf(m.Namespace, m.Spec.ClusterRef)}
+		return []model.Key{KeyOf(m.Namespace, m.Spec.ClusterRef)}
 	})
 }
 
-// specChanged passes changes of a workload's spec, labels or annotations, but not of its status.
-var specChanged = predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, predicate.LabelChangedPredicate{}, predicate.AnnotationChangedPredicate{},
+// SpecChanged passes changes of a workload's spec, labels or annotations, but not of its status.
+var SpecChanged = predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, predicate.LabelChangedPredicate{}, predicate.AnnotationChangedPredicate{},
 	predicate.Funcs{
 		CreateFunc: func(event.CreateEvent) bool { return false }, UpdateFunc: func(e event.UpdateEvent) bool {
 			return e.ObjectOld.GetUID() != e.ObjectNew.GetUID() || e.ObjectOld.GetDeletionTimestamp().IsZero() != e.ObjectNew.GetDeletionTimestamp().IsZero()
@@ -76,19 +76,19 @@ func taskPhaseChanged(e event.UpdateEvent) bool {
 // etcdsEvery is how often to check whether etcd-druid's CustomResourceDefinition is installed, while it is not.
 const etcdsEvery = 30 * time.Second
 
-// watchEtcds makes a controller watch Etcds as soon as the API server knows them. etcd-druid may be installed later, or never.
-func watchEtcds(mgr manager.Manager, c controller.TypedController[model.Key]) error {
-	return watchEtcdsBy(mgr, c, toEtcd)
+// WatchEtcds makes a controller watch Etcds as soon as the API server knows them. etcd-druid may be installed later, or never.
+func WatchEtcds(mgr manager.Manager, c controller.TypedController[model.Key]) error {
+	return WatchEtcdsBy(mgr, c, toEtcd)
 }
 
-func watchEtcdsBy[R comparable](mgr manager.Manager, c controller.TypedController[R], to handler.TypedEventHandler[client.Object, R]) error {
+func WatchEtcdsBy[R comparable](mgr manager.Manager, c controller.TypedController[R], to handler.TypedEventHandler[client.Object, R]) error {
 	return mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
 		logger := log.FromContext(ctx).WithName("etcds")
 		for told := false; ; {
-			_, err := mgr.GetRESTMapper().RESTMapping(etcdKind.GroupKind(), etcdKind.Version)
+			_, err := mgr.GetRESTMapper().RESTMapping(EtcdKind.GroupKind(), EtcdKind.Version)
 			if err == nil {
 				logger.V(1).Info("Watching etcd-druid's Etcds")
-				err := c.Watch(source.TypedKind[client.Object](mgr.GetCache(), newEtcd(), to, specChanged))
+				err := c.Watch(source.TypedKind[client.Object](mgr.GetCache(), NewEtcd(), to, SpecChanged))
 				if err != nil {
 					return fmt.Errorf("watching Etcds: %w", err)
 				}

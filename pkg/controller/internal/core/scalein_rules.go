@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"fmt"
@@ -27,7 +27,7 @@ func stuck(reason, format string, a ...any) *stall {
 
 // removal returns the ID of a member that was scaled in, if it may be removed from etcd's membership now, or why it may not. Both
 // are empty if the membership does not have it. surplus are all members that were scaled in, target among them.
-func removal(c *model.Cluster, spec *clusterSpec, target *v1alpha1.EtcdMember, surplus []v1alpha1.EtcdMember) (string, *stall) {
+func removal(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember, surplus []v1alpha1.EtcdMember) (string, *stall) {
 	desired, list, why := agreedList(c, spec, target)
 	if why != nil {
 		return "", why
@@ -44,7 +44,7 @@ func removal(c *model.Cluster, spec *clusterSpec, target *v1alpha1.EtcdMember, s
 	return entry.ID, nil
 }
 
-func noQuorum(spec *clusterSpec, target *v1alpha1.EtcdMember, voters int) *stall {
+func noQuorum(spec *ClusterSpec, target *v1alpha1.EtcdMember, voters int) *stall {
 	if voters == 2 {
 		return stuck(reasonNoQuorum, "with 2 voters both are needed to remove one; scale out again, run '%s', and scale in at once",
 			advice.Etcdctl("member remove", string(target.Status.ID)))
@@ -54,7 +54,7 @@ func noQuorum(spec *clusterSpec, target *v1alpha1.EtcdMember, voters int) *stall
 
 // agreedList returns the names of the desired members by their IDs, and the member list on which they agree. Each of them must be
 // a healthy voter: what can't be observed counts as unhealthy (rules 2 and 7).
-func agreedList(c *model.Cluster, spec *clusterSpec, target *v1alpha1.EtcdMember) (desired map[string]string, list []model.Listed, why *stall) {
+func agreedList(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember) (desired map[string]string, list []model.Listed, why *stall) {
 	desired = map[string]string{}
 	var first *model.Member
 	for _, name := range spec.Members() {
@@ -85,7 +85,7 @@ func agreedList(c *model.Cluster, spec *clusterSpec, target *v1alpha1.EtcdMember
 }
 
 // unhealthy returns why a desired member is no healthy voter, or raises an alarm; nil: all is well.
-func unhealthy(m *model.Member, spec *clusterSpec, target *v1alpha1.EtcdMember) *stall {
+func unhealthy(m *model.Member, spec *ClusterSpec, target *v1alpha1.EtcdMember) *stall {
 	l := m.Live.Value
 	entry := slices.IndexFunc(l.List, func(e model.Listed) bool { return e.ID == m.ID.Value })
 	health := membership.Member{

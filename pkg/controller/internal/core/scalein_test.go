@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"context"
@@ -19,8 +19,8 @@ import (
 )
 
 // scaledIn is a cluster of members 0 to wanted-1, all of which serve, in a membership of members 0 to listed-1.
-func scaledIn(wanted, listed int) (*model.Cluster, *clusterSpec, []v1alpha1.EtcdMember) {
-	spec := &clusterSpec{Cluster: adopt.Cluster{Key: model.Key{Namespace: "n", Kind: model.KindStatefulSet, Name: "main"}, Replicas: wanted}, kept: true}
+func scaledIn(wanted, listed int) (*model.Cluster, *ClusterSpec, []v1alpha1.EtcdMember) {
+	spec := &ClusterSpec{Cluster: adopt.Cluster{Key: model.Key{Namespace: "n", Kind: model.KindStatefulSet, Name: "main"}, Replicas: wanted}, Kept: true}
 	c := &model.Cluster{Key: spec.Key}
 	var list []model.Listed
 	for i := range listed {

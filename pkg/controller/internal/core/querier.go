@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"context"
@@ -23,28 +23,18 @@ type MemberQuerier interface {
 // MemberClient is a client of one member, with the route to it.
 type MemberClient = live.MemberClient
 
-// keepTLS is how long certificates and keys stay in memory. The controller queries thousands of clusters every few seconds, and
+// KeepTLS is how long certificates and keys stay in memory. The controller queries thousands of clusters every few seconds, and
 // must not read their Secrets as often.
-const keepTLS = time.Minute
+const KeepTLS = time.Minute
 
 var _ MemberQuerier = (*live.Querier)(nil)
 
 // NewMemberQuerier returns a MemberQuerier that reaches members by their pods' DNS names, from within the cluster. dial opens the connections;
 // nil: TCP.
 func NewMemberQuerier(cfg *rest.Config, dial etcd.Dialer) (MemberQuerier, error) {
-	querier, err := live.New(cfg, live.Options{InCluster: true, Dialer: dial, KeepTLS: keepTLS, ReadAfterStatus: true})
+	querier, err := live.New(cfg, live.Options{InCluster: true, Dialer: dial, KeepTLS: KeepTLS, ReadAfterStatus: true})
 	if err != nil {
 		return nil, fmt.Errorf("making a client for etcd members: %w", err)
 	}
 	return querier, nil
 }
-
-// Asker queries the members of etcd clusters.
-//
-// Deprecated: use MemberQuerier.
-type Asker = MemberQuerier
-
-// NewAsker returns a MemberQuerier.
-//
-// Deprecated: use NewMemberQuerier.
-func NewAsker(cfg *rest.Config, dial etcd.Dialer) (Asker, error) { return NewMemberQuerier(cfg, dial) }

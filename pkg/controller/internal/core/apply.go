@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"context"
@@ -14,19 +14,19 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// maxNote is the longest message of an Event.
-const maxNote = 1024
+// MaxNote is the longest message of an Event.
+const MaxNote = 1024
 
-func clip(s string, most int) string {
+func Clip(s string, most int) string {
 	if len(s) > most {
 		return s[:most-3] + "..."
 	}
 	return s
 }
 
-// applyStatus applies the status of an EtcdMember by server-side apply. A nil status releases everything that the field manager
+// ApplyStatus applies the status of an EtcdMember by server-side apply. A nil status releases everything that the field manager
 // owns. With exact, it fails if the object has changed since it was read.
-func applyStatus(ctx context.Context, c client.Client, m *v1alpha1.EtcdMember, manager string, status map[string]any, exact bool) error {
+func ApplyStatus(ctx context.Context, c client.Client, m *v1alpha1.EtcdMember, manager string, status map[string]any, exact bool) error {
 	u := &unstructured.Unstructured{Object: map[string]any{}}
 	u.SetGroupVersionKind(v1alpha1.EtcdMemberKind)
 	u.SetNamespace(m.Namespace)
@@ -44,10 +44,10 @@ func applyStatus(ctx context.Context, c client.Client, m *v1alpha1.EtcdMember, m
 	return nil
 }
 
-// applyConditions applies conditions of an EtcdMember if any of them differs, and reports whether it did. A condition keeps its
+// ApplyConditions applies conditions of an EtcdMember if any of them differs, and reports whether it did. A condition keeps its
 // transition time while its status stays the same.
-func applyConditions(ctx context.Context, c client.Client, m *v1alpha1.EtcdMember, manager string, want []metav1.Condition) (bool, error) {
-	changed := len(want) > 0 && !manages(m, manager, "status")
+func ApplyConditions(ctx context.Context, c client.Client, m *v1alpha1.EtcdMember, manager string, want []metav1.Condition) (bool, error) {
+	changed := len(want) > 0 && !Manages(m, manager, "status")
 	var conditions []any
 	for _, w := range want {
 		has := meta.FindStatusCondition(m.Status.Conditions, w.Type)
@@ -60,7 +60,7 @@ func applyConditions(ctx context.Context, c client.Client, m *v1alpha1.EtcdMembe
 		if w.LastTransitionTime.IsZero() {
 			w.LastTransitionTime = metav1.NewTime(time.Now())
 		}
-		w.Message = clip(w.Message, 32768)
+		w.Message = Clip(w.Message, 32768)
 		o, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&w)
 		if err != nil {
 			return false, fmt.Errorf("encoding a condition: %w", err)
@@ -68,13 +68,13 @@ func applyConditions(ctx context.Context, c client.Client, m *v1alpha1.EtcdMembe
 		conditions = append(conditions, o)
 	}
 	if len(want) == 0 {
-		if !manages(m, manager, "status") {
+		if !Manages(m, manager, "status") {
 			return false, nil
 		}
-		return true, applyStatus(ctx, c, m, manager, nil, false)
+		return true, ApplyStatus(ctx, c, m, manager, nil, false)
 	}
 	if !changed {
 		return false, nil
 	}
-	return true, applyStatus(ctx, c, m, manager, map[string]any{"conditions": conditions}, false)
+	return true, ApplyStatus(ctx, c, m, manager, map[string]any{"conditions": conditions}, false)
 }

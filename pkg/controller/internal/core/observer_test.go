@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"context"
@@ -19,6 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
 func namespacedName(m *v1alpha1.EtcdMember) types.NamespacedName {
@@ -99,14 +100,14 @@ func TestObserverBelieves(t *testing.T) {
 
 // TestStartedWithoutAgent: install waits for the word that a member which runs can't be reached, so that must not wait for an agent.
 func TestStartedWithoutAgent(t *testing.T) {
-	set := func(ready int32, command string) *clusterSpec {
+	set := func(ready int32, command string) *ClusterSpec {
 		s := &appsv1.StatefulSet{Spec: appsv1.StatefulSetSpec{Replicas: new(int32(3))}, Status: appsv1.StatefulSetStatus{ReadyReplicas: ready}}
 		s.Spec.Template.Spec.Containers = []corev1.Container{{Name: "etcd", Image: "etcd", Command: []string{command}}}
-		return &clusterSpec{object: s}
+		return &ClusterSpec{Object: s}
 	}
-	druid, leased := &clusterSpec{object: newEtcd()}, &model.Member{ID: model.Known("a", model.SourceMemberLease, time.Now())}
+	druid, leased := &ClusterSpec{Object: NewEtcd()}, &model.Member{ID: model.Known("a", model.SourceMemberLease, time.Now())}
 	for name, c := range map[string]struct {
-		spec   *clusterSpec
+		spec   *ClusterSpec
 		member *model.Member
 		want   bool
 	}{
@@ -184,53 +185,17 @@ func TestObservedIsBelieved(t *testing.T) {
 		{refreshEvery + 2*time.Minute, health.Unknown, metav1.ConditionUnknown},
 	} {
 		at := published.Add(c.after)
-		cluster, err := modelOf(at, key, objects...)
+		read, err := source.FromObjects(at, objects...)
 		if err != nil {
 			t.Fatal(err)
 		}
+		cluster := &read.Clusters()[0]
 		if r := health.Judge(*cluster, health.Options{Now: at}); r.Verdict != c.want {
 			t.Errorf("after %s: %s, %s, want %s", c.after, r.Verdict, r.Message, c.want)
 		}
 		if ready := health.ClusterConditions(*cluster, at)[0]; ready.Status != c.ready {
 			t.Errorf("after %s: %+v, want %s", c.after, ready, c.ready)
 		}
-	}
-}
-
-func TestMajority(t *testing.T) {
-	initial := []string{"a", "b", "c"}
-	for _, c := range []struct {
-		ids  map[string]v1alpha1.EtcdID
-		want v1alpha1.EtcdID
-	}{
-		{map[string]v1alpha1.EtcdID{"a": "1"}, ""},
-		{map[string]v1alpha1.EtcdID{"a": "1", "b": "2"}, ""},
-		{map[string]v1alpha1.EtcdID{"a": "1", "b": "1"}, "1"},
-		{map[string]v1alpha1.EtcdID{"a": "2", "b": "1", "c": "1"}, "1"},
-		{map[string]v1alpha1.EtcdID{"a": "1", "d": "1", "e": "1"}, ""},
-	} {
-		if got := majority(initial, c.ids); got != c.want {
-			t.Errorf("%v: %q, want %q", c.ids, got, c.want)
-		}
-	}
-}
-
-// TestStripMember: the names of field managers stay, but not which fields they own.
-func TestStripMember(t *testing.T) {
-	m := &v1alpha1.EtcdMember{}
-	m.Annotations = map[string]string{corev1.LastAppliedConfigAnnotation: "large", "a": "b"}
-	m.ManagedFields = []metav1.ManagedFieldsEntry{
-		{Manager: "x", Operation: metav1.ManagedFieldsOperationApply, Subresource: "status", FieldsV1: metav1.NewFieldsV1(`{}`)},
-		{Manager: "y", Operation: metav1.ManagedFieldsOperationUpdate, FieldsV1: metav1.NewFieldsV1(`{}`)},
-	}
-	if _, err := stripMember(m); err != nil {
-		t.Fatal(err)
-	}
-	if len(m.Annotations) != 1 || len(m.ManagedFields) != 2 || m.ManagedFields[0].FieldsV1 != nil {
-		t.Errorf("%+v", m.ObjectMeta)
-	}
-	if !manages(m, "x", "status") || manages(m, "x", "") || manages(m, "y", "") || manages(m, "z", "status") {
-		t.Error("who manages what is not told apart")
 	}
 }
 
@@ -249,7 +214,7 @@ func TestObserverOfNobody(t *testing.T) {
 		writes := &countsStatus{}
 		r := &ObserverReconciler{Heartbeats: h, Asker: answers{&model.Cluster{}}, cache: withMembers{oneSet{set: set}, []v1alpha1.EtcdMember{m}}, client: writes, samples: map[types.NamespacedName]memberSample{}}
 		for range 5 {
-			if _, err := r.Reconcile(t.Context(), keyOf("n", m.Spec.ClusterRef)); err != nil {
+			if _, err := r.Reconcile(t.Context(), KeyOf("n", m.Spec.ClusterRef)); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"context"
@@ -16,42 +16,42 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// clusterSpec is what the workload of a cluster requests, and whether the controller acts on it.
-type clusterSpec struct {
+// ClusterSpec is what the workload of a cluster requests, and whether the controller acts on it.
+type ClusterSpec struct {
 	adopt.Cluster
-	// object is the Etcd or the StatefulSet.
-	object client.Object
-	// kept says that the controller keeps its EtcdMembers: for every Etcd that has pods, and for StatefulSets that request it.
-	kept bool
+	// Object is the Etcd or the StatefulSet.
+	Object client.Object
+	// Kept says that the controller keeps its EtcdMembers: for every Etcd that has pods, and for StatefulSets that request it.
+	Kept bool
 }
 
-// same reports whether a spec that was read later is of the same object and requests the same members; nil: the object is gone.
-func (spec *clusterSpec) same(now *clusterSpec) bool {
-	sameObject := now != nil && now.kept && now.object.GetDeletionTimestamp().IsZero() && now.object.GetUID() == spec.object.GetUID()
+// Same reports whether a spec that was read later is of the same object and requests the same members; nil: the object is gone.
+func (spec *ClusterSpec) Same(now *ClusterSpec) bool {
+	sameObject := now != nil && now.Kept && now.Object.GetDeletionTimestamp().IsZero() && now.Object.GetUID() == spec.Object.GetUID()
 	return sameObject && now.Replicas == spec.Replicas && now.Start == spec.Start && now.Prefix == spec.Prefix
 }
 
-// hasMembers reports whether members may run. Those of a hibernated Etcd do until etcd-druid reconciles it, which a task may have suspended.
-func (spec *clusterSpec) hasMembers() bool {
+// HasMembers reports whether members may run. Those of a hibernated Etcd do until etcd-druid reconciles it, which a task may have suspended.
+func (spec *ClusterSpec) HasMembers() bool {
 	return spec != nil && (spec.Replicas > 0 || spec.Key.Kind == model.KindEtcd)
 }
 
 // errNotUnderstood: a workload has an invalid spec. Trying again does not help until it is changed.
 var errNotUnderstood = errors.New("its spec is invalid")
 
-// readSpec reads the Etcd or the StatefulSet of a cluster; nil: there is none, or an Etcd owns the StatefulSet. With
-// errNotUnderstood it returns what it could read. If the kind Etcd is not installed, isNoKind reports true for the error.
-func readSpec(ctx context.Context, c client.Reader, key model.Key) (*clusterSpec, error) {
+// ReadSpec reads the Etcd or the StatefulSet of a cluster; nil: there is none, or an Etcd owns the StatefulSet. With
+// errNotUnderstood it returns what it could read. If the kind Etcd is not installed, IsNoKind reports true for the error.
+func ReadSpec(ctx context.Context, c client.Reader, key model.Key) (*ClusterSpec, error) {
 	name := types.NamespacedName{Namespace: key.Namespace, Name: key.Name}
-	var spec *clusterSpec
+	var spec *ClusterSpec
 	switch key.Kind {
 	case model.KindEtcd:
-		etcd := newEtcd()
+		etcd := NewEtcd()
 		if err := c.Get(ctx, name, etcd); err != nil {
 			return nil, readError(key, err)
 		}
 		cluster, err := adopt.FromEtcd(etcd)
-		spec = &clusterSpec{Cluster: cluster, object: etcd, kept: !cluster.ExternallyManaged()}
+		spec = &ClusterSpec{Cluster: cluster, Object: etcd, Kept: !cluster.ExternallyManaged()}
 		if err != nil {
 			return spec, fmt.Errorf("%s in namespace %s: %w: %w", key.Resource(), key.Namespace, errNotUnderstood, err)
 		}
@@ -63,7 +63,7 @@ func readSpec(ctx context.Context, c client.Reader, key model.Key) (*clusterSpec
 		if adopt.EtcdOf(set) != "" {
 			return nil, nil
 		}
-		spec = &clusterSpec{Cluster: adopt.FromStatefulSet(set), object: set, kept: set.Labels[v1alpha1.LabelCluster] == v1alpha1.LabelClusterTrue}
+		spec = &ClusterSpec{Cluster: adopt.FromStatefulSet(set), Object: set, Kept: set.Labels[v1alpha1.LabelCluster] == v1alpha1.LabelClusterTrue}
 	default:
 		return nil, fmt.Errorf("%w: there are no clusters of kind %q", errNotUnderstood, key.Kind)
 	}
@@ -80,8 +80,8 @@ func readError(key model.Key, err error) error {
 	return fmt.Errorf("reading %s in namespace %s: %w", key.Resource(), key.Namespace, err)
 }
 
-// keyOf is the cluster of an EtcdMember or an EtcdMemberTask.
-func keyOf(namespace string, ref v1alpha1.ClusterReference) model.Key {
+// KeyOf is the cluster of an EtcdMember or an EtcdMemberTask.
+func KeyOf(namespace string, ref v1alpha1.ClusterReference) model.Key {
 	return model.Key{Namespace: namespace, Kind: model.Kind(ref.Kind), Name: ref.Name}
 }
 
@@ -95,15 +95,15 @@ func votes(m *v1alpha1.EtcdMember) bool {
 		(m.Status.SubState == v1alpha1.SubStateFollower || m.Status.SubState == v1alpha1.SubStateLeader)
 }
 
-// unfinishedTasks are the cluster's tasks that are not finished.
-func unfinishedTasks(ctx context.Context, c client.Reader, key model.Key, opts ...client.ListOption) ([]v1alpha1.EtcdMemberTask, error) {
+// UnfinishedTasks are the cluster's tasks that are not finished.
+func UnfinishedTasks(ctx context.Context, c client.Reader, key model.Key, opts ...client.ListOption) ([]v1alpha1.EtcdMemberTask, error) {
 	list := &v1alpha1.EtcdMemberTaskList{}
 	if err := c.List(ctx, list, opts...); err != nil {
 		return nil, fmt.Errorf("listing the EtcdMemberTasks of %s in namespace %s: %w", key.Resource(), key.Namespace, err)
 	}
 	var out []v1alpha1.EtcdMemberTask
 	for _, t := range list.Items {
-		if keyOf(t.Namespace, t.Spec.ClusterRef) == key && !t.Status.Phase.Finished() {
+		if KeyOf(t.Namespace, t.Spec.ClusterRef) == key && !t.Status.Phase.Finished() {
 			out = append(out, t)
 		}
 	}

@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"context"
@@ -22,21 +22,14 @@ import (
 
 // These runnables are for the manager of another operator. They return no error, because that would end the operator.
 
-// kinds are those of ours that the reconcilers watch.
-func (o Options) kinds() []schema.GroupVersionKind {
-	if o.MembersOnly {
-		return []schema.GroupVersionKind{v1alpha1.EtcdMemberKind}
-	}
-	return []schema.GroupVersionKind{v1alpha1.EtcdMemberKind, v1alpha1.EtcdMemberTaskKind}
-}
-
 // kindsEvery is how often to check whether the CustomResourceDefinitions are installed, while they are not.
 const kindsEvery = 5 * time.Second
 
 // lateSetup registers the reconcilers when their kinds can be listed. A watch that is forbidden would end the manager, and roles come after the kinds.
 type lateSetup struct {
-	mgr     manager.Manager
-	options Options
+	mgr      manager.Manager
+	kinds    []schema.GroupVersionKind
+	register func() error
 }
 
 // NeedLeaderElection is false: each replica must be ready to take over.
@@ -47,7 +40,7 @@ func (s *lateSetup) Start(ctx context.Context) error {
 	err := wait.PollUntilContextCancel(ctx, kindsEvery, true, func(ctx context.Context) (bool, error) {
 		err := s.list(ctx)
 		if err == nil {
-			return true, register(s.mgr, s.options)
+			return true, s.register()
 		}
 		if told != err.Error() {
 			told = err.Error()
@@ -62,7 +55,7 @@ func (s *lateSetup) Start(ctx context.Context) error {
 }
 
 func (s *lateSetup) list(ctx context.Context) error {
-	for _, kind := range s.options.kinds() {
+	for _, kind := range s.kinds {
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(kind)
 		if err := s.mgr.GetAPIReader().List(ctx, list, client.Limit(1)); err != nil {
@@ -74,8 +67,9 @@ func (s *lateSetup) list(ctx context.Context) error {
 
 // hostRecorder keeps the record by which the plugin finds the controller.
 type hostRecorder struct {
-	mgr     manager.Manager
-	options Options
+	mgr manager.Manager
+	// record has what does not change while the operator runs.
+	record embedded.Record
 	// user is the name by which the API server knows the operator. Empty: it has not said so yet.
 	user string
 }
@@ -96,22 +90,20 @@ func (h *hostRecorder) write(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, embedded.RenewEvery)
 	defer cancel()
 	namespace, account, err := h.account(ctx)
-	if err != nil || account == LeaderElectionID { // the plugin finds the installed controller by its Deployment
+	if err != nil || account == InstalledName { // the plugin finds the installed controller by its Deployment
 		return err
 	}
-	r := embedded.Record{
-		Namespace: namespace, ServiceAccount: account, AgentImage: h.options.AgentImage, AgentPullSecret: h.options.AgentPullSecret,
-		SchemaVersion: v1alpha1.SchemaVersion, MembersOnly: h.options.MembersOnly, RenewTime: time.Now().UTC().Truncate(time.Second),
-	}
+	r := h.record
+	r.Namespace, r.ServiceAccount, r.SchemaVersion, r.RenewTime = namespace, account, v1alpha1.SchemaVersion, time.Now().UTC().Truncate(time.Second)
 	data, err := r.Data()
 	if err != nil {
 		return err
 	}
-	core, err := corev1client.NewForConfigAndClient(h.mgr.GetConfig(), h.mgr.GetHTTPClient())
+	api, err := corev1client.NewForConfigAndClient(h.mgr.GetConfig(), h.mgr.GetHTTPClient())
 	if err != nil {
 		return err
 	}
-	_, err = core.ConfigMaps(embedded.Namespace).Apply(ctx, corev1apply.ConfigMap(embedded.Name, embedded.Namespace).WithData(data),
+	_, err = api.ConfigMaps(embedded.Namespace).Apply(ctx, corev1apply.ConfigMap(embedded.Name, embedded.Namespace).WithData(data),
 		metav1.ApplyOptions{FieldManager: v1alpha1.FieldManagerController, Force: true})
 	return err
 }

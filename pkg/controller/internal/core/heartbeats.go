@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"context"
@@ -18,12 +18,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 const (
-	// probeEvery is the time between two requests that test whether the API server answers.
-	probeEvery = 5 * time.Second
+	// ProbeEvery is the time between two requests that test whether the API server answers.
+	ProbeEvery = 5 * time.Second
 	// probeTimeout is how long the answer may take.
 	probeTimeout = 3 * time.Second
 	// beatsWithin is how soon after publishing an agent renews its heartbeat.
@@ -36,7 +36,7 @@ const (
 //
 // The reconcilers of a manager share it. It also runs while the manager is not the leader.
 type Heartbeats struct {
-	// LostAfter is how old a heartbeat may be. 0: health.StaleAfter.
+	// LostAfter is how old a heartbeat may be. 0: one minute.
 	LostAfter time.Duration
 
 	cache cache.Cache
@@ -70,16 +70,16 @@ type publication struct {
 	noticed   time.Time
 }
 
-// liveness is the state of a heartbeat.
-type liveness int
+// Liveness is the state of a heartbeat.
+type Liveness int
 
 const (
-	// undecided: it was not watched for long enough.
-	undecided liveness = iota
-	// alive: it has changed within LostAfter.
-	alive
-	// lost: it was watched for long enough, and has not changed.
-	lost
+	// Undecided: it was not watched for long enough.
+	Undecided Liveness = iota
+	// Alive: it has changed within LostAfter.
+	Alive
+	// Lost: it was watched for long enough, and has not changed.
+	Lost
 )
 
 // SetupWithManager adds it to a manager.
@@ -96,7 +96,7 @@ func (h *Heartbeats) SetupWithManager(mgr manager.Manager) error {
 
 func (h *Heartbeats) init() {
 	if h.LostAfter == 0 {
-		h.LostAfter = health.StaleAfter
+		h.LostAfter = model.SupersededAfter
 	}
 	if h.now == nil {
 		h.now = time.Now
@@ -158,7 +158,7 @@ func (h *Heartbeats) Start(ctx context.Context) error {
 	if !toolscache.WaitForCacheSync(ctx.Done(), registration.HasSynced) {
 		return nil
 	}
-	ticker := time.NewTicker(probeEvery)
+	ticker := time.NewTicker(ProbeEvery)
 	defer ticker.Stop()
 	for {
 		begun := h.now()
@@ -168,7 +168,7 @@ func (h *Heartbeats) Start(ctx context.Context) error {
 			return nil
 		case <-ticker.C:
 		}
-		if h.now().Sub(begun) > probeEvery+probeTimeout {
+		if h.now().Sub(begun) > ProbeEvery+probeTimeout {
 			h.probed(h.now(), false) // The process was paused, and has missed what happened meanwhile.
 		}
 	}
@@ -232,8 +232,14 @@ func (h *Heartbeats) everRenewed(member types.NamespacedName) bool {
 	return h.leases[leaseOf(member)].renewed != nil
 }
 
+// LivenessFunc returns the state of a member's publisher, and when to check the state again.
+type LivenessFunc func(*v1alpha1.EtcdMember) (Liveness, time.Duration)
+
+// LivenessBy returns the function that evaluates these heartbeats.
+func LivenessBy(h *Heartbeats) LivenessFunc { return h.of }
+
 // of is the state of a member's publisher, and when to check it again.
-func (h *Heartbeats) of(m *v1alpha1.EtcdMember) (liveness, time.Duration) {
+func (h *Heartbeats) of(m *v1alpha1.EtcdMember) (Liveness, time.Duration) {
 	name := types.NamespacedName{Namespace: m.Namespace, Name: m.Name}
 	now := h.now()
 	h.mu.Lock()
@@ -259,7 +265,7 @@ func (h *Heartbeats) of(m *v1alpha1.EtcdMember) (liveness, time.Duration) {
 		}
 	}
 	if h.watching.IsZero() {
-		return undecided, probeEvery
+		return Undecided, ProbeEvery
 	}
 	base := b.first
 	for _, t := range []time.Time{b.changed, h.watching} {
@@ -269,13 +275,13 @@ func (h *Heartbeats) of(m *v1alpha1.EtcdMember) (liveness, time.Duration) {
 	}
 	switch left, soon := lostAfter-now.Sub(base), beatsWithin-now.Sub(p.noticed); {
 	case left < 0 && soon > 0:
-		return undecided, soon // The agent has just published: it has started, or is back.
+		return Undecided, soon // The agent has just published: it has started, or is back.
 	case left < 0:
-		return lost, 0
+		return Lost, 0
 	case !b.changed.IsZero() && now.Sub(b.changed) <= lostAfter:
-		return alive, left
+		return Alive, left
 	default:
-		return undecided, left
+		return Undecided, left
 	}
 }
 

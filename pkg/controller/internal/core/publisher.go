@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"context"
@@ -34,14 +34,14 @@ type PublisherReconciler struct {
 
 // SetupWithManager registers it.
 func (r *PublisherReconciler) SetupWithManager(mgr manager.Manager) error {
-	if err := addIndexes(mgr); err != nil {
+	if err := AddIndexes(mgr); err != nil {
 		return err
 	}
 	r.cache, r.client, r.events = mgr.GetCache(), mgr.GetClient(), mgr.GetEventRecorder(v1alpha1.FieldManagerController)
 	err := builder.ControllerManagedBy(mgr).Named("etcdmember-publisher").
 		Watches(&v1alpha1.EtcdMember{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(predicate.Funcs{
 			UpdateFunc: func(e event.UpdateEvent) bool {
-				return readyReason(e.ObjectOld) != readyReason(e.ObjectNew) || publishedBy(e.ObjectOld) != publishedBy(e.ObjectNew)
+				return ReadyReason(e.ObjectOld) != ReadyReason(e.ObjectNew) || PublishedBy(e.ObjectOld) != PublishedBy(e.ObjectNew)
 			},
 		})).
 		WithOptions(controller.Options{MaxConcurrentReconciles: 4}).
@@ -52,14 +52,14 @@ func (r *PublisherReconciler) SetupWithManager(mgr manager.Manager) error {
 	return nil
 }
 
-func readyReason(o client.Object) string {
+func ReadyReason(o client.Object) string {
 	if c := meta.FindStatusCondition(o.(*v1alpha1.EtcdMember).Status.Conditions, v1alpha1.ConditionReady); c != nil {
 		return string(c.Status) + "/" + c.Reason
 	}
 	return ""
 }
 
-func publishedBy(o client.Object) v1alpha1.PublisherType {
+func PublishedBy(o client.Object) v1alpha1.PublisherType {
 	if by := o.(*v1alpha1.EtcdMember).Status.PublishedBy; by != nil {
 		return by.Type
 	}
@@ -77,15 +77,15 @@ func (r *PublisherReconciler) Reconcile(ctx context.Context, request reconcile.R
 	}
 	ready := meta.FindStatusCondition(m.Status.Conditions, v1alpha1.ConditionReady)
 	isLost := ready != nil && ready.Status == metav1.ConditionUnknown && ready.Reason == v1alpha1.ReadyReasonPublisherLost
-	if !isLost && manages(m, v1alpha1.FieldManagerController, "status") {
+	if !isLost && Manages(m, v1alpha1.FieldManagerController, "status") {
 		// The agent has overwritten the condition: release what we still own of it.
-		return reconcile.Result{RequeueAfter: time.Second}, client.IgnoreNotFound(applyStatus(ctx, r.client, m, v1alpha1.FieldManagerController, nil, false))
+		return reconcile.Result{RequeueAfter: time.Second}, client.IgnoreNotFound(ApplyStatus(ctx, r.client, m, v1alpha1.FieldManagerController, nil, false))
 	}
-	if publishedBy(m) != v1alpha1.PublisherAgent {
+	if PublishedBy(m) != v1alpha1.PublisherAgent {
 		return reconcile.Result{}, nil
 	}
 	is, again := r.Heartbeats.of(m)
-	if is != lost {
+	if is != Lost {
 		return reconcile.Result{RequeueAfter: again + time.Second}, nil
 	}
 	if isLost {
@@ -93,7 +93,7 @@ func (r *PublisherReconciler) Reconcile(ctx context.Context, request reconcile.R
 	}
 	same, err := r.Heartbeats.confirm(ctx, request.NamespacedName)
 	if err != nil || !same {
-		return reconcile.Result{RequeueAfter: probeEvery}, err
+		return reconcile.Result{RequeueAfter: ProbeEvery}, err
 	}
 	now := metav1.Now()
 	condition := metav1.Condition{
@@ -103,7 +103,7 @@ func (r *PublisherReconciler) Reconcile(ctx context.Context, request reconcile.R
 	if ready != nil && ready.Status == condition.Status {
 		condition.LastTransitionTime = ready.LastTransitionTime
 	}
-	if _, err := applyConditions(ctx, r.client, m, v1alpha1.FieldManagerController, []metav1.Condition{condition}); err != nil {
+	if _, err := ApplyConditions(ctx, r.client, m, v1alpha1.FieldManagerController, []metav1.Condition{condition}); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	r.events.Eventf(m, nil, corev1.EventTypeWarning, v1alpha1.ReadyReasonPublisherLost, "Judge", "%s", condition.Message)

@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"context"
@@ -18,7 +18,7 @@ import (
 )
 
 // ensure creates or corrects the EtcdMember and the Lease of one member.
-func (r *MembersReconciler) ensure(ctx context.Context, spec *clusterSpec, m adopt.Member, others []v1alpha1.EtcdMember) error {
+func (r *MembersReconciler) ensure(ctx context.Context, spec *ClusterSpec, m adopt.Member, others []v1alpha1.EtcdMember) error {
 	name := types.NamespacedName{Namespace: spec.Key.Namespace, Name: m.Name}
 	before := &v1alpha1.EtcdMember{}
 	err := r.cache.Get(ctx, name, before)
@@ -27,7 +27,7 @@ func (r *MembersReconciler) ensure(ctx context.Context, spec *clusterSpec, m ado
 		before = nil
 	case err != nil:
 		return fmt.Errorf("reading EtcdMember %s: %w", name, err)
-	case keyOf(before.Namespace, before.Spec.ClusterRef) != spec.Key || before.Spec.PodName != m.Pod:
+	case KeyOf(before.Namespace, before.Spec.ClusterRef) != spec.Key || before.Spec.PodName != m.Pod:
 		r.notOurs(spec, before, fmt.Sprintf("EtcdMember %s is of pod %s of %s %s, and is left alone, so %s has no EtcdMember for pod %s; if it is stale, "+
 			"delete it: it owns nothing",
 			m.Name, before.Spec.PodName, before.Spec.ClusterRef.Kind, before.Spec.ClusterRef.Name, spec.Key.Resource(), m.Pod))
@@ -56,14 +56,14 @@ func (r *MembersReconciler) ensure(ctx context.Context, spec *clusterSpec, m ado
 			return err
 		}
 	}
-	if before == nil || !matches(before, want) || !manages(before, v1alpha1.FieldManagerController, "") {
+	if before == nil || !matches(before, want) || !Manages(before, v1alpha1.FieldManagerController, "") {
 		if err := r.apply(ctx, spec, want, before == nil, uidOf(before)); err != nil {
 			return err
 		}
 	}
 	if before != nil {
 		// It may have been scaled in before, and have conditions that say so.
-		if _, err := applyConditions(ctx, r.client, before, v1alpha1.FieldManagerMembers, nil); err != nil {
+		if _, err := ApplyConditions(ctx, r.client, before, v1alpha1.FieldManagerMembers, nil); err != nil {
 			return client.IgnoreNotFound(err)
 		}
 	}
@@ -80,7 +80,7 @@ func (r *MembersReconciler) ensure(ctx context.Context, spec *clusterSpec, m ado
 
 // heartbeatLease reads the heartbeat Lease of a member; nil: there is none. foreign says that an object of that name is something
 // else, and is left alone.
-func (r *MembersReconciler) heartbeatLease(ctx context.Context, spec *clusterSpec, m adopt.Member) (lease *coordinationv1.Lease, foreign bool, err error) {
+func (r *MembersReconciler) heartbeatLease(ctx context.Context, spec *ClusterSpec, m adopt.Member) (lease *coordinationv1.Lease, foreign bool, err error) {
 	lease = &coordinationv1.Lease{}
 	leaseName := leaseOf(types.NamespacedName{Namespace: spec.Key.Namespace, Name: m.Name})
 	err = r.cache.Get(ctx, leaseName, lease)
@@ -126,7 +126,7 @@ func (r *MembersReconciler) removeAnnotation(ctx context.Context, m *v1alpha1.Et
 }
 
 // apply applies an EtcdMember or a Lease. It does not take fields over from other managers.
-func (r *MembersReconciler) apply(ctx context.Context, spec *clusterSpec, want *unstructured.Unstructured, isNew bool, uid types.UID) error {
+func (r *MembersReconciler) apply(ctx context.Context, spec *ClusterSpec, want *unstructured.Unstructured, isNew bool, uid types.UID) error {
 	if uid != "" {
 		want.SetUID(uid) // not another object that has taken its place
 	}
@@ -137,25 +137,25 @@ func (r *MembersReconciler) apply(ctx context.Context, spec *clusterSpec, want *
 		r.notOurs(spec, nil, fmt.Sprintf("%s is left as it is, because other managers own some of its fields: %v", name, err))
 		return nil
 	case apierrors.IsInvalid(err):
-		r.events.Eventf(spec.object, nil, corev1.EventTypeWarning, reasonCantCreate, "Apply", "%s",
-			clip(fmt.Sprintf("%s can't be created: %v", name, err), maxNote))
+		r.events.Eventf(spec.Object, nil, corev1.EventTypeWarning, reasonCantCreate, "Apply", "%s",
+			Clip(fmt.Sprintf("%s can't be created: %v", name, err), MaxNote))
 		return nil // Only a change of the workload helps.
 	case err != nil:
 		return fmt.Errorf("applying %s in namespace %s: %w", name, spec.Key.Namespace, err)
 	}
 	if isNew {
-		r.events.Eventf(spec.object, nil, corev1.EventTypeNormal, reasonMemberCreated, "Create", "Created %s", name)
+		r.events.Eventf(spec.Object, nil, corev1.EventTypeNormal, reasonMemberCreated, "Create", "Created %s", name)
 	}
 	return nil
 }
 
 // notOurs sends an Event about an object that is left alone.
-func (r *MembersReconciler) notOurs(spec *clusterSpec, o client.Object, text string) {
+func (r *MembersReconciler) notOurs(spec *ClusterSpec, o client.Object, text string) {
 	if o == nil {
-		r.events.Eventf(spec.object, nil, corev1.EventTypeWarning, reasonNotOurs, "Leave", "%s", clip(text, maxNote))
+		r.events.Eventf(spec.Object, nil, corev1.EventTypeWarning, reasonNotOurs, "Leave", "%s", Clip(text, MaxNote))
 		return
 	}
-	r.events.Eventf(spec.object, o, corev1.EventTypeWarning, reasonNotOurs, "Leave", "%s", clip(text, maxNote))
+	r.events.Eventf(spec.Object, o, corev1.EventTypeWarning, reasonNotOurs, "Leave", "%s", Clip(text, MaxNote))
 }
 
 // matches reports whether an object has the metadata to apply. Its spec is immutable.

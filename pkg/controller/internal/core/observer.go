@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"context"
@@ -34,20 +34,19 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/observe"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
 )
 
 const (
 	// refreshEvery is how often an unchanged status is published again.
-	refreshEvery = health.ObserverRefresh
+	refreshEvery = model.ObserverRefresh
 	// believeAfter is how many samples in a row must show a problem that may be temporary. One slow answer is no outage.
 	believeAfter = 2
 )
 
 // ObserverReconciler publishes the status of members that have no agent, as far as it is known from outside: from the members' answers and
-// metrics, their claims, and the Leases, metrics and logs of etcd-druid's backup sidecar. publishedBy says so, with the sampling interval. It
+// metrics, their claims, and the Leases, metrics and logs of etcd-druid's backup sidecar. PublishedBy says so, with the sampling interval. It
 // never reports a member as not ready because it could not be reached. When an agent publishes, the observer releases all fields.
 type ObserverReconciler struct {
 	Heartbeats *Heartbeats
@@ -65,7 +64,7 @@ type ObserverReconciler struct {
 
 	mu      sync.Mutex
 	samples map[types.NamespacedName]memberSample
-	// noTasks says that EtcdMemberTasks are not read: see Options.MembersOnly.
+	// noTasks says that EtcdMemberTasks are not read: see Options.WithTasks.
 	noTasks bool
 }
 
@@ -84,7 +83,7 @@ type memberSample struct {
 
 // SetupWithManager registers it.
 func (r *ObserverReconciler) SetupWithManager(mgr manager.Manager) error {
-	if err := addIndexes(mgr); err != nil {
+	if err := AddIndexes(mgr); err != nil {
 		return err
 	}
 	if r.Interval == 0 {
@@ -97,9 +96,9 @@ func (r *ObserverReconciler) SetupWithManager(mgr manager.Manager) error {
 	}
 	r.live, r.pods, r.events = mgr.GetAPIReader(), pods, mgr.GetEventRecorder(v1alpha1.FieldManagerController)
 	err = builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmember-observer").
-		Watches(&v1alpha1.EtcdMember{}, toCluster, builder.WithPredicates(predicate.Funcs{
+		Watches(&v1alpha1.EtcdMember{}, ToCluster, builder.WithPredicates(predicate.Funcs{
 			UpdateFunc: func(e event.UpdateEvent) bool {
-				return e.ObjectOld.GetUID() != e.ObjectNew.GetUID() || publishedBy(e.ObjectOld) != publishedBy(e.ObjectNew) ||
+				return e.ObjectOld.GetUID() != e.ObjectNew.GetUID() || PublishedBy(e.ObjectOld) != PublishedBy(e.ObjectNew) ||
 					agentLost(e.ObjectOld) != agentLost(e.ObjectNew)
 			},
 		})).
@@ -122,7 +121,7 @@ func (r *ObserverReconciler) Reconcile(ctx context.Context, key model.Key) (reco
 
 // sample samples a cluster if that is due. An urgent sample is always taken and written.
 func (r *ObserverReconciler) sample(ctx context.Context, key model.Key, urgent bool) (reconcile.Result, error) {
-	members, err := membersOf(ctx, r.cache, key)
+	members, err := MembersOf(ctx, r.cache, key)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -135,11 +134,11 @@ func (r *ObserverReconciler) sample(ctx context.Context, key model.Key, urgent b
 			idle.RequeueAfter = r.Interval // the template may lose the agent later
 		}
 		switch {
-		case !r.Heartbeats.hasAgent(m), agentRemoved(ctx, r.cache, key, m):
+		case !HasAgent(r.Heartbeats, m), AgentRemoved(ctx, r.cache, key, m):
 			mine = append(mine, m)
-		case manages(m, v1alpha1.FieldManagerObserver, "status"):
+		case Manages(m, v1alpha1.FieldManagerObserver, "status"):
 			// Release our fields: those that the agent also writes stay, and the others would never be updated again.
-			if err := applyStatus(ctx, r.client, m, v1alpha1.FieldManagerObserver, nil, false); client.IgnoreNotFound(err) != nil {
+			if err := ApplyStatus(ctx, r.client, m, v1alpha1.FieldManagerObserver, nil, false); client.IgnoreNotFound(err) != nil {
 				return reconcile.Result{}, err
 			}
 			log.FromContext(ctx).Info("An agent publishes for a member that was observed", "namespace", m.Namespace, "member", m.Name)
@@ -148,18 +147,18 @@ func (r *ObserverReconciler) sample(ctx context.Context, key model.Key, urgent b
 	if len(mine) == 0 {
 		return idle, nil
 	}
-	spec, err := readSpec(ctx, r.cache, key)
-	if ignoreNotUnderstood(err) != nil {
+	spec, err := ReadSpec(ctx, r.cache, key)
+	if IgnoreNotUnderstood(err) != nil {
 		return reconcile.Result{}, err
 	}
 	if err != nil || (!urgent && !r.due(key)) {
 		return reconcile.Result{RequeueAfter: r.Interval}, nil
 	}
-	if !spec.hasMembers() {
+	if !spec.HasMembers() {
 		// There is no member to sample. Replace what was published of the former ones.
 		none := model.Live{Err: key.Resource() + advice.RequestsNoPods, NotAsked: true}
 		for _, m := range mine {
-			if publishedBy(m) != v1alpha1.PublisherObserver {
+			if PublishedBy(m) != v1alpha1.PublisherObserver {
 				continue
 			}
 			if err := r.publish(ctx, r.begin(m, &model.Member{Name: m.Name, Live: model.Known(none, model.SourceLive, time.Now())})); err != nil {
@@ -194,9 +193,9 @@ func (r *ObserverReconciler) sample(ctx context.Context, key model.Key, urgent b
 }
 
 // startedWithoutAgent reports whether others have seen a member run: etcd-druid's sidecar, or the kubelet.
-func startedWithoutAgent(spec *clusterSpec, f *model.Member) bool {
-	if set, ok := spec.object.(*appsv1.StatefulSet); ok {
-		return set.Status.ReadyReplicas >= ptr.Deref(set.Spec.Replicas, 1) && !hasAgentIn(set)
+func startedWithoutAgent(spec *ClusterSpec, f *model.Member) bool {
+	if set, ok := spec.Object.(*appsv1.StatefulSet); ok {
+		return set.Status.ReadyReplicas >= ptr.Deref(set.Spec.Replicas, 1) && !HasAgentIn(set)
 	}
 	return f.ID.Known() && f.ID.Source == model.SourceMemberLease
 }
@@ -230,23 +229,19 @@ func (r *ObserverReconciler) forget(key model.Key, members []v1alpha1.EtcdMember
 }
 
 // ask queries the members that have no agent.
-func (r *ObserverReconciler) ask(ctx context.Context, spec *clusterSpec, members []v1alpha1.EtcdMember, mine []*v1alpha1.EtcdMember) (*model.Cluster, error) {
-	objects := []runtime.Object{spec.object}
+func (r *ObserverReconciler) ask(ctx context.Context, spec *ClusterSpec, members []v1alpha1.EtcdMember, mine []*v1alpha1.EtcdMember) (*model.Cluster, error) {
+	var leases []*coordinationv1.Lease
 	for i := range members {
-		objects = append(objects, &members[i])
 		lease := &coordinationv1.Lease{}
 		err := r.cache.Get(ctx, types.NamespacedName{Namespace: members[i].Namespace, Name: members[i].Name}, lease)
 		switch {
-		case err == nil && lease.Labels[v1alpha1.LabelComponent] == componentDruidMemberLease:
-			objects = append(objects, lease)
+		case err == nil && lease.Labels[v1alpha1.LabelComponent] == ComponentDruidMemberLease:
+			leases = append(leases, lease)
 		case client.IgnoreNotFound(err) != nil:
 			return nil, fmt.Errorf("reading Lease %s/%s: %w", members[i].Namespace, members[i].Name, err)
 		}
 	}
-	c, err := modelOf(time.Now(), spec.Key, objects...)
-	if err != nil {
-		return nil, err
-	}
+	c := clusterToQuery(spec, members, leases)
 	c.Members = slices.DeleteFunc(c.Members, func(m model.Member) bool {
 		return !slices.ContainsFunc(mine, func(o *v1alpha1.EtcdMember) bool { return o.Name == m.Name })
 	})
@@ -258,10 +253,10 @@ func (r *ObserverReconciler) begin(m *v1alpha1.EtcdMember, f *model.Member) *rea
 	name, now := client.ObjectKeyFromObject(m), time.Now()
 	sample := &reading{object: m, facts: f, sample: observe.Sample{Answer: answerOf(f, now), HasSidecar: m.Spec.ClusterRef.Kind == v1alpha1.ClusterKindEtcd}}
 	sample.ready, sample.believed = r.believed(name, f, now)
-	if f.Live.Value.Err == "" || publishedBy(m) == v1alpha1.PublisherObserver { // Or the published status says that it does not answer.
+	if f.Live.Value.Err == "" || PublishedBy(m) == v1alpha1.PublisherObserver { // Or the published status says that it does not answer.
 		r.Heartbeats.sampled(name, now)
 	}
-	if publishedBy(m) == v1alpha1.PublisherAgent && f.Live.Value.Err != "" && !f.Live.Value.Denied {
+	if PublishedBy(m) == v1alpha1.PublisherAgent && f.Live.Value.Err != "" && !f.Live.Value.Denied {
 		sample.believed = false // A removed agent's status stays while the member does not answer: it may be all that tells of its data.
 	}
 	r.change(name, func(s *memberSample) {
@@ -300,7 +295,7 @@ func (r *ObserverReconciler) publish(ctx context.Context, sample *reading) error
 		if err != nil {
 			return fmt.Errorf("encoding the status of EtcdMember %s/%s: %w", m.Namespace, m.Name, err)
 		}
-		err = applyStatus(ctx, r.client, m, v1alpha1.FieldManagerObserver, status, true)
+		err = ApplyStatus(ctx, r.client, m, v1alpha1.FieldManagerObserver, status, true)
 		if apierrors.IsConflict(err) && sample.urgent {
 			return errChanged
 		}
@@ -399,7 +394,7 @@ func readyOf(f *model.Member) (c metav1.Condition, passing bool) {
 func observed(m *v1alpha1.EtcdMember, f *model.Member, ready metav1.Condition, interval time.Duration, now time.Time) *v1alpha1.EtcdMemberStatus {
 	s := &v1alpha1.EtcdMemberStatus{}
 	before := &v1alpha1.EtcdMemberStatus{}
-	if publishedBy(m) == v1alpha1.PublisherObserver {
+	if PublishedBy(m) == v1alpha1.PublisherObserver {
 		before = &m.Status
 	}
 	if f.Live.Value.Err != "" {
@@ -420,7 +415,7 @@ func observed(m *v1alpha1.EtcdMember, f *model.Member, ready metav1.Condition, i
 		s.DBSize, s.DBSizeInUse, s.DBSizeQuota = bytes(f.DBSize), bytes(f.DBSizeInUse), bytes(f.DBSizeQuota)
 		s.Revision = f.Revision.Value
 		s.Raft = raftOf(f, &m.Status)
-		s.Version = clip(f.Version.Value, 64)
+		s.Version = Clip(f.Version.Value, 64)
 		s.Alarms = f.Alarms.Value
 		s.PeerTLSEnabled = before.PeerTLSEnabled
 		if tls, ok := f.PeerTLS.Get(); ok && f.PeerTLS.Source == model.SourceLive {
@@ -432,12 +427,12 @@ func observed(m *v1alpha1.EtcdMember, f *model.Member, ready metav1.Condition, i
 	} else {
 		ready.LastTransitionTime = metav1.NewTime(now)
 	}
-	ready.Message = clip(ready.Message, 32768)
+	ready.Message = Clip(ready.Message, 32768)
 	s.Conditions = []metav1.Condition{ready}
 	at := v1alpha1.NewMicroTime(now)
 	s.PublishedAt = &at
 	s.PublishedBy = &v1alpha1.Publisher{
-		Type: v1alpha1.PublisherObserver, Version: clip(version.Version, 64), SchemaVersion: v1alpha1.SchemaVersion, SamplingInterval: &metav1.Duration{Duration: interval},
+		Type: v1alpha1.PublisherObserver, Version: Clip(version.Version, 64), SchemaVersion: v1alpha1.SchemaVersion, SamplingInterval: &metav1.Duration{Duration: interval},
 	}
 	return s
 }

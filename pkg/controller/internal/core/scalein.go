@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"context"
@@ -8,7 +8,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -16,17 +15,16 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
 // scaleIn removes the members that a StatefulSet no longer requests from etcd's membership, one at a time and the last ordinal
 // first, and then deletes their EtcdMembers. It leaves EtcdMembers that another controller manages, and their members, alone.
-func (r *MembersReconciler) scaleIn(ctx context.Context, spec *clusterSpec, surplus []v1alpha1.EtcdMember, tasks []v1alpha1.EtcdMemberTask) (reconcile.Result, error) {
+func (r *MembersReconciler) scaleIn(ctx context.Context, spec *ClusterSpec, surplus []v1alpha1.EtcdMember, tasks []v1alpha1.EtcdMemberTask) (reconcile.Result, error) {
 	var ours []v1alpha1.EtcdMember
 	for _, m := range surplus {
 		if m.Labels[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy {
 			ours = append(ours, m)
-		} else if err := r.delete(ctx, spec.object, &m, tasks, "its replica is gone"); err != nil { // which only reports it
+		} else if err := r.delete(ctx, spec.Object, &m, tasks, "its replica is gone"); err != nil { // which only reports it
 			return reconcile.Result{}, err
 		}
 	}
@@ -38,7 +36,7 @@ func (r *MembersReconciler) scaleIn(ctx context.Context, spec *clusterSpec, surp
 		case why != nil:
 			return r.reportStall(ctx, spec, &target, why)
 		case target.DeletionTimestamp.IsZero() && !slices.Contains(target.Finalizers, v1alpha1.FinalizerTask):
-			return reconcile.Result{RequeueAfter: time.Second}, r.delete(ctx, spec.object, &target, tasks, "it was scaled in, and is not in etcd's membership")
+			return reconcile.Result{RequeueAfter: time.Second}, r.delete(ctx, spec.Object, &target, tasks, "it was scaled in, and is not in etcd's membership")
 		}
 		// A finalizer keeps its EtcdMember from being deleted. The others still count for the quorum, and must not wait for that.
 	}
@@ -46,20 +44,20 @@ func (r *MembersReconciler) scaleIn(ctx context.Context, spec *clusterSpec, surp
 }
 
 // reportStall writes into the conditions of a member that was scaled in why it is still in the membership.
-func (r *MembersReconciler) reportStall(ctx context.Context, spec *clusterSpec, target *v1alpha1.EtcdMember, why *stall) (reconcile.Result, error) {
+func (r *MembersReconciler) reportStall(ctx context.Context, spec *ClusterSpec, target *v1alpha1.EtcdMember, why *stall) (reconcile.Result, error) {
 	condition := metav1.Condition{Type: v1alpha1.ConditionStalled, Status: metav1.ConditionTrue, Reason: why.reason, Message: why.message}
 	if why.passes {
 		condition.Type = v1alpha1.ConditionReconciling
 	}
-	changed, err := applyConditions(ctx, r.client, target, v1alpha1.FieldManagerMembers, []metav1.Condition{condition})
+	changed, err := ApplyConditions(ctx, r.client, target, v1alpha1.FieldManagerMembers, []metav1.Condition{condition})
 	if changed && err == nil && !why.passes {
-		r.events.Eventf(target, spec.object, corev1.EventTypeWarning, why.reason, "RemoveMember", "%s", clip(why.message, maxNote))
+		r.events.Eventf(target, spec.Object, corev1.EventTypeWarning, why.reason, "RemoveMember", "%s", Clip(why.message, MaxNote))
 	}
 	return reconcile.Result{RequeueAfter: podsAgain}, client.IgnoreNotFound(err)
 }
 
 // removeFromMembership removes one member, or returns why not yet. It returns nil when the membership does not have it.
-func (r *MembersReconciler) removeFromMembership(ctx context.Context, spec *clusterSpec, target *v1alpha1.EtcdMember, surplus []v1alpha1.EtcdMember, tasks []v1alpha1.EtcdMemberTask) (*stall, error) {
+func (r *MembersReconciler) removeFromMembership(ctx context.Context, spec *ClusterSpec, target *v1alpha1.EtcdMember, surplus []v1alpha1.EtcdMember, tasks []v1alpha1.EtcdMemberTask) (*stall, error) {
 	if len(tasks) > 0 {
 		return &stall{reason: reasonTaskUnfinished, passes: true, message: fmt.Sprintf("scaled in, but still in etcd's membership until EtcdMemberTask %s has finished", tasks[0].Name)}, nil
 	}
@@ -78,7 +76,7 @@ func (r *MembersReconciler) removeFromMembership(ctx context.Context, spec *clus
 		return why, nil
 	}
 	// The cache may have been behind, and querying the members took time.
-	now, err := readSpec(ctx, r.live, spec.Key)
+	now, err := ReadSpec(ctx, r.live, spec.Key)
 	if err != nil {
 		return nil, err
 	}
@@ -90,51 +88,29 @@ func (r *MembersReconciler) removeFromMembership(ctx context.Context, spec *clus
 	if err != nil {
 		return nil, err
 	}
-	if !spec.same(now) || pod || len(unfinished) > 0 {
+	if !spec.Same(now) || pod || len(unfinished) > 0 {
 		return &stall{reason: reasonScalingIn, passes: true, message: "scaled in; the StatefulSet, a pod or a task changed meanwhile, so it is checked again"}, nil
 	}
 	if err := r.remove(ctx, cluster, id); err != nil {
 		return &stall{reason: reasonMembershipDiffers, message: fmt.Sprintf("scaled in, but removing it from etcd's membership failed: %v", err)}, nil
 	}
 	log.FromContext(ctx).Info("Removed a member that was scaled in from etcd's membership", "namespace", target.Namespace, "member", target.Name, "id", id)
-	r.events.Eventf(spec.object, target, corev1.EventTypeNormal, reasonMemberRemoved, "RemoveMember", "Removed member %s (%s), which was scaled in, from etcd's membership", target.Name, id)
+	r.events.Eventf(spec.Object, target, corev1.EventTypeNormal, reasonMemberRemoved, "RemoveMember", "Removed member %s (%s), which was scaled in, from etcd's membership", target.Name, id)
 	return &stall{reason: reasonScalingIn, passes: true, message: "scaled in, and removed from etcd's membership"}, nil
 }
 
 // askDesired queries the desired members. The cluster that it returns also has the others, which have no pod.
-func (r *MembersReconciler) askDesired(ctx context.Context, spec *clusterSpec, surplus []v1alpha1.EtcdMember) (*model.Cluster, error) {
-	members, err := membersOf(ctx, r.cache, spec.Key)
+func (r *MembersReconciler) askDesired(ctx context.Context, spec *ClusterSpec, surplus []v1alpha1.EtcdMember) (*model.Cluster, error) {
+	members, err := MembersOf(ctx, r.cache, spec.Key)
 	if err != nil {
 		return nil, err
 	}
-	live := spec.Set.DeepCopy()
-	objects := []runtime.Object{live}
-	for i := range members {
-		objects = append(objects, &members[i])
-	}
-	c, err := modelOf(time.Now(), spec.Key, objects...)
-	if err != nil {
-		return nil, err
-	}
+	c := clusterToQuery(spec, members, nil)
 	for i := range c.Members {
 		m := &c.Members[i]
 		m.NoPod = slices.ContainsFunc(surplus, func(s v1alpha1.EtcdMember) bool { return s.Name == m.Name })
 	}
 	return c, r.Asker.Ask(ctx, []*model.Cluster{c})
-}
-
-// modelOf is the model of one cluster, made from its objects.
-func modelOf(now time.Time, key model.Key, objects ...runtime.Object) (*model.Cluster, error) {
-	set, err := source.FromObjects(now, objects...)
-	if err != nil {
-		return nil, err
-	}
-	for _, c := range set.Clusters() {
-		if c.Key == key {
-			return &c, nil
-		}
-	}
-	return &model.Cluster{Key: key}, nil
 }
 
 // remove removes a member through the leader, or another member that serves.

@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"cmp"
@@ -86,7 +86,7 @@ type reading struct {
 }
 
 // inspect reads the other sources of the members whose samples are published, and adds what follows from their cluster.
-func (r *ObserverReconciler) inspect(ctx context.Context, spec *clusterSpec, c *model.Cluster, members []v1alpha1.EtcdMember, all []*reading) error {
+func (r *ObserverReconciler) inspect(ctx context.Context, spec *ClusterSpec, c *model.Cluster, members []v1alpha1.EtcdMember, all []*reading) error {
 	tasks := &v1alpha1.EtcdMemberTaskList{}
 	if !r.noTasks {
 		if err := r.cache.List(ctx, tasks, append(inCluster(spec.Key), client.UnsafeDisableDeepCopy)...); err != nil {
@@ -98,7 +98,7 @@ func (r *ObserverReconciler) inspect(ctx context.Context, spec *clusterSpec, c *
 	for i, m := range all {
 		sidecars[i] = m.read.sidecar
 		s := &m.sample
-		s.Replicas, s.ClusterCreated, s.Restore = spec.Replicas, spec.object.GetCreationTimestamp().Time, lastRestore(tasks.Items, m.object.Name)
+		s.Replicas, s.ClusterCreated, s.Restore = spec.Replicas, spec.Object.GetCreationTimestamp().Time, lastRestore(tasks.Items, m.object.Name)
 		s.Replacements = replacements(tasks.Items, m.object.Name)
 		for j := range members {
 			if o := &members[j]; o.Name != m.object.Name {
@@ -168,7 +168,7 @@ func lastRestore(tasks []v1alpha1.EtcdMemberTask, member string) (last *v1alpha1
 }
 
 // readMetrics reads the metrics of etcd and of its sidecar, if they are due or the member's answer shows that something has happened.
-func (r *ObserverReconciler) readMetrics(ctx context.Context, spec *clusterSpec, c *model.Cluster, m *reading) {
+func (r *ObserverReconciler) readMetrics(ctx context.Context, spec *ClusterSpec, c *model.Cluster, m *reading) {
 	s, read := &m.sample, &m.read
 	last, d := read.answer, m.object.Status.LastDefragmentation
 	raftChanged := s.ID != last.ID || m.facts.RaftTerm.Value != read.term
@@ -218,8 +218,8 @@ func (r *ObserverReconciler) readMetrics(ctx context.Context, spec *clusterSpec,
 }
 
 // sidecarOf reads from an Etcd how to reach its backup sidecars.
-func sidecarOf(spec *clusterSpec) live.Sidecar {
-	o := spec.object.(*unstructured.Unstructured).Object
+func sidecarOf(spec *ClusterSpec) live.Sidecar {
+	o := spec.Object.(*unstructured.Unstructured).Object
 	port, _, _ := unstructured.NestedInt64(o, "spec", "backup", "port")
 	ca, _, _ := unstructured.NestedStringMap(o, "spec", "backup", "tls", "tlsCASecretRef")
 	return live.Sidecar{Port: cmp.Or(int(port), defaultSidecarPort), CASecret: ca["name"], CAKey: ca["dataKey"]}
@@ -259,7 +259,7 @@ func (r *ObserverReconciler) readLog(ctx context.Context, m *reading) {
 }
 
 // readVolume reads the claim of the member's data when it may have changed: with a new process, or by a task.
-func (r *ObserverReconciler) readVolume(ctx context.Context, spec *clusterSpec, m *reading, tasks []v1alpha1.EtcdMemberTask) {
+func (r *ObserverReconciler) readVolume(ctx context.Context, spec *ClusterSpec, m *reading, tasks []v1alpha1.EtcdMemberTask) {
 	s, read, status := &m.sample, &m.read, &m.object.Status
 	seen := status.Observation
 	if read.volumeAt.IsZero() && seen != nil && status.Volume != nil {
@@ -293,13 +293,13 @@ func (r *ObserverReconciler) readVolume(ctx context.Context, spec *clusterSpec, 
 	// The right to read volumes is optional.
 	volume := &corev1.PersistentVolume{}
 	if claim.Spec.VolumeName != "" && r.live.Get(ctx, client.ObjectKey{Name: claim.Spec.VolumeName}, volume) == nil && volume.Spec.CSI != nil {
-		s.Volume.VolumeHandle = clip(volume.Spec.CSI.VolumeHandle, 1024)
+		s.Volume.VolumeHandle = Clip(volume.Spec.CSI.VolumeHandle, 1024)
 	}
 }
 
 // dataClaim is the name of the claim with a pod's data. Empty: the workload has no claim template, or several.
-func dataClaim(spec *clusterSpec, pod string) string {
-	if u, ok := spec.object.(*unstructured.Unstructured); ok {
+func dataClaim(spec *ClusterSpec, pod string) string {
+	if u, ok := spec.Object.(*unstructured.Unstructured); ok {
 		template, _, _ := unstructured.NestedString(u.Object, "spec", "volumeClaimTemplate")
 		return model.ClaimName(cmp.Or(template, u.GetName()), pod)
 	}

@@ -1,13 +1,18 @@
-package controller
+package core
 
 import (
 	"context"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	dynamicfake "k8s.io/client-go/dynamic/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/bootstrap"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // countsDeletions is a client that deletes nothing.
@@ -78,5 +83,37 @@ func TestAdoptedMembersEnd(t *testing.T) {
 		if got := len(endWithWorkload([]v1alpha1.EtcdMember{m})); got != c.want {
 			t.Errorf("%+v: %d are deleted", c, got)
 		}
+	}
+}
+
+// TestKeepRecord: a bootstrap that was begun where there is a cluster does not continue when its EtcdMembers are gone.
+func TestKeepRecord(t *testing.T) {
+	c := bootstrap.Cluster{Key: model.Key{Namespace: "n", Kind: model.KindStatefulSet, Name: "main"}, Members: []string{"main-0"}}
+	member := v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main-0"}, Status: v1alpha1.EtcdMemberStatus{ID: "a", ClusterID: "c"}}
+	for _, test := range []struct {
+		name  string
+		begun bool
+	}{{"hibernated after a person has begun it", true}, {"hibernated without a record", false}} {
+		t.Run(test.name, func(t *testing.T) {
+			w := bootstrap.Writer{Client: dynamicfake.NewSimpleDynamicClient(runtime.NewScheme()), FieldManager: "test"}
+			if test.begun {
+				if _, err := w.Create(t.Context(), c, c.NewRecord("", time.Now())); err != nil {
+					t.Fatal(err)
+				}
+			}
+			if err := (&MembersReconciler{dynamic: w.Client}).keepRecord(t.Context(), c.Key, []v1alpha1.EtcdMember{member}); err != nil {
+				t.Error(err)
+			}
+			after, err := w.Get(t.Context(), c)
+			if err != nil || after == nil {
+				t.Fatalf("there is no record: %v", err)
+			}
+			if err := c.CheckRecord(after); !bootstrap.IsRefused(err) {
+				t.Errorf("it would continue: %v", err)
+			}
+			if id := bootstrap.Data(after)[v1alpha1.BootstrapKeyClusterID]; id != "c" {
+				t.Errorf("the record has cluster %q, want c", id)
+			}
+		})
 	}
 }

@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"context"
@@ -64,13 +64,13 @@ type MembersReconciler struct {
 	client  client.Client
 	dynamic dynamic.Interface
 	events  recorder.EventRecorder
-	// noTasks says that EtcdMemberTasks are not read: see Options.MembersOnly.
+	// noTasks says that EtcdMemberTasks are not read: see Options.WithTasks.
 	noTasks bool
 }
 
 // SetupWithManager registers it.
 func (r *MembersReconciler) SetupWithManager(mgr manager.Manager) error {
-	if err := addIndexes(mgr); err != nil {
+	if err := AddIndexes(mgr); err != nil {
 		return err
 	}
 	r.cache, r.live, r.client, r.events = mgr.GetCache(), mgr.GetAPIReader(), mgr.GetClient(), mgr.GetEventRecorder(v1alpha1.FieldManagerController)
@@ -79,19 +79,19 @@ func (r *MembersReconciler) SetupWithManager(mgr manager.Manager) error {
 		return fmt.Errorf("making a client: %w", err)
 	}
 	b := builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmembers").
-		Watches(&appsv1.StatefulSet{}, toSet, builder.WithPredicates(specChanged)).
-		Watches(&v1alpha1.EtcdMember{}, toCluster,
+		Watches(&appsv1.StatefulSet{}, ToSet, builder.WithPredicates(SpecChanged)).
+		Watches(&v1alpha1.EtcdMember{}, ToCluster,
 			builder.WithPredicates(predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool { return memberMatters(e.ObjectOld, e.ObjectNew) }})).
 		Watches(&coordinationv1.Lease{}, r.toClusterOfLease(), builder.WithPredicates(leaseGone)).
 		WithOptions(controller.TypedOptions[model.Key]{MaxConcurrentReconciles: 4})
 	if !r.noTasks {
-		b = b.Watches(&v1alpha1.EtcdMemberTask{}, toCluster, builder.WithPredicates(predicate.Funcs{UpdateFunc: taskPhaseChanged}))
+		b = b.Watches(&v1alpha1.EtcdMemberTask{}, ToCluster, builder.WithPredicates(predicate.Funcs{UpdateFunc: taskPhaseChanged}))
 	}
 	c, err := b.Build(r)
 	if err != nil {
 		return fmt.Errorf("setting up the reconciler of EtcdMembers: %w", err)
 	}
-	return watchEtcds(mgr, c)
+	return WatchEtcds(mgr, c)
 }
 
 // memberMatters reports whether more has changed than what is published every few minutes.
@@ -116,26 +116,26 @@ func (r *MembersReconciler) Reconcile(ctx context.Context, key model.Key) (recon
 }
 
 func (r *MembersReconciler) reconcile(ctx context.Context, key model.Key) (reconcile.Result, error) {
-	spec, err := readSpec(ctx, r.cache, key)
+	spec, err := ReadSpec(ctx, r.cache, key)
 	switch {
-	case isNoKind(err):
+	case IsNoKind(err):
 		return reconcile.Result{}, nil // When the kind Etcd is installed, all Etcds are reconciled.
 	case isNotUnderstood(err):
 		if spec != nil {
-			r.events.Eventf(spec.object, nil, corev1.EventTypeWarning, reasonNotUnderstood, "Reconcile", "%s", clip(err.Error(), maxNote))
+			r.events.Eventf(spec.Object, nil, corev1.EventTypeWarning, reasonNotUnderstood, "Reconcile", "%s", Clip(err.Error(), MaxNote))
 		}
 		return reconcile.Result{}, reconcile.TerminalError(err)
 	case err != nil:
 		return reconcile.Result{}, err
 	}
-	members, err := membersOf(ctx, r.cache, key)
+	members, err := MembersOf(ctx, r.cache, key)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
 	if spec == nil {
 		return r.gone(ctx, key, members)
 	}
-	if !spec.kept || !spec.object.GetDeletionTimestamp().IsZero() {
+	if !spec.Kept || !spec.Object.GetDeletionTimestamp().IsZero() {
 		return reconcile.Result{}, nil // The members of a workload that is being deleted are handled when it is gone.
 	}
 	desired := map[string]bool{}

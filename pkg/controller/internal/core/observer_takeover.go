@@ -1,4 +1,4 @@
-package controller
+package core
 
 import (
 	"context"
@@ -16,35 +16,35 @@ import (
 // When the agent is removed from a StatefulSet, the observer publishes for its members again.
 
 func agentLost(m client.Object) bool {
-	return readyReason(m) == "Unknown/"+v1alpha1.ReadyReasonPublisherLost
+	return ReadyReason(m) == "Unknown/"+v1alpha1.ReadyReasonPublisherLost
 }
 
-// hasAgent reports whether a member has or had an agent.
-func (h *Heartbeats) hasAgent(m *v1alpha1.EtcdMember) bool {
-	return publishedBy(m) == v1alpha1.PublisherAgent || h.everRenewed(client.ObjectKeyFromObject(m))
+// HasAgent reports whether a member has or had an agent.
+func HasAgent(h *Heartbeats, m *v1alpha1.EtcdMember) bool {
+	return PublishedBy(m) == v1alpha1.PublisherAgent || h.everRenewed(client.ObjectKeyFromObject(m))
 }
 
-// agentRemoved reports whether a member's former agent no longer publishes, and its pod template has none.
-func agentRemoved(ctx context.Context, cache client.Reader, key model.Key, m *v1alpha1.EtcdMember) bool {
-	if key.Kind != model.KindStatefulSet || (!agentLost(m) && publishedBy(m) != v1alpha1.PublisherObserver) {
+// AgentRemoved reports whether a member's former agent no longer publishes, and its pod template has none.
+func AgentRemoved(ctx context.Context, cache client.Reader, key model.Key, m *v1alpha1.EtcdMember) bool {
+	if key.Kind != model.KindStatefulSet || (!agentLost(m) && PublishedBy(m) != v1alpha1.PublisherObserver) {
 		return false
 	}
 	set := &appsv1.StatefulSet{}
 	if err := cache.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Name}, set); err != nil {
-		return publishedBy(m) == v1alpha1.PublisherObserver // it stays as it is while a task recreates the StatefulSet
+		return PublishedBy(m) == v1alpha1.PublisherObserver // it stays as it is while a task recreates the StatefulSet
 	}
-	return !hasAgentIn(set)
+	return !HasAgentIn(set)
 }
 
 // dropAgentStatus removes what only an agent would update, such as the free space, once the observer has taken over. A used permit must stay, and
 // the answer to an action, which would be carried out again.
 func (r *ObserverReconciler) dropAgentStatus(ctx context.Context, sample *reading) error {
 	m := sample.object
-	if publishedBy(m) != v1alpha1.PublisherObserver {
+	if PublishedBy(m) != v1alpha1.PublisherObserver {
 		sample.read.agentDropped = false
 		return nil
 	}
-	if sample.read.agentDropped || !manages(m, v1alpha1.FieldManagerAgent, "status") {
+	if sample.read.agentDropped || !Manages(m, v1alpha1.FieldManagerAgent, "status") {
 		return nil
 	}
 	kept, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&v1alpha1.EtcdMemberStatus{BootstrapPermitUsed: m.Status.BootstrapPermitUsed, Action: m.Status.Action})
@@ -54,7 +54,7 @@ func (r *ObserverReconciler) dropAgentStatus(ctx context.Context, sample *readin
 	if len(kept) == 0 {
 		kept = nil
 	}
-	if err := applyStatus(ctx, r.client, m, v1alpha1.FieldManagerAgent, kept, true); err == nil {
+	if err := ApplyStatus(ctx, r.client, m, v1alpha1.FieldManagerAgent, kept, true); err == nil {
 		sample.read.agentDropped = true
 		r.change(client.ObjectKeyFromObject(m), func(s *memberSample) { s.read.agentDropped = true })
 	} else if !apierrors.IsConflict(err) {

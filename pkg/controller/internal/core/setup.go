@@ -1,0 +1,85 @@
+package core
+
+import (
+	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+)
+
+// DefaultSamplingInterval is the time between two queries of a member that has no agent.
+const DefaultSamplingInterval = 15 * time.Second
+
+// InstalledName is the name of the ServiceAccount, and of the Lease for leader election, of a controller that the plugin has installed.
+const InstalledName = "etcdmember-controller"
+
+// Options configure the reconcilers of this package. The public options of the same names describe the first three fields.
+type Options struct {
+	SamplingInterval   time.Duration
+	PublisherLostAfter time.Duration
+	Dialer             etcd.Dialer
+	// WithTasks makes the reconcilers read EtcdMemberTasks. Without it, that kind need not exist.
+	WithTasks bool
+}
+
+// Part is a reconciler, or anything else that runs in a manager.
+type Part interface {
+	SetupWithManager(manager.Manager) error
+}
+
+// Shared has the parts of this package that other reconcilers use.
+type Shared struct {
+	Heartbeats *Heartbeats
+	Observer   *ObserverReconciler
+}
+
+// MoreParts returns the parts that the caller runs in addition to those of this package.
+type MoreParts func(manager.Manager, Shared) []Part
+
+// Setup registers this package's reconcilers with a manager, and after them the parts that more returns. While a CustomResourceDefinition
+// is missing, the manager runs without any of them. Setup also keeps the record by which the plugin finds the controller. The caller sets
+// only the agent's image and pull Secret in record.
+func Setup(mgr manager.Manager, o Options, record embedded.Record, more MoreParts) error {
+	if err := addToScheme(mgr); err != nil {
+		return err
+	}
+	record.MembersOnly = !o.WithTasks
+	if err := mgr.Add(&hostRecorder{mgr: mgr, record: record}); err != nil {
+		return fmt.Errorf("setting up the record of where the controller runs: %w", err)
+	}
+	kinds := []schema.GroupVersionKind{v1alpha1.EtcdMemberKind}
+	if o.WithTasks {
+		kinds = append(kinds, v1alpha1.EtcdMemberTaskKind)
+	}
+	for _, kind := range kinds {
+		if _, err := mgr.GetRESTMapper().RESTMapping(kind.GroupKind(), kind.Version); IsNoKind(err) {
+			return mgr.Add(&lateSetup{mgr: mgr, kinds: kinds, register: func() error { return Register(mgr, o, more) }})
+		}
+	}
+	return Register(mgr, o, more)
+}
+
+// Register registers the same parts as Setup, but keeps no record, and fails if a CustomResourceDefinition is missing.
+func Register(mgr manager.Manager, o Options, more MoreParts) error {
+	if err := indexOnce(mgr, o.WithTasks); err != nil {
+		return err
+	}
+	querier, err := NewMemberQuerier(mgr.GetConfig(), o.Dialer)
+	if err != nil {
+		return err
+	}
+	heartbeats := &Heartbeats{LostAfter: o.PublisherLostAfter}
+	observer := &ObserverReconciler{Heartbeats: heartbeats, Asker: querier, Interval: o.SamplingInterval, noTasks: !o.WithTasks}
+	parts := []Part{heartbeats, &MembersReconciler{Asker: querier, noTasks: !o.WithTasks}, &PublisherReconciler{Heartbeats: heartbeats}, observer}
+	for _, part := range append(parts, more(mgr, Shared{Heartbeats: heartbeats, Observer: observer})...) {
+		if err := part.SetupWithManager(mgr); err != nil {
+			return err
+		}
+	}
+	return nil
+}

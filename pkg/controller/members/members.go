@@ -1,0 +1,38 @@
+// Package members creates, observes and deletes EtcdMembers in the controller-runtime manager of another operator, such as etcd-druid.
+//
+// The package is the part of package controller that needs no permission to change pods, volumes or workloads, and it links none of the code
+// for that. It runs no tasks, actions, bootstraps or schedules. It does not evaluate the health of whole clusters either, so it writes neither
+// the conditions ClusterReady and ClusterAllMembersReady nor metrics about clusters. docs/look-up/embedding.md describes how to set it up.
+package members
+
+import (
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+)
+
+// Options configure the reconcilers. The zero value has the defaults.
+type Options struct {
+	// SamplingInterval is the time between two queries of a member that has no agent. A state that lasts shorter may be missed. The default
+	// is 15 seconds.
+	SamplingInterval time.Duration
+	// PublisherLostAfter is how old the heartbeat of a member's agent may be. The default is one minute.
+	PublisherLostAfter time.Duration
+	// Dialer opens connections to members, by their pods' DNS names and ports. If it is nil, TCP is used.
+	Dialer etcd.Dialer
+}
+
+// Setup registers the reconcilers with a manager, adds their kinds to the manager's scheme, and records for the plugin where they run. While
+// the CustomResourceDefinition of EtcdMember is not installed, the manager runs without the reconcilers.
+//
+// Call either this function or controller.Setup for a manager, not both.
+func Setup(mgr manager.Manager, o Options) error {
+	options := core.Options{SamplingInterval: o.SamplingInterval, PublisherLostAfter: o.PublisherLostAfter, Dialer: o.Dialer}
+	return core.Setup(mgr, options, embedded.Record{}, func(manager.Manager, core.Shared) []core.Part {
+		return []core.Part{&conditionsRemover{}}
+	})
+}
