@@ -1,5 +1,6 @@
-# For an operator that runs the controller with option MembersOnly: see docs/look-up/embedding.md. Bind it with a ClusterRoleBinding. It permits no
-# change of a pod, a volume or a workload. Members with TLS also take the right to read their client Secrets.
+# For an operator that runs pkg/controller/members, or the controller with the option MembersOnly: see docs/look-up/embedding.md. Bind it with a
+# ClusterRoleBinding. It permits no change of a pod, a volume or a workload.
+# Members with TLS also take the right to read their client Secrets.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -43,6 +43,8 @@ func TestMinimalOperator(t *testing.T) {
 	// The small package removes these conditions, because it does not update them. Its record is the same.
 	stop = start()
 	s.wantConditions("main-0", v1alpha1.ConditionReady)
+	s.waitForRecord("minimal")
+	s.plugin(3, "roll-pods etcd/main -n default --yes --timeout=30s", "no task was created", "call controller.Setup")
 	s.wantDeleted("main")
 	if got := s.takeRecord(stop); got != want || !got.MembersOnly || got.ServiceAccount != "minimal" {
 		t.Errorf("the record is %+v, want %+v, with MembersOnly and ServiceAccount minimal", got, want)
