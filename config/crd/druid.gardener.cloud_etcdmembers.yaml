@@ -437,6 +437,47 @@ spec:
                 minLength: 1
                 pattern: ^[0-9a-f]{1,16}$
                 type: string
+              lastComparison:
+                description: |-
+                  lastComparison is the result of the last comparison of the member's data with the data of the other members. The controller
+                  writes it, and removes it when the member is replaced.
+                properties:
+                  comparedAt:
+                    description: comparedAt is when the comparison ended.
+                    format: date-time
+                    pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                    type: string
+                  memberID:
+                    description: memberID is the ID that the member had. The result
+                      does not apply to a member with another ID.
+                    maxLength: 16
+                    minLength: 1
+                    pattern: ^[0-9a-f]{1,16}$
+                    type: string
+                  result:
+                    description: |-
+                      result is Equal if the member has the majority's data, and Differs if it has other data. It is Disputed if the members
+                      have different data, and either no majority agrees or the majority started empty.
+                    enum:
+                    - Equal
+                    - Differs
+                    - Disputed
+                    type: string
+                  revision:
+                    description: revision is the last revision that was compared.
+                    format: int64
+                    minimum: 0
+                    type: integer
+                  task:
+                    description: task is the name of the EtcdMemberTask that compared
+                      the data. It is absent if the controller has repeated a comparison.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - result
+                type: object
+                x-kubernetes-map-type: atomic
               lastDefragmentation:
                 description: lastDefragmentation is the last defragmentation of the
                   member's database.
@@ -535,7 +576,8 @@ spec:
                     - FromLeader
                     type: string
                   writesLost:
-                    description: writesLost says whether that loss is proven.
+                    description: writesLost says whether that loss is proven. If it
+                      is false and writesMayBeLost is true, the loss is unknown.
                     type: boolean
                   writesMayBeLost:
                     description: writesMayBeLost is true if the restored data may
@@ -883,6 +925,8 @@ spec:
                     type: string
                   readOnly:
                     description: readOnly is true if the file system is mounted read-only.
+                      An observer publishes only true, when the member's logs show
+                      it.
                     type: boolean
                   storageClass:
                     description: storageClass is the claim's storage class.

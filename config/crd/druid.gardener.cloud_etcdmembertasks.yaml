@@ -859,6 +859,11 @@ spec:
                       data after the last change.
                     minProperties: 1
                     properties:
+                      comparedAt:
+                        description: comparedAt is when the comparison ended.
+                        format: date-time
+                        pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                        type: string
                       members:
                         description: members are the members whose data was compared.
                         items:
@@ -868,6 +873,41 @@ spec:
                         maxItems: 15
                         type: array
                         x-kubernetes-list-type: atomic
+                      results:
+                        description: results has the result for each member. The controller
+                          publishes it in status.lastComparison of the EtcdMember.
+                        items:
+                          description: TaskComparedMember is the result of a comparison
+                            for one member.
+                          properties:
+                            id:
+                              description: id is the ID that the member had.
+                              maxLength: 16
+                              minLength: 1
+                              pattern: ^[0-9a-f]{1,16}$
+                              type: string
+                            name:
+                              description: name is the member's name.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                            result:
+                              description: result is Equal, Differs or Disputed, as
+                                in status.lastComparison of an EtcdMember.
+                              enum:
+                              - Equal
+                              - Differs
+                              - Disputed
+                              type: string
+                          required:
+                          - name
+                          - result
+                          type: object
+                        maxItems: 15
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
                       revision:
                         description: revision is the last revision that was compared.
                         format: int64
@@ -885,6 +925,11 @@ spec:
                       members' data before a member was stopped or gave up its data.
                     minProperties: 1
                     properties:
+                      comparedAt:
+                        description: comparedAt is when the comparison ended.
+                        format: date-time
+                        pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                        type: string
                       members:
                         description: members are the members whose data was compared.
                         items:
@@ -894,6 +939,41 @@ spec:
                         maxItems: 15
                         type: array
                         x-kubernetes-list-type: atomic
+                      results:
+                        description: results has the result for each member. The controller
+                          publishes it in status.lastComparison of the EtcdMember.
+                        items:
+                          description: TaskComparedMember is the result of a comparison
+                            for one member.
+                          properties:
+                            id:
+                              description: id is the ID that the member had.
+                              maxLength: 16
+                              minLength: 1
+                              pattern: ^[0-9a-f]{1,16}$
+                              type: string
+                            name:
+                              description: name is the member's name.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                            result:
+                              description: result is Equal, Differs or Disputed, as
+                                in status.lastComparison of an EtcdMember.
+                              enum:
+                              - Equal
+                              - Differs
+                              - Disputed
+                              type: string
+                          required:
+                          - name
+                          - result
+                          type: object
+                        maxItems: 15
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
                       revision:
                         description: revision is the last revision that was compared.
                         format: int64

@@ -2729,3 +2729,10 @@ mutants:
   new: 'if s.proc.evicts || s.proc.changesImage ||'
   tests:
   - {package: ./pkg/roll, run: '^TestCorrectedTemplate$'}
+- rule: 22
+  description: a majority that started empty proves that the older member is corrupt
+  file: pkg/model/comparison.go
+  old: 'len(majority) == 0 || slices.ContainsFunc(differing, isOlder)'
+  new: 'len(majority) == 0 && !slices.ContainsFunc(differing, isOlder)'
+  tests:
+  - {package: ./pkg/model, run: '^TestComparisonResults$'}

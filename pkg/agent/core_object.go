@@ -42,7 +42,16 @@ func (c *core) see(object *v1alpha1.EtcdMember, now time.Time) {
 	if c.joined != object.UID {
 		c.join(object)
 	}
+	c.takeRestorationByTask(object.Status.LastRestoration)
 	c.noteStale(now)
+}
+
+// takeRestorationByTask keeps a restoration that the controller has published. The agent does not run while a task restores the member's data.
+func (f *memberFacts) takeRestorationByTask(r *v1alpha1.Restoration) {
+	own := f.known.LastRestoration
+	if r != nil && r.Reason == v1alpha1.ReasonRestoredByTask && (own == nil || !r.StartTime.Before(own.StartTime)) {
+		f.known.LastRestoration = r.DeepCopy()
+	}
 }
 
 // reread prepares for an object that was just read and not watched: such an object counts even if it is older than the known one, as
@@ -111,7 +120,7 @@ func (f *memberFacts) takeOver(object *v1alpha1.EtcdMember) {
 	}
 	if f.known.ID == "" {
 		f.known = *p
-		f.known.Conditions, f.known.Transitions, f.known.Volume = nil, nil, nil
+		f.known.Conditions, f.known.Transitions, f.known.Volume, f.known.LastComparison = nil, nil, nil, nil
 		if p.PublishedAt != nil {
 			f.knownFrom = p.PublishedAt.Time
 		}

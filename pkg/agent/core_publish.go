@@ -187,7 +187,9 @@ func (c *core) status(now time.Time) *v1alpha1.EtcdMemberStatus {
 		}
 		s.Conditions = append(s.Conditions, c.condition(v1alpha1.ConditionDataVolumeReadOnly, status, reason, message, now))
 	}
-	if c.checked {
+	if differs := lifecycle.DifferenceCondition(c.object.Status.LastComparison, s.ID); differs != nil && c.corrupt == "" {
+		s.Conditions = append(s.Conditions, c.condition(differs.Type, differs.Status, differs.Reason, differs.Message, now))
+	} else if c.checked {
 		status, reason, message := metav1.ConditionFalse, v1alpha1.ReasonDBValidationSucceeded, "the data has passed its last validation, or is being copied from the leader"
 		if c.corrupt != "" {
 			status, reason, message = metav1.ConditionTrue, v1alpha1.ReasonDBCorruptionDetected, c.corrupt

@@ -48,6 +48,10 @@ func significant(want, seen *v1alpha1.EtcdMemberStatus) string {
 	case !equality.Semantic.DeepEqual(want.LastRestoration, seen.LastRestoration):
 		return "lastRestoration"
 	}
+	if s := meta.FindStatusCondition(seen.Conditions, v1alpha1.ConditionDataCorrupt); s != nil && s.Reason == v1alpha1.DataCorruptReasonHashesDiffer &&
+		meta.FindStatusCondition(want.Conditions, s.Type) == nil {
+		return "condition " + s.Type
+	}
 	for _, w := range want.Conditions {
 		s := meta.FindStatusCondition(seen.Conditions, w.Type)
 		if s == nil || s.Status != w.Status || s.Reason != w.Reason {

@@ -30,6 +30,13 @@ func TestMetricsOfCriticalFindings(t *testing.T) {
 		health.ClusterSplit:      func(i int, m *v1alpha1.EtcdMember) { m.Status.ClusterID = []v1alpha1.EtcdID{"c1", "c1", "c2"}[i] },
 		health.DuplicateMemberID: func(_ int, m *v1alpha1.EtcdMember) { m.Status.ID = "a" },
 		health.DataCorrupt:       func(_ int, m *v1alpha1.EtcdMember) { m.Status.Alarms = []string{"CORRUPT"} },
+		health.HashesDiffer: func(i int, m *v1alpha1.EtcdMember) {
+			result := []v1alpha1.ComparisonResult{v1alpha1.ComparisonEqual, v1alpha1.ComparisonEqual, v1alpha1.ComparisonDiffers}[i]
+			m.Status.LastComparison = &v1alpha1.Comparison{Result: result, ComparedAt: new(metav1.Now()), MemberID: m.Status.ID}
+		},
+		health.RevisionsDiffer: func(i int, m *v1alpha1.EtcdMember) {
+			m.Status.Revision, m.Status.Raft = []int64{1_000_000_100, 1_000_000_090, 80}[i], &v1alpha1.RaftStatus{AppliedIndex: 120}
+		},
 	}
 	for code, change := range cases {
 		r, members := watched(t)

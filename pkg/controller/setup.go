@@ -58,6 +58,7 @@ func (o Options) parts(mgr manager.Manager, shared core.Shared) []core.Part {
 				Config: mgr.GetConfig(), Dialer: o.Dialer, AgentImage: o.AgentImage, AgentPullSecret: o.AgentPullSecret,
 				MaxDisruptedClusters: o.MaxDisruptedClusters, observer: observer,
 			},
+			&resultsReconciler{querier: observer.Asker},
 			&scheduleReconciler{},
 			&defragScheduler{},
 		)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -22,7 +23,7 @@ type databaseJudge struct {
 
 // database judges the database of a member: whether it is corrupt, and how much of its quota it fills.
 func (j *databaseJudge) database(m *MemberReport) {
-	if c := m.DataCorrupt.Value; c.Status == "True" {
+	if c := m.DataCorrupt.Value; c.Status == "True" && c.Reason != v1alpha1.DataCorruptReasonHashesDiffer { // see recordedDifferences
 		m.set(MemberUnhealthy, string(DataCorrupt), cmp.Or(c.Message, "data is corrupt"))
 		j.corruptFound = true
 		next := advice.Do("replace its volume while the others hold quorum").That(advice.DiscardsData)
@@ -52,7 +53,11 @@ func (j *databaseJudge) database(m *MemberReport) {
 // revisions compares members that have applied the same entries: they have the same revision, or their data differs
 // (etcd-io/etcd#13766). During writes the two numbers of an answer can be of two moments, so only idle members prove it.
 func (j *databaseJudge) revisions() {
-	if ahead, behind := j.report.Diverged(); ahead != nil {
+	ahead, behind := j.report.Diverged()
+	if ahead == nil {
+		ahead, behind = j.divergedAsPublished()
+	}
+	if ahead != nil {
 		message := fmt.Sprintf("%s has revision %d, and %s only %d, which no lag explains: they serve different data", ahead.Name, ahead.Revision.Value, behind.Name, behind.Revision.Value)
 		j.corruptFound = true
 		j.find(RevisionsDiffer, Critical, "", message, advice.Do("replace no member, since the majority may be wrong; save the data of "+ahead.Name+" first",
@@ -92,4 +97,26 @@ func (j *databaseJudge) revisions() {
 			j.find(RevisionsDiffer, severity, "", fmt.Sprintf("members have different revisions at raft index %d: %s", p.applied, strings.Join(parts, "; ")), advice.Do(next))
 		}
 	}
+}
+
+// divergedAsPublished is Cluster.Diverged for published statuses. They may be from different times, because a revision is published together with
+// its applied index. It returns nil if no two members prove different data.
+func (j *databaseJudge) divergedAsPublished() (ahead, behind *model.Member) {
+	var serving []*model.Member
+	for i := range j.report.Members {
+		m := &j.report.Members[i]
+		isPublished := m.Basis == model.SourceAgent || m.Basis == model.SourceObserver
+		isOneSample := m.Revision.Source == m.Basis && m.RaftAppliedIndex.Source == m.Basis && m.ClusterID.Source == m.Basis
+		if isPublished && isOneSample && m.Health == MemberHealthy {
+			serving = append(serving, &m.Member)
+		}
+	}
+	for _, a := range serving {
+		for _, b := range serving {
+			if a.ClusterID.Value == b.ClusterID.Value && model.Outruns(a.Revision.Value-b.Revision.Value, a.RaftAppliedIndex.Value-b.RaftAppliedIndex.Value) {
+				return a, b
+			}
+		}
+	}
+	return nil, nil
 }

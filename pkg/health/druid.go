@@ -156,6 +156,9 @@ func (j *druidJudge) disagreements() {
 	}
 	if c, ok := e.Condition("AllMembersReady"); ok && c.Status == "True" {
 		for _, m := range j.report.Members {
+			if m.Reason == string(HashesDiffer) {
+				continue // The member is ready, and druid does not compare data.
+			}
 			if m.Health == MemberUnhealthy || m.Health == MemberSyncing || m.Health == MemberMissing {
 				j.find(DruidDisagrees, Notice, "", "druid's condition AllMembersReady is still True, but "+m.Name+" is "+string(m.Health), advice.Do(lag))
 				break

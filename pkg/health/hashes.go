@@ -95,6 +95,10 @@ func (j *databaseJudge) reportDifference(p hashPoint, by map[uint32][]string) {
 		if i := slices.IndexFunc(differing, func(m model.Member) bool { return slices.Contains(empty.Older, m.Name) }); i >= 0 {
 			subject = "the data of " + plural.Enumerate(names) + " differs from that of a majority that started empty"
 			next = j.recovery.keepDataOf(differing[i], empty.Empty)
+		} else {
+			for _, name := range names {
+				j.markDiffering(name)
+			}
 		}
 	}
 	j.corruptFound = true

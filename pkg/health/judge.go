@@ -63,45 +63,46 @@ func (j *judges) member(m model.Member) MemberReport {
 
 // cluster compares the members with each other and with their workload.
 func (j *judges) cluster() {
-	j.voters.replicas()       // replicas.go: members missing, or too many
-	j.peers.membership()      // membership.go: etcd's member list against pods
-	j.obstacle.obstacles()    // obstacles.go: what in Kubernetes holds a pod
-	j.members.lag()           // live.go: raft entries behind
-	j.peers.identity()        // identity.go: split clusters, duplicate IDs
-	j.peers.secondCluster()   // onlycopy.go: new members that have formed an empty cluster
-	j.peers.leader()          // identity.go: no leader, several leaders
-	j.storage.volumes()       // volumes.go: space left
-	j.spec.versions()         // versions.go: mixed versions, mixed peer TLS
-	j.databases.liveAlarms()  // alarms.go: alarms of removed members
-	j.databases.alarmProbes() // probes.go: probes that restart full members
-	j.certificates.expiring() // certificates.go: certificates of members, our own, the CA
-	j.databases.revisions()   // database.go: revisions that differ
-	j.databases.hashes()      // hashes.go: data that differs
-	j.spec.tls()              // versions.go: peer TLS as configured
-	j.pods.leases()           // leases.go: Leases that druid counts by
-	j.storage.claims()        // volumes.go: claims missing, pending, left over
-	j.storage.youngClaims()   // claimage.go: members that have started without data
-	j.backup.restorations()   // restored.go: data that was replaced, and writes that may be lost with it
-	j.pods.containersReady()  // containers.go: what makes pods unready although etcd serves
-	j.causes.restarts()       // risks.go: containers that are ready between failures
-	j.risk.evictions()        // risks.go: budgets that block every drain
-	j.set.workload()          // workload.go: the StatefulSet and its rollout
-	j.spec.druid()            // druid.go: reconciliation, suspension, operations
-	j.task.tasks()            // tasks.go: EtcdMemberTasks
-	j.backup.backups()        // backups.go: snapshots that are late
-	j.backup.schedule()       // schedule.go: scheduled snapshots that are late
-	j.task.ownVersions()      // outdated.go: agents and controllers of earlier releases
-	j.recorder.problems()     // recorder.go: what could not be read
-	j.voters.shape()          // shapes.go: control planes, single members, etcd on nodes
-	j.voters.quorum()         // quorum.go: voters that serve
-	j.voters.unformed()       // unformed.go: a cluster that has never formed
-	j.voters.doubts()         // doubts.go: a start, or members that nobody has seen
-	j.voters.limits()         // saved.go: what logs and etcdctl's output can't tell
-	j.voters.scaledDown()     // replicas.go: pods that were removed, and not their members
-	j.risk.risks()            // risks.go: what makes the next failure fatal
-	j.task.stops()            // held.go: members that a task has stopped
-	j.task.holds()            // held.go: members that a task keeps down
-	j.spec.disagreements()    // druid.go: conditions that contradict the verdict
+	j.voters.replicas()               // replicas.go: members missing, or too many
+	j.peers.membership()              // membership.go: etcd's member list against pods
+	j.obstacle.obstacles()            // obstacles.go: what in Kubernetes holds a pod
+	j.members.lag()                   // live.go: raft entries behind
+	j.peers.identity()                // identity.go: split clusters, duplicate IDs
+	j.peers.secondCluster()           // onlycopy.go: new members that have formed an empty cluster
+	j.peers.leader()                  // identity.go: no leader, several leaders
+	j.storage.volumes()               // volumes.go: space left
+	j.spec.versions()                 // versions.go: mixed versions, mixed peer TLS
+	j.databases.liveAlarms()          // alarms.go: alarms of removed members
+	j.databases.alarmProbes()         // probes.go: probes that restart full members
+	j.certificates.expiring()         // certificates.go: certificates of members, our own, the CA
+	j.databases.revisions()           // database.go: revisions that differ
+	j.databases.hashes()              // hashes.go: data that differs
+	j.databases.recordedDifferences() // differences.go: data that a task has found to differ
+	j.spec.tls()                      // versions.go: peer TLS as configured
+	j.pods.leases()                   // leases.go: Leases that druid counts by
+	j.storage.claims()                // volumes.go: claims missing, pending, left over
+	j.storage.youngClaims()           // claimage.go: members that have started without data
+	j.backup.restorations()           // restored.go: data that was replaced, and writes that may be lost with it
+	j.pods.containersReady()          // containers.go: what makes pods unready although etcd serves
+	j.causes.restarts()               // risks.go: containers that are ready between failures
+	j.risk.evictions()                // risks.go: budgets that block every drain
+	j.set.workload()                  // workload.go: the StatefulSet and its rollout
+	j.spec.druid()                    // druid.go: reconciliation, suspension, operations
+	j.task.tasks()                    // tasks.go: EtcdMemberTasks
+	j.backup.backups()                // backups.go: snapshots that are late
+	j.backup.schedule()               // schedule.go: scheduled snapshots that are late
+	j.task.ownVersions()              // outdated.go: agents and controllers of earlier releases
+	j.recorder.problems()             // recorder.go: what could not be read
+	j.voters.shape()                  // shapes.go: control planes, single members, etcd on nodes
+	j.voters.quorum()                 // quorum.go: voters that serve
+	j.voters.unformed()               // unformed.go: a cluster that has never formed
+	j.voters.doubts()                 // doubts.go: a start, or members that nobody has seen
+	j.voters.limits()                 // saved.go: what logs and etcdctl's output can't tell
+	j.voters.scaledDown()             // replicas.go: pods that were removed, and not their members
+	j.risk.risks()                    // risks.go: what makes the next failure fatal
+	j.task.stops()                    // held.go: members that a task has stopped
+	j.task.holds()                    // held.go: members that a task keeps down
+	j.spec.disagreements()            // druid.go: conditions that contradict the verdict
 }
 
 // judges is the state of one call of Judge. A part uses only parts above it, and has a field for each.

@@ -286,7 +286,7 @@ func TestLive(t *testing.T) {
 		},
 		"one member holds different data": {
 			cluster: asked(3, hash(0, 7, 100, 50), hash(1, 8, 100, 50), hash(2, 7, 100, 50)),
-			verdict: Unhealthy, reason: HashesDiffer, quorum: "Held 3/3 2", health: "HHH", leader: "etcd-main-0", codes: "HashesDiffer",
+			verdict: Unhealthy, reason: HashesDiffer, quorum: "Held 3/3 2", health: "HUH", leader: "etcd-main-0", codes: "HashesDiffer",
 		},
 		"hashes of different compactions don't compare": {
 			cluster: asked(3, hash(0, 7, 100, 50), hash(1, 8, 100, 60), hash(2, 7, 100, 50)),
@@ -294,7 +294,7 @@ func TestLive(t *testing.T) {
 		},
 		"one member holds different data during an upgrade: all versions hash alike": {
 			cluster: asked(3, hash(0, 7, 100, 50), hash(1, 8, 100, 50), hash(2, 7, 100, 50), at(1, func(m *model.Member) { m.Version.Value = "3.6.16" })),
-			verdict: Unhealthy, reason: HashesDiffer, quorum: "Held 3/3 2", health: "HHH", leader: "etcd-main-0", codes: "HashesDiffer VersionsMixed",
+			verdict: Unhealthy, reason: HashesDiffer, quorum: "Held 3/3 2", health: "HUH", leader: "etcd-main-0", codes: "HashesDiffer VersionsMixed",
 		},
 		"a hash was refused": {
 			cluster: asked(3, live(0, func(l *model.Live) { l.HashErr = "permission denied" })),

@@ -249,6 +249,7 @@ func replacesOnlyCopy(in input) (bool, string) {
 	for i := range in.Members {
 		if m := &in.Members[i]; m.Claim.Known() {
 			m.Claim.Value.Created, m.Claim.Value.RestoredBy = present.Add(-90*24*time.Hour), ""
+			m.Claim.Value.FilledBy, m.Claim.Value.DataSince = "", time.Time{}
 			if m.PodState.Value.Etcd.Ready {
 				m.Claim.Value.Created = present.Add(-time.Hour)
 			}

@@ -22,7 +22,10 @@ type volumeJudge struct {
 func (j *volumeJudge) volume(m *MemberReport) {
 	if c := m.VolumeReadOnly.Value; c.Status == "True" {
 		m.set(MemberUnhealthy, string(DataVolumeReadOnly), cmp.Or(c.Message, "its data volume is read-only"))
-		j.find(DataVolumeReadOnly, Warning, m.Name, "the file system of its data volume is read-only", advice.Do("read the node's kernel log; replace the volume while the others hold quorum").That(advice.DiscardsData))
+		// The observer has read the same log as the finding that names this cause.
+		if m.VolumeReadOnly.Source != model.SourceObserver || j.diagnoser.diagnose(m.Member).name != "VolumeReadOnly" {
+			j.find(DataVolumeReadOnly, Warning, m.Name, "the file system of its data volume is read-only", advice.Do("read the node's kernel log; replace the volume while the others hold quorum").That(advice.DiscardsData))
+		}
 	}
 	if id, ok := m.VolumeMismatch.Get(); ok {
 		m.set(MemberUnhealthy, string(VolumeMismatch), "the wrong volume is mounted")

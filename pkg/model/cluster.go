@@ -234,6 +234,9 @@ type Member struct {
 	Restoration     *Restoration
 	Defragmentation *Defragmentation
 	Action          *Progress
+	// PublishedComparison is status.lastComparison, and TaskComparison is the newest comparison that a task has recorded. Each is nil if there is
+	// none. Either can be out of date, so use Cluster.LastComparison.
+	PublishedComparison, TaskComparison *Comparison
 	// Unobserved says which sources the observer could not read, and why. Empty: it has read all.
 	Unobserved string
 

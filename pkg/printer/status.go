@@ -127,7 +127,7 @@ var memberColumns = []struct {
 	{"DB", false, func(m health.MemberReport, _ time.Time) string { return size(m.DBSize) }},
 	{"IN-USE", false, func(m health.MemberReport, _ time.Time) string { return size(m.DBSizeInUse) }},
 	{"QUOTA%", false, func(m health.MemberReport, _ time.Time) string { return share(m.DBSize, m.DBSizeQuota) }},
-	{"REVISION", false, func(m health.MemberReport, _ time.Time) string { return integer(m.Revision) }},
+	{columnRevision, false, revision},
 	{"LAG", false, func(m health.MemberReport, _ time.Time) string { return integer(m.Lag) }},
 	{"PEER-TLS", false, func(m health.MemberReport, _ time.Time) string { return peerTLS(m.Member) }},
 	{"VOLUME", false, func(m health.MemberReport, _ time.Time) string { return volume(m.Member) }},
@@ -159,9 +159,10 @@ var memberColumns = []struct {
 
 // These columns are treated specially: columnAddress is shown only for externally managed members, and podColumns only for others.
 const (
-	columnAddress = "ADDRESS"
-	columnRole    = "ROLE"
-	columnHealth  = "HEALTH"
+	columnAddress  = "ADDRESS"
+	columnRole     = "ROLE"
+	columnHealth   = "HEALTH"
+	columnRevision = "REVISION"
 )
 
 var podColumns = []string{"VOLUME", "POD", "NODE", "CLAIM", "PV"}
@@ -199,6 +200,9 @@ func memberTable(r health.Report, o StatusOptions) *Table {
 		cells, filled := make([]string, len(r.Members)), false
 		for i, m := range r.Members {
 			cells[i] = c.value(m, r.At)
+			if c.name == columnRevision && o.NoHeaders {
+				cells[i] = integer(m.Revision) // Scripts expect a number.
+			}
 			if cells[i] != unknown {
 				filled = true
 			} else if m.SourceCluster {
@@ -231,6 +235,18 @@ func orUnknown(s string) string {
 		return unknown
 	}
 	return s
+}
+
+// staleRevision is how much older than the member's last sign of life a revision may be until its age is shown.
+const staleRevision = 30 * time.Second
+
+// revision returns the revision, with its age if column SEEN would make it look newer than it is.
+func revision(m health.MemberReport, at time.Time) string {
+	read := m.Revision.Time
+	if !m.Revision.Known() || read.IsZero() || lastSeen(m.Member).Value.Sub(read) <= staleRevision {
+		return integer(m.Revision)
+	}
+	return integer(m.Revision) + "(" + since(read, at) + ")"
 }
 
 func integer(f model.Fact[int64]) string {

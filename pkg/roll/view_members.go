@@ -115,7 +115,9 @@ func (l *viewBuilder) member(from *model.Member) Member {
 	if !m.Answers {
 		m.Alarms = append(m.Alarms, l.alarmsOf(from)...)
 	}
-	if corrupt, ok := from.DataCorrupt.Get(); ok && corrupt.Status == "True" && !slices.Contains(m.Alarms, "CORRUPT") {
+	// A difference that an earlier task has found is no alarm. This task compares the data itself, and may find it equal.
+	corrupt := from.DataCorrupt.Value
+	if corrupt.Status == "True" && corrupt.Reason != v1alpha1.DataCorruptReasonHashesDiffer && !slices.Contains(m.Alarms, "CORRUPT") {
 		m.Alarms = append(m.Alarms, "CORRUPT")
 	}
 	m.Pod = l.pod(from)

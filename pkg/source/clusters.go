@@ -41,6 +41,7 @@ func (s *Set) Clusters(statefulSets ...model.Key) []model.Cluster {
 	}
 	b.unfinishedTasks()
 	b.filledClaims()
+	b.taskComparisons()
 	b.schedules()
 	keys := slices.SortedFunc(maps.Keys(b.clusters), model.Key.Compare)
 	clusters := make([]model.Cluster, 0, len(keys))

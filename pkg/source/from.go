@@ -28,6 +28,8 @@ func FromObjects(at time.Time, objects ...runtime.Object) (*Set, error) {
 		switch o := o.(type) {
 		case *v1alpha1.EtcdMember:
 			add(s, &s.members, raw, kindEtcdMember)
+		case *v1alpha1.EtcdMemberTask:
+			add(s, &s.memberTasks, raw, v1alpha1.EtcdMemberTaskKind.Kind)
 		case *coordinationv1.Lease:
 			add(s, &s.leases, raw, "Lease")
 		case *appsv1.StatefulSet:

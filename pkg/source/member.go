@@ -65,6 +65,7 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 	m.Restoration = fact(&r, "status.lastRestoration", st.LastRestoration, (*progressObject).restoration).Value
 	m.Defragmentation = fact(&r, "status.lastDefragmentation", st.LastDefragmentation, (*progressObject).defragmentation).Value
 	m.Action = fact(&r, "status.action", st.Action, func(o *progressObject) *model.Progress { return new(o.progress()) }).Value
+	m.PublishedComparison = fact(&r, "status.lastComparison", st.LastComparison, publishedComparison).Value
 	m.Unobserved = st.Observation.Value.Unread.Value
 	if seen := st.Observation.Value; seen.HighestRevision.OK {
 		m.HighestRevision = model.Known(seen.HighestRevision.Value, r.source, time.Time(seen.HighestRevisionAt.Value))

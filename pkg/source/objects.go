@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -126,9 +127,10 @@ type memberStatus struct {
 		TransitionTime lax[instant] `json:"transitionTime"`
 		Reconstructed  lax[bool]    `json:"reconstructed"`
 	}]] `json:"transitions"`
-	LastRestoration     lax[*progressObject] `json:"lastRestoration"`
-	LastDefragmentation lax[*progressObject] `json:"lastDefragmentation"`
-	Action              lax[*progressObject] `json:"action"`
+	LastRestoration     lax[*progressObject]      `json:"lastRestoration"`
+	LastDefragmentation lax[*progressObject]      `json:"lastDefragmentation"`
+	LastComparison      lax[*v1alpha1.Comparison] `json:"lastComparison"`
+	Action              lax[*progressObject]      `json:"action"`
 	Observation         lax[struct {
 		Unread            lax[string]  `json:"unread"`
 		HighestRevision   lax[int64]   `json:"highestRevision"`

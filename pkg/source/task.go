@@ -40,12 +40,17 @@ type memberTaskObject struct {
 			Copy  lax[struct {
 				Failure lax[string] `json:"failure"`
 			}] `json:"copy"`
+			Comparison lax[*v1alpha1.TaskComparison] `json:"comparison"`
 			movedMember
 		}]] `json:"members"`
 		Conditions         lax[[]lax[condition]] `json:"conditions"`
 		ObservedGeneration lax[number]           `json:"observedGeneration"`
+		FinishedAt         lax[instant]          `json:"finishedAt"`
 		Evidence           lax[struct {
-			LastSampleAt lax[instant] `json:"lastSampleAt"`
+			LastSampleAt   lax[instant]                 `json:"lastSampleAt"`
+			Hash           lax[string]                  `json:"hash"`
+			ComparedBefore lax[*v1alpha1.TaskDataCheck] `json:"comparedBefore"`
+			ComparedAtEnd  lax[*v1alpha1.TaskDataCheck] `json:"comparedAtEnd"`
 		}] `json:"evidence"`
 	}] `json:"status"`
 }

@@ -440,6 +440,47 @@ spec:
                 minLength: 1
                 pattern: ^[0-9a-f]{1,16}$
                 type: string
+              lastComparison:
+                description: |-
+                  lastComparison is the result of the last comparison of the member's data with the data of the other members. The controller
+                  writes it, and removes it when the member is replaced.
+                properties:
+                  comparedAt:
+                    description: comparedAt is when the comparison ended.
+                    format: date-time
+                    pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                    type: string
+                  memberID:
+                    description: memberID is the ID that the member had. The result
+                      does not apply to a member with another ID.
+                    maxLength: 16
+                    minLength: 1
+                    pattern: ^[0-9a-f]{1,16}$
+                    type: string
+                  result:
+                    description: |-
+                      result is Equal if the member has the majority's data, and Differs if it has other data. It is Disputed if the members
+                      have different data, and either no majority agrees or the majority started empty.
+                    enum:
+                    - Equal
+                    - Differs
+                    - Disputed
+                    type: string
+                  revision:
+                    description: revision is the last revision that was compared.
+                    format: int64
+                    minimum: 0
+                    type: integer
+                  task:
+                    description: task is the name of the EtcdMemberTask that compared
+                      the data. It is absent if the controller has repeated a comparison.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - result
+                type: object
+                x-kubernetes-map-type: atomic
               lastDefragmentation:
                 description: lastDefragmentation is the last defragmentation of the
                   member's database.
@@ -538,7 +579,8 @@ spec:
                     - FromLeader
                     type: string
                   writesLost:
-                    description: writesLost says whether that loss is proven.
+                    description: writesLost says whether that loss is proven. If it
+                      is false and writesMayBeLost is true, the loss is unknown.
                     type: boolean
                   writesMayBeLost:
                     description: writesMayBeLost is true if the restored data may
@@ -886,6 +928,8 @@ spec:
                     type: string
                   readOnly:
                     description: readOnly is true if the file system is mounted read-only.
+                      An observer publishes only true, when the member's logs show
+                      it.
                     type: boolean
                   storageClass:
                     description: storageClass is the claim's storage class.
@@ -1821,6 +1865,11 @@ spec:
                       data after the last change.
                     minProperties: 1
                     properties:
+                      comparedAt:
+                        description: comparedAt is when the comparison ended.
+                        format: date-time
+                        pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                        type: string
                       members:
                         description: members are the members whose data was compared.
                         items:
@@ -1830,6 +1879,41 @@ spec:
                         maxItems: 15
                         type: array
                         x-kubernetes-list-type: atomic
+                      results:
+                        description: results has the result for each member. The controller
+                          publishes it in status.lastComparison of the EtcdMember.
+                        items:
+                          description: TaskComparedMember is the result of a comparison
+                            for one member.
+                          properties:
+                            id:
+                              description: id is the ID that the member had.
+                              maxLength: 16
+                              minLength: 1
+                              pattern: ^[0-9a-f]{1,16}$
+                              type: string
+                            name:
+                              description: name is the member's name.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                            result:
+                              description: result is Equal, Differs or Disputed, as
+                                in status.lastComparison of an EtcdMember.
+                              enum:
+                              - Equal
+                              - Differs
+                              - Disputed
+                              type: string
+                          required:
+                          - name
+                          - result
+                          type: object
+                        maxItems: 15
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
                       revision:
                         description: revision is the last revision that was compared.
                         format: int64
@@ -1847,6 +1931,11 @@ spec:
                       members' data before a member was stopped or gave up its data.
                     minProperties: 1
                     properties:
+                      comparedAt:
+                        description: comparedAt is when the comparison ended.
+                        format: date-time
+                        pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                        type: string
                       members:
                         description: members are the members whose data was compared.
                         items:
@@ -1856,6 +1945,41 @@ spec:
                         maxItems: 15
                         type: array
                         x-kubernetes-list-type: atomic
+                      results:
+                        description: results has the result for each member. The controller
+                          publishes it in status.lastComparison of the EtcdMember.
+                        items:
+                          description: TaskComparedMember is the result of a comparison
+                            for one member.
+                          properties:
+                            id:
+                              description: id is the ID that the member had.
+                              maxLength: 16
+                              minLength: 1
+                              pattern: ^[0-9a-f]{1,16}$
+                              type: string
+                            name:
+                              description: name is the member's name.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                            result:
+                              description: result is Equal, Differs or Disputed, as
+                                in status.lastComparison of an EtcdMember.
+                              enum:
+                              - Equal
+                              - Differs
+                              - Disputed
+                              type: string
+                          required:
+                          - name
+                          - result
+                          type: object
+                        maxItems: 15
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
                       revision:
                         description: revision is the last revision that was compared.
                         format: int64

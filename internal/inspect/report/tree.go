@@ -15,7 +15,7 @@ var names = func() map[string]bool {
 		name namespace uid generatename kind apiversion resourceversion nodename podname claimname volumename storageclassname serviceaccountname servicename
 		secretname image imageid containerid hostip podip ip volumehandle driver holderidentity etcdname volumeclaimtemplate membernameprefix storageclass
 		pod listedas address urls external owneruid claimuid id clusterid memberid leader peerurls clienturls endpoint node zone claim volume handle
-		attributesclass currentattributesclass owner service casecret clientsecret loginsecret serversecret restoredby
+		attributesclass currentattributesclass owner service casecret clientsecret loginsecret serversecret restoredby task
 	`) {
 		all[field] = true
 	}

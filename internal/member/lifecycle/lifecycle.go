@@ -104,7 +104,8 @@ func Allowed(from, to Stage, reason string) bool {
 	seenAgain := from != Unknown && (reason == v1alpha1.ReasonMemberRestarted || reason == v1alpha1.ReasonMemberObserved)
 	votesAgain := seenAgain && (to == Follower || to == Leader)
 	restoredByTask := to == Restoration && reason == v1alpha1.ReasonRestoredByTask
-	if votesAgain || restoredByTask {
+	replacedByTask := to == New && reason == v1alpha1.ReasonReplacedByTask
+	if votesAgain || restoredByTask || replacedByTask {
 		return true
 	}
 	return slices.ContainsFunc(edges, func(e edge) bool {

@@ -117,6 +117,9 @@ func (u *update) dropRetry(next lifecycle.Stage) {
 }
 
 func (u *update) validating(at time.Time, match []string) {
+	if u.restores() && u.isStartedByRestore(at) {
+		u.restoration = nil // The task's restoration takes the place of the sidecar's attempt.
+	}
 	// A learner goes on copying after a restart. Anything before that begins again, and may end otherwise.
 	if last := u.history.Last(); last == lifecycle.New || last == lifecycle.Restoration {
 		u.fail("it was interrupted, for example by a restart of the backup sidecar", at)
@@ -124,9 +127,13 @@ func (u *update) validating(at time.Time, match []string) {
 	if !u.isCorrupt() {
 		u.judgeData(metav1.ConditionUnknown, reasonNotObserved, "the log of the backup sidecar has no result of its last validation", at)
 	}
-	if match[1] == "sanity" {
+	switch {
+	case u.isStartedByRestore(at):
+		// The sidecar finds no record of a clean exit on a restored volume.
+		u.enter(lifecycle.Restoration, v1alpha1.ReasonRestoredByTask, "", at)
+	case match[1] == "sanity":
 		u.enter(lifecycle.Sanity, v1alpha1.ReasonDetectedPreviousCleanExit, "", at)
-	} else {
+	default:
 		u.enter(lifecycle.Full, v1alpha1.ReasonDetectedPreviousUncleanExit, "", at)
 	}
 }
@@ -154,9 +161,12 @@ func (u *update) foundCorrupt(how string, at time.Time) {
 }
 
 // cause is why the data is replaced: the reason of the restoration, and a sentence.
-func (u *update) cause() (reason, message string) {
+func (u *update) cause(at time.Time) (reason, message string) {
 	if u.isCorrupt() {
 		return v1alpha1.RestorationReasonDataCorrupt, "the data is corrupt: " + u.data.Message
+	}
+	if task, _ := u.replacementAt(at); task != nil {
+		return v1alpha1.ReasonReplacedByTask, "EtcdMemberTask " + task.Name + " has given the member an empty volume"
 	}
 	return v1alpha1.RestorationReasonDataUnusable, "the data is missing or unusable"
 }
@@ -164,25 +174,17 @@ func (u *update) cause() (reason, message string) {
 // discard records that the member gives up its data.
 func (u *update) discard(at time.Time) {
 	reason := v1alpha1.ReasonDBValidationFailed
-	if u.isCorrupt() {
+	_, why := u.cause(at)
+	if task, record := u.replacementAt(at); u.isCorrupt() {
 		reason = v1alpha1.ReasonDBCorruptionDetected
-	}
-	_, why := u.cause()
-	if task := u.replacedBy(at); task != "" && !u.isCorrupt() {
-		why = "EtcdMemberTask " + task + " has given it an empty volume"
-	}
-	u.enter(lifecycle.New, reason, why, at)
-}
-
-// replacedBy names the task that was replacing the member's data at a time. Empty: none was.
-func (u *update) replacedBy(at time.Time) string {
-	for _, t := range u.Replacements {
-		began, ended := t.Status.StartedAt, t.Status.FinishedAt
-		if began != nil && !at.Before(began.Time) && (ended == nil || at.Before(ended.Time)) {
-			return t.Name
+	} else if task != nil {
+		reason = v1alpha1.ReasonReplacedByTask
+		// The sidecar finds no record of a clean exit on an empty volume, so its validation says nothing about the last exit.
+		if n := len(u.history); n > 1 && u.history.Last() == lifecycle.Full && !u.lastTime().Before(record.StartedAt.Time) {
+			u.history = u.history[:n-1]
 		}
 	}
-	return ""
+	u.enter(lifecycle.New, reason, why, at)
 }
 
 // replaced records that the data that was validated is gone.
@@ -211,7 +213,7 @@ func (u *update) scaledUp(at time.Time, _ []string) {
 func (u *update) removed(at time.Time, _ []string) {
 	u.discard(at)
 	if !u.restores() {
-		reason, _ := u.cause()
+		reason, _ := u.cause(at)
 		u.restore(v1alpha1.RestorationFromLeader, reason, "the backup sidecar removes the member, and adds it again as a learner", at)
 	}
 }
@@ -230,7 +232,7 @@ func (u *update) promoted(at time.Time, _ []string) {
 }
 
 func (u *update) restoring(at time.Time, match []string) {
-	reason, why := u.cause()
+	reason, why := u.cause(at)
 	if !u.hadData() && at.Sub(u.ClusterCreated) < lookBack {
 		reason, why = v1alpha1.RestorationReasonNewCluster, "the cluster is new, and there is a backup"
 	}
@@ -297,7 +299,9 @@ func (u *update) fail(message string, at time.Time) {
 	}
 	r := u.restoration
 	r.Status, r.Message, r.EndTime = v1alpha1.OutcomeFailed, lifecycle.Clip(message), stamp(at)
-	if !slices.ContainsFunc(u.events, func(e Event) bool { return e.Reason == EventRestorationFailed }) {
+	isAnnounced := slices.ContainsFunc(u.events, func(e Event) bool { return e.Reason == EventRestorationFailed })
+	// The sidecar cannot succeed without a quorum, and a task that restores the quorum ends its attempt.
+	if !isAnnounced && !u.isBeingRestored(at) {
 		u.event(true, EventRestorationFailed, "The restoration failed at "+clock(at)+": "+message)
 	}
 }

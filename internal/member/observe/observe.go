@@ -28,18 +28,22 @@ type Sample struct {
 	LogErr string
 	// Unread says which other sources could not be read.
 	Unread []string
+	// Crash has the ends of the logs of the member's containers, if the member does not respond.
+	Crash *Crash
 	// DefragmentationFailed: the leader's sidecar has counted another failure for this member.
 	DefragmentationFailed bool
+
+	// Name and Created are the name and the creation time of the EtcdMember.
+	Name    string
+	Created time.Time
 
 	// The rest describes its cluster.
 	Replicas       int
 	ClusterCreated time.Time
 	// HasSidecar: etcd-druid runs the member.
 	HasSidecar bool
-	// Restore is the last task that has made new data for the member.
-	Restore *v1alpha1.EtcdMemberTask
-	// Replacements are the tasks that replace the member or its volume.
-	Replacements []*v1alpha1.EtcdMemberTask
+	// Tasks are the EtcdMemberTasks of the cluster.
+	Tasks []v1alpha1.EtcdMemberTask
 	// Others are the other members, with the cluster ID of their answers in this sample.
 	Others []Other
 }
@@ -126,7 +130,9 @@ func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 		}
 	}
 	if c := meta.FindStatusCondition(before.Conditions, v1alpha1.ConditionDataCorrupt); c != nil && before.Observation != nil {
-		u.data = *c
+		if c.Reason != v1alpha1.DataCorruptReasonHashesDiffer { // That one follows from status.lastComparison each time.
+			u.data = *c
+		}
 	}
 	if stage := (lifecycle.Stage{State: before.State, SubState: before.SubState}); before.Observation != nil && !runs(stage) {
 		u.logged = stage
@@ -148,6 +154,9 @@ func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 	}
 	u.findDefragmentation()
 	u.remember()
+	if differs := lifecycle.DifferenceCondition(before.LastComparison, u.seen.ID); differs != nil && !u.isCorrupt() {
+		u.data = *differs
+	}
 
 	next.Transitions, next.LastRestoration, next.LastDefragmentation, next.Observation = u.history, u.restoration, u.defragmentation, u.seen
 	next.Conditions = append(next.Conditions, u.data)
@@ -155,6 +164,7 @@ func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 		next.Volume, next.Snapshots = before.Volume, before.Snapshots
 	}
 	next.Volume, next.Snapshots = cmp.Or(s.Volume, next.Volume), cmp.Or(s.Snapshots, next.Snapshots)
+	u.publishReadOnly(next, before)
 	follows := s.Answers() && s.Stage != lifecycle.Leader
 	if follows || (next.Snapshots != nil && *next.Snapshots == (v1alpha1.Snapshots{})) {
 		next.Snapshots = nil // They are the cluster's, and the leader has the current ones.

@@ -30,9 +30,9 @@ type member struct {
 func running(t *testing.T, replicas int, sidecar bool) *member {
 	started := t0.Add(-24 * time.Hour)
 	m := &member{T: t, now: Sample{
-		Answer:   Answer{At: t0, Stage: lifecycle.Leader, ID: "a", ClusterID: "c", Revision: 100, DBSize: 8 << 20, Current: true},
-		Etcd:     &Etcd{Started: started},
-		Replicas: replicas, ClusterCreated: started, HasSidecar: sidecar,
+		Answer: Answer{At: t0, Stage: lifecycle.Leader, ID: "a", ClusterID: "c", Revision: 100, DBSize: 8 << 20, Current: true},
+		Etcd:   &Etcd{Started: started},
+		Name:   "main-0", Replicas: replicas, ClusterCreated: started, HasSidecar: sidecar,
 	}}
 	if sidecar {
 		m.now.Sidecar, m.now.LogErr = &Sidecar{Started: started}, "forbidden"
@@ -57,6 +57,7 @@ func (m *member) take(s Sample) {
 	if s.Answers() {
 		next.State, next.SubState, next.Revision, next.DBSize = s.Stage.State, s.Stage.SubState, s.Revision, size(s.DBSize)
 	}
+	next.LastComparison = m.status.LastComparison // Another field manager owns it.
 	for _, e := range Update(&next, &m.status, s) {
 		m.events = append(m.events, map[bool]string{true: "Warning ", false: "Normal "}[e.Warning]+e.Reason)
 	}
@@ -83,7 +84,7 @@ func (m *member) restoration() string {
 	if r == nil {
 		return ""
 	}
-	return fmt.Sprintf("%s/%s/%s lost=%t: %s", r.Type, r.Status, r.Reason, r.WritesMayBeLost != nil, r.Message)
+	return fmt.Sprintf("%s/%s/%s lost=%t: %s", r.Type, r.Status, r.Reason, r.WritesMayBeLost != nil && *r.WritesMayBeLost, r.Message)
 }
 
 func (m *member) data() string {
@@ -97,7 +98,8 @@ func restoreTask(s *Sample) {
 	t := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Name: "restore-1"}}
 	t.Status.StartedAt = stamp(s.At.Add(-12 * time.Second))
 	t.Status.Restore = &v1alpha1.TaskRestore{Source: "main-2", Made: &v1alpha1.RestoreMade{ClusterID: "d", Revision: 1000}}
-	s.Restore = t
+	t.Spec.Config.Restore, t.Status.Members = &v1alpha1.Restore{}, []v1alpha1.TaskMemberStatus{{Name: "main-0", StartedAt: t.Status.StartedAt}}
+	s.Tasks = []v1alpha1.EtcdMemberTask{*t}
 }
 
 // TestWithoutLog: counters and answers stand in for the log. What has happened is reported once.
@@ -187,7 +189,7 @@ func TestRestoredBeforeTheFirstSample(t *testing.T) {
 func TestRestoredByAnOldTask(t *testing.T) {
 	m := running(t, 1, true)
 	restoreTask(&m.now)
-	m.now.Restore.Status.FinishedAt = stamp(m.now.At)
+	m.now.Tasks[0].Status.FinishedAt = stamp(m.now.At)
 	m.sample(func(s *Sample) { s.At, s.ClusterID, s.Revision = s.At.Add(time.Hour), "d", 1000 })
 	m.sample(nil)
 	m.want("FromSnapshot/Succeeded/RestoredByTask lost=true", "")

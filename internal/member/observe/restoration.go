@@ -1,7 +1,6 @@
 package observe
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -21,7 +20,8 @@ func (u *update) findRestoration() {
 	counted := u.counted()
 	changed := u.seen.ID != "" && (u.ID != u.seen.ID || u.ClusterID != u.seen.ClusterID)
 	switch {
-	case u.byTask():
+	case u.recordRestoreTask():
+	case u.recordEarlierReplacement():
 	case counted != "" && u.seen.SidecarReadAt == nil && !changed && !u.wentBack():
 		u.countedEarlier(counted)
 	case counted == v1alpha1.RestorationFromSnapshot:
@@ -31,8 +31,12 @@ func (u *update) findRestoration() {
 		u.restore(counted, v1alpha1.RestorationReasonCauseUnknown, "", began)
 		u.succeedUpTo(countedFromBackup, u.Revision, u.At)
 	case counted == "" && u.knownSince(u.seen.AnsweredAt):
-	case counted != "", changed && u.joined():
-		u.restore(v1alpha1.RestorationFromLeader, v1alpha1.RestorationReasonCauseUnknown, "the member has joined again as a learner", began)
+	case counted != "", changed && u.joined(), u.isFirstSeenAfterReplacement():
+		reason := v1alpha1.RestorationReasonCauseUnknown
+		if task, _ := u.replacementWithID(); task != nil {
+			reason = v1alpha1.ReasonReplacedByTask
+		}
+		u.restore(v1alpha1.RestorationFromLeader, reason, "the member has joined again as a learner", began)
 		if votes(u.history.Last()) && u.Stage != lifecycle.Learner {
 			u.reconstruct(u.history.Advance(lifecycle.Learner, began))
 		}
@@ -51,44 +55,10 @@ func (u *update) findRestoration() {
 	}
 }
 
-const countedFromBackup = "the backup sidecar restored the latest backup, or started the member empty if there was none"
-
-// byTask records a restoration by a task, and reports whether the member's data is new by one.
-func (u *update) byTask() bool {
-	t := u.Restore
-	if t == nil || t.Status.Restore.Made.ClusterID != u.ClusterID || u.Revision < t.Status.Restore.Made.Revision {
-		return false
-	}
-	began := cmp.Or(t.Status.StartedAt, &t.CreationTimestamp)
-	if r := u.restoration; r != nil && r.StartTime != nil {
-		recorded := r.Reason == v1alpha1.ReasonRestoredByTask && r.StartTime.Equal(began)
-		afterTask := t.Status.FinishedAt != nil && r.StartTime.After(t.Status.FinishedAt.Time)
-		laterInSameCluster := u.seen.ClusterID == u.ClusterID && r.StartTime.After(began.Time)
-		if recorded || afterTask || laterInSameCluster {
-			return false
-		}
-	}
-	source := "a backup"
-	if from := t.Status.Restore; from.Source != "" && (from.FromBackup == nil || !*from.FromBackup) {
-		source = "the data of " + from.Source
-	}
-	if config := t.Spec.Config.Restore; config != nil {
-		source = cmp.Or(map[v1alpha1.RestoreSource]string{
-			v1alpha1.RestoreFromArchive: "an archive", v1alpha1.RestoreFromFile: "a snapshot file", v1alpha1.RestoreFromClaim: "a snapshot file",
-		}[config.Source], source)
-	}
-	message := fmt.Sprintf("EtcdMemberTask %s restored %s: writes that it did not have are lost", t.Name, source)
-	if u.seen.ClusterID != u.ClusterID && len(u.history) > 0 {
-		u.enter(lifecycle.Restoration, v1alpha1.ReasonRestoredByTask, "", began.Time)
-	}
-	u.restore(v1alpha1.RestorationFromSnapshot, v1alpha1.ReasonRestoredByTask, "", began.Time)
-	end, told := cmp.Or(t.Status.FinishedAt, stamp(u.At)).Time, u.events
-	u.succeed(message, lossPossible, end)
-	if u.At.Sub(end) > lookBack {
-		u.events = told // It is no news. Each hibernation ends with new EtcdMembers, which find the task again.
-	}
-	return true
-}
+const (
+	countedFromBackup = "the backup sidecar restored the latest backup, or started the member empty if there was none"
+	copiedFromLeader  = "the member has copied the leader's data as a learner, and votes again"
+)
 
 // counted is the type of a restoration that only the sidecar's counters show. Empty: there is none.
 func (u *update) counted() v1alpha1.RestorationType {
@@ -182,10 +152,17 @@ func (u *update) succeed(message string, lost loss, at time.Time) {
 	}
 	if lost != lossNone {
 		r.WritesMayBeLost, r.WritesLost = new(true), new(lost == lossProven)
-		u.event(true, EventWritesMayBeLost, "The data was replaced at about "+clock(r.StartTime.Time)+": "+message)
-	} else {
-		u.event(false, EventDataRestored, "The data was replaced at about "+clock(r.StartTime.Time)+": "+message)
 	}
+	u.announceRestoration(lost != lossNone)
+}
+
+// announceRestoration adds the Event for a restoration that has succeeded.
+func (u *update) announceRestoration(mayHaveLostWrites bool) {
+	reason := EventDataRestored
+	if mayHaveLostWrites {
+		reason = EventWritesMayBeLost
+	}
+	u.event(mayHaveLostWrites, reason, "The data was replaced at about "+clock(u.restoration.StartTime.Time)+": "+u.restoration.Message)
 }
 
 // rejoined ends a restoration that is in progress, because the member votes.
@@ -193,7 +170,7 @@ func (u *update) rejoined(at time.Time) {
 	switch {
 	case !u.restores():
 	case u.restoration.Type == v1alpha1.RestorationFromLeader:
-		u.succeed("the member has copied the leader's data as a learner, and votes again", lossNone, at)
+		u.succeed(copiedFromLeader, lossNone, at)
 	default:
 		u.succeedUpTo(countedFromBackup, u.Revision, at)
 	}

@@ -44,17 +44,11 @@ func TestTransitionsNameTheirCause(t *testing.T) {
 	founder.logs("Validation mode: full", "Removing directory(/data) since snapstore is empty.")
 	founder.wantMessage("initial member of a new cluster")
 
-	replaced, task := running(t, 3, true), &v1alpha1.EtcdMemberTask{}
-	task.Name, task.Status.StartedAt = "replace-1", stamp(t0)
-	replaced.sample(func(s *Sample) { s.Replacements = append(s.Replacements, task) })
-	replaced.logs("Validation mode: full", "Removing the main-1 member from cluster")
-	replaced.wantMessage("EtcdMemberTask replace-1")
-
 	restored := running(t, 1, false)
 	restored.sample(nil)
 	restored.sample(func(s *Sample) {
 		restoreTask(s)
-		s.ID, s.ClusterID, s.Revision, s.Restore.Spec.Config.Restore = "b", "d", 1000, &v1alpha1.Restore{Source: v1alpha1.RestoreFromArchive}
+		s.ID, s.ClusterID, s.Revision, s.Tasks[0].Spec.Config.Restore = "b", "d", 1000, &v1alpha1.Restore{Source: v1alpha1.RestoreFromArchive}
 	})
 	restored.wantMessage("restored an archive")
 }

@@ -41,7 +41,7 @@ func (p *pass) compareAtEnd(ctx context.Context, c *model.Cluster, step roll.Ste
 		return err
 	}
 	evidence := p.evidence()
-	evidence.ComparedAtEnd = coverageOf(hashes, err)
+	evidence.ComparedAtEnd = p.dataCheckOf(c, hashes, len(hashes.of), p.rejoinedMembers(), err)
 	if err == nil {
 		hash, difference := hashes.common()
 		evidence.Hash, evidence.HashRevision, evidence.Difference = hash, hashes.revision, truncate(difference, 1024)
@@ -58,7 +58,7 @@ func (e *rollEngine) compareBeforeStop(ctx context.Context, step roll.Step) erro
 		return err
 	}
 	evidence := e.evidence()
-	evidence.ComparedBefore = coverageOf(hashes, err)
+	evidence.ComparedBefore = e.dataCheckOf(e.c, hashes, e.view.Membership.Voters, nil, err)
 	if err == nil {
 		_, difference := hashes.common()
 		evidence.Difference = truncate(difference, 1024)
@@ -80,7 +80,6 @@ func (e *rollEngine) compareBeforeDiscard(ctx context.Context, step roll.Step) e
 	if err != nil && !errors.Is(err, compare.ErrPastLimit) && !repairCannotWait {
 		return err
 	}
-	e.evidence().ComparedBefore = coverageOf(hashes, err)
 	c := &v1alpha1.TaskComparison{ComparedAt: metav1.NewTime(e.now())}
 	var filled []string
 	for i := range e.t.Status.Members {
@@ -93,6 +92,7 @@ func (e *rollEngine) compareBeforeDiscard(ctx context.Context, step roll.Step) e
 			m.Comparison = nil // The order has changed, and this member needs a new comparison in its turn.
 		}
 	}
+	e.evidence().ComparedBefore = e.dataCheckOf(e.c, hashes, e.view.Membership.Voters, filled, err)
 	if err == nil {
 		c.Revision = hashes.revision
 		c.Majority, c.Differing = safety.Sides(hashes.of, e.view.Membership.Voters, filled)
@@ -125,13 +125,34 @@ func (p *pass) evidence() *v1alpha1.TaskEvidence {
 	return p.t.Status.Evidence
 }
 
-// coverageOf describes a comparison, or the error for which the task does without it.
-func coverageOf(hashes dataHashes, skipped error) *v1alpha1.TaskDataCheck {
+// dataCheckOf describes a comparison, or the error for which the task does without it. For voters and filled, see safety.Sides.
+func (p *pass) dataCheckOf(c *model.Cluster, hashes dataHashes, voters int, filled []string, skipped error) *v1alpha1.TaskDataCheck {
 	if skipped != nil {
 		return &v1alpha1.TaskDataCheck{Skipped: truncate(skipped.Error(), 1024)}
 	}
 	members := hashes.members()
-	return &v1alpha1.TaskDataCheck{Members: members[:min(len(members), maxVoters)], Revision: hashes.revision}
+	check := &v1alpha1.TaskDataCheck{Members: members[:min(len(members), maxVoters)], Revision: hashes.revision, ComparedAt: new(metav1.NewTime(p.now()))}
+	majority, differing := safety.Sides(hashes.of, max(voters, len(members)), filled)
+	if hashes.damage != "" && len(differing) == 0 {
+		return check // The only member is damaged, so it must not count as equal.
+	}
+	results := model.ComparisonResults(majority, differing, c.EmptyMajority())
+	for _, name := range check.Members {
+		if m := c.Member(name); m != nil && results[name] != "" {
+			check.Results = append(check.Results, v1alpha1.TaskComparedMember{Name: name, ID: v1alpha1.EtcdID(m.ID.Value), Result: v1alpha1.ComparisonResult(results[name])})
+		}
+	}
+	return check
+}
+
+// rejoinedMembers are the members that the task has given the leader's data.
+func (p *pass) rejoinedMembers() (names []string) {
+	for _, m := range p.t.Status.Members {
+		if p.t.Spec.Config.Restore == nil && m.NewID != "" && m.NewID != m.OldID {
+			names = append(names, m.Name)
+		}
+	}
+	return names
 }
 
 // saveComparison saves the result together with the end of the step. An older CustomResourceDefinition drops the fields that it does not know, so

@@ -69,6 +69,22 @@ func TestWithoutComparison(t *testing.T) {
 	}
 }
 
+// TestComparisonNamesTheMembers checks what the controller publishes on the EtcdMembers after a refusal.
+func TestComparisonNamesTheMembers(t *testing.T) {
+	for name, s := range map[string]*sim{"copy": copySims["three members"](t), "rejoin": rejoining(t, 3)} {
+		s.differ("bad", "main-0")
+		s.passUntil(func() bool { e := s.task.Status.Evidence; return e != nil && e.ComparedBefore != nil })
+		var want []v1alpha1.TaskComparedMember
+		for i, result := range []v1alpha1.ComparisonResult{v1alpha1.ComparisonDiffers, v1alpha1.ComparisonEqual, v1alpha1.ComparisonEqual} {
+			pod := fmt.Sprint("main-", i)
+			want = append(want, v1alpha1.TaskComparedMember{Name: pod, ID: v1alpha1.EtcdID(s.members[pod].id), Result: result})
+		}
+		if got := s.task.Status.Evidence.ComparedBefore; !slices.Equal(got.Results, want) || got.ComparedAt == nil {
+			t.Errorf("%s: got %+v, want the results %+v", name, got, want)
+		}
+	}
+}
+
 // TestComparisonOfEarlierRelease continues tasks whose last step is a comparison as earlier releases have recorded it.
 func TestComparisonOfEarlierRelease(t *testing.T) {
 	for name, start := range map[string]func() *sim{"copy": func() *sim { return copySims["three members"](t) }, "rejoin": func() *sim { return rejoining(t, 3) }} {

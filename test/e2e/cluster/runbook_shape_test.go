@@ -11,6 +11,7 @@ var volatile = []struct {
 	is *regexp.Regexp
 	as string
 }{
+	{regexp.MustCompile(`(\d)\((?:\d+[smh])+\)`), "${1}"}, // the age of a revision
 	{regexp.MustCompile(`[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f-]{22}`), "UID"},
 	{regexp.MustCompile(`\b((?:main|plain)-[a-z]+(?:-[a-z]+)?-)[a-z0-9]{5}\b`), "${1}ID"},
 	{regexp.MustCompile(`\b([0-9a-f]{8}|[0-9a-f]{13,16})\b`), "ID"},

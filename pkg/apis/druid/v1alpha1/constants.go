@@ -49,6 +49,8 @@ const (
 	FieldManagerMembers = "etcdmember-controller-members"
 	// FieldManagerObserver is the controller's for the status of members without an agent.
 	FieldManagerObserver = "etcdmember-observer"
+	// FieldManagerResults is the controller's for what tasks have established about a member, such as status.lastComparison.
+	FieldManagerResults = "etcdmember-controller-results"
 	// FieldManagerActions is the controller's for status.action of members without an agent.
 	FieldManagerActions = "etcdmember-controller-actions"
 )

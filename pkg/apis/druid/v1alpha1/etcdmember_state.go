@@ -73,7 +73,13 @@ const (
 	ReasonMemberRestarted = "MemberRestarted"
 	// ReasonRestoredByTask: an EtcdMemberTask gave the member restored data. It is also the reason of that restoration.
 	ReasonRestoredByTask = "RestoredByTask"
+	// ReasonReplacedByTask: an EtcdMemberTask gave the member an empty volume. It is also the reason of the restoration from the leader.
+	ReasonReplacedByTask = "ReplacedByTask"
 )
+
+// DataCorruptReasonHashesDiffer is the reason of condition DataCorrupt while status.lastComparison shows a difference. The condition is True
+// for the result Differs, and Unknown for the result Disputed.
+const DataCorruptReasonHashesDiffer = "HashesDiffer"
 
 // Types of an EtcdMember's conditions.
 const (

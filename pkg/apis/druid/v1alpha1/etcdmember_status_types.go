@@ -73,6 +73,10 @@ type EtcdMemberStatus struct {
 	// lastDefragmentation is the last defragmentation of the member's database.
 	// +optional
 	LastDefragmentation *Defragmentation `json:"lastDefragmentation,omitempty"`
+	// lastComparison is the result of the last comparison of the member's data with the data of the other members. The controller
+	// writes it, and removes it when the member is replaced.
+	// +optional
+	LastComparison *Comparison `json:"lastComparison,omitempty"`
 	// volume is the volume that holds the member's data.
 	// +optional
 	Volume *Volume `json:"volume,omitempty"`
@@ -232,7 +236,7 @@ type Restoration struct {
 	// writesMayBeLost is true if the restored data may lack writes that the cluster had acknowledged.
 	// +optional
 	WritesMayBeLost *bool `json:"writesMayBeLost,omitempty"`
-	// writesLost says whether that loss is proven.
+	// writesLost says whether that loss is proven. If it is false and writesMayBeLost is true, the loss is unknown.
 	// +optional
 	WritesLost *bool `json:"writesLost,omitempty"`
 	// reconstructed is true if this was concluded afterwards, from logs, counters or samples. Its times are approximate then.
@@ -270,6 +274,43 @@ type Defragmentation struct {
 	Reconstructed *bool `json:"reconstructed,omitempty"`
 }
 
+// ComparisonResult is the result of a comparison for one member: Equal, Differs or Disputed.
+// +kubebuilder:validation:Enum=Equal;Differs;Disputed
+type ComparisonResult string
+
+const (
+	// ComparisonEqual means that the member has the same data as a majority of the voters.
+	ComparisonEqual ComparisonResult = "Equal"
+	// ComparisonDiffers means that a majority of the voters agrees, and that the member has other data.
+	ComparisonDiffers ComparisonResult = "Differs"
+	// ComparisonDisputed means that the members have different data, and that the comparison does not show which data is right.
+	ComparisonDisputed ComparisonResult = "Disputed"
+)
+
+// Comparison is what a comparison of the members' data hashes has shown about one member.
+// +structType=atomic
+type Comparison struct {
+	// result is Equal if the member has the majority's data, and Differs if it has other data. It is Disputed if the members
+	// have different data, and either no majority agrees or the majority started empty.
+	// +required
+	Result ComparisonResult `json:"result,omitempty"`
+	// comparedAt is when the comparison ended.
+	// +optional
+	ComparedAt *metav1.Time `json:"comparedAt,omitempty"`
+	// revision is the last revision that was compared.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Revision int64 `json:"revision,omitempty"`
+	// memberID is the ID that the member had. The result does not apply to a member with another ID.
+	// +optional
+	MemberID EtcdID `json:"memberID,omitempty"`
+	// task is the name of the EtcdMemberTask that compared the data. It is absent if the controller has repeated a comparison.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	Task string `json:"task,omitempty"`
+}
+
 // Volume is the volume that holds a member's data.
 type Volume struct {
 	// claim is the name of the PersistentVolumeClaim.
@@ -297,7 +338,7 @@ type Volume struct {
 	// available is the free space of the file system that the member can use, at publishedAt.
 	// +optional
 	Available *resource.Quantity `json:"available,omitempty"`
-	// readOnly is true if the file system is mounted read-only.
+	// readOnly is true if the file system is mounted read-only. An observer publishes only true, when the member's logs show it.
 	// +optional
 	ReadOnly *bool `json:"readOnly,omitempty"`
 }

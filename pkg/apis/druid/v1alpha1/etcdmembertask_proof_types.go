@@ -71,9 +71,33 @@ type TaskDataCheck struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Revision int64 `json:"revision,omitempty"`
+	// comparedAt is when the comparison ended.
+	// +optional
+	ComparedAt *metav1.Time `json:"comparedAt,omitempty"`
+	// results has the result for each member. The controller publishes it in status.lastComparison of the EtcdMember.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=15
+	Results []TaskComparedMember `json:"results,omitempty"`
 	// skipped says why the task has continued without the comparison. It is absent if the comparison has run.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	Skipped string `json:"skipped,omitempty"`
+}
+
+// TaskComparedMember is the result of a comparison for one member.
+type TaskComparedMember struct {
+	// name is the member's name.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=63
+	Name string `json:"name,omitempty"`
+	// id is the ID that the member had.
+	// +optional
+	ID EtcdID `json:"id,omitempty"`
+	// result is Equal, Differs or Disputed, as in status.lastComparison of an EtcdMember.
+	// +required
+	Result ComparisonResult `json:"result,omitempty"`
 }

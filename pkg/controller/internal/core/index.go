@@ -52,14 +52,15 @@ func indexOnce(mgr manager.Manager, withTasks bool) error {
 	return add.(func() error)()
 }
 
-func inCluster(key model.Key) []client.ListOption {
+// InCluster selects the EtcdMembers or EtcdMemberTasks of one cluster from the cache.
+func InCluster(key model.Key) []client.ListOption {
 	return []client.ListOption{client.InNamespace(key.Namespace), client.MatchingFields{indexCluster: indexValue(v1alpha1.ClusterKind(key.Kind), key.Name)}}
 }
 
 // MembersOf are the EtcdMembers of a cluster, from the cache's index, in natural order.
 func MembersOf(ctx context.Context, c client.Reader, key model.Key) ([]v1alpha1.EtcdMember, error) {
 	list := &v1alpha1.EtcdMemberList{}
-	if err := c.List(ctx, list, inCluster(key)...); err != nil {
+	if err := c.List(ctx, list, InCluster(key)...); err != nil {
 		return nil, fmt.Errorf("listing the EtcdMembers of %s in namespace %s: %w", key.Resource(), key.Namespace, err)
 	}
 	sortMembers(list.Items)

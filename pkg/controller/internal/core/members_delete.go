@@ -32,7 +32,7 @@ func (r *MembersReconciler) prune(ctx context.Context, spec *ClusterSpec, surplu
 	if !spec.Same(now) {
 		return reconcile.Result{RequeueAfter: time.Second}, nil
 	}
-	tasks, err := r.unfinishedTasks(ctx, r.cache, spec.Key, inCluster(spec.Key)...)
+	tasks, err := r.unfinishedTasks(ctx, r.cache, spec.Key, InCluster(spec.Key)...)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -90,7 +90,7 @@ func (r *MembersReconciler) gone(ctx context.Context, key model.Key, members []v
 			return reconcile.Result{}, err
 		}
 	}
-	tasks, err := r.unfinishedTasks(ctx, r.cache, key, inCluster(key)...)
+	tasks, err := r.unfinishedTasks(ctx, r.cache, key, InCluster(key)...)
 	if err != nil {
 		return reconcile.Result{}, err
 	}

@@ -183,13 +183,33 @@ func (r *ObserverReconciler) sample(ctx context.Context, key model.Key, urgent b
 	if err := r.inspect(ctx, spec, c, members, all); err != nil {
 		return reconcile.Result{}, err
 	}
+	if err := r.publishTogether(ctx, all, urgent); err != nil {
+		return reconcile.Result{}, err
+	}
+	return reconcile.Result{RequeueAfter: r.Interval}, nil
+}
+
+// publishTogether publishes the samples of a cluster's members. If one is written, so are the others that have a new revision. Otherwise members
+// with the same data would show different revisions.
+func (r *ObserverReconciler) publishTogether(ctx context.Context, all []*reading, urgent bool) error {
 	for _, m := range all {
 		m.urgent = urgent
 		if err := r.publish(ctx, m); err != nil {
-			return reconcile.Result{}, err
+			return err
 		}
 	}
-	return reconcile.Result{RequeueAfter: r.Interval}, nil
+	hasNewRevision := func(m *reading) bool { return m.sample.Answers() && m.sample.Revision != m.object.Status.Revision }
+	if !slices.ContainsFunc(all, func(m *reading) bool { return m.written && hasNewRevision(m) }) {
+		return nil
+	}
+	for _, m := range all {
+		if m.withOthers = !m.written && hasNewRevision(m); m.withOthers {
+			if err := r.publish(ctx, m); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // startedWithoutAgent reports whether others have seen a member run: etcd-druid's sidecar, or the kubelet.
@@ -287,10 +307,13 @@ func (r *ObserverReconciler) publish(ctx context.Context, sample *reading) error
 	if err := r.dropAgentStatus(ctx, sample); err != nil {
 		return err
 	}
-	sample.finish()
+	if !sample.finished {
+		sample.finish()
+		sample.finished = true
+	}
 	want := observed(m, sample.facts, sample.ready, r.Interval, now)
 	events := observe.Update(want, &m.Status, sample.sample)
-	if sample.urgent || worthWriting(want, &m.Status, now) {
+	if sample.urgent || sample.withOthers || worthWriting(want, &m.Status, now) {
 		status, err := runtime.DefaultUnstructuredConverter.ToUnstructured(want)
 		if err != nil {
 			return fmt.Errorf("encoding the status of EtcdMember %s/%s: %w", m.Namespace, m.Name, err)
@@ -305,6 +328,7 @@ func (r *ObserverReconciler) publish(ctx context.Context, sample *reading) error
 		if err != nil {
 			return err
 		}
+		sample.written = true
 		for _, e := range events {
 			kind := corev1.EventTypeNormal
 			if e.Warning {

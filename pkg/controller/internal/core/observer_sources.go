@@ -58,6 +58,7 @@ type sourcesRead struct {
 	// missed: a sample since that answer had none, or was not published.
 	missed                                    bool
 	metricsAt, snapshotsAt, logAt, volumeAt   time.Time
+	crashAt                                   time.Time
 	etcdErr, sidecarErr, snapshotsErr, volErr string
 	sidecar                                   *observe.Sidecar
 	// snapshots is the sidecar's mark of the snapshots that were last listed.
@@ -75,6 +76,8 @@ func (read *sourcesRead) justSilent(now time.Time) bool {
 type reading struct {
 	// urgent says that it is written even if little has changed.
 	urgent bool
+	// withOthers says that it is written because another member's sample was. finished and written say how far it has come.
+	withOthers, finished, written bool
 
 	object *v1alpha1.EtcdMember
 	facts  *model.Member
@@ -89,7 +92,7 @@ type reading struct {
 func (r *ObserverReconciler) inspect(ctx context.Context, spec *ClusterSpec, c *model.Cluster, members []v1alpha1.EtcdMember, all []*reading) error {
 	tasks := &v1alpha1.EtcdMemberTaskList{}
 	if !r.noTasks {
-		if err := r.cache.List(ctx, tasks, append(inCluster(spec.Key), client.UnsafeDisableDeepCopy)...); err != nil {
+		if err := r.cache.List(ctx, tasks, append(InCluster(spec.Key), client.UnsafeDisableDeepCopy)...); err != nil {
 			return fmt.Errorf("listing the EtcdMemberTasks of %s in namespace %s: %w", spec.Key.Resource(), spec.Key.Namespace, err)
 		}
 	}
@@ -98,8 +101,8 @@ func (r *ObserverReconciler) inspect(ctx context.Context, spec *ClusterSpec, c *
 	for i, m := range all {
 		sidecars[i] = m.read.sidecar
 		s := &m.sample
-		s.Replicas, s.ClusterCreated, s.Restore = spec.Replicas, spec.Object.GetCreationTimestamp().Time, lastRestore(tasks.Items, m.object.Name)
-		s.Replacements = replacements(tasks.Items, m.object.Name)
+		s.Replicas, s.ClusterCreated, s.Tasks = spec.Replicas, spec.Object.GetCreationTimestamp().Time, tasks.Items
+		s.Name, s.Created = m.object.Name, m.object.CreationTimestamp.Time
 		for j := range members {
 			if o := &members[j]; o.Name != m.object.Name {
 				other := observe.Other{Name: o.Name, Status: &o.Status}
@@ -113,6 +116,7 @@ func (r *ObserverReconciler) inspect(ctx context.Context, spec *ClusterSpec, c *
 			wg.Go(func() {
 				r.readMetrics(ctx, spec, c, m)
 				r.readLog(ctx, m)
+				r.readCrash(ctx, spec, m)
 				r.readVolume(ctx, spec, m, tasks.Items)
 			})
 		}
@@ -143,28 +147,6 @@ func answerOf(f *model.Member, now time.Time) observe.Answer {
 		At: now, Stage: stage, ID: v1alpha1.EtcdID(f.ID.Value), ClusterID: v1alpha1.EtcdID(f.ClusterID.Value), Revision: f.Revision.Value, DBSize: f.DBSize.Value,
 		Current: stage == lifecycle.Leader && l.Serves && f.RaftAppliedIndex.Value >= f.RaftIndex.Value, Alarmed: slices.Contains(f.Alarms.Value, "CORRUPT"),
 	}
-}
-
-// replacements are the tasks that replace a member or its volume.
-func replacements(tasks []v1alpha1.EtcdMemberTask, member string) (all []*v1alpha1.EtcdMemberTask) {
-	for i := range tasks {
-		if c := tasks[i].Spec.Config; (c.Replace != nil || c.RollVolumes != nil) && namedBy(tasks[i:i+1], member) != "" {
-			all = append(all, &tasks[i])
-		}
-	}
-	return all
-}
-
-// lastRestore is the last task that has given a member restored data, or nil.
-func lastRestore(tasks []v1alpha1.EtcdMemberTask, member string) (last *v1alpha1.EtcdMemberTask) {
-	for i := range tasks {
-		t := &tasks[i]
-		made := t.Status.Restore != nil && t.Status.Restore.Made != nil && namedBy(tasks[i:i+1], member) != ""
-		if made && (last == nil || last.CreationTimestamp.Before(&t.CreationTimestamp)) {
-			last = t
-		}
-	}
-	return last
 }
 
 // readMetrics reads the metrics of etcd and of its sidecar, if they are due or the member's answer shows that something has happened.

@@ -60,6 +60,12 @@ status:
     writesMayBeLost: false
     writesLost: false
     reconstructed: true
+  lastComparison:
+    result: Differs
+    comparedAt: "2026-12-01T00:01:00Z"
+    revision: 4690
+    memberID: a2
+    task: main-replace-1
   lastDefragmentation:
     status: Failed
     reason: TimedOut

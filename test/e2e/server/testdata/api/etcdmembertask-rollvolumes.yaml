@@ -118,10 +118,16 @@ status:
     comparedBefore:
       members: [main-0, main-1, main-2]
       revision: 4690
+      comparedAt: "2026-12-01T00:01:00Z"
+      results:
+      - {name: main-2, id: a2, result: Differs}
       skipped: the transfer took longer than 5m0s
     comparedAtEnd:
       members: [main-0, main-1, main-2]
       revision: 4711
+      comparedAt: "2026-12-01T00:09:00Z"
+      results:
+      - {name: main-2, id: a2, result: Differs}
       skipped: the transfer took longer than 5m0s
   conditions:
   - type: Stalled
