@@ -49,11 +49,11 @@ func Shortage(requests corev1.ResourceList, node *corev1.Node, staying []corev1.
 			free.Set(0)
 		}
 		if known && amount.Cmp(free) > 0 {
-			wanted, left := Bytes(amount.Value()), Bytes(free.Value())
-			if name != corev1.ResourceMemory && name != corev1.ResourceEphemeralStorage {
-				wanted, left = amount.String(), free.String()
+			left := free.String()
+			if name == corev1.ResourceMemory || name == corev1.ResourceEphemeralStorage {
+				left = Bytes(free.Value() >> 20 << 20) // Nodes report these in KiB.
 			}
-			return fmt.Sprintf("the replacement pod requests %s of %s, and node %s has at most %s for it", wanted, name, node.Name, left)
+			return fmt.Sprintf("the replacement pod requests %s of %s, and node %s has at most %s for it", amount.String(), name, node.Name, left)
 		}
 	}
 	return ""
