@@ -2725,8 +2725,8 @@ mutants:
 - rule: 26
   description: a task does not continue after the template is corrected
   file: pkg/roll/repair.go
-  old: 'if !s.proc.evicts || s.proc.changesImage ||'
-  new: 'if s.proc.evicts || s.proc.changesImage ||'
+  old: 'getsNewestTemplate := s.proc.evicts &&'
+  new: 'getsNewestTemplate := !s.proc.evicts &&'
   tests:
   - {package: ./pkg/roll, run: '^TestCorrectedTemplate$'}
 - rule: 22

@@ -98,7 +98,8 @@ func (v *View) isStuck(m Member) bool {
 func (v *View) deleteOutdatedPod() *roll.Decision {
 	for _, m := range slices.Backward(v.Members) {
 		live := v.Live[m.Name]
-		if v.isStuck(m) && live.Outdated && !live.Ready && m.Pod.Exists && !m.Pod.Deleting && !m.Pod.Lost {
+		canBeDeleted := m.Pod.Exists && !m.Pod.Deleting && !m.Pod.Lost
+		if v.isStuck(m) && live.Outdated && !live.Ready && canBeDeleted {
 			return act(roll.DeletePod, m.Name, m.Pod.UID, "delete the pod of %s, which cannot start and has an outdated template", m.Name)
 		}
 	}

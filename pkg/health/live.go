@@ -118,7 +118,8 @@ func (j *memberJudge) liveLearner(m *MemberReport) vote {
 func (j *memberJudge) mayStart(m model.Member) bool {
 	etcd := m.PodState.Value.Etcd
 	mayRunUnready := !etcd.Ready && (etcd.Name == "" || etcd.State == "Running")
-	return j.report.Cluster.Wanted.Value != 1 && m.Live.Value.Reached && !j.someServe && mayRunUnready && !j.diagnoser.isQuorumDataLost()
+	mayAwaitQuorum := j.report.Cluster.Wanted.Value != 1 && m.Live.Value.Reached && !j.someServe
+	return mayAwaitQuorum && mayRunUnready && !j.diagnoser.isQuorumDataLost()
 }
 
 // podDown reports whether the member's pod certainly runs no etcd, according to its kubelet.

@@ -13,7 +13,8 @@ import (
 // Readiness then does not count if the member was reached and did not respond.
 func seemsReady(m model.Member) bool {
 	etcd, l := m.PodState.Value.Etcd, m.Live.Value
-	isSilent := l.Reached && l.Err != "" && !l.Serves && !l.Refused && !l.Denied
+	hasRejected := l.Refused || l.Denied
+	isSilent := l.Reached && l.Err != "" && !l.Serves && !hasRejected
 	return etcd.Ready && (etcd.Probed || !isSilent)
 }
 

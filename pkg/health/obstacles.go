@@ -117,7 +117,8 @@ func isMisplaced(m model.Member, schedulerMessage string) bool {
 	isUnused := m.PodState.Value.Created.Sub(c.Created).Abs() < createdTogether && c.FilledBy+c.RestoredBy == ""
 	// Other reasons may rule out a node that is in the right place, and can pass.
 	hasOtherReason := compiled(`Insufficient|Too many pods|max volume count|free ports|unschedulable|node\.kubernetes\.io/`).MatchString(schedulerMessage)
-	return c.ProvisionedEarly && isUnused && c.Node+c.Zone != "" && compiled(volumeElsewhere).MatchString(schedulerMessage) && !hasOtherReason
+	isElsewhere := c.Node+c.Zone != "" && compiled(volumeElsewhere).MatchString(schedulerMessage)
+	return c.ProvisionedEarly && isUnused && isElsewhere && !hasOtherReason
 }
 
 const volumeElsewhere = `volume node affinity conflict|PersistentVolume's node affinity|no available volume zone`

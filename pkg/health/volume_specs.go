@@ -36,7 +36,8 @@ func (j *volumeJudge) specifiedClaims() {
 	for _, m := range j.report.Members {
 		c := m.Claim.Value
 		// The template of a StatefulSet cannot be changed, so PVCs that were expanded are normally larger.
-		if size > 0 && c.Requested > 0 && (c.Requested < size || (isDruid && c.Requested > size)) {
+		hasOtherSize := c.Requested < size || (isDruid && c.Requested > size)
+		if size > 0 && c.Requested > 0 && hasOtherSize {
 			what := fmt.Sprintf("claims request %s, and %s %s", quantity(c.Requested), source, quantity(size))
 			differ[what], sizeDiffers = append(differ[what], m.Name), true
 		}
@@ -52,7 +53,8 @@ func (j *volumeJudge) specifiedClaims() {
 	if sizeDiffers || (isDruid && size > 0) {
 		flags = append(flags, "--size", quantity(size))
 	}
-	if (isDruid && class != "" && class != j.report.Etcd.Value.StorageClass) || (!isDruid && classDiffers) {
+	differsFromEtcd := class != "" && class != j.report.Etcd.Value.StorageClass
+	if (isDruid && differsFromEtcd) || (!isDruid && classDiffers) {
 		flags = append(flags, "--storage-class", class)
 	}
 	next := j.rollVolumes("roll the volumes, one member at a time", strings.Join(flags, " "))

@@ -13,8 +13,8 @@ import (
 
 // ImageTrialNodes returns, by member, the nodes on which images are to be tried when Decide has returned that step. The executor puts the results
 // into the members' Restart.Images, and calls Decide again.
-func ImageTrialNodes(v View, step Step) map[string]string {
-	s := state{View: &v, proc: choose(&v)}
+func (v *View) ImageTrialNodes(step Step) map[string]string {
+	s := state{View: v, proc: choose(v)}
 	if s.proc == nil {
 		return nil
 	}

@@ -55,7 +55,7 @@ func TestImageTrialNodes(t *testing.T) {
 		c.change(o)
 		v := roll.NewView(o.c, o.w, o.t, now)
 		d := roll.Decide(v)
-		if got := roll.ImageTrialNodes(v, d.Step); d.Step.Name != c.step || !maps.Equal(got, c.want) {
+		if got := v.ImageTrialNodes(d.Step); d.Step.Name != c.step || !maps.Equal(got, c.want) {
 			t.Errorf("%s: got %v before %s (%s), want %v before %s", name, got, d.Step.Name, d.Message, c.want, c.step)
 		}
 	}

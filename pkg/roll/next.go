@@ -85,8 +85,9 @@ func (s *state) open(m *Member) bool {
 	if !m.Task || m.Record.Phase == v1alpha1.TaskMemberInProgress {
 		return false
 	}
-	failsOnOldTemplate := s.proc.newTemplate && !s.proc.changesImage && m.Pod.Class == PodDead && m.Pod.Exists && s.due(m)
-	return m.pending() || s.doomed(m) || failsOnOldTemplate || (s.proc.undoes && s.due(m))
+	hasFailed := s.proc.newTemplate && !s.proc.changesImage && m.Pod.Class == PodDead && m.Pod.Exists
+	mayBeDueAgain := hasFailed || s.proc.undoes
+	return m.pending() || s.doomed(m) || (mayBeDueAgain && s.due(m))
 }
 
 // first is the member in progress, or else the next one. Nil: none.

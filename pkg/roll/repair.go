@@ -13,9 +13,6 @@ import (
 
 // Rule 26: a wait that needs a person names the repair. Before the first change, such a wait is a refusal.
 
-// RuleNoHopelessWait is the number of the safety rule that refuses a task which would wait for a repair.
-const RuleNoHopelessWait = 26
-
 const (
 	// crashesPassWithin is how long a member may crash before a task stops expecting the member back. Peers and DNS names appear sooner.
 	crashesPassWithin = 2 * time.Minute
@@ -49,7 +46,7 @@ func (s *state) withRepair(d *Decision) *Decision {
 }
 
 func refuseHopeless(d *Decision) *Decision {
-	d.Kind, d.Rule = Refuse, RuleNoHopelessWait
+	d.Kind, d.Rule = Refuse, safety.RuleNoHopelessWait
 	return d
 }
 
@@ -68,11 +65,14 @@ func clusterIsWhole(s *state, m *Member) *Decision {
 
 // dataIsNotLost is the precondition that the task will not wait for a member that has lost its data.
 func dataIsNotLost(s *state, m *Member) *Decision {
-	if s.Task.Begun || s.proc.replacesData || !m.LostData || s.Workload.Keeper != "" || !s.due(m) {
+	if s.Task.Begun || s.proc.replacesData || !s.staysWithoutData(m) || !s.due(m) {
 		return nil
 	}
 	return s.withRepair(wait(0, v1alpha1.TaskReasonMemberUnhealthy, "%s %s", m.Name, s.unhealthyReason(m)))
 }
+
+// staysWithoutData reports whether a member has lost its data, and nothing adds the member to the cluster again.
+func (s *state) staysWithoutData(m *Member) bool { return m.LostData && s.Workload.Keeper == "" }
 
 func (s *state) repairOfSplit() (safety.Repair, string) {
 	if m := s.member(s.Membership.Alone); m != nil && !m.MayHaveOwnWrites {
@@ -136,11 +136,11 @@ func (s *state) isBroken(m *Member) bool {
 	isCatchingUp := m.Listed == Learner && m.Answers
 	isDeletedByTask := s.proc.replacesData && m.Task
 	switch {
-	case !m.Wanted || m.healthy() || m.Pod.Unknown || m.Pod.Terminating || isCatchingUp:
+	case !m.Wanted, m.healthy(), m.Pod.Unknown, m.Pod.Terminating, isCatchingUp:
 		return false
 	case m.dying():
 		return m.Pod.Exists && !isDeletedByTask
-	case m.LostData && s.Workload.Keeper == "":
+	case s.staysWithoutData(m):
 		return true
 	case m.Pod.Class == PodDead || m.Pod.CrashLoops:
 		return m.Pod.CrashLoops || m.Pod.UnreadyFor > crashesPassWithin
@@ -174,13 +174,16 @@ func (v *View) doctorCommand() string {
 // restartOnCorrectedTemplate deletes the new pod of a member that does not come back, if the pod template has changed since the pod was created.
 // It returns nil if the pod is to stay.
 func (s *state) restartOnCorrectedTemplate(m *Member) *Decision {
-	isOutdated := m.Pod.Exists && m.Pod.UID != m.Record.OldPod && !m.Pod.Current && s.Workload.Seen && !s.Workload.Partitioned
-	if !s.proc.evicts || s.proc.changesImage || !isOutdated || m.healthy() || m.Pod.Terminating || m.dying() || m.Restart.NodeLost {
+	isNewButOutdated := m.Pod.Exists && m.Pod.UID != m.Record.OldPod && !m.Pod.Current
+	getsNewestTemplate := s.proc.evicts && !s.proc.changesImage && s.Workload.Seen && !s.Workload.Partitioned
+	canBeDeleted := !m.Pod.Terminating && !m.dying() && !m.Restart.NodeLost
+	if !isNewButOutdated || !getsNewestTemplate || !canBeDeleted || m.healthy() {
 		return nil
 	}
 	isStuck := m.Pod.Age > stuckAfter
+	runsNoEtcd := m.Pod.Class == PodDead || (m.Pod.Pending && isStuck)
 	switch {
-	case !m.Answers && !m.Pod.Ready && (m.Pod.Class == PodDead || (m.Pod.Pending && isStuck)):
+	case !m.Answers && !m.Pod.Ready && runsNoEtcd:
 		// etcd does not run in the pod, so its deletion needs no quorum.
 		return act(Step{Name: DeletePod, Member: m.Name, UID: m.Pod.UID}, "delete the pod of %s, which does not start, because the pod template has changed", m.Name)
 	case isStuck && !m.Unknown && (s.proc.newTemplate || !m.Answers):

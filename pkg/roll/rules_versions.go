@@ -21,7 +21,8 @@ func noKnownBadVersion(s *state, m *Member) *Decision {
 func replacementIsNeeded(s *state, m *Member) *Decision {
 	bad := s.find(func(o *Member) bool { return o.Wanted && safety.HarmsOnlyUpgrades(o.Version) })
 	c := m.Record.Comparison
-	if s.Task.Type != Replace || bad == nil || !m.pending() || !m.healthy() || m.Corrupt || c == nil || !slices.Contains(c.Majority, m.Name) {
+	isIntact := m.healthy() && !m.Corrupt && c != nil && slices.Contains(c.Majority, m.Name)
+	if s.Task.Type != Replace || bad == nil || !m.pending() || !isIntact {
 		return nil
 	}
 	d := refuseBadVersion(s, bad)

@@ -170,7 +170,8 @@ func (f *fileSink) isOther(t dump.Type, raw []byte) bool {
 
 // concernsEtcd reports whether a pod may run etcd or one of its tools, or uses the claim of a member.
 func (f *fileSink) concernsEtcd(p *podObject) bool {
-	return f.isNamed(p.Metadata.Name.Value) || p.static() || p.isOwnAPIServer() ||
+	isOfControlPlane := p.static() || p.isOwnAPIServer()
+	return f.isNamed(p.Metadata.Name.Value) || isOfControlPlane ||
 		slices.ContainsFunc(p.Spec.Value.Volumes.Value, func(v lax[podVolume]) bool { return f.isNamed(v.Value.Claim.Value.Name.Value) }) ||
 		p.runs(func(c etcd.Container) bool {
 			return f.isNamed(c.Name+" "+c.Image+" "+strings.Join(c.Command[:min(1, len(c.Command))], "")) || c.MayBeMember()

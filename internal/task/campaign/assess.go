@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -73,7 +74,7 @@ func Assess(cluster document.FleetCluster, typ task.Type, o Observation) documen
 		as(document.ActionPostpone, end.Reason, end.Message)
 	case !hibernated && !serves(r):
 		as(document.ActionPostpone, ReasonUnhealthy, string(r.Verdict)+". "+r.Message)
-	case end.Rule == roll.RuleNoHopelessWait: // Somebody may repair the cluster before its turn.
+	case end.Rule == safety.RuleNoHopelessWait: // Somebody may repair the cluster before its turn.
 		as(document.ActionPostpone, end.Reason, end.Message)
 	case end.Kind == string(roll.Refuse):
 		return as(document.ActionRefuse, end.Reason, end.Message)

@@ -24,7 +24,7 @@ func (e *rollEngine) decideWithImages(ctx context.Context, d roll.Decision) (rol
 	if d.Kind != roll.Act {
 		return d, nil
 	}
-	nodes := roll.ImageTrialNodes(e.view, d.Step)
+	nodes := e.view.ImageTrialNodes(d.Step)
 	if len(nodes) == 0 {
 		return d, nil
 	}
