@@ -29,14 +29,12 @@ func (r Repair) Ends(other model.MemberTask, c *model.Cluster) bool {
 	isRepeated := other.Type == r.Type && (r.Type == RepairByRestore || other.OnlyMember == r.Member)
 	class := ClassOfWait(other.Reason)
 	switch phase := v1alpha1.TaskPhase(other.Phase); {
-	case phase == "":
-		return !isRepeated // If the same command runs twice at once, the first task does the work.
-	case phase == v1alpha1.TaskPending:
-		return true
-	case phase != v1alpha1.TaskWaiting && phase != v1alpha1.TaskPaused, class == WaitPasses:
+	case !MayGiveWay(other):
 		return false
-	case other.Type == RepairByRestore:
-		return other.Reason == v1alpha1.TaskReasonFinishNotConfirmed // A confirmed restore may have stopped all members.
+	case phase == "", phase == v1alpha1.TaskPending && class == WaitPasses:
+		return !isRepeated // If the same command runs twice at once, the first task does the work.
+	case phase == v1alpha1.TaskPending, other.Type == RepairByRestore:
+		return true
 	case isRepeated:
 		return false
 	case r.Type == RepairByRestore:
@@ -44,6 +42,18 @@ func (r Repair) Ends(other model.MemberTask, c *model.Cluster) bool {
 	}
 	// The task may be waiting for a restart that passes. Replacing a healthy member is no reason to end such a task.
 	return class == WaitRequested || class == WaitForRepair || !isServingWithoutAlarm(c.Member(r.Member))
+}
+
+// MayGiveWay reports whether an unfinished task ends for a repair that its cluster needs. A task that is at work does not end.
+func MayGiveWay(t model.MemberTask) bool {
+	switch phase := v1alpha1.TaskPhase(t.Phase); {
+	case phase == "", phase == v1alpha1.TaskPending:
+		return true
+	case t.Type == RepairByRestore:
+		return t.Reason == v1alpha1.TaskReasonFinishNotConfirmed // A confirmed restore may have stopped all members.
+	default:
+		return phase != v1alpha1.TaskRunning && ClassOfWait(t.Reason) != WaitPasses
+	}
 }
 
 // hasOneQuorum reports whether a member serves, and no member belongs to another cluster.

@@ -29,21 +29,22 @@ func TestRepairEnds(t *testing.T) {
 		cluster *model.Cluster
 		want    bool
 	}{
-		"no repair":                             {Repair{}, task("rollPods", "", "Pending", "QuorumAtRisk"), degraded, false},
-		"a task that has changed nothing":       {replace, task("rollPods", "", "Pending", "QuorumAtRisk"), healthy, true},
-		"a pending replace before a restore":    {restore, task("replace", "a", "Pending", "SplitCluster"), healthy, true},
-		"the same replace twice at once":        {replace, task("replace", "b", "", ""), degraded, false},
-		"the same restore twice at once":        {restore, task("restore", "", "Waiting", "Surveying"), down, false},
-		"the same replace while it waits":       {replace, task("replace", "b", "Waiting", "Rejoining"), degraded, false},
-		"a roll that waits for the member":      {replace, task("rollPods", "", "Waiting", "Rejoining"), degraded, true},
-		"a roll that waits for another member":  {replace, task("rollPods", "", "Waiting", "Rejoining"), healthy, false},
-		"a roll that takes a step":              {replace, task("rollPods", "", "Running", "EvictPod"), degraded, false},
-		"a roll that copies":                    {restore, task("rollVolumes", "", "Waiting", "Copying"), down, false},
-		"a paused roll":                         {replace, task("rollPods", "", "Paused", "Paused"), healthy, true},
-		"a restore of a cluster that serves":    {restore, task("rollPods", "", "Paused", "Paused"), degraded, false},
-		"a restore of a cluster without quorum": {restore, task("rollPods", "", "Waiting", "MembershipNotKnown"), down, true},
-		"a restore that nobody has confirmed":   {restore, task("restore", "", "Waiting", "FinishNotConfirmed"), down, true},
-		"a confirmed restore":                   {restore, task("restore", "", "Waiting", "ClaimInUse"), down, false},
+		"no repair":                              {Repair{}, task("rollPods", "", "Pending", "QuorumAtRisk"), degraded, false},
+		"a task that has changed nothing":        {replace, task("rollPods", "", "Pending", "QuorumAtRisk"), healthy, true},
+		"a pending replace before a restore":     {restore, task("replace", "a", "Pending", "SplitCluster"), healthy, true},
+		"the same replace twice at once":         {replace, task("replace", "b", "", ""), degraded, false},
+		"the same replace while it tries images": {replace, task("replace", "b", "Pending", "TryingImages"), healthy, false},
+		"the same restore twice at once":         {restore, task("restore", "", "Waiting", "Surveying"), down, false},
+		"the same replace while it waits":        {replace, task("replace", "b", "Waiting", "Rejoining"), degraded, false},
+		"a roll that waits for the member":       {replace, task("rollPods", "", "Waiting", "Rejoining"), degraded, true},
+		"a roll that waits for another member":   {replace, task("rollPods", "", "Waiting", "Rejoining"), healthy, false},
+		"a roll that takes a step":               {replace, task("rollPods", "", "Running", "EvictPod"), degraded, false},
+		"a roll that copies":                     {restore, task("rollVolumes", "", "Waiting", "Copying"), down, false},
+		"a paused roll":                          {replace, task("rollPods", "", "Paused", "Paused"), healthy, true},
+		"a restore of a cluster that serves":     {restore, task("rollPods", "", "Paused", "Paused"), degraded, false},
+		"a restore of a cluster without quorum":  {restore, task("rollPods", "", "Waiting", "MembershipNotKnown"), down, true},
+		"a restore that nobody has confirmed":    {restore, task("restore", "", "Waiting", "FinishNotConfirmed"), down, true},
+		"a confirmed restore":                    {restore, task("restore", "", "Waiting", "ClaimInUse"), down, false},
 	} {
 		if got := c.repair.Ends(c.other, c.cluster); got != c.want {
 			t.Errorf("%s: the task ends: %t, want %t", name, got, c.want)

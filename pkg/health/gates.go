@@ -60,7 +60,7 @@ func (fs *facts) afterTasks() (first []string) {
 // afterActiveTasks is afterTasks for replace and restore. A task that only waits makes way for these repairs.
 func (fs *facts) afterActiveTasks() (first []string) {
 	for _, t := range fs.report.MemberTasks {
-		if begun(t) && t.Phase != string(v1alpha1.TaskWaiting) {
+		if !safety.MayGiveWay(t) {
 			first = append(first, letTaskEnd(t))
 		}
 	}

@@ -183,7 +183,7 @@ func TestTwoLostVolumes(t *testing.T) {
 
 func TestRepairsDoNotWaitForWaitingTasks(t *testing.T) {
 	const lost = `{"level":"fatal","msg":"discovery failed","error":"member 1 has already been bootstrapped"}`
-	for phase, blocks := range map[string]bool{"": false, "Pending": false, "Waiting": false, "Running": true, "Paused": true} {
+	for phase, blocks := range map[string]bool{"": false, "Pending": false, "Waiting": false, "Running": true, "Paused": false} {
 		task := func(c *model.Cluster) {
 			c.MemberTasks = []model.MemberTask{{Name: "t", Type: "rollVolumes", Phase: phase, Created: now}}
 		}

@@ -153,7 +153,7 @@ func withoutEndingTasks(c *model.Cluster, t *v1alpha1.EtcdMemberTask) (_ *model.
 // MayEndForRestore reports whether a task that has begun would give way to a restore if no member served.
 func MayEndForRestore(other model.MemberTask) bool {
 	hasBegun := other.Phase != "" && other.Phase != string(v1alpha1.TaskPending)
-	return hasBegun && safety.Repair{Type: safety.RepairByRestore}.Ends(other, &model.Cluster{})
+	return hasBegun && safety.MayGiveWay(other)
 }
 
 // OtherTask refuses a new task while another one on the cluster has not finished. Nil: there is none.
