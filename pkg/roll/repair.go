@@ -16,6 +16,8 @@ import (
 const (
 	// crashesPassWithin is how long a member may crash before a task stops expecting the member back. Peers and DNS names appear sooner.
 	crashesPassWithin = 2 * time.Minute
+	// oneRestartWithin is how long a single crash may keep a pod unready before earlier restarts count as a crash loop.
+	oneRestartWithin = 20 * time.Second
 	// startsWithin is how long a member with little data may be pending or starting. It leaves time for an autoscaler to add a node.
 	startsWithin = 10 * time.Minute
 )
@@ -126,9 +128,13 @@ func (s *state) repairOfMembers() (safety.Repair, string) {
 	case m.dying():
 		return s.replaceFirst(m, "%s loses its data when its pod ends")
 	}
+	template := ""
+	if m.Record.Phase == v1alpha1.TaskMemberInProgress {
+		template = " If the pod template is wrong, correct the template, and the task continues automatically."
+	}
 	return safety.Repair{Type: safety.RepairByReplace, Member: m.Name}, fmt.Sprintf(
-		"%s does not come back without a fix. For the cause, run %s. If its data or its node is lost, run %s%s",
-		m.Name, s.doctorCommand(), s.replaceCommand(m).Quoted(), s.endsThisTask())
+		"%s does not come back without a fix. For the cause, run %s.%s If the member has lost its data or its node, run %s%s",
+		m.Name, s.doctorCommand(), template, s.replaceCommand(m).Quoted(), s.endsThisTask())
 }
 
 // isBroken reports whether a member is unhealthy, and waiting is not expected to change that.

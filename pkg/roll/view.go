@@ -235,7 +235,7 @@ type Pod struct {
 	Age time.Duration
 	// UnreadyFor is how long the pod has not been ready. It is 0 if the pod is ready, or if the time is unknown.
 	UnreadyFor time.Duration
-	// CrashLoops is true if the kubelet delays the next start of etcd after many crashes.
+	// CrashLoops is true if etcd has crashed many times, and keeps crashing.
 	CrashLoops bool
 	// Current: it has the workload's newest template.
 	Current bool

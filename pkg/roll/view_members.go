@@ -198,7 +198,9 @@ func (l *viewBuilder) pod(m *model.Member) Pod {
 	if !p.Ready && !from.ReadySince.IsZero() {
 		p.UnreadyFor = l.Now.Sub(from.ReadySince)
 	}
-	p.CrashLoops = from.Etcd.Reason == crashLoop && from.Etcd.Restarts >= manyCrashes
+	// The kubelet reports CrashLoopBackOff only for a part of each loop. In between, the container is terminated or runs briefly.
+	isBetweenCrashes := p.UnreadyFor > oneRestartWithin && (p.Class == PodDead || justCrashed(from.Etcd, l.Now))
+	p.CrashLoops = (from.Etcd.Reason == crashLoop || isBetweenCrashes) && from.Etcd.Restarts >= manyCrashes
 	for _, c := range []model.Container{from.Init, from.Etcd, from.Other} {
 		p.LacksImage, p.LacksConfig = p.LacksImage || model.IsPullFailure(c.Reason), p.LacksConfig || c.Reason == "CreateContainerConfigError"
 	}
