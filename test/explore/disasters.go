@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -85,8 +86,11 @@ func (r *run) lead(ordinal int) {
 		if err != nil || status.Leader == status.Header.MemberId {
 			return err
 		}
-		for _, m := range r.members {
-			_, _ = m.MoveLeader(ctx, status.Header.MemberId) // only the leader accepts it
+		// Only the leader accepts the request. The first member comes last, because scenarios stop that member, and a request to it then blocks.
+		for _, m := range slices.Backward(r.members) {
+			if _, err := m.MoveLeader(ctx, status.Header.MemberId); err == nil {
+				break
+			}
 		}
 		return errors.New("it follows")
 	})

@@ -30,7 +30,7 @@ func pendingFlag(name string, value any) event {
 // pendingCrash is a mistake in the template that only etcd detects, when it starts.
 func pendingCrash() event {
 	e := pendingFlag("log-level", "verbose")
-	e.named, e.undetectable = "verbose|crash|exit code|restart", true
+	e.named, e.undetectable = "verbose|template", true
 	return e
 }
 
