@@ -20,10 +20,10 @@ rules:
   resources: [etcdmembers/status]
   verbs: [patch]
 # It carries tasks out, protects them with a finalizer, and deletes expired ones. control permits to write their status, and the Lease that
-# locks a cluster. It creates only tasks that defragment by a schedule.
+# locks a cluster. It creates tasks only for a defragmentation schedule, and for the actions Archive and Defragment.
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembertasks]
-  verbs: [get, list, watch, create, patch, delete, control, defragment]
+  verbs: [get, list, watch, create, patch, delete, control, defragment, archive]
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembertasks/status]
   verbs: [patch, update]

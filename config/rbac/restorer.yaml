@@ -1,6 +1,7 @@
 # For the few users who restore and bootstrap clusters: EtcdMemberTasks of type restore, "kubectl etcdmember adopt --bootstrap", and actions
 # of single members (spec.action). Each can destroy a cluster if it is used on the wrong one. It is not part of a built-in role: bind it in
-# the clusters' namespace, together with etcdmember-admin. A restore may run any image, and read any claim of the namespace.
+# the clusters' namespace, together with etcdmember-admin. A restore may run any image, and read any claim of the namespace. The actions
+# Archive and Defragment also require etcdmember-operator-restricted.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -454,6 +454,13 @@ mutants:
   tests:
   - {package: ./internal/task/executor, run: '^TestMeasurementExpires$'}
 - rule: 7
+  description: an action runs although its author's permissions are unknown
+  file: internal/task/actiontask/result.go
+  old: 'case m.Status.ActionPolicy.UncheckedAction == asked.ID:'
+  new: 'case false:'
+  tests:
+  - {package: ./test/e2e/server, run: '^TestActionPermissions$'}
+- rule: 7
   description: compaction comes before the measurement
   file: pkg/roll/rules_free_space.go
   old: '	if s.compacts() {'
@@ -1099,7 +1106,7 @@ mutants:
 - rule: 4
   description: the volume of a running member is an archive
   file: pkg/roll/archive_data.go
-  old: 'case m.Pod.Exists:'
+  old: 'case m.Pod.Exists && !s.Task.ForAction:'
   new: 'case m.Pod.Pending:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}

@@ -10,6 +10,7 @@ import (
 	"github.com/go-logr/logr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/verify"
 	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
@@ -33,10 +34,10 @@ type actor struct {
 	mu sync.Mutex
 }
 
-// next is the requested action if it has no final answer yet and may be carried out now, or nil.
+// next is the requested action if it has no final answer yet and may be carried out now, or nil. Actions that need a task are left to the controller.
 func (a *actor) next() *v1alpha1.MemberAction {
 	object, _ := a.core.seen()
-	if object == nil || object.Spec.Action == nil {
+	if object == nil || object.Spec.Action == nil || action.NeedsTask(object.Spec.Action.Type) {
 		return nil
 	}
 	asked := object.Spec.Action
@@ -126,7 +127,7 @@ func (a *actor) whileRunning(ctx context.Context) {
 	case v1alpha1.MemberActionStepDown:
 		result = action.StepDown(ctx, a.etcd, asked, a.statusOf)
 	case v1alpha1.MemberActionVerify:
-		result = action.Verify(ctx, a.etcd)
+		result = verify.Running(ctx, a.etcd)
 	default:
 		return // The others are not for a running etcd.
 	}

@@ -3,6 +3,7 @@ package agent
 import (
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -43,6 +44,9 @@ func (c *core) see(object *v1alpha1.EtcdMember, now time.Time) {
 		c.join(object)
 	}
 	c.takeRestorationByTask(object.Status.LastRestoration)
+	if asked := object.Spec.Action; asked != nil && action.NeedsTask(asked.Type) {
+		c.known.Action = nil // The agent's last answer must not replace the controller's when this action is removed.
+	}
 	c.noteStale(now)
 }
 

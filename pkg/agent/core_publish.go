@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -170,6 +171,7 @@ func (c *core) setHeartbeat(renewed bool) {
 func (c *core) status(now time.Time) *v1alpha1.EtcdMemberStatus {
 	s := c.known.DeepCopy()
 	s.Volume = c.volume()
+	s.Action, s.ActionPolicy = c.actionStatus(), nil // Only the controller writes actionPolicy.
 	s.Transitions = slices.Clone(c.history)
 	s.ObservedGeneration = c.object.Generation
 	if c.undecided {
@@ -197,6 +199,21 @@ func (c *core) status(now time.Time) *v1alpha1.EtcdMemberStatus {
 		s.Conditions = append(s.Conditions, c.condition(v1alpha1.ConditionDataCorrupt, status, reason, message, now))
 	}
 	return s
+}
+
+// actionStatus returns the status.action to publish. It returns nil to leave the field to the controller, which answers actions that need a task.
+func (c *core) actionStatus() *v1alpha1.MemberActionStatus {
+	asked, published := c.object.Spec.Action, c.object.Status.Action
+	switch {
+	case action.AwaitsTask(c.object):
+		return nil
+	case asked != nil && action.NeedsTask(asked.Type):
+		// An older agent may own the final answer. If that answer were removed, the controller would run the action after all.
+		return published.DeepCopy()
+	case c.known.Action != nil && action.NeedsTask(c.known.Action.Type):
+		return nil
+	}
+	return c.known.Action.DeepCopy()
 }
 
 func (c *core) readyCondition(now time.Time) metav1.Condition {

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/util/resourceversion"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -41,7 +42,7 @@ func significant(want, seen *v1alpha1.EtcdMemberStatus) string {
 		return "observedGeneration"
 	case want.BootstrapPermitUsed != seen.BootstrapPermitUsed:
 		return "bootstrapPermitUsed"
-	case !equality.Semantic.DeepEqual(want.Action, seen.Action):
+	case !equality.Semantic.DeepEqual(want.Action, seen.Action) && !isLeftToController(want.Action, seen.Action):
 		return "action"
 	case !equality.Semantic.DeepEqual(want.VolumeMismatches, seen.VolumeMismatches):
 		return "volumeMismatches"
@@ -63,6 +64,11 @@ func significant(want, seen *v1alpha1.EtcdMemberStatus) string {
 		}
 	}
 	return ""
+}
+
+// isLeftToController reports whether the agent publishes no answer to an action, and the published answer is about a task.
+func isLeftToController(want, seen *v1alpha1.MemberActionStatus) bool {
+	return want == nil && seen != nil && action.NeedsTask(seen.Type)
 }
 
 func sameTransitions(a, b []v1alpha1.Transition) bool { return slices.EqualFunc(a, b, lifecycle.Same) }

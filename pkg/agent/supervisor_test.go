@@ -369,15 +369,13 @@ func TestInterruptedVerification(t *testing.T) {
 
 // TestUnknownAction: an action that this agent does not support is answered, so that no client waits for it.
 func TestUnknownAction(t *testing.T) {
-	for _, kind := range []v1alpha1.MemberActionType{v1alpha1.MemberActionArchive, v1alpha1.MemberActionDefragment, "OfAnotherYear"} {
-		k, _ := newTestSupervisor(t, &clusterAPI{}, nil)
-		k.core.see(edm(func(m *v1alpha1.EtcdMember) {
-			m.ResourceVersion, m.Spec.Action = "2", &v1alpha1.MemberAction{ID: "a", Type: kind}
-		}), time.Now())
-		k.actor.whileRunning(t.Context())
-		if got := k.core.facts().Action; got == nil || got.State != v1alpha1.OutcomeFailed || got.Reason != action.ReasonNotSupported {
-			t.Errorf("%s: the answer is %+v", kind, got)
-		}
+	k, _ := newTestSupervisor(t, &clusterAPI{}, nil)
+	k.core.see(edm(func(m *v1alpha1.EtcdMember) {
+		m.ResourceVersion, m.Spec.Action = "2", &v1alpha1.MemberAction{ID: "a", Type: "OfAnotherYear"}
+	}), time.Now())
+	k.actor.whileRunning(t.Context())
+	if got := k.core.facts().Action; got == nil || got.State != v1alpha1.OutcomeFailed || got.Reason != action.ReasonNotSupported {
+		t.Errorf("the answer is %+v", got)
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -15,26 +14,27 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-	"sigs.k8s.io/controller-runtime/pkg/recorder"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/answer"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/verify"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/actiontask"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// ActionReconciler answers spec.action of members that have no agent. It carries out Verify and StepDown through etcd's API, and fails the
-// other types at once, with the command to use instead.
+// ActionReconciler answers spec.action of members that have no agent. It carries out Verify and StepDown through etcd's API, and fails Hold
+// with the command to use instead. For Archive and Defragment of any member it creates EtcdMemberTasks, which a TaskReconciler carries out.
 type ActionReconciler struct {
 	Heartbeats *Heartbeats
 	// Dialer opens connections to members. Nil: TCP, from within the cluster.
 	Dialer etcd.Dialer
 
 	cache, live client.Reader
-	client      client.Client
-	events      recorder.EventRecorder
+	answers     answer.Writer
 	querier     MemberQuerier
 }
 
@@ -43,7 +43,7 @@ func (r *ActionReconciler) SetupWithManager(mgr manager.Manager) (err error) {
 	if err := core.AddIndexes(mgr); err != nil {
 		return err
 	}
-	r.cache, r.live, r.client, r.events = mgr.GetCache(), mgr.GetAPIReader(), mgr.GetClient(), mgr.GetEventRecorder(v1alpha1.FieldManagerController)
+	r.cache, r.live, r.answers = mgr.GetCache(), mgr.GetAPIReader(), answer.NewWriter(mgr)
 	if r.querier, err = NewMemberQuerier(mgr.GetConfig(), r.Dialer); err != nil {
 		return err
 	}
@@ -54,11 +54,11 @@ func (r *ActionReconciler) SetupWithManager(mgr manager.Manager) (err error) {
 	if err != nil {
 		return fmt.Errorf("setting up the reconciler of actions: %w", err)
 	}
-	return nil
+	return actiontask.Setup(mgr, core.MembersOf)
 }
 
 func unanswered(m *v1alpha1.EtcdMember) bool {
-	return m.Spec.Action != nil && !action.Finished(m.Spec.Action, m.Status.Action)
+	return m.Spec.Action != nil && !action.NeedsTask(m.Spec.Action.Type) && !action.Finished(m.Spec.Action, m.Status.Action)
 }
 
 // Reconcile answers the action of one member. An action that a restart interrupts starts again: each can be repeated.
@@ -118,10 +118,6 @@ func notFromOutside(key model.Key, m *v1alpha1.EtcdMember) string {
 	case v1alpha1.MemberActionHold:
 		return "the member has no agent, and the kubelet restarts an etcd that is stopped from outside. To stop all members: " + stopCommand(key) +
 			". To give this member new data: " + advice.Plugin("replace", m.Name).In(key.Namespace).String()
-	case v1alpha1.MemberActionArchive:
-		return "the member has no agent, and a task keeps data: " + advice.Plugin("archive").For(key).String()
-	case v1alpha1.MemberActionDefragment:
-		return "the member has no agent, and a task defragments, after it has checked quorum and free space: " + advice.Plugin("defrag").For(key).String()
 	default:
 		return fmt.Sprintf("this version of the controller does not support %s", m.Spec.Action.Type)
 	}
@@ -155,7 +151,7 @@ func (r *ActionReconciler) carryOut(ctx context.Context, key model.Key, m *v1alp
 	}
 	defer member.Close()
 	if m.Spec.Action.Type == v1alpha1.MemberActionVerify {
-		return action.Verify(ctx, member.Client), nil
+		return verify.Running(ctx, member.Client), nil
 	}
 	return action.StepDown(ctx, member.Client, m.Spec.Action, func(ctx context.Context, listed etcd.Member) (*etcd.Status, error) {
 		i := slices.IndexFunc(c.Members, func(f model.Member) bool { return f.ID.Value == listed.ID.String() && f.Live.Value.Serves })
@@ -192,20 +188,7 @@ func (r *ActionReconciler) ask(ctx context.Context, key model.Key) (*model.Clust
 	return c, r.querier.Ask(ctx, []*model.Cluster{c})
 }
 
-// answer publishes how far the action is. It names its action, so it is right even if spec.action has changed meanwhile.
+// answer publishes how far the action is. The answer names its action, so it is right even if spec.action has changed meanwhile.
 func (r *ActionReconciler) answer(ctx context.Context, m *v1alpha1.EtcdMember, result action.Result) error {
-	asked := m.Spec.Action
-	m.Status.Action = result.Status(asked, m.Status.Action, time.Now())
-	status, err := runtime.DefaultUnstructuredConverter.ToUnstructured(m.Status.Action)
-	if err != nil {
-		return fmt.Errorf("encoding the answer to action %s: %w", asked.ID, err)
-	}
-	if err := core.ApplyStatus(ctx, r.client, m, v1alpha1.FieldManagerActions, map[string]any{"action": status}, false); err != nil {
-		return client.IgnoreNotFound(err)
-	}
-	if result.State == v1alpha1.OutcomeFailed {
-		note := fmt.Sprintf("Action %s (%s) has failed: %s", asked.ID, asked.Type, result.Message)
-		r.events.Eventf(m, nil, corev1.EventTypeWarning, "ActionFailed", string(asked.Type), "%s", core.Clip(note, core.MaxNote))
-	}
-	return nil
+	return client.IgnoreNotFound(r.answers.Write(ctx, m, m.Spec.Action, result))
 }

@@ -75,7 +75,7 @@ func (s *state) keepClaim(m *Member, c *Claim) *Decision {
 		return wait(0, v1alpha1.TaskReasonArchiving, "the VolumeSnapshot of claim %s is being taken%s", c.Name, advice.Prefixed(": ", c.SnapshotMessage))
 	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot, c.Kept:
 		return nil
-	case m.Pod.Exists:
+	case m.Pod.Exists && !s.Task.ForAction:
 		return refuse(4, v1alpha1.TaskReasonMemberRuns, "%s runs, so the data on its volume changes%s", m.Name, s.fileInstead())
 	}
 	return act(Step{Name: KeepVolume, Member: m.Name, Claim: c.Name, UID: c.UID}, "set volume %s of %s to Retain, and label it", c.Volume, m.Name)

@@ -194,6 +194,8 @@ func shapeTask(v *roll.View, key, value string) error {
 		task.Type, task.Proved = roll.Replace, true
 	case "archive":
 		task.Type, task.Archive = roll.Archive, v1alpha1.ArchiveMode(value)
+	case "foraction":
+		task.ForAction = true
 	case "join":
 		v.Storage.Join = roll.JoinMethod(value)
 	case "unproved":

@@ -81,6 +81,8 @@ type Task struct {
 	Finish bool
 	// Archive is how the data is kept, for tasks of type Archive.
 	Archive v1alpha1.ArchiveMode
+	// ForAction is true if the task carries out the action of an EtcdMember. Such a task may retain the volumes of a running member.
+	ForAction bool
 	// Fenced: a person has confirmed that the member to replace is stopped for good, although its node can't be reached.
 	Fenced bool
 	// AllowDataLoss is true if the user accepts that the member to replace may have data that the other members lack.

@@ -72,7 +72,7 @@ func taskOf(t *v1alpha1.EtcdMemberTask) Task {
 	to := Task{
 		Type: TypeOf(t.Spec.Config), Desired: t.Spec.Desired, Begun: t.Status.StartedAt != nil, Soak: task.Soak(t.Spec.Config),
 		AllowDowntime: ptr.Deref(t.Spec.AllowDowntime, false), Finish: ptr.Deref(t.Spec.Finish, false),
-		Created: t.CreationTimestamp.Time, Reason: t.Status.Reason, Baseline: t.Status.Baseline,
+		Created: t.CreationTimestamp.Time, Reason: t.Status.Reason, Baseline: t.Status.Baseline, ForAction: t.Annotations[v1alpha1.AnnotationAction] != "",
 	}
 	if configure := taskTypes[to.Type].configure; configure != nil {
 		configure(&to, t.Spec.Config)

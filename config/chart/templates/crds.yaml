@@ -97,25 +97,26 @@ spec:
               and its current action.
             properties:
               action:
-                description: action is the action that the member's agent carries
-                  out now, or without an agent the controller. Its progress and result
-                  are in status.action.
+                description: action is the action that the member's agent or the controller
+                  carries out now. Its progress and result are in status.action.
                 properties:
                   archive:
                     description: archive configures an action of type Archive. Required
                       for that type, and not allowed for others.
                     properties:
                       mode:
-                        description: mode is KeepAside, which renames the data directory
-                          on the same volume, or Store, which copies the data to storeName.
+                        description: |-
+                          mode is RetainVolume, which makes the member's volumes outlive their PVCs, or VolumeSnapshot, which takes a snapshot of
+                          each PVC with the default VolumeSnapshotClass. KeepAside and Store are deprecated, and fail with reason NotSupported.
                         enum:
+                        - RetainVolume
+                        - VolumeSnapshot
                         - KeepAside
                         - Store
                         type: string
                       storeName:
-                        description: |-
-                          storeName is the name of a store that an administrator has defined. It is never a URL, so a user who may request an
-                          archive can't choose where the data goes. Required for mode Store, and not allowed otherwise.
+                        description: storeName is required for the deprecated mode
+                          Store, and not allowed otherwise. The value is not used.
                         maxLength: 63
                         minLength: 1
                         type: string
@@ -153,8 +154,9 @@ spec:
                     type: object
                   type:
                     description: |-
-                      type is Hold, Archive, Verify, StepDown or Defragment. Archive and Defragment fail with reason NotSupported, and so does Hold
-                      unless an agent starts the member's etcd.
+                      type is Hold, Archive, Verify, StepDown or Defragment. The controller runs an EtcdMemberTask for Archive and Defragment,
+                      so these types also require the verb archive or defragment on etcdmembertasks. Hold fails with reason NotSupported unless
+                      an agent starts the member's etcd.
                     enum:
                     - Hold
                     - Archive
@@ -277,8 +279,9 @@ spec:
                     minLength: 1
                     type: string
                   location:
-                    description: 'location is where an action of type Archive kept
-                      the data: a directory on the volume, or a path in the store.'
+                    description: |-
+                      location is where an action of type Archive kept the data: the name of the PersistentVolume or the VolumeSnapshot. If the
+                      member has several PVCs, the names are separated by commas.
                     maxLength: 1024
                     type: string
                   message:
@@ -290,8 +293,7 @@ spec:
                     maxLength: 128
                     type: string
                   revision:
-                    description: revision is the last revision in the hash or in the
-                      archive.
+                    description: revision is the last revision in the hash.
                     format: int64
                     minimum: 0
                     type: integer
@@ -307,6 +309,12 @@ spec:
                     - Succeeded
                     - Failed
                     type: string
+                  task:
+                    description: |-
+                      task is the name of the EtcdMemberTask that carries out an action of type Archive or Defragment. The task does not exist
+                      yet while reason is Queued.
+                    maxLength: 253
+                    type: string
                   type:
                     description: type is the type of that action.
                     enum:
@@ -320,6 +328,27 @@ spec:
                 - id
                 - state
                 - type
+                type: object
+                x-kubernetes-map-type: atomic
+              actionPolicy:
+                description: |-
+                  actionPolicy is written once by the controller, when it finds the admission policy for Archive and Defragment in force. The
+                  controller runs only actions of these types that were stored afterwards.
+                properties:
+                  confirmedAt:
+                    description: confirmedAt is when the controller found the policy
+                      in force.
+                    format: date-time
+                    pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                    type: string
+                  uncheckedAction:
+                    description: |-
+                      uncheckedAction is the id of the action that was already stored at that time. The permissions of its author may not have
+                      been checked, so the controller runs no task for that action.
+                    maxLength: 128
+                    type: string
+                required:
+                - confirmedAt
                 type: object
                 x-kubernetes-map-type: atomic
               alarms:

@@ -342,8 +342,8 @@ spec:
       != '' || request.operation == 'CREATE' && (has(object.spec.action) || has(object.spec.bootstrap)
       || object.metadata.?annotations[?'druid.gardener.cloud/accept-volume'].hasValue())
       || request.operation == 'UPDATE' && (object.spec.?action != oldObject.spec.?action
-      || object.spec.?bootstrap != oldObject.spec.?bootstrap || object.metadata.?annotations[?'druid.gardener.cloud/accept-volume']
-      != oldObject.metadata.?annotations[?'druid.gardener.cloud/accept-volume'])
+      || object.spec.?bootstrap != oldObject.spec.?bootstrap || object.metadata.?annotations[?'etcdmember.github.io/action-policy-probe'].hasValue()
+      || object.metadata.?annotations[?'druid.gardener.cloud/accept-volume'] != oldObject.metadata.?annotations[?'druid.gardener.cloud/accept-volume'])
     name: by-a-pod-or-asks-something
   matchConstraints:
     resourceRules:
@@ -367,6 +367,13 @@ spec:
     message: to set, change or remove spec.action of an EtcdMember requires the verb
       act on etcdmembers.druid.gardener.cloud, as in ClusterRole etcdmember-restorer
     reason: Forbidden
+  - expression: variables.taskVerb == '' || !variables.taskWildcard && variables.taskRights.check(variables.taskVerb).allowed()
+    message: the actions Archive and Defragment also require the verb archive or defragment
+      on etcdmembertasks.druid.gardener.cloud
+    messageExpression: '''this action of EtcdMember '' + object.metadata.name + ''
+      runs a task, so it also requires the verb '' + variables.taskVerb + '' on etcdmembertasks.druid.gardener.cloud''
+      + (variables.pod == '''' ? '''' : '' by name'') + '', as in ClusterRole etcdmember-operator-restricted'''
+    reason: Forbidden
   - expression: '!variables.bootstraps || variables.rights.check(''bootstrap'').allowed()'
     message: to set or remove spec.bootstrap of an EtcdMember, the permit to bootstrap
       a cluster, requires the verb bootstrap on etcdmembers.druid.gardener.cloud,
@@ -377,6 +384,11 @@ spec:
       which lets a member start on a volume of another member, requires the verb act
       on etcdmembers.druid.gardener.cloud, as in ClusterRole etcdmember-restorer
     reason: Forbidden
+  - expression: request.operation != 'UPDATE' || !request.?dryRun.orValue(false) ||
+      !object.metadata.?annotations[?'etcdmember.github.io/action-policy-probe'].hasValue()
+    message: this denial confirms that the policy checks the verbs for the actions
+      Archive and Defragment
+    reason: Invalid
   variables:
   - expression: request.userInfo.?extra[?'authentication.kubernetes.io/pod-name'][?0].orValue('')
     name: pod
@@ -387,6 +399,14 @@ spec:
   - expression: request.operation == 'CREATE' && has(object.spec.action) || request.operation
       == 'UPDATE' && object.spec.?action != oldObject.spec.?action
     name: acts
+  - expression: '!variables.acts ? '''' : {''Archive'': ''archive'', ''Defragment'':
+      ''defragment''}[?object.spec.?action.?type.orValue('''')].orValue('''')'
+    name: taskVerb
+  - expression: authorizer.group('druid.gardener.cloud').resource('etcdmembertasks').namespace(request.namespace)
+    name: taskRights
+  - expression: variables.pod != '' && variables.taskRights.check('*').allowed() &&
+      !authorizer.group('*').resource('*').check('*').allowed()
+    name: taskWildcard
   - expression: request.operation == 'CREATE' && has(object.spec.bootstrap) || request.operation
       == 'UPDATE' && object.spec.?bootstrap != oldObject.spec.?bootstrap
     name: bootstraps
@@ -571,6 +591,11 @@ spec:
       variables.overrides
     message: to set condition Ready of an EtcdMember with reason PublisherLost requires
       the verb control on etcdmembers.druid.gardener.cloud, which the controller has
+    reason: Forbidden
+  - expression: object.?status.?actionPolicy == oldObject.?status.?actionPolicy ||
+      variables.controls || variables.overrides
+    message: to change status.actionPolicy of an EtcdMember requires the verb control
+      on etcdmembers.druid.gardener.cloud, which the controller has
     reason: Forbidden
   - expression: variables.permitBefore == '' || variables.permitAfter == variables.permitBefore
       || variables.permitAfter != '' && variables.permitAfter == oldObject.spec.?bootstrap.?permit.orValue('')

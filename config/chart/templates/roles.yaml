@@ -102,6 +102,7 @@ rules:
   - delete
   - control
   - defragment
+  - archive
 - apiGroups:
   - druid.gardener.cloud
   resources:

@@ -1,4 +1,4 @@
-// Package action carries out the actions of an EtcdMember that need only etcd's API, for the agent and for the controller.
+// Package action has what the agent and the controller share to answer the actions of an EtcdMember.
 package action
 
 import (
@@ -10,7 +10,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -30,7 +29,26 @@ const (
 	ReasonNoCandidate  = "NoCandidate"
 	ReasonFailed       = "Failed"
 	ReasonVerified     = "Verified"
+
+	// These reasons are only for actions that run a task. Such an action also reports the reasons of its task.
+	ReasonQueued       = "Queued"
+	ReasonArchived     = "Archived"
+	ReasonDefragmented = "Defragmented"
+	ReasonSkipped      = "Skipped"
+	ReasonWithdrawn    = "Withdrawn"
+	ReasonNotInstalled = "NotInstalled"
+	ReasonUnchecked    = "StoredBeforePolicy"
 )
+
+// NeedsTask reports whether an EtcdMemberTask carries out actions of this type. Only the controller answers them, even if the member has an agent.
+func NeedsTask(t v1alpha1.MemberActionType) bool {
+	return t == v1alpha1.MemberActionArchive || t == v1alpha1.MemberActionDefragment
+}
+
+// AwaitsTask reports whether a member has an unfinished action that needs a task.
+func AwaitsTask(m *v1alpha1.EtcdMember) bool {
+	return m.Spec.Action != nil && NeedsTask(m.Spec.Action.Type) && !Finished(m.Spec.Action, m.Status.Action)
+}
 
 // Result is how far an action is.
 type Result struct {
@@ -38,6 +56,13 @@ type Result struct {
 	Reason, Message string
 	// Hash is the result of Verify. Nil: there is none.
 	Hash *etcd.Hash
+	// Task is the name of the action's EtcdMemberTask, and Location is where Archive has kept the data. Both may be empty.
+	Task, Location string
+}
+
+// InProgress is the result of an action that has not finished.
+func InProgress(reason, message string) Result {
+	return Result{State: v1alpha1.OutcomeInProgress, Reason: reason, Message: message}
 }
 
 // Succeeded is the result of an action that is done.
@@ -54,6 +79,7 @@ func Failed(reason, message string) Result {
 func (r Result) Status(asked *v1alpha1.MemberAction, last *v1alpha1.MemberActionStatus, at time.Time) *v1alpha1.MemberActionStatus {
 	now := metav1.NewTime(at.UTC().Truncate(time.Second))
 	s := &v1alpha1.MemberActionStatus{ID: asked.ID, Type: asked.Type, State: r.State, Reason: r.Reason, Message: lifecycle.Clip(r.Message), StartedAt: &now}
+	s.Task, s.Location = r.Task, lifecycle.Clip(r.Location)
 	if last != nil && last.ID == asked.ID && last.StartedAt != nil {
 		s.StartedAt = last.StartedAt
 	}
@@ -77,20 +103,6 @@ func Expired(asked *v1alpha1.MemberAction, now time.Time) (Result, bool) {
 		return Result{}, false
 	}
 	return Failed(ReasonExpired, "not started before its deadline, "+asked.NotAfter.UTC().Format(time.RFC3339)), true
-}
-
-// Verify hashes the keys of a running member, which keeps serving its clients meanwhile.
-func Verify(ctx context.Context, member *etcd.Client) Result {
-	hashed := compare.Hashes(ctx, []*etcd.Client{member}, compare.Options{})[0]
-	switch {
-	case hashed.Damage() != "":
-		return Failed(v1alpha1.ReasonDBCorruptionDetected, hashed.Err.Error())
-	case hashed.Err != nil:
-		return Failed(ReasonFailed, hashed.Err.Error())
-	}
-	r := Succeeded(ReasonVerified, "hashed the keys of the running member: compare the hash with another member's at the same revision and compactRevision")
-	r.Hash = hashed.Hash
-	return r
 }
 
 // StatusOf asks another member for its status.

@@ -21,13 +21,14 @@ import (
 func (b *runbook) commands() map[string]func(*testscript.TestScript, bool, []string) {
 	commands := map[string]func(*testscript.TestScript, bool, []string){"follow": b.follow}
 	for name, do := range map[string]func(ts *testscript.TestScript, args []string){
-		"fill-database": b.fillDatabase,
-		"fill-volume":   b.fillVolume,
-		"change-value":  b.changeValue,
-		"lose-volumes":  b.loseVolumes,
-		"stop-node":     b.stopNode,
-		"issue":         b.issue,
-		"images":        func(_ *testscript.TestScript, args []string) { b.lab.LoadImages(b.t, args...) },
+		"fill-database":    b.fillDatabase,
+		"fill-volume":      b.fillVolume,
+		"change-value":     b.changeValue,
+		"damage-databases": func(_ *testscript.TestScript, pods []string) { b.corrupt(b.t, lab.DBPath, pods...) },
+		"lose-volumes":     b.loseVolumes,
+		"stop-node":        b.stopNode,
+		"issue":            b.issue,
+		"images":           func(_ *testscript.TestScript, args []string) { b.lab.LoadImages(b.t, args...) },
 	} {
 		commands[name] = func(ts *testscript.TestScript, neg bool, args []string) {
 			if neg {

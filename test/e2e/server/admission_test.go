@@ -322,6 +322,7 @@ func TestAdmission(t *testing.T) {
 	}
 
 	cases = append(cases, copyCases(t, s, executor, greedy)...)
+	cases = append(cases, actionCases(t, s, agent)...)
 	cases = append(cases, joinCases(t, s)...)
 	cases = append(cases, rolloutCases(t, s)...)
 	cases = append(cases, restrictedCases(t, s)...)

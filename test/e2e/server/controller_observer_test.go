@@ -128,15 +128,14 @@ func TestControllerObservesDruid(t *testing.T) {
 	t.Run("actions", func(t *testing.T) {
 		for i, c := range []struct{ action, want, says string }{
 			{`"type":"Hold"`, "Failed/NotSupported", "kubectl etcdmember replace main-0 -n " + ns},
-			{`"type":"Archive","archive":{"mode":"KeepAside"}`, "Failed/NotSupported", "kubectl etcdmember archive etcd/main -n " + ns},
-			{`"type":"Defragment"`, "Failed/NotSupported", "kubectl etcdmember defrag etcd/main -n " + ns},
+			{`"type":"Archive","archive":{"mode":"KeepAside"}`, "Failed/NotSupported", "RetainVolume or VolumeSnapshot"},
 			{`"type":"Verify","notAfter":"2020-01-01T00:00:00Z"`, "Failed/Expired", "2020"},
 		} {
 			if got := act(t, "main-0", fmt.Sprint("a", i), c.action); string(got.State)+"/"+got.Reason != c.want || !strings.Contains(got.Message, c.says) {
 				t.Errorf("%s: %+v, want %s with %q", c.action, got, c.want, c.says)
 			}
 		}
-		s.wantEvent(t, ns, "ActionFailed", "etcdmember defrag")
+		s.wantEvent(t, ns, "ActionFailed", "etcdmember replace")
 		hash, err := three[0].HashKV(t.Context(), 0)
 		e2e.NoError(t, err)
 		if got := act(t, "main-0", "verify", `"type":"Verify"`); got.State != v1alpha1.OutcomeSucceeded || got.Hash != fmt.Sprintf("%x", hash.Hash) {

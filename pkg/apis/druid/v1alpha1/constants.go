@@ -51,7 +51,7 @@ const (
 	FieldManagerObserver = "etcdmember-observer"
 	// FieldManagerResults is the controller's for what tasks have established about a member, such as status.lastComparison.
 	FieldManagerResults = "etcdmember-controller-results"
-	// FieldManagerActions is the controller's for status.action of members without an agent.
+	// FieldManagerActions is the controller's for status.action, if the controller carries out the action, and for status.actionPolicy.
 	FieldManagerActions = "etcdmember-controller-actions"
 )
 

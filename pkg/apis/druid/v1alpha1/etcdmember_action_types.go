@@ -11,7 +11,7 @@ type MemberActionType string
 const (
 	// MemberActionHold stops etcd, and keeps it from starting until the action is removed.
 	MemberActionHold MemberActionType = "Hold"
-	// MemberActionArchive keeps a verified copy of the member's data.
+	// MemberActionArchive retains the member's volumes, or takes VolumeSnapshots of them.
 	MemberActionArchive MemberActionType = "Archive"
 	// MemberActionVerify checks the database: a full check if etcd is stopped, a hash if it runs.
 	MemberActionVerify MemberActionType = "Verify"
@@ -34,8 +34,9 @@ type MemberAction struct {
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$`
 	ID string `json:"id,omitempty"`
-	// type is Hold, Archive, Verify, StepDown or Defragment. Archive and Defragment fail with reason NotSupported, and so does Hold
-	// unless an agent starts the member's etcd.
+	// type is Hold, Archive, Verify, StepDown or Defragment. The controller runs an EtcdMemberTask for Archive and Defragment,
+	// so these types also require the verb archive or defragment on etcdmembertasks. Hold fails with reason NotSupported unless
+	// an agent starts the member's etcd.
 	// +required
 	Type MemberActionType `json:"type,omitempty"`
 	// notAfter is the latest time at which the action may start. An action that has not started by then is Failed with
@@ -50,14 +51,22 @@ type MemberAction struct {
 	StepDown *MemberStepDown `json:"stepDown,omitempty"`
 }
 
-// MemberArchiveMode is how an agent keeps a member's data: KeepAside or Store.
-// +kubebuilder:validation:Enum=KeepAside;Store
+// MemberArchiveMode is how a member's data is kept: RetainVolume or VolumeSnapshot. KeepAside and Store are deprecated.
+// +kubebuilder:validation:Enum=RetainVolume;VolumeSnapshot;KeepAside;Store
 type MemberArchiveMode string
 
 const (
-	// MemberArchiveKeepAside renames the data directory on the same volume. It is instant and makes no second copy.
+	// MemberArchiveRetainVolume makes the member's volumes outlive their PVCs. The data keeps changing while the member runs.
+	MemberArchiveRetainVolume MemberArchiveMode = "RetainVolume"
+	// MemberArchiveVolumeSnapshot takes a CSI VolumeSnapshot of each of the member's PVCs.
+	MemberArchiveVolumeSnapshot MemberArchiveMode = "VolumeSnapshot"
+	// MemberArchiveKeepAside fails with reason NotSupported.
+	//
+	// Deprecated: Use MemberArchiveRetainVolume or MemberArchiveVolumeSnapshot.
 	MemberArchiveKeepAside MemberArchiveMode = "KeepAside"
-	// MemberArchiveStore copies the data to a store that an administrator has defined.
+	// MemberArchiveStore fails with reason NotSupported.
+	//
+	// Deprecated: Use MemberArchiveRetainVolume or MemberArchiveVolumeSnapshot.
 	MemberArchiveStore MemberArchiveMode = "Store"
 )
 
@@ -65,11 +74,11 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule="has(self.storeName) == (self.mode == 'Store')",message="storeName must be set if, and only if, mode is Store"
 type MemberArchive struct {
-	// mode is KeepAside, which renames the data directory on the same volume, or Store, which copies the data to storeName.
+	// mode is RetainVolume, which makes the member's volumes outlive their PVCs, or VolumeSnapshot, which takes a snapshot of
+	// each PVC with the default VolumeSnapshotClass. KeepAside and Store are deprecated, and fail with reason NotSupported.
 	// +required
 	Mode MemberArchiveMode `json:"mode,omitempty"`
-	// storeName is the name of a store that an administrator has defined. It is never a URL, so a user who may request an
-	// archive can't choose where the data goes. Required for mode Store, and not allowed otherwise.
+	// storeName is required for the deprecated mode Store, and not allowed otherwise. The value is not used.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
@@ -113,7 +122,13 @@ type MemberActionStatus struct {
 	// finishedAt is when the action succeeded or failed.
 	// +optional
 	FinishedAt *metav1.Time `json:"finishedAt,omitempty"`
-	// location is where an action of type Archive kept the data: a directory on the volume, or a path in the store.
+	// task is the name of the EtcdMemberTask that carries out an action of type Archive or Defragment. The task does not exist
+	// yet while reason is Queued.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Task string `json:"task,omitempty"`
+	// location is where an action of type Archive kept the data: the name of the PersistentVolume or the VolumeSnapshot. If the
+	// member has several PVCs, the names are separated by commas.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Location string `json:"location,omitempty"`
@@ -121,7 +136,7 @@ type MemberActionStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Hash string `json:"hash,omitempty"`
-	// revision is the last revision in the hash or in the archive.
+	// revision is the last revision in the hash.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Revision int64 `json:"revision,omitempty"`
@@ -131,3 +146,25 @@ type MemberActionStatus struct {
 	// +kubebuilder:validation:Minimum=-1
 	CompactRevision *int64 `json:"compactRevision,omitempty"`
 }
+
+// MemberActionPolicy records that the admission policy checks who requests Archive and Defragment of this member.
+// +structType=atomic
+type MemberActionPolicy struct {
+	// confirmedAt is when the controller found the policy in force.
+	// +required
+	ConfirmedAt metav1.Time `json:"confirmedAt,omitempty,omitzero"`
+	// uncheckedAction is the id of the action that was already stored at that time. The permissions of its author may not have
+	// been checked, so the controller runs no task for that action.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	UncheckedAction string `json:"uncheckedAction,omitempty"`
+}
+
+const (
+	// AnnotationAction, on an EtcdMemberTask, is the ID of the action that the task carries out. Such a task may retain the volumes of a
+	// running member.
+	AnnotationAction = "etcdmember.github.io/action"
+	// AnnotationActionPolicyProbe is never stored. Policy etcdmember-members denies a dry run that sets this annotation on an EtcdMember,
+	// which tells the controller that the policy checks the verbs for Archive and Defragment.
+	AnnotationActionPolicyProbe = "etcdmember.github.io/action-policy-probe"
+)

@@ -97,6 +97,10 @@ type EtcdMemberStatus struct {
 	// action is the progress and the result of spec.action.
 	// +optional
 	Action *MemberActionStatus `json:"action,omitempty"`
+	// actionPolicy is written once by the controller, when it finds the admission policy for Archive and Defragment in force. The
+	// controller runs only actions of these types that were stored afterwards.
+	// +optional
+	ActionPolicy *MemberActionPolicy `json:"actionPolicy,omitempty"`
 	// observation is what the controller's observer has accounted for. Absent for a member with an agent.
 	// +optional
 	Observation *Observation `json:"observation,omitempty"`

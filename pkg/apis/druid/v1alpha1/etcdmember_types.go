@@ -73,7 +73,7 @@ type EtcdMemberSpec struct {
 	// it, a member with an empty data directory can only join an existing cluster, as a learner.
 	// +optional
 	Bootstrap *BootstrapPermit `json:"bootstrap,omitempty"`
-	// action is the action that the member's agent carries out now, or without an agent the controller. Its progress and result are in status.action.
+	// action is the action that the member's agent or the controller carries out now. Its progress and result are in status.action.
 	// +optional
 	Action *MemberAction `json:"action,omitempty"`
 }

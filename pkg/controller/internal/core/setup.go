@@ -8,6 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/answer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -76,6 +77,9 @@ func Register(mgr manager.Manager, o Options, more MoreParts) error {
 	heartbeats := &Heartbeats{LostAfter: o.PublisherLostAfter}
 	observer := &ObserverReconciler{Heartbeats: heartbeats, Asker: querier, Interval: o.SamplingInterval, noTasks: !o.WithTasks}
 	parts := []Part{heartbeats, &MembersReconciler{Asker: querier, noTasks: !o.WithTasks}, &PublisherReconciler{Heartbeats: heartbeats}, observer}
+	if !o.WithTasks {
+		parts = append(parts, &answer.TaskRefuser{})
+	}
 	for _, part := range append(parts, more(mgr, Shared{Heartbeats: heartbeats, Observer: observer})...) {
 		if err := part.SetupWithManager(mgr); err != nil {
 			return err

@@ -97,6 +97,9 @@ status:
     message: won an election
     reconstructed: true
   bootstrapPermitUsed: 0d3b0a5c-6a57-4f9b-8f3a-3f6e6a3f9f10
+  actionPolicy:
+    confirmedAt: "2026-12-01T00:00:00Z"
+    uncheckedAction: 4d1f.archive-0
   action:
     id: 4d1f.archive-1
     type: Archive
@@ -105,6 +108,7 @@ status:
     message: copied and verified
     startedAt: "2026-12-01T00:00:00Z"
     finishedAt: "2026-12-01T00:01:00Z"
+    task: main-archive-x7k2p
     location: main/main-0/2026-12-01
     hash: 5f3a
     revision: 4711

@@ -1,0 +1,63 @@
+// Package answer writes status.action for the controller. It links no task code, so a members-only controller can use it.
+package answer
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/recorder"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// Writer writes status.action, and sends an Event for each action that fails.
+type Writer struct {
+	client client.Client
+	events recorder.EventRecorder
+}
+
+// NewWriter returns a Writer that uses the manager's client.
+func NewWriter(mgr manager.Manager) Writer {
+	return Writer{client: mgr.GetClient(), events: mgr.GetEventRecorder(v1alpha1.FieldManagerController)}
+}
+
+// Write publishes the result of an action, and updates the status and the resource version of m.
+func (w Writer) Write(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alpha1.MemberAction, result action.Result) error {
+	return w.write(ctx, m, asked, result, "")
+}
+
+// WriteIfUnchanged is like Write, but returns a conflict if the EtcdMember has changed since m was read.
+func (w Writer) WriteIfUnchanged(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alpha1.MemberAction, result action.Result) error {
+	return w.write(ctx, m, asked, result, m.ResourceVersion)
+}
+
+func (w Writer) write(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alpha1.MemberAction, result action.Result, resourceVersion string) error {
+	status := result.Status(asked, m.Status.Action, time.Now())
+	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(status)
+	if err != nil {
+		return fmt.Errorf("encoding the result of action %s of EtcdMember %s/%s: %w", asked.ID, m.Namespace, m.Name, err)
+	}
+	u := &unstructured.Unstructured{Object: map[string]any{"status": map[string]any{"action": fields}}}
+	u.SetGroupVersionKind(v1alpha1.EtcdMemberKind)
+	u.SetNamespace(m.Namespace)
+	u.SetName(m.Name)
+	u.SetResourceVersion(resourceVersion)
+	err = w.client.Status().Apply(ctx, client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(v1alpha1.FieldManagerActions), client.ForceOwnership)
+	if err != nil {
+		return fmt.Errorf("writing the result of action %s to EtcdMember %s/%s: %w", asked.ID, m.Namespace, m.Name, err)
+	}
+	m.Status.Action, m.ResourceVersion = status, u.GetResourceVersion()
+	if result.State == v1alpha1.OutcomeFailed {
+		note := fmt.Sprintf("Action %s (%s) has failed: %s", asked.ID, asked.Type, result.Message)
+		w.events.Eventf(m, nil, corev1.EventTypeWarning, "ActionFailed", string(asked.Type), "%s", lifecycle.Clip(note))
+	}
+	return nil
+}
