@@ -100,7 +100,7 @@ fmt: bin/tools/golangci-lint ## Format Go files
 .PHONY: test-unit
 test-unit: ## Run the tests that need neither root nor a cluster
 	@mkdir -p bin
-	$(call step,unit tests,go test -timeout 45m ./cmd/... ./config/... ./hack/... ./internal/... ./pkg/... ./test/druid ./test/explore ./test/lab/owncluster ./test/lowcpu ./test/production ./test/verify/... ./test/krew/... ./test/times 2>&1 | tee bin/test-unit.log)
+	$(call step,unit tests,go test -timeout 45m ./cmd/... ./config/... ./hack/... ./internal/... ./pkg/... ./test/druid ./test/explore ./test/lab/owncluster ./test/lowcpu ./test/production ./test/verify/... ./test/krew/... ./test/times ./test/membertruth 2>&1 | tee bin/test-unit.log)
 
 # Most of the time a test waits for its cluster, so that several share the processor. Four rolls saturate two cores.
 # The packages run one after the other, because the lab's own tests stop its components.

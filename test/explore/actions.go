@@ -53,6 +53,7 @@ var actions = map[string]action{
 	"restore-scaled-down": {do: (*run).restoreScaledDown, needs: canScaleDown},
 	"prune":               {do: (*run).prune, usesArchives: true},
 	"recreate-claims":     {do: (*run).recreateClaims, archives: true, needs: findsDataAgain},
+	"hibernate":           {do: (*run).hibernateAndWake, needs: canHibernate, writtenOnly: true},
 	"wait-a-minute":       {do: func(*run) { time.Sleep(time.Minute) }, writtenOnly: true},
 }
 

@@ -113,6 +113,7 @@ func corruptValue(r *run, _ *corev1.Pod) func() {
 			}
 			r.changeValue(i, wrongValue, soundValue)
 		}
+		r.awaitEqualData()
 	}
 }
 

@@ -90,6 +90,7 @@ type run struct {
 // Run carries out a scenario up to its first faulty step, and writes what happens to log. The test fails only if the scenario can't be set up.
 func Run(t *testing.T, p Product, s Scenario, log io.Writer) Result {
 	r := newRun(t, p, s.Cluster, log)
+	judgeMembers := r.witnessMembers()
 	for _, step := range s.Steps {
 		if !r.take(step, events[step.Event]) {
 			r.describe()
@@ -97,6 +98,7 @@ func Run(t *testing.T, p Product, s Scenario, log io.Writer) Result {
 		}
 	}
 	r.judgeEnd()
+	judgeMembers()
 	r.describe()
 	return r.Result
 }

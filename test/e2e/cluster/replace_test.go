@@ -34,6 +34,7 @@ func (r *rollingCluster) replace(t *testing.T, member string, args ...string) *v
 	}
 	task := r.lastTask(t)
 	r.wantNothingLeft(t, task)
+	r.wantTrueMembers(t)
 	return task
 }
 

@@ -80,6 +80,7 @@ func (r *rollingCluster) restore(t *testing.T, source string, id identity, args 
 	if len(pods.Items) > 0 {
 		t.Errorf("%d pods are left", len(pods.Items))
 	}
+	r.wantTrueMembers(t)
 }
 
 // refused wants the command to refuse, and the StatefulSet and its claims to be as they were.

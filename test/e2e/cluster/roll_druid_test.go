@@ -43,6 +43,7 @@ func startRollingDruid(t *testing.T, e druid.EtcdOptions) (*rollingCluster, *dru
 		return nil
 	})
 	p.wellSaid(t)
+	r.startWitness(t)
 	return r, p
 }
 

@@ -22,6 +22,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/history"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/membertruth"
 )
 
 // rollingCluster is an etcd in pods of the lab, run by agents, and a controller of its own that carries out tasks on it.
@@ -32,6 +33,8 @@ type rollingCluster struct {
 	secrets []string
 	// outage is for how long the test itself has taken the quorum away since the last check of a history.
 	outage time.Duration
+	// witness records what happens to the members. It is nil unless etcd-druid runs them.
+	witness *membertruth.Witness
 }
 
 // startRolling starts a cluster with a controller beside it, in the same namespace.
@@ -172,6 +175,9 @@ func (r *rollingCluster) follow(t *testing.T, name string, within time.Duration,
 			}
 			if see != nil {
 				see(task)
+			}
+			if task.Status.Phase == v1alpha1.TaskSucceeded {
+				r.wantTrueMembers(t)
 			}
 			if task.Status.Phase.Finished() {
 				return task
