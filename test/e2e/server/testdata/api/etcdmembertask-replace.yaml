@@ -12,4 +12,5 @@ spec:
   config:
     replace:
       fenced: true
+      allowDataLoss: true
       soak: 1m
