@@ -73,9 +73,20 @@ func (r *run) restoreOutvoted() {
 	} else if !strings.Contains(out.stdout+out.stderr, "--allow-data-loss") {
 		r.fault(Untrue, "replace is refused, and does not name --allow-data-loss: %s", out.lastLine())
 	}
-	r.hibernate()
+	printed := advised("restore", said)
+	if printed == nil {
+		r.fault(Untrue, "doctor prints no command that restores the data of %s:\n%s", podName(0), said)
+		return
+	}
+	out := r.attempt(append(printed, "--yes", patiently))
+	if out.code == refused && strings.Contains(out.stderr, "scale the StatefulSet to zero") { // All members serve, so only their files show the split.
+		r.hibernate()
+		r.command(printed...)
+	} else {
+		r.judgeExit(out)
+		r.damaged = out.code != succeeded
+	}
 	r.leftOut = append(r.leftOut, r.writer.acknowledged()[original:]...)
-	r.command("restore", setRef, "--from=member="+podName(0), "--allow-data-loss")
 	r.wake()
 }
 
