@@ -20,7 +20,8 @@ func Notes(v View) []string {
 		notes = upgradeNotes(&v)
 	}
 	notes = append(append(notes, v.nextPodNotes()...), v.coldCacheNote())
-	return slices.DeleteFunc(append(notes, v.ownerNote(), v.sharedNodeNote(), v.crowdedNodeNote(), v.unreadNodesNote(), v.defectNote(), v.repairOnlyNote(), v.aloneNote()), func(n string) bool { return n == "" })
+	notes = append(notes, v.ownerNote(), v.sharedNodeNote(), v.crowdedNodeNote(), v.unreadNodesNote(), v.defectNote())
+	return slices.DeleteFunc(append(notes, v.repairOnlyNote(), v.aloneNote(), v.originalDataNote()), func(n string) bool { return n == "" })
 }
 
 func (v *View) ownerNote() string {
@@ -91,4 +92,13 @@ func (v *View) aloneNote() string {
 		return ""
 	}
 	return v.Membership.Alone + " has started a cluster of its own. What clients write to that cluster stays only on the old volume, which is kept"
+}
+
+// originalDataNote announces a part of the precondition mayDiscard, which a plan cannot evaluate.
+func (v *View) originalDataNote() string {
+	m := v.find(func(m *Member) bool { return m.pending() && m.MayHaveOriginalData })
+	if m == nil || v.Task.Type != Replace || v.Task.AllowDataLoss {
+		return ""
+	}
+	return m.Name + " may have the only original data, because a majority started empty. The task is rejected unless a comparison finds the same data on that majority"
 }

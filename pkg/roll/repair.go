@@ -100,16 +100,9 @@ func (s *state) repairOfAlarm() (safety.Repair, string) {
 
 // repairOfMembers returns the repair for members that will not become healthy without a person. The text is empty if there is no such member.
 func (s *state) repairOfMembers() (safety.Repair, string) {
-	withData := 0
-	for i := range s.Members {
-		if m := &s.Members[i]; m.Wanted && !m.LostData {
-			withData++
-		}
-	}
 	hasQuorum := s.Membership.Known && s.healthyVoters() >= s.Membership.Quorum()
-	if s.Wanted > 0 && !hasQuorum && withData < model.Quorum(s.Wanted) {
-		return safety.Repair{Type: safety.RepairByRestore},
-			"Too many members have lost their data for a quorum. Run " + advice.Plugin("restore").For(s.Key).Quoted() + s.endsThisTask()
+	if !hasQuorum && s.isQuorumDataLost() {
+		return safety.Repair{Type: safety.RepairByRestore}, s.adviseRestore()
 	}
 	m := s.find(s.isBroken)
 	switch {
@@ -135,6 +128,21 @@ func (s *state) repairOfMembers() (safety.Repair, string) {
 	return safety.Repair{Type: safety.RepairByReplace, Member: m.Name}, fmt.Sprintf(
 		"%s does not come back without a fix. For the cause, run %s.%s If the member has lost its data or its node, run %s%s",
 		m.Name, s.doctorCommand(), template, s.replaceCommand(m).Quoted(), s.endsThisTask())
+}
+
+// isQuorumDataLost reports whether too few members still have their data for a quorum.
+func (s *state) isQuorumDataLost() bool {
+	withData := 0
+	for i := range s.Members {
+		if m := &s.Members[i]; m.Wanted && !m.LostData {
+			withData++
+		}
+	}
+	return s.Wanted > 0 && withData < model.Quorum(s.Wanted)
+}
+
+func (s *state) adviseRestore() string {
+	return "Too many members have lost their data for a quorum. Run " + advice.Plugin("restore").For(s.Key).Quoted() + s.endsThisTask()
 }
 
 // isBroken reports whether a member is unhealthy, and waiting is not expected to change that.

@@ -98,6 +98,7 @@ func TestRepairs(t *testing.T) {
 		"a lost volume, and a defrag":      {defrag, lost(1), []string{refused, replaceFirst}},
 		"a lost volume is replaced":        {replace, func(o *observed) { o.replaces(1); o.loseData(1) }, []string{done}},
 		"two lost volumes":                 {rollVolumes("fast", ""), lost(1, 2), []string{refused, "Run 'kubectl etcdmember restore"}},
+		"two lost volumes, and a replace":  {replace, func(o *observed) { o.replaces(1); o.loseData(1, 2) }, []string{"=> Refuse, rule 1", "Run 'kubectl etcdmember restore"}},
 		"a keeper adds the member again": {defrag, func(o *observed) { o.loseData(1); o.w.Keeper = model.KeeperAgent },
 			[]string{"=> Wait"}},
 		"a short crash": {defrag, func(o *observed) { o.crash(1, time.Minute) }, []string{"=> Wait"}},
@@ -120,7 +121,7 @@ func TestRepairs(t *testing.T) {
 		"other data on an old patch release": {replace, onOldPatch([]string{"main-1", "main-2"}, "main-0"), []string{done}},
 		"equal data on an old patch release": {replace, onOldPatch([]string{"main-0", "main-1", "main-2"}), []string{"=> Refuse, rule 10", "needs no repair"}},
 
-		"the only original member":                {replace, outvoted(0), []string{"=> Refuse, rule 22", "main-0 may have the only copy", "--allow-data-loss"}},
+		"the only original member":                {replace, outvoted(0), []string{"=> Refuse, rule 22", "main-0 may have the only copy", "--allow-data-loss", "is rejected unless"}},
 		"the only original member, loss accepted": {replaceWithLoss, outvoted(0), []string{done}},
 		"a member of the empty majority":          {replaceWithLoss, outvoted(1), []string{"=> Refuse, rule 22", "main-0 may have the only copy"}},
 	} {

@@ -33,6 +33,9 @@ func (s *state) othersFirst(m *Member) string {
 	if firstOf(s.Members, func(o *Member) bool { return o.Name != m.Name && o.Unknown && o.Pod.Ready }) != nil {
 		return "; the others may serve: find out why they can't be asked (" + advice.Plugin("doctor").For(s.Key).With("--live").String() + ")"
 	}
+	if s.isQuorumDataLost() {
+		return ". " + s.adviseRestore()
+	}
 	return "; bring the others back first (" + advice.Plugin("doctor").For(s.Key).With("--live").String() + "), or restore the cluster if their data is lost"
 }
 

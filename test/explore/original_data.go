@@ -79,15 +79,11 @@ func (r *run) restoreOutvoted() {
 		return
 	}
 	out := r.attempt(append(printed, "--yes", patiently))
-	if out.code == refused && strings.Contains(out.stderr, "scale the StatefulSet to zero") { // All members serve, so only their files show the split.
-		r.hibernate()
-		r.command(printed...)
-	} else {
-		r.judgeExit(out)
-		r.damaged = out.code != succeeded
+	r.judgeExit(out)
+	if r.damaged = out.code != succeeded; r.damaged {
+		r.fault(Untrue, "the command that doctor advises does not work: %s", out.lastLine())
 	}
 	r.leftOut = append(r.leftOut, r.writer.acknowledged()[original:]...)
-	r.wake()
 }
 
 // outvoteFirstMember keeps the first member down while the other members lose their volumes and start an empty cluster with the same IDs.
