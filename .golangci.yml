@@ -104,7 +104,7 @@ linters:
         text: 'nodurations: .*(Soak|MaxDowntime|ProgressDeadline|TTLAfterFinished|CompactAfter|SamplingInterval|LongestGap|LongestUnobserved)'
       # No field of a status has the empty string as a value, so it need not differ from an absent one.
       - linters: [kubeapilinter]
-        text: 'optionalfields: .*(EtcdMemberStatus|Snapshot|Restoration|Defragmentation|Volume|Transition|Observation|MemberActionStatus|Publisher|EtcdMemberTaskStatus|TaskMemberStatus|TaskStep|TaskArchive|TaskEvidence|TaskRestore|RestoreData|RestoreBackup)\.\w+ has a valid zero value \(""\)'
+        text: 'optionalfields: .*(EtcdMemberStatus|Snapshot|Restoration|Defragmentation|Volume|Transition|Observation|MemberActionStatus|MemberActionPolicy|Publisher|EtcdMemberTaskStatus|TaskMemberStatus|TaskStep|TaskArchive|TaskEvidence|TaskRestore|RestoreData|RestoreBackup)\.\w+ has a valid zero value \(""\)'
       # These count from 1, or 0 says the same as an absent field.
       - linters: [kubeapilinter]
         text: 'optionalfields: .*(Restore(Backup|Made)\.Keys|RestoreData\.Unapplied|Observation\.(Defragmentation\w+|Restorations)|ObservedGeneration|Revision|EndRevision|Term|Index|AppliedIndex|HashRevision) has a valid zero value \(0\)'
@@ -116,7 +116,7 @@ linters:
         text: 'optionalfields: .*(EtcdMember|EtcdMemberTask)\.Status (has a valid zero value|should have the omitempty tag)'
       # A time is a string in JSON, and omitzero leaves its zero out. The analyzer takes it for an object.
       - linters: [kubeapilinter]
-        text: '(requiredfields|nonpointerstructs): .*(Transition\.TransitionTime|TaskStep\.RecordedAt|TaskComparison\.ComparedAt)'
+        text: '(requiredfields|nonpointerstructs): .*(Transition\.TransitionTime|TaskStep\.RecordedAt|TaskComparison\.ComparedAt|MemberActionPolicy\.ConfirmedAt)'
       # It is stored in an annotation, which has no schema.
       - linters: [kubeapilinter]
         text: '(maxlength|requiredfields|optionalfields): .*ArchiveRecord\.'
