@@ -66,7 +66,7 @@ func (v *View) maySplit() bool {
 			serving = l
 		}
 	}
-	return v.HasEmptyMajority || slices.ContainsFunc(v.All(), func(m Member) bool {
+	return slices.ContainsFunc(v.All(), func(m Member) bool {
 		l := v.Live[m.Name]
 		if l.Serves {
 			return differ(l.ClusterID, serving.ClusterID) || l.Listed != serving.Listed

@@ -107,8 +107,6 @@ type View struct {
 	LastProgress time.Time
 	// Live is what the members answer, by name.
 	Live map[string]Live
-	// HasEmptyMajority is true if a majority started empty beside an older member. All members may then serve with the same IDs and different data.
-	HasEmptyMajority bool
 	// Published is the highest revision that any member has ever published, and PublishedAt when. Zero: unknown.
 	Published   int64
 	PublishedAt time.Time

@@ -67,6 +67,11 @@ func (fs *facts) afterActiveTasks() (first []string) {
 	return first
 }
 
+// scaleToZero says how to stop all members.
+func (fs *facts) scaleToZero() string {
+	return "set replicas to 0 in " + cmp.Or(fs.report.Set.Value.Owner, fs.report.Key.Argument())
+}
+
 func letTaskEnd(t model.MemberTask) string { return "let task " + t.Name + " end, or abort it" }
 
 // beforeReplace returns what must be done before a member can be replaced.
@@ -117,7 +122,7 @@ func (fs *facts) restore(verb, flags string) advice.Steps {
 		first = append(first, "create the StatefulSet again, with replicas: 0")
 	}
 	if strings.Contains(flags, "--from") && fs.servesWithout(model.Member{}) {
-		first = append(first, "set replicas to 0 in "+cmp.Or(fs.report.Set.Value.Owner, fs.report.Key.Argument()))
+		first = append(first, fs.scaleToZero())
 		flags += " --allow-data-loss"
 	}
 	return fs.task(first, verb, flags)

@@ -63,6 +63,9 @@ func (rv *recovery) keepDataOf(m model.Member, younger []string) advice.Steps {
 		return keep.Then(save).Then(rv.advisor.compareMembers())
 	}
 	restore := rv.task(rv.afterActiveTasks(), "restore", "--from "+advice.Quote("member="+m.Name)+" --allow-data-loss")
+	if m.PodState.Value.Etcd.Ready { // Only the files show that the members have different histories, and restore reads no member that serves.
+		save = save.Do("stop all members. First check that the StatefulSet's persistentVolumeClaimRetentionPolicy.whenScaled is not Delete. Then " + rv.scaleToZero())
+	}
 	return keep.Then(procedure(save.Do("compare their data, which changes nothing", rv.onCluster("plan restore", "")).
 		Then(advice.Lead("if "+m.Name+" has the real data, restore that data. What the other members have written stays only on their retained volumes", restore))))
 }

@@ -89,7 +89,7 @@ func TestEmptyMajorityIsNoEvidence(t *testing.T) {
 			r := Judge(c, Options{Now: now})
 			wantAdvice(t, r, "replace", "main-0 has the real data", "plan restore sts/main", "restore sts/main --from member=main-0")
 			if c.Members[0].PodState.Value.Etcd.Ready {
-				wantAdvice(t, r, "replace", "snapshot sts/main --member main-0", "plan restore")
+				wantAdvice(t, r, "replace", "snapshot sts/main --member main-0", "set replicas to 0 in sts/main", "plan restore")
 			}
 			if got := findingsOf(c, ClaimYoung); strings.Contains(got, "caught up") || r.Verdict == Healthy {
 				t.Errorf("the verdict is %s, with %s", r.Verdict, got)

@@ -78,12 +78,12 @@ func (r *run) restoreOutvoted() {
 		r.fault(Untrue, "doctor prints no command that restores the data of %s:\n%s", podName(0), said)
 		return
 	}
-	out := r.attempt(append(printed, "--yes", patiently))
-	r.judgeExit(out)
-	if r.damaged = out.code != succeeded; r.damaged {
-		r.fault(Untrue, "the command that doctor advises does not work: %s", out.lastLine())
+	if strings.Contains(said, "set replicas to 0") {
+		r.hibernate()
 	}
+	r.command(printed...)
 	r.leftOut = append(r.leftOut, r.writer.acknowledged()[original:]...)
+	r.wake()
 }
 
 // outvoteFirstMember keeps the first member down while the other members lose their volumes and start an empty cluster with the same IDs.

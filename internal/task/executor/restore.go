@@ -195,7 +195,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		Confirmed: t.Spec.Finish != nil && *t.Spec.Finish, Request: *t.Spec.Config.Restore,
 		Druid: c.Key.Kind == model.KindEtcd, Suspended: st.Workload != nil && len(st.Workload.Suspended) > 0,
 		Live: map[string]restore.Live{}, LastProgress: progress(t), KeepsVolumes: len(st.Archives) > 0,
-		LargestDB: estimate.LargestDatabase(c, t), HasEmptyMajority: len(c.EmptyMajority().Older) > 0,
+		LargestDB: estimate.LargestDatabase(c, t),
 	}
 	v.Hibernated = v.Druid && c.Wanted.Or(-1) == 0
 	if v.Druid {
