@@ -44,6 +44,7 @@ func (r *run) restoreScaledDown() {
 		r.fault(WrongResult, "exit code %d, want a refusal that says %q: %s", out.code, advice, out.lastLine())
 	}
 	r.wake()
+	r.plugin(r.ctx, "adopt", setRef) // The restore has adopted only the one member that was requested at that time.
 }
 
 // leaveLagging cuts the first member off, lets the others go on, and scales them away. It returns the writes that it lacks.
