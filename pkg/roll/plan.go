@@ -25,7 +25,8 @@ func Plan(v View) (steps []Step, end Decision) {
 		v.Members[i].Copy.Claims = slices.Clone(v.Members[i].Copy.Claims)
 	}
 	isNew := !v.Task.Begun
-	mayCure := choose(&v) != nil && (&state{View: &v, proc: choose(&v)}).mayCureMembers()
+	first := state{View: &v, proc: choose(&v)}
+	mayCure := first.proc != nil && first.mayCureMembers()
 	for range maxPlan {
 		d := decideOn(v, isNew)
 		switch {

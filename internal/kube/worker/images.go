@@ -18,7 +18,7 @@ import (
 // ordinary containers, because an idle init container would fail the pod.
 func ImagePod(w Builder, meta metav1.ObjectMeta, node string) *corev1.Pod {
 	pod := IdlePod(w, nil, meta, Place{})
-	// The pod bypasses the scheduler, so a full node rejects it at once, and no autoscaler adds a node for it.
+	// The pod bypasses the scheduler, so a full node rejects the pod at once, and no autoscaler adds a node.
 	pod.Spec.NodeName, pod.Spec.Affinity, pod.Spec.NodeSelector = node, nil, nil
 	// Under the least CPU limit, the container runtime needs seconds to find out that the command does not exist.
 	pod.Spec.Containers[0].Resources.Limits = kubeclient.AtMost(w.Etcd.Resources.Limits, modestLimits)

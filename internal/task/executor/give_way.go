@@ -20,11 +20,10 @@ import (
 // meetHolder decides for a new task whose cluster is locked by another task. The new task is rejected, unless the other task gives way.
 func (p *pass) meetHolder(ctx context.Context, name string) (time.Duration, error) {
 	t := p.t
-	refusal := roll.Decision{Reason: v1alpha1.TaskReasonOtherTask, Message: fmt.Sprintf(
-		"task %s is not finished on %s %s: one at a time", name, t.Spec.ClusterRef.Kind, t.Spec.ClusterRef.Name)}
+	refusal := fmt.Sprintf("task %s is not finished on %s %s: one at a time", name, t.Spec.ClusterRef.Kind, t.Spec.ClusterRef.Name)
 	r := repair.Of(t)
 	if r.Type == "" {
-		return p.end(ctx, v1alpha1.TaskRejected, refusal.Reason, refusal.Message)
+		return p.end(ctx, v1alpha1.TaskRejected, v1alpha1.TaskReasonOtherTask, refusal)
 	}
 	holder, err := p.store.Task(ctx, t.Namespace, name)
 	if err != nil || holder == nil || holder.Status.Phase.Finished() {
@@ -36,7 +35,7 @@ func (p *pass) meetHolder(ctx context.Context, name string) (time.Duration, erro
 			return 0, err
 		}
 		if !r.Ends(repair.Summarize(holder), c) {
-			return p.end(ctx, v1alpha1.TaskRejected, refusal.Reason, refusal.Message)
+			return p.end(ctx, v1alpha1.TaskRejected, v1alpha1.TaskReasonOtherTask, refusal)
 		}
 		if t.Spec.Config.Replace != nil {
 			// Do not end a task for a repair that would be refused.

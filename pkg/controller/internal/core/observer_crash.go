@@ -38,7 +38,7 @@ func (r *ObserverReconciler) readCrash(ctx context.Context, spec *ClusterSpec, m
 		if path == "" {
 			continue
 		}
-		// While a container waits for its restart, its current log is that of its last run.
+		// While a container waits for a restart, the current log is the log of the last run.
 		runs := []bool{false}
 		if status.State.Running != nil && status.RestartCount > 0 {
 			runs = append(runs, true)

@@ -39,7 +39,7 @@ type Shared struct {
 	Observer   *ObserverReconciler
 }
 
-// MoreParts returns the parts that the caller runs in addition to those of this package.
+// MoreParts returns the parts that the caller runs in addition to the parts of this package.
 type MoreParts func(manager.Manager, Shared) []Part
 
 // Setup registers this package's reconcilers with a manager, and after them the parts that more returns. While a CustomResourceDefinition
