@@ -1,5 +1,5 @@
 // Command mutants proves that tests cover the safety rules. It breaks the code of one rule at a time by a small change, a mutant, and
-// expects a test to fail. 'make mutants' runs it, and mutants.yaml lists the changes.
+// expects a test to fail. 'make mutants' runs it, and the files in the directory table list the changes.
 //
 // The source files stay as they are: go's -overlay replaces the changed file for one test run.
 package main
@@ -56,7 +56,7 @@ func newCommand() *cobra.Command {
 			return run(cmd.Context(), cmd.OutOrStdout(), table.matching(wanted), &tester{dir: dir, timeout: timeout})
 		},
 	}
-	cmd.Flags().StringVar(&path, "table", "hack/mutants/mutants.yaml", "the table of mutants")
+	cmd.Flags().StringVar(&path, "table", "hack/mutants/table/*.yaml", "the files that list the mutants, as a path or a pattern")
 	cmd.Flags().StringVar(&only, "only", "", "run only the mutants whose description matches this regular expression")
 	cmd.Flags().BoolVar(&partial, "partial", false, fmt.Sprintf("accept rules that have fewer than %d mutants", mutantsPerRule))
 	cmd.Flags().DurationVar(&timeout, "timeout", 10*time.Minute, "how long the tests of one mutant may take; a time-out does not count as a kill")

@@ -120,7 +120,7 @@ func TestEveryRule(t *testing.T) {
 // The mutants run weekly. A change that outdates one should fail at once.
 func TestTableFitsCode(t *testing.T) {
 	t.Chdir("../..")
-	table, err := readTable("hack/mutants/mutants.yaml")
+	table, err := readTable("hack/mutants/table/*.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

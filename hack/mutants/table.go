@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 
@@ -17,7 +18,7 @@ const (
 	mutantsPerRule = 3
 )
 
-// table is mutants.yaml.
+// table is the content of one or more files in the directory table.
 type table struct {
 	Mutants []mutant `json:"mutants"`
 }
@@ -48,16 +49,28 @@ type tests struct {
 
 func (ts tests) String() string { return "go test -run '" + ts.Run + "' " + ts.Package }
 
-func readTable(path string) (*table, error) {
-	data, err := os.ReadFile(path)
+// readTable reads the mutants of all files that match a pattern.
+func readTable(pattern string) (*table, error) {
+	paths, err := filepath.Glob(pattern)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%s: %w", pattern, err)
 	}
-	t := &table{}
-	if err := yaml.UnmarshalStrict(data, t); err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
+	if len(paths) == 0 {
+		return nil, fmt.Errorf("%s: %w", pattern, os.ErrNotExist)
 	}
-	return t, nil
+	all := &table{}
+	for _, path := range paths {
+		data, err := os.ReadFile(path)
+		if err != nil {
+			return nil, err
+		}
+		var part table
+		if err := yaml.UnmarshalStrict(data, &part); err != nil {
+			return nil, fmt.Errorf("%s: %w", path, err)
+		}
+		all.Mutants = append(all.Mutants, part.Mutants...)
+	}
+	return all, nil
 }
 
 // check returns an error for each mutant that can't be made and, if the table must be complete, for each rule with too few mutants.

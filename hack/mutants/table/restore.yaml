@@ -1,0 +1,496 @@
+# Mutants of restores, ordered by safety rule. The type mutant in ../table.go describes the fields.
+mutants:
+- rule: 4
+  description: the kept side of a split removes its members
+  file: internal/restore/split.go
+  old: 'm.Pod.Hooks.Removing != "" &&'
+  new: 'false &&'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 4
+  description: members are stopped before a new volume was tried
+  file: internal/restore/guard.go
+  old: 'case !w.Done:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 6
+  description: a restore is aborted while volumes are placed
+  file: internal/restore/decide.go
+  old: 'v1alpha1.DesiredAborted && !v.Recorded'
+  new: 'v1alpha1.DesiredAborted'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 6
+  description: a refusal is forgotten with its pod
+  file: internal/restore/decide.go
+  old: 'r := v.Refused; r != nil'
+  new: 'r := v.Refused; r != nil && v.Replicas > 0'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 7
+  description: a restore runs a preStop hook that cannot be read
+  file: internal/restore/gates.go
+  old: 'Unknown: m.Pod.Hooks.Unknown, '
+  new: ''
+  tests:
+  - {package: ./internal/restore, run: '^TestGuard$'}
+- rule: 7
+  description: a member that could not be asked counts as down for a restore
+  file: internal/restore/trial.go
+  old: 'shutOut := l.NotAsked ||'
+  new: 'shutOut := false ||'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 7
+  description: a backup that could not be read counts as damaged
+  file: internal/restore/loss.go
+  old: 'v.Stored.State == v1alpha1.RestoreDataUnknown:'
+  new: 'false:'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 7
+  description: a volume that is being attached counts as unreadable
+  file: internal/restore/survey.go
+  old: 'reader.Attaching &&'
+  new: 'false &&'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 7
+  description: data that could not be read is passed over for another member
+  file: internal/restore/loss.go
+  old: 'case d.State == v1alpha1.RestoreDataUnknown:'
+  new: 'case d.State == v1alpha1.RestoreDataUnknown && v.Elsewhere():'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 7
+  description: data that could not be read counts as lost
+  file: internal/restore/loss.go
+  old: 'case d.State == v1alpha1.RestoreDataUnknown:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 7
+  description: other data is restored when the confirmed data is unreadable
+  file: internal/restore/guard.go
+  old: 'DataOf(v.Data, v.ConfirmedMember)'
+  new: 'DataOf(v.Data, "")'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a cluster that serves is restored
+  file: internal/restore/split.go
+  old: 'case i < 0:'
+  new: 'case true:'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a restore needs no confirmation
+  file: internal/restore/before.go
+  old: 'if !v.Confirmed {'
+  new: 'if false {'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a quorum of sound members is restored
+  file: internal/restore/start.go
+  old: 'len(names) < model.Quorum(voters)'
+  new: 'len(names) <= model.Quorum(voters)'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a member on a lost node needs no fence
+  file: internal/restore/fence.go
+  old: 'm.Pod.Lost && !m.Pod.Fenced'
+  new: 'false && !m.Pod.Fenced'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a fenced member may answer before a restore
+  file: internal/restore/fence.go
+  old: '(l.Answers || l.Denied)'
+  new: 'l.Denied'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a fenced member may answer during a restore
+  file: internal/restore/fence.go
+  old: 'slices.Contains(v.Unfenced, m.Name)'
+  new: 'false'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: newer data is passed over
+  file: internal/restore/loss.go
+  old: 'case isSource || !v.mayBeNewer(d):'
+  new: 'case true:'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a part of damaged data is restored without a word
+  file: internal/restore/loss.go
+  old: 'case isSource && d.Recovery'
+  new: 'case false && d.Recovery'
+  tests:
+  - {package: ./internal/restore, run: '^TestDamaged$'}
+- rule: 8
+  description: newer data is passed over because it is damaged
+  file: internal/restore/loss.go
+  old: 'case !readable(d) && d.Recovery == "":'
+  new: 'case !readable(d):'
+  tests:
+  - {package: ./internal/restore, run: '^TestDamaged$'}
+- rule: 8
+  description: a serving cluster is restored once its data was read
+  file: internal/restore/split.go
+  old: 'len(v.Data) == 0 && v.maySplit()'
+  new: 'v.maySplit()'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a snapshot replaces a split cluster that serves
+  file: internal/restore/split.go
+  old: 'case v.split() && v.Request.Member == "":'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a restore chooses the side of a split
+  file: internal/restore/split.go
+  old: 'v.Request.Source == v1alpha1.RestoreFromSurvivor && v.Request.Member == ""'
+  new: 'false'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: the writes of another history are left out unasked
+  file: internal/restore/loss.go
+  old: 'if v.hasWrites(h) {'
+  new: 'if false {'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: members of two histories make a quorum
+  file: internal/restore/start.go
+  old: 'v.Source() == nil || v.split()'
+  new: 'v.Source() == nil'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: equal IDs are one history
+  file: internal/restore/history.go
+  old: 'case differ(a.ClusterID, b.ClusterID), differ(a.Origin, b.Origin),'
+  new: 'case differ(a.ClusterID, b.ClusterID),'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a later term wins with a shorter log
+  file: internal/restore/history.go
+  old: 'case a.Term > b.Term:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: the named side of a split loses its last write
+  file: internal/restore/view.go
+  old: 'together(named, d) &&'
+  new: 'false &&'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: data with alarm CORRUPT is sound
+  file: internal/restore/history.go
+  old: 'slices.Contains(raised, "CORRUPT")'
+  new: 'slices.Contains(raised, "")'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a learner is restored before a voter
+  file: internal/restore/history.go
+  old: 'unless(a.Learner, b.Learner)'
+  new: '0'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: keys of the v2 API are dropped unasked
+  file: internal/restore/loss.go
+  old: 'if isTrue(d.V2Keys) {'
+  new: 'if false {'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a named member supersedes a newer backup unasked
+  file: internal/restore/loss.go
+  old: 'v.Stored == nil && v.Store &&'
+  new: 'false &&'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: another cluster's backup replaces data
+  file: internal/restore/backup.go
+  old: '!v.Fresh():'
+  new: 'false:'
+  tests:
+  - {package: ./internal/restore, run: '^TestBackupOf$'}
+- rule: 8
+  description: older data is restored than was confirmed
+  file: internal/restore/guard.go
+  old: 'last(source) < v.ConfirmedRevision'
+  new: 'false'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: data is restored that was read before the members ran again
+  file: internal/restore/fence.go
+  old: '(serves || read)'
+  new: '(serves && read)'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a pod that was deleted by force counts as stopped
+  file: internal/restore/fence.go
+  old: 'node := m.UnfencedDisk'
+  new: 'node := ""'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a removed member counts for a quorum
+  file: internal/restore/start.go
+  old: 'listed := !isTrue(d.Removed) &&'
+  new: 'listed :='
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 8
+  description: a backup replaces writes that came after the survey
+  file: internal/restore/loss.go
+  old: 'case v.NewestAtRebuild > 0 &&'
+  new: 'case false &&'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 11
+  description: a restore trusts its record of the suspension
+  file: internal/restore/decide.go
+  old: |-
+    if v.SuspensionLost {
+    		return *roll
+  new: |-
+    if false {
+    		return *roll
+  tests:
+  - {package: ./internal/task/executor, run: '^TestAnnotationsReplacedInRestore$'}
+- rule: 11
+  description: an empty member is started beside a quorum
+  file: internal/restore/start.go
+  old: '(!startsEmpty &&'
+  new: '((!startsEmpty || true) &&'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
+- rule: 11
+  description: the survivor stops with the empty members
+  file: internal/restore/stop.go
+  old: 'emptyRuns = true'
+  new: 'emptyRuns = false'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 11
+  description: a failed restore starts the empty side
+  file: internal/restore/start.go
+  old: ', v.leftStopped() != "":'
+  new: ':'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 11
+  description: a forced restore starts a member on its old volume
+  file: internal/restore/give_up.go
+  old: 'mayStart && m.Pod.Held'
+  new: 'mayStart'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestForcedRestoreCannotHold$'}
+- rule: 11
+  description: a restore creates a blocked pod for a member without its data
+  file: internal/restore/ordered.go
+  old: '!m.Pod.Exists && v.hasDataToStartWith(m)'
+  new: '!m.Pod.Exists'
+  tests:
+  - {package: ./internal/restore, run: '^TestBlockedPodsAreCreated$'}
+- rule: 11
+  description: restored data of two clusters is recorded
+  file: internal/restore/stopped.go
+  old: 'v.unlocated(), v.madeDiffers())'
+  new: 'v.unlocated())'
+  tests:
+  - {package: ./internal/restore, run: '^TestPodsMakeTwoClusters$'}
+- rule: 12
+  description: a restored member may be of another cluster
+  file: internal/restore/after.go
+  old: 'l.ClusterID != string(made.ClusterID)'
+  new: 'false'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreIsProven$'}
+- rule: 12
+  description: a restored member may lack the raised revision
+  file: internal/restore/after.go
+  old: 'l.Revision < made.Revision'
+  new: 'false'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreIsProven$'}
+- rule: 12
+  description: a restored cluster need not accept a write
+  file: internal/restore/after.go
+  old: 'case !v.Written:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreIsProven$'}
+- rule: 12
+  description: a member that denies its status counts as verified
+  file: internal/restore/after.go
+  old: 'l := v.Live[m.Name]; !l.Answers {'
+  new: 'l := v.Live[m.Name]; false {'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreIsProven$'}
+- rule: 13
+  description: a member that denies the controller is stopped
+  file: internal/restore/trial.go
+  old: 'l.Denied && !l.LoginNeedsQuorum'
+  new: 'false'
+  tests:
+  - {package: ./internal/restore, run: '^TestTriedBeforeTheStop$'}
+- rule: 13
+  description: members are stopped although a pod holds a claim
+  file: internal/restore/before.go
+  old: 'cmp.Or(v.claimsFree(), v.trial())'
+  new: 'v.trial()'
+  tests:
+  - {package: ./internal/restore, run: '^TestTriedBeforeTheStop$'}
+- rule: 13
+  description: members are stopped before zones and transfer are tried
+  file: internal/restore/trial.go
+  old: 'v.Tried || len(v.Members) == 1'
+  new: 'true'
+  tests:
+  - {package: ./internal/restore, run: '^TestTriedBeforeTheStop$'}
+- rule: 13
+  description: restored data has no known directory, and the members are stopped
+  file: internal/restore/guard.go
+  old: 'v.unlocated(), '
+  new: ''
+  tests:
+  - {package: ./internal/restore, run: '^TestDirectoriesUnknown$'}
+- rule: 14
+  description: a failed restore keeps etcd-druid suspended
+  file: internal/restore/decide.go
+  old: 'd.Kind == roll.Refuse && v.Begun {'
+  new: 'd.Kind == roll.Refuse && v.Begun && !v.Recorded {'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreIsProven$'}
+- rule: 14
+  description: a denied pod keeps an aborted restore from ending
+  file: internal/restore/ordered.go
+  old: '(isEnding && hasTriedEnough)'
+  new: '(isEnding && hasTriedEnough && false)'
+  tests:
+  - {package: ./internal/restore, run: '^TestAbortNamesBlockedPod$'}
+- rule: 14
+  description: a restore waits for the members of a hibernated cluster
+  file: internal/restore/after.go
+  old: 'return v.Hibernated || (v.Set.Replicas == 0 && !v.Set.Gated)'
+  new: 'return false'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreHibernated$'}
+- rule: 15
+  description: a restore stops members that no node fits
+  file: internal/restore/gates.go
+  old: 'NoNode: m.Restart.NoNodeForNew, '
+  new: ''
+  tests:
+  - {package: ./internal/restore, run: '^TestGates'}
+- rule: 17
+  description: a volume that could not be read counts as empty
+  file: internal/restore/empty_volumes.go
+  old: '== nil && found.Blank'
+  new: '== nil && !found.Sound'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestEmptyVolumesOfRestore$'}
+- rule: 20
+  description: a restore takes its size from the claims
+  file: internal/restore/size.go
+  old: 'd != nil && v.NewestAtRebuild == 0'
+  new: 'false'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
+- rule: 20
+  description: a snapshot's voters do not come back
+  file: internal/restore/size.go
+  old: 'max(size, v.snapshotVoters())'
+  new: 'size'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
+- rule: 20
+  description: another cluster's snapshot is restored
+  file: internal/restore/identity.go
+  old: 'identity == v1alpha1.IdentityOther'
+  new: 'identity == ""'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 20
+  description: a restore has other voters than were confirmed
+  file: internal/restore/size.go
+  old: 'if v.Asked {'
+  new: 'if false {'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 21
+  description: claims above the replicas are not read
+  file: internal/restore/restorepods/members.go
+  old: 'if !late &&'
+  new: 'if late &&'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
+- rule: 21
+  description: one survivor proves that nothing is lost
+  file: internal/restore/loss.go
+  old: 'return read >= quorum'
+  new: 'return read > 0'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
+- rule: 21
+  description: every entry of a WAL counts as a write
+  file: internal/restore/loss.go
+  old: 'case v.replayed() > 0:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 21
+  description: published writes are lost unasked
+  file: internal/restore/loss.go
+  old: 'case highest == 0 || v.Published <= highest:'
+  new: 'case true:'
+  tests:
+  - {package: ./internal/restore, run: '^Test'}
+- rule: 21
+  description: a log that has overwritten committed entries counts as their continuation
+  file: internal/restore/history.go
+  old: ', overwrote(a, b):'
+  new: ':'
+  tests:
+  - {package: ./internal/restore, run: '^TestHistories$'}
+- rule: 22
+  description: a restore spreads values that another survivor contradicts
+  file: internal/restore/loss.go
+  old: 'v.differences(), '
+  new: ''
+  tests:
+  - {package: ./internal/restore, run: '^TestPassedOver$'}
+- rule: 23
+  description: a restore does not try the next pods
+  file: internal/restore/gates.go
+  old: 'Pod: m.Restart.Next, '
+  new: ''
+  tests:
+  - {package: ./internal/restore, run: '^TestNextPodsAreTried$'}
+- rule: 26
+  description: a restore keeps waiting for a stuck pod after the template was corrected
+  file: internal/restore/after.go
+  old: 'v.isStuck(m) && live.Outdated'
+  new: 'false && live.Outdated'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreAdviceEndsTask$'}
