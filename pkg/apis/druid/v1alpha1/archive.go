@@ -2,38 +2,41 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// Labels and annotation of data that a task has kept: of PersistentVolumes and VolumeSnapshots.
+// Labels and annotations of archives. An archive is a PersistentVolume or a VolumeSnapshot in which a task has kept a member's data.
 const (
-	// LabelArchiveOf is the name of the cluster, and LabelArchiveMember that of the member.
+	// LabelArchiveOf holds the name of the cluster. LabelArchiveMember holds the name of the member.
 	LabelArchiveOf     = "etcdmember.github.io/archive-of"
 	LabelArchiveMember = "etcdmember.github.io/archive-member"
 	// LabelArchiveTask is the UID of the task, on VolumeSnapshots.
 	LabelArchiveTask = "etcdmember.github.io/archive-task"
 	// AnnotationArchive is an ArchiveRecord as JSON.
 	AnnotationArchive = "etcdmember.github.io/archive"
-	// AnnotationFilled is on a claim whose volume a task has filled with the cluster's data, for those who can't read volumes. It is JSON with the
-	// volume's name, the task's, and since when the data exists.
+	// AnnotationFilled marks a PVC whose volume a task has filled with the cluster's data. It informs clients that cannot read
+	// PersistentVolumes. The value is JSON with the volume's name, the task's name, and the time since which the data has existed.
 	AnnotationFilled = "etcdmember.github.io/filled"
 
-	// ComponentArchiveReader is the value of LabelComponent on the pod, claim and PersistentVolume by which the plugin reads a kept volume.
+	// ComponentArchiveReader is the value of LabelComponent on the pod, PVC and PersistentVolume that the plugin creates to read an
+	// archive.
 	ComponentArchiveReader = "etcd-archive-reader"
 )
 
 // Values of ArchiveRecord.NoSuccessor.
 const (
-	// ArchiveNotVerified: no task has verified that another volume has the data.
+	// ArchiveNotVerified means that no task has verified that another volume has the data.
 	ArchiveNotVerified = "NotVerified"
-	// ArchiveLeftOut: a restore has gone on with other data.
+	// ArchiveLeftOut means that a restore used other data.
 	ArchiveLeftOut = "LeftOut"
-	// ArchiveInterrupted: the task has ended while it changed the member's volumes, and this one may be meant to outlive its namespace.
+	// ArchiveInterrupted means that the task ended while it was changing the member's volumes. The archived volume may be meant to outlive
+	// its namespace.
 	ArchiveInterrupted = "Interrupted"
 	// ArchiveEmpty means that a restore has read the volume and found no data, so the volume needs no successor.
 	ArchiveEmpty = "Empty"
 )
 
-// ArchiveRecord says whose data is kept, since when, and which volume continues it. Earlier releases wrote neither successor nor noSuccessor.
+// ArchiveRecord records whose data an archive contains, when the data was archived, and which volume has taken over the data. Records from
+// earlier releases have neither successor nor noSuccessor.
 type ArchiveRecord struct {
-	// cluster is the cluster whose data it is.
+	// cluster is the cluster that the data belongs to.
 	// +required
 	Cluster ClusterReference `json:"cluster,omitzero"`
 	// member is the name of the member.
@@ -51,22 +54,22 @@ type ArchiveRecord struct {
 	// task is the name of the task that kept the data.
 	// +required
 	Task string `json:"task,omitempty"`
-	// time is when the task kept it.
+	// time is when the task archived the data.
 	// +required
 	Time metav1.Time `json:"time,omitempty,omitzero"`
-	// successor is the name of the PersistentVolume that continues the data.
+	// successor is the name of the PersistentVolume that has taken over the data.
 	// +optional
 	Successor string `json:"successor,omitempty"`
-	// successorUID is its UID.
+	// successorUID is the UID of the successor.
 	// +optional
 	SuccessorUID UID `json:"successorUID,omitempty"`
 	// restoredClusterID is the cluster ID on the successor, if a restore has changed it.
 	// +optional
 	RestoredClusterID EtcdID `json:"restoredClusterID,omitempty"`
-	// restoredRevision is the first revision under that ID.
+	// restoredRevision is the first revision of the restored cluster.
 	// +optional
 	RestoredRevision int64 `json:"restoredRevision,omitempty"`
-	// noSuccessor says why no volume continues the data: NotVerified, LeftOut, Interrupted or Empty.
+	// noSuccessor is the reason why no volume has taken over the data: NotVerified, LeftOut, Interrupted or Empty.
 	// +optional
 	NoSuccessor string `json:"noSuccessor,omitempty"`
 }

@@ -2,26 +2,26 @@ package v1alpha1
 
 import "strings"
 
-// A bootstrap record is a ConfigMap that is created before the initial members of a new cluster get their permits. The
-// permit is the ConfigMap's UID. The record outlives the workload, its members and hibernation: while it exists, no other
-// cluster of that name is bootstrapped.
+// A bootstrap record is a ConfigMap that is created before the initial members of a new cluster get their permits. The permit is the
+// ConfigMap's UID. The record outlives the workload, the members and hibernation. While the record exists, no other cluster with the same
+// name is bootstrapped.
 const (
 	// ComponentBootstrapRecord is the value of LabelComponent on a bootstrap record.
 	ComponentBootstrapRecord = "etcd-member-founding"
-	// AnnotationComplete is set on a bootstrap record when every initial member has its permit. A record without it was
-	// interrupted, and permits may still be given.
+	// AnnotationComplete is set on a bootstrap record when every initial member has a permit. If the annotation is missing, the bootstrap
+	// was interrupted, and permits may still be issued.
 	AnnotationComplete = "etcdmember.github.io/complete"
 
 	// BootstrapKeyClusterRef is the key of the cluster, as KIND/NAME.
 	BootstrapKeyClusterRef = "clusterRef"
 	// BootstrapKeyMembers is the key of the names of the initial members' EtcdMembers, separated by commas.
 	BootstrapKeyMembers = "members"
-	// BootstrapKeyMemberUIDs is the key of the UIDs of the initial members' EtcdMembers, as NAME=UID, separated by commas. It
-	// is written before the first permit is given. A permit on an EtcdMember with another UID is void: that object was
-	// restored or created again.
+	// BootstrapKeyMemberUIDs is the key for the UIDs of the initial EtcdMembers, as NAME=UID, separated by commas. The key is written
+	// before the first permit is issued. A permit on an EtcdMember with another UID is invalid, because that object was restored or
+	// recreated.
 	BootstrapKeyMemberUIDs = "memberUIDs"
-	// BootstrapKeyClusterID is the key of the new cluster's ID, in the format of EtcdMember.status.clusterID. It is absent until
-	// the cluster ID is known. Once it is set, the permit is used up, even if the initial members no longer exist.
+	// BootstrapKeyClusterID is the key for the new cluster's ID, in the format of EtcdMember.status.clusterID. The key is absent until the
+	// cluster ID is known. Once the key is set, the permit cannot be used again, even if the initial members no longer exist.
 	BootstrapKeyClusterID = "clusterID"
 	// BootstrapKeyCreatedAt is the key of the time at which the record was created, in RFC 3339, by its creator's clock.
 	BootstrapKeyCreatedAt = "createdAt"

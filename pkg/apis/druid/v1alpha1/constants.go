@@ -27,63 +27,68 @@ const (
 	ComponentTaskLock = "etcd-member-task-lock"
 )
 
-// SchemaVersion is the version of the schema of both CustomResourceDefinitions, which they have in AnnotationSchemaVersion. It rises with each
-// release that changes the schema. The controller's Deployment has the annotation too.
+// SchemaVersion is the schema version of both CustomResourceDefinitions. The version increases with each release that changes the schema.
+// The CustomResourceDefinitions and the controller's Deployment record the version in AnnotationSchemaVersion.
 const (
 	SchemaVersion           = 5
 	AnnotationSchemaVersion = "etcdmember.github.io/schema-version"
 )
 
-// Field managers of server-side apply. Each writer has its own, so that its fields can be identified and released.
+// Field managers for server-side apply. Each writer uses a separate field manager, so that the writer's fields can be identified and
+// released.
 const (
 	// FieldManagerCLI is the plugin's default. The flag --field-manager changes it. The name must not start with "kubectl", because
 	// Flux removes the fields of such managers.
 	FieldManagerCLI = "etcdmember-cli"
-	// FieldManagerAgent is the agent's.
+	// FieldManagerAgent is the agent's field manager.
 	FieldManagerAgent = "etcdmember-agent"
-	// FieldManagerController is the controller's for everything that has no field manager below.
+	// FieldManagerController is the controller's field manager for all fields that the following field managers do not cover.
 	FieldManagerController = "etcdmember-controller"
-	// FieldManagerConditions is the controller's for the conditions ClusterReady and ClusterAllMembersReady.
+	// FieldManagerConditions is the controller's field manager for the conditions ClusterReady and ClusterAllMembersReady.
 	FieldManagerConditions = "etcdmember-controller-conditions"
-	// FieldManagerMembers is the controller's for the conditions Reconciling and Stalled.
+	// FieldManagerMembers is the controller's field manager for the conditions Reconciling and Stalled.
 	FieldManagerMembers = "etcdmember-controller-members"
-	// FieldManagerObserver is the controller's for the status of members without an agent.
+	// FieldManagerObserver is the controller's field manager for the status of members without an agent.
 	FieldManagerObserver = "etcdmember-observer"
-	// FieldManagerResults is the controller's for what tasks have established about a member, such as status.lastComparison.
+	// FieldManagerResults is the controller's field manager for the results of tasks, such as status.lastComparison.
 	FieldManagerResults = "etcdmember-controller-results"
-	// FieldManagerActions is the controller's for status.action, if the controller carries out the action, and for status.actionPolicy.
+	// FieldManagerActions is the controller's field manager for status.actionPolicy, and for status.action if the controller carries out
+	// the action.
 	FieldManagerActions = "etcdmember-controller-actions"
 )
 
 // Labels and annotations of a StatefulSet that the controller reads.
 const (
-	// LabelCluster with value "true", on a StatefulSet without an Etcd, makes the controller manage its EtcdMembers and its
-	// membership. Without the label, 'kubectl etcdmember adopt' creates the EtcdMembers.
+	// LabelCluster with the value "true" makes the controller manage the EtcdMembers and the etcd membership of a StatefulSet that has no
+	// Etcd resource. Without the label, 'kubectl etcdmember adopt' creates the EtcdMembers.
 	LabelCluster = "etcdmember.github.io/cluster"
 	// LabelClusterTrue is the value of LabelCluster.
 	LabelClusterTrue = "true"
-	// AnnotationBootstrap with value "true", on such a StatefulSet, permits its members to bootstrap a cluster once. It has no
-	// effect if anything shows that a cluster of that name has existed, so it may stay.
+	// AnnotationBootstrap with the value "true" permits the members of a StatefulSet with LabelCluster to bootstrap a cluster once. The
+	// annotation has no effect if there is any evidence that a cluster with that name has existed, so you can leave the annotation in
+	// place.
 	AnnotationBootstrap = "etcdmember.github.io/bootstrap"
-	// AnnotationClientTLSSecret is the name of the Secret, in the StatefulSet's namespace, for client connections to the
-	// members: ca.crt is the CA of the server certificates, tls.crt and tls.key are the client certificate. A program that
-	// connects to the members needs the right to read the Secret. NAME/CERT,KEY names other keys, and leaves the CA to the pods' own
-	// settings. Without the annotation, all three are those that the pods mount.
+	// AnnotationClientTLSSecret names the Secret, in the StatefulSet's namespace, for client connections to the members. The key ca.crt
+	// holds the CA of the server certificates. The keys tls.crt and tls.key hold the client certificate. A program that connects to the
+	// members needs permission to read the Secret.
+	//
+	// The form NAME/CERT,KEY names other keys for the client certificate, and takes the CA from the pods' settings. Without the annotation,
+	// the CA, certificate and key that the pods mount are used.
 	AnnotationClientTLSSecret = "etcdmember.github.io/client-tls-secret"
 	// AnnotationCASecret names another Secret with the CA, as NAME or NAME/KEY. The key is ca.crt by default.
 	AnnotationCASecret = "etcdmember.github.io/ca-secret"
 	// AnnotationCAConfigMap names a ConfigMap with the CA in the same way.
 	AnnotationCAConfigMap = "etcdmember.github.io/ca-configmap"
-	// AnnotationPasswordSecret, on a StatefulSet or an Etcd, names the Secret with the password of a user of etcd, as NAME or NAME/KEY. The key is
-	// password by default. The user is the one in its key username, or else root.
+	// AnnotationPasswordSecret, on a StatefulSet or an Etcd, names the Secret with the password of an etcd user, as NAME or NAME/KEY. The
+	// default key is "password". The user name is read from the key "username", and defaults to root.
 	AnnotationPasswordSecret = "etcdmember.github.io/password-secret"
 
-	// AnnotationHarmlessPreStop with value "true", on a StatefulSet, declares that the preStop hooks of its pods neither remove a member nor
-	// delete data. Without it, tasks stop no pod whose hook they can't read.
+	// AnnotationHarmlessPreStop with the value "true" declares that the preStop hooks of a StatefulSet's pods neither remove a member nor
+	// delete data. Without the annotation, a task does not stop a pod whose hook the task cannot interpret.
 	AnnotationHarmlessPreStop = "etcdmember.github.io/harmless-prestop"
 
-	// AnnotationOwnerPaused, on a StatefulSet, declares that the operator or GitOps tool that reconciles it is paused. Its value is the
-	// StatefulSet's UID, so that it expires when a task has created the StatefulSet again.
+	// AnnotationOwnerPaused declares that the operator or GitOps tool that reconciles a StatefulSet is paused. The value is the
+	// StatefulSet's UID, so the declaration expires when a task recreates the StatefulSet.
 	AnnotationOwnerPaused = "etcdmember.github.io/owner-paused"
 	// AnnotationEtcdFlags, on a StatefulSet, declares flags that etcd gets in a way that tasks can't read, such as from a script in the image.
 	// Tasks use --data-dir, --wal-dir and --initial-advertise-peer-urls. $(HOSTNAME) and the container's variables are replaced.
@@ -94,9 +99,9 @@ const (
 const (
 	// AnnotationCreateAsLearner makes a new member join as a learner on scale-out (DEP-04). It is removed on promotion.
 	AnnotationCreateAsLearner = "druid.gardener.cloud/create-as-learner"
-	// AnnotationAcceptVolume is the ID of a volume (status.volumeMismatches[].volumeID) that the member shall use although
-	// the volume's marker names another member, for example because it was cloned, restored from a snapshot, or renamed. The
-	// agent writes a new marker. The annotation accepts only that volume.
+	// AnnotationAcceptVolume lets the member use a volume whose marker names another member, for example because the volume was cloned,
+	// restored from a snapshot, or renamed. The value is the volume's ID from status.volumeMismatches[].volumeID, and only that volume is
+	// accepted. The agent then writes a new marker.
 	AnnotationAcceptVolume = "druid.gardener.cloud/accept-volume"
 	// FinalizerTask keeps the EtcdMember while it is part of an unfinished EtcdMemberTask.
 	FinalizerTask = "druid.gardener.cloud/etcd-member-task"
@@ -105,8 +110,8 @@ const (
 // HeartbeatLeasePrefix is the prefix of the names of heartbeat Leases.
 const HeartbeatLeasePrefix = "etcdmember-"
 
-// AnnotationPodName on a heartbeat Lease names the pod whose agent renews it. The admission policies need it, since they see
-// only the Lease: they let no other pod's token renew it.
+// AnnotationPodName names the pod whose agent renews a heartbeat Lease. The admission policies see only the Lease, and use this annotation
+// to deny renewals with any other pod's token.
 const AnnotationPodName = "etcdmember.github.io/pod-name"
 
 // HeartbeatLeaseName returns the name of the Lease that the member's agent renews.
@@ -120,7 +125,7 @@ const (
 	DefaultProgressDeadline = 30 * time.Minute
 	// DefaultTTLAfterFinished is how long a finished task is kept.
 	DefaultTTLAfterFinished = 168 * time.Hour
-	// DefaultMinimumFreePercent is the part of a database that must be free for it to be defragmented.
+	// DefaultMinimumFreePercent is the percentage of a database that must be free before the database is defragmented.
 	DefaultMinimumFreePercent = 10
 )
 

@@ -1,19 +1,19 @@
 package v1alpha1
 
-// What a task leaves on other objects, and on itself, while it copies a member's volumes.
+// Labels, annotations and finalizers that a task sets while it copies a member's volumes.
 const (
-	// ComponentCopy is the value of LabelComponent on the pod that copies, on the claims of the new volumes, and on the placeholder of a member
-	// without a pod. The task owns them.
+	// ComponentCopy is the value of LabelComponent on the copier pod, on the PVCs of the new volumes, and on the placeholder pod of a
+	// member that has no pod. The task owns these objects.
 	ComponentCopy = "etcd-volume-copy"
-	// LabelCopyOf, on them, is the UID of the task.
+	// LabelCopyOf holds the task's UID on the objects of ComponentCopy.
 	LabelCopyOf = "etcdmember.github.io/copy-of"
-	// AnnotationLastPass, on the pod that copies, requests the last pass. It is the UID of the member's pod, which has ended.
+	// AnnotationLastPass tells the copier pod to make the last pass. The value is the UID of the member's terminated pod.
 	AnnotationLastPass = "etcdmember.github.io/last-pass"
-	// FinalizerHold keeps a member's pod when it is deleted, so that the StatefulSet's controller can't start the member again.
+	// FinalizerHold keeps a member's deleted pod in the API, so that the StatefulSet controller cannot start the member again.
 	FinalizerHold = "etcdmember.github.io/hold"
-	// AnnotationHeldClaims, on a task, lists the claims of the members that it holds, separated by commas. Policy etcdmember-claims denies creating
-	// them without the name of a volume.
+	// AnnotationHeldClaims, on a task, lists the PVCs of the held members, separated by commas. The admission policy etcdmember-claims
+	// denies requests that create these PVCs without a volume name.
 	AnnotationHeldClaims = "etcdmember.github.io/held-claims"
-	// AnnotationHeldClaimRecords, on a task, has what it needs to create these claims again, as JSON.
+	// AnnotationHeldClaimRecords, on a task, stores the information that is needed to recreate the held PVCs, as JSON.
 	AnnotationHeldClaimRecords = "etcdmember.github.io/held-claim-records"
 )

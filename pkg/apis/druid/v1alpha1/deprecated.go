@@ -1,6 +1,6 @@
 package v1alpha1
 
-// Names that this package exported before its API said "bootstrap" throughout. Their values are the same.
+// Deprecated aliases of the bootstrap constants.
 const (
 	// ComponentFounding is ComponentBootstrapRecord.
 	//

@@ -13,7 +13,8 @@ const (
 	MemberActionHold MemberActionType = "Hold"
 	// MemberActionArchive retains the member's volumes, or takes VolumeSnapshots of them.
 	MemberActionArchive MemberActionType = "Archive"
-	// MemberActionVerify checks the database: a full check if etcd is stopped, a hash if it runs.
+	// MemberActionVerify checks the database. If etcd is stopped, the action runs a full check. If etcd is running, the action computes a
+	// hash.
 	MemberActionVerify MemberActionType = "Verify"
 	// MemberActionStepDown moves leadership from this member to another voter. It changes nothing if the member is not the leader.
 	MemberActionStepDown MemberActionType = "StepDown"
@@ -150,7 +151,7 @@ type MemberActionStatus struct {
 // MemberActionPolicy records that the admission policy checks who requests Archive and Defragment of this member.
 // +structType=atomic
 type MemberActionPolicy struct {
-	// confirmedAt is when the controller found the policy in force.
+	// confirmedAt is when the controller confirmed that the policy is enforced.
 	// +required
 	ConfirmedAt metav1.Time `json:"confirmedAt,omitempty,omitzero"`
 	// uncheckedAction is the id of the action that was already stored at that time. The permissions of its author may not have

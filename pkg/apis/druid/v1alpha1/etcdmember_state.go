@@ -20,27 +20,28 @@ const (
 type MemberSubState string
 
 const (
-	// SubStateDBValidationSanity (Initializing): a quick check of the database after a clean exit.
+	// SubStateDBValidationSanity is a quick check of the database after a clean exit, in state Initializing.
 	SubStateDBValidationSanity MemberSubState = "DBValidationSanity"
-	// SubStateDBValidationFull (Initializing): a full check of the database after an unclean exit.
+	// SubStateDBValidationFull is a full check of the database after an unclean exit, in state Initializing.
 	SubStateDBValidationFull MemberSubState = "DBValidationFull"
-	// SubStateRestoration (Initializing): a single-member cluster is restored from a backup.
+	// SubStateRestoration means that a single-member cluster is being restored from a backup, in state Initializing.
 	SubStateRestoration MemberSubState = "Restoration"
-	// SubStatePendingLearner (Starting): the member waits to be added as a learner. Learners are added one at a time.
+	// SubStatePendingLearner means that the member is waiting to be added as a learner, in state Starting. Learners are added one at a
+	// time.
 	SubStatePendingLearner MemberSubState = "PendingLearner"
-	// SubStateLearner (Starting): the member copies the leader's data and does not vote.
+	// SubStateLearner means that the member is copying the leader's data and does not vote, in state Starting.
 	SubStateLearner MemberSubState = "Learner"
-	// SubStateFollower (Started): the member is a voter and not the leader.
+	// SubStateFollower means that the member is a voter but not the leader, in state Started.
 	SubStateFollower MemberSubState = "Follower"
-	// SubStateLeader (Started): the member is the leader.
+	// SubStateLeader means that the member is the leader, in state Started.
 	SubStateLeader MemberSubState = "Leader"
 )
 
 // MaxTransitions is the number of entries that status.transitions keeps.
 const MaxTransitions = 20
 
-// Reasons of transitions that DEP-04 defines under "Reason Codes", with two corrections: RestorationSucceeded stands for its
-// "Initializing (Restoration)Succeeded", which is no valid reason, and DBCorruptionDetected appears only in its example.
+// Reasons for transitions that DEP-04 defines under "Reason Codes", with two corrections. RestorationSucceeded replaces "Initializing
+// (Restoration)Succeeded", which is not a valid reason. DBCorruptionDetected appears only in the example of DEP-04.
 const (
 	ReasonClusterScaledUp             = "ClusterScaledUp"
 	ReasonNewSingleNodeClusterCreated = "NewSingleNodeClusterCreated"
@@ -59,21 +60,22 @@ const (
 
 // Reasons of transitions that DEP-04 does not define.
 const (
-	// ReasonHeld: an action of type Hold keeps the member from starting.
+	// ReasonHeld means that an action of type Hold prevents the member from starting.
 	ReasonHeld = "Held"
-	// ReasonNoPermit: the data directory is empty, no cluster exists to join, and the member has no bootstrap permit.
+	// ReasonNoPermit means that the data directory is empty, there is no cluster to join, and the member has no bootstrap permit.
 	ReasonNoPermit = "NoPermit"
-	// ReasonVolumeMismatch: the volume has the marker of another member or cluster.
+	// ReasonVolumeMismatch means that the volume has the marker of another member or cluster.
 	ReasonVolumeMismatch = "VolumeMismatch"
-	// ReasonClusterBootstrapped: the member bootstrapped a new cluster with its permit.
+	// ReasonClusterBootstrapped means that the member used its permit to bootstrap a new cluster.
 	ReasonClusterBootstrapped = "ClusterFounded"
-	// ReasonMemberObserved: the first publisher found the member in this state. The earlier states are not known.
+	// ReasonMemberObserved means that the first publisher found the member in this state. The earlier states are unknown.
 	ReasonMemberObserved = "MemberObserved"
-	// ReasonMemberRestarted: the member's etcd restarted.
+	// ReasonMemberRestarted means that the member's etcd restarted.
 	ReasonMemberRestarted = "MemberRestarted"
-	// ReasonRestoredByTask: an EtcdMemberTask gave the member restored data. It is also the reason of that restoration.
+	// ReasonRestoredByTask means that an EtcdMemberTask gave the member restored data. The restoration has the same reason.
 	ReasonRestoredByTask = "RestoredByTask"
-	// ReasonReplacedByTask: an EtcdMemberTask gave the member an empty volume. It is also the reason of the restoration from the leader.
+	// ReasonReplacedByTask means that an EtcdMemberTask gave the member an empty volume. The restoration from the leader has the same
+	// reason.
 	ReasonReplacedByTask = "ReplacedByTask"
 )
 
@@ -83,65 +85,66 @@ const DataCorruptReasonHashesDiffer = "HashesDiffer"
 
 // Types of an EtcdMember's conditions.
 const (
-	// ConditionReady: the member is a voter, answers a linearizable read, and has no alarm that stops it from serving. The
-	// agent or the observer writes it. If the heartbeat expires, the controller sets it to Unknown with reason
-	// PublisherLost.
+	// ConditionReady is True if the member is a voter, serves a linearizable read, and has no alarm that prevents serving. The agent or the
+	// observer writes the condition. If the heartbeat expires, the controller sets the condition to Unknown with reason PublisherLost.
 	ConditionReady = "Ready"
-	// ConditionDataVolumeReadOnly: the file system of the data volume is read-only. Written by the agent or the observer.
+	// ConditionDataVolumeReadOnly is True if the file system of the data volume is read-only. The agent or the observer writes the
+	// condition.
 	ConditionDataVolumeReadOnly = "DataVolumeReadOnly"
-	// ConditionDataCorrupt: the member's data is known to be corrupt. Written by the agent or the observer.
+	// ConditionDataCorrupt is True if the member's data is known to be corrupt. The agent or the observer writes the condition.
 	ConditionDataCorrupt = "DataCorrupt"
-	// ConditionReconciling: the controller has not yet reached the state that the spec requests.
+	// ConditionReconciling is True while the controller has not yet reached the state that the spec requests.
 	ConditionReconciling = "Reconciling"
-	// ConditionStalled: the controller can't reach the state that the spec requests without help.
+	// ConditionStalled is True if the controller cannot reach the state that the spec requests without help.
 	ConditionStalled = "Stalled"
-	// ConditionVerified, on a task: False if its result could not be checked by asking the members.
+	// ConditionVerified is a condition of tasks. It is False if the members could not be queried to verify the task's result.
 	ConditionVerified = "Verified"
-	// ConditionClusterReady: the member's cluster has a quorum of healthy voters. Written by the controller.
+	// ConditionClusterReady is True if the member's cluster has a quorum of healthy voters. The controller writes the condition.
 	ConditionClusterReady = "ClusterReady"
-	// ConditionClusterAllMembersReady: all desired members of the cluster are healthy voters. Written by the controller.
+	// ConditionClusterAllMembersReady is True if all desired members are healthy voters. The controller writes the condition.
 	ConditionClusterAllMembersReady = "ClusterAllMembersReady"
 )
 
 // Reasons of condition Ready.
 const (
-	// ReadyReasonServing: the member is a voter and answers linearizable reads.
+	// ReadyReasonServing means that the member is a voter and serves linearizable reads.
 	ReadyReasonServing = "Serving"
-	// ReadyReasonNotAnswering: the member's etcd does not answer.
+	// ReadyReasonNotAnswering means that the member's etcd does not respond.
 	ReadyReasonNotAnswering = "NotAnswering"
-	// ReadyReasonNoLeader: the member answers and has no leader.
+	// ReadyReasonNoLeader means that the member responds, but has no leader.
 	ReadyReasonNoLeader = "NoLeader"
-	// ReadyReasonReadFailed: the member has a leader, but a linearizable read failed.
+	// ReadyReasonReadFailed means that the member has a leader, but a linearizable read failed.
 	ReadyReasonReadFailed = "ReadFailed"
-	// ReadyReasonLearner: the member is a learner.
+	// ReadyReasonLearner means that the member is a learner.
 	ReadyReasonLearner = "Learner"
-	// ReadyReasonAlarm: the member has raised an alarm.
+	// ReadyReasonAlarm means that the member has raised an alarm.
 	ReadyReasonAlarm = "Alarm"
-	// ReadyReasonNotStarted: the member's etcd has not been started.
+	// ReadyReasonNotStarted means that the member's etcd has not been started.
 	ReadyReasonNotStarted = "NotStarted"
-	// ReadyReasonPermissionDenied (Ready is Unknown): the member answers, but denies its publisher the requests that Ready
-	// depends on.
+	// ReadyReasonPermissionDenied means that the member responds, but denies the requests with which the publisher checks readiness. The
+	// condition is Unknown.
 	ReadyReasonPermissionDenied = "PermissionDenied"
-	// ReadyReasonPublisherLost (Ready is Unknown): the member's status has had no live publisher for more than a minute.
+	// ReadyReasonPublisherLost means that the member's status has had no live publisher for more than a minute. The condition is Unknown.
 	ReadyReasonPublisherLost = "PublisherLost"
 )
 
-// Reasons of the conditions ClusterReady and ClusterAllMembersReady. Those of status True are etcd-druid's own.
+// Reasons for the conditions ClusterReady and ClusterAllMembersReady. The reasons for status True are the same as in etcd-druid.
 const (
-	// ClusterReasonQuorate: a quorum of the desired members are healthy voters.
+	// ClusterReasonQuorate means that a quorum of the desired members are healthy voters.
 	ClusterReasonQuorate = "Quorate"
-	// ClusterReasonAllMembersReady: all desired members are healthy voters.
+	// ClusterReasonAllMembersReady means that all desired members are healthy voters.
 	ClusterReasonAllMembersReady = "AllMembersReady"
-	// ClusterReasonQuorumLost: fewer desired members than a quorum are healthy voters.
+	// ClusterReasonQuorumLost means that too few of the desired members are healthy voters to form a quorum.
 	ClusterReasonQuorumLost = "QuorumLost"
-	// ClusterReasonNotAllMembersReady: at least one desired member is not a healthy voter.
+	// ClusterReasonNotAllMembersReady means that at least one desired member is not a healthy voter.
 	ClusterReasonNotAllMembersReady = "NotAllMembersReady"
-	// ClusterReasonMembersUnknown (Unknown): the health of some members is unknown, and the result depends on them.
+	// ClusterReasonMembersUnknown means that the result depends on members whose health is unknown. The condition is Unknown.
 	ClusterReasonMembersUnknown = "MembersUnknown"
-	// ClusterReasonControllerLost (Unknown): the controller is gone, and a member that is not ready has withdrawn what it reported last.
+	// ClusterReasonControllerLost means that the controller is gone, and that the agent of an unready member has withdrawn the controller's
+	// last report. The condition is Unknown.
 	ClusterReasonControllerLost = "ControllerLost"
-	// ClusterReasonSplit: the members belong to more than one cluster.
+	// ClusterReasonSplit means that the members belong to more than one cluster.
 	ClusterReasonSplit = "ClusterSplit"
-	// ClusterReasonHibernated: the workload's spec requests no members.
+	// ClusterReasonHibernated means that the workload is scaled to zero.
 	ClusterReasonHibernated = "Hibernated"
 )

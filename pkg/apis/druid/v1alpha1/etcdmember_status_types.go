@@ -5,8 +5,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// EtcdMemberStatus is the member's published state. The member's agent writes it; for a member without an agent, the
-// controller's observer does. An absent field is unknown.
+// EtcdMemberStatus is the member's published state. The member's agent writes the status. If the member has no agent, the controller's
+// observer writes the status. An absent field means that the value is unknown.
 type EtcdMemberStatus struct {
 	// conditions describe the member and its cluster. The agent or the observer writes Ready, DataVolumeReadOnly and
 	// DataCorrupt. The controller writes Reconciling, Stalled, ClusterReady and ClusterAllMembersReady, and sets Ready to
@@ -73,8 +73,8 @@ type EtcdMemberStatus struct {
 	// lastDefragmentation is the last defragmentation of the member's database.
 	// +optional
 	LastDefragmentation *Defragmentation `json:"lastDefragmentation,omitempty"`
-	// lastComparison is the result of the last comparison of the member's data with the data of the other members. The controller
-	// writes it, and removes it when the member is replaced.
+	// lastComparison is the result of the last comparison of the member's data with the data of the other members. The controller writes
+	// this field, and removes the field when the member is replaced.
 	// +optional
 	LastComparison *Comparison `json:"lastComparison,omitempty"`
 	// volume is the volume that holds the member's data.
@@ -91,17 +91,18 @@ type EtcdMemberStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
 	Transitions []Transition `json:"transitions,omitempty"`
-	// bootstrapPermitUsed is the bootstrap permit that the member has used. The member never uses it again.
+	// bootstrapPermitUsed is the bootstrap permit that the member has used. A member never uses a permit twice.
 	// +optional
 	BootstrapPermitUsed UID `json:"bootstrapPermitUsed,omitempty"`
 	// action is the progress and the result of spec.action.
 	// +optional
 	Action *MemberActionStatus `json:"action,omitempty"`
-	// actionPolicy is written once by the controller, when it finds the admission policy for Archive and Defragment in force. The
-	// controller runs only actions of these types that were stored afterwards.
+	// actionPolicy records that the admission policy for Archive and Defragment is enforced. The controller writes this field once, and
+	// runs actions of these types only if they were stored afterwards.
 	// +optional
 	ActionPolicy *MemberActionPolicy `json:"actionPolicy,omitempty"`
-	// observation is what the controller's observer has accounted for. Absent for a member with an agent.
+	// observation records what the controller's observer has already processed, so that each event is reported only once. The field is
+	// absent if the member has an agent.
 	// +optional
 	Observation *Observation `json:"observation,omitempty"`
 	// publishedAt is when the status was last published. It shows whether an observer is alive. An agent's heartbeat is the
@@ -125,13 +126,14 @@ type EtcdID string
 // +kubebuilder:validation:MaxLength=64
 type UID string
 
-// RaftStatus is a member's view of the raft log. On a member without a connection to the others all three fields stand still.
+// RaftStatus is a member's view of the raft log. None of the fields changes while the member is disconnected from the other members.
 type RaftStatus struct {
 	// term is the raft term.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Term int64 `json:"term,omitempty"`
-	// index is the index of the last committed log entry that the member's volume certainly has. If the log ends before it, the volume was rolled back.
+	// index is the index of the last committed log entry that is certainly on the member's volume. If the log ends before this index, the
+	// volume was rolled back.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Index int64 `json:"index,omitempty"`
@@ -191,23 +193,23 @@ const (
 type RestorationType string
 
 const (
-	// RestorationFromSnapshot: from a backup. Only a single-member cluster does this.
+	// RestorationFromSnapshot means that the data came from a snapshot, such as a backup.
 	RestorationFromSnapshot RestorationType = "FromSnapshot"
-	// RestorationFromLeader: copied from the leader, as a learner.
+	// RestorationFromLeader means that the member copied the data from the leader, as a learner.
 	RestorationFromLeader RestorationType = "FromLeader"
 )
 
-// Reasons of a restoration that the observer reports. They name its cause.
+// Reasons with which the observer reports the cause of a restoration.
 const (
-	// RestorationReasonDataCorrupt: etcd-druid's backup sidecar found the data corrupt.
+	// RestorationReasonDataCorrupt means that etcd-druid's backup sidecar found corrupt data.
 	RestorationReasonDataCorrupt = "DataCorrupt"
-	// RestorationReasonDataUnusable: it found no data, or data that was incomplete or older than the backup.
+	// RestorationReasonDataUnusable means that the sidecar found no data, or data that was incomplete or older than the backup.
 	RestorationReasonDataUnusable = "DataUnusable"
-	// RestorationReasonNoBackup: it found neither usable data nor a backup, and started the member empty.
+	// RestorationReasonNoBackup means that the sidecar found neither usable data nor a backup, and started the member without data.
 	RestorationReasonNoBackup = "NoBackup"
-	// RestorationReasonNewCluster: a new cluster started from the backup of another, as after a migration.
+	// RestorationReasonNewCluster means that a new cluster started from the backup of another cluster, for example after a migration.
 	RestorationReasonNewCluster = "NewCluster"
-	// RestorationReasonCauseUnknown: only counters or the member's answers show the restoration.
+	// RestorationReasonCauseUnknown means that only counters or the member's responses show the restoration.
 	RestorationReasonCauseUnknown = "CauseUnknown"
 )
 
@@ -240,10 +242,12 @@ type Restoration struct {
 	// writesMayBeLost is true if the restored data may lack writes that the cluster had acknowledged.
 	// +optional
 	WritesMayBeLost *bool `json:"writesMayBeLost,omitempty"`
-	// writesLost says whether that loss is proven. If it is false and writesMayBeLost is true, the loss is unknown.
+	// writesLost is true if acknowledged writes are proven to be lost. If writesLost is false and writesMayBeLost is true, the loss is
+	// unknown.
 	// +optional
 	WritesLost *bool `json:"writesLost,omitempty"`
-	// reconstructed is true if this was concluded afterwards, from logs, counters or samples. Its times are approximate then.
+	// reconstructed is true if the restoration was inferred afterwards from logs, counters or samples. In that case, the times are
+	// approximate.
 	// +optional
 	Reconstructed *bool `json:"reconstructed,omitempty"`
 }
@@ -273,7 +277,8 @@ type Defragmentation struct {
 	// finalDBSize is the size of the database file after the defragmentation.
 	// +optional
 	FinalDBSize *resource.Quantity `json:"finalDBSize,omitempty"`
-	// reconstructed is true if this was concluded afterwards, from logs, counters or samples. Its times are approximate then.
+	// reconstructed is true if the defragmentation was inferred afterwards from logs, counters or samples. In that case, the times are
+	// approximate.
 	// +optional
 	Reconstructed *bool `json:"reconstructed,omitempty"`
 }
@@ -332,17 +337,18 @@ type Volume struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	VolumeHandle string `json:"volumeHandle,omitempty"`
-	// storageClass is the claim's storage class.
+	// storageClass is the StorageClass of the PVC.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	StorageClass string `json:"storageClass,omitempty"`
-	// capacity is the size of the file system, as the member sees it. An observer publishes the capacity of the claim.
+	// capacity is the size of the file system, as seen by the member. An observer publishes the capacity of the PVC instead.
 	// +optional
 	Capacity *resource.Quantity `json:"capacity,omitempty"`
 	// available is the free space of the file system that the member can use, at publishedAt.
 	// +optional
 	Available *resource.Quantity `json:"available,omitempty"`
-	// readOnly is true if the file system is mounted read-only. An observer publishes only true, when the member's logs show it.
+	// readOnly is true if the file system is mounted read-only. An observer sets the field only if the member's logs show a read-only file
+	// system, and never publishes false.
 	// +optional
 	ReadOnly *bool `json:"readOnly,omitempty"`
 }
@@ -386,55 +392,56 @@ type Transition struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
-	// reconstructed is true if this was concluded afterwards, from logs, counters or samples. Its times are approximate then.
+	// reconstructed is true if the transition was inferred afterwards from logs, counters or samples. In that case, the time is
+	// approximate.
 	// +optional
 	Reconstructed *bool `json:"reconstructed,omitempty"`
 }
 
-// Observation is what the observer has accounted for, so that it reports each event once, even if the controller restarts. Counters have no
-// timestamps, and start again with their process.
+// Observation records what the observer has already processed, so that each event is reported only once, even if the controller restarts.
+// The record is needed because counters have no timestamps, and are reset when their process restarts.
 type Observation struct {
-	// id is the member's ID in its last answer.
+	// id is the member ID in the member's last response.
 	// +optional
 	ID EtcdID `json:"id,omitempty"`
-	// clusterID is the cluster ID in that answer.
+	// clusterID is the cluster ID in the member's last response.
 	// +optional
 	ClusterID EtcdID `json:"clusterID,omitempty"`
-	// answeredAt is the time of that answer.
+	// answeredAt is when the member last responded.
 	// +optional
 	AnsweredAt *metav1.Time `json:"answeredAt,omitempty"`
-	// highestRevision is the highest revision that the member has had in that cluster, since a loss of writes was last reported.
+	// highestRevision is the highest revision that the member has had under clusterID since a loss of writes was last reported.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	HighestRevision int64 `json:"highestRevision,omitempty"`
-	// highestRevisionAt is when it last had it.
+	// highestRevisionAt is when the member last had highestRevision.
 	// +optional
 	HighestRevisionAt *metav1.Time `json:"highestRevisionAt,omitempty"`
 	// etcdStartedAt is when etcd's process started.
 	// +optional
 	EtcdStartedAt *metav1.Time `json:"etcdStartedAt,omitempty"`
-	// defragmentations is how many defragmentations that process has completed.
+	// defragmentations is the number of defragmentations that the etcd process has completed since etcdStartedAt.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Defragmentations int64 `json:"defragmentations,omitempty"`
-	// defragmentationMilliseconds is how long they have taken together.
+	// defragmentationMilliseconds is the total duration of the defragmentations since etcdStartedAt.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	DefragmentationMilliseconds int64 `json:"defragmentationMilliseconds,omitempty"`
 	// sidecarStartedAt is when the process of etcd-druid's backup sidecar started.
 	// +optional
 	SidecarStartedAt *metav1.Time `json:"sidecarStartedAt,omitempty"`
-	// sidecarReadAt is when its counters were read.
+	// sidecarReadAt is when the counters of the backup sidecar were read.
 	// +optional
 	SidecarReadAt *metav1.Time `json:"sidecarReadAt,omitempty"`
-	// restorations is how many restorations that process has completed.
+	// restorations is the number of restorations that the backup sidecar has completed since sidecarStartedAt.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Restorations int64 `json:"restorations,omitempty"`
 	// logReadUntil is the time of the last line of the sidecar's log that was read.
 	// +optional
 	LogReadUntil *MicroTime `json:"logReadUntil,omitempty"`
-	// unread says which sources could not be read, and why. What only they show is unknown.
+	// unread lists the sources that the observer could not read, with the reasons. Information that only these sources provide is unknown.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Unread string `json:"unread,omitempty"`
@@ -447,7 +454,7 @@ type PublisherType string
 const (
 	// PublisherAgent runs in the member's pod and reads the member directly.
 	PublisherAgent PublisherType = "Agent"
-	// PublisherObserver runs in the controller. It samples the member from outside, so it does not know every field.
+	// PublisherObserver runs in the controller. The observer samples the member from outside, and cannot fill every field.
 	PublisherObserver PublisherType = "Observer"
 )
 
@@ -460,7 +467,7 @@ type Publisher struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Version string `json:"version,omitempty"`
-	// schemaVersion is the version of this schema that the publisher was built for. Publishers for version 1 leave it out.
+	// schemaVersion is the version of this schema that the publisher was built for. Publishers for version 1 omit the field.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	SchemaVersion int32 `json:"schemaVersion,omitempty"`

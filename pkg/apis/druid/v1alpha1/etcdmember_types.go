@@ -4,10 +4,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// EtcdMember is one member of an etcd cluster: its published state, and the action that it is asked to carry out.
+// EtcdMember represents one member of an etcd cluster. The object holds the member's published state, and the action that the member is
+// requested to carry out.
 //
-// Its name is the member's name, which is its pod's name unless the cluster has a member name prefix. Deleting an
-// EtcdMember deletes no data and stops no etcd.
+// The object has the member's name, which is the pod's name unless the cluster has a member name prefix. Deleting an EtcdMember does not
+// delete data or stop etcd.
 //
 // +genclient
 // +kubebuilder:object:root=true
@@ -69,11 +70,11 @@ type EtcdMemberSpec struct {
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="podName is immutable: it is the identity that may publish the member's status"
 	PodName string `json:"podName,omitempty"`
-	// bootstrap permits the member to start with an empty data directory as an initial member of a new cluster. Without
-	// it, a member with an empty data directory can only join an existing cluster, as a learner.
+	// bootstrap permits the member to start with an empty data directory as an initial member of a new cluster. Without a permit, a member
+	// with an empty data directory can only join an existing cluster, as a learner.
 	// +optional
 	Bootstrap *BootstrapPermit `json:"bootstrap,omitempty"`
-	// action is the action that the member's agent or the controller carries out now. Its progress and result are in status.action.
+	// action is the current action for the member's agent or the controller to carry out. The progress and the result are in status.action.
 	// +optional
 	Action *MemberAction `json:"action,omitempty"`
 }

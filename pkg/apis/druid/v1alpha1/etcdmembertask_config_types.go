@@ -10,41 +10,43 @@ import (
 // +kubebuilder:validation:MinProperties=1
 // +kubebuilder:validation:MaxProperties=1
 type TaskConfig struct {
-	// rollPods replaces the pods that don't have the newest revision, one at a time, leader last.
+	// rollPods replaces the pods that do not have the StatefulSet's newest revision. Pods are replaced one at a time, and the leader is
+	// last.
 	// +optional
 	RollPods *RollPods `json:"rollPods,omitempty"`
-	// rollVolumes changes the members' volumes, one at a time, leader last.
+	// rollVolumes changes the members' volumes. Members are changed one at a time, and the leader is last.
 	// +optional
 	RollVolumes *RollVolumes `json:"rollVolumes,omitempty"`
-	// archive keeps the members' data as it is now: the volumes of stopped members (mode RetainVolume), or snapshots of the volumes (mode
-	// VolumeSnapshot). Other modes are not supported yet: the task is Rejected.
+	// archive preserves the members' current data. Mode RetainVolume retains the volumes of stopped members. Mode VolumeSnapshot takes
+	// snapshots of the volumes. A task with any other mode is Rejected.
 	// +optional
 	Archive *Archive `json:"archive,omitempty"`
-	// restore restores a cluster that has lost its quorum permanently, from the newest data of its members.
+	// restore restores a cluster that has permanently lost quorum. The source can be a member's data, an archive, a backup or a snapshot
+	// file.
 	// +optional
 	Restore *Restore `json:"restore,omitempty"`
-	// defragment defragments the members' databases, one at a time, leader last.
+	// defragment defragments the members' databases. Members are defragmented one at a time, and the leader is last.
 	// +optional
 	Defragment *Defragment `json:"defragment,omitempty"`
 	// moveLeader moves leadership to another voter.
 	// +optional
 	MoveLeader *MoveLeader `json:"moveLeader,omitempty"`
-	// snapshot takes a backup with the cluster's backup sidecar. Not supported yet: the task is Rejected.
+	// snapshot requests a backup from the cluster's backup sidecar. This operation is not supported yet, so the task is Rejected.
 	// +optional
 	Snapshot *TakeSnapshot `json:"snapshot,omitempty"`
-	// upgrade changes the image of etcd, one member at a time, leader last: to another patch release, or to the next minor
-	// version.
+	// upgrade changes the etcd image to another patch release or to the next minor version. Members are upgraded one at a time, and the
+	// leader is last.
 	// +optional
 	Upgrade *Upgrade `json:"upgrade,omitempty"`
-	// replace gives a new volume to one member that is corrupt, has lost its volume, or is on a dead node, while the others hold the
-	// quorum. The task has exactly one member.
+	// replace gives a new volume to a member that is corrupt, has lost its volume, or is on a dead node. The other members must have
+	// quorum. The task must name exactly one member.
 	// +optional
 	Replace *Replace `json:"replace,omitempty"`
 }
 
 // RollPods configures a roll of pods.
 type RollPods struct {
-	// soak is how long a replaced member must be a healthy voter before the next one is disrupted. 0s to 24h.
+	// soak is how long a replaced member must be a healthy voter before the next member is disrupted. The value must be between 0s and 24h.
 	// +optional
 	// +kubebuilder:default="30s"
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('24h')",message="soak must be between 0s and 24h"
@@ -56,16 +58,15 @@ type RollPods struct {
 //
 // +kubebuilder:validation:XValidation:rule="has(self.storageClassName) || has(self.size) || has(self.volumeAttributesClassName) || (has(self.renew) && self.renew)",message="at least one of storageClassName, size, volumeAttributesClassName or renew must be given: there is nothing to change"
 type RollVolumes struct {
-	// storageClassName is the storage class of the new volumes. Default: the class of the existing claims.
+	// storageClassName is the StorageClass of the new volumes. Defaults to the class of the existing PVCs.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	StorageClassName string `json:"storageClassName,omitempty"`
-	// size is the size of the new volumes. Default: the size of the existing claims.
+	// size is the size of the new volumes. Defaults to the size of the existing PVCs.
 	// +optional
 	Size *resource.Quantity `json:"size,omitempty"`
-	// volumeAttributesClassName is the volume attributes class of the new volumes. Default: the class of the existing
-	// claims.
+	// volumeAttributesClassName is the VolumeAttributesClass of the new volumes. Defaults to the class of the existing PVCs.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -74,23 +75,24 @@ type RollVolumes struct {
 	// storage class have changed.
 	// +optional
 	Renew *bool `json:"renew,omitempty"`
-	// method is how a member gets its data onto a new volume: Copy from its old volume, or Rejoin the cluster with an empty one.
-	// Default: volumes grow in place if they can; otherwise Rejoin where that is possible, and else Copy.
+	// method is how a member's data gets onto the new volume. With Copy, the old volume is copied. With Rejoin, the member rejoins the
+	// cluster with an empty volume. By default, volumes are expanded in place if possible. Otherwise the task uses Rejoin if possible, and
+	// Copy if not.
 	// +optional
 	Method RollMethod `json:"method,omitempty"`
-	// keepTemplate changes only the claims, and leaves the workload's claim templates as they are. Default: true if the templates can't be
-	// changed, or if an earlier task has kept them.
+	// keepTemplate changes only the PVCs, and leaves the workload's volume claim templates unchanged. Defaults to true if the templates
+	// cannot be changed, or if an earlier task has kept the templates.
 	// +optional
 	KeepTemplate *bool `json:"keepTemplate,omitempty"`
-	// maxDowntime is the longest time that a member may be expected to be down while its volume is copied. The task ends before it stops a
-	// member whose predicted downtime is longer. It applies only to method Copy. 1s to 24h. Default: no limit.
+	// maxDowntime limits the predicted downtime of a member whose volume is copied. If the prediction for a member is longer, the task ends
+	// before stopping that member. The limit applies only to method Copy, and must be between 1s and 24h. By default there is no limit.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('24h')",message="maxDowntime must be between 1s and 24h"
 	MaxDowntime *metav1.Duration `json:"maxDowntime,omitempty"`
 	// archive configures how the old data is kept. Default: mode RetainVolume, which keeps the old volumes.
 	// +optional
 	Archive *Archive `json:"archive,omitempty"`
-	// soak is how long a replaced member must be a healthy voter before the next one is disrupted. 0s to 24h.
+	// soak is how long a replaced member must be a healthy voter before the next member is disrupted. The value must be between 0s and 24h.
 	// +optional
 	// +kubebuilder:default="30s"
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('24h')",message="soak must be between 0s and 24h"
@@ -102,9 +104,9 @@ type RollVolumes struct {
 type RollMethod string
 
 const (
-	// RollByCopy: the old volume is copied, and the member keeps its ID.
+	// RollByCopy copies the old volume. The member keeps its ID.
 	RollByCopy RollMethod = "Copy"
-	// RollByRejoin: the member starts on an empty volume with a new ID, and gets its data from the leader.
+	// RollByRejoin starts the member on an empty volume with a new ID. The member gets the data from the leader.
 	RollByRejoin RollMethod = "Rejoin"
 )
 
@@ -113,13 +115,13 @@ const (
 type ArchiveMode string
 
 const (
-	// ArchiveRetainVolume sets the volume's reclaim policy to Retain and verifies it.
+	// ArchiveRetainVolume sets the volume's reclaim policy to Retain, and verifies the change.
 	ArchiveRetainVolume ArchiveMode = "RetainVolume"
-	// ArchiveKeepAside renames the data directory on the same volume.
+	// ArchiveKeepAside requests that the data directory is renamed on the same volume. No task supports this mode.
 	ArchiveKeepAside ArchiveMode = "KeepAside"
-	// ArchiveVolumeSnapshot takes a CSI VolumeSnapshot of the claim.
+	// ArchiveVolumeSnapshot takes a CSI VolumeSnapshot of the PVC.
 	ArchiveVolumeSnapshot ArchiveMode = "VolumeSnapshot"
-	// ArchiveStore copies the data to a store that an administrator has defined.
+	// ArchiveStore requests that the data is copied to a store that an administrator has defined. No task supports this mode.
 	ArchiveStore ArchiveMode = "Store"
 )
 
@@ -128,8 +130,8 @@ const (
 // +kubebuilder:validation:XValidation:rule="has(self.storeName) == (self.mode == 'Store')",message="storeName must be set if, and only if, mode is Store"
 // +kubebuilder:validation:XValidation:rule="!has(self.volumeSnapshotClassName) || self.mode == 'VolumeSnapshot'",message="volumeSnapshotClassName may be set only if mode is VolumeSnapshot"
 type Archive struct {
-	// mode is RetainVolume (keep the old volume), KeepAside (rename the data directory on the same volume), VolumeSnapshot
-	// (take a CSI snapshot of the claim) or Store (copy the data to storeName).
+	// mode is how the data is kept. RetainVolume keeps the old volume. VolumeSnapshot takes a CSI snapshot of the PVC. KeepAside (rename
+	// the data directory on the same volume) and Store (copy the data to storeName) are not supported.
 	// +required
 	Mode ArchiveMode `json:"mode,omitempty"`
 	// storeName is the name of a store that an administrator has defined, never a URL. Required for mode Store, and not
@@ -151,15 +153,15 @@ type Archive struct {
 type RestoreSource string
 
 const (
-	// RestoreFromSurvivor: the data of the most advanced remaining member.
+	// RestoreFromSurvivor restores the data of the most advanced remaining member.
 	RestoreFromSurvivor RestoreSource = "Survivor"
-	// RestoreFromArchive: an archive of an earlier task.
+	// RestoreFromArchive restores an archive that an earlier task has kept.
 	RestoreFromArchive RestoreSource = "Archive"
-	// RestoreFromBackup: a backup in the cluster's store.
+	// RestoreFromBackup restores a backup from the cluster's backup store.
 	RestoreFromBackup RestoreSource = "Backup"
-	// RestoreFromFile: a snapshot file that the client sends.
+	// RestoreFromFile restores a snapshot file that the client sends.
 	RestoreFromFile RestoreSource = "File"
-	// RestoreFromClaim: a snapshot file on a claim.
+	// RestoreFromClaim restores a snapshot file that is on a PVC.
 	RestoreFromClaim RestoreSource = "Claim"
 )
 
@@ -178,16 +180,18 @@ type Restore struct {
 	// file on a PersistentVolumeClaim).
 	// +required
 	Source RestoreSource `json:"source,omitempty"`
-	// compareBackup has the latest backup in the store restored instead, if it is newer than the data of every member.
+	// compareBackup restores the latest backup in the store instead of a member's data, if the backup is newer than the data of every
+	// member.
 	// +optional
 	CompareBackup *bool `json:"compareBackup,omitempty"`
-	// backupOf is another Etcd in the namespace of the task, whose latest backup is restored. Its sidecar reads the store, and it is not
-	// changed. The task's cluster must be a StatefulSet that has never had data.
+	// backupOf names another Etcd resource in the task's namespace, whose latest backup is restored. The backup sidecar of that Etcd reads
+	// the store, and that Etcd is not changed. The task's cluster must be a StatefulSet that has never had data.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	BackupOf string `json:"backupOf,omitempty"`
-	// verifyOnly ends the task when the backup was restored to a temporary volume and checked. The cluster may serve, and is not changed.
+	// verifyOnly ends the task after the backup has been restored to a temporary volume and checked. The cluster is not changed, and can
+	// keep serving.
 	// +optional
 	VerifyOnly *bool `json:"verifyOnly,omitempty"`
 	// allowDataLoss permits a restore although a member has data that may be newer than the source.
@@ -198,24 +202,26 @@ type Restore struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	ClaimName string `json:"claimName,omitempty"`
-	// path is the snapshot file on the claim, or a directory with those that 'kubectl etcdmember snapshot --to pvc/NAME' has saved: then
-	// the cluster's newest is restored. DIRECTORY/CLUSTER is the newest snapshot of that cluster in the directory. Default: the
-	// claim's root directory.
+	// path is the path of the snapshot file on the PVC. The path can also be a directory with snapshots from 'kubectl etcdmember snapshot
+	// --to pvc/NAME'. For a directory, the cluster's newest snapshot is used. DIRECTORY/CLUSTER selects the newest snapshot of the named
+	// cluster in the directory. Defaults to the root directory of the PVC.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	Path string `json:"path,omitempty"`
-	// archiveName is the name of an archive in another task's status, which is a PersistentVolume. Required for source Archive, and not allowed otherwise.
+	// archiveName is the name of an archived PersistentVolume, as listed in another task's status. The field is required for source
+	// Archive, and is not allowed otherwise.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	ArchiveName string `json:"archiveName,omitempty"`
-	// member is the member whose data is restored, for source Survivor. Default: the one with the newest data.
+	// member is the member whose data is restored, for source Survivor. Defaults to the member with the newest data.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Member string `json:"member,omitempty"`
-	// image has the programs etcd and etcdutl of the cluster's minor version. Default: the image of the pods' etcd container.
+	// image is a container image that contains etcd and etcdutl in the cluster's minor version. Defaults to the image of the pods' etcd
+	// container.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
@@ -234,20 +240,21 @@ type Restore struct {
 
 // Defragment configures a defragmentation.
 type Defragment struct {
-	// minimumFreePercent is the part of a database, in percent, that must be free for the member to be defragmented. A
-	// database with less than 4 MiB free is skipped, because etcd never fills its pages completely. With disarm, a database
-	// that is too close to its quota is defragmented if that gives it enough room.
+	// minimumFreePercent is the percentage of a database that must be free for the member to be defragmented. A database with less than 4
+	// MiB free is skipped, because etcd never fills pages completely. If disarm is set, a database that is too close to the quota is also
+	// defragmented, provided that this frees enough space.
 	// +optional
 	// +kubebuilder:default=10
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100
 	MinimumFreePercent *int32 `json:"minimumFreePercent,omitempty"`
-	// compactAfter has the task compact the cluster first: to the revision of the task's start, once that is so old. Clients that
-	// still read an older revision then get an error. If it is absent, the task does not compact.
+	// compactAfter makes the task compact the cluster before defragmenting. The task takes the revision at its start, waits until that
+	// revision has this age, and compacts up to that revision. Clients that still read an older revision then get an error. If the field is
+	// absent, the task does not compact.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('24h')",message="compactAfter must be between 0s and 24h"
 	CompactAfter *metav1.Duration `json:"compactAfter,omitempty"`
-	// disarm has the task disarm the alarm NOSPACE at the end, and prove that the cluster accepts writes.
+	// disarm makes the task disarm the NOSPACE alarm at the end, and verify that the cluster accepts writes.
 	// +optional
 	Disarm *bool `json:"disarm,omitempty"`
 }
@@ -284,8 +291,8 @@ type Upgrade struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	Image string `json:"image,omitempty"`
-	// sameRepository has the task rejected unless image is of the same repository as the present one. A user without the verb anyImage on
-	// etcdmembertasks must set it.
+	// sameRepository requires image to be from the same repository as the current image. Otherwise the task is Rejected. Users who lack the
+	// verb anyImage on etcdmembertasks must set this field.
 	// +optional
 	SameRepository *bool `json:"sameRepository,omitempty"`
 	// version is the version of etcd in the image, for example 3.6.12. Default: the version in the image's tag.
@@ -294,21 +301,21 @@ type Upgrade struct {
 	// +kubebuilder:validation:MinLength=5
 	// +kubebuilder:validation:MaxLength=16
 	Version string `json:"version,omitempty"`
-	// setFlags are flags of etcd to set or replace, as NAME=VALUE without dashes.
+	// setFlags lists etcd flags to set or replace, as NAME=VALUE without leading dashes.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:Pattern=`^[a-z][a-z0-9-]*=`
 	// +kubebuilder:validation:items:MaxLength=1024
 	SetFlags []string `json:"setFlags,omitempty"`
-	// removeFlags are names of flags of etcd to remove, without dashes, together with their environment variables.
+	// removeFlags lists the names of etcd flags to remove, without leading dashes. The corresponding environment variables are removed too.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:Pattern=`^[a-z][a-z0-9-]*$`
 	// +kubebuilder:validation:items:MaxLength=128
 	RemoveFlags []string `json:"removeFlags,omitempty"`
-	// soak is how long a replaced member must be a healthy voter before the next one is disrupted. 0s to 24h.
+	// soak is how long a replaced member must be a healthy voter before the next member is disrupted. The value must be between 0s and 24h.
 	// +optional
 	// +kubebuilder:default="30s"
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('24h')",message="soak must be between 0s and 24h"
@@ -317,14 +324,15 @@ type Upgrade struct {
 
 // Replace configures the replacement of one member that does not work.
 type Replace struct {
-	// fenced says that the member's etcd is stopped and can't start again, although its node can't be reached. A user confirms this.
+	// fenced is the user's confirmation that the member's etcd is stopped and cannot start again, although the member's node is
+	// unreachable.
 	// +optional
 	Fenced *bool `json:"fenced,omitempty"`
 	// allowDataLoss permits replacing a member that may have data which the other members lack. Such a member belongs to another cluster,
 	// or differs from a majority that started empty. Its old volume is retained.
 	// +optional
 	AllowDataLoss *bool `json:"allowDataLoss,omitempty"`
-	// soak is how long the member must be a healthy voter before the task ends. 0s to 24h.
+	// soak is how long the member must be a healthy voter before the task ends. The value must be between 0s and 24h.
 	// +optional
 	// +kubebuilder:default="30s"
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('24h')",message="soak must be between 0s and 24h"

@@ -4,12 +4,12 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // TaskBaseline is what etcd itself reported before the first step of a roll.
 type TaskBaseline struct {
-	// voters are those of etcd's member list.
+	// voters lists the voters in etcd's member list.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=15
 	Voters []TaskVoter `json:"voters,omitempty"`
-	// revision is the highest one that a quorum had applied.
+	// revision is the highest revision that a quorum had applied.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Revision int64 `json:"revision,omitempty"`
@@ -22,7 +22,7 @@ type TaskVoter struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Name string `json:"name,omitempty"`
-	// version is that of its etcd. It is absent if the member did not answer.
+	// version is the member's etcd version. The field is absent if the member did not respond.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
@@ -31,21 +31,21 @@ type TaskVoter struct {
 
 // TaskComparison is a comparison of the voters' hashes at one revision. A voter that is in neither list could not be compared.
 type TaskComparison struct {
-	// comparedAt is when it ended.
+	// comparedAt is when the comparison ended.
 	// +required
 	ComparedAt metav1.Time `json:"comparedAt,omitempty,omitzero"`
-	// revision is the one that was hashed.
+	// revision is the revision at which the data was hashed.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Revision int64 `json:"revision,omitempty"`
-	// majority are the members with the hash that a majority of the voters has. It is absent if no hash has a majority.
+	// majority lists the members whose hash is shared by a majority of the voters. The field is absent if no hash has a majority.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=15
 	// +kubebuilder:validation:items:MinLength=1
 	// +kubebuilder:validation:items:MaxLength=63
 	Majority []string `json:"majority,omitempty"`
-	// differing are the members with another hash.
+	// differing lists the members that have any other hash.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=15
@@ -80,7 +80,7 @@ type TaskDataCheck struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=15
 	Results []TaskComparedMember `json:"results,omitempty"`
-	// skipped says why the task has continued without the comparison. It is absent if the comparison has run.
+	// skipped explains why the task continued without the comparison. The field is absent if the comparison ran.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024

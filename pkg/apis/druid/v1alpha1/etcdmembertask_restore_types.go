@@ -5,13 +5,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// TaskRestore is what a task of type restore has found, and what it restores.
+// TaskRestore describes the data that a restore task has found, and the data that the task restores.
 type TaskRestore struct {
-	// statement says what is restored, to how many voters, and what is lost. It is there before the confirmation, and is updated when the stopped
-	// members' data has been read.
+	// statement describes which data is restored, to how many voters, and what is lost. The statement is available before you confirm the
+	// restore. The task updates the statement after reading the data of the stopped members.
 	// +optional
 	Statement *RestoreStatement `json:"statement,omitempty"`
-	// askedAt is when the task began to wait for its confirmation. From then on the number of voters does not change.
+	// askedAt is when the task began to wait for confirmation. From then on, the number of voters does not change.
 	// +optional
 	AskedAt *metav1.Time `json:"askedAt,omitempty"`
 	// source is the member whose data is restored.
@@ -22,44 +22,49 @@ type TaskRestore struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	Replicas *int32 `json:"replicas,omitempty"`
-	// scaledToZero says that the StatefulSet had no replicas. replicas is the number of members then, which start only with restored data.
+	// scaledToZero is true if the StatefulSet had no replicas. In that case, replicas is the number of members, and the members are started
+	// only with restored data.
 	// +optional
 	ScaledToZero *bool `json:"scaledToZero,omitempty"`
-	// confirmedRevision is the revision of the member's data whose restore was confirmed. Older data is not restored in its place.
+	// confirmedRevision is the revision that the source member's data had when the restore was confirmed. The task does not restore older
+	// data instead.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ConfirmedRevision int64 `json:"confirmedRevision,omitempty"`
-	// setUID is the UID of that StatefulSet.
+	// setUID is the UID of the cluster's StatefulSet.
 	// +optional
 	SetUID UID `json:"setUID,omitempty"`
-	// publishedRevision is the highest revision that any member, snapshot or backup was known to have. Those of the restored cluster are higher.
+	// publishedRevision is the highest revision that any member, snapshot or backup was known to have. The restored cluster starts at a
+	// higher revision.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	PublishedRevision int64 `json:"publishedRevision,omitempty"`
-	// data lists the members' data, as it was found on their volumes.
+	// data describes the data that was found on each member's volumes.
 	// +optional
 	// +listType=map
 	// +listMapKey=member
 	// +kubebuilder:validation:MaxItems=15
 	Data []RestoreData `json:"data,omitempty"`
-	// backup is the latest backup in the store, as it was read back.
+	// backup is the result of reading the latest backup from the store.
 	// +optional
 	Backup *RestoreBackup `json:"backup,omitempty"`
-	// fromBackup says that the backup is restored, and not a member's data.
+	// fromBackup is true if the task restores the backup instead of a member's data.
 	// +optional
 	FromBackup *bool `json:"fromBackup,omitempty"`
-	// made describes the new data. It is recorded together with the new volumes. Absent: the agent in the task's pods is too old to report it.
+	// made describes the restored data, and is recorded together with the new volumes. The field remains absent if the agent in the task's
+	// pods is too old to report this information.
 	// +optional
 	Made *RestoreMade `json:"made,omitempty"`
-	// snapshotOwner is the ID of the user as whom a snapshot on a claim is read, because etcd's user may not. Absent: etcd's user reads it.
+	// snapshotOwner is the user ID with which a snapshot on a PVC is read, if etcd's user lacks permission. If the field is absent, the
+	// snapshot is read as etcd's user.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	SnapshotOwner int64 `json:"snapshotOwner,omitempty"`
-	// version is the cluster's minor version of etcd, such as 3.6. Absent: unknown.
+	// version is the cluster's minor version of etcd, such as 3.6. The field is absent if the version is unknown.
 	// +optional
 	// +kubebuilder:validation:MaxLength=16
 	Version string `json:"version,omitempty"`
-	// refusal is why the task gives back what it holds, and then ends without a restore.
+	// refusal explains why the task cleans up and ends without restoring the cluster.
 	// +optional
 	Refusal *RestoreRefusal `json:"refusal,omitempty"`
 }
@@ -71,26 +76,26 @@ type RestoreStatement struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	Source string `json:"source,omitempty"`
-	// revision is the revision of that data. A member's WAL can add later ones. Absent: unknown.
+	// revision is the revision of the source data. A member's WAL can add later revisions. The field is absent if the revision is unknown.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Revision int64 `json:"revision,omitempty"`
-	// identity says whether the data is of this cluster: Same, Other or Unknown. Clusters that were bootstrapped with the same peer URLs and
-	// token have the same IDs, and count as the same.
+	// identity indicates whether the data belongs to this cluster: Same, Other or Unknown. Clusters that were bootstrapped with the same
+	// peer URLs and token have the same IDs, and count as the same cluster.
 	// +required
 	Identity RestoreIdentity `json:"identity,omitempty"`
-	// voters is the number of members that the cluster comes back with. status.members names them.
+	// voters is the number of members in the restored cluster. Their names are in status.members.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	Voters int32 `json:"voters,omitempty"`
-	// formerVoters is the number of voters in the newest data. Absent: unknown.
+	// formerVoters is the number of voters in the newest data. The field is absent if the number is unknown.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	FormerVoters int32 `json:"formerVoters,omitempty"`
 	// loss says whether acknowledged writes are lost: None, AtLeast or Unknown.
 	// +required
 	Loss RestoreLoss `json:"loss,omitempty"`
-	// lostWrites is the lower bound of loss AtLeast, in revisions. There is no upper bound.
+	// lostWrites is the minimum number of lost revisions if loss is AtLeast. There is no upper bound.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	LostWrites int64 `json:"lostWrites,omitempty"`
@@ -101,24 +106,26 @@ type RestoreStatement struct {
 type RestoreLoss string
 
 const (
-	// LossNone is proven: every quorum has a voter whose WAL was read to its end, and the newest is restored.
+	// LossNone means that there is proof that no write is lost. Every possible quorum includes a voter whose WAL was read completely, and
+	// the newest of these WALs is restored.
 	LossNone RestoreLoss = "None"
-	// LossAtLeast: the cluster is known to have had later revisions.
+	// LossAtLeast means that the cluster is known to have had later revisions.
 	LossAtLeast RestoreLoss = "AtLeast"
-	// LossUnknown: neither is proven.
+	// LossUnknown means that a loss is neither proven nor ruled out.
 	LossUnknown RestoreLoss = "Unknown"
 )
 
-// RestoreIdentity says whether data is of the cluster that is restored.
+// RestoreIdentity indicates whether data belongs to the cluster that is being restored.
 // +kubebuilder:validation:Enum=Same;Other;Unknown
 type RestoreIdentity string
 
 const (
-	// IdentitySame: it is on the cluster's own claims or in its backup store, or shares a member ID with it.
+	// IdentitySame means that the data is on the cluster's own PVCs or in the cluster's backup store, or shares a member ID with the
+	// cluster.
 	IdentitySame RestoreIdentity = "Same"
-	// IdentityOther: it shares no member ID, and nothing explains that.
+	// IdentityOther means that the data shares no member ID with the cluster, and that nothing explains the difference.
 	IdentityOther RestoreIdentity = "Other"
-	// IdentityUnknown: the IDs can't tell.
+	// IdentityUnknown means that the IDs are inconclusive.
 	IdentityUnknown RestoreIdentity = "Unknown"
 )
 
@@ -127,15 +134,16 @@ type RestoreMade struct {
 	// clusterID is the ID of the new cluster.
 	// +required
 	ClusterID EtcdID `json:"clusterID,omitempty"`
-	// revision is its first revision. All earlier ones are compacted.
+	// revision is the first revision of the new cluster. All earlier revisions are compacted.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	Revision int64 `json:"revision,omitempty"`
-	// keys is the number of keys at that revision, as they were counted in the source. Absent: there are none.
+	// keys is the number of keys at the first revision, as counted in the source. The field is absent if there are no keys.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Keys int64 `json:"keys,omitempty"`
-	// alarms are those that the data has kept, such as "CORRUPT of main-1". The cluster refuses writes until they are disarmed.
+	// alarms lists the alarms that remain in the restored data, such as "CORRUPT of main-1". The cluster refuses writes until the alarms
+	// are disarmed.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
@@ -143,19 +151,19 @@ type RestoreMade struct {
 	Alarms []string `json:"alarms,omitempty"`
 }
 
-// RestoreRefusal is why nothing is restored.
+// RestoreRefusal explains why a task does not restore the cluster.
 type RestoreRefusal struct {
-	// reason is the one that the task ends with.
+	// reason is the reason with which the task ends.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128
 	Reason string `json:"reason,omitempty"`
-	// message explains it.
+	// message explains the refusal.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	Message string `json:"message,omitempty"`
-	// rule is the number of the safety rule.
+	// rule is the number of the safety rule that prevents the restore.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	Rule int32 `json:"rule,omitempty"`
@@ -163,7 +171,7 @@ type RestoreRefusal struct {
 
 // RestoreBackup is a backup that was restored to a temporary volume and checked.
 type RestoreBackup struct {
-	// state is Sound, Corrupt (it can't be restored), Lost (there is none) or Unknown.
+	// state is Sound (the backup is intact), Corrupt (the backup cannot be restored), Lost (there is no backup) or Unknown.
 	// +required
 	State RestoreDataState `json:"state,omitempty"`
 	// message explains the state.
@@ -174,14 +182,15 @@ type RestoreBackup struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Revision int64 `json:"revision,omitempty"`
-	// keys is the number of keys, without deleted ones.
+	// keys is the number of keys, excluding deleted keys.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Keys int64 `json:"keys,omitempty"`
 	// dbSize is the size of the restored database.
 	// +optional
 	DBSize *resource.Quantity `json:"dbSize,omitempty"`
-	// takenAt is the time up to which the backup has all writes, by the Lease of the snapshot with its revision. Absent: unknown.
+	// takenAt is the time up to which the backup contains all writes. The time comes from the snapshot Lease that has the backup's
+	// revision. The field is absent if the time is unknown.
 	// +optional
 	TakenAt *metav1.Time `json:"takenAt,omitempty"`
 }
@@ -191,15 +200,15 @@ type RestoreBackup struct {
 type RestoreDataState string
 
 const (
-	// RestoreDataSound: etcd can start with it.
+	// RestoreDataSound means that etcd can start with the data.
 	RestoreDataSound RestoreDataState = "Sound"
-	// RestoreDataCorrupt: etcd can't, or has raised alarm CORRUPT for it.
+	// RestoreDataCorrupt means that etcd cannot start with the data, or has raised the CORRUPT alarm for the member.
 	RestoreDataCorrupt RestoreDataState = "Corrupt"
-	// RestoreDataLost: there is no volume, or nothing on it.
+	// RestoreDataLost means that the volume is missing or empty.
 	RestoreDataLost RestoreDataState = "Lost"
-	// RestoreDataInUse: the member runs. Its data is read when it is stopped.
+	// RestoreDataInUse means that the member is running. The data is read after the member has stopped.
 	RestoreDataInUse RestoreDataState = "InUse"
-	// RestoreDataUnknown: it could not be read.
+	// RestoreDataUnknown means that the data could not be read.
 	RestoreDataUnknown RestoreDataState = "Unknown"
 )
 
@@ -210,7 +219,8 @@ type RestoreData struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Member string `json:"member,omitempty"`
-	// state is Sound, Corrupt, Lost, InUse or Unknown.
+	// state is Sound (etcd can start with the data), Corrupt, Lost (the volume is missing or empty), InUse (the member is running) or
+	// Unknown (the data could not be read).
 	// +required
 	State RestoreDataState `json:"state,omitempty"`
 	// message explains the state.
@@ -223,11 +233,12 @@ type RestoreData struct {
 	// memberID is the ID of the member that has written the data.
 	// +optional
 	MemberID EtcdID `json:"memberID,omitempty"`
-	// node is where the data was read. The source's new volume must be usable there.
+	// node is the node on which the data was read. The new volume of the source member must be usable on this node.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Node string `json:"node,omitempty"`
-	// fencedAddress is the IP address of the member's pod, if its node could not be reached. The restore stops if the member answers there.
+	// fencedAddress is the IP address of the member's pod, if the pod's node was unreachable. The restore stops if the member responds at
+	// this address.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	FencedAddress string `json:"fencedAddress,omitempty"`
@@ -238,78 +249,82 @@ type RestoreData struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Term int64 `json:"term,omitempty"`
-	// index is the log's last entry. Of data with the same term, that with the higher index is newer.
+	// index is the index of the log's last entry. If the terms are equal, the data with the higher index is newer.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Index int64 `json:"index,omitempty"`
-	// revision is the revision of the database, without the entries of the log that it has not applied.
+	// revision is the revision of the database, excluding log entries that have not been applied.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Revision int64 `json:"revision,omitempty"`
-	// unapplied is how many entries at the end of the log the database has not applied. Each can be a further revision.
+	// unapplied is the number of entries at the end of the log that have not been applied to the database. Each entry can add one revision.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Unapplied int64 `json:"unapplied,omitempty"`
-	// neededSize is the size that a new volume must have for this data. Absent: the member's own volume is large enough.
+	// neededSize is the size that a new volume needs for this data. The field is absent if the member's own volume is large enough.
 	// +optional
 	NeededSize *resource.Quantity `json:"neededSize,omitempty"`
 	// writtenAt is when the log was last written to.
 	// +optional
 	WrittenAt *metav1.Time `json:"writtenAt,omitempty"`
-	// stopped says that the data was read after the task had stopped all members, so that it does not change any more.
+	// stopped is true if the data was read after the task had stopped all members. Such data no longer changes.
 	// +optional
 	Stopped *bool `json:"stopped,omitempty"`
-	// empty says that the member's volumes had no data when they were read after all members had stopped. Such volumes can be pruned.
+	// empty is true if the member's volumes had no data when they were read after all members had stopped. Such volumes can be pruned.
 	// +optional
 	Empty *bool `json:"empty,omitempty"`
-	// removed says that the member was removed from its cluster, by its own data.
+	// removed is true if the member's own data shows that the member was removed from the cluster.
 	// +optional
 	Removed *bool `json:"removed,omitempty"`
-	// superseded says that the data is left from before an earlier restore, on a claim that no voter uses. It is ignored.
+	// superseded is true if the data dates from before an earlier restore, and is on a PVC that no voter uses. The task ignores such data.
 	// +optional
 	Superseded *bool `json:"superseded,omitempty"`
-	// knownIDs are the IDs of the present and removed members in the data. A full list may be incomplete.
+	// knownIDs lists the IDs of the current and removed members in the data. If the list has the maximum length, some IDs may be missing.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=48
 	KnownIDs []EtcdID `json:"knownIDs,omitempty"`
-	// learner says that the member does not vote, by its own data.
+	// learner is true if the member's own data shows that the member does not vote.
 	// +optional
 	Learner *bool `json:"learner,omitempty"`
-	// alarmed says that the state is Corrupt only because alarm CORRUPT is raised for the member. Such data is restored if the member is named.
+	// alarmed is true if the state is Corrupt only because the CORRUPT alarm is raised for the member. Such data is restored if you name
+	// the member as the source.
 	// +optional
 	Alarmed *bool `json:"alarmed,omitempty"`
-	// recovery says what corrupt data still gives: Whole, Partial, or WithSnapshot if its log needs one. term, index and revision are then those of
-	// what can be recovered. Absent: nothing.
+	// recovery is how much of corrupt data can be recovered: Whole, Partial, or WithSnapshot if the log is usable only together with a
+	// snapshot. If recovery is set, term, index and revision describe the recoverable data. The field is absent if nothing can be
+	// recovered.
 	// +optional
 	Recovery RestoreRecovery `json:"recovery,omitempty"`
-	// inconsistent says that a Partial recovery lacks more than the last writes: any key may be missing or old. Other data and the backup are preferred.
+	// inconsistent is true if a Partial recovery lacks more than the last writes, so that any key may be missing or outdated. The task
+	// prefers other members' data and the backup.
 	// +optional
 	Inconsistent *bool `json:"inconsistent,omitempty"`
-	// served says that the member had a quorum when its data was first read.
+	// served is true if the member had quorum when the data was first read.
 	// +optional
 	Served *bool `json:"served,omitempty"`
-	// v2Keys says that keys were written with etcd's v2 API. They are not restored.
+	// v2Keys is true if keys were written with etcd's v2 API. These keys are not restored.
 	// +optional
 	V2Keys *bool `json:"v2Keys,omitempty"`
-	// origin is a checksum of the first request in the log. It differs between clusters that were bootstrapped with the same IDs. Absent: unknown.
+	// origin is a checksum of the first request in the log. The checksum distinguishes clusters that were bootstrapped with the same IDs.
+	// The field is absent if the checksum is unknown.
 	// +optional
 	// +kubebuilder:validation:MaxLength=16
 	Origin string `json:"origin,omitempty"`
-	// dataPath and walPath are where the data is on the member's volumes, below the names of the claim templates.
+	// dataPath is the location of the data directory. The value is the name of a volume claim template, followed by a path on that volume.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	DataPath string `json:"dataPath,omitempty"`
-	// walPath is empty if the log is in the data directory.
+	// walPath is the location of the WAL directory, in the same form as dataPath. The field is absent if the WAL is in the data directory.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	WALPath string `json:"walPath,omitempty"`
-	// voters is the membership in the data.
+	// voters lists the voters that are recorded in the data.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=15
 	Voters []RestoreVoter `json:"voters,omitempty"`
-	// hashes are checksums of sound data at some of its revisions, the oldest first.
+	// hashes lists checksums of intact data at several revisions, oldest first.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
@@ -323,61 +338,61 @@ type RestoreData struct {
 
 // RestoreTerm is a range of committed entries that one leader has written.
 type RestoreTerm struct {
-	// term is that of the entries.
+	// term is the raft term of the entries.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	Term int64 `json:"term,omitempty"`
-	// first is the index of the first one that the WAL has.
+	// first is the index of the term's first committed entry in the WAL.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	First int64 `json:"first,omitempty"`
-	// last is the index of the last one.
+	// last is the index of the term's last committed entry in the WAL.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	Last int64 `json:"last,omitempty"`
 }
 
-// RestoreHash is a checksum of keys and their values. It is not the one that etcd reports.
+// RestoreHash is a checksum of keys and their values. This checksum differs from the hash that etcd reports.
 type RestoreHash struct {
-	// revision is the one at which the keys existed.
+	// revision is the revision at which the keys were hashed.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	Revision int64 `json:"revision,omitempty"`
-	// hash is hexadecimal.
+	// hash is the checksum in hexadecimal.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=16
 	Hash string `json:"hash,omitempty"`
 }
 
-// RestoreRecovery says what corrupt data still gives.
+// RestoreRecovery is how much of corrupt data can be recovered.
 // +kubebuilder:validation:Enum=Whole;Partial;WithSnapshot
 type RestoreRecovery string
 
-// What corrupt data gives.
+// Values of RestoreRecovery.
 const (
-	// RecoveryWhole is every write that the member had.
+	// RecoveryWhole means that every write that the member had can be recovered.
 	RecoveryWhole RestoreRecovery = "Whole"
-	// RecoveryPartial lacks writes, or may.
+	// RecoveryPartial means that the recovered data lacks writes, or may lack writes.
 	RecoveryPartial RestoreRecovery = "Partial"
-	// RecoveryWithSnapshot is a log without a database.
+	// RecoveryWithSnapshot means that the log is usable but the database is not, so a snapshot is needed.
 	RecoveryWithSnapshot RestoreRecovery = "WithSnapshot"
 )
 
-// Suffices says that the data can be restored without a snapshot.
+// Suffices reports whether the data can be restored without a snapshot.
 func (r RestoreRecovery) Suffices() bool { return r == RecoveryWhole || r == RecoveryPartial }
 
-// RestoreVoter is a voter of a membership.
+// RestoreVoter is a voter that is recorded in a member's data.
 type RestoreVoter struct {
 	// name is the member's name in etcd.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name,omitempty"`
-	// id is its ID in etcd.
+	// id is the member's ID in etcd.
 	// +optional
 	ID EtcdID `json:"id,omitempty"`
-	// peerURLs are the URLs by which the other members reach it.
+	// peerURLs are the URLs at which the other members reach this member.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
@@ -385,7 +400,8 @@ type RestoreVoter struct {
 	PeerURLs []string `json:"peerURLs,omitempty"`
 }
 
-// MemberNames are the members that the task works on. They are those of its spec, unless a restore has found other voters in the data.
+// MemberNames returns the names of the members that the task works on. These are the members in the spec, unless a restore has found other
+// voters in the data.
 func (t *EtcdMemberTask) MemberNames() (names []string) {
 	if t.Spec.Config.Restore != nil && len(t.Status.Members) > 0 {
 		for _, m := range t.Status.Members {

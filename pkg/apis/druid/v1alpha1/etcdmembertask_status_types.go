@@ -10,21 +10,21 @@ import (
 type TaskPhase string
 
 const (
-	// TaskPending: no executor has picked the task up.
+	// TaskPending means that no executor has picked up the task.
 	TaskPending TaskPhase = "Pending"
-	// TaskRunning: a step is being carried out.
+	// TaskRunning means that a step is being carried out.
 	TaskRunning TaskPhase = "Running"
-	// TaskWaiting: the next step is not safe now. The reason says why.
+	// TaskWaiting means that the next step is not safe yet. The cause is in status.reason.
 	TaskWaiting TaskPhase = "Waiting"
-	// TaskPaused: spec.desired is Paused.
+	// TaskPaused means that spec.desired is Paused.
 	TaskPaused TaskPhase = "Paused"
-	// TaskSucceeded: the operation is complete and its effect was verified.
+	// TaskSucceeded means that the operation is complete. ConditionVerified shows whether the result was verified.
 	TaskSucceeded TaskPhase = "Succeeded"
-	// TaskFailed: the task ended before the operation was complete.
+	// TaskFailed means that the task ended before the operation was complete.
 	TaskFailed TaskPhase = "Failed"
-	// TaskAborted: the task ended because spec.desired is Aborted.
+	// TaskAborted means that the task ended because spec.desired is Aborted.
 	TaskAborted TaskPhase = "Aborted"
-	// TaskRejected: the task never started. The reason says why.
+	// TaskRejected means that the task never started. The cause is in status.reason.
 	TaskRejected TaskPhase = "Rejected"
 )
 
@@ -40,8 +40,9 @@ func (p TaskPhase) Finished() bool {
 
 // EtcdMemberTaskStatus is the progress of a task. The task's executor writes it.
 type EtcdMemberTaskStatus struct {
-	// conditions are Stalled (the progress deadline was missed), Reconciling (the task is unfinished), Ready (the task
-	// has succeeded) and Verified (False if the members could not be asked for the result, Unknown while that is tried).
+	// conditions describe the task. Stalled is True if the progress deadline was missed. Reconciling is True while the task is unfinished.
+	// Ready is True if the task has succeeded. Verified is False if the members could not be queried to verify the result, and Unknown
+	// while the task is still trying. Queued is True while the task waits because the controller is disrupting too many other clusters.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -76,7 +77,7 @@ type EtcdMemberTaskStatus struct {
 	// or another task is to repair the cluster. From then on the task only cleans up.
 	// +optional
 	GaveUpAt *MicroTime `json:"gaveUpAt,omitempty"`
-	// left lists what a task that gave up could not complete or give back.
+	// left lists what the task could not complete or clean up after giving up.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -85,7 +86,7 @@ type EtcdMemberTaskStatus struct {
 	// clusterID is the ID of the etcd cluster on which the task started. The task stops if its members report another ID.
 	// +optional
 	ClusterID EtcdID `json:"clusterID,omitempty"`
-	// baseline is what etcd itself reported before the first step of a roll. Each changed member is compared with it.
+	// baseline is what etcd itself reported before the first step of a roll. Each changed member is compared with the baseline.
 	// +optional
 	Baseline *TaskBaseline `json:"baseline,omitempty"`
 	// members is the progress for each member.
@@ -117,7 +118,7 @@ type EtcdMemberTaskStatus struct {
 	// evidence is what the executor observed of the cluster's availability while the task ran.
 	// +optional
 	Evidence *TaskEvidence `json:"evidence,omitempty"`
-	// restore is what a task of type restore has found, and what it restores.
+	// restore describes the data that a restore task has found, and the data that the task restores.
 	// +optional
 	Restore *TaskRestore `json:"restore,omitempty"`
 }
@@ -139,19 +140,19 @@ type TaskDeclaration struct {
 	Value string `json:"value,omitempty"`
 }
 
-// TaskLeftover is something that a task has left to a person.
+// TaskLeftover is an item that a person must complete or clean up after the task.
 type TaskLeftover struct {
-	// name identifies it within the task.
+	// name identifies the item within the task.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=256
 	Name string `json:"name,omitempty"`
-	// message says what is left, and how to go on.
+	// message describes what is left, and what to do next.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	Message string `json:"message,omitempty"`
-	// error is how the last attempt has failed. It is absent if there was no error.
+	// error is the error of the last attempt. The field is absent if there was no error.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
@@ -185,7 +186,8 @@ type TaskMemberStatus struct {
 	// newID is the member's ID after the task. A member that gets an empty volume rejoins with a new ID.
 	// +optional
 	NewID EtcdID `json:"newID,omitempty"`
-	// oldRevision is the member's revision when the task began with it. A member that keeps its data must report at least this one afterwards.
+	// oldRevision is the member's revision when the task started to work on the member. A member that keeps its data must report at least
+	// this revision afterwards.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	OldRevision int64 `json:"oldRevision,omitempty"`
@@ -195,27 +197,27 @@ type TaskMemberStatus struct {
 	// newPodUID is the UID of the pod after the task.
 	// +optional
 	NewPodUID UID `json:"newPodUID,omitempty"`
-	// claims lists the member's data claim, and the claims that are replaced together with it, such as a separate WAL
-	// claim.
+	// claims lists the member's data PVC and the PVCs that are replaced at the same time, such as a separate PVC for the WAL.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=8
 	Claims []TaskClaim `json:"claims,omitempty"`
-	// comparison is that of the voters' hashes before this member gave up its data.
+	// comparison is the result of comparing the voters' hashes before this member's data was discarded.
 	// +optional
 	Comparison *TaskComparison `json:"comparison,omitempty"`
 	// copy is the progress of copying the member's volumes.
 	// +optional
 	Copy *TaskCopy `json:"copy,omitempty"`
-	// join is set if a task of type replace creates the member's claims itself. copy then has its release and its failure.
+	// join is set if a replace task creates the member's PVCs itself. In that case, copy.releasedAt records when the member was allowed to
+	// start, and copy.failure records a failure.
 	// +optional
 	Join *TaskJoin `json:"join,omitempty"`
 	// defragmentations is how often a defragmentation of the member was started.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Defragmentations *int32 `json:"defragmentations,omitempty"`
-	// votingSince is the start of the current uninterrupted time as a healthy voter, after the task disrupted the member.
+	// votingSince is the time since which the member has continuously been a healthy voter, after the task disrupted the member.
 	// +optional
 	VotingSince *metav1.Time `json:"votingSince,omitempty"`
 	// startedAt is when the first step for this member started.
@@ -234,52 +236,53 @@ type TaskCopy struct {
 	// total is the size of the data.
 	// +optional
 	Total *resource.Quantity `json:"total,omitempty"`
-	// progressAt is when copied last grew.
+	// progressAt is when the value of copied last increased.
 	// +optional
 	ProgressAt *metav1.Time `json:"progressAt,omitempty"`
-	// revision is the member's revision before it was stopped. It must report at least this one afterwards.
+	// revision is the member's revision before the member was stopped. The member must report at least this revision afterwards.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Revision int64 `json:"revision,omitempty"`
-	// releasedAt is when the member was allowed to start on the new volumes. From then on it never starts on the old ones.
+	// releasedAt is when the member was allowed to start on the new volumes. From then on, the member never starts on the old volumes.
 	// +optional
 	ReleasedAt *MicroTime `json:"releasedAt,omitempty"`
-	// failure says why the copy was given up. The member then starts on its old volumes, and the task fails.
+	// failure explains why the copy was abandoned. The member then starts on the old volumes, and the task fails.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	Failure string `json:"failure,omitempty"`
 }
 
-// TaskJoin says how a task adds a member to its cluster again. It is empty if the agent or the backup sidecar does that.
+// TaskJoin describes how a task adds a member to the cluster again. All fields are empty if the agent or the backup sidecar adds the
+// member.
 type TaskJoin struct {
-	// peerURLs are those with which the member is added as a learner.
+	// peerURLs are the URLs with which the member is added as a learner.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:items:MinLength=1
 	// +kubebuilder:validation:items:MaxLength=512
 	PeerURLs []string `json:"peerURLs,omitempty"`
-	// dataDir is etcd's data directory: the name of a claim template, and a path on its volume.
+	// dataDir is etcd's data directory. The value is the name of a volume claim template, followed by a path on that volume.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	DataDir string `json:"dataDir,omitempty"`
-	// walDir is the directory of etcd's log in the same form, if it has one of its own.
+	// walDir is etcd's WAL directory, in the same form as dataDir. The field is absent if the WAL is in the data directory.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	WALDir string `json:"walDir,omitempty"`
-	// user is the ID of the user who owns these directories. Default: root.
+	// user is the ID of the user who owns dataDir and walDir. Defaults to root.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	User int64 `json:"user,omitempty"`
-	// group is the ID of their group. Default: root.
+	// group is the ID of the group that owns dataDir and walDir. Defaults to root.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	Group int64 `json:"group,omitempty"`
-	// guardedPods are the other members' pods, if a learner would count as ready. Policy etcdmember-evictions denies evicting them until
-	// the member votes or the task ends.
+	// guardedPods lists the other members' pods, if the pod of a learner would count as ready. The admission policy etcdmember-evictions
+	// denies evictions of these pods until the member votes or the task ends.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=15
@@ -288,17 +291,17 @@ type TaskJoin struct {
 	GuardedPods []string `json:"guardedPods,omitempty"`
 }
 
-// TaskClaim is one of a member's claims before and after the task.
+// TaskClaim describes one of a member's PVCs before and after the task.
 type TaskClaim struct {
-	// name is the claim's name. The task does not change it.
+	// name is the name of the PVC. The task does not change the name.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name,omitempty"`
-	// oldUID is the UID of the claim before the task.
+	// oldUID is the UID of the PVC before the task.
 	// +optional
 	OldUID UID `json:"oldUID,omitempty"`
-	// newUID is the UID of the claim after the task.
+	// newUID is the UID of the PVC after the task.
 	// +optional
 	NewUID UID `json:"newUID,omitempty"`
 	// oldVolume is the name of the PersistentVolume before the task.
@@ -311,35 +314,37 @@ type TaskClaim struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	NewVolume string `json:"newVolume,omitempty"`
-	// oldReclaimPolicy is that of oldVolume before a copy. The volume gets it back if the member keeps it.
+	// oldReclaimPolicy is the reclaim policy of oldVolume before a copy. The task restores this policy if the member stays on the old
+	// volume.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=16
 	OldReclaimPolicy string `json:"oldReclaimPolicy,omitempty"`
-	// newReclaimPolicy is the one that newVolume was created with. The volume gets it back when the member has it.
+	// newReclaimPolicy is the reclaim policy with which newVolume was created. The task restores this policy once the member has the new
+	// volume.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=16
 	NewReclaimPolicy string `json:"newReclaimPolicy,omitempty"`
-	// oldSettings are the settings of the claim before the task. They are absent if the claim did not exist.
+	// oldSettings are the settings of the PVC before the task. The field is absent if the PVC did not exist.
 	// +optional
 	OldSettings *TaskClaimSettings `json:"oldSettings,omitempty"`
-	// newSettings are the settings of the claim when the member was done.
+	// newSettings are the settings of the PVC when the task finished with the member.
 	// +optional
 	NewSettings *TaskClaimSettings `json:"newSettings,omitempty"`
 }
 
-// TaskClaimSettings are the settings of a claim that a task can change.
+// TaskClaimSettings are the settings of a PVC that a task can change.
 type TaskClaimSettings struct {
-	// storageClassName is the name of the claim's StorageClass. It is absent if the claim has no class.
+	// storageClassName is the name of the PVC's StorageClass. The field is absent if the PVC has no class.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	StorageClassName string `json:"storageClassName,omitempty"`
-	// size is the storage that the claim requests.
+	// size is the amount of storage that the PVC requests.
 	// +optional
 	Size *resource.Quantity `json:"size,omitempty"`
-	// volumeAttributesClassName is the name of the claim's VolumeAttributesClass. It is absent if the claim has no such class.
+	// volumeAttributesClassName is the name of the PVC's VolumeAttributesClass. The field is absent if the PVC has no such class.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -351,11 +356,11 @@ type TaskClaimSettings struct {
 type VolumeMethod string
 
 const (
-	// VolumesReplaced: each member gets new volumes, and copies its data from the other members.
+	// VolumesReplaced means that each member gets new volumes, and copies the data from the other members.
 	VolumesReplaced VolumeMethod = "Replace"
-	// VolumesExpanded: the existing volumes are expanded in place.
+	// VolumesExpanded means that the existing volumes are expanded in place.
 	VolumesExpanded VolumeMethod = "Expand"
-	// VolumesCopied: each member gets new volumes with a copy of its old ones.
+	// VolumesCopied means that each member gets new volumes with a copy of the old volumes.
 	VolumesCopied VolumeMethod = "Copy"
 )
 
@@ -372,19 +377,21 @@ type TaskWorkload struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	Manifest string `json:"manifest,omitempty"`
-	// manifestHash is the SHA-256 of that manifest, without its update strategy. A manifest with another hash was changed, and is not used.
+	// manifestHash is the SHA-256 hash of the saved manifest, excluding the update strategy. The task does not use a manifest whose hash
+	// has changed.
 	// +optional
 	// +kubebuilder:validation:MinLength=64
 	// +kubebuilder:validation:MaxLength=64
 	ManifestHash string `json:"manifestHash,omitempty"`
-	// method is Replace if the members rejoin with empty volumes, Copy if their volumes are copied, and Expand if these grow in place.
-	// It is chosen when the task starts.
+	// method is Replace if the members rejoin with empty volumes, Copy if the volumes are copied, and Expand if the volumes are expanded in
+	// place. The method is chosen when the task starts.
 	// +optional
 	Method VolumeMethod `json:"method,omitempty"`
-	// keepTemplate is true if only the claims are changed, and not the workload's claim templates. It is chosen when the task starts.
+	// keepTemplate is true if the task changes only the PVCs, and not the workload's volume claim templates. The value is chosen when the
+	// task starts.
 	// +optional
 	KeepTemplate *bool `json:"keepTemplate,omitempty"`
-	// updateStrategy is the StatefulSet's original update strategy. The task restores it at the end.
+	// updateStrategy is the StatefulSet's original update strategy, which the task restores at the end.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
@@ -395,8 +402,8 @@ type TaskWorkload struct {
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:items:MaxLength=128
 	Suspended []string `json:"suspended,omitempty"`
-	// guardedPods are the other members' pods while the task has one member down. Policy etcdmember-rollouts denies the StatefulSet's
-	// controller to delete them.
+	// guardedPods lists the other members' pods while the task keeps one member down. The admission policy etcdmember-rollouts prevents the
+	// StatefulSet controller from deleting these pods.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=15
@@ -463,7 +470,7 @@ type TaskArchive struct {
 	// +kubebuilder:validation:Pattern=`^[0-9a-f]{64}$`
 	// +kubebuilder:validation:MaxLength=64
 	SHA256 string `json:"sha256,omitempty"`
-	// revision is the last one of the member that was known when its data was kept. The data can be newer.
+	// revision is the member's last known revision when the data was archived. The archived data can be newer.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Revision int64 `json:"revision,omitempty"`
@@ -481,7 +488,7 @@ type TaskEvidence struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Samples *int64 `json:"samples,omitempty"`
-	// failures is the number of those reads that failed.
+	// failures is the number of linearizable reads that failed.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Failures *int64 `json:"failures,omitempty"`

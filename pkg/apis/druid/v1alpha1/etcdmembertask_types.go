@@ -71,7 +71,7 @@ type EtcdMemberTaskSpec struct {
 	// notAfter is the latest time at which the task may start. A task that has not started by then is Rejected.
 	// +optional
 	NotAfter *metav1.Time `json:"notAfter,omitempty"`
-	// config is the operation. Exactly one field must be set: it is the task's type.
+	// config is the operation. Exactly one field must be set, and that field determines the task's type.
 	// +required
 	Config TaskConfig `json:"config,omitzero"`
 	// desired is Run, Paused or Aborted. A task pauses or aborts before it disrupts a member, or after that member is a
@@ -94,18 +94,19 @@ type EtcdMemberTaskSpec struct {
 	// cluster.
 	// +optional
 	AllowDowntime *bool `json:"allowDowntime,omitempty"`
-	// finish permits what can't be undone. An upgrade to the next minor version may change the last member, after which the old
-	// image no longer works. A restore may stop the members and restore the data that status.restore names. Without it the task
-	// waits there. It can be set while the task runs.
+	// finish permits steps that cannot be undone. An upgrade to the next minor version may then change the last member, after which the old
+	// image no longer works. A restore may then stop the members and restore the data that status.restore describes. Until finish is true,
+	// the task waits before these steps. You can set this field while the task runs.
 	// +optional
 	Finish *bool `json:"finish,omitempty"`
-	// force ends an aborted task without waiting for its members. It gives back what it can, and lists the rest in status.left.
-	// A member is released only onto its valid volume. It can be set while the task runs.
+	// force ends an aborted task without waiting for the members. The task cleans up as much as possible, and lists the rest in
+	// status.left. A held member is allowed to start only on the volume that has its valid data. You can set this field while the task
+	// runs.
 	// +optional
 	Force *bool `json:"force,omitempty"`
 }
 
-// TaskDesired is what a user requests of a task that exists: Run, Paused or Aborted.
+// TaskDesired is the state that a user requests for an existing task: Run, Paused or Aborted.
 // +kubebuilder:validation:Enum=Run;Paused;Aborted
 type TaskDesired string
 
@@ -122,7 +123,7 @@ type TaskMember struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Name string `json:"name,omitempty"`
-	// uid is the EtcdMember's UID. A member of a hibernated cluster may have no EtcdMember: then it is that of its data's claim.
+	// uid is the EtcdMember's UID. If a member of a hibernated cluster has no EtcdMember, uid is the UID of the member's data PVC.
 	// +required
 	UID UID `json:"uid,omitempty"`
 }

@@ -1,49 +1,51 @@
 package v1alpha1
 
-// Reasons of an EtcdMemberTask: status.reason and the reason of its conditions. While a step is carried out, status.reason is the
-// name of that step. Scripts may rely on these words: they do not change.
+// This file defines the values of an EtcdMemberTask's status.reason, and the reasons for the task's conditions. While a step is being
+// carried out, status.reason is the name of that step. The values are stable, so scripts can rely on them.
 
-// Why a task ended.
+// Reasons why a task ended.
 const (
 	TaskReasonSucceeded = "Succeeded"
 	TaskReasonAborted   = "Aborted"
-	// TaskReasonDeleted: the task was deleted before its first step.
+	// TaskReasonDeleted means that the task was deleted before the first step.
 	TaskReasonDeleted = "Deleted"
-	// TaskReasonNamespaceDeleted: the namespace is being deleted.
+	// TaskReasonNamespaceDeleted means that the namespace is being deleted.
 	TaskReasonNamespaceDeleted = "NamespaceDeleted"
-	// TaskReasonForced: the task was aborted with spec.force.
+	// TaskReasonForced means that the task was aborted with spec.force.
 	TaskReasonForced = "Forced"
-	// TaskReasonGaveWay: the task was waiting, and has ended so that a task of type replace or restore can repair the cluster.
+	// TaskReasonGaveWay means that a waiting task ended so that a replace or restore task can repair the cluster.
 	TaskReasonGaveWay = "GaveWay"
-	// TaskReasonNotVerified: the members could not be asked for the result of the task.
+	// TaskReasonNotVerified means that the members could not be queried to verify the task's result.
 	TaskReasonNotVerified = "NotVerified"
 )
 
-// Why a task was rejected before its first step.
+// Reasons why a task was rejected before the first step.
 const (
-	// TaskReasonNotSupported: this version cannot carry out what the task requests.
+	// TaskReasonNotSupported means that this version cannot carry out the requested operation.
 	TaskReasonNotSupported = "NotSupported"
-	// TaskReasonExpired: spec.notAfter had passed before the first step.
+	// TaskReasonExpired means that spec.notAfter passed before the first step.
 	TaskReasonExpired = "Expired"
-	// TaskReasonOtherTask: another task on the same cluster has not finished.
+	// TaskReasonOtherTask means that another task on the same cluster has not finished.
 	TaskReasonOtherTask = "OtherTask"
-	// TaskReasonOtherCluster: the task names an EtcdMember of another cluster.
+	// TaskReasonOtherCluster means that the task names an EtcdMember of another cluster.
 	TaskReasonOtherCluster = "OtherCluster"
-	// TaskReasonMemberMissing: the task names an EtcdMember that does not exist, or a desired member is not in the member list.
+	// TaskReasonMemberMissing means that the task names an EtcdMember that does not exist, or that a desired member is not in the member
+	// list.
 	TaskReasonMemberMissing = "MemberMissing"
-	// TaskReasonMemberReplaced: the EtcdMember has another UID than the task recorded.
+	// TaskReasonMemberReplaced means that the EtcdMember's UID differs from the UID in the task.
 	TaskReasonMemberReplaced = "MemberReplaced"
-	// TaskReasonMemberDeleted: the EtcdMember is being deleted.
+	// TaskReasonMemberDeleted means that the EtcdMember is being deleted.
 	TaskReasonMemberDeleted = "MemberDeleted"
-	// TaskReasonNotAMember: the workload does not request the member that the task names.
+	// TaskReasonNotAMember means that the task names a member that the workload does not request.
 	TaskReasonNotAMember = "NotAMember"
-	// TaskReasonNoAccess: the controller can't reach members whose pods are ready, or can't log in to them.
+	// TaskReasonNoAccess means that the controller cannot reach or log in to members whose pods are ready.
 	TaskReasonNoAccess = "NoAccess"
-	// TaskReasonDenied: the controller can't create or change what the task needs, because of a right, a quota, a policy or a missing image.
+	// TaskReasonDenied means that a missing permission, a quota, a policy or a missing image prevents the controller from creating or
+	// changing an object that the task needs.
 	TaskReasonDenied = "Denied"
 )
 
-// The task waits for what a step does, which needs no action.
+// Reasons with which a task waits for a step to take effect. The user does not need to act.
 const (
 	TaskReasonPaused           = "Paused"
 	TaskReasonAdopting         = "Adopting"
@@ -66,25 +68,25 @@ const (
 	TaskReasonArchiving        = "Archiving"
 )
 
-// The task cannot take its next step now, for reasons outside the etcd cluster. It tries again.
+// Reasons outside the etcd cluster that delay the next step. The task retries.
 const (
-	// TaskReasonExecutorBusy: another executor holds the cluster's lock.
+	// TaskReasonExecutorBusy means that another executor holds the cluster's lock.
 	TaskReasonExecutorBusy = "ExecutorBusy"
-	// TaskReasonQueued: the controller disrupts as many other clusters as it may.
+	// TaskReasonQueued means that the controller is already disrupting the maximum number of clusters.
 	TaskReasonQueued = "Queued"
-	// TaskReasonLockLost: the cluster's lock names another task.
+	// TaskReasonLockLost means that the cluster's lock names another task.
 	TaskReasonLockLost = "LockLost"
-	// TaskReasonCantGoOn: a request to the API server failed.
+	// TaskReasonCantGoOn means that a request to the API server failed.
 	TaskReasonCantGoOn = "CantGoOn"
-	// TaskReasonLookedAgain: the cluster changed after the step was decided, so another decision is made.
+	// TaskReasonLookedAgain means that the cluster changed after the step was chosen, so the task decides again.
 	TaskReasonLookedAgain = "LookedAgain"
 )
 
-// Reasons of conditions only.
+// Reasons that appear only in conditions.
 const (
-	// TaskReasonProgressing: the task is not stalled.
+	// TaskReasonProgressing means that the task is not stalled.
 	TaskReasonProgressing = "Progressing"
-	// TaskReasonUnknown: the task has no phase yet.
+	// TaskReasonUnknown means that the task has no phase yet.
 	TaskReasonUnknown = "Unknown"
 )
 
@@ -95,7 +97,7 @@ const (
 	TaskReasonEvictionRefused = "EvictionRefused"
 	TaskReasonResizeFailed    = "ResizeFailed"
 	TaskReasonNotDefragmented = "NotDefragmented"
-	// TaskReasonPlanTooLong: a plan did not end, which is a bug.
+	// TaskReasonPlanTooLong means that the simulation of a plan did not end, which is a bug.
 	TaskReasonPlanTooLong = "PlanTooLong"
 )
 
@@ -120,7 +122,7 @@ const (
 	TaskReasonStatusMembersShort  = "StatusMembersShort"
 )
 
-// What the task must know could not be observed.
+// The task could not observe a fact that the next step depends on.
 const (
 	TaskReasonNotObserved              = "NotObserved"
 	TaskReasonRecordBroken             = "RecordBroken"
@@ -137,7 +139,7 @@ const (
 	TaskReasonDisruptionBudgetNotKnown = "DisruptionBudgetNotKnown"
 )
 
-// The workload is not as the task needs it, or changed while the task ran.
+// The workload does not meet the task's requirements, or changed while the task was running.
 const (
 	TaskReasonClusterGone              = "ClusterGone"
 	TaskReasonNotRunning               = "NotRunning"
@@ -157,113 +159,117 @@ const (
 	TaskReasonTwoDisruptionBudgets     = "TwoDisruptionBudgets"
 	TaskReasonDisruptionBudgetTooTight = "DisruptionBudgetTooTight"
 	TaskReasonDisruptionBudgetTooLoose = "DisruptionBudgetTooLoose"
-	// TaskReasonPreStopHook: a pod has a preStop hook that removes its member, or whose effect is unknown.
+	// TaskReasonPreStopHook means that a pod has a preStop hook that removes the member, or whose effect is unknown.
 	TaskReasonPreStopHook = "PreStopHook"
-	// TaskReasonNextPodFails: the API server denies a member's next pod or its claim, or an object or image that the pod needs is missing.
+	// TaskReasonNextPodFails means that the API server denies a member's replacement pod or PVC, or that the pod needs an object or image
+	// that is missing.
 	TaskReasonNextPodFails = "NextPodFails"
-	// TaskReasonNextPodDiffers: a member's next pod would change etcd's minor version, the member's name or the membership.
+	// TaskReasonNextPodDiffers means that a replacement pod would change etcd's minor version, the member's name or the membership.
 	TaskReasonNextPodDiffers = "NextPodDiffers"
-	// TaskReasonDowntimeTooLong: a member needs longer to restart than maxDowntime allows.
+	// TaskReasonDowntimeTooLong means that a member needs longer to restart than maxDowntime allows.
 	TaskReasonDowntimeTooLong = "DowntimeTooLong"
-	// TaskReasonPeerURLsUnknown: the URLs with which the task would add a member again are unknown, or would not reach its next pod.
+	// TaskReasonPeerURLsUnknown means that the URLs for adding a member again are unknown, or would not reach the replacement pod.
 	TaskReasonPeerURLsUnknown = "PeerURLsUnknown"
-	// TaskReasonPreparingJoin: a pod looks up a member's directories, or prepares its new volumes.
+	// TaskReasonPreparingJoin means that a pod is locating a member's directories, or preparing the member's new volumes.
 	TaskReasonPreparingJoin = "PreparingJoin"
-	// TaskReasonJoinNotPrepared: the new volumes of a member could not be prepared, so it was not replaced.
+	// TaskReasonJoinNotPrepared means that a member was not replaced because the new volumes could not be prepared.
 	TaskReasonJoinNotPrepared = "JoinNotPrepared"
-	// TaskReasonLearnerRemoved: something else has removed the learner whose ID is on a member's new volumes.
+	// TaskReasonLearnerRemoved means that another client has removed the learner whose ID is on a member's new volumes.
 	TaskReasonLearnerRemoved = "LearnerRemoved"
-	// TaskReasonNoKeeper: no agent or backup sidecar adds a member that lost its data to the cluster again.
+	// TaskReasonNoKeeper means that there is no agent or backup sidecar to add a member to the cluster again after a loss of data.
 	TaskReasonNoKeeper = "NoKeeper"
 )
 
-// Volumes or backups are not as the task needs them.
+// Volumes or backups do not meet the task's requirements.
 const (
 	TaskReasonNoClaims = "NoClaims"
-	// TaskReasonMemberRuns: the volume of a running member is no archive, because its data changes.
+	// TaskReasonMemberRuns means that a volume cannot be archived, because the member is running and still changes the data.
 	TaskReasonMemberRuns = "MemberRuns"
 	TaskReasonNoVolume   = "NoVolume"
-	// TaskReasonClaimInUse: another pod or a finalizer would keep a claim that must be replaced.
+	// TaskReasonClaimInUse means that another pod or a finalizer would block the deletion of a PVC that must be replaced.
 	TaskReasonClaimInUse          = "ClaimInUse"
 	TaskReasonImmutable           = "Immutable"
 	TaskReasonStorageClassMissing = "StorageClassMissing"
 	TaskReasonTooSmall            = "TooSmall"
 	TaskReasonBackupNotFresh      = "BackupNotFresh"
 	TaskReasonNoRoom              = "NoRoom"
-	// TaskReasonSharedStorage: a new volume is, or would be, the same storage as the old one.
+	// TaskReasonSharedStorage means that a new volume uses, or would use, the same storage as the old volume.
 	TaskReasonSharedStorage = "SharedStorage"
-	// TaskReasonLiveKeys: current keys fill the database, so neither compaction nor defragmentation frees it.
+	// TaskReasonLiveKeys means that current keys fill the database, so neither compaction nor defragmentation can free space.
 	TaskReasonLiveKeys = "LiveKeys"
-	// TaskReasonCopying: a member's volumes are being copied. TaskReasonCopyFailed: that was given up, and the member keeps its old ones.
+	// TaskReasonCopying means that a member's volumes are being copied. TaskReasonCopyFailed means that the copy was abandoned, and that
+	// the member keeps the old volumes.
 	TaskReasonCopying    = "Copying"
 	TaskReasonCopyFailed = "CopyFailed"
-	// TaskReasonDataNotKept: a member does not report its old ID or revision on the copy of its volume.
+	// TaskReasonDataNotKept means that a member does not report its old ID or revision after starting on the copied volume.
 	TaskReasonDataNotKept = "DataNotKept"
-	// TaskReasonFilesMissing: a single member runs, but its database or WAL was deleted, so it is not stopped.
+	// TaskReasonFilesMissing means that the only member is running, but its database or WAL was deleted. The task does not stop the member.
 	TaskReasonFilesMissing = "FilesMissing"
-	// TaskReasonHibernated: the cluster has no running members that could be asked.
+	// TaskReasonHibernated means that the cluster has no running members to query.
 	TaskReasonHibernated = "Hibernated"
 )
 
-// The versions of etcd, or the pod template, are not as an upgrade or a roll of volumes needs them.
+// The etcd versions or the pod template do not meet the requirements of an upgrade or a roll of volumes.
 const (
-	// TaskReasonFinishNotConfirmed: the upgrade of the last member can't be undone, and spec.finish is not set.
+	// TaskReasonFinishNotConfirmed means that spec.finish is not set, and that the next step cannot be undone. An example is the upgrade of
+	// the last member.
 	TaskReasonFinishNotConfirmed = "FinishNotConfirmed"
-	// TaskReasonWrongVersion: the upgrade skips a minor version or goes back, or a new member runs another version than expected.
+	// TaskReasonWrongVersion means that the upgrade skips a minor version or is a downgrade, or that a new member runs an unexpected
+	// version.
 	TaskReasonWrongVersion    = "WrongVersion"
 	TaskReasonVersionNotKnown = "VersionNotKnown"
-	// TaskReasonVersionsMixed: the members run different minor versions.
+	// TaskReasonVersionsMixed means that the members run different minor versions.
 	TaskReasonVersionsMixed = "VersionsMixed"
-	// TaskReasonFlagsRemoved: the new version does not know flags that etcd is started with.
+	// TaskReasonFlagsRemoved means that etcd is started with flags that the new version does not support.
 	TaskReasonFlagsRemoved = "FlagsRemoved"
-	// TaskReasonOtherRepository: spec.config.upgrade.sameRepository is set, and the image is of another repository.
+	// TaskReasonOtherRepository means that spec.config.upgrade.sameRepository is set, and that the image is from another repository.
 	TaskReasonOtherRepository = "OtherRepository"
-	// TaskReasonSnapshotCountNotKnown: it is unknown after how many entries of the log the members write a snapshot.
+	// TaskReasonSnapshotCountNotKnown means that the number of log entries after which the members write a snapshot is unknown.
 	TaskReasonSnapshotCountNotKnown = "SnapshotCountNotKnown"
-	// TaskReasonDowngradeEnabled: etcd is prepared for a downgrade.
+	// TaskReasonDowngradeEnabled means that etcd is prepared for a downgrade.
 	TaskReasonDowngradeEnabled = "DowngradeEnabled"
-	// TaskReasonTemplateChanged: the StatefulSet's pod template was changed during the upgrade, and not by the task.
+	// TaskReasonTemplateChanged means that another client changed the StatefulSet's pod template during the upgrade.
 	TaskReasonTemplateChanged = "TemplateChanged"
 )
 
-// A cluster can't be restored, or not yet.
+// Reasons why a restore is refused or is waiting.
 const (
-	// TaskReasonQuorumHolds: a majority of the members serves, so there is nothing to restore.
+	// TaskReasonQuorumHolds means that a majority of the members is serving, so there is nothing to restore.
 	TaskReasonQuorumHolds = "QuorumHolds"
-	// TaskReasonQuorumPossible: enough members have sound data to serve as they are, without losing a write.
+	// TaskReasonQuorumPossible means that enough members have intact data to regain quorum without a restore, and without losing a write.
 	TaskReasonQuorumPossible = "QuorumPossible"
-	// TaskReasonNoSource: no member has data that can be restored.
+	// TaskReasonNoSource means that no member has data that can be restored.
 	TaskReasonNoSource = "NoSource"
-	// TaskReasonDataDirNotKnown: it is unknown where on its volumes a member looks for its data.
+	// TaskReasonDataDirNotKnown means that the location of a member's data directory on the volumes is unknown.
 	TaskReasonDataDirNotKnown = "DataDirNotKnown"
-	// TaskReasonNewerData: a member has data that may be newer than the source.
+	// TaskReasonNewerData means that a member has data that may be newer than the source.
 	TaskReasonNewerData = "NewerData"
-	// TaskReasonNoStore: no backup sidecar with a store runs beside the members.
+	// TaskReasonNoStore means that the members have no backup sidecar with a backup store.
 	TaskReasonNoStore = "NoStore"
-	// TaskReasonBackupUnusable: the latest backup can't be restored, or not completely.
+	// TaskReasonBackupUnusable means that the latest backup cannot be restored completely.
 	TaskReasonBackupUnusable = "BackupUnusable"
-	// TaskReasonNotFenced: a member may still run on a node that can't be reached.
+	// TaskReasonNotFenced means that a member may still be running on an unreachable node.
 	TaskReasonNotFenced = "NotFenced"
-	// TaskReasonSurveying: the members' data is being read.
+	// TaskReasonSurveying means that the task is reading the members' data.
 	TaskReasonSurveying = "Surveying"
-	// TaskReasonAwaitingFile: a pod waits for the snapshot file.
+	// TaskReasonAwaitingFile means that a pod is waiting for the snapshot file.
 	TaskReasonAwaitingFile = "AwaitingFile"
-	// TaskReasonStopping: the members are being stopped.
+	// TaskReasonStopping means that the task is stopping the members.
 	TaskReasonStopping = "Stopping"
-	// TaskReasonRebuilding: the new members' data is being made.
+	// TaskReasonRebuilding means that the task is building the data of the new members.
 	TaskReasonRebuilding = "Rebuilding"
-	// TaskReasonStarting: the restored members are starting.
+	// TaskReasonStarting means that the restored members are starting.
 	TaskReasonStarting = "Starting"
-	// TaskReasonClaimsDeleted: the StatefulSet deletes its claims when it is scaled in.
+	// TaskReasonClaimsDeleted means that scaling in the StatefulSet would delete the PVCs.
 	TaskReasonClaimsDeleted = "ClaimsDeleted"
-	// TaskReasonTryingTransfer: pods try the members' new volumes, and connect to each other.
+	// TaskReasonTryingTransfer means that the task's pods are testing the members' new volumes and their connections to each other.
 	TaskReasonTryingTransfer = "TryingTransfer"
-	// TaskReasonNoTransfer: these pods can't connect to each other.
+	// TaskReasonNoTransfer means that the task's pods cannot connect to each other.
 	TaskReasonNoTransfer = "NoTransfer"
-	// TaskReasonUnschedulable: no node fits a member's volume, its rules of placement and its requests.
+	// TaskReasonUnschedulable means that no node fits a member's volume, scheduling constraints and resource requests.
 	TaskReasonUnschedulable = "Unschedulable"
-	// TaskReasonOwnerNotPaused: an operator or a GitOps tool reconciles the StatefulSet that the task would change.
+	// TaskReasonOwnerNotPaused means that an operator or a GitOps tool reconciles the StatefulSet that the task would change.
 	TaskReasonOwnerNotPaused = "OwnerNotPaused"
-	// TaskReasonNotRestored: a member runs with other data than the task has made for it.
+	// TaskReasonNotRestored means that a member is running with data other than the restored data.
 	TaskReasonNotRestored = "NotRestored"
 )
