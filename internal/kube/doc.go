@@ -1,11 +1,11 @@
-// Package kube groups the code that talks to the Kubernetes API server and knows nothing of a task's order of steps.
+// Package kube groups the code that talks to the Kubernetes API server. This code does not know the order of a task's steps.
 //
-// Each subject has a package with a Client. Every change is idempotent, and is made to the object with the given UID or not at all.
-// They import no program and nothing of internal/task, and of each other only those that come later in this list:
+// Each subject has a package with a Client. Every change is idempotent, and applies only to the object with the given UID. These packages
+// do not import a program or internal/task. Within this list, a package imports only packages that come later:
 //
-//	facts, preflight, nextpod                         what a task must know, and whether it would be refused
-//	mover, canary, measure, archivepod, snapshotjob   jobs that short-lived pods do
-//	worker                                            what all those pods share
+//	facts, preflight, nextpod                         what a task must know, and whether its requests would be refused
+//	mover, canary, measure, archivepod, snapshotjob   work that helper pods do
+//	worker                                            code that all helper pods share
 //	volumes, memberpods, budgets, druid, statefulset  one kind of object each
 //	placement, kubeclient, kubeapi                    where pods can run; requests and errors, for tasks and for commands
 //	declarations                                      the annotations that a running task has recorded

@@ -1,4 +1,4 @@
-// Package archivepod runs the pod that reads the data on a kept volume.
+// Package archivepod runs the pod that reads the data on an archived volume.
 package archivepod
 
 import (
@@ -24,7 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Client reads kept volumes.
+// Client reads archived volumes.
 type Client struct {
 	api        *kubeclient.Clients
 	sets       *statefulset.Client
@@ -32,33 +32,33 @@ type Client struct {
 	agentImage string
 }
 
-// New returns a Client. agentImage has the agent, for a cluster whose own pods have none.
+// New returns a Client. agentImage is the agent's image for clusters whose own pods do not run the agent.
 func New(api *kubeclient.Clients, agentImage string) *Client {
 	return &Client{api: api, sets: statefulset.New(api), workers: worker.New(api), agentImage: agentImage}
 }
 
 const (
-	// removeWithin is how long the pod, its claim and the second volume may take to go.
+	// removeWithin is the timeout for deleting the pod, the PVC and the temporary PersistentVolume.
 	removeWithin = time.Minute
-	// tellAfter is how long the pod may wait before the reason is reported.
+	// tellAfter is how long the pod may be pending before the reason is reported.
 	tellAfter = 15 * time.Second
-	// readWithin is how long a pod may read a kept volume, in seconds.
+	// readWithin is the pod's deadline for reading the volume, in seconds.
 	readWithin = 3600
 )
 
-// archiveReading reads a kept volume in a pod. A second PersistentVolume names the same storage, so that the first one is not changed, and remains an
-// archive whatever happens.
+// archiveReading reads an archived volume in a pod. The pod uses a temporary PersistentVolume that refers to the same storage. The archived
+// PersistentVolume is not changed, so it remains an archive after any failure.
 type archiveReading struct {
 	*Client
-	// name is that of the second volume, of its claim and of the pod.
+	// name is the name of the temporary PersistentVolume, the PVC and the pod.
 	name      string
 	namespace string
 	tell      func(string)
 	builder   worker.Builder
 }
 
-// ReadArchive has a pod read the data on a kept volume. The pod runs as the cluster's etcd does. agent is the image of the agent; empty: the one that the
-// cluster's pods have, or else AgentImage. tell gets the progress.
+// ReadArchive runs a pod that reads the data on an archived volume. The pod runs as the same user as the cluster's etcd. agent is the
+// agent's image. If agent is empty, the image is taken from the cluster's pods, or else from the Client. tell receives progress messages.
 func (c *Client) ReadArchive(ctx context.Context, a model.Archive, agent string, tell func(string)) (*model.ArchivedData, error) {
 	kept, err := c.api.Core.PersistentVolumes().Get(ctx, a.Name, metav1.GetOptions{})
 	if err != nil {
@@ -75,7 +75,7 @@ func (c *Client) ReadArchive(ctx context.Context, a model.Archive, agent string,
 		return nil, err
 	}
 	data, err := r.read(ctx, kept, pod)
-	// Also after an interruption.
+	// Clean up even if the command was interrupted.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), removeWithin)
 	defer cancel()
 	return data, errors.Join(err, r.remove(ctx))
@@ -85,7 +85,7 @@ func (r *archiveReading) meta() metav1.ObjectMeta {
 	return metav1.ObjectMeta{Name: r.name, Labels: map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy, v1alpha1.LabelComponent: v1alpha1.ComponentArchiveReader}}
 }
 
-// pod is like those that read a cluster's data for a restore.
+// pod builds the same kind of pod that surveys a cluster's data for a restore.
 func (r *archiveReading) pod(ctx context.Context, a model.Archive, agent string) (*corev1.Pod, error) {
 	set, err := r.sets.ReadSet(ctx, a.Cluster.Namespace, a.Cluster.Name)
 	if err != nil {
@@ -106,17 +106,17 @@ func (r *archiveReading) pod(ctx context.Context, a model.Archive, agent string)
 	return pod, nil
 }
 
-// read creates the pod with its volume, and returns what it has found.
+// read creates the temporary PersistentVolume, the PVC and the pod, and returns the pod's result.
 func (r *archiveReading) read(ctx context.Context, kept *corev1.PersistentVolume, pod *corev1.Pod) (*model.ArchivedData, error) {
 	volume := &corev1.PersistentVolume{ObjectMeta: r.meta(), Spec: *kept.Spec.DeepCopy()}
 	volume.Spec.ClaimRef = &corev1.ObjectReference{APIVersion: "v1", Kind: "PersistentVolumeClaim", Namespace: r.namespace, Name: r.name}
 	volume.Spec.PersistentVolumeReclaimPolicy = corev1.PersistentVolumeReclaimRetain
-	volume.Spec.StorageClassName, volume.Spec.VolumeAttributesClassName = "", nil // those may be gone
+	volume.Spec.StorageClassName, volume.Spec.VolumeAttributesClassName = "", nil // The classes may no longer exist.
 	claim := &corev1.PersistentVolumeClaim{ObjectMeta: r.meta(), Spec: corev1.PersistentVolumeClaimSpec{
 		AccessModes: kept.Spec.AccessModes, VolumeMode: kept.Spec.VolumeMode, VolumeName: r.name, StorageClassName: new(""),
 		Resources: corev1.VolumeResourceRequirements{Requests: kept.Spec.Capacity},
 	}}
-	// What an interrupted command has left would be of no use: its pod may have ended long ago.
+	// Do not reuse the objects of an interrupted command, because their pod may have finished long ago.
 	if err := r.remove(ctx); err != nil {
 		return nil, err
 	}
@@ -135,7 +135,7 @@ func (r *archiveReading) read(ctx context.Context, kept *corev1.PersistentVolume
 	return r.result(ctx, created.UID)
 }
 
-// result waits for the end of the pod.
+// result waits for the pod to finish, and returns the pod's result.
 func (r *archiveReading) result(ctx context.Context, uid types.UID) (data *model.ArchivedData, err error) {
 	began, told := time.Now(), ""
 	err = wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {
@@ -170,7 +170,7 @@ func (r *archiveReading) result(ctx context.Context, uid types.UID) (data *model
 	return data, err
 }
 
-// resultOf is the result of a pod that has ended.
+// resultOf parses the result of a finished pod.
 func resultOf(pod *corev1.Pod) (*model.ArchivedData, error) {
 	outcome, found := worker.OutcomeOf(pod), &restore.Found{}
 	if !outcome.Succeeded || json.Unmarshal([]byte(outcome.Message), found) != nil {
@@ -197,7 +197,7 @@ func archivedData(found *restore.Found) *model.ArchivedData {
 	return data
 }
 
-// remove deletes the pod, then the claim, and then the second volume. Its storage stays.
+// remove deletes the pod, the PVC and the temporary PersistentVolume, in that order. The underlying storage is retained.
 func (r *archiveReading) remove(ctx context.Context) error {
 	pods, claims, volumes := r.api.Core.Pods(r.namespace), r.api.Core.PersistentVolumeClaims(r.namespace), r.api.Core.PersistentVolumes()
 	for _, object := range []struct {

@@ -32,7 +32,8 @@ func New(api *kubeclient.Clients) *Client {
 	return &Client{api: api, sets: statefulset.New(api)}
 }
 
-// Read finds the budgets that select the StatefulSet's present or future pods.
+// Read returns the PodDisruptionBudgets that select the StatefulSet's current or future pods. The result is unknown without permission to
+// list PDBs, or if the pods are unknown.
 func (c *Client) Read(ctx context.Context, cluster *model.Cluster, set *appsv1.StatefulSet, pods model.Fact[[]corev1.Pod]) (model.Fact[[]model.Budget], error) {
 	unknown, namespace := model.Fact[[]model.Budget]{}, cluster.Key.Namespace
 	list, err := c.api.Policy.PodDisruptionBudgets(namespace).List(ctx, metav1.ListOptions{})
@@ -49,7 +50,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, set *appsv1.S
 	if !pods.Known() {
 		return unknown, nil
 	}
-	// Pods can have more labels than the template: those of the StatefulSet's controller, and any that were added later.
+	// Pods can have more labels than the template, because the StatefulSet controller and other clients add labels.
 	selected := []labels.Set{labels.Merge(set.Spec.Template.Labels, labels.Set{appsv1.StatefulSetPodNameLabel: set.Name + "-0"})}
 	others := []*corev1.Pod{}
 	for i := range pods.Value {
@@ -79,7 +80,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, set *appsv1.S
 			case !selector.Matches(labels.Set(p.Labels)):
 			case kubeclient.PodFinished(p):
 				ended++
-			case p.Spec.RestartPolicy != corev1.RestartPolicyAlways: // any other never finishes
+			case p.Spec.RestartPolicy != corev1.RestartPolicyAlways: // A pod that always restarts never finishes.
 				running = p.Name
 			}
 		}
@@ -93,7 +94,8 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, set *appsv1.S
 	return model.Known(budgets, model.SourceWorkload, time.Now()), nil
 }
 
-// ofSet reports whether a pod belongs to the StatefulSet. Pods of others may have its labels, such as those of etcd-druid's compaction Jobs.
+// ofSet reports whether a pod belongs to the StatefulSet. Other pods may have the same labels, such as the pods of etcd-druid's compaction
+// Jobs.
 func ofSet(p *corev1.Pod, set *appsv1.StatefulSet, selector labels.Selector) bool {
 	if owner := metav1.GetControllerOf(p); owner != nil {
 		return owner.Kind == "StatefulSet" && owner.Name == set.Name
@@ -101,8 +103,8 @@ func ofSet(p *corev1.Pod, set *appsv1.StatefulSet, selector labels.Selector) boo
 	return selector.Matches(labels.Set(p.Labels))
 }
 
-// budget reads the facts from a PodDisruptionBudget for a number of pods, as the disruption controller computes them
-// (kubernetes/pkg/controller/disruption: percentages are rounded up). The controller also counts finished pods, which can't be evicted.
+// budget evaluates a PodDisruptionBudget for a number of pods. Like the disruption controller (kubernetes/pkg/controller/disruption), it
+// rounds percentages up. That controller also counts finished pods, which cannot be evicted.
 func budget(b *policyv1.PodDisruptionBudget, wanted, finished int) (model.Budget, error) {
 	m := model.Budget{Name: b.Name}
 	if owner := metav1.GetControllerOf(b); owner != nil && owner.Kind == v1alpha1.EtcdMemberTaskKind.Kind {
@@ -111,7 +113,7 @@ func budget(b *policyv1.PodDisruptionBudget, wanted, finished int) (model.Budget
 	if b.Status.ObservedGeneration >= b.Generation {
 		m.Allowed = int(b.Status.DisruptionsAllowed)
 	}
-	// If it also selects other pods, all that it allows to be evicted at once may be the cluster's.
+	// If the PDB also selects other pods, all the evictions that the PDB allows may still hit this cluster.
 	pods := max(wanted, int(b.Status.ExpectedPods)-finished)
 	var err error
 	switch {

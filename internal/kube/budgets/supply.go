@@ -16,7 +16,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// CreateBudget creates a PodDisruptionBudget for the cluster's pods that allows one eviction at a time. The task owns it.
+// CreateBudget creates a PodDisruptionBudget for the cluster's pods that allows one eviction at a time. The task owns the PDB.
 func (c *Client) CreateBudget(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	return c.CreateWith(ctx, cluster, t, kubeclient.CreateOptions())
 }
@@ -39,7 +39,7 @@ func (c *Client) CreateWith(ctx context.Context, cluster *model.Cluster, t *v1al
 }
 
 func taskBudget(set *appsv1.StatefulSet, t *v1alpha1.EtcdMemberTask) *policyv1.PodDisruptionBudget {
-	// Pods of Jobs may have the members' labels, and a budget with maxUnavailable that selects one allows no eviction.
+	// Exclude the pods of Jobs, which may have the members' labels. A PDB with maxUnavailable that selects such a pod allows no eviction.
 	selector := set.Spec.Selector.DeepCopy()
 	selector.MatchExpressions = append(selector.MatchExpressions,
 		metav1.LabelSelectorRequirement{Key: appsv1.StatefulSetPodNameLabel, Operator: metav1.LabelSelectorOpExists})
@@ -49,8 +49,8 @@ func taskBudget(set *appsv1.StatefulSet, t *v1alpha1.EtcdMemberTask) *policyv1.P
 	}
 }
 
-// DeleteBudget deletes the task's PodDisruptionBudget, if there is one. It lists them first, so that a task that was not permitted to
-// create one can end.
+// DeleteBudget deletes the task's PodDisruptionBudget, if there is one. It lists the PDBs first, so that a task without permission to
+// change PDBs can still end.
 func (c *Client) DeleteBudget(ctx context.Context, t *v1alpha1.EtcdMemberTask) error {
 	budgets := c.api.Policy.PodDisruptionBudgets(t.Namespace)
 	list, err := budgets.List(ctx, metav1.ListOptions{})

@@ -1,4 +1,5 @@
-// Package canary proves with a test volume and a pod that new storage can be provisioned and mounted, before a member depends on it.
+// Package canary checks that new storage can be provisioned and mounted, before a member depends on that storage. The check uses test PVCs
+// and pods, which together are called the canary.
 package canary
 
 import (
@@ -36,9 +37,9 @@ func New(api *kubeclient.Clients) *Client {
 	return &Client{api: api, sets: statefulset.New(api), volumes: volumes.New(api), workers: worker.New(api)}
 }
 
-// ProveStorage creates the canary: claims as the task requests them, and pods that mount them, one for each zone of the members, or for their
-// nodes if the zones are unknown. Existing claims and pods stay, except for a pod that has failed before it mounted its volumes,
-// which is replaced. Read reports the progress.
+// ProveStorage creates the canary, which consists of PVCs with the settings that the task requests, and pods that mount the PVCs. There is
+// one pod for each zone of the members, or one for each node if the zones are unknown. Existing PVCs and pods are kept, but a pod that
+// failed before mounting its volumes is replaced. Read reports the progress.
 func (c *Client) ProveStorage(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	if t.UID == "" {
 		return fmt.Errorf("proving the storage of %s: the task has no UID", cluster.Key.Resource())
@@ -69,13 +70,14 @@ func (c *Client) ProveStorage(ctx context.Context, cluster *model.Cluster, t *v1
 	return nil
 }
 
-// canaryName is a name that is the same for each task and place, so that each object is created once.
+// canaryName returns a deterministic name for a task and a place, so that each object is created only once.
 func canaryName(cluster string, t *v1alpha1.EtcdMemberTask, words ...string) string {
 	sum := sha256.Sum256([]byte(string(t.UID) + "/" + strings.Join(words, "/")))
 	return kubeclient.Shorten(cluster, "-canary-"+hex.EncodeToString(sum[:5]))
 }
 
-// canaryMeta has none of the labels of the cluster's own claims and pods, so that no selector of those matches.
+// canaryMeta returns the metadata of a canary object. The labels of the cluster's own PVCs and pods are omitted, so that the cluster's
+// selectors do not match the object.
 func canaryMeta(name, pod string, t *v1alpha1.EtcdMemberTask, where worker.Place, pods int) metav1.ObjectMeta {
 	return metav1.ObjectMeta{
 		Name: name, Namespace: t.Namespace,
@@ -88,7 +90,7 @@ func canaryMeta(name, pod string, t *v1alpha1.EtcdMemberTask, where worker.Place
 	}
 }
 
-// createCanary creates the claims and the pod of one place.
+// createCanary creates the PVCs and the pod for one zone or node.
 func (c *Client) createCanary(ctx context.Context, wanted *statefulset.Manifest, t *v1alpha1.EtcdMemberTask, where worker.Place, pods int) error {
 	cluster := wanted.Set.Name
 	name := canaryName(cluster, t, where.String())
@@ -115,7 +117,7 @@ func (c *Client) createCanary(ctx context.Context, wanted *statefulset.Manifest,
 	}
 	there, err := c.api.Core.Pods(t.Namespace).Get(ctx, name, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
-		return nil // the next pass creates it
+		return nil // The next pass creates the pod.
 	}
 	if err != nil {
 		return fmt.Errorf("reading pod %s: %w", name, err)
@@ -130,7 +132,7 @@ func (c *Client) createCanary(ctx context.Context, wanted *statefulset.Manifest,
 	return nil
 }
 
-// RemoveProof deletes what ProveStorage has created, with the volumes, which have no data.
+// RemoveProof deletes the objects that ProveStorage created. Their volumes contain no data, and are deleted too.
 func (c *Client) RemoveProof(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	claims, pods, err := c.listCanary(ctx, t)
 	if err != nil {
@@ -153,7 +155,8 @@ func (c *Client) RemoveProof(ctx context.Context, cluster *model.Cluster, t *v1a
 // maxNodes is how many nodes are tested if zones are unknown.
 const maxNodes = 3
 
-// places are the zones of the nodes that run the members' pods, and those nodes that have no zone or can't be read.
+// places returns the zones of the nodes that run the members' pods. It also returns up to maxNodes nodes that have no zone or cannot be
+// read.
 func (c *Client) places(ctx context.Context, cluster *model.Cluster) ([]worker.Place, error) {
 	nodes := map[string]bool{}
 	for i := range cluster.Members {

@@ -22,7 +22,7 @@ func canaryOf(t *v1alpha1.EtcdMemberTask) metav1.ListOptions {
 	return metav1.ListOptions{LabelSelector: v1alpha1.LabelComponent + "=" + v1alpha1.ComponentProof + "," + v1alpha1.LabelProofOf + "=" + string(t.UID)}
 }
 
-// listCanary lists the claims and pods of a task's canary.
+// listCanary lists the PVCs and pods of a task's canary.
 func (c *Client) listCanary(ctx context.Context, t *v1alpha1.EtcdMemberTask) ([]corev1.PersistentVolumeClaim, []corev1.Pod, error) {
 	claims, err := c.api.Core.PersistentVolumeClaims(t.Namespace).List(ctx, canaryOf(t))
 	if err != nil {
@@ -84,7 +84,7 @@ func (c *Client) Read(ctx context.Context, t *v1alpha1.EtcdMemberTask) (model.Pr
 	return p, nil
 }
 
-// canaryLeaving names the claims and pods of a canary, if all of them are being deleted.
+// canaryLeaving lists the PVCs and pods of a canary if all of them are terminating. Otherwise it returns an empty string.
 func canaryLeaving(claims []corev1.PersistentVolumeClaim, pods []corev1.Pod) string {
 	var left []string
 	for i := range pods {
@@ -102,7 +102,7 @@ func canaryLeaving(claims []corev1.PersistentVolumeClaim, pods []corev1.Pod) str
 	return strings.Join(left, ", ")
 }
 
-// canaryPods is how many pods the canary has in total.
+// canaryPods returns the total number of pods in the canary.
 func canaryPods(o metav1.Object) int {
 	n, err := strconv.Atoi(o.GetAnnotations()[v1alpha1.AnnotationProofPods])
 	if err != nil {

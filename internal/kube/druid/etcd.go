@@ -1,5 +1,5 @@
-// Package druid changes the Etcd of etcd-druid: it suspends and resumes reconciliation, and records the storage that a task has chosen.
-// Without an Etcd, that record goes on the StatefulSet.
+// Package druid changes etcd-druid's Etcd resource. It suspends and resumes reconciliation, and records the storage that a task has chosen.
+// If a cluster has no Etcd resource, the storage is recorded on the StatefulSet.
 package druid
 
 import (
@@ -21,7 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Client reads and changes Etcds.
+// Client reads and changes Etcd resources.
 type Client struct {
 	api  *kubeclient.Clients
 	sets *statefulset.Client
@@ -34,11 +34,10 @@ func New(api *kubeclient.Clients) *Client {
 
 var etcdResource = v1alpha1.GroupVersion.WithResource("etcds")
 
-// suspending are the annotations that stop etcd-druid's reconciliation and its protection of a cluster's objects. Their values do
-// not matter.
+// suspending lists the annotations that turn off etcd-druid's reconciliation and component protection. Their values do not matter.
 var suspending = []string{v1alpha1.AnnotationDruidSuspend, v1alpha1.AnnotationDruidUnprotected}
 
-// readEtcd reads the cluster's Etcd; nil: there is none.
+// readEtcd reads the cluster's Etcd resource. It returns nil if the resource does not exist.
 func (c *Client) readEtcd(ctx context.Context, cluster *model.Cluster) (*unstructured.Unstructured, error) {
 	etcd, err := c.api.Dynamic.Resource(etcdResource).Namespace(cluster.Key.Namespace).Get(ctx, cluster.Key.Name, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
@@ -53,7 +52,7 @@ func (c *Client) readEtcd(ctx context.Context, cluster *model.Cluster) (*unstruc
 	return etcd, nil
 }
 
-// patchEtcd changes the Etcd, if it is as it was read.
+// patchEtcd patches the Etcd resource, with the UID and resourceVersion as preconditions.
 func (c *Client) patchEtcd(ctx context.Context, etcd *unstructured.Unstructured, metadata, spec map[string]any) (*unstructured.Unstructured, error) {
 	if metadata == nil {
 		metadata = map[string]any{}
@@ -70,7 +69,7 @@ func (c *Client) patchEtcd(ctx context.Context, etcd *unstructured.Unstructured,
 	return c.api.Dynamic.Resource(etcdResource).Namespace(etcd.GetNamespace()).Patch(ctx, etcd.GetName(), types.MergePatchType, patch, kubeclient.PatchOptions())
 }
 
-// ours are the suspending annotations that the task has set, as recorded on the Etcd.
+// ours returns the suspending annotations that the task has set, according to the record on the Etcd resource.
 func ours(etcd *unstructured.Unstructured, t *v1alpha1.EtcdMemberTask) []string {
 	annotations := etcd.GetAnnotations()
 	if t.UID == "" || annotations[v1alpha1.AnnotationSuspendedBy] != string(t.UID) {
@@ -91,14 +90,14 @@ func (c *Client) SuspendedBy(ctx context.Context, cluster *model.Cluster, t *v1a
 	return ours(etcd, t), nil
 }
 
-// Suspend stops etcd-druid's reconciliation and protection of the cluster's objects. It returns the annotations that this task
-// has set, now or before a crash; Release must not remove those that another client has set. It takes over what a former task has
-// left behind, since a cluster never has two tasks.
+// Suspend turns off etcd-druid's reconciliation and component protection for the cluster. It returns the annotations that this task has
+// set, in this call or before a crash. Release must not remove annotations that another client has set. Suspend takes over annotations that
+// an earlier task left behind, because only one task runs on a cluster at a time.
 func (c *Client) Suspend(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (annotations []string, err error) {
 	return c.annotateEtcd(ctx, cluster, t, suspending)
 }
 
-// Unprotect is like Suspend, but etcd-druid continues to reconcile. That suffices to replace claims. Release undoes it.
+// Unprotect is like Suspend, but etcd-druid continues to reconcile. That is enough for replacing PVCs. Release undoes the change.
 func (c *Client) Unprotect(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (annotations []string, err error) {
 	return c.annotateEtcd(ctx, cluster, t, []string{v1alpha1.AnnotationDruidUnprotected})
 }
@@ -159,8 +158,8 @@ func (c *Client) annotateEtcd(ctx context.Context, cluster *model.Cluster, t *v1
 	return annotations, nil
 }
 
-// Release undoes Suspend: it removes the annotations that the task has set, by the task's record and the Etcd's. It does nothing
-// if the Etcd is gone, or if another task has suspended it since.
+// Release undoes Suspend. It removes the annotations that the task has set, according to the records in the task and on the Etcd resource.
+// Release does nothing if the resource is gone, or if another task has suspended the resource since.
 func (c *Client) Release(ctx context.Context, cluster *model.Cluster, annotations []string, t *v1alpha1.EtcdMemberTask) error {
 	return kubeclient.OnConflict(func() error {
 		etcd, err := c.readEtcd(ctx, cluster)
@@ -196,8 +195,8 @@ func (c *Client) Release(ctx context.Context, cluster *model.Cluster, annotation
 	})
 }
 
-// changedByTask reports whether the task's size is all that druid has not reconciled of the Etcd's spec. By default druid reconciles a
-// changed spec only on request, and until then no other task could begin.
+// changedByTask reports whether the task's size is the only change to the Etcd's spec that etcd-druid has not reconciled. By default,
+// etcd-druid reconciles a changed spec only on request, and no other task can begin until then.
 func changedByTask(etcd *unstructured.Unstructured, t *v1alpha1.EtcdMemberTask) bool {
 	r := t.Spec.Config.RollVolumes
 	if r == nil {
@@ -207,14 +206,15 @@ func changedByTask(etcd *unstructured.Unstructured, t *v1alpha1.EtcdMemberTask) 
 	text, _, _ := unstructured.NestedString(etcd.Object, "spec", "storageCapacity")
 	changes := int64(1)
 	if has, err := resource.ParseQuantity(text); err == nil && r.Size != nil && has.Cmp(*r.Size) != 0 {
-		changes = 2 // set, and taken back
+		changes = 2 // The size was set and then reverted.
 	}
 	behind := etcd.GetGeneration() - observed
 	return observed > 0 && behind > 0 && behind <= changes
 }
 
-// TakeBackCapacity sets the Etcd's size back to that of its StatefulSet's claim templates, if the task has changed it and has not
-// created the StatefulSet again. Otherwise etcd-druid would try for ever to change the templates, which are immutable.
+// TakeBackCapacity reverts the size in the Etcd resource to the size in the StatefulSet's volume claim templates. This applies if the task
+// has changed the size but has not recreated the StatefulSet. Otherwise etcd-druid would try forever to change the templates, which are
+// immutable.
 func (c *Client) TakeBackCapacity(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	r := t.Spec.Config.RollVolumes
 	if r == nil || r.Size == nil {
@@ -230,7 +230,7 @@ func (c *Client) TakeBackCapacity(ctx context.Context, cluster *model.Cluster, t
 	}
 	text, _, _ := unstructured.NestedString(etcd.Object, "spec", "storageCapacity")
 	if has, err := resource.ParseQuantity(text); err != nil || has.Cmp(*r.Size) != 0 {
-		return nil // somebody else has changed it since
+		return nil // Another client has changed the size since.
 	}
 	templates := statefulset.ClaimTemplates(&set.Set)
 	if len(templates) == 0 {

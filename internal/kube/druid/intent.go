@@ -17,7 +17,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// RecordIntent notes on the Etcd or StatefulSet how its claims differ from the templates. The zero intent removes the note.
+// RecordIntent annotates the Etcd resource or the StatefulSet with how the PVCs differ from the templates. A zero intent removes the
+// annotation.
 func (c *Client) RecordIntent(ctx context.Context, cluster *model.Cluster, intent model.ClaimIntent) error {
 	kind, uid := statefulset.Resource, cluster.Set.Value.UID
 	if cluster.Key.Kind == model.KindEtcd {
@@ -37,8 +38,9 @@ func (c *Client) RecordIntent(ctx context.Context, cluster *model.Cluster, inten
 	return nil
 }
 
-// SizePinned finds out by a dry run whether an Etcd would not take the requested size. Gardener's provider extensions overwrite it. A user who
-// may not change Etcds learns nothing; the controller tries again.
+// SizePinned uses a dry run to check whether the requested size would be rejected or overwritten in the Etcd resource. Gardener's provider
+// extensions overwrite the size. The result is false if the user lacks permission to change the resource. The controller repeats the check
+// later.
 func (c *Client) SizePinned(ctx context.Context, cluster *model.Cluster, size *resource.Quantity) (bool, error) {
 	if e, druid := cluster.Etcd.Get(); !druid || size == nil || e.StorageCapacity == size.Value() {
 		return false, nil
@@ -50,7 +52,7 @@ func (c *Client) SizePinned(ctx context.Context, cluster *model.Cluster, size *r
 	switch {
 	case kubeclient.IsDenied(err), apierrors.IsInvalid(err):
 		return true, nil
-	case apierrors.IsForbidden(err), apierrors.IsNotFound(err), apierrors.IsBadRequest(err): // the last: a webhook permits no dry run
+	case apierrors.IsForbidden(err), apierrors.IsNotFound(err), apierrors.IsBadRequest(err): // BadRequest: a webhook does not support dry runs.
 		return false, nil
 	case err != nil:
 		return false, fmt.Errorf("trying spec.storageCapacity %s on Etcd %s/%s: %w", size, cluster.Key.Namespace, cluster.Key.Name, err)

@@ -28,7 +28,7 @@ func New(api *kubeclient.Clients) *Client {
 		budgets: budgets.New(api),
 		canary:  canary.New(api),
 		druid:   druid.New(api),
-		measure: measure.New(api, ""), // reading starts no pod
+		measure: measure.New(api, ""), // Reading starts no pod, so no image is needed.
 		sets:    statefulset.New(api),
 		volumes: volumes.New(api),
 	}

@@ -14,9 +14,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// tryNextPods adds a trial of the next pod to each member whose stop is planned or comes next.
+// tryNextPods tries the replacement pod of each member whose stop is being planned or comes next, and adds the results to w.
 func (c *Client) tryNextPods(ctx context.Context, w *model.Workload, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, set *statefulset.Manifest, pods []corev1.Pod) error {
-	// A copy takes many passes, and its member is observed again before it is stopped.
+	// Skip the trial during a copy, which takes many passes. The member is observed again before the stop.
 	if w.Restarts == nil || t.Status.Reason == v1alpha1.TaskReasonCopying {
 		return nil
 	}
@@ -43,7 +43,8 @@ func (c *Client) tryNextPods(ctx context.Context, w *model.Workload, cluster *mo
 	return nil
 }
 
-// awaitsStop leaves out a member that is being stopped or was released: each request would keep it down for longer.
+// awaitsStop reports whether the task has yet to stop a member. It returns false for a member that is stopping or was released onto its
+// copy, because each additional request would extend the downtime.
 func awaitsStop(t *v1alpha1.EtcdMemberTask, m *model.Member) bool {
 	_, concerned := newVolumesOf(t, m.Name)
 	record := recordOf(t, m.Name)
@@ -59,7 +60,7 @@ func recordOf(t *v1alpha1.EtcdMemberTask, member string) v1alpha1.TaskMemberStat
 	return v1alpha1.TaskMemberStatus{}
 }
 
-// tryNextClaims tries the claims that the task or the StatefulSet must create while the member is down.
+// tryNextClaims tries the PVCs that the task or the StatefulSet must create while the member is down.
 func (c *Client) tryNextClaims(ctx context.Context, trial *nextpod.Trial, next *model.NextPod, t *v1alpha1.EtcdMemberTask, m *model.Member) error {
 	record, config := recordOf(t, m.Name), t.Spec.Config
 	if len(record.Claims) == 0 || (config.RollVolumes == nil && config.Replace == nil) {

@@ -22,10 +22,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Read reads what a task needs to know about the workload, beyond what the cluster has of it. It fails if the StatefulSet was
-// replaced after the cluster was read. Without a StatefulSet it uses the manifest that the task has stored. A task without a UID,
-// for which a plan is made, has stored nothing. PodDisruptionBudgets and StorageClasses are unknown if the right to read them is
-// missing; any other failure is an error. It corrects which claim of the cluster's members has the database.
+// Read reads the facts about the workload that a task needs and that model.Cluster lacks. It also corrects, in cluster, which PVC of each
+// member contains the database.
+//
+// Read fails if the StatefulSet was replaced after the cluster was read. If there is no StatefulSet, Read uses the manifest that the task
+// has stored. A task without a UID is only being planned, and has stored nothing. PodDisruptionBudgets and StorageClasses are unknown
+// without permission to read them. Any other failure is an error.
 func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*model.Workload, error) {
 	w := &model.Workload{}
 	set, err := c.sets.ReadSet(ctx, cluster.Key.Namespace, cluster.Key.Name)
@@ -45,7 +47,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 			w.Manifest = &model.Manifest{SetUID: kept.SetUID, UpdateStrategy: kept.Strategy(), Stale: statefulset.StaleManifest(kept, set)}
 		}
 		if kept != nil && kept.ChangedFor(t) {
-			kept, w.Manifest.Stale = nil, true // the task stores it again, if it still can
+			kept, w.Manifest.Stale = nil, true // The task stores the manifest again, if still possible.
 		}
 	}
 	if upgrade != nil && set != nil {
@@ -80,7 +82,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 	if r := t.Spec.Config.RollVolumes; r != nil && t.Status.StartedAt == nil {
 		w.Unmountable = c.volumes.Unmountable(ctx, cluster, cmp.Or(r.StorageClassName, cluster.ClaimIntent.StorageClass))
 	}
-	// A webhook may also appear during the task.
+	// Check again after a failed step, because a webhook may be installed during the task.
 	if r := t.Spec.Config.RollVolumes; r != nil && (t.Status.StartedAt == nil || t.Status.Reason == v1alpha1.TaskReasonStepFailed) {
 		if w.SizePinned, err = c.druid.SizePinned(ctx, cluster, r.Size); err != nil {
 			return nil, err
@@ -95,7 +97,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 	return w, err
 }
 
-// readPods reads the facts about the present and the next pods of a StatefulSet.
+// readPods reads the facts about the current pods and the replacement pods of a StatefulSet.
 func (c *Client) readPods(ctx context.Context, w *model.Workload, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, set *statefulset.Manifest) error {
 	readTemplates(w, &set.Set)
 	statefulset.CorrectDataClaims(cluster, &set.Set)
@@ -110,7 +112,7 @@ func (c *Client) readPods(ctx context.Context, w *model.Workload, cluster *model
 	w.Hooks = memberpods.ReadHooks(cluster, &set.Set, pods.Value)
 	w.Owner = safety.OwnerOf(set.Object)
 	if u := t.Spec.Config.Upgrade; u != nil && t.Status.StartedAt == nil {
-		if upgraded, err := set.Upgraded(u); err == nil { // otherwise the task is refused for its template
+		if upgraded, err := set.Upgraded(u); err == nil { // Otherwise the task is refused because of the template.
 			set = upgraded
 		}
 	}
@@ -122,13 +124,13 @@ func (c *Client) readPods(ctx context.Context, w *model.Workload, cluster *model
 			return err
 		}
 	}
-	if cluster.NoSet { // no member is stopped until it is back
+	if cluster.NoSet { // No member is stopped until the StatefulSet exists again.
 		return nil
 	}
 	return c.tryNextPods(ctx, w, cluster, t, set, pods.Value)
 }
 
-// readNodeStates reads the nodes of the task's members. Unknown without the right to read nodes.
+// readNodeStates reads the nodes of the task's members. The result is unknown without permission to read nodes.
 func (c *Client) readNodeStates(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (model.Fact[map[string]model.Node], error) {
 	nodes := map[string]model.Node{}
 	for i := range cluster.Members {
@@ -151,7 +153,8 @@ func (c *Client) readNodeStates(ctx context.Context, cluster *model.Cluster, t *
 	return model.Known(nodes, model.SourceNode, time.Now()), nil
 }
 
-// sameSet fails if the StatefulSet is not the one that the cluster was read with: facts of two must not be mixed.
+// sameSet returns an error if the StatefulSet was deleted or created after the cluster was read. Facts about two different StatefulSets
+// must not be mixed.
 func sameSet(cluster *model.Cluster, set *statefulset.Manifest) error {
 	seen, known := cluster.Set.Get()
 	switch {
@@ -190,8 +193,8 @@ func readTemplates(w *model.Workload, set *appsv1.StatefulSet) {
 	}
 }
 
-// passesLearners reports whether a learner passes the probe. For /health etcd reads internally, which a learner may do; /readyz
-// fails for learners.
+// passesLearners reports whether a learner passes the probe. For /health, etcd does an internal read, which is allowed on a learner.
+// /readyz fails on a learner.
 func passesLearners(p *corev1.Probe) bool {
 	if p.HTTPGet != nil {
 		at, _, _ := strings.Cut(p.HTTPGet.Path, "?")
@@ -200,8 +203,9 @@ func passesLearners(p *corev1.Probe) bool {
 	return p.TCPSocket != nil
 }
 
-// patience is how long etcd may not answer until the probe fails for good. 0: the probe does not depend on an answer of etcd: etcd
-// accepts connections also while it defragments, and the agent's /healthz is the agent's.
+// patience returns how long etcd can be unresponsive before the probe reaches its failure threshold. It returns 0 if the probe does not
+// depend on a response from etcd. For example, etcd accepts TCP connections even during defragmentation, and /healthz is served by the
+// agent.
 func patience(p *corev1.Probe) time.Duration {
 	if p.HTTPGet == nil && p.Exec == nil {
 		return 0
@@ -217,7 +221,7 @@ func patience(p *corev1.Probe) time.Duration {
 // backupContainer is the name of druid's backup sidecar.
 const backupContainer = "backup-restore"
 
-// classNames are the StorageClasses of the claims, of the templates and of the task.
+// classNames returns the names of the StorageClasses that the PVCs, the templates and the task refer to.
 func classNames(cluster *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask) []string {
 	names := []string{cluster.ClaimIntent.StorageClass}
 	if r := t.Spec.Config.RollVolumes; r != nil {
@@ -236,8 +240,8 @@ func classNames(cluster *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMembe
 	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return name == "" })
 }
 
-// pods lists the pods of a namespace: a budget may select others than the cluster's, and others may use its claims. Unknown without the
-// right to list them.
+// pods lists all pods in a namespace, because pods outside the cluster may match a PDB or use the cluster's PVCs. The result is unknown
+// without permission to list pods.
 func (c *Client) pods(ctx context.Context, namespace string) (model.Fact[[]corev1.Pod], error) {
 	list, err := c.api.Core.Pods(namespace).List(ctx, metav1.ListOptions{})
 	if apierrors.IsForbidden(err) {
@@ -249,8 +253,8 @@ func (c *Client) pods(ctx context.Context, namespace string) (model.Fact[[]corev
 	return model.Known(list.Items, model.SourceWorkload, time.Now()), nil
 }
 
-// claimUsers are the pods that use a member's claim and are not that member's, by claim. A claim that is being deleted stays until all
-// pods that were scheduled with it are deleted, even finished ones (kubernetes/pkg/controller/volume/pvcprotection).
+// claimUsers returns, by PVC name, the pods that use a member's PVC and are not that member's pod. A terminating PVC remains until all
+// scheduled pods that use the PVC are deleted, including finished pods (kubernetes/pkg/controller/volume/pvcprotection).
 func claimUsers(cluster *model.Cluster, pods []corev1.Pod) map[string]string {
 	member := map[string]string{}
 	for i := range cluster.Members {

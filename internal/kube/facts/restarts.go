@@ -15,7 +15,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// readRestarts reads, by pod, whether the members would come back from a stop. A task that has begun needs the nodes only for its member in progress.
+// readRestarts reads the facts that decide whether each member can come back after a stop. The result is keyed by pod name. Once a task has
+// begun, nodes are read only for the member in progress.
 func (c *Client) readRestarts(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, set *appsv1.StatefulSet, pods []corev1.Pod) (map[string]model.Restart, error) {
 	typ, _ := task.TypeOf(t.Spec.Config)
 	if !slices.Contains([]task.Type{task.RollPods, task.RollVolumes, task.Replace, task.Upgrade}, typ) {
@@ -61,7 +62,7 @@ func presentVolumes(m *model.Member) (volumes []string) {
 	return volumes
 }
 
-// newVolumesOf returns the volumes that a task has made for a member, and whether its stop is being planned or is under way.
+// newVolumesOf returns the volumes that a task has created for a member, and whether the member's stop is being planned or is in progress.
 func newVolumesOf(t *v1alpha1.EtcdMemberTask, member string) (volumes []string, concerned bool) {
 	for _, m := range t.Status.Members {
 		if m.Name != member || m.Phase != v1alpha1.TaskMemberInProgress || m.VotingSince != nil {
@@ -77,7 +78,8 @@ func newVolumesOf(t *v1alpha1.EtcdMemberTask, member string) (volumes []string, 
 	return nil, t.Status.StartedAt == nil && slices.ContainsFunc(t.Spec.Members, func(m v1alpha1.TaskMember) bool { return m.Name == member })
 }
 
-// mayLookForData reports whether a pod may have to look for a database: that of a single member, or one whose place is unknown.
+// mayLookForData reports whether a helper pod may have to search for a database. That is the case for a single member, and if the location
+// of a database is unknown.
 func mayLookForData(all map[string]model.Restart) bool {
 	return len(all) == 1 || slices.ContainsFunc(slices.Collect(maps.Values(all)), func(r model.Restart) bool { return r.Data.Unknown != "" })
 }

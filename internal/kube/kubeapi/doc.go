@@ -1,3 +1,3 @@
-// Package kubeapi has what all code shares that changes objects on a user's behalf: dry runs, lists in pages, the names of objects,
-// and the explanation of failed requests.
+// Package kubeapi has helpers for code that changes objects on a user's behalf: dry runs, paginated lists, object names, and explanations
+// of failed requests.
 package kubeapi

@@ -33,19 +33,20 @@ func Hint(err error) string {
 	}
 }
 
-// atDefaultAddress reports whether a request went where client-go sends it without a kubeconfig.
+// atDefaultAddress reports whether a request went to the address that client-go uses without a kubeconfig.
 func atDefaultAddress(err error) bool {
 	var request *url.Error
 	return errors.As(err, &request) && strings.HasPrefix(request.URL, "http://localhost:8080/")
 }
 
-// Unreachable reports whether no API server answers at the address.
+// Unreachable reports whether the error means that no API server responds at the address.
 func Unreachable(err error) bool {
 	var dns *net.DNSError
 	return utilnet.IsConnectionRefused(err) || utilnet.IsConnectionReset(err) || errors.As(err, &dns)
 }
 
-// Unanswered reports whether a failed request may have had its effect: it was sent, and the API server did not clearly reject it.
+// Unanswered reports whether a failed request may still have taken effect. That is the case if the request was sent and was not clearly
+// rejected.
 func Unanswered(err error) bool {
 	var status apierrors.APIStatus
 	if errors.As(err, &status) {

@@ -7,11 +7,11 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// A Reporter is told what an operation does, while it does it.
+// A Reporter receives the progress of an operation.
 type Reporter interface {
-	// Changed reports an object after a change, or what it would be in a dry run. verb is kubectl's word for the change.
+	// Changed reports an object after a change, or the result of a dry run. verb is kubectl's word for the change.
 	Changed(obj *unstructured.Unstructured, verb string) error
-	// Deleted reports an object that was deleted, or would be.
+	// Deleted reports an object that was deleted, or whose deletion was simulated in a dry run.
 	Deleted(obj *unstructured.Unstructured) error
 	// Printf reports a message of one line.
 	Printf(format string, a ...any)

@@ -10,7 +10,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// NewRawClient makes a client for callers that name paths and decode JSON themselves. It sends nothing yet.
+// NewRawClient returns a client for callers that build paths and decode JSON themselves. It does not send a request.
 func NewRawClient(cfg *rest.Config) (rest.Interface, error) {
 	cfg = rest.CopyConfig(cfg)
 	// The client needs a codec only for error objects.

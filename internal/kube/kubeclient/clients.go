@@ -19,14 +19,15 @@ type Clients struct {
 	Policy  policyv1client.PolicyV1Interface
 	Storage storagev1client.StorageV1Interface
 	Network networkingv1client.NetworkingV1Interface
-	// Authorization checks rights that a dry run can't.
+	// Authorization checks permissions that a dry run cannot check.
 	Authorization authorizationv1client.AuthorizationV1Interface
-	// Dynamic is for Etcds, bootstrap records and StatefulSets. A StatefulSet is created again from its manifest, and typed
-	// clients would lose fields that only a newer API server knows.
+	// Dynamic is used for Etcd resources, bootstrap records and StatefulSets. A task recreates a StatefulSet from a stored manifest, and a
+	// typed client would lose fields that only a newer API server knows.
 	Dynamic dynamic.Interface
-	// AgentPullSecret is the Secret with which short-lived pods pull the agent's image, in the namespaces that have it. It may be empty.
+	// AgentPullSecret is the name of the Secret that helper pods use to pull the agent's image, in namespaces where the Secret exists. The
+	// name may be empty.
 	AgentPullSecret string
-	// Config is what they were made from. It may be nil.
+	// Config is the configuration that the clients were created from. It may be nil.
 	Config *rest.Config
 }
 

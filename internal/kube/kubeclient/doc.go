@@ -1,3 +1,3 @@
-// Package kubeclient has what the packages share that carry out a task's steps: clients without a cache, patches that are bound to a UID, the names of a
-// task's objects, and the kinds of refusals. It imports none of those packages.
+// Package kubeclient has helpers for the packages that carry out a task's steps: uncached clients, patches with a UID precondition, the
+// names of a task's objects, and the classification of refused requests. It does not import any of those packages.
 package kubeclient

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// Find reads an object; nil: there is none.
+// Find reads an object. It returns nil if name is empty or the object does not exist.
 func Find[T any](ctx context.Context, get func(context.Context, string, metav1.GetOptions) (*T, error), kind, name string) (*T, error) {
 	if name == "" {
 		return nil, nil
@@ -26,22 +26,22 @@ func Find[T any](ctx context.Context, get func(context.Context, string, metav1.G
 	return object, nil
 }
 
-// FindPod reads a pod; nil: there is none.
+// FindPod reads a pod. It returns nil if the pod does not exist.
 func (c *Clients) FindPod(ctx context.Context, namespace, name string) (*corev1.Pod, error) {
 	return Find(ctx, c.Core.Pods(namespace).Get, "pod", name)
 }
 
-// FindClaim reads a claim; nil: there is none.
+// FindClaim reads a PVC. It returns nil if the PVC does not exist.
 func (c *Clients) FindClaim(ctx context.Context, namespace, name string) (*corev1.PersistentVolumeClaim, error) {
 	return Find(ctx, c.Core.PersistentVolumeClaims(namespace).Get, "claim", name)
 }
 
-// FindVolume reads a volume; nil: there is none.
+// FindVolume reads a PersistentVolume. It returns nil if the volume does not exist.
 func (c *Clients) FindVolume(ctx context.Context, name string) (*corev1.PersistentVolume, error) {
 	return Find(ctx, c.Core.PersistentVolumes().Get, "volume", name)
 }
 
-// VisibleVolume is FindVolume for facts that a missing right only leaves out.
+// VisibleVolume is like FindVolume, but also returns nil without permission to read the volume. Use VisibleVolume for optional facts.
 func (c *Clients) VisibleVolume(ctx context.Context, name string) (*corev1.PersistentVolume, error) {
 	pv, err := c.FindVolume(ctx, name)
 	if apierrors.IsForbidden(err) {
@@ -50,7 +50,8 @@ func (c *Clients) VisibleVolume(ctx context.Context, name string) (*corev1.Persi
 	return pv, err
 }
 
-// Warnings are the last warnings in the namespace, by the UID of their object. None without the right to read Events.
+// Warnings returns the latest warning Event of each object in the namespace, keyed by the object's UID. The result is empty without
+// permission to read Events.
 func (c *Clients) Warnings(ctx context.Context, namespace string) (map[types.UID]string, error) {
 	last, at := map[types.UID]string{}, map[types.UID]time.Time{}
 	events, err := c.Core.Events(namespace).List(ctx, metav1.ListOptions{FieldSelector: "type=" + corev1.EventTypeWarning})

@@ -11,12 +11,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// Shorten returns a name with an end, of at most 63 characters.
+// Shorten appends end to name, and truncates name so that the result has at most 63 characters.
 func Shorten(name, end string) string {
 	return strings.TrimRight(name[:min(len(name), max(1, 63-len(end)))], "-.") + end
 }
 
-// TaskName is a name that is the same for each task and purpose, so that each object is created once. word says what kind of work it is for.
+// TaskName returns a deterministic name for a task and a purpose, so that each object is created only once. word appears in the name and
+// describes the kind of work.
 func TaskName(t *v1alpha1.EtcdMemberTask, name, word, purpose string) string {
 	sum := sha256.Sum256([]byte(string(t.UID) + "/" + purpose + "/" + name))
 	return Shorten(name, "-"+word+"-"+hex.EncodeToString(sum[:4]))
@@ -27,16 +28,17 @@ func RestoreName(t *v1alpha1.EtcdMemberTask, name, purpose string) string {
 	return TaskName(t, name, "restore", purpose)
 }
 
-// OwnerOf is the owner reference of objects that are deleted with the task.
+// OwnerOf returns the owner reference for objects that are deleted with the task.
 func OwnerOf(t *v1alpha1.EtcdMemberTask) metav1.OwnerReference {
-	// As controller, so that no other one adopts them. Without BlockOwnerDeletion, which would need another right.
+	// Set Controller, so that no other controller adopts the objects. Omit BlockOwnerDeletion, which would require another permission.
 	yes := true
 	return metav1.OwnerReference{
 		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.EtcdMemberTaskKind.Kind, Name: t.Name, UID: t.UID, Controller: &yes,
 	}
 }
 
-// TaskOwned names an object of a task after its purpose. The name is the same each time, so that the object is created once.
+// TaskOwned returns the metadata of an object that a task owns. The name contains the purpose and is deterministic, so that the object is
+// created only once.
 func TaskOwned(t *v1alpha1.EtcdMemberTask, purpose string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{
 		Namespace: t.Namespace, Name: Shorten(t.Spec.ClusterRef.Name, fmt.Sprintf("-%s-%.8s", purpose, t.UID)),

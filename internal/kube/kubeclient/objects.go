@@ -17,7 +17,8 @@ func PodReady(pod *corev1.Pod) bool {
 	return false
 }
 
-// AtMost lowers each amount to its bound, and leaves out resources without one. It adds none: a ResourceQuota requires only what the members have.
+// AtMost lowers each amount to its bound, and omits resources that have no bound. It never adds a resource, because a ResourceQuota can
+// only require resources that the members already specify.
 func AtMost(list, bounds corev1.ResourceList) corev1.ResourceList {
 	var to corev1.ResourceList
 	for name, amount := range list {

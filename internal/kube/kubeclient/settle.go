@@ -7,9 +7,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 )
 
-// Settle repeats a step until it reports that all is done, and reports whether that has happened in time.
+// Settle calls step until step returns true or an error. If that takes longer than settleWithin, Settle returns false and no error.
 func Settle(ctx context.Context, step func() (bool, error)) (bool, error) {
-	// The step does not get the deadline: a request that is cut off would look like a failure.
+	// Do not pass the deadline to the step, because an interrupted request would look like a failure.
 	err := wait.PollUntilContextTimeout(ctx, settleAgain, settleWithin, true, func(context.Context) (bool, error) { return step() })
 	if wait.Interrupted(err) && ctx.Err() == nil {
 		return false, nil
@@ -18,8 +18,8 @@ func Settle(ctx context.Context, step func() (bool, error)) (bool, error) {
 }
 
 const (
-	// settleWithin is how long one call waits for other controllers. What is not done then is continued by the next call.
+	// settleWithin is how long one call of Settle waits for other controllers. The next call continues any unfinished work.
 	settleWithin = 10 * time.Second
-	// settleAgain is how long it waits between two changes.
+	// settleAgain is the interval between two calls of the step.
 	settleAgain = 25 * time.Millisecond
 )

@@ -19,8 +19,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// CreateMemberPod creates a missing pod of a StatefulSet as its controller would. Under OrderedReady that controller creates none while a member with a
-// lower ordinal is held. An existing pod stays. It fails if one of the pod's claims is missing: the member would start empty.
+// CreateMemberPod creates a missing pod as the StatefulSet controller would. Under OrderedReady, that controller creates no pod while a
+// member with a lower ordinal is held. CreateMemberPod does nothing if the pod exists. It fails if one of the pod's PVCs is missing,
+// because the member would start without data.
 func (c *Client) CreateMemberPod(ctx context.Context, namespace, set, setUID, name string) error {
 	if pod, err := c.api.FindPod(ctx, namespace, name); err != nil || pod != nil {
 		return err
@@ -56,7 +57,7 @@ func (c *Client) createMemberPod(ctx context.Context, namespace, setName, setUID
 	return c.CreatePodOf(ctx, set, name, revisionFor(set, index), nil)
 }
 
-// CreatePodOf creates a pod of a StatefulSet from a revision. change, which may be nil, sees it before that.
+// CreatePodOf creates a pod of a StatefulSet from a revision. If change is not nil, it can modify the pod before the pod is created.
 func (c *Client) CreatePodOf(ctx context.Context, set *appsv1.StatefulSet, name, revision string, change func(*unstructured.Unstructured) error) error {
 	namespace := set.Namespace
 	pod, err := c.podTemplateOf(ctx, namespace, revision)
@@ -75,7 +76,7 @@ func (c *Client) CreatePodOf(ctx context.Context, set *appsv1.StatefulSet, name,
 	return err
 }
 
-// MakePod turns a pod template into the pod that a StatefulSet's controller would create from it.
+// MakePod turns a pod template into the pod that the StatefulSet controller would create.
 func MakePod(pod *unstructured.Unstructured, set *appsv1.StatefulSet, name, revision string) error {
 	namespace, setName := set.Namespace, set.Name
 	var volumes []any
@@ -99,7 +100,7 @@ func MakePod(pod *unstructured.Unstructured, set *appsv1.StatefulSet, name, revi
 	pod.SetGenerateName(setName + "-")
 	pod.SetNamespace(namespace)
 	pod.SetLabels(labels)
-	// Without BlockOwnerDeletion, which would need another right.
+	// Omit BlockOwnerDeletion, which would require another permission.
 	pod.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "StatefulSet", Name: setName, UID: set.UID, Controller: new(true)}})
 	for field, value := range map[string]any{"hostname": name, "subdomain": set.Spec.ServiceName, "volumes": volumes} {
 		if err := unstructured.SetNestedField(pod.Object, value, "spec", field); err != nil {
@@ -109,7 +110,8 @@ func MakePod(pod *unstructured.Unstructured, set *appsv1.StatefulSet, name, revi
 	return nil
 }
 
-// revisionFor is the revision from which a StatefulSet's controller creates the replica with that index: the old one if a rolling update has not reached it.
+// revisionFor returns the revision from which the StatefulSet controller creates the replica with the given index. That is the old revision
+// if a rolling update has not reached the replica.
 func revisionFor(set *appsv1.StatefulSet, index int) string {
 	old := int32(0)
 	if s := set.Spec.UpdateStrategy; s.RollingUpdate != nil {
@@ -123,7 +125,7 @@ func revisionFor(set *appsv1.StatefulSet, index int) string {
 	return set.Status.UpdateRevision
 }
 
-// podTemplateOf reads the pod template of a ControllerRevision, with the fields that only a newer API server knows.
+// podTemplateOf reads the pod template of a ControllerRevision, including fields that only a newer API server knows.
 func (c *Client) podTemplateOf(ctx context.Context, namespace, revision string) (*unstructured.Unstructured, error) {
 	list, err := c.api.Dynamic.Resource(appsv1.SchemeGroupVersion.WithResource("controllerrevisions")).Namespace(namespace).
 		List(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + revision})

@@ -1,2 +1,2 @@
-// Package memberpods evicts, deletes and creates the pods of members, and reads what their hooks do when they stop.
+// Package memberpods evicts, deletes and creates the pods of members, and analyzes their preStop hooks.
 package memberpods

@@ -24,7 +24,7 @@ var (
 		`(\s*((/usr)?(/bin/)?sleep +([\d.]+[smh]?|"?\$\{?\w+\}?"?)|true|sync|exit 0|echo [\w .,:'"-]*) *(;|&&|\n|$))+\s*$`)
 )
 
-// ReadHooks finds the preStop hooks that keep a task from stopping a member, by its name.
+// ReadHooks returns the preStop hooks that prevent a task from stopping a member, keyed by member name.
 func ReadHooks(cluster *model.Cluster, set *appsv1.StatefulSet, pods []corev1.Pod) map[string]model.StopHooks {
 	var all map[string]model.StopHooks
 	for i := range cluster.Members {
@@ -43,10 +43,11 @@ func ReadHooks(cluster *model.Cluster, set *appsv1.StatefulSet, pods []corev1.Po
 	return all
 }
 
-// StopHooks judges the hooks of a member's pod. Those of sidecars that have nothing to do with etcd, such as a mesh's, are taken as harmless.
+// StopHooks classifies the preStop hooks of a member's pod. The hooks of sidecars that are unrelated to etcd, such as the proxy of a
+// service mesh, are assumed to be harmless.
 func StopHooks(pod *corev1.Pod, set *appsv1.StatefulSet) (hooks model.StopHooks) {
 	if kubeclient.PodFinished(pod) || pod.Spec.NodeName == "" {
-		return hooks // no container runs, so no hook will
+		return hooks // No container is running, so no hook will run.
 	}
 	runs, declared := etcd.ContainerIn(&pod.Spec), set.Annotations[v1alpha1.AnnotationHarmlessPreStop] == "true"
 	for _, c := range slices.Concat(pod.Spec.Containers, pod.Spec.InitContainers) {
@@ -60,9 +61,9 @@ func StopHooks(pod *corev1.Pod, set *appsv1.StatefulSet) (hooks model.StopHooks)
 		case hook.HTTPGet != nil:
 			action = "GET " + hook.HTTPGet.Path
 		default:
-			continue // the kubelet sleeps
+			continue // A sleep hook is harmless.
 		}
-		// Some images have emptied Bitnami's script, so its path alone proves nothing.
+		// Some images ship an empty version of Bitnami's script, so the path alone proves nothing.
 		certain := etcd.RemovesMember(strings.ReplaceAll(action, "prestop.sh", ""))
 		removes := certain || (!declared && etcd.RemovesMember(action))
 		ofEtcd := runs == nil || c.Name == runs.Name || strings.Contains(strings.ToLower(c.Name+" "+c.Image+" "+action), "etcd")

@@ -17,9 +17,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// EvictionRefusedError: a PodDisruptionBudget does not allow an eviction now. Nothing was changed, and a later try may succeed.
+// EvictionRefusedError means that a PodDisruptionBudget currently does not allow an eviction. Nothing was changed, and a later attempt may
+// succeed.
 type EvictionRefusedError struct {
-	// Pod is the pod's namespace and name, and Message the API server's answer, which names the budget.
+	// Pod is the pod's namespace and name. Message is the API server's response, which names the PDB.
 	Pod, Message string
 }
 
@@ -37,7 +38,7 @@ func IsEvictionRefused(err error) bool {
 	return errors.As(err, &refused)
 }
 
-// pod reads a pod; nil: there is none with that name and UID, or it is being deleted.
+// pod reads a pod. It returns nil if no pod has that name and UID, or if the pod is terminating.
 func (c *Client) pod(ctx context.Context, namespace, name, uid string) (*corev1.Pod, error) {
 	pod, err := c.api.Core.Pods(namespace).Get(ctx, name, metav1.GetOptions{})
 	switch {
@@ -51,11 +52,11 @@ func (c *Client) pod(ctx context.Context, namespace, name, uid string) (*corev1.
 	return pod, nil
 }
 
-// Evict evicts a pod if its PodDisruptionBudget allows it, so that a drain can't take a second one (safety rule 5). If not, it
-// returns an EvictionRefusedError. A dry run makes all checks, and neither evicts the pod nor counts against the budget. Evict
-// does nothing if the pod is gone, being deleted, or has another UID.
+// Evict evicts a pod. An eviction counts against the PodDisruptionBudget, so a drain cannot stop a second pod (safety rule 5). If the PDB
+// does not allow the eviction, Evict returns an EvictionRefusedError. A dry run performs all checks, but neither evicts the pod nor counts
+// against the PDB. Evict does nothing if the pod is gone, is terminating, or has another UID.
 func (c *Client) Evict(ctx context.Context, namespace, name, uid string, dryRun bool) error {
-	// The API server counts an eviction before it compares UIDs.
+	// Check the UID first, because the API server counts an eviction against the PDB before comparing UIDs.
 	pod, err := c.pod(ctx, namespace, name, uid)
 	if err != nil || pod == nil {
 		return err
@@ -66,13 +67,13 @@ func (c *Client) Evict(ctx context.Context, namespace, name, uid string, dryRun 
 	}
 	options := metav1.CreateOptions{}
 	if dryRun {
-		// Admission webhooks only see the option of the request, not that of the deletion.
+		// Admission webhooks see only the dry-run option of the request, not the one in DeleteOptions.
 		options.DryRun = []string{metav1.DryRunAll}
 		eviction.DeleteOptions.DryRun = options.DryRun
 	}
 	err = c.api.Core.RESTClient().Post().Namespace(namespace).Resource("pods").Name(name).SubResource("eviction").
 		VersionedParams(&options, scheme.ParameterCodec).Body(eviction).
-		MaxRetries(0). // The answer may be to retry later. The caller decides again first.
+		MaxRetries(0). // Ignore Retry-After. The caller must decide again before a retry.
 		Do(ctx).Error()
 	switch {
 	case err == nil || apierrors.IsNotFound(err):
@@ -88,7 +89,7 @@ func (c *Client) Evict(ctx context.Context, namespace, name, uid string, dryRun 
 	return fmt.Errorf("evicting pod %s/%s (UID %s): %w", namespace, name, uid, err)
 }
 
-// refusal is why a budget does not allow an eviction, as the API server says it, with the budget's name.
+// refusal returns the API server's explanation of a refused eviction, which includes the PDB's name.
 func refusal(err error) string {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
@@ -105,13 +106,14 @@ func refusal(err error) string {
 	return strings.Join(words, ": ")
 }
 
-// DeletePod deletes a pod that is not ready, with its normal grace period. It fails if the pod is ready: then it must be evicted.
-// It does nothing if the pod is gone, being deleted, or has another UID.
+// DeletePod deletes an unready pod with the normal grace period. It fails for a ready pod, which must be evicted instead. DeletePod does
+// nothing if the pod is gone, is terminating, or has another UID.
 func (c *Client) DeletePod(ctx context.Context, namespace, name, uid string) error {
 	return c.deletePod(ctx, namespace, name, uid, false)
 }
 
-// DeleteReadyPod is DeletePod for a pod that may be ready. It is only for a single member, whose budget would refuse the eviction for ever.
+// DeleteReadyPod is like DeletePod, but also deletes a ready pod. Use it only for a single-member cluster, whose PDB would never allow the
+// eviction.
 func (c *Client) DeleteReadyPod(ctx context.Context, namespace, name, uid string) error {
 	return c.deletePod(ctx, namespace, name, uid, true)
 }
@@ -133,7 +135,7 @@ func (c *Client) deletePod(ctx context.Context, namespace, name, uid string, may
 	})
 }
 
-// ForceDeletePod deletes a pod whose node is out of service. Kubernetes itself keeps such pods, because they may still run.
+// ForceDeletePod deletes a pod whose node is out of service. Kubernetes keeps such pods, because they may still be running.
 func (c *Client) ForceDeletePod(ctx context.Context, namespace, name, uid string) error {
 	now, id := int64(0), types.UID(uid)
 	err := c.api.Core.Pods(namespace).Delete(ctx, name, metav1.DeleteOptions{GracePeriodSeconds: &now, Preconditions: &metav1.Preconditions{UID: &id}})
@@ -143,7 +145,8 @@ func (c *Client) ForceDeletePod(ctx context.Context, namespace, name, uid string
 	return nil
 }
 
-// ConfirmEvictionsDenied fails unless a dry run shows that the policy denies evicting a pod, which the task's status must list as guarded.
+// ConfirmEvictionsDenied uses a dry run to check that the admission policy denies the eviction of a pod, and fails otherwise. The task's
+// status must already list the pod as guarded.
 func (c *Client) ConfirmEvictionsDenied(ctx context.Context, namespace, pod, uid string) error {
 	denied, err := kubeclient.Settle(ctx, func() (bool, error) {
 		err := c.Evict(ctx, namespace, pod, uid, true)
@@ -162,10 +165,11 @@ func (c *Client) ConfirmEvictionsDenied(ctx context.Context, namespace, pod, uid
 	return err
 }
 
-// evictionPolicy denies evicting the pods that a task lists in status.members[].join.guardedPods.
+// evictionPolicy is the admission policy that denies evicting the pods that a task lists in status.members[].join.guardedPods.
 const evictionPolicy = "etcdmember-evictions"
 
-// PatchFinalizer adds or removes the finalizer, as the key of a strategic merge patch says. Such a patch does not conflict with the kubelet's updates.
+// PatchFinalizer adds or removes FinalizerHold. key is the key in a strategic merge patch, and selects between adding and removing. Such a
+// patch does not conflict with the kubelet's updates.
 func (c *Client) PatchFinalizer(ctx context.Context, pod *corev1.Pod, key string) error {
 	patch := fmt.Appendf(nil, `{"metadata":{"uid":%q,%q:[%q]}}`, pod.UID, key, v1alpha1.FinalizerHold)
 	if _, err := c.api.Core.Pods(pod.Namespace).Patch(ctx, pod.Name, types.StrategicMergePatchType, patch, kubeclient.PatchOptions()); err != nil {

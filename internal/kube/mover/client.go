@@ -18,7 +18,8 @@ type Client struct {
 	agentImage string
 }
 
-// New returns a Client. agentImage has the agent, for a cluster whose own pods have none.
+// New returns a Client. agentImage is the image for helper pods. If agentImage is empty, the agent's image is taken from the cluster's
+// pods.
 func New(api *kubeclient.Clients, agentImage string) *Client {
 	return &Client{
 		api:        api,

@@ -25,19 +25,21 @@ import (
 
 const (
 	copyContainer = "copy"
-	// copyReadyPort accepts the kubelet's probe when the copy is in sync.
+	// copyReadyPort is the port of the copier's readiness probe, which succeeds when the copy is in sync.
 	copyReadyPort = 9981
-	// requestVolume has the request for the last pass. A copier without it can't be asked for one.
+	// requestVolume delivers the request for the last pass. A copier without this volume cannot receive the request.
 	requestVolume, requestDir = "request", "/request"
 	// annotationCopyNode is the node on which a copier must run.
 	annotationCopyNode = "etcdmember.github.io/copy-node"
-	// flagRunning makes a copier begin only when etcd has locked the database.
+	// flagRunning makes a copier wait until etcd has locked the database.
 	flagRunning = "--running"
 )
 
-// StartCopy creates the claims of the new volumes, and the pod that copies to them on the member's node. It replaces a pod that is stale.
+// StartCopy creates the PVCs of the new volumes, and the copier, which is the pod that copies the data on the member's node. A stale copier
+// is replaced.
 //
-// If no second pod can mount one of the member's claims, this pod only tries the new volumes, and FinishCopy replaces it with one that copies all.
+// If one of the member's PVCs cannot be mounted by a second pod, this copier only tests the new volumes. FinishCopy then replaces the
+// copier with one that copies all data.
 func (c *Client) StartCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) error {
 	state, err := c.ReadCopy(ctx, t, m)
 	if err != nil || (state.Copier.UID != "" && !state.Copier.Stale) {
@@ -70,7 +72,8 @@ func (c *Client) StartCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mo
 	if err != nil {
 		return err
 	}
-	// Pods in sandboxes and on some network file systems don't see each other's locks. For the latter a person declares the directory.
+	// Pods cannot see each other's file locks in sandboxes and on some network file systems. On such a file system, the user declares the
+	// data directory.
 	declared := strings.Contains(set.Annotations[v1alpha1.AnnotationEtcdFlags], "data-dir")
 	unlocked := member != nil && (!etcdReady(member) || member.Spec.RuntimeClassName != nil || declared)
 	return c.replaceCopier(ctx, t, m, copyJob{sources: sources, node: state.Pod.Node, onlyTry: onlyTry, crashed: unlocked})
@@ -81,8 +84,8 @@ func etcdReady(pod *corev1.Pod) bool {
 	return runs != nil && slices.ContainsFunc(pod.Status.ContainerStatuses, func(s corev1.ContainerStatus) bool { return s.Name == runs.Name && s.Ready })
 }
 
-// FinishCopy requests the last pass, with the UID of the member's pod as its token. That pod must be held, and have ended. A copier that is missing, stale
-// or can't be asked is replaced by one that makes only the last pass.
+// FinishCopy requests the last pass of the copy, with the UID of the member's pod as the token. That pod must be held and must have
+// terminated. If the copier is missing, is stale or cannot receive the request, a new copier runs only the last pass.
 func (c *Client) FinishCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) error {
 	member, copier, err := c.findCopyPods(ctx, t, m)
 	if err == nil {
@@ -105,7 +108,7 @@ func (c *Client) FinishCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 	}
 	if copier == nil {
 		if records, err := c.volumes.ReadClaimRecords(ctx, t); err != nil || m.copiedAfter(records) == member.UID {
-			return err // BindVolumes has removed the pod that made it
+			return err // BindVolumes has removed the copier that completed the last pass.
 		}
 	}
 	sources, err := c.copySources(ctx, t, m)
@@ -119,7 +122,7 @@ func (c *Client) FinishCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 	return c.replaceCopier(ctx, t, m, copyJob{sources: sources, node: member.Node, token: member.UID, writableClaims: denied})
 }
 
-// copySources reads the member's claims, which must be the ones from before the move.
+// copySources reads the member's PVCs, which must still be the PVCs from before the move.
 func (c *Client) copySources(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) ([]*corev1.PersistentVolumeClaim, error) {
 	if len(m.Claims) == 0 {
 		return nil, fmt.Errorf("copying the volumes of pod %s/%s: no claim is named", t.Namespace, m.Pod)
@@ -145,7 +148,8 @@ func (c *Client) copySources(ctx context.Context, t *v1alpha1.EtcdMemberTask, m 
 	return sources, nil
 }
 
-// singleMount reports whether no second pod can mount the member's claims. It records a copier's failed mount, since that pod is about to be replaced.
+// singleMount reports whether a second pod cannot mount the member's PVCs. If the copier failed to mount them, singleMount records the
+// failure on a temporary PVC, because the copier is about to be replaced.
 func (c *Client) singleMount(ctx context.Context, namespace string, state *model.Copy) (bool, error) {
 	i := slices.IndexFunc(state.Claims, func(c model.CopiedClaim) bool { return c.Claim.Exclusive })
 	if i < 0 || !worker.RefusedMount.MatchString(state.Copier.Pending) {
@@ -158,7 +162,7 @@ func (c *Client) singleMount(ctx context.Context, namespace string, state *model
 	return true, nil
 }
 
-// takesRequest reports whether a copier mounts the member's volumes beside it, and waits to be asked for the last pass.
+// takesRequest reports whether a copier mounts the volumes while the member is running, and waits for the request for the last pass.
 func takesRequest(copier *corev1.Pod) bool {
 	return slices.ContainsFunc(copier.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == requestVolume })
 }
@@ -167,24 +171,26 @@ func awaitsLock(copier *corev1.Pod) bool {
 	return slices.ContainsFunc(copier.Spec.Containers, func(c corev1.Container) bool { return slices.Contains(c.Args, flagRunning) })
 }
 
-// copyJob is what a copier does. With a token it makes only the last pass. onlyTry: it mounts only the new volumes.
+// copyJob describes the work of a copier. If token is set, the copier runs only the last pass. If onlyTry is set, the copier mounts only
+// the new volumes.
 type copyJob struct {
 	sources     []*corev1.PersistentVolumeClaim
 	node, token string
 	onlyTry     bool
-	// crashed: the member's etcd is not ready, or its lock can't be seen, so its database need not be locked.
+	// crashed means that the database does not have to be locked, because the member's etcd is not ready or the lock is not visible to the
+	// copier.
 	crashed bool
 	// writableClaims makes the old volumes read-only in the container only, so that the kubelet relabels them. The member must have stopped.
 	writableClaims bool
 }
 
-// replaceCopier creates a copier when the former one is gone.
+// replaceCopier deletes the current copier, and creates a new copier once the old one is gone.
 func (c *Client) replaceCopier(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, job copyJob) error {
 	w, err := c.workers.BuilderFor(ctx, t)
 	if err != nil {
 		return err
 	}
-	// The controller's own image comes first: the members' agent may be too old to copy.
+	// Prefer the image that the controller is configured with, because the members' agent may be too old to support copying.
 	agent := cmp.Or(c.agentImage, w.AgentImage())
 	if agent == "" {
 		return fmt.Errorf("copying the volumes of pod %s/%s: %w", t.Namespace, m.Pod, kubeclient.ErrNoAgentImage)
@@ -201,7 +207,7 @@ func copierPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, membe
 	own, node, token, onlyTry := &pod.Spec.Containers[0], job.node, job.token, job.onlyTry
 	for i, claim := range job.sources {
 		source := worker.ClaimSource(claim.Name)
-		// At the claim, so that the kubelet changes neither the owners nor the SELinux labels of the member's files.
+		// Make the PVC source read-only, so that the kubelet changes neither the owners nor the SELinux labels of the member's files.
 		source.PersistentVolumeClaim.ReadOnly = !job.writableClaims
 		if onlyTry {
 			source = corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}
@@ -223,7 +229,7 @@ func copierPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, membe
 			own.Args = append(own.Args, flagRunning)
 		}
 	} else {
-		own.Args = append(own.Args, "--rate=0") // no member shares the volume
+		own.Args = append(own.Args, "--rate=0") // No rate limit, because no member uses the volume.
 	}
 	if token != "" {
 		own.Args, pod.Annotations[v1alpha1.AnnotationLastPass] = append(own.Args, "--last-pass="+token), token
@@ -240,8 +246,9 @@ func copierPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, membe
 	return pod
 }
 
-// removeCopier deletes the copier, and reports whether it is gone. Until then it may write to the new volumes. completed is the UID of a copier that never
-// writes again, so that the member need not wait for its kubelet.
+// removeCopier deletes the copier, and reports whether the pod is gone. Until then, the copier may write to the new volumes. completed is
+// the UID of a copier that will never write again. Such a copier is deleted without a grace period, so that the member does not have to
+// wait for the kubelet.
 func (c *Client) removeCopier(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, completed string) (bool, error) {
 	return kubeclient.Settle(ctx, func() (bool, error) {
 		pod, err := c.api.FindPod(ctx, t.Namespace, copierName(t, m.Pod))

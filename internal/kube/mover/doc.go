@@ -1,2 +1,3 @@
-// Package mover gives one member new volumes, onto which its data is copied, or with which it joins again. Move says the order of the calls.
+// Package mover moves one member to new volumes. Either the member's data is copied, or the member rejoins the cluster with empty volumes.
+// See Move for the order of the calls.
 package mover

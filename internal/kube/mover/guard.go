@@ -18,11 +18,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// guardPolicy denies creating a held member's claim without the name of a volume. The StatefulSet's controller would start the member empty otherwise, if
-// the StatefulSet is created again or somebody removes the pod's finalizer.
+// guardPolicy is the admission policy that denies creating a held member's PVC without a volume name. Without the policy, the StatefulSet
+// controller would start the member on an empty volume if the StatefulSet were recreated or someone removed the pod's finalizer.
 const guardPolicy = "etcdmember-claims"
 
-// copiedAfter is the token that is recorded for all claims of a move. Empty: there is none.
+// copiedAfter returns the token of the last pass that is recorded for all PVCs of a move. It returns an empty string if there is no common
+// token.
 func (m Move) copiedAfter(r volumes.ClaimRecords) (token string) {
 	for i, move := range m.Claims {
 		if i > 0 && r[move.Name].CopiedAfter != token {
@@ -33,7 +34,8 @@ func (m Move) copiedAfter(r volumes.ClaimRecords) (token string) {
 	return token
 }
 
-// recordClaims records the member's claims from before the move, and their successors. token is that of a completed last pass, or empty.
+// recordClaims records the member's PVCs from before the move, and the PVCs that will replace them. token identifies a completed last pass,
+// or is empty.
 func (c *Client) recordClaims(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, token string) (volumes.ClaimRecords, error) {
 	found, err := c.volumes.ReadClaimRecords(ctx, t)
 	if err != nil {
@@ -55,7 +57,7 @@ func (c *Client) recordClaims(ctx context.Context, t *v1alpha1.EtcdMemberTask, m
 			}
 		}
 		record := was
-		if m.Join == nil { // only a copy can go back
+		if m.Join == nil { // Only a copy can be rolled back.
 			record = volumes.RecordOf(old)
 		}
 		if was.New != nil {
@@ -67,7 +69,7 @@ func (c *Client) recordClaims(ctx context.Context, t *v1alpha1.EtcdMemberTask, m
 	return c.volumes.ChangeClaimRecords(ctx, t, func(records volumes.ClaimRecords) { maps.Copy(records, found) })
 }
 
-// successor is the record of one of a move's new claims.
+// successor returns the record of one of a move's new PVCs.
 func (c *Client) successor(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, i int) (*volumes.ClaimRecord, error) {
 	_, origins, err := c.moveOrigins(ctx, t, m)
 	if err != nil {
@@ -75,29 +77,30 @@ func (c *Client) successor(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mo
 	}
 	claim := origins[i].Derive()
 	if old := origins[i].Old; m.Join == nil && old != nil && old.Annotations[v1alpha1.AnnotationRestoredBy] != "" {
-		claim.Annotations[v1alpha1.AnnotationRestoredBy] = old.Annotations[v1alpha1.AnnotationRestoredBy] // it is about the data
+		claim.Annotations[v1alpha1.AnnotationRestoredBy] = old.Annotations[v1alpha1.AnnotationRestoredBy] // The annotation describes the data.
 	}
 	return new(volumes.RecordOf(claim)), nil
 }
 
-// tryEmptyClaim returns the API server's answer to a dry run that creates a claim without a volume. Admission comes before the check that it exists.
+// tryEmptyClaim creates a PVC without a volume name as a dry run, and returns the API server's response. This also works for an existing
+// PVC, because admission runs before the check for existence.
 func (c *Client) tryEmptyClaim(ctx context.Context, namespace, name string, next *volumes.ClaimRecord) error {
 	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.PersistentVolumeClaimSpec{
 		AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 	}}
-	// With the real size, a LimitRange does not answer first.
+	// Use the real size where known, so that a LimitRange does not reject the request first.
 	claim.Spec.Resources.Requests = corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}
 	if there, err := c.api.FindClaim(ctx, namespace, name); err == nil && there != nil {
 		claim.Labels, claim.Spec.Resources, claim.Spec.StorageClassName = there.Labels, there.Spec.Resources, there.Spec.StorageClassName
 	}
-	if next != nil { // the old size may be out of range by now
+	if next != nil { // The old size may no longer be in range.
 		claim.Spec.Resources = corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: next.Size}}
 	}
 	_, err := c.api.Core.PersistentVolumeClaims(namespace).Create(ctx, claim, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 	return err
 }
 
-// guardInForce reports whether the policy denies an empty claim for each of a member's claims.
+// guardInForce reports whether the policy denies creating each of a member's PVCs without a volume name.
 func (c *Client) guardInForce(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, records volumes.ClaimRecords) (bool, error) {
 	for _, move := range m.Claims {
 		switch err := c.tryEmptyClaim(ctx, t.Namespace, move.Name, records[move.Name].New); {

@@ -20,11 +20,12 @@ import (
 // holdGate keeps a placeholder from being scheduled.
 var holdGate = corev1.PodSchedulingGate{Name: v1alpha1.FinalizerHold}
 
-// HoldMember makes sure that a member stays down once its pod is evicted, also while the controller is dead. It does not stop the member. It turns the
-// guard on and confirms it, and puts a finalizer on the pod with m.PodUID. Without a UID it creates a placeholder with the pod's name. It returns the UID
-// of the held pod.
+// HoldMember ensures that a member stays down after its pod is evicted, even if the controller crashes. HoldMember does not stop the
+// member. It activates guardPolicy, confirms that the policy is in effect, and adds a finalizer to the pod with m.PodUID. If m.PodUID is
+// empty, a placeholder pod with the same name is created. The result is the UID of the held pod.
 //
-// It fails, before any change, if a dry run shows that a claim can't be deleted. etcd-druid's webhook denies that until Unprotect or Suspend.
+// HoldMember fails before any change if a dry run shows that a PVC cannot be deleted. etcd-druid's webhook denies the deletion until
+// Unprotect or Suspend is called.
 func (c *Client) HoldMember(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) (uid string, err error) {
 	for _, move := range m.Claims {
 		err := c.api.Core.PersistentVolumeClaims(t.Namespace).Delete(ctx, move.Name, metav1.DeleteOptions{DryRun: []string{metav1.DryRunAll}})
@@ -72,7 +73,7 @@ func isHeldPod(m Move, pod model.HeldPod) bool {
 	return pod.UID == m.PodUID
 }
 
-// checkStopped fails unless the member is down, and stays down.
+// checkStopped returns an error unless the member's pod is held and has terminated.
 func checkStopped(t *v1alpha1.EtcdMemberTask, m Move, pod model.HeldPod) error {
 	switch {
 	case !isHeldPod(m, pod) || !pod.Held:
@@ -83,7 +84,8 @@ func checkStopped(t *v1alpha1.EtcdMemberTask, m Move, pod model.HeldPod) error {
 	return nil
 }
 
-// createPlaceholder takes the name of a member's pod. It has none of the labels by which the StatefulSet would adopt it, and is never scheduled.
+// createPlaceholder creates a pod that reserves the name of a member's pod. The placeholder is never scheduled, and lacks the labels that
+// would let the StatefulSet adopt it.
 func (c *Client) createPlaceholder(ctx context.Context, t *v1alpha1.EtcdMemberTask, name string) (*corev1.Pod, error) {
 	w, err := c.workers.BuilderFor(ctx, t)
 	if err != nil {
@@ -98,8 +100,8 @@ func (c *Client) createPlaceholder(ctx context.Context, t *v1alpha1.EtcdMemberTa
 	return created, nil
 }
 
-// ReleaseMember undoes HoldMember, so that the member starts. It fails unless each claim is bound to the given volume (safety rule 11), except in a
-// namespace that is being deleted. Onto the new volumes it is the point of no return.
+// ReleaseMember undoes HoldMember, so that the member starts. It fails unless each PVC is bound to the given volume (safety rule 11),
+// except in a terminating namespace. Releasing the member onto the new volumes is the point of no return.
 func (c *Client) ReleaseMember(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, on Volumes) error {
 	if on != AnyVolumes {
 		if err := c.checkBound(ctx, t, m, on); err != nil {
@@ -130,7 +132,7 @@ func (c *Client) ReleaseMember(ctx context.Context, t *v1alpha1.EtcdMemberTask, 
 	if err := c.wakeSet(ctx, t, pod); err != nil {
 		return err
 	}
-	// Last, so that ReadCopy shows a release that was interrupted.
+	// Delete the records last, so that ReadCopy detects an interrupted release.
 	_, err = c.volumes.ChangeClaimRecords(ctx, t, func(records volumes.ClaimRecords) {
 		for _, move := range m.Claims {
 			delete(records, move.Name)
@@ -139,7 +141,7 @@ func (c *Client) ReleaseMember(ctx context.Context, t *v1alpha1.EtcdMemberTask, 
 	return err
 }
 
-// checkBound fails unless the member would start on the given volumes, and no copier can write to them.
+// checkBound returns an error unless the member would start on the given volumes.
 func (c *Client) checkBound(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, on Volumes) error {
 	for _, move := range m.Claims {
 		claim, err := c.api.FindClaim(ctx, t.Namespace, move.Name)
@@ -152,15 +154,15 @@ func (c *Client) checkBound(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 			continue
 		}
 		if apierrors.HasStatusCause(c.tryEmptyClaim(ctx, t.Namespace, move.Name, nil), corev1.NamespaceTerminatingCause) {
-			return nil // no pod can be created, and the finalizer would keep the namespace for ever
+			return nil // No pod can be created, and the finalizer would block the namespace's deletion.
 		}
 		return fmt.Errorf("claim %s is not bound to the %s volume %s", move.Name, on, wanted)
 	}
 	return nil
 }
 
-// wakeSet has the StatefulSet's controller create a pod now. It is not told when a pod is deleted that it does not own, and has backed off while that pod
-// had the name.
+// wakeSet makes the StatefulSet controller create the member's pod without delay. That controller is not notified when a pod that the
+// StatefulSet does not own is deleted, and has backed off while the pod's name was taken.
 func (c *Client) wakeSet(ctx context.Context, t *v1alpha1.EtcdMemberTask, released *corev1.Pod) error {
 	set, err := c.sets.ReadSet(ctx, t.Namespace, t.Spec.ClusterRef.Name)
 	if err != nil || set == nil {
@@ -171,7 +173,7 @@ func (c *Client) wakeSet(ctx context.Context, t *v1alpha1.EtcdMemberTask, releas
 		err = statefulset.Wake(ctx, c.api.Dynamic, t.Namespace, set.Set.Name)
 	}
 	if kubeclient.IsDenied(err) || apierrors.IsNotFound(err) {
-		return nil // the controller tries again by itself, only later
+		return nil // The StatefulSet controller retries after its backoff.
 	}
 	return err
 }

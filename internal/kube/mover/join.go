@@ -23,12 +23,12 @@ import (
 
 const (
 	joinContainer = "join"
-	// annotationLocates, on a locator, is the pod whose volumes it reads.
+	// annotationLocates, on a locator, names the pod whose volumes the locator reads.
 	annotationLocates = "etcdmember.github.io/locates"
 )
 
-// StartLocator creates a pod that looks up etcd's directories on the claims of a member's pod, on that pod's node. It only reads. A pod that has
-// tested new volumes without these directories is removed, so that the test is repeated.
+// StartLocator creates a locator, which is a read-only helper pod that finds etcd's directories on a member's PVCs. The locator runs on the
+// member's node. A pod that has tested the new volumes without knowing these directories is removed, so that the test is repeated.
 func (c *Client) StartLocator(ctx context.Context, t *v1alpha1.EtcdMemberTask, member, node string) error {
 	set, w, agent, err := c.joinWorkers(ctx, t)
 	if err != nil {
@@ -41,7 +41,7 @@ func (c *Client) StartLocator(ctx context.Context, t *v1alpha1.EtcdMemberTask, m
 	pod.Annotations[annotationLocates] = member
 	for i, template := range statefulset.ClaimTemplates(set) {
 		source := worker.ClaimSource(model.ClaimName(template.Name, member))
-		source.PersistentVolumeClaim.ReadOnly = true // so that the kubelet changes neither owners nor SELinux labels
+		source.PersistentVolumeClaim.ReadOnly = true // The kubelet then changes neither owners nor SELinux labels.
 		worker.AddVolume(pod, fmt.Sprint(oldVolumePrefix, i), worker.OldDir+"/"+template.Name, true, source)
 	}
 	worker.RunOn(pod, node)
@@ -49,7 +49,8 @@ func (c *Client) StartLocator(ctx context.Context, t *v1alpha1.EtcdMemberTask, m
 	return c.workers.Create(ctx, w, pod)
 }
 
-// ReadLocators returns the state of a task's locators, by the pod whose volumes they read, and what the settings of each pod declare.
+// ReadLocators returns the state of a task's locators, and the directories that each member's settings declare. The result is keyed by the
+// name of the member's pod.
 func (c *Client) ReadLocators(ctx context.Context, t *v1alpha1.EtcdMemberTask) (map[string]model.Locator, error) {
 	m, err := c.sets.SetOrManifest(ctx, &model.Cluster{Key: model.Key{Namespace: t.Namespace, Name: t.Spec.ClusterRef.Name}}, t)
 	if err != nil {
@@ -105,11 +106,11 @@ func (c *Client) locators(ctx context.Context, t *v1alpha1.EtcdMemberTask) ([]co
 	return slices.DeleteFunc(list.Items, func(p corev1.Pod) bool { return p.Annotations[annotationLocates] == "" }), nil
 }
 
-// removeLocators deletes a task's locators, which would keep the claims that they have read.
+// removeLocators deletes a task's locators, which would otherwise block the deletion of the PVCs that they mount.
 func (c *Client) removeLocators(ctx context.Context, t *v1alpha1.EtcdMemberTask) error {
 	pods, err := c.locators(ctx, t)
 	for i := range pods {
-		// They have only read, so nothing depends on their kubelet.
+		// Locators only read, so there is no need to wait for the kubelet.
 		options := metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &pods[i].UID}, GracePeriodSeconds: new(int64)}
 		if err := c.api.Core.Pods(t.Namespace).Delete(ctx, pods[i].Name, options); err != nil && !apierrors.IsNotFound(err) {
 			return fmt.Errorf("deleting pod %s/%s: %w", t.Namespace, pods[i].Name, err)
@@ -118,8 +119,8 @@ func (c *Client) removeLocators(ctx context.Context, t *v1alpha1.EtcdMemberTask)
 	return err
 }
 
-// PrepareVolumes creates the claims of the new volumes, and the pod that does a job on them, in the place of any former one. Its token is
-// that of the job. A job without a member ID only tests the volumes.
+// PrepareVolumes creates the PVCs of the new volumes, and a helper pod that runs job on them. The pod replaces any previous one, and
+// carries the job's token. A job without a member ID only tests the volumes.
 func (c *Client) PrepareVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, job model.JoinJob) error {
 	set, w, agent, err := c.joinWorkers(ctx, t)
 	if err != nil {
@@ -153,7 +154,8 @@ func (c *Client) PrepareVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 	return c.workers.Create(ctx, w, pod)
 }
 
-// claimsOfNewVolumes returns the names of the claims that have the new volumes: the member's own after the switch, and else the stand-ins, which it creates.
+// claimsOfNewVolumes returns the names of the PVCs of the new volumes. After the swap, these are the member's own PVCs. Before the swap,
+// they are temporary PVCs, which this function creates.
 func (c *Client) claimsOfNewVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, w worker.Builder) (names []string, err error) {
 	set, origins, err := c.moveOrigins(ctx, t, m)
 	if err != nil {
@@ -181,7 +183,7 @@ func (c *Client) claimsOfNewVolumes(ctx context.Context, t *v1alpha1.EtcdMemberT
 	return names, nil
 }
 
-// discardJoin deletes the locators, and the new volumes that the member has not got. They have no data.
+// discardJoin deletes the locators, and the new volumes that were not given to the member. These volumes contain no data.
 func (c *Client) discardJoin(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) error {
 	for _, move := range m.Claims {
 		stand, err := c.api.FindClaim(ctx, t.Namespace, volumes.CopyStandIn(t, move.Name))

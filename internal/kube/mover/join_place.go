@@ -18,8 +18,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// placeLikeMember schedules a worker where the member's next pod may run, because its volumes may be bound to that node or zone. The
-// member's present pod does not count, since it will be gone.
+// placeLikeMember schedules a helper pod where the member's replacement pod may run, because the new volumes may be bound to that node or
+// zone. The member's current pod is ignored, because that pod will be deleted.
 func placeLikeMember(pod *corev1.Pod, set *appsv1.StatefulSet, member string) {
 	others := func(selector *metav1.LabelSelector) *metav1.LabelSelector {
 		if selector = selector.DeepCopy(); selector != nil {
@@ -34,7 +34,7 @@ func placeLikeMember(pod *corev1.Pod, set *appsv1.StatefulSet, member string) {
 	apart := cmp.Or(pod.Spec.Affinity.PodAntiAffinity, &corev1.PodAntiAffinity{})
 	pod.Spec.Affinity.PodAntiAffinity = apart
 	preferred := &apart.PreferredDuringSchedulingIgnoredDuringExecution
-	// Without any rule the scheduler spreads only the StatefulSet's own pods.
+	// Add preferences, because by default the scheduler spreads only the StatefulSet's own pods.
 	keys := []string{corev1.LabelHostname, corev1.LabelTopologyZone}
 	for _, spread := range from.TopologySpreadConstraints {
 		keys = append(keys, spread.TopologyKey)
@@ -51,8 +51,8 @@ func placeLikeMember(pod *corev1.Pod, set *appsv1.StatefulSet, member string) {
 	}
 }
 
-// spreadLikeMember adds a constraint that counts the worker in the member's place. With the members' labels it would get their clients, so all are
-// selected by name.
+// spreadLikeMember adds a topology spread constraint that counts the helper pod instead of the member. The constraint selects pods by name,
+// because a helper pod with the members' labels would receive client traffic.
 func spreadLikeMember(pod *corev1.Pod, set *appsv1.StatefulSet, member string, spread corev1.TopologySpreadConstraint) {
 	if worker.SelectsMembers(set, spread.LabelSelector) {
 		metav1.SetMetaDataLabel(&pod.ObjectMeta, appsv1.StatefulSetPodNameLabel, pod.Name)
@@ -69,8 +69,9 @@ func podNamesOf(set *appsv1.StatefulSet) []string {
 	return slices.Collect(model.PodNames(set.Name, first, int(ptr.Deref(set.Spec.Replicas, 1))))
 }
 
-// nodeFor returns the node for which the volume of a stand-in is provisioned. If its class waits for no pod, the scheduler chooses one for scout, a
-// pod without volumes. Empty: the pod that mounts it decides.
+// nodeFor returns the node for which the volume of a temporary PVC is provisioned. If the StorageClass binds immediately, the node is the
+// one that the scheduler chooses for scout, a pod without volumes. An empty result means that the first pod to mount the PVC determines the
+// node.
 func (c *Client) nodeFor(ctx context.Context, w worker.Builder, stand *corev1.PersistentVolumeClaim, scout *corev1.Pod) (string, error) {
 	if there, err := c.api.FindClaim(ctx, stand.Namespace, stand.Name); err != nil || there != nil {
 		return ptr.Deref(there, *stand).Annotations[volumes.AnnotationSelectedNode], err

@@ -16,50 +16,52 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Move is the move of one member to new volumes by copying. The calls, each of which may be repeated, are in this order: StartCopy, RetainCopy,
-// HoldMember, an eviction, FinishCopy, BindVolumes, ReleaseMember, RestoreReclaimPolicy. To go back before ReleaseMember: BindVolumes and ReleaseMember
-// with OldVolumes, then DiscardCopy. ReadCopy shows when a step has had its effect.
+// Move describes how one member moves to new volumes by copying. Each call is idempotent, and the order is StartCopy, RetainCopy,
+// HoldMember, an eviction, FinishCopy, BindVolumes, ReleaseMember and RestoreReclaimPolicy. ReadCopy shows when a step has taken effect.
+//
+// To roll back before ReleaseMember, call BindVolumes and ReleaseMember with OldVolumes, and then DiscardCopy.
 type Move struct {
-	// Pod is the name of the member's pod. PodUID is that of the pod that is held or is to be held; empty: the member has none.
+	// Pod is the name of the member's pod. PodUID is the UID of the pod that is or will be held, and is empty if the member has no pod.
 	Pod, PodUID string
-	// Claims are all of the member's claims that move, in the same order for each call.
+	// Claims lists all of the member's PVCs that move. The order must be the same in every call.
 	Claims []ClaimMove
 	// Join is set if nothing is copied, and the member joins with empty volumes.
 	Join *Join
 }
 
-// ClaimMove is the move of one claim.
+// ClaimMove describes the move of one PVC.
 type ClaimMove struct {
-	// Name and UID are those of the claim before the move.
+	// Name and UID identify the PVC before the move.
 	Name, UID string
-	// StorageClass, AttributesClass and Size are those of the new volume. Empty or nil: as the claim has them.
+	// StorageClass, AttributesClass and Size are the settings of the new volume. An empty or nil value keeps the setting of the old PVC.
 	StorageClass, AttributesClass string
 	Size                          *resource.Quantity
-	// SizeImplied says that nobody has asked for Size, so a claim that was enlarged by hand keeps its own.
+	// SizeImplied means that the user did not request Size, so a PVC that was expanded manually keeps its size.
 	SizeImplied bool
-	// OldVolume and NewVolume are needed from RetainCopy on.
+	// OldVolume and NewVolume are required for RetainCopy and all later calls.
 	OldVolume, NewVolume string
 }
 
-// Join makes a Move one to empty volumes. The member's claims may be missing or have no volume.
-// PrepareVolumes takes the place of StartCopy and FinishCopy, and ReadCopy shows its pod as the copier.
+// Join turns a Move into a move to empty volumes. The member's PVCs may be missing or unbound. PrepareVolumes replaces StartCopy and
+// FinishCopy, and ReadCopy reports the pod of PrepareVolumes as the copier.
 type Join struct {
-	// Intent is how the new claims differ from their templates.
+	// Intent is how the new PVCs differ from their templates.
 	Intent model.ClaimIntent
 }
 
-// Volumes says which volumes a member is to have.
+// Volumes selects the volumes that a member should use.
 type Volumes string
 
 // The volumes of a move.
 const (
 	OldVolumes Volumes = "old"
 	NewVolumes Volumes = "new"
-	// AnyVolumes lets ReleaseMember skip its check, for a cluster that is being deleted. A member without a claim would start empty.
+	// AnyVolumes makes ReleaseMember skip its check. Use AnyVolumes only for a cluster that is being deleted, because a member without a
+	// PVC would start without data.
 	AnyVolumes Volumes = "any"
 )
 
-// volumes returns the volume that the claim is to have, and the other one.
+// volumes returns the volume that the PVC should be bound to, and the other volume of the move.
 func (m ClaimMove) volumes(to Volumes) (wanted, other string) {
 	if to == NewVolumes {
 		return m.NewVolume, m.OldVolume
@@ -78,7 +80,7 @@ func copyMeta(t *v1alpha1.EtcdMemberTask, name string) metav1.ObjectMeta {
 	}
 }
 
-// moveOrigins returns the origin of each of a move's new claims.
+// moveOrigins returns the sources from which each of a move's new PVCs is derived.
 func (c *Client) moveOrigins(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) (set *appsv1.StatefulSet, all []safety.ClaimOrigin, err error) {
 	found, err := c.sets.SetOrManifest(ctx, &model.Cluster{Key: model.Key{Namespace: t.Namespace, Name: t.Spec.ClusterRef.Name}}, t)
 	if err != nil {
@@ -99,7 +101,7 @@ func (c *Client) moveOrigins(ctx context.Context, t *v1alpha1.EtcdMemberTask, m 
 		case move.Size != nil:
 			o.Asked.Size = move.Size.Value()
 		case m.Join == nil:
-			o.Peers = 0 // a copy has the member's own data
+			o.Peers = 0 // A copy contains only the member's own data.
 		}
 		all = append(all, o)
 	}

@@ -21,11 +21,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// logWithin is how long the progress in a copier's log is waited for.
+// logWithin is the timeout for reading the progress from a copier's log.
 const logWithin = 2 * time.Second
 
-// attacherFinalizer begins the finalizer that the external-attacher of a CSI driver puts on each volume that it attaches. Reading it needs no
-// permission for CSIDrivers or VolumeAttachments.
+// attacherFinalizer is the prefix of the finalizer that a CSI driver's external-attacher puts on each attached volume. Reading the
+// finalizer needs no permission for CSIDrivers or VolumeAttachments.
 const attacherFinalizer = "external-attacher/"
 
 // findCopyPods reads the member's pod and the copier.
@@ -37,7 +37,7 @@ func (c *Client) findCopyPods(ctx context.Context, t *v1alpha1.EtcdMemberTask, m
 	return heldPod(t, pod), copier, err
 }
 
-// ReadCopy reads the state of a move. It needs only the names of the pod and the claims.
+// ReadCopy reads the state of a move. Only the names of the pod and the PVCs must be set in m.
 func (c *Client) ReadCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) (*model.Copy, error) {
 	member, copier, err := c.findCopyPods(ctx, t, m)
 	if err != nil {
@@ -113,20 +113,21 @@ func (c *Client) readBoundClaim(ctx context.Context, namespace, name string) (mo
 	return b, claim, err
 }
 
-// heldPod judges by the phase whether a pod has ended: one that was deleted by force looks gone while its containers still run.
+// heldPod returns the state of a member's pod. The phase decides whether the pod has terminated, because a force-deleted pod looks gone
+// while its containers are still running.
 func heldPod(t *v1alpha1.EtcdMemberTask, pod *corev1.Pod) model.HeldPod {
 	if pod == nil {
 		return model.HeldPod{}
 	}
 	placeholder := pod.Labels[v1alpha1.LabelCopyOf] == string(t.UID) && slices.Contains(pod.Spec.SchedulingGates, holdGate)
-	neverRuns := pod.DeletionTimestamp != nil && pod.Spec.NodeName == "" // a pod that is being deleted is no longer scheduled
+	neverRuns := pod.DeletionTimestamp != nil && pod.Spec.NodeName == "" // The scheduler ignores a terminating pod.
 	return model.HeldPod{
 		UID: string(pod.UID), Node: pod.Spec.NodeName, Held: slices.Contains(pod.Finalizers, v1alpha1.FinalizerHold), Placeholder: placeholder,
 		Deleting: pod.DeletionTimestamp != nil, Ended: placeholder || kubeclient.PodFinished(pod) || neverRuns,
 	}
 }
 
-// copierState is what the status of a copier's pod says.
+// copierState derives the state of a copier from the pod's status.
 func copierState(pod *corev1.Pod, member model.HeldPod) model.Copier {
 	if pod == nil {
 		return model.Copier{}
@@ -138,7 +139,7 @@ func copierState(pod *corev1.Pod, member model.HeldPod) model.Copier {
 	}
 	if ended := own.LastExit; ended != nil {
 		var result model.CopyResult
-		_ = json.Unmarshal([]byte(ended.Message), &result) // after a crash it is the end of the log
+		_ = json.Unmarshal([]byte(ended.Message), &result) // After a crash, the message is the end of the log.
 		if own.Succeeded && result.Token != "" {
 			s.Completed, s.Result = result.Token, result
 		} else {
@@ -155,11 +156,11 @@ func copierState(pod *corev1.Pod, member model.HeldPod) model.Copier {
 		s.Failures, s.Failure = max(s.Failures, 1), cmp.Or(pod.Status.Message, s.Failure, pod.Status.Reason)
 	}
 	if pod.Annotations[worker.AnnotationOwnContainer] == joinContainer {
-		member = model.HeldPod{UID: s.Requested} // it depends neither on the member's pod nor on its node
+		member = model.HeldPod{UID: s.Requested} // A join depends on neither the member's pod nor its node.
 	}
 	forOtherPod := s.Requested != "" && s.Requested != member.UID
 	onOtherNode := member.Node != "" && s.Node != "" && s.Node != member.Node
-	// After a hibernation no etcd comes to lock the database.
+	// If the cluster was hibernated, no etcd will start and lock the database.
 	waitsInVain := member.UID == "" && !s.InSync && awaitsLock(pod)
 	outdated := forOtherPod || onOtherNode || waitsInVain
 	s.Stale = evicted || pod.DeletionTimestamp != nil || outdated
@@ -170,8 +171,8 @@ func copierState(pod *corev1.Pod, member model.HeldPod) model.Copier {
 	return s
 }
 
-// readCopier adds what a running copier's log says: the progress, and the result before the kubelet reports it. The API server may be unable to reach the
-// kubelet; then the progress is Unknown, and the result comes a little later.
+// readCopier is like copierState, but also reads the log of a running copier. The log has the progress, and shows the result before the
+// kubelet reports it. If the API server cannot reach the kubelet, the progress is Unknown, and the result arrives a little later.
 func (c *Client) readCopier(ctx context.Context, pod *corev1.Pod, member model.HeldPod) model.Copier {
 	s := copierState(pod, member)
 	if pod == nil || !worker.StateOf(pod).Running {

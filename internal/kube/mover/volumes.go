@@ -18,12 +18,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// RetainCopy sets the old and the new volume of each claim to Retain (safety rule 4). Record their reclaim policies first, for RestoreReclaimPolicy.
+// RetainCopy sets the old and the new volume of each PVC to Retain (safety rule 4). The caller must first record the reclaim policies, for
+// RestoreReclaimPolicy.
 func (c *Client) RetainCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) error {
 	for _, move := range m.Claims {
 		for _, pair := range [][2]string{{move.Name, move.OldVolume}, {volumes.CopyStandIn(t, move.Name), move.NewVolume}} {
 			if m.Join != nil && pair[0] == move.Name {
-				continue // it may be missing or be deleted; Retain is for those that exist
+				continue // The old PVC may be missing or terminating. Retain handles existing PVCs.
 			}
 			if err := c.volumes.RestoreReclaimPolicy(ctx, t.Namespace, pair[0], pair[1], string(corev1.PersistentVolumeReclaimRetain)); err != nil {
 				return err
@@ -33,10 +34,11 @@ func (c *Client) RetainCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 	return nil
 }
 
-// BindVolumes gives the claims of a held member that has ended their new volumes, or their old ones again, and reports whether all are bound. If not, the
-// next call continues. The claims keep their labels, annotations and owners.
+// BindVolumes binds the PVCs of a held, stopped member to the new volumes, or back to the old volumes. It reports whether all PVCs are
+// bound. If not, the next call continues. The PVCs keep their labels, annotations and owners.
 //
-// Both volumes of each claim must be retained, and for the new ones the last pass must be complete. Nothing is needed for claims that have their volumes.
+// Both volumes of each PVC must be retained. For the new volumes, the last pass must also be complete. These preconditions do not apply if
+// the PVCs already have the wanted volumes.
 func (c *Client) BindVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, to Volumes) (bool, error) {
 	var records volumes.ClaimRecords
 	return kubeclient.Settle(ctx, func() (bool, error) {
@@ -86,7 +88,7 @@ func (c *Client) readSwap(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mov
 	}
 	s = volumes.Swap{Namespace: t.Namespace, Name: move.Name, Volume: wanted, StandIn: volumes.CopyStandIn(t, move.Name)}
 	s.Vacate = func(claim *corev1.PersistentVolumeClaim) error {
-		// Only the claim from before the move, one that an earlier call has created, or one without data.
+		// Delete only the PVC from before the move, a PVC that an earlier call created, or a PVC without data.
 		if has := claim.Spec.VolumeName; string(claim.UID) != move.UID && has != "" && has != other && has != wanted {
 			return fmt.Errorf("claim %s/%s is not deleted: somebody has created it again, with volume %s", t.Namespace, move.Name, has)
 		}
@@ -98,7 +100,8 @@ func (c *Client) readSwap(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mov
 	return s, err
 }
 
-// beginSwaps makes the last checks, records the claims, and removes the copier. Nil: the copier has not ended, or is not gone yet.
+// beginSwaps runs the final checks, records the PVCs, and removes the copier. It returns nil records if the copier has not finished or is
+// not gone yet.
 func (c *Client) beginSwaps(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, to Volumes, swaps []volumes.Swap) (volumes.ClaimRecords, error) {
 	member, copier, err := c.findCopyPods(ctx, t, m)
 	if err != nil {
@@ -124,7 +127,7 @@ func (c *Client) beginSwaps(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 	if state.Completed != "" {
 		completed = state.UID
 	} else if to == NewVolumes && state.Requested != "" && !state.Stale && !state.Final {
-		return nil, nil // ReadCopy may have had the result from a log that can't be read now
+		return nil, nil // ReadCopy may have seen the result in a log that is currently unreadable.
 	}
 	records, err := c.recordClaims(ctx, t, m, state.Completed)
 	if err != nil {
@@ -132,7 +135,7 @@ func (c *Client) beginSwaps(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 	}
 	if to == NewVolumes {
 		token := m.copiedAfter(records)
-		// While a claim is missing the member can't have started, so its pod may be a placeholder by now.
+		// The member cannot have started while a PVC was missing, so a placeholder may safely have replaced its pod.
 		begun := slices.ContainsFunc(swaps, func(s volumes.Swap) bool {
 			return s.Now == nil || s.Now.DeletionTimestamp != nil || s.Now.Spec.VolumeName == s.Volume
 		})
@@ -148,7 +151,8 @@ func (c *Client) beginSwaps(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 	return records, nil
 }
 
-// vacateHeld deletes the claim of a held member. Its pod would keep the claim for ever, so the protection is removed, if no pod can be using the volume.
+// vacateHeld deletes the PVC of a held member. The held pod would block the deletion forever, so the PVC's protection finalizer is removed,
+// provided that no pod can be using the volume.
 func (c *Client) vacateHeld(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, claim *corev1.PersistentVolumeClaim) error {
 	if claim.DeletionTimestamp != nil && !slices.Contains(claim.Finalizers, volumes.ClaimProtection) {
 		return nil
@@ -183,7 +187,7 @@ func (c *Client) vacateHeld(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 	return nil
 }
 
-// recordedClaim is a member's claim as it was recorded, for a volume.
+// recordedClaim builds a member's PVC for the given volume from the task's record.
 func recordedClaim(r volumes.ClaimRecords, move ClaimMove, pv *corev1.PersistentVolume) (*corev1.PersistentVolumeClaim, error) {
 	record, ok := r[move.Name]
 	if !ok {
@@ -193,15 +197,15 @@ func recordedClaim(r volumes.ClaimRecords, move ClaimMove, pv *corev1.Persistent
 	case pv.Name != move.NewVolume:
 	case record.New != nil:
 		record = *record.New
-	default: // of an earlier release
+	default: // An earlier release wrote the record.
 		record.Size, record.Selector, record.Annotations = *cmp.Or(move.Size, &record.Size), nil, maps.Clone(record.Annotations)
 		delete(record.Annotations, volumes.AnnotationSelectedNode)
 	}
 	return record.ClaimFor(pv), nil
 }
 
-// DiscardCopy deletes the copier and the claims of the new volumes, and reports whether the copier is gone. If not, the next call continues. A new volume
-// is deleted only if it was provisioned for the task, and the member's claim has its old volume.
+// DiscardCopy deletes the copier and the PVCs of the new volumes, and reports whether the copier is gone. If not, the next call continues.
+// A new volume is deleted only if it was provisioned for the task and the member's PVC is bound to the old volume.
 func (c *Client) DiscardCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) (bool, error) {
 	gone, err := c.removeCopier(ctx, t, m, "")
 	if err != nil {
@@ -229,7 +233,7 @@ func (c *Client) discardVolume(ctx context.Context, t *v1alpha1.EtcdMemberTask, 
 		if unused {
 			return c.volumes.RemoveUnusedClaim(ctx, stand)
 		}
-		return c.volumes.Vacate(ctx, stand) // the copy may be all that is left
+		return c.volumes.Vacate(ctx, stand) // The copy may be the only remaining data.
 	}
 	if !unused {
 		return nil
@@ -241,7 +245,7 @@ func (c *Client) discardVolume(ctx context.Context, t *v1alpha1.EtcdMemberTask, 
 	ref := pv.Spec.ClaimRef
 	ofMove := ref != nil && ref.Namespace == t.Namespace && (ref.Name == move.Name || ref.Name == volumes.CopyStandIn(t, move.Name))
 	if !ofMove {
-		return nil // somebody has given it to another claim
+		return nil // Someone has given the volume to another PVC.
 	}
 	former := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: ref.Namespace, Name: ref.Name, UID: ref.UID}}
 	former.Spec.VolumeName = pv.Name

@@ -12,9 +12,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 )
 
-// A quota still counts what the new object replaces. It is the last to admit, so its denial shows that all others have agreed.
+// During a dry run, a ResourceQuota still counts the object that will be replaced. Quota admission runs last, so a denial by a quota shows
+// that all other admission plugins have accepted the object.
 
-// quota has the exceeded resources of a ResourceQuota. They are taken from the denial, which needs no further right.
+// quota has the exceeded resources of a ResourceQuota. The values are parsed from the denial, so no additional permission is needed.
 type quota struct{ requested, used, limited corev1.ResourceList }
 
 var quotaDenial = regexp.MustCompile(`exceeded quota: \S+, requested: (\S+), used: (\S+), limited: (\S+)$`)
@@ -48,7 +49,7 @@ func (q quota) fitsWithout(freed []corev1.ResourceList) bool {
 		for _, usage := range freed {
 			total.Sub(usage[name])
 		}
-		if total.Sign() < 0 { // its scope does not cover them all
+		if total.Sign() < 0 { // The quota's scope does not cover all freed objects.
 			total.Set(0)
 		}
 		total.Add(requested)
@@ -61,7 +62,7 @@ func (q quota) fitsWithout(freed []corev1.ResourceList) bool {
 
 var one = resource.MustParse("1")
 
-// podUsage is what a pod counts for, under each name that a quota may use.
+// podUsage returns a pod's quota usage, under each resource name that a quota may use.
 func podUsage(pod *corev1.Pod) corev1.ResourceList {
 	usage := corev1.ResourceList{corev1.ResourcePods: one, "count/pods": one}
 	for name, amount := range helpers.PodRequests(pod, helpers.PodResourcesOptions{}) {
@@ -73,7 +74,7 @@ func podUsage(pod *corev1.Pod) corev1.ResourceList {
 	return usage
 }
 
-// claimUsage is the same for a claim, which may be nil.
+// claimUsage returns a PVC's quota usage. It returns nil if claim is nil.
 func claimUsage(claim *corev1.PersistentVolumeClaim) corev1.ResourceList {
 	if claim == nil {
 		return nil

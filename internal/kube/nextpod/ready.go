@@ -9,11 +9,12 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// slowStart is how much longer than its probes a pod may have needed to start. One that became ready later has failed a probe in between.
+// slowStart is how much longer a start can plausibly take than the probes require. A pod that became ready even later is assumed to have
+// failed a probe after the start.
 const slowStart = time.Minute
 
-// ReadyTakes predicts how long the successor of a pod needs from its start until it is ready: as long as that pod did, if its status still shows
-// that, and at least what the next probes demand.
+// ReadyTakes estimates how long a replacement pod takes from starting to being ready. The estimate is the time that the current pod took,
+// if the status still shows that time. The estimate is never shorter than the template's probes require.
 func ReadyTakes(set *appsv1.StatefulSet, pod *corev1.Pod) time.Duration {
 	var least, most time.Duration
 	for _, c := range set.Spec.Template.Spec.Containers {
@@ -26,7 +27,7 @@ func ReadyTakes(set *appsv1.StatefulSet, pod *corev1.Pod) time.Duration {
 		}
 	}
 	plausible := most + time.Second
-	if ptr.Deref(set.Spec.Replicas, 1) == 1 { // any other member may have waited for its peers
+	if ptr.Deref(set.Spec.Replicas, 1) == 1 { // In a larger cluster, the member may have waited for peers.
 		plausible += slowStart
 	}
 	takes := (least + most) / 2
@@ -41,7 +42,7 @@ func ReadyTakes(set *appsv1.StatefulSet, pod *corev1.Pod) time.Duration {
 	return takes.Round(time.Second)
 }
 
-// lastStart is the time from the start of a pod's last container until the pod last became ready. Pulling images is no part of it.
+// lastStart returns the time from the start of a pod's last container until the pod last became ready. Image pulls are not included.
 func lastStart(pod *corev1.Pod) (took time.Duration, known bool) {
 	var started time.Time
 	for _, s := range pod.Status.ContainerStatuses {

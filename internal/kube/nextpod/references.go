@@ -15,7 +15,7 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// The kinds of object that admission does not look for, and without which a pod does not start.
+// A pod does not start without the objects of these kinds that it refers to, but admission does not check that they exist.
 const (
 	kindSecret    = "Secret"
 	kindConfigMap = "ConfigMap"
@@ -26,7 +26,7 @@ type reference struct{ kind, name string }
 
 func (r reference) String() string { return r.kind + " " + r.name }
 
-// references are the objects that a pod requires, each with the keys that it must have.
+// references maps the objects that a pod requires to the keys that each object must contain.
 type references map[reference][]string
 
 func (all references) add(kind, name string, optional *bool, items ...corev1.KeyToPath) {
@@ -52,7 +52,7 @@ func referencesOf(set *appsv1.StatefulSet) references {
 	}
 	for _, v := range spec.Volumes {
 		replaced := slices.ContainsFunc(set.Spec.VolumeClaimTemplates, func(t corev1.PersistentVolumeClaim) bool { return t.Name == v.Name })
-		// The kubelet skips a volume that no container mounts. The scheduler waits for every claim.
+		// The kubelet skips a volume that no container mounts, but the scheduler waits for every PVC.
 		if !replaced && (mounted[v.Name] || v.PersistentVolumeClaim != nil) {
 			all.addVolume(&v)
 		}
@@ -100,7 +100,7 @@ func (all references) addVolume(v *corev1.Volume) {
 	}
 }
 
-// needs are the references that were not found, and those that could not be looked up.
+// needs lists the references that were not found, and the references that could not be looked up.
 type needs struct{ missing, unchecked []string }
 
 func (t *Trial) lookUp(ctx context.Context) (*needs, error) {
@@ -125,7 +125,8 @@ func (t *Trial) lookUp(ctx context.Context) (*needs, error) {
 	return n, nil
 }
 
-// lacking says what an existing object lacks. Without keys only its metadata is requested, so that no private key is sent needlessly.
+// lacking returns the required keys that an existing object lacks, and also reports a terminating PVC. If no keys are required, only the
+// metadata is requested, so that no private key is transferred needlessly.
 func (t *Trial) lacking(ctx context.Context, r reference, keys []string) (lacking []string, err error) {
 	accept := "application/json"
 	if len(keys) == 0 {
@@ -136,7 +137,7 @@ func (t *Trial) lacking(ctx context.Context, r reference, keys []string) (lackin
 	if err != nil {
 		return nil, err
 	}
-	var object corev1.ConfigMap // in JSON a Secret has the same form
+	var object corev1.ConfigMap // A Secret has the same structure in JSON.
 	if err := json.Unmarshal(body, &object); err != nil {
 		return nil, err
 	}

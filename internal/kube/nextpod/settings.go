@@ -17,7 +17,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Settings is the part of Pod that only compares etcd's image and settings with those of the running pod.
+// Settings compares etcd's image and settings in the replacement pod with the running pod. Unlike Pod, it does not check references or
+// admission.
 func (t *Trial) Settings(ctx context.Context, name string) (*model.NextPod, error) {
 	set, next := &t.Set.Set, &model.NextPod{}
 	if t.files == nil {
@@ -44,7 +45,7 @@ func (t *Trial) compare(next *model.NextPod, pod *corev1.Pod, flags podspec.Flag
 	})
 	had := podspec.Read(running).Flags
 	next.Changes, next.Image.From = rewritten, running.Container.Image
-	// Admission may have changed the running pod, as by a mirror for its image, and will do so again.
+	// Admission may have mutated the running pod, for example to use a registry mirror, and will mutate the replacement pod too.
 	sameTemplate := pod.Labels[appsv1.StatefulSetRevisionLabel] == t.Set.Set.Status.UpdateRevision
 	if next.Image.From == next.Image.To {
 		next.Image = model.Difference{}
@@ -70,7 +71,7 @@ func (t *Trial) compare(next *model.NextPod, pod *corev1.Pod, flags podspec.Flag
 	comparePorts(next, had, flags)
 }
 
-// quotaOf is etcd's quota in bytes. 0: unknown, or none.
+// quotaOf returns etcd's quota in bytes. It returns 0 if the quota is unknown or disabled.
 func quotaOf(f podspec.Flags) int64 {
 	const etcdDefault = 2 << 30
 	quota, err := strconv.ParseInt(cmp.Or(f.Get("quota-backend-bytes"), "0"), 0, 64)
@@ -80,7 +81,8 @@ func quotaOf(f podspec.Flags) int64 {
 	return cmp.Or(quota, etcdDefault)
 }
 
-// comparePorts finds changes after which the peers can't call the member. It would still serve over the connections that it opens, for a while.
+// comparePorts finds port changes after which the peers cannot connect to the member. For a while, the member would still work over its
+// outgoing connections.
 func comparePorts(next *model.NextPod, had, flags podspec.Flags) {
 	const listen, advertise = "listen-peer-urls", "initial-advertise-peer-urls"
 	disjoint := func(a, b []string) bool {
@@ -90,16 +92,16 @@ func comparePorts(next *model.NextPod, had, flags podspec.Flags) {
 	if disjoint(from, to) {
 		next.PeerPorts = model.Difference{From: strings.Join(from, ", "), To: strings.Join(to, ", ")}
 	}
-	forwarded := disjoint(portsOf(had, advertise), from) // as by a Service
+	forwarded := disjoint(portsOf(had, advertise), from) // For example, by a Service.
 	if advertised := portsOf(flags, advertise); !forwarded && len(from) > 0 && disjoint(advertised, to) {
 		next.ClosedPeerPort = advertised[0]
 	}
 }
 
-// portsOf are those of a flag's URLs. Nil: unknown.
+// portsOf returns the ports of the URLs in a flag. It returns nil if a port is unknown.
 func portsOf(f podspec.Flags, name string) (ports []string) {
 	for url := range strings.SplitSeq(f.Get(name), ",") {
-		port := url[strings.LastIndexByte(url, ':')+1:] // the host may be unknown
+		port := url[strings.LastIndexByte(url, ':')+1:] // The host may be unknown.
 		if _, err := strconv.Atoi(port); err != nil {
 			return nil
 		}
@@ -110,7 +112,8 @@ func portsOf(f podspec.Flags, name string) (ports []string) {
 
 func certain(f podspec.Flags, name string) bool { return f[name] != "" && f.Known(name) }
 
-// confidential matches settings such as Bitnami's ETCD_ROOT_PASSWORD. Plans end up in the logs of pipelines.
+// confidential matches settings such as Bitnami's ETCD_ROOT_PASSWORD. Their values are hidden, because plans end up in the logs of CI
+// pipelines.
 var confidential = regexp.MustCompile(`pass|pwd|secret|token|credential|user|key$`)
 
 func shown(f podspec.Flags, name string) string {

@@ -1,5 +1,5 @@
-// Package nextpod tries the pod and the claims that a member would get after a stop, for the gate that stops members (safety rule 23).
-// A Trial changes nothing, and an ImageTester only creates and deletes idle pods.
+// Package nextpod tries the replacement pod and the PVCs that a member would get after a stop. The gate for stopping a member uses the
+// results (safety rule 23). A Trial changes nothing, and an ImageTester only creates and deletes idle pods.
 package nextpod
 
 import (
@@ -25,13 +25,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Trial tries for one decision, and reads what the members share only once.
+// Trial runs the checks for one decision. Objects that the members share are read only once.
 type Trial struct {
 	API *kubeclient.Clients
 	Set *statefulset.Manifest
-	// Pods include those of the members and of the task.
+	// Pods must include the members' pods and the task's pods.
 	Pods []corev1.Pod
-	// Task is empty for a plan, which is made with a user's identity.
+	// Task is the task's UID. It is empty for a plan, which is made with the user's identity.
 	Task types.UID
 	// PodsComeAndGo says that the task has just deleted pods, which a quota may still count.
 	PodsComeAndGo bool
@@ -40,7 +40,7 @@ type Trial struct {
 	needs *needs
 }
 
-// Pod tries the next pod of that name.
+// Pod tries the replacement pod with the given name.
 func (t *Trial) Pod(ctx context.Context, name string) (*model.NextPod, error) {
 	next, err := t.Settings(ctx, name)
 	if err == nil && t.needs == nil {
@@ -72,7 +72,7 @@ func (t *Trial) admitPod(ctx context.Context, next *model.NextPod, name string) 
 	return t.judge(next, "pods", err)
 }
 
-// freedByStop is the usage of the member's own pod and of the task's, which end before the next one is created.
+// freedByStop returns the quota usage of the member's pod and the task's pods, which all terminate before the replacement pod is created.
 func (t *Trial) freedByStop(name string) (freed []corev1.ResourceList) {
 	for i := range t.Pods {
 		pod := &t.Pods[i]
@@ -84,15 +84,15 @@ func (t *Trial) freedByStop(name string) (freed []corev1.ResourceList) {
 	return freed
 }
 
-// Claim tries the claim that takes the place of a member's, and adds the result to next. It gets the volume of its stand-in. Without one,
-// the StatefulSet creates it from the template.
+// Claim tries the PVC that replaces a member's PVC, and adds the result to next. The new PVC gets the volume of the temporary PVC standIn.
+// If standIn is nil, the StatefulSet creates the new PVC from the template.
 func (t *Trial) Claim(ctx context.Context, next *model.NextPod, name string, origin safety.ClaimOrigin, standIn *corev1.PersistentVolumeClaim) error {
 	claim := safety.ClaimOrigin{Template: origin.Template}.Derive()
 	if standIn != nil {
 		claim = origin.Derive()
 		claim.Spec = standIn.Spec
 	}
-	claim.Name, claim.OwnerReferences = name, nil // they may require a right to the owner
+	claim.Name, claim.OwnerReferences = name, nil // Owner references may require a permission on the owner.
 	err := t.create(ctx, "persistentvolumeclaims", claim)
 	if q, ok := exceededQuota(err); ok && q.fitsWithout([]corev1.ResourceList{claimUsage(origin.Old), claimUsage(standIn)}) {
 		return nil
@@ -103,7 +103,7 @@ func (t *Trial) Claim(ctx context.Context, next *model.NextPod, name string, ori
 	return nil
 }
 
-// create is a dry run. Its warnings are about the user's manifest, and not about the task.
+// create creates an object as a dry run. Warnings are dropped, because they concern the user's manifest and not the task.
 func (t *Trial) create(ctx context.Context, resource string, object any) error {
 	body, err := json.Marshal(object)
 	if err != nil {
@@ -113,19 +113,19 @@ func (t *Trial) create(ctx context.Context, resource string, object any) error {
 		SetHeader("Content-Type", "application/json").Body(body).WarningHandlerWithContext(rest.NoWarnings{}).Do(ctx).Error()
 }
 
-// judge adds the answer to a dry run to next. It returns an error that says nothing about the object. Only the API server's wording tells
-// authorization from admission.
+// judge adds the result of a dry run to next. It returns only errors that say nothing about the object. A failed authorization and a denial
+// by admission differ only in the API server's wording.
 func (t *Trial) judge(next *model.NextPod, resource string, err error) error {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
 		return err
 	}
 	says := func(words string) bool { return strings.Contains(status.Status().Message, words) }
-	// A policy, or a proxy before the API server, may deny to people what it allows to controllers.
+	// A policy, or a proxy in front of the API server, may deny a user's request but allow the same request from a controller.
 	personal := kubeclient.IsDenied(err) || (apierrors.IsForbidden(err) && !says(`" is forbidden: `))
 	switch unchecked := "the admission of " + resource; {
-	case apierrors.IsAlreadyExists(err): // admission comes before that check
-	case apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause): // that ends the task anyway
+	case apierrors.IsAlreadyExists(err): // Admission runs before the check for existence.
+	case apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause): // The task ends anyway.
 	case says("cannot create resource"):
 		next.Unchecked = append(next.Unchecked, unchecked+" (no right to create them)")
 	case says("does not support dry run"), says("status unknown for quota"), apierrors.IsMethodNotSupported(err), t.Task == "" && personal:

@@ -1,4 +1,4 @@
-// Package placement reads what decides where a member's next pod can run, for the gate that stops members.
+// Package placement reads the facts that decide where a member's replacement pod can run. The gate for stopping a member uses these facts.
 package placement
 
 import (
@@ -18,21 +18,22 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Reader reads for one decision. A Kubernetes cluster may have thousands of nodes, so it lists them at most once, and only
-// if a member's own does not fit or the pod has mandatory spread or anti-affinity.
+// Reader reads the facts for one decision. A Kubernetes cluster may have thousands of nodes, so a Reader lists nodes at most once. Nodes
+// are listed only if a member's current node does not fit, or if the pod has required topology spread constraints or anti-affinity.
 type Reader struct {
 	Core corev1client.CoreV1Interface
 	Set  *appsv1.StatefulSet
-	// Pods are those of the namespace.
+	// Pods lists all pods in the namespace.
 	Pods []corev1.Pod
-	// AllStop says that the other members are stopped too, and so keep none from a node.
+	// AllStop means that the other members are stopped too, so their pods do not restrict the placement.
 	AllStop bool
 
 	nodes      []corev1.Node
 	podsByNode map[string][]corev1.Pod
 }
 
-// Read returns the facts about the node and the address of a member's pod. old and fresh name its present and its new volumes.
+// Read returns the facts about the node and the address of a member's pod. old names the member's current volumes, and fresh names the new
+// volumes.
 func (r *Reader) Read(ctx context.Context, name string, old, fresh []string) (model.Restart, error) {
 	facts, pod := r.Addresses(name), r.pod(name)
 	own, err := r.node(ctx, pod.Spec.NodeName)
@@ -62,7 +63,8 @@ func (r *Reader) Read(ctx context.Context, name string, old, fresh []string) (mo
 	return facts, nil
 }
 
-// Addresses returns only the facts that need no request. A pod in its node's network is taken to be kept on that node by whoever set it up so.
+// Addresses returns only the facts that need no request. A pod with hostNetwork is assumed to be pinned to its node, and so to keep its
+// address.
 func (r *Reader) Addresses(name string) model.Restart {
 	pod := r.pod(name)
 	facts := model.Restart{AddressKnown: len(pod.Status.PodIPs) > 0}
@@ -74,7 +76,7 @@ func (r *Reader) Addresses(name string) model.Restart {
 	return facts
 }
 
-// pod has only its name if there is none.
+// pod returns the pod with the given name. If there is no such pod, only the name is set in the result.
 func (r *Reader) pod(name string) *corev1.Pod {
 	if i := slices.IndexFunc(r.Pods, func(p corev1.Pod) bool { return p.Name == name }); i >= 0 {
 		return &r.Pods[i]
@@ -82,7 +84,7 @@ func (r *Reader) pod(name string) *corev1.Pod {
 	return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name}}
 }
 
-// node is nil if there is none of that name.
+// node reads a node. It returns nil if the node does not exist.
 func (r *Reader) node(ctx context.Context, name string) (*corev1.Node, error) {
 	if name == "" {
 		return nil, nil
@@ -94,7 +96,8 @@ func (r *Reader) node(ctx context.Context, name string) (*corev1.Node, error) {
 	return node, err
 }
 
-// choice has the nodes that the rules of placement allow for a replacement pod. Its failure says why no node fits, by these rules or by its requests.
+// choice has the nodes that the placement rules allow for a replacement pod. The failure field says why no node fits, because of either
+// these rules or the pod's requests.
 type choice struct {
 	nodes []string
 	requestCheck
@@ -155,7 +158,7 @@ func (r *Reader) listNodes(ctx context.Context) ([]corev1.Node, error) {
 	return r.nodes, nil
 }
 
-// neighbours is the least number of other members on a node that fits.
+// neighbours returns the smallest number of other members on any node that fits. It returns 0 if the pod's current node fits.
 func (r *Reader) neighbours(pod *corev1.Pod, fit []string) int {
 	if len(fit) == 0 || slices.Contains(fit, pod.Spec.NodeName) {
 		return 0
@@ -169,13 +172,13 @@ func (r *Reader) neighbours(pod *corev1.Pod, fit []string) int {
 	return slices.Min(members)
 }
 
-// next is the pod that the StatefulSet creates in the place of one.
+// next returns the pod that the StatefulSet would create to replace the given pod.
 func (r *Reader) next(pod *corev1.Pod) safety.NextPod {
 	template := r.Set.Spec.Template.DeepCopy()
 	next := &corev1.Pod{ObjectMeta: template.ObjectMeta, Spec: template.Spec}
 	next.Namespace = r.Set.Namespace
 	metav1.SetMetaDataLabel(&next.ObjectMeta, appsv1.StatefulSetRevisionLabel, r.Set.Status.UpdateRevision)
-	// Admission may add to the template, and will do so again.
+	// Admission may have added settings to the current pod, and will add them to the replacement pod too.
 	if pod.Spec.NodeName != "" && pod.Labels[appsv1.StatefulSetRevisionLabel] == r.Set.Status.UpdateRevision {
 		next = pod
 	} else {

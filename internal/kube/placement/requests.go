@@ -14,7 +14,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 )
 
-// maxNodesRead is for how many nodes one check lists the pods.
+// maxNodesRead is the maximum number of nodes whose pods one check lists.
 const maxNodesRead = 10
 
 // annotationVPA is set on the pods whose requests a VerticalPodAutoscaler decides.
@@ -26,8 +26,8 @@ type requestCheck struct {
 	failure, skipped string
 }
 
-// checkRequests checks that the requests of a pod's replacement fit one of the nodes that its other rules allow, once the pod is gone (safety
-// rule 23). fit are the names of such nodes, and may omit the other nodes if it has the pod's own.
+// checkRequests checks that the replacement pod's requests fit an allowed node once the current pod is gone (safety rule 23). fit names the
+// nodes that the placement rules allow. If fit contains the pod's current node, other nodes may be omitted.
 func (r *Reader) checkRequests(ctx context.Context, next safety.NextPod, pod *corev1.Pod, own *corev1.Node, fit []string) (requestCheck, error) {
 	if own == nil {
 		return requestCheck{}, nil
@@ -96,7 +96,7 @@ func (r *Reader) checkNode(ctx context.Context, next safety.NextPod, pod *corev1
 	return requestCheck{skipped: skipped}, nil
 }
 
-// podsOn returns pods that include those of a node. If it returns only the pods of the members' namespace, skipped says why.
+// podsOn returns a list that includes the pods on a node. If the list covers only the members' namespace, skipped says why.
 func (r *Reader) podsOn(ctx context.Context, node string) (pods []corev1.Pod, skipped string, err error) {
 	if pods, isRead := r.podsByNode[node]; isRead {
 		return pods, "", nil

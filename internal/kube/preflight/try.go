@@ -1,4 +1,4 @@
-// Package preflight tries a task's changes as dry runs, so that a missing right or a policy refuses the task before it begins.
+// Package preflight tries a task's changes as dry runs, so that a missing permission or a denying policy is found before the task begins.
 package preflight
 
 import (
@@ -27,7 +27,8 @@ type Client struct {
 	agentImage string
 }
 
-// New returns a Client. agentImage has the agent, for a cluster whose own pods have none.
+// New returns a Client. agentImage is the image for helper pods. If agentImage is empty, the agent's image is taken from the cluster's
+// pods.
 func New(api *kubeclient.Clients, agentImage string) *Client {
 	return &Client{
 		budgets:    budgets.New(api),
@@ -40,16 +41,17 @@ func New(api *kubeclient.Clients, agentImage string) *Client {
 
 // Needs are the kinds of changes that a task is going to make.
 type Needs struct {
-	// Budget: it supplies a PodDisruptionBudget. Retain: it retains volumes. Rebind: it holds a member, and binds its claims to other volumes.
+	// Budget is set if the task supplies a PodDisruptionBudget. Retain is set if the task retains volumes. Rebind is set if the task holds
+	// a member and binds the member's PVCs to other volumes.
 	Budget, Retain, Rebind bool
-	// TestPod: it creates a pod that mounts a test volume. AgentPod: it creates pods that run the agent.
+	// TestPod is set if the task creates a pod that mounts a test volume. AgentPod is set if the task creates pods that run the agent.
 	TestPod, AgentPod bool
-	// Evict is a member whose pod it evicts. Empty: none.
+	// Evict names a member whose pod the task evicts. The name is empty if no pod is evicted.
 	Evict string
 }
 
-// Try makes the changes that a task needs as dry runs, with the caller's rights (safety rule 13). It returns the first error for which IsRefusal
-// holds. Other errors may pass, and the steps themselves report them.
+// Try makes the changes that a task needs as dry runs, with the caller's permissions (safety rule 13). It returns the first error for which
+// IsRefusal is true. Other errors may be temporary, so they are left for the steps to report.
 func (c *Client) Try(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, needs Needs) error {
 	dry := kubeclient.CreateOptions()
 	dry.DryRun = []string{metav1.DryRunAll}

@@ -1,4 +1,5 @@
-// Package service finds a pod behind a Service's host name, so that a program outside of the cluster can reach it through a port-forward.
+// Package service finds a pod behind a Service's host name, so that a program outside the cluster can reach the Service through a
+// port-forward.
 package service
 
 import (
@@ -22,7 +23,7 @@ type Service struct {
 	Port            int
 }
 
-// At returns the Service with that host name, if it is one.
+// At returns the Service with the given host name. It returns false if the name is not the host name of a Service.
 func At(name string, port int) (Service, bool) {
 	m := host.FindStringSubmatch(name)
 	if m == nil {
@@ -54,7 +55,7 @@ func (s Service) Pod(ctx context.Context, core corev1client.CoreV1Interface) (st
 	return "", 0, fmt.Errorf("no pod of Service %s/%s is ready", s.Namespace, s.Name)
 }
 
-// portOf is 0 if the pod has no port of that name.
+// portOf resolves a target port for a pod. It returns 0 if the pod has no port with the target's name.
 func portOf(pod *corev1.Pod, target intstr.IntOrString) int {
 	for _, c := range pod.Spec.Containers {
 		for _, p := range c.Ports {

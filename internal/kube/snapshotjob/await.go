@@ -16,8 +16,9 @@ import (
 
 var jobResource = batchv1.SchemeGroupVersion.WithResource("jobs")
 
-// AwaitJob looks once at the Job of a single snapshot. While that has not ended, Message is what it has been waiting for, if anything. A Job whose pod
-// does not start has failed, and is deleted: it must not take its snapshot at some later time.
+// AwaitJob checks the Job of a single snapshot once, without blocking. While the Job is unfinished, Message says what the Job is waiting
+// for, if anything. A Job whose pod does not start counts as failed. Such a Job is deleted, so that the snapshot is not taken at some later
+// time.
 func (c *Client) AwaitJob(ctx context.Context, namespace, name string, now time.Time) (worker.Outcome, error) {
 	jobs, job := c.api.Dynamic.Resource(jobResource).Namespace(namespace), &batchv1.Job{}
 	object, err := jobs.Get(ctx, name, metav1.GetOptions{})

@@ -19,12 +19,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// bucketArgs have a flag of their own for the URL: an agent of an earlier release would take one in --to for a directory, and succeed.
+// bucketArgs returns the agent's arguments for a bucket. The URL has a separate flag, because an agent of an earlier release would treat a
+// URL in --to as a directory and report success.
 func (s *Snapshots) bucketArgs() []string {
 	return append([]string{"--bucket=" + s.Bucket.String(), "--origin=" + s.Origin}, s.S3.Args()...)
 }
 
-// bucketEnv are the variables with the bucket's credentials, which the kubelet takes from their Secret, and with the CA.
+// bucketEnv returns the environment variables with the bucket's CA and credentials. The kubelet reads the credentials from their Secret.
 func (s *Snapshots) bucketEnv() []corev1.EnvVar {
 	var env []corev1.EnvVar
 	for _, name := range slices.Sorted(maps.Keys(location.SecretKeys)) {
@@ -44,7 +45,7 @@ type Schedule struct {
 	S3      location.S3
 }
 
-// ScheduleOf reads the CronJob of a cluster. If it does not save that cluster's snapshots, To is zero.
+// ScheduleOf reads the CronJob of a cluster. To is zero if the CronJob does not save that cluster's snapshots.
 func (c *Client) ScheduleOf(ctx context.Context, cluster model.Key) (Schedule, error) {
 	s, job := Schedule{CronJob: CronJobName(cluster)}, &batchv1.CronJob{}
 	object, err := c.api.Dynamic.Resource(batchv1.SchemeGroupVersion.WithResource("cronjobs")).Namespace(cluster.Namespace).Get(ctx, s.CronJob, metav1.GetOptions{})
@@ -60,7 +61,7 @@ func (c *Client) ScheduleOf(ctx context.Context, cluster model.Key) (Schedule, e
 	return s, nil
 }
 
-// destination reads what newPod has written.
+// destination parses the location of the snapshots from a pod spec that newPod built.
 func destination(pod *corev1.PodSpec) (to location.Location, s3 location.S3) {
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
 	flags.ParseErrorsAllowlist.UnknownFlags = true
@@ -83,6 +84,6 @@ func destination(pod *corev1.PodSpec) (to location.Location, s3 location.S3) {
 			s3.Secret = from.SecretKeyRef.Name
 		}
 	}
-	to, _ = location.Parse(*url, location.Claim, location.Bucket) // zero if a person has changed it beyond that
+	to, _ = location.Parse(*url, location.Claim, location.Bucket) // Zero if a manual edit has made the location invalid.
 	return to, s3
 }

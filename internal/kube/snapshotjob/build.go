@@ -22,34 +22,35 @@ import (
 )
 
 const (
-	// snapshotDir is where the claim is mounted, and credentialDir the client certificate.
+	// snapshotDir is the mount path of the PVC. credentialDir is the mount path of the client certificate.
 	snapshotDir, credentialDir = "/snapshots", "/credentials"
 	credentialVolume           = "credentials"
 	container                  = "snapshot"
-	// snapshotWithin is how long a snapshot may take, in seconds, and snapshotLate how late a scheduled one may begin.
+	// snapshotWithin is how long a snapshot may take. snapshotLate is how late a scheduled snapshot may start. Both are in seconds.
 	snapshotWithin, snapshotLate = 3600, 600
-	// keepJob is for how many seconds a finished Job and its log stay.
+	// keepJob is how long a finished Job and its log are kept, in seconds.
 	keepJob = 3600
 	// nonRoot is the group of the agent's image.
 	nonRoot = 65532
 )
 
-// Snapshots are those of a cluster on a claim or in a bucket.
+// Snapshots describes a cluster's snapshots on a PVC or in a bucket.
 type Snapshots struct {
 	Cluster model.Key
 	// Endpoints are the members' client URLs, and Access has the Secrets for them.
 	Endpoints []string
 	Access    model.Access
-	// Claim and Dir are where the files belong. Keep is how many remain; 0: all.
+	// Claim and Dir are the PVC and the directory for the files. Keep is the number of snapshots to keep, and 0 keeps all.
 	Claim, ClaimUID, Dir string
 	Keep                 int
-	// Bucket takes the place of the claim, and S3 says how to reach it. Origin marks the snapshots there as this cluster's.
+	// Bucket is an alternative to the PVC, and S3 says how to reach the bucket. Origin marks which snapshots in the bucket belong to this
+	// cluster.
 	Bucket location.Location
 	S3     location.S3
 	Origin string
-	// Reading makes a Job that reads the claim, and saves nothing. Dir may be a file then.
+	// Reading, if set, makes the Job read the PVC instead of saving a snapshot. In that case, Dir may name a file.
 	Reading Reading
-	// Image has the agent. PullSecret is a Secret for it besides those of the members, or empty.
+	// Image is the agent's image. PullSecret optionally names a pull Secret in addition to the members' pull Secrets.
 	Image, PullSecret string
 	// pod is set by FitSnapshots.
 	pod *corev1.Pod
@@ -63,7 +64,7 @@ func (s *Snapshots) meta() metav1.ObjectMeta {
 	}
 }
 
-// Job takes one snapshot.
+// Job returns a Job that takes one snapshot, or that reads the PVC if Reading is set.
 func (s *Snapshots) Job() *batchv1.Job {
 	meta := s.meta()
 	meta.GenerateName = kubeclient.Shorten(s.Cluster.Name, "-"+cmp.Or(string(s.Reading), "snapshot")+"-")
@@ -72,8 +73,9 @@ func (s *Snapshots) Job() *batchv1.Job {
 	return &batchv1.Job{TypeMeta: metav1.TypeMeta{APIVersion: "batch/v1", Kind: "Job"}, ObjectMeta: meta, Spec: spec}
 }
 
-// CronJob takes snapshots by schedule, one at a time. The claim owns it, so that it survives when a task recreates the StatefulSet. One for a
-// bucket has no owner: people delete and create a Secret to change it.
+// CronJob returns a CronJob that takes snapshots on a schedule, one at a time. The PVC owns the CronJob, so that the CronJob survives when
+// a task recreates the StatefulSet. A CronJob for a bucket has no owner. The bucket's Secret would be unsuitable, because users often
+// update a Secret by recreating it.
 func (s *Snapshots) CronJob(schedule string) *batchv1.CronJob {
 	meta := s.meta()
 	meta.Name = CronJobName(s.Cluster)
@@ -90,13 +92,13 @@ func (s *Snapshots) CronJob(schedule string) *batchv1.CronJob {
 	}
 }
 
-// CronJobName is the name of a cluster's CronJob. Those of an Etcd and a StatefulSet with the same name differ.
+// CronJobName returns the name of a cluster's CronJob. An Etcd resource and a StatefulSet with the same name get different CronJob names.
 func CronJobName(cluster model.Key) string {
 	end := "-snapshots"
 	if cluster.Kind == model.KindEtcd {
 		end = "-etcd-snapshots"
 	}
-	const longest = 52 // the controller adds the time
+	const longest = 52 // The CronJob controller appends a timestamp.
 	return strings.TrimRight(cluster.Name[:min(len(cluster.Name), longest-len(end))], "-.") + end
 }
 
@@ -122,12 +124,12 @@ func (s *Snapshots) newPod(w worker.Builder) *corev1.Pod {
 	}
 	volume, env := worker.ClaimSource(s.Claim), s.login()
 	if s.Bucket.Kind != "" {
-		// The pages are checked in a file before anything is uploaded.
+		// The snapshot is saved to a file, so that the database pages can be checked before the upload.
 		volume, env, flags = corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}, append(env, s.bucketEnv()...), append(flags, s.bucketArgs()...)
 	}
 	pod := s.podOnAnyNode(w, append(args, flags...)...)
 	if w.AdmitToMembers(pod, s.Cluster.Name, s.Access.Port) {
-		// Gardener creates the policy for a label only when a pod has it.
+		// Gardener creates the NetworkPolicy for a label only after a pod with that label exists.
 		pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, "--retry-for=1m")
 	}
 	worker.AddVolume(pod, "snapshots", snapshotDir, false, volume)
@@ -140,13 +142,13 @@ func (s *Snapshots) newPod(w worker.Builder) *corev1.Pod {
 
 func (s *Snapshots) podOnAnyNode(w worker.Builder, args ...string) *corev1.Pod {
 	pod := w.AgentPod(metav1.ObjectMeta{Labels: s.meta().Labels}, container, s.Image, args...)
-	// The claim need not be usable on the members' nodes, and a snapshot must not preempt other pods.
+	// The PVC may not be usable on the members' nodes, and a snapshot must not preempt other pods.
 	pod.Spec.NodeSelector, pod.Spec.Affinity, pod.Spec.PriorityClassName = nil, nil, ""
 	worker.EnsureFSGroup(pod)
 	return pod
 }
 
-// withoutMembers builds pods that run as the user of the agent's image, for a cluster whose pod template is unknown.
+// withoutMembers returns a Builder for a cluster whose pod template is unknown. The pods run as the user of the agent's image.
 func (s *Snapshots) withoutMembers() worker.Builder {
 	members := &corev1.PodTemplateSpec{}
 	members.Spec.SecurityContext = &corev1.PodSecurityContext{
@@ -161,8 +163,8 @@ func (s *Snapshots) withoutMembers() worker.Builder {
 	}}
 }
 
-// FitSnapshots makes the pods of Job and CronJob like the cluster's members, so that etcd's user owns the files. It fails if a dry run shows that the
-// namespace refuses such a pod: a Job would wait in silence. Call it when all fields are set.
+// FitSnapshots derives the pods of Job and CronJob from the members' pod template, so that etcd's user owns the files. It fails if a dry
+// run shows that the namespace refuses such a pod, because a Job would wait silently. Set all fields of s before the call.
 func (c *Client) FitSnapshots(ctx context.Context, s *Snapshots) error {
 	w, known, err := c.workers.ReadBuilder(ctx, s.Cluster)
 	if err != nil {
@@ -176,7 +178,7 @@ func (c *Client) FitSnapshots(ctx context.Context, s *Snapshots) error {
 		s.pod.Namespace, s.pod.Name = s.Cluster.Namespace, kubeclient.Shorten(s.Cluster.Name, "-snapshot-dry-run")
 		var admitted *corev1.Pod
 		if admitted, err = c.workers.Admit(ctx, w, s.pod, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}}); err == nil {
-			if s.PullSecret != "" { // a pod that names one does not get those of its ServiceAccount, which etcd's image may need
+			if s.PullSecret != "" { // A pod with its own pull Secret loses the ServiceAccount's Secrets, which etcd's image may need.
 				s.pod.Spec.ImagePullSecrets = admitted.Spec.ImagePullSecrets
 			}
 			worker.AddPullSecret(s.pod, s.PullSecret)
@@ -184,7 +186,7 @@ func (c *Client) FitSnapshots(ctx context.Context, s *Snapshots) error {
 		}
 		notAdmitted := apierrors.IsForbidden(err) && !strings.Contains(err.Error(), "cannot create resource")
 		if refused := kubeclient.IsDenied(err) || notAdmitted; !refused {
-			s.pod = build(w) // a user who may create Jobs need not have the right to create pods
+			s.pod = build(w) // A user who can create Jobs may lack permission to create pods.
 			worker.AddPullSecret(s.pod, s.PullSecret)
 			return nil
 		}
@@ -192,8 +194,8 @@ func (c *Client) FitSnapshots(ctx context.Context, s *Snapshots) error {
 	return fmt.Errorf("namespace %s refuses the pod that would save the snapshot: %w", s.Cluster.Namespace, err)
 }
 
-// newPodWithGroup can write to the claim, also to directories of another user, if only the members' image names their user. A namespace that assigns
-// groups itself, as in OpenShift, refuses it.
+// newPodWithGroup is like newPod, but always sets an fsGroup. The pod can then write to the PVC, including another user's directories, even
+// if the members' user is set only in their image. A namespace that assigns groups itself, as on OpenShift, refuses this pod.
 func (s *Snapshots) newPodWithGroup(w worker.Builder) *corev1.Pod {
 	pod := s.newPod(w)
 	shared := cmp.Or(pod.Spec.SecurityContext, &corev1.PodSecurityContext{})
@@ -204,7 +206,8 @@ func (s *Snapshots) newPodWithGroup(w worker.Builder) *corev1.Pod {
 	return pod
 }
 
-// credentials are the Secrets with the members' CA and the client's certificate, as one volume. Nil: the members use no TLS.
+// credentials returns a projected volume with the members' CA and the client certificate, and the agent's flags for these files. It returns
+// nil if the members do not use TLS or no CA is known.
 func (s *Snapshots) credentials() (*corev1.Volume, []string) {
 	from := func(secret string, items ...corev1.KeyToPath) corev1.VolumeProjection {
 		return corev1.VolumeProjection{Secret: &corev1.SecretProjection{LocalObjectReference: corev1.LocalObjectReference{Name: secret}, Items: items}}
@@ -226,7 +229,8 @@ func (s *Snapshots) credentials() (*corev1.Volume, []string) {
 	return &corev1.Volume{Name: credentialVolume, VolumeSource: corev1.VolumeSource{Projected: projected}}, flags
 }
 
-// login are the variables with etcd's user and password, which the kubelet takes from their Secret. Nil: the workload names none.
+// login returns the environment variables with etcd's user and password, which the kubelet reads from their Secret. It returns nil if the
+// workload names no login.
 func (s *Snapshots) login() []corev1.EnvVar {
 	var env []corev1.EnvVar
 	for _, v := range []struct{ name, key string }{{etcd.EnvUser, s.Access.UserKey}, {etcd.EnvPassword, s.Access.LoginKey}} {
@@ -237,13 +241,14 @@ func (s *Snapshots) login() []corev1.EnvVar {
 	return env
 }
 
-// fromSecret is optional, so that a pod without it fails with a message instead of waiting.
+// fromSecret returns a variable that refers to a key of a Secret. The reference is optional, so that the pod fails with a message instead
+// of waiting for a missing Secret.
 func fromSecret(name, secret, key string) corev1.EnvVar {
 	ref := &corev1.SecretKeySelector{LocalObjectReference: corev1.LocalObjectReference{Name: secret}, Key: key, Optional: new(true)}
 	return corev1.EnvVar{Name: name, ValueFrom: &corev1.EnvVarSource{SecretKeyRef: ref}}
 }
 
-// AgentImageOf is the image of the agent that the cluster's pods have. Empty: they have none.
+// AgentImageOf returns the agent's image in the cluster's pods. It returns an empty string if the pods have no agent.
 func (c *Client) AgentImageOf(ctx context.Context, cluster model.Key) (string, error) {
 	w, known, err := c.workers.ReadBuilder(ctx, cluster)
 	if !known {

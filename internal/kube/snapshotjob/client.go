@@ -5,7 +5,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 )
 
-// Client fits snapshot Jobs to a cluster, and follows them.
+// Client adapts snapshot Jobs to a cluster, and follows their progress.
 type Client struct {
 	api     *kubeclient.Clients
 	workers *worker.Client

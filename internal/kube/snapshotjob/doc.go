@@ -1,2 +1,3 @@
-// Package snapshotjob builds and follows the Jobs and CronJobs that save snapshots to a claim or a bucket, and the Jobs that read a claim.
+// Package snapshotjob builds and follows the Jobs and CronJobs that save snapshots to a PVC or a bucket, and the Jobs that read snapshots
+// on a PVC.
 package snapshotjob

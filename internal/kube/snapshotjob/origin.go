@@ -12,8 +12,8 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// Origin tells the clusters of a namespace from those with the same names elsewhere, also in another Kubernetes. It is NAMESPACE/UID or, without the
-// right to read the namespace, NAMESPACE@SERVER.
+// Origin returns a string that distinguishes the etcd clusters of a namespace from clusters with the same names elsewhere, including in
+// other Kubernetes clusters. The format is NAMESPACE/UID, or NAMESPACE@SERVER if the namespace cannot be read.
 func (c *Client) Origin(ctx context.Context, namespace string) string {
 	if ns, err := c.api.Core.Namespaces().Get(ctx, namespace, metav1.GetOptions{}); err == nil {
 		return namespace + "/" + string(ns.UID)
@@ -21,13 +21,15 @@ func (c *Client) Origin(ctx context.Context, namespace string) string {
 	return namespace + "@" + fingerprint(cmp.Or(c.api.Config, &rest.Config{}))
 }
 
-// fingerprint tells API servers apart. Inside their clusters many have the same address, and behind a proxy the same CA.
+// fingerprint identifies an API server by both address and CA. Many API servers have the same in-cluster address, and servers behind a
+// proxy share a CA.
 func fingerprint(server *rest.Config) string {
-	inFile, _ := os.ReadFile(server.CAFile) // the client has read it, if there is one
+	inFile, _ := os.ReadFile(server.CAFile) // If a file is set, the client has already read it.
 	return fmt.Sprintf("%.6x", sha256.Sum256(fmt.Appendf(nil, "%s %s%s", server.Host, server.CAData, inFile)))
 }
 
-// OriginsDiffer compares origins of different forms only by their namespaces. Earlier releases have recorded no more without the right to read one.
+// OriginsDiffer reports whether two origins differ. Origins in different formats are compared only by namespace. Earlier releases recorded
+// only the namespace's name if they lacked permission to read the namespace.
 func OriginsDiffer(a, b string) bool {
 	i, j := strings.IndexAny(a+" ", "/@ "), strings.IndexAny(b+" ", "/@ ")
 	sameForm := (a + " ")[i] == (b + " ")[j]

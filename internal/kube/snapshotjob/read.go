@@ -13,23 +13,24 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 )
 
-// Reading is what a Job does with the snapshots on a claim instead of saving one: a subcommand of the agent's "backup".
+// Reading is a subcommand of the agent's "backup" command that reads the snapshots on a PVC.
 type Reading string
 
 // List prints the snapshots, and Verify checks the newest.
 const List, Verify Reading = "list", "verify"
 
-// readingPod has neither the members' credentials nor the right to write to the claim.
+// readingPod builds a pod that mounts the PVC read-only, and does not get the members' credentials.
 func (s *Snapshots) readingPod(w worker.Builder) *corev1.Pod {
 	pod := s.podOnAnyNode(w, "backup", string(s.Reading), "--cluster="+s.Cluster.Name, "--from="+path.Join(snapshotDir, s.Dir))
 	worker.AddVolume(pod, "snapshots", snapshotDir, true, worker.ClaimSource(s.Claim))
-	if s.Reading == Verify && s.Dir != "" { // a file that is named may be zipped
+	if s.Reading == Verify && s.Dir != "" { // An explicitly named file may be compressed.
 		worker.AddVolume(pod, "unzipped", "/tmp", false, corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}})
 	}
 	return pod
 }
 
-// LastLine is what the pod of a Job that has succeeded has printed last. A container's message would have room for few snapshots.
+// LastLine returns the last line in the log of a successful Job's pod. The log is used because a termination message could list only a few
+// snapshots.
 func (c *Client) LastLine(ctx context.Context, namespace, job string) (string, error) {
 	pods, err := c.api.Core.Pods(namespace).List(ctx, metav1.ListOptions{LabelSelector: batchv1.JobNameLabel + "=" + job})
 	if err != nil {
@@ -43,7 +44,7 @@ func (c *Client) LastLine(ctx context.Context, namespace, job string) (string, e
 	return text[strings.LastIndexByte(text, '\n')+1:], err
 }
 
-// Delete deletes a Job with its pod, which would keep the claim from being deleted.
+// Delete deletes a Job and its pod. The pod would otherwise block the deletion of the PVC.
 func (c *Client) Delete(ctx context.Context, namespace, job string) error {
 	return c.api.Dynamic.Resource(jobResource).Namespace(namespace).Delete(ctx, job, metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationBackground)})
 }

@@ -18,8 +18,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// RenewSnapshotSecrets gives the CronJob that saves a cluster's snapshots the Secrets that the cluster has now. access is called only if there is
-// such a CronJob. It does nothing without the right to read CronJobs, which the roles of earlier releases lack.
+// RenewSnapshotSecrets updates a cluster's snapshot CronJob to use the cluster's current Secrets. access is called only if such a CronJob
+// exists. RenewSnapshotSecrets does nothing without permission to read CronJobs, which the roles of earlier releases lack.
 func (c *Client) RenewSnapshotSecrets(ctx context.Context, cluster model.Key, access func() (model.Access, error)) (changed bool, err error) {
 	jobs, name := c.api.Dynamic.Resource(batchv1.SchemeGroupVersion.WithResource("cronjobs")).Namespace(cluster.Namespace), CronJobName(cluster)
 	object, err := jobs.Get(ctx, name, metav1.GetOptions{})

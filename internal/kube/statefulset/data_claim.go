@@ -15,10 +15,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// noteDataTemplate is an annotation that only the typed form of a manifest has, which is never written. It names the claim template of the database.
+// noteDataTemplate is an annotation that names the volume claim template of the database. The annotation exists only in Manifest.Set, which
+// is never written to the API server.
 const noteDataTemplate = "data template"
 
-// withDataTemplate notes which of several claim templates has the database, since that can take a ConfigMap to find out.
+// withDataTemplate notes in the manifest which of several volume claim templates contains the database. Finding the template may require
+// reading a ConfigMap.
 func (c *Client) withDataTemplate(ctx context.Context, m *Manifest) (*Manifest, error) {
 	if len(m.Set.Spec.VolumeClaimTemplates) < 2 {
 		return m, nil
@@ -34,7 +36,7 @@ func (c *Client) withDataTemplate(ctx context.Context, m *Manifest) (*Manifest, 
 	return m, nil
 }
 
-// ClaimTemplates are the templates of the claims that etcd's container uses, that of its data first.
+// ClaimTemplates returns the volume claim templates that etcd's container uses. The template for the database comes first.
 func ClaimTemplates(set *appsv1.StatefulSet) (used []corev1.PersistentVolumeClaim) {
 	var names []string
 	for _, t := range set.Spec.VolumeClaimTemplates {
@@ -54,13 +56,14 @@ func ClaimTemplates(set *appsv1.StatefulSet) (used []corev1.PersistentVolumeClai
 	return used
 }
 
-// CorrectDataClaims makes the claim with the database each member's first. Clusters are read without ConfigMaps, so it may have been chosen by its name.
+// CorrectDataClaims sets each member's Claim to the PVC that contains the database. Clusters are read without their ConfigMaps, so Claim
+// may have been guessed from the name.
 func CorrectDataClaims(cluster *model.Cluster, set *appsv1.StatefulSet) {
 	for i := range cluster.Members {
 		m := &cluster.Members[i]
 		data := model.ClaimName(set.Annotations[noteDataTemplate], m.Pod)
 		if k := slices.IndexFunc(m.OtherClaims, func(c model.Claim) bool { return c.Name == data }); k >= 0 && m.Claim.Known() {
-			m.OtherClaims = slices.Clone(m.OtherClaims) // copies of the member share them
+			m.OtherClaims = slices.Clone(m.OtherClaims) // Copies of the member share the slice.
 			m.Claim.Value, m.OtherClaims[k] = m.OtherClaims[k], m.Claim.Value
 		}
 	}

@@ -1,3 +1,4 @@
-// Package statefulset reads and changes a cluster's StatefulSet: its stored manifest, claim templates, update strategy, image and etcd's settings.
-// It also protects the members from the StatefulSet's own controller, and their volumes while it is missing.
+// Package statefulset reads and changes a cluster's StatefulSet, including the stored manifest, the volume claim templates, the update
+// strategy, the image and etcd's settings. It also protects the members from the StatefulSet controller, and protects their volumes while
+// the StatefulSet is missing.
 package statefulset

@@ -17,26 +17,27 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// manifestLimit is the size of a manifest, in bytes, above which it is stored without its field managers: a ConfigMap holds 1
-// MiB, and also has the bootstrap record.
+// manifestLimit is the size, in bytes, above which a manifest is stored without field managers. The ConfigMap is limited to 1 MiB, and also
+// contains the bootstrap record.
 const manifestLimit = 256 << 10
 
-// managers are the field managers to store: not those of the status, which the StatefulSet's controller writes again.
+// managers returns the field managers to store. The managers of the status are omitted, because the StatefulSet controller writes the
+// status again.
 func (m *Manifest) managers() []metav1.ManagedFieldsEntry {
 	return slices.DeleteFunc(m.Object.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Subresource == "status" })
 }
 
-// sameManager reports whether two entries are of one manager. The API server keeps one entry for each.
+// sameManager reports whether two entries belong to the same manager. The API server keeps one entry for each manager.
 func sameManager(a, b metav1.ManagedFieldsEntry) bool {
 	return a.Manager == b.Manager && a.Operation == b.Operation && a.APIVersion == b.APIVersion && a.Subresource == b.Subresource
 }
 
-// isOurs reports whether an entry is of our creations and patches.
+// isOurs reports whether an entry records the create and patch requests of our controller.
 func isOurs(e metav1.ManagedFieldsEntry) bool {
 	return e.Manager == v1alpha1.FieldManagerController && e.Operation == metav1.ManagedFieldsOperationUpdate && e.Subresource == ""
 }
 
-// ownedBy are the fields of an entry; none if they can't be parsed.
+// ownedBy returns the fields of an entry. The set is empty if the fields cannot be parsed.
 func ownedBy(e metav1.ManagedFieldsEntry) *fieldpath.Set {
 	fields := fieldpath.NewSet()
 	if e.FieldsV1 == nil || fields.FromJSON(bytes.NewReader(e.FieldsV1.GetRawBytes())) != nil {
@@ -45,16 +46,19 @@ func ownedBy(e metav1.ManagedFieldsEntry) *fieldpath.Set {
 	return fields
 }
 
-// owning returns an entry with other fields.
+// owning returns a copy of an entry with the given fields.
 func owning(e metav1.ManagedFieldsEntry, fields *fieldpath.Set) (metav1.ManagedFieldsEntry, error) {
 	raw, err := fields.ToJSON()
 	e.FieldsV1 = metav1.NewFieldsV1(string(raw))
 	return e, err
 }
 
-// returned are the field managers of a StatefulSet that was created again, after each got back the fields that it owned in the
-// stored manifest. We keep the update strategy while the task has changed it, so that applying the old value causes a conflict. Claim templates
-// go back too: they are one atomic list, so that even the new values would conflict for lack of their defaults. Nil: there is nothing to return.
+// returned computes the field managers of a recreated StatefulSet, so that each manager owns the same fields as in the stored manifest. It
+// returns nil if no ownership needs to change.
+//
+// Our controller keeps the update strategy while the task overrides it, so that applying the old value causes a conflict. The volume claim
+// templates go back to their manager even if they were changed. They are one atomic list, so even applying the new values would conflict,
+// because the applied list lacks the defaults.
 func returned(kept, set *Manifest) ([]metav1.ManagedFieldsEntry, error) {
 	now, before := set.Object.GetManagedFields(), kept.managers()
 	ours := slices.IndexFunc(now, isOurs)
@@ -82,7 +86,7 @@ func returned(kept, set *Manifest) ([]metav1.ManagedFieldsEntry, error) {
 		if isOurs(e) || back.Empty() {
 			continue
 		}
-		// A manager that has written since keeps the fields of that.
+		// A manager that has written to the recreated StatefulSet also keeps those fields.
 		i := slices.IndexFunc(now, func(n metav1.ManagedFieldsEntry) bool { return sameManager(n, e) })
 		if i < 0 {
 			i, now = len(now), append(now, e)
@@ -96,14 +100,13 @@ func returned(kept, set *Manifest) ([]metav1.ManagedFieldsEntry, error) {
 	return now, nil
 }
 
-// giveBack returns the fields of a StatefulSet that was created again to their former managers. Otherwise their next server-side
-// apply would conflict, and fields that they remove from their manifest would stay for ever. A StatefulSet that another client has created
-// is left as it is.
+// giveBack returns the fields of a recreated StatefulSet to their previous managers. Otherwise their next server-side apply would conflict,
+// and fields that they remove from their manifests would never be deleted. A StatefulSet that another client has created is not changed.
 func (c *Client) giveBack(ctx context.Context, kept *Manifest, namespace, name string) error {
 	return c.changeManagers(ctx, namespace, name, func(set *Manifest) ([]metav1.ManagedFieldsEntry, error) { return returned(kept, set) })
 }
 
-// changeManagers gives a StatefulSet the field managers that change returns, unless these are nil.
+// changeManagers sets the field managers of a StatefulSet to the result of change. It does nothing if the result is nil.
 func (c *Client) changeManagers(ctx context.Context, namespace, name string, change func(*Manifest) ([]metav1.ManagedFieldsEntry, error)) error {
 	err := kubeclient.OnConflict(func() error {
 		set, err := c.ReadSet(ctx, namespace, name)
@@ -129,8 +132,9 @@ func (c *Client) changeManagers(ctx context.Context, namespace, name string, cha
 	return nil
 }
 
-// DisownReplicas gives up the fields by which a restore stops the members. A patch takes a field from its owner, whose next server-side apply of
-// another number of replicas would conflict. A refusal must not keep the members' start from counting.
+// DisownReplicas drops our ownership of the fields that a restore patches to stop the members. Otherwise the previous manager's next
+// server-side apply with a different number of replicas would conflict. A refused request is ignored, so that the step that starts the
+// members still succeeds.
 func (c *Client) DisownReplicas(ctx context.Context, namespace, name string) error {
 	taken := fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "replicas"), fieldpath.MakePathOrDie("spec", "template", "spec", "schedulingGates"))
 	err := c.changeManagers(ctx, namespace, name, func(set *Manifest) (managers []metav1.ManagedFieldsEntry, err error) {

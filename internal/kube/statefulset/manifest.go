@@ -27,14 +27,14 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Resource is that of StatefulSets.
+// Resource is the API resource of StatefulSets.
 var Resource = appsv1.SchemeGroupVersion.WithResource("statefulsets")
 
-// Manifest is a StatefulSet: one from the API server, or one that was stored for a task.
+// Manifest is a StatefulSet that was either read from the API server or stored for a task.
 type Manifest struct {
 	// SetUID is the UID that the StatefulSet has, or had when it was stored.
 	SetUID string
-	// Object has all fields, also those that this version does not know; set has the others in typed form.
+	// Object has all fields, including fields that this version does not know. Set has the known fields in typed form.
 	Object *unstructured.Unstructured
 	Set    appsv1.StatefulSet
 }
@@ -48,7 +48,7 @@ func NewManifest(object *unstructured.Unstructured, setUID string) (*Manifest, e
 	return m, nil
 }
 
-// ReadSet reads a StatefulSet; nil: there is none.
+// ReadSet reads a StatefulSet. It returns nil if the StatefulSet does not exist.
 func (c *Client) ReadSet(ctx context.Context, namespace, name string) (*Manifest, error) {
 	object, err := c.api.Dynamic.Resource(Resource).Namespace(namespace).Get(ctx, name, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
@@ -72,13 +72,13 @@ func (m *Manifest) withDeclarations(ctx context.Context) *Manifest {
 	return m
 }
 
-// ofServer are the fields of an object's metadata that the API server sets, so that a new object must not have them.
+// ofServer lists the metadata fields that the API server sets. A new object must not have these fields.
 var ofServer = []string{"uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "managedFields", "selfLink"}
 
-// ofDeletion are the finalizers that a deletion adds.
+// ofDeletion lists the finalizers that a deletion adds.
 var ofDeletion = []string{metav1.FinalizerOrphanDependents, metav1.FinalizerDeleteDependents}
 
-// clean is the object without what a new one must not have.
+// clean returns a copy of the object without the fields that a new object must not have.
 func (m *Manifest) clean() *unstructured.Unstructured {
 	object := m.Object.DeepCopy()
 	for _, field := range ofServer {
@@ -99,7 +99,7 @@ func (m *Manifest) clean() *unstructured.Unstructured {
 	return object
 }
 
-// encode returns the manifest as it is stored: with its field managers, for giveBack.
+// encode returns the stored form of the manifest. This form includes the field managers, which giveBack needs.
 func (m *Manifest) encode() (string, error) {
 	object := m.clean()
 	annotations := object.GetAnnotations()
@@ -132,17 +132,18 @@ func decode(text string) (*Manifest, error) {
 	return NewManifest(object, uid)
 }
 
-// hash identifies a manifest without its update strategy, which HoldStrategy stores again, and which the task records by itself.
+// hash returns a checksum of the manifest. The update strategy is excluded, because HoldStrategy stores the manifest again with the current
+// strategy, and the task records the strategy separately.
 func (m *Manifest) hash() string {
 	object := m.clean()
 	unstructured.RemoveNestedField(object.Object, "spec", "updateStrategy")
-	text, _ := json.Marshal(object.Object) // it was parsed from JSON, and the keys are sorted
+	text, _ := json.Marshal(object.Object) // The object was parsed from JSON, and Marshal sorts the keys.
 	sum := sha256.Sum256(text)
 	return hex.EncodeToString(sum[:])
 }
 
-// ChangedFor reports whether a stored manifest is not the one that the task has recorded. Others may write its ConfigMap, and could have the
-// controller run any pod. Tasks of earlier releases have no hash.
+// ChangedFor reports whether a stored manifest differs from the hash that the task has recorded. Without this check, anyone who can write
+// the ConfigMap could make the controller run any pod. Tasks of earlier releases have no hash.
 func (m *Manifest) ChangedFor(t *v1alpha1.EtcdMemberTask) bool {
 	w := t.Status.Workload
 	return w != nil && w.ManifestHash != "" && w.ManifestHash != m.hash()
@@ -152,7 +153,7 @@ func manifestKey(t *v1alpha1.EtcdMemberTask) string {
 	return v1alpha1.ManifestKeyPrefix + string(t.UID)
 }
 
-// ReadManifest reads the manifest that is stored for a task; nil: there is none.
+// ReadManifest reads the manifest that is stored for a task. It returns nil if no manifest is stored.
 func (c *Client) ReadManifest(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*Manifest, error) {
 	name := v1alpha1.BootstrapRecordName(t.Spec.ClusterRef)
 	record, err := c.api.Dynamic.Resource(bootstrap.ConfigMapResource).Namespace(t.Namespace).Get(ctx, name, metav1.GetOptions{})
@@ -183,7 +184,7 @@ func (c *Client) needManifest(ctx context.Context, t *v1alpha1.EtcdMemberTask) (
 	return m, err
 }
 
-// needStrategy is needManifest for a caller that does not use the templates.
+// needStrategy is like needManifest, but does not check the hash. The caller must not use the templates.
 func (c *Client) needStrategy(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*Manifest, error) {
 	m, err := c.ReadManifest(ctx, t)
 	if err != nil {
@@ -199,9 +200,9 @@ func (c *Client) needStrategy(ctx context.Context, t *v1alpha1.EtcdMemberTask) (
 	return m, nil
 }
 
-// KeepManifest stores the StatefulSet's manifest in the cluster's bootstrap record, which it creates if necessary, so that no
-// crash loses it. A dry run first checks that the StatefulSet can be created as the task requests. It fails if the StatefulSet
-// has another UID or is being deleted.
+// KeepManifest stores the StatefulSet's manifest in the cluster's bootstrap record, so that the manifest survives a crash. The record is
+// created if necessary. A dry run first checks that the StatefulSet can be created or changed as the task requests. KeepManifest fails if
+// the StatefulSet has another UID or is being deleted.
 func (c *Client) KeepManifest(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) (*v1alpha1.TaskWorkload, error) {
 	namespace, name := cluster.Key.Namespace, cluster.Key.Name
 	m, err := c.ReadSet(ctx, namespace, name)
@@ -245,7 +246,7 @@ func (c *Client) KeepManifest(ctx context.Context, cluster *model.Cluster, t *v1
 	}, nil
 }
 
-// ownsClaims reports whether the StatefulSet's claims are deleted with it.
+// ownsClaims reports whether deleting the StatefulSet also deletes the PVCs.
 func (m *Manifest) ownsClaims() bool {
 	p := m.Set.Spec.PersistentVolumeClaimRetentionPolicy
 	return p != nil && p.WhenDeleted == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
@@ -266,7 +267,7 @@ func (c *Client) store(ctx context.Context, cluster *model.Cluster, t *v1alpha1.
 		}
 		record, err = records.Create(ctx, want, kubeclient.CreateOptions())
 		if apierrors.IsAlreadyExists(err) {
-			return apierrors.NewConflict(bootstrap.ConfigMapResource.GroupResource(), want.GetName(), err) // look again
+			return apierrors.NewConflict(bootstrap.ConfigMapResource.GroupResource(), want.GetName(), err) // The caller reads again and retries.
 		}
 		if err != nil {
 			return err
@@ -283,7 +284,7 @@ func (c *Client) store(ctx context.Context, cluster *model.Cluster, t *v1alpha1.
 	case was == text:
 		return nil
 	case kept:
-		// The StatefulSet may have changed since then, but it must be the same one.
+		// The StatefulSet may have changed since the manifest was stored, but the UID must be the same.
 		if m, err := decode(was); err != nil || m.SetUID != setUID {
 			return fmt.Errorf("it has the manifest of another StatefulSet for this task, in key %s", key)
 		}
@@ -309,8 +310,8 @@ func readBack(record *unstructured.Unstructured, key, text string) error {
 	return nil
 }
 
-// ForgetManifest deletes the manifest that is stored for a finished task. It stays if there is no StatefulSet: then it is the
-// only copy.
+// ForgetManifest deletes the manifest that is stored for a finished task. If the StatefulSet does not exist, the manifest is the only copy,
+// and is kept.
 func (c *Client) ForgetManifest(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	namespace, name := cluster.Key.Namespace, v1alpha1.BootstrapRecordName(bootstrap.Ref(cluster.Key))
 	records := c.api.Dynamic.Resource(bootstrap.ConfigMapResource).Namespace(namespace)
@@ -344,8 +345,8 @@ func (c *Client) ForgetManifest(ctx context.Context, cluster *model.Cluster, t *
 	return nil
 }
 
-// StaleManifest reports whether the StatefulSet has changed since its manifest was stored: created again from that, it would lose
-// the change. Changes of field managers do not matter.
+// StaleManifest reports whether the StatefulSet has changed since the manifest was stored. Recreating the StatefulSet from a stale manifest
+// would lose the change. Changes of field managers are ignored.
 func StaleManifest(kept, set *Manifest) bool {
 	return set != nil && kept.SetUID == set.SetUID && !reflect.DeepEqual(kept.clean().Object, set.clean().Object)
 }

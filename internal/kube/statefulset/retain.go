@@ -18,10 +18,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// AnnotationPolicy has a volume's own reclaim policy while it is retained here. Policy etcdmember-volumes permits only this prefix.
+// AnnotationPolicy stores the original reclaim policy of a volume that RetainVolumes has changed. The admission policy etcdmember-volumes
+// permits only annotations with this prefix.
 const AnnotationPolicy = "etcdmember.github.io/archive-reclaim-policy"
 
-// RetainVolumes makes the volumes of a StatefulSet outlive their claims, which a GitOps tool may prune while it is missing (safety rule 18).
+// RetainVolumes sets the volumes of a StatefulSet to Retain, because a GitOps tool may prune the PVCs while the StatefulSet is missing
+// (safety rule 18).
 func RetainVolumes(ctx context.Context, core corev1client.CoreV1Interface, set *appsv1.StatefulSet) error {
 	return changePolicies(ctx, core, set, func(v *corev1.PersistentVolume) (string, *string) {
 		if own := v.Spec.PersistentVolumeReclaimPolicy; own != corev1.PersistentVolumeReclaimRetain {
@@ -31,13 +33,13 @@ func RetainVolumes(ctx context.Context, core corev1client.CoreV1Interface, set *
 	})
 }
 
-// ReleaseVolumes undoes RetainVolumes for the volumes that still have their claims.
+// ReleaseVolumes undoes RetainVolumes for the volumes that are still bound to their PVCs.
 func ReleaseVolumes(ctx context.Context, core corev1client.CoreV1Interface, set *appsv1.StatefulSet) error {
 	return changePolicies(ctx, core, set, func(v *corev1.PersistentVolume) (string, *string) { return v.Annotations[AnnotationPolicy], nil })
 }
 
-// changePolicies gives each volume the policy and annotation that change returns, unless the policy is empty. It does nothing without the right to
-// read volumes, which a controller that only enlarges them does not need.
+// changePolicies sets the reclaim policy and the annotation that change returns on each volume, unless the returned policy is empty. It
+// does nothing without permission to read volumes, because a controller that only expands volumes does not need that permission.
 func changePolicies(ctx context.Context, core corev1client.CoreV1Interface, set *appsv1.StatefulSet, change func(*corev1.PersistentVolume) (string, *string)) error {
 	claims, err := core.PersistentVolumeClaims(set.Namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {

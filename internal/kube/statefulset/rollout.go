@@ -21,16 +21,17 @@ import (
 
 const (
 	rolloutPolicy = "etcdmember-rollouts"
-	// probeGrace marks a dry run that the policy treats like a deletion by the StatefulSet's controller.
+	// probeGrace is the grace period that marks a probing dry run. The policy treats such a request like a deletion by the StatefulSet
+	// controller.
 	probeGrace = 2379
-	// annotationWake is on a StatefulSet for a moment, so that its controller looks at it.
+	// annotationWake is set on a StatefulSet briefly, to trigger a reconciliation.
 	annotationWake = "etcdmember.github.io/wake"
 )
 
 var pods = corev1.SchemeGroupVersion.WithResource("pods")
 
-// AwaitGuard waits until the policy denies the StatefulSet's controller to delete a pod, or no longer does. API servers learn of a task's status a
-// moment after it was written.
+// AwaitGuard waits until the admission policy prevents the StatefulSet controller from deleting a pod. If guarded is false, AwaitGuard
+// waits until the deletion is allowed again. The wait is needed because admission sees a task's new status only after a short delay.
 func AwaitGuard(ctx context.Context, client dynamic.Interface, namespace, pod string, guarded bool) error {
 	probe := metav1.DeleteOptions{DryRun: []string{metav1.DryRunAll}, GracePeriodSeconds: ptr.To[int64](probeGrace)}
 	var answer error
@@ -49,7 +50,8 @@ func AwaitGuard(ctx context.Context, client dynamic.Interface, namespace, pod st
 		"if the API server has just started, try again in 30 seconds; otherwise run '%s'", rolloutPolicy, namespace, pod, advice.Plugin("install"))
 }
 
-// Wake has a StatefulSet's controller try again now what it has backed off from. The annotation is removed again, and with it our field manager.
+// Wake makes the StatefulSet controller retry without waiting for its backoff. Wake sets an annotation and then removes it, which leaves no
+// field ownership behind.
 func Wake(ctx context.Context, client dynamic.Interface, namespace, name string) error {
 	for _, value := range []string{strconv.Quote(time.Now().UTC().Format(time.RFC3339Nano)), "null"} {
 		patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%s}}}`, annotationWake, value)

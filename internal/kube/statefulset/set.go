@@ -27,7 +27,8 @@ func keepsTemplates(t *v1alpha1.EtcdMemberTask) bool {
 	return w != nil && w.KeepTemplate != nil && *w.KeepTemplate
 }
 
-// wantedSize is the size that the data's claim template must request: the task's, or else the Etcd's. Nil: the present one.
+// wantedSize returns the size that the volume claim template for the database must request. The size comes from the task, the recorded
+// intent or the Etcd resource. A nil result keeps the current size.
 func wantedSize(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) *resource.Quantity {
 	r := t.Spec.Config.RollVolumes
 	if r == nil {
@@ -48,9 +49,9 @@ func wantedSize(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) *resource.Qu
 	return nil
 }
 
-// Wanted returns the StatefulSet that a task requests, made from the present one or its manifest. It changes the storage class
-// and attributes class of all claims that etcd uses, the size of the data's claim, the update strategy (OnDelete) and,
-// if members rejoin, the pod management policy (Parallel).
+// Wanted returns the StatefulSet that a task requests, based on the current StatefulSet or the stored manifest. It changes the StorageClass
+// and VolumeAttributesClass of all templates that etcd uses, and the size of the template for the database. The update strategy becomes
+// OnDelete. If members rejoin, the pod management policy becomes Parallel.
 func Wanted(old *unstructured.Unstructured, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*unstructured.Unstructured, error) {
 	m, err := NewManifest(old, "")
 	if err != nil {
@@ -59,7 +60,7 @@ func Wanted(old *unstructured.Unstructured, cluster *model.Cluster, t *v1alpha1.
 	return m.Wanted(cluster, t)
 }
 
-// Wanted is the StatefulSet as the task creates it again.
+// Wanted returns the StatefulSet in the form in which the task recreates it.
 func (m *Manifest) Wanted(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*unstructured.Unstructured, error) {
 	wanted := m.clean()
 	subject := fmt.Sprintf("StatefulSet %s/%s", m.Set.Namespace, m.Set.Name)
@@ -100,7 +101,7 @@ func (m *Manifest) Wanted(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*
 	}
 	policy := appsv1.ParallelPodManagement
 	if w := t.Status.Workload; w != nil && (w.Method == v1alpha1.VolumesCopied || w.Method == v1alpha1.VolumesExpanded) {
-		policy = cmp.Or(m.Set.Spec.PodManagementPolicy, appsv1.OrderedReadyPodManagement) // it is immutable, so its owner could not apply another
+		policy = cmp.Or(m.Set.Spec.PodManagementPolicy, appsv1.OrderedReadyPodManagement) // The field is immutable, so a change would break the owner's next apply.
 	}
 	for _, field := range []struct {
 		value any
@@ -117,7 +118,7 @@ func (m *Manifest) Wanted(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*
 	return wanted, nil
 }
 
-// wantedClaims are the claim templates that etcd uses in the requested StatefulSet, that of its data first.
+// wantedClaims returns the volume claim templates that etcd uses in the requested StatefulSet. The template for the database comes first.
 func wantedClaims(wanted *unstructured.Unstructured) ([]corev1.PersistentVolumeClaim, error) {
 	m, err := NewManifest(wanted, "")
 	if err != nil {
@@ -126,7 +127,7 @@ func wantedClaims(wanted *unstructured.Unstructured) ([]corev1.PersistentVolumeC
 	return ClaimTemplates(&m.Set), nil
 }
 
-// SetOrManifest is the StatefulSet, or if there is none the manifest that is stored for the task.
+// SetOrManifest reads the StatefulSet. If the StatefulSet does not exist, the result is the manifest that is stored for the task.
 func (c *Client) SetOrManifest(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*Manifest, error) {
 	m, err := c.ReadSet(ctx, cluster.Key.Namespace, cluster.Key.Name)
 	if err != nil || m != nil {
@@ -135,8 +136,8 @@ func (c *Client) SetOrManifest(ctx context.Context, cluster *model.Cluster, t *v
 	return c.needManifest(ctx, t)
 }
 
-// DryRunSet checks by a dry run whether the StatefulSet and its claims can be created as the task requests. It changes nothing,
-// and the task need not exist yet.
+// DryRunSet uses a dry run to check that the StatefulSet and the PVCs can be created as the task requests. The task does not have to exist
+// yet.
 func (c *Client) DryRunSet(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	m, err := c.SetOrManifest(ctx, cluster, t)
 	if err != nil {
@@ -157,7 +158,7 @@ func (c *Client) dryRun(ctx context.Context, m *Manifest, cluster *model.Cluster
 	namespace, name := cluster.Key.Namespace, cluster.Key.Name
 	options := kubeclient.CreateOptions()
 	options.DryRun = []string{metav1.DryRunAll}
-	// The name itself is taken. Pod names are host names, which have 63 characters at most.
+	// The real name is taken. Shorten the new name, because pod names are host names and have at most 63 characters.
 	wanted.SetName(kubeclient.Shorten(name, "-dry-run"))
 	if _, err := c.api.Dynamic.Resource(Resource).Namespace(namespace).Create(ctx, wanted, options); err != nil {
 		return fmt.Errorf("StatefulSet %s/%s can't be created as the task requests: %w", namespace, name, err)
@@ -175,9 +176,9 @@ func (c *Client) dryRun(ctx context.Context, m *Manifest, cluster *model.Cluster
 	return nil
 }
 
-// OrphanSet deletes a StatefulSet but not its pods. It does nothing if the StatefulSet is gone, has another UID or is being
-// deleted: a second deletion could delete the pods too (kubernetes#131284). It fails if the StatefulSet has changed since its
-// manifest was stored, from which it will be created again.
+// OrphanSet deletes a StatefulSet but keeps the pods. It does nothing if the StatefulSet is gone, has another UID or is already being
+// deleted, because a second deletion could delete the pods too (kubernetes#131284). OrphanSet fails if the stored manifest is stale,
+// because the StatefulSet will be recreated from that manifest.
 func (c *Client) OrphanSet(ctx context.Context, name, uid string, t *v1alpha1.EtcdMemberTask) error {
 	namespace := t.Namespace
 	set, err := c.ReadSet(ctx, namespace, name)
@@ -193,7 +194,7 @@ func (c *Client) OrphanSet(ctx context.Context, name, uid string, t *v1alpha1.Et
 	if err := RetainVolumes(ctx, c.api.Core, &set.Set); err != nil {
 		return err
 	}
-	// Only as it was just read: after a change the next pass checks the manifest again.
+	// Delete only the version that was just read. After a conflict, the next pass checks the manifest again.
 	options, orphan := kubeclient.Preconditions(types.UID(uid), set.Object.GetResourceVersion()), metav1.DeletePropagationOrphan
 	options.PropagationPolicy = &orphan
 	err = c.api.Dynamic.Resource(Resource).Namespace(namespace).Delete(ctx, name, options)
@@ -203,8 +204,8 @@ func (c *Client) OrphanSet(ctx context.Context, name, uid string, t *v1alpha1.Et
 	return fmt.Errorf("deleting StatefulSet %s/%s (UID %s) without its pods: %w", namespace, name, uid, err)
 }
 
-// CreateSet creates the StatefulSet again from its manifest, as the task requests. It leaves an existing one as it is: the next
-// pass checks whether that is right.
+// CreateSet recreates the StatefulSet from the stored manifest, with the changes that the task requests. An existing StatefulSet is kept,
+// and the next pass checks whether that StatefulSet is correct.
 func (c *Client) CreateSet(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	m, err := c.needManifest(ctx, t)
 	if err != nil {
@@ -213,7 +214,7 @@ func (c *Client) CreateSet(ctx context.Context, cluster *model.Cluster, t *v1alp
 	namespace, name := cluster.Key.Namespace, cluster.Key.Name
 	for _, owner := range m.Object.GetOwnerReferences() {
 		if e := cluster.Etcd.Value; owner.Kind == string(model.KindEtcd) && string(owner.UID) != e.UID {
-			// The garbage collector would delete it with its pods, as an orphan of the deleted Etcd.
+			// The owning Etcd resource is gone, so the garbage collector would delete the StatefulSet and the pods.
 			return fmt.Errorf("StatefulSet %s/%s is not created again: it belonged to an Etcd with UID %s, and the Etcd's UID is now %s", namespace, name, owner.UID, cmp.Or(e.UID, "unknown"))
 		}
 	}
@@ -227,7 +228,8 @@ func (c *Client) CreateSet(ctx context.Context, cluster *model.Cluster, t *v1alp
 	return errors.Join(c.giveBack(ctx, m, namespace, name), ReleaseVolumes(ctx, c.api.Core, &m.Set))
 }
 
-// RestoreStrategy restores a StatefulSet's update strategy from its manifest. strategy is its type, as the task has recorded it.
+// RestoreStrategy restores a StatefulSet's update strategy from the stored manifest. strategy is the type of strategy that the task has
+// recorded.
 func (c *Client) RestoreStrategy(ctx context.Context, namespace, name, uid, strategy string, t *v1alpha1.EtcdMemberTask) error {
 	m, err := c.needStrategy(ctx, t)
 	if err != nil {

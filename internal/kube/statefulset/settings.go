@@ -18,11 +18,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// ConfigMaps reads the ConfigMaps that etcd's settings depend on, each once.
+// ConfigMaps reads and caches the ConfigMaps that etcd's settings depend on.
 type ConfigMaps struct {
 	get    func(name string) (*corev1.ConfigMap, error)
 	cached map[string]*corev1.ConfigMap
-	// forbidden: the right to read one is missing. failure is any other error.
+	// forbidden is true if the permission to read a ConfigMap was missing. Failure is any other error, except NotFound.
 	forbidden bool
 	Failure   error
 }
@@ -38,7 +38,7 @@ func (c *Client) ConfigMaps(ctx context.Context, namespace string) *ConfigMaps {
 	}}
 }
 
-// Data is nil if the ConfigMap can't be read.
+// Data returns the data of a ConfigMap. It returns nil if the ConfigMap cannot be read.
 func (m *ConfigMaps) Data(name string) map[string]string {
 	if m.cached[name] == nil {
 		var err error
@@ -52,10 +52,10 @@ func (m *ConfigMaps) Data(name string) map[string]string {
 	return m.cached[name].Data
 }
 
-// changedSince reports whether a manager of a ConfigMap's data has written it after that time.
+// changedSince reports whether a field manager that owns data has written to the ConfigMap after the given time.
 func (m *ConfigMaps) changedSince(name string, since time.Time) bool {
 	return m.Data(name) != nil && slices.ContainsFunc(m.cached[name].ManagedFields, func(e metav1.ManagedFieldsEntry) bool {
-		fields, _ := json.Marshal(e.FieldsV1) // it was parsed from JSON
+		fields, _ := json.Marshal(e.FieldsV1) // The value was parsed from JSON.
 		return e.Time != nil && e.Time.After(since) && bytes.Contains(fields, []byte(`"f:data"`))
 	})
 }
@@ -73,8 +73,9 @@ func (c *Client) ReadSettings(ctx context.Context, set *appsv1.StatefulSet, pods
 	return all, files.Failure
 }
 
-// ReadDataPlaces says for each of the named pods whether its member's data outlives it. pods are those of the namespace. A pod is left out if it
-// depends on a ConfigMap that the caller may not read: those who plan tasks need not have that right, and the controller has it.
+// ReadDataPlaces returns, for each named pod, whether the member's data outlives the pod. pods lists all pods in the namespace. A pod is
+// omitted if the result depends on a ConfigMap that the caller lacks permission to read. The controller has that permission, but users who
+// plan tasks do not need it.
 func (c *Client) ReadDataPlaces(ctx context.Context, set *appsv1.StatefulSet, pods []corev1.Pod, names []string) (map[string]model.DataPlace, error) {
 	all, files := map[string]model.DataPlace{}, c.ConfigMaps(ctx, set.Namespace)
 	for _, name := range names {
@@ -89,7 +90,7 @@ func (c *Client) ReadDataPlaces(ctx context.Context, set *appsv1.StatefulSet, po
 	return all, files.Failure
 }
 
-// dataPlace judges one member. pod is nil if it has none.
+// dataPlace determines where one member's data is stored. pod is nil if the member has no pod.
 func dataPlace(set *appsv1.StatefulSet, name string, pod *corev1.Pod, files *ConfigMaps) model.DataPlace {
 	next := podspec.Pod{Set: set, Name: name, Container: DataContainer(set, &set.Spec.Template.Spec), ConfigMap: files.Data}
 	if pod == nil || pod.Status.Phase == corev1.PodPending {
@@ -104,7 +105,8 @@ func dataPlace(set *appsv1.StatefulSet, name string, pod *corev1.Pod, files *Con
 	return place
 }
 
-// Running describes a pod that has started. A ConfigMap that was written since counts as unreadable, and is reported to changed when it is needed.
+// Running describes a pod that has started. A ConfigMap that was written after etcd started is treated as unreadable. When such a ConfigMap
+// is needed, changed is called with the name.
 func (m *ConfigMaps) Running(set *appsv1.StatefulSet, pod *corev1.Pod, changed func(name string)) podspec.Pod {
 	asRunning := &appsv1.StatefulSet{ObjectMeta: set.ObjectMeta}
 	asRunning.Spec.Template = corev1.PodTemplateSpec{ObjectMeta: pod.ObjectMeta, Spec: pod.Spec}
@@ -113,14 +115,15 @@ func (m *ConfigMaps) Running(set *appsv1.StatefulSet, pod *corev1.Pod, changed f
 	running.ConfigMap = func(name string) map[string]string {
 		if !started.IsZero() && m.changedSince(name, started) {
 			changed(name)
-			return nil // etcd has read another text
+			return nil // etcd has read an earlier version.
 		}
 		return m.Data(name)
 	}
 	return running
 }
 
-// DataContainer is etcd's container. If nothing identifies that, it has only the mounts of the set's claims, so that the annotation can name a directory.
+// DataContainer returns etcd's container. If no container can be identified as etcd, the result is a synthetic container that has only the
+// mounts of the StatefulSet's PVCs. The user can then still declare the data directory in an annotation.
 func DataContainer(set *appsv1.StatefulSet, spec *corev1.PodSpec) *corev1.Container {
 	if runs := etcd.ContainerIn(spec); runs != nil {
 		return runs
@@ -136,7 +139,7 @@ func DataContainer(set *appsv1.StatefulSet, spec *corev1.PodSpec) *corev1.Contai
 	return unnamed
 }
 
-// runningSince is zero if the container does not run.
+// runningSince returns when a container started. It returns the zero time if the container is not running.
 func runningSince(pod *corev1.Pod, container string) time.Time {
 	for _, s := range pod.Status.ContainerStatuses {
 		if s.Name == container && s.State.Running != nil {
@@ -146,7 +149,8 @@ func runningSince(pod *corev1.Pod, container string) time.Time {
 	return time.Time{}
 }
 
-// InitialMembers is the number of members in etcd's --initial-cluster in the template of a StatefulSet. 0: it can't be read there.
+// InitialMembers returns the number of members in etcd's --initial-cluster flag. It returns 0 if the flag cannot be read from the
+// StatefulSet's pod template.
 func InitialMembers(set *appsv1.StatefulSet) int {
 	c := etcd.ContainerIn(&set.Spec.Template.Spec)
 	if c == nil {

@@ -13,9 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// HoldStrategy sets a StatefulSet's update strategy to OnDelete, so that its controller replaces no pods. It first stores the
-// manifest with the former strategy, for RestoreStrategy, unless the task has the manifest of the StatefulSet from which this one
-// was created.
+// HoldStrategy overrides a StatefulSet's update strategy with OnDelete, so that the StatefulSet controller does not replace pods. It first
+// stores the manifest with the previous strategy, for RestoreStrategy. For a recreated StatefulSet, the stored manifest of the original is
+// kept instead.
 func (c *Client) HoldStrategy(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error {
 	namespace, name := cluster.Key.Namespace, cluster.Key.Name
 	m, err := c.ReadSet(ctx, namespace, name)

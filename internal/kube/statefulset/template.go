@@ -21,7 +21,7 @@ func RunsAgent(c *corev1.Container) bool {
 	return false
 }
 
-// MemberLabels are those that the StatefulSet's controller adds to claims.
+// MemberLabels returns the labels that the StatefulSet controller adds to PVCs.
 func MemberLabels(set *appsv1.StatefulSet) map[string]string {
 	return ptr.Deref(set.Spec.Selector, metav1.LabelSelector{}).MatchLabels
 }

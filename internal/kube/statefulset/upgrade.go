@@ -21,10 +21,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// upgradedFields are the fields of etcd's container that an upgrade changes, and takes back when it is aborted.
+// upgradedFields lists the fields of etcd's container that an upgrade changes, and that an abort reverts.
 var upgradedFields = []string{"image", "command", "args", "env"}
 
-// container is etcd's container in the pod template, and its place. It is an error if it can't be identified.
+// container returns etcd's container in the pod template, and the container's index. It fails if the container cannot be identified.
 func (m *Manifest) container() (map[string]any, int, error) {
 	all, _, err := unstructured.NestedSlice(m.Object.Object, "spec", "template", "spec", "containers")
 	runs := etcd.ContainerIn(&m.Set.Spec.Template.Spec)
@@ -39,7 +39,7 @@ func (m *Manifest) container() (map[string]any, int, error) {
 	return nil, 0, fmt.Errorf("the template has no container %s", runs.Name)
 }
 
-// upgraded is a container with the requested image and flags.
+// upgraded returns a copy of a container with the requested image and flags.
 func upgraded(container map[string]any, u *v1alpha1.Upgrade) (map[string]any, error) {
 	command, _, err := unstructured.NestedStringSlice(container, "command")
 	args, _, err2 := unstructured.NestedStringSlice(container, "args")
@@ -84,7 +84,7 @@ func (m *Manifest) Upgraded(u *v1alpha1.Upgrade) (*Manifest, error) {
 		return nil, err
 	}
 	object := m.Object.DeepCopy()
-	if !sameUpgraded(was, container) { // no pod has this template, so their settings are compared with it
+	if !sameUpgraded(was, container) { // No pod has this template, so the settings of every pod must be compared.
 		unstructured.RemoveNestedField(object.Object, "status", "updateRevision")
 	}
 	if err := unstructured.SetNestedMap(object.Object, templateWith(m, container, at), "spec", "template"); err != nil {
@@ -101,7 +101,7 @@ func toAny(words []string) []any {
 	return all
 }
 
-// put sets a list, or removes it if it is empty.
+// put sets a list field, or removes the field if the list is empty.
 func put(container map[string]any, field string, list []any) {
 	delete(container, field)
 	if len(list) > 0 {
@@ -109,12 +109,13 @@ func put(container map[string]any, field string, list []any) {
 	}
 }
 
-// sameUpgraded reports whether two containers are equal in what an upgrade changes.
+// sameUpgraded reports whether two containers have equal values in upgradedFields.
 func sameUpgraded(a, b map[string]any) bool {
 	return !slices.ContainsFunc(upgradedFields, func(f string) bool { return !reflect.DeepEqual(a[f], b[f]) })
 }
 
-// ReadTemplate compares the pod template with what an upgrade requests, and with the one that the task has saved; nil: none.
+// ReadTemplate compares the pod template with what an upgrade requests, and with the manifest that the task has stored. kept is nil if no
+// manifest is stored.
 func ReadTemplate(set, kept *Manifest, u *v1alpha1.Upgrade) *model.Template {
 	t, before := &model.Template{Saved: kept != nil, State: model.TemplateOld}, kept
 	if before == nil {
@@ -155,7 +156,7 @@ func repositoryOf(image string) string {
 	return name
 }
 
-// sameRest reports whether two containers are equal in what an upgrade does not change.
+// sameRest reports whether two containers have equal values outside upgradedFields.
 func sameRest(a, b map[string]any) bool {
 	a, b = maps.Clone(a), maps.Clone(b)
 	for _, f := range upgradedFields {
@@ -165,7 +166,7 @@ func sameRest(a, b map[string]any) bool {
 	return reflect.DeepEqual(a, b)
 }
 
-// templateWith is the pod template of a StatefulSet with another container at that place.
+// templateWith returns a copy of a StatefulSet's pod template in which the container at the given index is replaced.
 func templateWith(m *Manifest, container map[string]any, at int) map[string]any {
 	template, _, _ := unstructured.NestedMap(m.Object.Object, "spec", "template")
 	containers, _, _ := unstructured.NestedSlice(template, "spec", "containers")
@@ -176,7 +177,7 @@ func templateWith(m *Manifest, container map[string]any, at int) map[string]any 
 	return template
 }
 
-// startedAs gives a container the command line and the variables of a manifest.
+// startedAs returns c with the command line and the environment variables of a container's manifest.
 func startedAs(c etcd.Container, manifest map[string]any) etcd.Container {
 	c.Command, _, _ = unstructured.NestedStringSlice(manifest, "command")
 	c.Args, _, _ = unstructured.NestedStringSlice(manifest, "args")
@@ -194,7 +195,7 @@ func startedAs(c etcd.Container, manifest map[string]any) etcd.Container {
 	return c
 }
 
-// readFlags reads which flags etcd has after the upgrade, and where it may have others.
+// readFlags records which flags etcd has after the upgrade, and which other sources may set more flags.
 func readFlags(t *model.Template, set *Manifest, requested map[string]any) {
 	now := etcd.ContainerIn(&set.Set.Spec.Template.Spec)
 	t.SnapshotCount = etcd.ContainerOf(now).FlagAnywhere("snapshot-count")
@@ -213,8 +214,8 @@ func readFlags(t *model.Template, set *Manifest, requested map[string]any) {
 	}
 }
 
-// ChangeImage sets image and flags of etcd in a StatefulSet's pod template, as an upgrade requests. It fails unless the update strategy is
-// OnDelete: else the StatefulSet's controller would replace the pods.
+// ChangeImage sets etcd's image and flags in a StatefulSet's pod template, as an upgrade requests. It fails unless the update strategy is
+// OnDelete, because the StatefulSet controller would otherwise replace the pods.
 func (c *Client) ChangeImage(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error {
 	return c.changeContainer(ctx, cluster, t, setUID, func(is, was map[string]any) (map[string]any, error) {
 		next, err := upgraded(was, t.Spec.Config.Upgrade)
@@ -225,7 +226,7 @@ func (c *Client) ChangeImage(ctx context.Context, cluster *model.Cluster, t *v1a
 	})
 }
 
-// RestoreImage takes back what ChangeImage has changed, from the manifest that the task has stored.
+// RestoreImage reverts ChangeImage, using the manifest that the task has stored.
 func (c *Client) RestoreImage(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error {
 	return c.changeContainer(ctx, cluster, t, setUID, func(is, was map[string]any) (map[string]any, error) {
 		old := maps.Clone(is)
@@ -239,7 +240,8 @@ func (c *Client) RestoreImage(ctx context.Context, cluster *model.Cluster, t *v1
 	})
 }
 
-// changeContainer replaces etcd's container in the pod template by what change makes of the present and the saved one.
+// changeContainer replaces etcd's container in the pod template with the result of change, which receives the current and the stored
+// container.
 func (c *Client) changeContainer(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string, change func(is, was map[string]any) (map[string]any, error)) error {
 	namespace, name := cluster.Key.Namespace, cluster.Key.Name
 	fail := func(err error) error {
@@ -271,7 +273,7 @@ func (c *Client) changeContainer(ctx context.Context, cluster *model.Cluster, t 
 	if sameUpgraded(is, next) {
 		return nil
 	}
-	// The test of the strategy: if pods are replaced by others than the task, they must not get another image.
+	// Test the strategy in the same patch, so that a rolling update cannot roll out the image outside the task's control.
 	patch := append(containerPatch(setUID, at, is, next), kubeclient.Op("test", "/spec/updateStrategy/type", string(appsv1.OnDeleteStatefulSetStrategyType)))
 	if _, err = c.api.Dynamic.Resource(Resource).Namespace(namespace).Patch(ctx, name, types.JSONPatchType, kubeclient.JSONPatch(patch...), kubeclient.PatchOptions()); err != nil {
 		return fail(err)
@@ -279,7 +281,7 @@ func (c *Client) changeContainer(ctx context.Context, cluster *model.Cluster, t 
 	return nil
 }
 
-// containerPatch replaces a container if it is as it was read.
+// containerPatch returns a patch that replaces a container, provided that the container is unchanged.
 func containerPatch(setUID string, at int, is, next map[string]any) []kubeclient.Operation {
 	place := fmt.Sprintf("/spec/template/spec/containers/%d", at)
 	return []kubeclient.Operation{kubeclient.SameUID(setUID), kubeclient.Op("test", place, is), kubeclient.Op("replace", place, next)}
@@ -305,7 +307,8 @@ func (c *Client) dryRunImage(ctx context.Context, m *Manifest, t *v1alpha1.EtcdM
 	return nil
 }
 
-// keepTemplate is the StatefulSet as HoldStrategy stores it: during an upgrade with the template from before.
+// keepTemplate returns the manifest that HoldStrategy stores. During an upgrade, the manifest keeps the pod template from before the
+// upgrade.
 func (c *Client) keepTemplate(ctx context.Context, set *Manifest, t *v1alpha1.EtcdMemberTask) (*Manifest, error) {
 	if t.Spec.Config.Upgrade == nil {
 		return set, nil

@@ -18,10 +18,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// LabelArchive labels a retained volume with the cluster and member that its data belongs to. It does nothing if the volume is gone, or is
-// no longer one of the namespace.
+// LabelArchive labels a retained volume with the cluster and the member that the data belongs to. It does nothing if the volume is gone, or
+// is no longer retained for a PVC in the namespace.
 func (c *Client) LabelArchive(ctx context.Context, namespace, name string, r v1alpha1.ArchiveRecord) error {
-	// Static volumes are wiped and created again under their old names.
+	// Record the successor's UID, because static volumes are wiped and recreated under their old names.
 	switch successor, err := c.api.FindVolume(ctx, r.Successor); {
 	case err != nil:
 		return err
@@ -60,7 +60,8 @@ func (c *Client) LabelArchive(ctx context.Context, namespace, name string, r v1a
 	})
 }
 
-// MarkFilled notes on a member's new claim that it has the cluster's data, which exists since that time. It does nothing if the claim is gone, or says so already.
+// MarkFilled annotates a member's new PVC as containing the cluster's data, which has existed since the given time. It does nothing if the
+// PVC is gone or already has the annotation.
 func (c *Client) MarkFilled(ctx context.Context, t *v1alpha1.EtcdMemberTask, filled v1alpha1.TaskClaim, since time.Time) error {
 	claim, err := c.ClaimWithUID(ctx, t.Namespace, filled.Name, string(filled.NewUID))
 	if claim == nil {
@@ -78,7 +79,7 @@ func (c *Client) MarkFilled(ctx context.Context, t *v1alpha1.EtcdMemberTask, fil
 	return nil
 }
 
-// ArchiveRevision returns the revision in the record of a kept volume. 0: there is none.
+// ArchiveRevision returns the revision in the record of an archived volume. It returns 0 if no revision is recorded.
 func (c *Client) ArchiveRevision(ctx context.Context, volume string) (int64, error) {
 	var r v1alpha1.ArchiveRecord
 	pv, err := c.api.FindVolume(ctx, volume)
@@ -88,10 +89,11 @@ func (c *Client) ArchiveRevision(ctx context.Context, volume string) (int64, err
 	return r.Revision, nil
 }
 
-// snapshotResource is the VolumeSnapshot of external-snapshotter. Not every Kubernetes has it.
+// snapshotResource is the VolumeSnapshot resource of external-snapshotter, which is not installed in every Kubernetes cluster.
 var snapshotResource = schema.GroupVersionResource{Group: "snapshot.storage.k8s.io", Version: "v1", Resource: "volumesnapshots"}
 
-// SnapshotClaim takes a VolumeSnapshot of a claim, and returns its name. It outlives the task. The same task takes one of each claim.
+// SnapshotClaim creates a VolumeSnapshot of a PVC, and returns the snapshot's name. The snapshot outlives the task. A task creates at most
+// one snapshot of each PVC.
 func (c *Client) SnapshotClaim(ctx context.Context, t *v1alpha1.EtcdMemberTask, name, uid string, r v1alpha1.ArchiveRecord) (string, error) {
 	claim, err := c.ClaimWithUID(ctx, t.Namespace, name, uid)
 	if err != nil {
@@ -100,7 +102,7 @@ func (c *Client) SnapshotClaim(ctx context.Context, t *v1alpha1.EtcdMemberTask, 
 	if claim == nil {
 		return "", fmt.Errorf("taking a VolumeSnapshot of claim %s/%s: there is no claim of UID %s", t.Namespace, name, uid)
 	}
-	if r.ClusterID != "" && r.Revision > 0 { // the member goes on with this very data
+	if r.ClusterID != "" && r.Revision > 0 { // The member continues with the same data.
 		r.Successor, r.NoSuccessor = claim.Spec.VolumeName, ""
 	} else {
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified
@@ -128,7 +130,8 @@ func (c *Client) SnapshotClaim(ctx context.Context, t *v1alpha1.EtcdMemberTask, 
 	return snapshot.GetName(), nil
 }
 
-// ReadSnapshots reads the VolumeSnapshots that a task has taken, by claim. Unknown without that API, or the right to list them.
+// ReadSnapshots reads the VolumeSnapshots that a task has created, keyed by PVC name. The result is unknown if the API is not installed, or
+// without permission to list VolumeSnapshots.
 func (c *Client) ReadSnapshots(ctx context.Context, t *v1alpha1.EtcdMemberTask) (model.Fact[map[string]model.VolumeSnapshot], error) {
 	taken := map[string]model.VolumeSnapshot{}
 	list, err := c.api.Dynamic.Resource(snapshotResource).Namespace(t.Namespace).List(ctx, metav1.ListOptions{LabelSelector: v1alpha1.LabelArchiveTask + "=" + string(t.UID)})

@@ -14,9 +14,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 )
 
-// Retain makes the volume of a claim outlive it (safety rule 4): the API server has answered that the volume is bound to that
-// claim and has reclaim policy Retain. It returns the volume's name and size. It fails if the claim is gone, has another UID or
-// no volume.
+// Retain makes a volume outlive its PVC (safety rule 4), and returns the volume's name and size. On success, the API server has confirmed
+// that the volume is bound to that PVC and has the reclaim policy Retain. The call fails if the PVC is gone, has another UID or is unbound.
 func (c *Client) Retain(ctx context.Context, namespace, name, uid string) (volume string, size resource.Quantity, err error) {
 	claim, err := c.ClaimWithUID(ctx, namespace, name, uid)
 	switch {
@@ -34,7 +33,7 @@ func (c *Client) Retain(ctx context.Context, namespace, name, uid string) (volum
 	return pv.Name, pv.Spec.Capacity[corev1.ResourceStorage], nil
 }
 
-// SetReclaimPolicy sets the reclaim policy of a claim's volume, if the volume is bound to that very claim.
+// SetReclaimPolicy sets the reclaim policy of a PVC's volume. It fails unless the volume's claimRef has the PVC's UID.
 func (c *Client) SetReclaimPolicy(ctx context.Context, claim *corev1.PersistentVolumeClaim, policy corev1.PersistentVolumeReclaimPolicy) (*corev1.PersistentVolume, error) {
 	name := claim.Spec.VolumeName
 	patch := kubeclient.JSONPatch(
@@ -55,7 +54,7 @@ func (c *Client) SetReclaimPolicy(ctx context.Context, claim *corev1.PersistentV
 	return pv, nil
 }
 
-// RetainLeft retains the volume of a claim, unless there is none or it no longer exists.
+// RetainLeft retains the volume of a PVC. It does nothing if the PVC is unbound or the volume no longer exists.
 func (c *Client) RetainLeft(ctx context.Context, claim *corev1.PersistentVolumeClaim) error {
 	if claim.Spec.VolumeName == "" {
 		return nil
@@ -66,8 +65,8 @@ func (c *Client) RetainLeft(ctx context.Context, claim *corev1.PersistentVolumeC
 	return nil
 }
 
-// DeleteClaim deletes a claim if its volume is retained. It does nothing if the claim is gone, has another UID or is being
-// deleted. The claim stays until no pod uses it.
+// DeleteClaim deletes a PVC, provided that the volume is retained. It does nothing if the PVC is gone, has another UID or is terminating.
+// Kubernetes keeps the PVC as long as a pod uses it.
 func (c *Client) DeleteClaim(ctx context.Context, namespace, name, uid string) error {
 	return kubeclient.OnConflict(func() error {
 		claim, err := c.ClaimWithUID(ctx, namespace, name, uid)
@@ -85,7 +84,7 @@ func (c *Client) DeleteClaim(ctx context.Context, namespace, name, uid string) e
 	})
 }
 
-// checkRetained fails if the claim's volume would be deleted with it. It is the last check before a change that can't be undone.
+// checkRetained returns an error if deleting the PVC would also delete the volume. This is the last check before an irreversible change.
 func (c *Client) checkRetained(ctx context.Context, claim *corev1.PersistentVolumeClaim) error {
 	name := claim.Spec.VolumeName
 	if name == "" {
@@ -93,7 +92,7 @@ func (c *Client) checkRetained(ctx context.Context, claim *corev1.PersistentVolu
 	}
 	pv, err := c.api.Core.PersistentVolumes().Get(ctx, name, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
-		return nil // there is no volume to keep
+		return nil // There is no volume to keep.
 	}
 	if err != nil {
 		return fmt.Errorf("reading volume %s of claim %s/%s: %w", name, claim.Namespace, claim.Name, err)
@@ -104,8 +103,8 @@ func (c *Client) checkRetained(ctx context.Context, claim *corev1.PersistentVolu
 	return nil
 }
 
-// GrowClaim requests a larger size, another VolumeAttributesClass, or both; nil and "" change nothing. It fails if the claim has
-// another UID, is being deleted, or would have to shrink.
+// GrowClaim requests a larger size, another VolumeAttributesClass, or both. A nil size or an empty class leaves that setting unchanged.
+// GrowClaim fails if the PVC has another UID, is terminating, or would have to shrink.
 func (c *Client) GrowClaim(ctx context.Context, namespace, name, uid string, size *resource.Quantity, attributesClass string) error {
 	claim, err := c.ClaimWithUID(ctx, namespace, name, uid)
 	switch {
@@ -137,7 +136,7 @@ func (c *Client) GrowClaim(ctx context.Context, namespace, name, uid string, siz
 	return nil
 }
 
-// ClaimWithUID reads a claim; nil: there is none of that name and UID.
+// ClaimWithUID reads a PVC. It returns nil if no PVC has that name and UID.
 func (c *Client) ClaimWithUID(ctx context.Context, namespace, name, uid string) (*corev1.PersistentVolumeClaim, error) {
 	claim, err := c.api.Core.PersistentVolumeClaims(namespace).Get(ctx, name, metav1.GetOptions{})
 	switch {
@@ -151,7 +150,7 @@ func (c *Client) ClaimWithUID(ctx context.Context, namespace, name, uid string) 
 	return claim, nil
 }
 
-// ClaimNamed returns the claim of that name, or nil.
+// ClaimNamed returns the PVC with the given name, or nil if there is none.
 func ClaimNamed(claims []corev1.PersistentVolumeClaim, name string) *corev1.PersistentVolumeClaim {
 	if i := slices.IndexFunc(claims, func(c corev1.PersistentVolumeClaim) bool { return c.Name == name }); i >= 0 {
 		return &claims[i]
@@ -159,7 +158,7 @@ func ClaimNamed(claims []corev1.PersistentVolumeClaim, name string) *corev1.Pers
 	return nil
 }
 
-// ClaimsIn lists all claims of a namespace.
+// ClaimsIn lists all PVCs in a namespace.
 func (c *Client) ClaimsIn(ctx context.Context, namespace string) ([]corev1.PersistentVolumeClaim, error) {
 	list, err := c.api.Core.PersistentVolumeClaims(namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
@@ -168,15 +167,16 @@ func (c *Client) ClaimsIn(ctx context.Context, namespace string) ([]corev1.Persi
 	return list.Items, nil
 }
 
-// HasVolume reports whether a claim is bound to that volume, and is not being deleted.
+// HasVolume reports whether a PVC is bound to the given volume and is not terminating.
 func HasVolume(claim *corev1.PersistentVolumeClaim, volume string) bool {
 	return claim != nil && claim.DeletionTimestamp == nil && claim.Status.Phase == corev1.ClaimBound && claim.Spec.VolumeName == volume
 }
 
-// ClaimProtection is the finalizer by which Kubernetes keeps a claim while a pod names it, also a held pod that has ended.
+// ClaimProtection is the finalizer with which Kubernetes keeps a PVC that a pod refers to. A held pod that has terminated still counts.
 const ClaimProtection = "kubernetes.io/pvc-protection"
 
-// RestoreReclaimPolicy gives the volume of a claim the reclaim policy that ReadCopy has shown before RetainCopy. It fails if the claim has another volume.
+// RestoreReclaimPolicy sets the reclaim policy of a PVC's volume, usually to the policy that ReadCopy reported before RetainCopy. It fails
+// unless the PVC is bound to the given volume.
 func (c *Client) RestoreReclaimPolicy(ctx context.Context, namespace, name, volume, policy string) error {
 	claim, err := c.api.FindClaim(ctx, namespace, name)
 	if err != nil {

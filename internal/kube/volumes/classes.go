@@ -21,10 +21,10 @@ import (
 // noProvisioner is the provisioner of StorageClasses whose volumes an administrator creates, such as local disks.
 const noProvisioner = "kubernetes.io/no-provisioner"
 
-// annotationDefaultClass marks the StorageClass of claims that name none.
+// annotationDefaultClass marks the default StorageClass.
 const annotationDefaultClass = "storageclass.kubernetes.io/is-default-class"
 
-// ReadClasses reads StorageClasses. They are unknown without the right to.
+// ReadClasses reads the named StorageClasses. The result is unknown without permission to read them.
 func (c *Client) ReadClasses(ctx context.Context, names []string) (model.Fact[map[string]model.StorageClass], error) {
 	classes := map[string]model.StorageClass{}
 	for _, name := range names {
@@ -52,7 +52,7 @@ func (c *Client) ReadClasses(ctx context.Context, names []string) (model.Fact[ma
 	return model.Known(classes, model.SourceWorkload, time.Now()), nil
 }
 
-// Available is the size of the largest volume of a class that no claim uses. Unknown without the right to list volumes.
+// Available returns the size of the largest unclaimed volume of a StorageClass. The result is unknown without permission to list volumes.
 func (c *Client) Available(ctx context.Context, class string) (model.Fact[int64], error) {
 	list, err := c.api.Core.PersistentVolumes().List(ctx, metav1.ListOptions{})
 	if apierrors.IsForbidden(err) {
@@ -70,7 +70,8 @@ func (c *Client) Available(ctx context.Context, class string) (model.Fact[int64]
 	return model.Known(largest, model.SourceWorkload, time.Now()), nil
 }
 
-// Unmountable returns the nodes of members that a StorageClass excludes, by member. What can't be read is left to the copying pod to find out.
+// Unmountable returns the members' nodes that a StorageClass's allowed topologies exclude, keyed by member name. Read errors are ignored,
+// because the copier reveals the problem later.
 func (c *Client) Unmountable(ctx context.Context, cluster *model.Cluster, className string) map[string]string {
 	if className == "" {
 		return nil
@@ -114,7 +115,7 @@ func (c *Client) immediateClass(ctx context.Context, name string) (*storagev1.St
 	return class, nil
 }
 
-// ImmediateClassOf is immediateClass for a claim that is to be created. A dry run adds the default class.
+// ImmediateClassOf is like immediateClass, for a PVC that does not exist yet. It uses a dry run to find the default StorageClass.
 func (c *Client) ImmediateClassOf(ctx context.Context, claim *corev1.PersistentVolumeClaim) (*storagev1.StorageClass, error) {
 	made, err := c.api.Core.PersistentVolumeClaims(claim.Namespace).Create(ctx, claim, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 	if err != nil {

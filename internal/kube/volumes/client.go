@@ -2,7 +2,7 @@ package volumes
 
 import "github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 
-// Client reads and changes claims and volumes.
+// Client reads and changes PVCs and PersistentVolumes.
 type Client struct {
 	api *kubeclient.Clients
 }

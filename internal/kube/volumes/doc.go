@@ -1,2 +1,3 @@
-// Package volumes reads and changes claims and volumes: it retains, enlarges, swaps and archives them, and reads their StorageClasses. It runs no pods.
+// Package volumes reads, retains, expands, swaps and archives PVCs and PersistentVolumes, and reads their StorageClasses. It does not run
+// pods.
 package volumes

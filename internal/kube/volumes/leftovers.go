@@ -18,9 +18,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// SettleVolumes is for a task that ends before it is done (safety rule 17). It returns the retained volumes that the task has touched and no member uses,
-// and makes sure that no later claim gets one of them. Those in use get their own reclaim policy again, unless a member is left held: a person may
-// have to delete its claim. The result is valid also with an error.
+// SettleVolumes cleans up the volumes of a task that ends early (safety rule 17). It returns the retained volumes that the task has touched
+// and that no member uses, and ensures that no later PVC binds to them. Volumes in use get their original reclaim policy back. They stay
+// retained if a member is left held, because a person may have to delete that member's PVC. The result is valid even if an error is
+// returned.
 func (c *Client) SettleVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, namespaceDeleted, held bool) ([]v1alpha1.TaskArchive, error) {
 	var unused []v1alpha1.TaskArchive
 	touched, failed := c.touchedVolumes(ctx, t)
@@ -60,7 +61,7 @@ func (c *Client) settleVolume(ctx context.Context, t *v1alpha1.EtcdMemberTask, n
 		}
 		return nil, err
 	case stays && ref.UID == "" && claim.Spec.VolumeName == name:
-		return nil, nil // Kubernetes is about to bind them
+		return nil, nil // Kubernetes is about to bind the PVC to the volume.
 	}
 	_, err = c.Unreserve(ctx, t, ref.Name, name)
 	return pv, err
@@ -71,11 +72,12 @@ func retainedIn(pv *corev1.PersistentVolume, namespace string) bool {
 	return ref != nil && ref.Namespace == namespace && pv.Spec.PersistentVolumeReclaimPolicy == corev1.PersistentVolumeReclaimRetain
 }
 
-// touchedVolume is whose volume it is, and its reclaim policy before the task, if that was recorded.
+// touchedVolume has the member that a volume belongs to, and the reclaim policy from before the task. The policy is empty if none was
+// recorded.
 type touchedVolume struct{ member, policy string }
 
-// touchedVolumes are the old and new volumes of the members that a task has not finished, by name. A new one is recorded late, and until then known by
-// its claim's name.
+// touchedVolumes returns the old and new volumes of the members that a task has not finished, keyed by volume name. A new volume that is
+// not recorded yet is recognized by the name of its PVC.
 func (c *Client) touchedVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask) (map[string]touchedVolume, error) {
 	touched := map[string]touchedVolume{}
 	all, err := c.listVolumes(ctx)
@@ -98,7 +100,7 @@ func (c *Client) touchedVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask)
 	return touched, err
 }
 
-// memberOfStandIn returns the member for which a task has created a claim of that name. Empty: it has not.
+// memberOfStandIn returns the member for which a task has created the named temporary PVC. It returns an empty string for any other PVC.
 func memberOfStandIn(t *v1alpha1.EtcdMemberTask, name string) string {
 	words := strings.Split(name, "-")
 	if len(words) < 4 {
@@ -113,7 +115,8 @@ func memberOfStandIn(t *v1alpha1.EtcdMemberTask, name string) string {
 	return ""
 }
 
-// memberOfOrphan returns the member whose volume was retained while the StatefulSet was missing. Empty: it is no such volume.
+// memberOfOrphan returns the member whose volume was retained while the StatefulSet was missing. It returns an empty string for any other
+// volume.
 func memberOfOrphan(t *v1alpha1.EtcdMemberTask, pv *corev1.PersistentVolume) string {
 	claim := pv.Spec.ClaimRef.Name
 	ordinal, err := strconv.Atoi(claim[strings.LastIndexByte(claim, '-')+1:])
@@ -125,7 +128,7 @@ func memberOfOrphan(t *v1alpha1.EtcdMemberTask, pv *corev1.PersistentVolume) str
 	return pod
 }
 
-// listVolumes returns all volumes, or none without the right to list them: the role for restores lacks it.
+// listVolumes returns all volumes. It returns nil without permission to list volumes, which the role for restores lacks.
 func (c *Client) listVolumes(ctx context.Context) ([]corev1.PersistentVolume, error) {
 	list, err := c.api.Core.PersistentVolumes().List(ctx, metav1.ListOptions{})
 	switch {
@@ -137,7 +140,8 @@ func (c *Client) listVolumes(ctx context.Context) ([]corev1.PersistentVolume, er
 	return list.Items, nil
 }
 
-// RetainShared asks the gate before a task lets the volume of a claim be deleted. If that objects, it retains the volume, and reports so.
+// RetainShared checks the safety gate before a task lets the volume of a PVC be deleted. If the volume shares storage with another volume,
+// RetainShared retains the volume and returns true.
 func (c *Client) RetainShared(ctx context.Context, claim *corev1.PersistentVolumeClaim) (bool, error) {
 	name := claim.Spec.VolumeName
 	if name == "" {
@@ -150,7 +154,7 @@ func (c *Client) RetainShared(ctx context.Context, claim *corev1.PersistentVolum
 	return true, c.RetainLeft(ctx, claim)
 }
 
-// RemoveUnusedClaim deletes a claim that a task has created and no longer needs, with its volume.
+// RemoveUnusedClaim deletes a PVC that a task has created and no longer needs, together with the volume.
 func (c *Client) RemoveUnusedClaim(ctx context.Context, claim *corev1.PersistentVolumeClaim) error {
 	if claim.DeletionTimestamp != nil {
 		return nil
@@ -160,8 +164,9 @@ func (c *Client) RemoveUnusedClaim(ctx context.Context, claim *corev1.Persistent
 		return err
 	}
 	if claim.Spec.VolumeName != "" && !shared {
-		// Otherwise volumes of a class with reclaim policy Retain would be left over. Volumes that an administrator has created
-		// stay. If the right to change volumes is missing, the volume is left over too: the task must be able to finish.
+		// Set the volume to Delete, because a StorageClass with the reclaim policy Retain would leave the volume behind. Volumes that an
+		// administrator has created are kept. Without permission to change volumes, the volume is kept too, because the task must be able
+		// to finish.
 		pv, err := c.api.Core.PersistentVolumes().Get(ctx, claim.Spec.VolumeName, metav1.GetOptions{})
 		if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
 			return fmt.Errorf("reading volume %s of claim %s/%s: %w", claim.Spec.VolumeName, claim.Namespace, claim.Name, err)
@@ -180,10 +185,11 @@ func (c *Client) RemoveUnusedClaim(ctx context.Context, claim *corev1.Persistent
 	return nil
 }
 
-// ProvisionedSince reports whether a volume was provisioned at that time or later. An older one may have data, for example one that a former roll has kept.
+// ProvisionedSince reports whether a volume was provisioned at or after the given time. An older volume may contain data, such as the
+// archive of an earlier roll.
 func ProvisionedSince(pv *corev1.PersistentVolume, since metav1.Time) bool {
 	return pv.Annotations[annotationProvisioned] != "" && !pv.CreationTimestamp.Before(&since)
 }
 
-// annotationProvisioned is on volumes that were provisioned for their claim.
+// annotationProvisioned marks dynamically provisioned volumes.
 const annotationProvisioned = "pv.kubernetes.io/provisioned-by"

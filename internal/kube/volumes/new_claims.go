@@ -22,17 +22,18 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// The facts for safety rule 16, and the claims that follow from them.
+// This file reads the facts for safety rule 16, and derives new PVCs from these facts.
 
-// annotationSucceeds, on a stand-in, names the volume whose place its own is to take.
+// annotationSucceeds, on a temporary PVC, names the old volume that the new volume will replace.
 const annotationSucceeds = "etcdmember.github.io/succeeds"
 
-// ClaimOrigin is what the successor of a pod's claim follows from. claims are those of all members, and may include others.
+// ClaimOrigin returns the sources from which the replacement for a pod's PVC is derived. claims must include the PVCs of all members, and
+// may include other PVCs.
 func ClaimOrigin(set *appsv1.StatefulSet, claims []corev1.PersistentVolumeClaim, pod, name string, intent model.ClaimIntent) safety.ClaimOrigin {
 	o, templates := safety.ClaimOrigin{Intent: intent, Old: ClaimNamed(claims, name)}, statefulset.ClaimTemplates(set)
 	i := slices.IndexFunc(templates, func(t corev1.PersistentVolumeClaim) bool { return model.ClaimName(t.Name, pod) == name })
 	if i != 0 {
-		o.Intent.Size = 0 // it is that of the data
+		o.Intent.Size = 0 // The size applies only to the database's PVC.
 	}
 	if i < 0 {
 		return o
@@ -48,7 +49,7 @@ func ClaimOrigin(set *appsv1.StatefulSet, claims []corev1.PersistentVolumeClaim,
 	return o
 }
 
-// NewStandIn is the claim that a new volume has until it becomes the member's.
+// NewStandIn builds the temporary PVC that a new volume is bound to until the member gets the volume.
 func NewStandIn(set *appsv1.StatefulSet, o safety.ClaimOrigin, meta metav1.ObjectMeta) *corev1.PersistentVolumeClaim {
 	claim := safety.StandIn(o.Derive(), meta, statefulset.MemberLabels(set))
 	if o.Old != nil && o.Old.Spec.VolumeName != "" {
@@ -57,7 +58,7 @@ func NewStandIn(set *appsv1.StatefulSet, o safety.ClaimOrigin, meta metav1.Objec
 	return claim
 }
 
-// CreateStandIn creates such a claim for a volume that the node can mount, unless it exists.
+// CreateStandIn creates a temporary PVC for a volume that the given node can mount. It does nothing if the PVC exists.
 func (c *Client) CreateStandIn(ctx context.Context, claim *corev1.PersistentVolumeClaim, node string) error {
 	if there, err := c.api.FindClaim(ctx, claim.Namespace, claim.Name); err != nil || there != nil {
 		return err
@@ -76,7 +77,7 @@ func (c *Client) CreateStandIn(ctx context.Context, claim *corev1.PersistentVolu
 	return nil
 }
 
-// sharedStorage names two volumes if they are the same storage.
+// sharedStorage returns the names of both volumes if they refer to the same storage. Otherwise it returns an empty string.
 func (c *Client) sharedStorage(ctx context.Context, old, fresh string) (string, error) {
 	if old == "" || fresh == "" || old == fresh {
 		return "", nil
@@ -89,7 +90,7 @@ func (c *Client) sharedStorage(ctx context.Context, old, fresh string) (string, 
 	return old + " and " + fresh, nil
 }
 
-// SharedByStandIn is sharedStorage for a stand-in, which may be nil.
+// SharedByStandIn calls sharedStorage for the volume of a temporary PVC and the volume to be replaced. stand may be nil.
 func (c *Client) SharedByStandIn(ctx context.Context, stand *corev1.PersistentVolumeClaim) (string, error) {
 	if stand == nil {
 		return "", nil
@@ -97,7 +98,8 @@ func (c *Client) SharedByStandIn(ctx context.Context, stand *corev1.PersistentVo
 	return c.sharedStorage(ctx, stand.Annotations[annotationSucceeds], stand.Spec.VolumeName)
 }
 
-// ReadNewVolumes adds what decides who creates the new claims, until a member has begun. Then it looks at those that the StatefulSet creates.
+// ReadNewVolumes adds the facts that decide whether the task or the StatefulSet creates the new PVCs. Once the task has begun with a
+// member, ReadNewVolumes instead checks the PVCs that the StatefulSet creates for shared storage.
 func (c *Client) ReadNewVolumes(ctx context.Context, w *model.Workload, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, set *appsv1.StatefulSet) error {
 	if slices.ContainsFunc(t.Status.Members, func(m v1alpha1.TaskMemberStatus) bool { return m.StartedAt != nil }) {
 		return c.readSharedStorage(ctx, w, cluster, t)
@@ -108,7 +110,7 @@ func (c *Client) ReadNewVolumes(ctx context.Context, w *model.Workload, cluster 
 	}
 	claims, err := c.ClaimsIn(ctx, set.Namespace)
 	if apierrors.IsForbidden(err) {
-		return nil // then the cluster's claims are unknown too, and the task says so
+		return nil // The cluster's PVCs are then unknown too, which the task reports.
 	} else if err != nil {
 		return err
 	}
@@ -127,7 +129,7 @@ func (c *Client) ReadNewVolumes(ctx context.Context, w *model.Workload, cluster 
 	return nil
 }
 
-// undone says what would go wrong if the StatefulSet created a claim.
+// undone explains what would go wrong if the StatefulSet created a PVC. It returns an empty string if no problem is known.
 func (c *Client) undone(ctx context.Context, set *appsv1.StatefulSet, o safety.ClaimOrigin) (string, error) {
 	old, err := c.api.VisibleVolume(ctx, ptr.Deref(o.Old, corev1.PersistentVolumeClaim{}).Spec.VolumeName)
 	if why := o.Undone(old); err != nil || why != "" {
@@ -150,7 +152,7 @@ func (c *Client) readSharedStorage(ctx context.Context, w *model.Workload, clust
 			continue
 		}
 		for _, now := range append([]model.Claim{m.Claim.Value}, m.OtherClaims...) {
-			// A new volume that is recorded was a stand-in's, and ReadCopy has compared it.
+			// Skip a recorded new volume, which came from a temporary PVC and was already compared by ReadCopy.
 			i := slices.IndexFunc(record.Claims, func(was v1alpha1.TaskClaim) bool { return was.Name == now.Name && was.NewVolume == "" })
 			if i < 0 {
 				continue
@@ -163,7 +165,8 @@ func (c *Client) readSharedStorage(ctx context.Context, w *model.Workload, clust
 	return nil
 }
 
-// dropsAttributesClass reports whether the API server is known to drop that field of claims. Who may not try a claim learns it from discovery.
+// dropsAttributesClass reports whether the API server is known to drop volumeAttributesClassName from PVCs. If the dry run fails, for
+// example for lack of permission, API discovery is used instead.
 func (c *Client) dropsAttributesClass(ctx context.Context, set *appsv1.StatefulSet, name string) bool {
 	if templates := statefulset.ClaimTemplates(set); len(templates) > 0 {
 		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: kubeclient.Shorten(set.Name, "-dry-run")}, Spec: templates[0].Spec}
@@ -183,19 +186,19 @@ func (c *Client) dropsAttributesClass(ctx context.Context, set *appsv1.StatefulS
 	return true
 }
 
-// mustSpread reports whether other pods decide where a pod may run.
+// mustSpread reports whether a pod has a required anti-affinity or topology spread constraint.
 func mustSpread(pod *corev1.PodSpec) bool {
 	apart := ptr.Deref(ptr.Deref(pod.Affinity, corev1.Affinity{}).PodAntiAffinity, corev1.PodAntiAffinity{})
 	return len(apart.RequiredDuringSchedulingIgnoredDuringExecution) > 0 ||
 		slices.ContainsFunc(pod.TopologySpreadConstraints, func(c corev1.TopologySpreadConstraint) bool { return c.WhenUnsatisfiable == corev1.DoNotSchedule })
 }
 
-// CopyStandIn is the name of the claim whose volume takes the place of a member's in a copy or a join.
+// CopyStandIn returns the name of the temporary PVC for a member's PVC in a copy or a join.
 func CopyStandIn(t *v1alpha1.EtcdMemberTask, claim string) string {
 	return kubeclient.TaskName(t, claim, "copy", "claim")
 }
 
-// RestoreStandIn is the name of the claim whose volume will take the place of a member's claim.
+// RestoreStandIn returns the name of the temporary PVC for a member's PVC in a restore.
 func RestoreStandIn(t *v1alpha1.EtcdMemberTask, claim string) string {
 	return kubeclient.RestoreName(t, claim, "claim")
 }

@@ -21,7 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// ClaimRecord is what a held member's claim is created again from.
+// ClaimRecord has the fields from which a held member's PVC is recreated.
 type ClaimRecord struct {
 	Labels      map[string]string                   `json:"labels,omitempty"`
 	Annotations map[string]string                   `json:"annotations,omitempty"`
@@ -29,30 +29,32 @@ type ClaimRecord struct {
 	AccessModes []corev1.PersistentVolumeAccessMode `json:"accessModes,omitempty"`
 	Size        resource.Quantity                   `json:"size"`
 	Selector    *metav1.LabelSelector               `json:"selector,omitempty"`
-	// New is the claim for the new volume. Earlier releases have recorded none.
+	// New describes the PVC for the new volume. It is nil in the records of earlier releases.
 	New *ClaimRecord `json:"new,omitempty"`
-	// Unguarded is for a restore, which keeps the members down in another way.
+	// Unguarded exempts the PVC from the admission policy for held PVCs. A restore sets Unguarded, because it keeps the members down in
+	// another way.
 	Unguarded bool `json:"unguarded,omitempty"`
-	// Created is when the claim was.
+	// Created is the creation time of the recorded PVC.
 	Created metav1.Time `json:"created,omitzero"`
-	// CopiedAfter is the token of the completed last pass. It is recorded before the copier, which reports it, is deleted.
+	// CopiedAfter is the token of the completed last pass. Only the copier reports the token, so the token is recorded before the copier is
+	// deleted.
 	CopiedAfter string `json:"copiedAfter,omitempty"`
 }
 
-// ClaimRecords are those of a task by the claims' names. The guard is on for all but the unguarded ones.
+// ClaimRecords has the records of a task, keyed by PVC name. The admission policy guards every recorded PVC that is not Unguarded.
 type ClaimRecords map[string]ClaimRecord
 
-// bindingPrefixes begin the annotations by which Kubernetes records a claim's provisioning and binding.
+// bindingPrefixes lists the prefixes of the annotations in which Kubernetes records how a PVC was provisioned and bound.
 var bindingPrefixes = []string{"pv.kubernetes.io/", "volume.kubernetes.io/", "volume.beta.kubernetes.io/"}
 
-// RecordOf records a claim without its binding.
+// RecordOf returns the record of a PVC, without the binding to a volume.
 func RecordOf(claim *corev1.PersistentVolumeClaim) ClaimRecord {
 	claim = claim.DeepCopy()
 	maps.DeleteFunc(claim.Annotations, func(key, _ string) bool {
 		return key != AnnotationSelectedNode && slices.ContainsFunc(bindingPrefixes, func(p string) bool { return strings.HasPrefix(key, p) })
 	})
 	for i := range claim.OwnerReferences {
-		claim.OwnerReferences[i].BlockOwnerDeletion = nil // it may require a right to the owner
+		claim.OwnerReferences[i].BlockOwnerDeletion = nil // The field may require a permission on the owner.
 	}
 	return ClaimRecord{
 		Labels: claim.Labels, Annotations: claim.Annotations, Owners: claim.OwnerReferences, Created: claim.CreationTimestamp,
@@ -60,7 +62,8 @@ func RecordOf(claim *corev1.PersistentVolumeClaim) ClaimRecord {
 	}
 }
 
-// ProvisionedFor adds what a stand-in, which may be nil, says about its volume. Some drivers clean up after a deleted node by the selected one.
+// ProvisionedFor returns the record with the volume settings of a temporary PVC, which may be nil. The selected node is included, because
+// some drivers use that annotation to clean up after a node is deleted.
 func (r ClaimRecord) ProvisionedFor(stand *corev1.PersistentVolumeClaim) ClaimRecord {
 	if stand == nil {
 		return r
@@ -72,9 +75,9 @@ func (r ClaimRecord) ProvisionedFor(stand *corev1.PersistentVolumeClaim) ClaimRe
 	return r
 }
 
-// ClaimFor is the recorded claim, for a volume.
+// ClaimFor builds the recorded PVC for the given volume.
 func (r ClaimRecord) ClaimFor(pv *corev1.PersistentVolume) *corev1.PersistentVolumeClaim {
-	// A claim that requests more than its volume has is never bound. The old one may have been waiting to grow.
+	// A PVC that requests more than the volume's capacity is never bound. The old PVC may have had a pending expansion.
 	requests := kubeclient.AtMost(corev1.ResourceList{corev1.ResourceStorage: r.Size}, pv.Spec.Capacity)
 	return &corev1.PersistentVolumeClaim{
 		ObjectMeta: metav1.ObjectMeta{Labels: r.Labels, Annotations: r.Annotations, OwnerReferences: r.Owners},
@@ -82,7 +85,7 @@ func (r ClaimRecord) ClaimFor(pv *corev1.PersistentVolume) *corev1.PersistentVol
 	}
 }
 
-// MarkCopy notes on a claim that takes the recorded one's place how old its data is.
+// MarkCopy annotates the PVC that replaces the recorded PVC with the age of the data.
 func (r ClaimRecord) MarkCopy(claim *corev1.PersistentVolumeClaim, t *v1alpha1.EtcdMemberTask, oldVolume, volume string) {
 	filled := safety.Filled{Volume: volume, Task: t.Name, Since: r.Created.Time}
 	if before, ok := safety.FilledOf(r.Annotations, oldVolume); ok {
@@ -92,7 +95,7 @@ func (r ClaimRecord) MarkCopy(claim *corev1.PersistentVolumeClaim, t *v1alpha1.E
 	metav1.SetMetaDataAnnotation(&claim.ObjectMeta, v1alpha1.AnnotationFilled, filled.String())
 }
 
-// readTask reads a task again, with its records. Nil: it is gone.
+// readTask reads a task and its records from the API server. The returned task is nil if the task is gone.
 func (c *Client) readTask(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*unstructured.Unstructured, ClaimRecords, error) {
 	records := ClaimRecords{}
 	now, err := c.api.Dynamic.Resource(v1alpha1.EtcdMemberTaskResource).Namespace(t.Namespace).Get(ctx, t.Name, metav1.GetOptions{})
@@ -116,7 +119,8 @@ func (c *Client) ReadClaimRecords(ctx context.Context, t *v1alpha1.EtcdMemberTas
 	return records, err
 }
 
-// ChangeClaimRecords changes a task's records, and the guard with them. If t was up to date it stays so, and its status can be written.
+// ChangeClaimRecords changes a task's records, and updates the list of guarded PVCs to match. If t was up to date, t gets the new
+// resourceVersion, so that the caller can still write the status.
 func (c *Client) ChangeClaimRecords(ctx context.Context, t *v1alpha1.EtcdMemberTask, change func(ClaimRecords)) (records ClaimRecords, err error) {
 	err = kubeclient.OnConflict(func() error {
 		var now *unstructured.Unstructured

@@ -15,8 +15,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// MayRetain checks by a dry run whether the controller has the right to retain the members' volumes. Otherwise the task would
-// find out much later.
+// MayRetain uses a dry run to check that the controller has permission to retain the members' volumes. Without this check, the task would
+// fail much later.
 func (c *Client) MayRetain(ctx context.Context, cluster *model.Cluster) error {
 	options := kubeclient.PatchOptions()
 	options.DryRun = []string{metav1.DryRunAll}
@@ -33,7 +33,7 @@ func (c *Client) MayRetain(ctx context.Context, cluster *model.Cluster) error {
 	return nil
 }
 
-// MayRebind checks the rights that are first used while the member is down (safety rule 13).
+// MayRebind checks the permissions that a task first uses while the member is down (safety rule 13).
 func (c *Client) MayRebind(ctx context.Context, namespace string) error {
 	for _, right := range []struct{ role, verb, resource, namespace string }{
 		{"etcdmember-controller-restore", "rebind", "persistentvolumes", ""},

@@ -14,20 +14,21 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// Swap gives a stopped member's claim another volume. A claim's volume can't be changed, so the claim is deleted and created again.
+// Swap binds a stopped member's PVC to another volume. The volume of a PVC is immutable, so the PVC is deleted and recreated.
 type Swap struct {
 	Namespace, Name, Volume string
-	// StandIn is the name of the claim for which the volume was provisioned.
+	// StandIn is the name of the temporary PVC for which the volume was provisioned.
 	StandIn string
-	// Now and stand are the two claims as they were just read; nil: there is none.
+	// Now is the member's PVC and Stand is the temporary PVC, both freshly read. Each is nil if the PVC does not exist.
 	Now, Stand *corev1.PersistentVolumeClaim
-	// Vacate is called with the member's claim until it is gone.
+	// Vacate deletes the member's PVC, and is called repeatedly until the PVC is gone.
 	Vacate func(*corev1.PersistentVolumeClaim) error
-	// Claim returns the new claim. Its volume and classes are set afterwards.
+	// Claim builds the new PVC. AdvanceSwap fills in the volume name and the classes.
 	Claim func(*corev1.PersistentVolume) (*corev1.PersistentVolumeClaim, error)
 }
 
-// AdvanceSwap makes the next change of a swap, and reports whether the claim is bound to the volume. No volume is ever without Retain while it has no claim.
+// AdvanceSwap makes the next change of a swap, and reports whether the PVC is bound to the volume. Every volume is set to Retain before its
+// PVC is deleted.
 func (c *Client) AdvanceSwap(ctx context.Context, s Swap) (bool, error) {
 	if s.Now != nil && s.Now.DeletionTimestamp == nil && s.Now.Spec.VolumeName == s.Volume {
 		return s.Now.Status.Phase == corev1.ClaimBound, nil
@@ -48,10 +49,10 @@ func (c *Client) AdvanceSwap(ctx context.Context, s Swap) (bool, error) {
 		return false, fmt.Errorf("reading volume %s for claim %s/%s: %w", s.Volume, s.Namespace, s.Name, err)
 	}
 	if ref := pv.Spec.ClaimRef; pv.Status.Phase == corev1.VolumeBound && ref != nil && (ref.Name == s.StandIn || ref.Name == s.Name) {
-		return false, nil // its claim is gone, but the admission policy lets only a released volume be reserved
+		return false, nil // The PVC is gone, but the admission policy allows reserving only a Released volume.
 	}
 	if err := c.Reserve(ctx, pv, s.Namespace, s.Name, s.StandIn); err != nil || pv.Status.Phase == corev1.VolumeReleased {
-		// If Kubernetes saw the claim before the reservation, it would bind them only at its next resync, after up to 15 seconds.
+		// Wait until Kubernetes has seen the reservation. Otherwise the PVC would be bound only at the next resync, up to 15 seconds later.
 		return false, err
 	}
 	claim, err := s.Claim(pv)
@@ -67,7 +68,7 @@ func (c *Client) AdvanceSwap(ctx context.Context, s Swap) (bool, error) {
 	return false, nil
 }
 
-// Vacate deletes a claim whose volume stays. A claim without a volume has no data.
+// Vacate retains the volume of a PVC, and then deletes the PVC. An unbound PVC has no data, and is simply deleted.
 func (c *Client) Vacate(ctx context.Context, claim *corev1.PersistentVolumeClaim) error {
 	if claim.DeletionTimestamp != nil {
 		return nil
@@ -78,7 +79,8 @@ func (c *Client) Vacate(ctx context.Context, claim *corev1.PersistentVolumeClaim
 	return c.DeleteClaim(ctx, claim.Namespace, claim.Name, string(claim.UID))
 }
 
-// Reserve keeps a released volume for the claim of that name, which does not exist yet. The volume must have been the stand-in's.
+// Reserve reserves a released volume for the named PVC, which does not exist yet. Unless stand is empty, the volume must have belonged to
+// the temporary PVC stand or to the named PVC.
 func (c *Client) Reserve(ctx context.Context, pv *corev1.PersistentVolume, namespace, name, stand string) error {
 	if reservedFor(pv, namespace, name) {
 		return nil
@@ -96,7 +98,8 @@ func reservedFor(pv *corev1.PersistentVolume, namespace, name string) bool {
 	return ref != nil && ref.Namespace == namespace && ref.Name == name && ref.UID == ""
 }
 
-// setClaimRef names another claim of the same namespace in a volume, if it still names the one that it did when it was read.
+// setClaimRef points a volume's claimRef to another PVC in the same namespace. It fails if the claimRef has changed since the volume was
+// read.
 func (c *Client) setClaimRef(ctx context.Context, pv *corev1.PersistentVolume, name string, uid types.UID) error {
 	was := pv.Spec.ClaimRef
 	to := corev1.ObjectReference{APIVersion: "v1", Kind: "PersistentVolumeClaim", Namespace: was.Namespace, Name: name, UID: uid}
@@ -107,13 +110,14 @@ func (c *Client) setClaimRef(ctx context.Context, pv *corev1.PersistentVolume, n
 	return nil
 }
 
-// Unreserve releases a volume that an interrupted call has reserved for a claim: a later claim of that name would get stale data. It returns the volume.
+// Unreserve releases a volume that an interrupted call has reserved for a PVC, and returns the volume. Otherwise a later PVC with that name
+// would get stale data.
 func (c *Client) Unreserve(ctx context.Context, t *v1alpha1.EtcdMemberTask, claim, volume string) (*corev1.PersistentVolume, error) {
 	pv, err := c.api.FindVolume(ctx, volume)
 	if err != nil || pv == nil || !reservedFor(pv, t.Namespace, claim) {
 		return pv, err
 	}
-	// No claim has the task's UID, so Kubernetes takes the volume's claim for deleted.
+	// No PVC has the task's UID, so Kubernetes considers the volume's PVC deleted.
 	if err := c.setClaimRef(ctx, pv, claim, t.UID); err != nil {
 		return nil, err
 	}

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 )
 
-// SelectsMembers reports whether a rule of placement is about the members themselves, and not about other pods.
+// SelectsMembers reports whether the selector of a placement rule matches the members' pods.
 func SelectsMembers(set *appsv1.StatefulSet, s *metav1.LabelSelector) bool {
 	selector, err := metav1.LabelSelectorAsSelector(s)
 	return err == nil && selector.Matches(labels.Set(set.Spec.Template.Labels))

@@ -20,18 +20,20 @@ import (
 )
 
 const (
-	// AnnotationOwnContainer names the container that does a worker's job, among those that a mesh may inject. kubectl logs uses it too.
+	// AnnotationOwnContainer names a worker's main container, as opposed to containers that a service mesh injects. kubectl logs also uses
+	// this annotation.
 	AnnotationOwnContainer = "kubectl.kubernetes.io/default-container"
-	// The init container that copies the agent into a worker, and where to.
+	// installContainer is the init container that copies the agent's binary into programVolume.
 	installContainer          = "install-agent"
 	programVolume, programDir = "etcdmember-agent", "/etcdmember-agent"
-	// Policies commonly require this label. The members' own value may be what their Services select.
+	// Policies commonly require this label. Workers use their own value, because Services may select the members' value.
 	labelName, workerName = "app.kubernetes.io/name", "etcdmember-worker"
 	// annotationSafeToEvict is read by the cluster autoscaler.
 	annotationSafeToEvict = "cluster-autoscaler.kubernetes.io/safe-to-evict"
 )
 
-// keepNode tells autoscalers to leave a worker's node. It may look empty while its member is stopped, and have the member's disk.
+// keepNode has the annotations that stop autoscalers from removing a worker's node. The node may look empty while the member is stopped,
+// but may have the member's disk.
 var keepNode = map[string]string{"karpenter.sh/do-not-disrupt": "true", annotationSafeToEvict: "false"}
 
 // inheritedDomains are the domains, with their subdomains, of the labels and annotations that workers take from the members: the settings of service
@@ -41,7 +43,8 @@ var inheritedDomains = []string{
 	"networking.gardener.cloud", "networking.resources.gardener.cloud", "openshift.io",
 }
 
-// Builder builds all short-lived pods of a cluster. They have the members' account, user and placement, so that what admits the members admits them.
+// Builder builds all workers of a cluster. Workers have the members' ServiceAccount, user and placement, so that policies which admit the
+// members also admit the workers.
 type Builder struct {
 	Members *corev1.PodTemplateSpec
 	Etcd    *corev1.Container
@@ -56,7 +59,8 @@ func NewBuilder(members *corev1.PodTemplateSpec) (Builder, error) {
 	return Builder{members, runs}, nil
 }
 
-// pod returns a pod with one container of that name. It has etcd's image, because only the image may know etcd's user.
+// pod returns a pod with one container of the given name. The container uses etcd's image, because etcd's user may be set only in the
+// image.
 func (w Builder) pod(meta metav1.ObjectMeta, container string) *corev1.Pod {
 	from := w.Members.Spec.DeepCopy()
 	pod := &corev1.Pod{ObjectMeta: meta, Spec: corev1.PodSpec{
@@ -96,7 +100,8 @@ func (w Builder) AgentPod(meta metav1.ObjectMeta, container, agent string, args 
 	return pod
 }
 
-// AgentImage is the image from which etcd's container has the agent that runs it. Empty: nothing does.
+// AgentImage returns the image of the init container that installs the agent in the members' pods. It returns an empty string if etcd does
+// not run under an agent that is installed in this way.
 func (w Builder) AgentImage() string {
 	if !statefulset.RunsAgent(w.Etcd) {
 		return ""
@@ -129,13 +134,16 @@ func AddVolume(pod *corev1.Pod, name, dir string, readOnly bool, source corev1.V
 	own.VolumeMounts = append(own.VolumeMounts, corev1.VolumeMount{Name: name, MountPath: dir, ReadOnly: readOnly})
 }
 
-// ClaimSource is a pod's volume for a claim.
+// ClaimSource returns the volume source for a PVC.
 func ClaimSource(name string) corev1.VolumeSource {
 	return corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: name}}
 }
 
-// EnsureFSGroup lets a worker write to a new volume, which belongs to root, if the members name a user but no fsGroup: they may have an init container
-// for that. The kubelet changes the group of all volumes that are not read-only at their claim, so the pod must not mount a member's data otherwise.
+// EnsureFSGroup sets an fsGroup if the members specify a non-root user but no fsGroup, so that a worker can write to a new volume, which
+// root owns. The members may use an init container for that purpose.
+//
+// The kubelet changes the group of every volume whose PVC source is not read-only. So the pod must mount a member's data through a
+// read-only PVC source.
 func EnsureFSGroup(pod *corev1.Pod) {
 	shared := cmp.Or(pod.Spec.SecurityContext, &corev1.PodSecurityContext{})
 	own := cmp.Or(pod.Spec.Containers[0].SecurityContext, &corev1.SecurityContext{})
@@ -148,12 +156,12 @@ func EnsureFSGroup(pod *corev1.Pod) {
 // OldDir and NewDir are where workers mount a member's old and new volumes.
 const OldDir, NewDir = "/old", "/new"
 
-// MountClaim mounts a claim below a directory. Old data is read-only.
+// MountClaim mounts a PVC below a directory. Mounts below OldDir are read-only.
 func MountClaim(pod *corev1.Pod, as, claim, dir string) {
 	AddVolume(pod, dir[1:]+"-"+as, dir+"/"+as, dir == OldDir, ClaimSource(claim))
 }
 
-// BuilderFor returns the builder of the short-lived pods of a task's cluster.
+// BuilderFor returns the Builder for a task's cluster.
 func (c *Client) BuilderFor(ctx context.Context, t *v1alpha1.EtcdMemberTask) (Builder, error) {
 	set, err := c.sets.SetOrManifest(ctx, &model.Cluster{Key: model.Key{Namespace: t.Namespace, Name: t.Spec.ClusterRef.Name}}, t)
 	if err != nil {
@@ -166,7 +174,7 @@ func (c *Client) BuilderFor(ctx context.Context, t *v1alpha1.EtcdMemberTask) (Bu
 	return w, nil
 }
 
-// ReadBuilder returns the builder of a cluster's short-lived pods. known is false if there is no StatefulSet with a container that runs etcd.
+// ReadBuilder returns the Builder for a cluster. known is false if there is no StatefulSet with a container that runs etcd.
 func (c *Client) ReadBuilder(ctx context.Context, cluster model.Key) (w Builder, known bool, err error) {
 	set, err := c.sets.ReadSet(ctx, cluster.Namespace, cluster.Name)
 	if err != nil || set == nil {
@@ -176,11 +184,12 @@ func (c *Client) ReadBuilder(ctx context.Context, cluster model.Key) (w Builder,
 	return w, unknown == nil, nil
 }
 
-// IdlePod is a pod that mounts the claims as the template's pods do. claims are their names by claim template.
+// IdlePod returns a pod that runs no program, and that mounts PVCs at the same paths as the members. claims maps the names of volume claim
+// templates to PVC names.
 func IdlePod(w Builder, claims map[string]string, meta metav1.ObjectMeta, where Place) *corev1.Pod {
 	pod := w.pod(meta, w.Etcd.Name)
 	own := &pod.Spec.Containers[0]
-	// Nothing runs in it, so it needs no room, and must not preempt other pods.
+	// Nothing runs in the pod, so the pod needs minimal resources and must not preempt other pods.
 	own.Command, own.Resources.Limits = []string{IdleCommand}, kubeclient.AtMost(own.Resources.Limits, LeastResources)
 	pod.Spec.TerminationGracePeriodSeconds, pod.Spec.PriorityClassName = new(int64(1)), ""
 	var terms []corev1.NodeSelectorTerm
@@ -203,6 +212,6 @@ func IdlePod(w Builder, claims map[string]string, meta metav1.ObjectMeta, where 
 	return pod
 }
 
-// IdleCommand exists in no image. The kubelet reports that only after it has mounted all volumes, which proves that they mount.
-// So no image needs a program for it, and no program can write to the volumes.
+// IdleCommand is a command that exists in no image. The kubelet reports the missing command only after mounting all volumes, so the error
+// proves that the volumes can be mounted. The check therefore works with any image, and no program can write to the volumes.
 const IdleCommand = "/etcdmember-storage-proof"

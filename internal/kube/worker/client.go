@@ -5,7 +5,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 )
 
-// Client creates workers so that their namespace admits them.
+// Client creates workers in a form that their namespace admits.
 type Client struct {
 	api  *kubeclient.Clients
 	sets *statefulset.Client

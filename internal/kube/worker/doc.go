@@ -1,2 +1,3 @@
-// Package worker builds and creates the short-lived pods that work on a cluster's volumes, and reads their state. Its callers give them their jobs.
+// Package worker builds and creates workers, and reads their state. A worker is a short-lived helper pod that works on a cluster's volumes.
+// The callers decide what each worker runs.
 package worker

@@ -13,13 +13,14 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// AnnotationSingleMount, on a stand-in, records that a copier could not mount the member's volumes beside it.
+// AnnotationSingleMount, on a temporary PVC, records that a copier could not mount the member's volumes while the member was running.
 const AnnotationSingleMount = "etcdmember.github.io/single-mount"
 
 // RefusedMount matches the kubelet's warning about a volume that another pod has mounted.
 var RefusedMount = regexp.MustCompile(`(?is)MountVolume\..*(already (mounted|published|in use)|resource busy)`)
 
-// singleMountDriver is the driver of a claim, if it allows no second mount. pv is its volume, or nil.
+// singleMountDriver returns the name of a PVC's driver if the driver does not allow a second mount, and otherwise an empty string. pv is
+// the PVC's volume, and may be nil.
 func singleMountDriver(claim *corev1.PersistentVolumeClaim, pv *corev1.PersistentVolume) string {
 	driver := claim.Annotations[safety.AnnotationProvisioner]
 	if pv != nil && pv.Spec.CSI != nil {
@@ -31,7 +32,7 @@ func singleMountDriver(claim *corev1.PersistentVolumeClaim, pv *corev1.Persisten
 	return driver
 }
 
-// Exclusive says why no second pod can mount a claim. Empty: no reason is known.
+// Exclusive explains why a second pod cannot mount a PVC. It returns an empty string if no reason is known.
 func Exclusive(claim *corev1.PersistentVolumeClaim, pv *corev1.PersistentVolume) string {
 	if slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteOncePod) {
 		return "claim " + claim.Name + " is ReadWriteOncePod"
@@ -42,7 +43,7 @@ func Exclusive(claim *corev1.PersistentVolumeClaim, pv *corev1.PersistentVolume)
 	return ""
 }
 
-// ReadExclusive is exclusive for a claim, which may be nil, whose volume was not read yet.
+// ReadExclusive reads the volume of a PVC, and returns the result of Exclusive. claim may be nil.
 func (c *Client) ReadExclusive(ctx context.Context, claim *corev1.PersistentVolumeClaim) (string, error) {
 	if claim == nil {
 		return "", nil
@@ -51,7 +52,8 @@ func (c *Client) ReadExclusive(ctx context.Context, claim *corev1.PersistentVolu
 	return Exclusive(claim, pv), err
 }
 
-// spareDevices leaves the volumes of such drivers read-only in a worker's container only. LINSTOR would mark the device itself read-only.
+// spareDevices clears readOnly in the PVC sources of drivers that do not allow a second mount, because LINSTOR would mark the device itself
+// read-only. The mounts in the worker's container stay read-only.
 func (c *Client) spareDevices(ctx context.Context, pod *corev1.Pod) error {
 	for _, v := range pod.Spec.Volumes {
 		source := v.PersistentVolumeClaim
@@ -71,15 +73,16 @@ func (c *Client) spareDevices(ctx context.Context, pod *corev1.Pod) error {
 	return nil
 }
 
-// LabelMeasures is the pod of the member whose volume a pod measures.
+// LabelMeasures, on a measuring pod, names the member's pod whose volume is measured.
 const LabelMeasures = "etcdmember.github.io/measures"
 
-// OtherUsers is claimUsers for the names of the members' pods, by claim.
+// OtherUsers returns, by PVC name, the scheduled pods that use a member's PVC and are not that member's pod. member maps PVC names to the
+// names of the members' pods.
 func OtherUsers(member map[string]string, pods []corev1.Pod) map[string]string {
 	var users map[string]string
 	for i := range pods {
 		p := &pods[i]
-		// The task deletes its own pods before the claim.
+		// Ignore the task's own pods, which are deleted before the PVC.
 		own := p.Labels[v1alpha1.LabelComponent] == v1alpha1.ComponentCopy || p.Labels[LabelMeasures] != ""
 		for _, v := range p.Spec.Volumes {
 			if v.PersistentVolumeClaim == nil || p.Spec.NodeName == "" || own {

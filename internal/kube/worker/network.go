@@ -8,11 +8,12 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// The domains of the labels by which Gardener's network policies select pods: for fixed destinations, and for Services.
+// Gardener's NetworkPolicies select pods by labels with these prefixes. The first is for fixed destinations, and the second is for
+// Services.
 const gardenerNetwork, gardenerServices = "networking.gardener.cloud/", "networking.resources.gardener.cloud/"
 
-// AdmitToMembers gives a worker on a Gardener seed the labels to reach the members' client port. Their own labels do not suffice: a single member
-// connects to no other. It reports whether this is a seed.
+// AdmitToMembers adds the labels that a worker on a Gardener seed needs to reach the members' client port. The inherited labels are not
+// enough, because a single member never connects to another member. The result reports whether the cluster runs on a seed.
 func (w Builder) AdmitToMembers(pod *corev1.Pod, cluster string, port int) bool {
 	toClients := fmt.Sprintf("%sto-%s-client-tcp-%d", gardenerServices, cluster, port)
 	for key := range w.Members.Labels {

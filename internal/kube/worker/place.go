@@ -9,7 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// Place is where to create and mount a volume: in a zone, or on a node. The zero place is anywhere.
+// Place is the zone or the node in which to create and mount a volume. The zero value means any node.
 type Place struct{ Zone, Node string }
 
 func (p Place) String() string {
@@ -31,7 +31,7 @@ func (p Place) restrict(terms []corev1.NodeSelectorTerm) []corev1.NodeSelectorTe
 	if len(terms) == 0 {
 		terms = []corev1.NodeSelectorTerm{{}}
 	}
-	for i := range terms { // any of them is enough
+	for i := range terms { // Terms are ORed, so restrict each one.
 		if p.Zone != "" {
 			terms[i].MatchExpressions = append(terms[i].MatchExpressions, corev1.NodeSelectorRequirement{
 				Key: corev1.LabelTopologyZone, Operator: corev1.NodeSelectorOpIn, Values: []string{p.Zone}})
@@ -43,7 +43,7 @@ func (p Place) restrict(terms []corev1.NodeSelectorTerm) []corev1.NodeSelectorTe
 	return terms
 }
 
-// RunOn has a pod run on that node, even if it is cordoned. Empty: on any.
+// RunOn pins a pod to a node, even if the node is cordoned. It does nothing if node is empty.
 func RunOn(pod *corev1.Pod, node string) {
 	if node == "" {
 		return
@@ -66,7 +66,7 @@ func (c *Client) placementChoices(ctx context.Context, pod *corev1.Pod) []*corev
 	return []*corev1.Pod{preferred, byLabel, byName}
 }
 
-// preferHostname has a worker name its node by the label where that is unambiguous. Karpenter rejects matchFields.
+// preferHostname makes a worker select its node by the hostname label, if that label equals the node's name. Karpenter rejects matchFields.
 func (c *Client) preferHostname(ctx context.Context, pod *corev1.Pod) {
 	affinity := ptr.Deref(ptr.Deref(pod.Spec.Affinity, corev1.Affinity{}).NodeAffinity, corev1.NodeAffinity{})
 	terms := ptr.Deref(affinity.RequiredDuringSchedulingIgnoredDuringExecution, corev1.NodeSelector{}).NodeSelectorTerms

@@ -14,25 +14,25 @@ import (
 )
 
 var (
-	// LeastResources is what a worker requests, so that it fits on a node which the member's own pod fills.
+	// LeastResources has a worker's requests. They are small, so that the worker fits on a node that the member's pod almost fills.
 	LeastResources = corev1.ResourceList{
 		corev1.ResourceCPU: resource.MustParse("10m"), corev1.ResourceMemory: resource.MustParse("16Mi"), corev1.ResourceEphemeralStorage: resource.MustParse("1Mi"),
 	}
-	// modestLimits are a worker's limits if a quota has no room for the members' limits once more.
+	// modestLimits has a worker's limits for the case that a ResourceQuota does not allow another pod with the members' limits.
 	modestLimits = corev1.ResourceList{
 		corev1.ResourceCPU: resource.MustParse("250m"), corev1.ResourceMemory: resource.MustParse("256Mi"), corev1.ResourceEphemeralStorage: resource.MustParse("256Mi"),
 	}
 )
 
-// besideMember has the least requests under the member's limits.
+// besideMember returns minimal requests together with the member's limits.
 func besideMember(of corev1.ResourceRequirements) corev1.ResourceRequirements {
 	asked := corev1.ResourceList{}
-	maps.Copy(asked, of.Limits) // a limit without a request is one
+	maps.Copy(asked, of.Limits) // A missing request defaults to the limit.
 	maps.Copy(asked, of.Requests)
 	return corev1.ResourceRequirements{Requests: kubeclient.AtMost(asked, LeastResources), Limits: of.Limits.DeepCopy()}
 }
 
-// RaiseTo gives workers the resources of a member's pod, if that may use more memory than its template.
+// RaiseTo gives workers the resources of a member's pod, if that pod has a higher memory limit than the template.
 func (w *Builder) RaiseTo(actual *corev1.ResourceRequirements) {
 	if limit := w.Etcd.Resources.Limits.Memory(); actual != nil && !limit.IsZero() && actual.Limits.Memory().Cmp(*limit) > 0 {
 		w.Etcd = w.Etcd.DeepCopy()
@@ -40,7 +40,8 @@ func (w *Builder) RaiseTo(actual *corev1.ResourceRequirements) {
 	}
 }
 
-// PreemptNone is for a worker that no stopped member waits for. Admission refuses a preemptionPolicy that is not that of the priority class.
+// PreemptNone removes the PriorityClass, so that a worker does not preempt other pods. Use PreemptNone unless a stopped member is waiting
+// for the worker. Setting preemptionPolicy would not work, because admission refuses a value that differs from the PriorityClass.
 func PreemptNone(pod *corev1.Pod) { pod.Spec.PriorityClassName = "" }
 
 // withinRanges raises requests, and limits if necessary, to the minimums and ratios of the namespace's LimitRanges.
@@ -90,12 +91,12 @@ func withinRanges(r corev1.ResourceRequirements, ranges []corev1.LimitRange) cor
 func (c *Client) resourceChoices(ctx context.Context, w Builder, pod *corev1.Pod) []corev1.ResourceRequirements {
 	var ranges []corev1.LimitRange
 	if list, err := c.api.Core.LimitRanges(pod.Namespace).List(ctx, metav1.ListOptions{}); err == nil {
-		ranges = list.Items // without them etcd's own resources remain
+		ranges = list.Items // If the list fails, etcd's own resources are the fallback.
 	}
 	built := pod.Spec.Containers[0].Resources
 	modest := corev1.ResourceRequirements{Requests: built.Requests, Limits: kubeclient.AtMost(built.Limits, modestLimits)}
 	if equality.Semantic.DeepEqual(built, w.Etcd.Resources) {
-		modest = built // it runs etcd, and needs as much
+		modest = built // This worker runs etcd, and needs etcd's resources.
 	}
 	return []corev1.ResourceRequirements{built, withinRanges(built, ranges), withinRanges(modest, ranges), w.Etcd.Resources}
 }

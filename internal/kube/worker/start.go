@@ -14,14 +14,15 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Safety rule 13: a short-lived pod that can't work is reported, and not waited for. IsRefusal tells that from the error of its creation, and
-// CannotStart from its status.
+// A task reports a worker that cannot work, instead of waiting (safety rule 13). kubeclient.IsRefusal detects such a worker from the error
+// of the create request, and CannotStart from the pod's status.
 
-// StartRetriedFor is how long the kubelet may fail to create a container. It tries again after 10 seconds.
+// StartRetriedFor is how long failures to create a container are tolerated. The kubelet retries after 10 seconds.
 const StartRetriedFor = 20 * time.Second
 
-// CannotStart says why the container that does a short-lived pod's job will not start without a person's help. Empty: it has started, or may. A pod
-// that waits for a node or a volume may: an autoscaler or a slow attachment takes minutes.
+// CannotStart explains why a worker's main container will not start without a person's help. It returns an empty string if the container
+// has started or may still start. A pod that waits for a node or a volume may still start, because autoscaling or attaching a volume can
+// take minutes.
 func CannotStart(pod *corev1.Pod, now time.Time) string {
 	if pod.DeletionTimestamp != nil {
 		return ""
@@ -29,7 +30,7 @@ func CannotStart(pod *corev1.Pod, now time.Time) string {
 	since := cmp.Or(pod.Status.StartTime, &pod.CreationTimestamp).Time
 	for _, c := range pod.Status.Conditions {
 		if c.Type == corev1.PodReadyToStartContainers && c.Status == corev1.ConditionTrue && c.LastTransitionTime.After(since) {
-			since = c.LastTransitionTime.Time // its volumes may have taken long
+			since = c.LastTransitionTime.Time // Do not count the time for mounting volumes.
 		}
 	}
 	for _, s := range slices.Concat(pod.Status.InitContainerStatuses, []corev1.ContainerStatus{ownStatus(pod)}) {
@@ -62,8 +63,8 @@ func startFailure(s corev1.ContainerStatus, retried bool) string {
 	return ""
 }
 
-// create creates a worker, with the pull secret of the agent's image. A pod gets those of its ServiceAccount only if it names none, and etcd's
-// image may need them: a dry run shows which they are.
+// create creates a worker with the pull Secret for the agent's image. A pod that names a pull Secret does not get the ServiceAccount's pull
+// Secrets, which etcd's image may need. So create finds those Secrets with a dry run, and adds them explicitly.
 func (c *Client) create(ctx context.Context, pod *corev1.Pod, options metav1.CreateOptions) (*corev1.Pod, error) {
 	pods := c.api.Core.Pods(pod.Namespace)
 	if c.api.AgentPullSecret == "" {
@@ -79,7 +80,7 @@ func (c *Client) create(ctx context.Context, pod *corev1.Pod, options metav1.Cre
 	return pods.Create(ctx, pod, options)
 }
 
-// AddPullSecret adds one to those of a pod, unless its name is empty.
+// AddPullSecret adds a pull Secret to a pod. It does nothing if name is empty.
 func AddPullSecret(pod *corev1.Pod, name string) {
 	if secret := (corev1.LocalObjectReference{Name: name}); name != "" && !slices.Contains(pod.Spec.ImagePullSecrets, secret) {
 		pod.Spec.ImagePullSecrets = append(slices.Clip(pod.Spec.ImagePullSecrets), secret)

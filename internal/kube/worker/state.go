@@ -14,7 +14,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 )
 
-// ownStatus is the status of a worker's own container; empty if it has none yet. Pods of earlier releases do not name their container.
+// ownStatus returns the status of a worker's main container, or the zero value if there is no status yet. Pods of earlier releases do not
+// name their main container, so the first container is used.
 func ownStatus(pod *corev1.Pod) corev1.ContainerStatus {
 	name := pod.Annotations[AnnotationOwnContainer]
 	for _, s := range pod.Status.ContainerStatuses {
@@ -25,20 +26,21 @@ func ownStatus(pod *corev1.Pod) corev1.ContainerStatus {
 	return corev1.ContainerStatus{}
 }
 
-// State is what a worker's status says. It is about the worker's own container: with an injected sidecar the pod's phase stays Running.
+// State is the state of a worker's main container. The pod's phase is not used, because an injected sidecar keeps the phase at Running.
 type State struct {
 	Running, Ready bool
-	// Ended says that the container has exited and was not started again, and Succeeded that its exit code was 0.
+	// Ended means that the container has exited and was not restarted. Succeeded means that the exit code was also 0.
 	Ended, Succeeded bool
-	// LastExit is that exit, or the one before the last restart. Nil: there was none.
+	// LastExit is the container's most recent exit, possibly from before a restart. It is nil if the container has never exited.
 	LastExit *corev1.ContainerStateTerminated
-	// Restarts are those of the container, and InstallRestarts those of the one that installs the agent.
+	// Restarts counts the restarts of the main container. InstallRestarts counts the restarts of the container that installs the agent.
 	Restarts, InstallRestarts int
-	// Waiting is what any container waits for, such as its image. CannotStart is set if that needs a person's help.
+	// Waiting says what any container is waiting for, such as an image. CannotStart is set if the wait does not end without a person's
+	// help.
 	Waiting, CannotStart string
 }
 
-// StateOf reads a worker's status. What counts as a failure is the caller's matter: some workers are restarted, others are not.
+// StateOf reads a worker's status. The caller decides what counts as a failure, because only some workers are restarted.
 func StateOf(pod *corev1.Pod) State {
 	own := ownStatus(pod)
 	s := State{
@@ -60,11 +62,11 @@ func StateOf(pod *corev1.Pod) State {
 // Outcome is how a short-lived pod has ended.
 type Outcome struct {
 	Ended, Succeeded bool
-	// Message is its result, or why it has failed.
+	// Message is the pod's result, or the reason for the failure.
 	Message string
 }
 
-// OutcomeOf judges a pod that is not restarted. One that can't start has failed.
+// OutcomeOf returns the outcome of a pod that is never restarted. A pod that cannot start counts as failed.
 func OutcomeOf(pod *corev1.Pod) Outcome {
 	own := StateOf(pod)
 	if own.Ended {
@@ -82,7 +84,8 @@ func OutcomeOf(pod *corev1.Pod) Outcome {
 	return Outcome{Ended: true, Message: cmp.Or(pod.Status.Message, pod.Status.Reason)}
 }
 
-// Mounted reports whether the kubelet has mounted a worker's volumes. It does so before it creates a container, so that any later state proves it.
+// Mounted reports whether the kubelet has mounted a worker's volumes. The kubelet mounts volumes before creating a container, so any later
+// container state proves the mount.
 func Mounted(pod *corev1.Pod) bool { return isPastCreating(ownStatus(pod).State) }
 
 // isPastCreating reports whether the kubelet has started a container, or has reported why it cannot.
@@ -102,7 +105,7 @@ func isPastCreating(s corev1.ContainerState) bool {
 // MountWithin is how long a worker may take to get its volumes.
 const MountWithin = 3 * time.Minute
 
-// WhyPending is what a pod waits for.
+// WhyPending explains what a pod is waiting for. unbound is an unbound PVC of the pod, or nil.
 func WhyPending(pod *corev1.Pod, unbound *corev1.PersistentVolumeClaim, warnings map[types.UID]string) string {
 	if unbound != nil && warnings[unbound.UID] != "" {
 		return fmt.Sprintf("claim %s has no volume yet: %s", unbound.Name, warnings[unbound.UID])
@@ -121,7 +124,7 @@ func WhyPending(pod *corev1.Pod, unbound *corev1.PersistentVolumeClaim, warnings
 	return fmt.Sprintf("pod %s has not mounted its volume yet", pod.Name)
 }
 
-// LastWords is why a program has ended, by the end of its log: the last error, or else the last line.
+// LastWords returns the likely reason why a program has exited. That is the last error in the log, or else the last line.
 func LastWords(log string) string {
 	lines := strings.Split(strings.TrimSpace(log), "\n")
 	for _, line := range slices.Backward(lines) {
