@@ -27,37 +27,37 @@ func newAdoptCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "adopt CLUSTER...",
 		Short: "Create the EtcdMembers of a cluster",
-		Long: `Creates one EtcdMember for each replica of an Etcd or a StatefulSet, and the heartbeat Lease that the member's agent
-renews. Existing ones are corrected if necessary, so it can be repeated at any time. EtcdMembers own nothing, and creating
-them does not affect etcd.
+		Long: `Create one EtcdMember for each replica of an Etcd or a StatefulSet, together with the heartbeat Lease that the member's agent
+renews. Existing objects are corrected if necessary, so you can repeat the command at any time. EtcdMembers do not own any object,
+and creating them does not affect etcd.
 
-CLUSTER is a name, etcd/NAME or sts/NAME. A name alone means the Etcd of that name if there is one, and else the
-StatefulSet. For a StatefulSet that an Etcd owns, that Etcd is adopted.
+CLUSTER is NAME, etcd/NAME or sts/NAME. A name without a kind means the Etcd with that name, or the StatefulSet if there is no
+such Etcd. If you name a StatefulSet that an Etcd owns, the Etcd is adopted.
 
-All clusters are checked before anything is written. Exit code 3 means refused: an EtcdMember or Lease of that name
-belongs to something else, or the StatefulSet does not look like etcd (see --force).
+All clusters are checked before anything is written. The command refuses with exit code 3 if an EtcdMember or a Lease with the
+same name belongs to something else, or if the StatefulSet does not appear to run etcd (see --force).
 
-With --bootstrap, the members of a new StatefulSet get permits to start a new cluster, once. Without a permit, a member
-that has no data waits until it can join a cluster. ConfigMap etcdmember-statefulset-NAME records the bootstrap and
-outlives the StatefulSet. If it exists, or any member has ever published a cluster, --bootstrap is refused with exit code
-3: a cluster is bootstrapped only once. If it is interrupted, repeat it.
+With --bootstrap, the members of a new StatefulSet receive permits to start a new cluster. Without a permit, a member that has no
+data waits until there is a cluster to join. A cluster is bootstrapped only once. The ConfigMap etcdmember-statefulset-NAME
+records the bootstrap and outlives the StatefulSet. If that ConfigMap exists, or if any member has ever reported being part of a
+cluster, --bootstrap is refused with exit code 3. If the command is interrupted, run the command again.
 
-With --prune, EtcdMembers of the cluster that have no replica any more are deleted with their Leases, except for those
-that an unfinished task needs. A scaled-in member stays in etcd's membership and counts for the quorum: remove it there
-first, with etcdctl member remove.`,
-		Example: `  # The members of the Etcd, or else the StatefulSet, main
+With --prune, EtcdMembers that no longer have a replica are deleted together with their Leases, unless an unfinished task needs
+them. A member that was scaled in stays in etcd's member list and still counts toward the size of the quorum. Remove such a member
+first with 'etcdctl member remove'.`,
+		Example: `  # Adopt the Etcd named main, or the StatefulSet if there is no such Etcd
   kubectl etcdmember adopt main
 
-  # Print what would be created, for a repository
+  # Write the manifests to a file, for example for a Git repository
   kubectl etcdmember adopt sts/main --dry-run=client -o yaml > members.yaml
 
-  # All Etcds in a namespace
+  # Adopt all Etcds in a namespace
   kubectl etcdmember adopt -n shoot $(kubectl get etcds.druid.gardener.cloud -n shoot -o name)
 
   # Bootstrap the cluster of a new StatefulSet
   kubectl etcdmember adopt sts/main --bootstrap
 
-  # After scaling in
+  # Delete the EtcdMembers that are left over after scaling in
   kubectl etcdmember adopt main --prune`,
 		ValidArgsFunction: validClusterArgs(f),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -70,12 +70,12 @@ first, with etcdctl member remove.`,
 	}
 	addDryRunFlag(cmd, &o.DryRun)
 	o.results.addFlags(cmd)
-	cmd.Flags().StringVar(&o.FieldManager, "field-manager", v1alpha1.FieldManagerCLI, "name of the manager used to track field ownership")
-	cmd.Flags().BoolVar(&o.ForceConflicts, "force-conflicts", false, "take over fields that other managers have set to other values")
-	cmd.Flags().BoolVar(&o.Force, "force", false, "adopt a StatefulSet although it does not look like etcd")
-	cmd.Flags().BoolVar(&o.Bootstrap, "bootstrap", false, "permit the members of a new StatefulSet to start a new cluster, once")
-	cmd.Flags().BoolVar(&o.Prune, "prune", false, "delete EtcdMembers of the cluster that have no replica any more")
-	cmd.Flags().BoolVarP(&o.yes, "yes", "y", false, "do not ask before --prune deletes all EtcdMembers of a hibernated cluster")
+	cmd.Flags().StringVar(&o.FieldManager, "field-manager", v1alpha1.FieldManagerCLI, "Name of the manager used to track field ownership.")
+	cmd.Flags().BoolVar(&o.ForceConflicts, "force-conflicts", false, "Take over fields that other field managers have set to different values.")
+	cmd.Flags().BoolVar(&o.Force, "force", false, "Adopt a StatefulSet even if the StatefulSet does not appear to run etcd.")
+	cmd.Flags().BoolVar(&o.Bootstrap, "bootstrap", false, "Allow the members of a new StatefulSet to start a new cluster. This works only once.")
+	cmd.Flags().BoolVar(&o.Prune, "prune", false, "Delete the cluster's EtcdMembers that no longer have a replica.")
+	cmd.Flags().BoolVarP(&o.yes, "yes", "y", false, "Do not ask for confirmation before --prune deletes all EtcdMembers of a hibernated cluster.")
 	return cmd
 }
 

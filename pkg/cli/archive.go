@@ -22,15 +22,17 @@ func newArchiveType() *taskType {
 	class := ""
 	return &taskType{
 		typ:   task.Archive,
-		short: "Keep the data of members as it is now; list, verify and delete what is kept",
-		long: `'archive CLUSTER' keeps the data of members as it is now, as an archive. Nothing deletes it by itself, not even the task. The subcommands
-list, show, verify, delete and prune work on archives that exist.
+		short: "Archive the current data of members, or list, verify and delete archives",
+		long: `'archive CLUSTER' keeps the current data of members as archives. Archives are never deleted automatically. The subcommands list,
+show, verify, delete and prune work on existing archives.
 
-Of stopped members, the volumes are set to Retain and labelled. Of running members, CSI VolumeSnapshots are taken, if this Kubernetes has them. Otherwise
-the command refuses: save a snapshot file with 'kubectl etcdmember snapshot CLUSTER --to FILE'.
+For stopped members, the volumes are labelled and their reclaim policy is set to Retain. For running members, the task takes CSI
+VolumeSnapshots. If the Kubernetes cluster does not support VolumeSnapshots, the command refuses. In that case, save a snapshot
+file with 'kubectl etcdmember snapshot CLUSTER --to FILE'.
 
-The old volumes that roll-volumes, replace and restore leave are archives, too. A cluster that is named like a subcommand is sts/list, for example.`,
-		example: `  # What is kept of all clusters
+The old volumes that roll-volumes, replace and restore leave behind are also archives. If a cluster has the same name as a
+subcommand, add the kind, as in sts/list.`,
+		example: `  # List the archives of all clusters
   kubectl etcdmember archive list -A
 
   # Take VolumeSnapshots of all members
@@ -38,7 +40,7 @@ The old volumes that roll-volumes, replace and restore leave are archives, too. 
 		planSample: "kubectl etcdmember plan archive main",
 		staticPods: "save a snapshot file with " + advice.Plugin("snapshot --endpoints URL --to FILE").Quoted(),
 		add: func(cmd *cobra.Command, _ *Factory) {
-			cmd.Flags().StringVar(&class, "volume-snapshot-class", "", "VolumeSnapshotClass of the snapshots; default: the one of the storage driver")
+			cmd.Flags().StringVar(&class, "volume-snapshot-class", "", "VolumeSnapshotClass of the snapshots. Defaults to the storage driver's default class.")
 		},
 		config: func(*pflag.FlagSet) (v1alpha1.TaskConfig, error) {
 			return v1alpha1.TaskConfig{Archive: &v1alpha1.Archive{Mode: v1alpha1.ArchiveVolumeSnapshot, VolumeSnapshotClassName: class}}, nil
@@ -123,19 +125,25 @@ func newArchiveListCommand(f *Factory) *cobra.Command {
 	o := &archiveListOptions{archiveOptions: newArchiveOptions(f)}
 	cmd := &cobra.Command{
 		Use:   "list [CLUSTER...]",
-		Short: "List the data that tasks have kept, oldest first",
-		Long: `List the data of members that tasks have kept, oldest first in each cluster.
+		Short: "List archives, oldest first",
+		Long: `List the archives that tasks have kept. Within each cluster, the oldest archive comes first.
 
-REVISION is that of the member when its data was kept, and AGE the time since. STATE is Kept, InUse (a claim uses the volume), Deleting, Failed, or
-Unknown, for example if the node no longer exists on whose disk the data is: 'archive show' says why. This requires the right to list
-PersistentVolumes. Without it only the volumes are listed that a task of the last week has kept.
+REVISION is the member's revision when the data was archived, and AGE is the time since then. STATE is Kept, InUse (a PVC uses the
+volume), Deleting, Failed or Unknown. The state is Unknown, for example, if the data is on the disk of a node that no longer
+exists. 'archive show' gives the reason.
 
-With -o wide, KEPT BECAUSE says why 'archive prune' keeps an archive. It is <none> if that command deletes the archive once it is old enough.
+With -o wide, the column KEPT BECAUSE shows why 'archive prune' keeps an archive. <none> means that 'archive prune' deletes the
+archive once the archive is old enough.
 
-Exit codes: 0 also if there are none; 2 an error.`,
+You need permission to list PersistentVolumes. Without that permission, the command lists only the volumes that tasks of the last
+week have kept.
+
+Exit codes:
+  0  The command succeeded, even if there are no archives.
+  2  An error occurred.`,
 		Example: `  kubectl etcdmember archive list main
 
-  # All namespaces, also with the PVCs, the tasks, and why prune keeps each archive
+  # List the archives in all namespaces, with their PVCs, their tasks, and the reasons why prune keeps them
   kubectl etcdmember archive list -A -o wide`,
 		ValidArgsFunction: validClusterArgs(f),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -152,8 +160,8 @@ Exit codes: 0 also if there are none; 2 an error.`,
 	o.flags = cmd.Flags()
 	o.output.add(cmd)
 	o.output.jsonYAML.AddFlags(cmd)
-	o.flags.BoolVar(&o.noHeaders, "no-headers", false, "don't print headers")
-	o.flags.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "list the archives in all namespaces, and ignore --namespace")
+	o.flags.BoolVar(&o.noHeaders, "no-headers", false, "Do not print headers.")
+	o.flags.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "List the archives in all namespaces, and ignore --namespace.")
 	return cmd
 }
 
@@ -212,8 +220,8 @@ func newArchiveShowCommand(f *Factory) *cobra.Command {
 	o := newArchiveOptions(f)
 	cmd := &cobra.Command{
 		Use:     "show NAME",
-		Short:   "Show all that is known of an archive",
-		Long:    "Show whose data an archive has, from when it is, and whether a task needs it.",
+		Short:   "Show details of an archive",
+		Long:    "Show which member's data an archive contains, when the data was archived, and whether a task needs the archive.",
 		Example: "  kubectl etcdmember archive show pvc-0a1b2c3d",
 		Args:    exactlyOneArchive,
 		RunE: func(cmd *cobra.Command, args []string) error {

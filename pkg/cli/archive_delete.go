@@ -25,13 +25,16 @@ func newArchiveDeleteCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "delete NAME",
 		Short: "Delete an archive together with its storage",
-		Long: `Delete an archive together with its storage, which can't be undone. The command asks you to type the name of the archive; without a terminal it
-needs --yes.
+		Long: `Delete an archive together with its storage. This cannot be undone. The command asks you to type the name of the archive. Without
+a terminal, --yes is required.
 
-It refuses volumes that a claim uses, that an unfinished task names, or that no task is known to have kept. This requires the right to change
-PersistentVolumes.
+The command refuses to delete a volume that a PVC uses, that an unfinished task refers to, or that no task is known to have
+archived. You need permission to change PersistentVolumes.
 
-Exit codes: 0 deleted; 2 an error; 3 refused, or not confirmed.`,
+Exit codes:
+  0  The archive was deleted.
+  2  An error occurred.
+  3  The deletion was refused, or you did not confirm.`,
 		Example: "  kubectl etcdmember archive delete pvc-0a1b2c3d",
 		Args:    exactlyOneArchive,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
@@ -45,7 +48,7 @@ Exit codes: 0 deleted; 2 an error; 3 refused, or not confirmed.`,
 		},
 	}
 	o.flags = cmd.Flags()
-	o.flags.BoolVarP(&o.yes, "yes", "y", false, "don't ask for confirmation")
+	o.flags.BoolVarP(&o.yes, "yes", "y", false, "Do not ask for confirmation.")
 	return cmd
 }
 

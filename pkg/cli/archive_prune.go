@@ -50,18 +50,24 @@ func newArchivePruneCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "prune [CLUSTER...] --older-than AGE",
 		Short: "Delete the old archives of healthy clusters, together with their storage",
-		Long: `Delete the archives that are older than --older-than together with their storage, which can't be undone. The command lists them, and asks you
-to type their number; without a terminal it needs --yes.
+		Long: `Delete the archives that are older than --older-than, together with their storage. This cannot be undone. The command lists the
+archives and asks you to type how many there are. Without a terminal, --yes is required.
 
-An archive is deleted only if a task has recorded which volume continues its data, and the cluster still has that data, or if a restore
-has found the volume empty. So the command keeps the data that a restore has left out. It also keeps the archives of a cluster that is not Healthy,
-which includes a hibernated one, or that has an unfinished task. The archives of a cluster that no longer exists are deleted only with
---deleted-namespaces. 'archive list -o wide' shows why each archive is kept, and 'archive delete' deletes one that is kept.
+An archive is deleted in only two cases. Either a task has recorded which volume took over the data and the cluster still has that
+data, or a restore has found the volume empty. Data that a restore has left out is therefore kept.
 
-With --contexts it does that in one context after the other, and asks in each. An error in one does not stop the others.
+The command also keeps the archives of a cluster that is not Healthy, is hibernated, or has an unfinished task. The archives of a
+cluster that no longer exists are deleted only with --deleted-namespaces. 'archive list -o wide' shows why each archive is kept.
+To delete such an archive anyway, use 'archive delete'.
 
-Exit codes: 0 done, also if archives were kept; 2 an error, or an archive could not be deleted; 3 not confirmed.`,
-		Example: `  # How much would be freed?
+With --contexts, the command prunes one context at a time, and asks for confirmation in each context. An error in one context does
+not stop the others.
+
+Exit codes:
+  0  The command succeeded, even if some archives were kept.
+  2  An error occurred, or an archive could not be deleted.
+  3  You did not confirm.`,
+		Example: `  # Show how much storage would be freed
   kubectl etcdmember archive prune -A --older-than 7d --dry-run=client
 
   kubectl etcdmember archive prune -A -l role=main --older-than 7d`,
@@ -71,16 +77,17 @@ Exit codes: 0 done, also if archives were kept; 2 an error, or an archive could 
 		},
 	}
 	o.flags = cmd.Flags()
-	o.flags.StringVar(&o.olderThan, "older-than", "", "how long ago an archive must have been kept, for example 7d or 36h (required)")
-	o.flags.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "prune in all namespaces, and ignore --namespace")
-	o.flags.BoolVar(&o.deletedNamespaces, "deleted-namespaces", false, "also delete the archives of deleted namespaces, which may be the last copies of their data")
-	o.flags.StringVarP(&o.Selector, "selector", "l", "", "only clusters whose Etcd or StatefulSet has these labels")
-	o.flags.BoolVarP(&o.yes, "yes", "y", false, "don't ask for confirmation")
-	o.flags.BoolVar(&o.live.Live, "live", false, "connect to the members to judge their clusters, instead of using what is published")
-	o.live.addConnectionFlags(o.flags, "with --live, ", "; implies --live")
+	o.flags.StringVar(&o.olderThan, "older-than", "", "Minimum age of the archives to delete, for example 7d or 36h. Required.")
+	o.flags.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "Prune in all namespaces, and ignore --namespace.")
+	o.flags.BoolVar(&o.deletedNamespaces, "deleted-namespaces", false, "Also delete the archives of deleted namespaces. "+
+		"These archives may be the last copies of their data.")
+	o.flags.StringVarP(&o.Selector, "selector", "l", "", "Prune only clusters whose Etcd or StatefulSet has these labels.")
+	o.flags.BoolVarP(&o.yes, "yes", "y", false, "Do not ask for confirmation.")
+	o.flags.BoolVar(&o.live.Live, "live", false, "Query the members to check the health of their clusters, instead of using the published status.")
+	o.live.addConnectionFlags(o.flags, " Requires --live.", " Implies --live.")
 	o.contexts.add(o.flags)
 	addDryRunFlag(cmd, &o.dryRun)
-	o.flags.Lookup("dry-run").Usage = "the `MODE` is none, client or server: with client or server, only list what would be deleted"
+	o.flags.Lookup("dry-run").Usage = "`MODE` must be none, client or server. With client or server, only list the archives that would be deleted."
 	return cmd
 }
 

@@ -24,13 +24,19 @@ func newArchiveVerifyCommand(f *Factory) *cobra.Command {
 	o := &archiveVerifyOptions{archiveOptions: newArchiveOptions(f)}
 	cmd := &cobra.Command{
 		Use:   "verify NAME",
-		Short: "Check whether a cluster can be restored from a kept volume",
-		Long: `Check whether a cluster can be restored from a kept volume: a pod reads the whole WAL, and every page and revision of the database.
+		Short: "Check whether a cluster can be restored from an archived volume",
+		Long: `Check whether a cluster can be restored from an archived volume. A pod reads the whole WAL, and every page and revision of the
+database.
 
-The pod mounts the volume read-only, through a second PersistentVolume for the same storage, and runs as the cluster's etcd does. Both are deleted
-afterwards. This requires the right to create and delete pods, PersistentVolumeClaims and PersistentVolumes.
+The pod runs as the same user as the cluster's etcd, and mounts the volume read-only through a second PersistentVolume for the
+same storage. The pod and the second PersistentVolume are deleted afterwards. You need permission to create and delete pods,
+PersistentVolumeClaims and PersistentVolumes.
 
-Exit codes: 0 it can be restored; 1 it can't; 2 an error, or the data could not be read; 3 it is in use, or no volume.`,
+Exit codes:
+  0  The archive can be restored.
+  1  The archive cannot be restored.
+  2  An error occurred, or the data could not be read.
+  3  The archive is in use, or is not a volume.`,
 		Example: "  kubectl etcdmember archive verify pvc-0a1b2c3d",
 		Args:    exactlyOneArchive,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -41,7 +47,7 @@ Exit codes: 0 it can be restored; 1 it can't; 2 an error, or the data could not 
 		},
 	}
 	o.flags = cmd.Flags()
-	o.flags.StringVar(&o.agent, "agent-image", "", "image of etcdmember-agent; "+agentImageDefault)
+	o.flags.StringVar(&o.agent, "agent-image", "", "Image of etcdmember-agent. "+agentImageDefault)
 	return cmd
 }
 

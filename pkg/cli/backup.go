@@ -19,9 +19,9 @@ func newBackupCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "backup",
 		Short: "List backups, and check whether they can be restored",
-		Long: `List the snapshots in a bucket or on a claim, and check whether they, or etcd-druid's backups, can be restored.
+		Long: `List the snapshots in a bucket or on a PVC, and check whether a snapshot or a backup of etcd-druid can be restored.
 
-To take a backup now or by schedule, see 'kubectl etcdmember snapshot'.`,
+To take a backup now or on a schedule, see 'kubectl etcdmember snapshot'.`,
 		Args: knownCommand,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
@@ -44,21 +44,29 @@ func newBackupVerifyCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "verify CLUSTER",
 		Short: "Check whether the latest backup or snapshot can be restored",
-		Long: `Check whether the latest backup of a cluster can be restored. The cluster keeps serving, and neither it nor the backup is changed.
+		Long: `Check whether the latest backup of a cluster can be restored. The cluster keeps serving. Neither the cluster nor the backup is
+changed.
 
-Of snapshots, the checksum and every page of the newest are checked, or of the file that --from names. One in a bucket is downloaded to this machine's
-directory for temporary files, which needs no Kubernetes. A claim is read by a Job, so you need the rights to create Jobs and to read logs.
+For snapshots, the command checks the checksum and every page of the newest snapshot, or of the file that --from names. A snapshot
+in a bucket is downloaded to the temporary directory of this machine, which works without Kubernetes. A snapshot on a PVC is read
+by a Job, so you need permission to create Jobs and to read logs.
 
-The backup of etcd-druid is restored to a temporary volume, and checked: the full snapshot, all later delta snapshots without a gap, and every
-page of the database. A pod with the cluster's own backup sidecar reads the store, with the sidecar's credentials. The volume is like a member's, and is
-deleted afterwards. The controller creates both for an EtcdMemberTask of type restore, so you need the role etcdmember-restorer-restricted.
+A backup of etcd-druid is restored to a temporary volume. The check covers the full snapshot, all later delta snapshots, any gaps
+between them, and every page of the database. A pod reads the backup store with the cluster's own backup sidecar and the sidecar's
+credentials. The temporary volume has the settings of a member's volume, and is deleted afterwards. The controller creates the pod
+and the volume for an EtcdMemberTask of type restore, so you need the role etcdmember-restorer-restricted.
 
-Exit codes: 0 the backup can be restored; 1 it can't, or not completely, or an earlier snapshot may be better; 2 an error; 3 there is no store, or another
-task runs; 124 --timeout expired; 130 interrupted. In the last two cases the task is aborted.`,
-		Example: `  # Print revision, number of keys, and the time up to which the backup has all writes
+Exit codes:
+  0    The backup can be restored.
+  1    The backup cannot be restored, or only in part, or an earlier snapshot may be better.
+  2    An error occurred.
+  3    There is no backup store, or another task is running.
+  124  --timeout expired. The task is aborted.
+  130  The command was interrupted. The task is aborted.`,
+		Example: `  # Print the revision, the number of keys, and the time up to which the backup contains all writes
   kubectl etcdmember backup verify main
 
-  # The newest snapshot in a bucket, and one on a claim
+  # Verify the newest snapshot in a bucket, or a specific snapshot on a PVC
   kubectl etcdmember backup verify main --from s3://backups/prod --s3-secret s3
   kubectl etcdmember backup verify main --from pvc/backups/main-20261221T020000Z-r88301.db`,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -76,8 +84,8 @@ task runs; 124 --timeout expired; 130 interrupted. In the last two cases the tas
 			return o.verifyBackup(ctx)
 		},
 	}
-	saved.addFlags(cmd, "`LOCATION` of the backup: s3://BUCKET[/PATH], pvc/NAME[/PATH], a file, or 'backup' for the store of etcd-druid; "+
-		"default: that of a StatefulSet's CronJob, or else backup")
+	saved.addFlags(cmd, "`LOCATION` of the backup: s3://BUCKET[/PATH], pvc/NAME[/PATH], a file, or 'backup' for the backup store of etcd-druid. "+
+		"Defaults to the destination of a StatefulSet's snapshot CronJob, and otherwise to 'backup'.")
 	o.taskOptions.addFlags(cmd)
 	for _, name := range []string{"allow-downtime", "progress-deadline", "not-after"} {
 		_ = cmd.Flags().MarkHidden(name)

@@ -40,7 +40,7 @@ type savedOptions struct {
 
 func (o *savedOptions) addFlags(cmd *cobra.Command, usage string) {
 	cmd.Flags().StringVar(&o.text, "from", "", usage)
-	cmd.Flags().StringVar(&o.image, "agent-image", "", "with --from pvc/NAME, image of etcdmember-agent; "+agentImageDefault)
+	cmd.Flags().StringVar(&o.image, "agent-image", "", "Image of etcdmember-agent for the Job that reads --from pvc/NAME. "+agentImageDefault)
 	o.s3.add(cmd.Flags())
 }
 
@@ -231,18 +231,24 @@ func newBackupListCommand(f *Factory) *cobra.Command {
 	o, output, noHeaders := &savedOptions{Factory: f}, &outputFlags{}, false
 	cmd := &cobra.Command{
 		Use:   "list [CLUSTER]",
-		Short: "List the snapshots in a bucket or on a claim, oldest first",
-		Long: `List a cluster's snapshots in a bucket, on a claim or in a directory, oldest first. Without CLUSTER all files are listed that look
-like snapshots, also those of k3s, RKE2 and Talos. TAKEN (UTC) and REVISION are those in the names; 'backup verify' reads the data. LOCATION is what
-'restore --from' takes. ORIGIN, which only a bucket records, tells clusters of one name apart: the namespace and its UID, or etcd's cluster ID.
+		Short: "List the snapshots in a bucket or on a PVC, oldest first",
+		Long: `List a cluster's snapshots in a bucket, on a PVC or in a directory, oldest first. Without CLUSTER, the command lists all files
+that look like snapshots, including snapshots of k3s, RKE2 and Talos.
 
-A bucket is read from this machine, and needs no Kubernetes. A claim is read by a Job, so you need the rights to create Jobs and to read logs.
+TAKEN (in UTC) and REVISION come from the file names. To check the data, use 'backup verify'. LOCATION is the value to pass to
+'restore --from'. ORIGIN distinguishes clusters with the same name, and is recorded only in buckets. The origin is either the name
+and UID of the namespace, or etcd's cluster ID.
 
-Exit codes: 0 also if there are none; 2 an error.`,
-		Example: `  # Where the cluster's CronJob saves them
+A bucket is read from this machine, which works without Kubernetes. A PVC is read by a Job, so you need permission to create Jobs
+and to read logs.
+
+Exit codes:
+  0  The command succeeded, even if there are no snapshots.
+  2  An error occurred.`,
+		Example: `  # List the snapshots that the cluster's CronJob has saved
   kubectl etcdmember backup list main
 
-  # Of all clusters in a directory of a bucket, with the credentials in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+  # List the snapshots of all clusters in a bucket's directory, using the credentials in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
   kubectl etcdmember backup list --from s3://backups/prod --s3-endpoint https://s3.example.com`,
 		ValidArgsFunction: validTaskArgs(f, true),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -269,10 +275,10 @@ Exit codes: 0 also if there are none; 2 an error.`,
 			return writeSnapshots(o.Out, found, noHeaders)
 		},
 	}
-	o.addFlags(cmd, "`LOCATION` of the snapshots: s3://BUCKET[/PATH], pvc/NAME[/PATH] or a directory; default: that of the cluster's CronJob")
+	o.addFlags(cmd, "`LOCATION` of the snapshots: s3://BUCKET[/PATH], pvc/NAME[/PATH] or a directory. Defaults to the destination of the cluster's CronJob.")
 	output.add(cmd)
 	output.jsonYAML.AddFlags(cmd)
-	cmd.Flags().BoolVar(&noHeaders, "no-headers", false, "don't print headers")
+	cmd.Flags().BoolVar(&noHeaders, "no-headers", false, "Do not print headers.")
 	return cmd
 }
 

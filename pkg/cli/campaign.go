@@ -24,8 +24,9 @@ func newCampaignCommand(f *Factory) *cobra.Command {
 		Short: "Run a task on many clusters, a few at a time",
 		Long: `Run roll-volumes, roll-pods, upgrade or defrag on many clusters, a few at a time.
 
-'plan' with -A, --all or --contexts writes the campaign's file: which clusters change, which need nothing, and which are refused. The subcommands
-take that file. All other state is on the campaign's tasks, so they work from any terminal or CI job.`,
+First write a campaign file with 'plan' and -A, --all or --contexts. The file lists which clusters will change, which need no
+change, and which are refused. Then pass the file to the subcommands. All other state is stored on the campaign's tasks, so the
+subcommands work from any terminal or CI job.`,
 		Example: `  kubectl etcdmember plan roll-volumes -A -l role=main --size 25Gi --concurrency 5 --window 22:00-04:00 -o yaml > campaign.yaml
   kubectl etcdmember campaign run campaign.yaml
   kubectl etcdmember campaign status campaign.yaml`,
@@ -33,12 +34,13 @@ take that file. All other state is on the campaign's tasks, so they work from an
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	cmd.AddCommand(newCampaignRunCommand(f), newCampaignStatusCommand(f),
-		newCampaignDesiredCommand(f, "pause", v1alpha1.DesiredPaused, "Start no further task, and pause those that run",
-			"Each task finishes the member in progress first. Then 'campaign run' ends, and starts nothing until 'campaign resume'."),
-		newCampaignDesiredCommand(f, "resume", v1alpha1.DesiredRun, "Take back a pause or an abort",
-			"Paused tasks continue at once. 'campaign run' starts the others; after an abort it needs --retry-failed for the clusters whose tasks were aborted."),
-		newCampaignDesiredCommand(f, "abort", v1alpha1.DesiredAborted, "Start no further task, and abort those that run",
-			"Each task ends as by 'rollout abort'. Clusters that are done keep their changes."))
+		newCampaignDesiredCommand(f, "pause", v1alpha1.DesiredPaused, "Stop starting new tasks, and pause the running tasks",
+			"Each task first finishes the member that is in progress. Then 'campaign run' exits. No task is started until you run 'campaign resume'."),
+		newCampaignDesiredCommand(f, "resume", v1alpha1.DesiredRun, "Resume a paused or aborted campaign",
+			"Paused tasks continue immediately. Use 'campaign run' to start the remaining tasks. "+
+				"After an abort, add --retry-failed to include the clusters whose tasks were aborted."),
+		newCampaignDesiredCommand(f, "abort", v1alpha1.DesiredAborted, "Stop starting new tasks, and abort the running tasks",
+			"Each task ends in the same way as with 'rollout abort'. Clusters that are already done keep their changes."))
 	return cmd
 }
 
@@ -97,7 +99,9 @@ func (o *campaignOptions) print(r document.CampaignResult) error {
 	return printer.WriteCampaignResult(o.Out, r, o.output.is("wide"))
 }
 
-const campaignExitCodes = "0 done; 1 a task has failed or is stalled, or the campaign was aborted; 124 unfinished"
+const campaignExitCodes = `
+  0    The campaign is done.
+  1    A task has failed or is stalled, or the campaign was aborted.`
 
 // campaignError returns the exit code of a result, which was printed.
 func campaignError(r document.CampaignResult) error {
@@ -115,14 +119,20 @@ func campaignError(r document.CampaignResult) error {
 func newCampaignStatusCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "status FILE",
-		Short: "Show how far a campaign is",
-		Long: `Show how far a campaign is, and the clusters whose tasks run or have failed. -o wide lists all clusters.
+		Short: "Show the progress of a campaign",
+		Long: `Show the progress of a campaign, and the clusters whose tasks are running or have failed. -o wide lists all clusters.
 
-It reads only the campaign's tasks, so a cluster without one is Waiting: also if it was postponed, or if its task has expired. --recheck plans
-these clusters again, to tell. Those that the plan leaves unchanged or refuses stay so until a new plan.
+The command reads only the campaign's tasks. A cluster without a task is therefore shown as Waiting, even if the cluster was
+postponed or the task has expired. --recheck plans these clusters again to find their actual state. Clusters that the plan leaves
+unchanged or refuses keep that state until you create a new plan.
 
-Exit codes: 0 if the status could be printed; 2 for an error, or a context that does not answer.
-With --exit-code: ` + campaignExitCodes + ".",
+Exit codes:
+  0  The status was printed.
+  2  An error occurred, or a context does not respond.
+
+Exit codes with --exit-code:` + campaignExitCodes + `
+  3    The plan refuses all clusters.
+  124  The campaign is unfinished.`,
 		Example: "  kubectl etcdmember campaign status campaign.yaml -o wide",
 	}
 	o, recheck, exitCode := newCampaignOptions(f, cmd), false, false
@@ -146,8 +156,8 @@ With --exit-code: ` + campaignExitCodes + ".",
 		}
 		return campaignError(r)
 	}
-	o.flags.BoolVar(&recheck, "recheck", false, "connect to the clusters that are Waiting, to see whether they still need a task, and are ready for it")
-	o.flags.BoolVar(&exitCode, "exit-code", false, "use the exit code that 'campaign run' would have now")
+	o.flags.BoolVar(&recheck, "recheck", false, "Query the clusters that are Waiting, to check whether they still need a task and are ready for the task.")
+	o.flags.BoolVar(&exitCode, "exit-code", false, "Exit with the code that 'campaign run' would return now.")
 	o.live.addConnectionFlags(o.flags, "", "")
 	o.output.add(cmd)
 	return cmd

@@ -26,9 +26,9 @@ import (
 
 // addLimitFlags adds the flags that a plan records, and that a run can override. suffix completes their usages.
 func addLimitFlags(fs *pflag.FlagSet, l *document.CampaignLimits, suffix string) {
-	fs.IntVar(&l.Concurrency, "concurrency", l.Concurrency, "how many clusters have a task at once"+suffix)
-	fs.IntVar(&l.MaxFailures, "max-failures", l.MaxFailures, "how many failed or stalled tasks stop the campaign"+suffix)
-	fs.StringVar(&l.Window, "window", "", "time of day at which tasks may start, such as '22:00-04:00' in UTC, or '22:00-04:00 Europe/Berlin'"+suffix)
+	fs.IntVar(&l.Concurrency, "concurrency", l.Concurrency, "Maximum number of clusters that run a task at the same time."+suffix)
+	fs.IntVar(&l.MaxFailures, "max-failures", l.MaxFailures, "Number of failed or stalled tasks after which the campaign stops."+suffix)
+	fs.StringVar(&l.Window, "window", "", "Time of day during which tasks may start, for example '22:00-04:00' (in UTC) or '22:00-04:00 Europe/Berlin'."+suffix)
 }
 
 // campaignPlanner plans a task for many clusters.
@@ -43,20 +43,20 @@ type campaignPlanner struct {
 
 func (o *campaignPlanner) addFlags(cmd *cobra.Command) {
 	fs := cmd.Flags()
-	fs.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "plan a campaign for the clusters in all namespaces; arguments and -l then select clusters")
-	fs.BoolVar(&o.all, "all", false, "plan a campaign for the clusters in the namespace")
+	fs.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "Plan a campaign for the clusters in all namespaces. Arguments and -l then select clusters.")
+	fs.BoolVar(&o.all, "all", false, "Plan a campaign for the clusters in the namespace.")
 	o.contexts.add(fs)
-	const ofCampaign = "in a campaign, "
+	const ofCampaign = "In a campaign, "
 	if selector := fs.Lookup("selector"); selector != nil {
-		selector.Usage += "; " + ofCampaign + "only clusters whose Etcd or StatefulSet has them"
+		selector.Usage += " " + ofCampaign + "select only clusters whose Etcd or StatefulSet has these labels."
 	} else {
-		fs.StringVarP(&o.Selector, "selector", "l", "", ofCampaign+"only clusters whose Etcd or StatefulSet has these labels")
+		fs.StringVarP(&o.Selector, "selector", "l", "", ofCampaign+"select only clusters whose Etcd or StatefulSet has these labels.")
 	}
-	fs.StringVar(&o.name, "name", "", "name of the campaign; default: the same one for the same task and selection")
-	fs.IntVar(&o.canaries, "canaries", 1, ofCampaign+"how many clusters must succeed before the others begin")
-	fs.StringVar(&o.canarySelector, "canary-selector", "", ofCampaign+"the clusters with these labels are the canaries")
+	fs.StringVar(&o.name, "name", "", "Name of the campaign. By default, the same task and selection always get the same name.")
+	fs.IntVar(&o.canaries, "canaries", 1, ofCampaign+"the number of clusters that must succeed before the other clusters start.")
+	fs.StringVar(&o.canarySelector, "canary-selector", "", ofCampaign+"use the clusters with these labels as canaries.")
 	o.limits = document.CampaignLimits{Concurrency: 1, MaxFailures: 1}
-	addLimitFlags(fs, &o.limits, ", in a campaign")
+	addLimitFlags(fs, &o.limits, " Applies only to a campaign.")
 }
 
 // wanted reports whether the flags ask for a campaign.

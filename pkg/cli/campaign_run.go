@@ -31,18 +31,24 @@ type campaignRunOptions struct {
 func newCampaignRunCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "run FILE",
-		Short: "Run a campaign, or go on with it",
-		Long: `Give each cluster of a campaign its task when its turn comes: first the canaries, then as many at a time as the plan allows, but never two of
-one namespace. A cluster is planned again at its turn, and postponed if it is unhealthy or busy.
+		Short: "Start or continue a campaign",
+		Long: `Create a task for each cluster of a campaign. The canaries go first. After that, as many tasks run at a time as the plan allows,
+but never two in the same namespace. Each cluster is planned again just before its task is created. An unhealthy or busy cluster
+is postponed.
 
-The command ends when no further task can start, and those that run have ended. Run it again to go on, also after it was interrupted or killed.
-A second command at the same time is refused. It asks you to type the campaign's name; without a terminal it needs --yes.
+The command exits when no more tasks can start and the running tasks have ended. To continue, run the command again. This also
+works after the command was interrupted or killed. Only one command can run a campaign at a time.
 
-Exit codes: ` + campaignExitCodes + `: clusters were postponed, the window has closed, it is paused, or --timeout has expired;
-2 an error; 3 another command runs it, the plan refuses all clusters, or it was not confirmed; 130 interrupted, and the tasks continue.`,
+The command asks you to type the name of the campaign. Without a terminal, --yes is required.
+
+Exit codes:` + campaignExitCodes + `
+  2    An error occurred.
+  3    Another command is running the campaign, the plan refuses all clusters, or you did not confirm.
+  124  The campaign is unfinished, because clusters were postponed, the window closed, the campaign is paused, or --timeout expired.
+  130  The command was interrupted. The tasks continue.`,
 		Example: `  kubectl etcdmember campaign run campaign.yaml
 
-  # In a nightly CI job
+  # Run the campaign in a nightly CI job
   kubectl etcdmember campaign run campaign.yaml --yes --timeout 7h --junit result.xml`,
 	}
 	o := &campaignRunOptions{campaignOptions: newCampaignOptions(f, cmd)}
@@ -52,13 +58,13 @@ Exit codes: ` + campaignExitCodes + `: clusters were postponed, the window has c
 		}
 		return o.run(cmd.Context())
 	}
-	addLimitFlags(o.flags, &o.limits, "; default: as in the plan")
-	o.flags.BoolVar(&o.RetryFailed, "retry-failed", false, "give clusters whose tasks have failed or were aborted another task")
-	o.flags.BoolVar(&o.WaitForWindow, "wait-for-window", false, "outside of the window, wait for it instead of ending")
-	o.flags.BoolVarP(&o.yes, "yes", "y", false, "don't ask for confirmation")
-	o.flags.BoolVar(&o.grant, "grant", false, strings.Replace(grantUsage, "this cluster", "each cluster, at its turn", 1))
-	o.flags.DurationVar(&o.timeout, "timeout", 0, "how long to run; the tasks that have started continue. 0 sets no limit")
-	o.flags.StringVar(&o.junit, "junit", "", "also write the result to this file as JUnit XML")
+	addLimitFlags(o.flags, &o.limits, " Defaults to the value in the plan.")
+	o.flags.BoolVar(&o.RetryFailed, "retry-failed", false, "Create new tasks for the clusters whose tasks have failed or were aborted.")
+	o.flags.BoolVar(&o.WaitForWindow, "wait-for-window", false, "If the window is closed, wait for the window to open instead of exiting.")
+	o.flags.BoolVarP(&o.yes, "yes", "y", false, "Do not ask for confirmation.")
+	o.flags.BoolVar(&o.grant, "grant", false, strings.Replace(grantUsage, "this cluster", "each cluster when its turn comes", 1))
+	o.flags.DurationVar(&o.timeout, "timeout", 0, "How long to run. Tasks that have already started continue afterwards. Zero means no limit.")
+	o.flags.StringVar(&o.junit, "junit", "", "Also write the result to this file as JUnit XML.")
 	o.live.addConnectionFlags(o.flags, "", "")
 	o.output.add(cmd)
 	return cmd

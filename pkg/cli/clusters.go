@@ -33,23 +33,34 @@ func newClustersCommand(f *Factory) *cobra.Command {
 	o := &clustersOptions{readOptions: newReadOptions(f)}
 	cmd := &cobra.Command{
 		Use:   "clusters [CLUSTER...]",
-		Short: "List clusters, one in a row, worst first",
-		Long: `List etcd clusters, one in a row, worst first. The last line has the totals.
+		Short: "List clusters, least healthy first",
+		Long: `List etcd clusters with one row for each cluster, least healthy first. The last line shows the totals.
 
-The verdicts are those of 'status'. VOTERS are the healthy ones of all, DB is the fullest database with its part of the quota, BACKUP the age of the
-newest snapshot, and CAUSE the worst finding, which 'doctor' explains.
+The verdicts are the same as in 'status'. Some other columns are:
+  VOTERS  The number of healthy voters, and the number of all voters.
+  DB      The size of the largest database, and the percentage of the quota that the database uses.
+  BACKUP  The age of the newest snapshot.
+  CAUSE   The most severe finding. 'doctor' explains the finding.
 
-With --contexts, several Kubernetes clusters are read side by side. One that does not answer is a row with verdict Unknown.
+With --contexts, several Kubernetes clusters are read in parallel. A context that does not respond is shown as a row with the
+verdict Unknown.
 
-Exit codes: 0 if the table could be printed; 2 for an error. With --exit-code: 0 all are Healthy or Hibernated; 1 any is Unhealthy; else 2 any is
-Unknown, or none was found; else 1 any is Degraded.`,
-		Example: `  # All clusters in all namespaces
+Exit codes:
+  0  The table was printed.
+  2  An error occurred.
+
+Exit codes with --exit-code, in order of precedence:
+  1  A cluster is Unhealthy.
+  2  A cluster is Unknown, or no cluster was found.
+  1  A cluster is Degraded.
+  0  All clusters are Healthy or Hibernated.`,
+		Example: `  # List the clusters in all namespaces
   kubectl etcdmember clusters -A
 
-  # Those with a label, on all seeds
+  # List the clusters with a label on all seeds
   kubectl etcdmember clusters -A -l role=main --contexts 'seed-*'
 
-  # In a script: fail unless all are healthy
+  # Fail a script unless all clusters are healthy
   kubectl etcdmember clusters -A --exit-code`,
 		ValidArgsFunction: validClusterArgs(f),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -64,12 +75,13 @@ Unknown, or none was found; else 1 any is Degraded.`,
 	}
 	fs := cmd.Flags()
 	o.readOptions.addFlags(fs)
-	fs.Lookup("selector").Usage = "show only clusters whose Etcd or StatefulSet has these labels"
-	fs.BoolVarP(&o.watch, "watch", "w", false, "watch for changes until interrupted: redraw on a terminal, print changed clusters otherwise")
-	fs.BoolVar(&o.exitCode, "exit-code", false, "use the exit code for the worst verdict")
-	fs.BoolVar(&o.noHeaders, "no-headers", false, "don't print headers and totals")
-	fs.BoolVar(&o.live.Live, "live", false, "connect to the members through port-forwards, and use their answers instead of what is published")
-	o.live.addConnectionFlags(fs, "with --live, ", "; implies --live")
+	fs.Lookup("selector").Usage = "Show only clusters whose Etcd or StatefulSet has these labels."
+	fs.BoolVarP(&o.watch, "watch", "w", false, "Watch for changes until interrupted. A terminal is redrawn. "+
+		"Other outputs receive only the clusters that have changed.")
+	fs.BoolVar(&o.exitCode, "exit-code", false, "Set the exit code according to the worst verdict.")
+	fs.BoolVar(&o.noHeaders, "no-headers", false, "Do not print the headers and the totals.")
+	fs.BoolVar(&o.live.Live, "live", false, "Query the members through port-forwards, and use their responses instead of the published status.")
+	o.live.addConnectionFlags(fs, " Requires --live.", " Implies --live.")
 	o.contexts.add(fs)
 	o.output.add(cmd)
 	return cmd

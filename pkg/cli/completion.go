@@ -36,18 +36,19 @@ func newCompletionCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "completion bash|zsh|fish|powershell|kubectl",
 		Short: "Print a shell completion script",
-		Long: `Print a script that completes kubectl-etcdmember in a shell.
+		Long: `Print a shell completion script for kubectl-etcdmember.
 
-To complete 'kubectl etcdmember', kubectl runs the program ` + completionShim + ` in your PATH. 'completion kubectl' prints that
-program, or installs it with --install. This requires kubectl's own completion: see 'kubectl completion --help'.`,
-		Example: `  # Complete 'kubectl etcdmember'
+To complete 'kubectl etcdmember', kubectl runs the program ` + completionShim + ` from your PATH. 'completion kubectl' prints that
+program, and --install writes the program to a directory. kubectl's own completion must also be enabled. See 'kubectl completion
+--help'.`,
+		Example: `  # Enable completion for 'kubectl etcdmember'
   kubectl etcdmember completion kubectl --install ~/.local/bin
 
-  # Complete 'kubectl-etcdmember' in the current bash, and in all new ones
+  # Enable completion for 'kubectl-etcdmember' in the current bash session, and in all new sessions
   source <(kubectl etcdmember completion bash)
   kubectl etcdmember completion bash > ~/.local/share/bash-completion/completions/kubectl-etcdmember
 
-  # The same for zsh, fish and PowerShell
+  # Enable completion in zsh, fish and PowerShell
   kubectl etcdmember completion zsh > "${fpath[1]}/_kubectl-etcdmember"
   kubectl etcdmember completion fish > ~/.config/fish/completions/kubectl-etcdmember.fish
   kubectl etcdmember completion powershell | Out-String | Invoke-Expression`,
@@ -59,7 +60,7 @@ program, or installs it with --install. This requires kubectl's own completion: 
 			return o.run(cmd.Root())
 		},
 	}
-	cmd.Flags().StringVar(&o.install, "install", "", "with 'completion kubectl': install "+completionShim+" in this directory, which should be in your PATH")
+	cmd.Flags().StringVar(&o.install, "install", "", "With 'completion kubectl', install "+completionShim+" in this directory, which should be in your PATH.")
 	if err := cmd.MarkFlagDirname("install"); err != nil {
 		panic(err)
 	}

@@ -27,7 +27,8 @@ type contextsFlag struct {
 
 func (c *contextsFlag) add(fs *pflag.FlagSet) {
 	c.flags = fs
-	fs.StringSliceVar(&c.patterns, "contexts", nil, "contexts of the kubeconfig, separated by commas: names, or patterns with * and ?, such as 'seed-*'")
+	fs.StringSliceVar(&c.patterns, "contexts", nil, "Comma-separated list of kubeconfig contexts. "+
+		"Each item is a name, or a pattern with * and ?, such as 'seed-*'.")
 }
 
 // names returns the contexts that the flag selects. Without the flag that is one empty name, for the current context.

@@ -34,8 +34,8 @@ func completeCRDs(_ *cobra.Command, args []string, _ string) ([]cobra.Completion
 
 // addCRDWaitFlags adds --wait and --timeout. Scripts of earlier releases use --timeout=0 alone not to wait, which therefore keeps that meaning.
 func addCRDWaitFlags(cmd *cobra.Command, wait *bool, timeout *time.Duration, limit time.Duration, until string) {
-	cmd.Flags().BoolVar(wait, "wait", true, "wait until "+until)
-	cmd.Flags().DurationVar(timeout, "timeout", limit, "how long to wait; 0 together with --wait sets no limit")
+	cmd.Flags().BoolVar(wait, "wait", true, "Wait until "+until+".")
+	cmd.Flags().DurationVar(timeout, "timeout", limit, "How long to wait. Zero means no limit if --wait is also given.")
 	cmd.PreRun = func(cmd *cobra.Command, _ []string) {
 		if *timeout == 0 && !cmd.Flags().Changed("wait") {
 			*wait = false

@@ -15,10 +15,13 @@ func newCRDDiffCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "diff [NAME...]",
 		Short: "Show what 'crd install' would change",
-		Long: `Show what 'crd install' would change in the cluster, as a unified diff. A CustomResourceDefinition that is not installed is shown as
-added. diff only reads.
+		Long: `Show what 'crd install' would change in the cluster, as a unified diff. A CustomResourceDefinition that is not installed is shown
+as added. The command does not change anything.
 
-Exit codes: 0 no difference; 1 a difference; 2 an error.`,
+Exit codes:
+  0  There are no differences.
+  1  There are differences.
+  2  An error occurred.`,
 		Example: `  # Check whether the cluster is up to date
   kubectl etcdmember crd diff && echo up to date`,
 		ValidArgsFunction: completeCRDs,

@@ -25,18 +25,18 @@ func newCRDInstallCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "install [NAME...]",
 		Short: "Install or upgrade the CustomResourceDefinitions",
-		Long: `Install or upgrade the built-in CustomResourceDefinitions with server-side apply, and wait until the API server serves them. All
-checks happen before the first write.
+		Long: `Install or upgrade the built-in CustomResourceDefinitions (CRDs) with server-side apply, and wait until the API server serves
+them. All checks run before the first write.
 
-The command changes nothing and ends with exit code 3 if one of them belongs to another project, or has a newer schema than the
-plugin.`,
-		Example: `  # Install all of them
+If an installed CRD belongs to another project, or has a newer schema than the plugin, the command changes nothing and exits with
+code 3.`,
+		Example: `  # Install all CRDs
   kubectl etcdmember crd install
 
-  # Let the API server validate them without saving
+  # Validate the CRDs on the API server without saving them
   kubectl etcdmember crd install --dry-run=server
 
-  # Only one of them
+  # Install only one CRD
   kubectl etcdmember crd install etcdmembers`,
 		ValidArgsFunction: completeCRDs,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -48,12 +48,12 @@ plugin.`,
 	}
 	addDryRunFlag(cmd, &o.DryRun)
 	o.results.addFlags(cmd)
-	cmd.Flags().StringVar(&o.FieldManager, "field-manager", v1alpha1.FieldManagerCLI, "name of the manager used to track field ownership")
+	cmd.Flags().StringVar(&o.FieldManager, "field-manager", v1alpha1.FieldManagerCLI, "Name of the manager used to track field ownership.")
 	cmd.Flags().BoolVar(&o.ForceConflicts, "force-conflicts",
-		false, "overwrite fields that other field managers have changed in this plugin's CustomResourceDefinitions")
+		false, "Overwrite fields that other field managers have changed in this plugin's CustomResourceDefinitions.")
 	cmd.Flags().BoolVar(&o.AllowDowngrade, "allow-downgrade",
-		false, "install an older schema over a newer one; each object loses the fields that the older schema does not have when it is next written")
-	addCRDWaitFlags(cmd, &o.wait, &o.Timeout, 30*time.Second, "the API server serves them")
+		false, "Install an older schema over a newer one. The next write to each object drops the fields that the older schema does not have.")
+	addCRDWaitFlags(cmd, &o.wait, &o.Timeout, 30*time.Second, "the API server serves the CRDs")
 	return cmd
 }
 

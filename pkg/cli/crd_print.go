@@ -26,10 +26,10 @@ func newCRDPrintCommand(f *Factory) *cobra.Command {
 		Use:   "print [NAME...]",
 		Short: "Print the built-in CustomResourceDefinitions",
 		Long:  `Print the built-in CustomResourceDefinitions, for example for a Git repository or for other tools. No cluster is needed.`,
-		Example: `  # Install them with kubectl
+		Example: `  # Install the CRDs with kubectl
   kubectl etcdmember crd print | kubectl apply --server-side -f -
 
-  # Print one of them as JSON
+  # Print one CRD as JSON
   kubectl etcdmember crd print etcdmembers -o json`,
 		ValidArgsFunction: completeCRDs,
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -39,7 +39,7 @@ func newCRDPrintCommand(f *Factory) *cobra.Command {
 			return o.run()
 		},
 	}
-	cmd.Flags().StringVarP(&o.output, "output", "o", "yaml", "output format: yaml or json")
+	cmd.Flags().StringVarP(&o.output, "output", "o", "yaml", "Output format: yaml or json.")
 	mustComplete(cmd, "output", cobra.FixedCompletions([]cobra.Completion{"yaml", "json"}, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
 }

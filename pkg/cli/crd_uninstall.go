@@ -27,15 +27,15 @@ func newCRDUninstallCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "uninstall [NAME...]",
 		Short: "Delete the CustomResourceDefinitions if they have no objects",
-		Long: `Delete the plugin's CustomResourceDefinitions, and wait until they are gone. All checks happen before the first deletion, and again
-after your confirmation.
+		Long: `Delete the plugin's CustomResourceDefinitions (CRDs), and wait until they are gone. All checks run before the first deletion, and
+again after your confirmation.
 
-The command deletes nothing and ends with exit code 3 if one of them still has objects in any namespace, which would be deleted with
-it, or belongs to another project.`,
-		Example: `  # Delete them if no EtcdMember and no EtcdMemberTask exists
+Deleting a CRD also deletes all objects of that kind. If such objects still exist in any namespace, or if a CRD belongs to another
+project, the command deletes nothing and exits with code 3.`,
+		Example: `  # Delete the CRDs if no EtcdMember and no EtcdMemberTask exists
   kubectl etcdmember crd uninstall
 
-  # The same in a script
+  # Delete the CRDs without confirmation, for example in a script
   kubectl etcdmember crd uninstall --yes`,
 		ValidArgsFunction: completeCRDs,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -47,8 +47,8 @@ it, or belongs to another project.`,
 	}
 	addDryRunFlag(cmd, &o.DryRun)
 	o.results.addNameFlag(cmd)
-	cmd.Flags().BoolVarP(&o.yes, "yes", "y", false, "don't ask for confirmation")
-	addCRDWaitFlags(cmd, &o.Wait, &o.Timeout, 2*time.Minute, "they are gone, which can take more than 30s")
+	cmd.Flags().BoolVarP(&o.yes, "yes", "y", false, "Do not ask for confirmation.")
+	addCRDWaitFlags(cmd, &o.Wait, &o.Timeout, 2*time.Minute, "the CRDs are gone, which can take more than 30 seconds")
 	return cmd
 }
 

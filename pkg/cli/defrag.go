@@ -25,31 +25,33 @@ func newDefragType() *taskType {
 	return &taskType{
 		typ: task.Defragment, schedule: &defragSchedule{},
 		short: "Defragment databases, one member at a time, leader last",
-		long: `Defragment the members' databases, one at a time. The leader is last, after leadership has moved to another voter.
+		long: `Defragment the members' databases, one at a time. The leader goes last, after leadership has moved to another voter.
 
-A member does not serve requests while it is defragmented, which takes a few seconds per gigabyte in use. Members with less free space
-than --minimum-free or than 4 MiB are skipped, unless --disarm needs that space. A database that does not shrink is not tried again.
+A member does not serve requests during defragmentation, which takes a few seconds per gigabyte in use. A member is skipped if the
+free space in the database is below --minimum-free or below 4 MiB, unless --disarm needs that space. If a database does not
+shrink, the task does not try again.
 
-A full cluster refuses writes by the alarm NOSPACE. To free it, add --compact and --disarm: the task compacts to the current revision
-at once, defragments, disarms NOSPACE once every member has room below its
-quota, and proves that the cluster accepts writes. It ends with an error if current keys fill the database: only deleting objects or a
-higher quota helps then.
+A full cluster raises the NOSPACE alarm and rejects writes. To recover, add --compact and --disarm. The task then compacts to the
+current revision immediately, and defragments the members. Once every database is below the quota, the task disarms the alarm and
+verifies that the cluster accepts writes. If the current keys alone fill the database, the task fails. In that case, you must
+delete objects or raise the quota.
 
-With --schedule the command creates no task, but annotates the Etcd or StatefulSet. The controller then creates a task at each time of the
-schedule at which a member is above both thresholds. With --schedule and --endpoints it prints a CronJob for control-plane nodes.`,
-		example: `  # All members with at least 10% free space
+With --schedule, the command annotates the Etcd or StatefulSet instead of creating a task. At each scheduled time, the controller
+creates a task if a member exceeds both --minimum-free and --minimum-size. With --schedule and --endpoints, the command prints a
+CronJob for control-plane nodes.`,
+		example: `  # Defragment all members whose databases have at least 10% free space
   kubectl etcdmember defrag main
 
-  # Free a full cluster and disarm NOSPACE
+  # Recover a full cluster and disarm the NOSPACE alarm
   kubectl etcdmember defrag main --compact --disarm
 
-  # The same for Kubernetes' own etcd, as root on a control-plane node
+  # Recover the full etcd of Kubernetes itself, as root on a control-plane node
   kubectl etcdmember defrag --endpoints https://127.0.0.1:2379 --compact --disarm --free-space 8Gi
 
-  # All members with any free space worth defragmenting
+  # Defragment all members whose databases have at least 4 MiB of free space
   kubectl etcdmember defrag sts/main --minimum-free 0
 
-  # Each night, the members that are worth it
+  # Every night, defragment the members that exceed both thresholds
   kubectl etcdmember defrag main --schedule '0 3 * * *' --minimum-free 45% --minimum-size 100Mi`,
 		planSample: "kubectl etcdmember plan defrag main",
 		staticPods: "run 'defrag' for this cluster alone",
@@ -63,11 +65,12 @@ schedule at which a member is above both thresholds. With --schedule and --endpo
 		},
 		add: func(cmd *cobra.Command, _ *Factory) {
 			cmd.Flags().StringVar(&minimum, "minimum-free", strconv.Itoa(v1alpha1.DefaultMinimumFreePercent)+"%",
-				"part of a database that must be free for the member to be defragmented")
-			cmd.Flags().StringVar(&size, "minimum-size", "", "size that a database must have for the member to be defragmented, for example 100Mi")
-			cmd.Flags().BoolVar(&compact, "compact", false, "compact the cluster first")
-			cmd.Flags().DurationVar(&after, "compact-after", after, "with --compact, how long clients may still read older revisions; under NOSPACE the default is 0s")
-			cmd.Flags().BoolVar(&disarm, "disarm", false, "disarm the alarm NOSPACE at the end, and prove that the cluster accepts writes")
+				"Defragment a member only if at least this percentage of the database is free.")
+			cmd.Flags().StringVar(&size, "minimum-size", "", "Defragment a member only if the database has at least this size, for example 100Mi.")
+			cmd.Flags().BoolVar(&compact, "compact", false, "Compact the cluster first.")
+			cmd.Flags().DurationVar(&after, "compact-after", after, "With --compact, how long clients may still read older revisions. "+
+				"Defaults to 0s while the NOSPACE alarm is active.")
+			cmd.Flags().BoolVar(&disarm, "disarm", false, "Disarm the NOSPACE alarm at the end, and verify that the cluster accepts writes.")
 		},
 		filter: func(time.Time) (f document.MemberFilter, err error) {
 			if size == "" {

@@ -32,10 +32,12 @@ type defragSchedule struct {
 const noSchedule = "none"
 
 func (s *defragSchedule) addFlags(fs *pflag.FlagSet) {
-	fs.StringVar(&s.Schedule, "schedule", "", "have the controller defragment by this cron schedule, in UTC, instead of now; '"+noSchedule+"' ends that")
-	fs.BoolVar(&s.BesideSidecar, "beside-sidecar", false, "with --schedule, also if etcd-druid's sidecar defragments by a schedule of its own")
-	fs.StringVar(&s.image, "image", "", "with --schedule and --endpoints, the CronJob's image of kubectl-etcdmember")
-	fs.StringVar(&s.distribution, "distribution", "kubeadm", "with --schedule and --endpoints, whose certificates the CronJob mounts: kubeadm, k3s, rke2 or k0s")
+	fs.StringVar(&s.Schedule, "schedule", "", "Let the controller defragment on this cron schedule (in UTC) instead of now. "+
+		"'"+noSchedule+"' removes the schedule.")
+	fs.BoolVar(&s.BesideSidecar, "beside-sidecar", false, "With --schedule, defragment even if etcd-druid's sidecar has its own defragmentation schedule.")
+	fs.StringVar(&s.image, "image", "", "With --schedule and --endpoints, the image of kubectl-etcdmember that the CronJob runs.")
+	fs.StringVar(&s.distribution, "distribution", "kubeadm", "With --schedule and --endpoints, the distribution whose certificates the CronJob mounts: "+
+		"kubeadm, k3s, rke2 or k0s.")
 }
 
 // schedules reports whether the flags ask for a schedule instead of a task.

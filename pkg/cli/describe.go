@@ -20,7 +20,8 @@ func newDescribeCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "describe MEMBER...",
 		Short: "Show details of members",
-		Long: `Show everything that is known about members: their state with its source and age, findings, and the last changes of state.
+		Long: `Show everything that is known about members. This includes their state, the source and age of that information, their findings,
+and their recent state changes.
 
 MEMBER is the name of an EtcdMember, of a member of an Etcd, or of a pod of any other StatefulSet that runs etcd.`,
 		Example:           `  kubectl etcdmember describe main-0`,

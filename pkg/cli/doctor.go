@@ -25,34 +25,44 @@ func newDoctorCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "doctor [CLUSTER...]",
 		Short: "Show what is wrong with clusters and what to do next",
-		Long: `Show what is wrong with etcd clusters, most severe finding first, each with its evidence and the next action. doctor only reads.
-A cause that several members share is shown once; -o wide shows each member, and every step of long advice. 'explain' has the page of a finding.
+		Long: `Show what is wrong with etcd clusters, most severe finding first. Each finding comes with evidence and the next action. The
+command does not change anything.
 
-With --drain NODE, doctor says whether this node may be drained now, and if not, why. It checks each etcd member on the node, in all
-namespaces: whether its cluster keeps quorum and data without it, and whether the drain can finish. Name a StatefulSet if its
-containers do not show that it runs etcd.
+A cause that several members share is shown once. -o wide shows each member separately, and does not shorten long advice. To read
+more about a finding, use 'explain'.
 
-With --data-dir DIR, doctor needs no cluster. It checks the database and the WAL of a stopped member separately, and says what 'rescue' can
-get back from them.
+With --drain NODE, the command reports whether the node can be drained now, and if not, why. For each etcd member on the node, in
+any namespace, the command checks that the cluster keeps quorum and data without the member, and that the drain can finish. If a
+StatefulSet is not recognized as etcd from its containers, pass the StatefulSet as an argument.
 
-Exit codes: 0 Healthy or Hibernated; 1 Degraded or Unhealthy; 2 Unknown, no cluster found, or an error. With --drain: 0 the node may be
-drained; 1 it may not; 2 unknown, or an error. With --data-dir: 0 the data is intact; 1 it is damaged; 2 unknown, or an error.`,
-		Example: `  # All findings in the namespace
+With --data-dir DIR, no cluster is needed. The command checks the database and the WAL of a stopped member separately, and reports
+what 'rescue' can recover from them.
+
+Exit codes:
+  0  All clusters are Healthy or Hibernated.
+  1  A cluster is Degraded or Unhealthy.
+  2  A cluster is Unknown, no cluster was found, or an error occurred.
+
+Exit codes with --drain or --data-dir:
+  0  The node can be drained, or the data is intact.
+  1  The node must not be drained, or the data is damaged.
+  2  The result is unknown, or an error occurred.`,
+		Example: `  # Show all findings in the namespace
   kubectl etcdmember doctor
 
-  # While the API server is down: etcd's log, or what etcdctl prints
+  # While the API server is down, analyze etcd's log or the output of etcdctl
   crictl logs CONTAINER 2>&1 | kubectl etcdmember doctor -f -
 
-  # On a node whose member is down: its log, and the answers of the others
+  # On a node whose member is down, analyze the member's log and query the other members
   kubectl etcdmember doctor -f etcd.log --endpoints https://10.0.0.2:2379
 
-  # etcd does not start: what is damaged, and what can be recovered
+  # If etcd does not start, show what is damaged and what can be recovered
   kubectl etcdmember doctor --data-dir /var/lib/etcd
 
-  # Drain a node only if no etcd cluster is harmed
+  # Drain a node only if that is safe for all etcd clusters
   kubectl etcdmember doctor --drain node-1 && kubectl drain node-1 --ignore-daemonsets
 
-  # The codes of one cluster's findings, for a script
+  # Print the codes of one cluster's findings, for use in a script
   kubectl etcdmember doctor main -o jsonpath='{range .findings[*]}{.code}{"\n"}{end}'`,
 		ValidArgsFunction: validClusterArgs(f),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -70,9 +80,9 @@ drained; 1 it may not; 2 unknown, or an error. With --data-dir: 0 the data is in
 	}
 	o.addFlags(cmd.Flags())
 	o.live.addFlags(cmd.Flags())
-	cmd.Flags().StringVar(&o.drain, "drain", "", "say whether this node may be drained now, for all etcd members on it")
+	cmd.Flags().StringVar(&o.drain, "drain", "", "Check all etcd members on this node, and report whether the node can be drained now.")
 	mustComplete(cmd, "drain", nodeNames(f))
-	cmd.Flags().StringVar(&o.data.Data, "data-dir", "", "check the files of a stopped member in this `DIR`, etcd's --data-dir")
+	cmd.Flags().StringVar(&o.data.Data, "data-dir", "", "Check the files of a stopped member. `DIR` is the value of etcd's --data-dir.")
 	_ = cmd.MarkFlagDirname("data-dir")
 	o.data.add(cmd)
 	o.output.add(cmd)

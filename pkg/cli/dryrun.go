@@ -9,7 +9,8 @@ import (
 // addDryRunFlag adds --dry-run with the same values as kubectl's.
 func addDryRunFlag(cmd *cobra.Command, d *kubeapi.DryRun) {
 	cmd.Flags().Var(d, "dry-run",
-		"the `MODE` is none, client or server: client only prints what would be sent; server has the API server validate it without saving")
+		"`MODE` must be none, client or server. With client, only print what would be sent. "+
+			"With server, the API server validates the request without saving anything.")
 	cmd.Flags().Lookup("dry-run").NoOptDefVal = "unchanged"
 	mustComplete(cmd, "dry-run", cobra.FixedCompletions([]cobra.Completion{"none", "client", "server"}, cobra.ShellCompDirectiveNoFileComp))
 }

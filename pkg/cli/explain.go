@@ -19,16 +19,19 @@ import (
 func newExplainCommand(f *Factory) *cobra.Command {
 	return &cobra.Command{
 		Use:   "explain [FINDING|REASON]",
-		Short: "Show what a finding or the reason of a task means, and what to do about it",
-		Long: `Show the page of a finding of 'doctor': what it means, how it is detected, what to do step by step, and when it can be wrong. Or show what
-to do when a task is refused or waits for a reason. Without an argument, list all findings. It needs no connection to a cluster.`,
-		Example: `  # What to do when the quorum is lost
+		Short: "Explain a finding, or the reason that a task reports",
+		Long: `Show the documentation of a finding that 'doctor' reports. The page explains what the finding means, how the problem is detected,
+which steps to take, and when the finding can be wrong.
+
+If you pass the reason of a refused or waiting task, the command shows what to do about that reason. Without an argument, the
+command lists all findings. No connection to a cluster is needed.`,
+		Example: `  # Show what to do when quorum is lost
   kubectl etcdmember explain QuorumLost
 
-  # Why a task waits
+  # Show why a task is waiting
   kubectl etcdmember explain ClaimInUse
 
-  # All findings
+  # List all findings
   kubectl etcdmember explain`,
 		Args: cobra.MaximumNArgs(1),
 		ValidArgsFunction: func(_ *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {

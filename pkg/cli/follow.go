@@ -31,12 +31,12 @@ type followOptions struct {
 }
 
 func (o *followOptions) addFlags(fs *pflag.FlagSet) {
-	fs.BoolVar(&o.wait, "wait", true, "follow the task until it ends")
+	fs.BoolVar(&o.wait, "wait", true, "Follow the task until it ends.")
 	o.addTimeoutFlag(fs)
 }
 
 func (o *followOptions) addTimeoutFlag(fs *pflag.FlagSet) {
-	fs.DurationVar(&o.timeout, "timeout", 0, "how long to follow the task; 0 sets no limit.")
+	fs.DurationVar(&o.timeout, "timeout", 0, "How long to follow the task. Zero means no limit.")
 }
 
 // validate checks the flags. wait is the name of the flag for o.wait, which rollout status calls watch.

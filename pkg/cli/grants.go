@@ -22,7 +22,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-const grantUsage = "give the controller what it lacks for this cluster: the right to read its Secrets, and a copy of the pull secret of 'make deploy'"
+const grantUsage = "Grant the controller any missing access to this cluster: permission to read the cluster's Secrets, " +
+	"and a copy of the pull secret that 'make deploy' created."
 
 // lack is something that the controller needs for a cluster, and does not have.
 type lack struct {

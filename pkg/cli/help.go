@@ -168,9 +168,9 @@ func (p *helpPage) usage(cmd *cobra.Command) string {
 	}
 	p.section("")
 	if cmd.HasAvailableSubCommands() {
-		p.hang("", "Use '"+cmd.CommandPath()+" COMMAND --help' for more about a command.")
+		p.hang("", "Use '"+cmd.CommandPath()+" COMMAND --help' for more information about a command.")
 	}
-	p.hang("", "Use '"+cmd.Root().CommandPath()+" options' for the flags of all commands, such as -n and --context.")
+	p.hang("", "Use '"+cmd.Root().CommandPath()+" options' for the flags that all commands accept, such as -n and --context.")
 	return p.String()
 }
 

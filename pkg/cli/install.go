@@ -35,16 +35,26 @@ func newInstallCommand(f *Factory) *cobra.Command {
 	o := &installOptions{factory: f, results: f.newResults()}
 	cmd := &cobra.Command{
 		Use:   "install",
-		Short: "Install or upgrade everything in the cluster",
-		Long: `Install or upgrade what this project runs in a Kubernetes cluster: CustomResourceDefinitions (crds), ClusterRoles (roles), admission
-policies (policies), and the controller in namespace ` + manifests.DefaultNamespace + `. Nothing of it is needed to inspect clusters.
+		Short: "Install or upgrade the controller, CRDs, roles and policies",
+		Long: `Install or upgrade the components of this project in a Kubernetes cluster. The components are the CustomResourceDefinitions
+(crds), the ClusterRoles (roles), the admission policies (policies), and the controller in the namespace
+` + manifests.DefaultNamespace + `. You do not need to install anything to inspect clusters.
 
-The command uses server-side apply. The API server checks all objects before the first one is written. Objects of earlier versions
-that this version does not have are deleted. At the end it says which clusters the controller can't reach, and why.
+The command uses server-side apply. The API server validates all objects before the first object is written. Objects that only
+earlier versions used are deleted. At the end, the command reports which clusters the controller cannot reach, and why.
 
-Exit codes: 0 installed; 2 an error; 3 refused, because an object belongs to another project or was changed by others; 124 the controller
-is not available within --timeout; 130 interrupted. With --diff: 0 no difference; 1 a difference; 2 an error.`,
-		Example: `  # Install everything, or upgrade it to the plugin's version
+Exit codes:
+  0    The installation succeeded.
+  2    An error occurred.
+  3    The command refused, because an object belongs to another project or was changed by someone else.
+  124  The controller did not become available within --timeout.
+  130  The command was interrupted.
+
+Exit codes with --diff:
+  0  There are no differences.
+  1  There are differences.
+  2  An error occurred.`,
+		Example: `  # Install all components, or upgrade them to the plugin's version
   kubectl etcdmember install
 
   # Show what would change
@@ -53,13 +63,13 @@ is not available within --timeout; 130 interrupted. With --diff: 0 no difference
   # Write the manifests to a file, for example for a GitOps tool
   kubectl etcdmember install --dry-run=client -o yaml > install.yaml
 
-  # Use an image of your own registry
+  # Use images from your own registry
   kubectl etcdmember install --image=registry.example/controller:v1 --agent-image=registry.example/agent:v1
 
-  # On a seed of Gardener
+  # Install on a Gardener seed
   kubectl etcdmember install --profile gardener
 
-  # Only what the agents need
+  # Install only the components that the agents need
   kubectl etcdmember install --without=controller`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -73,16 +83,17 @@ is not available within --timeout; 130 interrupted. With --diff: 0 no difference
 	o.results.addFlags(cmd)
 	o.addPodFlags(cmd)
 	fs := cmd.Flags()
-	fs.BoolVar(&o.diff, "diff", false, "only print what would change, as a unified diff")
-	fs.StringSliceVar(&o.without, "without", nil, "parts to leave out and leave as they are, separated by commas: "+plural.Enumerate(partNames()))
-	fs.StringVar(&o.Image, "image", "", "image of the controller; default: "+version.ControllerRepository+" of the plugin's version")
+	fs.BoolVar(&o.diff, "diff", false, "Only print what would change, as a unified diff.")
+	fs.StringSliceVar(&o.without, "without", nil, "Comma-separated list of components to skip and leave unchanged. "+
+		"The components are "+plural.Enumerate(partNames())+".")
+	fs.StringVar(&o.Image, "image", "", "Image of the controller. Defaults to "+version.ControllerRepository+" at the plugin's version.")
 	fs.StringVar(&o.AgentImage, "agent-image", "",
-		"image of the agent, for the short-lived pods of tasks and commands; default: "+version.AgentRepository+" of the plugin's version")
-	fs.BoolVar(&o.wait, "wait", true, "wait until the controller is available")
-	fs.DurationVar(&o.Timeout, "timeout", 3*time.Minute, "how long to wait; 0 sets no limit")
-	fs.BoolVar(&o.ForceConflicts, "force-conflicts", false, "overwrite fields that others have changed in this project's objects")
+		"Image of the agent, which runs in the short-lived pods of tasks and commands. Defaults to "+version.AgentRepository+" at the plugin's version.")
+	fs.BoolVar(&o.wait, "wait", true, "Wait until the controller is available.")
+	fs.DurationVar(&o.Timeout, "timeout", 3*time.Minute, "How long to wait. Zero means no limit.")
+	fs.BoolVar(&o.ForceConflicts, "force-conflicts", false, "Overwrite fields that other field managers have changed in this project's objects.")
 	fs.BoolVar(&o.AllowDowngrade, "allow-downgrade", false,
-		"install older CustomResourceDefinitions over newer ones; each object loses the fields that the older schema does not have when it is next written")
+		"Install older CustomResourceDefinitions over newer ones. The next write to each object drops the fields that the older schema does not have.")
 	mustComplete(cmd, "without", cobra.FixedCompletions(partNames(), cobra.ShellCompDirectiveNoFileComp))
 	return cmd
 }

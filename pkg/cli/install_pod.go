@@ -18,16 +18,18 @@ import (
 func (o *installOptions) addPodFlags(cmd *cobra.Command) {
 	fs, p := cmd.Flags(), &o.Pod
 	o.changed = fs.Changed
-	fs.StringVar(&o.profile, "profile", "", "defaults for a kind of cluster. "+manifests.ProfileGardener+": a seed; namespace "+manifests.GardenerNamespace+
-		", the labels for its network policies, priority class "+manifests.GardenerPriorityClass+", and --read-secrets")
-	fs.BoolVar(&o.ReadSecrets, "read-secrets", false, "let the controller read Secrets in all namespaces, so that etcd's certificates need no grants by name")
-	fs.StringToStringVar(&p.Labels, "pod-labels", nil, "more labels of the controller's pod, as KEY=VALUE,...")
-	fs.StringToStringVar(&p.Annotations, "pod-annotations", nil, "annotations of the controller's pod, as KEY=VALUE,...")
-	fs.StringToStringVar(&p.Requests, "requests", nil, "resource requests of the controller, such as cpu=200m,memory=256Mi")
-	fs.StringToStringVar(&p.Limits, "limits", nil, "resource limits of the controller, such as memory=1Gi")
-	fs.StringSliceVar(&p.PullSecrets, "image-pull-secrets", nil, "Secrets in the controller's namespace with which its image is pulled")
-	fs.StringVar(&p.PriorityClass, "priority-class", "", "PriorityClass of the controller's pod")
-	fs.StringArrayVar(&p.Args, "controller-args", nil, "one more flag of the controller, such as --max-disrupted-clusters=50; can be repeated")
+	fs.StringVar(&o.profile, "profile", "", "Preset for a kind of cluster. "+
+		"For a seed, use "+manifests.ProfileGardener+", which sets the namespace "+manifests.GardenerNamespace+
+		", the labels for the seed's network policies, the priority class "+manifests.GardenerPriorityClass+", and --read-secrets.")
+	fs.BoolVar(&o.ReadSecrets, "read-secrets", false, "Allow the controller to read Secrets in all namespaces, "+
+		"so that you do not have to grant access to each Secret with etcd's certificates.")
+	fs.StringToStringVar(&p.Labels, "pod-labels", nil, "Additional labels for the controller's pod, as comma-separated KEY=VALUE pairs.")
+	fs.StringToStringVar(&p.Annotations, "pod-annotations", nil, "Annotations for the controller's pod, as comma-separated KEY=VALUE pairs.")
+	fs.StringToStringVar(&p.Requests, "requests", nil, "Resource requests of the controller, such as cpu=200m,memory=256Mi.")
+	fs.StringToStringVar(&p.Limits, "limits", nil, "Resource limits of the controller, such as memory=1Gi.")
+	fs.StringSliceVar(&p.PullSecrets, "image-pull-secrets", nil, "Pull secrets for the controller's image. The Secrets must be in the controller's namespace.")
+	fs.StringVar(&p.PriorityClass, "priority-class", "", "PriorityClass of the controller's pod.")
+	fs.StringArrayVar(&p.Args, "controller-args", nil, "Additional flag for the controller, such as --max-disrupted-clusters=50. Can be repeated.")
 	mustComplete(cmd, "profile", cobra.FixedCompletions([]string{manifests.ProfileGardener}, cobra.ShellCompDirectiveNoFileComp))
 }
 

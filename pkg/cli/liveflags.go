@@ -42,21 +42,21 @@ type liveOptions struct {
 var liveFlags = []string{"cacert", "cert", "key", "etcd-user", "etcd-password-file", "member-timeout"}
 
 func (o *liveOptions) addFlags(fs *pflag.FlagSet) {
-	fs.BoolVar(&o.Live, "live", false, "connect to the members through port-forwards, and use their answers instead of what is published")
-	fs.BoolVar(&o.Hash, "hash", false, "compare the members' data; each member sends its whole database, and keeps serving its clients; implies --live")
+	fs.BoolVar(&o.Live, "live", false, "Query the members through port-forwards, and use their responses instead of the published status.")
+	fs.BoolVar(&o.Hash, "hash", false, "Compare the members' data. Each member sends its whole database, and keeps serving clients meanwhile. Implies --live.")
 	fs.StringSliceVar(&o.Endpoints, "endpoints", nil,
-		"ask the members at these client URLs, without an API server or a kubeconfig, for example https://10.0.0.1:2379")
-	o.addConnectionFlags(fs, "with --live or --endpoints, ", "; implies --live")
+		"Query the members at these client URLs, for example https://10.0.0.1:2379. No API server or kubeconfig is needed.")
+	o.addConnectionFlags(fs, " Requires --live or --endpoints.", " Implies --live.")
 }
 
 // addConnectionFlags adds the flags for the connection. prefix and suffix complete their usages.
-func (o *liveOptions) addConnectionFlags(fs *pflag.FlagSet, prefix, suffix string) {
-	fs.BoolVar(&o.InCluster, "in-cluster", false, "connect to the pods by their DNS names, from inside the cluster"+suffix)
-	fs.StringVar(&o.CACert, "cacert", "", prefix+"file with the CA of the members' certificates; default: from the members' workload")
-	fs.StringVar(&o.Cert, "cert", "", prefix+"file with the client certificate for the members; default: from the members' workload")
-	fs.StringVar(&o.Key, "key", "", prefix+"file with the key of --cert")
-	o.user.addFlags(fs, prefix)
-	fs.DurationVar(&o.MemberTimeout, "member-timeout", etcd.DefaultTimeout, prefix+"timeout for all requests to one member")
+func (o *liveOptions) addConnectionFlags(fs *pflag.FlagSet, requires, implies string) {
+	fs.BoolVar(&o.InCluster, "in-cluster", false, "Connect to the pods by their DNS names, from inside the Kubernetes cluster."+implies)
+	fs.StringVar(&o.CACert, "cacert", "", "Path to the CA of the members' certificates. By default, the CA is taken from the members' workload."+requires)
+	fs.StringVar(&o.Cert, "cert", "", "Path to the client certificate for etcd. By default, the certificate is taken from the members' workload."+requires)
+	fs.StringVar(&o.Key, "key", "", "Path to the private key for --cert."+requires)
+	o.user.addFlags(fs, requires)
+	fs.DurationVar(&o.MemberTimeout, "member-timeout", etcd.DefaultTimeout, "Timeout for all requests to one member."+requires)
 }
 
 // wanted reports whether to connect to the members.

@@ -17,9 +17,11 @@ import (
 // userOptions name a user of etcd's authentication. No flag takes the password itself: other users of a machine can read arguments.
 type userOptions struct{ name, passwordFile string }
 
-func (o *userOptions) addFlags(fs *pflag.FlagSet, prefix string) {
-	fs.StringVar(&o.name, "etcd-user", "", prefix+"user of etcd to log in as; asks for the password if it is not given; default: $"+etcd.EnvUser+", or root")
-	fs.StringVar(&o.passwordFile, "etcd-password-file", "", prefix+"file with that user's password; default: $"+etcd.EnvPassword+", or from the members' workload")
+func (o *userOptions) addFlags(fs *pflag.FlagSet, requires string) {
+	fs.StringVar(&o.name, "etcd-user", "", "Name of the etcd user to log in as. If no password is given, the command prompts for one. "+
+		"Defaults to $"+etcd.EnvUser+", and otherwise to root."+requires)
+	fs.StringVar(&o.passwordFile, "etcd-password-file", "", "Path to a file with the etcd user's password. "+
+		"By default, the password is taken from $"+etcd.EnvPassword+" or from the members' workload."+requires)
 }
 
 // read returns the user. It has no password if the command line names none, so that each cluster's own Secret counts.

@@ -14,19 +14,19 @@ func newMoveLeaderType() *taskType {
 		typ:   task.MoveLeader,
 		short: "Move leadership to another member",
 		long:  `Move leadership to another voter that has caught up and has no alarm. Clients see a pause of a few milliseconds.`,
-		example: `  # To any other member
+		example: `  # Move leadership to any other member
   kubectl etcdmember move-leader main
 
-  # To a certain member
+  # Move leadership to a specific member
   kubectl etcdmember move-leader main --to main-1
 
-  # As root on a control-plane node
+  # Move leadership without the API server, as root on a control-plane node
   kubectl etcdmember move-leader --endpoints https://127.0.0.1:2379`,
 		planSample: "kubectl etcdmember plan move-leader main --to main-1",
 		extraArgs:  "; name the new leader with --to",
 		local:      true,
 		add: func(cmd *cobra.Command, f *Factory) {
-			cmd.Flags().StringVar(&to, "to", "", "name of the new leader; default: a voter that has caught up")
+			cmd.Flags().StringVar(&to, "to", "", "Name of the new leader. Defaults to a voter that has caught up.")
 			mustComplete(cmd, "to", func(cmd *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 				if len(args) == 0 {
 					return nil, cobra.ShellCompDirectiveNoFileComp

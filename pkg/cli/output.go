@@ -33,7 +33,7 @@ func (f *outputFlags) add(cmd *cobra.Command) {
 	f.formatList = append(f.formatList, f.template.AllowedFormats()...)
 	f.formatList = append(f.formatList, columnFormats...)
 	slices.Sort(f.formatList)
-	cmd.Flags().StringVarP(&f.format, "output", "o", "", "output format, one of: "+strings.Join(f.formatList, ", "))
+	cmd.Flags().StringVarP(&f.format, "output", "o", "", "Output format. One of: "+strings.Join(f.formatList, ", ")+".")
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(f.formatList, cobra.ShellCompDirectiveNoFileComp))
 }
 

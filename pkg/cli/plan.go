@@ -17,21 +17,27 @@ func newPlanCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "plan",
 		Short: "Show what a task would do, without changing etcd",
-		Long: `Show the steps that a task would take on the cluster in its current state, or the safety rule that refuses it and what to do
-about it. plan applies the same rules as the controller, and never changes etcd or its workload. Only 'plan restore' writes anything or needs the
-controller: it creates a temporary task, whose pods read the members' data.
+		Long: `Show the steps that a task would take on the cluster as it is now. If a safety rule refuses the task, the command shows the rule
+and what to do. The command applies the same rules as the controller, and never changes etcd or the workload. Only 'plan restore'
+writes anything or needs the controller, because that command creates a temporary task whose pods read the members' data.
 
-On a terminal the plan is a summary of a few lines. -o wide, and output that is piped, also have each step.
+On a terminal, the plan is a short summary. With -o wide, or if the output is piped, the plan also lists each step.
 
-plan connects to the members through port-forwards, like 'status --live'. The controller checks the cluster again before each step,
-so the steps can change if the cluster changes.
+The command connects to the members through port-forwards, like 'status --live'. The controller checks the cluster again before
+each step, so the steps can change if the cluster changes.
 
--o yaml and -o json print the plan together with the task. 'roll-pods --plan FILE' and similar commands create that task. They refuse
-if an EtcdMember, pod, claim or StatefulSet in the plan was replaced in the meantime.
+-o yaml and -o json print the plan together with the task. To create that task, use 'roll-pods --plan FILE' or the matching
+command for another type of task. These commands refuse if an EtcdMember, pod, PVC or StatefulSet in the plan was replaced in the
+meantime.
 
-With -A, --all or --contexts, roll-volumes, roll-pods, upgrade and defrag are planned for many clusters: see 'kubectl etcdmember campaign --help'.
+To plan roll-volumes, roll-pods, upgrade or defrag for many clusters, add -A, --all or --contexts. See 'kubectl etcdmember
+campaign --help'.
 
-Exit codes: 0 the task would succeed; 1 it would have to wait now; 2 an error; 3 it would be refused.`,
+Exit codes:
+  0  The task would succeed.
+  1  The task would have to wait.
+  2  An error occurred.
+  3  The task would be refused.`,
 		Args: knownCommand,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
@@ -48,7 +54,7 @@ func newPlanTypeCommand(f *Factory, kind *taskType) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     o.use(kind.typ.Command()),
 		Short:   "Plan: " + kind.short,
-		Long:    kind.long + "\n\nThis command only shows the steps: see 'kubectl etcdmember plan --help'.",
+		Long:    kind.long + "\n\nThis command only shows the steps. See 'kubectl etcdmember plan --help'.",
 		Example: "  " + kind.planSample,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			document, err := output.printer(false)

@@ -72,4 +72,5 @@ func (f *Factory) controller(ctx context.Context) *install.Controller {
 }
 
 // agentImageDefault completes the usage of --agent-image. The installed image is first, because an agent in etcd's pods may be too old for the job.
-const agentImageDefault = "default: the one that was installed with the controller, or else that of the cluster's pods, or of this release"
+const agentImageDefault = "Defaults to the agent image that was installed with the controller, then to the agent image in the cluster's pods, " +
+	"and then to the image of this release."

@@ -68,12 +68,12 @@ func newReadOptions(f *Factory) readOptions {
 
 func (o *readOptions) addFlags(fs *pflag.FlagSet) {
 	o.flags = fs
-	fs.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "read all namespaces, and ignore --namespace")
-	fs.StringVarP(&o.Selector, "selector", "l", "", "show only members with these labels; the verdict still considers all members")
+	fs.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "Read all namespaces, and ignore --namespace.")
+	fs.StringVarP(&o.Selector, "selector", "l", "", "Show only members with these labels. The verdict still considers all members.")
 	fs.StringSliceVarP(&o.Files, "filename", "f",
-		nil, "read objects, logs or a report from files, directories, archives, or '-' for standard input, without a connection to a cluster")
-	fs.StringVar(&o.At, "now", "", "with -f, the time for which ages are calculated (RFC 3339); default: the newest time in the files")
-	fs.Int64Var(&o.ChunkSize, "chunk-size", o.ChunkSize, "number of objects to read per request; 0 reads all at once")
+		nil, "Read objects, logs or a report from files, directories or archives, without connecting to a cluster. Use '-' for standard input.")
+	fs.StringVar(&o.At, "now", "", "With -f, the time (RFC 3339) at which ages are calculated. Defaults to the newest time in the files.")
+	fs.Int64Var(&o.ChunkSize, "chunk-size", o.ChunkSize, "Number of objects to read per request. Zero reads all objects at once.")
 }
 
 func (o *readOptions) complete(args []string) error {

@@ -26,14 +26,17 @@ func newRemoveMemberType() *taskType {
 	return &taskType{
 		typ: removal.Type, local: true,
 		short: "Remove a dead member from etcd's member list",
-		long: `Remove a member that will not come back from etcd's member list, after saving a snapshot. MEMBER is its name or its ID.
+		long: `Save a snapshot, and then remove a permanently failed member from etcd's member list. MEMBER is the name or the ID of the member.
 
-It is refused if the member answers, if the leader hears from it, or unless a quorum of the other voters answers a linearizable read.
-For a member that a StatefulSet requests, use 'replace'. If the distribution manages the members, prefer its own way, which the plan names.`,
-		example: `  # As root on a control-plane node that works
+The command refuses if the member responds, or if the leader is in contact with the member. The command also refuses unless a
+quorum of the other voters responds to a linearizable read.
+
+If the member is a desired replica of a StatefulSet, use 'replace' instead. If a Kubernetes distribution manages the members,
+prefer the distribution's own procedure, which the plan shows.`,
+		example: `  # Remove a member, as root on a working control-plane node
   kubectl etcdmember remove-member cp-3 --endpoints https://127.0.0.1:2379
 
-  # A member that has never started has no name
+  # Remove a member by ID, because a member that has never started has no name
   kubectl etcdmember remove-member sts/main 8e9e05c52164694d --snapshot before.db`,
 		planSample: "kubectl etcdmember plan remove-member cp-3 --endpoints https://127.0.0.1:2379",
 		add:        func(*cobra.Command, *Factory) {},

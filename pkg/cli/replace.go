@@ -13,7 +13,7 @@ import (
 )
 
 // fencedUsage describes --fenced of replace and restore.
-const fencedUsage = "`MEMBER` whose node can't be reached, and whose etcd you know to be stopped for good"
+const fencedUsage = "Confirm that the etcd process of this `MEMBER`, whose node is unreachable, is permanently stopped."
 
 func newReplaceType() *taskType {
 	soak := &soakFlag{}
@@ -21,26 +21,28 @@ func newReplaceType() *taskType {
 	return &taskType{
 		typ:   task.Replace,
 		short: "Replace a member that is corrupt, lost, or on a dead node",
-		long: `Give one member that does not work a new volume, while the others hold the quorum. The member can be corrupt, have lost its claim or its
-volume, be on a dead node, or be left half added in the member list. It copies the data from the others as a learner, and votes again in the end.
+		long: `Give one failed member a new volume, while the other members keep quorum. Use this command if the member is corrupt, has lost its
+PVC or volume, is on a dead node, or was only partly added to the member list. The member joins as a learner, receives the data
+from the other members, and then becomes a voter again.
 
-Its old volume is kept, if there is one. The command refuses if the other members do not form a quorum. For members that work, use
-'roll-volumes CLUSTER MEMBER --renew'.
+The old volume is kept, if there is one. The command refuses if the other members do not form a quorum. To give a working member a
+new volume, use 'roll-volumes CLUSTER MEMBER --renew'.
 
-If the member's node can't be reached, its etcd may still run there. Switch the node off first, and confirm it with taint
-node.kubernetes.io/out-of-service or --fenced MEMBER.`,
-		example: `  # A member whose data is corrupt, or whose volume is gone
+If the member's node is unreachable, etcd may still be running on that node. Switch the node off first. Then confirm this with the
+taint node.kubernetes.io/out-of-service, or with --fenced MEMBER.`,
+		example: `  # Replace a member whose data is corrupt, or whose volume is gone
   kubectl etcdmember replace main-1
 
-  # Its node is switched off for good
+  # Replace a member whose node is permanently switched off
   kubectl etcdmember replace main-1 --fenced main-1`,
 		planSample: "kubectl etcdmember plan replace main-1",
 		staticPods: "'doctor' prints the steps by hand for a member that is damaged, or whose node is dead",
 		add: func(cmd *cobra.Command, _ *Factory) {
 			soak.add(cmd.Flags())
-			cmd.Flags().StringVar(&fenced, "fenced", "", fencedUsage+"; without a name it is the member to replace")
+			cmd.Flags().StringVar(&fenced, "fenced", "", fencedUsage+" Without a value, the flag applies to the member that is replaced.")
 			cmd.Flags().Lookup("fenced").NoOptDefVal = "true"
-			cmd.Flags().BoolVar(&allowLoss, "allow-data-loss", false, "replace the member although it may have data that the other members lack. Its old volume is kept")
+			cmd.Flags().BoolVar(&allowLoss, "allow-data-loss", false, "Replace the member even if the member may have data that the other members lack. "+
+				"The old volume is kept.")
 		},
 		config: func(fs *pflag.FlagSet) (v1alpha1.TaskConfig, error) {
 			r := &v1alpha1.Replace{Soak: soak.value(fs)}

@@ -35,18 +35,22 @@ func newReportCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "report [CLUSTER...]",
 		Short: "Save the state of clusters to a file for a colleague or a bug report",
-		Long: `Save the state of clusters to one file that you can send to a colleague or attach to a bug report: their status and findings, objects,
-events, tasks and the ends of their logs. 'status', 'doctor', 'describe' and 'timeline' read it with -f, and give the same verdict.
+		Long: `Save the state of clusters to one file that you can send to a colleague or attach to a bug report. The report contains the status,
+findings, objects, events and tasks of the clusters, and the last lines of their logs. 'status', 'doctor', 'describe' and
+'timeline' can read the report with -f, and give the same verdict.
 
-Secrets are not read, except by --live for the connection. Passwords, keys, the keys and values in etcd, and all other text that is neither a
-known word nor the name of an object are replaced. Names, addresses and images stay: look through the file before you publish it.
+Secrets are read only with --live, to connect to the members. Passwords, private keys, and the keys and values stored in etcd are
+redacted. So is all other text that is neither a known word nor the name of an object. Names, addresses and images are not
+redacted, so review the report before you publish it.
 
-Exit codes: 0 the report is complete; 2 an error, or parts of it are missing, which its README.txt lists; 130 interrupted, perhaps with a
-partial report.`,
-		Example: `  # One cluster, with the answers of its members
+Exit codes:
+  0    The report is complete.
+  2    An error occurred, or parts of the report are missing. README.txt in the report lists the missing parts.
+  130  The command was interrupted. A partial report may have been saved.`,
+		Example: `  # Save a report of one cluster, including the responses of the members
   kubectl etcdmember report main --live
 
-  # Read it back
+  # Analyze a saved report
   kubectl etcdmember doctor -f etcdmember-report-20261201T150405Z.tar.gz
 
   # Remove secrets from objects that were saved before
@@ -63,11 +67,11 @@ partial report.`,
 	o.addFlags(fs)
 	o.live.addFlags(fs)
 	_ = fs.MarkHidden("selector") // it hides members, and a report has all
-	fs.StringVar(&o.to, "to", "", "`FILE` to write, which must not exist; '-' writes to standard output; default: etcdmember-report-TIME.tar.gz")
+	fs.StringVar(&o.to, "to", "", "`FILE` to write. The file must not exist. Use '-' for standard output. Defaults to etcdmember-report-TIME.tar.gz.")
 	// Everywhere else -o names a format, so it is only kept for scripts.
 	fs.FuncP("output", "o", "the same as --to", func(file string) error { return fs.Set("to", file) })
 	_ = fs.MarkHidden("output")
-	fs.Int64Var(&o.logLines, "log-lines", 1500, "how many of the last lines of each log to save; 0 saves no logs")
+	fs.Int64Var(&o.logLines, "log-lines", 1500, "Number of lines to save from the end of each log. Zero saves no logs.")
 	return cmd
 }
 

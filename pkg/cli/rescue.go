@@ -19,10 +19,11 @@ import (
 type dataFlags struct{ rescue.Source }
 
 func (d *dataFlags) add(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&d.WAL, "wal-dir", "", "`DIR` of the WAL, if etcd has run with --wal-dir; default: member/wal in the data directory")
-	cmd.Flags().StringVar(&d.Snapshot, "base", "", "`SNAPSHOT` of the same cluster, to which the WAL is applied if the member's own database is damaged or too new")
-	cmd.Flags().BoolVar(&d.Trusted, "trust-base", false, "use --base although it shares no write with the WAL, as one that was saved right after a restore; "+
-		"one that contradicts the WAL is still refused")
+	cmd.Flags().StringVar(&d.WAL, "wal-dir", "", "`DIR` that contains the WAL, if etcd ran with --wal-dir. Defaults to member/wal in the data directory.")
+	cmd.Flags().StringVar(&d.Snapshot, "base", "", "`SNAPSHOT` of the same cluster. "+
+		"The WAL is applied to this snapshot if the member's own database is damaged or too new.")
+	cmd.Flags().BoolVar(&d.Trusted, "trust-base", false, "Use --base even if the snapshot has no write in common with the WAL, "+
+		"for example because it was saved right after a restore. A snapshot that contradicts the WAL is still refused.")
 	_ = cmd.MarkFlagDirname("wal-dir")
 }
 
@@ -40,25 +41,32 @@ func newRescueCommand(f *Factory) *cobra.Command {
 	o := &rescueOptions{Factory: f}
 	cmd := &cobra.Command{
 		Use:   "rescue DIR (--to FILE | --list)",
-		Short: "Make a snapshot from a damaged data directory, or from before a deletion",
-		Long: `Make a snapshot from the files of a member that etcd can't start with. 'restore --from file=' and 'etcdutl snapshot restore' accept it.
-It needs no cluster. DIR is etcd's --data-dir; it is only read, and no etcd may use it.
+		Short: "Create a snapshot from a damaged data directory, or of the state before a deletion",
+		Long: `Create a snapshot from the files of a member whose etcd cannot start. You can pass the snapshot to 'restore --from file=' or to
+'etcdutl snapshot restore'. No cluster is needed. DIR is the value of etcd's --data-dir. The directory is only read, and must not
+be in use by etcd.
 
-rescue takes the best sound database: the member's own, one that the member has received from the leader, the snapshot that --base names, or an
-empty one if the WAL still has the cluster's first entry. It checks that database and WAL are one history, and has etcd apply the rest of the WAL to
-a copy beside FILE. That takes the program etcd of the cluster's minor version. A result that lacks writes, or may because the WAL's end is lost, is
-saved only with --allow-data-loss.
+The command starts from the best intact database. The candidates are the member's own database, a database that the member
+received from the leader, and the snapshot that --base names. An empty database is also a candidate if the WAL still contains the
+cluster's first entry.
 
-Of a damaged database it takes the previous commit, or the revisions before the damage, or else the pages that can be read. --salvage is the last resort.
+The command checks that the database and the WAL belong to the same history. Then etcd applies the rest of the WAL to a copy of
+the database next to FILE. This requires an etcd binary of the cluster's minor version. If the result lacks writes, or may lack
+writes because the end of the WAL is lost, the snapshot is saved only with --allow-data-loss.
 
-To undo a deletion, find its index with --list, and stop there with --before.
+From a damaged database, the command uses the previous commit, or the revisions before the damage, or otherwise the pages that can
+be read. Use --salvage as a last resort.
 
-Exit codes: 0 the snapshot is saved, or the list printed; 2 an error; 3 refused: the directory is in use, there is no usable database, or writes
-would be lost.`,
-		Example: `  # etcd does not start after a power cut
+To undo a deletion, find the index of the deletion with --list, and pass that index to --before.
+
+Exit codes:
+  0  The snapshot was saved, or the list was printed.
+  2  An error occurred.
+  3  The command refused, because the directory is in use, there is no usable database, or writes would be lost.`,
+		Example: `  # Recover the data of an etcd that does not start after a power cut
   kubectl etcdmember rescue /var/lib/etcd --to rescued.db
 
-  # The database is destroyed: last night's snapshot, plus all writes since
+  # If the database is destroyed, combine last night's snapshot with all later writes
   kubectl etcdmember rescue /var/lib/etcd --base nightly.db --to rescued.db
 
   # Undo a deletion, with a copy of a running member's directory
@@ -73,13 +81,13 @@ would be lost.`,
 		},
 	}
 	fs := cmd.Flags()
-	fs.StringVar(&o.to, "to", "", "`FILE` for the snapshot, outside of DIR; it must not exist")
-	fs.StringVar(&o.etcd, "etcd", "etcd", "`PATH` of the program etcd, of the cluster's minor version")
-	fs.BoolVar(&o.list, "list", false, "show the deletions in the WAL, without values; -o wide shows each request")
-	fs.Uint64Var(&o.before, "before", 0, "leave out the WAL's entry with this `INDEX`, and all later ones")
-	fs.BoolVar(&o.allowLoss, "allow-data-loss", false, "save the snapshot although it lacks writes, or has values that differ from the WAL")
-	fs.BoolVar(&o.salvage, "salvage", false, "if nothing else gives all the data, take the keys from all pages of the database, also free ones; "+
-		"deleted keys may return, so it needs --allow-data-loss")
+	fs.StringVar(&o.to, "to", "", "`FILE` for the snapshot. The file must be outside of DIR, and must not exist.")
+	fs.StringVar(&o.etcd, "etcd", "etcd", "`PATH` of an etcd binary that has the cluster's minor version.")
+	fs.BoolVar(&o.list, "list", false, "List the deletions in the WAL, without values. -o wide shows each request.")
+	fs.Uint64Var(&o.before, "before", 0, "Leave out the WAL entry with this `INDEX`, and all later entries.")
+	fs.BoolVar(&o.allowLoss, "allow-data-loss", false, "Save the snapshot even if writes are missing, or if values differ from the WAL.")
+	fs.BoolVar(&o.salvage, "salvage", false, "If no other method recovers all data, collect keys from all pages of the database, including free pages. "+
+		"Deleted keys may reappear, so this requires --allow-data-loss.")
 	o.data.add(cmd)
 	o.output.add(cmd)
 	return cmd

@@ -54,46 +54,53 @@ type restoreFlags struct {
 func newRestoreType(flags *restoreFlags) *taskType {
 	return &taskType{
 		typ:   task.Restore,
-		short: "Restore a cluster that has lost its quorum for good",
-		long: `Restore a cluster that has lost its quorum for good, from the newest data that its members have.
+		short: "Restore a cluster that has permanently lost quorum",
+		long: `Restore a cluster that has permanently lost quorum, from the newest data that the members have.
 
-First the data of all members is read; nothing is stopped or changed. If the members with sound data are a quorum, they only need to start: the
-command offers to scale up a StatefulSet that is scaled to zero, and refuses in other cases. If they are not, it states the source, the number
-of voters, and the loss: none, at least so many writes, or unknown. A cluster at zero replicas comes back with the voters of its newest data.
-After your confirmation all members are stopped, each gets a new volume with the data of a new cluster, and they
-start together. The old volumes are kept.
+The command first reads the data of all members, without stopping or changing anything. If the members with intact data form a
+quorum, they only need to start. In that case, the command offers to scale up a StatefulSet that is scaled to zero, and otherwise
+refuses.
 
-If etcd-druid's sidecar has announced a backup that is newer than the data of every member, that is restored. It is read before anything is stopped.
-A known loss, and data that may be newer than the source or could not be read, need --allow-data-loss. If the cluster is split,
---from member=NAME names the side to keep; both sides are stopped.
+If a restore is needed, the command shows the source of the data, the number of voters, and the data loss. The loss is none, at
+least a certain number of writes, or unknown. A cluster with zero replicas is restored with the voters that are recorded in the
+newest data.
 
---from chooses the data:
-  auto              the newest data of a member, or a newer backup
-  backup            the latest backup of etcd-druid
-  member=NAME       the data of this member
-  archive=NAME      a volume that an earlier task has kept
-  FILE              a snapshot on this machine, saved by 'snapshot' or 'etcdctl snapshot save'; also file=PATH
-  s3://BUCKET/PATH  a snapshot in a bucket, which this machine downloads; of a directory the cluster's newest
-  pvc/NAME[/PATH]   the same on a claim
+After you confirm, all members are stopped. Each member gets a new volume with the restored data, and the members start together
+as a new cluster. The old volumes are kept.
 
-With --into the data is restored to another, new StatefulSet. CLUSTER is only read, and can keep serving. It need not exist if --from names
-a volume, a bucket, a claim or a file.`,
-		example: `  # Read the members' data, confirm, and restore the newest
+If etcd-druid's sidecar has reported a backup that is newer than the data of every member, that backup is restored. The backup is
+read before any member is stopped.
+
+--allow-data-loss is required if writes are known to be lost, if other data may be newer than the source, or if some data could
+not be read. If the cluster is split, choose the side to keep with --from member=NAME. Both sides are stopped.
+
+--from selects the source of the data:
+  auto              The newest data of any member, or a newer backup.
+  backup            The latest backup of etcd-druid.
+  member=NAME       The data of this member.
+  archive=NAME      A volume that an earlier task has archived.
+  FILE              A snapshot on this machine, saved by 'snapshot' or 'etcdctl snapshot save'. You can also write file=PATH.
+  s3://BUCKET/PATH  A snapshot in a bucket, which this machine downloads. For a directory, the cluster's newest snapshot is used.
+  pvc/NAME[/PATH]   A snapshot on a PVC. For a directory, the cluster's newest snapshot is used.
+
+With --into, the data is restored to a different, new StatefulSet. CLUSTER is only read, and can keep serving. CLUSTER does not
+have to exist if --from names an archive, a bucket, a PVC or a file.`,
+		example: `  # Read the members' data, ask for confirmation, and restore the newest data
   kubectl etcdmember restore main
 
-  # Nothing is left but the backups of etcd-druid
+  # Restore from the backups of etcd-druid
   kubectl etcdmember restore main --from backup
 
-  # Nothing is left but a snapshot
+  # Restore from a snapshot file
   kubectl etcdmember restore main --from file=main-2026-12-21.db
 
-  # Nothing is left but the bucket, and StatefulSet main was created again with replicas: 0
+  # Restore from a bucket, after the StatefulSet main was recreated with replicas: 0
   kubectl etcdmember restore main --from s3://backups/prod
 
-  # main-1 ran on a node that is switched off, and can't be reached
+  # Restore although the node of main-1 is unreachable, after you have switched that node off
   kubectl etcdmember restore main --fenced main-1
 
-  # Copy main, which serves on, to the new StatefulSet drill
+  # Copy the data of main to the new StatefulSet drill, while main keeps serving
   kubectl etcdmember restore main --into drill`,
 		planSample: "kubectl etcdmember plan restore main",
 		staticPods: "restore a snapshot as the documentation of your distribution describes",
@@ -103,14 +110,15 @@ a volume, a bucket, a claim or a file.`,
 }
 
 func (r *restoreFlags) add(fs *pflag.FlagSet) {
-	fs.StringVar(&r.from, "from", "auto", "`SOURCE` of the data: auto, backup, member=NAME, archive=NAME, a file, s3://BUCKET[/PATH] or pvc/NAME[/PATH]")
+	fs.StringVar(&r.from, "from", "auto", "`SOURCE` of the data: auto, backup, member=NAME, archive=NAME, a file, s3://BUCKET[/PATH] or pvc/NAME[/PATH].")
 	r.s3.add(fs)
-	fs.StringSliceVar(&r.fenced, "fenced", nil, fencedUsage+"; can be repeated")
-	fs.BoolVar(&r.allowLoss, "allow-data-loss", false, "restore although writes are known to be lost, or other data may be newer, could not be read, or belongs to the other side of a split")
+	fs.StringSliceVar(&r.fenced, "fenced", nil, fencedUsage+" Can be repeated.")
+	fs.BoolVar(&r.allowLoss, "allow-data-loss", false, "Restore even if writes are known to be lost, or if other data may be newer, could not be read, "+
+		"or belongs to the other side of a split.")
 	fs.StringVar(&r.target.name, "into", "",
-		"restore to this StatefulSet, which has never had data, and only read CLUSTER; default of --from: a snapshot that is taken of CLUSTER")
-	fs.StringVar(&r.image, "image", "", "image with the programs etcd and etcdutl of the cluster's minor version; default: "+
-		"that of the pods' etcd container, or gcr.io/etcd-development/etcd for etcd-druid's wrapper")
+		"Restore to this StatefulSet, which must never have had data. CLUSTER is only read. Without --from, a new snapshot of CLUSTER is restored.")
+	fs.StringVar(&r.image, "image", "", "Image that contains etcd and etcdutl of the cluster's minor version. "+
+		"Defaults to the image of the pods' etcd container, or to gcr.io/etcd-development/etcd for etcd-druid's wrapper.")
 }
 
 func (r *restoreFlags) config(*pflag.FlagSet) (v1alpha1.TaskConfig, error) {
@@ -141,11 +149,16 @@ func newRestoreCommand(f *Factory, planOnly bool) *cobra.Command {
 		Short: kind.short,
 		Long: kind.long + `
 
-etcdmember-controller carries the task out. If you interrupt the command or --timeout expires before the confirmation, the task is aborted.
-After the confirmation it continues.
+etcdmember-controller runs the task. If you interrupt the command or --timeout expires before you confirm, the task is aborted.
+After you have confirmed, the task continues in both cases.
 
-Exit codes: 0 the cluster is restored, or serves again; 1 the task failed or was aborted; 2 an error; 3 a safety rule refused it, or you did
-not confirm; 124 --timeout expired; 130 interrupted.`,
+Exit codes:
+  0    The cluster was restored, or is serving again.
+  1    The task failed or was aborted.
+  2    An error occurred.
+  3    A safety rule refused the restore, or you did not confirm.
+  124  --timeout expired.
+  130  The command was interrupted.`,
 		Example: kind.example,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := o.complete(cmd.Context(), args); err != nil {
@@ -158,20 +171,25 @@ not confirm; 124 --timeout expired; 130 interrupted.`,
 	fs := cmd.Flags()
 	_ = fs.MarkHidden("allow-downtime") // the cluster is down
 	o.results.addFlags(cmd)
-	fs.StringVar(&o.fieldManager, "field-manager", v1alpha1.FieldManagerCLI, "name of the manager used to track field ownership")
+	fs.StringVar(&o.fieldManager, "field-manager", v1alpha1.FieldManagerCLI, "Name of the manager used to track field ownership.")
 	o.followOptions.addTimeoutFlag(fs)
 	o.wait = true
 	if planOnly {
 		cmd.Short = "Read the members' data with a temporary task, and show what a restore would do"
-		cmd.Long = `Read the data of a cluster's members, and show what a restore would do and what it would lose. Nothing is stopped or restored. Unlike
-other plans this one needs the controller: it creates a temporary EtcdMemberTask, whose pods read the volumes, and then aborts it. EtcdMembers
-that are missing are created, and stay.
+		cmd.Long = `Read the data of a cluster's members, and show what a restore would do and which data would be lost. Nothing is stopped or
+restored.
 
-Exit codes: 0 the cluster can be restored; 2 an error; 3 a safety rule refuses it, for example because the cluster has a quorum.`
+Unlike other plans, this plan needs the controller. The command creates a temporary EtcdMemberTask whose pods read the volumes,
+and then aborts that task. Missing EtcdMembers are created, and are not deleted afterwards.
+
+Exit codes:
+  0  The cluster can be restored.
+  2  An error occurred.
+  3  A safety rule refuses the restore, for example because the cluster has quorum.`
 		cmd.Example = "  " + kind.planSample
 		return cmd
 	}
-	fs.BoolVarP(&o.yes, "yes", "y", false, "don't ask for confirmation")
+	fs.BoolVarP(&o.yes, "yes", "y", false, "Do not ask for confirmation.")
 	fs.BoolVar(&o.grant, "grant", false, grantUsage)
 	return cmd
 }

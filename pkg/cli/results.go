@@ -46,7 +46,7 @@ func (r *results) addFlags(cmd *cobra.Command) {
 
 // addNameFlag adds -o for commands that delete objects, which can print only names.
 func (r *results) addNameFlag(cmd *cobra.Command) {
-	cmd.Flags().StringVarP(r.flags.OutputFormat, "output", "o", "", "output format: name")
+	cmd.Flags().StringVarP(r.flags.OutputFormat, "output", "o", "", "Output format: name.")
 	mustComplete(cmd, "output", cobra.FixedCompletions([]cobra.Completion{"name"}, cobra.ShellCompDirectiveNoFileComp))
 }
 

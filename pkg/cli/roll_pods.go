@@ -13,13 +13,15 @@ func newRollPodsType() *taskType {
 	return &taskType{
 		typ:   task.RollPods,
 		short: "Replace outdated pods, one at a time, leader last",
-		long: `Replace the pods that don't have the newest template, one at a time: first members that don't serve, then followers, and last the
-leader, after leadership has moved to another voter. A member is disrupted only if the other healthy, caught-up voters are a quorum.
-The next member follows when the replaced one has been a healthy voter for --soak.`,
-		example: `  # After a change of the pod template, for example of the image (updateStrategy OnDelete)
+		long: `Replace the pods that do not match the newest pod template, one at a time. Members that are not serving go first, and then the
+followers. The leader goes last, after leadership has moved to another voter.
+
+A member is disrupted only if the other healthy, caught-up voters form a quorum. The task moves on to the next member when the
+restarted member has been a healthy voter for the duration of --soak.`,
+		example: `  # Roll out a changed pod template, such as a new image, with the update strategy OnDelete
   kubectl etcdmember roll-pods main
 
-  # Only one member
+  # Replace the pod of only one member
   kubectl etcdmember roll-pods sts/main main-2`,
 		planSample: "kubectl etcdmember plan roll-pods main",
 		staticPods: "change their manifests on one node after the other",

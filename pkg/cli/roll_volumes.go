@@ -34,30 +34,31 @@ func newRollVolumesType() *taskType {
 	return &taskType{
 		typ:   task.RollVolumes,
 		short: "Change the class or size of volumes, one member at a time, leader last",
-		long: `Change the storage class or the size of the members' volumes, one member at a time, leader last. The old volumes are kept as
-archives, and at the end the data of all members is compared. There are two methods:
+		long: `Change the storage class or the size of the members' volumes, one member at a time. The leader goes last. The old volumes are kept
+as archives. At the end, the data of all members is compared. There are two methods.
 
-With copy, a pod copies the member's volume while it runs. The member is down for one restart, and keeps its ID. This works for any
-StatefulSet, for a single member (with --allow-downtime), and for a hibernated cluster.
+With --method copy, a pod copies the volume while the member is running. The member is down for one restart, and keeps its ID.
+This method works for any StatefulSet, for a single member (with --allow-downtime), and for a hibernated cluster.
 
-With rejoin, the member starts with an empty volume, and gets its data from the leader. This can move it to another zone. It needs three
-members, and the agent or etcd-druid's backup sidecar.
+With --method rejoin, the member starts with an empty volume and receives the data from the leader. This method can move a member
+to another zone. Rejoining requires at least three members, and either the agent or etcd-druid's backup sidecar.
 
-Without --method, volumes are expanded in place if only the size grows and the storage class allows that. Otherwise members rejoin if
-they can, and else they are copied.`,
-		example: `  # Another storage class and a larger size
+Without --method, the volumes are expanded in place if only the size grows and the storage class allows expansion. Otherwise, the
+members rejoin if rejoining is possible, the cluster has a PodDisruptionBudget, and --max-downtime is not set. In all other cases,
+the volumes are copied. The plan shows which method was chosen.`,
+		example: `  # Move to another storage class and a larger size
   kubectl etcdmember roll-volumes main --storage-class fast --size 25Gi
 
-  # A StatefulSet that Helm or a GitOps tool owns: change only the claims
+  # Change only the PVCs, because Helm or a GitOps tool owns the StatefulSet
   kubectl etcdmember roll-volumes sts/main --storage-class fast --keep-template
 
-  # New volumes of the same class, for example because its parameters have changed
+  # Create new volumes of the same class, for example because the parameters of the class have changed
   kubectl etcdmember roll-volumes etcd/main --renew
 
-  # The same, but only for volumes from before that change: running it again does nothing
+  # Replace only the volumes that were created before a date, so that a second run changes nothing
   kubectl etcdmember roll-volumes etcd/main --created-before 2026-12-01
 
-  # Review the steps first, and then carry out exactly that plan
+  # Review the steps first, and then run exactly that plan
   kubectl etcdmember plan roll-volumes main --storage-class fast -o yaml > plan.yaml
   kubectl etcdmember roll-volumes --plan plan.yaml`,
 		planSample: "kubectl etcdmember plan roll-volumes main --storage-class fast --size 25Gi",
@@ -65,18 +66,22 @@ they can, and else they are copied.`,
 		add: func(cmd *cobra.Command, f *Factory) {
 			fs := cmd.Flags()
 			soak.add(fs)
-			fs.StringVar(&class, "storage-class", "", "StorageClass of the new volumes; default: the class of the existing claims")
-			fs.StringVar(&size, "size", "", "size of the new volumes, for example 25Gi; default: the size of the existing claims")
-			fs.StringVar(&attributes, "volume-attributes-class", "", "VolumeAttributesClass of the new volumes; default: the class of the existing claims")
-			fs.BoolVar(&renew, "renew", false, "replace the volumes even if neither class nor size changes")
+			fs.StringVar(&class, "storage-class", "", "StorageClass of the new volumes. Defaults to the class of the existing PVCs.")
+			fs.StringVar(&size, "size", "", "Size of the new volumes, for example 25Gi. Defaults to the size of the existing PVCs.")
+			fs.StringVar(&attributes, "volume-attributes-class", "", "VolumeAttributesClass of the new volumes. Defaults to the class of the existing PVCs.")
+			fs.BoolVar(&renew, "renew", false, "Replace the volumes even if neither class nor size changes.")
 			fs.StringVar(&createdBefore, "created-before", "",
-				"replace only the volumes of members with a claim that is older than this date (2026-12-01, in UTC) or time (RFC 3339); implies --renew")
+				"Replace only the volumes of members that have a PVC older than this date (such as 2026-12-01, in UTC) or time (RFC 3339). Implies --renew.")
 			fs.BoolVar(&otherProvisioner, "other-provisioner", false,
-				"replace only the volumes of members with a volume from another provisioner than its class has now; implies --renew")
-			fs.StringVar(&method, "method", "", "how a member gets its data: copy or rejoin; default: rejoin where that is possible, and else copy")
-			fs.BoolVar(&keepTemplate, "keep-template", false, "change only the claims, and not the claim templates; default: true if an operator or a GitOps tool owns them, they can't be changed, or an earlier roll has kept them")
-			fs.DurationVar(&maxDowntime, "max-downtime", 0, "with method copy: give up before stopping a member whose predicted downtime is longer, for example 30s; default: no limit")
-			fs.StringVar(&archive, "archive", "", "how to keep the old data: RetainVolume, the default, keeps the old volumes")
+				"Replace only the volumes of members that have a volume whose provisioner differs from the current provisioner of the StorageClass. "+
+					"Implies --renew.")
+			fs.StringVar(&method, "method", "", "How the data reaches a new volume: copy or rejoin. "+
+				"Defaults to rejoin if rejoining is possible, the cluster has a PodDisruptionBudget, and --max-downtime is not set. Otherwise defaults to copy.")
+			fs.BoolVar(&keepTemplate, "keep-template", false, "Change only the PVCs, and not the volume claim templates. "+
+				"Defaults to true if an operator or a GitOps tool owns the templates, if the templates cannot be changed, or if an earlier roll has kept them.")
+			fs.DurationVar(&maxDowntime, "max-downtime", 0, "Maximum predicted downtime of a member whose volume is copied, for example 30s. "+
+				"If the prediction is longer, the task ends before stopping the member. By default, there is no limit.")
+			fs.StringVar(&archive, "archive", "", "How to keep the old data. The default, RetainVolume, keeps the old volumes.")
 			mustComplete(cmd, "storage-class", completeNames(f, storageClassResource))
 			mustComplete(cmd, "volume-attributes-class", completeNames(f, attributesClassResource))
 			mustComplete(cmd, "method", cobra.FixedCompletions([]cobra.Completion{"copy", "rejoin"}, cobra.ShellCompDirectiveNoFileComp))

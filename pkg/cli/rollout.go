@@ -20,9 +20,10 @@ func newRolloutCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "rollout",
 		Short: "Follow, list, pause, resume, finish and abort tasks",
-		Long: `Follow, list, pause, resume, finish and abort tasks, which commands such as roll-volumes and upgrade create.
+		Long: `Follow, list, pause, resume, finish and abort the tasks that commands such as roll-volumes and upgrade create.
 
-Name a task by its cluster, which selects the unfinished task or else the last one, or as task/NAME.`,
+Specify a task as task/NAME, or by the name of the cluster. A cluster name selects the cluster's unfinished task, or the most
+recent task if all tasks have ended.`,
 		Args: knownCommand,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}

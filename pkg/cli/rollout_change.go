@@ -43,7 +43,7 @@ func (o *taskChange) addTo(cmd *cobra.Command, run func(context.Context, taskArg
 	}
 	addDryRunFlag(cmd, &o.dryRun)
 	o.results.addFlags(cmd)
-	cmd.Flags().StringVar(&o.fieldManager, "field-manager", v1alpha1.FieldManagerCLI, "name of the manager used to track field ownership")
+	cmd.Flags().StringVar(&o.fieldManager, "field-manager", v1alpha1.FieldManagerCLI, "Name of the manager used to track field ownership.")
 }
 
 // tasks returns the client for tasks.

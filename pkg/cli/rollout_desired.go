@@ -29,8 +29,8 @@ func newRolloutPauseCommand(f *Factory) *cobra.Command {
 	return newDesiredCommand(f, v1alpha1.DesiredPaused, "paused", &cobra.Command{
 		Use:   "pause CLUSTER|task/NAME",
 		Short: "Pause a task",
-		Long: `Pause a task. It pauses before it disrupts the next member. If it has disrupted a member already, it pauses when that member is a
-healthy voter again. A paused task still prevents other tasks on its cluster.`,
+		Long: `Pause a task before the next member is disrupted. If a member is already disrupted, the task pauses when that member is a healthy
+voter again. A paused task still blocks other tasks on the same cluster.`,
 		Example: `  kubectl etcdmember rollout pause main`,
 	})
 }
@@ -48,19 +48,26 @@ func newRolloutAbortCommand(f *Factory) *cobra.Command {
 	return newDesiredCommand(f, v1alpha1.DesiredAborted, "aborted", &cobra.Command{
 		Use:   "abort CLUSTER|task/NAME",
 		Short: "Abort a task",
-		Long: `Abort a task. It can't be resumed. It ends before it disrupts the next member. If it has disrupted a member already, it ends when that
-member is a healthy voter again. Finished members keep their changes. To continue, or to revert them, create another task.
+		Long: `Abort a task before the next member is disrupted. If a member is already disrupted, the task ends when that member is a healthy
+voter again. Finished members keep their changes. An aborted task cannot be resumed. To continue or to revert the changes, create
+another task.
 
-An upgrade is different: while a member still has the old image, the task takes all members back to it before it ends.
+An upgrade is an exception. If any member still runs the old image, the task returns all members to the old image before ending.
 
-With --force a task of any type ends without waiting for a member, and even if a step keeps failing. It gives up the cluster's lock and the
-suspension of etcd-druid, and releases each member that has its valid volume. The command prints what is left, and how to go on.
+With --force, a task of any type ends without waiting for a member, even if a step keeps failing. The task releases the cluster's
+lock, ends the suspension of etcd-druid, and releases each member that has a valid volume. The command prints what is left to do,
+and how to continue.
 
-Exit codes: 0 the task was aborted; 1 it ended in another way before; 2 an error; 3 you did not confirm --force; 124 --timeout expired;
-130 interrupted.`,
+Exit codes:
+  0    The task was aborted.
+  1    The task ended in another way before the abort took effect.
+  2    An error occurred.
+  3    You did not confirm --force.
+  124  --timeout expired.
+  130  The command was interrupted.`,
 		Example: `  kubectl etcdmember rollout abort main
 
-  # The member that the task waits for will not come back
+  # Abort a task that is waiting for a member that will not come back
   kubectl etcdmember rollout abort main --force`,
 	})
 }
@@ -69,11 +76,11 @@ func newDesiredCommand(f *Factory, desired v1alpha1.TaskDesired, verb string, cm
 	o := &desiredOptions{taskChange: newTaskChange(f), desired: desired, verb: verb}
 	o.addTo(cmd, o.run)
 	fs := cmd.Flags()
-	fs.BoolVar(&o.wait, "wait", true, "wait until the task has reached this state")
-	fs.DurationVar(&o.timeout, "timeout", 0, "how long to wait; 0 sets no limit")
+	fs.BoolVar(&o.wait, "wait", true, "Wait until the task has reached the requested state.")
+	fs.DurationVar(&o.timeout, "timeout", 0, "How long to wait. Zero means no limit.")
 	if desired == v1alpha1.DesiredAborted {
-		fs.BoolVar(&o.force, "force", false, "end the task without waiting for its members, and print what is left")
-		fs.BoolVarP(&o.yes, "yes", "y", false, "skip the confirmation that --force asks for on a terminal")
+		fs.BoolVar(&o.force, "force", false, "End the task without waiting for any member, and print what is left to do.")
+		fs.BoolVarP(&o.yes, "yes", "y", false, "Skip the confirmation that --force asks for on a terminal.")
 	}
 	return cmd
 }

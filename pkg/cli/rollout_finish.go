@@ -20,13 +20,18 @@ func newRolloutFinishCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "finish CLUSTER|task/NAME",
 		Short: "Confirm the last part of an upgrade, or a restore",
-		Long: `Confirm a task that waits before a step that can't be undone, and follow it until it ends.
+		Long: `Confirm a task that is waiting before an irreversible step, and follow the task until it ends.
 
-An upgrade to the next minor version changes its last member: after that the old image of etcd no longer starts, so test the cluster first.
-A restore stops all members, and restores the data that it has named.
+For an upgrade to the next minor version, this upgrades the last member. After that, the old etcd image no longer starts, so test
+the cluster first. For a restore, this stops all members and restores the data that the task has reported as the source.
 
-Exit codes: 0 the task succeeded; 1 it failed or was aborted; 2 an error; 3 it was rejected; 124 --timeout expired, and the task
-continues; 130 interrupted, and the task continues.`,
+Exit codes:
+  0    The task succeeded.
+  1    The task failed or was aborted.
+  2    An error occurred.
+  3    The task was rejected.
+  124  --timeout expired. The task continues.
+  130  The command was interrupted. The task continues.`,
 		Example: `  kubectl etcdmember rollout finish main`,
 	}
 	o.addTo(cmd, o.run)

@@ -33,12 +33,14 @@ func newRolloutHistoryCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "history [CLUSTER...]",
 		Short: "List the tasks of clusters, newest last",
-		Long: `List the tasks of clusters, newest last. By default all tasks in the namespace are listed. Finished tasks are kept for a week.
+		Long: `List the tasks of clusters, newest last. By default, all tasks in the namespace are listed. Finished tasks are kept for a week.
 
-Exit codes: 0 also if there are no tasks; 2 an error, or no such cluster.`,
+Exit codes:
+  0  The command succeeded, even if there are no tasks.
+  2  An error occurred, or the cluster does not exist.`,
 		Example: `  kubectl etcdmember rollout history main
 
-  # The result and the evidence of the last task
+  # Show the result and the evidence of the most recent task
   kubectl etcdmember rollout status main`,
 		ValidArgsFunction: completeTasks(f, false, false),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -51,8 +53,8 @@ Exit codes: 0 also if there are no tasks; 2 an error, or no such cluster.`,
 	}
 	o.output.add(cmd)
 	o.output.jsonYAML.AddFlags(cmd)
-	cmd.Flags().BoolVar(&o.noHeaders, "no-headers", false, "don't print headers")
-	cmd.Flags().BoolVarP(&o.read.AllNamespaces, "all-namespaces", "A", false, "list the tasks in all namespaces, and ignore --namespace")
+	cmd.Flags().BoolVar(&o.noHeaders, "no-headers", false, "Do not print headers.")
+	cmd.Flags().BoolVarP(&o.read.AllNamespaces, "all-namespaces", "A", false, "List the tasks in all namespaces, and ignore --namespace.")
 	return cmd
 }
 

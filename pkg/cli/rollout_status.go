@@ -18,13 +18,19 @@ func newRolloutStatusCommand(f *Factory) *cobra.Command {
 	o := &rolloutStatusOptions{rolloutOptions: newRolloutOptions(f)}
 	cmd := &cobra.Command{
 		Use:   "status CLUSTER|task/NAME",
-		Short: "Follow a task until it ends, and show its result",
-		Long: `Follow a task until it ends: the cluster's unfinished task, or else its last one. If a task was rejected because another task was
-running, the other task is followed instead. Progress is printed to standard error, and the result to standard output. With --watch=false only the
-current state is shown.
+		Short: "Follow a task until it ends, and show the result",
+		Long: `Follow a task until it ends. A cluster name selects the cluster's unfinished task, or the most recent task if all tasks have
+ended. If that task was rejected because another task was running, the other task is followed instead.
 
-Exit codes: 0 the task succeeded or, with --watch=false, is unfinished; 1 it failed or was aborted; 2 an error; 3 it was rejected;
-124 --timeout expired, and the task continues; 130 interrupted, and the task continues.`,
+Progress is printed to standard error, and the result to standard output. With --watch=false, only the current state is shown.
+
+Exit codes:
+  0    The task succeeded. With --watch=false, the task may also be unfinished.
+  1    The task failed or was aborted.
+  2    An error occurred.
+  3    The task was rejected.
+  124  --timeout expired. The task continues.
+  130  The command was interrupted. The task continues.`,
 		Example: `  kubectl etcdmember rollout status main
 
   # Only show the current progress
@@ -39,7 +45,7 @@ Exit codes: 0 the task succeeded or, with --watch=false, is unfinished; 1 it fai
 		},
 	}
 	// As in kubectl, rollout status has --watch, and other commands have --wait.
-	cmd.Flags().BoolVarP(&o.wait, "watch", "w", true, "follow the task until it ends")
+	cmd.Flags().BoolVarP(&o.wait, "watch", "w", true, "Follow the task until it ends.")
 	o.addTimeoutFlag(cmd.Flags())
 	o.results.addFlags(cmd)
 	return cmd

@@ -21,8 +21,10 @@ func NewRootCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "kubectl-etcdmember",
 		Short: "Inspect and operate the members of etcd clusters",
-		Long: `Show the health of the etcd clusters in a Kubernetes cluster and of each of their members, upgrade etcd and replace pods and volumes
-one safe step at a time, and manage EtcdMembers, in which members publish their state.`,
+		Long: `Inspect and operate the etcd clusters in a Kubernetes cluster.
+
+You can check the health of clusters and their members, upgrade etcd, and replace pods and volumes one safe step at a time. You
+can also manage EtcdMembers, the resources in which members publish their state.`,
 		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl etcdmember"},
 		SilenceUsage:  true,
 		SilenceErrors: true,
@@ -100,7 +102,7 @@ func knownCommand(cmd *cobra.Command, args []string) error {
 // flagSet returns kubectl's -v.
 func flagSet() *pflag.FlagSet {
 	fs := pflag.NewFlagSet("klog", pflag.ContinueOnError)
-	v := fs.VarPF(verbosity{}, "v", "v", "number for the log level verbosity; 6 shows the requests to the API server")
+	v := fs.VarPF(verbosity{}, "v", "v", "Number for the log level verbosity. Level 6 shows the requests to the API server.")
 	v.DefValue = "0"
 	return fs
 }

@@ -40,8 +40,8 @@ func (s *s3Flags) add(fs *pflag.FlagSet) {
 	s.flags = fs
 	s.AddFlags(fs)
 	fs.StringVar(&s.Secret, "s3-secret", "", "`NAME` of a Secret in the namespace with the keys "+location.EnvKeyID+" and "+location.EnvSecretKey+
-		", and optionally "+location.EnvEndpoint+", "+location.EnvRegion+" and ca.crt; default: the variables of those names")
-	fs.StringVar(&s.caFile, "s3-cacert", "", "`FILE` with the CA of the S3 server; default: the system's, and AWS_CA_BUNDLE")
+		", and optionally "+location.EnvEndpoint+", "+location.EnvRegion+" and ca.crt. By default, the environment variables with these names are used.")
+	fs.StringVar(&s.caFile, "s3-cacert", "", "`FILE` with the CA of the S3 server. Defaults to the system's CAs and AWS_CA_BUNDLE.")
 }
 
 // complete checks the flags for a location.

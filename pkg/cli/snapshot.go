@@ -37,37 +37,47 @@ func newSnapshotCommand(f *Factory) *cobra.Command {
 	o := &snapshotOptions{readOptions: newReadOptions(f)}
 	cmd := &cobra.Command{
 		Use:   "snapshot CLUSTER --to FILE|s3://BUCKET|pvc/NAME|backup",
-		Short: "Save a snapshot of a cluster's data to a file, a bucket, a claim or its backup store",
-		Long: `Save a consistent snapshot of a cluster's data to a file, as 'etcdctl snapshot save' does, from one member: a follower that is up
-to date, if there is one. Its checksum and every page are verified; on standard output only the checksum. The file is complete or does not exist.
-It contains all keys, also Secrets: keep it safe.
+		Short: "Save a snapshot of a cluster's data to a file, a bucket, a PVC or the backup store",
+		Long: `Save a consistent snapshot of a cluster's data to a file, like 'etcdctl snapshot save'. The snapshot is taken from one member,
+preferably an up-to-date follower. The checksum and every page are verified. If the snapshot is written to standard output, only
+the checksum is verified. An incomplete file is never left behind. The snapshot contains all keys, including Secrets, so store the
+file securely.
 
-Without a quorum the snapshot is taken all the same, and may lack the last writes.
+If the cluster has no quorum, the snapshot is still taken, but may lack the most recent writes.
 
-With --to pvc/NAME a Job saves it on a PersistentVolumeClaim in the cluster's namespace; --schedule makes a CronJob of that. Each snapshot is read
-back. Only then those beyond --keep are deleted, unless they have a higher revision or more than twice as many keys. This requires a quorum, and for
-you the right to create Jobs or CronJobs. 'restore --from pvc/NAME' restores the newest.
+With --to pvc/NAME, a Job saves the snapshot on a PersistentVolumeClaim in the cluster's namespace. With --schedule, a CronJob is
+created instead. The cluster must have quorum, and you need permission to create Jobs or CronJobs. 'restore --from pvc/NAME'
+restores the newest snapshot.
 
-With --to s3://BUCKET/DIRECTORY it is uploaded to an S3-compatible store and read back, with the same rules for --keep. This machine does that, with the
-credentials in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. With --s3-secret a Job does, and with --schedule a CronJob. A path that ends in .db is the
-file's own name.
+With --to s3://BUCKET/DIRECTORY, the snapshot is uploaded to an S3-compatible store. By default, this machine uploads the snapshot
+with the credentials in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. The upload is done by a Job if you add --s3-secret, and by a
+CronJob if you add --schedule. A path that ends in .db is used as the file name.
 
-With --to backup etcd-druid's sidecar saves a full snapshot in the cluster's store. The command creates an EtcdOpsTask, and follows it to its end.
+On a PVC or in a bucket, each new snapshot is read back before older snapshots beyond --keep are deleted. An older snapshot is not
+deleted if it has a higher revision, or more than twice as many keys.
 
-Exit codes: 0 saved, or the CronJob is as requested; 2 an error; 3 refused, for example by etcd-druid; 124 --timeout expired; 130 interrupted.`,
-		Example: `  # Save the etcd of StatefulSet main
+With --to backup, etcd-druid's sidecar saves a full snapshot in the cluster's backup store. The command creates an EtcdOpsTask,
+and waits for that task to end.
+
+Exit codes:
+  0    The snapshot was saved, or the CronJob is up to date.
+  2    An error occurred.
+  3    The snapshot was refused, for example by etcd-druid.
+  124  --timeout expired.
+  130  The command was interrupted.`,
+		Example: `  # Save a snapshot of the StatefulSet main to a file
   kubectl etcdmember snapshot sts/main --to main-$(date +%F).db
 
-  # Every 6 hours on claim backups, and keep the last 28
+  # Save a snapshot on the PVC named backups every 6 hours, and keep the last 28
   kubectl etcdmember snapshot sts/main --to pvc/backups --schedule '0 */6 * * *' --keep 28
 
-  # The same in a bucket, with the credentials in Secret s3
+  # Use the same schedule with a bucket, and the credentials in the Secret named s3
   kubectl etcdmember snapshot sts/main --to s3://backups/prod --s3-secret s3 --schedule '0 */6 * * *' --keep 28
 
-  # Have etcd-druid take a full backup now
+  # Let etcd-druid take a full backup now
   kubectl etcdmember snapshot etcd/main --to backup
 
-  # On a control-plane node whose API server is down
+  # Save a snapshot on a control-plane node whose API server is down
   kubectl etcdmember snapshot --endpoints https://127.0.0.1:2379 --to etcd.db`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := o.complete(args); err != nil {
@@ -81,13 +91,14 @@ Exit codes: 0 saved, or the CronJob is as requested; 2 an error; 3 refused, for 
 	}
 	fs := cmd.Flags()
 	o.flags = fs
-	fs.StringVar(&o.text, "to", "", "`LOCATION` of the snapshot: a file, which must not exist; '-' for standard output; s3://BUCKET[/PATH]; pvc/NAME[/DIRECTORY]; "+
-		"or 'backup' for the store of etcd-druid")
-	fs.DurationVar(&o.timeout, "timeout", 20*time.Minute, "with --to backup, how long to follow the EtcdOpsTask, which continues afterwards; 0 sets no limit")
+	fs.StringVar(&o.text, "to", "", "`LOCATION` of the snapshot: a file that does not exist yet, '-' for standard output, s3://BUCKET[/PATH], "+
+		"pvc/NAME[/DIRECTORY], or 'backup' for the backup store of etcd-druid.")
+	fs.DurationVar(&o.timeout, "timeout", 20*time.Minute, "With --to backup, how long to follow the EtcdOpsTask. The task continues afterwards. "+
+		"Zero means no limit.")
 	o.job.addFlags(cmd, f)
 	o.s3.add(fs)
-	fs.StringVar(&o.member, "member", "", "member to take the snapshot from")
-	fs.StringSliceVar(&o.live.Endpoints, "endpoints", nil, "ask the members at these client URLs, without an API server or a kubeconfig")
+	fs.StringVar(&o.member, "member", "", "Member to take the snapshot from.")
+	fs.StringSliceVar(&o.live.Endpoints, "endpoints", nil, "Query the members at these client URLs. No API server or kubeconfig is needed.")
 	o.live.addConnectionFlags(fs, "", "")
 	cmd.ValidArgsFunction = validTaskArgs(f, true)
 	return cmd

@@ -47,10 +47,12 @@ type jobFlags struct {
 
 func (t *jobFlags) addFlags(cmd *cobra.Command, f *Factory) {
 	fs := cmd.Flags()
-	fs.StringVar(&t.schedule, "schedule", "", "with a claim or a bucket, take snapshots by this cron schedule, in UTC: create or change the cluster's CronJob")
-	fs.IntVar(&t.keep, "keep", 0, "with a claim or a bucket, how many snapshots of the cluster remain there; 0 keeps all")
-	fs.StringVar(&t.image, "agent-image", "", "for a Job or CronJob, image of etcdmember-agent; "+agentImageDefault)
-	fs.BoolVar(&t.grant, "grant", false, "for a Job or CronJob, copy the pull secret of 'make deploy' to the cluster's namespace if that lacks it")
+	fs.StringVar(&t.schedule, "schedule", "", "Create or update the cluster's CronJob, which saves snapshots on this cron schedule (in UTC). "+
+		"Requires a PVC or a bucket.")
+	fs.IntVar(&t.keep, "keep", 0, "Number of the cluster's snapshots to keep on the PVC or in the bucket. Zero keeps all snapshots.")
+	fs.StringVar(&t.image, "agent-image", "", "Image of etcdmember-agent for the Job or CronJob. "+agentImageDefault)
+	fs.BoolVar(&t.grant, "grant", false, "For a Job or CronJob, copy the pull secret that 'make deploy' created to the cluster's namespace, "+
+		"if the secret is missing there.")
 	addDryRunFlag(cmd, &t.dryRun)
 	t.results = f.newResults()
 	t.results.addFlags(cmd)

@@ -33,53 +33,62 @@ func newStatusCommand(f *Factory) *cobra.Command {
 		Short: "Show the health of clusters and their members",
 		Long: `Show the health of etcd clusters and their members.
 
-Each cluster has a line with its verdict and the reason, and a table of its members. The verdicts are:
+For each cluster, the command prints the verdict, the reason, and a table of the members. The verdicts are:
+  Healthy     All desired members are healthy voters.
+  Degraded    The cluster has quorum, but something is wrong.
+  Unhealthy   Quorum is lost, the cluster is split, or data is corrupt.
+  Unknown     Some members cannot be observed, and quorum depends on them.
+  Hibernated  The desired number of members is 0.
 
-  Healthy      all desired members are healthy voters
-  Degraded     the cluster has a quorum, but something is wrong
-  Unhealthy    the quorum is lost, the cluster is split, or data is corrupt
-  Unknown      some members can't be observed, and the quorum depends on them
-  Hibernated   the desired number of members is 0
+Nothing has to be installed in the cluster. The health of a member is derived from its EtcdMember. Without an EtcdMember, the
+command uses the pod and the Lease that etcd-druid's sidecar renews. Pods and Leases cannot confirm roles or replication. A member
+is Unknown if the publisher of its status was last seen more than 1 minute ago, or if the Lease was last renewed more than 30
+seconds ago.
 
-Nothing has to be installed in the cluster. The health of a member is derived from its EtcdMember or, without one, from its pod and
-the Lease that etcd-druid's sidecar renews, which verify neither roles nor replication. With --live, status connects to the members
-themselves, in every cluster. With --endpoints it does so without an API server. A member is Unknown if its publisher was last seen
-more than 1 minute ago, or if its Lease was renewed more than 30 seconds ago.
+With --live, the command queries the members of every cluster directly. With --endpoints, the command queries the members without
+an API server.
 
-CLUSTER is the name of an Etcd or a StatefulSet, or etcd/NAME or sts/NAME. By default all clusters are shown: those with an Etcd or with
-EtcdMembers, and StatefulSets, static pods and pods of operators that run etcd. Name a StatefulSet if its containers do not show that.
+CLUSTER is the name of an Etcd or a StatefulSet, or etcd/NAME or sts/NAME. By default, all clusters are shown. This includes
+clusters with an Etcd or with EtcdMembers, and any StatefulSets, static pods and operator-managed pods that run etcd. If a
+StatefulSet is not recognized as etcd from its containers, pass the StatefulSet as an argument.
 
-Exit codes: 0 if the status could be printed; 2 for an error. With --exit-code: 0 Healthy or Hibernated; 1 Degraded or Unhealthy;
-2 Unknown or no cluster found.`,
-		Example: `  # All clusters in the namespace
+Exit codes:
+  0  The status was printed.
+  2  An error occurred.
+
+Exit codes with --exit-code:
+  0  All clusters are Healthy or Hibernated.
+  1  A cluster is Degraded or Unhealthy.
+  2  A cluster is Unknown, or no cluster was found.`,
+		Example: `  # Show all clusters in the namespace
   kubectl etcdmember status
 
-  # One cluster, with more columns
+  # Show one cluster with more columns
   kubectl etcdmember status main -o wide
 
-  # Any StatefulSet that runs etcd
+  # Query the members of any StatefulSet that runs etcd
   kubectl etcdmember status sts/main --live
 
-  # While the API server is down: ask etcd itself, here as root on a control-plane node of kubeadm
+  # Query etcd directly while the API server is down, here as root on a kubeadm control-plane node
   kubectl etcdmember status --endpoints https://127.0.0.1:2379
 
   # Compare the data of all members
   kubectl etcdmember status main --hash
 
-  # What fills the database: the largest key prefixes, here of a running cluster and of a snapshot's file
+  # Show the largest key prefixes of a running cluster, or of a snapshot file
   kubectl etcdmember status main --usage
   kubectl etcdmember status --snapshot backup.db
 
-  # All namespaces, and watch for changes
+  # Watch the clusters in all namespaces
   kubectl etcdmember status -A -w
 
-  # In a script: fail unless the cluster is healthy
+  # Fail a script unless the cluster is healthy
   kubectl etcdmember status sts/main --exit-code
 
-  # The name of the leader
+  # Print the name of the leader
   kubectl etcdmember status main -o jsonpath='{.leader}'
 
-  # From files, without a connection to a cluster
+  # Read the status from files, without connecting to a cluster
   kubectl get leases,statefulsets,pods,pvc,pv,pdb,cronjobs,nodes,events -A -o yaml > dump.yaml
   kubectl get etcds,etcdopstasks -A -o yaml >> dump.yaml                  # only etcd-druid has these
   kubectl get etcdmembers.druid.gardener.cloud -A -o yaml >> dump.yaml    # after 'kubectl etcdmember crd install'
@@ -93,9 +102,10 @@ Exit codes: 0 if the status could be printed; 2 for an error. With --exit-code: 
 		},
 	}
 	fs := cmd.Flags()
-	fs.BoolVarP(&o.Watch, "watch", "w", false, "watch for changes until interrupted: redraw on a terminal, print changed clusters otherwise")
-	fs.BoolVar(&o.ExitCode, "exit-code", false, "use the exit code for the worst verdict")
-	fs.BoolVar(&o.NoHeaders, "no-headers", false, "don't print headers")
+	fs.BoolVarP(&o.Watch, "watch", "w", false, "Watch for changes until interrupted. A terminal is redrawn. "+
+		"Other outputs receive only the clusters that have changed.")
+	fs.BoolVar(&o.ExitCode, "exit-code", false, "Set the exit code according to the worst verdict.")
+	fs.BoolVar(&o.NoHeaders, "no-headers", false, "Do not print headers.")
 	o.readOptions.addFlags(fs)
 	o.live.addFlags(fs)
 	o.usage.addFlags(fs)

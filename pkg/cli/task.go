@@ -75,11 +75,11 @@ func newTaskCommand(f *Factory, kind *taskType) *cobra.Command {
 	}
 	addDryRunFlag(cmd, &o.dryRun)
 	o.results.addFlags(cmd)
-	fs.Lookup("output").Usage += " With wide, a terminal shows each step of the plan."
+	fs.Lookup("output").Usage += " With wide, each step of the plan is also shown on a terminal."
 	fs.StringVar(&o.planFile, "plan", "",
-		fmt.Sprintf("carry out exactly the plan in this file, written by '%s'; '-' reads standard input", advice.Plugin("plan", name).With("-o yaml")))
-	fs.StringVar(&o.fieldManager, "field-manager", v1alpha1.FieldManagerCLI, "name of the manager used to track field ownership")
-	fs.BoolVarP(&o.yes, "yes", "y", false, "don't ask for confirmation")
+		fmt.Sprintf("Run exactly the plan in this file, which '%s' has written. Use '-' for standard input.", advice.Plugin("plan", name).With("-o yaml")))
+	fs.StringVar(&o.fieldManager, "field-manager", v1alpha1.FieldManagerCLI, "Name of the manager used to track field ownership.")
+	fs.BoolVarP(&o.yes, "yes", "y", false, "Do not ask for confirmation.")
 	fs.BoolVar(&o.grant, "grant", false, grantUsage)
 	o.followOptions.addFlags(fs)
 	if kind.subcommands != nil {

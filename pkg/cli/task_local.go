@@ -55,14 +55,18 @@ func (s *sizeFlag) Set(text string) error {
 }
 
 func (o *taskOptions) addLocalFlags(fs *pflag.FlagSet) {
-	fs.StringSliceVar(&o.live.Endpoints, "endpoints", nil, "work on the members at these client URLs instead of CLUSTER, without an API server or a controller")
-	fs.BoolVar(&o.local.wanted, "local", false, "carry out the task in this process, without the controller")
+	fs.StringSliceVar(&o.live.Endpoints, "endpoints", nil, "Operate on the members at these client URLs instead of CLUSTER. "+
+		"No API server or controller is needed.")
+	fs.BoolVar(&o.local.wanted, "local", false, "Run the task in this process, without the controller.")
 	if o.kind.typ == task.Defragment {
-		fs.Var(&o.local.freeSpace, "free-space", "without the controller, the least free disk space of the members for which it can't be measured")
-		fs.Var(&o.local.quota, "quota", "without the controller, --quota-backend-bytes of members that do not report it")
+		fs.Var(&o.local.freeSpace, "free-space", "Minimum free disk space of the members whose disks cannot be measured. "+
+			"Applies only if the task runs without the controller.")
+		fs.Var(&o.local.quota, "quota", "Value of --quota-backend-bytes for members that do not report their quota. "+
+			"Applies only if the task runs without the controller.")
 	}
 	if o.kind.typ == removal.Type {
-		fs.StringVar(&o.local.snapshot, "snapshot", "", "`FILE` for the snapshot, which must not exist; default: CLUSTER-TIME.db in the working directory")
+		fs.StringVar(&o.local.snapshot, "snapshot", "", "`FILE` for the snapshot. The file must not exist. "+
+			"Defaults to CLUSTER-TIME.db in the working directory.")
 		fs.Lookup("local").Hidden, fs.Lookup("allow-downtime").Hidden = true, true // they make no difference
 	}
 }

@@ -74,14 +74,14 @@ func (o *taskOptions) addFlags(cmd *cobra.Command) {
 	o.flags = fs
 	o.kind.add(cmd, o.Factory)
 	if !o.kind.typ.Has(task.WholeCluster) && !o.kind.typ.Has(task.OneMember) {
-		fs.StringVarP(&o.Selector, "selector", "l", "", "only members whose EtcdMembers have these labels")
+		fs.StringVarP(&o.Selector, "selector", "l", "", "Select only members whose EtcdMembers have these labels.")
 	}
-	fs.BoolVar(&o.allowDowntime, "allow-downtime", false, "permit steps that make the cluster unavailable for a while, such as a restart of its only member")
+	fs.BoolVar(&o.allowDowntime, "allow-downtime", false, "Allow steps that make the cluster temporarily unavailable, such as restarting the only member.")
 	fs.DurationVar(&o.progressDeadline, "progress-deadline",
-		v1alpha1.DefaultProgressDeadline, "how long the task may go without progress before it gets condition Stalled, which does not end it")
+		v1alpha1.DefaultProgressDeadline, "How long the task may make no progress before the Stalled condition is set. The condition does not end the task.")
 	fs.VisitAll(func(f *pflag.Flag) { o.taskFlags = append(o.taskFlags, f.Name) })
-	fs.StringVar(&o.notAfter, "not-after", "", fmt.Sprintf("latest start of the task: a duration from now, or a time in RFC 3339; 0 sets no limit. Default: "+
-		"%s from now, and no limit in a written plan", defaultNotAfter))
+	fs.StringVar(&o.notAfter, "not-after", "", fmt.Sprintf("Latest time at which the task may start, as a duration from now or a time in RFC 3339. "+
+		"Zero means no limit. Defaults to %s from now. A saved plan has no limit by default.", defaultNotAfter))
 	o.live.addConnectionFlags(fs, "", "")
 	if o.kind.local {
 		o.commandPath = cmd.CommandPath

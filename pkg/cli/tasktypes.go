@@ -50,7 +50,7 @@ func taskTypes() []*taskType {
 type soakFlag struct{ soak time.Duration }
 
 func (s *soakFlag) add(fs *pflag.FlagSet) {
-	fs.DurationVar(&s.soak, "soak", v1alpha1.DefaultSoak, "how long a member must be a healthy voter before the next one is disrupted")
+	fs.DurationVar(&s.soak, "soak", v1alpha1.DefaultSoak, "How long a member must be a healthy voter before the next member is disrupted.")
 }
 
 // value returns nil if the flag is not set, for the API's default.
@@ -74,25 +74,37 @@ func (k *taskType) howItRuns() string {
 
 const byControllerHelp = `
 
-The command shows the steps first, and asks you to type the cluster's name; without a terminal it needs --yes. Then it creates the
-EtcdMembers that are missing, if any, and an EtcdMemberTask, which it follows until it ends. etcdmember-controller carries the task out,
-one safe step at a time. If you interrupt the
-command, the task continues: see 'kubectl etcdmember rollout'.
+The command first shows the plan and asks you to type the name of the cluster. Without a terminal, --yes is required. The command
+then creates any missing EtcdMembers and an EtcdMemberTask, and follows the task until it ends. etcdmember-controller runs the
+task, one safe step at a time. If you interrupt the command, the task continues. See 'kubectl etcdmember rollout'.
 
-CLUSTER is the name of an Etcd or a StatefulSet, or etcd/NAME or sts/NAME. Progress is printed to standard error, and the result to
-standard output: each member before and after, and the evidence. With -o the result is the EtcdMemberTask.
+CLUSTER is the name of an Etcd or a StatefulSet, or etcd/NAME or sts/NAME. Progress is printed to standard error, and the result
+to standard output. The result shows each member before and after the task, and the evidence that the task collected. With -o, the
+EtcdMemberTask is printed instead.
 
-Exit codes: 0 the task succeeded; 1 it failed or was aborted; 2 an error; 3 a safety rule refused it, or the controller rejected it;
-124 --timeout expired, and the task continues; 130 interrupted, and the task continues.`
+Exit codes:
+  0    The task succeeded.
+  1    The task failed or was aborted.
+  2    An error occurred.
+  3    A safety rule refused the task, or the controller rejected the task.
+  124  --timeout expired. The task continues.
+  130  The command was interrupted. The task continues.`
 
 const orInPlugin = `
 
-With --local, with --endpoints in place of CLUSTER, and for static pods, the command carries out the task itself, and needs nothing installed.
-An interrupt or --timeout then ends the task: run the command again to finish.`
+The command runs the task itself if you use --local, if you use --endpoints instead of CLUSTER, or if the members are static pods.
+Nothing has to be installed in these cases, but an interrupt or --timeout ends the task. To finish the work, run the command
+again.`
 
 const inPluginOnly = `
 
-The command shows the steps first, and asks you to type the cluster's name; without a terminal it needs --yes. It carries them out itself,
-and needs nothing installed.
+The command first shows the plan and asks you to type the name of the cluster. Without a terminal, --yes is required. The command
+runs the steps itself, so nothing has to be installed.
 
-Exit codes: 0 the member is removed; 1 the task failed; 2 an error; 3 a safety rule refused it; 124 --timeout expired; 130 interrupted.`
+Exit codes:
+  0    The member was removed.
+  1    The task failed.
+  2    An error occurred.
+  3    A safety rule refused the task.
+  124  --timeout expired.
+  130  The command was interrupted.`

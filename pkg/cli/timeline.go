@@ -27,18 +27,18 @@ func newTimelineCommand(f *Factory) *cobra.Command {
 	o := &timelineOptions{readOptions: newReadOptions(f)}
 	cmd := &cobra.Command{
 		Use:   "timeline [CLUSTER|MEMBER...]",
-		Short: "Show the last changes of members' states",
-		Long: `Show the last changes of members' states, oldest first. By default all members in the namespace are shown.
+		Short: "Show the recent state changes of members",
+		Long: `Show the recent state changes of members, oldest first. By default, all members in the namespace are shown.
 
-An EtcdMember keeps the last 20 changes of its member. Members without an EtcdMember have no timeline. The last
-defragmentation is shown too.
+An EtcdMember records the member's last 20 changes. Members without an EtcdMember have no timeline. The most recent
+defragmentation is also shown.
 
-For a member without an agent, the controller records the changes. Those marked "(reconstructed)" it has concluded
-afterwards, from the log of etcd-druid's backup sidecar, from counters, or from two samples.`,
-		Example: `  # All members of a cluster
+For a member without an agent, the controller records the changes. Changes marked "(reconstructed)" were inferred afterwards from
+the log of etcd-druid's backup sidecar, from counters, or by comparing two samples.`,
+		Example: `  # Show the changes of all members of a cluster
   kubectl etcdmember timeline main
 
-  # One member
+  # Show the changes of one member
   kubectl etcdmember timeline main-0`,
 		ValidArgsFunction: validClusterArgs(f),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -50,7 +50,7 @@ afterwards, from the log of etcd-druid's backup sidecar, from counters, or from 
 	}
 	fs := cmd.Flags()
 	o.readOptions.addFlags(fs)
-	fs.BoolVar(&o.NoHeaders, "no-headers", false, "don't print headers")
+	fs.BoolVar(&o.NoHeaders, "no-headers", false, "Do not print headers.")
 	o.output.add(cmd)
 	return cmd
 }

@@ -21,21 +21,27 @@ func newUninstallCommand(f *Factory) *cobra.Command {
 	o := &uninstallOptions{factory: f, results: f.newResults()}
 	cmd := &cobra.Command{
 		Use:   "uninstall",
-		Short: "Remove the controller, or everything, from the cluster",
-		Long: `Remove the controller from a Kubernetes cluster. What agents in the pods of etcd need stays: EtcdMembers, CustomResourceDefinitions,
-ClusterRoles and policies. With --all, these are deleted too. etcd continues to run, and its data, volumes and backups stay in both
-cases. The command lists what it deletes and what stays, and asks for confirmation.
+		Short: "Remove the controller, or all components, from the cluster",
+		Long: `Remove the controller from a Kubernetes cluster. The EtcdMembers, CustomResourceDefinitions, ClusterRoles and policies are kept,
+because agents in etcd's pods need them. With --all, these objects are also deleted. In both cases, etcd keeps running, and the
+data, volumes and backups are kept. The command lists what will be deleted and what will be kept, and asks for confirmation.
 
-It refuses with exit code 3 while a task is unfinished, because only the controller can end it. --abort-tasks aborts them first.
+The command refuses while a task is unfinished, because only the controller can end a task. Use --abort-tasks to abort such tasks
+first.
 
-Exit codes: 0 removed; 2 an error; 3 refused, or not confirmed; 124 --timeout expired; 130 interrupted.`,
+Exit codes:
+  0    The components were removed.
+  2    An error occurred.
+  3    The command refused, or you did not confirm.
+  124  --timeout expired.
+  130  The command was interrupted.`,
 		Example: `  # Remove the controller
   kubectl etcdmember uninstall
 
-  # Remove everything, with all EtcdMembers and the history of tasks
+  # Remove all components, including all EtcdMembers and the history of tasks
   kubectl etcdmember uninstall --all
 
-  # The same in a script, even if tasks are unfinished
+  # Remove all components without confirmation, even if tasks are unfinished
   kubectl etcdmember uninstall --all --abort-tasks --yes`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -48,10 +54,10 @@ Exit codes: 0 removed; 2 an error; 3 refused, or not confirmed; 124 --timeout ex
 	addDryRunFlag(cmd, &o.DryRun)
 	o.results.addNameFlag(cmd)
 	fs := cmd.Flags()
-	fs.BoolVar(&o.All, "all", false, "also delete all EtcdMembers and tasks, the CustomResourceDefinitions, ClusterRoles and policies")
-	fs.BoolVar(&o.AbortTasks, "abort-tasks", false, "abort unfinished tasks, and wait until they have ended")
-	fs.BoolVarP(&o.yes, "yes", "y", false, "don't ask for confirmation")
-	fs.DurationVar(&o.Timeout, "timeout", 10*time.Minute, "how long to wait for tasks and deletions; 0 sets no limit")
+	fs.BoolVar(&o.All, "all", false, "Also delete all EtcdMembers and tasks, the CustomResourceDefinitions, ClusterRoles and policies.")
+	fs.BoolVar(&o.AbortTasks, "abort-tasks", false, "Abort unfinished tasks, and wait until they have ended.")
+	fs.BoolVarP(&o.yes, "yes", "y", false, "Do not ask for confirmation.")
+	fs.DurationVar(&o.Timeout, "timeout", 10*time.Minute, "How long to wait for tasks and deletions. Zero means no limit.")
 	return cmd
 }
 

@@ -19,29 +19,30 @@ func newUpgradeType() *taskType {
 	return &taskType{
 		typ:   task.Upgrade,
 		short: "Upgrade etcd by one minor version or to another patch release, one member at a time, leader last",
-		long: `Change the image of etcd in a StatefulSet, together with flags, one member at a time. The leader is last, after leadership has moved to
-another voter.
+		long: `Change the etcd image of a StatefulSet, and optionally etcd's flags, one member at a time. The leader goes last, after leadership
+has moved to another voter.
 
-Minor versions can't be skipped, and an upgrade does not go back. Before the last member gets the next minor version the task waits
-for 'kubectl etcdmember rollout finish': until then 'rollout abort' takes all members back to the old image, and after that the old image
-no longer starts. --finish decides that in advance. Another patch release needs no such decision.
+You cannot skip a minor version or go back to an earlier one. Before the last member is upgraded to the next minor version, the
+task waits for 'kubectl etcdmember rollout finish'. Until then, 'rollout abort' returns all members to the old image. After the
+last member is upgraded, the old image no longer starts. To confirm in advance, use --finish. A change to another patch release
+does not need this confirmation.
 
-Save a snapshot first. The plan lists what else can't be checked.`,
-		example: `  # To the next minor version: it waits before the last member
+Save a snapshot before you upgrade. The plan lists the other prerequisites that cannot be checked.`,
+		example: `  # Upgrade to the next minor version, and wait for confirmation before the last member
   kubectl etcdmember upgrade main --image registry.k8s.io/etcd:3.6.12-0
 
-  # In a runbook, with a flag that has another name in the new version
+  # Upgrade without confirmations, and replace a flag that has another name in the new version
   kubectl etcdmember upgrade sts/main --image registry/etcd:v3.7.3 --finish --yes \
     --remove-flag experimental-compact-hash-check-enabled --set-flag feature-gates=CompactHashCheck=true`,
 		planSample: "kubectl etcdmember plan upgrade main --image registry/etcd:v3.7.3",
 		staticPods: "upgrade them with the control plane, for example by 'kubeadm upgrade'",
 		add: func(cmd *cobra.Command, _ *Factory) {
 			fs := cmd.Flags()
-			fs.StringVar(&u.Image, "image", "", "new image of the container that runs etcd (required)")
-			fs.StringVar(&u.Version, "version", "", "version of etcd in the image; default: the one in its tag")
-			fs.StringArrayVar(&u.SetFlags, "set-flag", nil, "flag of etcd to set or replace, as NAME=VALUE without dashes; can be repeated")
-			fs.StringArrayVar(&u.RemoveFlags, "remove-flag", nil, "flag of etcd to remove, without dashes; can be repeated")
-			fs.BoolVar(&finish, "finish", false, "upgrade the last member without asking, although there is no way back after it")
+			fs.StringVar(&u.Image, "image", "", "New image of the container that runs etcd. Required.")
+			fs.StringVar(&u.Version, "version", "", "Version of etcd in the image. Defaults to the version in the image's tag.")
+			fs.StringArrayVar(&u.SetFlags, "set-flag", nil, "An etcd flag to set or replace, as NAME=VALUE without leading dashes. Can be repeated.")
+			fs.StringArrayVar(&u.RemoveFlags, "remove-flag", nil, "An etcd flag to remove, without leading dashes. Can be repeated.")
+			fs.BoolVar(&finish, "finish", false, "Upgrade the last member without waiting for confirmation. After that, the upgrade cannot be undone.")
 			soak.add(fs)
 		},
 		config: func(fs *pflag.FlagSet) (v1alpha1.TaskConfig, error) {

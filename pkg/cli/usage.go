@@ -26,11 +26,12 @@ type usageOptions struct {
 
 func (u *usageOptions) addFlags(fs *pflag.FlagSet) {
 	fs.BoolVar(&u.Usage, "usage",
-		false, "show the largest key prefixes of one cluster, for which one member's keys are read slowly, page by page; implies --live")
+		false, "Show the largest key prefixes of one cluster. The keys are read slowly from one member, page by page. Implies --live.")
 	fs.StringVar(&u.Snapshot, "snapshot", "",
-		"show the largest key prefixes in this file: a snapshot that etcdctl has saved, or the database of a stopped member; implies --usage")
+		"Show the largest key prefixes in this file, which is a snapshot saved by etcdctl or the database of a stopped member. Implies --usage.")
 	fs.IntVar(&u.Depth, "depth",
-		0, "with --usage, the number of path segments in a prefix; default: RESOURCE or GROUP/RESOURCE of Kubernetes, and 2 of other keys")
+		0, "With --usage, the number of path segments in a prefix. "+
+			"By default, Kubernetes keys are grouped by RESOURCE or GROUP/RESOURCE, and other keys by their first 2 segments.")
 }
 
 // notWithUsage are the flags of status about members, and notWithSnapshot those about a connection, too.
