@@ -1,4 +1,5 @@
-// Package advice has the commands and steps that we tell users to take, as values, and is the only place that writes them as text. It does no I/O.
+// Package advice represents the commands and steps that are suggested to users as values. Only this package renders these values as text.
+// The package does no I/O.
 package advice
 
 import (
@@ -18,10 +19,10 @@ const (
 	fieldManagerFlag = "--field-manager=etcdmember"
 )
 
-// Command is a command for a shell. Its methods return changed copies. The zero value is no command, and prints nothing.
+// Command is a shell command. The methods return modified copies. The zero value means no command, and prints nothing.
 //
-// Functions that take words and values treat them alike: words are ours, and are printed as they are. Each value is one argument, which is quoted if a
-// shell needs that, and left out if it is empty.
+// Several functions take words and values. Words are trusted text from this project, and are printed unchanged. Each value is one argument.
+// A value is quoted if a shell requires quoting, and an empty value is omitted.
 type Command struct {
 	program string
 	args    []string
@@ -29,13 +30,13 @@ type Command struct {
 	route   Route
 	// setsFields is true for kubectl annotate, label and patch. Such a command ends with fieldManagerFlag.
 	setsFields bool
-	// input is the command whose output this one reads.
+	// input is the command whose output is piped into this command, or nil if there is no pipe.
 	input  *Command
 	effect Effect
 	pods   []string
 }
 
-// Kubectl is a command of kubectl: Kubectl("delete pod", name).In(namespace).
+// Kubectl returns a kubectl command, for example Kubectl("delete pod", name).In(namespace).
 func Kubectl(words string, values ...string) Command {
 	c := Program(kubectl).With(words, values...)
 	verb, _, _ := strings.Cut(words, " ")
@@ -43,23 +44,23 @@ func Kubectl(words string, values ...string) Command {
 	return c
 }
 
-// Plugin is one of our commands: Plugin("doctor").For(key).With("--live").
+// Plugin returns a command of this plugin, for example Plugin("doctor").For(key).With("--live").
 func Plugin(words string, values ...string) Command { return Program(plugin).With(words, values...) }
 
-// Flux is a command of flux, which has kubectl's flags.
+// Flux returns a flux command. flux accepts kubectl's connection flags.
 func Flux(words string, values ...string) Command { return Program(flux).With(words, values...) }
 
-// Etcdctl is a command of etcdctl.
+// Etcdctl returns an etcdctl command.
 func Etcdctl(words string, values ...string) Command {
 	return Program("etcdctl").With(words, values...)
 }
 
-// Program is any other command. It never gets kubectl's flags.
+// Program returns a command for any other program. Other programs never get kubectl's connection flags.
 func Program(words string, values ...string) Command {
 	return Command{program: words}.With("", values...)
 }
 
-// RemoveFinalizer takes one finalizer from a pod, and leaves its others.
+// RemoveFinalizer returns a command that removes one finalizer from a pod and keeps the other finalizers.
 func RemoveFinalizer(namespace, pod, finalizer string) Command {
 	return Kubectl("patch pod", pod).In(namespace).With("-p", `{"metadata":{"$deleteFromPrimitiveList/finalizers":["`+finalizer+`"]}}`)
 }
@@ -86,41 +87,41 @@ func (c Command) Flag(name, value string) Command {
 	return c.With(name, value)
 }
 
-// Set adds an argument key=value, with quotes around a value that the user may have to edit.
+// Set adds an argument key=value. The value is always quoted, because the user may have to edit the value.
 func (c Command) Set(key, value string) Command { return c.With(key + "=" + quoted(value)) }
 
-// In adds the namespace, if there is one.
+// In adds the namespace, unless the namespace is empty.
 func (c Command) In(namespace string) Command { return c.Flag("-n", namespace) }
 
-// For names a cluster and its namespace.
+// For adds the name and the namespace of a cluster.
 func (c Command) For(cluster model.Key) Command {
 	return c.With("", cluster.Argument()).In(cluster.Namespace)
 }
 
-// ForTask names a task and its namespace.
+// ForTask adds the name and the namespace of a task.
 func (c Command) ForTask(namespace, name string) Command {
 	return c.With("", "task/"+name).In(namespace)
 }
 
-// OnNode marks a command that runs on another machine, where the user's kubeconfig means nothing.
+// OnNode marks a command that runs on another machine, where the user's kubeconfig does not apply.
 func (c Command) OnNode() Command {
 	c.onNode = true
 	return c
 }
 
-// That declares an effect, and the pods that it has it on. Each step with this command has it.
+// That declares an effect of the command, and the affected pods. Every step that contains the command inherits the effect.
 func (c Command) That(e Effect, pods ...string) Command {
 	c.effect, c.pods = c.effect|e, slices.Concat(c.pods, pods)
 	return c
 }
 
-// Pipe gives the output to another command, and returns that one.
+// Pipe returns the command to, with the output of c piped in.
 func (c Command) Pipe(to Command) Command {
 	to.input = &c
 	return to
 }
 
-// Via makes the command take the user's route to the cluster.
+// Via adds the user's connection flags to the command, unless the command runs on a node.
 func (c Command) Via(r Route) Command {
 	if c.onNode {
 		return c
@@ -135,7 +136,8 @@ func (c Command) Via(r Route) Command {
 // IsZero reports whether there is no command.
 func (c Command) IsZero() bool { return c.program == "" }
 
-// String writes the command. The route follows the program: there it can't end up behind "--", or be lost when only a part is copied.
+// String renders the command. The connection flags directly follow the program, so that they cannot end up after "--" or be lost when only
+// a part of the line is copied.
 func (c Command) String() string {
 	text := c.program
 	if text == kubectl || text == plugin || text == flux {
@@ -151,12 +153,12 @@ func (c Command) String() string {
 	return text
 }
 
-// Quoted writes the command for the middle of a sentence.
+// Quoted renders the command in single quotes, for use inside a sentence.
 func (c Command) Quoted() string { return "'" + c.String() + "'" }
 
 var plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
 
-// Quote makes one word for a shell.
+// Quote quotes a word if necessary, so that a shell reads the word as one argument.
 func Quote(word string) string {
 	if plainWord.MatchString(word) {
 		return word

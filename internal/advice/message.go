@@ -7,13 +7,13 @@ import (
 	"sync"
 )
 
-// A controller knows no route, and stores its messages as text. So do earlier releases. Plans and errors come from the same code. This is the only
-// reader of the commands in such text.
+// The controller does not know the user's connection flags, and stores messages as plain text, as earlier releases do. Plans and errors are
+// produced by the same code. This file is the only place that parses the commands in such text.
 
 const (
 	kubectlVerbs = `annotate|apply|config|cordon|create|delete|describe|drain|edit|exec|get|label|logs|patch|replace|rollout|scale|set|taint|uncordon|wait`
 	shellQuoted  = `'[^']*'(?:\\''[^']*')*`
-	// quotation is another program's text, in double quotes.
+	// quotation matches another program's text in double quotes.
 	quotation = `(?:^|[ (=])"(?:[^"\\\n]|\\.)*"\B`
 )
 
@@ -22,25 +22,25 @@ var (
 	commandStart = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(quotation + `|(?:^|[\s'(])(?:(` + plugin + `) [a-z-]|(` + kubectl + `) (?:--|` + kubectlVerbs + `)\b|(` + flux + `) (?:--|suspend))`)
 	})
-	// arguments end at the punctuation of the sentence, or at the next command.
+	// arguments matches the arguments of a command, up to the punctuation of the sentence or the next command.
 	arguments = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`^(?:[ =]` + shellQuoted + `|[^;.,:'()&|\n]|[.,:][^\s']|\b\|\b|\| (?:grep|sed) )*`)
 	})
-	// atEndpoints matches a command for the cluster at --endpoints, which has this name and no namespace.
+	// atEndpoints matches a command for the cluster at --endpoints. That cluster is named "etcd" and has no namespace.
 	atEndpoints = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^( [a-z-]+) etcd(?: --live)?( --.*)?$`) })
-	// needsNoRoute matches the arguments of our commands that use no API server. All that run on a node are among them.
+	// needsNoRoute matches the arguments of plugin commands that do not use an API server. This includes all commands that run on a node.
 	needsNoRoute = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`^ (?:explain|rescue)\b| (?:--endpoints|--help|-f)\b`)
 	})
 )
 
-// Span is the place of a command in a text. Its program ends at Args.
+// Span is the position of a command in a text. Args is the offset at which the program's name ends and the arguments begin.
 type Span struct{ Start, Args, End int }
 
 // Find returns the commands in a message that take kubectl's flags.
 func Find(message string) (all []Span) {
 	if !strings.Contains(message, kubectl) && !strings.Contains(message, flux) {
-		return nil // as for nearly all of a fleet's messages
+		return nil // This fast path handles nearly all messages of a fleet.
 	}
 	for from := 0; ; {
 		at := commandStart().FindStringSubmatchIndex(message[from:])
@@ -57,7 +57,8 @@ func Find(message string) (all []Span) {
 	}
 }
 
-// Foreign prepares another program's text for one of our messages, so that a command in it is not taken for advice.
+// Foreign prepares another program's text for use in a message. Text that contains a command is quoted, so that the command is not mistaken
+// for advice.
 func Foreign(text string) string {
 	if len(Find(text)) > 0 {
 		return strconv.Quote(text)
@@ -65,7 +66,7 @@ func Foreign(text string) string {
 	return text
 }
 
-// Message adds the route to the commands in a message that have none.
+// Message adds the connection flags to each command in a message that does not have such flags yet.
 func (r Route) Message(message string) string {
 	if r == (Route{}) {
 		return message

@@ -5,15 +5,16 @@ import (
 	"strings"
 )
 
-// Route is the way by which the user has reached a cluster. Its parts are quoted for a shell, and have no secret.
+// Route contains the connection flags with which the user has reached a cluster. The values are quoted for a shell, and contain no secrets.
 type Route struct {
-	// Kubectl has flags such as --context and --kubeconfig, each after a space.
+	// Kubectl contains flags such as --context and --kubeconfig. Each flag is preceded by a space.
 	Kubectl string
-	// Endpoints is the value of --endpoints. Members has the other flags for asking members, such as --cacert, each after a space.
+	// Endpoints is the value of --endpoints. Members contains the other flags for querying members, such as --cacert. Each flag is preceded
+	// by a space.
 	Endpoints, Members string
 }
 
-// ToMembers adds to one of our commands the flags with which the user has asked the members.
+// ToMembers extends a plugin command with the flags that the user passed to query the members.
 func (c Command) ToMembers(r Route) Command {
 	if r.Endpoints != "" {
 		c = c.With("--endpoints " + r.Endpoints)
@@ -23,7 +24,8 @@ func (c Command) ToMembers(r Route) Command {
 
 var userFlag = regexp.MustCompile(` --user (?:` + shellQuoted + `|\S+)`)
 
-// flagsFor leaves out --user where it would name somebody who gets a role.
+// flagsFor returns kubectl's connection flags for a command. --user is omitted for 'create rolebinding', where that flag names the user who
+// receives the role.
 func (r Route) flagsFor(c Command) string {
 	if len(c.args) > 0 && strings.HasPrefix(c.args[0], "create rolebinding") {
 		return userFlag.ReplaceAllString(r.Kubectl, "")

@@ -7,39 +7,39 @@ import (
 	"unicode"
 )
 
-// Effect is a set of things that a step does or needs. Gates read it, and never the step's words.
+// Effect is a set of things that a step does or needs. Safety checks use the effects, and never parse the step's text.
 type Effect uint
 
 const (
-	// ChangesPods: it deletes or patches the step's Pods.
+	// ChangesPods means that the step deletes or patches the pods in Step.Pods.
 	ChangesPods Effect = 1 << iota
-	// DiscardsData: a member gives up its data.
+	// DiscardsData means that a member's data is discarded.
 	DiscardsData
-	// StartsCluster: a new cluster begins, from a snapshot or from one member's data.
+	// StartsCluster means that a new cluster is started from a snapshot or from one member's data.
 	StartsCluster
-	// AsksMembers: it connects to the members.
+	// AsksMembers means that the step connects to the members.
 	AsksMembers
-	// ReadsLog: it shows a member's log.
+	// ReadsLog means that the step shows a member's log.
 	ReadsLog
-	// UsesAPIServer: it needs Kubernetes.
+	// UsesAPIServer means that the step needs the Kubernetes API server.
 	UsesAPIServer
 )
 
-// Step is one thing to do.
+// Step is one action that the user is advised to take.
 type Step struct {
 	Text string
-	// Commands run in their order, each only if the one before has succeeded.
+	// Commands run in order. Each command runs only if the previous command has succeeded.
 	Commands []Command
 	Effect   Effect
 	Pods     []string
-	// Numbered steps belong to a procedure, and have lines of their own.
+	// Numbered is true if the step is part of a procedure. Such steps are printed on separate lines.
 	Numbered bool
 }
 
-// Steps are taken in their order. Methods return changed copies.
+// Steps is an ordered list of steps. The methods return modified copies.
 type Steps []Step
 
-// Do is advice of one step, or of none if it has neither text nor command.
+// Do returns advice that consists of one step. It returns nil if there is neither a text nor a command.
 func Do(text string, commands ...Command) Steps {
 	commands = slices.DeleteFunc(slices.Clone(commands), Command.IsZero)
 	if text == "" && len(commands) == 0 {
@@ -55,7 +55,7 @@ func Do(text string, commands ...Command) Steps {
 	return Steps{step}
 }
 
-// Lead puts a text before that of the first step, or before a procedure.
+// Lead prepends text to the text of the first step. If rest is empty or is a numbered procedure, the text becomes a separate step.
 func Lead(text string, rest Steps) Steps {
 	if len(rest) == 0 || rest[0].Numbered {
 		return Do(text).Then(rest)
@@ -65,7 +65,7 @@ func Lead(text string, rest Steps) Steps {
 	return rest
 }
 
-// Or is the steps, or others if there are none.
+// Or returns s, or the alternative steps if s is empty.
 func (s Steps) Or(otherwise Steps) Steps {
 	if len(s) == 0 {
 		return otherwise
@@ -85,7 +85,7 @@ func (s Steps) Do(text string, commands ...Command) Steps { return s.Then(Do(tex
 // Then adds steps.
 func (s Steps) Then(more Steps) Steps { return slices.Concat(s, more) }
 
-// That declares an effect of the last step, and the pods that it has it on.
+// That declares an effect of the last step, and the affected pods.
 func (s Steps) That(e Effect, pods ...string) Steps {
 	if s = slices.Clone(s); len(s) > 0 {
 		last := &s[len(s)-1]
@@ -94,7 +94,7 @@ func (s Steps) That(e Effect, pods ...string) Steps {
 	return s
 }
 
-// Numbered makes a procedure of the steps.
+// Numbered turns the steps into a numbered procedure.
 func (s Steps) Numbered() Steps {
 	s = slices.Clone(s)
 	for i := range s {
@@ -113,7 +113,7 @@ func (s Steps) ChangePod(pod string) bool {
 	return slices.ContainsFunc(s, func(step Step) bool { return step.Effect&ChangesPods != 0 && slices.Contains(step.Pods, pod) })
 }
 
-// Via makes all commands take the user's route to the cluster.
+// Via adds the user's connection flags to all commands.
 func (s Steps) Via(r Route) Steps {
 	s = slices.Clone(s)
 	for i, step := range s {
@@ -125,7 +125,7 @@ func (s Steps) Via(r Route) Steps {
 	return s
 }
 
-// Script writes the step's commands as one line.
+// Script renders the step's commands as one line.
 func (s Step) Script() string {
 	var commands []string
 	for _, c := range s.Commands {
@@ -136,7 +136,8 @@ func (s Step) Script() string {
 
 var oneLine = strings.NewReplacer("\n", " ", "\r", " ").Replace
 
-// String writes "text: command && command; text". Numbered steps follow on their own lines, each with its commands indented below it.
+// String renders the steps as "text: command && command; text". Numbered steps follow on separate lines, with the commands indented below
+// each step.
 func (s Steps) String() string {
 	var line, list strings.Builder
 	number := 0
@@ -161,7 +162,8 @@ func (s Steps) String() string {
 	return oneLine(line.String()) + list.String()
 }
 
-// separator is what stands before a step: a full stop before a capital, and nothing if the text brings its own, as ", or" does.
+// separator returns the punctuation that precedes a step. The default is a semicolon. A text that starts with a capital letter gets a full
+// stop, and a text that starts with punctuation, such as ", or", gets nothing.
 func separator(text string) string {
 	switch {
 	case text == "":

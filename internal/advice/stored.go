@@ -6,7 +6,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Earlier releases have stored some facts only as words, in objects and in reports. Nothing else reads those words.
+// Earlier releases stored some facts only as message text, in objects and in reports. This file is the only place that parses that text.
 
 // WritesLost reports whether a restoration is proven to have lost writes.
 func WritesLost(r *model.Restoration) bool {
@@ -16,7 +16,7 @@ func WritesLost(r *model.Restoration) bool {
 	return strings.HasSuffix(r.Message, " are lost")
 }
 
-// FailedAt reports whether a replacement has failed at this member.
+// FailedAt reports whether the task failed to replace the given member.
 func FailedAt(t *model.MemberTask, member string) bool {
 	if t.FailedMember != "" {
 		return t.FailedMember == member
@@ -27,12 +27,13 @@ func FailedAt(t *model.MemberTask, member string) bool {
 // RequestsNoPods ends the message of the condition Ready if the workload is gone or scaled to zero. It is part of the stored format.
 const RequestsNoPods = " requests no pods"
 
-// NoPodsRequested reports whether the controller has published that of a member.
+// NoPodsRequested reports whether the controller has published that the member's workload is gone or scaled to zero.
 func NoPodsRequested(m model.Member) bool {
 	return strings.HasSuffix(m.Ready.Value.Message, RequestsNoPods)
 }
 
-// WithoutLastStep drops a message's last sentence, if that has a command. The number of a safety rule may follow the command.
+// WithoutLastStep removes the last sentence of a message if that sentence contains a command. The number of a safety rule may follow the
+// command.
 func WithoutLastStep(message string) string {
 	all := Find(message)
 	if len(all) == 0 || strings.Contains(message[all[len(all)-1].End:], ". ") {

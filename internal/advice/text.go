@@ -1,6 +1,6 @@
 package advice
 
-// Prefixed returns an optional part of a message with its prefix, or nothing if the text is empty.
+// Prefixed returns prefix followed by text, or an empty string if text is empty. Use Prefixed for optional parts of a message.
 func Prefixed(prefix, text string) string {
 	if text == "" {
 		return ""

@@ -64,7 +64,7 @@ subcommand, add the kind, as in sts/list.`,
 // archiveOptions are the options that all subcommands of archive share.
 type archiveOptions struct {
 	readOptions
-	// deletedNamespaces is a person's word that data without a successor is not needed. Only prune has the flag.
+	// deletedNamespaces is the user's confirmation that the archives of deleted namespaces are no longer needed. Only prune has this flag.
 	deletedNamespaces bool
 }
 
@@ -72,7 +72,8 @@ func newArchiveOptions(f *Factory) archiveOptions {
 	return archiveOptions{readOptions: newReadOptions(f)}
 }
 
-// archives returns those in the namespace. Of named clusters, which may not exist any more, only theirs.
+// archives returns the archives in the namespace. If clusters are named, only their archives are returned. Those clusters may no longer
+// exist.
 func (o *archiveOptions) archives(ctx context.Context) ([]model.Archive, error) {
 	o.allPods = true
 	clusters, _, err := o.observe(ctx)
@@ -82,7 +83,7 @@ func (o *archiveOptions) archives(ctx context.Context) ([]model.Archive, error) 
 	return o.archivesOf(ctx, clusters)
 }
 
-// archivesOf is archives for clusters that were read.
+// archivesOf is like archives, but uses clusters that were already read.
 func (o *archiveOptions) archivesOf(ctx context.Context, clusters []model.Cluster) ([]model.Archive, error) {
 	all, problems, err := o.server.Archives(ctx, o.namespace, clusters)
 	if err != nil {
@@ -96,7 +97,7 @@ func (o *archiveOptions) archivesOf(ctx context.Context, clusters []model.Cluste
 	}), nil
 }
 
-// find returns the archive of that name.
+// find returns the archive with the given name.
 func (o *archiveOptions) find(ctx context.Context, name string) (model.Archive, error) {
 	all, err := o.archives(ctx)
 	if err != nil {

@@ -67,7 +67,7 @@ func (o *archiveDeleteOptions) run(ctx context.Context, name string) error {
 	if err := confirm(ctx, o.Factory, o.yes, "delete this data for good", a.Name); err != nil {
 		return err
 	}
-	if !o.yes { // A task or another volume may have begun to use it while the question waited.
+	if !o.yes { // A task or another volume may have started to use the archive during the prompt.
 		shown := a.UID
 		if a, err = o.find(ctx, name); err != nil {
 			return err

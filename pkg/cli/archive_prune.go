@@ -125,7 +125,7 @@ func (o *archivePruneOptions) validate() error {
 		return errors.New("--older-than is required: use an age like 7d or 36h, or 0 for all archives")
 	case err != nil:
 		return fmt.Errorf("invalid --older-than %q: use an age like 7d or 36h", o.olderThan)
-	case o.flags.Changed("selector") && o.Selector == "": // an unset variable in a script must not select all
+	case o.flags.Changed("selector") && o.Selector == "": // An unset variable in a script must not select all clusters.
 		return errors.New("--selector is empty")
 	}
 	o.age = time.Duration(age)
@@ -143,10 +143,10 @@ func (o *archivePruneOptions) prune(ctx context.Context, args []string) (err err
 	return o.run(ctx)
 }
 
-// selection returns the archives to delete, and the others by the reason to keep them.
+// selection returns the archives to delete, and the other archives grouped by the reason for keeping them.
 func (o *archivePruneOptions) selection(ctx context.Context) (due []model.Archive, kept map[string][]model.Archive, err error) {
 	selector := o.selector
-	o.selector = labels.Everything() // it would select members
+	o.selector = labels.Everything() // observe would apply the selector to members instead of clusters.
 	clusters, judgement, err := o.observe(ctx)
 	if o.selector = selector; errors.As(err, new(*source.MissingCRDError)) {
 		err = nil
@@ -210,7 +210,7 @@ func (o *archiveOptions) explainKept(ctx context.Context, client dynamic.Interfa
 	}
 }
 
-// readNamespace returns what a namespace says of the clusters in it: nothing, without the right to read it.
+// readNamespace returns the facts about a namespace that pruning needs. The result is empty if the user may not read the namespace.
 func (o *archiveOptions) readNamespace(ctx context.Context, client dynamic.Interface, name string) archives.Owner {
 	found, err := client.Resource(corev1.SchemeGroupVersion.WithResource("namespaces")).Get(ctx, name, metav1.GetOptions{})
 	if err != nil {
@@ -269,7 +269,7 @@ func (o *archivePruneOptions) run(ctx context.Context) error {
 	if err := confirm(ctx, o.Factory, o.yes, "delete "+describeArchives(due)+" for good", strconv.Itoa(len(due))); err != nil {
 		return err
 	}
-	if !o.yes { // A cluster may have failed while the question waited.
+	if !o.yes { // A cluster may have failed during the prompt.
 		still, _, err := o.selection(ctx)
 		if err != nil {
 			return err
@@ -281,7 +281,7 @@ func (o *archivePruneOptions) run(ctx context.Context) error {
 	return o.delete(ctx, due)
 }
 
-// delete goes on after an error, and reports what was freed.
+// delete deletes the archives and reports how much storage was freed. An error for one archive does not stop the others.
 func (o *archivePruneOptions) delete(ctx context.Context, due []model.Archive) error {
 	var mu sync.Mutex
 	var deleted []model.Archive

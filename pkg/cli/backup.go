@@ -74,7 +74,7 @@ Exit codes:
 			if err := saved.complete(ctx, args, location.Bucket, location.Claim, location.File, location.Backup); err != nil {
 				return err
 			}
-			ofDruid := saved.cluster.kind == model.KindEtcd && !cmd.Flags().Changed("from") // also if it has a CronJob beside its store
+			ofDruid := saved.cluster.kind == model.KindEtcd && !cmd.Flags().Changed("from") // even if the Etcd also has a snapshot CronJob
 			if !ofDruid && saved.from.Kind != "" && saved.from.Kind != location.Backup {
 				return o.verifySnapshot(ctx, saved)
 			}
@@ -110,7 +110,7 @@ func (o *restoreOptions) verifySnapshot(ctx context.Context, saved *savedOptions
 	return err
 }
 
-// verifyBackup has a task read the backup, and prints what it has found.
+// verifyBackup creates a task that reads the backup, and prints the result.
 func (o *restoreOptions) verifyBackup(ctx context.Context) error {
 	t, err := o.start(ctx)
 	if err != nil {
@@ -135,7 +135,7 @@ func (o *restoreOptions) verifyBackup(ctx context.Context) error {
 	return err
 }
 
-// restoredBackup is the backup as a task has read it; nil: it has not.
+// restoredBackup returns what a task has found in the backup, or nil if the task has not read the backup.
 func restoredBackup(t *v1alpha1.EtcdMemberTask) *v1alpha1.RestoreBackup {
 	if t.Status.Restore == nil {
 		return nil

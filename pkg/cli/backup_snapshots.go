@@ -44,7 +44,7 @@ func (o *savedOptions) addFlags(cmd *cobra.Command, usage string) {
 	o.s3.add(cmd.Flags())
 }
 
-// complete reads the arguments. Without --from, the location is that of the cluster's CronJob, if it has one.
+// complete parses the arguments. Without --from, the location is the destination of the cluster's CronJob, if there is one.
 func (o *savedOptions) complete(ctx context.Context, args []string, kinds ...location.Kind) (err error) {
 	if len(args) > 1 {
 		return fmt.Errorf("name one cluster, not %d arguments", len(args))
@@ -79,7 +79,7 @@ func (o *savedOptions) complete(ctx context.Context, args []string, kinds ...loc
 
 var errWhichSnapshot = fmt.Errorf("name a cluster, or a file in --from; '%s' shows both", advice.Plugin("backup list"))
 
-// read lists the snapshots, or verifies the newest.
+// read lists the snapshots, or verifies the newest snapshot.
 func (o *savedOptions) read(ctx context.Context, reading snapshotjob.Reading) (found []snapshots.Snapshot, err error) {
 	dir, file := o.from.Split()
 	var selection snapshots.Selection
@@ -129,7 +129,7 @@ func (o *savedOptions) read(ctx context.Context, reading snapshotjob.Reading) (f
 	return found, err
 }
 
-// readClaim has a Job read the claim, and deletes it.
+// readClaim reads the PVC with a Job, and deletes the Job afterwards.
 func (o *savedOptions) readClaim(ctx context.Context, reading snapshotjob.Reading) (found []snapshots.Snapshot, err error) {
 	api, namespace, err := o.clients()
 	if err != nil {
@@ -153,7 +153,7 @@ func (o *savedOptions) readClaim(ctx context.Context, reading snapshotjob.Readin
 	defer func() {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), lookWithin)
 		defer cancel()
-		_ = jobs.Delete(ctx, namespace, job.GetName()) // or else Kubernetes does, after an hour
+		_ = jobs.Delete(ctx, namespace, job.GetName()) // If this fails, Kubernetes deletes the Job after an hour.
 	}()
 	outcome, err := o.awaitJob(ctx, jobs, job)
 	if err != nil {
@@ -172,7 +172,7 @@ func (o *savedOptions) readClaim(ctx context.Context, reading snapshotjob.Readin
 	return found, nil
 }
 
-// printSnapshots prints the document of docs/schema/snapshotlist.v1.schema.json, or without a printer the locations.
+// printSnapshots prints the document that docs/schema/snapshotlist.v1.schema.json describes. If p is nil, only the locations are printed.
 func printSnapshots(w io.Writer, p printers.ResourcePrinter, found []snapshots.Snapshot) error {
 	if p == nil {
 		for _, s := range found {
@@ -187,7 +187,7 @@ func printSnapshots(w io.Writer, p printers.ResourcePrinter, found []snapshots.S
 	return printDocument(p, object, w)
 }
 
-// verify checks the newest snapshot, and prints what it has found.
+// verify checks the newest snapshot and prints the result.
 func (o *savedOptions) verify(ctx context.Context, out *results) (err error) {
 	if err := out.validate(); err != nil {
 		return err
@@ -202,7 +202,7 @@ func (o *savedOptions) verify(ctx context.Context, out *results) (err error) {
 	s := found[0]
 	var p printers.ResourcePrinter
 	if !out.lines() {
-		p, _ = out.flags.ToPrinter() // validate has tried it
+		p, _ = out.flags.ToPrinter() // validate has already checked the format.
 	}
 	if *out.flags.OutputFormat == "" {
 		err = printer.WriteBackup(o.Out, asBackup(s))
@@ -215,7 +215,7 @@ func (o *savedOptions) verify(ctx context.Context, out *results) (err error) {
 	return err
 }
 
-// asBackup lets a snapshot be printed as etcd-druid's backups are.
+// asBackup converts a snapshot, so that snapshots and etcd-druid's backups are printed in the same way.
 func asBackup(s snapshots.Snapshot) *v1alpha1.RestoreBackup {
 	b := &v1alpha1.RestoreBackup{State: s.State, Revision: s.Revision, Message: cmp.Or(s.Message, "the checksum and every page of "+s.Location+" are valid")}
 	if s.Keys != nil {

@@ -44,11 +44,11 @@ subcommands work from any terminal or CI job.`,
 	return cmd
 }
 
-// campaignOptions are those of all commands that take a campaign's file.
+// campaignOptions are shared by all commands that take a campaign file.
 type campaignOptions struct {
 	taskOptions
 	output  outputFlags
-	printer printers.ResourcePrinter // nil: the table
+	printer printers.ResourcePrinter // nil for table output
 	plan    *document.CampaignPlan
 	grant   bool
 }
@@ -75,7 +75,7 @@ func (o *campaignOptions) readPlan(ctx context.Context, file string) error {
 	return err
 }
 
-// connect returns the campaign with the access to its contexts.
+// connect returns the campaign, with clients for each of the campaign's contexts.
 func (o *campaignOptions) connect() (*campaign.Campaign, error) {
 	kinds := taskTypes()
 	o.kind = kinds[slices.IndexFunc(kinds, func(k *taskType) bool { return k.typ == campaign.Type(o.plan) })]
@@ -103,7 +103,7 @@ const campaignExitCodes = `
   0    The campaign is done.
   1    A task has failed or is stalled, or the campaign was aborted.`
 
-// campaignError returns the exit code of a result, which was printed.
+// campaignError returns the error that sets the exit code for a result. The caller has already printed the result.
 func campaignError(r document.CampaignResult) error {
 	switch {
 	case r.State == document.StateRefused:

@@ -24,7 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// addLimitFlags adds the flags that a plan records, and that a run can override. suffix completes their usages.
+// addLimitFlags adds the flags that a plan records and that a run can override. suffix is appended to each flag's description.
 func addLimitFlags(fs *pflag.FlagSet, l *document.CampaignLimits, suffix string) {
 	fs.IntVar(&l.Concurrency, "concurrency", l.Concurrency, "Maximum number of clusters that run a task at the same time."+suffix)
 	fs.IntVar(&l.MaxFailures, "max-failures", l.MaxFailures, "Number of failed or stalled tasks after which the campaign stops."+suffix)
@@ -74,7 +74,7 @@ func (o *campaignPlanner) wanted() (bool, error) {
 	return false, nil
 }
 
-// show prints the plan. With a document the summary goes to standard error.
+// show prints the plan. If the output is a document, the summary goes to standard error.
 func (o *campaignPlanner) show(ctx context.Context, args []string, output *outputFlags, to printers.ResourcePrinter) error {
 	p, err := o.planCampaign(ctx, args)
 	switch {
@@ -129,7 +129,7 @@ func (o *campaignPlanner) planCampaign(ctx context.Context, args []string) (*doc
 	return p, nil
 }
 
-// selectClusters returns the plan with the names of its clusters, and a row for each.
+// selectClusters returns a plan that lists the selected clusters, and a row for each cluster.
 func (o *campaignPlanner) selectClusters(ctx context.Context, args []string) (*document.CampaignPlan, []printer.ClusterRow, error) {
 	if err := o.completeTask(); err != nil {
 		return nil, nil, err
@@ -141,7 +141,7 @@ func (o *campaignPlanner) selectClusters(ctx context.Context, args []string) (*d
 		return nil, nil, err
 	}
 	r := o.request()
-	finish, _ := o.flags.GetBool("finish") // only upgrade has it
+	finish, _ := o.flags.GetBool("finish") // Only upgrade has this flag.
 	p := &document.CampaignPlan{
 		Task:   document.CampaignTask{Config: r.Config, Filter: r.Filter, AllowDowntime: r.AllowDowntime, Finish: finish, ProgressDeadline: r.ProgressDeadline},
 		Limits: o.limits, Clusters: []document.PlannedCluster{},
@@ -173,7 +173,7 @@ func (o *campaignPlanner) selectClusters(ctx context.Context, args []string) (*d
 	return p, rows, campaign.Validate(p)
 }
 
-// assess plans each cluster, those of different contexts side by side.
+// assess plans the task for each cluster. Different contexts are handled in parallel.
 func (o *campaignPlanner) assess(ctx context.Context, p *document.CampaignPlan, rows []printer.ClusterRow) error {
 	sites, err := newCampaignSites(*o.taskOptions, campaign.Contexts(p), false)
 	if err != nil {

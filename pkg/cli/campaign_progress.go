@@ -11,7 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
-// statusLine is the last line of a terminal, which is drawn again in place. Other outputs don't have it.
+// statusLine is the last line of a terminal, which is redrawn in place. The line is not written to other outputs.
 type statusLine struct {
 	out   io.Writer
 	mu    sync.Mutex
@@ -24,7 +24,7 @@ func (s *statusLine) show(text string) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	// Without wrapping, a line that is too long is cut instead of leaving rows behind.
+	// Turn off wrapping, because a wrapped line would leave old rows on the screen.
 	fmt.Fprintf(s.out, "\r\x1b[K\x1b[?7l%s\x1b[?7h", text)
 	s.shown = true
 }
@@ -38,17 +38,18 @@ func (s *statusLine) clear() {
 	s.shown = false
 }
 
-// campaignProgress prints a line whenever the state of a cluster changes, and on a terminal the totals below.
+// campaignProgress prints a line whenever the state of a cluster changes. On a terminal, the totals are shown below these lines.
 type campaignProgress struct {
 	statusLine
-	// last has what was printed of each cluster, and message and warning of the whole. Nil: nothing was.
+	// last is the most recent state of each cluster, or nil before the first update. message and warning are the most recent texts about
+	// the whole campaign.
 	last             []string
 	message, warning string
 	// latestTotals is the line with the totals. The heartbeat reads it from another goroutine.
 	latestTotals atomic.Pointer[string]
 }
 
-// totals returns how far the campaign is, in one line.
+// totals returns the progress of the campaign in one line.
 func (p *campaignProgress) totals() string {
 	if line := p.latestTotals.Load(); line != nil {
 		return *line
@@ -68,7 +69,7 @@ func (p *campaignProgress) update(r document.CampaignResult) {
 	}
 	for i, c := range r.Clusters {
 		state := string(c.State) + c.Task
-		if c.State != document.StateRunning || c.Reason == v1alpha1.TaskReasonQueued { // the steps of many tasks would hide all else
+		if c.State != document.StateRunning || c.Reason == v1alpha1.TaskReasonQueued { // The steps of many tasks would flood the output.
 			state += c.Reason
 		}
 		if state != p.last[i] && (!first || c.State == document.StateRunning || c.State == document.StateFailed) {
@@ -78,7 +79,7 @@ func (p *campaignProgress) update(r document.CampaignResult) {
 		p.last[i] = state
 	}
 	news := first || ended || r.Message != p.message
-	if news && !redraws(p.out) && r.State != document.StateDone { // the result says that
+	if news && !redraws(p.out) && r.State != document.StateDone { // The final result reports that the campaign is done.
 		p.println(printer.CampaignLine(r))
 	}
 	p.message = r.Message

@@ -88,7 +88,7 @@ func (o *campaignRunOptions) complete(ctx context.Context, file string) (err err
 		limits.MaxFailures = o.limits.MaxFailures
 	}
 	if o.flags.Changed("window") {
-		if limits.Window = o.limits.Window; limits.Window == "" { // an unset variable in a script must not lift the window
+		if limits.Window = o.limits.Window; limits.Window == "" { // An unset variable in a script must not remove the window.
 			return errors.New("--window is empty")
 		}
 	}
@@ -105,7 +105,8 @@ func (o *campaignRunOptions) run(ctx context.Context) error {
 	if err := o.confirm(ctx); err != nil {
 		return err
 	}
-	// A file that can't be written is found before the night's work, and that of the last run is not taken for this one's.
+	// Create the file first. This reveals an unwritable path before hours of work, and prevents the previous run's file from being mistaken
+	// for this run's result.
 	var junit *os.File
 	if o.flags.Changed("junit") {
 		if junit, err = os.Create(o.junit); err != nil {
@@ -126,7 +127,7 @@ func (o *campaignRunOptions) run(ctx context.Context) error {
 	progress.clear()
 	var printErr error
 	if r.Kind == "" {
-		r.Metadata = o.plan.Metadata // it has not begun: JUnit gets a suite without tests
+		r.Metadata = o.plan.Metadata // The campaign has not started, so the JUnit suite has no tests.
 	} else {
 		printErr = o.print(r)
 	}
@@ -148,7 +149,7 @@ func (o *campaignRunOptions) run(ctx context.Context) error {
 	return cmp.Or(err, printErr, campaignError(r))
 }
 
-// confirm shows the plan as it is in the file, which may have been edited.
+// confirm shows the plan and asks for confirmation. The summary is recalculated, because the file may have been edited.
 func (o *campaignRunOptions) confirm(ctx context.Context) error {
 	shown := *o.plan
 	shown.Clusters = slices.Clone(shown.Clusters)

@@ -20,13 +20,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// campaignSite plans and creates a campaign's tasks in one context, as the command for a single cluster does.
+// campaignSite plans and creates a campaign's tasks in one context, in the same way as the command for a single cluster.
 type campaignSite struct {
 	taskclient.Client
 	command *taskCommand
 }
 
-// newCampaignSites connects to each context. o has the type of task, and the flags for the connection to members.
+// newCampaignSites connects to each context. o provides the type of task and the flags for connecting to members.
 func newCampaignSites(o taskOptions, contexts []string, grant bool) (map[string]campaign.Site, error) {
 	sites := map[string]campaign.Site{}
 	for name, factory := range o.forContexts(contexts) {
@@ -58,9 +58,9 @@ func (s *campaignSite) Tasks(ctx context.Context, namespace, selector string) ([
 	return tasks, nil
 }
 
-// read observes a cluster, without a plan. Nil: it is gone, or can't be read.
+// read observes a cluster without planning a task. The returned cluster is nil if the cluster is gone or cannot be read.
 func (s *campaignSite) read(ctx context.Context, key model.Key) (*model.Cluster, campaign.Observation) {
-	o := s.command.readOptions // a copy, since several clusters are read at once
+	o := s.command.readOptions // Copy the options, because several clusters are read concurrently.
 	o.server, o.namespace, o.clusters, o.candidates = new(*o.server), key.Namespace, []clusterArg{{key.Kind, key.Name}}, nil
 	clusters, judgement, err := o.observe(ctx)
 	if errors.As(err, new(*source.MissingCRDError)) {

@@ -23,9 +23,9 @@ type clustersOptions struct {
 	watch, exitCode, noHeaders bool
 	output                     outputFlags
 
-	printer printers.ResourcePrinter // nil: the table
+	printer printers.ResourcePrinter // nil for table output
 	fleet   *fleet
-	// headed: a watch that is not redrawn has printed the header.
+	// headed is true once a watch that appends rows has printed the header.
 	headed bool
 }
 
@@ -97,7 +97,7 @@ func (o *clustersOptions) complete(args []string) (err error) {
 	if o.printer, err = o.output.printer(o.noHeaders); err != nil {
 		return err
 	}
-	o.live.details, o.hibernated = true, true // the verdicts of 'status --exit-code'; the volumes of hibernated clusters
+	o.live.details, o.hibernated = true, true // Match the verdicts of 'status --exit-code', and show the volumes of hibernated clusters.
 	o.fleet, err = newFleet(o.readOptions, &o.contexts, args)
 	return err
 }
@@ -133,7 +133,7 @@ func (o *readOptions) warnAll(warnings []string) {
 	}
 }
 
-// print prints rows, worst first. all says that they are not only those that have changed.
+// print prints the rows, least healthy first. all is true if rows contains every cluster, in which case the totals are also printed.
 func (o *clustersOptions) print(w io.Writer, rows []printer.ClusterRow, all bool) error {
 	printer.SortClusterRows(rows)
 	switch {
@@ -168,7 +168,7 @@ func (o *clustersOptions) print(w io.Writer, rows []printer.ClusterRow, all bool
 	return err
 }
 
-// watchRows prints until it is interrupted. A large fleet is read less often.
+// watchRows prints the clusters until the command is interrupted. A large fleet is read less often.
 func (o *clustersOptions) watchRows(ctx context.Context) error {
 	var last map[string]string
 	var warned []string
@@ -184,7 +184,7 @@ func (o *clustersOptions) watchRows(ctx context.Context) error {
 		case err != nil && last == nil:
 			return err
 		case err != nil:
-			rows = []printer.ClusterRow{{Err: err}} // an old state must not be shown as current
+			rows = []printer.ClusterRow{{Err: err}} // Do not show an old state as current.
 		}
 		if o.output.isTable() && o.printer == nil && redraws(o.Out) {
 			last, err = map[string]string{}, o.redraw(rows, warnings)
@@ -204,7 +204,7 @@ func (o *clustersOptions) watchRows(ctx context.Context) error {
 	}
 }
 
-// redraw shows the worst rows that fit the terminal, and the totals of all.
+// redraw shows as many of the least healthy clusters as fit the terminal, and the totals of all clusters.
 func (o *clustersOptions) redraw(rows []printer.ClusterRow, warnings []string) error {
 	printer.SortClusterRows(rows)
 	shown, page := rows, &strings.Builder{}
@@ -223,7 +223,7 @@ func (o *clustersOptions) redraw(rows []printer.ClusterRow, warnings []string) e
 	return redrawScreen(o.Out, page.String())
 }
 
-// printChanged prints the rows whose health or task differs from the last time, and returns what to compare the next time.
+// printChanged prints the rows whose health or task has changed since the previous call. The result is the value of last for the next call.
 func (o *clustersOptions) printChanged(rows []printer.ClusterRow, last map[string]string) (map[string]string, error) {
 	now, silent := map[string]string{}, false
 	var changed []printer.ClusterRow

@@ -21,7 +21,7 @@ var completionShells = []string{"bash", "zsh", "fish", "powershell"}
 // completionShim is the name of the program that kubectl runs to complete 'kubectl etcdmember'.
 const completionShim = "kubectl_complete-etcdmember"
 
-// shimMark is part of every shim. An installation overwrites only files that contain it.
+// shimMark is part of every shim. An installation overwrites only files that contain this mark.
 const shimMark = "completes 'kubectl etcdmember'"
 
 type completionOptions struct {
@@ -102,8 +102,8 @@ func (o *completionOptions) run(root *cobra.Command) error {
 	return o.installShim(name, text)
 }
 
-// completionShimFor returns the name and the text of the program that kubectl runs. It looks for the plugin in PATH each
-// time, so it keeps working after an upgrade. A link to the current executable would not.
+// completionShimFor returns the name and the text of the program that kubectl runs. The shim looks up the plugin in PATH each time, and
+// therefore keeps working after an upgrade. A link to the current executable would break.
 func completionShimFor(goos string) (name, text string) {
 	if goos == "windows" {
 		return completionShim + ".bat", "@rem " + shimMark + "\r\n@kubectl-etcdmember __complete %*\r\n"
@@ -111,7 +111,7 @@ func completionShimFor(goos string) (name, text string) {
 	return completionShim, "#!/bin/sh\n# " + shimMark + ": kubectl runs it with the words typed so far.\nexec kubectl-etcdmember __complete \"$@\"\n"
 }
 
-// installShim writes the shim to a directory. It overwrites only an older shim.
+// installShim writes the shim to a directory. An existing file is overwritten only if that file is an older shim.
 func (o *completionOptions) installShim(name, text string) error {
 	file := filepath.Join(o.install, name)
 	old, err := os.ReadFile(file)

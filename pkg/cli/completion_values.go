@@ -196,7 +196,7 @@ func validMemberArgs(f *Factory) cobra.CompletionFunc {
 		if len(clusters) == 0 || o.complete(clusters) != nil {
 			return nil, cobra.ShellCompDirectiveNoFileComp
 		}
-		found, _, _ := o.observe(ctx) // an error leaves it empty
+		found, _, _ := o.observe(ctx) // After an error, there is nothing to offer.
 		var names []string
 		for _, c := range found {
 			for _, m := range c.Members {
@@ -221,8 +221,8 @@ func completeNames(f *Factory, resource schema.GroupVersionResource) cobra.Compl
 	}
 }
 
-// completeTasks completes the names of clusters that have tasks. With one it also offers the tasks themselves, and only for the
-// first argument. With unfinished it leaves out finished tasks.
+// completeTasks completes the names of clusters that have tasks. If one is true, task names are also offered, and only the first argument
+// is completed. If unfinished is true, finished tasks are ignored.
 func completeTasks(f *Factory, one, unfinished bool) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		namespace, err := f.Namespace()

@@ -15,8 +15,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
-// confirm requires a confirmation: on a terminal the user must type the word; without a terminal yes must be true. The caller
-// has printed what is going to happen.
+// confirm asks the user to type the word, unless yes is true. Without a terminal, yes is required. The caller has already printed what is
+// going to happen.
 func confirm(ctx context.Context, f *Factory, yes bool, what, word string) error {
 	if yes {
 		return nil
@@ -31,7 +31,7 @@ func confirm(ctx context.Context, f *Factory, yes bool, what, word string) error
 	return err
 }
 
-// interactive reports whether a person can be asked.
+// interactive reports whether standard input is a terminal, so that the user can be prompted.
 func interactive(f *Factory) bool {
 	in, ok := f.In.(*os.File)
 	return ok && term.IsTerminal(int(in.Fd()))
@@ -50,7 +50,7 @@ func ask(ctx context.Context, f *Factory, question string) (string, error) {
 		read <- line{text, err}
 	}()
 	select {
-	case <-ctx.Done(): // an interrupt does not stop the read
+	case <-ctx.Done(): // An interrupt does not stop the read.
 		fmt.Fprintln(f.ErrOut)
 		return "", ctx.Err()
 	case l := <-read:
@@ -61,7 +61,7 @@ func ask(ctx context.Context, f *Factory, question string) (string, error) {
 	}
 }
 
-// target is the cluster that a command changes: the word that confirms the change, and a description.
+// target is the Kubernetes cluster that a command changes. word is what the user types to confirm, and where describes the cluster.
 type target struct{ word, where string }
 
 // targetOf returns the cluster that commands would change now.

@@ -7,7 +7,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 )
 
-// connection describes how the cluster was reached, so that commands in advice can do the same.
+// connection describes how the cluster was reached, so that suggested commands can use the same flags.
 func (o *readOptions) connection() health.Connection {
 	r := o.route()
 	return health.Connection{
@@ -16,7 +16,8 @@ func (o *readOptions) connection() health.Connection {
 	}
 }
 
-// routeToMembers is called after the flags are checked, which rules out a password in them.
+// routeToMembers returns the flags that were used to reach the members. Call this only after the flags are validated, which ensures that
+// they contain no password.
 func (o *readOptions) routeToMembers() (r advice.Route) {
 	if len(o.live.urls) > 0 {
 		r.Endpoints = advice.Quote(strings.Join(o.live.urls, ","))

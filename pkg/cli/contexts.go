@@ -16,10 +16,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 )
 
-// contextTimeout is the default of --request-timeout among several contexts, so that one that does not answer holds up no other.
+// contextTimeout is the default of --request-timeout with --contexts, so that an unresponsive context does not block the others.
 const contextTimeout = "20s"
 
-// contextsFlag is --contexts.
+// contextsFlag is the flag --contexts.
 type contextsFlag struct {
 	patterns []string
 	flags    *pflag.FlagSet
@@ -31,7 +31,7 @@ func (c *contextsFlag) add(fs *pflag.FlagSet) {
 		"Each item is a name, or a pattern with * and ?, such as 'seed-*'.")
 }
 
-// names returns the contexts that the flag selects. Without the flag that is one empty name, for the current context.
+// names returns the contexts that the flag selects. Without the flag, the result is one empty name, which means the current context.
 func (c *contextsFlag) names(f *Factory) ([]string, error) {
 	switch {
 	case !c.flags.Changed("contexts"):
@@ -47,7 +47,7 @@ func (c *contextsFlag) names(f *Factory) ([]string, error) {
 	}
 	selected := map[string]bool{}
 	for _, pattern := range c.patterns {
-		// Unlike in file names, * includes the slashes that cloud providers put into these names.
+		// Unlike in file name patterns, * also matches slashes, because cloud providers use slashes in context names.
 		matches, err := regexp.Compile("^" + strings.NewReplacer(`\*`, ".*", `\?`, ".").Replace(regexp.QuoteMeta(pattern)) + "$")
 		found := false
 		for name := range config.Contexts {
@@ -62,7 +62,7 @@ func (c *contextsFlag) names(f *Factory) ([]string, error) {
 	return slices.Sorted(maps.Keys(selected)), nil
 }
 
-// forContexts returns a Factory for each context, which may be used side by side. An empty name is the current context.
+// forContexts returns a Factory for each context. The factories can be used concurrently. An empty name means the current context.
 func (f *Factory) forContexts(names []string) map[string]*Factory {
 	factories, errOut := map[string]*Factory{}, &lockedWriter{w: f.ErrOut}
 	for _, name := range names {
@@ -71,7 +71,7 @@ func (f *Factory) forContexts(names []string) map[string]*Factory {
 		if name == "" {
 			continue
 		}
-		// Credentials on the command line are for one server, so they are sent to none of these.
+		// Credentials on the command line are meant for one server, so do not send them to any of these contexts.
 		c, from := genericclioptions.NewConfigFlags(true), f.Config
 		c.KubeConfig, c.CacheDir, c.Namespace, c.Context, c.Timeout = from.KubeConfig, from.CacheDir, from.Namespace, &name, from.Timeout
 		c.Impersonate, c.ImpersonateUID, c.ImpersonateGroup, c.WrapConfigFn = from.Impersonate, from.ImpersonateUID, from.ImpersonateGroup, from.WrapConfigFn

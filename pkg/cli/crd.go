@@ -32,7 +32,8 @@ func completeCRDs(_ *cobra.Command, args []string, _ string) ([]cobra.Completion
 	return slices.DeleteFunc(install.CRDPlurals(all), func(n string) bool { return slices.Contains(args, n) }), cobra.ShellCompDirectiveNoFileComp
 }
 
-// addCRDWaitFlags adds --wait and --timeout. Scripts of earlier releases use --timeout=0 alone not to wait, which therefore keeps that meaning.
+// addCRDWaitFlags adds --wait and --timeout. --timeout=0 without --wait means "do not wait", because scripts for earlier releases rely on
+// that.
 func addCRDWaitFlags(cmd *cobra.Command, wait *bool, timeout *time.Duration, limit time.Duration, until string) {
 	cmd.Flags().BoolVar(wait, "wait", true, "Wait until "+until+".")
 	cmd.Flags().DurationVar(timeout, "timeout", limit, "How long to wait. Zero means no limit if --wait is also given.")

@@ -39,7 +39,7 @@ Exit codes:
 	return cmd
 }
 
-// printDiff prints a diff, and returns the exit code for a difference if it is not empty.
+// printDiff prints a diff. If the diff is not empty, the returned error has the exit code ExitFindings.
 func printDiff(ctx context.Context, w io.Writer, diff func(context.Context) (string, error)) error {
 	text, err := diff(ctx)
 	if err != nil || text == "" {

@@ -57,7 +57,7 @@ CronJob for control-plane nodes.`,
 		staticPods: "run 'defrag' for this cluster alone",
 		local:      true,
 		adjust: func(c *model.Cluster, t *v1alpha1.EtcdMemberTask) {
-			// Each second of waiting would be one of an outage.
+			// A full cluster rejects writes, so waiting before the compaction would prolong the outage.
 			if compact && !afterGiven && planner.Full(c) {
 				t.Spec.Config.Defragment = t.Spec.Config.Defragment.DeepCopy()
 				t.Spec.Config.Defragment.CompactAfter.Duration = 0

@@ -13,7 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// printCronJob prints a CronJob that runs this command on a control-plane node. It connects to nothing.
+// printCronJob prints a CronJob that runs this command on a control-plane node. No connection is made.
 func (o *taskCommand) printCronJob(args []string) error {
 	s := o.kind.schedule
 	unusable := []string{"plan", "selector", "not-after", "beside-sidecar", "in-cluster", "etcd-user", "etcd-password-file"}

@@ -24,11 +24,11 @@ import (
 // defragSchedule has the flags of 'defrag --schedule'.
 type defragSchedule struct {
 	planner.DefragPolicy
-	// image and distribution are for a CronJob.
+	// image and distribution are used only for a CronJob.
 	image, distribution string
 }
 
-// noSchedule is the value of --schedule that ends it.
+// noSchedule is the value of --schedule that removes the schedule.
 const noSchedule = "none"
 
 func (s *defragSchedule) addFlags(fs *pflag.FlagSet) {
@@ -61,15 +61,15 @@ func (o *taskCommand) validateSchedule(args []string) error {
 	return nil
 }
 
-// scheduleDefrag sets or removes the annotation by which the controller creates the tasks.
+// scheduleDefrag sets or removes the annotation that tells the controller when to create defragmentation tasks.
 func (o *taskCommand) scheduleDefrag(ctx context.Context) error {
 	policy := o.kind.schedule.DefragPolicy
 	policy.MinimumFreePercent, policy.MinimumSize, policy.AllowDowntime = o.config.Defragment.MinimumFreePercent, o.filter.MinimumSize, o.allowDowntime
-	next, _ := planner.NextRun(policy.Schedule, o.Now()) // validateSchedule has checked it
+	next, _ := planner.NextRun(policy.Schedule, o.Now()) // validateSchedule has checked the schedule.
 	o.check = func(c *model.Cluster) error {
 		return planner.Changeable(c, o.kind.typ, "for a CronJob, give --endpoints "+distribution.LocalEndpoint+" instead of the cluster")
 	}
-	o.live.querier = nil // the members are asked when their time comes
+	o.live.querier = nil // The members are queried at the scheduled time instead.
 	c, err := o.cluster(ctx)
 	if err != nil {
 		return err
@@ -90,7 +90,8 @@ func (o *taskCommand) scheduleDefrag(ctx context.Context) error {
 	return nil
 }
 
-// prepareSchedule checks a policy, creates the EtcdMembers whose sizes the controller goes by, and returns the annotation.
+// prepareSchedule checks a policy and returns the value of the annotation. Missing EtcdMembers are created, because the controller reads
+// the database sizes from them.
 func (o *taskCommand) prepareSchedule(ctx context.Context, c *model.Cluster, policy planner.DefragPolicy) (*string, error) {
 	if err := policy.Check(c); err != nil {
 		return nil, err
@@ -111,7 +112,7 @@ func (o *taskCommand) prepareSchedule(ctx context.Context, c *model.Cluster, pol
 	return new(string(text)), err
 }
 
-// annotate sets an annotation of a cluster's Etcd or StatefulSet. Nil removes it.
+// annotate sets an annotation on a cluster's Etcd or StatefulSet. A nil value removes the annotation.
 func (o *taskCommand) annotate(ctx context.Context, key model.Key, name string, value *string) error {
 	resource := appsv1.SchemeGroupVersion.WithResource("statefulsets")
 	if key.Kind == model.KindEtcd {

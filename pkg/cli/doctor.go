@@ -14,7 +14,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
-// doctorOptions are those of status, without its flags for watching and exit codes.
+// doctorOptions extend the options of status. doctor does not have the flags --watch and --exit-code.
 type doctorOptions struct {
 	statusOptions
 	data dataFlags
@@ -133,7 +133,7 @@ func (o *doctorOptions) run(ctx context.Context) error {
 	return verdictError(reports)
 }
 
-// findOutside judges an etcd that runs in no pod, where no other one was found. Nil: there is none.
+// findOutside evaluates an etcd that does not run in a pod. It returns nil if there is no such etcd, or if another cluster was found.
 func (o *doctorOptions) findOutside(ctx context.Context) *health.Report {
 	named := slices.ContainsFunc(o.clusters, func(a clusterArg) bool { return a != clusterArg{name: "etcd"} })
 	switch {

@@ -17,7 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
-// withDataDir are the flags of doctor that have a meaning for files.
+// withDataDir lists the flags of doctor that can be used with --data-dir.
 var withDataDir = []string{"data-dir", "wal-dir", "base", "trust-base", "output", "template", "allow-missing-template-keys"}
 
 func (o *doctorOptions) checkDataDirFlags(cmd *cobra.Command, args []string) (err error) {
@@ -38,7 +38,7 @@ func (o *doctorOptions) checkDataDirFlags(cmd *cobra.Command, args []string) (er
 	return err
 }
 
-// runDataDir judges a stopped member's files, and says what rescue would make of them.
+// runDataDir checks a stopped member's files, and reports what rescue could recover from them.
 func (o *doctorOptions) runDataDir(cmd *cobra.Command, args []string) error {
 	if err := o.checkDataDirFlags(cmd, args); err != nil {
 		return err
@@ -79,7 +79,7 @@ func (o *doctorOptions) runDataDir(cmd *cobra.Command, args []string) error {
 
 func (f *dataFlags) rescueCommand(d *rescue.Data, p *rescue.Plan) string {
 	command := advice.Plugin("rescue", f.Data).Flag("--wal-dir", f.WAL)
-	if f.Snapshot != "" { // also one that is not the base has a say in the choice
+	if f.Snapshot != "" { // The snapshot affects the choice of the base, even if another base is chosen.
 		command = command.With("--base", f.Snapshot)
 		if f.Trusted {
 			command = command.With("--trust-base")
@@ -91,7 +91,7 @@ func (f *dataFlags) rescueCommand(d *rescue.Data, p *rescue.Plan) string {
 	if len(p.Losses) > 0 {
 		command = command.With("--allow-data-loss")
 	}
-	if failure.IsRefused(d.CheckTarget("rescued.db")) { // the working directory is among the data
+	if failure.IsRefused(d.CheckTarget("rescued.db")) { // The working directory is inside the data directory.
 		return command.With("--to ~/rescued.db").String()
 	}
 	return command.With("--to rescued.db").String()

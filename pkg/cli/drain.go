@@ -12,7 +12,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
-// completeDrain checks the flags for 'doctor --drain'. Without --namespace it considers all namespaces, as a drain does.
+// completeDrain checks the flags for 'doctor --drain'. Without --namespace, all namespaces are checked, because a drain affects all
+// namespaces.
 func (o *doctorOptions) completeDrain() error {
 	if !o.flags.Changed("drain") {
 		return nil
@@ -32,7 +33,7 @@ func (o *doctorOptions) completeDrain() error {
 	return nil
 }
 
-// runDrain says whether the node may be drained now.
+// runDrain reports whether the node can be drained now.
 func (o *doctorOptions) runDrain(ctx context.Context) error {
 	reports, err := o.read(ctx)
 	if err != nil {
@@ -80,7 +81,7 @@ func (o *doctorOptions) runDrain(ctx context.Context) error {
 	}
 }
 
-// findUnrecognized says which pods on the node may run etcd, although their containers do not show it.
+// findUnrecognized returns a message for each pod on the node that may run etcd, but was not recognized from its containers.
 func (o *readOptions) findUnrecognized(set *source.Set, clusters []model.Cluster) []string {
 	var texts []string
 	found, err := set.Strangers(o.drain, clusters)
@@ -90,7 +91,7 @@ func (o *readOptions) findUnrecognized(set *source.Set, clusters []model.Cluster
 	for _, s := range found {
 		next := "find out whether it may be stopped"
 		if s.StatefulSet != "" {
-			// The namespace of the pod would hide the other clusters on this node.
+			// Do not add the pod's namespace to the command, because that would hide the other clusters on this node.
 			next = fmt.Sprintf("if it does, name its StatefulSet: %s", advice.Plugin("doctor", "sts/"+s.StatefulSet).With("--drain", o.drain).In(o.namespace).Via(o.route()))
 		}
 		text := fmt.Sprintf("pod %s in namespace %s may run etcd: %s", s.Pod, s.Namespace, next)

@@ -20,7 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
-// completeEndpoints checks the flags for --endpoints. It reads no kubeconfig.
+// completeEndpoints checks the flags for --endpoints, without reading a kubeconfig.
 func (o *readOptions) completeEndpoints() error {
 	for _, name := range []string{"filename", "in-cluster", "all-namespaces", "selector"} {
 		if logs := name == "filename" && o.withNode; o.flags.Changed(name) && !logs {
@@ -54,7 +54,7 @@ func (o *readOptions) completeEndpoints() error {
 		}
 	}
 	if defaults && !slices.ContainsFunc(o.live.urls, func(u string) bool { return strings.HasPrefix(u, "https:") }) {
-		o.live.CACert, o.live.Cert, o.live.Key = "", "", "" // not needed, and perhaps not readable
+		o.live.CACert, o.live.Cert, o.live.Key = "", "", "" // The files are not needed, and may be unreadable.
 	}
 	given, err := o.live.readTLS()
 	if errors.Is(err, os.ErrPermission) && defaults {
@@ -92,7 +92,8 @@ func (o *readOptions) observeEndpoints(ctx context.Context) ([]model.Cluster, he
 	return []model.Cluster{cluster}, health.Options{Now: o.Now()}, nil
 }
 
-// addNode adds what a member can't tell when it is down: the logs in the files, and the certificates and the disk on this machine.
+// addNode adds facts that a stopped member cannot report. They come from the log files of -f, and from the certificates and the disk of
+// this machine.
 func (o *readOptions) addNode(ctx context.Context, c *model.Cluster) error {
 	if len(o.Files) > 0 {
 		if err := source.AddLogFiles(ctx, c, o.Files, interruptible(ctx, o.In)); err != nil {
@@ -105,7 +106,7 @@ func (o *readOptions) addNode(ctx context.Context, c *model.Cluster) error {
 		return nil
 	}
 	dataDir := m.PodState.Value.Host.DataDir
-	if ca, _, _ := o.PKI.files(); ca != "" && ca == o.live.CACert { // otherwise it is not this node's etcd that was asked
+	if ca, _, _ := o.PKI.files(); ca != "" && ca == o.live.CACert { // With another CA, the queried etcd is not this node's etcd.
 		node.AddOwnCertificates(m, filepath.Dir(ca))
 		if d := distribution.ByPath(ca); d != nil {
 			dataDir = cmp.Or(dataDir, d.DataDir)

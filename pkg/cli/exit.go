@@ -13,17 +13,17 @@ import (
 
 // Exit codes. Scripts depend on them, so their meaning never changes. docs/look-up/exit-codes.md documents them.
 const (
-	// ExitOK: the command succeeded, or the cluster is healthy.
+	// ExitOK means that the command succeeded, or that the cluster is healthy.
 	ExitOK = 0
-	// ExitFindings: the cluster is Degraded or Unhealthy, the task failed or was aborted, or diff found a difference.
+	// ExitFindings means that the cluster is Degraded or Unhealthy, the task failed or was aborted, or diff found a difference.
 	ExitFindings = 1
-	// ExitError: an error, invalid arguments, or a cluster that is Unknown.
+	// ExitError means that an error occurred, the arguments are invalid, or a cluster is Unknown.
 	ExitError = 2
-	// ExitRefused: a safety rule refused the operation, or the controller rejected the task.
+	// ExitRefused means that a safety rule refused the operation, or that the controller rejected the task.
 	ExitRefused = 3
-	// ExitTimeout: --timeout expired. The task continues.
+	// ExitTimeout means that --timeout expired. A task that the controller runs continues.
 	ExitTimeout = 124
-	// ExitInterrupted: the command was interrupted. The task continues.
+	// ExitInterrupted means that the command was interrupted. A task that the controller runs continues.
 	ExitInterrupted = 130
 )
 
@@ -70,7 +70,8 @@ func exitCode(err error) int {
 // exitWith returns an error that ends the program with an exit code. err is printed if it is not nil.
 func exitWith(code int, err error) error { return &CodeError{Code: code, Err: err} }
 
-// returnCodes makes a command and its subcommands return a CodeError for each error that has its own exit code, for programs that embed them.
+// returnCodes makes a command and all subcommands return a CodeError for each error that has a specific exit code. Programs that embed the
+// commands read the exit code from that error.
 func returnCodes(cmd *cobra.Command) {
 	if run := cmd.RunE; run != nil {
 		cmd.RunE = func(cmd *cobra.Command, args []string) error {

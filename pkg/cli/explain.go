@@ -64,7 +64,7 @@ func findingCodes() []string {
 	return codes
 }
 
-// listOfFindings makes a list of the index's tables.
+// listOfFindings converts the tables of the index page to a list.
 func listOfFindings(index string) string {
 	var b strings.Builder
 	for _, row := range regexp.MustCompile(`(?m)^\| \[(\w+)\]\S+ \|[^|]*\| (.+) \|$`).FindAllStringSubmatch(index, -1) {
@@ -73,7 +73,7 @@ func listOfFindings(index string) string {
 	return b.String()
 }
 
-// taskReasons returns what the page of the tasks' reasons says about each.
+// taskReasons maps each reason of a task to the documentation of that reason.
 func taskReasons() map[string]string {
 	all := map[string]string{}
 	add := func(names, text string) {
@@ -91,14 +91,14 @@ func taskReasons() map[string]string {
 	return all
 }
 
-// explained are the names of all findings and reasons.
+// explained returns the names of all findings and reasons.
 func explained() []string {
 	names := slices.AppendSeq(findingCodes(), maps.Keys(taskReasons()))
 	slices.Sort(names)
 	return slices.Compact(names)
 }
 
-// explain returns the page of a finding or a reason. A few names are both.
+// explain returns the page of a finding or a reason. If a name is both a finding and a reason, the page has both texts.
 func explain(name, index string) (page string, err error) {
 	names, wanted := explained(), strings.ToLower(strings.Trim(name, ":()"))
 	i := slices.IndexFunc(names, func(n string) bool { return strings.ToLower(n) == wanted })
@@ -118,14 +118,14 @@ func explain(name, index string) (page string, err error) {
 	return page, err
 }
 
-// pageOfFinding returns a finding's page, and after it the sections of the index that it refers to.
+// pageOfFinding returns a finding's page, followed by the sections of the index that the page links to.
 func pageOfFinding(code, index string) (string, error) {
 	raw, err := fs.ReadFile(findings.Pages, code+".md")
 	if err != nil {
 		return "", err
 	}
 	page := string(raw)
-	// Later sections refer to earlier ones.
+	// Iterate backward, because later sections link to earlier sections.
 	shared := ""
 	for _, section := range slices.Backward(strings.Split(index, "\n## ")[1:]) {
 		title, _, _ := strings.Cut(section, "\n")

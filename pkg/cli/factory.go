@@ -23,13 +23,13 @@ type Factory struct {
 	Config *genericclioptions.ConfigFlags
 	// Now is the clock.
 	Now func() time.Time
-	// PKI is where this machine has certificates for etcd, if it is a control-plane node.
+	// PKI locates etcd's certificates on this machine, if the machine is a control-plane node.
 	PKI NodePKI
 
 	clock serverClock
-	// ownKubeconfig is the one that the program has set as the default, which no command needs to name.
+	// ownKubeconfig is the default kubeconfig that the program has set. Printed commands do not need --kubeconfig for this file.
 	ownKubeconfig string
-	// toMembers is the part of the route that leads to the members, once its flags are checked.
+	// toMembers has the flags that printed commands need to reach the members. The field is set after these flags are validated.
 	toMembers advice.Route
 	// manyClusters lifts the client's rate limit. Commands for many clusters limit how many they read at once instead.
 	manyClusters bool

@@ -14,17 +14,17 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
-// fleet reads the clusters of several contexts side by side. Its selector is for the labels of Etcds and StatefulSets.
+// fleet reads the clusters of several contexts in parallel. The selector applies to the labels of Etcds and StatefulSets.
 type fleet struct {
 	selector labels.Selector
 	contexts []*fleetContext
 }
 
-// fleetContext reads those of one context.
+// fleetContext reads the clusters of one context.
 type fleetContext struct {
 	name string
 	readOptions
-	// invalid says why the kubeconfig's entry can't be used.
+	// invalid is the reason why the kubeconfig's entry cannot be used, or nil if the entry is valid.
 	invalid error
 }
 
@@ -55,7 +55,8 @@ func newFleet(o readOptions, contexts *contextsFlag, args []string) (*fleet, err
 	return f, nil
 }
 
-// read returns a row for each cluster, and for each context that does not answer. Without --contexts that is an error.
+// read returns a row for each cluster, and a row for each context that does not respond. Without --contexts, a failed read returns an error
+// instead.
 func (f *fleet) read(ctx context.Context) (rows []printer.ClusterRow, warnings []string, err error) {
 	reports, errs := make([][]health.Report, len(f.contexts)), make([]error, len(f.contexts))
 	var wg sync.WaitGroup
@@ -69,7 +70,7 @@ func (f *fleet) read(ctx context.Context) (rows []printer.ClusterRow, warnings [
 		switch err := errs[i]; {
 		case err != nil && (c.name == "" || ctx.Err() != nil):
 			return nil, nil, err
-		case errors.As(err, new(*source.MissingCRDError)): // it has no clusters
+		case errors.As(err, new(*source.MissingCRDError)): // The context has no clusters.
 		case err != nil:
 			rows = append(rows, printer.ClusterRow{Context: c.name, Err: err})
 			continue
@@ -88,12 +89,12 @@ func (f *fleet) read(ctx context.Context) (rows []printer.ClusterRow, warnings [
 	return rows, warnings, nil
 }
 
-// missing returns an error if a named cluster is in no context.
+// missing returns an error if a named cluster was not found in any context.
 func (f *fleet) missing() error {
 	var all *readOptions
 	for _, c := range f.contexts {
 		if c.listError == nil {
-			return nil // it was not read, and may have them
+			return nil // This context was not read, and may contain the clusters.
 		}
 		if all == nil {
 			all = new(c.readOptions)
@@ -103,7 +104,8 @@ func (f *fleet) missing() error {
 	return all.missing()
 }
 
-// severalNamespaces reports whether rows must name theirs. Each context has its own default.
+// severalNamespaces reports whether the rows must show their namespaces. This is always true with --contexts, because each context has its
+// own default namespace.
 func (f *fleet) severalNamespaces() bool {
 	return f.contexts[0].name != "" || f.contexts[0].manyNamespaces()
 }

@@ -24,9 +24,10 @@ import (
 type followOptions struct {
 	wait    bool
 	timeout time.Duration
-	// onGiveUp is called at a timeout or an interrupt, before the command says what becomes of the task. It returns the task after that, and may be nil.
+	// onGiveUp is called after a timeout or an interrupt, before the command prints what happens to the task. The function returns the
+	// updated task. The field may be nil.
 	onGiveUp func(context.Context, *v1alpha1.EtcdMemberTask) *v1alpha1.EtcdMemberTask
-	// last is the task as it was last printed, if it is followed in several parts.
+	// last is the most recently printed state of the task. A command that calls follow several times continues from this state.
 	last *v1alpha1.EtcdMemberTask
 }
 
@@ -61,8 +62,8 @@ func (o *followOptions) followToEnd(ctx context.Context, f *Factory, client dyna
 
 func isFinished(t *v1alpha1.EtcdMemberTask) bool { return t.Status.Phase.Finished() }
 
-// follow follows a task until the condition holds. If the timeout expires first, it prints the current object for a script. A table needs
-// no such output, because the progress was printed.
+// follow follows a task until the condition is true. If the timeout expires first and -o is set, the current object is printed for scripts.
+// Without -o, the printed progress is enough.
 func (o *followOptions) follow(ctx context.Context, f *Factory, client dynamic.Interface, r *results, t *v1alpha1.EtcdMemberTask,
 	until func(*v1alpha1.EtcdMemberTask) bool) (*v1alpha1.EtcdMemberTask, error) {
 	limited, cancel := ctx, context.CancelFunc(func() {})
@@ -110,7 +111,7 @@ func describeUnfinished(t *v1alpha1.EtcdMemberTask) string {
 	return "still " + string(t.Status.Phase)
 }
 
-// whatFollows describes what an unfinished task will do after this command has ended, and the commands for it.
+// whatFollows describes what an unfinished task will do after this command has exited, and suggests commands to control the task.
 func whatFollows(t *v1alpha1.EtcdMemberTask) string {
 	rollout := func(words string) string {
 		return advice.Plugin("rollout").With(words).ForTask(t.Namespace, t.Name).String()
@@ -120,7 +121,7 @@ func whatFollows(t *v1alpha1.EtcdMemberTask) string {
 	switch {
 	case t.Status.Phase.Finished():
 		return "has ended meanwhile: " + task.PhaseLine(t)
-	case t.Spec.Desired == v1alpha1.DesiredAborted: // can't be changed back
+	case t.Spec.Desired == v1alpha1.DesiredAborted: // An abort cannot be undone.
 		if t.Status.Phase == v1alpha1.TaskWaiting && t.Status.ObservedGeneration == t.Generation && !ptr.Deref(t.Spec.Force, false) {
 			follow += "; end it without waiting: " + rollout("abort --force")
 		}
@@ -138,7 +139,7 @@ func whatFollows(t *v1alpha1.EtcdMemberTask) string {
 	return fmt.Sprintf("%s. %s; %s it: %s; or abort it: %s", becomes, follow, verb, rollout(verb), rollout("abort"))
 }
 
-// endError returns the error for a finished task, or nil if it has succeeded.
+// endError returns the error for a finished task, or nil if the task succeeded.
 func endError(t *v1alpha1.EtcdMemberTask) error {
 	code := ExitFindings
 	if t.Status.Phase == v1alpha1.TaskSucceeded {

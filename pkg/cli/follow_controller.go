@@ -16,19 +16,19 @@ import (
 // controllerEvery is how often the controller is looked up while a task's status does not change.
 const controllerEvery = 20 * time.Second
 
-// controllerWatch notices that the controller of a task has gone. It compares no time with the server's.
+// controllerWatch detects that the controller of a task has stopped. Only the local clock is used, so clock skew does not matter.
 type controllerWatch struct {
-	// find returns the installed controller, or nil.
+	// find returns the installed controller, or nil if none is found.
 	find func(context.Context) *install.Controller
-	// found is what it has returned last.
+	// found is the most recent result of find.
 	found *install.Controller
-	// status is the last one, and changed when it was first seen.
+	// status is the task's most recent status, and changed is when that status was first seen.
 	status         *v1alpha1.EtcdMemberTaskStatus
 	changed, asked time.Time
 	warned         bool
 }
 
-// check returns a warning once for each absence.
+// check returns a warning once for each outage of the controller, and otherwise an empty string.
 func (w *controllerWatch) check(ctx context.Context, t *v1alpha1.EtcdMemberTask, now time.Time) (warning string) {
 	if !equality.Semantic.DeepEqual(w.status, &t.Status) {
 		w.status, w.changed, w.asked, w.warned = t.Status.DeepCopy(), now, now, false
@@ -49,7 +49,7 @@ func (w *controllerWatch) check(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 	return warning
 }
 
-// checkThat says where to look for a controller that is silent.
+// checkThat returns advice on where to check a controller that does not update the task.
 func (w *controllerWatch) checkThat(it string) string {
 	if c := w.found; c != nil && c.Host != "" {
 		return fmt.Sprintf("check that the controller inside %s %s, with '%s'", c.Host, it, c.Pods)
@@ -57,7 +57,7 @@ func (w *controllerWatch) checkThat(it string) string {
 	return fmt.Sprintf("check that etcdmember-controller %s. To install it: %s", it, advice.Plugin("install"))
 }
 
-// controllerWarning is empty unless the controller is known not to run.
+// controllerWarning returns a warning if the controller is known to be down, and otherwise an empty string.
 func controllerWarning(c *install.Controller, t *v1alpha1.EtcdMemberTask) string {
 	if c == nil || c.Down == "" {
 		return ""
@@ -65,7 +65,7 @@ func controllerWarning(c *install.Controller, t *v1alpha1.EtcdMemberTask) string
 	return fmt.Sprintf("task/%s can't go on: %s; %s", t.Name, c.Down, c.Cure)
 }
 
-// findController is controller within the time of one read.
+// findController calls controller with the timeout of a single read.
 func (f *Factory) findController(ctx context.Context) *install.Controller {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()

@@ -39,7 +39,7 @@ func (w *taskFollower) heartbeat(t *v1alpha1.EtcdMemberTask) {
 	w.logAt(t, w.serverNow(), "%s", w.describeState(t))
 }
 
-// describeState says in one line what a task is doing, and how far it is.
+// describeState returns the current activity and the progress of a task in one line.
 func (w *taskFollower) describeState(t *v1alpha1.EtcdMemberTask) string {
 	switch {
 	case w.failure != "":
@@ -54,7 +54,7 @@ func (w *taskFollower) describeState(t *v1alpha1.EtcdMemberTask) string {
 	return fmt.Sprintf("%s (%s)", line, w.describeMembers(t))
 }
 
-// describeMembers counts the finished members, and adds the remaining time once a member has shown what it takes.
+// describeMembers counts the finished members. The remaining time is added once a member's duration allows an estimate.
 func (w *taskFollower) describeMembers(t *v1alpha1.EtcdMemberTask) string {
 	text := task.ProgressOf(t).String()
 	if left, ok := estimate.MembersLeft(t, w.serverNow()); ok {
@@ -93,11 +93,11 @@ func (w *taskFollower) changes(t *v1alpha1.EtcdMemberTask) {
 			w.logAt(t, now, "%s: skipped, nothing to do (%s)", m.Name, task.ProgressOf(t))
 		}
 	}
-	// The steps show that the task is running.
+	// The phase Running is not printed, because the steps already show that the task is running.
 	p := t.Status.Phase
 	heldUp := p != "" && p != v1alpha1.TaskRunning && !p.Finished()
 	if heldUp && (w.until == nil || !w.until(t)) {
-		// A new cause is printed. A count that goes on is none, and neither are causes that take turns or a step that is retried.
+		// Print only new causes of waiting. A changing count, causes that alternate, and a retried step are not new causes.
 		line, before := printer.PhaseLine(t), printer.PhaseLine(last)
 		if cause := withoutCounts(line); cause != withoutCounts(before) && !slices.Contains(w.waited, cause) {
 			w.logAt(t, now, "%s", line)

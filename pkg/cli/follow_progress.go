@@ -29,8 +29,8 @@ const (
 	followInterval = time.Second
 	// pickUpWithin is how long a controller may take to pick up a new task. A running controller does so at once.
 	pickUpWithin = 30 * time.Second
-	// refusedFor is how long requests may be forbidden that were permitted before. A restarted API server forbids everything until it
-	// has read its roles (kubernetes#121635).
+	// refusedFor is how long to retry requests that are forbidden after they were permitted before. A restarted API server forbids all
+	// requests until the RBAC roles are loaded (kubernetes#121635).
 	refusedFor = 2 * time.Minute
 )
 
@@ -42,19 +42,20 @@ type taskFollower struct {
 	watch  controllerWatch
 	// lastAttended is when a controller was last known to have read the current spec, or when following started.
 	lastAttended time.Time
-	// last is the task as it was last printed, and drawn is the number of lines on the terminal.
+	// last is the most recently printed state of the task. drawn is the number of lines on the terminal.
 	last  *v1alpha1.EtcdMemberTask
 	drawn int
 	// lastLogged is when a line of progress was last printed, by the local clock.
 	lastLogged time.Time
-	// waited has the lines that have said why the task waits, without their numbers, until another step or phase is printed.
+	// waited lists the causes of waiting that were already printed, with their numbers removed. The list is reset when another step or
+	// phase is printed.
 	waited []string
 	// warned is true after the warning that no controller picks the task up. failure is the last read error.
 	warned  bool
 	failure string
-	// permitted is when a request was last not forbidden.
+	// permitted is the time of the most recent request that was not forbidden.
 	permitted time.Time
-	// until is what the caller waits for, and then reports itself.
+	// until is the condition that the caller waits for. The caller reports that state, so the follower does not.
 	until func(*v1alpha1.EtcdMemberTask) bool
 }
 
@@ -77,7 +78,7 @@ func (w *taskFollower) follow(ctx context.Context, t *v1alpha1.EtcdMemberTask, u
 			return t, err
 		}
 		if t = now; w.failure != "" {
-			w.watch.status = nil // a task that can't be read says nothing about the controller
+			w.watch.status = nil // A failed read is no evidence that the controller is down.
 		} else if warning := w.watch.check(ctx, t, w.Now()); warning != "" {
 			w.clear()
 			w.printf("warning: %s", warning)
@@ -85,7 +86,7 @@ func (w *taskFollower) follow(ctx context.Context, t *v1alpha1.EtcdMemberTask, u
 	}
 }
 
-// followLocal returns the function that prints each change of a task which this process carries out. Until stop is called, the progress is also
+// followLocal returns a function that prints each change of a task that runs in this process. Until stop is called, the progress is also
 // printed between the changes, because a single step can take minutes.
 func (w *taskFollower) followLocal() (show func(*v1alpha1.EtcdMemberTask), stop func()) {
 	var mu sync.Mutex
@@ -107,7 +108,7 @@ func (w *taskFollower) followLocal() (show func(*v1alpha1.EtcdMemberTask), stop 
 
 // read reads the task again. Most errors are reported and retried, because the controller continues in the meantime.
 func (w *taskFollower) read(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error) {
-	// If the API server stops answering, the screen must not keep showing an old state as current.
+	// If the API server stops responding, the screen must not keep showing an old state as current.
 	bounded, cancel := context.WithTimeout(ctx, readTimeout)
 	obj, err := w.client.Get(bounded, t.Name, metav1.GetOptions{})
 	cancel()
@@ -117,9 +118,9 @@ func (w *taskFollower) read(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v
 	}
 	deadline, limited := ctx.Deadline()
 	switch {
-	case ctx.Err() != nil, err != nil && limited && !time.Now().Before(deadline): // the client checks the deadline itself, and may be first
+	case ctx.Err() != nil, err != nil && limited && !time.Now().Before(deadline): // The client may notice the deadline before ctx does.
 		return t, nil
-	case apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err), err == nil && obj.GetUID() != t.UID: // a 404 from a gateway is no answer
+	case apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err), err == nil && obj.GetUID() != t.UID: // A 404 from a gateway does not prove a deletion.
 		return nil, fmt.Errorf("task/%s in namespace %s was deleted; check the cluster: %s",
 			t.Name, t.Namespace, advice.Plugin("status").For(task.Key(t)).With("--live"))
 	case refused && w.Now().Sub(w.permitted) > refusedFor:
@@ -200,8 +201,8 @@ func (w *taskFollower) page(t *v1alpha1.EtcdMemberTask) {
 	_, _ = io.WriteString(w.ErrOut, b.String())
 }
 
-// fit shortens a page to the height of the terminal, because lines that have scrolled away can't be drawn over. It keeps the first line,
-// which has the progress, and the last ones, which have the current step and its reason. Height 0 is unknown.
+// fit shortens a page to the height of the terminal, because lines that have scrolled away cannot be redrawn. The first line is kept for
+// the progress, and the last lines for the current step and reason. A height of 0 means that the height is unknown.
 func fit(page string, height int) string {
 	lines := slices.Collect(strings.Lines(page))
 	room := max(height-1, 1) // the cursor is below the page
@@ -221,7 +222,7 @@ func terminalSize(w io.Writer) (width, height int) {
 	return 0, 0
 }
 
-// clear removes the page, to make room for a permanent line.
+// clear removes the page, so that a permanent line can be printed.
 func (w *taskFollower) clear() {
 	if w.redraw && w.drawn > 0 {
 		fmt.Fprintf(w.ErrOut, "\x1b[%dA\x1b[J", w.drawn)

@@ -25,14 +25,15 @@ import (
 const grantUsage = "Grant the controller any missing access to this cluster: permission to read the cluster's Secrets, " +
 	"and a copy of the pull secret that 'make deploy' created."
 
-// lack is something that the controller needs for a cluster, and does not have.
+// lack is a permission or a pull secret that the controller needs for a cluster, but does not have.
 type lack struct {
 	*install.Grant
-	// fatal: the controller would reject the task without it.
+	// fatal is true if the controller would reject the task without this grant.
 	fatal bool
 }
 
-// checkCredentials refuses a task if the cluster's own credentials can't carry it out, and a command that names others is known.
+// checkCredentials refuses a task if the cluster's own credentials are insufficient, and there is a known command that configures other
+// credentials.
 func (o *taskOptions) checkCredentials(ctx context.Context, c *model.Cluster) error {
 	if o.live.querier == nil || o.kind.typ == task.Archive {
 		return nil
@@ -63,7 +64,8 @@ func checkRoot(ctx context.Context, querier *live.Querier, c *model.Cluster) err
 	return nil
 }
 
-// findLacks asks what the controller lacks for a task on a cluster. What the user may not find out counts as present: the controller checks again.
+// findLacks returns the grants that the controller is missing for a task on a cluster. A grant that the user has no permission to check is
+// assumed to exist, because the controller checks again.
 func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) (lacks []lack) {
 	if err := snapshotsource.PodsCanLogIn(c); err != nil {
 		o.warn("the controller can't log in: %v", err)
@@ -73,7 +75,8 @@ func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) (lacks []
 		return nil
 	}
 	controller, err := install.FindController(ctx, client)
-	// A user of one namespace can't see the controller. It is probably where 'install' puts it, unless it reaches the members without those rights.
+	// A user who is restricted to one namespace cannot see the controller. Assume that the controller is in the default namespace of
+	// 'install', unless the controller already reaches the members and so needs no grant.
 	reached := func(m model.Member) bool {
 		return m.Published.Source == model.SourceObserver && m.Ready.Value.Status == "True"
 	}
@@ -111,14 +114,14 @@ func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) (lacks []
 		}
 		add(g, err, asksMembers && used)
 	}
-	if typ.Has(task.ReplacesVolumes) || typ == task.Defragment { // only these run the agent in pods
+	if typ.Has(task.ReplacesVolumes) || typ == task.Defragment { // Only these tasks run the agent in pods.
 		g, err := controller.PullSecretGrant(ctx, client, c.Key.Namespace)
 		add(g, err, false)
 	}
 	return lacks
 }
 
-// warnOfLacks says what is missing, and how to give that.
+// warnOfLacks prints each missing grant, with instructions for adding the grant.
 func (o *readOptions) warnOfLacks(lacks []lack) {
 	for _, l := range lacks {
 		how := "A task's command, or 'snapshot', copies it with --grant"
@@ -129,7 +132,8 @@ func (o *readOptions) warnOfLacks(lacks []lack) {
 	}
 }
 
-// granter gives what is missing if the user agrees: by --grant, or when asked, which --yes rules out.
+// granter applies missing grants if the user agrees, either with --grant or at a prompt. With --yes there is no prompt, so only --grant
+// counts.
 type granter struct {
 	*readOptions
 	client     dynamic.Interface
@@ -142,7 +146,8 @@ func (o *taskCommand) granter() granter {
 	return granter{readOptions: &o.readOptions, client: o.client, results: o.results, dryRun: o.dryRun, grant: o.grant, yes: o.yes}
 }
 
-// agree returns what the user agrees to give. It changes nothing, and fails if the task can't work without the rest.
+// agree returns the grants that the user agrees to, without applying them. It returns an error if the task cannot work without a grant that
+// will not be applied.
 func (g granter) agree(ctx context.Context, lacks []lack) ([]lack, error) {
 	if len(lacks) == 0 {
 		return nil, nil
@@ -176,7 +181,7 @@ func (g granter) agree(ctx context.Context, lacks []lack) ([]lack, error) {
 	return nil, nil
 }
 
-// give carries out the grants that the user has agreed to.
+// give applies the grants that the user has agreed to.
 func (g granter) give(ctx context.Context, grants []lack) error {
 	for _, l := range grants {
 		if g.dryRun == kubeapi.DryRunNone {
@@ -189,7 +194,8 @@ func (g granter) give(ctx context.Context, grants []lack) error {
 	return nil
 }
 
-// offer asks and gives in one go, for commands that have no plan to confirm first. They work without the grants, at least at first.
+// offer combines agree and give, for commands that have no plan to confirm in between. No grant is treated as required, because these
+// commands can at least start without the grants.
 func (g granter) offer(ctx context.Context, lacks []lack) error {
 	for i := range lacks {
 		lacks[i].fatal = false

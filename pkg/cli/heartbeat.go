@@ -10,8 +10,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 )
 
-// heartbeatInterval is the longest silence in a log. CI systems end jobs that print nothing. It leaves room for slow requests, so that a line is
-// printed at least every 30 seconds.
+// heartbeatInterval is the longest silence in a log, because CI systems end jobs that print nothing. The value allows for slow requests, so
+// that a line is printed at least every 30 seconds.
 const heartbeatInterval = 15 * time.Second
 
 // withElapsed puts the elapsed time before a line of progress.
@@ -33,7 +33,7 @@ func (f *Factory) startHeartbeat(describe func() string) (stop func()) {
 	return repeat(heartbeatInterval, func() { f.tell(f.ErrOut, withElapsed(time.Since(began), describe())) })
 }
 
-// reportActivity is startHeartbeat for work that has no progress to report. The activity continues the word "still".
+// reportActivity starts a heartbeat for work that has no progress to report. The activity is printed after the word "still".
 func (f *Factory) reportActivity(activity string) (stop func()) {
 	return f.startHeartbeat(func() string { return "still " + activity })
 }

@@ -14,19 +14,19 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
-// Help is as wide as the terminal, up to maxHelpWidth. In files and pipes it has defaultHelpWidth.
+// Help is as wide as the terminal, up to maxHelpWidth. Files and pipes use defaultHelpWidth.
 const (
 	defaultHelpWidth = 100
 	maxHelpWidth     = 120
 )
 
-// helpGroup is a heading, and the commands or flags below it in their order.
+// helpGroup is a heading with an ordered list of commands or flags.
 type helpGroup struct {
 	title string
 	names []string
 }
 
-// commandGroups are the parts of the manual, each with its main commands first.
+// commandGroups match the parts of the manual. Each group lists the most important commands first.
 var commandGroups = []helpGroup{
 	{"Get started", []string{"install", "uninstall", "crd"}},
 	{"Inspect", []string{"status", "doctor", "clusters", "describe", "timeline", "explain", "report"}},
@@ -34,7 +34,7 @@ var commandGroups = []helpGroup{
 	{"Recover", []string{"archive", "restore", "replace", "snapshot", "backup", "rescue"}},
 }
 
-// commonFlags are the few flags that most people need, of commands that have many. The plan of a command has the same.
+// commonFlags lists the most frequently needed flags of the commands that have many flags. 'plan COMMAND' uses the same list as COMMAND.
 var commonFlags = map[string][]string{
 	"status":        {"all-namespaces", "live", "watch", "output"},
 	"clusters":      {"all-namespaces", "contexts", "live"},
@@ -51,7 +51,7 @@ var commonFlags = map[string][]string{
 	"install":       {"image", "agent-image", "diff"},
 }
 
-// flagGroups are the headings of flags that several commands have. Other flags stand before them, as the command's own.
+// flagGroups groups the flags that several commands share. A command's own flags are listed before these groups.
 var flagGroups = []helpGroup{
 	{"Selection flags", []string{"all-namespaces", "selector", "filename", "now", "chunk-size"}},
 	{"Execution flags", []string{"plan", "dry-run", "yes", "wait", "timeout", "not-after", "progress-deadline", "field-manager", "force-conflicts"}},
@@ -61,7 +61,7 @@ var flagGroups = []helpGroup{
 	{"Output flags", []string{"output", "no-headers", "template", "allow-missing-template-keys", "show-managed-fields"}},
 }
 
-// setHelp replaces cobra's help, which neither wraps nor groups, for a command and its subcommands.
+// setHelp replaces cobra's help for a command and all subcommands, because cobra neither wraps text nor groups flags.
 func setHelp(root *cobra.Command) {
 	root.SetUsageFunc(func(cmd *cobra.Command) error {
 		_, err := io.WriteString(cmd.OutOrStderr(), newHelpPage(cmd.OutOrStderr()).usage(cmd))
@@ -88,7 +88,7 @@ func newOptionsCommand() *cobra.Command {
 	}
 }
 
-// helpPage is help text that is being written.
+// helpPage builds the help text of a command.
 type helpPage struct {
 	strings.Builder
 	width int
@@ -99,13 +99,13 @@ func newHelpPage(w io.Writer) *helpPage {
 	return &helpPage{width: min(cmp.Or(width, defaultHelpWidth), maxHelpWidth)}
 }
 
-// wrap writes text after a prefix, and continues it on lines that begin with indent, which is as wide as the prefix.
+// wrap writes a prefix followed by wrapped text. Continuation lines begin with indent, which must be at least as wide as the prefix.
 func (p *helpPage) wrap(prefix, indent, text string) {
 	text = printer.Break(strings.Join(strings.Fields(text), " "), max(p.width-len(indent), 1))
 	p.WriteString(prefix + strings.ReplaceAll(text, "\n", "\n"+indent) + "\n")
 }
 
-// hang writes text after a prefix, and continues it below its own beginning.
+// hang writes a prefix followed by wrapped text with a hanging indent.
 func (p *helpPage) hang(prefix, text string) { p.wrap(prefix, strings.Repeat(" ", len(prefix)), text) }
 
 // section begins a part of the page.
@@ -118,10 +118,10 @@ func (p *helpPage) section(title string) {
 	}
 }
 
-// definition matches a line of an indented list: a term, two spaces or more, and its meaning.
+// definition matches a line of an indented list, which consists of a term, at least two spaces, and a description.
 var definition = regexp.MustCompile(`^( +\S+  +)(.*)$`)
 
-// prose writes paragraphs with new line breaks. The lines of an indented list stay apart.
+// prose rewraps paragraphs to the width of the page. Each item of an indented list starts on a new line.
 func (p *helpPage) prose(text string) {
 	for paragraph := range strings.SplitSeq(text, "\n\n") {
 		p.section("")
@@ -150,7 +150,7 @@ func (p *helpPage) usage(cmd *cobra.Command) string {
 	if cmd.HasAvailableSubCommands() {
 		p.WriteString("  " + cmd.CommandPath() + " COMMAND\n")
 	}
-	if !cmd.HasAvailableSubCommands() || cmd.Use != cmd.Name() { // archive has both
+	if !cmd.HasAvailableSubCommands() || cmd.Use != cmd.Name() { // archive has both subcommands and arguments.
 		p.wrap("  ", "      ", cmd.UseLine())
 	}
 	p.examples(cmd.Example)
@@ -232,7 +232,8 @@ func visibleFlags(set *pflag.FlagSet) []*pflag.Flag {
 	return flags
 }
 
-// flags writes each flag with its description below it, as kubectl does, which leaves room for the description on a narrow terminal.
+// flags writes each description below the name of the flag, as kubectl does. This leaves enough space for the description on a narrow
+// terminal.
 func (p *helpPage) flags(title string, flags []*pflag.Flag) {
 	if len(flags) > 0 {
 		p.section(title)
@@ -245,7 +246,7 @@ func (p *helpPage) flags(title string, flags []*pflag.Flag) {
 		value, usage := pflag.UnquoteUsage(f)
 		switch {
 		case f.Value.Type() == "bool":
-		case f.NoOptDefVal != "": // a space would end the flag
+		case f.NoOptDefVal != "": // An optional value must follow "=", not a space.
 			name += "=" + value
 		default:
 			name += " " + value

@@ -98,7 +98,7 @@ Exit codes with --diff:
 	return cmd
 }
 
-// partNames are the values of --without.
+// partNames returns the valid values of --without.
 func partNames() []string {
 	names := make([]string, 0, len(manifests.Parts()))
 	for _, p := range manifests.Parts() {
@@ -147,8 +147,8 @@ func (o *installOptions) complete() error {
 	return err
 }
 
-// installNamespace returns the namespace of --namespace, or nothing. The context's namespace does not count: it is where the user works,
-// and not a place for a controller.
+// installNamespace returns the value of --namespace, or an empty string if the flag is not set. The context's namespace is ignored, because
+// the user's working namespace is not a suitable place for the controller.
 func installNamespace(f *Factory) (string, error) {
 	if f.Config.Namespace == nil || *f.Config.Namespace == "" {
 		return "", nil
@@ -159,7 +159,7 @@ func installNamespace(f *Factory) (string, error) {
 	return *f.Config.Namespace, nil
 }
 
-// chooseImages chooses the images of this version.
+// chooseImages defaults the images to the plugin's version, and validates them.
 func (o *installOptions) chooseImages() error {
 	if !slices.Contains(o.Parts, manifests.Controller) {
 		return nil
@@ -215,7 +215,7 @@ func (o *installOptions) run(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// print prints the objects without a cluster.
+// print prints the objects without connecting to a cluster.
 func (o *installOptions) print() error {
 	objects, err := o.Objects()
 	if err != nil {

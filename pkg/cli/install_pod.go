@@ -14,7 +14,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 )
 
-// addPodFlags adds the flags that fit the controller to its cluster.
+// addPodFlags adds the flags that customize the controller's pod.
 func (o *installOptions) addPodFlags(cmd *cobra.Command) {
 	fs, p := cmd.Flags(), &o.Pod
 	o.changed = fs.Changed
@@ -33,7 +33,8 @@ func (o *installOptions) addPodFlags(cmd *cobra.Command) {
 	mustComplete(cmd, "profile", cobra.FixedCompletions([]string{manifests.ProfileGardener}, cobra.ShellCompDirectiveNoFileComp))
 }
 
-// completePod checks those flags, also for manifests that no API server sees, and adds the profile's defaults.
+// completePod validates the flags of addPodFlags and applies the profile's defaults. The flags are validated here because no API server
+// sees the manifests of a client-side dry run.
 func (o *installOptions) completePod() error {
 	p := &o.Pod
 	if err := slices.Concat(metavalidation.ValidateLabels(p.Labels, field.NewPath("--pod-labels")),

@@ -16,9 +16,11 @@ import (
 )
 
 const (
-	// reachWithin is how long a new controller may need to become the leader, and to query each member twice. reachEvery is how often to look.
+	// reachWithin is how long a new controller may need to become the leader and to query each member twice. reachEvery is the polling
+	// interval.
 	reachWithin, reachEvery = 45 * time.Second, 3 * time.Second
-	// mostUnreached is how many clusters are named. On a seed hundreds have the same cause.
+	// mostUnreached is the maximum number of unreachable clusters to list. On a Gardener seed, hundreds of clusters can have the same
+	// problem.
 	mostUnreached = 10
 )
 
@@ -26,12 +28,12 @@ const (
 type unreached struct {
 	cluster model.Key
 	why     string
-	// secret: it lacks the right to read one, so waiting does not help.
+	// secret is true if the controller lacks permission to read a Secret. Waiting does not help in that case.
 	secret bool
 }
 
-// reportUnreached says which clusters the controller can't reach. Only the controller can find that out, so this waits for what it publishes.
-// The installation has succeeded whatever the result is.
+// reportUnreached prints which clusters the controller cannot reach. Only the controller can test that, so the function waits for the
+// controller to publish the members' status. The result does not affect the success of the installation.
 func (o *installOptions) reportUnreached(ctx context.Context) {
 	found, err := o.awaitReach(ctx)
 	if err != nil {
@@ -104,7 +106,8 @@ func (o *installOptions) awaitReach(ctx context.Context) ([]unreached, error) {
 // shouldAnswer reports whether the pod of a member is ready.
 func shouldAnswer(m model.Member) bool { return m.PodState.Value.Ready == "True" }
 
-// deniedSecret is a Secret of the cluster that the controller may not read. Empty: there is none, or the user may not ask.
+// deniedSecret returns the name of one of the cluster's Secrets that the controller may not read. The name is empty if there is no such
+// Secret, or if the user lacks permission to check.
 func (o *installOptions) deniedSecret(ctx context.Context, c *model.Cluster) string {
 	controller := install.Controller{Namespace: o.Namespace, ServiceAccount: manifests.ControllerName}
 	for _, name := range c.Access.Secrets() {
@@ -118,7 +121,8 @@ func (o *installOptions) deniedSecret(ctx context.Context, c *model.Cluster) str
 	return ""
 }
 
-// whyUnreached is what the controller has published of members that serve, if it has reached none. Of members with an agent it publishes nothing.
+// whyUnreached returns why the controller cannot reach the members whose pods are ready. The result is empty if the controller has reached
+// any member. The result is also empty if a member has an agent, because the controller publishes nothing about such members.
 func whyUnreached(c *model.Cluster) (why string) {
 	for _, m := range c.Members {
 		switch ready := m.Ready.Value; {

@@ -27,12 +27,12 @@ type liveOptions struct {
 	Endpoints             []string
 
 	user userOptions
-	// details also reads the members' metrics and peer certificates.
+	// details is true if the members' metrics and peer certificates are also read.
 	details bool
-	// members are the names of the members that are shown. Nil shows all.
+	// members lists the names of the members to show. If the list is nil, all members are shown.
 	members []string
 	querier *live.Querier
-	// direct asks the members at urls, which --endpoints has named.
+	// direct queries the members at urls, which come from --endpoints. The field is nil without that flag.
 	direct *live.Endpoints
 	urls   []string
 	disks  node.Disks
@@ -49,7 +49,8 @@ func (o *liveOptions) addFlags(fs *pflag.FlagSet) {
 	o.addConnectionFlags(fs, " Requires --live or --endpoints.", " Implies --live.")
 }
 
-// addConnectionFlags adds the flags for the connection. prefix and suffix complete their usages.
+// addConnectionFlags adds the flags for the connection. implies is appended to the description of --in-cluster, and requires to the other
+// descriptions.
 func (o *liveOptions) addConnectionFlags(fs *pflag.FlagSet, requires, implies string) {
 	fs.BoolVar(&o.InCluster, "in-cluster", false, "Connect to the pods by their DNS names, from inside the Kubernetes cluster."+implies)
 	fs.StringVar(&o.CACert, "cacert", "", "Path to the CA of the members' certificates. By default, the CA is taken from the members' workload."+requires)
@@ -68,7 +69,7 @@ func (o *liveOptions) longest() time.Duration {
 	case o.Hash:
 		return time.Hour // The transfer has limits of its own, which depend on the size of the databases.
 	case o.direct != nil:
-		return 2 * o.MemberTimeout // those at --endpoints, then the others
+		return 2 * o.MemberTimeout // The members at --endpoints are queried before the other members.
 	case !o.wanted():
 		return 0
 	default:
@@ -141,7 +142,7 @@ func (o *liveOptions) readTLS() (etcd.TLSPEM, error) {
 	return given, nil
 }
 
-// queryMembers reads the members of the clusters that are shown, and then updates the time of judgement.
+// queryMembers queries the members of the clusters that are shown, and then updates the time at which health is evaluated.
 func (o *readOptions) queryMembers(ctx context.Context, clusters []model.Cluster, j *health.Options) error {
 	if o.live.querier == nil {
 		return nil

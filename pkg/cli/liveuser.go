@@ -14,7 +14,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
-// userOptions name a user of etcd's authentication. No flag takes the password itself: other users of a machine can read arguments.
+// userOptions specify a user for etcd's authentication. No flag takes the password itself, because other users of a machine can read the
+// arguments of a process.
 type userOptions struct{ name, passwordFile string }
 
 func (o *userOptions) addFlags(fs *pflag.FlagSet, requires string) {
@@ -24,7 +25,8 @@ func (o *userOptions) addFlags(fs *pflag.FlagSet, requires string) {
 		"By default, the password is taken from $"+etcd.EnvPassword+" or from the members' workload."+requires)
 }
 
-// read returns the user. It has no password if the command line names none, so that each cluster's own Secret counts.
+// read returns the etcd user. If neither flags nor the environment specify a user, the result has no password, so that each cluster's own
+// Secret is used.
 func (o *userOptions) read(f *Factory) (etcd.User, error) {
 	user, err := etcd.ReadUser(o.name, o.passwordFile, os.Getenv)
 	switch {
@@ -43,7 +45,7 @@ func (o *userOptions) read(f *Factory) (etcd.User, error) {
 	return user, err
 }
 
-// promptPassword reads a line without showing it. In raw mode an interrupt ends the read, so that the terminal is always restored.
+// promptPassword reads a line without echo. In raw mode, Ctrl-C ends the read instead of the process, so the terminal is always restored.
 func promptPassword(in *os.File, out io.Writer, prompt string) (string, error) {
 	state, err := term.MakeRaw(int(in.Fd()))
 	if err != nil {

@@ -11,13 +11,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// NodePKI is where a control-plane node has the certificates of its etcd. The zero value has the places of kubeadm, k3s, RKE2 and k0s.
+// NodePKI locates etcd's certificates on a control-plane node. The zero value searches the default paths of kubeadm, k3s, RKE2 and k0s.
 type NodePKI struct {
-	// Dir replaces these. It has ca.crt, and healthcheck-client or server with .crt and .key.
+	// Dir overrides the default paths. The directory contains ca.crt, and a .crt and .key pair named healthcheck-client or server.
 	Dir string
 }
 
-// files returns the CA, and a certificate for clients with its key. They are empty if they do not exist.
+// files returns the paths of the CA, a client certificate and the certificate's key. A path is empty if the file was not found.
 func (p NodePKI) files() (ca, cert, key string) {
 	if p.Dir == "" {
 		return findCertificates("", distribution.All...)
@@ -25,7 +25,7 @@ func (p NodePKI) files() (ca, cert, key string) {
 	return findCertificates(p.Dir, &distribution.Distribution{CA: "ca.crt", Clients: []string{"healthcheck-client", "server"}})
 }
 
-// findCertificates returns the first complete set below root, or else the first CA.
+// findCertificates returns the first complete set of files below root. If no set is complete, only the first CA is returned.
 func findCertificates(root string, of ...*distribution.Distribution) (ca, cert, key string) {
 	path := func(name string) string { return filepath.Join(root, name) }
 	exists := func(name string) bool {
@@ -57,7 +57,7 @@ func (p NodePKI) read() (etcd.TLSPEM, error) {
 	return pem, err
 }
 
-// notRoot rewords an error of readTLS, which names a flag that the user has not given.
+// notRoot rewords a permission error from readTLS, because the original error mentions a flag that the user has not set.
 func notRoot(err error) error {
 	return fmt.Errorf("can't read the certificates of this node's etcd: %w; run this as root, or name files with --cacert, --cert and --key", errors.Unwrap(err))
 }

@@ -42,7 +42,7 @@ func (f *outputFlags) is(format string) bool { return f.format == format }
 // isTable reports whether the output is a table.
 func (f *outputFlags) isTable() bool { return f.format == "" || f.format == "wide" }
 
-// printDocument prints a document. Strings in YAML and templates are raw. They are sanitised only for a terminal.
+// printDocument prints a document. YAML and templates do not escape strings, so the output is sanitised if w is a terminal.
 func printDocument(p printers.ResourcePrinter, object runtime.Object, w io.Writer) error {
 	if !printers.IsTerminal(w) {
 		return p.PrintObj(object, w)
@@ -90,8 +90,8 @@ func (f *outputFlags) printer(noHeaders bool) (printers.ResourcePrinter, error) 
 	return nil, fmt.Errorf("unknown output format %q; --output may be one of: %s", f.format, strings.Join(f.formatList, ", "))
 }
 
-// inlineTemplate reads the file that a format names into --template, and returns the format for its text. kubectl's printers would read a file of any
-// size, and only as UTF-8.
+// inlineTemplate reads the template file of a format such as go-template-file into --template, and returns the matching inline format.
+// kubectl's printers would read the file without a size limit, and would accept only UTF-8.
 func inlineTemplate(format string, flags *genericclioptions.KubeTemplatePrintFlags) (string, error) {
 	kind, file, _ := strings.Cut(format, "=")
 	inline, ok := templateFormats[kind]

@@ -14,7 +14,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// writePlan prints a plan: only its summary on a terminal, and also its steps in a log, with wide, or if it does not reach its end.
+// writePlan prints a plan. A terminal shows only the summary. The steps are also printed if w is not a terminal, if wide is true, or if the
+// task would wait or be refused.
 func (f *Factory) writePlan(w io.Writer, p printer.TaskPlan, wide bool) error {
 	if wide || p.Summary == nil || p.End.Kind != string(roll.Done) || !printers.IsTerminal(w) {
 		return f.tellAll(w, func(w io.Writer) error { return printer.WritePlan(w, p) })
@@ -23,14 +24,14 @@ func (f *Factory) writePlan(w io.Writer, p printer.TaskPlan, wide bool) error {
 	return err
 }
 
-// planSummary wraps the summary of a plan to a width. Width 0 is unknown.
+// planSummary wraps the summary of a plan to a width. A width of 0 disables wrapping.
 func planSummary(p printer.TaskPlan, width int, route advice.Route) string {
 	const indent, narrowest = 14, 30
 	if width > 0 {
 		width = max(width-indent, narrowest)
 	}
 	var b strings.Builder
-	head, _, _ := strings.Cut(printer.PlanGlance(p), " (") // the lines have the settings
+	head, _, _ := strings.Cut(printer.PlanGlance(p), " (") // The summary lines already show the settings.
 	fmt.Fprintln(&b, printer.Sanitize(head))
 	line := func(label, text string) {
 		text = strings.ReplaceAll(printer.Break(printer.Sanitize(route.Message(text)), width), "\n", "\n"+strings.Repeat(" ", indent))

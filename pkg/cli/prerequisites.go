@@ -17,7 +17,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// createMembers creates the EtcdMembers that a planned task lacks, and puts their UIDs into it. It prints each to w. A dry run only checks that it could.
+// createMembers creates the missing EtcdMembers of a planned task, and stores their UIDs in the task. Each EtcdMember is printed to w. A
+// server-side dry run only checks that the EtcdMembers can be created.
 func (o *taskCommand) createMembers(ctx context.Context, t *v1alpha1.EtcdMemberTask, dryRun kubeapi.DryRun, w io.Writer) error {
 	pending := planner.Pending(t)
 	if len(pending) == 0 || dryRun == kubeapi.DryRunClient {
@@ -38,7 +39,7 @@ func (o *taskCommand) createMembers(ctx context.Context, t *v1alpha1.EtcdMemberT
 		return err
 	}
 	planner.SetUIDs(t, uids)
-	if missing.Members = planner.Pending(t); len(missing.Members) > 0 { // it was scaled in meanwhile
+	if missing.Members = planner.Pending(t); len(missing.Members) > 0 { // The cluster was scaled in after planning.
 		return failure.Refusef("%w", missing)
 	}
 	return nil
@@ -58,7 +59,8 @@ func (o *taskCommand) checkEmbeddedController(ctx context.Context) error {
 	return nil
 }
 
-// controller returns the installed controller, or nil if there is none or the user may not see it. Commands work without knowing it.
+// controller returns the installed controller, or nil if there is none or the user lacks permission to read the controller. Commands must
+// also work with a nil result.
 func (f *Factory) controller(ctx context.Context) *install.Controller {
 	client, err := f.Dynamic()
 	if err != nil {
@@ -71,6 +73,7 @@ func (f *Factory) controller(ctx context.Context) *install.Controller {
 	return c
 }
 
-// agentImageDefault completes the usage of --agent-image. The installed image is first, because an agent in etcd's pods may be too old for the job.
+// agentImageDefault ends the description of --agent-image. The installed image is preferred, because the agent in etcd's pods may be too
+// old.
 const agentImageDefault = "Defaults to the agent image that was installed with the controller, then to the agent image in the cluster's pods, " +
 	"and then to the image of this release."

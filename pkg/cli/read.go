@@ -18,27 +18,28 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
-// readResults are what the last read has shown beside the clusters.
+// readResults are the results of the most recent read, other than the clusters themselves.
 type readResults struct {
 	// found are the clusters that were read, before --selector applies.
 	found []foundCluster
-	// members maps the name of each member that was read to its cluster, to recognise members that are named as clusters.
+	// members maps each member's name to the member's cluster. The map is used to detect that the user passed a member instead of a
+	// cluster.
 	members map[string]model.Key
-	// listError returns why a cluster of a kind may exist although it was not found, or nil if it does not exist.
+	// listError returns the error that may have hidden a cluster of the given kind. A nil result means that all such clusters were found.
 	listError func(model.Kind) error
 	// hasNode reports whether a node exists.
 	hasNode func(name string) (exists, known bool)
-	// unrecognized say which pods on the drained node may run etcd, although no cluster has them.
+	// unrecognized describes the pods on the node of --drain that may run etcd, but belong to no known cluster.
 	unrecognized []string
-	// reported has the clusters from reports, which are judged by the time of their report.
+	// reported contains the clusters that were read from reports. These clusters are evaluated as of the time of their report.
 	reported map[model.Key]source.Reported
-	// problems say what could not be read beside the clusters.
+	// problems lists the read errors that do not belong to a specific cluster.
 	problems []model.Problem
-	// outside is an etcd that the files show, and that runs in none of their pods. It may be nil.
+	// outside is an etcd that appears in the files but does not run in any pod, or nil if there is none.
 	outside *health.Report
-	// noPods says that the files have no pods at all.
+	// noPods is true if the files contain no pods at all.
 	noPods bool
-	// skippedLogs is how many logs of ready pods were beyond the limit.
+	// skippedLogs is the number of ready pods whose logs were not read because of the limit.
 	skippedLogs int
 	// warnings describe what could not be read.
 	warnings []string
@@ -108,7 +109,7 @@ func (o *readOptions) observeOnce(ctx context.Context) ([]model.Cluster, health.
 	return clusters, judgement, nil
 }
 
-// read reads and judges the requested clusters.
+// read reads the requested clusters and evaluates their health.
 func (o *readOptions) read(ctx context.Context) ([]health.Report, error) {
 	clusters, judgement, err := o.observe(ctx)
 	if err != nil {
@@ -123,7 +124,7 @@ func (o *readOptions) read(ctx context.Context) ([]health.Report, error) {
 	for i := range clusters {
 		addRoute(&clusters[i], route)
 		r := health.Judge(clusters[i], o.judgementOf(clusters[i].Key, judgement))
-		clusters[i].Members = nil // the report has them
+		clusters[i].Members = nil // The report contains the members.
 		// The verdict above considers all members. The selector only hides some of them.
 		if !o.selector.Empty() {
 			r.Members = slices.DeleteFunc(r.Members, func(m health.MemberReport) bool { return !o.selector.Matches(labels.Set(m.Labels)) })
@@ -155,7 +156,8 @@ func (o *readOptions) addController(ctx context.Context, clusters []model.Cluste
 	}
 }
 
-// judgementOf returns how to judge a cluster: one from a report as it was judged then, unless --now gives another time.
+// judgementOf returns the options for evaluating a cluster. A cluster from a report is evaluated with the report's original options, unless
+// --now is set.
 func (o *readOptions) judgementOf(key model.Key, j health.Options) health.Options {
 	if r, ok := o.reported[key]; ok && o.At == "" {
 		j.Now, j.FreshnessUnknown, j.Offline = r.Now, r.FreshnessUnknown, r.Offline
@@ -168,7 +170,7 @@ func (o *readOptions) set(ctx context.Context) (*source.Set, health.Options, err
 	if len(o.Files) > 0 {
 		set, err := source.ReadFilesWith(ctx, o.Files, interruptible(ctx, o.In), source.FileOptions{
 			Names: o.setNames(), Namespace: o.namespace, DefaultNamespace: cmp.Or(o.namespace, "default"), Keep: o.sink,
-			Large: func() { debug.SetGCPercent(20) }, // by default Go lets the heap grow to twice of what is in use
+			Large: func() { debug.SetGCPercent(20) }, // By default, Go lets the heap grow to twice the size of the live data.
 		})
 		if err != nil {
 			return nil, health.Options{}, err
@@ -237,7 +239,7 @@ func unreadable(reports []health.Report) []string {
 	return texts
 }
 
-// warnUnreadable prints them as warnings.
+// warnUnreadable prints the Unreadable findings as warnings.
 func (o *readOptions) warnUnreadable(reports []health.Report) {
 	for _, text := range unreadable(reports) {
 		o.warn("%s", text)

@@ -19,7 +19,7 @@ type clusterArg struct {
 	name string
 }
 
-// foundCluster is a cluster as an argument can name it.
+// foundCluster has the properties of a cluster that arguments are matched against.
 type foundCluster struct {
 	key model.Key
 	// set is true if the cluster has a StatefulSet of the same name. An Etcd's StatefulSet has the Etcd's name.
@@ -34,8 +34,8 @@ func (a clusterArg) matches(c foundCluster) bool {
 	return a.name == c.key.Name && (anyKind || a.kind == c.key.Kind || byItsSet)
 }
 
-// assemble returns the clusters in a set. StatefulSets in candidates are included only if no other cluster and no member has the
-// name that was given.
+// assemble returns the clusters in a set. A StatefulSet from candidates is included only if the argument matches no other cluster and no
+// member.
 func (o *readOptions) assemble(set *source.Set) []model.Cluster {
 	named := o.statefulSets()
 	clusters := set.Clusters(named...)
@@ -57,21 +57,22 @@ func (o *readOptions) assemble(set *source.Set) []model.Cluster {
 	if len(named) == more {
 		return clusters
 	}
-	known := set.Problems // the second call adds the same ones again
+	known := set.Problems // The second call to Clusters adds the same problems again.
 	clusters = set.Clusters(named...)
 	set.Problems = known
 	return clusters
 }
 
-// wants reports whether a cluster is requested. A drain concerns all clusters, and arguments only name more of them.
+// wants reports whether a cluster is requested. With --drain, all clusters are requested, and arguments only add StatefulSets that would
+// not be recognized.
 func (o *readOptions) wants(c *model.Cluster) bool {
 	inNamespace := o.namespace == "" || c.Key.Namespace == o.namespace
 	all := len(o.clusters) == 0 || o.drain != ""
 	return inNamespace && (all || slices.ContainsFunc(o.clusters, func(a clusterArg) bool { return a.matches(newFound(c)) }))
 }
 
-// statefulSets returns the StatefulSets that the cluster arguments may name. Without EtcdMembers only the argument shows that a
-// StatefulSet runs etcd.
+// statefulSets returns the StatefulSets that the cluster arguments may refer to. For a StatefulSet without EtcdMembers, the argument may be
+// the only sign that the pods run etcd.
 func (o *readOptions) statefulSets() []model.Key {
 	var keys []model.Key
 	for _, a := range o.clusters {
@@ -82,7 +83,7 @@ func (o *readOptions) statefulSets() []model.Key {
 	return keys
 }
 
-// setNames returns the names of all StatefulSets that the arguments may name, as clusters or by a member.
+// setNames returns the names of all StatefulSets that the arguments may refer to, either directly or through the name of a member.
 func (o *readOptions) setNames() []string {
 	var names []string
 	for _, key := range o.statefulSets() {
@@ -94,7 +95,8 @@ func (o *readOptions) setNames() []string {
 	return names
 }
 
-// discovers reports whether to find clusters that no EtcdMember, Etcd or argument names. Static pods have no kind that an argument could have.
+// discovers reports whether to search for clusters that no EtcdMember, Etcd or argument refers to. An argument without a kind also needs
+// the search, because a cluster of static pods has no kind.
 func (o *readOptions) discovers() bool {
 	return len(o.clusters) == 0 || o.drain != "" || slices.ContainsFunc(o.clusters, func(a clusterArg) bool { return a.kind == "" })
 }
@@ -183,7 +185,7 @@ func (o *readOptions) where() string {
 	}
 }
 
-// manyNamespaces reports whether the output can contain several namespaces and must name them.
+// manyNamespaces reports whether the output can span several namespaces, and must therefore show the namespace of each cluster.
 func (o *readOptions) manyNamespaces() bool { return o.namespace == "" && o.live.direct == nil }
 
 // findMember returns the member with a name, and its cluster.

@@ -22,7 +22,8 @@ type readOptions struct {
 
 	live     liveOptions
 	clusters []clusterArg
-	// candidates maps an argument to the StatefulSets that it may name. They count as clusters only if nothing else has that name.
+	// candidates maps an argument to the StatefulSets that the argument may refer to. These StatefulSets count as clusters only if nothing
+	// else has that name.
 	candidates map[string][]string
 	flags      *pflag.FlagSet
 	selector   labels.Selector
@@ -31,7 +32,7 @@ type readOptions struct {
 	server     *source.Server
 }
 
-// readFlags are what the user has asked for.
+// readFlags are the values of the flags that select what to read.
 type readFlags struct {
 	AllNamespaces bool
 	Selector      string
@@ -40,25 +41,26 @@ type readFlags struct {
 	ChunkSize     int64
 }
 
-// readNeeds are what a command sets before it reads.
+// readNeeds are set by a command before reading, to request the data that the command needs.
 type readNeeds struct {
-	// allPods reads pods, claims and volumes also for members that publish their status.
+	// allPods requests pods, PVCs and volumes, even for members that publish their status.
 	allPods bool
-	// withController also reads the Deployment of the installed controller.
+	// withController requests the Deployment of the installed controller.
 	withController bool
-	// withNode adds to the answers at --endpoints the logs of -f, and what this machine shows of its member.
+	// withNode extends the responses from --endpoints with the logs of -f, and with local facts about the member on this machine.
 	withNode bool
-	// hibernated finds the members of a cluster that is scaled to zero by their claims.
+	// hibernated requests that the members of a cluster with zero replicas are identified from their PVCs.
 	hibernated bool
-	// withLogs requests the logs of members, for commands that show findings. failingOnly leaves out those of ready pods.
+	// withLogs requests the logs of members, for commands that show findings. failingOnly skips the logs of ready pods.
 	withLogs, failingOnly bool
-	// check returns an error if the command can't work on a cluster, whose members are then not asked. It may be nil.
+	// check returns an error if the command cannot work on a cluster. The members are then not queried. If check is nil, all clusters are
+	// accepted.
 	check func(*model.Cluster) error
-	// drain is the node whose drain is judged. Empty: none is.
+	// drain is the node of 'doctor --drain', or empty if no drain is checked.
 	drain string
-	// sink is given each object that is read. It may be nil.
+	// sink receives each object that is read. The field may be nil.
 	sink source.ObjectSink
-	// deferWarnings leaves it to the caller to print the warnings.
+	// deferWarnings is true if the caller prints the warnings.
 	deferWarnings bool
 }
 

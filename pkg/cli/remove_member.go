@@ -53,7 +53,7 @@ func (o *taskOptions) planRemoval(ctx context.Context, c *model.Cluster, member 
 	t.Spec.ProgressDeadline = o.request().ProgressDeadline
 	file := cmp.Or(o.local.snapshot, c.Key.Name+"-"+o.Now().UTC().Format("20060102-150405")+".db")
 	o.runner.Removal = &local.Removal{Snapshot: file, Save: func(ctx context.Context, c *model.Cluster) error {
-		serving := *c // another member may lack the last writes
+		serving := *c // A member that is not serving may lack the most recent writes.
 		serving.Members = slices.DeleteFunc(slices.Clone(c.Members), func(m model.Member) bool { return !m.Live.Value.Serves })
 		return o.saveSnapshot(ctx, &serving, "", file, io.Discard)
 	}}
@@ -67,7 +67,8 @@ func (o *taskOptions) planRemoval(ctx context.Context, c *model.Cluster, member 
 	if _, err := os.Stat(filepath.Dir(file)); err != nil {
 		return p, fmt.Errorf("invalid --snapshot: %w", err)
 	}
-	// Another tool is no way around an objection, but may know what can't be observed from here.
+	// Do not suggest another tool as a way around a failed precondition. The exception is a state that cannot be observed from here,
+	// because the other tool may know more.
 	objects := planner.Refusal(p) != nil && p.End.Reason != v1alpha1.TaskReasonNotObserved
 	if note := o.ownWayToRemove(c); note != "" && !objects {
 		p.Notes = append(p.Notes, note)
@@ -75,7 +76,8 @@ func (o *taskOptions) planRemoval(ctx context.Context, c *model.Cluster, member 
 	return p, nil
 }
 
-// ownWayToRemove names the way of the distribution, or of each one if it is unknown.
+// ownWayToRemove describes the Kubernetes distribution's own procedure for removing a member. If the distribution is unknown, all known
+// procedures are listed.
 func (o *taskOptions) ownWayToRemove(c *model.Cluster) string {
 	if c.Unmanaged == "" {
 		return ""

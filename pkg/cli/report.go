@@ -25,7 +25,7 @@ type reportOptions struct {
 	to       string
 	logLines int64
 
-	// command is what the user has typed.
+	// command is the command line that the user typed.
 	command []any
 	objects collect.Objects
 }
@@ -66,9 +66,9 @@ Exit codes:
 	fs := cmd.Flags()
 	o.addFlags(fs)
 	o.live.addFlags(fs)
-	_ = fs.MarkHidden("selector") // it hides members, and a report has all
+	_ = fs.MarkHidden("selector") // A selector hides members, but a report always contains all members.
 	fs.StringVar(&o.to, "to", "", "`FILE` to write. The file must not exist. Use '-' for standard output. Defaults to etcdmember-report-TIME.tar.gz.")
-	// Everywhere else -o names a format, so it is only kept for scripts.
+	// In all other commands, -o selects a format. This alias exists only for existing scripts.
 	fs.FuncP("output", "o", "the same as --to", func(file string) error { return fs.Set("to", file) })
 	_ = fs.MarkHidden("output")
 	fs.Int64Var(&o.logLines, "log-lines", 1500, "Number of lines to save from the end of each log. Zero saves no logs.")
@@ -79,7 +79,7 @@ func (o *reportOptions) complete(cmd *cobra.Command, args []string) error {
 	switch {
 	case o.flags.Changed("to") && o.to == "":
 		return errors.New("--to is empty: name a file")
-	case o.to == "json" || o.to == "yaml" || o.to == "wide": // as -o has them in other commands
+	case o.to == "json" || o.to == "yaml" || o.to == "wide": // The user probably meant an output format.
 		return fmt.Errorf("--to names a file, and a report has no format %s: use a name such as report.tar.gz", o.to)
 	case o.logLines < 0:
 		return fmt.Errorf("--log-lines must not be negative: %d", o.logLines)
@@ -118,7 +118,7 @@ func (o *reportOptions) run(ctx context.Context) error {
 	})
 }
 
-// save writes the archive, and says what it lacks.
+// save writes the report, and prints a warning for each missing part.
 func (o *reportOptions) save(ctx context.Context, in collect.Input) error {
 	files, gaps, err := collect.Files(ctx, in)
 	if err != nil {
@@ -163,7 +163,7 @@ func (o *reportOptions) write(content func(io.Writer) error) (size int64, err er
 	return out.n, err
 }
 
-// countingWriter counts what is written.
+// countingWriter counts the bytes that are written.
 type countingWriter struct {
 	io.Writer
 	n int64
@@ -175,7 +175,7 @@ func (w *countingWriter) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// stamp is the time in the names of a report.
+// stamp is the time format in the names of a report's file and folder.
 const stamp = "20060102T150405Z"
 
 // commandLine returns the command with the flags that were given.
@@ -185,10 +185,10 @@ func commandLine(cmd *cobra.Command, args []string) []any {
 		words = append(words, a)
 	}
 	cmd.Flags().Visit(func(f *pflag.Flag) {
-		if f.Hidden { // another spelling of a flag that is set too
+		if f.Hidden { // A hidden flag is an alias of a flag that is also set.
 			return
 		}
-		value := strings.Trim(f.Value.String(), "[]") // as lists are printed
+		value := strings.Trim(f.Value.String(), "[]") // pflag prints lists in brackets.
 		words = append(words, "--"+f.Name+"="+value)
 	})
 	return words

@@ -15,7 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
-// dataFlags name a stopped member's files, for rescue and doctor.
+// dataFlags locate a stopped member's files, for rescue and doctor.
 type dataFlags struct{ rescue.Source }
 
 func (d *dataFlags) add(cmd *cobra.Command) {
@@ -34,7 +34,7 @@ type rescueOptions struct {
 	before                   uint64
 	list, allowLoss, salvage bool
 	output                   outputFlags
-	printer                  printers.ResourcePrinter // nil: text
+	printer                  printers.ResourcePrinter // nil for text output
 }
 
 func newRescueCommand(f *Factory) *cobra.Command {

@@ -27,7 +27,7 @@ type dataReport struct {
 	Unchecked  []string   `json:"unchecked,omitempty"`
 	Databases  []dataPart `json:"databases"`
 	Log        dataPart   `json:"log"`
-	// Either Recovery or Refusal says what can be done.
+	// Recovery describes what can be recovered. If nothing can be recovered, Refusal gives the reason instead.
 	Recovery  *recovery  `json:"recovery,omitempty"`
 	Refusal   string     `json:"refusal,omitempty"`
 	Saved     *savedData `json:"saved,omitempty"`
@@ -126,7 +126,7 @@ func (r *dataReport) setPlan(p *rescue.Plan) {
 	}
 }
 
-// describeSalvage says what --salvage gains and what it risks.
+// describeSalvage describes the benefit and the risk of --salvage.
 func describeSalvage(gain int) string {
 	return fmt.Sprintf("With --salvage, a scan of all pages recovers %s that would otherwise be missing or old. Deleted keys may be among them.", plural.Of(gain, "key"))
 }
@@ -189,7 +189,7 @@ func (r *dataReport) writePlan(w io.Writer) {
 	labelEach(w, "Note", p.Doubts)
 }
 
-// escapeKey writes the bytes of a key that cannot be printed as Go does.
+// escapeKey replaces the unprintable bytes of a key with Go escape sequences.
 func escapeKey(key string) string {
 	quoted := strconv.Quote(key)
 	return quoted[1 : len(quoted)-1]

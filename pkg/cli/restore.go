@@ -30,23 +30,24 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// restoreOptions are the options of restore and plan restore. Both create a task, which reads the members' data and changes nothing until it is confirmed.
+// restoreOptions are the options of 'restore' and 'plan restore'. Both commands create a task that reads the members' data. The task
+// changes nothing until the user confirms.
 type restoreOptions struct {
 	taskCommand
 	restore *restoreFlags
-	// planOnly: the task is aborted when it has read the data.
+	// planOnly is true if the task is aborted after reading the data.
 	planOnly bool
 }
 
-// restoreFlags are those that configure the task.
+// restoreFlags are the flags that configure the task.
 type restoreFlags struct {
 	from, image string
-	// file is the snapshot to send. Empty: none.
+	// file is the path of the snapshot to upload, or empty if no upload is needed.
 	file      string
 	fenced    []string
 	allowLoss bool
 	target    intoOptions
-	// at is what from names, and s3 how to reach it if that is a bucket.
+	// at is the parsed value of --from. If the location is a bucket, s3 has the connection settings.
 	at location.Location
 	s3 s3Flags
 }
@@ -169,7 +170,7 @@ Exit codes:
 	}
 	o.taskOptions.addFlags(cmd)
 	fs := cmd.Flags()
-	_ = fs.MarkHidden("allow-downtime") // the cluster is down
+	_ = fs.MarkHidden("allow-downtime") // The cluster is already down.
 	o.results.addFlags(cmd)
 	fs.StringVar(&o.fieldManager, "field-manager", v1alpha1.FieldManagerCLI, "Name of the manager used to track field ownership.")
 	o.followOptions.addTimeoutFlag(fs)
@@ -275,7 +276,7 @@ func (o *restoreOptions) run(ctx context.Context) error {
 		err = clone.CheckEmpty(t)
 	}
 	for err == nil && t.Status.Reason == v1alpha1.TaskReasonAwaitingFile {
-		// If the snapshot has more voters than the task has assumed, another pod needs it.
+		// If the snapshot has more voters than the task assumed, the file must be sent again to another pod.
 		sentFor := len(t.MemberNames())
 		if err = o.send(ctx, t); err == nil {
 			t, err = o.followUntil(ctx, t, func(t *v1alpha1.EtcdMemberTask) bool { return needsUser(t, sentFor) })
@@ -285,7 +286,7 @@ func (o *restoreOptions) run(ctx context.Context) error {
 		o.abort(ctx, t)
 		return err
 	}
-	if o.restore.target.name == "" { // a new cluster has none
+	if o.restore.target.name == "" { // The new cluster of --into has no data to show.
 		if err := printer.WriteRestoreData(o.ErrOut, t); err != nil {
 			return err
 		}
@@ -293,7 +294,8 @@ func (o *restoreOptions) run(ctx context.Context) error {
 	if t.Status.Phase.Finished() {
 		return errors.Join(printTask(o.Factory, o.results, t), endError(t))
 	}
-	// On a terminal the progress, which has the message, is gone. The end of the message names the command for a task that no command follows.
+	// Print the message again, because a terminal has cleared the progress. Drop the last sentence, which explains how to confirm a task
+	// that no command is following.
 	o.tell(o.ErrOut, advice.WithoutLastStep(t.Status.Message))
 	if o.planOnly {
 		if err := o.abortAndWait(ctx, t); err != nil || *o.results.flags.OutputFormat == "" {
@@ -306,7 +308,7 @@ func (o *restoreOptions) run(ctx context.Context) error {
 		if ctx.Err() != nil {
 			o.abort(ctx, t)
 		} else {
-			_ = o.abortAndWait(ctx, t) // it has said what has become of the task
+			_ = o.abortAndWait(ctx, t) // abortAndWait has printed the state of the task.
 		}
 		return err
 	}
@@ -320,14 +322,15 @@ func (o *restoreOptions) run(ctx context.Context) error {
 	return o.followToEnd(ctx, o.Factory, o.client, o.results, confirmed)
 }
 
-// needsUser says that a task waits for the confirmation, or for a snapshot file. sentFor is how many members it had when that was last sent.
+// needsUser reports whether a task is waiting for confirmation or for a snapshot file. sentFor is the number of members that the task had
+// when the file was last sent.
 func needsUser(t *v1alpha1.EtcdMemberTask, sentFor int) bool {
 	needsFile := t.Status.Reason == v1alpha1.TaskReasonAwaitingFile && len(t.MemberNames()) != sentFor
 	return needsFile || t.Status.Reason == v1alpha1.TaskReasonFinishNotConfirmed
 }
 
-// followUntil follows a task that is not confirmed until it has reached a state, if any, or ends. Nobody else would confirm it, so it is aborted
-// if the command gives up.
+// followUntil follows an unconfirmed task until reached returns true or the task ends. reached may be nil. After a timeout or an interrupt,
+// the task is aborted, because nobody else would confirm the task.
 func (o *restoreOptions) followUntil(ctx context.Context, t *v1alpha1.EtcdMemberTask, reached func(*v1alpha1.EtcdMemberTask) bool) (*v1alpha1.EtcdMemberTask, error) {
 	o.onGiveUp = o.setAborted
 	defer func() { o.onGiveUp = nil }()
@@ -336,7 +339,7 @@ func (o *restoreOptions) followUntil(ctx context.Context, t *v1alpha1.EtcdMember
 	})
 }
 
-// send sends the snapshot file to the pod that waits for it.
+// send uploads the snapshot file to the task's waiting pod.
 func (o *restoreOptions) send(ctx context.Context, t *v1alpha1.EtcdMemberTask) error {
 	cfg, err := o.RESTConfig()
 	if err != nil {
@@ -351,7 +354,7 @@ func (o *restoreOptions) send(ctx context.Context, t *v1alpha1.EtcdMemberTask) e
 			return kubeapi.Explain(err, "list the pods of task/%s in namespace %s", t.Name, t.Namespace)
 		}
 		if len(pods.Items) == 0 {
-			return nil // the pod has failed, and the task says why
+			return nil // The pod has failed, and the task reports the reason.
 		}
 		for _, pod := range pods.Items {
 			if phase, _, _ := unstructured.NestedString(pod.Object, "status", "phase"); phase != string(corev1.PodRunning) {
@@ -374,7 +377,8 @@ func (o *restoreOptions) send(ctx context.Context, t *v1alpha1.EtcdMemberTask) e
 	}
 }
 
-// abortAndWait ends a task that was not confirmed. Until that has deleted its pods and claims, the restore that follows would be rejected.
+// abortAndWait aborts an unconfirmed task and waits for the task to end. Another restore would be rejected until the task has deleted its
+// pods and PVCs.
 func (o *restoreOptions) abortAndWait(ctx context.Context, t *v1alpha1.EtcdMemberTask) error {
 	aborted, err := o.tasks().SetDesired(ctx, t, v1alpha1.DesiredAborted)
 	if err != nil {
@@ -385,7 +389,7 @@ func (o *restoreOptions) abortAndWait(ctx context.Context, t *v1alpha1.EtcdMembe
 	return err
 }
 
-// abort ends a task that was not confirmed, and has changed nothing, when the command fails. It says what has become of the task.
+// abort aborts an unconfirmed task when the command fails, and prints the state of the task. Such a task has not changed anything.
 func (o *restoreOptions) abort(ctx context.Context, t *v1alpha1.EtcdMemberTask) {
 	if t == nil || t.Status.Phase.Finished() || t.Spec.Desired == v1alpha1.DesiredAborted {
 		return
@@ -395,7 +399,8 @@ func (o *restoreOptions) abort(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 	}
 }
 
-// setAborted aborts a task, also after an interrupt, and returns it as it is then. A failure is printed, because the error of an interrupted command is not.
+// setAborted aborts a task, even after an interrupt, and returns the updated task. A failure is printed here, because Main does not print
+// the error of an interrupted command.
 func (o *restoreOptions) setAborted(ctx context.Context, t *v1alpha1.EtcdMemberTask) *v1alpha1.EtcdMemberTask {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), readTimeout)
 	defer cancel()

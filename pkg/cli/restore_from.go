@@ -17,7 +17,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
-// readFrom sets the task's source by --from. For the task a snapshot in a bucket is a file, so it learns nothing of the bucket.
+// readFrom sets the task's source from --from. The task receives a snapshot from a bucket as a file, and so needs no information about the
+// bucket.
 func (r *restoreFlags) readFrom(config *v1alpha1.Restore) (err error) {
 	r.at, err = location.Parse(r.from, location.Auto, location.Backup, location.Member, location.Archive, location.File, location.Bucket, location.Claim)
 	if err != nil {
@@ -45,12 +46,14 @@ func (r *restoreFlags) readFrom(config *v1alpha1.Restore) (err error) {
 	return r.s3.complete(r.at)
 }
 
-// unalarmed says that the snapshot is of a member without alarm CORRUPT: one with it is asked only if it is named, and the snapshot then has a person's name.
+// unalarmed reports whether the snapshot is known to come from a member without the CORRUPT alarm. A member with that alarm is used only if
+// the user names the member, and such a snapshot never gets a generated file name.
 func (r *restoreFlags) unalarmed() bool {
 	return (r.target.snapshot && r.target.member == "") || (r.at.Kind == location.Bucket && snapshots.SavedByJob(r.at.Path))
 }
 
-// restoredCluster reads the cluster. A StatefulSet that was created again has neither pods nor claims, so its template says which members a snapshot is for.
+// restoredCluster reads the cluster. A recreated StatefulSet has neither pods nor PVCs, so the members that receive a snapshot are derived
+// from the pod template.
 func (o *restoreOptions) restoredCluster(ctx context.Context) (*model.Cluster, error) {
 	c, err := o.cluster(ctx)
 	if err != nil {
@@ -68,7 +71,7 @@ func (o *restoreOptions) restoredCluster(ctx context.Context) (*model.Cluster, e
 	return o.cluster(ctx)
 }
 
-// download fetches the snapshot from the bucket into the temporary directory, before there is a task.
+// download fetches the snapshot from the bucket into a temporary directory, before the task is created.
 func (o *restoreOptions) download(ctx context.Context, c *model.Cluster) error {
 	r, of := o.restore, clusterArg{c.Key.Kind, c.Key.Name}
 	if r.target.ofName != "" {
@@ -97,8 +100,9 @@ func (o *restoreOptions) download(ctx context.Context, c *model.Cluster) error {
 	return nil
 }
 
-// compareOrigin warns of a snapshot that was saved elsewhere. Equal manifests give equal member IDs, so only this tells staging from production then. It
-// refuses nothing, because a cluster in a new Kubernetes has another origin, too.
+// compareOrigin warns if a snapshot was saved from a different origin. Identical manifests produce identical member IDs, so the origin may
+// be the only difference between staging and production. The restore is not refused, because the origin also changes when etcd is restored
+// in a new Kubernetes cluster.
 func (o *restoreOptions) compareOrigin(ctx context.Context, saved, namespace string) {
 	api, _, err := o.clients()
 	if err != nil || saved == "" {

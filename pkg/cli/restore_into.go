@@ -15,18 +15,19 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// intoOptions are those of restore --into: the task works on the new cluster, and this side reads the old one.
+// intoOptions are the options of 'restore --into'. The task works on the new cluster, and the plugin reads the old cluster.
 type intoOptions struct {
-	// name is the StatefulSet of the new cluster. Empty: the cluster itself is restored.
+	// name is the StatefulSet of the new cluster. If name is empty, the cluster is restored in place.
 	name string
-	// of is the old cluster, as it was named, and ofName its name.
+	// of is the argument that names the old cluster, and ofName is the name without the kind.
 	of, ofName string
-	// snapshot: one must be taken of the old cluster, from member if that is named, in the temporary directory.
+	// snapshot is true if a snapshot of the old cluster must be taken. member optionally selects the source member, and temporary is the
+	// directory for the file.
 	snapshot          bool
 	member, temporary string
 }
 
-// configInto changes the configuration of a restore to one into a new cluster.
+// configInto adapts the configuration of a restore for restoring into a new cluster.
 func (r *restoreFlags) configInto(flags v1alpha1.Restore) (v1alpha1.TaskConfig, error) {
 	for name, given := range map[string]bool{"fenced": len(r.fenced) > 0, "allow-data-loss": r.allowLoss} {
 		if given {
@@ -41,7 +42,7 @@ func (r *restoreFlags) configInto(flags v1alpha1.Restore) (v1alpha1.TaskConfig, 
 		flags.BackupOf = r.target.ofName
 	case v1alpha1.RestoreFromClaim:
 		if path.Ext(flags.Path) != ".db" {
-			flags.Path = path.Join(flags.Path, r.target.ofName) // the old cluster's newest snapshot in that directory
+			flags.Path = path.Join(flags.Path, r.target.ofName) // Select the old cluster's newest snapshot in that directory.
 		}
 	case v1alpha1.RestoreFromArchive, v1alpha1.RestoreFromFile:
 	}
@@ -71,7 +72,8 @@ func (o *restoreOptions) complete(ctx context.Context, args []string) error {
 	return o.taskCommand.complete(ctx, []string{"sts/" + name})
 }
 
-// prepareInto checks that the new cluster is new, creates its EtcdMembers, and saves the snapshot that it gets in a temporary file.
+// prepareInto checks that the target cluster has never had data, and creates the target's EtcdMembers. If a snapshot of the old cluster is
+// needed, the snapshot is saved to a temporary file.
 func (o *restoreOptions) prepareInto(ctx context.Context) (err error) {
 	into := &o.restore.target
 	a := &adopt.Adopter{Client: o.client, Namespace: o.namespace, FieldManager: o.fieldManager, Report: newResults(o.ErrOut, o.ErrOut)}

@@ -18,7 +18,7 @@ import (
 type results struct {
 	flags       *genericclioptions.PrintFlags
 	out, errOut io.Writer
-	// route is for the commands in messages. It is known only after the flags are parsed.
+	// route returns the connection flags for the commands in messages. The field is a function because the flags are parsed later.
 	route   func() advice.Route
 	suffix  string
 	objects []unstructured.Unstructured
@@ -29,7 +29,7 @@ func newResults(out, errOut io.Writer) *results {
 	return &results{flags: genericclioptions.NewPrintFlags(""), out: out, errOut: errOut, route: func() advice.Route { return advice.Route{} }}
 }
 
-// newResults returns the results of a command, on its standard streams.
+// newResults returns results that print to the standard streams of the factory.
 func (f *Factory) newResults() *results {
 	r := newResults(f.Out, f.ErrOut)
 	r.route = f.route
@@ -59,7 +59,7 @@ func (r *results) validate() (err error) {
 	return err
 }
 
-// validateName is validate for commands with addNameFlag.
+// validateName replaces validate for commands that use addNameFlag.
 func (r *results) validateName() error {
 	if !r.lines() {
 		return fmt.Errorf("unknown output format %q; use name", *r.flags.OutputFormat)
@@ -70,8 +70,8 @@ func (r *results) validateName() error {
 // lines reports whether each object is printed as a line.
 func (r *results) lines() bool { return *r.flags.OutputFormat == "" || *r.flags.OutputFormat == "name" }
 
-// Changed prints a changed object as a line, or keeps it for flush. An object that is changed several times has several lines, but is
-// kept once, in its last state.
+// Changed prints a line for a changed object, or stores the object for flush. An object that changes several times gets several lines, but
+// only the latest state is stored.
 func (r *results) Changed(obj *unstructured.Unstructured, verb string) error {
 	if !r.lines() {
 		for i := range r.objects {
@@ -113,7 +113,7 @@ func (r *results) flush() error {
 	return printDocument(p, list, r.out)
 }
 
-// Deleted prints a line for a deleted object. Formats that print objects leave it out, because it no longer exists.
+// Deleted prints a line for a deleted object. Formats that print whole objects omit deleted objects.
 func (r *results) Deleted(obj *unstructured.Unstructured) error {
 	if !r.lines() {
 		return nil

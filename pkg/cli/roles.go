@@ -21,12 +21,13 @@ import (
 )
 
 var (
-	// forbiddenUser matches the user in the API server's refusal, if a shell takes the name as it is.
+	// forbiddenUser matches the user name in a Forbidden error, if the name needs no shell quoting.
 	forbiddenUser = regexp.MustCompile(`User "([\w@:./+-]+)" cannot`)
 	notInName     = regexp.MustCompile(`[^a-z0-9]+`)
 )
 
-// withRoles adds to a forbidden request for a task what an administrator has to run.
+// withRoles extends a Forbidden error with the commands that an administrator must run to allow the task. Other errors are returned
+// unchanged.
 func (o *taskCommand) withRoles(ctx context.Context, err error, t *v1alpha1.EtcdMemberTask) error {
 	if !apierrors.IsForbidden(err) || o.server == nil {
 		return err
@@ -51,7 +52,7 @@ func (o *taskCommand) withRoles(ctx context.Context, err error, t *v1alpha1.Etcd
 	return fmt.Errorf("%w\nHave an administrator run:\n  %s", err, strings.Join(commands, "\n  "))
 }
 
-// missingRoles are those of ours that the user needs for a task, and is known to lack.
+// missingRoles returns the project's ClusterRoles that the user needs for a task and is known to lack.
 func missingRoles(ctx context.Context, access accessReviewer, t *v1alpha1.EtcdMemberTask) (roles []string) {
 	denied := func(verb, resource string) bool { return access.isDenied(ctx, t.Namespace, verb, resource) }
 	if len(planner.Pending(t)) > 0 && denied("create", v1alpha1.EtcdMemberResource.Resource) {

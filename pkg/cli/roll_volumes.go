@@ -114,7 +114,7 @@ the volumes are copied. The plan shows which method was chosen.`,
 			if archive != "" {
 				mode, name, _ := strings.Cut(archive, "=")
 				r.Archive = &v1alpha1.Archive{Mode: v1alpha1.ArchiveMode(mode)}
-				switch r.Archive.Mode { // the planner refuses the API's other modes, and says why
+				switch r.Archive.Mode { // The planner refuses the API's other modes with an explanation.
 				case v1alpha1.ArchiveStore:
 					r.Archive.StoreName = name
 				case v1alpha1.ArchiveVolumeSnapshot:
@@ -162,14 +162,15 @@ func parseCreatedBefore(text string, now time.Time) (*time.Time, error) {
 	return nil, fmt.Errorf("invalid --created-before %q: use a date like 2026-12-01, or a time like 2026-12-01T15:04:05Z", text)
 }
 
-// littleRoom warns of a size that fits the data today, but not a grown log and a defragmentation. etcd keeps five segments, and prepares a sixth.
+// littleRoom returns a warning if the size is too small for a fully grown WAL plus a defragmentation, and otherwise an empty string. etcd
+// keeps five WAL segments and preallocates a sixth.
 func littleRoom(c *model.Cluster, size int64) string {
 	const mebi, fullLog = 1 << 20, 6 * 64 << 20
 	var database int64
 	for i := range c.Members {
 		database = max(database, c.Members[i].DBSize.Or(0))
 	}
-	// A file system keeps a tenth to itself.
+	// Allow 10% for the overhead of the file system.
 	if safe := (fullLog + 2*database) * 10 / 9; size < safe {
 		return fmt.Sprintf(". They may fill up, which stops etcd: its WAL grows to %dMi, and defragmenting needs a copy of the database. Use at least %dMi",
 			fullLog/mebi, safe/mebi+1)
@@ -177,7 +178,7 @@ func littleRoom(c *model.Cluster, size int64) string {
 	return ""
 }
 
-// larger returns a data claim that requests more than size, or nil.
+// larger returns a data PVC that requests more than size, or nil if there is none.
 func larger(c *model.Cluster, size int64) *model.Claim {
 	for i := range c.Members {
 		if claim := &c.Members[i].Claim.Value; claim.Requested > size {

@@ -79,7 +79,7 @@ func (o *rolloutOptions) complete() (err error) {
 	return err
 }
 
-// list returns the tasks of the namespace, or of all namespaces if it is empty, oldest first.
+// list returns the tasks in the namespace, oldest first. An empty namespace means all namespaces.
 func (o *rolloutOptions) list(ctx context.Context) ([]v1alpha1.EtcdMemberTask, error) {
 	return taskclient.Client{Dynamic: o.client}.List(ctx, o.namespace, func(err error) { o.results.Printf("warning: %v", err) })
 }
@@ -95,7 +95,8 @@ func (o *rolloutOptions) find(ctx context.Context, arg taskArg) (*v1alpha1.EtcdM
 	}
 	on := task.On(tasks, arg.cluster.kind, arg.cluster.name)
 	if len(on) == 0 {
-		// It is an error, because which task is aborted must not depend on whether a cluster of that name has tasks.
+		// Do not fall back to the task with this name. Which task is aborted must not depend on whether a cluster with the same name has
+		// tasks.
 		if name := arg.cluster.name; arg.cluster.kind == "" && slices.ContainsFunc(tasks, func(t v1alpha1.EtcdMemberTask) bool { return t.Name == name }) {
 			return nil, fmt.Errorf("%s is a task, not a cluster: use task/%s", name, name)
 		}
@@ -116,7 +117,7 @@ func lastRelevant(tasks []v1alpha1.EtcdMemberTask) *v1alpha1.EtcdMemberTask {
 		return last
 	}
 	for i := len(tasks) - 2; i >= 0; i-- {
-		// A task that had ended before is not the other task, and its result would be misleading.
+		// Skip tasks that ended earlier. They cannot have caused the rejection, so their result would be misleading.
 		if t := &tasks[i]; !isRejectedForOtherTask(t) && !t.Status.FinishedAt.Before(&last.CreationTimestamp) {
 			return t
 		}

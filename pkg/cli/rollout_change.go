@@ -11,7 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// taskChange has what the commands have in common that change the spec of a task.
+// taskChange has the options that are shared by the commands that change a task's spec.
 type taskChange struct {
 	rolloutOptions
 	followOptions
@@ -21,7 +21,7 @@ type taskChange struct {
 
 func newTaskChange(f *Factory) taskChange { return taskChange{rolloutOptions: newRolloutOptions(f)} }
 
-// addTo adds argument, checks and flags to a command. run gets the parsed argument.
+// addTo adds the argument handling, validation and flags to a command. run receives the parsed argument.
 func (o *taskChange) addTo(cmd *cobra.Command, run func(context.Context, taskArg) error) {
 	cmd.Args = exactlyOneTask
 	cmd.ValidArgsFunction = completeTasks(o.Factory, true, true)

@@ -118,14 +118,14 @@ func (o *desiredOptions) run(ctx context.Context, arg taskArg) error {
 		}
 	}
 	if t.Status.Phase.Finished() && (!wasFinished || o.force) {
-		// The message says which member is not as it was.
+		// The message names any member that was left in a changed state.
 		o.tell(o.ErrOut, t.Status.Message)
 		_ = o.tellAll(o.ErrOut, func(w io.Writer) error { printer.WriteLeft(w, t); return nil })
 	}
 	return errors.Join(o.results.Changed(obj, o.verb), o.results.flush())
 }
 
-// change sets the task's spec. A way out must work in any script, so only a terminal is asked to confirm --force.
+// change updates the task's spec. --force needs confirmation only on a terminal, because every script must be able to end a task.
 func (o *desiredOptions) change(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error) {
 	if !o.force {
 		return o.tasks().SetDesired(ctx, t, o.desired)

@@ -25,7 +25,7 @@ type rolloutHistoryOptions struct {
 
 	args     []string
 	clusters []clusterArg
-	printer  printers.ResourcePrinter // nil: a table or names
+	printer  printers.ResourcePrinter // nil for table or name output
 }
 
 func newRolloutHistoryCommand(f *Factory) *cobra.Command {
@@ -87,7 +87,7 @@ func (o *rolloutHistoryOptions) run(ctx context.Context) error {
 	if len(o.clusters) > 0 {
 		tasks = slices.DeleteFunc(tasks, func(t v1alpha1.EtcdMemberTask) bool { return !o.selects(t) })
 	}
-	// A deleted cluster can still have tasks, so only those without tasks must exist.
+	// A deleted cluster can still have tasks, so check the existence only of clusters that have no tasks.
 	without := slices.DeleteFunc(slices.Clone(o.args), func(arg string) bool {
 		kind, name, _ := parseClusterArg(arg)
 		return len(task.On(tasks, kind, name)) > 0

@@ -30,7 +30,7 @@ can also manage EtcdMembers, the resources in which members publish their state.
 		SilenceErrors: true,
 		Args:          knownCommand,
 		PersistentPreRun: func(*cobra.Command, []string) {
-			// kubectl accepts it, and scripts may rely on that.
+			// Only warn about a negative timeout, because kubectl accepts the value and scripts may rely on that.
 			if t := f.Config.Timeout; t != nil && strings.HasPrefix(*t, "-") {
 				fmt.Fprintf(f.ErrOut, "warning: --request-timeout=%s is negative, so requests have no timeout: use a duration such as 5s\n",
 					printer.Sanitize(*t))
@@ -44,8 +44,8 @@ can also manage EtcdMembers, the resources in which members publish their state.
 	cmd.SetOut(f.Out)
 	cmd.SetErr(f.ErrOut)
 	cmd.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
-		// If the command is mistyped, its flags are unknown too, and cobra checks flags first.
-		if cmd.HasSubCommands() && cmd.Args != nil { // archive has subcommands, and arguments
+		// cobra checks flags first, so a mistyped command would be reported as an unknown flag.
+		if cmd.HasSubCommands() && cmd.Args != nil { // archive has both subcommands and arguments.
 			if unknown := cmd.Args(cmd, cmd.Flags().Args()); unknown != nil {
 				return unknown
 			}
@@ -99,7 +99,7 @@ func knownCommand(cmd *cobra.Command, args []string) error {
 	return fmt.Errorf("unknown command %q for %q; %ssee '%s --help'", args[0], cmd.CommandPath(), suggestion, cmd.CommandPath())
 }
 
-// flagSet returns kubectl's -v.
+// flagSet returns a flag set with kubectl's -v flag.
 func flagSet() *pflag.FlagSet {
 	fs := pflag.NewFlagSet("klog", pflag.ContinueOnError)
 	v := fs.VarPF(verbosity{}, "v", "v", "Number for the log level verbosity. Level 6 shows the requests to the API server.")

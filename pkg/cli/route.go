@@ -15,7 +15,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
-// route is how the user has reached the cluster. A printed command that lacked it would act on the current context.
+// route returns the connection flags that the user passed. Printed commands repeat these flags, because they would otherwise act on the
+// current context.
 func (f *Factory) route() advice.Route {
 	r, c := f.toMembers, f.Config
 	if c == nil {
@@ -37,7 +38,7 @@ func (f *Factory) route() advice.Route {
 		r.Kubectl += " --insecure-skip-tls-verify"
 	}
 	if ptr.Deref(c.BearerToken, "") != "" {
-		r.Kubectl += " --token TOKEN" // without any, kubectl would send the current context's to --server
+		r.Kubectl += " --token TOKEN" // Without a token, kubectl would send the current context's token to --server.
 	}
 	return r
 }
@@ -51,12 +52,12 @@ func withoutLogin(server string) string {
 	return server[at+1:]
 }
 
-// tell prints a message of one line, with the route in its commands.
+// tell prints a one-line message, and adds the user's connection flags to the commands in the message.
 func (f *Factory) tell(w io.Writer, message string) {
 	fmt.Fprintln(w, printer.Sanitize(f.route().Message(message)))
 }
 
-// tellAll is tell for what a printer writes.
+// tellAll prints the output of write, and adds the user's connection flags to the commands in that output.
 func (f *Factory) tellAll(w io.Writer, write func(io.Writer) error) error {
 	var text strings.Builder
 	err := write(&text)
@@ -64,7 +65,8 @@ func (f *Factory) tellAll(w io.Writer, write func(io.Writer) error) error {
 	return cmp.Or(err, writeErr)
 }
 
-// addRoute adds the route to the facts that our own programs have worded. Logs, events and the messages of pods stay as they are.
+// addRoute adds the connection flags to the messages that this project's programs have written. Logs, events and the messages of pods are
+// not changed.
 func addRoute(c *model.Cluster, r advice.Route) {
 	var messages []*string
 	for i := range c.MemberTasks {
@@ -85,7 +87,7 @@ func addRoute(c *model.Cluster, r advice.Route) {
 	}
 }
 
-// inContext adds to a message the route to a context of a campaign.
+// inContext adds the connection flags for one of a campaign's contexts to the commands in a message.
 func (f *Factory) inContext(name, message string) string {
 	if message == "" {
 		return ""
@@ -93,7 +95,7 @@ func (f *Factory) inContext(name, message string) string {
 	return f.forContexts([]string{name})[name].route().Message(message)
 }
 
-// routedResult returns a copy in which each cluster's message has the route to its context.
+// routedResult returns a copy of the result in which each cluster's message has the connection flags for that cluster's context.
 func (f *Factory) routedResult(r document.CampaignResult) document.CampaignResult {
 	r.Clusters = slices.Clone(r.Clusters)
 	for i, c := range r.Clusters {
@@ -102,7 +104,8 @@ func (f *Factory) routedResult(r document.CampaignResult) document.CampaignResul
 	return r
 }
 
-// writeCampaignPlan prints a plan likewise. Its file has no routes, since it may be run elsewhere.
+// writeCampaignPlan prints a plan with the connection flags for each cluster's context. The campaign file does not contain these flags,
+// because the campaign may run on another machine.
 func (f *Factory) writeCampaignPlan(w io.Writer, p document.CampaignPlan, wide bool) error {
 	p.Clusters = slices.Clone(p.Clusters)
 	for i, c := range p.Clusters {
@@ -111,7 +114,7 @@ func (f *Factory) writeCampaignPlan(w io.Writer, p document.CampaignPlan, wide b
 	return printer.WriteCampaignPlan(w, &p, wide)
 }
 
-// routedError has the route of the context in which it has occurred.
+// routedError adds the connection flags of the failing context to the commands in an error message.
 type routedError struct {
 	error
 	route advice.Route

@@ -26,10 +26,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
-// lookWithin is how long a request may take without which a command works too.
+// lookWithin is the timeout for optional requests, which a command can do without.
 const lookWithin = 10 * time.Second
 
-// s3Flags say how to reach a bucket. Flags come first, then the Secret, then the variables of this machine.
+// s3Flags configure the connection to a bucket. Flags take precedence over the Secret, and the Secret over local environment variables.
 type s3Flags struct {
 	location.S3
 	caFile string
@@ -54,7 +54,7 @@ func (s *s3Flags) complete(at location.Location) (err error) {
 		case !strings.HasPrefix(f.Name, "s3-"):
 		case at.Kind != location.Bucket:
 			err = fmt.Errorf("--%s works only with %s", f.Name, location.Bucket)
-		case f.Value.String() == "": // an unset variable in a script must not lead to another server
+		case f.Value.String() == "": // An unset variable in a script must not select another server.
 			err = fmt.Errorf("--%s is empty", f.Name)
 		}
 	})
@@ -74,7 +74,7 @@ func (s *s3Flags) complete(at location.Location) (err error) {
 	return err
 }
 
-// inherit takes the settings that are not given from the cluster's CronJob, if that saves in the same bucket.
+// inherit fills in missing settings from the cluster's CronJob, if the CronJob saves to the same bucket.
 func (s *s3Flags) inherit(f *Factory, schedule snapshotjob.Schedule, at location.Location) {
 	if schedule.To.Kind != location.Bucket || schedule.To.Name != at.Name {
 		return
@@ -85,7 +85,7 @@ func (s *s3Flags) inherit(f *Factory, schedule snapshotjob.Schedule, at location
 	}
 }
 
-// variables returns those of the Secret, or without one those of this machine.
+// variables returns a function that looks up S3 variables in the Secret. Without a Secret, the function reads the local environment.
 func (s *s3Flags) variables(ctx context.Context, f *Factory) (func(string) string, error) {
 	if s.Secret == "" {
 		return os.Getenv, nil
@@ -106,7 +106,7 @@ func (s *s3Flags) variables(ctx context.Context, f *Factory) (func(string) strin
 	}, nil
 }
 
-// open returns the bucket as this machine reaches it.
+// open returns a client that accesses the bucket from this machine.
 func (s *s3Flags) open(ctx context.Context, f *Factory, dir location.Location) (*bucket.Bucket, error) {
 	getenv, err := s.variables(ctx, f)
 	if own := s.Instance || os.Getenv(location.EnvKeyID) != ""; err != nil && own && !s.flags.Changed("s3-secret") {
@@ -127,7 +127,8 @@ func (s *s3Flags) open(ctx context.Context, f *Factory, dir location.Location) (
 	return bucket.Open(dir, settings, getenv, f.throughService(settings))
 }
 
-// throughService returns how to reach a server that has a Service's name, from outside of the cluster. Nil: it is dialled.
+// throughService returns a dialer that reaches a Service's host name from outside the Kubernetes cluster, through a port-forward. It
+// returns nil if the server should be dialled directly.
 func (f *Factory) throughService(settings location.S3) bucket.Dial {
 	server, err := settings.Server()
 	if err != nil || os.Getenv("KUBERNETES_SERVICE_HOST") != "" {
@@ -151,11 +152,11 @@ func (f *Factory) throughService(settings location.S3) bucket.Dial {
 		if err != nil {
 			return nil, err
 		}
-		return live.DialPod(context.WithoutCancel(ctx), cfg, s.Namespace, pod, port) // the connection outlives its first request
+		return live.DialPod(context.WithoutCancel(ctx), cfg, s.Namespace, pod, port) // The connection outlives the first request.
 	}
 }
 
-// clients returns those of the API server, and the namespace.
+// clients returns the clients for the API server, and the namespace.
 func (f *Factory) clients() (*kubeclient.Clients, string, error) {
 	cfg, err := f.RESTConfig()
 	if err != nil {
@@ -169,7 +170,8 @@ func (f *Factory) clients() (*kubeclient.Clients, string, error) {
 	return api, namespace, err
 }
 
-// scheduleOf returns where a cluster's CronJob saves snapshots. It is zero if that can't be read: the namespace, or all of Kubernetes, may be gone.
+// scheduleOf returns where a cluster's CronJob saves snapshots. The result is the zero value if the CronJob cannot be read, because the
+// namespace or the whole Kubernetes cluster may be gone.
 func (f *Factory) scheduleOf(ctx context.Context, cluster clusterArg) snapshotjob.Schedule {
 	api, namespace, err := f.clients()
 	if err != nil || cluster.name == "" {

@@ -139,7 +139,7 @@ func (o *snapshotOptions) complete(args []string) (err error) {
 func (o *snapshotOptions) run(ctx context.Context) error {
 	c, err := o.onlyCluster(ctx)
 	if err == nil && o.live.querier != nil {
-		err = checkRoot(ctx, o.live.querier, c) // a CronJob would fail unnoticed
+		err = checkRoot(ctx, o.live.querier, c) // Otherwise a CronJob would fail unnoticed.
 	}
 	switch {
 	case err != nil:
@@ -156,7 +156,7 @@ func (o *snapshotOptions) run(ctx context.Context) error {
 	return o.saveSnapshot(ctx, c, o.member, o.to.Path, o.Out)
 }
 
-// onlyCluster reads the one cluster that is named.
+// onlyCluster reads the named cluster, and fails unless exactly one cluster matches.
 func (o *readOptions) onlyCluster(ctx context.Context) (*model.Cluster, error) {
 	clusters, _, err := o.observe(ctx)
 	if err != nil {
@@ -173,7 +173,8 @@ func (o *readOptions) onlyCluster(ctx context.Context) (*model.Cluster, error) {
 
 var errDamaged = errors.New("its snapshot is damaged, and so probably its database")
 
-// checkPages reads every page and every key of a snapshot. Its checksum does not prove them: etcd sums whatever it reads from its disk.
+// checkPages reads every page and every key of a snapshot. A valid checksum is not enough, because etcd computes the checksum over whatever
+// is on disk.
 func checkPages(ctx context.Context, file string) error {
 	if _, err := source.FileUsage(ctx, file, 1, func(*model.Usage) {}); err != nil {
 		return fmt.Errorf("%w: %w", errDamaged, err)
@@ -181,7 +182,8 @@ func checkPages(ctx context.Context, file string) error {
 	return nil
 }
 
-// saveSnapshot saves a snapshot of a cluster in a file, or writes it to standard output for "-", and says so on result. member may be empty.
+// saveSnapshot saves a snapshot of a cluster to a file, or to standard output if to is "-". A summary is printed to result. If member is
+// empty, a member is chosen automatically.
 func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member, to string, result io.Writer) error {
 	var size int64
 	m, err := o.fromSoundMember(ctx, c, member, func(_ *model.Member, client *etcd.Client) (err error) {
@@ -202,7 +204,8 @@ func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member
 	return err
 }
 
-// fromSoundMember calls save for the best member, and for the next while it returns errDamaged. It returns the member whose snapshot was saved.
+// fromSoundMember calls save for the best member, and tries the next member whenever save returns errDamaged. The result is the member
+// whose snapshot was saved.
 func (o *readOptions) fromSoundMember(ctx context.Context, c *model.Cluster, member string, save func(*model.Member, *etcd.Client) error) (*model.Member, error) {
 	see := advice.Plugin("doctor", c.Key.Argument()).With("--live").In(c.Key.Namespace)
 	if o.flags.Changed("endpoints") {
@@ -222,7 +225,7 @@ func (o *readOptions) fromSoundMember(ctx context.Context, c *model.Cluster, mem
 	if errors.Is(err, errDamaged) && ctx.Err() == nil {
 		rest := *c
 		rest.Members = slices.DeleteFunc(slices.Clone(c.Members), func(other model.Member) bool { return other.Name == m.Name })
-		// A member without a quorum may have older data, so it does not take the place of one that serves.
+		// Fall back only to a serving member, because a member without quorum may have older data.
 		if next, none := snapshotsource.ChooseMember(&rest, member, see.String()); none == nil && next.Live.Value.Serves {
 			o.warn("%s: %v; trying %s", m.Name, err, next.Name)
 			return o.fromSoundMember(ctx, &rest, member, save)

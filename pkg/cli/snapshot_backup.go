@@ -43,7 +43,7 @@ func (o *snapshotOptions) completeBackup() error {
 	return o.job.results.validate()
 }
 
-// runBackup has etcd-druid take a full snapshot. No member is asked, so that the user needs no access to the data.
+// runBackup requests a full snapshot from etcd-druid. No member is queried, so the user does not need access to the data.
 func (o *snapshotOptions) runBackup(ctx context.Context, cluster string) error {
 	kind, name, err := parseClusterArg(cluster)
 	if err != nil {
@@ -68,7 +68,7 @@ func (o *snapshotOptions) runBackup(ctx context.Context, cluster string) error {
 	return o.saveInStore(ctx, client.Resource(opsTaskResource).Namespace(namespace), namespace, c.Key.Name)
 }
 
-// saveInStore creates the EtcdOpsTask for an Etcd, and follows it to its end.
+// saveInStore creates the EtcdOpsTask for an Etcd, and waits for the task to end.
 func (o *snapshotOptions) saveInStore(ctx context.Context, tasks dynamic.ResourceInterface, namespace, name string) (err error) {
 	t := &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": v1alpha1.GroupVersion.String(), "kind": "EtcdOpsTask",
@@ -98,7 +98,7 @@ func (o *snapshotOptions) saveInStore(ctx context.Context, tasks dynamic.Resourc
 	return err
 }
 
-// followOpsTask waits until the task has ended, and returns it as it was last read. The error is nil only if it has succeeded.
+// followOpsTask waits for the task to end, and returns the most recently read state. The error is nil only if the task succeeded.
 func (o *snapshotOptions) followOpsTask(ctx context.Context, tasks dynamic.ResourceInterface,
 	t *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	limited := ctx
@@ -144,7 +144,7 @@ func (o *snapshotOptions) followOpsTask(ctx context.Context, tasks dynamic.Resou
 	}
 }
 
-// opsTaskState is the state of an EtcdOpsTask, and the cause of its last error, without etcd-druid's codes.
+// opsTaskState returns the state of an EtcdOpsTask and the cause of the last error, without etcd-druid's error codes.
 func opsTaskState(t *unstructured.Unstructured) (state, why string) {
 	state, _, _ = unstructured.NestedString(t.Object, "status", "state")
 	if all, _, _ := unstructured.NestedSlice(t.Object, "status", "lastErrors"); len(all) > 0 {

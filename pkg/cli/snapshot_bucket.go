@@ -38,7 +38,7 @@ func (o *snapshotOptions) completeBucket() error {
 	return nil
 }
 
-// upload saves a snapshot in the bucket, through this machine's directory for temporary files.
+// upload saves a snapshot to a local temporary directory, and uploads the file to the bucket.
 func (o *snapshotOptions) upload(ctx context.Context, c *model.Cluster) (err error) {
 	dir, file := o.to.Split()
 	job := &snapshots.Job{Cluster: c.Key.Name, Keep: o.job.keep, Name: file}
@@ -63,7 +63,7 @@ func (o *snapshotOptions) upload(ctx context.Context, c *model.Cluster) (err err
 			job.Origin = "cluster/" + m.ClusterID.Value
 		}
 		if !m.Live.Value.Serves {
-			job.Keep = 0 // another member may have had later writes, which an older snapshot has
+			job.Keep = 0 // Keep all snapshots, because an older one may have writes that this member lacks.
 		}
 		switch saved, err = job.SaveFrom(ctx, client); {
 		case saved != nil:
@@ -80,7 +80,7 @@ func (o *snapshotOptions) upload(ctx context.Context, c *model.Cluster) (err err
 	return notPruned
 }
 
-// useBucket gives a Job what it needs to reach the bucket.
+// useBucket configures a Job to access the bucket.
 func (o *snapshotOptions) useBucket(ctx context.Context, jobs *snapshotjob.Client, c *model.Cluster, s *snapshotjob.Snapshots) error {
 	if c.Unmanaged == model.StaticPods && c.Access.TLS && c.Access.CASecret == "" {
 		return failure.Refusef("the certificates of %s are files on its nodes, which a Job does not get: on one of them, let cron or a systemd timer run "+
@@ -88,11 +88,11 @@ func (o *snapshotOptions) useBucket(ctx context.Context, jobs *snapshotjob.Clien
 	}
 	s.Bucket, s.S3, s.Origin = o.to, o.s3.S3, jobs.Origin(ctx, c.Key.Namespace)
 	getenv, err := o.s3.variables(ctx, o.Factory)
-	// Whoever creates Jobs need not read Secrets, and a manifest may be written before its Secret.
+	// A user who creates Jobs may lack permission to read Secrets. Also, a manifest may be generated before the Secret exists.
 	if err != nil && !apierrors.IsForbidden(err) && o.job.dryRun != kubeapi.DryRunClient {
 		return err
 	}
-	// A server that only this machine's variables name must not become Amazon's in the pod.
+	// Pass on an endpoint that is set only in the local environment. Otherwise the pod would default to Amazon S3.
 	here, inSecret := location.FromVariables(os.Getenv), location.S3{}
 	if s.S3.Secret != "" && err == nil {
 		inSecret = location.FromVariables(getenv)
@@ -113,7 +113,8 @@ func (o *snapshotOptions) useBucket(ctx context.Context, jobs *snapshotjob.Clien
 	return o.tryBucket(ctx, s.S3.Or(inSecret), getenv)
 }
 
-// tryBucket lists the bucket as a scheduled pod will, which would fail hours later. Pods may reach a server that this machine does not.
+// tryBucket lists the bucket with the CronJob's settings, so that a mistake is found now and not hours later. An unreachable server causes
+// only a warning, because pods may reach a server that this machine cannot reach.
 func (o *snapshotOptions) tryBucket(ctx context.Context, settings location.S3, getenv func(string) string) error {
 	b, err := bucket.Open(o.to, settings, getenv, o.throughService(settings))
 	if err != nil {

@@ -58,13 +58,13 @@ func (t *jobFlags) addFlags(cmd *cobra.Command, f *Factory) {
 	t.results.addFlags(cmd)
 }
 
-// byJob says that a pod saves the snapshot, and not this machine.
+// byJob reports whether a pod saves the snapshot instead of this machine.
 func (o *snapshotOptions) byJob() bool {
 	inPod := o.s3.Secret != "" || o.flags.Changed("schedule")
 	return o.to.Kind == location.Claim || (o.to.Kind == location.Bucket && inPod)
 }
 
-// completeJob checks the flags that need a Job, or a place for several snapshots.
+// completeJob validates the flags that require a Job, or a destination that can store several snapshots.
 func (o *snapshotOptions) completeJob() error {
 	t := &o.job
 	for _, name := range []string{"schedule", "keep", "agent-image", "grant", "dry-run", "output"} {
@@ -96,7 +96,7 @@ func (o *snapshotOptions) completeJob() error {
 	return t.results.validate()
 }
 
-// saveByJob has a Job take a snapshot, or a CronJob take them by schedule.
+// saveByJob creates a Job that takes a snapshot, or a CronJob that takes snapshots on a schedule.
 func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error {
 	api, _, err := o.clients()
 	if err != nil {
@@ -147,7 +147,7 @@ func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error
 	return o.report(outcome, job)
 }
 
-// useClaim gives a Job its claim, which must exist.
+// useClaim configures a Job to use a PVC. The PVC must exist.
 func useClaim(ctx context.Context, api *kubeclient.Clients, s *snapshotjob.Snapshots, at location.Location) error {
 	claim, err := api.Core.PersistentVolumeClaims(s.Cluster.Namespace).Get(ctx, at.Name, metav1.GetOptions{})
 	if err != nil {
@@ -157,7 +157,7 @@ func useClaim(ctx context.Context, api *kubeclient.Clients, s *snapshotjob.Snaps
 	return nil
 }
 
-// endpointsForPods are the members' URLs, if pods can use them.
+// endpointsForPods returns the members' client URLs, or an error if pods cannot use these URLs.
 func endpointsForPods(c *model.Cluster) ([]string, error) {
 	if err := snapshotsource.PodsCanLogIn(c); err != nil {
 		return nil, err
@@ -173,7 +173,8 @@ func endpointsForPods(c *model.Cluster) ([]string, error) {
 	return endpoints, nil
 }
 
-// fitJob chooses the agent's image unless one is given, and makes the pod like the members. installed may be nil.
+// fitJob chooses the agent image unless one is given, and copies settings from the members' pods to the Job's pod. installed is nil if no
+// controller was found.
 func fitJob(ctx context.Context, jobs *snapshotjob.Client, s *snapshotjob.Snapshots, installed *install.Controller, given string) error {
 	image, err := jobs.AgentImageOf(ctx, s.Cluster)
 	if err != nil {
@@ -188,9 +189,9 @@ func fitJob(ctx context.Context, jobs *snapshotjob.Client, s *snapshotjob.Snapsh
 	return jobs.FitSnapshots(ctx, s)
 }
 
-// offerPullSecret offers to copy the Secret with which a Job pulls its image. Without it a CronJob would fail unnoticed.
+// offerPullSecret offers to copy the pull secret for the Job's image. Without the secret, a CronJob would fail unnoticed.
 func (o *snapshotOptions) offerPullSecret(ctx context.Context, client dynamic.Interface, s *snapshotjob.Snapshots, installed *install.Controller) error {
-	if s.PullSecret == "" { // only an installed controller has one
+	if s.PullSecret == "" { // If there is a pull secret, installed is not nil.
 		return nil
 	}
 	missing, err := installed.PullSecretGrant(ctx, client, s.Cluster.Namespace)
@@ -218,7 +219,7 @@ func createJob(ctx context.Context, api *kubeclient.Clients, s *snapshotjob.Snap
 	return job, nil
 }
 
-// manifestOf converts a typed object.
+// manifestOf converts a typed object to an unstructured object without a status.
 func manifestOf(typed any) (*unstructured.Unstructured, error) {
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(typed)
 	if err != nil {
@@ -256,7 +257,7 @@ func (o *snapshotOptions) scheduleSnapshots(ctx context.Context, client dynamic.
 	return errors.Join(o.job.results.Changed(after, kubeapi.Verb(before, after)), o.job.results.flush())
 }
 
-// awaitJob waits until a Job that was just created has ended, and prints what it waits for.
+// awaitJob waits for a newly created Job to end, and prints the reason for any delay.
 func (f *Factory) awaitJob(ctx context.Context, jobs *snapshotjob.Client, job *unstructured.Unstructured) (worker.Outcome, error) {
 	fmt.Fprintf(f.ErrOut, "%s created\n", printer.Sanitize(kubeapi.ObjectName(job)))
 	defer f.reportActivity("waiting for Job " + job.GetName())()
@@ -280,7 +281,7 @@ func (f *Factory) awaitJob(ctx context.Context, jobs *snapshotjob.Client, job *u
 	}
 }
 
-// whyFailed is the error of a Job's pod.
+// whyFailed returns the error message of a Job's pod.
 func whyFailed(outcome worker.Outcome) string {
 	if strings.Contains(outcome.Message, "unknown flag") || strings.Contains(outcome.Message, "unknown command") {
 		return "the agent's image is older than this plugin: upgrade it with " + advice.Plugin("install").Quoted() + ", or set --agent-image"
@@ -304,7 +305,7 @@ func (o *snapshotOptions) report(outcome worker.Outcome, job *unstructured.Unstr
 	return nil
 }
 
-// printSaved says where a snapshot is, on a claim or in a bucket.
+// printSaved prints where on a PVC or in a bucket a snapshot was saved, and which older snapshots were deleted.
 func (o *snapshotOptions) printSaved(saved *snapshots.Saved, of string) {
 	for _, warning := range saved.Warnings {
 		o.warn("%s", warning)

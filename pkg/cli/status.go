@@ -23,7 +23,7 @@ type statusOptions struct {
 	usage     usageOptions
 	output    outputFlags
 
-	printer printers.ResourcePrinter // nil: the table
+	printer printers.ResourcePrinter // nil for table output
 }
 
 func newStatusCommand(f *Factory) *cobra.Command {
@@ -128,7 +128,7 @@ func (o *statusOptions) complete(args []string) error {
 		return err
 	}
 	o.allPods = o.output.is("wide") && !o.usage.Usage
-	o.live.details = o.live.details || o.output.is("wide") || o.printer != nil || o.ExitCode // one verdict in each format
+	o.live.details = o.live.details || o.output.is("wide") || o.printer != nil || o.ExitCode // These formats must give the same verdict.
 	o.withLogs, o.failingOnly = true, o.Watch || (o.live.wanted() && !o.live.details)
 	return o.readOptions.complete(args)
 }
@@ -147,7 +147,7 @@ func (o *statusOptions) run(ctx context.Context) error {
 	if err := o.print(o.Out, reports); err != nil {
 		return err
 	}
-	if o.printer == nil { // documents contain it as a finding
+	if o.printer == nil { // Documents contain these warnings as findings.
 		o.warnUnreadable(reports)
 	}
 	if o.output.isTable() {

@@ -20,10 +20,10 @@ import (
 // watchInterval is how often status -w reads. Agents publish significant changes at once.
 const watchInterval = 2 * time.Second
 
-// readTimeout is how long status -w waits for the API server before it marks its output as not current.
+// readTimeout is how long status -w waits for the API server before marking the output as not current.
 const readTimeout = 5 * time.Second
 
-// watch prints the status until it is interrupted. It redraws a terminal, and appends changed clusters to any other output.
+// watch prints the status until the command is interrupted. A terminal is redrawn. For any other output, the changed clusters are appended.
 func (o *statusOptions) watch(ctx context.Context) error {
 	w := watcher{statusOptions: o, last: map[model.Key]string{}}
 	o.deferWarnings = true
@@ -46,9 +46,9 @@ func (o *statusOptions) watch(ctx context.Context) error {
 type watcher struct {
 	*statusOptions
 	redraw bool
-	// last holds the fingerprint of each cluster as it was last printed.
+	// last maps each cluster to the fingerprint of the most recently printed state.
 	last map[model.Key]string
-	// shown are the last reports, and begun is true once there are any.
+	// shown contains the most recent reports. begun is true after the first successful read.
 	shown []health.Report
 	begun bool
 	// failure is the error of the last attempt.
@@ -59,7 +59,7 @@ type watcher struct {
 
 // refresh reads once, and prints the result.
 func (w *watcher) refresh(ctx context.Context) error {
-	// If the API server stops answering, the screen must not keep showing an old state as current.
+	// If the API server stops responding, the screen must not keep showing an old state as current.
 	bounded, cancel := context.WithTimeout(ctx, readTimeout+w.live.longest())
 	reports, err := w.read(bounded)
 	cancel()
@@ -91,8 +91,8 @@ func (w *watcher) refresh(ctx context.Context) error {
 	return w.printChanged(reports)
 }
 
-// takeWarnings collects what could not be read. A page shows the warnings below its table; otherwise each new warning is printed
-// once.
+// takeWarnings collects the warnings about objects that could not be read. A terminal shows the warnings below the table. For other
+// outputs, each new warning is printed once.
 func (w *watcher) takeWarnings(reports []health.Report) {
 	before := w.warned
 	w.warned = slices.Clone(w.warnings)
@@ -120,7 +120,8 @@ func (w *watcher) mayExist(key model.Key) error {
 	return nil
 }
 
-// failed reports that the last output may be outdated: in the page, or once for each failure.
+// failed warns that the previous output may be outdated. A terminal shows the warning in the page. For other outputs, each new error is
+// printed once.
 func (w *watcher) failed(err error) error {
 	message := fmt.Sprintf("%v; retrying", err)
 	if w.redraw {
@@ -181,7 +182,7 @@ func (w *watcher) printChanged(reports []health.Report) error {
 			continue
 		}
 		if err := w.mayExist(key); err != nil {
-			if w.last[key] != unsureFingerprint { // once
+			if w.last[key] != unsureFingerprint { // Warn only once.
 				w.last[key] = unsureFingerprint
 				w.warn("%v; retrying", err)
 			}
@@ -196,8 +197,8 @@ func (w *watcher) printChanged(reports []health.Report) error {
 	return w.print(w.Out, changed)
 }
 
-// unsureFingerprint marks a cluster that may no longer exist. It equals no real fingerprint, so the cluster is printed again once
-// it is found.
+// unsureFingerprint marks a cluster that may no longer exist. The value differs from every real fingerprint, so a cluster that reappears is
+// printed again.
 const unsureFingerprint = "?"
 
 // fingerprint returns what must change for a cluster to be printed again. Ages and revisions change all the time and are left out.

@@ -27,20 +27,20 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// taskCommand is a command that creates a task: it shows the plan, asks for confirmation, creates the task and follows it.
+// taskCommand is a command that shows a plan, asks for confirmation, and then creates and follows a task.
 type taskCommand struct {
 	taskOptions
 	results      *results
 	dryRun       kubeapi.DryRun
 	fieldManager string
 	yes, grant   bool
-	// wide is -o wide, which is about the plan, and not the result.
+	// wide is true for -o wide, which affects the plan but not the result.
 	wide     bool
 	planFile string
 	followOptions
 
 	client dynamic.Interface
-	// from is the plan of --plan, or nil.
+	// from is the plan that --plan names, or nil without that flag.
 	from *printer.TaskPlan
 }
 
@@ -119,7 +119,7 @@ func (o *taskCommand) complete(ctx context.Context, args []string) (err error) {
 	default:
 		err = o.taskOptions.complete(args)
 	}
-	if err == nil && !o.byEndpoints() { // last, so that a mistake in the flags is not hidden by one in the kubeconfig
+	if err == nil && !o.byEndpoints() { // Connect last, so that a kubeconfig error does not hide an invalid flag.
 		o.client, err = o.Dynamic()
 	}
 	return err
@@ -218,7 +218,7 @@ func (o *taskCommand) run(ctx context.Context) error {
 	}
 	key := task.Key(p.Task)
 	if o.dryRun == kubeapi.DryRunNone {
-		// A missing right is found before the user confirms, and before the first of several objects is created.
+		// Detect a missing permission before the user confirms, and before any object is created.
 		if err := o.createMembers(ctx, p.Task, kubeapi.DryRunServer, io.Discard); err != nil {
 			return err
 		}
@@ -289,21 +289,21 @@ func (o *taskCommand) tasks() taskclient.Client {
 func (o *taskCommand) create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*unstructured.Unstructured, error) {
 	obj, err := o.tasks().Create(ctx, t)
 	if u := t.Spec.Config.Upgrade; u != nil && kubeclient.IsDenied(err) && strings.Contains(err.Error(), "anyImage") {
-		// Only then, because the CustomResourceDefinitions of earlier releases do not have the field.
+		// Set the field only after such a denial, because the CustomResourceDefinitions of earlier releases do not have the field.
 		u.SameRepository = new(true)
 		obj, err = o.tasks().Create(ctx, t)
 	}
-	if ctx.Err() != nil && errors.Is(err, taskclient.ErrMayExist) { // the error of an interrupted command is not printed
+	if ctx.Err() != nil && errors.Is(err, taskclient.ErrMayExist) { // Main does not print the error of an interrupted command.
 		o.tell(o.ErrOut, taskclient.ErrMayExist.Error()+"; "+taskclient.SeeHistory(t))
 	}
 	if err == nil && o.dryRun == kubeapi.DryRunClient && o.results.lines() {
-		obj.SetName(obj.GetGenerateName() + "*") // the API server completes it
+		obj.SetName(obj.GetGenerateName() + "*") // The API server would generate the rest of the name.
 	}
 	return obj, o.withRoles(ctx, err, t)
 }
 
-// setNotAfter sets the time by which the task must start. It counts from now, after the confirmation, by the API server's clock, which
-// the controller's agrees with more likely than the local one.
+// setNotAfter sets the time by which the task must start. A duration counts from now, which is after the confirmation. The API server's
+// clock is used, because that clock is more likely than the local clock to match the controller's.
 func (o *taskCommand) setNotAfter(t *v1alpha1.EtcdMemberTask) error {
 	now := o.serverNow()
 	if o.notAfter == "" {

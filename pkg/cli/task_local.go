@@ -26,7 +26,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// localFlags are the flags for tasks that the plugin carries out itself.
+// localFlags are the flags for tasks that run in the plugin instead of the controller.
 type localFlags struct {
 	wanted           bool
 	freeSpace, quota sizeFlag
@@ -67,14 +67,14 @@ func (o *taskOptions) addLocalFlags(fs *pflag.FlagSet) {
 	if o.kind.typ == removal.Type {
 		fs.StringVar(&o.local.snapshot, "snapshot", "", "`FILE` for the snapshot. The file must not exist. "+
 			"Defaults to CLUSTER-TIME.db in the working directory.")
-		fs.Lookup("local").Hidden, fs.Lookup("allow-downtime").Hidden = true, true // they make no difference
+		fs.Lookup("local").Hidden, fs.Lookup("allow-downtime").Hidden = true, true // These flags have no effect on a removal.
 	}
 }
 
 // byEndpoints reports whether --endpoints names the cluster.
 func (o *taskOptions) byEndpoints() bool { return o.flags.Changed("endpoints") }
 
-// completeAtEndpoints reads the flags and the arguments, which are only members.
+// completeAtEndpoints parses the flags and arguments for --endpoints. All arguments are members.
 func (o *taskOptions) completeAtEndpoints(args []string) error {
 	if o.kind.typ.Has(task.WholeCluster) && len(args) > 0 {
 		return fmt.Errorf("%s takes no arguments with --endpoints%s", o.kind.typ.Command(), o.kind.extraArgs)
@@ -86,13 +86,13 @@ func (o *taskOptions) completeAtEndpoints(args []string) error {
 	return o.completeClusters(nil)
 }
 
-// runsHere reports whether the plugin carries out the task for that cluster.
+// runsHere reports whether the task for this cluster runs in the plugin instead of the controller.
 func (o *taskOptions) runsHere(c *model.Cluster) bool {
 	noController := c.Unmanaged == model.StaticPods || c.Unmanaged == model.ByEndpoints || o.kind.typ == removal.Type
 	return o.kind.local && (o.local.wanted || noController)
 }
 
-// changeable refuses clusters that this type of task can't change.
+// changeable returns an error if this type of task cannot change the cluster.
 func (o *taskOptions) changeable(c *model.Cluster) error {
 	if o.kind.local && c.Unmanaged == model.StaticPods {
 		return nil
@@ -100,7 +100,7 @@ func (o *taskOptions) changeable(c *model.Cluster) error {
 	return planner.Changeable(c, o.kind.typ, o.kind.staticPods)
 }
 
-// planHere plans a task that the plugin carries out. saved is the plan in file, or nil.
+// planHere plans a task that runs in the plugin. saved is the plan that was read from file, or nil without --plan.
 func (o *taskOptions) planHere(ctx context.Context, c *model.Cluster, saved *printer.TaskPlan, file string) (p printer.TaskPlan, err error) {
 	if err := o.prepareRunner(c); err != nil {
 		return p, err
@@ -135,8 +135,8 @@ func (o *taskOptions) prepareRunner(c *model.Cluster) (err error) {
 	if i := slices.IndexFunc(c.Members, func(m model.Member) bool { return m.Live.Value.Proxy }); i >= 0 {
 		return failure.Refusef("%s is etcd's gRPC proxy, and no member: give the members' own URLs, which are in the proxy's --endpoints", c.Members[i].Live.Value.Endpoint)
 	}
-	o.deferWarnings = true              // they were printed once
-	ahead := o.serverNow().Sub(o.Now()) // taken once: it jumps with each response
+	o.deferWarnings = true              // The first read has printed the warnings.
+	ahead := o.serverNow().Sub(o.Now()) // Read the offset once, because each response changes the estimate.
 	now := func() time.Time { return o.Now().Add(ahead) }
 	o.runner = &local.Runner{
 		Cluster: o.onlyCluster, Connect: o.memberClient, Now: now, Workloads: o.planner.Workloads,
@@ -146,7 +146,7 @@ func (o *taskOptions) prepareRunner(c *model.Cluster) (err error) {
 		o.runner.Kubernetes, err = o.Dynamic()
 		return err
 	}
-	// The member at the only endpoint tells nothing of the others while it is defragmented.
+	// Add the endpoints of all members. A member cannot list the other members during defragmentation, so one endpoint is not enough.
 	for _, m := range c.Members {
 		if at := m.Live.Value.Endpoint; answers(m) && !slices.Contains(o.live.urls, at) {
 			o.live.urls = append(o.live.urls, at)
@@ -155,7 +155,8 @@ func (o *taskOptions) prepareRunner(c *model.Cluster) (err error) {
 	return nil
 }
 
-// noneAnswers says why, and has the command for a node if the certificates may be what is missing.
+// noneAnswers returns the error for a cluster in which no member responds. If missing certificates may be the cause, the error includes the
+// command to run on a control-plane node.
 func (o *taskOptions) noneAnswers(c *model.Cluster) error {
 	first := c.Members[0]
 	why, _, _ := strings.Cut(first.Live.Value.Err, live.OnNode)
@@ -182,7 +183,7 @@ func (o *taskOptions) noneAnswers(c *model.Cluster) error {
 	return fmt.Errorf("%w%s%s", err, live.OnNode, command.With("--endpoints", distribution.LocalEndpoint))
 }
 
-// givenFlags returns the flags that configure the task, and some more, as far as the user has set them.
+// givenFlags returns the flags that the user has set, out of the task's configuration flags and the flags in more.
 func (o *taskOptions) givenFlags(more ...string) (words []string) {
 	for _, name := range slices.Concat(o.taskFlags, more) {
 		if o.flags.Changed(name) {
@@ -192,7 +193,7 @@ func (o *taskOptions) givenFlags(more ...string) (words []string) {
 	return words
 }
 
-// rejectLocalFlags fails for flags that the controller would ignore.
+// rejectLocalFlags returns an error if a flag is set that the controller would ignore.
 func (o *taskOptions) rejectLocalFlags(why string) error {
 	for _, name := range []string{"endpoints", "free-space", "quota"} {
 		if o.flags.Changed(name) {
@@ -207,7 +208,7 @@ func (o *taskOptions) rejectLocalFlags(why string) error {
 
 var errNoWait = errors.New("--wait=false needs the controller, but this command carries out the task itself")
 
-// runHere asks for confirmation, carries out the task of a plan, and prints its progress and its result.
+// runHere asks for confirmation, runs the planned task in this process, and prints the progress and the result.
 func (o *taskCommand) runHere(ctx context.Context, p printer.TaskPlan) error {
 	if !o.wait {
 		return errNoWait

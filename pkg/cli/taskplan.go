@@ -38,19 +38,19 @@ type taskOptions struct {
 	// taskFlags are the names of the flags that configure the task. They can't be used with --plan.
 	taskFlags []string
 
-	// memberNames are the named members. If it is empty, the selector applies.
+	// memberNames lists the members that were passed as arguments. If the list is empty, the selector applies.
 	memberNames []string
 	config      v1alpha1.TaskConfig
 	filter      document.MemberFilter
 	planner     planner.Planner
-	// lacks are found with the plan.
+	// lacks lists the controller's missing grants, which are found during planning.
 	lacks []lack
 
 	local       localFlags
 	commandPath func() string
 	// hasAwaitedEtcdStatus is true once the command has waited for the status of an Etcd, which it does only once.
 	hasAwaitedEtcdStatus bool
-	// runner is set once a task is planned that the plugin carries out.
+	// runner is nil until a task is planned that runs in the plugin.
 	runner *local.Runner
 }
 
@@ -104,7 +104,7 @@ func (o *taskOptions) complete(args []string) error {
 	if o.kind.typ.Has(task.WholeCluster) && len(args) > 1 {
 		return fmt.Errorf("%s takes one cluster, not %d arguments%s", o.kind.typ.Command(), len(args), o.kind.extraArgs)
 	}
-	// "--fenced MEMBER" repeats the member as an argument, before the cluster or after it.
+	// "--fenced MEMBER" without "=" makes the member appear as an extra argument, before or after the cluster.
 	if len(args) == 3 && args[0] == args[2] && o.flags.Changed("fenced") {
 		args = args[1:]
 	}
@@ -123,11 +123,11 @@ func (o *taskOptions) complete(args []string) error {
 // completeTask reads the flags that configure the task.
 func (o *taskOptions) completeTask() (err error) {
 	for _, name := range []string{"progress-deadline", "soak"} {
-		if d, err := o.flags.GetDuration(name); err == nil && d < 0 { // not every task has both
+		if d, err := o.flags.GetDuration(name); err == nil && d < 0 { // Not every task has both flags.
 			return fmt.Errorf("--%s must not be negative: %s", name, d)
 		}
 	}
-	// An unset variable in a script must not change the task, for example to more members.
+	// An unset variable in a script must not change the task, for example by selecting more members.
 	for _, flag := range o.taskFlags {
 		if f := o.flags.Lookup(flag); f.Changed && f.Value.String() == "" {
 			return fmt.Errorf("--%s is empty", flag)
@@ -167,7 +167,7 @@ func (o *taskOptions) completeClusters(args []string) error {
 	return nil
 }
 
-// parseNotAfter parses --not-after. The zero time means no limit, or no flag.
+// parseNotAfter parses --not-after. The result is the zero time if there is no limit, or if the flag is not set.
 func parseNotAfter(text string, now time.Time) (time.Time, error) {
 	if text == "" {
 		return time.Time{}, nil
@@ -251,12 +251,12 @@ func (o *taskOptions) request() planner.Request {
 		Adjust: o.kind.adjust, Filter: o.filter,
 	}
 	if o.flags.Changed("progress-deadline") {
-		r.ProgressDeadline = &metav1.Duration{Duration: o.progressDeadline} // also 0, which the planner rejects
+		r.ProgressDeadline = &metav1.Duration{Duration: o.progressDeadline} // Also pass 0, so that the planner rejects the value.
 	}
 	return r
 }
 
-// warnOf prints what is wrong with a task, although its plan does not show it.
+// warnOf records the controller's missing grants, and prints any warning about the task that the plan does not show.
 func (o *taskOptions) warnOf(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) {
 	o.lacks = o.findLacks(ctx, c)
 	if o.kind.warning == nil {

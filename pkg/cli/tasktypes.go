@@ -14,28 +14,28 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// taskType is the command-line side of a type of task: its help texts and its flags.
+// taskType defines the help and the flags for a type of task.
 type taskType struct {
 	typ                              task.Type
 	short, long, example, planSample string
 	// extraArgs is the advice for a user who names members although the task is for the whole cluster.
 	extraArgs string
-	// local: the plugin can carry it out, also for static pods.
+	// local is true if the plugin can run the task without the controller, which also works for static pods.
 	local bool
-	// staticPods says what to do instead if the members are static pods.
+	// staticPods is the advice that is printed if the task is refused because the members are static pods.
 	staticPods string
 	// add adds the flags, and config converts them to the task's configuration.
 	add    func(cmd *cobra.Command, f *Factory)
 	config func(fs *pflag.FlagSet) (v1alpha1.TaskConfig, error)
-	// filter converts the flags that select the members that need a change. It may be nil.
+	// filter converts flags to a filter that selects the members to change. The field may be nil.
 	filter func(now time.Time) (document.MemberFilter, error)
-	// schedule has the flags that make the controller create such tasks by itself. It may be nil.
+	// schedule has the flags that make the controller create such tasks automatically. The field is nil for types without a schedule.
 	schedule *defragSchedule
-	// adjust completes the task from other flags, or from the state of the cluster. It may be nil.
+	// adjust completes the task from other flags, or from the state of the cluster. The field may be nil.
 	adjust func(*model.Cluster, *v1alpha1.EtcdMemberTask)
-	// warning describes what is permitted, but probably a mistake, or returns an empty string. It may be nil.
+	// warning describes a request that is allowed but is probably a mistake, or returns an empty string. The field may be nil.
 	warning func(*model.Cluster, *v1alpha1.EtcdMemberTask) string
-	// subcommands may be nil.
+	// subcommands returns the command's subcommands. The field is nil if there are none.
 	subcommands func(*Factory) []*cobra.Command
 }
 
@@ -53,7 +53,7 @@ func (s *soakFlag) add(fs *pflag.FlagSet) {
 	fs.DurationVar(&s.soak, "soak", v1alpha1.DefaultSoak, "How long a member must be a healthy voter before the next member is disrupted.")
 }
 
-// value returns nil if the flag is not set, for the API's default.
+// value returns nil if the flag is not set, so that the API's default applies.
 func (s *soakFlag) value(fs *pflag.FlagSet) *metav1.Duration {
 	if !fs.Changed("soak") {
 		return nil
@@ -61,7 +61,7 @@ func (s *soakFlag) value(fs *pflag.FlagSet) *metav1.Duration {
 	return &metav1.Duration{Duration: s.soak}
 }
 
-// howItRuns continues the help of a command.
+// howItRuns returns the end of a command's help, which explains how the task runs and lists the exit codes.
 func (k *taskType) howItRuns() string {
 	switch {
 	case k.typ == removal.Type:

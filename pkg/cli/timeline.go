@@ -19,7 +19,7 @@ type timelineOptions struct {
 	NoHeaders bool
 	output    outputFlags
 
-	printer printers.ResourcePrinter // nil: the table
+	printer printers.ResourcePrinter // nil for table output
 	names   []string
 }
 
@@ -63,7 +63,7 @@ func (o *timelineOptions) complete(args []string) error {
 	if o.output.is("name") || o.output.is("wide") {
 		return fmt.Errorf("--output %s can't be used with timeline; see '%s' for its formats", o.output.format, advice.Plugin("timeline --help"))
 	}
-	// Whether a name is a cluster's or a member's is known only after reading, so everything is read.
+	// Read all clusters, because only the result shows whether a name refers to a cluster or to a member.
 	o.names = args
 	for _, a := range args {
 		if _, _, err := parseClusterArg(a); err != nil {

@@ -17,7 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
-// usageOptions are the flags of 'status --usage', which shows what the keys of one cluster use.
+// usageOptions are the flags of 'status --usage', which shows how much space the keys of one cluster use.
 type usageOptions struct {
 	Usage    bool
 	Snapshot string
@@ -34,7 +34,8 @@ func (u *usageOptions) addFlags(fs *pflag.FlagSet) {
 			"By default, Kubernetes keys are grouped by RESOURCE or GROUP/RESOURCE, and other keys by their first 2 segments.")
 }
 
-// notWithUsage are the flags of status about members, and notWithSnapshot those about a connection, too.
+// notWithUsage lists the flags of status that cannot be used with --usage. notWithSnapshot lists the connection flags that --snapshot also
+// excludes.
 var (
 	notWithUsage    = []string{"watch", "exit-code", "hash", "selector", "filename", "now"}
 	notWithSnapshot = []string{"live", "endpoints", "in-cluster", "cacert", "cert", "key", "etcd-user", "etcd-password-file", "member-timeout", "all-namespaces"}
@@ -77,7 +78,7 @@ func (o *statusOptions) completeUsage(args []string) error {
 	return nil
 }
 
-// runUsage reads the keys, and prints what they use. If reading stops early, it prints what it has.
+// runUsage reads the keys and prints how much space they use. If reading stops early, the partial result is printed.
 func (o *statusOptions) runUsage(ctx context.Context) error {
 	if o.usage.Snapshot != "" {
 		progress := o.startUsageProgress()
@@ -124,7 +125,7 @@ func (o *statusOptions) runUsage(ctx context.Context) error {
 	})
 }
 
-// printUsage prints what was read, and returns why reading stopped early.
+// printUsage prints the result, and returns the error that stopped the reading early, if any.
 func (o *statusOptions) printUsage(u *model.Usage, stopped error, complete func(*printer.KeyUsage)) error {
 	if stopped != nil && (u == nil || u.Keys == 0) {
 		return stopped
@@ -150,7 +151,7 @@ func (o *statusOptions) printUsage(u *model.Usage, stopped error, complete func(
 	return stopped
 }
 
-// memberClient returns a client of a member that was asked.
+// memberClient returns a client for a member that was already queried.
 func (o *readOptions) memberClient(ctx context.Context, c *model.Cluster, m *model.Member) (*live.MemberClient, error) {
 	if o.live.direct != nil {
 		return o.live.direct.Client(m)
@@ -158,7 +159,8 @@ func (o *readOptions) memberClient(ctx context.Context, c *model.Cluster, m *mod
 	return o.live.querier.Client(ctx, c, m)
 }
 
-// usageMember chooses the member that reading all keys disturbs least: a follower, rather than the leader. A learner may not have all keys yet.
+// usageMember chooses the member on which reading all keys causes the least disruption. Followers are preferred over the leader. Learners
+// come last, because they may not have all keys yet.
 func usageMember(c *model.Cluster) (*model.Member, error) {
 	rank := func(m *model.Member) int {
 		switch live := m.Live.Value; {
@@ -176,7 +178,7 @@ func usageMember(c *model.Cluster) (*model.Member, error) {
 	var failures []string
 	for i := range c.Members {
 		m := &c.Members[i]
-		if live, asked := m.Live.Get(); asked && (live.Err == "" || live.Refused) { // it may permit reading keys, or else says which right is missing
+		if live, asked := m.Live.Get(); asked && (live.Err == "" || live.Refused) { // After a denial, the read either works or names the missing permission.
 			answering = append(answering, m)
 		} else {
 			failures = append(failures, m.Name+": "+cmp.Or(live.Err, "not asked"))

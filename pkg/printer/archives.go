@@ -24,7 +24,7 @@ type ArchiveList struct {
 	Items      []Archive `json:"items"`
 }
 
-// Archive is data of a member that is kept.
+// Archive is the archived data of one member.
 type Archive struct {
 	Name string `json:"name"`
 	// Type is Volume or VolumeSnapshot.
@@ -43,13 +43,13 @@ type Archive struct {
 	KeptBy     string     `json:"keptBy,omitempty"`
 	NeededBy   string     `json:"neededBy,omitempty"`
 	SizeBytes  int64      `json:"sizeBytes,omitempty"`
-	// Successor is the volume that continues the data. NoSuccessor is NotVerified, LeftOut, Interrupted or Empty.
+	// Successor is the volume that took over the data. If there is none, NoSuccessor is NotVerified, LeftOut, Interrupted or Empty.
 	Successor   string `json:"successor,omitempty"`
 	NoSuccessor string `json:"noSuccessor,omitempty"`
 	SharedWith  string `json:"sharedWith,omitempty"`
 }
 
-// NewArchiveList returns the document.
+// NewArchiveList returns the document for a list of archives.
 func NewArchiveList(all []model.Archive) ArchiveList {
 	l := ArchiveList{APIVersion: StatusAPIVersion, Kind: "ArchiveList", Items: []Archive{}}
 	for _, a := range all {
@@ -70,7 +70,7 @@ func archiveType(a model.Archive) string {
 	return "Volume"
 }
 
-// WriteArchives prints archives as a table, in their order. Wide has more columns.
+// WriteArchives prints archives as a table, in the given order. If wide is true, the table has more columns.
 func WriteArchives(w io.Writer, all []model.Archive, now time.Time, wide bool, o StatusOptions) error {
 	table := Table{Header: []string{"ARCHIVE", "CLUSTER", "MEMBER", "REVISION", "SIZE", "STATE", "AGE"}}
 	if wide {
@@ -92,7 +92,7 @@ func WriteArchives(w io.Writer, all []model.Archive, now time.Time, wide bool, o
 	return table.write(w, o.NoHeaders)
 }
 
-// WriteArchive prints all that is known of an archive.
+// WriteArchive prints the details of an archive.
 func WriteArchive(w io.Writer, a model.Archive, now time.Time) error {
 	var b strings.Builder
 	line := func(name, value string) { fmt.Fprintf(&b, "%-12s %s\n", name+":", Sanitize(cmp.Or(value, unknown))) }
@@ -131,10 +131,10 @@ func WriteArchive(w io.Writer, a model.Archive, now time.Time) error {
 	return err
 }
 
-// WriteArchivedData prints what a pod has read on a kept volume, and how to restore it.
+// WriteArchivedData prints what a pod has found on an archived volume, and the command that restores the data.
 func WriteArchivedData(w io.Writer, a model.Archive, data *model.ArchivedData) error {
 	if !data.Sound {
-		return nil // the error says it all
+		return nil // The caller reports the problem as an error.
 	}
 	_, err := fmt.Fprintf(w, `Archive:      %s
 Data:         sound: every page of the database, and the whole log

@@ -23,7 +23,8 @@ type (
 	CampaignResult = document.CampaignResult
 )
 
-// WriteCampaignPlan prints the clusters of a plan by action and reason, with an example of each. Wide lists all of them.
+// WriteCampaignPlan prints the clusters of a plan grouped by action and reason, with one example for each group. If wide is true, every
+// cluster is listed.
 func WriteCampaignPlan(w io.Writer, p *CampaignPlan, wide bool) error {
 	groups := Table{Header: []string{"ACTION", "CLUSTERS", "REASON", "EXAMPLE"}}
 	for _, g := range p.Summary.Groups {
@@ -90,7 +91,7 @@ func (t *Table) skipEmptyContexts() {
 	}
 }
 
-// CampaignGlance returns a campaign's task in one line.
+// CampaignGlance summarizes a campaign's task in one line.
 func CampaignGlance(p *CampaignPlan) string {
 	typ, _ := task.TypeOf(p.Task.Config)
 	due := 0
@@ -106,7 +107,7 @@ func CampaignGlance(p *CampaignPlan) string {
 	return text
 }
 
-// CampaignLine returns how far a campaign is in one line.
+// CampaignLine summarizes the progress of a campaign in one line.
 func CampaignLine(r CampaignResult) string {
 	var counts []string
 	for _, state := range document.ClusterStates {
@@ -124,7 +125,7 @@ func CampaignLine(r CampaignResult) string {
 	return Sanitize(text)
 }
 
-// ClusterResultLine returns one cluster of a campaign in one line.
+// ClusterResultLine summarizes the state of one of a campaign's clusters in one line.
 func ClusterResultLine(c document.ClusterResult) string {
 	text := c.String() + ": " + string(c.State)
 	if c.State == document.StateDone {
@@ -146,7 +147,7 @@ func tookOf(c document.ClusterResult) time.Duration {
 	return c.FinishedAt.Sub(*c.StartedAt)
 }
 
-// WriteCampaignResult prints the clusters that need attention, worst first, and the totals. Wide lists all clusters.
+// WriteCampaignResult prints the clusters that need attention, worst first, and the totals. If wide is true, every cluster is listed.
 func WriteCampaignResult(w io.Writer, r CampaignResult, wide bool) error {
 	table := Table{Header: []string{"CONTEXT", "NAMESPACE", "CLUSTER", "STATE", "TASK", "REASON", "MESSAGE"}}
 	for _, state := range document.ClusterStates {
@@ -188,7 +189,8 @@ type junitMessage struct {
 	Message string `xml:"message,attr"`
 }
 
-// WriteJUnit prints a result as JUnit XML with a test case for each cluster. Those that are neither done nor failed are skipped.
+// WriteJUnit prints a result as JUnit XML, with a test case for each cluster. Clusters that are not done, unchanged or failed are marked as
+// skipped.
 func WriteJUnit(w io.Writer, r CampaignResult) error {
 	suite := junitSuite{Name: r.Metadata.Name, Tests: len(r.Clusters)}
 	for _, c := range r.Clusters {

@@ -17,16 +17,16 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// ClusterRow is a cluster among those of several contexts, or a context that could not be read.
+// ClusterRow is a row of the 'clusters' table. A row represents either a cluster, or a context that could not be read.
 type ClusterRow struct {
-	// Context is empty for the current one.
+	// Context is the kubeconfig context. An empty value means the current context.
 	Context string
-	// Report is nil for a context, and Err then says why.
+	// Report is nil if the context could not be read. Err then gives the reason.
 	Report *health.Report
 	Err    error
 }
 
-// Verdict is Unknown for a context.
+// Verdict returns the cluster's verdict, or Unknown if the context could not be read.
 func (r ClusterRow) Verdict() health.Verdict {
 	if r.Report == nil {
 		return health.Unknown
@@ -41,13 +41,13 @@ func (r ClusterRow) key() model.Key {
 	return r.Report.Key
 }
 
-// String names the cluster as arguments of a command.
+// String returns the command-line arguments that identify the cluster.
 func (r ClusterRow) String() string {
 	key := r.key()
 	return document.FleetCluster{Context: r.Context, Namespace: key.Namespace, Kind: key.Kind, Name: key.Name}.String()
 }
 
-// worstFirst is the order of the exit codes.
+// worstFirst orders the verdicts by the same precedence as the exit codes.
 var worstFirst = []health.Verdict{health.Unhealthy, health.Unknown, health.Degraded, health.Healthy, health.Hibernated}
 
 // SortClusterRows sorts by verdict, worst first, and then by name.
@@ -57,7 +57,7 @@ func SortClusterRows(rows []ClusterRow) {
 	})
 }
 
-// clusterColumns follow the name and the verdict. Add a new one at the end, because scripts read them by position.
+// clusterColumns are the columns after the name and the verdict. Add new columns at the end, because scripts read columns by position.
 var clusterColumns = []struct {
 	name  string
 	value func(*health.Report) string
@@ -75,7 +75,7 @@ var clusterColumns = []struct {
 	{"CAUSE", func(r *health.Report) string { return string(r.Reason) }},
 }
 
-// WriteClusters prints a row for each cluster. Wide adds what 'status' says in its first line.
+// WriteClusters prints a row for each cluster. Wide output adds the message from the first line of 'status'.
 func WriteClusters(w io.Writer, rows []ClusterRow, o StatusOptions) error {
 	table := Table{Header: []string{"CONTEXT", "NAMESPACE", "CLUSTER", "VERDICT"}}
 	for _, c := range clusterColumns {
@@ -124,7 +124,8 @@ func (t *Table) skipColumns(n int) {
 	}
 }
 
-// notRead returns the last cells for a context that could not be read. The advice after a semicolon is for a single one.
+// notRead returns the last cells for a context that could not be read. Advice after a semicolon is dropped, because that advice is meant
+// for commands with a single context.
 func notRead(err error, wide bool) []string {
 	cause, _, _ := strings.Cut(err.Error(), "; ")
 	if wide {
@@ -153,7 +154,7 @@ func distinct(r *health.Report, value func(*health.MemberReport) string) string 
 	return orUnknown(strings.Join(values, ","))
 }
 
-// fullest returns the largest database, with its part of the quota.
+// fullest returns the size of the largest database, and the percentage of the quota that the database uses.
 func fullest(r *health.Report) string {
 	var largest *health.MemberReport
 	for i := range r.Members {
@@ -177,7 +178,7 @@ func newestBackup(r *health.Report) string {
 	return backup(newest, r.At)
 }
 
-// runningTask returns, for example, roll-volumes:1/3 or defrag:Queued.
+// runningTask returns the type and progress of the cluster's unfinished task, for example roll-volumes:1/3 or defrag:Queued.
 func runningTask(r *health.Report) string {
 	if len(r.MemberTasks) == 0 {
 		return ""
@@ -197,7 +198,7 @@ func runningTask(r *health.Report) string {
 	return task.Type(t.Type).Command() + ":" + state
 }
 
-// ClusterTotals counts the rows in one line.
+// ClusterTotals returns a line with the totals of the rows.
 func ClusterTotals(rows []ClusterRow) string {
 	verdicts, clusters, members, tasks, silent := map[health.Verdict]int{}, 0, 0, 0, 0
 	for _, row := range rows {
@@ -224,7 +225,8 @@ func ClusterTotals(rows []ClusterRow) string {
 	return text
 }
 
-// ClusterList is the StatusList of the rows, with their contexts, and with those that could not be read.
+// ClusterList returns the rows in the format of StatusList. Each item also has a context, and the list names the contexts that could not be
+// read.
 func ClusterList(rows []ClusterRow) (*unstructured.UnstructuredList, error) {
 	list, err := StatusList(nil)
 	if err != nil {

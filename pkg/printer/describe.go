@@ -12,7 +12,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// WriteMember prints everything that is known about one member, with its source and age, findings and transitions.
+// WriteMember prints everything that is known about one member, including the source and age of the information, the findings and the
+// transitions.
 func WriteMember(w io.Writer, r health.Report, m health.MemberReport, o StatusOptions) error {
 	d := description{}
 	d.line("Name", m.Name)
@@ -149,7 +150,7 @@ func (d *description) volume(m health.MemberReport) {
 	}
 }
 
-// observed prints what Kubernetes objects show about a member, and the answers of the member itself.
+// observed prints what Kubernetes objects show about a member, and the member's own responses.
 func (d *description) observed(r health.Report, m health.MemberReport) {
 	if c, ok := m.Claim.Get(); ok {
 		d.section("Claim")

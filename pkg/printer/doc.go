@@ -1,6 +1,6 @@
-// Package printer formats output: tables, and the documents for -o. Text from a cluster reaches a terminal only through this
-// package, which sanitises it.
+// Package printer formats tables, and the documents for -o. Text from a cluster reaches a terminal only through this package, which
+// sanitises the text.
 //
-// status.go has the columns of clusters and members, view.go their document; describe.go, doctor.go, timeline.go, task.go and
-// plan.go print what the commands of these names show.
+// status.go defines the table of members, and view.go the matching document. describe.go, doctor.go, timeline.go and plan.go print the
+// output of the commands with these names. task.go prints the progress and the results of tasks.
 package printer

@@ -10,8 +10,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 )
 
-// WriteFindings prints a line for each cluster and below it its findings, most severe first, each with the next action. What several members have
-// in common is printed once, and long advice is shortened, unless the output is Wide.
+// WriteFindings prints a line for each cluster, followed by the cluster's findings with their next actions, most severe first. Unless the
+// output is Wide, a finding that several members share is printed once, and long advice is shortened.
 func WriteFindings(w io.Writer, reports []health.Report, o StatusOptions) error {
 	var b strings.Builder
 	for i, r := range reports {
@@ -20,7 +20,7 @@ func WriteFindings(w io.Writer, reports []health.Report, o StatusOptions) error 
 		}
 		glance := Glance(r, o)
 		b.WriteString(wrap("", "    ", glance, o.Width))
-		// The first line has them only if there is room.
+		// The first line includes the addresses only if they fit.
 		if addresses := Sanitize(strings.Join(r.External, ", ")); addresses != "" && !strings.Contains(glance, addresses) {
 			fmt.Fprintf(&b, "  externally managed at %s\n", addresses)
 		}
@@ -43,7 +43,7 @@ func WriteFindings(w io.Writer, reports []health.Report, o StatusOptions) error 
 			}
 			said[g.Advice] = true
 			switch {
-			case g.Steps == nil || g.Steps.String() != g.Advice: // another program has worded it
+			case g.Steps == nil || g.Steps.String() != g.Advice: // Another program has written the advice.
 				writeAdvice(&b, g.Advice, nil, o.Width)
 			case o.Wide:
 				writeAdvice(&b, g.Advice, *g.Steps, o.Width)
@@ -56,15 +56,15 @@ func WriteFindings(w io.Writer, reports []health.Report, o StatusOptions) error 
 	return trimLines(w, strings.NewReader(b.String()))
 }
 
-// group is a finding, and the other members that have the same.
+// group is a finding, together with the other members that have the same finding.
 type group struct {
 	health.Finding
 	others []string
-	// differ says that their messages differ in details, such as times.
+	// differ is true if the members' messages differ in details, such as times.
 	differ bool
 }
 
-// subjects names the members before the message.
+// subjects returns the names of the members as a prefix for the message.
 func (g group) subjects() string {
 	switch {
 	case g.Subject == "":
@@ -76,14 +76,14 @@ func (g group) subjects() string {
 	}
 }
 
-// details matches what differs between members that fail for the same cause: durations, counts of restarts, times, addresses and IDs,
-// and the two states in which a failing pull takes turns.
+// details matches the text that varies between members that fail for the same cause. This covers durations, restart counts, times,
+// addresses, IDs, and the two states between which a failing image pull alternates.
 var details = regexp.MustCompile(`\b(\d+(\.\d+)?(d|h|ms|m|s))+\b|\d+ times?\b|\d[\dT:.-]*:\d\d[\d.]*Z?|\d+(\.\d+){3}(:\d+)?|\b[0-9a-f-]{12,}\b|\((ErrImagePull|ImagePullBackOff).*`)
 
-// grouped combines the findings that say the same about several members.
+// grouped combines equivalent findings about different members. If apart is true, each finding is a separate group.
 func grouped(r health.Report, apart bool) []group {
 	var own []string
-	for _, m := range slices.Backward(r.Members) { // main-10 before main-1
+	for _, m := range slices.Backward(r.Members) { // Replace main-10 before main-1.
 		own = append(own, m.Name, "MEMBER")
 		if m.Pod != "" {
 			own = append(own, m.Pod, "MEMBER")

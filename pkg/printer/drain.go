@@ -19,7 +19,7 @@ type NodeDrain struct {
 	Unread  []string      `json:"unread,omitempty"`
 }
 
-// MemberDrain is a member on the node.
+// MemberDrain is the result for one member on the node.
 type MemberDrain struct {
 	Name       string        `json:"name"`
 	Namespace  string        `json:"namespace"`
@@ -28,7 +28,7 @@ type MemberDrain struct {
 	Reasons    []DrainReason `json:"reasons"`
 }
 
-// DrainReason is what the answer for a member rests on.
+// DrainReason is one reason for the result of a member.
 type DrainReason struct {
 	Code    string `json:"code"`
 	Answer  string `json:"answer"`
@@ -36,7 +36,7 @@ type DrainReason struct {
 	Advice  string `json:"advice,omitempty"`
 }
 
-// NewNodeDrain returns the document.
+// NewNodeDrain returns the document for the result of a drain check.
 func NewNodeDrain(d health.Drain) NodeDrain {
 	n := NodeDrain{APIVersion: StatusAPIVersion, Kind: "NodeDrain", Node: d.Node, Answer: string(d.Answer), Members: []MemberDrain{}, Unread: d.Unread}
 	for _, m := range d.Members {
@@ -52,7 +52,7 @@ func NewNodeDrain(d health.Drain) NodeDrain {
 	return n
 }
 
-// WriteDrain prints the answer in a line, and below it the members on the node with the reasons.
+// WriteDrain prints whether the node can be drained, followed by the members on the node and the reasons for each member.
 func WriteDrain(w io.Writer, d health.Drain, o StatusOptions) error {
 	var b strings.Builder
 	text := map[health.DrainAnswer]string{
@@ -67,7 +67,7 @@ func WriteDrain(w io.Writer, d health.Drain, o StatusOptions) error {
 		fmt.Fprintf(&b, "  %s %s (%s -n %s)\n", answer, Sanitize(m.Name), Sanitize(m.Cluster.Argument()), Sanitize(m.Cluster.Namespace))
 		for _, r := range m.Reasons {
 			if r.Answer == health.DrainYes && m.Answer == health.DrainNo {
-				continue // it is not what to do something about
+				continue // This reason does not block the drain.
 			}
 			fmt.Fprintf(&b, "      %s\n", Sanitize(r.Message))
 			if r.Advice != "" {

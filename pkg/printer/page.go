@@ -11,7 +11,8 @@ var (
 	listItem     = regexp.MustCompile(`^\s*(-|\d+\.) `)
 )
 
-// WritePage prints a page of Markdown as text for a terminal of a width. Width 0: there is none. Commands and tables stay as they are.
+// WritePage prints a Markdown page as plain text, wrapped to the width of the terminal. A width of 0 means that there is no terminal, and
+// selects a default width. Commands and tables are not wrapped.
 func WritePage(w io.Writer, page string, width int) error {
 	if width <= 0 || width > lineWidth {
 		width = lineWidth

@@ -25,7 +25,7 @@ type (
 // TaskPlanKind is the kind of a TaskPlan.
 const TaskPlanKind = document.TaskPlanKind
 
-// NewTaskPlan returns the document for a plan that was calculated at a time.
+// NewTaskPlan returns the document for a plan that was calculated at the given time.
 func NewTaskPlan(t *v1alpha1.EtcdMemberTask, steps []roll.Step, end roll.Decision, at time.Time) TaskPlan {
 	return document.NewTaskPlan(t, steps, end, at)
 }
@@ -65,7 +65,7 @@ func WritePlan(w io.Writer, p TaskPlan) error {
 	return err
 }
 
-// writeSummaryLines prints the lines that a terminal shows instead of the steps. A plan that does not reach its end has no summary.
+// writeSummaryLines prints the lines that a terminal shows instead of the steps. Nothing is printed if the task would wait or be refused.
 func writeSummaryLines(w io.Writer, p TaskPlan) error {
 	if p.Summary == nil || p.End.Kind != string(roll.Done) {
 		return nil
@@ -78,7 +78,7 @@ func writeSummaryLines(w io.Writer, p TaskPlan) error {
 	return nil
 }
 
-// PlanDoes says what the task of a plan does to a cluster, to be read before its name.
+// PlanDoes returns the action of a plan as a phrase that precedes the cluster's name, such as "enlarge the volumes of".
 func PlanDoes(p TaskPlan) string {
 	for _, s := range p.Steps {
 		if s.Name == string(roll.GrowClaim) {
@@ -88,7 +88,7 @@ func PlanDoes(p TaskPlan) string {
 	return task.Type(p.Type).Does()
 }
 
-// PlanGlance returns the task of a plan in one line.
+// PlanGlance summarizes the task of a plan in one line.
 func PlanGlance(p TaskPlan) string {
 	var names []string
 	for _, m := range p.Task.Spec.Members {
@@ -106,13 +106,13 @@ func PlanGlance(p TaskPlan) string {
 	return text
 }
 
-// taskSettings returns the settings of a task's type, as in its manifest.
+// taskSettings returns the type-specific settings of a task, with the field names of the manifest.
 func taskSettings(c v1alpha1.TaskConfig) []string {
 	typ, _ := task.TypeOf(c)
 	return settings(fields(c)[string(typ)])
 }
 
-// fields returns those of a value in JSON.
+// fields returns the JSON fields of a value, or nil if the value does not encode as a JSON object.
 func fields(value any) (all map[string]any) {
 	if raw, err := json.Marshal(value); err != nil || json.Unmarshal(raw, &all) != nil {
 		return nil

@@ -44,7 +44,7 @@ func WriteRestoreData(w io.Writer, t *v1alpha1.EtcdMemberTask) error {
 	return table.Write(w)
 }
 
-// dataDetails has what decides about a member's data besides its numbers.
+// dataDetails returns the facts about a member's data that affect the restore and have no column of their own.
 func dataDetails(d *v1alpha1.RestoreData, histories []restore.History) string {
 	var details []string
 	add := func(applies bool, text string) {
@@ -63,7 +63,7 @@ func dataDetails(d *v1alpha1.RestoreData, histories []restore.History) string {
 	return cmp.Or(strings.Join(details, "; "), "<none>")
 }
 
-// WriteBackup prints a backup that was read back.
+// WriteBackup prints the result of verifying a backup.
 func WriteBackup(w io.Writer, b *v1alpha1.RestoreBackup) error {
 	table := &Table{Header: []string{"BACKUP", "REVISION", "KEYS", "DB-SIZE", "COMPLETE-UNTIL", "DETAILS"}}
 	keys, size := unknown, unknown

@@ -27,7 +27,7 @@ type StatusOptions struct {
 	Namespaces bool
 	// Color colours verdicts and the health of members.
 	Color bool
-	// Width is that of the terminal, at which findings are broken into lines. 0: they are not.
+	// Width is the width of the terminal, at which findings are wrapped. Zero disables wrapping.
 	Width int
 }
 
@@ -70,10 +70,11 @@ func WriteStatus(w io.Writer, reports []health.Report, o StatusOptions) error {
 	return nil
 }
 
-// lineWidth is how long the line about a cluster can be. Terminals on which people read tables are at least as wide.
+// lineWidth is the maximum length of a cluster's summary line, unless the terminal is wider. A terminal that can show the tables is at
+// least this wide.
 const lineWidth = 120
 
-// Glance returns a cluster in one line: its name as an argument, the verdict, and the reason.
+// Glance summarizes a cluster in one line, with the name in the form of an argument, the verdict, and the reason.
 func Glance(r health.Report, o StatusOptions) string {
 	name := r.Key.Argument()
 	if o.Namespaces && r.Key.Namespace != "" {
@@ -88,7 +89,7 @@ func Glance(r health.Report, o StatusOptions) string {
 	return strings.TrimRight(name+verdict+". "+reason, " ")
 }
 
-// TaskGlance returns an unfinished task in one line, without its message.
+// TaskGlance summarizes an unfinished task in one line, without the task's message.
 func TaskGlance(t model.MemberTask) string {
 	text := fmt.Sprintf("task/%s: %s", t.Name, cmp.Or(t.Phase, "not picked up"))
 	if t.Phase != "" && !task.Type(t.Type).Has(task.NotByMember) {
@@ -111,8 +112,8 @@ func TaskGlance(t model.MemberTask) string {
 
 const unknown = "<unknown>"
 
-// memberColumns are the columns of the table. Wide ones are printed only with -o wide. Add a new one at the end, because
-// scripts read them by position.
+// memberColumns are the columns of the table. Wide columns are printed only with -o wide. Add new columns at the end, because scripts read
+// columns by position.
 var memberColumns = []struct {
 	name  string
 	wide  bool
@@ -167,7 +168,7 @@ const (
 
 var podColumns = []string{"VOLUME", "POD", "NODE", "CLAIM", "PV"}
 
-// memberName says of a member of the source cluster that it is one.
+// memberName returns the name of a member, with the prefix "source/" for a member of the source cluster.
 func memberName(m model.Member) string {
 	if m.SourceCluster {
 		return "source/" + m.Name
@@ -175,7 +176,7 @@ func memberName(m model.Member) string {
 	return m.Name
 }
 
-// role marks the leader, so that it stands out among the followers without colour, too.
+// role returns the role of a member. The leader is marked, to stand out even without colour.
 func role(m health.MemberReport, _ time.Time) string {
 	if m.Role == leader {
 		return leaderMark
@@ -206,10 +207,10 @@ func memberTable(r health.Report, o StatusOptions) *Table {
 			if cells[i] != unknown {
 				filled = true
 			} else if m.SourceCluster {
-				cells[i] = "" // its own cluster has it
+				cells[i] = "" // The source cluster reports this value.
 			}
 		}
-		// Without headers only its position identifies a column.
+		// Omit a column whose values are all unknown. Without headers, keep the column, because columns are then identified by position.
 		if !filled && !o.Wide && !o.NoHeaders {
 			continue
 		}
@@ -237,10 +238,10 @@ func orUnknown(s string) string {
 	return s
 }
 
-// staleRevision is how much older than the member's last sign of life a revision may be until its age is shown.
+// staleRevision is how much older than the member's last sign of life a revision can be before the revision's age is shown.
 const staleRevision = 30 * time.Second
 
-// revision returns the revision, with its age if column SEEN would make it look newer than it is.
+// revision returns the revision. The age is appended if the column SEEN would make the revision look more recent than it is.
 func revision(m health.MemberReport, at time.Time) string {
 	read := m.Revision.Time
 	if !m.Revision.Known() || read.IsZero() || lastSeen(m.Member).Value.Sub(read) <= staleRevision {
@@ -295,7 +296,7 @@ func onOff(f model.Fact[bool]) string {
 	}
 }
 
-// peerTLS returns the peer TLS of the running etcd or, in parentheses, of its configuration if nothing else is known.
+// peerTLS returns whether the running etcd uses peer TLS. If only the configured value is known, that value is returned in parentheses.
 func peerTLS(m model.Member) string {
 	if !m.PeerTLS.Known() && m.PeerTLSConfigured.Known() {
 		return "(" + onOff(m.PeerTLSConfigured) + ")"
@@ -303,7 +304,7 @@ func peerTLS(m model.Member) string {
 	return onOff(m.PeerTLS)
 }
 
-// volume returns class and size of the mounted file system or, if the member does not publish them, of the claim.
+// volume returns the class and size of the mounted file system. If the member does not publish these values, they are taken from the PVC.
 func volume(m model.Member) string {
 	class, size := m.Volume.Value.StorageClass, m.Volume.Value.Capacity
 	class, size = cmp.Or(class, m.Claim.Value.StorageClass), cmp.Or(size, m.Claim.Value.Capacity, m.Claim.Value.Requested)
@@ -333,7 +334,7 @@ func backup(m health.MemberReport, at time.Time) string {
 	}
 }
 
-// lastSeen returns the newest sign of life: the publisher's heartbeat, the sidecar's Lease, or an answer of the member.
+// lastSeen returns the newest sign of life, which is the publisher's heartbeat, the sidecar's Lease, or a response from the member.
 func lastSeen(m model.Member) model.Fact[time.Time] {
 	newest := m.Heartbeat
 	for _, f := range []model.Fact[time.Time]{m.Lease, {Value: m.ID.Time, Source: m.ID.Source}} {

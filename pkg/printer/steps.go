@@ -9,7 +9,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 )
 
-// writeSteps prints the numbered steps of advice. Half a procedure can do harm, so none is left out, and no command is broken.
+// writeSteps prints the numbered steps of advice. No step is omitted, because an incomplete procedure can do harm. Commands are never
+// wrapped.
 func writeSteps(b *strings.Builder, steps string, width int) {
 	const indent, hanging = "        ", "           "
 	for line := range strings.Lines(steps) {
@@ -21,7 +22,8 @@ func writeSteps(b *strings.Builder, steps string, width int) {
 	}
 }
 
-// scripts locates the commands of steps in their text. Text without such steps may have commands that were stored in it.
+// scripts returns the positions of the steps' commands in the text. If the steps provide no such command, the text is searched for
+// commands, because stored messages have no steps.
 func scripts(text string, steps advice.Steps) (all []advice.Span) {
 	from := 0
 	add := func(start, end int) {
@@ -40,14 +42,14 @@ func scripts(text string, steps advice.Steps) (all []advice.Span) {
 		return all
 	}
 	for _, at := range advice.Find(text) {
-		if at.Start == 0 || text[at.Start-1] == ' ' { // one in quotes or brackets is part of its sentence
+		if at.Start == 0 || text[at.Start-1] == ' ' { // A command in quotes or brackets stays in the sentence.
 			add(at.Start, at.End)
 		}
 	}
 	return all
 }
 
-// writeAdvice gives each command a line of its own, without the punctuation after it.
+// writeAdvice prints advice with each command on a separate line, without trailing punctuation.
 func writeAdvice(b *strings.Builder, text string, steps advice.Steps, width int) {
 	text, numbered, _ := strings.Cut(text, "\n")
 	text = Sanitize(text)
@@ -69,8 +71,8 @@ func writeAdvice(b *strings.Builder, text string, steps advice.Steps, width int)
 
 var sentenceEnd = regexp.MustCompile(`[;.] `)
 
-// shortAdvice makes advice fit two lines. It is cut after its first commands, or after the sentences that fit if it has none, and leads to the
-// finding's page for the rest.
+// shortAdvice shortens advice that is longer than two lines. The advice is cut after the first step with commands. Advice without commands
+// is cut after the last sentence that fits. The result refers to the finding's page for the rest. Numbered procedures are never shortened.
 func shortAdvice(steps advice.Steps, code health.Code) advice.Steps {
 	fits := func(s advice.Steps) bool {
 		return strings.Count(wrap(nextPrefix, nextIndent, s.String(), lineWidth), "\n") <= 2
@@ -93,7 +95,7 @@ func shortAdvice(steps advice.Steps, code health.Code) advice.Steps {
 	return steps
 }
 
-// nextPrefix begins advice, and nextIndent its second line.
+// nextPrefix begins the first line of advice, and nextIndent begins the following lines.
 const (
 	nextPrefix = "      next: "
 	nextIndent = "            "

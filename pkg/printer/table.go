@@ -18,7 +18,8 @@ import (
 type Table struct {
 	Header []string
 	Rows   [][]string
-	// Style changes the look of a sanitised cell, for example its colour, but not its width. It may be nil.
+	// Style changes the appearance of a sanitised cell, for example the colour. Style must not change the width. If Style is nil, cells are
+	// printed unchanged.
 	Style func(row, column int, cell string) string
 	// NoHeader leaves the header out.
 	NoHeader bool
@@ -102,7 +103,7 @@ func writeMany(w io.Writer, rows [][]string) error {
 	return trimLines(w, &out)
 }
 
-// trimLines copies lines without trailing spaces and without styles around nothing.
+// trimLines copies lines, and removes trailing spaces and redundant trailing style resets.
 func trimLines(w io.Writer, r io.Reader) error {
 	out := bufio.NewWriter(w)
 	lines := bufio.NewScanner(r)

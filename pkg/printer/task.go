@@ -41,7 +41,7 @@ func WriteTask(w io.Writer, t *v1alpha1.EtcdMemberTask, now time.Time) error {
 	return trimLines(w, strings.NewReader(b.String()))
 }
 
-// TaskLine returns a task in one line.
+// TaskLine summarizes a task in one line.
 func TaskLine(t *v1alpha1.EtcdMemberTask, now time.Time) string {
 	text := fmt.Sprintf("task/%s on %s: %s", t.Name, task.Key(t).Argument(), cmp.Or(string(t.Status.Phase), "not picked up"))
 	if d, begun := task.Took(t, now); begun {
@@ -98,7 +98,8 @@ func taskMembers(t *v1alpha1.EtcdMemberTask, typ task.Type, now time.Time) *Tabl
 	return table
 }
 
-// asEnded is the record of a member as a task has left it that ended before the member was done. The record still names a discarded new volume.
+// asEnded returns the status to show for a member that was still in progress when the task ended. A discarded new volume is removed from
+// the result, because the stored status still names that volume.
 func asEnded(t *v1alpha1.EtcdMemberTask, m v1alpha1.TaskMemberStatus) v1alpha1.TaskMemberStatus {
 	if !t.Status.Phase.Finished() || m.Phase != v1alpha1.TaskMemberInProgress {
 		return m
@@ -176,7 +177,7 @@ func writeEvidence(b *strings.Builder, e *v1alpha1.TaskEvidence) {
 	}
 }
 
-// writeKept lists the data that the task has kept. Only a user deletes it.
+// writeKept lists the archives that the task has created. Archives are never deleted automatically.
 func writeKept(b *strings.Builder, t *v1alpha1.EtcdMemberTask) {
 	if len(t.Status.Archives) == 0 {
 		return
@@ -191,7 +192,7 @@ func writeKept(b *strings.Builder, t *v1alpha1.EtcdMemberTask) {
 	}
 }
 
-// WriteLeft lists what a task that gave up has left to a person.
+// WriteLeft lists the manual work that remains after a task has ended.
 func WriteLeft(w io.Writer, t *v1alpha1.EtcdMemberTask) {
 	if len(t.Status.Left) == 0 || !t.Status.Phase.Finished() {
 		return
@@ -205,7 +206,7 @@ func WriteLeft(w io.Writer, t *v1alpha1.EtcdMemberTask) {
 	}
 }
 
-// WriteTasks prints tasks as a table, in their order.
+// WriteTasks prints tasks as a table, in the given order.
 func WriteTasks(w io.Writer, tasks []v1alpha1.EtcdMemberTask, now time.Time, o StatusOptions) error {
 	table := Table{Header: []string{"TASK", "CLUSTER", "TYPE", "PHASE", "REASON", "DONE", "TOOK", "AGE"}}
 	if o.Namespaces {
@@ -235,8 +236,8 @@ func WriteTasks(w io.Writer, tasks []v1alpha1.EtcdMemberTask, now time.Time, o S
 	return table.write(w, o.NoHeaders)
 }
 
-// TaskPage returns a page about an unfinished task for a terminal that is redrawn: the task, a line for each member, and why it waits.
-// Only the last is wrapped, so that it can be read completely on a narrow terminal. Width 0 is unknown.
+// TaskPage returns the page that a terminal redraws for an unfinished task. The page has a line for the task, a line for each member, and
+// the reason for any wait. Only the reason is wrapped, to stay readable on a narrow terminal. A width of 0 disables wrapping.
 func TaskPage(t *v1alpha1.EtcdMemberTask, now time.Time, width int) string {
 	var b strings.Builder
 	typ, _ := task.TypeOf(t.Spec.Config)
@@ -285,7 +286,7 @@ func writeMemberProgress(b *strings.Builder, t *v1alpha1.EtcdMemberTask, last v1
 		case m.Phase == v1alpha1.TaskMemberInProgress:
 			mark, text = "> ", "for "+duration.HumanDuration(d)
 			shown = shown || last.Member == m.Name
-			// During a wait, the step before it would look stuck.
+			// Omit a completed step while the task is waiting, because the step would look stuck.
 			if last.Member == m.Name && (last.DoneAt == nil || t.Status.Phase == v1alpha1.TaskRunning) {
 				text += ": " + cmp.Or(last.Message, last.Name)
 			}
@@ -318,7 +319,7 @@ func Break(line string, width int) string {
 	return b.String()
 }
 
-// StepLine returns a step in one line.
+// StepLine describes a step in one line.
 func StepLine(s v1alpha1.TaskStep) string {
 	text := s.Name
 	if s.Member != "" {

@@ -19,20 +19,20 @@ import (
 type TimelineEntry struct {
 	APIVersion string     `json:"apiVersion"`
 	Kind       string     `json:"kind"`
-	Metadata   Metadata   `json:"metadata"` // of the member
+	Metadata   Metadata   `json:"metadata"` // identifies the member
 	ClusterRef ClusterRef `json:"clusterRef"`
 	Time       *time.Time `json:"time,omitempty"`
 	State      string     `json:"state"`
 	SubState   string     `json:"subState,omitempty"`
 	Reason     string     `json:"reason"`
 	Message    string     `json:"message,omitempty"`
-	// Reconstructed: it was concluded afterwards, from logs, counters or samples.
+	// Reconstructed is true if the entry was inferred afterwards from logs, counters or samples.
 	Reconstructed bool `json:"reconstructed,omitempty"`
 
 	cluster model.Key
 }
 
-// Timeline returns the last changes of all members' states, oldest first. Each member keeps its last 20.
+// Timeline returns the recent state changes of all members, oldest first. Each EtcdMember records the last 20 changes.
 func Timeline(reports []health.Report) []TimelineEntry {
 	var entries []TimelineEntry
 	for _, r := range reports {
@@ -64,7 +64,7 @@ func Timeline(reports []health.Report) []TimelineEntry {
 	return entries
 }
 
-// defragmented is a defragmentation as an entry, with the state that the member was in.
+// defragmented converts a defragmentation to a timeline entry, with the state that the member had at that time.
 func defragmented(transitions []model.Transition, d *model.Defragmentation) model.Transition {
 	entry := model.Transition{State: "Started", Reason: "Defragmentation" + d.Status, Message: defragmentation(d), Time: d.Start, Reconstructed: d.Reconstructed}
 	for _, t := range transitions {
@@ -75,7 +75,7 @@ func defragmented(transitions []model.Transition, d *model.Defragmentation) mode
 	return entry
 }
 
-// defragmentation says what a defragmentation has changed.
+// defragmentation describes how a defragmentation has changed the size of the database.
 func defragmentation(d *model.Defragmentation) string {
 	if d.Before == 0 || d.After == 0 {
 		return d.Message
@@ -83,7 +83,7 @@ func defragmentation(d *model.Defragmentation) string {
 	return strings.TrimSuffix("from "+Bytes(d.Before)+" to "+Bytes(d.After)+"; "+d.Message, "; ")
 }
 
-// marked is a message that says whether it is reconstructed.
+// marked adds the prefix "(reconstructed)" to a message if reconstructed is true.
 func marked(message string, reconstructed bool) string {
 	if !reconstructed {
 		return message
@@ -91,7 +91,7 @@ func marked(message string, reconstructed bool) string {
 	return strings.TrimSpace("(reconstructed) " + message)
 }
 
-// TimelineList returns the entries as a list object, like those of kubectl.
+// TimelineList returns the entries as a Kubernetes-style list object.
 func TimelineList(entries []TimelineEntry) (*unstructured.UnstructuredList, error) {
 	list := &unstructured.UnstructuredList{Object: map[string]any{
 		"apiVersion": StatusAPIVersion, "kind": "TransitionList", "metadata": map[string]any{},

@@ -15,7 +15,8 @@ import (
 type KeyUsage struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
-	// Metadata and ClusterRef are those of the cluster, and Member is the one that was read. Snapshot is the file that was read instead.
+	// Metadata and ClusterRef identify the cluster, and Member is the member that was read. If a file was read instead, only Snapshot is
+	// set.
 	Metadata   *Metadata   `json:"metadata,omitempty"`
 	ClusterRef *ClusterRef `json:"clusterRef,omitempty"`
 	Member     string      `json:"member,omitempty"`
@@ -23,32 +24,35 @@ type KeyUsage struct {
 	// Complete is false if reading stopped before the last key. Stopped says why.
 	Complete bool   `json:"complete"`
 	Stopped  string `json:"stopped,omitempty"`
-	// Revision is the one that was read. After a compaction the rest is of revisions up to LastRevision.
+	// Revision is the revision at which reading started. If a compaction happened meanwhile, the remaining keys were read at later
+	// revisions, up to LastRevision.
 	Revision     int64 `json:"revision"`
 	LastRevision int64 `json:"lastRevision"`
-	// Keys and Bytes are what was read, of TotalKeys.
+	// Keys and Bytes count what was read. TotalKeys is the number of all keys, or nil if that number is unknown.
 	Keys      int64  `json:"keys"`
 	TotalKeys *int64 `json:"totalKeys,omitempty"`
 	Bytes     int64  `json:"bytes"`
-	// The database also has old versions of keys and free pages.
+	// DBSizeBytes is larger than Bytes, because the database also contains old versions of keys and free pages.
 	DBSizeBytes      *int64 `json:"dbSizeBytes,omitempty"`
 	DBSizeInUseBytes *int64 `json:"dbSizeInUseBytes,omitempty"`
-	// Prefixes are all prefixes, the largest first. OtherPrefixes is the sum of those that were too many to count separately.
+	// Prefixes lists the prefixes, largest first. If there were too many prefixes to count separately, OtherPrefixes is the sum of the
+	// rest.
 	Prefixes      []PrefixUsage `json:"prefixes"`
 	OtherPrefixes *PrefixUsage  `json:"otherPrefixes,omitempty"`
 }
 
-// PrefixUsage is what the keys with a prefix use.
+// PrefixUsage is the number and size of the keys with one prefix.
 type PrefixUsage struct {
-	// Prefix is text: bytes that can't be printed are written as in Go, for example \x00.
+	// Prefix is the prefix as text. Unprintable bytes are written as Go escape sequences, for example \x00.
 	Prefix string `json:"prefix"`
 	Keys   int64  `json:"keys"`
 	Bytes  int64  `json:"bytes"`
-	// Percent is the part of all bytes that were read.
+	// Percent is the prefix's share of all bytes that were read.
 	Percent float64 `json:"percent"`
 }
 
-// NewKeyUsage returns the document for the keys that were read. stopped is why reading stopped before the last one.
+// NewKeyUsage returns the document for the keys that were read. stopped is the error that ended the reading early, or nil if all keys were
+// read.
 func NewKeyUsage(u *model.Usage, stopped error) KeyUsage {
 	known := func(n int64) *int64 {
 		if n <= 0 {
@@ -80,7 +84,7 @@ func (d *KeyUsage) part(p model.PrefixUsage) PrefixUsage {
 	return PrefixUsage{Prefix: keyText(p.Prefix), Keys: p.Keys, Bytes: p.Bytes, Percent: percent}
 }
 
-// keyText returns a key as text. Keys can have any bytes.
+// keyText escapes a key for printing, because keys can contain arbitrary bytes.
 func keyText(key string) string {
 	if utf8.ValidString(key) && Sanitize(key) == key {
 		return key
@@ -89,10 +93,10 @@ func keyText(key string) string {
 	return quoted[1 : len(quoted)-1]
 }
 
-// largestPrefixes is how many prefixes the table has, unless it is wide.
+// largestPrefixes is the number of prefixes that the table shows without -o wide.
 const largestPrefixes = 20
 
-// WriteKeyUsage prints a line about all keys, and a table of the largest prefixes. Wide prints all of them.
+// WriteKeyUsage prints a summary line and a table of the largest prefixes. Wide output lists all prefixes.
 func WriteKeyUsage(w io.Writer, d KeyUsage, o StatusOptions) error {
 	if !o.NoHeaders {
 		if _, err := fmt.Fprintln(w, Sanitize(d.summary(o))); err != nil {
@@ -136,7 +140,7 @@ func (p PrefixUsage) row() []string {
 	return []string{p.Prefix, fmt.Sprint(p.Keys), Bytes(p.Bytes), fmt.Sprintf("%.1f%%", p.Percent)}
 }
 
-// shortenPrefixes leaves out the middle of prefixes that would make the table wider than a terminal. -o wide has them whole.
+// shortenPrefixes removes the middle of prefixes that would make the table wider than a terminal. -o wide shows the complete prefixes.
 func shortenPrefixes(t *Table) {
 	const gap = 3 // between columns
 	room := lineWidth
@@ -155,7 +159,7 @@ func shortenPrefixes(t *Table) {
 	}
 }
 
-// summary returns all keys in one line.
+// summary returns the totals of all keys in one line.
 func (d *KeyUsage) summary(o StatusOptions) string {
 	text := d.Snapshot
 	if d.ClusterRef != nil {

@@ -12,8 +12,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// StatusAPIVersion is the version of the documents that 'status -o json' prints. Fields can be added to it, but not changed or removed.
-// Its schema is docs/schema/clusterstatus.v1.schema.json.
+// StatusAPIVersion is the version of the documents that 'status -o json' prints. Within this version, fields can be added, but not changed
+// or removed. The schema is docs/schema/clusterstatus.v1.schema.json.
 const StatusAPIVersion = document.APIVersion
 
 // ClusterStatus is one cluster in 'status -o json'. Unknown values are absent. IDs and errors are strings, sizes are in bytes.
@@ -21,7 +21,7 @@ type ClusterStatus struct {
 	APIVersion string            `json:"apiVersion"`
 	Kind       string            `json:"kind"`
 	Metadata   Metadata          `json:"metadata"`
-	Context    string            `json:"context,omitempty"` // only of 'clusters --contexts'
+	Context    string            `json:"context,omitempty"` // set only by 'clusters --contexts'
 	ClusterRef ClusterRef        `json:"clusterRef"`
 	Verdict    string            `json:"verdict"`
 	Reason     string            `json:"reason,omitempty"`
@@ -67,7 +67,7 @@ type Snapshot struct {
 	Revision int64      `json:"revision"`
 }
 
-// SnapshotSchedule is a CronJob that saves snapshots on a claim or in a bucket.
+// SnapshotSchedule is a CronJob that saves snapshots on a PVC or in a bucket.
 type SnapshotSchedule struct {
 	CronJob   string     `json:"cronJob"`
 	Claim     string     `json:"claim,omitempty"`
@@ -137,7 +137,7 @@ type MemberStatus struct {
 	CreatedAt     *time.Time `json:"createdAt,omitempty"`
 }
 
-// Ready is a member's condition Ready.
+// Ready is a member's Ready condition.
 type Ready struct {
 	Status  string     `json:"status"`
 	Reason  string     `json:"reason,omitempty"`
@@ -145,7 +145,7 @@ type Ready struct {
 	Since   *time.Time `json:"since,omitempty"`
 }
 
-// Claim is a member's data claim, as read from the API server. Volume is what the member publishes.
+// Claim is a member's data PVC, as read from the API server. In contrast, the type Volume contains what the member publishes.
 type Claim struct {
 	Name           string     `json:"name"`
 	UID            string     `json:"uid,omitempty"`
@@ -179,7 +179,7 @@ type Lease struct {
 	Role      string     `json:"role,omitempty"`
 }
 
-// Live holds the answers of the member itself.
+// Live contains the member's responses to direct queries.
 type Live struct {
 	Endpoint   string         `json:"endpoint,omitempty"`
 	Error      string         `json:"error,omitempty"`
@@ -320,7 +320,7 @@ func newSnapshot(s model.Snapshot) *Snapshot {
 	return &Snapshot{Time: document.Timestamp(s.Time), Revision: s.Revision}
 }
 
-// observed adds what Kubernetes objects show about a member, and the answers of the member itself.
+// observed adds what Kubernetes objects show about a member, and the member's own responses.
 func (s *MemberStatus) observed(m model.Member) {
 	positive := func(n int64) *int64 {
 		if n <= 0 {
@@ -378,7 +378,7 @@ func Object(document any) (*unstructured.Unstructured, error) {
 	return u, nil
 }
 
-// StatusList returns the documents for several reports as a list object, like those of kubectl.
+// StatusList returns the documents for several reports as a Kubernetes-style list object.
 func StatusList(reports []health.Report) (*unstructured.UnstructuredList, error) {
 	list := &unstructured.UnstructuredList{Object: map[string]any{
 		"apiVersion": StatusAPIVersion, "kind": "ClusterStatusList", "metadata": map[string]any{},

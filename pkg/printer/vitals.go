@@ -37,7 +37,7 @@ func (s *MemberStatus) vitals(l model.Live, at time.Time) {
 	s.FsyncP99Seconds, s.CommitP99Seconds = seconds(l.Fsync), seconds(l.Commit)
 }
 
-// firstToExpire returns how long the first certificate to expire is still valid, and which one that is, for example "12d peer".
+// firstToExpire returns the remaining validity and the purpose of the certificate that expires first, for example "12d peer".
 func firstToExpire(m health.MemberReport, at time.Time) string {
 	c, ok := m.Live.Value.FirstToExpire()
 	switch {

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/term"
 )
 
-// Width returns the number of columns of the terminal that w is. 0: it is none, and programs that read the output get whole lines.
+// Width returns the number of columns of the terminal w. It returns 0 if w is not a terminal, so that programs receive unwrapped lines.
 func Width(w io.Writer) int {
 	if f, ok := w.(*os.File); ok {
 		if width, _, err := term.GetSize(int(f.Fd())); err == nil {
@@ -19,8 +19,8 @@ func Width(w io.Writer) int {
 	return 0
 }
 
-// wrap breaks text into lines of a width, and ends it with a line end. first begins the first line, and rest the others. A command is never broken,
-// so that it can be pasted. Width 0: there is one line.
+// wrap wraps text to a width and appends a newline. first is the prefix of the first line, and rest is the prefix of the other lines.
+// Commands are never wrapped, so that they can be pasted. A width of 0 disables wrapping.
 func wrap(first, rest, text string, width int) string {
 	if width <= 0 {
 		return first + text + "\n"
@@ -30,7 +30,7 @@ func wrap(first, rest, text string, width int) string {
 	for _, at := range scripts(text, nil) {
 		end := len(text)
 		if space := strings.IndexByte(text[at.End:], ' '); space >= 0 {
-			end = at.End + space // with the punctuation after it
+			end = at.End + space // Include the trailing punctuation.
 		}
 		if at.Start >= from {
 			words, from = append(append(words, strings.Fields(text[from:at.Start])...), text[at.Start:end]), end
