@@ -32,7 +32,8 @@ func (o *readOptions) observeWithHashes(ctx context.Context) ([]model.Cluster, h
 	return clusters, judgement, err
 }
 
-// copyHashes gives each member the result of its comparison. A voter that has joined or changed its ID since then was not compared.
+// copyHashes copies each member's comparison result to the newer observation. A voter that has joined or has a new ID since the comparison
+// is marked as not compared.
 func copyHashes(from, to []model.Cluster) {
 	type identity struct {
 		cluster  model.Key

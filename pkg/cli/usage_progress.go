@@ -11,7 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
-// usageProgress shows how many keys were read. On a terminal it redraws one line, and elsewhere it prints a heartbeat.
+// usageProgress shows how many keys were read. On a terminal, one line is redrawn. Other outputs receive a heartbeat.
 type usageProgress struct {
 	*Factory
 	isTerminal    bool

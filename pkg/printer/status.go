@@ -31,7 +31,7 @@ type StatusOptions struct {
 	Width int
 }
 
-// WriteStatus prints for each cluster a line with the verdict and its reason, and a table of its members.
+// WriteStatus prints each cluster as a line with the verdict and the reason, followed by a table of the members.
 func WriteStatus(w io.Writer, reports []health.Report, o StatusOptions) error {
 	rows := 0
 	for _, r := range reports {
