@@ -57,8 +57,8 @@ An archive is deleted in only two cases. Either a task has recorded which volume
 data, or a restore has found the volume empty. Data that a restore has left out is therefore kept.
 
 The command also keeps the archives of a cluster that is not Healthy, is hibernated, or has an unfinished task. The archives of a
-cluster that no longer exists are deleted only with --deleted-namespaces. 'archive list -o wide' shows why each archive is kept.
-To delete such an archive anyway, use 'archive delete'.
+cluster that no longer exists are deleted only if the namespace is also gone and you add --deleted-namespaces. 'archive list -o
+wide' shows why each archive is kept. To delete such an archive anyway, use 'archive delete'.
 
 With --contexts, the command prunes one context at a time, and asks for confirmation in each context. An error in one context does
 not stop the others.
