@@ -26,11 +26,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// ActionReconciler answers spec.action of members that have no agent. It carries out Verify and StepDown through etcd's API, and fails Hold
-// with the command to use instead. For Archive and Defragment of any member it creates EtcdMemberTasks, which a TaskReconciler carries out.
+// ActionReconciler handles spec.action for members that have no agent. Verify and StepDown are carried out through etcd's API. Hold fails
+// with a message that names the command to use instead. For Archive and Defragment on any member, the reconciler creates EtcdMemberTasks,
+// which a TaskReconciler carries out.
 type ActionReconciler struct {
 	Heartbeats *Heartbeats
-	// Dialer opens connections to members. Nil: TCP, from within the cluster.
+	// Dialer opens connections to members. If Dialer is nil, TCP is used from within the cluster.
 	Dialer etcd.Dialer
 
 	cache, live client.Reader
@@ -38,7 +39,7 @@ type ActionReconciler struct {
 	querier     MemberQuerier
 }
 
-// SetupWithManager registers it.
+// SetupWithManager registers the reconciler.
 func (r *ActionReconciler) SetupWithManager(mgr manager.Manager) (err error) {
 	if err := core.AddIndexes(mgr); err != nil {
 		return err
@@ -61,7 +62,8 @@ func unanswered(m *v1alpha1.EtcdMember) bool {
 	return m.Spec.Action != nil && !action.NeedsTask(m.Spec.Action.Type) && !action.Finished(m.Spec.Action, m.Status.Action)
 }
 
-// Reconcile answers the action of one member. An action that a restart interrupts starts again: each can be repeated.
+// Reconcile handles the action of one member. All of these actions are safe to repeat, so an action that a restart interrupts is started
+// again.
 func (r *ActionReconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	m := &v1alpha1.EtcdMember{}
 	if err := r.cache.Get(ctx, request.NamespacedName, m); err != nil || !unanswered(m) {
@@ -69,9 +71,9 @@ func (r *ActionReconciler) Reconcile(ctx context.Context, request reconcile.Requ
 	}
 	key := core.KeyOf(m.Namespace, m.Spec.ClusterRef)
 	if !r.withoutAgent(ctx, key, m) {
-		return reconcile.Result{RequeueAfter: DefaultSamplingInterval}, nil // The agent may be removed.
+		return reconcile.Result{RequeueAfter: DefaultSamplingInterval}, nil // The agent might be removed later.
 	}
-	// The cache may not have the last answer yet, and an action is carried out once.
+	// Read from the API server. The cache may not have the last result yet, and an action must run only once.
 	m = &v1alpha1.EtcdMember{}
 	if err := r.live.Get(ctx, request.NamespacedName, m); err != nil || !unanswered(m) {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
@@ -96,7 +98,7 @@ func (r *ActionReconciler) Reconcile(ctx context.Context, request reconcile.Requ
 	return reconcile.Result{}, r.answer(ctx, m, result)
 }
 
-// withoutAgent reports whether no agent will answer for a member.
+// withoutAgent reports whether the member has no agent that will handle the action.
 func (r *ActionReconciler) withoutAgent(ctx context.Context, key model.Key, m *v1alpha1.EtcdMember) bool {
 	if core.HasAgent(r.Heartbeats, m) {
 		return core.AgentRemoved(ctx, r.cache, key, m)
@@ -105,12 +107,14 @@ func (r *ActionReconciler) withoutAgent(ctx context.Context, key model.Key, m *v
 	if key.Kind != model.KindStatefulSet || r.cache.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Name}, set) != nil || !core.HasAgentIn(set) {
 		return true
 	}
-	// The template may have an agent. It must get a Hold that was requested before its start, so it counts as absent only if etcd has run without it.
+	// The template may contain an agent, which must receive a Hold that was requested before the agent started. So treat the agent as
+	// absent only if etcd has been running without an agent.
 	seen := m.Status.Observation
 	return seen != nil && seen.EtcdStartedAt != nil && seen.AnsweredAt != nil && time.Since(seen.EtcdStartedAt.Time) > r.Heartbeats.LostAfter
 }
 
-// notFromOutside says why the controller can't carry out a member's action, and what does the job. Empty: it can.
+// notFromOutside explains why the controller cannot carry out a member's action, and what to use instead. The result is empty if the
+// controller supports the action.
 func notFromOutside(key model.Key, m *v1alpha1.EtcdMember) string {
 	switch m.Spec.Action.Type {
 	case v1alpha1.MemberActionVerify, v1alpha1.MemberActionStepDown:
@@ -131,7 +135,7 @@ func stopCommand(key model.Key) string {
 	return advice.Kubectl("scale", key.Resource()).In(key.Namespace).With("--replicas=0").String()
 }
 
-// carryOut carries out Verify or StepDown. After an error it is tried again.
+// carryOut carries out Verify or StepDown. If an error is returned, the action is retried.
 func (r *ActionReconciler) carryOut(ctx context.Context, key model.Key, m *v1alpha1.EtcdMember) (action.Result, error) {
 	c, err := r.ask(ctx, key)
 	if err != nil {
@@ -188,7 +192,8 @@ func (r *ActionReconciler) ask(ctx context.Context, key model.Key) (*model.Clust
 	return c, r.querier.Ask(ctx, []*model.Cluster{c})
 }
 
-// answer publishes how far the action is. The answer names its action, so it is right even if spec.action has changed meanwhile.
+// answer publishes the status of the action. The status includes the action's ID, and so remains correct even if spec.action has changed in
+// the meantime.
 func (r *ActionReconciler) answer(ctx context.Context, m *v1alpha1.EtcdMember, result action.Result) error {
 	return client.IgnoreNotFound(r.answers.Write(ctx, m, m.Spec.Action, result))
 }

@@ -24,7 +24,7 @@ type Heartbeats = core.Heartbeats
 // MemberQuerier queries the members of etcd clusters. NewMemberQuerier makes one.
 type MemberQuerier = core.MemberQuerier
 
-// MemberClient is a client of one member, with the route to it.
+// MemberClient is a client for one member, together with the network route to the member.
 type MemberClient = core.MemberClient
 
 // NewMemberQuerier returns a MemberQuerier that reaches members by their pods' DNS names, from within the cluster. dial opens the connections.

@@ -44,20 +44,20 @@ const (
 // Deprecated: use BootstrapReconciler.
 type FoundingReconciler = BootstrapReconciler
 
-// BootstrapReconciler gives the members of a new StatefulSet their bootstrap permits, once, if its annotation
-// v1alpha1.AnnotationBootstrap requests that and nothing says that a cluster of that name exists or existed. It also writes the
-// ID of the new cluster into the bootstrap record, also if the plugin created that.
+// BootstrapReconciler issues bootstrap permits to the members of a new StatefulSet that has v1alpha1.AnnotationBootstrap. Permits are
+// issued only once, and only if there is no evidence that a cluster with that name exists or has existed. The reconciler also writes the
+// new cluster's ID into the bootstrap record, including records that the plugin created.
 type BootstrapReconciler struct {
 	cache   client.Reader
 	live    client.Reader
 	dynamic dynamic.Interface
 	events  recorder.EventRecorder
 
-	// recorded are the records, by UID, that are known to have a cluster ID, which never changes.
+	// recorded holds the UIDs of the bootstrap records that are known to contain a cluster ID. A recorded ID never changes.
 	recorded sync.Map
 }
 
-// SetupWithManager registers it.
+// SetupWithManager registers the reconciler.
 func (r *BootstrapReconciler) SetupWithManager(mgr manager.Manager) error {
 	if err := core.AddIndexes(mgr); err != nil {
 		return err
@@ -67,7 +67,7 @@ func (r *BootstrapReconciler) SetupWithManager(mgr manager.Manager) error {
 	if r.dynamic, err = dynamic.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient()); err != nil {
 		return fmt.Errorf("making a client: %w", err)
 	}
-	err = builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmember-founding"). // as its metrics have it
+	err = builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmember-founding"). // This name appears in metrics.
 												Watches(&appsv1.StatefulSet{}, core.ToSet, builder.WithPredicates(core.SpecChanged)).
 												Watches(&v1alpha1.EtcdMember{}, core.ToCluster, builder.WithPredicates(predicate.Funcs{
 			UpdateFunc: func(e event.UpdateEvent) bool {
@@ -86,7 +86,7 @@ func (r *BootstrapReconciler) SetupWithManager(mgr manager.Manager) error {
 	return nil
 }
 
-// recordToCluster leads from a bootstrap record to its cluster.
+// recordToCluster maps a bootstrap record to its cluster.
 var recordToCluster = handler.TypedEnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []model.Key {
 	prefix := v1alpha1.BootstrapRecordName(v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet})
 	name, ok := strings.CutPrefix(o.GetName(), prefix)
@@ -140,13 +140,13 @@ func (r *BootstrapReconciler) Reconcile(ctx context.Context, key model.Key) (rec
 	for _, m := range spec.Members() {
 		c.Members = append(c.Members, m.Name)
 		if !there[m.Name] {
-			return reconcile.Result{}, nil // Its creation by MembersReconciler leads here again.
+			return reconcile.Result{}, nil // Creating the EtcdMember triggers another reconciliation.
 		}
 	}
 	err = r.bootstrap(ctx, spec, c)
 	if bootstrap.IsRefused(err) {
 		r.refused(ctx, spec, err)
-		return reconcile.Result{}, nil // Until something changes.
+		return reconcile.Result{}, nil // Do not retry until something changes.
 	}
 	return reconcile.Result{}, err
 }
@@ -157,8 +157,8 @@ func (r *BootstrapReconciler) refused(ctx context.Context, spec *core.ClusterSpe
 	log.FromContext(ctx).Info("Not bootstrapping a cluster", "cluster", spec.Key.Resource(), "namespace", spec.Key.Namespace, "because", why.Error())
 }
 
-// isLeftOver reports whether a record is that of a former StatefulSet with the same name: it is older than this one, and no member is
-// in a cluster.
+// isLeftOver reports whether a bootstrap record belongs to an earlier StatefulSet with the same name. That is the case if the record is
+// older than the current StatefulSet, and no member reports a cluster ID.
 func isLeftOver(spec *core.ClusterSpec, record metav1.Object, members []v1alpha1.EtcdMember) bool {
 	made, recorded := spec.Set.CreationTimestamp, record.GetCreationTimestamp()
 	return recorded.Before(&made) && !slices.ContainsFunc(members, func(m v1alpha1.EtcdMember) bool { return m.Status.ClusterID != "" })
@@ -170,7 +170,7 @@ func requestsBootstrap(spec *core.ClusterSpec) bool {
 	return spec.Kept && spec.Object.GetDeletionTimestamp().IsZero() && spec.Set.Annotations[v1alpha1.AnnotationBootstrap] == "true" && sizeFits
 }
 
-// bootstrap bootstraps a cluster, or continues what was interrupted. It decides by what the API server itself has.
+// bootstrap bootstraps a cluster, or resumes an interrupted bootstrap. All decisions are based on uncached reads.
 func (r *BootstrapReconciler) bootstrap(ctx context.Context, cached *core.ClusterSpec, c bootstrap.Cluster) error {
 	spec, err := core.ReadSpec(ctx, r.live, c.Key)
 	if err != nil {
@@ -178,14 +178,14 @@ func (r *BootstrapReconciler) bootstrap(ctx context.Context, cached *core.Cluste
 	}
 	requested := spec != nil && requestsBootstrap(spec)
 	if !requested || spec.Set.UID != cached.Set.UID || spec.Replicas != cached.Replicas || spec.Start != cached.Start {
-		return nil // The cache is behind. Its next change leads here again.
+		return nil // The cache is stale. The next update triggers another reconciliation.
 	}
 	p := &bootstrap.Procedure{Cluster: c, Writer: bootstrap.Writer{Client: r.dynamic, FieldManager: v1alpha1.FieldManagerController}, Unattended: true}
 	if err := p.ReadRecord(ctx); err != nil {
 		return err
 	}
 	if p.Record != nil && bootstrap.IsComplete(p.Record) && bootstrap.IsRecord(p.Record, c.Key) {
-		return nil // The annotation has served its purpose.
+		return nil // The requested bootstrap is already complete.
 	}
 	if err := givePermits(ctx, p, spec.Set); err != nil {
 		if _, failed := p.RecordExisting(ctx, err, time.Now()); failed != nil {
@@ -208,7 +208,7 @@ func givePermits(ctx context.Context, p *bootstrap.Procedure, set *appsv1.Statef
 	return err
 }
 
-// recordClusterID writes the ID of a cluster into its record as soon as a majority of its initial members publish the same.
+// recordClusterID writes the cluster ID into the bootstrap record as soon as a majority of the initial members publishes the same ID.
 func (r *BootstrapReconciler) recordClusterID(ctx context.Context, key model.Key, uid types.UID) error {
 	if _, known := r.recorded.Load(uid); known {
 		return nil
@@ -233,7 +233,7 @@ func (r *BootstrapReconciler) recordClusterID(ctx context.Context, key model.Key
 	}
 	data := bootstrap.Data(record)
 	if data[v1alpha1.BootstrapKeyClusterID] == "" {
-		initial := slices.Sorted(maps.Keys(ids)) // of a record that names none: all members there are
+		initial := slices.Sorted(maps.Keys(ids)) // Use all members if the record lists none.
 		if names := data[v1alpha1.BootstrapKeyMembers]; names != "" {
 			initial = strings.Split(names, ",")
 		}
@@ -253,7 +253,7 @@ func (r *BootstrapReconciler) recordClusterID(ctx context.Context, key model.Key
 	return nil
 }
 
-// majority is the cluster ID that more than half of the members publish; empty: there is none.
+// majority returns the cluster ID that more than half of the members publish, or an empty ID if there is none.
 func majority(members []string, ids map[string]v1alpha1.EtcdID) v1alpha1.EtcdID {
 	count := map[v1alpha1.EtcdID]int{}
 	for _, m := range members {

@@ -27,11 +27,11 @@ func newRecordMeta() *metav1.PartialObjectMetadata {
 	return o
 }
 
-// CacheOptions are for a cache that holds only the objects and fields that the reconcilers need. Its memory grows with the number
-// of members and StatefulSets, and with nothing else. Without namespaces it holds those of all.
+// CacheOptions returns options for a cache that holds only the objects and fields that the reconcilers need. Memory use grows only with the
+// number of members and StatefulSets. If namespaces is empty, the cache covers all namespaces.
 //
-// A manager with another cache works as well, if that keeps the names of field managers in metadata.managedFields of EtcdMembers:
-// the reconcilers read there what they own.
+// A manager with a different cache also works, provided that the cache keeps the names of the field managers in metadata.managedFields of
+// EtcdMembers. The reconcilers use these names to determine what they own.
 func CacheOptions(namespaces []string) cache.Options {
 	o := cache.Options{
 		DefaultTransform: strip,
@@ -54,7 +54,7 @@ func CacheOptions(namespaces []string) cache.Options {
 func component(values ...string) labels.Selector {
 	r, err := labels.NewRequirement(v1alpha1.LabelComponent, selection.In, values)
 	if err != nil {
-		panic(err) // constants
+		panic(err) // The arguments are constants.
 	}
 	return labels.NewSelector().Add(*r)
 }
@@ -69,7 +69,7 @@ func stripMeta(o metav1.Object) {
 	}
 }
 
-// stripMember removes which fields each field manager owns, but keeps their names.
+// stripMember removes the field sets from managedFields, but keeps the names of the field managers.
 func stripMember(in any) (any, error) {
 	if m, ok := in.(*v1alpha1.EtcdMember); ok {
 		managed := m.ManagedFields
@@ -81,8 +81,9 @@ func stripMember(in any) (any, error) {
 	return in, nil
 }
 
-// stripStatefulSet keeps the desired replicas and the containers that may run etcd, which say how to reach the members, and in which
-// Secret their password is. With TLS it also keeps the other containers, and all that leads to certificates.
+// stripStatefulSet reduces a StatefulSet to what the reconcilers need. The function keeps the desired replicas and the containers that may
+// run etcd. These containers show how to reach the members, and which Secret has the password. If TLS is used, the other containers and all
+// references to certificates are kept too.
 func stripStatefulSet(in any) (any, error) {
 	s, ok := in.(*appsv1.StatefulSet)
 	if !ok {
@@ -115,7 +116,8 @@ func stripStatefulSet(in any) (any, error) {
 	return s, nil
 }
 
-// stripContainer keeps a container's settings, and with mounts also where its files are from, and the probes that may name some.
+// stripContainer keeps only a container's settings. If mounts is true, the volume mounts are kept too, as are the probes, which may name
+// mounted files.
 func stripContainer(c corev1.Container, mounts bool) corev1.Container {
 	kept := corev1.Container{Name: c.Name, Image: c.Image, Command: c.Command, Args: c.Args, Ports: c.Ports}
 	for _, e := range c.Env {
@@ -146,8 +148,8 @@ func mentionsEtcd(c corev1.Container) bool {
 	return false
 }
 
-// strip keeps of an Etcd the desired replicas, the members' names and how to reach them and their sidecars. Etcds have no entry of their own in
-// CacheOptions, because the API server may not know their kind when the cache is created.
+// strip is the default transform. It reduces an Etcd to the desired replicas, the members' names, and the settings for reaching the members
+// and their sidecars. Etcds have no separate entry in CacheOptions, because the kind may not be installed when the cache is created.
 func strip(in any) (any, error) {
 	if o, ok := in.(metav1.Object); ok {
 		stripMeta(o)

@@ -9,9 +9,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// ClientOptions are for a client that reads EtcdMembers and EtcdMemberTasks from the cache, which has them in full, and
-// everything else from the API server. The cache has only a part of the other kinds: code that reads them there must know which,
-// or it takes what is left out for absent.
+// ClientOptions returns options for a client that reads EtcdMembers and EtcdMemberTasks from the cache, and all other kinds from the API
+// server. The cache holds only some objects and fields of the other kinds. Code that reads these kinds from the cache must take care not to
+// mistake omitted data for absent data.
 func ClientOptions() client.Options {
 	return client.Options{Cache: &client.CacheOptions{DisableFor: []client.Object{
 		&appsv1.StatefulSet{}, &appsv1.ControllerRevision{}, &coordinationv1.Lease{},

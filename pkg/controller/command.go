@@ -95,15 +95,15 @@ func start(ctx context.Context, mgr manager.Manager) error {
 		return err
 	case <-ctx.Done():
 	}
-	// While its caches are not filled, a manager does not react to the end of its context, and has started nothing that needs an
-	// orderly end (https://github.com/kubernetes-sigs/controller-runtime/pull/3440).
+	// Until the caches have synced, a manager ignores the cancellation of its context
+	// (https://github.com/kubernetes-sigs/controller-runtime/pull/3440). At that point, nothing is running that needs a graceful shutdown.
 	if filled(context.Background(), mgr.GetCache()) != nil {
 		return nil
 	}
 	return <-ended
 }
 
-// config checks the flags, and returns the access to the API server.
+// config validates the flags, and returns the client configuration for the API server.
 func (o *commandOptions) config() (*rest.Config, error) {
 	if s := o.reconciler.SamplingInterval; s < time.Second || s > 5*time.Minute {
 		return nil, fmt.Errorf("--sampling-interval=%s: want 1s to 5m", s)

@@ -25,27 +25,27 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// ConditionsReconciler writes the health of a cluster to each of its EtcdMembers, as conditions ClusterReady and
-// ClusterAllMembersReady. It derives them from what the members publish and from their heartbeats, see health.ClusterConditions.
-// They are the same on all members, so that scripts can wait on any of them.
+// ConditionsReconciler writes a cluster's health to each EtcdMember, as the conditions ClusterReady and ClusterAllMembersReady.
+// health.ClusterConditions derives the conditions from the members' published status and heartbeats. All members get the same conditions,
+// so scripts can wait on any member.
 type ConditionsReconciler struct {
 	Heartbeats *Heartbeats
-	// Metrics exports the clusters. Nil: they are not exported.
+	// Metrics exports the state of the clusters. If Metrics is nil, nothing is exported.
 	Metrics *Metrics
 
 	cache      client.Reader
 	client     client.Client
 	livenessOf core.LivenessFunc
 
-	// missing is when the StatefulSet of a cluster that has members was first found missing, by its key.
+	// missing maps the key of a cluster with EtcdMembers to the time when the StatefulSet was first found to be missing.
 	missing sync.Map
 }
 
-// madeAnewWithin is how long a StatefulSet may be missing before the conditions change: a roll of volumes deletes it and creates
-// it again.
+// madeAnewWithin is how long a StatefulSet can be missing before the conditions change. The delay is needed because a roll of volumes
+// deletes and recreates the StatefulSet.
 const madeAnewWithin = 15 * time.Second
 
-// SetupWithManager registers it.
+// SetupWithManager registers the reconciler.
 func (r *ConditionsReconciler) SetupWithManager(mgr manager.Manager) error {
 	if err := core.AddIndexes(mgr); err != nil {
 		return err
@@ -71,7 +71,7 @@ func clusterMatters(e event.UpdateEvent) bool {
 	return otherIdentity || otherPublisher || otherState || !equality.Semantic.DeepEqual(a.Status.LastRestoration, b.Status.LastRestoration)
 }
 
-// withdrawn reports whether an agent has withdrawn the conditions, because no controller was there.
+// withdrawn reports whether an agent has withdrawn the cluster conditions because no controller was running.
 func withdrawn(m *v1alpha1.EtcdMember) bool {
 	return slices.ContainsFunc(m.Status.Conditions, func(c metav1.Condition) bool { return c.Reason == v1alpha1.ClusterReasonControllerLost })
 }
@@ -116,8 +116,8 @@ func (r *ConditionsReconciler) Reconcile(ctx context.Context, key model.Key) (re
 	return reconcile.Result{RequeueAfter: again}, nil
 }
 
-// judged is a cluster with the state of its members' heartbeats, and when to reconcile again. decided is false until all
-// heartbeats were watched for long enough: until then the conditions stay as they are.
+// judged returns the cluster's model, including the state of the heartbeats, and the delay until the next reconciliation. decided is false
+// until all heartbeats have been watched for long enough. Until then, the conditions are not changed.
 func (r *ConditionsReconciler) judged(now time.Time, key model.Key, spec *core.ClusterSpec, members []v1alpha1.EtcdMember) (c *model.Cluster, again time.Duration, decided bool, err error) {
 	var objects []runtime.Object
 	if spec != nil {
@@ -134,17 +134,17 @@ func (r *ConditionsReconciler) judged(now time.Time, key model.Key, spec *core.C
 	for i := range members {
 		m := &members[i]
 		if m.Status.PublishedBy == nil {
-			continue // Its status was never published.
+			continue // The member's status was never published.
 		}
 		is, next := r.livenessOf(m)
 		switch is {
 		case core.Undecided:
 			decided = false
 		case core.Alive:
-			beats[m.Name] = model.Known(now, model.SourceHeartbeat, now) // fresh, as Heartbeats has judged
+			beats[m.Name] = model.Known(now, model.SourceHeartbeat, now) // Heartbeats considers the heartbeat current.
 		case core.Lost:
 			beats[m.Name] = model.Known(time.Time{}, model.SourceHeartbeat, time.Time{})
-			next = r.Heartbeats.LostAfter // A heartbeat that returns causes no event if the status has not changed.
+			next = r.Heartbeats.LostAfter // Poll, because a resumed heartbeat causes no event unless the status changes.
 		}
 		if next += 2 * time.Second; again == 0 || next < again {
 			again = next

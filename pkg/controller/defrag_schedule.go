@@ -25,9 +25,10 @@ import (
 )
 
 const (
-	// defragLate is how late a scheduled defragmentation may begin, after a restart of the controller or while its cluster is busy.
+	// defragLate is the longest delay with which a scheduled defragmentation can still start, for example after a controller restart or
+	// while the cluster is busy.
 	defragLate = 10 * time.Minute
-	// defragRetry is how often it is checked meanwhile whether one is due.
+	// defragRetry is the interval between attempts to start a defragmentation that is due.
 	defragRetry = 30 * time.Second
 )
 
@@ -39,7 +40,7 @@ type defragScheduler struct {
 	now      func() time.Time
 }
 
-// SetupWithManager registers it.
+// SetupWithManager registers the reconciler.
 func (r *defragScheduler) SetupWithManager(mgr manager.Manager) error {
 	r.cache, r.client, r.recorder, r.now = mgr.GetCache(), mgr.GetClient(), mgr.GetEventRecorder("etcdmember-controller"), time.Now
 	if err := core.AddIndexes(mgr); err != nil {
@@ -55,7 +56,7 @@ func (r *defragScheduler) SetupWithManager(mgr manager.Manager) error {
 	return core.WatchEtcds(mgr, c)
 }
 
-// Reconcile creates the task of one cluster if its time has come, and waits for the next time.
+// Reconcile creates a cluster's task if a defragmentation is due, and requeues for the next scheduled time.
 func (r *defragScheduler) Reconcile(ctx context.Context, key model.Key) (reconcile.Result, error) {
 	var workload client.Object = &appsv1.StatefulSet{}
 	if key.Kind == model.KindEtcd {
@@ -71,10 +72,10 @@ func (r *defragScheduler) Reconcile(ctx context.Context, key model.Key) (reconci
 	policy, err := planner.ParseDefragPolicy(text)
 	if err != nil {
 		r.warn(workload, err)
-		return reconcile.Result{}, nil // until the annotation is changed
+		return reconcile.Result{}, nil // Do not retry until the annotation changes.
 	}
 	now := r.now()
-	// The latest time that has passed counts. The parser has checked the schedule.
+	// Find the most recent scheduled time that has passed. ParseDefragPolicy has already validated the schedule.
 	var due time.Time
 	next, _ := planner.NextRun(policy.Schedule, now.Add(-defragLate))
 	for ; !next.IsZero() && !next.After(now); next, _ = planner.NextRun(policy.Schedule, next) {
@@ -90,7 +91,7 @@ func (r *defragScheduler) Reconcile(ctx context.Context, key model.Key) (reconci
 	return reconcile.Result{RequeueAfter: again}, nil
 }
 
-// begin creates the task for a time of the schedule, unless it exists, the cluster is busy, or no member needs it.
+// begin creates the task for a scheduled time, unless the task exists, the cluster is busy, or no member needs defragmentation.
 func (r *defragScheduler) begin(ctx context.Context, key model.Key, workload client.Object, policy planner.DefragPolicy, due time.Time) error {
 	busy, err := core.UnfinishedTasks(ctx, r.cache, key)
 	if err != nil || len(busy) > 0 {

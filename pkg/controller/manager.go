@@ -21,10 +21,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
 )
 
-// LeaderElectionID is the name of the Lease that the active one of several controllers holds.
+// LeaderElectionID is the name of the Lease that the active controller replica holds.
 const LeaderElectionID = core.InstalledName
 
-// Times of leader election, the same as in Kubernetes' own controllers.
+// Leader election uses the same timing as the built-in Kubernetes controllers.
 const (
 	leaseDuration = 15 * time.Second
 	renewDeadline = 10 * time.Second
@@ -33,13 +33,13 @@ const (
 
 // ManagerOptions are the options of the command's manager.
 type ManagerOptions struct {
-	// LeaderElection makes one of several controllers active. LeaderElectionNamespace is where its Lease is; empty: the pod's
-	// namespace.
+	// LeaderElection ensures that only one replica is active. LeaderElectionNamespace is the namespace of the Lease, and defaults to the
+	// pod's namespace.
 	LeaderElection          bool
 	LeaderElectionNamespace string
-	// MetricsAddress and ProbeAddress are where to serve metrics and probes; "0": nowhere.
+	// MetricsAddress and ProbeAddress are the addresses for serving metrics and probes. The value "0" disables the server.
 	MetricsAddress, ProbeAddress string
-	// Namespaces are those to watch; none: all.
+	// Namespaces lists the namespaces to watch. If the list is empty, all namespaces are watched.
 	Namespaces []string
 }
 
@@ -58,7 +58,7 @@ func NewManager(cfg *rest.Config, o ManagerOptions) (manager.Manager, error) {
 		LeaderElection:                o.LeaderElection,
 		LeaderElectionID:              LeaderElectionID,
 		LeaderElectionNamespace:       o.LeaderElectionNamespace,
-		LeaderElectionReleaseOnCancel: true, // The command ends with its manager.
+		LeaderElectionReleaseOnCancel: true, // This is safe because the process exits when the manager stops.
 		LeaseDuration:                 &duration,
 		RenewDeadline:                 &deadline,
 		RetryPeriod:                   &retry,
@@ -81,7 +81,7 @@ func NewManager(cfg *rest.Config, o ManagerOptions) (manager.Manager, error) {
 	return mgr, mgr.AddReadyzCheck("caches", func(r *http.Request) error { return filled(r.Context(), mgr.GetCache()) })
 }
 
-// filled returns an error while a cache is not filled. If a right or a kind is missing, it never is, and no reconciler runs.
+// filled returns an error until the cache has synced. If a permission or a kind is missing, the cache never syncs, and no reconciler runs.
 func filled(ctx context.Context, c cache.Cache) error {
 	ctx, cancel := context.WithTimeout(ctx, 500*time.Millisecond)
 	defer cancel()

@@ -16,28 +16,29 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Metrics exports the state of clusters, members and tasks with the manager's other metrics. docs/inspect/metrics.md lists them. It makes no
-// requests: ConditionsReconciler hands it each cluster that it judges, and the tasks are in the manager's cache.
+// Metrics exports the state of clusters, members and tasks together with the manager's other metrics. docs/inspect/metrics.md lists the
+// metrics. Exporting causes no requests, because ConditionsReconciler passes in each evaluated cluster, and tasks come from the manager's
+// cache.
 //
-// Of several replicas only the active one exports clusters, so that they do not contradict each other.
+// Only the active replica exports clusters, so that replicas do not contradict each other.
 type Metrics struct {
 	cache cache.Cache
 
 	mu       sync.Mutex
 	clusters map[model.Key]*exportedCluster
-	// noTasks says that EtcdMemberTasks are not read: see Options.MembersOnly.
+	// noTasks is true if EtcdMemberTasks are not read. See Options.MembersOnly.
 	noTasks bool
 }
 
-// undecidedWithin is how long the heartbeats of a cluster may be undecided before its exported state is replaced: they are for a minute
-// after a start, and for as long as the API server does not answer.
+// undecidedWithin is how long a cluster's heartbeats can be undecided before the exported state is replaced. Heartbeats are undecided for a
+// minute after the controller starts, and whenever the API server does not respond.
 const undecidedWithin = 2 * health.StaleAfter
 
 // exportedCluster is the exported state of a cluster. It has no pointers into the objects of the cache, and is never changed.
 type exportedCluster struct {
-	// verdict is empty until the cluster is judged for the first time.
+	// verdict is empty until the cluster is evaluated for the first time.
 	verdict health.Verdict
-	// desired is the desired number of members; negative: unknown.
+	// desired is the desired number of members, and is negative if unknown.
 	desired, healthy, quorum int
 	findings                 []exportedFinding
 	members                  []exportedMember
@@ -45,7 +46,8 @@ type exportedCluster struct {
 	at time.Time
 }
 
-// exportedFinding identifies a finding. Its text is not exported: it changes all the time, and each text would be another series.
+// exportedFinding identifies a finding. The finding's text is not exported, because the text changes constantly, and each change would
+// create a new series.
 type exportedFinding struct {
 	code     health.Code
 	severity health.Severity
@@ -56,11 +58,11 @@ type exportedMember struct {
 	name   string
 	health health.MemberHealth
 	role   string
-	// Bytes; 0: unknown.
+	// These sizes are in bytes, or 0 if unknown.
 	size, used, quota int64
 }
 
-// SetupWithManager registers it.
+// SetupWithManager registers the metrics.
 func (m *Metrics) SetupWithManager(mgr manager.Manager) error {
 	m.cache = mgr.GetCache()
 	if err := registerExporter(); err != nil {
@@ -69,12 +71,12 @@ func (m *Metrics) SetupWithManager(mgr manager.Manager) error {
 	return mgr.Add(m)
 }
 
-// NeedLeaderElection is true: the other replicas do not judge clusters.
+// NeedLeaderElection returns true, because only the active replica evaluates clusters.
 func (m *Metrics) NeedLeaderElection() bool { return true }
 
 // Start exports metrics until the context ends.
 func (m *Metrics) Start(ctx context.Context) error {
-	// A scrape must never be the first to read tasks, because it would wait for their list.
+	// Start the informer now. Otherwise the first scrape would block until the tasks are listed.
 	if !m.noTasks {
 		if _, err := m.cache.GetInformer(ctx, &v1alpha1.EtcdMemberTask{}); ctx.Err() != nil {
 			return nil
@@ -88,7 +90,7 @@ func (m *Metrics) Start(ctx context.Context) error {
 	return nil
 }
 
-// judged records a cluster. decided is false if it is not known yet which of its members have a current heartbeat.
+// judged records the state of a cluster. decided is false while the state of some heartbeats is still unknown.
 func (m *Metrics) judged(c *model.Cluster, decided bool, now time.Time) {
 	if m == nil {
 		return
@@ -119,7 +121,7 @@ func (m *Metrics) set(key model.Key, c *exportedCluster) {
 	m.clusters[key] = c
 }
 
-// withoutMembers records a cluster that has no EtcdMembers: it is hibernated, or gone.
+// withoutMembers records a cluster that has no EtcdMembers. Such a cluster is either hibernated or deleted.
 func (m *Metrics) withoutMembers(ctx context.Context, c client.Reader, key model.Key) {
 	if m == nil {
 		return
@@ -135,14 +137,14 @@ func (m *Metrics) withoutMembers(ctx context.Context, c client.Reader, key model
 	delete(m.clusters, key)
 }
 
-// exportedClusterOf judges a cluster by what its members publish. The cache has only a part of Etcds and StatefulSets, and health would take what
-// is left out for absent.
+// exportedClusterOf evaluates a cluster using only what the members publish. The cached Etcd and StatefulSet are incomplete, and package
+// health would treat the omitted fields as absent.
 func exportedClusterOf(c *model.Cluster, now time.Time) *exportedCluster {
 	published := *c
 	published.Etcd, published.Set = model.Fact[model.Etcd]{}, model.Fact[model.StatefulSet]{}
 	r := health.Judge(published, health.Options{Now: now})
 	e := &exportedCluster{verdict: r.Verdict, desired: r.Wanted.Or(-1), healthy: r.Quorum.Healthy, quorum: r.Quorum.Needed, at: now}
-	// Two series that are the same would cost all metrics, see exporter.
+	// Skip duplicates, because a duplicate series fails the whole scrape. See exporter.
 	found, named := map[exportedFinding]bool{}, map[string]bool{}
 	for _, f := range r.Findings {
 		x := exportedFinding{code: f.Code, severity: f.Severity, member: labelText(f.Subject)}

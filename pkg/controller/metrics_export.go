@@ -47,8 +47,8 @@ func gauge(name, help string) *prometheus.Desc {
 
 var verdicts = []health.Verdict{health.Healthy, health.Degraded, health.Unhealthy, health.Unknown, health.Hibernated}
 
-// exporter collects the metrics of all managers in this process: controller-runtime has one registry for them. If any two series of a registry
-// are the same, it answers with an error instead of all metrics, those of another operator included.
+// exporter collects the metrics of all managers in this process, because controller-runtime has a single registry. If a registry contains a
+// duplicate series, the whole scrape fails, including the metrics of an operator that embeds this controller.
 type exporter struct {
 	mu     sync.Mutex
 	active []*Metrics
@@ -70,8 +70,8 @@ func (e *exporter) remove(m *Metrics) {
 	e.active = slices.DeleteFunc(slices.Clone(e.active), func(a *Metrics) bool { return a == m })
 }
 
-// Describe describes nothing, so that the registry does not compare each series with its description: with ten thousand members that would take
-// longer than all the rest.
+// Describe sends no descriptions, so that the registry does not check each series against a description. With 10,000 members, that check
+// would take longer than the rest of the scrape.
 func (e *exporter) Describe(chan<- *prometheus.Desc) {}
 
 // Collect sends all series.
@@ -139,7 +139,8 @@ func (c *exportedCluster) collect(out chan<- prometheus.Metric, labels labelSet)
 	}
 }
 
-// tasks are the unfinished tasks of each cluster, and the last finished one: finished tasks are kept for a week, and would be ever more series.
+// tasks returns each cluster's unfinished tasks and last finished task. Older tasks are omitted, because they are kept for a week and would
+// create more and more series.
 func (m *Metrics) tasks() map[model.Key][]*v1alpha1.EtcdMemberTask {
 	if m.noTasks {
 		return nil
@@ -202,8 +203,8 @@ func number(is bool) float64 {
 	return 0
 }
 
-// series is a gauge. Those of one member share their labels: with the library's own type, a scrape of ten thousand members would take several
-// times the memory.
+// series is a gauge that can share labels with the other series of a member. With the Prometheus library's own type, a scrape of 10,000
+// members would use several times as much memory.
 type series struct {
 	desc   *prometheus.Desc
 	labels labelSet
@@ -219,19 +220,19 @@ func (s *series) Write(m *dto.Metric) error {
 	return nil
 }
 
-// labelSet are labels, sorted by their names, and never changed.
+// labelSet is an immutable list of labels, sorted by name.
 type labelSet []*dto.LabelPair
 
 func clusterLabels(key model.Key) labelSet {
 	return labelSet{}.with("namespace", key.Namespace).with("cluster", key.Name).with("kind", string(key.Kind))
 }
 
-// with adds a label.
+// with returns a copy of the set with one more label.
 func (l labelSet) with(name, value string) labelSet {
 	value = labelText(value)
 	i, _ := slices.BinarySearchFunc(l, name, func(p *dto.LabelPair, name string) int { return cmp.Compare(p.GetName(), name) })
 	return slices.Insert(slices.Clip(l), i, &dto.LabelPair{Name: &name, Value: &value})
 }
 
-// labelText is a text from a cluster as the value of a label, which must be UTF-8.
+// labelText converts text from a cluster to valid UTF-8, as required for a label value.
 func labelText(s string) string { return strings.ToValidUTF8(s, "\uFFFD") }

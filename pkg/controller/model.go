@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
-// modelOf is the model of one cluster, made from its objects.
+// modelOf builds the model of one cluster from Kubernetes objects.
 func modelOf(now time.Time, key model.Key, objects ...runtime.Object) (*model.Cluster, error) {
 	set, err := source.FromObjects(now, objects...)
 	if err != nil {

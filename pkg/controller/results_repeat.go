@@ -36,7 +36,7 @@ func (r *resultsReconciler) repeatComparison(
 			found = c.ComparedAt.Time
 		}
 	}
-	// The end of a task leads here again.
+	// The end of a task triggers another reconciliation.
 	if found.IsZero() || slices.ContainsFunc(tasks, func(t v1alpha1.EtcdMemberTask) bool { return !t.Status.Phase.Finished() }) {
 		r.repeatedAt.Delete(key)
 		return reconcile.Result{}, nil

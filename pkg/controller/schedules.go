@@ -18,14 +18,15 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
-// scheduleReconciler keeps the CronJob that saves an Etcd's snapshots on the Secrets that the Etcd names. Gardener renames them in each rotation,
-// and deletes the old ones. It costs one request for each change of an Etcd, and watches no CronJobs.
+// scheduleReconciler updates an Etcd's snapshot CronJob to use the Secrets that the Etcd currently names. Gardener creates Secrets with new
+// names in each rotation, and deletes the old Secrets. The reconciler sends one request for each change to an Etcd, and does not watch
+// CronJobs.
 type scheduleReconciler struct {
 	jobs   *snapshotjob.Client
 	server *source.Server
 }
 
-// SetupWithManager registers it.
+// SetupWithManager registers the reconciler.
 func (r *scheduleReconciler) SetupWithManager(mgr manager.Manager) (err error) {
 	api, err := kubeclient.New(mgr.GetConfig())
 	if err != nil {
@@ -42,7 +43,7 @@ func (r *scheduleReconciler) SetupWithManager(mgr manager.Manager) (err error) {
 	return core.WatchEtcds(mgr, c)
 }
 
-// Reconcile updates the CronJob of one Etcd, if it has one.
+// Reconcile updates the snapshot CronJob of one Etcd, if that CronJob exists.
 func (r *scheduleReconciler) Reconcile(ctx context.Context, key model.Key) (reconcile.Result, error) {
 	changed, err := r.jobs.RenewSnapshotSecrets(ctx, key, func() (model.Access, error) {
 		set, err := r.server.Read(ctx, source.ReadOptions{Namespace: key.Namespace, Now: time.Now})

@@ -15,28 +15,31 @@ const DefaultSamplingInterval = core.DefaultSamplingInterval
 
 // Options configure the reconcilers. The zero value has the defaults.
 type Options struct {
-	// SamplingInterval is the time between two queries of members that have no agent. States that last shorter may be missed. 0:
-	// DefaultSamplingInterval.
+	// SamplingInterval is the time between two queries of a member that has no agent. Shorter states can be missed. If the value is 0,
+	// DefaultSamplingInterval is used.
 	SamplingInterval time.Duration
-	// PublisherLostAfter is how old the heartbeat of a member's agent may be. 0: one minute, which suits the agent's renewal
+	// PublisherLostAfter is the maximum age of an agent's heartbeat. If the value is 0, one minute is used, which suits the agent's renewal
 	// interval.
 	PublisherLostAfter time.Duration
-	// Dialer opens connections to members, by their pods' DNS names and ports. Nil: TCP, from within the cluster.
+	// Dialer opens connections to members, using their pods' DNS names and ports. If Dialer is nil, TCP is used from within the cluster.
 	Dialer etcd.Dialer
-	// AgentImage has etcdmember-agent, for pods that restore a cluster whose own pods do not have it.
+	// AgentImage is an image that contains etcdmember-agent. The pods of tasks need this image if the cluster's own pods do not contain the
+	// agent.
 	AgentImage string
-	// AgentPullSecret is the Secret with which those pods pull it, in the namespaces that have one of that name. It may be empty.
+	// AgentPullSecret is the optional name of a Secret for pulling AgentImage. The Secret is used in each namespace where it exists.
 	AgentPullSecret string
-	// MaxDisruptedClusters is how many clusters tasks may disrupt at once. Further rolls, upgrades and defragmentations wait in a queue; restores
-	// and replacements never do. 0: DefaultMaxDisruptedClusters. Negative: any number.
+	// MaxDisruptedClusters is how many clusters tasks may disrupt at once. Further rolls, upgrades and defragmentations wait in a queue.
+	// Restores and replacements are never queued. The value 0 selects DefaultMaxDisruptedClusters, and a negative value removes the limit.
 	MaxDisruptedClusters int
-	// MembersOnly creates, observes and deletes EtcdMembers, and runs no tasks, actions, bootstraps or schedules. It needs neither the kind
-	// EtcdMemberTask nor a right to change pods, volumes or workloads. Package members does nearly the same, and links far less code.
+	// MembersOnly restricts the controller to creating, observing and deleting EtcdMembers. The controller then runs no tasks, actions,
+	// bootstraps or schedules. This mode needs neither the kind EtcdMemberTask nor permission to change pods, volumes or workloads. Package
+	// members does nearly the same, and links far less code.
 	MembersOnly bool
 }
 
-// Setup registers the reconcilers with a manager, and records for the plugin where they run. While the CustomResourceDefinitions of EtcdMember and
-// EtcdMemberTask are not installed, the manager runs without the reconcilers. Those of etcd-druid are not needed.
+// Setup registers the reconcilers with a manager, and records where they run so that the plugin can find them. Until the
+// CustomResourceDefinitions of EtcdMember and EtcdMemberTask are installed, the manager runs without the reconcilers. The
+// CustomResourceDefinitions of etcd-druid are not required.
 func Setup(mgr manager.Manager, o Options) error {
 	return core.Setup(mgr, o.core(), embedded.Record{AgentImage: o.AgentImage, AgentPullSecret: o.AgentPullSecret}, o.parts)
 }
@@ -46,7 +49,7 @@ func (o Options) core() core.Options {
 	return core.Options{SamplingInterval: o.SamplingInterval, PublisherLostAfter: o.PublisherLostAfter, Dialer: o.Dialer, WithTasks: !o.MembersOnly}
 }
 
-// parts returns what this package runs in addition to those reconcilers.
+// parts returns what this package runs in addition to the reconcilers of package core.
 func (o Options) parts(mgr manager.Manager, shared core.Shared) []core.Part {
 	heartbeats, observer, metrics := shared.Heartbeats, shared.Observer, &Metrics{noTasks: o.MembersOnly}
 	parts := []core.Part{metrics, &ConditionsReconciler{Heartbeats: heartbeats, Metrics: metrics}}

@@ -28,7 +28,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// tasksAtOnce is how many passes over tasks run at the same time. It does not limit how many clusters are being changed.
+// tasksAtOnce is the number of concurrent task reconciliations. The value does not limit how many clusters are being changed.
 const tasksAtOnce = 16
 
 // DefaultMaxDisruptedClusters is how many clusters tasks may disrupt at once.
@@ -37,18 +37,20 @@ const DefaultMaxDisruptedClusters = 20
 // TaskReconciler carries out EtcdMemberTasks: one at a time on each cluster, one safe step after the other. Package roll decides
 // on each step, which is recorded in the task's status before it is taken.
 type TaskReconciler struct {
-	// Config is how to reach the API server. Tasks bypass the manager's cache.
+	// Config is the client configuration for the API server. Tasks bypass the manager's cache.
 	Config *rest.Config
-	// Identity distinguishes this executor from others that may hold a cluster's lock, and should be the same after a restart.
-	// Empty: the pod's, see podIdentity.
+	// Identity distinguishes this executor from others that may hold a cluster's lock, and should stay the same after a restart. If
+	// Identity is empty, podIdentity derives an identity from the pod.
 	Identity string
-	// Dialer opens connections to members. Nil: TCP, by the pods' DNS names.
+	// Dialer opens connections to members. If Dialer is nil, TCP is used with the pods' DNS names.
 	Dialer etcd.Dialer
-	// AgentImage has etcdmember-agent, for pods that restore a cluster whose own pods do not have it.
+	// AgentImage is an image that contains etcdmember-agent. The pods of tasks need this image if the cluster's own pods do not contain the
+	// agent.
 	AgentImage string
-	// AgentPullSecret is the Secret with which those pods pull it, in the namespaces that have one of that name. It may be empty.
+	// AgentPullSecret is the optional name of a Secret for pulling AgentImage. The Secret is used in each namespace where it exists.
 	AgentPullSecret string
-	// MaxDisruptedClusters is how many clusters tasks may disrupt at once. 0: DefaultMaxDisruptedClusters. Negative: any number.
+	// MaxDisruptedClusters is how many clusters tasks may disrupt at once. The value 0 selects DefaultMaxDisruptedClusters, and a negative
+	// value removes the limit.
 	MaxDisruptedClusters int
 
 	// observer publishes for members without an agent. It may be nil.
@@ -79,7 +81,7 @@ func (r *TaskReconciler) SetupWithManager(mgr manager.Manager) error {
 	wake := handler.EnqueueRequestsFromMapFunc(r.tasksOfWorkload)
 	c, err := ctrl.NewControllerManagedBy(mgr).
 		Named("etcdmembertask").
-		// The controller's own writes of the status need no pass.
+		// The controller's own status updates do not need to trigger a reconciliation.
 		For(&v1alpha1.EtcdMemberTask{}, builder.WithPredicates(predicate.Or(predicate.GenerationChangedPredicate{}, deleting(), givingUp()))).
 		Watches(&appsv1.StatefulSet{}, wake).
 		WithOptions(controller.Options{MaxConcurrentReconciles: tasksAtOnce}).
@@ -97,9 +99,9 @@ const (
 	namespaceFile = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 )
 
-// podIdentity distinguishes the pod from all others, and is the same when its container restarts. The host name is not enough:
-// pods in the host network share it, and so do pods with one name in two namespaces, and both would hold a cluster's lock at
-// once. Without the UID, the namespace distinguishes at least the latter.
+// podIdentity returns an identity that is unique to the pod and survives container restarts. The host name alone is not unique. Pods on the
+// host network share a host name, as do pods with the same name in different namespaces. Two such pods could hold a cluster's lock at the
+// same time. If the UID is unknown, the namespace at least separates pods in different namespaces.
 func podIdentity(host, uid, namespaceFile string) string {
 	if uid != "" {
 		return host + "_" + uid
@@ -110,11 +112,12 @@ func podIdentity(host, uid, namespaceFile string) string {
 	return host
 }
 
-// tasksOfWorkload are the tasks of a StatefulSet or an Etcd that have waited so long that they have few passes by themselves.
+// tasksOfWorkload returns the tasks to wake when a StatefulSet or an Etcd changes. These tasks have waited for so long that they are rarely
+// requeued.
 func (r *TaskReconciler) tasksOfWorkload(ctx context.Context, workload client.Object) (requests []reconcile.Request) {
 	tasks := &v1alpha1.EtcdMemberTaskList{}
 	if err := r.cache.List(ctx, tasks, client.InNamespace(workload.GetNamespace()), client.UnsafeDisableDeepCopy); err != nil {
-		return nil // their next passes come within a minute
+		return nil // The tasks are reconciled within a minute anyway.
 	}
 	for i := range tasks.Items {
 		if t := &tasks.Items[i]; t.Spec.ClusterRef.Name == workload.GetName() && r.waits.Wake(client.ObjectKeyFromObject(t)) {
@@ -129,7 +132,7 @@ func deleting() predicate.Predicate {
 	return predicate.NewPredicateFuncs(func(o client.Object) bool { return o.GetDeletionTimestamp() != nil })
 }
 
-// givingUp passes the update by which a repair ends a task that waits. Such a task may have its next pass only much later.
+// givingUp passes the update with which a repair task ends a waiting task. Otherwise the waiting task might be reconciled only much later.
 func givingUp() predicate.Predicate {
 	hasGivenUp := func(o client.Object) bool {
 		t, ok := o.(*v1alpha1.EtcdMemberTask)
@@ -151,8 +154,8 @@ func (r *TaskReconciler) Reconcile(ctx context.Context, request reconcile.Reques
 			return reconcile.Result{}, nil
 		}
 		if again > 0 {
-			// The task's status has the error. It is retried at the usual pace: after a back-off of minutes, a member that has
-			// come back would wait for nothing.
+			// The error is in the task's status. Retry at the usual interval, because a backoff of several minutes would needlessly delay a
+			// member that has come back.
 			log.FromContext(ctx).Error(err, "The task can't continue")
 			return reconcile.Result{RequeueAfter: again}, nil
 		}

@@ -16,7 +16,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// checkUninstall fails while a task needs the controller, which alone can release a member that it holds. It is the Helm chart's pre-delete hook.
+// checkUninstall implements the Helm chart's pre-delete hook. The check fails while a task needs the controller, because only the
+// controller can release a held member.
 func checkUninstall(ctx context.Context, cfg *rest.Config, namespaces []string) error {
 	client, err := dynamic.NewForConfig(cfg)
 	if err != nil {

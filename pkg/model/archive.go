@@ -2,86 +2,88 @@ package model
 
 import "time"
 
-// ArchiveState is what an archive is good for now.
+// ArchiveState is the current state of an archive.
 type ArchiveState string
 
 const (
-	// ArchiveKept: it stays until a person deletes it.
+	// ArchiveKept means that the archive remains until a person deletes it.
 	ArchiveKept ArchiveState = "Kept"
-	// ArchiveInUse: a claim uses the volume, so that its data can change.
+	// ArchiveInUse means that a PVC uses the volume, so the data can change.
 	ArchiveInUse ArchiveState = "InUse"
-	// ArchivePending: the snapshot is being taken.
+	// ArchivePending means that the snapshot is being taken.
 	ArchivePending ArchiveState = "Pending"
-	// ArchiveDeleting: it is being deleted.
+	// ArchiveDeleting means that the archive is being deleted.
 	ArchiveDeleting ArchiveState = "Deleting"
-	// ArchiveFailed: the storage driver has reported an error.
+	// ArchiveFailed means that the storage driver has reported an error.
 	ArchiveFailed ArchiveState = "Failed"
-	// ArchiveUnknown: it may be lost, or the right to read it is missing.
+	// ArchiveUnknown means that the archive may be lost, or that the caller lacks permission to read the object.
 	ArchiveUnknown ArchiveState = "Unknown"
 )
 
-// Archive is data of a member that is kept: on a volume that no claim uses any more, or in a snapshot of a volume.
+// Archive is a member's retained data, either on a volume that no PVC uses any more or in a volume snapshot.
 type Archive struct {
 	Name string
-	// Snapshot says that it is a VolumeSnapshot, and no PersistentVolume.
+	// Snapshot is true for a VolumeSnapshot, and false for a PersistentVolume.
 	Snapshot bool
 	State    ArchiveState
-	// Message explains the state. Empty: there is nothing to explain.
+	// Message explains the state, and is empty if there is nothing to explain.
 	Message string
-	// Cluster and Member are whose data it is. The cluster's kind may be empty.
+	// Cluster and Member identify the owner of the data. The cluster's kind may be empty.
 	Cluster Key
 	Member  string
-	// Claim is the claim whose data it was.
+	// Claim is the name of the PVC that the data came from.
 	Claim string
-	// ClusterID, MemberID and Revision are from when it was kept. Empty or 0: unknown.
+	// ClusterID, MemberID and Revision are the values at the time of archiving. Each has its zero value if unknown.
 	ClusterID, MemberID string
 	Revision            int64
-	// Task is the task that has kept it. Time is when. Empty: unknown.
+	// Task is the task that archived the data, and Time is when that happened. Each has its zero value if unknown.
 	Task string
 	Time time.Time
-	// Size is that of the volume in bytes. 0: unknown.
+	// Size is the size of the volume in bytes, or 0 if unknown.
 	Size int64
-	// Recorded says that labels or a task say whose data it is. Otherwise that follows from the name of its claim.
+	// Recorded is true if labels or a task identify the owner of the data. Otherwise the owner is derived from the PVC's name.
 	Recorded bool
-	// NeededBy is an unfinished task that names it. Empty: there is none.
+	// NeededBy is an unfinished task that refers to the archive, or empty if there is none.
 	NeededBy string
-	// Manual says that nothing deletes the storage of a deleted volume: it has no provisioner.
+	// Manual is true if the volume has no provisioner, so deleting the volume does not delete the storage.
 	Manual bool
-	// UID and Version are those of the object.
+	// UID and Version are the object's UID and resourceVersion.
 	UID, Version string
-	// Successor is the volume that continues the data, and NoSuccessor why none does, as in v1alpha1.ArchiveRecord. Earlier releases recorded neither.
+	// Successor is the volume that has taken over the data. NoSuccessor is the reason why there is no such volume, as in
+	// v1alpha1.ArchiveRecord. Earlier releases recorded neither.
 	Successor, NoSuccessor string
-	// SuccessorGone says that this volume no longer exists, although another one may have its name.
+	// SuccessorGone is true if the successor no longer exists, although another volume may have the same name.
 	SuccessorGone bool
-	// RestoredClusterID and RestoredRevision are what the successor has begun with, if a restore made it.
+	// RestoredClusterID and RestoredRevision are the successor's cluster ID and first revision, if a restore created the successor.
 	RestoredClusterID string
 	RestoredRevision  int64
-	// SharedWith is another volume that has the same storage. Empty: there is none.
+	// SharedWith is another volume that uses the same storage, or empty if there is none.
 	SharedWith string
-	// Awaited says that its directory is named after its claim, and that a claim of this name is about to get a volume.
+	// Awaited is true if the volume's directory is named after the PVC, and a PVC with that name is about to get a volume.
 	Awaited bool
 	// KeptBecause says why pruning keeps the archive. It is empty if pruning deletes the archive, or if that was not evaluated.
 	KeptBecause string
-	// NFS says that it is a directory on an NFS server, which a provisioner may only rename when the volume is deleted.
+	// NFS is true if the volume is a directory on an NFS server. When such a volume is deleted, the provisioner might only rename the
+	// directory.
 	NFS bool
 }
 
-// ArchivedData is what a pod has read on a kept volume.
+// ArchivedData describes the data that a pod has read from an archived volume.
 type ArchivedData struct {
-	// Sound: etcd can start with the data, and so can a restore. Otherwise Problem says why not.
+	// Sound is true if etcd can start with the data, so that a restore can use the data too. Otherwise Problem gives the reason.
 	Sound   bool
 	Problem string
-	// Unread: the data could not be judged, which proves nothing about it.
+	// Unread is true if the data could not be checked. The data may still be intact.
 	Unread    bool
 	ClusterID string
 	MemberID  string
 	Revision  int64
-	// Keys is the number of keys, without deleted ones.
+	// Keys is the number of keys, excluding deleted keys.
 	Keys int64
-	// Size is that of the database in bytes.
+	// Size is the size of the database in bytes.
 	Size int64
 	// Written is when the log was last written to.
 	Written time.Time
-	// Voters are the members without learners, as the data has them.
+	// Voters lists the voting members that are recorded in the data.
 	Voters []string
 }

@@ -10,7 +10,7 @@ import (
 type Kind string
 
 const (
-	// KindEtcd is druid's Etcd.
+	// KindEtcd is etcd-druid's Etcd resource.
 	KindEtcd Kind = "Etcd"
 	// KindStatefulSet is a StatefulSet.
 	KindStatefulSet Kind = "StatefulSet"
@@ -24,12 +24,12 @@ type Key struct {
 	Name string
 }
 
-// Compare orders keys by namespace, name and kind, as people read them.
+// Compare orders keys by namespace, then name, then kind.
 func (k Key) Compare(o Key) int {
 	return cmp.Or(cmp.Compare(k.Namespace, o.Namespace), cmp.Compare(k.Name, o.Name), cmp.Compare(k.Kind, o.Kind))
 }
 
-// Argument is how a cluster is named on the command line: etcd/NAME or sts/NAME.
+// Argument returns the cluster's name in command-line form: etcd/NAME or sts/NAME.
 func (k Key) Argument() string {
 	switch k.Kind {
 	case KindEtcd:
@@ -41,7 +41,7 @@ func (k Key) Argument() string {
 	}
 }
 
-// Resource is how kubectl names the object that runs a cluster.
+// Resource returns kubectl's name for the object that runs the cluster.
 func (k Key) Resource() string {
 	switch k.Kind {
 	case KindEtcd:
@@ -56,88 +56,91 @@ func (k Key) Resource() string {
 // Cluster has the facts about one etcd cluster.
 type Cluster struct {
 	Key Key
-	// Wanted is the desired replicas, the number of members that the workload requests: spec.replicas of the Etcd or the StatefulSet.
+	// Wanted is the desired number of members, from spec.replicas of the Etcd or the StatefulSet.
 	Wanted Fact[int]
-	// Labels are those of the Etcd or the StatefulSet.
+	// Labels are the labels of the Etcd or the StatefulSet.
 	Labels map[string]string
 	// FirstOrdinal is the ordinal of the first pod: spec.ordinals.start of the StatefulSet.
 	FirstOrdinal int
-	// Unmanaged says how the members were found if neither an Etcd nor a StatefulSet runs them. Nothing requests a number of them then. Empty: one
-	// does.
+	// Unmanaged describes how the members were found if neither an Etcd nor a StatefulSet runs them. Such a cluster has no desired number
+	// of members. Unmanaged is empty for all other clusters.
 	Unmanaged Unmanaged
-	// Owner is what runs the pods of an Unmanaged cluster, as KIND/NAME. Empty: nothing does, or kubelets do.
+	// Owner is the owner of the pods of an Unmanaged cluster, as KIND/NAME. Owner is empty for static pods and for pods without an owner.
 	Owner string
 	// Outside says where etcd runs if the cluster is NotInPods.
 	Outside Outside
-	// Distribution is the Kubernetes whose own etcd this is: kubeadm, k3s, RKE2, k0s, Talos or OpenShift. Empty: none, or unknown.
+	// Distribution is the Kubernetes distribution whose control plane uses this etcd: kubeadm, k3s, RKE2, k0s, Talos or OpenShift. The
+	// field is empty if no distribution is known.
 	Distribution string
 	// PodlessNodes are the control-plane nodes on which a cluster of static pods has no pod.
 	PodlessNodes []string
-	// NodeRenewed is when the node of one of its static pods last renewed its Lease. Zero: unknown.
+	// NodeRenewed is when the node of one of the static pods last renewed its Lease, or zero if unknown.
 	NodeRenewed time.Time
-	// APIServerReady says that a kube-apiserver is ready on the node of one of its static pods, and uses the etcd on that node.
+	// APIServerReady is true if a kube-apiserver is ready on the node of one of the static pods, and uses the etcd on that node.
 	APIServerReady bool `json:",omitempty"`
 	// Zones is the number of zones that nodes are known to be in.
 	Zones int
 	// Members are all known members, sorted by name with numbers in their natural order.
 	Members []Member
-	// Etcd is druid's Etcd. NoEtcd says that the cluster belongs to druid, and its Etcd does not exist.
+	// Etcd is the Etcd resource. NoEtcd is true if the cluster belongs to etcd-druid but the Etcd resource does not exist.
 	Etcd   Fact[Etcd]
 	NoEtcd bool
-	// External are the addresses of members that others than druid run (spec.externallyManagedMemberAddresses). They have
-	// neither pods nor a StatefulSet, claims or budgets. Empty: druid runs them.
+	// External lists the addresses of members that etcd-druid does not run (spec.externallyManagedMemberAddresses). These members have no
+	// pods, StatefulSet, PVCs or PodDisruptionBudgets. The list is empty if etcd-druid runs the members.
 	External []string
-	// Set is the StatefulSet that runs the pods. NoSet says that it does not exist. Neither is set if it could not be
-	// read.
+	// Set is the StatefulSet that runs the pods. NoSet is true if the StatefulSet does not exist. Neither field is set if the StatefulSet
+	// could not be read.
 	Set   Fact[StatefulSet]
 	NoSet bool
-	// PodsRead says that the cluster's pods were read, so that a member without one has none.
+	// PodsRead is true if the cluster's pods were read, so a pod that was not found does not exist.
 	PodsRead bool
 	// Access is how clients reach the members.
 	Access Access
 	// PeerTLSWanted says whether the workload specifies TLS between members.
 	PeerTLSWanted Fact[bool]
-	// Backups are the cluster's backups. Unknown if none are configured.
+	// Backups describes the cluster's backups. The fact is unknown if no backups are configured.
 	Backups Fact[Backups]
-	// Schedule is the CronJob that saves snapshots. Unknown if there is none.
+	// Schedule is the CronJob that saves snapshots. The fact is unknown if there is no such CronJob.
 	Schedule Fact[SnapshotSchedule]
-	// ClaimIntent is what a task has recorded of claims that differ from the templates on purpose. Zero: nothing.
+	// ClaimIntent holds the PVC settings that intentionally differ from the templates. The value is zero if no task has recorded any.
 	ClaimIntent ClaimIntent
-	// LooseClaims are claims of the cluster that no member uses.
+	// LooseClaims are the cluster's PVCs that no member uses.
 	LooseClaims []Claim
-	// Tasks are the unfinished operations of druid on the cluster.
+	// Tasks are etcd-druid's unfinished EtcdOpsTasks on the cluster.
 	Tasks []Task
 	// MemberTasks are the unfinished EtcdMemberTasks on the cluster, oldest first.
 	MemberTasks []MemberTask
-	// LastReplace is the newest task of type replace that has ended. Nil: none is known.
+	// LastReplace is the newest finished replace task, or nil if none is known.
 	LastReplace *MemberTask
-	// ControllerSchema is the version of the API's schema that the installed controller was built for. 0: unknown.
+	// ControllerSchema is the API schema version that the installed controller was built for, or 0 if unknown.
 	ControllerSchema int
 	// Problems say what could not be read.
 	Problems []Problem
-	// PartlyRead says that the files have text that was not understood, and that may show members which serve. Problems says which.
+	// PartlyRead is true if the input files contain text that could not be parsed and that may show serving members. Problems has the
+	// details.
 	PartlyRead bool
 }
 
-// Unmanaged says what the members of a cluster without a workload are.
+// Unmanaged describes how the members of a cluster without an Etcd or a StatefulSet are run or found.
 type Unmanaged string
 
 const (
-	// StaticPods are run by the kubelets of their nodes: the etcd of Kubernetes itself.
+	// StaticPods means that kubelets run the members as static pods, as for the etcd of a Kubernetes control plane.
 	StaticPods Unmanaged = "static pods"
-	// OwnPods are created by an operator, without a StatefulSet.
+	// OwnPods means that an operator creates the pods without a StatefulSet.
 	OwnPods Unmanaged = "pods without a StatefulSet"
-	// ByEndpoints are members at client URLs. Nothing is known of their pods, if they have any.
+	// ByEndpoints means that the members are known only by their client URLs. Nothing is known about any pods.
 	ByEndpoints Unmanaged = "endpoints"
-	// NotInPods is an etcd that nodes run by themselves, as with k3s, or that only its clients name.
+	// NotInPods means that etcd runs directly on the nodes, as with k3s, or is known only from the settings of its clients.
 	NotInPods Unmanaged = "outside of pods"
 )
 
 // Outside describes an etcd that runs in none of the pods that were read.
 type Outside struct {
-	// Sign says what shows that it exists.
+	// Sign describes the evidence that this etcd exists.
 	Sign string
-	// Endpoints are its client URLs, and CA, Cert and Key the files for them on the machine of Sign. Empty: unknown.
+	// Endpoints are the client URLs. CA, Cert and Key are the paths of the TLS files on the machine that Sign refers to. Each is empty if
+	// unknown.
 	Endpoints     []string
 	CA, Cert, Key string
 }
@@ -145,31 +148,30 @@ type Outside struct {
 // MemberTask is an EtcdMemberTask.
 type MemberTask struct {
 	Name, UID string
-	// Type is the field that its spec.config has, for example rollVolumes.
+	// Type is the name of the field that is set in spec.config, for example rollVolumes.
 	Type string
-	// Phase is empty until a controller has processed the task. Step is the current step, Reason a word for the
-	// phase, and Message explains it.
+	// Phase, Step, Reason and Message are the fields of the task's status. Phase is empty until a controller has processed the task.
 	Phase, Step, Reason, Message string
 	// Desired is Run, Paused or Aborted.
 	Desired string
-	// Members is the number of members in the task, Done how many of them are finished or skipped.
+	// Members is the number of members in the task. Done is the number of members that are finished or skipped.
 	Members, Done int
 	Created       time.Time
-	// Unseen is since when the last change of the task has waited for a controller. Zero: it does not wait, or that
-	// is unknown.
+	// Unseen is the time since which the last change to the task has been waiting for a controller. The time is zero if no change is known
+	// to be waiting.
 	Unseen time.Time
-	// Watched is when a controller last sampled the cluster for the task, which it does regularly once the task has
-	// begun. Zero: never.
+	// Watched is when a controller last sampled the cluster for the task, or zero if that never happened. A controller samples regularly
+	// once the task has started.
 	Watched time.Time
 	// OnlyMember is the name of the task's member. It is empty if the task has several members.
 	OnlyMember string
-	// FailedMember is the member whose new volumes could not be prepared. Empty: none is recorded.
+	// FailedMember is the member whose new volumes could not be prepared, or empty if none is recorded.
 	FailedMember string
-	// Stalled says why the task has missed its progress deadline. Empty: it has not.
+	// Stalled explains why the task missed the progress deadline, and is empty if the task is not stalled.
 	Stalled string
 }
 
-// Problem is something that could not be read. Facts are missing because of it; it is no fact itself.
+// Problem is a failed read. A Problem explains why facts are missing, and is not itself a fact about the cluster.
 type Problem struct {
 	// Subject is the object or the list that could not be read.
 	Subject string
@@ -181,28 +183,29 @@ type Problem struct {
 type Member struct {
 	// Name is the member's name.
 	Name string
-	// Pod is the name of its pod. Empty: it has none, because Address or SourceCluster is set, or that is unknown.
+	// Pod is the name of the member's pod. Pod is empty if the name is unknown, or if the member has no pod because Address or
+	// SourceCluster is set.
 	Pod string
-	// ListedAs is its name in etcd's member list, if that is not Name. Empty: it is, or it is unknown.
+	// ListedAs is the member's name in etcd's member list. ListedAs is empty if that name equals Name or is unknown.
 	ListedAs string
-	// Address is that of an externally managed member (Cluster.External).
+	// Address is the address of an externally managed member. See Cluster.External.
 	Address string
-	// SourceCluster says that it is a member of the cluster that this one has joined
-	// (spec.etcd.bootstrapWithExistingCluster). It votes until druid removes it, and only its own cluster manages it.
+	// SourceCluster is true if the member belongs to the source cluster that this cluster has joined
+	// (spec.etcd.bootstrapWithExistingCluster). Such a member votes until etcd-druid removes it, and is managed only by the source cluster.
 	SourceCluster bool
-	// URLs are the peer and client URLs that the workload specifies for it beside those of its pod, or in their place.
+	// URLs are the peer and client URLs that the workload specifies for the member, in addition to or instead of the pod's URLs.
 	URLs []string
-	// Labels are its EtcdMember's labels.
+	// Labels are the labels of the EtcdMember.
 	Labels map[string]string
-	// HasEtcdMember says that the member has an EtcdMember, and UID is its UID.
+	// HasEtcdMember is true if the member has an EtcdMember. UID is the UID of that object.
 	HasEtcdMember bool
 	UID           string
-	// Created is when its EtcdMember was created, or without one its pod. Zero: unknown.
+	// Created is when the EtcdMember was created, or when the pod was created if there is no EtcdMember. The time is zero if unknown.
 	Created time.Time
 
 	// ID and ClusterID are lower-case hexadecimal without padding.
 	ID, ClusterID Fact[string]
-	// State and SubState are those of DEP-04. Unknown values are kept.
+	// State and SubState are defined by DEP-04. Unrecognized values are preserved.
 	State, SubState Fact[string]
 	// Ready is condition Ready.
 	Ready Fact[Condition]
@@ -212,85 +215,88 @@ type Member struct {
 	DBSize, DBSizeInUse, DBSizeQuota Fact[int64]
 	// Revision is the store's revision.
 	Revision Fact[int64]
-	// LostRevision is the last published revision of data that the member no longer has. 0: none.
+	// LostRevision is the last published revision of data that the member no longer has, or 0 if there is none.
 	LostRevision int64
-	// HighestRevision is the highest that the controller has seen it have, also before it started again without its data.
+	// HighestRevision is the highest revision that the controller has observed on the member, including the time before the member
+	// restarted without data.
 	HighestRevision Fact[int64]
 	// RaftTerm, RaftIndex and RaftAppliedIndex are as the member itself reports them.
 	RaftTerm, RaftIndex, RaftAppliedIndex Fact[int64]
 	// Version is the version of the running etcd.
 	Version Fact[string]
-	// Alarms are the member's own alarms. Known and empty: none.
+	// Alarms are the member's own alarms. A known, empty list means that there are no alarms.
 	Alarms Fact[[]string]
-	// Volume is the volume of its data.
+	// Volume is the member's data volume.
 	Volume Fact[Volume]
-	// VolumeReadOnly and DataCorrupt are the conditions of those names.
+	// VolumeReadOnly and DataCorrupt are the conditions DataVolumeReadOnly and DataCorrupt.
 	VolumeReadOnly, DataCorrupt Fact[Condition]
 	// VolumeMismatch is the latest wrong volume that is not fixed yet.
 	VolumeMismatch Fact[string]
 	// Transitions are the last changes of state, oldest first.
 	Transitions []Transition
-	// Restoration and Defragmentation are the last ones. Action is the answer to the last action that was requested. Nil: none is known.
+	// Restoration and Defragmentation are the most recent operations of their kind. Action is the status of the last requested action. Each
+	// is nil if none is known.
 	Restoration     *Restoration
 	Defragmentation *Defragmentation
 	Action          *Progress
 	// PublishedComparison is status.lastComparison, and TaskComparison is the newest comparison that a task has recorded. Each is nil if there is
 	// none. Either can be out of date, so use Cluster.LastComparison.
 	PublishedComparison, TaskComparison *Comparison
-	// Unobserved says which sources the observer could not read, and why. Empty: it has read all.
+	// Unobserved lists the sources that the observer could not read, with the reasons. The field is empty if all sources were read.
 	Unobserved string
 
-	// Heartbeat is the last heartbeat of the member's publisher. Known and zero: there was none yet. An observer has
-	// no heartbeat but its publications; SamplingInterval is how often it queries the member. Zero: unknown.
+	// Heartbeat is the last heartbeat of the member's publisher. A known zero time means that there has been no heartbeat yet. For an
+	// observer, publications serve as heartbeats. SamplingInterval is how often the observer queries the member, or zero if unknown.
 	Heartbeat        Fact[time.Time]
 	SamplingInterval time.Duration
-	// NoHeartbeat says that the heartbeat Lease does not exist. It is false if the Lease could not be read.
+	// NoHeartbeat is true if the heartbeat Lease does not exist, and false if the Lease exists or could not be read.
 	NoHeartbeat bool
 	// Published is when the status was last published.
 	Published Fact[time.Time]
-	// PublisherSchema is the version of the API's schema that its publisher was built for. 0: unknown.
+	// PublisherSchema is the API schema version that the publisher was built for, or 0 if unknown.
 	PublisherSchema int
 
-	// Lease is when druid's backup sidecar last renewed the member's Lease. Known and zero: never, or the time can't
-	// be parsed.
+	// Lease is when etcd-druid's backup sidecar last renewed the member's Lease. A known zero time means that the Lease was never renewed,
+	// or that the time cannot be parsed.
 	Lease Fact[time.Time]
-	// NoLease says that the Lease does not exist although druid runs the member.
+	// NoLease is true if the Lease does not exist although etcd-druid runs the member.
 	NoLease bool
 	// LeaseRole is the role in the Lease: Leader or Member. Learners, and members that know no leader, have role
 	// Member too.
 	LeaseRole Fact[string]
-	// EtcdStatus is the member's entry in Etcd.status.members. NotInEtcdStatus says that the list was read and does
-	// not have it.
+	// EtcdStatus is the member's entry in Etcd.status.members. NotInEtcdStatus is true if the list was read and does not contain the
+	// member.
 	EtcdStatus      Fact[EtcdStatusMember]
 	NotInEtcdStatus bool
-	// PeerTLSConfigured says whether the mounted configuration has TLS for peers. The running etcd may not have read
-	// it yet.
+	// PeerTLSConfigured indicates whether the mounted configuration enables peer TLS. The running etcd may not have read that configuration
+	// yet.
 	PeerTLSConfigured Fact[bool]
-	// PodState is the pod. NoPod says that it does not exist.
+	// PodState is the member's pod. NoPod is true if the pod does not exist.
 	PodState Fact[Pod]
 	NoPod    bool
-	// Restarted are the containers of its pod that have restarted and run again.
+	// Restarted lists the pod's containers that have restarted and are running again.
 	Restarted []Container
-	// Logs are those of its pod's containers.
+	// Logs are the logs of the pod's containers.
 	Logs []Log
-	// Events are the warnings about its pod and the kubelet's kills of its containers, and NodeEvents the warnings about its node. The oldest is first.
+	// Events are the warnings about the pod, and the events for containers that the kubelet killed. NodeEvents are the warnings about the
+	// node. Both lists are sorted oldest first.
 	Events, NodeEvents []Event
-	// Budgets are the PodDisruptionBudgets that select its pod. They are read only for a drain.
+	// Budgets are the PodDisruptionBudgets that select the pod. They are read only for a drain.
 	Budgets Fact[[]PodBudget]
-	// Node is the node that its pod runs on. NoNode says that the node no longer exists.
+	// Node is the node that the pod runs on. NoNode is true if the node no longer exists.
 	Node   Fact[Node]
 	NoNode bool
-	// VolumeNodes are some of the nodes on which its volume can be used, if its pod has no node yet.
+	// VolumeNodes lists some of the nodes that can use the member's volume, if the pod is not scheduled yet.
 	VolumeNodes []Node
-	// AttachedTo is another node than its pod's that still has its volume. Its Name is empty if none is known to.
+	// AttachedTo is a node, other than the pod's node, to which the volume is still attached. The name is empty if no such node is known.
 	AttachedTo Node
-	// Claim is the claim of the member's data. NoClaim says that the claim does not exist, and Unclaimed that the pod
-	// keeps its data on no claim.
+	// Claim is the member's data PVC. NoClaim is true if the PVC does not exist. Unclaimed is true if the pod does not store the data on a
+	// PVC.
 	Claim              Fact[Claim]
 	NoClaim, Unclaimed bool
-	// OtherClaims are the member's other claims, for example of its WAL. All are lost together.
+	// OtherClaims are the member's other PVCs, for example for the WAL. If one PVC is lost, the data on all of them is lost.
 	OtherClaims []Claim
-	// Live is the member's own answer.
+	// Live is the result of querying the member directly.
 	Live Fact[Live]
 	// LastFull and LastDelta are the last snapshots, as the member reports them.
 	LastFull, LastDelta Fact[time.Time]
@@ -304,7 +310,7 @@ type Condition struct {
 	Status string
 	// Reason is a word in CamelCase.
 	Reason string
-	// Message explains it.
+	// Message explains the condition.
 	Message string
 	// Since is when Status last changed.
 	Since time.Time
@@ -313,12 +319,13 @@ type Condition struct {
 // Volume is the volume of a member's data.
 type Volume struct {
 	Claim, ClaimUID, Name, Handle, StorageClass string
-	// Capacity is the size of the file system in bytes. 0: unknown.
+	// Capacity is the size of the file system in bytes, or 0 if unknown.
 	Capacity int64
-	// Available is the free space in bytes. 0 can be a full volume: it is known only if AvailableKnown is set.
+	// Available is the free space in bytes. The value is valid only if AvailableKnown is true, because 0 can mean a full volume.
 	Available      int64
 	AvailableKnown bool
-	// Leftover is the path of a temporary copy of the database, which a failed defragmentation leaves. Only the member's own machine shows it.
+	// Leftover is the path of a temporary database copy that a failed defragmentation left behind. The file can be detected only on the
+	// member's own machine.
 	Leftover string `json:",omitempty"`
 }
 
@@ -326,15 +333,15 @@ type Volume struct {
 type Transition struct {
 	State, SubState, Reason, Message string
 	Time                             time.Time
-	// Reconstructed says that it was concluded afterwards, from logs, counters or samples.
+	// Reconstructed is true if the transition was inferred afterwards from logs, counters or samples.
 	Reconstructed bool
 }
 
-// Progress is how far an operation of one member is.
+// Progress is the status of an operation on one member.
 type Progress struct {
 	// Type is the kind of operation, if there are several. Status is InProgress, Succeeded or Failed.
 	Type, Status, Reason, Message string
-	// Start and End are zero if they are unknown, and approximate if it is Reconstructed.
+	// Start and End are zero if unknown, and approximate if Reconstructed is true.
 	Start, End    time.Time
 	Reconstructed bool
 }
@@ -342,16 +349,16 @@ type Progress struct {
 // Restoration is a restoration of a member's data.
 type Restoration struct {
 	Progress
-	// WritesMayBeLost says that the data may lack writes that the cluster had acknowledged.
+	// WritesMayBeLost is true if the data may lack writes that the cluster had acknowledged.
 	WritesMayBeLost bool
-	// WritesLost says whether that is proven. Nil: the publisher does not say.
+	// WritesLost indicates whether a loss is proven, and is nil if the publisher does not report this.
 	WritesLost *bool
 }
 
 // Defragmentation is a defragmentation of a member's database.
 type Defragmentation struct {
 	Progress
-	// Before and After are the sizes of the database in bytes. 0: unknown.
+	// Before and After are the sizes of the database in bytes, or 0 if unknown.
 	Before, After int64
 }
 
@@ -360,7 +367,7 @@ func SortMembers(ms []Member) {
 	slices.SortStableFunc(ms, func(a, b Member) int { return CompareNatural(a.Name, b.Name) })
 }
 
-// CompareNatural compares names, and the numbers in them as numbers.
+// CompareNatural compares two names, treating sequences of digits as numbers.
 func CompareNatural(a, b string) int {
 	for a != "" && b != "" {
 		if isDigit(a[0]) && isDigit(b[0]) {

@@ -5,26 +5,27 @@ type Copy struct {
 	Claims []CopiedClaim
 	Copier Copier
 	Pod    HeldPod
-	// Guarded says that the task has turned on the guard for one of the member's claims. GuardConfirmed says that it has for all of them, and that a
-	// dry run shows it in force: none can be created without the name of a volume.
+	// Guarded is true if the task has enabled the admission guard for at least one of the member's PVCs. The guard prevents a PVC from
+	// being created without a volume name. GuardConfirmed is true if the guard is enabled for all PVCs, and a dry run shows that the guard
+	// is enforced.
 	Guarded, GuardConfirmed bool
 }
 
-// CopiedClaim is one claim of the member, and the claim that stands in for it while its data is copied.
+// CopiedClaim pairs one of the member's PVCs with the temporary PVC to which the data is copied.
 type CopiedClaim struct {
 	Claim, StandIn BoundClaim
 }
 
-// BoundClaim is a claim and its volume.
+// BoundClaim is a PVC and its volume.
 type BoundClaim struct {
-	// Name is always set. UID is empty if the claim does not exist.
+	// Name is always set. UID is empty if the PVC does not exist.
 	Name, UID string
-	// Volume is the one that the claim names. Bound says that claim and volume both confirm it.
+	// Volume is the volume that the PVC names. Bound is true if both the PVC and the volume confirm the binding.
 	Volume          string
 	Bound, Deleting bool
-	// ReclaimPolicy is that of the volume, such as Retain.
+	// ReclaimPolicy is the volume's reclaim policy, such as Retain.
 	ReclaimPolicy string
-	// Exclusive says that only one pod can use it (ReadWriteOncePod), so that all data is copied while the member is down.
+	// Exclusive is true if only one pod can use the PVC (ReadWriteOncePod). All data is then copied while the member is down.
 	Exclusive bool
 	// Attached is true if a storage driver has attached the volume to a node.
 	Attached bool
@@ -34,34 +35,34 @@ type BoundClaim struct {
 type HeldPod struct {
 	// UID is empty if there is no such pod.
 	UID, Node string
-	// Held says that it keeps its name when it is deleted, so that the member can't start again.
+	// Held is true if a finalizer keeps the pod's name in use after deletion, so that the member cannot start again.
 	Held bool
-	// Placeholder says that it is the task's own, for a member without a pod.
+	// Placeholder is true if the task created this pod for a member that had no pod.
 	Placeholder bool
 	Deleting    bool
-	// Ended says that none of its containers runs or will run.
+	// Ended is true if none of the pod's containers is running or will run.
 	Ended bool
 }
 
-// Copier is the pod that copies.
+// Copier is the pod that copies a member's volumes.
 type Copier struct {
 	// UID is empty if there is no such pod.
 	UID, Node string
-	// Stale says that it is of no use: it is being deleted, was evicted, is on another node than the member, or was asked for the last pass of
-	// another pod. It must be started again.
+	// Stale is true if the copier must be recreated. A stale copier is being deleted, was evicted, is not on the member's node, or received
+	// a last-pass request for a different member pod.
 	Stale bool
-	// Pending is why it does not run.
+	// Pending explains why the copier is not running.
 	Pending  string
 	Progress Fact[CopyProgress]
-	// InSync says that the member can be stopped: the last pass has as little left to do as possible.
+	// InSync is true if as little work as possible is left for the last pass, so the member can be stopped.
 	InSync bool
-	// Requested is the UID of the member's pod after whose end the last pass was requested.
+	// Requested is the UID of the terminated member pod for which the last pass was requested.
 	Requested string
-	// Completed is the UID of the member's pod after whose end the last pass was completed, and Result what that pass did. The copy is valid only
-	// while that pod is held.
+	// Completed is the UID of the terminated member pod for which the last pass was completed. Result is the result of that pass. The copy
+	// is valid only while that pod is held.
 	Completed string
 	Result    CopyResult
-	// Failures is how often it has failed, and Failure the last reason. Final says that another attempt would fail too.
+	// Failures is how often the copier has failed, and Failure is the last reason. Final is true if another attempt would also fail.
 	Failures int
 	Failure  string
 	Final    bool
@@ -69,7 +70,7 @@ type Copier struct {
 
 // CopyProgress is the progress of a pass over the source.
 type CopyProgress struct {
-	// Pass counts from 1. The first one writes all data.
+	// Pass is the number of the pass, starting at 1. The first pass writes all data.
 	Pass int `json:"pass"`
 	// Done and Total are bytes of the source.
 	Done   int64 `json:"done"`
@@ -77,22 +78,24 @@ type CopyProgress struct {
 	InSync bool  `json:"inSync,omitempty"`
 	// ElapsedMilliseconds is how long the pass has run. It is 0 once the pass is complete, and if an earlier release reports the progress.
 	ElapsedMilliseconds int64 `json:"elapsedMilliseconds,omitempty"`
-	// LastPassMilliseconds is how long the last pass is expected to take, from the passes so far. It is set when the copy is in sync. 0: unknown.
+	// LastPassMilliseconds is the expected duration of the last pass, estimated from the passes so far. The value is set when the copy is
+	// in sync, and is 0 if unknown.
 	LastPassMilliseconds int64 `json:"lastPassMilliseconds,omitempty"`
-	// Refused is why a last pass that was requested has not been made yet.
+	// Refused explains why a requested last pass has not been made yet.
 	Refused string `json:"refused,omitempty"`
 }
 
-// CopyResult is how a copier has ended.
+// CopyResult is the result that a copier reports when it exits.
 type CopyResult struct {
-	// Token is that of the request for the last pass, if the copy is complete.
+	// Token is the token of the last-pass request, if the copy is complete.
 	Token string `json:"token,omitempty"`
 	// Total is the size of the source. Read and Written are the bytes of the last pass, and Milliseconds is its duration.
 	Total        int64 `json:"total,omitempty"`
 	Read         int64 `json:"read,omitempty"`
 	Written      int64 `json:"written,omitempty"`
 	Milliseconds int64 `json:"milliseconds,omitempty"`
-	// Err is why it has failed. Final says that another attempt would fail too, and NoRoom that this is because a new volume is too small.
+	// Err explains why the copy failed. Final is true if another attempt would also fail. NoRoom is true if the cause is that a new volume
+	// is too small.
 	Err    string `json:"error,omitempty"`
 	Final  bool   `json:"final,omitempty"`
 	NoRoom bool   `json:"noRoom,omitempty"`

@@ -2,8 +2,8 @@ package model
 
 // DataPlace says whether a member's database and log are on storage that outlives its pod. The zero value says that they are.
 type DataPlace struct {
-	// Ephemeral says which directory is lost with the pod, or would not be found by the next pod.
+	// Ephemeral describes a directory that is lost with the pod, or that the replacement pod would not find.
 	Ephemeral string
-	// Unknown says why the pod's settings do not tell.
+	// Unknown explains why the location cannot be determined from the pod's settings.
 	Unknown string
 }

@@ -5,41 +5,42 @@ import (
 	"time"
 )
 
-// Etcd has the facts of druid's Etcd about itself and its cluster.
+// Etcd holds the facts from etcd-druid's Etcd resource.
 type Etcd struct {
 	// UID is the Etcd's UID.
 	UID string
-	// Generation is that of the spec. ObservedGeneration is the last one that druid has reconciled.
+	// Generation is the generation of the spec. ObservedGeneration is the last generation that etcd-druid has reconciled.
 	Generation, ObservedGeneration int64
-	// Suspended says that druid does not reconcile the spec. ProtectionDisabled says that druid's webhook lets others
-	// change what druid manages. Annotations druid.gardener.cloud/suspend-etcd-spec-reconcile and
-	// disable-etcd-component-protection set them.
+	// Suspended is true if etcd-druid does not reconcile the spec. ProtectionDisabled is true if etcd-druid's webhook lets other clients
+	// change the managed objects. The fields reflect the annotations druid.gardener.cloud/suspend-etcd-spec-reconcile and
+	// druid.gardener.cloud/disable-etcd-component-protection.
 	Suspended, ProtectionDisabled bool
-	// SkipsSnapshot says that druid takes no full snapshot before it restarts the members for a change
+	// SkipsSnapshot is true if etcd-druid does not take a full snapshot before restarting the members for a change
 	// (druid.gardener.cloud/skip-spec-update-snapshot).
 	SkipsSnapshot bool
-	// SuspendedBy is the UID of the EtcdMemberTask that has set them. Empty: no task has.
+	// SuspendedBy is the UID of the EtcdMemberTask that suspended reconciliation, or empty if no task did.
 	SuspendedBy string
-	// ReconcileAsked says that a reconciliation was requested, and druid has not begun it.
+	// ReconcileAsked is true if a reconciliation was requested and has not started yet.
 	ReconcileAsked bool
-	// Deleting is the deletion timestamp. Zero: it is not being deleted.
+	// Deleting is the deletion timestamp, or zero if the Etcd is not being deleted.
 	Deleting time.Time
-	// Created is when it was created. StatusUpdated is when druid last updated the status, which it does every few seconds.
+	// Created is when the Etcd was created. StatusUpdated is the time of the last status update. etcd-druid updates the status every few
+	// seconds.
 	Created, StatusUpdated time.Time
 	// LastOperation is druid's last operation.
 	LastOperation Operation
 	// LastErrors are druid's last errors.
 	LastErrors []Error
-	// Conditions are druid's. They can be a minute old, so they are only shown and never used for a verdict.
+	// Conditions are written by etcd-druid. They can be a minute old, so they are only displayed and never used for a verdict.
 	Conditions []Condition
-	// StatusMembers is the length of status.members. druid recreates a missing StatefulSet with as many replicas.
+	// StatusMembers is the length of status.members. etcd-druid recreates a missing StatefulSet with this number of replicas.
 	StatusMembers int
-	// StorageClass and StorageCapacity (in bytes; 0: unset) are specified for the members' volumes.
+	// StorageClass and StorageCapacity are the settings for the members' volumes. StorageCapacity is in bytes, and is 0 if unset.
 	StorageClass    string
 	StorageCapacity int64
 	// Quota is spec.etcd.quota in bytes. It is 0 if the Etcd leaves the default.
 	Quota int64 `json:",omitempty"`
-	// DefragSchedule is the cron schedule by which the sidecar defragments. Empty: the Etcd has none.
+	// DefragSchedule is the cron schedule on which the sidecar defragments, or empty if the Etcd has no schedule.
 	DefragSchedule string
 }
 
@@ -53,8 +54,8 @@ func (e Etcd) Condition(typ string) (Condition, bool) {
 	return Condition{}, false
 }
 
-// Scaling returns condition ScaleOperationComplete, and whether it is False: druid (since 0.39) adds or removes members,
-// and its Reason says which.
+// Scaling returns the ScaleOperationComplete condition, and reports whether the condition is False. Since version 0.39, etcd-druid sets the
+// condition to False while adding or removing members. The reason identifies the operation.
 func (e Etcd) Scaling() (Condition, bool) {
 	c, ok := e.Condition("ScaleOperationComplete")
 	return c, ok && c.Status == "False"
@@ -62,11 +63,11 @@ func (e Etcd) Scaling() (Condition, bool) {
 
 // Reasons of Scaling.
 const (
-	// ScalingIn: members beyond spec.replicas are removed, one at a time, then their pods and claims.
+	// ScalingIn means that members beyond spec.replicas are being removed one at a time, followed by their pods and PVCs.
 	ScalingIn = "ScalingIn"
-	// ScalingOut: new members join.
+	// ScalingOut means that new members are joining.
 	ScalingOut = "ScalingOut"
-	// BootstrapMembersRemoval: the members of the cluster that this one has joined are removed.
+	// BootstrapMembersRemoval means that the members of the source cluster, which this cluster has joined, are being removed.
 	BootstrapMembersRemoval = "BootstrapMembersRemoval"
 )
 
@@ -83,8 +84,8 @@ type Error struct {
 	Time              time.Time
 }
 
-// ClaimTemplatesRefused reports whether the API server refused to change the claim templates of the StatefulSet. Before Kubernetes 1.37
-// it did not say which of the immutable fields differs.
+// ClaimTemplatesRefused reports whether the API server refused to change the StatefulSet's volume claim templates. Before Kubernetes 1.37,
+// the error does not identify the immutable field that differs.
 func (e Error) ClaimTemplatesRefused() bool {
 	return strings.Contains(e.Description, "is invalid: spec.volumeClaimTemplates: Invalid value") ||
 		strings.Contains(e.Description, "updates to statefulset spec")
@@ -94,15 +95,14 @@ func (e Error) ClaimTemplatesRefused() bool {
 type EtcdStatusMember struct {
 	// ID is lower-case hexadecimal. Role is Leader, Member or empty. Status is Ready, NotReady or Unknown.
 	ID, Role, Status, Reason string
-	// Since is when Status last changed. It does not change with role or ID.
+	// Since is when Status last changed. A change of role or ID does not affect Since.
 	Since time.Time
 }
 
 // Task is an EtcdOpsTask.
 type Task struct {
 	Name string
-	// Type is the field that its spec.config has, for example onDemandSnapshot. State is Pending, InProgress or
-	// empty.
+	// Type is the name of the field that is set in spec.config, for example onDemandSnapshot. State is Pending, InProgress or empty.
 	Type, State string
 	Created     time.Time
 }
@@ -111,19 +111,19 @@ type Task struct {
 type Backups struct {
 	// Full and Delta are the last snapshots.
 	Full, Delta Snapshot
-	// FullSchedule is the cron schedule of full snapshots. FullInterval is the time between them. 0: unknown.
+	// FullSchedule is the cron schedule of full snapshots. FullInterval is the time between full snapshots, or 0 if unknown.
 	FullSchedule string
 	FullInterval time.Duration
-	// DeltaPeriod is the time between delta snapshots. 0: none are taken, or it is unknown.
+	// DeltaPeriod is the time between delta snapshots. The value is 0 if delta snapshots are disabled or the period is unknown.
 	DeltaPeriod time.Duration
 }
 
 // Snapshot is one snapshot.
 type Snapshot struct {
-	// Time is when it was taken. For delta snapshots it is the sidecar's last check whether one is due: it renews the
-	// Lease even if nothing was written. Zero: unknown.
+	// Time is when the snapshot was taken, or zero if unknown. For delta snapshots, Time is when the sidecar last checked whether a
+	// snapshot was due, because the sidecar renews the Lease even if nothing was written.
 	Time time.Time
-	// Revision is the last revision in it.
+	// Revision is the last revision in the snapshot.
 	Revision int64
 	// Unreadable says why the Lease with the snapshot's time can't be used.
 	Unreadable string
@@ -134,43 +134,43 @@ type Claim struct {
 	Name, UID string
 	// Phase is Pending, Bound or Lost.
 	Phase string
-	// Volume is the name of the PersistentVolume. Handle is that of its CSI volume, if it was read.
+	// Volume is the name of the PersistentVolume. Handle is the CSI volume handle, if the PersistentVolume was read.
 	Volume, Handle string
 	StorageClass   string
-	// AttributesClass is the requested VolumeAttributesClass, CurrentAttributesClass the one that the volume has.
+	// AttributesClass is the requested VolumeAttributesClass. CurrentAttributesClass is the class that the volume has.
 	AttributesClass, CurrentAttributesClass string
-	// Resizing says that the claim is being expanded, NeedsPod that this continues only when its pod restarts, and
-	// ResizeFailed why it has failed.
+	// Resizing is true if the PVC is being expanded. NeedsPod is true if the expansion continues only when the pod restarts. ResizeFailed
+	// explains why the expansion failed.
 	Resizing, NeedsPod bool
 	ResizeFailed       string
-	// NeedsPodSince is since when NeedsPod is set. Zero: unknown.
+	// NeedsPodSince is when NeedsPod became true, or zero if unknown.
 	NeedsPodSince time.Time
-	// Requested and Capacity are in bytes. 0: unknown.
+	// Requested and Capacity are in bytes, or 0 if unknown.
 	Requested, Capacity int64
-	// ReclaimPolicy says what happens to the volume when the claim is deleted: Retain or Delete. Empty: the volume
-	// was not read.
+	// ReclaimPolicy is the volume's reclaim policy, Retain or Delete. The field is empty if the volume was not read.
 	ReclaimPolicy string
-	// SingleMount says that its access mode or its driver lets no second pod mount it.
+	// SingleMount is true if the access mode or the driver prevents a second pod from mounting the volume.
 	SingleMount bool
-	// Provisioner has created the volume. Empty: none has, or the volume was not read.
+	// Provisioner is the provisioner that created the volume. The field is empty if the volume has no provisioner or was not read.
 	Provisioner string
 	Created     time.Time
-	// Deleting is the deletion timestamp. Zero: it is not being deleted. A claim in use stays until its pod is gone.
+	// Deleting is the deletion timestamp, or zero if the PVC is not being deleted. A PVC that is in use remains until the pod is gone.
 	Deleting time.Time
-	// Finalizer keeps the claim after its pod is gone, for example while a snapshot of it is taken. Empty: nothing does.
+	// Finalizer is a finalizer that keeps the PVC after the pod is gone, for example while a snapshot is being taken. The field is empty if
+	// there is no such finalizer.
 	Finalizer string
-	// Node is the only node that the volume can be used on, and Zone the zone or other part of the cluster. Empty: it can be used elsewhere,
-	// or that is unknown. NoNode says that no node is there.
+	// Node is the only node that can use the volume. Zone is the zone or other topology domain to which the volume is restricted. Each is
+	// empty if no such restriction is known. NoNode is true if no node meets the restriction.
 	Node, Zone string
 	NoNode     bool
 	// ProvisionedEarly says that an empty volume was created for this PVC before a pod had a node, as a StorageClass with volumeBindingMode Immediate does.
 	ProvisionedEarly bool `json:",omitempty"`
-	// RestoredBy is the EtcdMemberTask that has restored the data on it. Empty: none has.
+	// RestoredBy is the EtcdMemberTask that restored the data on the volume, or empty if no task did.
 	RestoredBy string
-	// FilledBy is the EtcdMemberTask that has put the cluster's data on its volume. Empty: none is known. DataSince is when the first claim with that data
-	// was created. Zero: unknown.
+	// FilledBy is the EtcdMemberTask that put the cluster's data on the volume, or empty if none is known. DataSince is when the first PVC
+	// with that data was created, or zero if unknown.
 	FilledBy  string
 	DataSince time.Time
-	// Trouble is the last warning about the claim.
+	// Trouble is the last warning event about the PVC.
 	Trouble Event
 }

@@ -22,31 +22,31 @@ const (
 	SourceSnapshotLease Source = "SnapshotLease"
 	// SourceEtcdStatus is Etcd.status, which druid derives from Leases and pods. It can be a minute old.
 	SourceEtcdStatus Source = "EtcdStatus"
-	// SourcePod is the pod, as its kubelet last reported it.
+	// SourcePod is the pod, as last reported by the kubelet.
 	SourcePod Source = "Pod"
 	// SourceClaim is the PersistentVolumeClaim of the member's data, with its volume.
 	SourceClaim Source = "Claim"
 	// SourceMemberList is the member list that another member reports.
 	SourceMemberList Source = "MemberList"
-	// SourceNode is the node, as its kubelet or the node controller last reported it.
+	// SourceNode is the node, as last reported by the kubelet or the node controller.
 	SourceNode Source = "Node"
-	// SourceLog is a saved log of etcd, without the objects of its pod.
+	// SourceLog is a saved etcd log that comes without Kubernetes objects.
 	SourceLog Source = "Log"
-	// SourceLive is the member itself, which has just answered.
+	// SourceLive is a response that the member itself has just sent.
 	SourceLive Source = "Live"
 )
 
 // Fact is an observed value. The zero Fact is unknown.
 type Fact[T any] struct {
-	// Value is the observed value. It means nothing unless Source is set.
+	// Value is the observed value, and is meaningful only if Source is set.
 	Value T
-	// Source is where it was observed.
+	// Source is where the value was observed.
 	Source Source
-	// Time is when it was observed. Zero: unknown.
+	// Time is when the value was observed, or zero if unknown.
 	Time time.Time
 }
 
-// Known makes a Fact.
+// Known returns a Fact for a value that was observed.
 func Known[T any](v T, s Source, at time.Time) Fact[T] { return Fact[T]{Value: v, Source: s, Time: at} }
 
 // Known reports whether the value was observed.

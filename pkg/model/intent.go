@@ -7,14 +7,15 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 )
 
-// ClaimIntent is what a cluster's claims are meant to be, where that differs from its claim templates. Empty fields do not differ.
+// ClaimIntent holds the intended settings of a cluster's PVCs where they differ from the volume claim templates. An empty field means that
+// the template applies.
 type ClaimIntent struct {
 	StorageClass, AttributesClass string
-	// Size is that of the data's claim, in bytes.
+	// Size is the size of the data PVC in bytes.
 	Size int64
 }
 
-// storedIntent is a ClaimIntent as an annotation has it.
+// storedIntent is the format in which an annotation stores a ClaimIntent.
 type storedIntent struct {
 	StorageClass    string             `json:"storageClassName,omitempty"`
 	AttributesClass string             `json:"volumeAttributesClassName,omitempty"`
@@ -46,6 +47,6 @@ func (i ClaimIntent) String() string {
 	if i.Size > 0 {
 		s.Size = resource.NewQuantity(i.Size, resource.BinarySI)
 	}
-	text, _ := json.Marshal(s) // strings can't fail
+	text, _ := json.Marshal(s) // Marshaling strings cannot fail.
 	return string(text)
 }

@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// DataLayout says where on its volumes a member has its files. Paths begin with the name of the claim template.
+// DataLayout describes where a member's files are on the volumes. Each path begins with the name of a volume claim template.
 type DataLayout struct {
-	// Data is etcd's --data-dir, and WAL its --wal-dir, if it has one.
+	// Data is etcd's --data-dir. WAL is etcd's --wal-dir, or empty if that flag is not set.
 	Data string `json:"data"`
 	WAL  string `json:"wal,omitempty"`
 	// UID and GID own the files. They matter where the container starts as root, and etcd runs as another user.
@@ -23,7 +23,7 @@ func (l DataLayout) String() string {
 	return l.Data + " and " + l.WAL
 }
 
-// Renamed returns the layout that another pod has if the paths depend on nothing but the pod's name.
+// Renamed returns the layout for another pod, assuming that the paths depend only on the pod's name.
 func (l DataLayout) Renamed(from, to string) DataLayout {
 	for _, p := range []*string{&l.Data, &l.WAL} {
 		if template, below, ok := strings.Cut(*p, "/"); ok {
@@ -33,10 +33,11 @@ func (l DataLayout) Renamed(from, to string) DataLayout {
 	return l
 }
 
-// DeclaredLayout is what the settings of a member's pod say about its directories.
+// DeclaredLayout is the layout according to the settings of a member's pod.
 type DeclaredLayout struct {
 	DataLayout
-	// Certain says that neither a script nor the image can override the settings. Annotated: a person has declared them.
+	// Certain is true if neither a script nor the image can override the settings. Annotated is true if a user declared the settings in an
+	// annotation.
 	Certain, Annotated bool
 	// Why explains an empty layout.
 	Why string
@@ -44,27 +45,27 @@ type DeclaredLayout struct {
 
 // JoinJob says how to prepare the new volumes of a member that joins.
 type JoinJob struct {
-	// Layout is zero if a keeper starts the member on empty volumes, so that they only have to be mounted.
+	// Layout is zero if an agent or a backup sidecar starts the member on empty volumes. The job then only has to mount the volumes.
 	Layout    DataLayout `json:"layout"`
 	ClusterID string     `json:"clusterID"`
-	// MemberID is that of the learner. Empty: it is not added yet, and the job only tests the volumes.
+	// MemberID is the learner's ID. If MemberID is empty, the learner has not been added yet, and the job only tests the volumes.
 	MemberID string `json:"memberID,omitempty"`
 }
 
 // JoinTestToken is the token of a job that only tests the volumes.
 const JoinTestToken = "test"
 
-// Token is what the job's pod reports in a CopyResult when it is done.
+// Token returns the token that the job's pod reports in a CopyResult on completion.
 func (j JoinJob) Token() string { return cmp.Or(j.MemberID, JoinTestToken) }
 
 // Locator is the pod that looks up the DataLayout on a member's volumes.
 type Locator struct {
-	// Found says that it has ended with a Layout. Otherwise Message says why it has failed, or does not run.
+	// Found is true if the pod has ended and reported a Layout. Otherwise Message explains why the pod failed or is not running.
 	Exists, Ended, Found bool
 	Layout               DataLayout
 	Message              string
-	// Exclusive says that no locator can mount the volumes while the member's pod has them.
+	// Exclusive is true if a locator cannot mount the volumes while the member's pod uses them.
 	Exclusive bool
-	// Declared is known without a pod.
+	// Declared is the layout according to the member's settings, which is available without a locator pod.
 	Declared DeclaredLayout
 }

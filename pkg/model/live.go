@@ -11,59 +11,60 @@ import (
 type Live struct {
 	// Endpoint is the address that was queried.
 	Endpoint string
-	// Err is why the member's status is unknown. Empty: it is known.
+	// Err explains why the member's status is unknown, and is empty if the status is known.
 	Err string
-	// NotAsked says that the query failed on our side, for example for a missing permission. It proves nothing about
-	// the member.
+	// NotAsked is true if the query failed on the client's side, for example because of a missing permission. Such a failure proves nothing
+	// about the member.
 	NotAsked bool
-	// Forbidden says that it was not queried because the API server does not let us read the certificates for it.
+	// Forbidden is true if the member was not queried because the API server denied access to the certificates.
 	Forbidden bool
-	// NoCredentials says that no usable certificate for it is known, or may be read. Cure may say how to name one.
+	// NoCredentials is true if no usable client certificate is known or readable. Cure may explain how to specify a certificate.
 	NoCredentials bool   `json:",omitempty"`
 	Cure          string `json:",omitempty"`
-	// Reached says that the connection reached the member's own network, and was accepted or refused there. Only then
-	// does silence prove that the member does not answer.
+	// Reached is true if the connection reached the member's own network, and was accepted or refused there. Only in that case does a
+	// missing response prove that the member is unresponsive.
 	Reached bool
-	// Refused says that the member answered, and denied access.
+	// Refused is true if the member responded and denied access.
 	Refused bool
-	// Denied says that it was etcd's authentication that refused the status, not TLS. The linearizable read needs no user, so Serves still counts.
+	// Denied is true if etcd's authentication, rather than TLS, rejected the status request. The linearizable read needs no user, so Serves
+	// is still valid.
 	Denied bool
-	// LoginUnanswered says that it was denied only because no quorum has confirmed the login.
+	// LoginUnanswered is true if the request was denied only because no quorum confirmed the login.
 	LoginUnanswered bool
-	// NeedsLogin says that authentication is on, and that no client certificate names a user.
+	// NeedsLogin is true if authentication is enabled and no client certificate names a user.
 	NeedsLogin bool
-	// Serves says that it has answered a linearizable read, which takes a quorum. ServeErr is why not. Both are empty
-	// for a learner, which does not answer such reads.
+	// Serves is true if the member served a linearizable read, which requires quorum. ServeErr explains why the read failed. Neither field
+	// is set for a learner, because learners do not serve such reads.
 	Serves   bool
 	ServeErr string
-	// Proxy says that it is etcd's gRPC proxy, and no member.
+	// Proxy is true if the endpoint is etcd's gRPC proxy instead of a member.
 	Proxy bool
-	// Learner says that it reports itself as a learner.
+	// Learner is true if the member reports itself as a learner.
 	Learner bool
-	// Leader is the ID of the leader that it reports. Empty: it knows none.
+	// Leader is the leader ID that the member reports, or empty if the member knows no leader.
 	Leader string
-	// StorageVersion is the minor version whose format its database has, and Downgrade the one that the cluster is prepared
-	// to go back to. Empty: none, or unknown, as before 3.6.
+	// StorageVersion is the minor version of the database format. Downgrade is the minor version to which the cluster is prepared to
+	// downgrade. Each is empty if unset or unknown, for example before etcd 3.6.
 	StorageVersion, Downgrade string
-	// List is the member list that it reports. nil: unknown, and ListErr is the reason.
+	// List is the member list that the member reports. If the list is unknown, List is nil and ListErr gives the reason.
 	List    []Listed
 	ListErr string
-	// ActivePeers are the IDs of the members with which it has a connection. Nil: unknown.
+	// ActivePeers lists the IDs of the members to which this member is connected, and is nil if unknown.
 	ActivePeers []string `json:",omitempty"`
-	// Idle says that it has applied all committed entries, and has reported the same index and revision twice.
+	// Idle is true if the member has applied all committed entries, and has reported the same index and revision twice.
 	Idle bool `json:",omitempty"`
-	// Alarms are the alarms of all members, as it reports them.
+	// Alarms are the alarms of all members, as reported by this member.
 	Alarms []Alarm
-	// Complaints are other errors that it reports.
+	// Complaints are other errors that the member reports.
 	Complaints []string
-	// Hash is a checksum of its keys, and HashErr is why there is none. Both are empty if none was requested.
+	// Hash is a checksum of the member's keys. HashErr explains why hashing failed. Neither field is set if no hash was requested.
 	Hash    *Hash
 	HashErr string
-	// Damaged says that hashing has found a damaged page in the database. HashErr describes the damage.
+	// Damaged is true if hashing found a damaged page in the database. HashErr describes the damage.
 	Damaged bool
-	// Certificates are those that were seen on the way to it, or in files on this machine. Empty: none was.
+	// Certificates lists the certificates that were seen while connecting to the member, or were read from local files.
 	Certificates []Certificate
-	// Fsync is how long it takes to make entries of its log durable, and Commit a transaction of its database.
+	// Fsync is the latency of syncing log entries to disk. Commit is the latency of committing a database transaction.
 	Fsync, Commit Latency
 }
 
@@ -71,30 +72,31 @@ type Live struct {
 type CertificateUse string
 
 const (
-	// ServerCertificate: the member's identity to clients.
+	// ServerCertificate identifies the member to clients.
 	ServerCertificate CertificateUse = "server"
-	// PeerCertificate: the member's identity to other members.
+	// PeerCertificate identifies the member to other members.
 	PeerCertificate CertificateUse = "peer"
-	// ClientCertificate: our identity to the member.
+	// ClientCertificate identifies this program to the member.
 	ClientCertificate CertificateUse = "client"
-	// CACertificate: that the server certificate is genuine.
+	// CACertificate verifies the server certificate.
 	CACertificate CertificateUse = "CA"
 )
 
-// Certificate is a certificate, valid between two times.
+// Certificate describes the purpose and the validity period of a certificate.
 type Certificate struct {
 	Use                 CertificateUse
 	NotBefore, NotAfter time.Time
-	// File is where it was read on this machine. Empty: it was seen in a handshake.
+	// File is the local file that the certificate was read from, or empty if the certificate was seen in a handshake.
 	File string `json:",omitempty"`
 }
 
-// DaysLeft is the number of days until the certificate expires, rounded up. It has expired at 0 or less.
+// DaysLeft returns the number of days until the certificate expires, rounded up. A result of 0 or less means that the certificate has
+// expired.
 func (c Certificate) DaysLeft(at time.Time) int {
 	return int(math.Ceil(c.NotAfter.Sub(at).Hours() / 24))
 }
 
-// FirstToExpire is the certificate that expires first.
+// FirstToExpire returns the certificate that expires first. ok is false if there are no certificates.
 func (l Live) FirstToExpire() (first Certificate, ok bool) {
 	for _, c := range l.Certificates {
 		if !ok || c.NotAfter.Before(first.NotAfter) {
@@ -104,11 +106,11 @@ func (l Live) FirstToExpire() (first Certificate, ok bool) {
 	return first, ok
 }
 
-// Latency says how long something has taken since the member started.
+// Latency summarizes the durations of one kind of operation since the member started.
 type Latency struct {
-	// P99 is the time within which 99 of 100 have ended.
+	// P99 is the 99th percentile of the durations.
 	P99 time.Duration
-	// Count is how many there were. 0: P99 is unknown.
+	// Count is the number of operations. If Count is 0, P99 is unknown.
 	Count int64
 }
 
@@ -125,7 +127,7 @@ type Listed struct {
 // Alarm is an alarm with the ID of its member.
 type Alarm struct{ MemberID, Type string }
 
-// Hash is a checksum of keys. Two are comparable only if both revisions are equal.
+// Hash is a checksum of keys. Two hashes are comparable only if they have the same Revision and CompactRevision.
 type Hash struct {
 	Hash                      uint32
 	Revision, CompactRevision int64
@@ -137,26 +139,26 @@ type Access struct {
 	Port int
 	// TLS says whether clients must use TLS. TLSKnown says whether the workload specifies that.
 	TLS, TLSKnown bool
-	// CASecret is the Secret with the CA of the members' certificates, or CAConfigMap the ConfigMap, and CAKey the key in it. ClientSecret has the
-	// client's certificate. All are in the cluster's namespace. Empty: unknown.
+	// CASecret or CAConfigMap names the object with the CA of the members' certificates, and CAKey is the key in that object. ClientSecret
+	// names the Secret with the client certificate. All objects are in the cluster's namespace. Each field is empty if unknown.
 	CASecret, CAKey, ClientSecret string
 	CAConfigMap                   string `json:",omitempty"`
-	// ClientCertKey and ClientKeyKey are the keys in ClientSecret. Empty: tls.crt and tls.key.
+	// ClientCertKey and ClientKeyKey are the keys in ClientSecret. If they are empty, tls.crt and tls.key are used.
 	ClientCertKey, ClientKeyKey string `json:",omitempty"`
-	// ClientFound says that nobody has named ClientSecret: the pods mount it.
+	// ClientFound is true if ClientSecret was detected from the pods' mounts instead of being specified.
 	ClientFound bool `json:",omitempty"`
-	// LoginSecret is the Secret with the password of a user of etcd, and LoginKey the key in it. UserKey is the key with the user's name; if it
-	// is empty or missing, the user is root. Empty: unknown.
+	// LoginSecret names the Secret with the password of an etcd user, and is empty if unknown. LoginKey is the key of the password, and
+	// UserKey is the key of the user name. If UserKey is empty or missing from the Secret, the user is root.
 	LoginSecret, LoginKey, UserKey string
-	// Service is the headless Service that gives pods their DNS names. Empty: unknown.
+	// Service is the headless Service that gives the pods their DNS names, or empty if unknown.
 	Service string
-	// PublishesUnready says that this Service is known to have publishNotReadyAddresses.
+	// PublishesUnready is true if the Service is known to have publishNotReadyAddresses.
 	PublishesUnready bool `json:",omitempty"`
-	// ServerSecret is the Secret with the certificate that members show to clients. Empty: unknown.
+	// ServerSecret is the Secret with the certificate that members present to clients, or empty if unknown.
 	ServerSecret string `json:",omitempty"`
 }
 
-// Secrets are those that a client has to read, each once.
+// Secrets returns the names of the Secrets that a client must read, without duplicates.
 func (a Access) Secrets() []string {
 	var names []string
 	for _, name := range []string{a.CASecret, a.ClientSecret, a.LoginSecret} {
@@ -167,7 +169,7 @@ func (a Access) Secrets() []string {
 	return names
 }
 
-// ClientKeys are the keys of the certificate and of its private key in ClientSecret.
+// ClientKeys returns the keys under which ClientSecret stores the certificate and the private key.
 func (a Access) ClientKeys() (cert, key string) {
 	return cmp.Or(a.ClientCertKey, "tls.crt"), cmp.Or(a.ClientKeyKey, "tls.key")
 }

@@ -2,14 +2,14 @@ package model
 
 import "time"
 
-// Log is what the end of a container's log says.
+// Log holds the last messages of a container's log.
 type Log struct {
 	Container string
-	// Previous says that it is the log of the run before the last restart.
+	// Previous is true if the log is from the run before the last restart.
 	Previous bool
-	// Entries are its last messages, oldest first. A message that repeats is there once, at its last place.
+	// Entries are the last messages, oldest first. A repeated message appears once, at the position of the last occurrence.
 	Entries []LogEntry
-	// Unread says why it could not be read. Empty: it was read.
+	// Unread explains why the log could not be read, and is empty if the log was read.
 	Unread string
 }
 
@@ -18,46 +18,47 @@ type LogEntry struct {
 	Level LogLevel
 	// Text is the message with its error, on one line and without secrets.
 	Text string
-	// Time is when it was last written. Zero: the log does not say.
+	// Time is when the message was last written, or zero if the log has no timestamp.
 	Time time.Time
-	// Repeats is how often it was written in the ten minutes before that.
+	// Repeats is how often the message was written in the ten minutes before Time.
 	Repeats int
-	// Took is how long the operation that it warns about has taken. Of repeated messages the slowest counts, and gives the Text.
+	// Took is the duration of the operation that the message warns about. For a repeated message, Took and Text come from the slowest
+	// occurrence.
 	Took time.Duration `json:",omitempty"`
-	// Peer is the other member that it is about.
+	// Peer is the other member that the message refers to.
 	Peer LoggedPeer `json:",omitzero"`
 	// Rejected describes the connections of a message about a failed TLS handshake.
 	Rejected Rejection `json:",omitzero"`
-	// NoData says that it is the message with which etcd starts, and that etcd has found no data.
+	// NoData is true if this is etcd's startup message, and etcd found no data.
 	NoData bool `json:",omitempty"`
-	// FreedNothing says that it is the message at the end of a defragmentation, and that the database has hardly become smaller.
+	// FreedNothing is true if the message reports the end of a defragmentation that hardly reduced the size of the database.
 	FreedNothing bool `json:",omitempty"`
-	// Served is how long etcd had served when it logged this message about a signal. 0: it had not, or that is unknown.
+	// Served is how long etcd had been serving before this message about a signal. The value is 0 if etcd is not known to have served.
 	Served time.Duration `json:",omitempty"`
-	// ShortRuns is how many runs in a row, up to this message, have served and got a signal within ten minutes.
+	// ShortRuns is the number of consecutive runs, up to this message, in which etcd served and then received a signal within ten minutes.
 	ShortRuns int `json:",omitempty"`
 }
 
-// LoggedPeer is a member that the log of another one names.
+// LoggedPeer is a member that is mentioned in another member's log.
 type LoggedPeer struct {
-	// ID is lower-case hexadecimal. Address is HOST:PORT, or a host that does not resolve. Empty: unknown.
+	// ID is lower-case hexadecimal. Address is HOST:PORT, or a host that does not resolve. Each is empty if unknown.
 	ID, Address string
 }
 
-// Rejection describes connections to a member whose TLS handshake has failed.
+// Rejection describes incoming connections that failed the TLS handshake.
 type Rejection struct {
-	// From has some of their IP addresses, separated by spaces.
+	// From lists some of the source IP addresses, separated by spaces.
 	From string
-	// OnPeerPort says that they came to the port for members. Older versions of etcd do not say so.
+	// OnPeerPort is true if the connections arrived at the peer port. Older versions of etcd do not log this.
 	OnPeerPort bool
-	// NoCertificate says that the other side has sent none, and ByRemote that it has refused the member's.
+	// NoCertificate is true if the remote side sent no certificate. ByRemote is true if the remote side rejected the member's certificate.
 	NoCertificate, ByRemote bool
 }
 
 // LogLevel says how serious a message is. Higher levels are worse.
 type LogLevel int
 
-// The levels. A program ends after a message of LogFatal.
+// Log levels. A program exits after a message with level LogFatal.
 const (
 	LogInfo LogLevel = iota
 	LogWarning

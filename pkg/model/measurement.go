@@ -4,24 +4,25 @@ import "time"
 
 // Measurement is the short-lived pod that measures the free space on a member's volume.
 type Measurement struct {
-	// Impossible says why no such pod can mount the volume. Empty: no reason is known.
+	// Impossible explains why a measuring pod cannot mount the volume, and is empty if no reason is known.
 	Impossible string
 	State      MeasurementState
 	Created    time.Time
-	// Free is the result in bytes, if it is done.
+	// Free is the free space in bytes, once the measurement is done.
 	Free int64
-	// DatabaseInUse says, if it is done, that a running etcd has locked a database on the volume.
+	// DatabaseInUse is true if the measurement is done, and a running etcd has locked a database on the volume.
 	DatabaseInUse bool
-	// FilesMissing says that the database or the WAL is certainly not where the next pod will look.
+	// FilesMissing is true if the database or the WAL is certainly not where the replacement pod will look.
 	FilesMissing bool
-	// Message is what it waits for, or why it has failed. If it is done, it is why DatabaseInUse is false for lack of knowledge.
+	// Message explains what the pod is waiting for, or why the pod failed. Once the measurement is done, a message explains why
+	// DatabaseInUse could not be determined.
 	Message string
 }
 
-// MeasurementState is how far a Measurement is.
+// MeasurementState is the progress of a Measurement.
 type MeasurementState string
 
-// The states of a Measurement. With MeasurementNone there is no pod, and with MeasurementLeaving it is being deleted.
+// The states of a Measurement. MeasurementNone means that there is no pod. MeasurementLeaving means that the pod is being deleted.
 const (
 	MeasurementNone    MeasurementState = ""
 	MeasurementRunning MeasurementState = "Running"
@@ -30,5 +31,5 @@ const (
 	MeasurementLeaving MeasurementState = "Leaving"
 )
 
-// FilesMissingSuffix ends the result of a measuring pod that has found Measurement.FilesMissing.
+// FilesMissingSuffix is appended to the result of a measuring pod to report Measurement.FilesMissing.
 const FilesMissingSuffix = "; files are missing"

@@ -9,8 +9,8 @@ import (
 // Match says which member an entry of etcd's member list belongs to, or why it belongs to none.
 type Match struct {
 	Kind MatchKind
-	// Member is the index of the member that the entry belongs to. With EntryOfOtherID it is the member that has the entry's
-	// name or host and runs with another ID. -1 with EntryUnmatched.
+	// Member is the index of the member that the entry belongs to. For EntryOfOtherID, the index refers to the member that has the entry's
+	// name or host but runs with another ID. For EntryUnmatched, the index is -1.
 	Member int
 }
 
@@ -18,31 +18,31 @@ type Match struct {
 type MatchKind string
 
 const (
-	// EntryByID: the member itself answers with the entry's ID.
+	// EntryByID means that the member itself responds with the entry's ID.
 	EntryByID MatchKind = "ByID"
-	// EntryByName: the member has the entry's name. Its peer URL may then be any.
+	// EntryByName means that the member has the entry's name. The peer URL is then ignored.
 	EntryByName MatchKind = "ByName"
-	// EntryByHost: the entry's peer or client URL is one that the workload specifies for the member, or its host is the member's pod
-	// or address. An entry has no name until its etcd has started.
+	// EntryByHost means that the workload specifies one of the entry's URLs for the member, or that the host of a URL is the member's pod
+	// or address. This match is needed because an entry has no name until etcd has started.
 	EntryByHost MatchKind = "ByHost"
-	// EntryByLastID: the entry's ID is the one that was last published for the member.
+	// EntryByLastID means that the entry has the ID that was last published for the member.
 	EntryByLastID MatchKind = "ByLastID"
-	// EntryOfOtherID: a member has the entry's name or host, and answers with another ID: the entry is from before it lost its
-	// data, or of the member that is about to start there.
+	// EntryOfOtherID means that a member has the entry's name or host, but responds with another ID. Either the entry dates from before the
+	// member lost its data, or the entry belongs to a member that is about to start on that host.
 	EntryOfOtherID MatchKind = "OfOtherID"
-	// EntryUnmatched: no member has the entry's ID, its name or the host of its URLs.
+	// EntryUnmatched means that no member has the entry's ID, name or host.
 	EntryUnmatched MatchKind = "Unmatched"
 )
 
 // Found reports whether the entry belongs to a member.
 func (m Match) Found() bool { return m.Kind != EntryOfOtherID && m.Kind != EntryUnmatched }
 
-// MatchEntry finds the member that an entry of etcd's member list belongs to. An ID that the member itself answers with counts
-// first, then the entry's name, then the host of its URLs, then the ID that was last published for a member. A started member
-// keeps its name whatever its peer URL is, so a peer URL alone never contradicts a name.
+// MatchEntry finds the member that an entry of etcd's member list belongs to. The criteria, in order of precedence, are the ID that the
+// member itself reports, the entry's name, the host of the entry's URLs, and the last published ID. A started member keeps its name
+// regardless of the peer URL, so a peer URL alone never overrides a name.
 func MatchEntry(entry Listed, members []*Member) Match {
 	find := func(is func(*Member) bool) int { return slices.IndexFunc(members, is) }
-	// answers: the member has reported its ID itself. If that is not the entry's, neither name nor host make it the same member.
+	// If a member has itself reported a different ID, a matching name or host is not enough.
 	answers := func(m *Member) bool { return m.ID.Source == SourceLive }
 
 	if i := find(func(m *Member) bool { return answers(m) && m.ID.Value == entry.ID }); i >= 0 {
@@ -79,7 +79,7 @@ func MatchEntry(entry Listed, members []*Member) Match {
 	return Match{EntryUnmatched, -1}
 }
 
-// hostOf is the host of a URL, and its first label, which is the pod's name where the URL has its DNS name.
+// hostOf returns the host of a URL and the host's first label. If the host is a pod's DNS name, the first label is the pod's name.
 func hostOf(raw string) (host, pod string) {
 	u, err := url.Parse(raw)
 	if err != nil {

@@ -2,16 +2,16 @@ package model
 
 import "time"
 
-// SupersededAfter is how much newer a farther source must be to count for more than a nearer one. It is the age limit
-// of a heartbeat: within it, the nearer source is still current.
+// SupersededAfter is how much newer a fact from a less direct source must be to override a fact from a more direct source. The value equals
+// the maximum age of a heartbeat, within which the more direct source is still current.
 const SupersededAfter = 60 * time.Second
 
-// ObserverRefresh is how often the controller publishes an unchanged status, which is its only heartbeat. For 10,000 members that is 56 writes a
-// second; as many agents write 500 heartbeats.
+// ObserverRefresh is how often the controller republishes an unchanged status. These publications are the observer's only heartbeat. For
+// 10,000 members, they cause 56 writes per second. The same number of agents write 500 heartbeats per second.
 const ObserverRefresh = 3 * time.Minute
 
-// Merge chooses between two observations of the same value: that of the nearer source, unless the other is newer by
-// more than SupersededAfter. An observation without a time is never the newer one.
+// Merge chooses between two observations of the same value. The source that is closer to etcd wins, unless the other observation is newer
+// by more than SupersededAfter. An observation without a time never counts as newer.
 func Merge[T any](a, b Fact[T]) Fact[T] {
 	switch {
 	case !a.Known():

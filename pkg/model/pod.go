@@ -8,7 +8,7 @@ import (
 // StatefulSet has the facts of the StatefulSet that runs a cluster's pods.
 type StatefulSet struct {
 	UID string
-	// Replicas are the desired pods, ReadyReplicas the ready ones.
+	// Replicas is the desired number of pods. ReadyReplicas is the number of ready pods.
 	Replicas, ReadyReplicas int
 	// CurrentRevision and UpdateRevision are revisions of the template. Pods are replaced until all have
 	// UpdateRevision.
@@ -17,99 +17,102 @@ type StatefulSet struct {
 	UpdateStrategy, PodManagement string
 	// Generation and ObservedGeneration are equal when the StatefulSet controller has processed the spec.
 	Generation, ObservedGeneration int64
-	// Deleting is the deletion timestamp. Zero: it is not being deleted.
+	// Deleting is the deletion timestamp, or zero if the StatefulSet is not being deleted.
 	Deleting time.Time
-	// Created is when it was created.
+	// Created is the creation timestamp.
 	Created time.Time
-	// Owner is the object that manages it, as KIND/NAME. Empty: none does.
+	// Owner is the object that manages the StatefulSet, as KIND/NAME, or empty if there is none.
 	Owner string
-	// Partition is the lowest ordinal whose pod a rolling update replaces. MaxUnavailable is how many pods it replaces at once.
+	// Partition is the lowest ordinal whose pod a rolling update replaces. MaxUnavailable is how many pods a rolling update replaces at
+	// once.
 	Partition, MaxUnavailable int
-	// Template is the etcd container of the template, without its state.
+	// Template is the etcd container of the pod template. The fields for the runtime state are not set.
 	Template Container
-	// Bootstraps says that its etcd begins a new cluster whenever it starts without data.
+	// Bootstraps is true if etcd creates a new cluster on every start without data.
 	Bootstraps bool
-	// InitialStateUnknown says that the template does not show etcd's initial cluster state, because a ConfigMap or a script may set it.
+	// InitialStateUnknown is true if the template does not show etcd's initial cluster state, because a ConfigMap or a script may set the
+	// value.
 	InitialStateUnknown bool `json:",omitempty"`
-	// ClaimSize is what the template of the data's claims requests, in bytes. 0: unknown.
+	// ClaimSize is the size that the volume claim template for the data requests, in bytes, or 0 if unknown.
 	ClaimSize int64
 	// ClaimClass is the StorageClass of that template. It is empty if the template names none, or if that is unknown.
 	ClaimClass string `json:",omitempty"`
 	// Quota is the template's --quota-backend-bytes. It is 0 if the template does not show one.
 	Quota int64 `json:",omitempty"`
-	// NoClaims says that it has no claim template.
+	// NoClaims is true if the StatefulSet has no volume claim template.
 	NoClaims bool
-	// Trouble is the last warning that no pod could be created.
+	// Trouble is the last warning event about a failure to create a pod.
 	Trouble Event
 }
 
 // Pod is a member's pod.
 type Pod struct {
 	UID string
-	// Phase is Pending, Running, Succeeded, Failed or Unknown. Reason and Message explain it; for a pending pod, why
-	// it can't be scheduled.
+	// Phase is Pending, Running, Succeeded, Failed or Unknown. Reason and Message explain the phase. For a pending pod, they explain why
+	// the pod cannot be scheduled.
 	Phase, Reason, Message string
-	// Node is the node that it runs on.
+	// Node is the name of the pod's node.
 	Node    string
 	Created time.Time
-	// Deleting is the deletion timestamp: when its containers must have ended. Zero: it is not being deleted.
+	// Deleting is the deletion timestamp, by which the containers must have terminated. The time is zero if the pod is not being deleted.
 	Deleting time.Time
-	// Finalizer keeps the pod after its containers have ended. Empty: nothing does.
+	// Finalizer is a finalizer that keeps the pod after the containers have terminated, or empty if there is none.
 	Finalizer string
-	// ContainersReady and Ready are its conditions: True, False, Unknown or empty. ReadyReason is the reason of
-	// Ready, and ReadySince is when it last changed.
+	// ContainersReady and Ready are the statuses of the pod's conditions: True, False, Unknown or empty. ReadyReason and ReadySince are the
+	// reason and the last transition time of the Ready condition.
 	ContainersReady, Ready, ReadyReason string
 	ReadySince                          time.Time
-	// ReadsWhenReady says that etcd's container is ready only while it answers a linearizable read, which takes a quorum.
+	// ReadsWhenReady is true if the etcd container is ready only while etcd serves linearizable reads, which requires quorum.
 	ReadsWhenReady bool
-	// Etcd is the container that runs etcd. Its Name is empty if it is unknown which one does.
+	// Etcd is the container that runs etcd. The name is empty if that container could not be identified.
 	Etcd Container
-	// Init is the init container that has not succeeded yet, and Other a container beside etcd's that is not ready. Their names are empty
-	// if there is none.
+	// Init is the init container that has not succeeded yet. Other is an unready container other than etcd. Each has an empty name if there
+	// is no such container.
 	Init, Other Container
 	// Images are the images of all containers and init containers, separated by spaces.
 	Images string `json:",omitempty"`
 	// ClaimMounts are the paths at which any container mounts a PVC, separated by spaces.
 	ClaimMounts string `json:",omitempty"`
-	// NoAgent says that none of its containers runs the agent.
+	// NoAgent is true if none of the containers runs the agent.
 	NoAgent bool
-	// EmptyDir says that etcd's data is on an emptyDir: it is lost with the pod.
+	// EmptyDir is true if etcd's data is on an emptyDir volume, and is therefore lost with the pod.
 	EmptyDir bool
-	// FSGroup is the group to which the kubelet gives its volumes. 0: none.
+	// FSGroup is the group that the kubelet makes the owner of the pod's volumes, or 0 if there is none.
 	FSGroup int64
 	// Trouble is the last warning about the pod.
 	Trouble Event
-	// RevisionHash is label controller-revision-hash: the revision of the template that it was created from.
+	// RevisionHash is the label controller-revision-hash, which identifies the template revision that the pod was created from.
 	RevisionHash string
-	// OwnerUID is the UID of its StatefulSet. Empty: it has none.
+	// OwnerUID is the UID of the pod's StatefulSet, or empty if there is none.
 	OwnerUID string
-	// NoVolume says that etcd's data is in the container's own file system: every restart loses it.
+	// NoVolume is true if etcd's data is in the container's own file system, and is therefore lost on every restart.
 	NoVolume bool
-	// Peers are the names in etcd's --initial-cluster, separated by spaces, so that a Pod stays comparable.
-	// Alone says that its flags certainly start a cluster of one.
+	// Peers lists the names in etcd's --initial-cluster. The names are separated by spaces, so that Pod remains a comparable type. Alone is
+	// true if the flags certainly start a single-member cluster.
 	Peers string
 	Alone bool
-	// Proxy says that it runs etcd's gRPC proxy or gateway, and no member.
+	// Proxy is true if the pod runs etcd's gRPC proxy or gateway instead of a member.
 	Proxy bool
-	// Gate is the first scheduling gate or readiness gate that holds it. Empty: none does.
+	// Gate is the first scheduling gate or readiness gate that blocks the pod, or empty if there is none.
 	Gate string
-	// LogOffClaim says that etcd's --wal-dir is on none of the pod's claims.
+	// LogOffClaim is true if etcd's --wal-dir is not on any of the pod's PVCs.
 	LogOffClaim bool
 	// Host is set for a static pod.
 	Host Host
 }
 
-// Host has the settings of a member that keeps its files on its machine. Empty fields are unknown.
+// Host holds the settings of a member whose files are on the host machine. An empty field means that the value is unknown.
 type Host struct {
-	// Name is etcd's --name. The URLs are those that it advertises, separated by commas.
+	// Name is etcd's --name. PeerURLs and ClientURLs are the advertised URLs, separated by commas.
 	Name, PeerURLs, ClientURLs string
 	// DataDir and WALDir are paths on the machine. WALDir is empty if the log is in DataDir.
 	DataDir, WALDir string
-	// CA, Cert and Key are the files with which it serves clients, as its container sees them.
+	// CA, Cert and Key are the TLS files for serving clients, as paths inside the container.
 	CA, Cert, Key string
 }
 
-// Stuck says why etcd does not start in the pod, if a container waits for a reason that won't pass by itself. Empty: none does.
+// Stuck explains why etcd does not start, if a container is waiting for a reason that will not resolve automatically. Otherwise Stuck
+// returns an empty string.
 func (p *Pod) Stuck() string {
 	for _, c := range []Container{p.Init, p.Etcd} {
 		if IsPullFailure(c.Reason) {
@@ -136,41 +139,43 @@ func IsPullFailure(reason string) bool {
 type Container struct {
 	Name  string
 	Ready bool
-	// State is Running, Waiting, Terminated, or empty if the kubelet has not reported it. Reason and Message explain
-	// it, and Since is when it started or ended.
+	// State is Running, Waiting or Terminated, or empty if the kubelet has not reported a state. Reason and Message explain the state.
+	// Since is when the container started or terminated.
 	State, Reason, Message string
 	Since                  time.Time
 	Restarts               int
-	// Last is how the container last ended, before a restart or for good.
+	// Last is the container's last termination, whether or not a restart followed.
 	Last Termination
-	// Image is its image, and MemoryLimit its limit in bytes. 0: none, or unknown.
+	// Image is the container's image. MemoryLimit is in bytes, and is 0 if no limit is known.
 	Image       string
 	MemoryLimit int64
-	// Probed says that it has a readiness probe. Without one it is ready whenever it runs.
+	// Probed is true if the container has a readiness probe. Without a probe, a running container is always ready.
 	Probed bool
 	// Liveness and Startup say whether these probes, which restart the container, fail while etcd's alarm NOSPACE is raised.
 	Liveness, Startup AlarmProbe
-	// StartLimit is how long these probes let it take to start. 0: it has neither. StartupProbe is a startup probe, in JSON, that checks the same and
-	// waits much longer.
+	// StartLimit is how long the startup or liveness probe allows for starting, or 0 if the container has neither probe. StartupProbe is a
+	// suggested startup probe, as JSON, that makes the same check as the liveness probe but waits much longer.
 	StartLimit   time.Duration
 	StartupProbe string
-	// User is the ID that it runs as. 0: root, or that of its image.
+	// User is the user ID that the container runs as. The value 0 means root or the image's default user.
 	User int64
-	// Bitnami says that Bitnami's scripts start etcd in it. They add a member that has no data to its cluster.
+	// Bitnami is true if Bitnami's scripts start etcd. These scripts add a member without data to the cluster.
 	Bitnami bool
-	// LeavesOnStop says that its preStop hook removes the member from the cluster.
+	// LeavesOnStop is true if the preStop hook removes the member from the cluster.
 	LeavesOnStop bool
-	// NeverCompacts says that etcd's settings are known, and do not turn on automatic compaction. A client, such as an API server, may compact.
+	// NeverCompacts is true if etcd's settings are known and do not enable automatic compaction. A client, such as an API server, may still
+	// compact.
 	NeverCompacts bool `json:",omitempty"`
 }
 
-// AlarmProbe says whether a probe fails while etcd's alarm NOSPACE is raised. Empty: it does not, or there is none.
+// AlarmProbe indicates whether a probe fails while etcd's NOSPACE alarm is raised. The empty value means that the probe does not fail, or
+// that there is no probe.
 type AlarmProbe string
 
 const (
-	// FailsOnAlarm: it requests etcd's /health, which fails then.
+	// FailsOnAlarm means that the probe requests etcd's /health endpoint, which fails during the alarm.
 	FailsOnAlarm AlarmProbe = "Fails"
-	// MayFailOnAlarm: it runs 'etcdctl endpoint health', which fails then since etcd 3.5.
+	// MayFailOnAlarm means that the probe runs 'etcdctl endpoint health', which fails during the alarm in etcd 3.5 and later.
 	MayFailOnAlarm AlarmProbe = "MayFail"
 )
 
@@ -179,9 +184,9 @@ type Termination struct {
 	// Reason is a word such as Error, OOMKilled or Completed. Message is the container's termination message, often the end of its log.
 	Reason, Message string
 	ExitCode        int
-	// Time is when it ended. Zero: it never has.
+	// Time is when the container terminated, or zero if that never happened.
 	Time time.Time
-	// Started is when that run began. Zero: unknown.
+	// Started is when the terminated run began, or zero if unknown.
 	Started time.Time
 }
 
@@ -189,39 +194,45 @@ type Termination struct {
 type Event struct {
 	Reason, Message string
 	First, Last     time.Time
-	// Container is the container that it is about. Empty: none, or unknown.
+	// Container is the container that the event refers to, or empty if none is known.
 	Container string
 }
 
-// Node is a node of Kubernetes.
+// Node is a Kubernetes node.
 type Node struct {
-	// Ready is condition Ready: True, False, or Unknown if its kubelet no longer reports. Since is when that last changed.
+	// Ready is the status of the Ready condition: True, False, or Unknown if the kubelet has stopped reporting. Since is when the status
+	// last changed.
 	Ready string
 	Since time.Time
-	// OutOfService says that it has taint node.kubernetes.io/out-of-service: its pods are deleted without its kubelet.
+	// OutOfService is true if the node has the taint node.kubernetes.io/out-of-service. The node's pods are then deleted without waiting
+	// for the kubelet.
 	OutOfService bool
-	// Name is its name, and Zone its label topology.kubernetes.io/zone.
+	// Name is the node's name. Zone is the value of the label topology.kubernetes.io/zone.
 	Name, Zone string
-	// Trouble is its first condition that reports a problem, such as DiskPressure, or Ready if that is False. Zero: it has none.
+	// Trouble is the first condition that reports a problem, such as DiskPressure or a Ready condition that is False. The value is zero if
+	// there is no such condition.
 	Trouble Condition
-	// Leaving says that it is cordoned, or that an autoscaler is about to remove it, and LeavingSince since when. Zero: unknown.
+	// Leaving is true if the node is cordoned, or is about to be removed by an autoscaler. LeavingSince is when that began, or zero if
+	// unknown.
 	Leaving      bool
 	LeavingSince time.Time
-	// Taints are the keys of the taints that keep new pods off it, separated by spaces.
+	// Taints lists the keys of the taints that prevent scheduling, separated by spaces.
 	Taints string
-	// ClockAhead is how far its clock is ahead of those of most nodes; negative: behind. 0: it is not, or that is unknown.
+	// ClockAhead is how far the node's clock is ahead of the clocks of most nodes. The value is negative if the clock is behind, and 0 if
+	// no difference is known.
 	ClockAhead time.Duration
-	// Voter is what k3s and RKE2 report of the node's member of etcd.
+	// Voter is the condition in which k3s and RKE2 report the state of the node's etcd member.
 	Voter Condition
 }
 
 // PodBudget is a PodDisruptionBudget that selects a pod.
 type PodBudget struct {
 	Name string
-	// Allowed is how many pods it lets be evicted now. Unready says that it lets this one be evicted while it is not ready.
+	// Allowed is how many evictions the PDB currently allows. Unready is true if the PDB allows evicting this pod while the pod is not
+	// ready.
 	Allowed int
 	Unready bool
-	// Never says that it allows no eviction even while all its pods are ready.
+	// Never is true if the PDB allows no eviction even when all pods are ready.
 	Never bool
 }
 

@@ -5,7 +5,7 @@ import (
 	"errors"
 )
 
-// problemJSON is a Problem in a file.
+// problemJSON is the format in which files store a Problem.
 type problemJSON struct{ Subject, Err string }
 
 // MarshalJSON writes the text of the error.

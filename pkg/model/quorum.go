@@ -1,4 +1,4 @@
 package model
 
-// Quorum is how many of the voters must be healthy for etcd to serve: more than half of them. Learners are no voters.
+// Quorum returns how many voters must be healthy for etcd to serve, which is more than half. Learners do not count as voters.
 func Quorum(voters int) int { return voters/2 + 1 }

@@ -6,13 +6,14 @@ import (
 	"strings"
 )
 
-// MaxReplicas is far more than any etcd cluster has, and few enough for a mistyped number to do no harm.
+// MaxReplicas is the highest supported number of replicas. The limit is far above the size of any real etcd cluster, but low enough that a
+// mistyped number does no harm.
 const MaxReplicas = 100
 
-// PodName is the name of a workload's pod.
+// PodName returns the name of a workload's pod.
 func PodName(workload string, ordinal int) string { return workload + "-" + strconv.Itoa(ordinal) }
 
-// MemberName is the name of the member in a pod. prefix is an Etcd's spec.memberNamePrefix, or empty.
+// MemberName returns the name of the member in a pod. prefix is an Etcd's spec.memberNamePrefix, or empty.
 func MemberName(prefix, pod string) string {
 	if prefix == "" {
 		return pod
@@ -20,7 +21,7 @@ func MemberName(prefix, pod string) string {
 	return prefix + "-" + pod
 }
 
-// ClaimName is the name of the claim that a StatefulSet creates for a pod from a claim template.
+// ClaimName returns the name of the PVC that a StatefulSet creates for a pod from a volume claim template.
 func ClaimName(template, pod string) string { return template + "-" + pod }
 
 // PodNames yields the names of the pods that a workload requests: WORKLOAD-ORDINAL for each replica, from the first
@@ -35,7 +36,8 @@ func PodNames(workload string, firstOrdinal, replicas int) iter.Seq[string] {
 	}
 }
 
-// DesiredPods yields the names of the pods that the cluster's workload requests. It yields none if that is unknown.
+// DesiredPods yields the names of the pods that the cluster's workload requests. The sequence is empty if the number of replicas is
+// unknown.
 func (c *Cluster) DesiredPods() iter.Seq[string] {
 	if len(c.External) > 0 {
 		return PodNames("", 0, 0)

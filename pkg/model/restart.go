@@ -2,36 +2,39 @@ package model
 
 import "time"
 
-// Restart has the facts that decide whether a member comes back from a stop. The zero value knows no obstacle.
+// Restart holds the facts that determine whether a stopped member can come back. The zero value means that no problem is known.
 type Restart struct {
 	Data DataPlace
-	// NoNodeForOld says why no node fits its next pod with its present volumes, and NoNodeForNew with the new ones of a task. Empty: one does.
+	// NoNodeForOld explains why no node fits the replacement pod with the current volumes. NoNodeForNew explains the same for a task's new
+	// volumes. Each is empty if a node fits.
 	NoNodeForOld, NoNodeForNew string
-	// Neighbours is how many other members at least will run on its node, if its next pod has to leave the present one.
+	// Neighbours is the minimum number of other members that will share a node with the replacement pod, if the pod must leave the current
+	// node.
 	Neighbours int
-	// OtherNode is a node that fits its replacement pod, if that has to leave the present node.
+	// OtherNode is a node that fits the replacement pod, if the pod must leave the current node.
 	OtherNode string
-	// RequestsUnchecked says why it is unknown whether the requests of its replacement pod fit a node.
+	// RequestsUnchecked explains why the replacement pod's resource requests could not be checked against the nodes.
 	RequestsUnchecked string
-	// NodesUnread says that the right to find that out is missing.
+	// NodesUnread is true if the permission to check the nodes is missing.
 	NodesUnread bool
-	// NodeLost says that the node of its pod can't be reached, or is out of service.
+	// NodeLost is true if the pod's node is unreachable or out of service.
 	NodeLost bool
-	// Addresses are those of its pod that the next one may not have, separated by spaces. AddressKnown says that its pod has any.
+	// Addresses lists the pod's addresses that the replacement pod might not get, separated by spaces. AddressKnown is true if the pod has
+	// any address.
 	Addresses    string
 	AddressKnown bool
-	// ReadyTakes is how long its next pod will need from its start until it is ready.
+	// ReadyTakes is how long the replacement pod will need to become ready after starting.
 	ReadyTakes time.Duration
-	// Next is what a trial of that pod has shown. Nil: it was not tried.
+	// Next is the result of checking the replacement pod, or nil if the pod was not checked.
 	Next *NextPod
-	// Images is what a trial of the images of that pod has shown.
+	// Images is the result of a trial pull of the replacement pod's images.
 	Images ImageTrial
 }
 
 // ImageTrial is the state of pulling the images of a replacement pod on a node. The zero value means that they were pulled, or need no trial.
 // At most one field is set.
 type ImageTrial struct {
-	// Pod names the pod that is still pulling them.
+	// Pod names the pod that is still pulling the images.
 	Pod string
 	// Failure says which image definitely cannot be pulled, and why.
 	Failure string
@@ -39,37 +42,40 @@ type ImageTrial struct {
 	Skipped string
 }
 
-// NextPod is what is known of a member's next pod before that exists. The zero value knows no obstacle.
+// NextPod describes a member's replacement pod before the pod exists. The zero value means that no problem is known.
 type NextPod struct {
-	// Denied is the API server's refusal to create it, or a claim of it. Missing are the objects that it needs, and that do not exist.
+	// Denied is the API server's refusal to create the pod or one of the pod's PVCs. Missing lists objects that the pod needs but that do
+	// not exist.
 	Denied  string
 	Missing []string
-	// Unchecked is what could not be tried, mostly for lack of a right.
+	// Unchecked lists what could not be checked, usually because of a missing permission.
 	Unchecked []string
-	// Image and Name are etcd's image and --name, if they differ from those of the running pod. Changes describe all such differences.
+	// Image and Name are etcd's image and --name, if they differ from the running pod. Changes describes all such differences.
 	Image, Name Difference
 	Changes     []string
-	// PeerPorts are those of --listen-peer-urls, if the two pods have none in common.
+	// PeerPorts holds the ports of --listen-peer-urls, if the running pod and the replacement pod have no port in common.
 	PeerPorts Difference
-	// ClosedPeerPort is one that etcd would newly advertise, and not listen on.
+	// ClosedPeerPort is a new peer port that etcd would advertise but not listen on.
 	ClosedPeerPort string
-	// LowerQuota is etcd's quota in bytes, if it may be below that of the running pod.
+	// LowerQuota is the replacement pod's database quota in bytes, if that quota may be lower than the quota of the running pod.
 	LowerQuota int64
-	// ForcesNewCluster says that etcd would start with --force-new-cluster.
+	// ForcesNewCluster is true if etcd would start with --force-new-cluster.
 	ForcesNewCluster bool
-	// ChecksHashes says that etcd would have the other members scan their databases when it starts, which blocks them.
+	// ChecksHashes is true if etcd would make the other members scan their databases at startup. The scan blocks those members.
 	ChecksHashes bool
 }
 
-// Difference is a setting in the running pod and in the next one. The zero value is none.
+// Difference holds the value of a setting in the running pod and in the replacement pod. The zero value means that there is no difference.
 type Difference struct{ From, To string }
 
-// Owner is an operator other than etcd-druid, or a GitOps tool, that reconciles a StatefulSet. The zero value is none.
+// Owner is a GitOps tool, or an operator other than etcd-druid, that reconciles a StatefulSet. The zero value means that there is no such
+// owner.
 type Owner struct {
 	Name string
-	// Operator says that it computes the StatefulSet, and does not apply a person's manifest.
+	// Operator is true if the owner generates the StatefulSet instead of applying a user's manifest.
 	Operator bool
-	// Pause says how to pause it, and Declare how to say that it is paused. Paused: a person has said that.
+	// Pause explains how to pause the owner. Declare explains how to declare that the owner is paused. Paused is true if a user has made
+	// that declaration.
 	Pause, Declare string
 	Paused         bool
 }

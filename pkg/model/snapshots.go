@@ -2,20 +2,20 @@ package model
 
 import "time"
 
-// SnapshotSchedule is a CronJob that saves a cluster's snapshots on a claim or in a bucket.
+// SnapshotSchedule is a CronJob that saves a cluster's snapshots on a PVC or in a bucket.
 type SnapshotSchedule struct {
-	// CronJob and Claim are names.
+	// CronJob is the name of the CronJob. Claim is the name of the PVC.
 	CronJob, Claim string
-	// Bucket is the s3:// URL that takes the place of the claim.
+	// Bucket is the s3:// URL, if a bucket is used instead of a PVC.
 	Bucket string
-	// Cron is the schedule, and Interval the time between two snapshots. 0: unknown.
+	// Cron is the schedule. Interval is the time between two snapshots, or 0 if unknown.
 	Cron     string
 	Interval time.Duration
-	// Suspended says that it saves none at present.
+	// Suspended is true if the CronJob is suspended.
 	Suspended bool
 	Created   time.Time
-	// Last is when the last snapshot was complete. Zero: there was none.
+	// Last is when the last snapshot was completed, or zero if there has been none.
 	Last time.Time
-	// Due is when the one after it should have begun. Zero: unknown.
+	// Due is when the snapshot after Last should start, or zero if unknown.
 	Due time.Time
 }

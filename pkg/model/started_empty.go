@@ -92,7 +92,7 @@ func (c *Cluster) hasStartedWithoutJoining(m *Member, late []*Member, quorum int
 	for i := range c.Members {
 		o := &c.Members[i]
 		ids = append(ids, o.ID.Value)
-		// Other sources than a response may still have the ID from before a restore.
+		// Only live responses count, because other sources may still have the ID from before a restore.
 		areCurrent := m.ClusterID.Source == SourceLive && o.ClusterID.Source == SourceLive
 		if areCurrent && m.ClusterID.Value != o.ClusterID.Value && c.isClaimLaterThan(m, o) {
 			return true

@@ -6,18 +6,19 @@ import (
 	"strings"
 )
 
-// Usage adds up the bytes of an etcd cluster's keys, with their current values, by the prefixes of the keys. Old versions of keys do not
-// count.
+// Usage sums the sizes of an etcd cluster's keys and their current values, grouped by key prefix. Old versions of keys are not counted.
 type Usage struct {
-	// Depth is the number of directories in a prefix. 0: the resource of a Kubernetes key, and two directories of others.
+	// Depth is the number of directories in a prefix. If Depth is 0, Kubernetes keys are grouped by resource, and other keys by their first
+	// two directories.
 	Depth int
 	// Keys and Bytes are the sums of all prefixes.
 	Keys, Bytes int64
-	// Total is how many keys the cluster has. 0: unknown.
+	// Total is the number of keys in the cluster, or 0 if unknown.
 	Total int64
-	// Revision is the one that was read. LastRevision is higher if a compaction removed that one meanwhile: the rest is of newer revisions.
+	// Revision is the revision at which reading began. If a compaction removed that revision in the meantime, the remaining keys were read
+	// at newer revisions, up to LastRevision.
 	Revision, LastRevision int64
-	// DBSize is the size of the database in bytes, and DBSizeInUse that without free pages. 0: unknown.
+	// DBSize is the size of the database in bytes. DBSizeInUse is the size without free pages. Each is 0 if unknown.
 	DBSize, DBSizeInUse int64
 
 	prefixes map[string]*PrefixUsage
@@ -25,17 +26,17 @@ type Usage struct {
 	others   PrefixUsage
 }
 
-// PrefixUsage is what the keys with a prefix use.
+// PrefixUsage is the number and total size of the keys with one prefix.
 type PrefixUsage struct {
-	// Prefix ends with a slash. Empty: the keys without one.
+	// Prefix ends with a slash, and is empty for keys that contain no slash.
 	Prefix      string
 	Keys, Bytes int64
 }
 
-// mostPrefixes bounds the memory where nearly every key has a prefix of its own.
+// mostPrefixes limits memory use when nearly every key has a different prefix.
 const mostPrefixes = 50_000
 
-// Add counts a key whose value has a number of bytes.
+// Add counts a key. value is the size of the key's value in bytes.
 func (u *Usage) Add(key string, value int) {
 	size := int64(len(key) + value)
 	u.Keys, u.Bytes = u.Keys+1, u.Bytes+size
@@ -45,7 +46,7 @@ func (u *Usage) Add(key string, value int) {
 
 func (u *Usage) of(prefix string) *PrefixUsage {
 	if u.last != nil && u.last.Prefix == prefix {
-		return u.last // keys mostly come in order
+		return u.last // Keys usually arrive in order.
 	}
 	p := u.prefixes[prefix]
 	switch {
@@ -63,7 +64,8 @@ func (u *Usage) of(prefix string) *PrefixUsage {
 	return p
 }
 
-// Prefixes returns all prefixes, the largest first, and the sum of those that were too many to count separately.
+// Prefixes returns all prefixes, largest first. others is the total for the prefixes that exceeded the limit and were not counted
+// separately.
 func (u *Usage) Prefixes() (largest []PrefixUsage, others PrefixUsage) {
 	for _, p := range u.prefixes {
 		largest = append(largest, *p)
@@ -74,8 +76,8 @@ func (u *Usage) Prefixes() (largest []PrefixUsage, others PrefixUsage) {
 	return largest, u.others
 }
 
-// prefix returns the first directories of a key. Kubernetes has its keys at /registry/RESOURCE/, and those of API groups at
-// /registry/GROUP/RESOURCE/, where groups are DNS names. Services are at /registry/services/specs/, beside their endpoints.
+// prefix returns the first directories of a key. Kubernetes stores keys under /registry/RESOURCE/ or /registry/GROUP/RESOURCE/, where GROUP
+// is a DNS name. Services are under /registry/services/specs/, next to their endpoints.
 func (u *Usage) prefix(key string) string {
 	depth := cmp.Or(u.Depth, 2)
 	end := 0
@@ -87,7 +89,7 @@ func (u *Usage) prefix(key string) string {
 		name := key[end : end+length]
 		end += length + 1
 		if name == "" {
-			continue // the slash at the start
+			continue // Skip the leading slash.
 		}
 		directories++
 		if u.Depth == 0 && directories == 2 && (strings.Contains(name, ".") || name == "services") {

@@ -4,93 +4,98 @@ import "time"
 
 // Workload has the facts about the workload that only tasks need.
 type Workload struct {
-	// ClaimTemplates are the templates of the claims that the etcd container uses, that of its data first.
+	// ClaimTemplates are the volume claim templates that the etcd container uses. The template for the data is first.
 	ClaimTemplates []ClaimTemplate
-	// ReadinessProbe says that the etcd container has one.
+	// ReadinessProbe is true if the etcd container has a readiness probe.
 	ReadinessProbe bool
-	// LearnersReady says that the probe also succeeds for learners.
+	// LearnersReady is true if the readiness probe also succeeds for learners.
 	LearnersReady bool
-	// LivenessPatience is how long etcd may not answer its liveness probe until the kubelet restarts it. 0: no probe depends on etcd's
-	// answer.
+	// LivenessPatience is how long etcd can be unresponsive before the liveness probe causes a restart. The value is 0 if no probe depends
+	// on a response from etcd.
 	LivenessPatience time.Duration
-	// Keeper is what adds a member again that has lost its data. Empty: nothing does.
+	// Keeper is the component that adds a member to the cluster again after a loss of data, or empty if there is none.
 	Keeper Keeper
-	// SizePinned says that the Etcd would not keep the requested size, because an admission webhook overwrites it.
+	// SizePinned is true if an admission webhook would overwrite the requested size in the Etcd.
 	SizePinned bool
 	// Budgets are the PodDisruptionBudgets that select the pods.
 	Budgets Fact[[]Budget]
-	// Classes are the requested StorageClasses by name. Known without an entry: the class does not exist.
+	// Classes holds the requested StorageClasses by name. If the fact is known, a class without an entry does not exist.
 	Classes Fact[map[string]StorageClass]
-	// ClaimUsers are other pods that use a member's claim, by claim.
+	// ClaimUsers maps the name of a member's PVC to another pod that uses the PVC.
 	ClaimUsers map[string]string
-	// Hooks are the preStop hooks of the members' pods that are not harmless, and Measurements the pods that measure their volumes, by member.
+	// Hooks holds the preStop hooks that are not known to be harmless. Measurements holds the pods that measure the volumes. Both maps are
+	// keyed by member.
 	Hooks        map[string]StopHooks
 	Measurements map[string]Measurement
-	// Restarts are by the name of the member's pod.
+	// Restarts is keyed by the name of the member's pod.
 	Restarts map[string]Restart
 	Owner    Owner
-	// Manifest is the copy of the StatefulSet that the task keeps. Nil: none.
+	// Manifest is the task's saved copy of the StatefulSet, or nil if there is none.
 	Manifest *Manifest
-	// Proof is the state of the claims and pods that test the storage.
+	// Proof is the state of the PVCs and pods that test the storage.
 	Proof Proof
-	// Suspended are druid's annotations on the Etcd that this task has set.
+	// Suspended lists the etcd-druid annotations that this task has set on the Etcd.
 	Suspended []string
-	// Nodes are those of the members to replace, by name. Known without an entry: the node does not exist.
+	// Nodes holds the nodes of the members to replace, by name. If the fact is known, a node without an entry does not exist.
 	Nodes Fact[map[string]Node]
-	// Copy is the state of the member whose volumes are being copied. Nil: there is none.
+	// Copy is the state of the member whose volumes are being copied, or nil if there is no such member.
 	Copy *Copy
-	// Locators are the pods that look up where members have their files, by the pod whose volumes they read.
+	// Locators holds the pods that locate the members' files. The key is the name of the pod whose volumes are read.
 	Locators map[string]Locator
-	// Unmountable are the nodes of members that can't mount volumes of the requested class, by member.
+	// Unmountable maps a member to its node, if the node cannot mount volumes of the requested class.
 	Unmountable map[string]string
-	// Undone says, by claim, what would be lost if the StatefulSet created it again, apart from size and classes.
+	// Undone describes, for each PVC, the settings that would be lost if the StatefulSet recreated the PVC. Size and classes are not
+	// included.
 	Undone map[string]string
 	// SharedStorage names the old and the new volume of the member in progress, if they are the same storage.
 	SharedStorage string
-	// NoAttributesClasses says that the task requests a VolumeAttributesClass, and this Kubernetes has none.
+	// NoAttributesClasses is true if the task requests a VolumeAttributesClass, but the Kubernetes cluster has no such classes.
 	NoAttributesClasses bool
-	// Snapshots are the VolumeSnapshots that the task has taken, by claim. Unknown: this Kubernetes has none, or they can't be listed.
+	// Snapshots holds the VolumeSnapshots that the task has taken, by PVC. The fact is unknown if VolumeSnapshots are not installed or
+	// cannot be listed.
 	Snapshots Fact[map[string]VolumeSnapshot]
-	// Template is the pod template, for an upgrade. Nil: unknown.
+	// Template is the pod template, for an upgrade. The field is nil if the template is unknown.
 	Template *Template
 }
 
-// TemplateState says whose image and flags of etcd a pod template has.
+// TemplateState indicates which etcd image and flags a pod template has.
 type TemplateState string
 
 const (
-	// TemplateOld: those from before the upgrade.
+	// TemplateOld means that the template has the image and flags from before the upgrade.
 	TemplateOld TemplateState = "Old"
-	// TemplateNew: the requested ones.
+	// TemplateNew means that the template has the requested image and flags.
 	TemplateNew TemplateState = "New"
-	// TemplateOther: neither.
+	// TemplateOther means that the template has neither the old nor the requested settings.
 	TemplateOther TemplateState = "Other"
 )
 
 // Template is a StatefulSet's pod template, compared with an upgrade.
 type Template struct {
 	State TemplateState
-	// Saved says that the task has saved the template from before. Foreign says that something else in it was changed since.
+	// Saved is true if the task has saved the original template. Foreign is true if another part of the template has changed since then.
 	Saved, Foreign bool
-	// Problem says why image and flags can't be changed as requested. Empty: they can.
+	// Problem explains why the image and flags cannot be changed as requested, and is empty if they can.
 	Problem string
-	// Flags are the names of etcd's flags after the upgrade, without dashes. Elsewhere is where it may have more: a file, or a
-	// source of variables.
+	// Flags lists the names of etcd's flags after the upgrade, without dashes. Elsewhere names a file or a source of environment variables
+	// that may set more flags.
 	Flags     []string
 	Elsewhere string
-	// SnapshotCount is the value of that flag now. Empty: the default, or unknown.
+	// SnapshotCount is the current value of --snapshot-count. The field is empty if the default applies or the value is unknown.
 	SnapshotCount string
-	// Settings are those of Flags whose values a version of etcd may reject, as NAME=VALUE.
+	// Settings lists the flags whose values some etcd versions may reject, as NAME=VALUE.
 	Settings []string
-	// Repository is that of the present image, if the upgrade must stay within it and would not. Empty: the image is permitted.
+	// Repository is the current image's repository, if the upgrade must stay in that repository but would not. The field is empty if the
+	// new image is permitted.
 	Repository string
 }
 
-// Keeper is what adds a member again after it has lost its data, so that it rejoins. The word means nothing else: an agent that only observes is none.
+// Keeper is the component that adds a member to the cluster again after the member has lost its data. An agent that only observes the
+// member is not a keeper.
 type Keeper string
 
 const (
-	// KeeperAgent is our agent, which runs etcd as its child.
+	// KeeperAgent is etcdmember-agent, when it runs etcd as a child process.
 	KeeperAgent Keeper = "Agent"
 	// KeeperBackupSidecar is druid's backup sidecar.
 	KeeperBackupSidecar Keeper = "BackupSidecar"
@@ -106,68 +111,72 @@ type ClaimTemplate struct {
 // Budget is a PodDisruptionBudget.
 type Budget struct {
 	Name string
-	// Spare is how many pods it lets be evicted at once if all are ready, Allowed how many now.
+	// Spare is how many evictions the PDB allows at once when all pods are ready. Allowed is how many evictions the PDB currently allows.
 	Spare, Allowed int
-	// Other is a running pod that it selects, too, and that will finish, such as a Job's. Empty: there is none.
+	// Other is a running pod that the PDB also selects and that will finish, such as a Job's pod. The field is empty if there is no such
+	// pod.
 	Other string
-	// Task is the UID of the EtcdMemberTask that supplies it. Empty: none does.
+	// Task is the UID of the EtcdMemberTask that supplies the PDB, or empty if no task does.
 	Task string
 }
 
 // StopHooks describes the preStop hooks of a member's pod that are not harmless.
 type StopHooks struct {
-	// Removing is one that removes the member from its cluster. Unknown is one that may do that or delete data. Empty: there is none.
+	// Removing is a hook that removes the member from the cluster. Unknown is a hook that might remove the member or delete data. Each is
+	// empty if there is no such hook.
 	Removing, Unknown string
-	// Set names the StatefulSet on which the hooks can be declared harmless. Empty: they can't. Namespace is the pod's, if it has such a hook.
+	// Set names the StatefulSet on which the hooks can be declared harmless, and is empty if that is not possible. Namespace is the pod's
+	// namespace, and is set only if the pod has such a hook.
 	Set, Namespace string
 }
 
-// StorageClass is a StorageClass.
+// StorageClass holds the facts about a Kubernetes StorageClass.
 type StorageClass struct {
 	Name, Provisioner string
-	// Expandable says that its volumes can grow.
+	// Expandable is true if the class allows volume expansion.
 	Expandable bool
-	// Default says that claims without a class get this one.
+	// Default is true if PVCs without a class get this class.
 	Default bool
-	// FixedPath is the parameter by which it gives claims the same directory, whatever their names. Empty: it has none.
+	// FixedPath is a parameter that gives all PVCs the same directory regardless of their names, or empty if the class has no such
+	// parameter.
 	FixedPath string
-	// Static says that it has no provisioner: an administrator creates its volumes. Available is the size of the largest that no claim
-	// uses. 0: there is none.
+	// Static is true if the class has no provisioner, so an administrator creates the volumes. Available is the size of the largest unused
+	// volume, or 0 if there is none.
 	Static    bool
 	Available Fact[int64]
 }
 
-// VolumeSnapshot is a snapshot of a claim's volume. Message is the error that the storage driver has reported last.
+// VolumeSnapshot is a snapshot of a PVC. Message is the last error that the storage driver reported.
 type VolumeSnapshot struct {
 	Name    string
 	Ready   bool
 	Message string
 }
 
-// Manifest is the kept copy of a StatefulSet.
+// Manifest is the saved copy of a StatefulSet.
 type Manifest struct {
-	// SetUID is the UID of the StatefulSet, UpdateStrategy its update strategy.
+	// SetUID and UpdateStrategy are the StatefulSet's UID and update strategy.
 	SetUID, UpdateStrategy string
-	// Stale says that the StatefulSet was changed since.
+	// Stale is true if the StatefulSet has changed since the copy was saved.
 	Stale bool
 }
 
-// Proof is the state of the claims and pods that test the storage.
+// Proof is the state of the PVCs and pods that test the storage.
 type Proof struct {
-	// Pods is how many pods there are, Mounted how many of them have mounted their volume.
+	// Pods is the number of test pods. Mounted is the number of test pods that have mounted their volume.
 	Pods, Mounted int
-	// Incomplete says that some are not created yet, or have failed and must be recreated.
+	// Incomplete is true if some test objects have not been created yet, or have failed and must be recreated.
 	Incomplete bool
-	// Left says that a claim or a pod exists. Leaving says that all that exist are being deleted.
+	// Left is true if a test PVC or pod exists. Leaving is true if all remaining test objects are being deleted.
 	Left, Leaving bool
-	// Late says that they have had as long as a cloud needs to create and attach a volume.
+	// Late is true if the test has run for as long as a cloud provider needs to create and attach a volume.
 	Late bool
-	// Message says what they wait for.
+	// Message describes what the test objects are waiting for.
 	Message string
 }
 
-// logSize is what etcd allocates for its log at its start: two segments (wal.SegmentSizeBytes).
+// logSize is the space that etcd allocates for the WAL at startup, which is two segments (wal.SegmentSizeBytes).
 const logSize = 2 * 64 << 20
 
-// CopyRoom is how many bytes a member needs to copy a database of this size from the others.
+// CopyRoom returns the free space, in bytes, that a member needs to copy a database of the given size from the other members.
 func CopyRoom(database int64) int64 { return database + logSize }

@@ -26,7 +26,7 @@ type Options struct {
 	AllowDowntime bool
 }
 
-// New returns a task for a cluster and some of its members. It has a generateName, and it is not validated.
+// New returns a task for the given members of a cluster. The task has a generateName, and is not validated.
 func New(cluster model.Key, members []v1alpha1.TaskMember, config v1alpha1.TaskConfig, o Options) *v1alpha1.EtcdMemberTask {
 	typ, _ := TypeOf(config)
 	t := &v1alpha1.EtcdMemberTask{
@@ -55,9 +55,10 @@ func New(cluster model.Key, members []v1alpha1.TaskMember, config v1alpha1.TaskC
 	return t
 }
 
-// SetName gives a new task a name like a generated one that depends only on the occasion. So two programs can't both create a task for it.
+// SetName gives a new task a name that looks generated, but whose suffix depends only on the cluster and the occasion. Two programs
+// therefore cannot both create a task for the same occasion.
 func SetName(t *v1alpha1.EtcdMemberTask, occasion string) {
-	const longestPrefix = 58 // as the API server has it
+	const longestPrefix = 58 // The API server's limit for generateName.
 	sum := sha256.Sum256([]byte(string(t.Spec.ClusterRef.Kind) + "/" + t.Spec.ClusterRef.Name + "/" + occasion))
 	t.Name = t.GenerateName[:min(len(t.GenerateName), longestPrefix)] + strings.ToLower(base32.StdEncoding.EncodeToString(sum[:])[:5])
 	t.GenerateName = ""
@@ -79,8 +80,8 @@ func (e *NoEtcdMemberError) Error() string {
 		strings.Join(e.Members, ", "), advice.Plugin("adopt").For(e.Cluster))
 }
 
-// Members are the members that a cluster wants, as a task names them, in natural order: those that chosen is true for. The error
-// is a NoEtcdMemberError, and the others are returned with it.
+// Members returns the cluster's desired members for which chosen returns true, in natural order. If some of these members have no
+// EtcdMember, Members returns a NoEtcdMemberError together with the remaining members.
 func Members(c *model.Cluster, chosen func(model.Member) bool) ([]v1alpha1.TaskMember, error) {
 	wanted := map[string]bool{}
 	for pod := range c.DesiredPods() {
@@ -102,7 +103,7 @@ func Members(c *model.Cluster, chosen func(model.Member) bool) ([]v1alpha1.TaskM
 		}
 	}
 	for pod := range wanted {
-		// Nothing is known of it but what its pod would be called.
+		// Only the expected pod name is known for this member.
 		if chosen(model.Member{Name: pod, Pod: pod}) {
 			without = append(without, pod)
 		}
@@ -115,8 +116,8 @@ func Members(c *model.Cluster, chosen func(model.Member) bool) ([]v1alpha1.TaskM
 	return members, nil
 }
 
-// HibernatedMembers are the chosen members of a cluster that is scaled to zero. The controller deletes its EtcdMembers at any moment, so a
-// member is identified by the claim of its data.
+// HibernatedMembers returns the chosen members of a cluster that is scaled to zero. The controller can delete the EtcdMembers of such a
+// cluster at any time, so each member is identified by the UID of the data PVC.
 func HibernatedMembers(c *model.Cluster, chosen func(model.Member) bool) []v1alpha1.TaskMember {
 	var members []v1alpha1.TaskMember
 	for _, m := range c.Members {
@@ -127,14 +128,14 @@ func HibernatedMembers(c *model.Cluster, chosen func(model.Member) bool) []v1alp
 	return members
 }
 
-// ByClaim reports whether a task identifies a member by a claim that this has now.
+// ByClaim reports whether a task identifies a member by the UID of one of the member's current PVCs.
 func ByClaim(c *model.Cluster, named v1alpha1.TaskMember) bool {
 	m := c.Member(named.Name)
 	is := func(claim model.Claim) bool { return claim.UID == string(named.UID) }
 	return m != nil && (is(m.Claim.Value) || slices.ContainsFunc(m.OtherClaims, is))
 }
 
-// Replaced describes the EtcdMembers of a task that were deleted or replaced since it was created.
+// Replaced describes the task's EtcdMembers that were deleted or replaced after the task was created.
 func Replaced(t *v1alpha1.EtcdMemberTask, c *model.Cluster) []string {
 	var why []string
 	for _, named := range t.Spec.Members {

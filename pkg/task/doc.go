@@ -1,3 +1,3 @@
-// Package task builds, validates and describes EtcdMemberTasks: their types, which task holds a cluster, and how far a task is. It does no
-// I/O, and decides nothing about a cluster: pkg/roll does.
+// Package task builds, validates and describes EtcdMemberTasks. The package defines the task types, determines which task holds a cluster's
+// lock, and summarizes a task's progress. The package does no I/O, and leaves decisions about a cluster to pkg/roll.
 package task

@@ -20,8 +20,9 @@ func compare(a, b v1alpha1.EtcdMemberTask) int {
 	return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
 }
 
-// Holder returns the unfinished task that holds a cluster, given the cluster's tasks: the one that has started, or else the oldest, which an
-// executor starts first. It returns nil if all are finished.
+// Holder returns the task that holds a cluster's lock, given all tasks of the cluster. The holder is the unfinished task that has started.
+// If no task has started, the holder is the oldest unfinished task, which an executor starts first. Holder returns nil if all tasks are
+// finished.
 func Holder(tasks []v1alpha1.EtcdMemberTask) *v1alpha1.EtcdMemberTask {
 	var holder *v1alpha1.EtcdMemberTask
 	for i := range tasks {
@@ -106,8 +107,8 @@ func Queued(t *v1alpha1.EtcdMemberTask) bool {
 	return t.Status.Phase == v1alpha1.TaskPending && t.Status.Reason == v1alpha1.TaskReasonQueued
 }
 
-// NotAfter returns the time by which a task must have started, or the zero time for no limit. A task does not expire in the controller's queue, and
-// after it has as long again as spec.notAfter gave it at first.
+// NotAfter returns the time by which a task must have started, or the zero time if there is no limit. A task does not expire while in the
+// controller's queue. After leaving the queue, the task gets the full period that spec.notAfter originally allowed.
 func NotAfter(t *v1alpha1.EtcdMemberTask) time.Time {
 	queued := meta.FindStatusCondition(t.Status.Conditions, v1alpha1.ConditionQueued)
 	switch {

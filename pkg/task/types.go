@@ -33,24 +33,24 @@ type config = v1alpha1.TaskConfig
 type Trait uint16
 
 const (
-	// WholeCluster: no members can be selected.
+	// WholeCluster means that individual members cannot be selected.
 	WholeCluster Trait = 1 << iota
-	// OneMember: it is for exactly one member.
+	// OneMember means that the task works on exactly one member.
 	OneMember
-	// WhileStopped: it also works on a cluster that is scaled to zero.
+	// WhileStopped means that the task also works on a cluster that is scaled to zero.
 	WhileStopped
-	// NotByMember: it does not go through the members, so it has no progress to count.
+	// NotByMember means that the task does not process the members one by one, so there is no progress to count.
 	NotByMember
-	// LeavesMembers: it changes no member, so its result does not list them.
+	// LeavesMembers means that the task changes no member, so the result does not list the members.
 	LeavesMembers
-	// ReplacesPods and ReplacesVolumes say what its result shows of each member, before and after.
+	// ReplacesPods and ReplacesVolumes select whether the result shows each member's old and new pods or volumes.
 	ReplacesPods
 	ReplacesVolumes
-	// NeedsFinish: it waits for spec.finish before a step that can't be undone.
+	// NeedsFinish means that the task waits for spec.finish before a step that cannot be undone.
 	NeedsFinish
-	// Maintains: it disrupts members that serve. It can be part of a campaign, and waits in the controller's queue.
+	// Maintains means that the task disrupts serving members. Such a task can be part of a campaign, and waits in the controller's queue.
 	Maintains
-	// Repairs: it cures a cluster, so it never waits in that queue.
+	// Repairs means that the task repairs a cluster, and therefore never waits in the controller's queue.
 	Repairs
 )
 
@@ -63,19 +63,19 @@ func (t Type) OnAbort() string { return t.info().onAbort }
 // typeInfo describes a type of task.
 type typeInfo struct {
 	typ Type
-	// command creates such a task, and does describes it. A cluster's name completes the phrase.
+	// command is the command that creates such a task. does describes the task, in a phrase that a cluster's name completes.
 	command, does string
 	traits        Trait
 	onAbort       string
-	// in reports whether a configuration has the type's field. The other functions are called only then.
+	// in reports whether the type's field is set in a configuration. The other functions are called only if the field is set.
 	in func(config) bool
-	// soak returns the type's soak time. Nil: it has none.
+	// soak returns the soak time, and is nil if the type has no soak time.
 	soak func(config) *metav1.Duration
-	// validate checks the other settings like the API server. Nil: there is nothing to check.
+	// validate checks the other settings as the API server does, and is nil if there is nothing to check.
 	validate func(config, report)
 }
 
-// types has all types.
+// types lists all task types of the API.
 var types = []typeInfo{
 	{
 		typ: RollPods, command: "roll-pods", does: "replace the pods of", traits: ReplacesPods | Maintains,
@@ -114,10 +114,10 @@ var types = []typeInfo{
 	},
 }
 
-// removeMember is no type of the API: only the plugin carries it out.
+// removeMember is not a task type of the API. Only the plugin carries out this operation.
 var removeMember = typeInfo{typ: "removeMember", command: "remove-member", does: "remove a member of", traits: OneMember | Repairs}
 
-// info is the type's row of the table. It is empty for an unknown type.
+// info returns the description of the type, or the zero value for an unknown type.
 func (t Type) info() typeInfo {
 	if t == removeMember.typ {
 		return removeMember
@@ -143,7 +143,7 @@ func (t Type) Command() string { return cmp.Or(t.info().command, string(t)) }
 // Does describes a task of the type. A cluster's name completes the phrase, for example "replace the pods of main".
 func (t Type) Does() string { return cmp.Or(t.info().does, string(t)) }
 
-// TypeOf returns the type of a task's configuration. ok is false if it does not have exactly one field, as the API requires.
+// TypeOf returns the type of a task's configuration. ok is false unless exactly one field is set, as the API requires.
 func TypeOf(c v1alpha1.TaskConfig) (typ Type, ok bool) {
 	for _, t := range types {
 		if !t.in(c) {

@@ -14,7 +14,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// MaxNote is the longest message of an Event.
+// MaxNote is the maximum length of an Event's message.
 const MaxNote = 1024
 
 func Clip(s string, most int) string {
@@ -24,8 +24,8 @@ func Clip(s string, most int) string {
 	return s
 }
 
-// ApplyStatus applies the status of an EtcdMember by server-side apply. A nil status releases everything that the field manager
-// owns. With exact, it fails if the object has changed since it was read.
+// ApplyStatus writes the status of an EtcdMember with server-side apply. A nil status releases all fields that the field manager owns. If
+// exact is true, the request fails if the object has changed since m was read.
 func ApplyStatus(ctx context.Context, c client.Client, m *v1alpha1.EtcdMember, manager string, status map[string]any, exact bool) error {
 	u := &unstructured.Unstructured{Object: map[string]any{}}
 	u.SetGroupVersionKind(v1alpha1.EtcdMemberKind)
@@ -44,8 +44,8 @@ func ApplyStatus(ctx context.Context, c client.Client, m *v1alpha1.EtcdMember, m
 	return nil
 }
 
-// ApplyConditions applies conditions of an EtcdMember if any of them differs, and reports whether it did. A condition keeps its
-// transition time while its status stays the same.
+// ApplyConditions applies conditions to an EtcdMember if any condition differs, and reports whether a request was sent. The transition time
+// of a condition changes only when the condition's status changes.
 func ApplyConditions(ctx context.Context, c client.Client, m *v1alpha1.EtcdMember, manager string, want []metav1.Condition) (bool, error) {
 	changed := len(want) > 0 && !Manages(m, manager, "status")
 	var conditions []any

@@ -16,31 +16,34 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// ClusterSpec is what the workload of a cluster requests, and whether the controller acts on it.
+// ClusterSpec describes what a cluster's workload requests, and whether the controller manages the cluster.
 type ClusterSpec struct {
 	adopt.Cluster
 	// Object is the Etcd or the StatefulSet.
 	Object client.Object
-	// Kept says that the controller keeps its EtcdMembers: for every Etcd that has pods, and for StatefulSets that request it.
+	// Kept is true if the controller manages the cluster's EtcdMembers. That applies to every Etcd whose members run in pods, and to
+	// StatefulSets with v1alpha1.LabelCluster.
 	Kept bool
 }
 
-// Same reports whether a spec that was read later is of the same object and requests the same members; nil: the object is gone.
+// Same reports whether now, which was read later, describes the same object and requests the same members. A nil argument means that the
+// object is gone.
 func (spec *ClusterSpec) Same(now *ClusterSpec) bool {
 	sameObject := now != nil && now.Kept && now.Object.GetDeletionTimestamp().IsZero() && now.Object.GetUID() == spec.Object.GetUID()
 	return sameObject && now.Replicas == spec.Replicas && now.Start == spec.Start && now.Prefix == spec.Prefix
 }
 
-// HasMembers reports whether members may run. Those of a hibernated Etcd do until etcd-druid reconciles it, which a task may have suspended.
+// HasMembers reports whether members may be running. The members of an Etcd with zero replicas keep running until etcd-druid reconciles the
+// Etcd, and a task may have suspended that reconciliation.
 func (spec *ClusterSpec) HasMembers() bool {
 	return spec != nil && (spec.Replicas > 0 || spec.Key.Kind == model.KindEtcd)
 }
 
-// errNotUnderstood: a workload has an invalid spec. Trying again does not help until it is changed.
+// errNotUnderstood means that a workload has an invalid spec. Retrying does not help until the spec changes.
 var errNotUnderstood = errors.New("its spec is invalid")
 
-// ReadSpec reads the Etcd or the StatefulSet of a cluster; nil: there is none, or an Etcd owns the StatefulSet. With
-// errNotUnderstood it returns what it could read. If the kind Etcd is not installed, IsNoKind reports true for the error.
+// ReadSpec reads the Etcd or the StatefulSet of a cluster. The result is nil if the object does not exist, or if an Etcd owns the
+// StatefulSet. A partial result can accompany errNotUnderstood. If the kind Etcd is not installed, the error satisfies IsNoKind.
 func ReadSpec(ctx context.Context, c client.Reader, key model.Key) (*ClusterSpec, error) {
 	name := types.NamespacedName{Namespace: key.Namespace, Name: key.Name}
 	var spec *ClusterSpec
@@ -80,7 +83,7 @@ func readError(key model.Key, err error) error {
 	return fmt.Errorf("reading %s in namespace %s: %w", key.Resource(), key.Namespace, err)
 }
 
-// KeyOf is the cluster of an EtcdMember or an EtcdMemberTask.
+// KeyOf returns the key of the cluster that an EtcdMember or an EtcdMemberTask refers to.
 func KeyOf(namespace string, ref v1alpha1.ClusterReference) model.Key {
 	return model.Key{Namespace: namespace, Kind: model.Kind(ref.Kind), Name: ref.Name}
 }
@@ -89,13 +92,13 @@ func sortMembers(ms []v1alpha1.EtcdMember) {
 	slices.SortStableFunc(ms, func(a, b v1alpha1.EtcdMember) int { return model.CompareNatural(a.Name, b.Name) })
 }
 
-// votes reports whether a member's published status is that of a voter.
+// votes reports whether the published status shows that the member is a voter.
 func votes(m *v1alpha1.EtcdMember) bool {
 	return m.Status.State == v1alpha1.StateStarted &&
 		(m.Status.SubState == v1alpha1.SubStateFollower || m.Status.SubState == v1alpha1.SubStateLeader)
 }
 
-// UnfinishedTasks are the cluster's tasks that are not finished.
+// UnfinishedTasks returns the cluster's unfinished tasks.
 func UnfinishedTasks(ctx context.Context, c client.Reader, key model.Key, opts ...client.ListOption) ([]v1alpha1.EtcdMemberTask, error) {
 	list := &v1alpha1.EtcdMemberTaskList{}
 	if err := c.List(ctx, list, opts...); err != nil {
@@ -110,7 +113,7 @@ func UnfinishedTasks(ctx context.Context, c client.Reader, key model.Key, opts .
 	return out, nil
 }
 
-// namedBy is the name of the task that names a member; empty: none does.
+// namedBy returns the name of a task that includes the member, or an empty string if there is none.
 func namedBy(tasks []v1alpha1.EtcdMemberTask, member string) string {
 	for _, t := range tasks {
 		for _, m := range t.Spec.Members {

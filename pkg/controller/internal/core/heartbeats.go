@@ -22,21 +22,21 @@ import (
 )
 
 const (
-	// ProbeEvery is the time between two requests that test whether the API server answers.
+	// ProbeEvery is the interval between requests that test whether the API server responds.
 	ProbeEvery = 5 * time.Second
-	// probeTimeout is how long the answer may take.
+	// probeTimeout is the timeout for each of these requests.
 	probeTimeout = 3 * time.Second
 	// beatsWithin is how soon after publishing an agent renews its heartbeat.
 	beatsWithin = 5 * time.Second
 )
 
-// Heartbeats knows when the publisher of each member last renewed its heartbeat. It uses this process's monotonic clock: the
-// times in Leases come from other machines' clocks, and are only compared with each other. A heartbeat counts as lost only after
-// it was watched for LostAfter without a break, and the API server's absence or a paused process are such breaks.
+// Heartbeats tracks when the publisher of each member last renewed its heartbeat. Ages are measured with this process's monotonic clock.
+// The times in Leases come from the clocks of other machines, and are only compared with each other. A heartbeat counts as lost only after
+// being watched for LostAfter without interruption. An API server outage or a pause of this process is an interruption.
 //
-// The reconcilers of a manager share it. It also runs while the manager is not the leader.
+// The reconcilers of a manager share one Heartbeats, which also runs while the manager is not the leader.
 type Heartbeats struct {
-	// LostAfter is how old a heartbeat may be. 0: one minute.
+	// LostAfter is the maximum age of a heartbeat. If the value is 0, one minute is used.
 	LostAfter time.Duration
 
 	cache cache.Cache
@@ -45,27 +45,27 @@ type Heartbeats struct {
 	now   func() time.Time
 
 	mu sync.Mutex
-	// watching is since when the API server has answered without a break. Zero: it does not answer.
+	// watching is the time since which the API server has responded without interruption, or zero while the API server does not respond.
 	watching time.Time
-	// leases are the heartbeats, by the name of their Lease, and members the publications, by the name of the member.
+	// leases holds the heartbeats by Lease name. members holds the publications by member name.
 	leases  map[types.NamespacedName]beat
 	members map[types.NamespacedName]publication
 }
 
-// beat is what is known of one Lease.
+// beat is the observed state of one Lease.
 type beat struct {
-	// renewed is the Lease's renewTime; nil: it was never renewed, or does not exist.
+	// renewed is the Lease's renewTime, or nil if the Lease was never renewed or does not exist.
 	renewed *metav1.MicroTime
-	// first is when it was first seen, and changed when renewed was last seen to change. Zero: never.
+	// first is when the Lease was first seen. changed is when the last renewal was observed, or zero if none was.
 	first, changed time.Time
 }
 
-// publication is when a member's status was published.
+// publication tracks when a member's status was published.
 type publication struct {
-	// first is when a reconciler first needed it, which only happens in the leader, and sampled when the observer last sampled
-	// the member.
+	// first is when a reconciler first checked the member, which happens only in the active replica. sampled is when the observer last
+	// sampled the member.
 	first, sampled time.Time
-	// published is status.publishedAt, and noticed when that was last seen to change.
+	// published is status.publishedAt. noticed is when the last change to that field was observed.
 	published *v1alpha1.MicroTime
 	noticed   time.Time
 }
@@ -74,15 +74,15 @@ type publication struct {
 type Liveness int
 
 const (
-	// Undecided: it was not watched for long enough.
+	// Undecided means that the heartbeat has not been watched for long enough.
 	Undecided Liveness = iota
-	// Alive: it has changed within LostAfter.
+	// Alive means that the heartbeat was renewed within LostAfter.
 	Alive
-	// Lost: it was watched for long enough, and has not changed.
+	// Lost means that the heartbeat has been watched for long enough and was not renewed.
 	Lost
 )
 
-// SetupWithManager adds it to a manager.
+// SetupWithManager adds the Heartbeats to a manager.
 func (h *Heartbeats) SetupWithManager(mgr manager.Manager) error {
 	h.cache, h.live = mgr.GetCache(), mgr.GetAPIReader()
 	ready, err := readyz(mgr.GetConfig())
@@ -104,10 +104,10 @@ func (h *Heartbeats) init() {
 	h.leases, h.members = map[types.NamespacedName]beat{}, map[types.NamespacedName]publication{}
 }
 
-// readyz returns a function that tests whether the API server and its storage work. All users may do that by default.
+// readyz returns a function that checks whether the API server and its storage work. By default, all users are allowed to request /readyz.
 func readyz(cfg *rest.Config) (func(context.Context) error, error) {
 	cfg = rest.CopyConfig(cfg)
-	cfg.QPS = -1 // It must not wait for other requests.
+	cfg.QPS = -1 // The probe must not be throttled behind other requests.
 	c, err := discovery.NewDiscoveryClientForConfig(cfg)
 	if err != nil {
 		return nil, fmt.Errorf("making a client for the API server's readiness: %w", err)
@@ -117,13 +117,13 @@ func readyz(cfg *rest.Config) (func(context.Context) error, error) {
 		defer cancel()
 		err := c.RESTClient().Get().AbsPath("/readyz").Do(ctx).Error()
 		if apierrors.IsForbidden(err) {
-			return nil // It answers, although an administrator has taken that right away.
+			return nil // The API server responds, although an administrator has revoked the permission.
 		}
 		return err
 	}, nil
 }
 
-// NeedLeaderElection is false: a new leader has watched the heartbeats already.
+// NeedLeaderElection returns false, so that a new leader has already been watching the heartbeats.
 func (h *Heartbeats) NeedLeaderElection() bool { return false }
 
 // Start watches until the context ends.
@@ -174,7 +174,7 @@ func (h *Heartbeats) Start(ctx context.Context) error {
 	}
 }
 
-// probed records whether the API server answers.
+// probed records whether the API server responded.
 func (h *Heartbeats) probed(at time.Time, answers bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -218,14 +218,14 @@ func (h *Heartbeats) sampled(member types.NamespacedName, at time.Time) {
 	h.members[member] = p
 }
 
-// forgetMember drops what is known of a member that is gone.
+// forgetMember discards the state of a deleted member.
 func (h *Heartbeats) forgetMember(member types.NamespacedName) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	delete(h.members, member)
 }
 
-// everRenewed reports whether the heartbeat Lease of a member was ever renewed, so that there is or was an agent.
+// everRenewed reports whether a member's heartbeat Lease was ever renewed, which shows that the member has or had an agent.
 func (h *Heartbeats) everRenewed(member types.NamespacedName) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -238,7 +238,7 @@ type LivenessFunc func(*v1alpha1.EtcdMember) (Liveness, time.Duration)
 // LivenessBy returns the function that evaluates these heartbeats.
 func LivenessBy(h *Heartbeats) LivenessFunc { return h.of }
 
-// of is the state of a member's publisher, and when to check it again.
+// of returns the liveness of a member's publisher, and the delay until the next check.
 func (h *Heartbeats) of(m *v1alpha1.EtcdMember) (Liveness, time.Duration) {
 	name := types.NamespacedName{Namespace: m.Namespace, Name: m.Name}
 	now := h.now()
@@ -255,10 +255,10 @@ func (h *Heartbeats) of(m *v1alpha1.EtcdMember) (Liveness, time.Duration) {
 	lostAfter := h.LostAfter
 	b, known := h.leases[leaseOf(name)]
 	if !known {
-		b.first = p.first // There is no Lease: it counts as watched since then.
+		b.first = p.first // Without a Lease, count from the first check of the member.
 	}
 	if by := m.Status.PublishedBy; by != nil && by.Type == v1alpha1.PublisherObserver {
-		// The observer has no Lease: its samples are its heartbeat, and a new leader has none yet.
+		// The observer has no Lease, so samples serve as heartbeats. A newly elected controller has no samples yet.
 		b = beat{first: p.first, changed: p.sampled}
 		if by.SamplingInterval != nil {
 			lostAfter += by.SamplingInterval.Duration
@@ -275,7 +275,7 @@ func (h *Heartbeats) of(m *v1alpha1.EtcdMember) (Liveness, time.Duration) {
 	}
 	switch left, soon := lostAfter-now.Sub(base), beatsWithin-now.Sub(p.noticed); {
 	case left < 0 && soon > 0:
-		return Undecided, soon // The agent has just published: it has started, or is back.
+		return Undecided, soon // The agent has just published, so a heartbeat should follow.
 	case left < 0:
 		return Lost, 0
 	case !b.changed.IsZero() && now.Sub(b.changed) <= lostAfter:
@@ -285,7 +285,8 @@ func (h *Heartbeats) of(m *v1alpha1.EtcdMember) (Liveness, time.Duration) {
 	}
 }
 
-// confirm reads the Lease from the API server before a publisher is reported as lost, and returns whether it is as it was watched.
+// confirm reads the Lease from the API server, and reports whether the renewal time matches the watched state. Call confirm before
+// reporting a publisher as lost.
 func (h *Heartbeats) confirm(ctx context.Context, member types.NamespacedName) (bool, error) {
 	name := leaseOf(member)
 	lease := &coordinationv1.Lease{}
@@ -300,7 +301,7 @@ func (h *Heartbeats) confirm(ctx context.Context, member types.NamespacedName) (
 	return same, nil
 }
 
-// leaseOf is the heartbeat Lease of a member.
+// leaseOf returns the name of a member's heartbeat Lease.
 func leaseOf(member types.NamespacedName) types.NamespacedName {
 	return types.NamespacedName{Namespace: member.Namespace, Name: v1alpha1.HeartbeatLeaseName(member.Name)}
 }

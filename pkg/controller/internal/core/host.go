@@ -20,19 +20,20 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// These runnables are for the manager of another operator. They return no error, because that would end the operator.
+// The runnables in this file run in the manager of another operator. They never return an error, because an error would stop that operator.
 
-// kindsEvery is how often to check whether the CustomResourceDefinitions are installed, while they are not.
+// kindsEvery is the polling interval while waiting for the CustomResourceDefinitions to be installed.
 const kindsEvery = 5 * time.Second
 
-// lateSetup registers the reconcilers when their kinds can be listed. A watch that is forbidden would end the manager, and roles come after the kinds.
+// lateSetup registers the reconcilers once their kinds can be listed. The existence of the kinds is not enough, because the roles are
+// installed later, and a forbidden watch would stop the manager.
 type lateSetup struct {
 	mgr      manager.Manager
 	kinds    []schema.GroupVersionKind
 	register func() error
 }
 
-// NeedLeaderElection is false: each replica must be ready to take over.
+// NeedLeaderElection returns false, because each replica must be ready to take over.
 func (*lateSetup) NeedLeaderElection() bool { return false }
 
 func (s *lateSetup) Start(ctx context.Context) error {
@@ -65,12 +66,12 @@ func (s *lateSetup) list(ctx context.Context) error {
 	return nil
 }
 
-// hostRecorder keeps the record by which the plugin finds the controller.
+// hostRecorder maintains the record that tells the plugin where the controller runs.
 type hostRecorder struct {
 	mgr manager.Manager
-	// record has what does not change while the operator runs.
+	// record holds the fields that do not change while the operator runs.
 	record embedded.Record
-	// user is the name by which the API server knows the operator. Empty: it has not said so yet.
+	// user is the operator's user name, or empty until the API server has reported the name.
 	user string
 }
 
@@ -90,7 +91,7 @@ func (h *hostRecorder) write(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, embedded.RenewEvery)
 	defer cancel()
 	namespace, account, err := h.account(ctx)
-	if err != nil || account == InstalledName { // the plugin finds the installed controller by its Deployment
+	if err != nil || account == InstalledName { // The plugin finds a standalone controller through the Deployment.
 		return err
 	}
 	r := h.record

@@ -17,13 +17,13 @@ const indexCluster = "cluster"
 
 func indexValue(kind v1alpha1.ClusterKind, name string) string { return string(kind) + "/" + name }
 
-// indexed are the managers whose caches have the index.
+// indexed tracks the managers whose caches have the index.
 var indexed sync.Map
 
 // AddIndexes adds the index to a manager's cache, once.
 func AddIndexes(mgr manager.Manager) error { return indexOnce(mgr, true) }
 
-// indexOnce does what its first call for a manager asks.
+// indexOnce adds the index to a manager's cache. Only the first call for each manager has an effect.
 func indexOnce(mgr manager.Manager, withTasks bool) error {
 	add, _ := indexed.LoadOrStore(mgr, sync.OnceValue(func() error {
 		if err := addToScheme(mgr); err != nil {
@@ -57,7 +57,7 @@ func InCluster(key model.Key) []client.ListOption {
 	return []client.ListOption{client.InNamespace(key.Namespace), client.MatchingFields{indexCluster: indexValue(v1alpha1.ClusterKind(key.Kind), key.Name)}}
 }
 
-// MembersOf are the EtcdMembers of a cluster, from the cache's index, in natural order.
+// MembersOf returns a cluster's EtcdMembers in natural order, using the cache's index.
 func MembersOf(ctx context.Context, c client.Reader, key model.Key) ([]v1alpha1.EtcdMember, error) {
 	list := &v1alpha1.EtcdMemberList{}
 	if err := c.List(ctx, list, InCluster(key)...); err != nil {
@@ -67,7 +67,8 @@ func MembersOf(ctx context.Context, c client.Reader, key model.Key) ([]v1alpha1.
 	return list.Items, nil
 }
 
-// addToScheme leaves a scheme alone that has the kinds: a running manager reads it without a lock.
+// addToScheme adds the kinds to the manager's scheme. A scheme that already has the kinds is not modified, because a running manager reads
+// the scheme without a lock.
 func addToScheme(mgr manager.Manager) error {
 	if mgr.GetScheme().Recognizes(v1alpha1.EtcdMemberTaskKind) {
 		return nil

@@ -27,9 +27,9 @@ import (
 )
 
 const (
-	// podsAgain is how soon to check again what is not watched: pods, and etcd's membership.
+	// podsAgain is the polling interval for pods and for etcd's membership, which are not watched.
 	podsAgain = 5 * time.Second
-	// claimsAgain is how soon to check again for the claims of a deleted StatefulSet, which may stay for years.
+	// claimsAgain is the polling interval for the PVCs of a deleted StatefulSet, which can remain for years.
 	claimsAgain = 5 * time.Minute
 )
 
@@ -51,10 +51,12 @@ const (
 	reasonNoQuorum          = "NoQuorum"
 )
 
-// MembersReconciler keeps one EtcdMember, with its heartbeat Lease, for each replica of every Etcd, and of every StatefulSet with
-// label v1alpha1.LabelCluster. It creates them as soon as the workload exists, and deletes them when that is scaled in or gone,
-// unless a task needs them. When a StatefulSet was scaled in, it first removes the members from etcd's membership, one at a time,
-// if that is safe. It leaves objects alone that others have created.
+// MembersReconciler maintains one EtcdMember and one heartbeat Lease for each replica of every Etcd, and of every StatefulSet with the
+// label v1alpha1.LabelCluster. The objects are created as soon as the workload exists. They are deleted when the workload is scaled in or
+// deleted, unless a task needs them.
+//
+// After a StatefulSet is scaled in, the reconciler first removes the members from etcd's membership, one at a time, if that is safe. The
+// reconciler does not change objects that other programs have created.
 type MembersReconciler struct {
 	// Asker queries the members before one is removed from the membership.
 	Asker MemberQuerier
@@ -64,11 +66,11 @@ type MembersReconciler struct {
 	client  client.Client
 	dynamic dynamic.Interface
 	events  recorder.EventRecorder
-	// noTasks says that EtcdMemberTasks are not read: see Options.WithTasks.
+	// noTasks is true if EtcdMemberTasks are not read. See Options.WithTasks.
 	noTasks bool
 }
 
-// SetupWithManager registers it.
+// SetupWithManager registers the reconciler.
 func (r *MembersReconciler) SetupWithManager(mgr manager.Manager) error {
 	if err := AddIndexes(mgr); err != nil {
 		return err
@@ -94,7 +96,7 @@ func (r *MembersReconciler) SetupWithManager(mgr manager.Manager) error {
 	return WatchEtcds(mgr, c)
 }
 
-// memberMatters reports whether more has changed than what is published every few minutes.
+// memberMatters reports whether an update of an EtcdMember needs a reconciliation. Routine status publications do not.
 func memberMatters(before, after client.Object) bool {
 	a, b := before.(*v1alpha1.EtcdMember), after.(*v1alpha1.EtcdMember)
 	edited := a.Generation != b.Generation || !maps.Equal(a.Labels, b.Labels) || !maps.Equal(a.Annotations, b.Annotations)
@@ -103,7 +105,7 @@ func memberMatters(before, after client.Object) bool {
 	return edited || deletionChanged || !equality.Semantic.DeepEqual(a.OwnerReferences, b.OwnerReferences) || membershipChanged
 }
 
-// errChanged: an object has changed since it was read.
+// errChanged means that an object has changed since it was read.
 var errChanged = errors.New("it has changed since it was read")
 
 // Reconcile creates, corrects and deletes the EtcdMembers of one cluster.
@@ -136,7 +138,7 @@ func (r *MembersReconciler) reconcile(ctx context.Context, key model.Key) (recon
 		return r.gone(ctx, key, members)
 	}
 	if !spec.Kept || !spec.Object.GetDeletionTimestamp().IsZero() {
-		return reconcile.Result{}, nil // The members of a workload that is being deleted are handled when it is gone.
+		return reconcile.Result{}, nil // During a deletion, wait until the workload is gone.
 	}
 	desired := map[string]bool{}
 	var errs []error

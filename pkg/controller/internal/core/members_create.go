@@ -33,7 +33,7 @@ func (r *MembersReconciler) ensure(ctx context.Context, spec *ClusterSpec, m ado
 			m.Name, before.Spec.PodName, before.Spec.ClusterRef.Kind, before.Spec.ClusterRef.Name, spec.Key.Resource(), m.Pod))
 		return nil
 	case !before.DeletionTimestamp.IsZero():
-		return nil // When it is gone, a new one is created.
+		return nil // The EtcdMember is recreated after the deletion completes.
 	}
 	lease, foreign, err := r.heartbeatLease(ctx, spec, m)
 	if err != nil || foreign {
@@ -51,7 +51,7 @@ func (r *MembersReconciler) ensure(ctx context.Context, spec *ClusterSpec, m ado
 	if learner := joinsAsLearner(m, before, others); learner {
 		want.SetAnnotations(map[string]string{v1alpha1.AnnotationCreateAsLearner: "true"})
 	} else if before != nil && before.Annotations[v1alpha1.AnnotationCreateAsLearner] != "" && votes(before) {
-		// The member votes now, whichever client has set the annotation.
+		// The member has become a voter, so remove the annotation regardless of which client set it.
 		if err := r.removeAnnotation(ctx, before); err != nil {
 			return err
 		}
@@ -62,7 +62,7 @@ func (r *MembersReconciler) ensure(ctx context.Context, spec *ClusterSpec, m ado
 		}
 	}
 	if before != nil {
-		// It may have been scaled in before, and have conditions that say so.
+		// Remove any conditions that remain from an earlier scale-in.
 		if _, err := ApplyConditions(ctx, r.client, before, v1alpha1.FieldManagerMembers, nil); err != nil {
 			return client.IgnoreNotFound(err)
 		}
@@ -78,14 +78,14 @@ func (r *MembersReconciler) ensure(ctx context.Context, spec *ClusterSpec, m ado
 	return nil
 }
 
-// heartbeatLease reads the heartbeat Lease of a member; nil: there is none. foreign says that an object of that name is something
-// else, and is left alone.
+// heartbeatLease reads a member's heartbeat Lease, and returns nil if there is none. foreign is true if an unrelated Lease has that name.
+// Such a Lease must not be changed.
 func (r *MembersReconciler) heartbeatLease(ctx context.Context, spec *ClusterSpec, m adopt.Member) (lease *coordinationv1.Lease, foreign bool, err error) {
 	lease = &coordinationv1.Lease{}
 	leaseName := leaseOf(types.NamespacedName{Namespace: spec.Key.Namespace, Name: m.Name})
 	err = r.cache.Get(ctx, leaseName, lease)
 	if apierrors.IsNotFound(err) {
-		err = r.live.Get(ctx, leaseName, lease) // The cache has only heartbeats, and this may be another kind of Lease.
+		err = r.live.Get(ctx, leaseName, lease) // The filtered cache would miss an unrelated Lease with this name.
 	}
 	switch {
 	case apierrors.IsNotFound(err):
@@ -107,8 +107,8 @@ func uidOf(m *v1alpha1.EtcdMember) types.UID {
 	return m.UID
 }
 
-// joinsAsLearner reports whether a member needs the annotation that makes it join as a learner: its cluster existed when the
-// EtcdMember was created, and it has not voted since.
+// joinsAsLearner reports whether a member needs AnnotationCreateAsLearner. The annotation is needed if the cluster already existed when the
+// EtcdMember was created, and the member has not become a voter since.
 func joinsAsLearner(m adopt.Member, before *v1alpha1.EtcdMember, others []v1alpha1.EtcdMember) bool {
 	if before != nil {
 		return before.Annotations[v1alpha1.AnnotationCreateAsLearner] != "" && !votes(before)
@@ -128,7 +128,7 @@ func (r *MembersReconciler) removeAnnotation(ctx context.Context, m *v1alpha1.Et
 // apply applies an EtcdMember or a Lease. It does not take fields over from other managers.
 func (r *MembersReconciler) apply(ctx context.Context, spec *ClusterSpec, want *unstructured.Unstructured, isNew bool, uid types.UID) error {
 	if uid != "" {
-		want.SetUID(uid) // not another object that has taken its place
+		want.SetUID(uid) // Fail if the object has been replaced.
 	}
 	name := fmt.Sprintf("%s %s", want.GetKind(), want.GetName())
 	err := r.client.Apply(ctx, client.ApplyConfigurationFromUnstructured(want), client.FieldOwner(v1alpha1.FieldManagerController))
@@ -149,7 +149,7 @@ func (r *MembersReconciler) apply(ctx context.Context, spec *ClusterSpec, want *
 	return nil
 }
 
-// notOurs sends an Event about an object that is left alone.
+// notOurs records an Event about an object that the controller does not manage and therefore does not change.
 func (r *MembersReconciler) notOurs(spec *ClusterSpec, o client.Object, text string) {
 	if o == nil {
 		r.events.Eventf(spec.Object, nil, corev1.EventTypeWarning, reasonNotOurs, "Leave", "%s", Clip(text, MaxNote))
@@ -158,7 +158,7 @@ func (r *MembersReconciler) notOurs(spec *ClusterSpec, o client.Object, text str
 	r.events.Eventf(spec.Object, o, corev1.EventTypeWarning, reasonNotOurs, "Leave", "%s", Clip(text, MaxNote))
 }
 
-// matches reports whether an object has the metadata to apply. Its spec is immutable.
+// matches reports whether an object already has the desired metadata. The spec is immutable, and is not compared.
 func matches(has metav1.Object, want *unstructured.Unstructured) bool {
 	for k, v := range want.GetLabels() {
 		if has.GetLabels()[k] != v {

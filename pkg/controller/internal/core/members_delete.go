@@ -22,9 +22,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// prune deletes the EtcdMembers that no replica needs any more, or starts to.
+// prune deletes the EtcdMembers that no longer have a replica. The deletion can take several reconciliations.
 func (r *MembersReconciler) prune(ctx context.Context, spec *ClusterSpec, surplus []v1alpha1.EtcdMember) (reconcile.Result, error) {
-	// The cache may be behind. If the cluster was scaled out again meanwhile, a deleted EtcdMember would lose its bootstrap permit.
+	// The cache may be stale. If the cluster has been scaled out again, deleting an EtcdMember would lose the member's bootstrap permit.
 	now, err := ReadSpec(ctx, r.live, spec.Key)
 	if err != nil {
 		return reconcile.Result{}, err
@@ -40,9 +40,9 @@ func (r *MembersReconciler) prune(ctx context.Context, spec *ClusterSpec, surplu
 	case spec.Key.Kind == model.KindStatefulSet && spec.Replicas > 0:
 		return r.scaleIn(ctx, spec, surplus, tasks)
 	case spec.Key.Kind == model.KindStatefulSet && awaitsBootstrap(surplus):
-		return reconcile.Result{}, nil // The permits are for these very EtcdMembers. The bootstrap continues when the StatefulSet is scaled out.
+		return reconcile.Result{}, nil // The permits are tied to these EtcdMembers. The bootstrap resumes after a scale-out.
 	case spec.Key.Kind == model.KindStatefulSet:
-		// Hibernation. The record of the cluster must outlive its EtcdMembers, so that no second one is bootstrapped.
+		// The cluster is hibernated. The bootstrap record must outlive the EtcdMembers, to prevent the bootstrap of a second cluster.
 		if err := r.keepRecord(ctx, spec.Key, surplus); err != nil {
 			return reconcile.Result{}, err
 		}
@@ -75,17 +75,17 @@ func awaitsBootstrap(members []v1alpha1.EtcdMember) bool {
 		!slices.ContainsFunc(members, func(m v1alpha1.EtcdMember) bool { return m.Status.ClusterID != "" })
 }
 
-// gone deletes the EtcdMembers of a workload that is gone for good. A missing StatefulSet does not count as gone while it has pods or
-// claims: it may be recreated and adopt them.
+// gone deletes the EtcdMembers of a permanently deleted workload. A missing StatefulSet does not count as deleted while pods or PVCs
+// remain, because a recreated StatefulSet could adopt them.
 func (r *MembersReconciler) gone(ctx context.Context, key model.Key, members []v1alpha1.EtcdMember) (reconcile.Result, error) {
 	if len(members) == 0 {
 		return reconcile.Result{}, nil
 	}
 	if spec, err := ReadSpec(ctx, r.live, key); spec != nil || err != nil {
-		return reconcile.Result{}, err // The cache is behind.
+		return reconcile.Result{}, err // The cache is stale.
 	}
 	if key.Kind == model.KindStatefulSet {
-		// ReadSpec ignores one that an Etcd owns.
+		// Check separately, because ReadSpec ignores a StatefulSet that an Etcd owns.
 		if is, err := there(ctx, r.live, appsv1.SchemeGroupVersion.WithKind("StatefulSet"), key.Namespace, key.Name); is || err != nil {
 			return reconcile.Result{}, err
 		}
@@ -116,8 +116,9 @@ func (r *MembersReconciler) gone(ctx context.Context, key model.Key, members []v
 	return reconcile.Result{}, nil
 }
 
-// endWithWorkload are the controller's own EtcdMembers, and those that the plugin has created for a cluster that has run since. Others may be
-// waiting for their workload.
+// endWithWorkload returns the EtcdMembers to delete together with their workload. These are the EtcdMembers that the controller manages,
+// and the EtcdMembers that the plugin created for a cluster that has run since. Other EtcdMembers may be waiting for their workload to be
+// created.
 func endWithWorkload(members []v1alpha1.EtcdMember) []v1alpha1.EtcdMember {
 	ran := slices.ContainsFunc(members, func(m v1alpha1.EtcdMember) bool { return m.Status.ClusterID != "" })
 	return slices.DeleteFunc(slices.Clone(members), func(m v1alpha1.EtcdMember) bool {
@@ -131,7 +132,7 @@ func (r *MembersReconciler) podThere(ctx context.Context, namespace, name string
 	return there(ctx, r.live, corev1.SchemeGroupVersion.WithKind("Pod"), namespace, name)
 }
 
-// claimsThere reports whether a claim exists that may hold the data of any of the members.
+// claimsThere reports whether a PVC exists that may hold the data of any of the members.
 func (r *MembersReconciler) claimsThere(ctx context.Context, members []v1alpha1.EtcdMember) (bool, error) {
 	claim := corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim")
 	for _, m := range members {
@@ -141,7 +142,7 @@ func (r *MembersReconciler) claimsThere(ctx context.Context, members []v1alpha1.
 			}
 		}
 	}
-	// The StatefulSet's claim templates are gone, but the name of a claim ends with that of its pod.
+	// The volume claim templates are gone with the StatefulSet, but the name of a PVC ends with the name of the pod.
 	list := &metav1.PartialObjectMetadataList{}
 	list.SetGroupVersionKind(claim)
 	if len(members) == 0 {
@@ -158,7 +159,8 @@ func (r *MembersReconciler) claimsThere(ctx context.Context, members []v1alpha1.
 	return false, nil
 }
 
-// delete deletes an EtcdMember and its Lease if they are as they were read, no task needs them, and no other controller manages them.
+// delete deletes an EtcdMember and its Lease, provided that they have not changed since they were read, no task needs them, and no other
+// controller manages them.
 func (r *MembersReconciler) delete(ctx context.Context, about client.Object, m *v1alpha1.EtcdMember, tasks []v1alpha1.EtcdMemberTask, why string) error {
 	if about == nil {
 		about = m
@@ -172,7 +174,7 @@ func (r *MembersReconciler) delete(ctx context.Context, about client.Object, m *
 	case !m.DeletionTimestamp.IsZero():
 		return nil
 	case slices.Contains(m.Finalizers, v1alpha1.FinalizerTask) || namedBy(tasks, m.Name) != "":
-		return nil // The end of the task leads here again.
+		return nil // The end of the task triggers another reconciliation.
 	}
 	err := r.client.Delete(ctx, m.DeepCopy(), client.Preconditions{UID: &m.UID, ResourceVersion: &m.ResourceVersion})
 	switch {
@@ -198,8 +200,8 @@ func (r *MembersReconciler) delete(ctx context.Context, about client.Object, m *
 	return nil
 }
 
-// keepRecord makes sure that a StatefulSet's cluster has a bootstrap record before its last EtcdMember is deleted. A cluster
-// without one was running when it was adopted.
+// keepRecord ensures that a StatefulSet's cluster has a bootstrap record before the last EtcdMember is deleted. A cluster that was adopted
+// while running has no record yet.
 func (r *MembersReconciler) keepRecord(ctx context.Context, key model.Key, members []v1alpha1.EtcdMember) error {
 	var id v1alpha1.EtcdID
 	for _, m := range members {

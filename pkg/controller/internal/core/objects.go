@@ -26,7 +26,7 @@ func NewEtcd() *unstructured.Unstructured {
 	return o
 }
 
-// IsNoKind reports that the API server does not know a kind: its CustomResourceDefinition is not installed.
+// IsNoKind reports whether an error means that the CustomResourceDefinition of a kind is not installed.
 func IsNoKind(err error) bool { return meta.IsNoMatchError(err) }
 
 // Manages reports whether a field manager owns any field of an EtcdMember, or of its status.

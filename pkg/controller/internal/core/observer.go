@@ -41,17 +41,21 @@ import (
 const (
 	// refreshEvery is how often an unchanged status is published again.
 	refreshEvery = model.ObserverRefresh
-	// believeAfter is how many samples in a row must show a problem that may be temporary. One slow answer is no outage.
+	// believeAfter is how many consecutive samples must show a possibly temporary problem before the problem is published. One slow
+	// response is not an outage.
 	believeAfter = 2
 )
 
-// ObserverReconciler publishes the status of members that have no agent, as far as it is known from outside: from the members' answers and
-// metrics, their claims, and the Leases, metrics and logs of etcd-druid's backup sidecar. PublishedBy says so, with the sampling interval. It
-// never reports a member as not ready because it could not be reached. When an agent publishes, the observer releases all fields.
+// ObserverReconciler publishes the status of members that have no agent, as far as the status can be observed from outside. The sources are
+// the members' responses, metrics and PVCs, and the Leases, metrics and logs of etcd-druid's backup sidecar. status.publishedBy identifies
+// the observer and the sampling interval.
+//
+// For an unreachable member, the Ready condition is Unknown, never False. When an agent starts publishing, the observer releases all
+// fields.
 type ObserverReconciler struct {
 	Heartbeats *Heartbeats
 	Asker      MemberQuerier
-	// Interval is the time between two samples. 0: DefaultSamplingInterval.
+	// Interval is the time between two samples. If the value is 0, DefaultSamplingInterval is used.
 	Interval time.Duration
 
 	cache, live client.Reader
@@ -64,24 +68,24 @@ type ObserverReconciler struct {
 
 	mu      sync.Mutex
 	samples map[types.NamespacedName]memberSample
-	// noTasks says that EtcdMemberTasks are not read: see Options.WithTasks.
+	// noTasks is true if EtcdMemberTasks are not read. See Options.WithTasks.
 	noTasks bool
 }
 
 // memberSample is what earlier samples of a member have shown.
 type memberSample struct {
-	// first is when it was first sampled, and started whether its etcd is known to have run.
+	// first is when the member was first sampled. started is true if the member's etcd is known to have run.
 	first   time.Time
 	started bool
-	// problem is a problem that may be temporary, and alike how many samples in a row have shown it.
+	// problem is a problem that may be temporary. alike is the number of consecutive samples that have shown this problem.
 	problem string
 	alike   int
 	read    sourcesRead
-	// at is when the members of its cluster were last sampled.
+	// at is when the cluster was last sampled.
 	at time.Time
 }
 
-// SetupWithManager registers it.
+// SetupWithManager registers the reconciler.
 func (r *ObserverReconciler) SetupWithManager(mgr manager.Manager) error {
 	if err := AddIndexes(mgr); err != nil {
 		return err
@@ -131,13 +135,14 @@ func (r *ObserverReconciler) sample(ctx context.Context, key model.Key, urgent b
 	for i := range members {
 		m := &members[i]
 		if agentLost(m) {
-			idle.RequeueAfter = r.Interval // the template may lose the agent later
+			idle.RequeueAfter = r.Interval // The agent might be removed from the template later.
 		}
 		switch {
 		case !HasAgent(r.Heartbeats, m), AgentRemoved(ctx, r.cache, key, m):
 			mine = append(mine, m)
 		case Manages(m, v1alpha1.FieldManagerObserver, "status"):
-			// Release our fields: those that the agent also writes stay, and the others would never be updated again.
+			// Release the observer's fields. Fields that the agent also writes remain. The other fields are removed, because nothing would
+			// update them.
 			if err := ApplyStatus(ctx, r.client, m, v1alpha1.FieldManagerObserver, nil, false); client.IgnoreNotFound(err) != nil {
 				return reconcile.Result{}, err
 			}
@@ -155,7 +160,7 @@ func (r *ObserverReconciler) sample(ctx context.Context, key model.Key, urgent b
 		return reconcile.Result{RequeueAfter: r.Interval}, nil
 	}
 	if !spec.HasMembers() {
-		// There is no member to sample. Replace what was published of the former ones.
+		// There are no members to sample. Replace the outdated status that the observer has published.
 		none := model.Live{Err: key.Resource() + advice.RequestsNoPods, NotAsked: true}
 		for _, m := range mine {
 			if PublishedBy(m) != v1alpha1.PublisherObserver {
@@ -189,8 +194,8 @@ func (r *ObserverReconciler) sample(ctx context.Context, key model.Key, urgent b
 	return reconcile.Result{RequeueAfter: r.Interval}, nil
 }
 
-// publishTogether publishes the samples of a cluster's members. If one is written, so are the others that have a new revision. Otherwise members
-// with the same data would show different revisions.
+// publishTogether publishes the samples of a cluster's members. If a new revision is written for one member, the new revisions of the other
+// members are written too. Otherwise members with the same data would show different revisions.
 func (r *ObserverReconciler) publishTogether(ctx context.Context, all []*reading, urgent bool) error {
 	for _, m := range all {
 		m.urgent = urgent
@@ -212,7 +217,7 @@ func (r *ObserverReconciler) publishTogether(ctx context.Context, all []*reading
 	return nil
 }
 
-// startedWithoutAgent reports whether others have seen a member run: etcd-druid's sidecar, or the kubelet.
+// startedWithoutAgent reports whether etcd-druid's sidecar or the kubelet has seen the member running.
 func startedWithoutAgent(spec *ClusterSpec, f *model.Member) bool {
 	if set, ok := spec.Object.(*appsv1.StatefulSet); ok {
 		return set.Status.ReadyReplicas >= ptr.Deref(set.Spec.Replicas, 1) && !HasAgentIn(set)
@@ -268,16 +273,16 @@ func (r *ObserverReconciler) ask(ctx context.Context, spec *ClusterSpec, members
 	return c, r.Asker.Ask(ctx, []*model.Cluster{c})
 }
 
-// begin takes a member's answer, and decides whether it is published.
+// begin creates a sample from a member's response, and decides whether to publish the sample.
 func (r *ObserverReconciler) begin(m *v1alpha1.EtcdMember, f *model.Member) *reading {
 	name, now := client.ObjectKeyFromObject(m), time.Now()
 	sample := &reading{object: m, facts: f, sample: observe.Sample{Answer: answerOf(f, now), HasSidecar: m.Spec.ClusterRef.Kind == v1alpha1.ClusterKindEtcd}}
 	sample.ready, sample.believed = r.believed(name, f, now)
-	if f.Live.Value.Err == "" || PublishedBy(m) == v1alpha1.PublisherObserver { // Or the published status says that it does not answer.
+	if f.Live.Value.Err == "" || PublishedBy(m) == v1alpha1.PublisherObserver { // The observer's status also covers an unresponsive member.
 		r.Heartbeats.sampled(name, now)
 	}
 	if PublishedBy(m) == v1alpha1.PublisherAgent && f.Live.Value.Err != "" && !f.Live.Value.Denied {
-		sample.believed = false // A removed agent's status stays while the member does not answer: it may be all that tells of its data.
+		sample.believed = false // Keep the removed agent's status, which may be the only record of the unresponsive member's data.
 	}
 	r.change(name, func(s *memberSample) {
 		if s.read.member != m.UID {
@@ -289,7 +294,7 @@ func (r *ObserverReconciler) begin(m *v1alpha1.EtcdMember, f *model.Member) *rea
 	return sample
 }
 
-// change changes what is remembered of a member.
+// change updates the remembered state of a member.
 func (r *ObserverReconciler) change(name types.NamespacedName, change func(*memberSample)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -323,7 +328,7 @@ func (r *ObserverReconciler) publish(ctx context.Context, sample *reading) error
 			return errChanged
 		}
 		if apierrors.IsConflict(err) || apierrors.IsNotFound(err) {
-			return nil // It was changed meanwhile, for example by an agent. The next sample sees that.
+			return nil // Another writer, such as an agent, changed the object. The next sample sees the change.
 		}
 		if err != nil {
 			return err
@@ -341,8 +346,9 @@ func (r *ObserverReconciler) publish(ctx context.Context, sample *reading) error
 	return nil
 }
 
-// believed is condition Ready, and whether to publish it: a member that serves at once, a problem that may be temporary after two
-// samples, and of a member that is not known to have started nothing until an agent would have had the time to start.
+// believed returns the Ready condition, and whether to publish the condition. A serving member is published immediately. A problem that may
+// be temporary is published after two samples. For a member that is not known to have started, nothing is published until an agent would
+// have had time to start.
 func (r *ObserverReconciler) believed(name types.NamespacedName, f *model.Member, now time.Time) (metav1.Condition, bool) {
 	ready, passing := readyOf(f)
 	r.mu.Lock()
@@ -367,14 +373,14 @@ func (r *ObserverReconciler) believed(name types.NamespacedName, f *model.Member
 	return ready, !passing || s.alike >= believeAfter
 }
 
-// raftOf is the position in the raft log to publish. The agent takes data that ends before its index for that of a volume that was rolled back,
-// and the commit index can be ahead of the disk. It is on the disk once the member has answered a later linearizable read. Without that, both
-// indexes stay as they were, so that they are of one sample.
+// raftOf returns the raft position to publish. If a member's data ends before the published index, the agent concludes that the volume was
+// rolled back. The commit index can be ahead of the disk, and is certainly on disk only after the member has served a later linearizable
+// read. Without such a read, both indexes keep their previous values, so that they come from the same sample.
 func raftOf(f *model.Member, before *v1alpha1.EtcdMemberStatus) *v1alpha1.RaftStatus {
 	raft := &v1alpha1.RaftStatus{Term: f.RaftTerm.Value}
 	switch {
 	case f.Live.Value.Serves:
-		// etcd reads the applied index a moment after the other.
+		// etcd reads the applied index slightly later than the commit index.
 		raft.Index, raft.AppliedIndex = max(f.RaftIndex.Value, f.RaftAppliedIndex.Value), f.RaftAppliedIndex.Value
 	case before.Raft != nil && string(before.ID) == f.ID.Value && (before.Observation == nil || before.Observation.ID == before.ID):
 		raft.Index, raft.AppliedIndex = before.Raft.Index, min(before.Raft.Index, before.Raft.AppliedIndex)
@@ -382,7 +388,7 @@ func raftOf(f *model.Member, before *v1alpha1.EtcdMemberStatus) *v1alpha1.RaftSt
 	return raft
 }
 
-// readyOf derives condition Ready from a member's answers. passing says that the problem may be temporary.
+// readyOf derives the Ready condition from a member's responses. passing is true if the problem may be temporary.
 func readyOf(f *model.Member) (c metav1.Condition, passing bool) {
 	l := f.Live.Value
 	c = metav1.Condition{Type: v1alpha1.ConditionReady}
@@ -414,7 +420,7 @@ func readyOf(f *model.Member) (c metav1.Condition, passing bool) {
 	}
 }
 
-// observed is the status to publish. For a member that does not answer, only condition Ready changes.
+// observed returns the status to publish. An unresponsive member keeps the previously observed values, and gets a new Ready condition.
 func observed(m *v1alpha1.EtcdMember, f *model.Member, ready metav1.Condition, interval time.Duration, now time.Time) *v1alpha1.EtcdMemberStatus {
 	s := &v1alpha1.EtcdMemberStatus{}
 	before := &v1alpha1.EtcdMemberStatus{}
@@ -426,8 +432,8 @@ func observed(m *v1alpha1.EtcdMember, f *model.Member, ready metav1.Condition, i
 		s.DBSize, s.DBSizeInUse, s.DBSizeQuota, s.Revision, s.Raft = before.DBSize, before.DBSizeInUse, before.DBSizeQuota, before.Revision, before.Raft
 		s.Version, s.Alarms = before.Version, before.Alarms
 	}
-	// etcd-druid's Lease has the ID of a member that does not answer. Its role is not used: it lags, and is the same for learners
-	// and voters.
+	// etcd-druid's Lease provides the ID of an unresponsive member. The role in the Lease is not used, because the role lags and does not
+	// distinguish learners from voters.
 	if id, ok := f.ID.Get(); ok && (f.ID.Source == model.SourceLive || f.ID.Source == model.SourceMemberLease) {
 		s.ID = v1alpha1.EtcdID(id)
 	}
@@ -469,7 +475,7 @@ func bytes(f model.Fact[int64]) *resource.Quantity {
 	return resource.NewQuantity(n, resource.BinarySI)
 }
 
-// worthWriting reports whether the new status differs in more than what changes all the time, or the published one is old.
+// worthWriting reports whether the published status is old, or differs from the new status. Values that change constantly are ignored.
 func worthWriting(want, has *v1alpha1.EtcdMemberStatus, now time.Time) bool {
 	if has.PublishedAt == nil || now.Sub(has.PublishedAt.Time) >= refreshEvery || has.PublishedAt.Sub(now) >= refreshEvery {
 		return true
@@ -483,7 +489,7 @@ func worthWriting(want, has *v1alpha1.EtcdMemberStatus, now time.Time) bool {
 	return otherReadiness || !slices.Equal(want.Alarms, has.Alarms) || !same(concluded(want), concluded(has))
 }
 
-// concluded is the part of a status that internal/member/observe writes, without what changes all the time.
+// concluded returns the part of a status that internal/member/observe writes, without the values that change constantly.
 func concluded(s *v1alpha1.EtcdMemberStatus) v1alpha1.EtcdMemberStatus {
 	part := v1alpha1.EtcdMemberStatus{
 		Transitions: s.Transitions, LastRestoration: s.LastRestoration, LastDefragmentation: s.LastDefragmentation, Snapshots: s.Snapshots, Volume: s.Volume,
@@ -492,7 +498,7 @@ func concluded(s *v1alpha1.EtcdMemberStatus) v1alpha1.EtcdMemberStatus {
 		part.Conditions = []metav1.Condition{{Status: c.Status, Reason: c.Reason}}
 	}
 	if o := s.Observation; o != nil {
-		// Errors can have a new port number each time, so only their source counts.
+		// Compare only the source of the error, because the text can contain a different port number each time.
 		unread, _, _ := strings.Cut(o.Unread, ":")
 		part.Observation = &v1alpha1.Observation{EtcdStartedAt: o.EtcdStartedAt, Restorations: o.Restorations, Unread: unread}
 	}

@@ -14,7 +14,7 @@ import (
 // refreshWithin is how long the end of a task may wait for a new sample.
 const refreshWithin = 10 * time.Second
 
-// RefreshBy returns the function by which a task has a cluster sampled. The function does nothing if r is nil.
+// RefreshBy returns a function with which a task requests a new sample of a cluster. The function does nothing if r is nil.
 func RefreshBy(r *ObserverReconciler) func(context.Context, model.Key) { return r.refresh }
 
 // refresh publishes a new sample of a cluster at once, so that its members' status does not contradict a task that is about to end.

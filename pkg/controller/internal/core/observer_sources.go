@@ -23,12 +23,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// These bound what the observer requests beside a member's status. docs/look-up/controller.md states them.
+// These constants limit the requests that the observer sends in addition to status requests. They are documented in
+// docs/look-up/controller.md.
 const (
 	metricsEvery   = time.Minute
 	snapshotsEvery = 3 * time.Minute
 	volumeEvery    = 30 * time.Minute
-	// The log of a member that has stopped answering is read with each sample for followFor, and then every logEvery.
+	// After a member stops responding, the log is read with every sample until followFor has passed, and then once per logEvery.
 	followFor = 10 * time.Minute
 	logEvery  = 3 * time.Minute
 	maxLog    = 512 << 10
@@ -40,7 +41,7 @@ const (
 	defaultSidecarPort = 8080
 )
 
-// inspector reads more of a member than its status. The MemberQuerier of NewMemberQuerier is one.
+// inspector reads a member's metrics and snapshots. The querier from NewMemberQuerier implements this interface.
 type inspector interface {
 	Metrics(context.Context, *model.Cluster, *model.Member) (etcd.Metrics, error)
 	SidecarMetrics(context.Context, *model.Cluster, *model.Member, live.Sidecar) ([]byte, error)
@@ -49,46 +50,47 @@ type inspector interface {
 
 var _ inspector = (*live.Querier)(nil)
 
-// sourcesRead is what was last read of a member, and when. It is kept only once the status has what follows from it, so that all is read again
-// after a write that has failed.
+// sourcesRead records what was last read from a member's sources, and when. The record is saved only after the results are in the status,
+// so that everything is read again after a failed write.
 type sourcesRead struct {
 	member types.UID
 	answer observe.Answer
 	term   int64
-	// missed: a sample since that answer had none, or was not published.
+	// missed is true if a sample since the last response got no response or was not published.
 	missed                                    bool
 	metricsAt, snapshotsAt, logAt, volumeAt   time.Time
 	crashAt                                   time.Time
 	etcdErr, sidecarErr, snapshotsErr, volErr string
 	sidecar                                   *observe.Sidecar
-	// snapshots is the sidecar's mark of the snapshots that were last listed.
+	// snapshots is the sidecar's change marker from when the snapshots were last listed.
 	snapshots int64
-	// agentDropped: what a former agent has published is removed.
+	// agentDropped is true once the status of a removed agent has been cleared.
 	agentDropped bool
 }
 
-// justSilent reports whether a member that does not answer did so a short time ago.
+// justSilent reports whether an unresponsive member was still responding recently.
 func (read *sourcesRead) justSilent(now time.Time) bool {
 	return now.Sub(read.answer.At) < followFor
 }
 
 // reading is one sample of one member.
 type reading struct {
-	// urgent says that it is written even if little has changed.
+	// urgent is true if the sample must be written even if little has changed.
 	urgent bool
-	// withOthers says that it is written because another member's sample was. finished and written say how far it has come.
+	// withOthers is true if the sample must be written because another member's sample was written. finished and written track the progress
+	// of the publication.
 	withOthers, finished, written bool
 
 	object *v1alpha1.EtcdMember
 	facts  *model.Member
 	ready  metav1.Condition
-	// believed: the sample is published.
+	// believed is true if the sample is reliable enough to publish.
 	believed bool
 	sample   observe.Sample
 	read     sourcesRead
 }
 
-// inspect reads the other sources of the members whose samples are published, and adds what follows from their cluster.
+// inspect reads the additional sources for the samples that will be published, and adds information about the rest of the cluster.
 func (r *ObserverReconciler) inspect(ctx context.Context, spec *ClusterSpec, c *model.Cluster, members []v1alpha1.EtcdMember, all []*reading) error {
 	tasks := &v1alpha1.EtcdMemberTaskList{}
 	if !r.noTasks {
@@ -125,7 +127,7 @@ func (r *ObserverReconciler) inspect(ctx context.Context, spec *ClusterSpec, c *
 	for i, by := range all {
 		before, now := sidecars[i], by.sample.Sidecar
 		if before == nil || now == nil || !before.Started.Equal(now.Started) {
-			continue // Failures from before have no time, and may have been followed by a success.
+			continue // Earlier failures have no timestamp, and a success may have followed them.
 		}
 		for _, m := range all {
 			if pod := m.object.Spec.PodName; now.FailedDefragmentations[pod] > before.FailedDefragmentations[pod] {
@@ -136,7 +138,7 @@ func (r *ObserverReconciler) inspect(ctx context.Context, spec *ClusterSpec, c *
 	return nil
 }
 
-// answerOf is what a member has answered.
+// answerOf converts a member's response for package observe.
 func answerOf(f *model.Member, now time.Time) observe.Answer {
 	l := f.Live.Value
 	if l.Err != "" {
@@ -149,7 +151,7 @@ func answerOf(f *model.Member, now time.Time) observe.Answer {
 	}
 }
 
-// readMetrics reads the metrics of etcd and of its sidecar, if they are due or the member's answer shows that something has happened.
+// readMetrics reads the metrics of etcd and the sidecar if a read is due, or if the member's response shows that something has happened.
 func (r *ObserverReconciler) readMetrics(ctx context.Context, spec *ClusterSpec, c *model.Cluster, m *reading) {
 	s, read := &m.sample, &m.read
 	last, d := read.answer, m.object.Status.LastDefragmentation
@@ -158,7 +160,7 @@ func (r *ObserverReconciler) readMetrics(ctx context.Context, spec *ClusterSpec,
 	defragments := d != nil && d.Status == v1alpha1.OutcomeInProgress
 	happened := raftChanged || shrunk || read.missed || defragments
 	due := s.Answers() && (happened || s.At.Sub(read.metricsAt) >= metricsEvery)
-	// A member that defragments may serve nothing but its metrics.
+	// During a defragmentation, a member may serve only metrics.
 	stalls := !s.Answers() && m.facts.Live.Value.Reached && !m.facts.Live.Value.Refused && read.justSilent(s.At)
 	from, can := r.Asker.(inspector)
 	if !can || (!due && !stalls) {
@@ -186,7 +188,8 @@ func (r *ObserverReconciler) readMetrics(ctx context.Context, spec *ClusterSpec,
 		return
 	}
 	read.sidecar = s.Sidecar
-	// A follower's sidecar would ask the leader's, and has the mark from when it was the leader.
+	// Only the leader's sidecar is queried. A follower's sidecar would forward the request, and still has the marker from when that member
+	// was the leader.
 	if s.Stage != lifecycle.Leader {
 		read.snapshots, read.snapshotsErr = 0, ""
 	} else if s.Sidecar.Snapshots != read.snapshots && s.Sidecar.Snapshots != 0 && s.At.Sub(read.snapshotsAt) >= snapshotsEvery {
@@ -199,7 +202,7 @@ func (r *ObserverReconciler) readMetrics(ctx context.Context, spec *ClusterSpec,
 	}
 }
 
-// sidecarOf reads from an Etcd how to reach its backup sidecars.
+// sidecarOf returns the settings for reaching an Etcd's backup sidecars.
 func sidecarOf(spec *ClusterSpec) live.Sidecar {
 	o := spec.Object.(*unstructured.Unstructured).Object
 	port, _, _ := unstructured.NestedInt64(o, "spec", "backup", "port")
@@ -232,7 +235,7 @@ func (r *ObserverReconciler) readLog(ctx context.Context, m *reading) {
 		return
 	}
 	if status.State == v1alpha1.StateInitializing && !s.Answers() {
-		// The sidecar may crash on the data, which only the log of its last container shows. Without a restart there is none.
+		// The data may make the sidecar crash, which only the previous container's log shows. That log exists only after a restart.
 		if before, err := get(true); err == nil {
 			text = before[:strings.LastIndex(before, "\n")+1] + text
 		}
@@ -240,12 +243,12 @@ func (r *ObserverReconciler) readLog(ctx context.Context, m *reading) {
 	s.Log = &text
 }
 
-// readVolume reads the claim of the member's data when it may have changed: with a new process, or by a task.
+// readVolume reads the member's data PVC whenever the PVC may have changed, such as after a restart of etcd or after a task.
 func (r *ObserverReconciler) readVolume(ctx context.Context, spec *ClusterSpec, m *reading, tasks []v1alpha1.EtcdMemberTask) {
 	s, read, status := &m.sample, &m.read, &m.object.Status
 	seen := status.Observation
 	if read.volumeAt.IsZero() && seen != nil && status.Volume != nil {
-		read.volumeAt = s.At // A restart of the controller is no reason to read all claims.
+		read.volumeAt = s.At // Do not read all PVCs again just because the controller restarted.
 	}
 	newID := seen != nil && s.Answers() && s.ID != seen.ID
 	newProcess := seen != nil && s.Etcd != nil && (seen.EtcdStartedAt == nil || s.Etcd.Started.After(read.volumeAt))
@@ -272,14 +275,14 @@ func (r *ObserverReconciler) readVolume(ctx context.Context, spec *ClusterSpec, 
 	if capacity, ok := claim.Status.Capacity[corev1.ResourceStorage]; ok {
 		s.Volume.Capacity = &capacity
 	}
-	// The right to read volumes is optional.
+	// The permission to read PersistentVolumes is optional.
 	volume := &corev1.PersistentVolume{}
 	if claim.Spec.VolumeName != "" && r.live.Get(ctx, client.ObjectKey{Name: claim.Spec.VolumeName}, volume) == nil && volume.Spec.CSI != nil {
 		s.Volume.VolumeHandle = Clip(volume.Spec.CSI.VolumeHandle, 1024)
 	}
 }
 
-// dataClaim is the name of the claim with a pod's data. Empty: the workload has no claim template, or several.
+// dataClaim returns the name of a pod's data PVC. The name is empty unless the workload has exactly one volume claim template.
 func dataClaim(spec *ClusterSpec, pod string) string {
 	if u, ok := spec.Object.(*unstructured.Unstructured); ok {
 		template, _, _ := unstructured.NestedString(u.Object, "spec", "volumeClaimTemplate")
@@ -298,7 +301,7 @@ func unread(source string, err error) string {
 	return source + ": " + err.Error()
 }
 
-// finish completes the sample, and what is remembered of it.
+// finish completes the sample, and updates the state that is remembered for the next sample.
 func (m *reading) finish() {
 	s, read := &m.sample, &m.read
 	s.Last = read.answer

@@ -13,7 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// When the agent is removed from a StatefulSet, the observer publishes for its members again.
+// When the agent is removed from a StatefulSet, the observer takes over publishing the members' status.
 
 func agentLost(m client.Object) bool {
 	return ReadyReason(m) == "Unknown/"+v1alpha1.ReadyReasonPublisherLost
@@ -24,20 +24,20 @@ func HasAgent(h *Heartbeats, m *v1alpha1.EtcdMember) bool {
 	return PublishedBy(m) == v1alpha1.PublisherAgent || h.everRenewed(client.ObjectKeyFromObject(m))
 }
 
-// AgentRemoved reports whether a member's former agent no longer publishes, and its pod template has none.
+// AgentRemoved reports whether a member's agent has stopped publishing and is no longer in the pod template.
 func AgentRemoved(ctx context.Context, cache client.Reader, key model.Key, m *v1alpha1.EtcdMember) bool {
 	if key.Kind != model.KindStatefulSet || (!agentLost(m) && PublishedBy(m) != v1alpha1.PublisherObserver) {
 		return false
 	}
 	set := &appsv1.StatefulSet{}
 	if err := cache.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Name}, set); err != nil {
-		return PublishedBy(m) == v1alpha1.PublisherObserver // it stays as it is while a task recreates the StatefulSet
+		return PublishedBy(m) == v1alpha1.PublisherObserver // Keep the current publisher while a task recreates the StatefulSet.
 	}
 	return !HasAgentIn(set)
 }
 
-// dropAgentStatus removes what only an agent would update, such as the free space, once the observer has taken over. A used permit must stay, and
-// the answer to an action, which would be carried out again.
+// dropAgentStatus removes the fields that only an agent updates, such as the free space, after the observer has taken over. The used
+// bootstrap permit must remain. The status of an action must remain too, or the action would be carried out again.
 func (r *ObserverReconciler) dropAgentStatus(ctx context.Context, sample *reading) error {
 	m := sample.object
 	if PublishedBy(m) != v1alpha1.PublisherObserver {

@@ -22,8 +22,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// PublisherReconciler reports a lost agent: when its heartbeat has not changed for longer than Heartbeats.LostAfter, it sets the
-// member's condition Ready to Unknown with reason PublisherLost. The agent overwrites that when it is back.
+// PublisherReconciler reports lost agents. If a heartbeat has not changed for longer than Heartbeats.LostAfter, the reconciler sets the
+// member's Ready condition to Unknown with reason PublisherLost. An agent that comes back overwrites the condition.
 type PublisherReconciler struct {
 	Heartbeats *Heartbeats
 
@@ -32,7 +32,7 @@ type PublisherReconciler struct {
 	events recorder.EventRecorder
 }
 
-// SetupWithManager registers it.
+// SetupWithManager registers the reconciler.
 func (r *PublisherReconciler) SetupWithManager(mgr manager.Manager) error {
 	if err := AddIndexes(mgr); err != nil {
 		return err
@@ -78,7 +78,7 @@ func (r *PublisherReconciler) Reconcile(ctx context.Context, request reconcile.R
 	ready := meta.FindStatusCondition(m.Status.Conditions, v1alpha1.ConditionReady)
 	isLost := ready != nil && ready.Status == metav1.ConditionUnknown && ready.Reason == v1alpha1.ReadyReasonPublisherLost
 	if !isLost && Manages(m, v1alpha1.FieldManagerController, "status") {
-		// The agent has overwritten the condition: release what we still own of it.
+		// The agent has overwritten the condition, so release the fields that the controller still owns.
 		return reconcile.Result{RequeueAfter: time.Second}, client.IgnoreNotFound(ApplyStatus(ctx, r.client, m, v1alpha1.FieldManagerController, nil, false))
 	}
 	if PublishedBy(m) != v1alpha1.PublisherAgent {
@@ -89,7 +89,7 @@ func (r *PublisherReconciler) Reconcile(ctx context.Context, request reconcile.R
 		return reconcile.Result{RequeueAfter: again + time.Second}, nil
 	}
 	if isLost {
-		return reconcile.Result{}, nil // Its agent's next status leads here again.
+		return reconcile.Result{}, nil // The agent's next publication triggers another reconciliation.
 	}
 	same, err := r.Heartbeats.confirm(ctx, request.NamespacedName)
 	if err != nil || !same {

@@ -14,13 +14,13 @@ import (
 
 // MemberQuerier queries the members of etcd clusters. NewMemberQuerier makes one.
 type MemberQuerier interface {
-	// Ask queries all members of the clusters, and writes their answers into these. The only error is the context's.
+	// Ask queries all members, and stores the responses in the given clusters. An error is returned only if the context ends.
 	Ask(ctx context.Context, clusters []*model.Cluster) error
-	// Client returns a client of one member, which the caller closes.
+	// Client returns a client for one member. The caller must close the client.
 	Client(ctx context.Context, c *model.Cluster, m *model.Member) (*live.MemberClient, error)
 }
 
-// MemberClient is a client of one member, with the route to it.
+// MemberClient is a client for one member, together with the network route to the member.
 type MemberClient = live.MemberClient
 
 // KeepTLS is how long certificates and keys stay in memory. The controller queries thousands of clusters every few seconds, and
@@ -29,8 +29,8 @@ const KeepTLS = time.Minute
 
 var _ MemberQuerier = (*live.Querier)(nil)
 
-// NewMemberQuerier returns a MemberQuerier that reaches members by their pods' DNS names, from within the cluster. dial opens the connections;
-// nil: TCP.
+// NewMemberQuerier returns a MemberQuerier that reaches members by their pods' DNS names, from within the cluster. dial opens the
+// connections. If dial is nil, TCP is used.
 func NewMemberQuerier(cfg *rest.Config, dial etcd.Dialer) (MemberQuerier, error) {
 	querier, err := live.New(cfg, live.Options{InCluster: true, Dialer: dial, KeepTLS: KeepTLS, ReadAfterStatus: true})
 	if err != nil {

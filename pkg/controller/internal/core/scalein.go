@@ -17,14 +17,14 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// scaleIn removes the members that a StatefulSet no longer requests from etcd's membership, one at a time and the last ordinal
-// first, and then deletes their EtcdMembers. It leaves EtcdMembers that another controller manages, and their members, alone.
+// scaleIn removes the members that a StatefulSet no longer requests from etcd's membership, and then deletes their EtcdMembers. Members are
+// removed one at a time, starting with the highest ordinal. A member whose EtcdMember is managed by another controller is not changed.
 func (r *MembersReconciler) scaleIn(ctx context.Context, spec *ClusterSpec, surplus []v1alpha1.EtcdMember, tasks []v1alpha1.EtcdMemberTask) (reconcile.Result, error) {
 	var ours []v1alpha1.EtcdMember
 	for _, m := range surplus {
 		if m.Labels[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy {
 			ours = append(ours, m)
-		} else if err := r.delete(ctx, spec.Object, &m, tasks, "its replica is gone"); err != nil { // which only reports it
+		} else if err := r.delete(ctx, spec.Object, &m, tasks, "its replica is gone"); err != nil { // This only records an Event.
 			return reconcile.Result{}, err
 		}
 	}
@@ -38,12 +38,12 @@ func (r *MembersReconciler) scaleIn(ctx context.Context, spec *ClusterSpec, surp
 		case target.DeletionTimestamp.IsZero() && !slices.Contains(target.Finalizers, v1alpha1.FinalizerTask):
 			return reconcile.Result{RequeueAfter: time.Second}, r.delete(ctx, spec.Object, &target, tasks, "it was scaled in, and is not in etcd's membership")
 		}
-		// A finalizer keeps its EtcdMember from being deleted. The others still count for the quorum, and must not wait for that.
+		// A finalizer blocks the deletion of this EtcdMember. Continue with the other surplus members, which still count towards quorum.
 	}
-	return reconcile.Result{}, nil // The removal of a finalizer leads here again.
+	return reconcile.Result{}, nil // Removing a finalizer triggers another reconciliation.
 }
 
-// reportStall writes into the conditions of a member that was scaled in why it is still in the membership.
+// reportStall sets a condition that explains why a scaled-in member is still in etcd's membership.
 func (r *MembersReconciler) reportStall(ctx context.Context, spec *ClusterSpec, target *v1alpha1.EtcdMember, why *stall) (reconcile.Result, error) {
 	condition := metav1.Condition{Type: v1alpha1.ConditionStalled, Status: metav1.ConditionTrue, Reason: why.reason, Message: why.message}
 	if why.passes {
@@ -56,7 +56,8 @@ func (r *MembersReconciler) reportStall(ctx context.Context, spec *ClusterSpec, 
 	return reconcile.Result{RequeueAfter: podsAgain}, client.IgnoreNotFound(err)
 }
 
-// removeFromMembership removes one member, or returns why not yet. It returns nil when the membership does not have it.
+// removeFromMembership removes one member, or returns the reason for waiting. The result is nil once the member is no longer in the member
+// list.
 func (r *MembersReconciler) removeFromMembership(ctx context.Context, spec *ClusterSpec, target *v1alpha1.EtcdMember, surplus []v1alpha1.EtcdMember, tasks []v1alpha1.EtcdMemberTask) (*stall, error) {
 	if len(tasks) > 0 {
 		return &stall{reason: reasonTaskUnfinished, passes: true, message: fmt.Sprintf("scaled in, but still in etcd's membership until EtcdMemberTask %s has finished", tasks[0].Name)}, nil
@@ -75,7 +76,7 @@ func (r *MembersReconciler) removeFromMembership(ctx context.Context, spec *Clus
 	if why != nil || id == "" {
 		return why, nil
 	}
-	// The cache may have been behind, and querying the members took time.
+	// Check again, because the cache may have been stale, and querying the members took time.
 	now, err := ReadSpec(ctx, r.live, spec.Key)
 	if err != nil {
 		return nil, err
@@ -99,7 +100,7 @@ func (r *MembersReconciler) removeFromMembership(ctx context.Context, spec *Clus
 	return &stall{reason: reasonScalingIn, passes: true, message: "scaled in, and removed from etcd's membership"}, nil
 }
 
-// askDesired queries the desired members. The cluster that it returns also has the others, which have no pod.
+// askDesired queries the desired members. The returned cluster also contains the surplus members, marked as having no pod.
 func (r *MembersReconciler) askDesired(ctx context.Context, spec *ClusterSpec, surplus []v1alpha1.EtcdMember) (*model.Cluster, error) {
 	members, err := MembersOf(ctx, r.cache, spec.Key)
 	if err != nil {

@@ -11,22 +11,22 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// stall is why a member that was scaled in is still in etcd's membership.
+// stall explains why a scaled-in member is still in etcd's membership.
 type stall struct {
 	reason, message string
-	// passes says that this is no problem: the removal is in progress.
+	// passes is true if the removal is in progress, and nothing is wrong.
 	passes bool
 }
 
-// ownPort is our end of a connection in the text of an error. It differs each time, and would cause a new status every few seconds.
+// ownPort matches the local address in a connection error. The port differs each time, and would cause a status update every few seconds.
 var ownPort = regexp.MustCompile(`\b(tcp|udp) \S+->`)
 
 func stuck(reason, format string, a ...any) *stall {
 	return &stall{reason: reason, message: "scaled in, but still in etcd's membership: " + ownPort.ReplaceAllString(fmt.Sprintf(format, a...), "$1 ")}
 }
 
-// removal returns the ID of a member that was scaled in, if it may be removed from etcd's membership now, or why it may not. Both
-// are empty if the membership does not have it. surplus are all members that were scaled in, target among them.
+// removal returns the ID of a scaled-in member that can be removed from etcd's membership now, or the reason why the member cannot be
+// removed. Both results are empty if the member is not in the member list. surplus lists all scaled-in members, including target.
 func removal(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember, surplus []v1alpha1.EtcdMember) (string, *stall) {
 	desired, list, why := agreedList(c, spec, target)
 	if why != nil {
@@ -36,7 +36,7 @@ func removal(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember, s
 	if why != nil || entry == nil {
 		return "", why
 	}
-	// The caller has seen that the member's pod is gone, and agreedList that all desired members are healthy voters.
+	// The caller has checked that the member's pod is gone. agreedList has checked that all desired members are healthy voters.
 	voters := membership.Voters(list)
 	if (membership.Removal{QuorumWithout: membership.QuorumWithout(len(desired), voters)}).Check() != nil {
 		return "", noQuorum(spec, target, voters)
@@ -52,8 +52,8 @@ func noQuorum(spec *ClusterSpec, target *v1alpha1.EtcdMember, voters int) *stall
 	return stuck(reasonNoQuorum, "the desired members (%d) are not a quorum of %d voters; scale out again, then scale in by fewer members", spec.Replicas, voters)
 }
 
-// agreedList returns the names of the desired members by their IDs, and the member list on which they agree. Each of them must be
-// a healthy voter: what can't be observed counts as unhealthy (rules 2 and 7).
+// agreedList returns the names of the desired members by ID, and the member list on which they agree. Each desired member must be a healthy
+// voter. A member that cannot be observed counts as unhealthy (safety rules 2 and 7).
 func agreedList(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember) (desired map[string]string, list []model.Listed, why *stall) {
 	desired = map[string]string{}
 	var first *model.Member
@@ -84,7 +84,7 @@ func agreedList(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember
 	return desired, first.Live.Value.List, nil
 }
 
-// unhealthy returns why a desired member is no healthy voter, or raises an alarm; nil: all is well.
+// unhealthy returns a stall if a desired member is not a healthy voter or reports an alarm, and nil otherwise.
 func unhealthy(m *model.Member, spec *ClusterSpec, target *v1alpha1.EtcdMember) *stall {
 	l := m.Live.Value
 	entry := slices.IndexFunc(l.List, func(e model.Listed) bool { return e.ID == m.ID.Value })
@@ -100,7 +100,7 @@ func unhealthy(m *model.Member, spec *ClusterSpec, target *v1alpha1.EtcdMember) 
 	case health == membership.Learner:
 		return stuck(reasonNotHealthy, "member %s is a learner", m.Name)
 	case health == membership.NotServing && !membership.QuorumWithout(spec.Replicas, voters):
-		return noQuorum(spec, target, voters) // which is why it does not serve
+		return noQuorum(spec, target, voters) // The lack of quorum is why the member does not serve.
 	case health == membership.NotServing:
 		return stuck(reasonNotHealthy, "member %s does not serve: %s", m.Name, l.ServeErr)
 	case len(l.Alarms) > 0:
@@ -116,8 +116,8 @@ func unhealthy(m *model.Member, spec *ClusterSpec, target *v1alpha1.EtcdMember) 
 	}
 }
 
-// entryOf finds a member that was scaled in in the member list; nil: it is not there. Everything else in the list must be a
-// desired member or one that was scaled in: no other member may join meanwhile (rule 2).
+// entryOf returns the member list entry of a scaled-in member, or nil if there is none. Every other entry must belong to a desired or
+// scaled-in member, because no member may join during a removal (safety rule 2).
 func entryOf(list []model.Listed, desired map[string]string, target *v1alpha1.EtcdMember, surplus []v1alpha1.EtcdMember) (*model.Listed, *stall) {
 	gone := make([]*model.Member, 0, len(surplus))
 	for _, m := range surplus {

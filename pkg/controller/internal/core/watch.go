@@ -73,7 +73,7 @@ func taskPhaseChanged(e event.UpdateEvent) bool {
 	return a.Status.Phase != b.Status.Phase
 }
 
-// etcdsEvery is how often to check whether etcd-druid's CustomResourceDefinition is installed, while it is not.
+// etcdsEvery is the polling interval while waiting for etcd-druid's CustomResourceDefinition to be installed.
 const etcdsEvery = 30 * time.Second
 
 // WatchEtcds makes a controller watch Etcds as soon as the API server knows them. etcd-druid may be installed later, or never.
