@@ -1,6 +1,12 @@
-// Package task groups the life of an EtcdMemberTask: planner builds and simulates one, taskclient creates and steers it, executor carries it out,
-// campaign runs many, and document has their plans and results as versioned files. reconciler runs the executor in the controller, and local in the
-// plugin; both take the same lock. removal decides on remove-member, which only the plugin runs.
+// Package task groups the packages for the lifecycle of an EtcdMemberTask:
 //
-// Its packages may import all others except the programs and pkg/printer.
+//   - planner builds and simulates a task.
+//   - taskclient creates and controls a task.
+//   - executor carries out a task.
+//   - reconciler runs the executor in the controller, and local runs the executor in the plugin. Both take the same lock.
+//   - campaign runs many tasks.
+//   - document defines the versioned files for plans and results.
+//   - removal decides on remove-member, which only the plugin runs.
+//
+// These packages may import all others, except the programs and pkg/printer.
 package task

@@ -73,7 +73,7 @@ func (c *Client) spareDevices(ctx context.Context, pod *corev1.Pod) error {
 	return nil
 }
 
-// LabelMeasures, on a measuring pod, names the member's pod whose volume is measured.
+// LabelMeasures is a label of measuring pods. Its value names the member's pod whose volume is measured.
 const LabelMeasures = "etcdmember.github.io/measures"
 
 // OtherUsers returns, by PVC name, the scheduled pods that use a member's PVC and are not that member's pod. member maps PVC names to the

@@ -20,7 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// Reasons of clusters that are not those of tasks.
+// These are the reasons for a cluster's state in a campaign, in addition to the reasons of tasks.
 const (
 	ReasonGone       = "Gone"
 	ReasonUnhealthy  = "Unhealthy"
@@ -30,11 +30,11 @@ const (
 	ReasonSidecar    = "SidecarDefragments"
 	ReasonNotCreated = "NotCreated"
 	ReasonStalled    = "Stalled"
-	// ReasonNotRepeated: its task has failed, and another one would have nothing to do.
+	// ReasonNotRepeated means that the cluster's task has failed, and that another task would have nothing to do.
 	ReasonNotRepeated = "NotRepeated"
 )
 
-// Observation is a cluster as it is now, with the plan of its task.
+// Observation is the current state of a cluster, together with the plan for the cluster's task.
 type Observation struct {
 	// Report is nil if the cluster does not exist, or could not be read.
 	Report *health.Report
@@ -90,7 +90,7 @@ func Assess(cluster document.FleetCluster, typ task.Type, o Observation) documen
 	if entry.Action == document.ActionChange {
 		describe(&entry, r, o.Plan)
 	} else if r.Wanted.Value == 1 && len(r.Members) > 0 && ptr.Deref(o.Plan.Task.Spec.AllowDowntime, false) {
-		// Its steps are unknown until its turn, but it may be stopped then.
+		// The steps are unknown until the cluster's turn, but the single member may be stopped then.
 		entry.DowntimeSeconds = wholeSeconds(downtime(&r.Members[0].Member, typ == task.Defragment))
 	}
 	return entry
@@ -105,7 +105,7 @@ func clusterID(r *health.Report) string {
 	return ""
 }
 
-// serves reports whether all desired members are healthy voters. Other findings don't count, since the task may be their cure.
+// serves reports whether all desired members are healthy voters. Other findings are ignored, because the task may be the fix for them.
 func serves(r *health.Report) bool {
 	return r.Verdict != health.Unhealthy && r.Verdict != health.Unknown &&
 		!slices.ContainsFunc(r.Members, func(m health.MemberReport) bool { return r.IsDesired(m.Pod) && m.Health != health.MemberHealthy })
@@ -156,7 +156,8 @@ func downtime(m *model.Member, defragments bool) time.Duration {
 		return estimate.Step + estimate.Defragmentation(m.DBSizeInUse.Value, m.PodState.Value.Etcd.MemoryLimit)
 	}
 	member := estimate.Member{Database: m.DBSize.Value}
-	// A pod that became ready later than this has failed a probe in between, so its status no longer shows its start.
+	// A pod that became ready later than this is assumed to have failed a probe since starting, so the status no longer shows the startup
+	// time.
 	const longestStart = 5 * time.Minute
 	if pod := m.PodState.Value; !pod.ReadySince.IsZero() && pod.ReadySince.Sub(pod.Created) < longestStart {
 		member.ReadyTakes = pod.ReadySince.Sub(pod.Created)
@@ -164,7 +165,7 @@ func downtime(m *model.Member, defragments bool) time.Duration {
 	return member.Restart()
 }
 
-// wholeSeconds rounds a downtime as a plan does, except that no downtime is rounded to zero.
+// wholeSeconds rounds a downtime to seconds, as a plan does. A positive downtime is never rounded to zero.
 func wholeSeconds(d time.Duration) int64 {
 	if d <= 0 {
 		return 0
@@ -172,10 +173,12 @@ func wholeSeconds(d time.Duration) int64 {
 	return int64(max(d.Round(time.Second), time.Second) / time.Second)
 }
 
-// sidecarMargin is how long before and after a defragmentation by etcd-druid's sidecar no task starts. Gardener schedules it in the maintenance window.
+// sidecarMargin is the time before and after a defragmentation by etcd-druid's sidecar during which no task starts. Gardener schedules that
+// defragmentation in the maintenance window.
 const sidecarMargin = 15 * time.Minute
 
-// atTurn is Assess with what matters only right before a task is created. others are the tasks in the cluster's namespace.
+// atTurn is like Assess, but adds the checks that matter only just before a task is created. others lists the tasks in the cluster's
+// namespace.
 func atTurn(planned document.PlannedCluster, typ task.Type, o Observation, others []v1alpha1.EtcdMemberTask, now time.Time) document.PlannedCluster {
 	entry := Assess(planned.FleetCluster, typ, o)
 	if entry.Action != document.ActionChange {

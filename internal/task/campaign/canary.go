@@ -9,9 +9,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// Rule 17: only a verified success satisfies a canary. A cluster that has lost its data needs nothing, too.
+// A canary passes only with a verified success (safety rule 17). Needing no change is not enough, because a cluster that has lost its data
+// may need no change either.
 
-// proves reports whether the task has changed members, and has asked them for the result.
+// proves reports whether the task has succeeded, has changed members, and has verified the result by querying them.
 func (t Task) proves() bool {
 	st := &t.Status
 	changed := func(m v1alpha1.TaskMemberStatus) bool { return m.Phase != v1alpha1.TaskMemberSkipped }
@@ -23,7 +24,7 @@ func settled(row document.ClusterResult) bool {
 	return row.State == document.StateDone || row.State == document.StateUnchanged
 }
 
-// openCanary returns a canary for which the others wait.
+// openCanary returns a canary that the other clusters are still waiting for.
 func openCanary(rows []document.ClusterResult) (document.FleetCluster, bool) {
 	for _, row := range rows {
 		if row.Canary && !settled(row) {
@@ -33,7 +34,7 @@ func openCanary(rows []document.ClusterResult) (document.FleetCluster, bool) {
 	return document.FleetCluster{}, false
 }
 
-// replaceCanaries makes another cluster a canary for each one that has ended without a proof.
+// replaceCanaries chooses an additional canary for each canary that has ended without a verified success.
 func (p *progress) replaceCanaries(rows []document.ClusterResult, latest map[document.FleetCluster]Task) {
 	missing, anyDone := 0, false
 	for _, row := range rows {
@@ -57,7 +58,7 @@ func (p *progress) replaceCanaries(rows []document.ClusterResult, latest map[doc
 	}
 	choose(false, document.StateFailed, document.StateRunning)
 	choose(false, document.StateWaiting)
-	if !anyDone { // no member of a hibernated cluster can be asked, so for them any success must do
+	if !anyDone { // The members of a hibernated cluster cannot be queried, so any success is enough.
 		choose(true, document.StateFailed, document.StateRunning)
 		choose(true, document.StateWaiting)
 	}

@@ -8,8 +8,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// SetDesired pauses, resumes or aborts the campaign, and its unfinished tasks. It returns those that it has changed.
-// A context that does not answer is an error, but keeps none of the others running.
+// SetDesired pauses, resumes or aborts the campaign and its unfinished tasks, and returns the changed tasks. If a kubeconfig context does
+// not respond, SetDesired still changes the tasks in the other contexts, and returns an error.
 func (c *Campaign) SetDesired(ctx context.Context, desired v1alpha1.TaskDesired) (changed []Task, err error) {
 	var errs []error
 	switch answered, err := c.readAnswering(ctx); {
@@ -20,7 +20,8 @@ func (c *Campaign) SetDesired(ctx context.Context, desired v1alpha1.TaskDesired)
 	case len(c.tasks) == 0 && desired != v1alpha1.DesiredRun:
 		return nil, fmt.Errorf("campaign %s has no task that could hold its state, so there is nothing to stop: end the command that is to run it", c.plan.Metadata.Name)
 	}
-	// The mark comes first, so that no task is created after the others were changed. Two tasks have it, since a namespace may be deleted.
+	// Write the annotation first, so that no new task is created after the existing tasks were changed. Annotate two tasks, because a
+	// namespace may be deleted.
 	for i, t := range c.tasks {
 		mark, has := "", t.Annotations[v1alpha1.AnnotationCampaignDesired]
 		if desired != v1alpha1.DesiredRun && (i == 0 || i == len(c.tasks)-1 || has != "") {

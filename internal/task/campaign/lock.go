@@ -13,7 +13,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// The command that runs a campaign renews an annotation of its oldest task. A Lease would need a right that operators don't have.
+// The lock of a campaign is an annotation on the oldest task, which the running command renews. A Lease would require a permission that
+// operators do not have.
 const (
 	renewEvery = 10 * time.Second
 	lockFor    = 30 * time.Second
@@ -23,7 +24,7 @@ func lockValue(now time.Time, identity string) string {
 	return now.UTC().Format(time.RFC3339) + " " + identity
 }
 
-// holder returns the command that has the lock, and how long ago it has renewed it. Empty: none has.
+// holder returns the command that holds the lock, and the time since the last renewal. The identity is empty if the lock is free.
 func (c *Campaign) holder() (identity string, age time.Duration) {
 	if len(c.tasks) == 0 {
 		return "", 0
@@ -37,8 +38,10 @@ func (c *Campaign) holder() (identity string, age time.Duration) {
 	return identity, age
 }
 
-// lock takes or renews the lock. That of another command is watched: it expires if the command was killed, and else this one is refused.
-// Before the first task there is no lock, but only one command can create that task.
+// lock takes or renews the lock. If another command holds the lock, this command waits. The lock expires if the other command was killed.
+// If the lock is renewed instead, this command is refused.
+//
+// There is no lock until the first task exists, but only one command can create that task.
 func (r *run) lock(ctx context.Context) (held bool, err error) {
 	if len(r.tasks) == 0 {
 		return true, nil
@@ -67,17 +70,17 @@ func (r *run) lock(ctx context.Context) (held bool, err error) {
 		if r.lockErrors++; r.lockErrors >= maxLockErrors || ctx.Err() != nil {
 			return false, fmt.Errorf("can't record that this command runs the campaign: %w", err)
 		}
-		return false, nil // the next reading shows whether another command was faster
+		return false, nil // The next read shows whether another command was faster.
 	}
 	metav1.SetMetaDataAnnotation(&oldest.ObjectMeta, v1alpha1.AnnotationCampaignRunner, renewed)
 	r.contested, r.lockErrors = "", 0
 	return true, nil
 }
 
-// maxLockErrors is how often in a row writing the lock may fail while the tasks can be read.
+// maxLockErrors limits the consecutive failures to write the lock while the tasks can still be read.
 const maxLockErrors = 5
 
-// unlock lets the next command start at once. If that fails, the lock expires.
+// unlock releases the lock, so that the next command can start immediately. Errors are ignored, because the lock expires anyway.
 func (r *run) unlock(ctx context.Context) {
 	if holder, _ := r.holder(); holder != r.Identity {
 		return

@@ -21,7 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// actions are in the order of a plan.
+// actions lists the actions in the order in which a plan shows them.
 var actions = []document.Action{document.ActionChange, document.ActionPostpone, document.ActionRefuse, document.ActionNone}
 
 // Type returns the type of a campaign's tasks.
@@ -30,14 +30,15 @@ func Type(p *document.CampaignPlan) task.Type {
 	return typ
 }
 
-// DefaultName is the same for the same task and selection, so that a new plan continues the campaign of the last one.
+// DefaultName derives a campaign's name from the task and the selection, so that a new plan for the same request continues the existing
+// campaign.
 func DefaultName(t document.CampaignTask, selection ...string) string {
 	typ, _ := task.TypeOf(t.Config)
-	text, _ := json.Marshal([]any{t, selection}) // these types have no values that JSON lacks
+	text, _ := json.Marshal([]any{t, selection}) // These types can always be encoded.
 	return fmt.Sprintf("%s-%.4x", typ.Command(), sha256.Sum256(text))
 }
 
-// Request returns the task to plan for a cluster. method is the one of its entry in the plan, if any.
+// Request returns the task to plan for a cluster. method comes from the cluster's entry in the plan, and may be empty.
 func Request(t document.CampaignTask, method v1alpha1.RollMethod) planner.Request {
 	r := planner.Request{Config: *t.Config.DeepCopy(), Filter: t.Filter, AllowDowntime: t.AllowDowntime, ProgressDeadline: t.ProgressDeadline}
 	if volumes := r.Config.RollVolumes; volumes != nil {
@@ -49,14 +50,16 @@ func Request(t document.CampaignTask, method v1alpha1.RollMethod) planner.Reques
 	return r
 }
 
-// Complete sorts the clusters of a new plan, canaries first, and adds them up. It adds canaries until there are that many.
+// Complete finishes a new plan. It marks clusters as canaries until there are the given number, sorts the clusters with the canaries first,
+// and computes the summary.
 func Complete(p *document.CampaignPlan, canaries int) {
 	p.APIVersion, p.Kind = document.APIVersion, document.CampaignPlanKind
 	byOrder := func(a, b document.PlannedCluster) int {
 		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.Context, b.Context), a.Key().Compare(b.Key()))
 	}
 	slices.SortFunc(p.Clusters, byOrder)
-	// A cluster without running members proves little, and a postponed one may keep all others waiting, so they are the last choices.
+	// Choose hibernated and postponed clusters last. A hibernated cluster proves little, and a postponed cluster may keep all others
+	// waiting.
 	for _, action := range []document.Action{document.ActionChange, document.ActionPostpone} {
 		for _, hibernated := range []bool{false, true} {
 			for i := range p.Clusters {
@@ -92,7 +95,7 @@ func rank(c document.PlannedCluster) int {
 	return slices.Index(actions, c.Action)
 }
 
-// Parse reads a plan in YAML or JSON, which a person may have edited. file is its name, for messages.
+// Parse reads a plan in YAML or JSON, which a person may have edited. file is the file name for error messages.
 func Parse(raw []byte, file string) (*document.CampaignPlan, error) {
 	create := "create one with " + advice.Plugin("plan roll-volumes -A -o yaml").Quoted() + ", for example"
 	var head struct {
@@ -109,7 +112,7 @@ func Parse(raw []byte, file string) (*document.CampaignPlan, error) {
 	return p, nil
 }
 
-// Validate checks all that a run depends on.
+// Validate checks all parts of a plan that a run depends on.
 func Validate(p *document.CampaignPlan) error {
 	switch problems := validation.IsDNS1123Label(p.Metadata.Name); {
 	case len(problems) > 0:
@@ -149,14 +152,14 @@ func Contexts(p *document.CampaignPlan) []string {
 	return slices.Compact(names)
 }
 
-// MakeRepeatable turns "renew all volumes" into "renew those that exist now".
+// MakeRepeatable limits a request to renew all volumes to the volumes that already exist, so that a second run does not renew them again.
 func MakeRepeatable(t *document.CampaignTask, now time.Time) {
 	if renewsAll(t) {
 		t.Filter.CreatedBefore = new(now.UTC().Truncate(time.Second))
 	}
 }
 
-// renewsAll reports whether the task renews volumes without a filter that spares those of an earlier run.
+// renewsAll reports whether the task renews volumes without a filter that excludes the volumes created by an earlier run.
 func renewsAll(t *document.CampaignTask) bool {
 	r := t.Config.RollVolumes
 	renews := r != nil && r.Renew != nil && *r.Renew

@@ -15,7 +15,8 @@ import (
 )
 
 const (
-	// turnsPerRun is how often one run tries a cluster that is postponed, and secondTurnAfter how soon while others run.
+	// turnsPerRun is how many times one run tries a postponed cluster. secondTurnAfter is the delay before the second attempt while other
+	// tasks are running.
 	turnsPerRun     = 2
 	secondTurnAfter = time.Minute
 )
@@ -34,13 +35,13 @@ func (t Task) cluster() document.FleetCluster {
 // withdrawn reports whether the task was deleted before it started.
 func (t Task) withdrawn() bool { return t.DeletionTimestamp != nil && t.Status.StartedAt == nil }
 
-// moves reports whether the task will end without a person.
+// moves reports whether the task is unfinished and will end without a person's help.
 func (t Task) moves() bool {
 	paused := t.Status.Phase == v1alpha1.TaskPaused && t.Spec.Desired == v1alpha1.DesiredPaused
 	return !t.Status.Phase.Finished() && !t.withdrawn() && !paused && task.Stalled(t.EtcdMemberTask) == ""
 }
 
-// turn is what a run has found at a cluster's turn, if it has created no task.
+// turn is the result of assessing a cluster when its turn came. The result matters only if no task was created.
 type turn struct {
 	document.PlannedCluster
 	at time.Time
@@ -48,16 +49,16 @@ type turn struct {
 	count int
 }
 
-// progress is all that is known of a campaign.
+// progress is the known state of a campaign.
 type progress struct {
 	plan   *document.CampaignPlan
 	window Window
 	// tasks are sorted, oldest first.
 	tasks []Task
 	turns map[document.FleetCluster]turn
-	// retried are the tasks that had ended without success before this run, and whose clusters it tries again, by UID.
+	// retried marks, by UID, the tasks that ended unsuccessfully before this run and whose clusters this run tries again.
 	retried map[string]bool
-	// unread are the contexts whose tasks are missing, with the reasons. A run has none.
+	// unread has the error for each context whose tasks could not be read. The map is always empty during a run.
 	unread map[string]error
 }
 
@@ -69,7 +70,7 @@ func (p *progress) setTasks(tasks []Task) {
 	p.tasks = tasks
 }
 
-// latest returns the task that counts for each cluster: an unfinished one, or else the newest.
+// latest returns the relevant task for each cluster. That is the unfinished task if there is one, and otherwise the newest task.
 func (p *progress) latest() map[document.FleetCluster]Task {
 	latest := map[document.FleetCluster]Task{}
 	for _, t := range p.tasks {
@@ -80,7 +81,7 @@ func (p *progress) latest() map[document.FleetCluster]Task {
 	return latest
 }
 
-// desired returns Aborted or Paused if any task says so, and else Run.
+// desired returns Aborted or Paused if any task has that value in AnnotationCampaignDesired. Otherwise it returns Run.
 func (p *progress) desired() v1alpha1.TaskDesired {
 	for _, desired := range []v1alpha1.TaskDesired{v1alpha1.DesiredAborted, v1alpha1.DesiredPaused} {
 		if slices.ContainsFunc(p.tasks, func(t Task) bool { return t.Annotations[v1alpha1.AnnotationCampaignDesired] == string(desired) }) {
@@ -122,7 +123,8 @@ func (p *progress) rows() []document.ClusterResult {
 	return rows
 }
 
-// counts reports whether a task says how far its cluster is. A plan that is newer than the task's end knows better whether there is work left.
+// counts reports whether a task determines the state of its cluster. If the plan was made after the task ended, the plan decides whether
+// work is left.
 func (p *progress) counts(t Task, c document.PlannedCluster) bool {
 	newerPlan := t.Status.FinishedAt != nil && t.Status.FinishedAt.Time.Before(p.plan.PlannedAt)
 	succeeded := t.Status.Phase == v1alpha1.TaskSucceeded
@@ -139,7 +141,7 @@ func withTask(row document.ClusterResult, t Task) document.ClusterResult {
 		row.State = document.StateRunning
 	case t.Status.Phase == v1alpha1.TaskSucceeded:
 		row.State, row.Reason, row.Message = document.StateDone, "", ""
-	case t.Status.Phase == v1alpha1.TaskRejected: // nothing was changed
+	case t.Status.Phase == v1alpha1.TaskRejected: // Nothing was changed.
 		row.State = document.StatePostponed
 	default:
 		row.State = document.StateFailed
@@ -154,7 +156,7 @@ func timestamp(t *metav1.Time) *time.Time {
 	return document.Timestamp(t.Time)
 }
 
-// stopped says why no task may start now, or is empty.
+// stopped explains why no task may start now. It returns an empty string if tasks may start.
 func (p *progress) stopped(rows []document.ClusterResult, now time.Time) string {
 	failures, retry := 0, "; correct the cause, and run it again with --retry-failed"
 	if slices.ContainsFunc(rows, func(row document.ClusterResult) bool {
@@ -186,10 +188,10 @@ func (p *progress) stopped(rows []document.ClusterResult, now time.Time) string 
 	return ""
 }
 
-// next returns the index of the cluster whose turn it is, or -1.
+// next returns the index of the next cluster to get a turn, or -1 if there is none.
 func (p *progress) next(rows []document.ClusterResult, now time.Time) int {
 	type namespace struct{ context, name string }
-	// Also a stalled task, and one of a cluster that is no longer in the plan, may have a member down.
+	// Count every unfinished task. Even a stalled task, or a task whose cluster is no longer in the plan, may have a member down.
 	busy, unfinished := map[namespace]bool{}, 0
 	for _, t := range p.tasks {
 		if !t.Status.Phase.Finished() {
@@ -215,7 +217,7 @@ func (p *progress) next(rows []document.ClusterResult, now time.Time) int {
 	return again
 }
 
-// result sums up. runner is the command that goes on with the campaign, if any.
+// result summarizes the campaign. runner identifies the command that is running the campaign, and is empty if there is none.
 func (p *progress) result(runner string, now time.Time) document.CampaignResult {
 	rows := p.rows()
 	r := document.CampaignResult{
@@ -254,7 +256,7 @@ func (p *progress) result(runner string, now time.Time) document.CampaignResult 
 	return r
 }
 
-// noneFound is an error if all clusters that were to get a task are gone. The wrong context is more likely than that.
+// noneFound returns an error if all clusters that should get a task are gone, because the most likely cause is a wrong context.
 func (p *progress) noneFound(rows []document.ClusterResult) (err error) {
 	for i, row := range rows {
 		switch action := p.plan.Clusters[i].Action; {
@@ -268,7 +270,8 @@ func (p *progress) noneFound(rows []document.ClusterResult) (err error) {
 	return err
 }
 
-// timeLeft estimates how long the clusters that run or wait will take, by the mean of those that are done. 0: unknown.
+// timeLeft estimates how long the running and waiting clusters will take, based on the mean duration of the successful tasks. It returns 0
+// if no estimate is possible.
 func timeLeft(rows []document.ClusterResult, concurrency int, now time.Time) time.Duration {
 	var sum, done time.Duration
 	for _, row := range rows {

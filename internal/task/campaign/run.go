@@ -22,36 +22,37 @@ import (
 )
 
 const (
-	// pollEvery is the shortest time between two readings of the tasks. Large campaigns are read less often.
+	// pollEvery is the shortest interval for polling the tasks. Large campaigns are polled less often.
 	pollEvery = 2 * time.Second
-	// silentFor is how long a run waits for a context that does not answer, and unseenFor for a controller to pick up a task.
+	// silentFor is how long a run waits for an unresponsive context. unseenFor is how long a run waits for a controller to pick up a task.
 	silentFor, unseenFor = 2 * time.Minute, 2 * time.Minute
-	// startWithin is the spec.notAfter of a task.
+	// startWithin is the time from the creation of a task until its spec.notAfter.
 	startWithin = 10 * time.Minute
-	// keepTasks is their time to live. They hold the failures, the pause and the abort, so it is longer than a campaign takes.
+	// keepTasks is the time to live of finished tasks. The tasks store the campaign's failures, pause and abort, so they must outlive the
+	// campaign.
 	keepTasks = 30 * 24 * time.Hour
 	// ParallelReads is how many clusters of one context are planned at once.
 	ParallelReads = 8
 )
 
-// Site is the Kubernetes of one context.
+// Site is the Kubernetes cluster of one kubeconfig context.
 type Site interface {
-	// Now is the clock of its API server.
+	// Now returns the time on the API server's clock.
 	Now() time.Time
-	// Tasks lists those with the labels, in a namespace or in all.
+	// Tasks lists the tasks that match a label selector. An empty namespace means all namespaces.
 	Tasks(ctx context.Context, namespace, selector string) ([]v1alpha1.EtcdMemberTask, error)
 	// Observe reads a cluster, and plans a task for it.
 	Observe(ctx context.Context, key model.Key, r planner.Request) Observation
-	// Create creates a planned task, after the EtcdMembers that it lacks.
+	// Create creates any missing EtcdMembers, and then the planned task.
 	Create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error)
-	// Annotate sets an annotation. It fails if from is not nil, and the value is another one.
+	// Annotate sets an annotation. If from is not nil, the call fails unless the current value equals *from.
 	Annotate(ctx context.Context, t *v1alpha1.EtcdMemberTask, key string, from *string, to string) error
 	SetDesired(ctx context.Context, t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) error
-	// Withdraw deletes a task if it is as it was read.
+	// Withdraw deletes a task, provided that the task has not changed since it was read.
 	Withdraw(ctx context.Context, t *v1alpha1.EtcdMemberTask) error
 }
 
-// Campaign is a plan with the access to its clusters.
+// Campaign combines a plan with access to the plan's clusters.
 type Campaign struct {
 	progress
 	sites map[string]Site
@@ -59,7 +60,7 @@ type Campaign struct {
 	sleep func(context.Context, time.Duration) error
 }
 
-// New returns the campaign of a valid plan. sites has each of its Contexts.
+// New returns the campaign of a valid plan. sites must have an entry for each name that Contexts returns.
 func New(plan *document.CampaignPlan, sites map[string]Site) *Campaign {
 	window, _ := ParseWindow(plan.Limits.Window)
 	wait := func(ctx context.Context, d time.Duration) error {
@@ -69,7 +70,7 @@ func New(plan *document.CampaignPlan, sites map[string]Site) *Campaign {
 	return &Campaign{progress: progress{plan: plan, window: window, turns: map[document.FleetCluster]turn{}}, sites: sites, sleep: wait}
 }
 
-// now is the clock of the first context. The lock uses that of its own.
+// now returns the time in the first cluster's context. The lock instead uses the clock of the context that stores the lock.
 func (c *Campaign) now() time.Time {
 	if len(c.plan.Clusters) == 0 {
 		return time.Now()
@@ -77,7 +78,7 @@ func (c *Campaign) now() time.Time {
 	return c.sites[c.plan.Clusters[0].Context].Now()
 }
 
-// list returns the campaign's tasks in the contexts that answer. The error is for the others, which are in unread.
+// list returns the campaign's tasks in the contexts that respond. unread and the error describe the contexts that do not respond.
 func (c *Campaign) list(ctx context.Context) (_ []Task, unread map[string]error, _ error) {
 	contexts := Contexts(c.plan)
 	lists, errs := make([][]Task, len(contexts)), make([]error, len(contexts))
@@ -103,7 +104,8 @@ func (c *Campaign) list(ctx context.Context) (_ []Task, unread map[string]error,
 	return slices.Concat(lists...), unread, errors.Join(errs...)
 }
 
-// readAnswering reads the tasks in the contexts that answer, and reports whether any does. The error is for the others.
+// readAnswering reads the tasks in the contexts that respond, and reports whether any context responded. The error describes the other
+// contexts.
 func (c *Campaign) readAnswering(ctx context.Context) (answered bool, _ error) {
 	tasks, unread, err := c.list(ctx)
 	c.setTasks(tasks)
@@ -111,7 +113,8 @@ func (c *Campaign) readAnswering(ctx context.Context) (answered bool, _ error) {
 	return err == nil || (ctx.Err() == nil && len(unread) < len(Contexts(c.plan))), err
 }
 
-// onlyNamespace is that of all clusters of a context, so that rights in it are enough. Empty: they are in several.
+// onlyNamespace returns the namespace that contains all clusters of a context, so that permissions in that namespace are enough. It returns
+// an empty string if the clusters are in several namespaces.
 func (c *Campaign) onlyNamespace(context string) (only string) {
 	for _, cluster := range c.plan.Clusters {
 		switch {
@@ -125,8 +128,8 @@ func (c *Campaign) onlyNamespace(context string) (only string) {
 	return only
 }
 
-// Status returns how far the campaign is. With recheck it also plans each cluster that has no task, as a run would at its turn.
-// The result is valid also with an error, unless it has no kind.
+// Status returns the progress of the campaign. If recheck is true, each cluster without a task is planned again, as a run would do. The
+// result is valid even with an error, unless Kind is empty.
 func (c *Campaign) Status(ctx context.Context, recheck bool) (document.CampaignResult, error) {
 	answered, unread := c.readAnswering(ctx)
 	if !answered {
@@ -161,11 +164,11 @@ func (c *Campaign) observe(ctx context.Context, planned document.PlannedCluster)
 type RunOptions struct {
 	// Identity distinguishes this command from all others.
 	Identity string
-	// RetryFailed gives clusters whose tasks have failed before this run another task.
+	// RetryFailed creates a new task for each cluster whose task failed or was aborted before this run.
 	RetryFailed bool
-	// WaitForWindow waits until the window opens, also if it closes meanwhile.
+	// WaitForWindow makes the run wait whenever the window is closed, instead of ending.
 	WaitForWindow bool
-	// Show is told the state whenever it may have changed, and Warn what goes wrong meanwhile.
+	// Show is called whenever the state may have changed. Warn is called for errors that do not end the run.
 	Show func(document.CampaignResult)
 	Warn func(error)
 }
@@ -174,15 +177,16 @@ type RunOptions struct {
 type run struct {
 	*Campaign
 	RunOptions
-	// contested is the lock of another command as this one has first seen it.
+	// contested is the value of another command's lock when this command first saw that lock.
 	contested  string
 	lockErrors int
-	// readAt is when the tasks were last read, and pause the time until the next reading.
+	// readAt is when the tasks were last read. pause is the time until the next read.
 	readAt time.Time
 	pause  time.Duration
 }
 
-// Run gives clusters their tasks, until none can get one and none is left to wait for. The result is valid also with an error, unless it has no kind.
+// Run creates tasks for the clusters, until no cluster can get a task and no task is left to wait for. The result is valid even with an
+// error, unless Kind is empty.
 func (c *Campaign) Run(ctx context.Context, o RunOptions) (document.CampaignResult, error) {
 	r := &run{Campaign: c, RunOptions: o}
 	if err := r.refresh(ctx); err != nil {
@@ -202,7 +206,7 @@ func (c *Campaign) Run(ctx context.Context, o RunOptions) (document.CampaignResu
 	return c.result("", c.now()), cmp.Or(err, c.noneFound(c.rows()))
 }
 
-// refresh reads the tasks in all contexts. A part of them would be no basis for any limit.
+// refresh reads the tasks in all contexts. It fails if any context fails, because the limits cannot be enforced with an incomplete list.
 func (r *run) refresh(ctx context.Context) error {
 	began := r.now()
 	tasks, _, err := r.list(ctx)
@@ -242,7 +246,7 @@ func (r *run) loop(ctx context.Context) error {
 	}
 }
 
-// step gives one cluster its turn, if it can.
+// step gives the next cluster a turn, if possible.
 func (r *run) step(ctx context.Context) (wait, ended bool, err error) {
 	if held, err := r.lock(ctx); !held {
 		return true, false, err
@@ -260,7 +264,7 @@ func (r *run) step(ctx context.Context) (wait, ended bool, err error) {
 	return true, !slices.ContainsFunc(r.tasks, Task.moves) && (!r.WaitForWindow || always.next(rows, now) < 0), nil
 }
 
-// takeTurn plans a cluster again, and creates its task if it is ready for one.
+// takeTurn plans a cluster again, and creates the task if the cluster is ready.
 func (r *run) takeTurn(ctx context.Context, planned document.PlannedCluster) error {
 	site, o := r.sites[planned.Context], r.observe(ctx, planned)
 	others, err := site.Tasks(ctx, planned.Namespace, "")
@@ -275,7 +279,7 @@ func (r *run) takeTurn(ctx context.Context, planned document.PlannedCluster) err
 	}
 	// Planning took time, in which the campaign may have been paused or taken over, or another task may have failed.
 	if err := r.refresh(ctx); err != nil {
-		r.readAt = r.readAt.Add(-r.pause) // the loop reads until it can
+		r.readAt = r.readAt.Add(-r.pause) // Make the loop retry the read.
 		return nil
 	}
 	if held, err := r.lock(ctx); !held {
@@ -287,16 +291,17 @@ func (r *run) takeTurn(ctx context.Context, planned document.PlannedCluster) err
 	created, err := site.Create(ctx, r.newTask(planned, o.Plan.Task))
 	if err != nil {
 		found.Action, found.Reason, found.Message = document.ActionPostpone, ReasonNotCreated, err.Error()
-		r.readAt = r.readAt.Add(-2 * r.pause) // it may exist all the same
+		r.readAt = r.readAt.Add(-2 * r.pause) // Read again, because the task may exist despite the error.
 	} else {
-		found.count-- // if the task is withdrawn, the cluster has not had its turn
+		found.count-- // If the task is withdrawn later, this turn does not count.
 		r.setTasks(append(r.tasks, Task{planned.Context, created}))
 	}
 	r.turns[planned.FleetCluster] = found
 	return ctx.Err()
 }
 
-// newTask makes a planned task one of the campaign. Each attempt on a cluster has one name, so that two commands can't both make it.
+// newTask adds a planned task to the campaign. Each attempt on a cluster has a deterministic name, so that two commands cannot both create
+// the task.
 func (r *run) newTask(planned document.PlannedCluster, t *v1alpha1.EtcdMemberTask) *v1alpha1.EtcdMemberTask {
 	occasion, now := r.plan.Metadata.Name, r.sites[planned.Context].Now()
 	if last, has := r.latest()[planned.FleetCluster]; has {
@@ -310,8 +315,8 @@ func (r *run) newTask(planned document.PlannedCluster, t *v1alpha1.EtcdMemberTas
 	return t
 }
 
-// holdBack keeps tasks from starting late: after a stop, or when a controller appears one day. It also gives the pause or abort of the campaign to
-// a task that was created at the same moment.
+// holdBack withdraws tasks that would otherwise start late, either after the campaign has stopped or when a controller is eventually
+// installed. It also applies the campaign's pause or abort to a task that was created concurrently.
 func (r *run) holdBack(ctx context.Context, stopped bool) error {
 	desired := r.desired()
 	for _, t := range r.tasks {

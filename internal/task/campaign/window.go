@@ -13,7 +13,7 @@ type Window struct {
 	zone     *time.Location
 }
 
-// ParseWindow reads "22:00-04:00", which is in UTC, or "22:00-04:00 Europe/Berlin". An empty text is always open.
+// ParseWindow parses "22:00-04:00", which is in UTC, or "22:00-04:00 Europe/Berlin". An empty text gives a window that is always open.
 func ParseWindow(text string) (Window, error) {
 	if text == "" {
 		return Window{}, nil
@@ -32,7 +32,7 @@ func ParseWindow(text string) (Window, error) {
 	return Window{from: from.Hour()*60 + from.Minute(), to: to.Hour()*60 + to.Minute(), zone: location}, nil
 }
 
-// Open reports whether a task may start at a time.
+// Open reports whether a task may start at the given time.
 func (w Window) Open(at time.Time) bool {
 	if w.zone == nil {
 		return true

@@ -16,7 +16,7 @@ const (
 	CampaignResultKind = "CampaignResult"
 )
 
-// CampaignPlan is one type of task for many clusters: what 'plan -A -o yaml' prints, and 'campaign run' reads.
+// CampaignPlan describes one type of task for many clusters. 'plan -A -o yaml' prints this document, and 'campaign run' reads it.
 type CampaignPlan struct {
 	APIVersion string           `json:"apiVersion"`
 	Kind       string           `json:"kind"`
@@ -24,7 +24,7 @@ type CampaignPlan struct {
 	PlannedAt  time.Time        `json:"plannedAt"`
 	Task       CampaignTask     `json:"task"`
 	Limits     CampaignLimits   `json:"limits"`
-	// Summary is only for the review.
+	// Summary is only for the person who reviews the plan.
 	Summary  CampaignSummary  `json:"summary"`
 	Clusters []PlannedCluster `json:"clusters"`
 }
@@ -34,7 +34,7 @@ type CampaignMetadata struct {
 	Name string `json:"name"`
 }
 
-// CampaignTask is what each cluster gets.
+// CampaignTask describes the task that each cluster gets.
 type CampaignTask struct {
 	Config           v1alpha1.TaskConfig `json:"config"`
 	Filter           MemberFilter        `json:"filter,omitzero"`
@@ -45,11 +45,11 @@ type CampaignTask struct {
 
 // MemberFilter selects the members that need a change. A member that was changed is not selected again.
 type MemberFilter struct {
-	// CreatedBefore selects members with a claim that is older, and OtherProvisioner those with a volume that another provisioner has created
-	// than its class has now. With both, either is enough.
+	// CreatedBefore selects members with a PVC that was created before this time. OtherProvisioner selects members with a volume whose
+	// provisioner differs from the current provisioner of the StorageClass. If both are set, either match is enough.
 	CreatedBefore    *time.Time `json:"createdBefore,omitempty"`
 	OtherProvisioner bool       `json:"otherProvisioner,omitempty"`
-	// MinimumSize selects members whose database is at least so large.
+	// MinimumSize selects members whose database has at least this size.
 	MinimumSize *resource.Quantity `json:"minimumSize,omitempty"`
 }
 
@@ -57,14 +57,14 @@ type MemberFilter struct {
 type CampaignLimits struct {
 	Concurrency int `json:"concurrency"`
 	MaxFailures int `json:"maxFailures"`
-	// Window is the time of day at which tasks may start. Empty: any.
+	// Window is the time of day at which tasks may start. An empty value means any time.
 	Window string `json:"window,omitempty"`
 }
 
-// CampaignSummary adds up the clusters of a plan.
+// CampaignSummary has the totals for the clusters of a plan.
 type CampaignSummary struct {
 	Groups []ClusterGroup `json:"groups"`
-	// DownClusters do not serve for a while.
+	// DownClusters counts the clusters that will have downtime.
 	DownClusters           int     `json:"clustersWithDowntime"`
 	LongestDowntimeSeconds int64   `json:"longestDowntimeSeconds"`
 	Storage                Storage `json:"storage,omitzero"`
@@ -77,14 +77,14 @@ type ClusterGroup struct {
 	Clusters int    `json:"clusters"`
 }
 
-// Storage is the size of volumes in bytes. Kept are the old ones, which stay as archives.
+// Storage has the total size of volumes, in bytes. Kept is the size of the old volumes that remain as archives.
 type Storage struct {
 	Before int64 `json:"beforeBytes"`
 	After  int64 `json:"afterBytes"`
 	Kept   int64 `json:"keptBytes"`
 }
 
-// FleetCluster names a cluster among those of several contexts. The context is empty for the current one.
+// FleetCluster identifies a cluster across kubeconfig contexts. An empty Context means the current context.
 type FleetCluster struct {
 	Context   string     `json:"context,omitempty"`
 	Namespace string     `json:"namespace"`
@@ -110,55 +110,57 @@ func (c FleetCluster) String() string {
 type Action string
 
 const (
-	// ActionChange: it gets a task.
+	// ActionChange means that the cluster gets a task.
 	ActionChange Action = "Change"
-	// ActionPostpone: it is unhealthy or busy. It gets a task if that is over at its turn.
+	// ActionPostpone means that the cluster is unhealthy or busy. The cluster gets a task if that has changed when its turn comes.
 	ActionPostpone Action = "Postpone"
-	// ActionRefuse: the task can't work on it.
+	// ActionRefuse means that the task cannot work on the cluster.
 	ActionRefuse Action = "Refuse"
-	// ActionNone: it needs nothing.
+	// ActionNone means that the cluster needs no change.
 	ActionNone Action = "None"
 )
 
 // PlannedCluster is one cluster of a plan.
 type PlannedCluster struct {
 	FleetCluster `json:",inline"`
-	// ClusterID is etcd's. A cluster with another one is not changed.
+	// ClusterID is etcd's cluster ID at the time of planning. A cluster that has a different ID later is not changed.
 	ClusterID string `json:"clusterID,omitempty"`
 	Action    Action `json:"action"`
-	// Canary: the others wait until it has succeeded.
+	// Canary makes the other clusters wait until this cluster's task has succeeded.
 	Canary  bool   `json:"canary,omitempty"`
 	Reason  string `json:"reason,omitempty"`
 	Message string `json:"message,omitempty"`
-	// Members are those that would be changed now.
+	// Members lists the members that needed a change at the time of planning.
 	Members []string `json:"members,omitempty"`
-	// Method is Copy if the volumes are copied, which then holds even if the members could rejoin at their turn.
+	// Method is Copy if the volumes are copied. The run keeps this method, even if the members could rejoin by then.
 	Method          v1alpha1.RollMethod `json:"method,omitempty"`
 	DowntimeSeconds int64               `json:"downtimeSeconds,omitempty"`
 	Storage         Storage             `json:"storage,omitzero"`
 	Notes           []string            `json:"notes,omitempty"`
 }
 
-// CampaignState is how far a campaign, or one of its clusters, is.
+// CampaignState is the state of a campaign, or of one cluster in a campaign.
 type CampaignState string
 
 // The states of clusters. Running, Done, Refused and Failed are also states of campaigns.
 const (
-	// StateWaiting: it has not had its turn.
+	// StateWaiting means that the cluster has not had its turn.
 	StateWaiting CampaignState = "Waiting"
-	// StateRunning: it has an unfinished task. A campaign: a command runs it.
+	// StateRunning means that the cluster has an unfinished task, or that a command is running the campaign.
 	StateRunning CampaignState = "Running"
-	// StateDone: its task has succeeded. A campaign: nothing is left to do.
+	// StateDone means that the cluster's task has succeeded, or that the campaign has nothing left to do.
 	StateDone CampaignState = "Done"
-	// StateUnchanged: it needs nothing, or no longer exists.
+	// StateUnchanged means that the cluster needs no change, or no longer exists.
 	StateUnchanged CampaignState = "Unchanged"
-	// StatePostponed: it was unhealthy or busy at its turn, or its task was refused or rejected. The next run tries it again.
+	// StatePostponed means that the cluster was unhealthy or busy at its turn, or that the task was refused or rejected. The next run tries
+	// the cluster again.
 	StatePostponed CampaignState = "Postponed"
-	// StateRefused: the plan leaves it out. A campaign: it leaves all out.
+	// StateRefused means that the plan excludes the cluster. A campaign has this state if the plan excludes all clusters.
 	StateRefused CampaignState = "Refused"
-	// StateFailed: its task has failed, was aborted, or is stalled. A campaign: that of any cluster.
+	// StateFailed means that the cluster's task has failed, was aborted, or is stalled. A campaign has this state if any cluster has
+	// failed.
 	StateFailed CampaignState = "Failed"
-	// StateUnknown: its context does not answer.
+	// StateUnknown means that the cluster's context does not respond.
 	StateUnknown CampaignState = "Unknown"
 )
 
@@ -180,10 +182,10 @@ type CampaignResult struct {
 	State      CampaignState    `json:"state"`
 	// Message says why no further cluster gets a task.
 	Message string `json:"message,omitempty"`
-	// Runner is the command that runs it now.
+	// Runner identifies the command that is currently running the campaign.
 	Runner string                `json:"runner,omitempty"`
 	Counts map[CampaignState]int `json:"counts"`
-	// SecondsLeft is estimated from the tasks that have succeeded. 0: unknown.
+	// SecondsLeft is estimated from the tasks that have succeeded. It is 0 if no estimate is possible.
 	SecondsLeft int64           `json:"secondsLeft,omitempty"`
 	Clusters    []ClusterResult `json:"clusters"`
 }

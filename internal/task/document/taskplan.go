@@ -15,29 +15,29 @@ import (
 type TaskPlan struct {
 	APIVersion string                   `json:"apiVersion"`
 	Kind       string                   `json:"kind"`
-	Metadata   Metadata                 `json:"metadata"` // of the cluster
+	Metadata   Metadata                 `json:"metadata"` // The cluster's name and namespace.
 	ClusterRef ClusterRef               `json:"clusterRef"`
 	Type       string                   `json:"type"`
 	PlannedAt  *time.Time               `json:"plannedAt,omitempty"`
 	Task       *v1alpha1.EtcdMemberTask `json:"task"`
 	Steps      []PlannedStep            `json:"steps"`
 	End        PlanEnd                  `json:"end"`
-	// Notes are what the plan can't check, and what to do before.
+	// Notes describe what the plan cannot check, and what to do before running the task.
 	Notes []string `json:"notes,omitempty"`
-	// FreeSpace and Quota are the values of --free-space and --quota, in bytes. 0: none was given.
+	// FreeSpace and Quota are the values of --free-space and --quota, in bytes. Each is 0 if the flag was not given.
 	FreeSpace int64 `json:"freeSpace,omitempty"`
 	Quota     int64 `json:"quota,omitempty"`
-	// Summary is what a terminal shows instead of the steps, and a log after them. It is no part of the document, and may be nil.
+	// Summary is shown instead of the steps on a terminal, and after the steps in a log. It is not part of the document, and may be nil.
 	Summary *Summary `json:"-"`
 }
 
-// Summary is a plan in a few lines. Covered are the notes that they make needless.
+// Summary describes a plan in a few lines. Covered lists the notes that these lines make redundant.
 type Summary struct {
 	Lines   []SummaryLine
 	Covered []string
 	// Downtime is the estimated time for which the cluster does not serve. It is 0 if the other members keep the quorum.
 	Downtime time.Duration
-	// Afterwards says what the user has to change in the manifest. Empty: the task does not concern that.
+	// Afterwards says what the user has to change in the manifest. It is empty if the task does not affect the manifest.
 	Afterwards string
 }
 
@@ -75,7 +75,7 @@ type PlanEnd struct {
 // notCreatedYet is the UID in roll.Plan for an object that an earlier step creates.
 const notCreatedYet = "new"
 
-// NewTaskPlan returns the document for a plan that was calculated at a time.
+// NewTaskPlan returns the document for a plan that was calculated at the given time.
 func NewTaskPlan(t *v1alpha1.EtcdMemberTask, steps []roll.Step, end roll.Decision, at time.Time) TaskPlan {
 	typ, _ := task.TypeOf(t.Spec.Config)
 	p := TaskPlan{
@@ -123,7 +123,8 @@ func (e PlanEnd) String() string {
 	}
 }
 
-// InNamespace continues the name of a cluster or a task. One at endpoints has no namespace.
+// InNamespace returns the words that follow the name of a cluster or a task in a message. The result is empty for a cluster that is given
+// by --endpoints, which has no namespace.
 func InNamespace(namespace string) string {
 	if namespace == "" {
 		return ""

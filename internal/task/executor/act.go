@@ -15,13 +15,13 @@ import (
 )
 
 const (
-	// atOnce is for a step that only changes the record.
+	// atOnce is the delay before the next pass when there is no effect to wait for, as after a step that only changes the task's status.
 	atOnce = time.Millisecond
 	// afterStep is how soon the effect of a step is checked.
 	afterStep = 50 * time.Millisecond
 )
 
-// act takes a step: it records it, makes sure that the API server has kept the record, and only then carries it out (rule 6).
+// act takes a step. It records the step, checks that the API server has stored the record, and only then executes the step (safety rule 6).
 func (p *pass) act(ctx context.Context, step roll.Step) (time.Duration, error) {
 	t, now := p.t, p.now()
 	do, ok := p.engine.action(step.Name)
@@ -38,7 +38,7 @@ func (p *pass) act(ctx context.Context, step roll.Step) (time.Duration, error) {
 		p.event(t, false, string(step.Name), step.Message)
 		return atOnce, p.saveStep(ctx, step)
 	case step.Name.Has(roll.Unlisted):
-		if p.stored.Status.StartedAt == nil { // only a task that has started cleans up after itself
+		if p.stored.Status.StartedAt == nil { // Record the start first, because only a started task cleans up.
 			if err := p.saveStep(ctx, step); err != nil {
 				return 0, err
 			}
@@ -57,7 +57,7 @@ func (p *pass) act(ctx context.Context, step roll.Step) (time.Duration, error) {
 		return 0, err
 	}
 	if !p.isLast(step) {
-		// Another version's schema has pruned it.
+		// The schema of another version has pruned the record.
 		return idleInterval, fmt.Errorf("the API server has not kept the record of step %s in the status of EtcdMemberTask %s/%s: install this version's CustomResourceDefinitions (%s)",
 			step, t.Namespace, t.Name, advice.Plugin("crd install"))
 	}
@@ -66,7 +66,7 @@ func (p *pass) act(ctx context.Context, step roll.Step) (time.Duration, error) {
 			return pollInterval, err
 		}
 	}
-	return p.execute(ctx, do, step, repeated && !refused) // what was refused has not been carried out before
+	return p.execute(ctx, do, step, repeated && !refused) // A refused eviction does not count as executed.
 }
 
 // saveStep saves the task's status while a step is taken.
@@ -74,8 +74,8 @@ func (p *pass) saveStep(ctx context.Context, step roll.Step) error {
 	return p.save(ctx, v1alpha1.TaskRunning, step.String(), string(step.Name), step.Message)
 }
 
-// confirm reports whether a recorded step that disrupts a member is still right: recording it took time. So did the lock, which
-// another executor may have taken over, and that one may be working on another member.
+// confirm reports whether a recorded step that disrupts a member is still correct, because the cluster may have changed while the step was
+// recorded. It also checks the lock again. Another executor may have taken over the lock, and may be working on another member.
 func (p *pass) confirm(ctx context.Context, do action, step roll.Step, repeated bool) (bool, error) {
 	if still, err := p.stillRight(ctx, do, step, repeated); err != nil || !still {
 		return false, err
@@ -87,10 +87,10 @@ func (p *pass) confirm(ctx context.Context, do action, step roll.Step, repeated 
 	return err == nil && other == nil, err
 }
 
-// stillRight observes the cluster again, and reports whether the same step is decided. If not, the record of the step is removed,
-// unless the step was recorded in an earlier pass: then it may have been carried out, and take effect later.
+// stillRight observes the cluster again, and reports whether the engine decides on the same step. If not, the step's record is removed. A
+// record from an earlier pass is kept, because that step may have been executed and may still take effect.
 func (p *pass) stillRight(ctx context.Context, do action, step roll.Step, repeated bool) (bool, error) {
-	before := p.t.DeepCopy() // as it was when the step was decided
+	before := p.t.DeepCopy() // Rebuild the task's state from before the step.
 	if !repeated && do.retract != nil {
 		do.retract(before, step)
 	}
@@ -126,7 +126,7 @@ func (p *pass) execute(ctx context.Context, do action, step roll.Step, repeated 
 	if err != nil {
 		pause, err := p.failed(ctx, step, err)
 		if step.Name.Has(roll.Expensive) {
-			// Members read their whole databases for it. While one of them fails, the others need time for their clients.
+			// Members read their whole databases for this step. Back off, so that the healthy members have time for their clients.
 			pause = max(pause, 4*p.now().Sub(began))
 		}
 		return pause, err
@@ -137,7 +137,7 @@ func (p *pass) execute(ctx context.Context, do action, step roll.Step, repeated 
 		}
 	}
 	if repeated {
-		return pollInterval, nil // an Event was sent the first time, and the effect takes longer
+		return pollInterval, nil // The first attempt has sent the Event, and the effect is still pending.
 	}
 	p.event(p.t, false, string(step.Name), step.Message)
 	if p.repeating() != "" {
@@ -146,12 +146,12 @@ func (p *pass) execute(ctx context.Context, do action, step roll.Step, repeated 
 	return afterStep, nil
 }
 
-// failed records that a step failed. The next pass decides whether to take it again.
+// failed records that a step failed. The next pass decides whether to retry the step.
 func (p *pass) failed(ctx context.Context, step roll.Step, err error) (time.Duration, error) {
 	reason := v1alpha1.TaskReasonStepFailed
 	var refused interface{ EvictionRefused() bool }
 	if errors.As(err, &refused) {
-		// Rule 5: the pod continues to serve.
+		// The pod continues to serve (safety rule 5).
 		reason = v1alpha1.TaskReasonEvictionRefused
 	}
 	if proves(step) {
@@ -166,11 +166,11 @@ func (p *pass) failed(ctx context.Context, step roll.Step, err error) (time.Dura
 	return 2 * pollInterval, fmt.Errorf("step %s: %w", step, err)
 }
 
-// keepLock renews the cluster's lock until it is stopped: some steps take longer than the lock lasts.
+// keepLock renews the cluster's lock until stop is called, because the lock could expire during a long step.
 func (p *pass) keepLock(ctx context.Context) (stop func()) {
 	t := p.t.DeepCopy()
 	return sleep.Repeat(ctx, lock.Renewal, func(ctx context.Context) {
-		// If another executor has taken it, the next pass finds out.
+		// If another executor has taken the lock, the next pass detects that.
 		_, _ = p.store.Lock(ctx, t)
 	})
 }

@@ -38,9 +38,9 @@ type clusterActuator struct {
 	dynamic    dynamic.Interface
 	server     *source.Server
 	live       *live.Querier
-	// quick waits for no election.
+	// quick queries members without waiting for a leader election.
 	quick *live.Querier
-	// byAddress asks members at their IP addresses, which their certificates need not name.
+	// byAddress queries members at their IP addresses, which may be missing from their certificates.
 	byAddress *live.Querier
 }
 
@@ -78,12 +78,12 @@ func (h *clusterActuator) parts() actuators {
 	}
 }
 
-// restorer joins a restore's changes of objects with its questions to the members.
+// restorer returns the restorer for a real cluster.
 func (h *clusterActuator) restorer() restorer {
 	return clusterRestorer{restorepods.New(h.api, h.agentImage), h}
 }
 
-// clusterRestorer has the pods of a restore, and its questions to the members.
+// clusterRestorer combines the changes that a restore makes in Kubernetes with the queries to the members.
 type clusterRestorer struct {
 	*restorepods.Client
 	*clusterActuator
@@ -94,13 +94,13 @@ func (h *clusterActuator) observe(ctx context.Context, t *v1alpha1.EtcdMemberTas
 	c, err := h.readCluster(ctx, task.Key(t), typ.Has(task.WhileStopped))
 	orphaned := slices.ContainsFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.OrphanSet) })
 	if errors.Is(err, errNoCluster) && orphaned && t.Spec.ClusterRef.Kind != v1alpha1.ClusterKind(model.KindEtcd) {
-		// Of a hibernated cluster without EtcdMembers, only claims are left while the task recreates its StatefulSet.
+		// While the task recreates the StatefulSet, a hibernated cluster without EtcdMembers consists only of PVCs.
 		c, err = &model.Cluster{Key: task.Key(t), NoSet: true}, nil
 	}
 	if err != nil {
 		return nil, nil, err
 	}
-	// Objects first, members after them: a member that answers now was not removed before.
+	// Read the objects before querying the members. A member that responds afterwards had not been removed when the objects were read.
 	w, err := facts.New(h.api).Read(ctx, c, t)
 	if err != nil {
 		return nil, nil, err
@@ -114,11 +114,11 @@ func (h *clusterActuator) observe(ctx context.Context, t *v1alpha1.EtcdMemberTas
 			if m.Join.DataDir == "" {
 				w.Locators, err = moves.ReadLocators(ctx, t)
 			}
-			return c, w, cmp.Or(err, h.query(ctx, c)) // the member list decides what follows while the member is down
+			return c, w, cmp.Or(err, h.query(ctx, c)) // While the member is down, the next step depends on the member list.
 		}
 	}
 	if heldDown(w.Copy) {
-		return c, w, nil // waiting for the answer of a stopped member would only keep it down
+		return c, w, nil // Waiting for a stopped member to respond would only extend the downtime.
 	}
 	err = h.query(ctx, c)
 	if slices.ContainsFunc(t.Status.Members, func(m memberStatus) bool { return soaksOrLeads(c, m) }) {
@@ -127,7 +127,8 @@ func (h *clusterActuator) observe(ctx context.Context, t *v1alpha1.EtcdMemberTas
 	return c, w, err
 }
 
-// soaksOrLeads says that the next step for the member in progress depends on the links between the members.
+// soaksOrLeads reports whether a member in progress is soaking or is the leader. In both cases, the next step depends on the connections
+// between the members.
 func soaksOrLeads(c *model.Cluster, m memberStatus) bool {
 	now := c.Member(m.Name)
 	leads := now != nil && now.Live.Value.Serves && now.Live.Value.Leader == now.ID.Value

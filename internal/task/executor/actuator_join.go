@@ -14,7 +14,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// onMember calls one member.
+// onMember connects to the named member, and passes the client to call.
 func (h *etcdActuator) onMember(ctx context.Context, c *model.Cluster, name string, call func(*etcd.Client) error) error {
 	if name == "" {
 		return errors.New("the leader is unknown")
@@ -48,7 +48,8 @@ func (h *etcdActuator) removeMember(ctx context.Context, c *model.Cluster, leade
 	})
 }
 
-// addLearner adds nothing if the leader's list has an obstacle, such as the learner of an earlier call. The next pass sees it.
+// addLearner adds a member as a learner. It does nothing if the leader's member list fails a precondition, for example because an earlier
+// call has added the learner. The next pass observes that state.
 func (h *etcdActuator) addLearner(ctx context.Context, c *model.Cluster, leader, member string, peerURLs []string) error {
 	return untilAccepted(c, leader, member, func(voter string) error {
 		return h.onMember(ctx, c, voter, func(client *etcd.Client) error {
@@ -63,8 +64,9 @@ func (h *etcdActuator) addLearner(ctx context.Context, c *model.Cluster, leader,
 	})
 }
 
-// untilAccepted asks the leader to add a learner, and then the other serving members while etcd refuses. Each judges by its own record of
-// connections, in which a peer can stay inactive although it works. A learner changes no quorum, so any of them may decide.
+// untilAccepted sends the request to add a learner to the leader. If etcd refuses the reconfiguration, the other serving members are tried
+// in turn. Each member checks its own record of connections, in which a working peer can remain marked as inactive. A learner does not
+// affect quorum, so any member's approval is enough.
 func untilAccepted(c *model.Cluster, leader, learner string, add func(voter string) error) error {
 	err := add(leader)
 	for i := range c.Members {
@@ -75,14 +77,14 @@ func untilAccepted(c *model.Cluster, leader, learner string, add func(voter stri
 	return err
 }
 
-// catchUpWithin is how long one call of promote waits for the learner. Under load it is always a little behind.
+// catchUpWithin is how long one call of promote waits for the learner. Under load, a learner is always slightly behind.
 const catchUpWithin = 2 * time.Second
 
 func (h *etcdActuator) promote(ctx context.Context, c *model.Cluster, leader, learner, id string) error {
 	return h.onMember(ctx, c, leader, func(client *etcd.Client) error {
 		before, err := client.Status(ctx)
 		if err != nil || !before.IsLeader() {
-			return err // the next pass sees who leads
+			return err // The next pass finds the current leader.
 		}
 		p, now := membership.Promotion{Cluster: before.ClusterID.String(), Committed: before.RaftIndex}, &etcd.Status{}
 		err = h.onMember(ctx, c, learner, func(own *etcd.Client) error {

@@ -12,10 +12,10 @@ import (
 )
 
 const (
-	// moveTimeout is for a change of leader: etcd waits for it up to its election timeout.
+	// moveTimeout is the timeout for a leadership transfer. etcd waits for the transfer for up to one election timeout.
 	moveTimeout = 10 * time.Second
-	// defragmentTimeout is how long to wait for the answer to a defragmentation. etcd continues after that, and answers nothing
-	// meanwhile. The member's next status shows the result.
+	// defragmentTimeout is how long to wait for the response to a defragmentation request. After the timeout, etcd continues to defragment
+	// and remains unresponsive. The member's next status shows the result.
 	defragmentTimeout = 15 * time.Second
 )
 
@@ -55,7 +55,7 @@ func (h *etcdActuator) moveLeader(ctx context.Context, c *model.Cluster, from, t
 		return err
 	}
 	defer client.Close()
-	if err := client.MoveLeader(ctx, id); err != nil && !etcd.IsNotLeader(err) { // the next pass sees who leads
+	if err := client.MoveLeader(ctx, id); err != nil && !etcd.IsNotLeader(err) { // The next pass finds the current leader.
 		return err
 	}
 	return nil

@@ -10,10 +10,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// compactTimeout is for one member's compaction, which removes old versions of keys from its whole database. It grows with that database.
+// compactTimeout is the base timeout for one member's compaction, which removes old versions of keys from the whole database. The actual
+// timeout grows with the database.
 const compactTimeout = 5 * time.Minute
 
-// onVoters calls every voter, one after the other. The rules of these steps let none begin while there is a learner.
+// onVoters calls every voter in turn. The preconditions of the steps that use onVoters ensure that the cluster has no learner.
 func (h *etcdActuator) onVoters(ctx context.Context, c *model.Cluster, what string, call func(*etcd.Client) error) error {
 	for i := range c.Members {
 		m := &c.Members[i]
@@ -37,7 +38,8 @@ func (h *etcdActuator) compact(ctx context.Context, c *model.Cluster, revision i
 	return h.onVoters(ctx, c, "compacting", func(client *etcd.Client) error { return client.Compact(ctx, revision, timeout) })
 }
 
-// disarm asks every voter, although the first one disarms for the whole cluster: the others find nothing left to do.
+// disarm disarms the NOSPACE alarm through every voter. The first call disarms the whole cluster, so the later calls normally have nothing
+// to do.
 func (h *etcdActuator) disarm(ctx context.Context, c *model.Cluster) error {
 	return h.onVoters(ctx, c, "disarming NOSPACE through", func(client *etcd.Client) error {
 		_, err := client.DisarmNoSpace(ctx)

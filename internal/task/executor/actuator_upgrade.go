@@ -12,15 +12,16 @@ import (
 )
 
 const (
-	// versionTimeout is how long to wait until the members agree on a new version: etcd checks every 4 seconds.
+	// versionTimeout is how long to wait until the members agree on a new cluster version. etcd checks the versions every 4 seconds.
 	versionTimeout = 20 * time.Second
 	versionPause   = 500 * time.Millisecond
 )
 
-// mostEntries is above the default of --snapshot-count before 3.6, which configuration files of that time have.
+// mostEntries limits the entries that growLog adds. The value exceeds the default of --snapshot-count before etcd 3.6, which older
+// configuration files still contain.
 const mostEntries = 110_000
 
-// growLog adds n entries at a time, until each member has written a snapshot.
+// growLog adds Raft log entries in batches of n, until each member has written a Raft snapshot.
 func (h *etcdActuator) growLog(ctx context.Context, c *model.Cluster, n int) error {
 	members := map[string]*etcd.Client{}
 	for i := range c.Members {
@@ -52,8 +53,9 @@ func (h *etcdActuator) proveVersion(ctx context.Context, c *model.Cluster, versi
 	}
 }
 
-// agreesOn fails unless the cluster version that a member knows has the minor version. A member raises its storage version to the cluster
-// version, so the former proves both. Before 3.6 there is none.
+// agreesOn returns an error unless a member's cluster version has the same minor version as version. A member raises its storage version to
+// the cluster version, so checking the storage version proves both. Before etcd 3.6 there is no storage version, and the cluster version is
+// read directly.
 func agreesOn(ctx context.Context, client *etcd.Client, version string) error {
 	s, err := client.Status(ctx)
 	if err != nil {

@@ -10,7 +10,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// actuators observe and change a cluster, each for one subject. Every method is idempotent, and fails if the object is not the one that is meant.
+// actuators has the interfaces that observe and change a cluster, one for each subject. Every method is idempotent, and acts only on the
+// intended object.
 type actuators struct {
 	reader     clusterReader
 	pods       podChanger
@@ -30,11 +31,11 @@ type actuators struct {
 	images     imageTester
 }
 
-// clusterReader looks at a cluster, and changes nothing.
+// clusterReader observes a cluster without changing anything.
 type clusterReader interface {
 	// observe reads the cluster's objects, bypassing the cache, and queries its members.
 	observe(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*model.Cluster, *model.Workload, error)
-	// try finds out, without a change, whether the steps would be refused.
+	// try checks whether the steps would be refused, without changing anything.
 	try(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, steps []roll.Step, leader string) error
 }
 
@@ -48,11 +49,11 @@ type podChanger interface {
 	ConfirmEvictionsDenied(ctx context.Context, namespace, pod, uid string) error
 }
 
-// claimChanger changes members' claims, and keeps their data.
+// claimChanger changes the members' PVCs, and retains their data.
 type claimChanger interface {
 	Retain(ctx context.Context, namespace, claim, claimUID string) (volume string, size resource.Quantity, err error)
 	DeleteClaim(ctx context.Context, namespace, name, uid string) error
-	// SnapshotClaim takes a VolumeSnapshot of a claim, and returns its name.
+	// SnapshotClaim creates a VolumeSnapshot of a PVC, and returns the snapshot's name.
 	SnapshotClaim(ctx context.Context, t *v1alpha1.EtcdMemberTask, claim, uid string, r v1alpha1.ArchiveRecord) (string, error)
 	GrowClaim(ctx context.Context, namespace, name, uid string, size *resource.Quantity, attributesClass string) error
 	RestoreReclaimPolicy(ctx context.Context, namespace, claim, volume, policy string) error
@@ -66,7 +67,7 @@ type setChanger interface {
 	HoldStrategy(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error
 	RestoreStrategy(ctx context.Context, namespace, name, uid, strategy string, t *v1alpha1.EtcdMemberTask) error
 	ForgetManifest(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
-	// ChangeImage sets the new image and flags of etcd in the pod template, and RestoreImage the old ones.
+	// ChangeImage sets etcd's new image and flags in the pod template. RestoreImage reverts that change.
 	ChangeImage(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error
 	RestoreImage(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error
 }
@@ -102,7 +103,8 @@ type druidChanger interface {
 // databaseKeeper maintains the members' databases through etcd's API.
 type databaseKeeper interface {
 	defragment(ctx context.Context, c *model.Cluster, member, id string) error
-	// compact compacts all members to a revision, disarm disarms their NOSPACE, and probeWrites writes and deletes a key through each voter.
+	// compact compacts all members to a revision. disarm disarms the NOSPACE alarm. probeWrites writes and deletes a key through each
+	// voter.
 	compact(ctx context.Context, c *model.Cluster, revision int64) error
 	disarm(ctx context.Context, c *model.Cluster) error
 	// disarmCorrupt disarms the alarm CORRUPT of the member with that ID.
@@ -116,7 +118,7 @@ type databaseKeeper interface {
 // membershipChanger calls the leader, to change roles and the member list.
 type membershipChanger interface {
 	moveLeader(ctx context.Context, c *model.Cluster, from, to string) error
-	// checkRoot fails without the right to change the member list. promote does nothing while the learner lags.
+	// checkRoot fails without permission to change the member list. promote does nothing while the learner lags behind.
 	checkRoot(ctx context.Context, c *model.Cluster, leader string) error
 	removeMember(ctx context.Context, c *model.Cluster, leader, id string) error
 	addLearner(ctx context.Context, c *model.Cluster, leader, member string, peerURLs []string) error
@@ -125,6 +127,6 @@ type membershipChanger interface {
 
 // dataComparer proves that the members have the same data.
 type dataComparer interface {
-	// hash hashes the data of all members at one revision. If they can't be compared now, that is an error.
+	// hash hashes the data of all members at one revision. It returns an error if the members currently cannot be compared.
 	hash(ctx context.Context, c *model.Cluster) (dataHashes, error)
 }

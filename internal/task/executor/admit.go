@@ -12,8 +12,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// admit checks everything about a new task but the state of its cluster, takes the cluster's lock and sets the finalizers. It
-// returns true if this pass ends here: the task is rejected or aborted, or must wait for the lock.
+// admit validates a new task, takes the cluster's lock and sets the finalizers. It does not check the state of the cluster. ends is true if
+// the pass stops here, because the task is rejected, is aborted, or must wait for the queue or the lock.
 func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err error) {
 	t := p.t
 	end := func(phase v1alpha1.TaskPhase, reason, message string, args ...any) (time.Duration, bool, error) {
@@ -57,7 +57,7 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 	switch other, err := p.store.Lock(ctx, t); {
 	case errors.Is(err, lock.ErrBusy):
 		if t.Status.Phase != "" {
-			return idleInterval, true, nil // The other executor may have the lock for this very task, and writes its status.
+			return idleInterval, true, nil // Do not write the status. The other executor may be running this same task.
 		}
 		return idleInterval, true, p.save(ctx, v1alpha1.TaskPending, "", v1alpha1.TaskReasonExecutorBusy, "another executor holds the cluster's lock, and may be running")
 	case err != nil:
@@ -69,8 +69,8 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 	return 0, false, p.setFinalizers(ctx)
 }
 
-// checkNamed returns why a task can't have a member that it names, or nothing. m is the EtcdMember of that name; nil: it does not
-// exist.
+// checkNamed returns why a member in a task's spec is invalid, or empty strings if the member is valid. m is the EtcdMember with that name,
+// or nil if there is none.
 func checkNamed(t *v1alpha1.EtcdMemberTask, named v1alpha1.TaskMember, m *v1alpha1.EtcdMember) (reason, message string) {
 	switch {
 	case m == nil:
@@ -85,7 +85,8 @@ func checkNamed(t *v1alpha1.EtcdMemberTask, named v1alpha1.TaskMember, m *v1alph
 	return "", ""
 }
 
-// setFinalizers keeps the task and its members from being deleted. The task comes first: removeFinalizers depends on its finalizer.
+// setFinalizers protects the task and its EtcdMembers from deletion. The task's finalizer is set first, because removeFinalizers depends on
+// that finalizer.
 func (p *pass) setFinalizers(ctx context.Context) error {
 	if err := p.store.SetTaskFinalizer(ctx, p.t, true); err != nil {
 		return err
@@ -93,7 +94,7 @@ func (p *pass) setFinalizers(ctx context.Context) error {
 	return p.setMemberFinalizers(ctx, true)
 }
 
-// removeFinalizers undoes setFinalizers. If the task has no finalizer, those of its members belong to another task.
+// removeFinalizers undoes setFinalizers. If the task has no finalizer, any finalizers on the members belong to another task, and are kept.
 func (p *pass) removeFinalizers(ctx context.Context) error {
 	if !slices.Contains(p.t.Finalizers, v1alpha1.FinalizerTask) {
 		return nil
@@ -119,7 +120,7 @@ func (p *pass) setMemberFinalizers(ctx context.Context, set bool) error {
 	return nil
 }
 
-// enqueue makes the task wait for a place. It holds nothing meanwhile, so that a repair of its cluster can start.
+// enqueue makes the task wait in the queue. A queued task has neither the lock nor finalizers, so that a repair of the cluster can start.
 func (p *pass) enqueue(ctx context.Context) error {
 	if slices.Contains(p.t.Finalizers, v1alpha1.FinalizerTask) {
 		if err := p.removeFinalizers(ctx); err != nil {

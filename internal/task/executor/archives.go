@@ -13,13 +13,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// recordKept records the volumes that are kept when a claim of a member, or its pod, is deleted.
+// recordKept records the volumes that become archives when a member's PVC or pod is deleted.
 func (p *pass) recordKept(m *model.Member, step roll.Step, now time.Time) {
 	for _, claim := range claimsOf(m) {
 		if claim.Volume == "" || claim.Phase == "Lost" {
-			continue // a lost claim still names its volume, which no longer exists
+			continue // A Lost PVC names a volume that no longer exists.
 		}
-		// Claims that another client has deleted disappear with the pod. Their volumes were retained before.
+		// Also record PVCs that another client has deleted, which disappear with the pod. An earlier step has retained their volumes.
 		if claim.UID != step.UID && (claim.Deleting.IsZero() || claim.ReclaimPolicy != "Retain") {
 			continue
 		}
@@ -27,7 +27,7 @@ func (p *pass) recordKept(m *model.Member, step roll.Step, now time.Time) {
 	}
 }
 
-// recordArchive lists the retained volume of a claim, once.
+// recordArchive adds the retained volume of a PVC to status.archives, unless the volume is already listed.
 func (p *pass) recordArchive(member string, claim model.Claim, revision int64, now time.Time) {
 	a := v1alpha1.TaskArchive{
 		Name: claim.Volume, Member: member, Mode: v1alpha1.ArchiveRetainVolume, Location: claim.Volume,
@@ -41,8 +41,7 @@ func (p *pass) recordArchive(member string, claim model.Claim, revision int64, n
 	}
 }
 
-// dropUsed removes volumes from the list of kept ones whose claims are not being deleted after all: people delete what is on that
-// list.
+// dropUsed removes the volumes that members still use from status.archives, because users delete the volumes on that list.
 func (p *pass) dropUsed() {
 	used := map[string]bool{}
 	for i := range p.c.Members {
@@ -53,12 +52,12 @@ func (p *pass) dropUsed() {
 	p.t.Status.Archives = slices.DeleteFunc(p.t.Status.Archives, func(a v1alpha1.TaskArchive) bool { return used[a.Location] })
 }
 
-// claimsOf are the claims of a member, its data's first.
+// claimsOf returns the PVCs of a member. The PVC with the database comes first.
 func claimsOf(m *model.Member) []model.Claim {
 	return append([]model.Claim{m.Claim.Value}, m.OtherClaims...)
 }
 
-// archive keeps the data of a claim, which stays, and records where it is.
+// archive retains the volume of a PVC or creates a VolumeSnapshot, and records the location. The PVC is not deleted.
 func (p *pass) archive(ctx context.Context, step roll.Step) error {
 	now := metav1.NewTime(p.now())
 	a := v1alpha1.TaskArchive{Member: step.Member, Mode: v1alpha1.ArchiveRetainVolume, CreatedAt: &now}

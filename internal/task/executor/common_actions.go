@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// The actions that both engines have.
+// This file has the actions that the roll engine and the restore engine share.
 
 func (p *pass) suspendDruid(ctx context.Context, step roll.Step) error {
 	suspend := p.druid.Suspend
@@ -36,7 +36,7 @@ func (p *pass) releaseDruid(ctx context.Context, step roll.Step) error {
 	return p.saveStep(ctx, step)
 }
 
-// takeBackCapacity undoes step SetCapacity if the StatefulSet was not created again with the new size.
+// takeBackCapacity undoes the step SetCapacity if the StatefulSet was not recreated with the new size.
 func (p *pass) takeBackCapacity(ctx context.Context) error {
 	if !slices.ContainsFunc(p.t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.SetCapacity) }) {
 		return nil
@@ -61,12 +61,12 @@ func podOf(c *model.Cluster, member string) string {
 	return podNamed(c.Key.Name, member)
 }
 
-// podNamed is the name of a member's pod by its ordinal. The member's own name may have a prefix.
+// podNamed derives the name of a member's pod from the ordinal, because the member's name may have a prefix.
 func podNamed(cluster, member string) string {
 	return cluster + "-" + member[strings.LastIndexByte(member, '-')+1:]
 }
 
-// podState is the state of a member's pod; nil: unknown.
+// podState returns the state of a member's pod, or nil if the state is unknown.
 func podState(c *model.Cluster, member string) *model.Pod {
 	if m := c.Member(member); m != nil && m.PodState.Known() {
 		return &m.PodState.Value

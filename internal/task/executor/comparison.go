@@ -102,7 +102,7 @@ func (e *rollEngine) compareBeforeDiscard(ctx context.Context, step roll.Step) e
 	})
 }
 
-// keepsFailing reports whether the current step has already failed before, and has had its time.
+// keepsFailing reports whether the current step is being retried after a failure, and is older than roll.ObstacleGrace.
 func (p *pass) keepsFailing() bool {
 	return p.retries && p.now().Sub(p.lastStepAt()) > roll.ObstacleGrace
 }
@@ -125,7 +125,8 @@ func (p *pass) evidence() *v1alpha1.TaskEvidence {
 	return p.t.Status.Evidence
 }
 
-// dataCheckOf describes a comparison, or the error for which the task does without it. For voters and filled, see safety.Sides.
+// dataCheckOf describes a comparison. If skipped is not nil, the result instead says why the task continues without a comparison. For
+// voters and filled, see safety.Sides.
 func (p *pass) dataCheckOf(c *model.Cluster, hashes dataHashes, voters int, filled []string, skipped error) *v1alpha1.TaskDataCheck {
 	if skipped != nil {
 		return &v1alpha1.TaskDataCheck{Skipped: truncate(skipped.Error(), 1024)}
@@ -170,7 +171,7 @@ func (p *pass) saveComparison(ctx context.Context, step roll.Step, isKept func()
 	return fmt.Errorf("the API server has not kept the result: install this version's CustomResourceDefinitions (%s)", advice.Plugin("crd install"))
 }
 
-// onlyCompared reports whether a task is refused for the result of a comparison before it has changed anything of the cluster.
+// onlyCompared reports whether a task is refused because of a comparison, before the task has changed anything in the cluster.
 func (e *rollEngine) onlyCompared(d roll.Decision) bool {
 	changes := func(s v1alpha1.TaskStep) bool {
 		return !slices.Contains([]roll.Name{roll.CompareHashes, roll.CheckHashes, roll.CreateBudget, roll.DeleteBudget}, roll.Name(s.Name))

@@ -9,34 +9,36 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// engine is the part of a pass that depends on who decides. It lives for one pass, and keeps what it has observed.
+// engine connects a pass to the package that makes the decisions for the task's type. An engine lives for one pass, and keeps that pass's
+// observation.
 type engine interface {
-	// decide observes the cluster, and returns what the task does next. The cluster is in the pass afterwards.
+	// decide observes the cluster, stores the observation in the pass, and returns what the task does next.
 	decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (roll.Decision, error)
-	// unverifiable says why the members that it has just observed can't be asked for the task's result. Empty: they can, or it is too early.
+	// unverifiable explains why the observed members cannot be queried to verify the task's result. It returns an empty string if they can
+	// be queried, or if verification is not due yet.
 	unverifiable() string
 	// action returns what a step does.
 	action(name roll.Name) (action, bool)
-	// conclude gives back what is left of a task that has started, and returns its final phase. d is Done or Refuse.
+	// conclude cleans up after a task that has started, and returns the task's final phase. The kind of d is Done or Refuse.
 	conclude(ctx context.Context, d roll.Decision) (v1alpha1.TaskPhase, error)
 }
 
 // action is what a step does. Each function may be nil.
 type action struct {
-	// record adds to the task's status what must be stored before the step is executed.
+	// record updates the task's status with the facts that must be stored before the step is executed.
 	record func(step roll.Step, now time.Time)
-	// retract takes back from t what record has added, for a step that is not executed after all.
+	// retract undoes record in t, for a step that is not executed after all.
 	retract func(t *v1alpha1.EtcdMemberTask, step roll.Step)
-	// execute changes the cluster. It can be repeated.
+	// execute changes the cluster. It must be idempotent.
 	execute func(ctx context.Context, step roll.Step) error
-	// pending reports whether the step has had no effect so far, so that it is not marked as done when another one follows.
+	// pending reports whether the step has had no effect yet. A pending step is not marked as done when another step follows.
 	pending func() bool
 }
 
 // engineType describes an engine.
 type engineType struct {
 	create func(*pass) engine
-	// serves: the cluster serves while the task runs, so its quorum is observed.
+	// serves is true if the cluster serves clients while the task runs. The executor then observes quorum.
 	serves bool
 }
 

@@ -20,16 +20,16 @@ import (
 )
 
 const (
-	// pollInterval is the time between two passes of a task that waits. What it waits for takes seconds.
+	// pollInterval is the time between two passes of a waiting task. Most waits take seconds.
 	pollInterval = time.Second
 	// idleInterval is the time between two passes of a task that has not started or is paused.
 	idleInterval = 3 * time.Second
-	// hurryFor is how long after a step its effect is checked every hurriedInterval while a member is down.
+	// hurryFor is the period after a step during which passes run every hurriedInterval, if a member is down.
 	hurryFor        = 10 * time.Second
 	hurriedInterval = 200 * time.Millisecond
 )
 
-// errNoCluster: neither the cluster's workload nor any EtcdMember of it exists.
+// errNoCluster means that the cluster has neither a workload nor any EtcdMember.
 var errNoCluster = errors.New("neither the cluster's workload nor any EtcdMember of it exists")
 
 // Options configure an Executor.
@@ -37,12 +37,14 @@ type Options struct {
 	// Store has the tasks and their locks. Config is for all other objects.
 	Store  Store
 	Config *rest.Config
-	// Dialer opens connections to members. Nil: TCP. KeepTLS is how long their certificates are cached.
+	// Dialer opens connections to members. If Dialer is nil, plain TCP dialing is used. KeepTLS is how long the certificates for members
+	// are cached.
 	Dialer  etcd.Dialer
 	KeepTLS time.Duration
-	// AgentImage has etcdmember-agent, for the short-lived pods of tasks. They pull it with AgentPullSecret, which may be empty.
+	// AgentImage is the image with etcdmember-agent for the helper pods of tasks. AgentPullSecret optionally names a pull Secret for the
+	// image.
 	AgentImage, AgentPullSecret string
-	// Queue limits the clusters under disruption. Nil: there is no limit.
+	// Queue limits how many clusters are disrupted at the same time. If Queue is nil, there is no limit.
 	Queue Queue
 	// Refresh publishes the present status of a cluster's members, just before a task ends. It may be nil.
 	Refresh func(context.Context, model.Key)
@@ -58,11 +60,11 @@ type Executor struct {
 	now      func() time.Time
 	// event sends an Event about the task.
 	event func(t *v1alpha1.EtcdMemberTask, warning bool, reason, message string)
-	// observers watch the quorum while tasks run; nil in some tests.
+	// observers watches quorum while tasks run. It is nil in some tests.
 	observers *observers
-	// queue limits the clusters under disruption. Nil: there is no limit.
+	// queue is Options.Queue.
 	queue Queue
-	// only is the engine of all tasks. Nil: it depends on their type.
+	// only, if not nil, is the engine for all tasks. Otherwise the engine depends on the task's type.
 	only *engineType
 	// refresh is Options.Refresh.
 	refresh func(context.Context, model.Key)
@@ -83,28 +85,29 @@ func New(o Options) (*Executor, error) {
 	}, nil
 }
 
-// pass is one pass over a task: it observes the cluster, decides, and takes at most one step.
+// pass is one reconciliation of a task. A pass observes the cluster, decides, and takes at most one step.
 type pass struct {
 	*Executor
-	// t is the task with the changes of this pass, stored as the API server has it.
+	// t is the task with the changes of this pass. stored is the version that the API server has.
 	t, stored *v1alpha1.EtcdMemberTask
-	// c is the cluster as the engine has just observed it.
+	// c is the engine's latest observation of the cluster.
 	c *model.Cluster
-	// choices are what the engine has chosen for the whole task. They are recorded when it begins.
+	// choices has the engine's decisions that apply to the whole task. They are recorded when the task begins.
 	choices v1alpha1.TaskWorkload
 	// clusterID is the ID of the cluster on which the task works. If it is empty, the ID is the one that the members report.
 	clusterID v1alpha1.EtcdID
-	// hurry: a member is down until the task goes on.
+	// hurry is true if a member stays down until the task continues.
 	hurry bool
-	// retries: the step of the last pass has failed, and the task has said why.
+	// retries is true if the step of the previous pass has failed, and the task's status already has the reason.
 	retries bool
-	// engine decides. kind describes it; supported is false if it knows nothing of the task's type.
+	// engine makes the decisions, and kind describes the engine. supported is false if this version does not know the task's type.
 	engine    engine
 	kind      engineType
 	supported bool
 }
 
-// Reconcile makes one pass over a task, and returns when the next one is due. 0: when the task changes.
+// Reconcile makes one pass over a task, and returns the delay until the next pass. A delay of 0 means that no pass is needed until the task
+// changes.
 func (e *Executor) Reconcile(ctx context.Context, namespace, name string) (time.Duration, error) {
 	key := types.NamespacedName{Namespace: namespace, Name: name}
 	if e.queue != nil && e.queue.Keeps(ctx, key) {
@@ -129,7 +132,7 @@ func (e *Executor) Reconcile(ctx context.Context, namespace, name string) (time.
 	p.engine = p.kind.create(p)
 	again, err := p.reconcile(declarations.NewContext(ctx, t))
 	if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) && !p.t.Status.Phase.Finished() {
-		// Nothing can be created there any more, and our finalizers would block the deletion.
+		// Nothing can be created in a terminating namespace, and our finalizers would block the deletion.
 		p.t.Status = *p.stored.Status.DeepCopy()
 		return p.end(ctx, v1alpha1.TaskAborted, v1alpha1.TaskReasonNamespaceDeleted, "the namespace is being deleted")
 	}
@@ -137,9 +140,9 @@ func (e *Executor) Reconcile(ctx context.Context, namespace, name string) (time.
 	case err == nil, ctx.Err() != nil, again >= pollInterval:
 		return again, err
 	case p.stored.Status.Phase.Finished():
-		return 0, err // releasing what the task holds is retried with back-off
+		return 0, err // The cleanup is retried with backoff.
 	case apierrors.IsConflict(err):
-		return pollInterval, nil // the task was changed meanwhile
+		return pollInterval, nil // The task was changed during the pass.
 	}
 	// Show the error in the task. Trying again at once would fail again.
 	p.t.Status = *p.stored.Status.DeepCopy()
@@ -185,7 +188,7 @@ func (p *pass) reconcile(ctx context.Context) (time.Duration, error) {
 	case err != nil && ctx.Err() == nil && gaveUp(t) && p.idle() > dutyWithin:
 		return p.unobserved(ctx, err)
 	case errors.As(err, &observeError{}):
-		// Rule 7: without a full observation nothing is done.
+		// Do nothing without a complete observation (safety rule 7).
 		return idleInterval, errors.Join(err, p.save(ctx, waitingPhase(t), t.Status.Step, v1alpha1.TaskReasonNotObserved, err.Error()))
 	case err != nil:
 		return 0, err
@@ -234,7 +237,7 @@ func (p *pass) carryOut(ctx context.Context, d roll.Decision) (time.Duration, er
 	}
 }
 
-// sentence is a decision's message with the number of its safety rule.
+// sentence returns a decision's message, followed by the number of the safety rule.
 func sentence(d roll.Decision) string {
 	if d.Rule == 0 {
 		return d.Message

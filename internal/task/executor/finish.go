@@ -35,8 +35,8 @@ func (p *pass) end(ctx context.Context, phase v1alpha1.TaskPhase, reason, messag
 	return p.afterwards(ctx)
 }
 
-// sweep deletes what the task may have left, however it ends. The garbage collector would do so only when the task expires, and until
-// then a budget could be the second one of a new cluster of that name, and a pod would keep a claim from being deleted.
+// sweep deletes the task's remaining PDB and helper pods, however the task ends. The garbage collector would delete them only when the task
+// expires. Until then, a new cluster with the same name could be selected by two PDBs, and a pod would block the deletion of a PVC.
 func (p *pass) sweep(ctx context.Context) error {
 	recorded := func(name roll.Name) bool {
 		return slices.ContainsFunc(p.t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(name) })
@@ -54,8 +54,8 @@ func (p *pass) sweep(ctx context.Context) error {
 	return err
 }
 
-// afterwards releases what a finished task holds, and deletes the task after its time to live. The lock is released last: the
-// next task may set finalizers on the same members.
+// afterwards releases what a finished task holds, and deletes the task after the time to live. The lock is released last, because the next
+// task may set finalizers on the same members.
 func (p *pass) afterwards(ctx context.Context) (time.Duration, error) {
 	t := p.t
 	p.observers.stop(t.Namespace + "/" + t.Name)

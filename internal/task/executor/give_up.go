@@ -20,18 +20,19 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// Rule 14: a task gives up when a person forces it, when it gives way to a repair, or when it can't verify its result. Its engine then lists duties instead of deciding one
-// step. Each is tried for a while, and those that remain are the task's status.left.
+// A task gives up when a user aborts it by force, when a repair takes over, or when the result cannot be verified (safety rule 14). The
+// engine then lists cleanup steps (roll.Duty) instead of deciding on one step. Each cleanup step is tried for a limited time. Whatever
+// remains undone is reported in status.left.
 
 const (
-	// verifyWithin is how long a task tries to ask members that run for its result. It grows with the database, because a pod without
-	// a readiness probe is ready while etcd still starts.
+	// verifyWithin is the base timeout for querying running members to verify the result. The actual timeout grows with the database,
+	// because a pod without a readiness probe is ready while etcd is still starting.
 	verifyWithin = 2 * time.Minute
-	// dutyWithin is how long a task that has given up tries each step, and dutyFailsFor how long if it fails.
+	// dutyWithin is how long each cleanup step is tried. dutyFailsFor is the shorter limit for a step that returns errors.
 	dutyWithin, dutyFailsFor = 30 * time.Second, 10 * time.Second
 	// maxLeft is how many leftovers the schema allows.
 	maxLeft = 64
-	// leftLock is the leftover of a task that must change nothing more, because another one has the cluster.
+	// leftLock names the leftover of a task that must skip its cleanup, because another task holds the cluster's lock.
 	leftLock = "lock"
 )
 
@@ -48,12 +49,13 @@ func (p *pass) obeyForce(ctx context.Context) error {
 	return p.save(ctx, v1alpha1.TaskRunning, p.t.Status.Step, v1alpha1.TaskReasonForced, "giving back what the task holds")
 }
 
-// proves reports whether a step only asks the members for the result of the task.
+// proves reports whether a step only verifies the result of the task.
 func proves(step roll.Step) bool {
 	return isFinalComparison(step) || step.Name == roll.ProbeWrites || step.Name == roll.ProveVersion
 }
 
-// doubt notes in condition Verified why the result can't be verified now, and gives up when that has lasted too long. Empty: nothing is in the way.
+// doubt records in the Verified condition why the result currently cannot be verified, and gives up when that has lasted too long. An empty
+// reason clears a condition whose status is Unknown.
 func (p *pass) doubt(why string) {
 	st := &p.t.Status
 	was := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionVerified)
@@ -76,7 +78,8 @@ func (p *pass) setVerified(status metav1.ConditionStatus, reason, message string
 	})
 }
 
-// nextDuty decides for a task that has given up: the first step that it has not tried in vain, or the end.
+// nextDuty decides for a task that has given up. It returns the first cleanup step that has not been abandoned, or ends the task if no such
+// step remains.
 func (p *pass) nextDuty(duties []roll.Duty) roll.Decision {
 	t, causes := p.t, map[string]error{}
 	for _, d := range duties {
@@ -90,7 +93,7 @@ func (p *pass) nextDuty(duties []roll.Duty) roll.Decision {
 			causes[d.Step.Member] = cmp.Or(causes[d.Step.Member], causes[d.Name])
 		}
 	}
-	t.Status.Left = nil // what was given up may have been settled since
+	t.Status.Left = nil // Rebuild the list, because earlier leftovers may be resolved.
 	for _, d := range duties {
 		if d.Held != "" {
 			d.Left += ". " + p.howToRelease(podOf(p.c, d.Held))
@@ -124,7 +127,7 @@ func (p *pass) howToRelease(pod string) string {
 	return text
 }
 
-// tryDuty takes the step of a duty, and takes it no more once it has had its time.
+// tryDuty takes a cleanup step. After the step's timeout, the step is recorded as a leftover and is not tried again.
 func (p *pass) tryDuty(ctx context.Context, step roll.Step) (time.Duration, error) {
 	t, since := p.t, p.t.Status.GaveUpAt.Time
 	i := slices.IndexFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool {
@@ -137,14 +140,15 @@ func (p *pass) tryDuty(ctx context.Context, step roll.Step) (time.Duration, erro
 	again, err := p.act(ctx, step)
 	keepsFailing := err != nil && tried > dutyFailsFor
 	overdue := repeated && (tried > dutyWithin || keepsFailing)
-	if !overdue || ctx.Err() != nil || p.changed() { // the last: the step could not be recorded, so it was not tried
+	if !overdue || ctx.Err() != nil || p.changed() { // Unsaved changes mean that the step was neither recorded nor tried.
 		return again, err
 	}
 	leave(t, step.String(), "this was not done: "+step.Message, err)
 	return atOnce, p.saveStep(ctx, step)
 }
 
-// unobserved ends a task that has given up although its cluster can't be read. It can't know which volume is valid, so it releases no member.
+// unobserved ends a task that has given up and whose cluster cannot be read. No member is released, because the task cannot know which
+// volume is valid.
 func (p *pass) unobserved(ctx context.Context, cause error) (time.Duration, error) {
 	t := p.t
 	t.Status.Left = nil
@@ -165,7 +169,7 @@ func (p *pass) endGivenUp(ctx context.Context) (time.Duration, error) {
 	return p.end(ctx, finalPhase(d), d.Reason, sentence(d))
 }
 
-// orLeave returns an error, unless the task has given up: then the error must not keep it from ending.
+// orLeave returns err, unless the task has given up. In that case, the error is recorded as a leftover, so that the task can still end.
 func (p *pass) orLeave(name, left string, err error) error {
 	if err == nil || !gaveUp(p.t) {
 		return err
@@ -191,7 +195,7 @@ func leftover(t *v1alpha1.EtcdMemberTask, name string) *v1alpha1.TaskLeftover {
 	return nil
 }
 
-// idle is for how long a task that has given up has taken no new step.
+// idle returns the time since the task gave up or last made progress, whichever is more recent.
 func (p *pass) idle() time.Duration {
 	return min(p.now().Sub(p.t.Status.GaveUpAt.Time), p.now().Sub(progress(p.t)))
 }

@@ -29,14 +29,14 @@ type Local struct {
 // Removal gathers the facts for package removal.
 type Removal interface {
 	Facts(context.Context, *v1alpha1.EtcdMemberTask) (removal.Facts, error)
-	// SaveSnapshot has its result in the next Facts.
+	// SaveSnapshot saves a snapshot. The next call of Facts reports the result.
 	SaveSnapshot(context.Context, *model.Cluster)
 }
 
 // RunLocal makes passes over the task in the store until it has finished, or the context has ended.
 func RunLocal(ctx context.Context, namespace, name string, o Local) error {
 	calls := &etcdActuator{connect: o.Connect}
-	// A port-forward can take longer to open than a sample lasts.
+	// Connect with the task's context, because opening a port-forward can take longer than a sample's timeout.
 	lasting := func(_ context.Context, c *model.Cluster, m *model.Member) (*live.MemberClient, error) {
 		return o.Connect(ctx, c, m)
 	}
@@ -51,11 +51,11 @@ func RunLocal(ctx context.Context, namespace, name string, o Local) error {
 	}
 	defer e.observers.stop(namespace + "/" + name)
 	for ctx.Err() == nil {
-		again, _ := e.Reconcile(ctx, namespace, name) // the task's status shows the error, and the next pass tries again
+		again, _ := e.Reconcile(ctx, namespace, name) // The task's status shows the error, and the next pass retries.
 		if t, err := o.Store.Task(ctx, namespace, name); err != nil || t.Status.Phase.Finished() {
 			return err
 		}
-		if again > afterStep { // a call to etcd has had its effect when it returns
+		if again > afterStep { // Do not wait after a step, because calls to etcd are synchronous.
 			select {
 			case <-ctx.Done():
 			case <-time.After(min(again, pollInterval)):
@@ -126,7 +126,8 @@ func (e *removalEngine) action(name roll.Name) (action, bool) {
 	return do, ok
 }
 
-// remove proves the quorum once more: the observation has waited for the dead member, so the others' reads are seconds old.
+// remove checks quorum again, and then removes the member. The observation has waited for the dead member, so the responses of the other
+// members are several seconds old.
 func (e *removalEngine) remove(ctx context.Context, step roll.Step) error {
 	err := e.calls.onMember(ctx, e.c, e.list.Leader, func(leader *etcd.Client) error {
 		_, err := leader.LinearizableRead(ctx)

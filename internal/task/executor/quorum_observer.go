@@ -13,12 +13,12 @@ import (
 )
 
 const (
-	// sampleEvery is the time between two linearizable reads of each member while a task runs. It is short enough to see a gap of one
-	// election timeout (1 s by default), and costs a thousandth of what an etcd can answer.
+	// sampleEvery is the interval between linearizable reads on each member while a task runs. The interval is short enough to detect a gap
+	// of one election timeout (1 s by default). The reads use about a thousandth of etcd's capacity.
 	sampleEvery = 250 * time.Millisecond
 	// sampleTimeout is how long a read may take.
 	sampleTimeout = time.Second
-	// servedWithin is how old a member's last answer may be for the member to count as serving.
+	// servedWithin is how old a member's last response may be for the member to count as serving.
 	servedWithin = 3 * time.Second
 	// membershipEvery is the time between two reads of the member list.
 	membershipEvery = 2 * time.Second
@@ -26,14 +26,14 @@ const (
 
 // sample is the result of querying a cluster once.
 type sample struct {
-	// reads are how many voters answered a linearizable read, and voters how many did so within servedWithin: one slow answer on
-	// a busy network is no lost member.
+	// reads counts the voters that served a linearizable read in this sample. voters counts the voters that served one within servedWithin,
+	// so that one slow response on a busy network does not count as a lost member.
 	reads, voters int
-	// leader is the leader's ID, as a member reports it; empty: none did.
+	// leader is the leader's ID. It is empty if no member has reported a leader.
 	leader string
-	// quorum of the membership; 0: unknown.
+	// quorum is the number of voters that the cluster needs, or 0 if the member list is unknown.
 	quorum int
-	// blind says that the sample proves nothing: the members could not be asked, or are meant to be down.
+	// blind means that the sample proves nothing, because the members could not be queried or are intentionally down.
 	blind bool
 }
 
@@ -45,9 +45,10 @@ type sampler interface {
 	close()
 }
 
-// observers watch the quorum of clusters while tasks run on them, independently of the executor. Nil watches nothing.
+// observers watches the quorum of clusters while tasks run, independently of the executor's passes. A nil pointer is valid, and watches
+// nothing.
 type observers struct {
-	// open returns a sampler of a cluster; nil: how to reach its members is unknown.
+	// open returns a sampler for a cluster. It returns nil if the members' addresses are unknown.
 	open func(c *model.Cluster) sampler
 	now  func() time.Time
 
@@ -55,7 +56,7 @@ type observers struct {
 	running map[string]*observer
 }
 
-// follow makes sure that an observer runs while the task does, and writes its evidence into the task.
+// follow ensures that an observer runs for a running task, and writes the observer's evidence into the task.
 func (o *observers) follow(t *v1alpha1.EtcdMemberTask, c *model.Cluster) {
 	if o == nil || t.Status.StartedAt == nil {
 		return
@@ -67,7 +68,7 @@ func (o *observers) follow(t *v1alpha1.EtcdMemberTask, c *model.Cluster) {
 		ob.cancel()
 		ob = nil
 	}
-	// A hibernated cluster is not meant to answer, so its reads must not count as failed.
+	// A hibernated cluster is not expected to respond, so reads must not count as failed.
 	if ob == nil && c != nil && c.Wanted.Or(-1) != 0 && !t.Status.Phase.Finished() {
 		if sampler := o.open(c); sampler != nil {
 			ctx, cancel := context.WithCancel(context.Background())
@@ -87,7 +88,7 @@ func (o *observers) follow(t *v1alpha1.EtcdMemberTask, c *model.Cluster) {
 	if c != nil {
 		ob.sampler.update(c)
 	}
-	if c != nil && t.Status.Phase.Finished() { // a task can be over before the next sample
+	if c != nil && t.Status.Phase.Finished() { // A task can finish before the next sample.
 		ob.mu.Lock()
 		ob.sawLeader(leaderOf(c))
 		ob.mu.Unlock()
@@ -119,14 +120,15 @@ type observer struct {
 	done    chan struct{}
 
 	mu sync.Mutex
-	// seen is the evidence so far, including that from before a restart of the controller.
+	// seen is the evidence so far, including evidence from before a restart of the controller.
 	seen v1alpha1.TaskEvidence
-	// looked is when the last sample ended, and served when a read was last answered.
+	// looked is when the last sample ended. served is when a read last succeeded.
 	looked, served time.Time
 	leader         string
 }
 
-// resume continues the evidence of an earlier observer of the task. The time between them counts as unobserved, and is no gap.
+// resume continues from the evidence of the task's previous observer. The time between the two observers counts as unobserved, not as a gap
+// in service.
 func (o *observer) resume(e *v1alpha1.TaskEvidence) {
 	if e == nil {
 		return
@@ -170,23 +172,23 @@ func (o *observer) add(begun, ended time.Time, s sample) {
 	}
 	increase(&e.Samples)
 	if !o.looked.IsZero() {
-		// The time that a sample takes is observed; the time between samples is not.
+		// The duration of a sample counts as observed, but the time between samples does not.
 		if gap := begun.Sub(o.looked) - sampleTimeout; gap > 0 {
 			longer(&e.LongestUnobserved, gap+sampleTimeout)
 		}
 	}
 	o.looked = ended
 	if !o.served.IsZero() {
-		// A gap counts while it lasts: the task may end, or the controller restart, before it is over.
+		// Count a gap that is still ongoing, because the task may end or the controller may restart before the gap is over.
 		longer(&e.LongestGap, ended.Sub(o.served))
 	}
 	if s.reads == 0 {
 		increase(&e.Failures)
 		o.served = cmp.Or(o.served, begun)
-		s.voters = 0 // their earlier answers would hide a short loss of quorum
+		s.voters = 0 // Earlier responses would hide a short loss of quorum.
 	} else {
 		if o.served.IsZero() {
-			s.voters = max(s.voters, s.quorum) // a slow member has no earlier answer yet, and a linearizable read needs a quorum
+			s.voters = max(s.voters, s.quorum) // A slow member has not responded yet, but a linearizable read proves quorum.
 		}
 		o.served = ended
 	}
@@ -195,9 +197,9 @@ func (o *observer) add(begun, ended time.Time, s sample) {
 	}
 	o.sawLeader(s.leader)
 	if e.MinimumVoters == nil && *e.Failures > 1 && e.LongestGap != nil && e.LongestGap.Duration > servedWithin {
-		s.voters = 0 // the task began in an outage
+		s.voters = 0 // The task began during an outage.
 	}
-	// 0 voters count too: the quorum is known only after a member has served, so it was lost since.
+	// Record 0 voters too. The quorum is known only after a member has served, so 0 means that quorum was lost since then.
 	if s.quorum > 0 && (e.MinimumVoters == nil || int32(s.voters) < *e.MinimumVoters) {
 		voters, quorum := int32(s.voters), int32(s.quorum)
 		e.MinimumVoters, e.Quorum = &voters, &quorum
@@ -217,7 +219,7 @@ func (o *observer) sawLeader(id string) {
 	}
 }
 
-// leaderOf is the leader's ID by a member that serves. Empty: unknown.
+// leaderOf returns the leader's ID, as reported by a serving member. It returns an empty string if no member serves.
 func leaderOf(c *model.Cluster) string {
 	for i := range c.Members {
 		if live := c.Members[i].Live.Value; live.Serves {

@@ -11,11 +11,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// clientEvery is the shortest time between two clients for a member that does not answer. Each reads Secrets.
+// clientEvery is the shortest interval for replacing the client of an unresponsive member. Creating a client reads Secrets.
 const clientEvery = 10 * time.Second
 
-// sampler returns a sampler that queries a cluster's members directly, with its own connections; nil: there is no StatefulSet,
-// which would say how to reach them.
+// sampler returns a sampler that queries a cluster's members over separate connections. It returns nil if there is no StatefulSet, from
+// which the members' addresses are derived.
 func (h *clusterActuator) sampler(c *model.Cluster) sampler {
 	if c.Access.Service == "" {
 		return nil
@@ -35,18 +35,19 @@ func newSampler(c *model.Cluster, open Connector) sampler {
 	return s
 }
 
-// liveSampler queries members. Apart from update, it is used by one goroutine.
+// liveSampler queries members. All methods except update are called from one goroutine.
 type liveSampler struct {
 	open    Connector
 	cluster model.Cluster
 	members []*sampledMember
 	begun   time.Time
-	// access names the present Secrets, which a rotation renames.
+	// access names the current Secrets, whose names change during a certificate rotation.
 	access     atomic.Pointer[model.Access]
 	hibernated atomic.Bool
-	// observed has by name when the task itself last saw a member serve. Its new connections find a new pod sooner than ours.
+	// observed records, by member name, when the executor last saw each member serve. The executor opens new connections, and so reaches a
+	// replacement pod sooner than the sampler.
 	observed sync.Map
-	// asked is when the member list was last read, and quorum the result.
+	// asked is when the member list was last read. quorum is computed from that list.
 	asked  time.Time
 	quorum int
 }
@@ -54,10 +55,10 @@ type liveSampler struct {
 type sampledMember struct {
 	model.Member
 	client *live.MemberClient
-	// tried is when the creation of its client was last tried, and access with what.
+	// tried is the time of the last attempt to create a client. access has the settings of that attempt.
 	tried  time.Time
 	access model.Access
-	// served is when it last answered a linearizable read.
+	// served is when the member last served a linearizable read.
 	served time.Time
 }
 
@@ -67,7 +68,7 @@ func (s *liveSampler) update(c *model.Cluster) {
 			s.observed.Store(m.Name, m.Live.Time)
 		}
 	}
-	if c.Access.Service != "" { // Otherwise its StatefulSet is being recreated.
+	if c.Access.Service != "" { // Otherwise the StatefulSet is being recreated.
 		s.access.Store(new(c.Access))
 		s.hibernated.Store(c.Wanted.Or(-1) == 0)
 	}
@@ -110,17 +111,18 @@ func (s *liveSampler) sample(ctx context.Context) sample {
 			got.voters++
 		}
 	}
-	// A read needs the votes of a quorum, but a member that is being defragmented votes without serving. So it stands in only for missing answers.
+	// A successful read proves that a quorum votes, but a member that is being defragmented votes without serving. So use the quorum as a
+	// lower bound only when responses are missing.
 	if unasked.Load() || time.Since(s.begun) < servedWithin {
 		got.voters = max(got.voters, got.quorum)
 	}
 	return got
 }
 
-// read reports whether a member answers a linearizable read. Its client reconnects when the pod is replaced, since the new one has the same name.
-// But certificates may expire or be rotated during a task, so a client that fails is replaced by one that reads them again.
+// read reports whether a member serves a linearizable read. The client reconnects automatically to a replacement pod, which has the same
+// name. But certificates may expire or be rotated during a task, so a failing client is replaced in order to reload them.
 func (s *liveSampler) read(ctx context.Context, m *sampledMember) bool {
-	for range 2 { // A move of the leadership cancels the reads of that moment on all members.
+	for range 2 { // Retry once, because a leadership transfer cancels the pending reads on all members.
 		if _, err := m.client.LinearizableRead(ctx); err == nil {
 			m.served = time.Now()
 			return true
@@ -147,7 +149,8 @@ func (s *liveSampler) readQuorum(ctx context.Context, from *sampledMember) {
 	s.quorum, s.asked = model.Quorum(voters), time.Now()
 }
 
-// connect reports whether the member has a client. Making one needs the Secrets, and no answer of the member.
+// connect creates a client for the member if necessary, and reports whether there is a client. Creating a client requires the Secrets, but
+// no response from the member.
 func (s *liveSampler) connect(ctx context.Context, m *sampledMember) bool {
 	access := *s.access.Load()
 	if m.client == nil && (time.Since(m.tried) >= sampleTimeout || m.access != access) {

@@ -15,7 +15,7 @@ import (
 // maxSteps is how many steps the schema of a task's status allows.
 const maxSteps = 256
 
-// begin records the start of the task, and what holds for all of it.
+// begin records the start of the task, and the facts and choices that apply to the whole task.
 func (p *pass) begin(now time.Time) {
 	t, c := p.t, p.c
 	t.Status.StartedAt = &metav1.Time{Time: now}
@@ -37,7 +37,7 @@ func pendingMembers(names []string) (all []v1alpha1.TaskMemberStatus) {
 	return all
 }
 
-// markDone marks the last step as done when something else follows it.
+// markDone marks the last step as done when the engine has moved on to a different decision.
 func (p *pass) markDone(d roll.Decision) {
 	t := p.t
 	n := len(t.Status.Steps)
@@ -54,19 +54,19 @@ func (p *pass) markDone(d roll.Decision) {
 		return
 	}
 	if roll.Name(last.Name).Acknowledged() {
-		return // done when its call returned
+		return // Such a step is marked as done when the call returns.
 	}
 	if last.DoneAt == nil && !(d.Kind == roll.Act && same(*last, d.Step)) {
 		last.DoneAt = new(v1alpha1.NewMicroTime(p.now()))
 	}
 }
 
-// same reports whether a recorded step is the step.
+// same reports whether s is the record of step.
 func same(s v1alpha1.TaskStep, step roll.Step) bool {
 	return s.Name == string(step.Name) && s.Member == step.Member && s.Object == object(step)
 }
 
-// object is what the record of a step names as its object.
+// object returns the value for the Object field in the record of a step.
 func object(s roll.Step) string { return cmp.Or(s.To, s.UID, s.Argument) }
 
 // isLast reports whether the step is the last one in the record.
@@ -75,7 +75,8 @@ func (p *pass) isLast(step roll.Step) bool {
 	return n > 0 && same(p.t.Status.Steps[n-1], step)
 }
 
-// recordStep records a step that is about to be taken. repeated: it was recorded in an earlier pass, and its effect is not seen yet.
+// recordStep records a step that is about to be taken. repeated is true if an earlier pass has recorded the step, and the effect has not
+// been observed yet.
 func (p *pass) recordStep(step roll.Step, now time.Time) (repeated bool) {
 	t, number := p.t, int32(1)
 	if n := len(t.Status.Steps); n > 0 {
@@ -92,7 +93,8 @@ func (p *pass) recordStep(step roll.Step, now time.Time) (repeated bool) {
 	return false
 }
 
-// forgetOldest keeps as many steps as the schema allows. The last one of those that later decisions depend on always stays.
+// forgetOldest drops the oldest steps that exceed the schema's limit. The latest record of each step that later decisions depend on is
+// always kept.
 func forgetOldest(steps []v1alpha1.TaskStep) []v1alpha1.TaskStep {
 	last := map[string]int32{}
 	for _, s := range steps {

@@ -8,14 +8,15 @@ import (
 )
 
 const (
-	// maxRepeats is how often a step is recorded, with no new one in between, until the task says that it is stuck. Retries end sooner.
+	// maxRepeats is how many times a step can be recorded, with no new step in between, before the task reports being stuck. Intentional
+	// retries end sooner.
 	maxRepeats = 10
-	// effectWithin is how long a step is carried out again and again under one record until then.
+	// effectWithin is how long a step can be repeated under one record before the task reports being stuck.
 	effectWithin = 2 * time.Minute
 )
 
-// repeating says that the task's last step repeats without progress, alone or in a cycle. Each new record would count as progress otherwise.
-// Empty: it does not.
+// repeating returns a message if the task's last step repeats without progress, alone or in a cycle. Otherwise it returns an empty string.
+// Without this check, each new record would count as progress.
 func (p *pass) repeating() string {
 	t := p.t
 	if len(t.Status.Steps) == 0 || t.Status.Phase.Finished() || awaitsPerson(t) {

@@ -34,14 +34,14 @@ type restorer interface {
 	EndTrial(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
 	HoldUnplaced(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
 	ReleasePlaced(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
-	// countKeys returns how many keys a member has at a revision. known is false if that is compacted.
+	// countKeys returns how many keys a member has at a revision. known is false if the revision was compacted.
 	countKeys(ctx context.Context, c *model.Cluster, member string, revision int64) (keys int64, known bool, err error)
-	// cluster reads a cluster's objects, and query adds what its members answer.
+	// cluster reads a cluster's objects. query adds the members' responses.
 	cluster(ctx context.Context, key model.Key) (*model.Cluster, error)
 	query(ctx context.Context, c *model.Cluster) error
-	// queryQuickly is query, but waits for no election.
+	// queryQuickly is like query, but does not wait for a leader election.
 	queryQuickly(ctx context.Context, c *model.Cluster) error
-	// unfenced returns the members whose etcd answers at their fenced address.
+	// unfenced returns the members whose etcd still responds at the fenced address.
 	unfenced(ctx context.Context, c *model.Cluster, data []v1alpha1.RestoreData) ([]string, error)
 }
 
@@ -60,7 +60,7 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 		return e.stated(*d), nil
 	}
 	query := e.restorer.query
-	if !ptr.Deref(t.Spec.Finish, false) { // nothing is stopped before they are asked again
+	if !ptr.Deref(t.Spec.Finish, false) { // The members are queried again before anything is stopped.
 		query = e.restorer.queryQuickly
 	}
 	c, err := e.restorer.cluster(ctx, task.Key(t))
@@ -85,7 +85,8 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 	return e.stated(restore.Decide(e.view)), nil
 }
 
-// stated has source, size and loss saved with the decision.
+// stated adds the source, the size and the expected data loss to the status, so that they are saved with the decision. It returns d
+// unchanged.
 func (e *restoreEngine) stated(d roll.Decision) roll.Decision {
 	if s := e.view.Statement(); s != nil {
 		e.restoreStatus().Statement = s
@@ -96,7 +97,7 @@ func (e *restoreEngine) stated(d roll.Decision) roll.Decision {
 	return d
 }
 
-// giveUp decides without the members' answers.
+// giveUp decides on the next cleanup step without querying the members.
 func (e *restoreEngine) giveUp(ctx context.Context, t *v1alpha1.EtcdMemberTask) (roll.Decision, error) {
 	c, err := e.restorer.cluster(ctx, task.Key(t))
 	if err == nil {
@@ -110,7 +111,8 @@ func (e *restoreEngine) giveUp(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 
 func (e *restoreEngine) unverifiable() string { return e.view.Unverifiable() }
 
-// decideUnasked returns the next step if it does not depend on what the members answer, or nil. Errors are left to the full observation.
+// decideUnasked returns the next step if that step does not depend on the members' responses, and otherwise nil. Errors are ignored,
+// because the full observation reports them.
 func (e *restoreEngine) decideUnasked(ctx context.Context, t *v1alpha1.EtcdMemberTask) *roll.Decision {
 	stopped := t.Status.Restore != nil && t.Status.Restore.Replicas != nil && t.Status.Step != string(restore.StopMembers)
 	if t.Status.StartedAt == nil || stopped {
@@ -125,7 +127,7 @@ func (e *restoreEngine) decideUnasked(ctx context.Context, t *v1alpha1.EtcdMembe
 // read builds the view from the cluster and the objects that only a restore needs.
 func (e *restoreEngine) read(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	for _, name := range t.MemberNames() {
-		if c.Member(name) == nil { // the cluster is scaled to zero, and the member has no EtcdMember
+		if c.Member(name) == nil { // The cluster is scaled to zero, and the member has no EtcdMember.
 			c.Members = append(c.Members, model.Member{Name: name, Pod: podNamed(c.Key.Name, name)})
 		}
 	}
@@ -143,9 +145,9 @@ func (e *restoreEngine) action(name roll.Name) (action, bool) {
 
 func (e *restoreEngine) conclude(ctx context.Context, d roll.Decision) (v1alpha1.TaskPhase, error) {
 	if d.Kind == roll.Refuse && e.view.Replicas == 0 && !e.view.Started {
-		return v1alpha1.TaskRejected, nil // Only data was read, and nothing of the cluster was changed.
+		return v1alpha1.TaskRejected, nil // The task has only read data, and has not changed the cluster.
 	}
-	if finalPhase(d) == v1alpha1.TaskSucceeded && e.view.Recorded { // otherwise the new volumes stay retained
+	if finalPhase(d) == v1alpha1.TaskSucceeded && e.view.Recorded { // Otherwise the new volumes stay retained.
 		if err := e.restorer.ReleaseVolumes(ctx, e.c, e.t); err != nil {
 			return "", err
 		}
@@ -164,7 +166,7 @@ func (e *restoreEngine) conclude(ctx context.Context, d roll.Decision) (v1alpha1
 	return finalPhase(d), nil
 }
 
-// restoreStatus is the restore's part of the task's status.
+// restoreStatus returns status.restore, which is created if necessary.
 func (e *restoreEngine) restoreStatus() *v1alpha1.TaskRestore {
 	if e.t.Status.Restore == nil {
 		e.t.Status.Restore = &v1alpha1.TaskRestore{}
@@ -187,7 +189,7 @@ func (e *restoreEngine) finishMembers() {
 	}
 }
 
-// restoreView is what a restore's decisions depend on.
+// restoreView collects the facts that a restore's decisions depend on.
 func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.Objects, now time.Time) restore.View {
 	st := &t.Status
 	v := restore.View{
@@ -219,7 +221,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		return len(m.Claims) == 0 || slices.ContainsFunc(m.Claims, func(c v1alpha1.TaskClaim) bool { return c.NewVolume == "" })
 	})
 	if e := c.Etcd.Value; e.SuspendedBy != "" && e.SuspendedBy == string(t.UID) && e.Suspended {
-		v.Suspended = true // also if the controller has crashed before it recorded that
+		v.Suspended = true // The controller may have crashed before recording the suspension.
 	}
 	if e, known := c.Etcd.Get(); known {
 		v.SuspensionLost = v.Suspended && !(e.Suspended && e.ProtectionDisabled) && e.Deleting.IsZero()
@@ -269,8 +271,8 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	return v
 }
 
-// statusLags says whether the status of an Etcd or its EtcdMembers has yet to show the members that answer. A missing Lease is not waited for:
-// it returns only when druid reconciles the spec.
+// statusLags reports whether the status of an Etcd resource or the EtcdMembers does not show the responding members yet. The result is
+// false if a Lease is missing, because etcd-druid recreates a Lease only when reconciling the spec.
 func statusLags(c *model.Cluster) bool {
 	if slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.NoLease }) {
 		return false

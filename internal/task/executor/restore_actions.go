@@ -16,7 +16,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// actions has what each step of package restore does.
+// actions maps each step of package restore to the function that executes the step.
 func (e *restoreEngine) actions() map[roll.Name]func(context.Context, roll.Step) error {
 	type (
 		ctx  = context.Context
@@ -83,7 +83,8 @@ func (e *restoreEngine) startMembers(ctx context.Context, step roll.Step) error 
 	return e.restorer.StartMembers(ctx, e.c, step.UID, e.view.StartReplicas())
 }
 
-// recordMembers deletes the pods first: data that they have made has the former member list.
+// recordMembers records a changed set of members. It first deletes the helper pods, because the data that they have built contains the
+// previous member list.
 func (e *restoreEngine) recordMembers(ctx context.Context, step roll.Step) error {
 	if err := e.restorer.RemoveWorkers(ctx, e.c, e.t, false); err != nil {
 		return err
@@ -102,7 +103,7 @@ func (e *restoreEngine) forgetPod(ctx context.Context, step roll.Step) error {
 
 func (e *restoreEngine) rebuildSource(ctx context.Context, step roll.Step) error {
 	r := e.t.Status.Restore
-	if r.PublishedRevision == 0 { // all members' data must be made with the same one
+	if r.PublishedRevision == 0 { // Every member's data must be built with the same revision.
 		r.PublishedRevision = e.view.Newest()
 	}
 	jobs, err := e.jobs()
@@ -131,7 +132,7 @@ func (e *restoreEngine) rebuildTargets(ctx context.Context, step roll.Step) erro
 	}))
 }
 
-// stopMembers records how many replicas there are, and then stops them.
+// stopMembers records the number of replicas, and then stops the members.
 func (e *restoreEngine) stopMembers(ctx context.Context, step roll.Step) error {
 	r := e.t.Status.Restore
 	if r.Replicas == nil {
@@ -145,7 +146,7 @@ func (e *restoreEngine) stopMembers(ctx context.Context, step roll.Step) error {
 		}
 		e.recordFences()
 	}
-	// Policy etcdmember-rollouts keeps the StatefulSet's controller from stopping these.
+	// The admission policy etcdmember-rollouts prevents the StatefulSet controller from deleting these pods.
 	e.t.Status.Workload.GuardedPods = e.view.StopLater()
 	if err := e.saveStep(ctx, step); err != nil {
 		return err
@@ -163,7 +164,7 @@ func (e *restoreEngine) readAsOwner(ctx context.Context, step roll.Step) (err er
 	return e.restorer.RemoveWorkers(ctx, e.c, e.t, false)
 }
 
-// jobs describe the work of the members' pods.
+// jobs returns the job for each member's helper pod.
 func (e *restoreEngine) jobs() ([]restore.Job, error) {
 	job, err := e.commonJob()
 	if err != nil {
@@ -179,11 +180,12 @@ func (e *restoreEngine) jobs() ([]restore.Job, error) {
 	return jobs, nil
 }
 
-// commonJob is what the jobs of all members have in common. The membership of a snapshot, a backup or a kept volume is known only to the pods.
+// commonJob returns the settings that the jobs of all members share. The member list in a snapshot, a backup or an archived volume is known
+// only to the helper pods.
 func (e *restoreEngine) commonJob() (restore.Job, error) {
 	job := restore.Job{Token: string(e.t.UID), Published: e.t.Status.Restore.PublishedRevision}
 	if members := len(e.view.Members); members != len(e.t.Spec.Members) {
-		job.Token += fmt.Sprint("-", members) // a pod keeps data with its token, which may have been made for the former members
+		job.Token += fmt.Sprint("-", members) // Change the token, so that no pod reuses data built for the previous members.
 	}
 	job.AllowLoss = ptr.Deref(e.view.Request.AllowDataLoss, false)
 	if !e.view.Elsewhere() {
@@ -218,7 +220,7 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 	return job, nil
 }
 
-// recordVolumes records the members' old and new volumes. With that the restore only goes forward.
+// recordVolumes records the members' old and new volumes. This is the restore's point of no return.
 func (e *restoreEngine) recordVolumes(ctx context.Context, step roll.Step) error {
 	if err := e.restorer.RetainRestored(ctx, e.c, e.t); err != nil {
 		return err

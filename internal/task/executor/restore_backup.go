@@ -16,7 +16,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// announced is the last snapshot of the backup, by the Leases that its sidecar renews with each one.
+// announced returns the backup's latest snapshot, according to the Leases that the backup sidecar renews with each snapshot.
 func (e *restoreEngine) announced(ctx context.Context) (last model.Snapshot, err error) {
 	c := e.c
 	if of := e.view.Request.BackupOf; of != "" {
@@ -34,12 +34,12 @@ func (e *restoreEngine) announced(ctx context.Context) (last model.Snapshot, err
 func lastSnapshot(b model.Backups) model.Snapshot {
 	last := model.Snapshot{Time: b.Full.Time, Revision: max(b.Full.Revision, b.Delta.Revision)}
 	if b.Delta.Time.After(last.Time) {
-		last.Time = b.Delta.Time // it checks for writes even if there are none
+		last.Time = b.Delta.Time // The sidecar's check counts even if there were no new writes.
 	}
 	return last
 }
 
-// readBackup has a pod read the backup, and notes on it what the store must have by now.
+// readBackup starts a pod that reads the backup. The latest announced snapshot, which the store must contain, is recorded on the pod.
 func (e *restoreEngine) readBackup(ctx context.Context) error {
 	announced, err := e.announced(ctx)
 	if err != nil {
@@ -52,11 +52,11 @@ func (e *restoreEngine) readBackup(ctx context.Context) error {
 func (e *restoreEngine) recordBackup() {
 	e.restoreStatus().Backup = storedBackup(e.view.BackupReader)
 	if found := (restore.Found{}); e.view.Request.BackupOf == "" && json.Unmarshal([]byte(e.view.BackupReader.Result), &found) == nil {
-		e.recordVersion(found.Version) // no member may be left to event it
+		e.recordVersion(found.Version) // There may be no member left to report the version.
 	}
 }
 
-// sidecarFindsGap is in the sidecar's error if a delta snapshot is missing. Its other errors may be the store's or the network's.
+// sidecarFindsGap appears in the sidecar's error if a delta snapshot is missing. Other errors may come from the store or the network.
 const sidecarFindsGap = "mismatched event revision"
 
 func storedBackup(reader restore.Worker) *v1alpha1.RestoreBackup {
@@ -87,7 +87,8 @@ func storedBackup(reader restore.Worker) *v1alpha1.RestoreBackup {
 	return b
 }
 
-// complete says up to when a backup has all writes, or which snapshots are missing in the store, by the last one that was announced before it was read.
+// complete returns the time up to which a backup contains all writes, or a message about snapshots that are missing from the store. last is
+// the latest snapshot that was announced before the backup was read.
 func complete(revision int64, last model.Snapshot) (until *metav1.Time, missing string) {
 	switch {
 	case revision < last.Revision:

@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// recordFences records the addresses of pods on nodes that can't be reached. Once these pods are deleted, no name leads to their members.
+// recordFences records the IP addresses of pods on unreachable nodes. After these pods are deleted, no DNS name resolves to their members.
 func (e *restoreEngine) recordFences() {
 	data := e.restoreStatus().Data
 	for _, m := range e.view.All() {
@@ -37,7 +37,8 @@ func (h *clusterActuator) unfenced(ctx context.Context, c *model.Cluster, data [
 		return nil, err
 	}
 	for i := range fenced.Members {
-		// The address may be that of another cluster's pod by now. So it is sent no password, and one that denies its ID counts as ours.
+		// The address may have been reused for another cluster's pod, so no password is sent. An etcd that refuses to report its cluster ID
+		// is assumed to belong to this cluster.
 		id := fenced.Members[i].ClusterID.Value
 		deniesID := id == "" && fenced.Members[i].Live.Value.Denied
 		mayBeOurs := id != "" && (len(ours) == 0 || slices.Contains(ours, id))

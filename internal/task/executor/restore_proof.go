@@ -16,9 +16,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// What a restore proves before it stops the members (rule 13), and after it has started them (rule 12).
+// This file has the checks that a restore makes before stopping the members (safety rule 13), and after starting them (safety rule 12).
 
-// answersOf is what a member answers, and what its pod says about its silence.
+// answersOf returns a member's response. If the member does not respond, the result has the likely reason from the pod's status.
 func answersOf(m *model.Member, objects *restore.Objects) restore.Live {
 	live, pod := m.Live.Value, m.PodState.Value
 	l := restore.Live{
@@ -37,16 +37,17 @@ func answersOf(m *model.Member, objects *restore.Objects) restore.Live {
 		}
 		l.Alarms = strings.Join(slices.Compact(slices.Sorted(slices.Values(alarms))), " and ")
 	case slices.ContainsFunc(objects.All(), func(o restore.Member) bool { return o.Name == m.Name && o.Pod.Exists && o.Pod.Address == "" }):
-		l.NotAsked = false // a pod without an address runs nothing, for example because its volume can't be attached
+		l.NotAsked = false // A pod without an address runs nothing, for example because a volume cannot be attached.
 	case unreached && live.NotAsked:
-		l.NotAsked = l.Ready // most Services publish no name for a pod that is not ready, so neither clients nor peers find it
+		l.NotAsked = l.Ready // Most Services publish no name for an unready pod, so clients and peers cannot reach the pod either.
 	case unreached:
-		l.NotAsked = pod.Etcd.State == "Running" // its network would have accepted or refused the connection, so a policy drops it
+		l.NotAsked = pod.Etcd.State == "Running" // A running pod would accept or refuse the connection, so a policy drops the traffic.
 	}
 	return l
 }
 
-// refusingIfDenied makes a step that a right, a quota or a policy keeps denying the end of a restore that can still go back.
+// refusingIfDenied wraps an action. If a missing permission, a quota or a policy keeps denying the step, and the restore can still be
+// rolled back, the wrapper records a refusal that ends the restore.
 func (e *restoreEngine) refusingIfDenied(execute func(context.Context, roll.Step) error) func(context.Context, roll.Step) error {
 	return func(ctx context.Context, step roll.Step) error {
 		err := execute(ctx, step)
@@ -79,7 +80,7 @@ func (e *restoreEngine) compareWithSource(ctx context.Context, step roll.Step) e
 	return e.compareAtEnd(ctx, e.c, step)
 }
 
-// countTimeout is for counting all keys, which a member does in its index and without reading the database.
+// countTimeout is the timeout for counting all keys. A member counts keys in its index, without reading the database.
 const countTimeout = 2 * time.Minute
 
 func (h *clusterActuator) countKeys(ctx context.Context, c *model.Cluster, member string, revision int64) (keys int64, known bool, err error) {
@@ -95,7 +96,7 @@ func (h *clusterActuator) countKeys(ctx context.Context, c *model.Cluster, membe
 	page, err := client.KeySizes(ctx, etcd.KeyRange{From: "\x00", End: etcd.NoEnd, Revision: revision, Limit: 1}, countTimeout)
 	switch {
 	case etcd.IsCompacted(err):
-		return 0, false, nil // a client has compacted since, so only the cluster's ID ties it to the source
+		return 0, false, nil // A client has compacted since, so only the cluster ID links the data to the source.
 	case err != nil:
 		return 0, false, err
 	}

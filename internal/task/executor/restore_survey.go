@@ -19,7 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// recordSurvey records what the pods have found, or what a running member answers.
+// recordSurvey records what the helper pods have found on the volumes, or what a running member reports.
 func (e *restoreEngine) recordSurvey(stopped bool) {
 	r := e.restoreStatus()
 	for i := range e.c.Members {
@@ -72,7 +72,7 @@ func (e *restoreEngine) recordEmptyVolumes() {
 	}
 }
 
-// onlyTrue is an optional field that is left out if it is false.
+// onlyTrue returns the value for an optional field. It returns nil for false, so that the field is omitted.
 func onlyTrue(b bool) *bool {
 	if !b {
 		return nil
@@ -80,7 +80,7 @@ func onlyTrue(b bool) *bool {
 	return &b
 }
 
-// dataOf is a member's data, and the alarms that it knows of.
+// dataOf returns the description of a member's data, and the alarms that the member knows about.
 func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.Alarm) {
 	data := v1alpha1.RestoreData{Member: m.Name, State: v1alpha1.RestoreDataUnknown}
 	if c := e.c.Member(m.Name); e.view.Replicas == 0 && e.view.Live[m.Name].Answers && c != nil {
@@ -97,7 +97,7 @@ func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.
 		}
 		data.Unapplied, data.Learner = max(0, data.Index-c.RaftAppliedIndex.Or(data.Index)), onlyTrue(c.Live.Value.Learner)
 		for _, listed := range c.Live.Value.List {
-			if !listed.Learner && listed.Name != "" { // unnamed ones have never started
+			if !listed.Learner && listed.Name != "" { // A member without a name has never started.
 				data.Voters = append(data.Voters, v1alpha1.RestoreVoter{Name: listed.Name, ID: v1alpha1.EtcdID(listed.ID), PeerURLs: listed.PeerURLs})
 			}
 		}
@@ -121,7 +121,7 @@ func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.
 	return foundData(data, &found), found.Alarms
 }
 
-// foundData takes over what a pod has found.
+// foundData copies the findings of a helper pod into data.
 func foundData(data v1alpha1.RestoreData, f *restore.Found) v1alpha1.RestoreData {
 	switch {
 	case f.Sound:
@@ -151,7 +151,7 @@ func foundData(data v1alpha1.RestoreData, f *restore.Found) v1alpha1.RestoreData
 	data.Removed, data.Learner, data.V2Keys, data.Origin = onlyTrue(f.Removed), onlyTrue(f.Learner), onlyTrue(f.V2Keys), truncate(f.Origin, 16)
 	for _, v := range f.Voters {
 		if v.Name == "" {
-			continue // it has never started
+			continue // The member has never started.
 		}
 		data.Voters = append(data.Voters, v1alpha1.RestoreVoter{Name: v.Name, ID: v1alpha1.EtcdID(v.ID), PeerURLs: v.PeerURLs})
 	}
@@ -165,7 +165,7 @@ func knownIDs(f *restore.Found) (ids []v1alpha1.EtcdID) {
 	return ids
 }
 
-// recordVersion records the newest minor version that was found: older data is from before an upgrade.
+// recordVersion records the newest minor version that was found. Data with an older version is from before an upgrade.
 func (e *restoreEngine) recordVersion(version string) {
 	r := e.restoreStatus()
 	if minor := restore.Minor(version); semver.Compare("v"+minor, "v"+r.Version) > 0 {

@@ -8,7 +8,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// stillDown continues the last message of a task that leaves its current member down. c is the last observation, and may be nil.
+// stillDown returns a suffix for the final message of a task that leaves the current member down, and otherwise an empty string. c is the
+// last observation, and may be nil.
 func stillDown(t *v1alpha1.EtcdMemberTask, c *model.Cluster) string {
 	current := beingCopied(t)
 	if current == nil || c == nil || c.Wanted.Or(0) == 0 {
@@ -20,7 +21,7 @@ func stillDown(t *v1alpha1.EtcdMemberTask, c *model.Cluster) string {
 	return fmt.Sprintf("; %s does not serve yet: see '%s'", current.Name, advice.Plugin("doctor").For(c.Key).With("--live"))
 }
 
-// mayServe goes by the member's answer, or by its pod if it has given none.
+// mayServe reports whether a member serves. If the member has not responded, the pod's readiness decides.
 func mayServe(m *model.Member) bool {
 	if answer, asked := m.Live.Get(); asked && answer.Err == "" {
 		return answer.Serves

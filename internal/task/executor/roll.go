@@ -41,7 +41,7 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (ro
 	if d.Kind == roll.Act && !e.view.Task.Begun {
 		t.Status.Baseline = baselineOf(&e.view)
 	}
-	if t != e.t { // a recorded step is being checked again
+	if t != e.t { // A recorded step is being checked again.
 		return d, nil
 	}
 	return d, e.updateGuard(ctx, d.Step)
@@ -54,12 +54,12 @@ func (e *rollEngine) action(name roll.Name) (action, bool) {
 	return e.endingImageTrials(e.givingUp(e.guarded(do))), ok
 }
 
-// conclude removes what the task has stored, except for the volumes and archives that it keeps.
+// conclude removes what the task has stored. Retained volumes and archives are kept.
 func (e *rollEngine) conclude(ctx context.Context, d roll.Decision) (v1alpha1.TaskPhase, error) {
 	deleted := slices.ContainsFunc(e.t.Status.Steps, func(s v1alpha1.TaskStep) bool {
 		return s.Name == string(roll.OrphanSet) && s.Object == e.view.Workload.SetUID
 	})
-	if !deleted { // Otherwise the StatefulSet's deletion may still take effect, and then the manifest is the only copy of it.
+	if !deleted { // Otherwise the StatefulSet's deletion may still take effect, leaving the manifest as the only copy.
 		if err := e.forgetManifest(ctx); err != nil {
 			return "", err
 		}

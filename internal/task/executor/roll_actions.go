@@ -14,10 +14,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// probeKey and the task's UID make the key that ProbeWrites writes. Kubernetes keeps its keys below /registry.
+// probeKey is the prefix of the key that ProbeWrites writes, and is followed by the task's UID. The prefix is outside /registry, where
+// Kubernetes keeps its keys.
 const probeKey = "etcdmember.github.io/probe/"
 
-// actions has what each step of package roll does.
+// actions maps each step of package roll to an action.
 func (e *rollEngine) actions() map[roll.Name]action {
 	type (
 		ctx  = context.Context
@@ -35,7 +36,7 @@ func (e *rollEngine) actions() map[roll.Name]action {
 
 		roll.CreateBudget: {execute: func(ctx ctx, _ step) error { return e.budgets.CreateBudget(ctx, c, t) }},
 		roll.DeleteBudget: {execute: func(ctx ctx, _ step) error { return e.budgets.DeleteBudget(ctx, t) }},
-		roll.GiveUp:       {}, // its record is all
+		roll.GiveUp:       {}, // This step is only recorded.
 
 		roll.KeepManifest: {execute: e.keepManifest},
 		roll.OrphanSet:    {execute: func(ctx ctx, s step) error { return e.sets.OrphanSet(ctx, c.Key.Name, s.UID, t) }},
@@ -45,7 +46,7 @@ func (e *rollEngine) actions() map[roll.Name]action {
 			execute: func(ctx ctx, s step) error {
 				return e.sets.RestoreStrategy(ctx, ns, c.Key.Name, s.UID, t.Status.Workload.UpdateStrategy, t)
 			},
-			// As long as it is not done, OnDelete counts as set by the task.
+			// Until this step is done, OnDelete counts as set by the task.
 			pending: func() bool { return e.view.Workload.Set != roll.SetAbsent && !e.view.Workload.RollingUpdate },
 		},
 
@@ -59,7 +60,7 @@ func (e *rollEngine) actions() map[roll.Name]action {
 		roll.BeginSoak:    e.recordMember(func(to *memberStatus, _ *roll.Member, now *metav1.Time) { to.VotingSince = now }),
 		roll.RestartSoak:  e.recordMember(func(to *memberStatus, _ *roll.Member, _ *metav1.Time) { to.VotingSince = nil }),
 		roll.FinishMember: e.recordMember(finishMember),
-		roll.AwaitFinish:  {}, // only plans have it
+		roll.AwaitFinish:  {}, // This step appears only in plans.
 
 		roll.TransferLeader: {execute: func(ctx ctx, s step) error { return e.membership.moveLeader(ctx, c, s.Member, s.To) }},
 		roll.EvictPod:       {record: e.recordVolumes, execute: func(ctx ctx, s step) error { return e.pods.Evict(ctx, ns, podOf(c, s.Member), s.UID, false) }},
@@ -112,14 +113,14 @@ func (e *rollEngine) actions() map[roll.Name]action {
 		roll.PromoteLearner: {execute: func(ctx ctx, s step) error {
 			return e.membership.promote(ctx, c, e.view.Membership.Leader, s.Member, s.UID)
 		}},
-		roll.LeaveHeld: {}, // its record is all
+		roll.LeaveHeld: {}, // This step is only recorded.
 
 		roll.DefragmentMember: {
 			record:  func(s step, _ time.Time) { countDefragmentation(t, s, 1) },
 			retract: func(t *v1alpha1.EtcdMemberTask, s step) { countDefragmentation(t, s, -1) },
 			execute: e.defragmentMember,
 		},
-		roll.NoteRevision:    {}, // its record is all
+		roll.NoteRevision:    {}, // This step is only recorded.
 		roll.CompactRevision: {execute: func(ctx ctx, _ step) error { return e.databases.compact(ctx, c, e.view.Task.Revision) }},
 		roll.DisarmAlarms:    {execute: func(ctx ctx, _ step) error { return e.databases.disarm(ctx, c) }},
 		roll.ProbeWrites:     {execute: func(ctx ctx, _ step) error { return e.databases.probeWrites(ctx, c, probeKey+string(t.UID)) }},
@@ -137,7 +138,7 @@ func (e *rollEngine) actions() map[roll.Name]action {
 	}
 }
 
-// keepManifest stores the StatefulSet's manifest, and then records where it is. The StatefulSet is only deleted after both.
+// keepManifest stores the StatefulSet's manifest, and then records the location. The StatefulSet is deleted only after both have succeeded.
 func (e *rollEngine) keepManifest(ctx context.Context, step roll.Step) error {
 	kept, err := e.sets.KeepManifest(ctx, e.c, e.t, step.UID)
 	if err != nil {
@@ -148,7 +149,8 @@ func (e *rollEngine) keepManifest(ctx context.Context, step roll.Step) error {
 	return nil
 }
 
-// yieldTemplate forgets the StatefulSet that the task began with, so that the present one can be recreated with the Etcd's size.
+// yieldTemplate forgets the StatefulSet that the task began with, so that the current StatefulSet can be recreated with the size from the
+// Etcd resource.
 func (e *rollEngine) yieldTemplate(ctx context.Context, _ roll.Step) error {
 	if err := e.sets.ForgetManifest(ctx, e.c, e.t); err != nil {
 		return err
@@ -158,8 +160,8 @@ func (e *rollEngine) yieldTemplate(ctx context.Context, _ roll.Step) error {
 	return nil
 }
 
-// recordStrategy records the update strategy that the task is about to replace. For a StatefulSet that was created again, the kept
-// manifest has it. If that was deleted and the set is as requested, the set has it.
+// recordStrategy records the update strategy that the task is about to override. For a recreated StatefulSet, the stored manifest already
+// has the original strategy. If that manifest was deleted and the StatefulSet is as requested, the current strategy is recorded.
 func (e *rollEngine) recordStrategy(step roll.Step, _ time.Time) {
 	w, now := e.t.Status.Workload, e.view.Workload
 	original := w.OldSetUID == "" || string(w.OldSetUID) == step.UID
@@ -169,14 +171,14 @@ func (e *rollEngine) recordStrategy(step roll.Step, _ time.Time) {
 	}
 }
 
-// recordVolumes records the volumes that are kept when a claim of a member, or its pod, is deleted.
+// recordVolumes records the volumes that become archives when a member's PVC or pod is deleted.
 func (e *rollEngine) recordVolumes(step roll.Step, now time.Time) {
 	if m := e.c.Member(step.Member); m != nil {
 		e.recordKept(m, step, now)
 	}
 }
 
-// deleteClaim deletes a claim. That can't be undone, so a dry run checks first that its pod may be evicted (rule 5).
+// deleteClaim deletes a PVC. The deletion is irreversible, so a dry run first checks that the member's pod can be evicted (safety rule 5).
 func (e *rollEngine) deleteClaim(ctx context.Context, step roll.Step) error {
 	if state := podState(e.c, step.Member); state != nil && state.Ready == "True" && state.Deleting.IsZero() {
 		if err := e.pods.Evict(ctx, e.t.Namespace, podOf(e.c, step.Member), state.UID, true); err != nil {
@@ -186,7 +188,8 @@ func (e *rollEngine) deleteClaim(ctx context.Context, step roll.Step) error {
 	return e.claims.DeleteClaim(ctx, e.t.Namespace, step.Claim, step.UID)
 }
 
-// sizeOf is the size that GrowClaim requests; nil for claims other than that of the member's data, which keep theirs.
+// sizeOf returns the size that GrowClaim requests. It returns nil for a PVC that does not contain the database, because such a PVC keeps
+// its size.
 func (e *rollEngine) sizeOf(step roll.Step) *resource.Quantity {
 	if m := e.c.Member(step.Member); m != nil && m.Claim.Value.Name != step.Claim {
 		return nil
@@ -194,7 +197,7 @@ func (e *rollEngine) sizeOf(step roll.Step) *resource.Quantity {
 	return e.dataSize()
 }
 
-// dataSize is the requested size of the claim of a member's data. Nil: it stays as it is.
+// dataSize returns the requested size of the PVC with the database. It returns nil if the size does not change.
 func (e *rollEngine) dataSize() *resource.Quantity {
 	if size := e.t.Spec.Config.RollVolumes.Size; size != nil || e.view.Storage.Size <= 0 {
 		return size

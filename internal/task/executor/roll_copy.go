@@ -15,7 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// copier moves a member to new volumes. mover.Move says in which order.
+// copier moves a member to new volumes. See mover.Move for the order of the calls.
 type copier interface {
 	ReadCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m mover.Move) (*model.Copy, error)
 	StartCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m mover.Move) error
@@ -27,7 +27,8 @@ type copier interface {
 	DiscardCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m mover.Move) (gone bool, err error)
 }
 
-// beingCopied is the record of the member whose volumes a task is copying, or is making for a join. Nil: there is none.
+// beingCopied returns the status of the member whose volumes the task is copying, or is preparing for a join. It returns nil if there is no
+// such member.
 func beingCopied(t *v1alpha1.EtcdMemberTask) *memberStatus {
 	i := slices.IndexFunc(t.Status.Members, func(m memberStatus) bool { return m.Phase == v1alpha1.TaskMemberInProgress })
 	if w := t.Status.Workload; i < 0 || w == nil || (w.Method != v1alpha1.VolumesCopied && t.Status.Members[i].Join == nil) {
@@ -36,7 +37,7 @@ func beingCopied(t *v1alpha1.EtcdMemberTask) *memberStatus {
 	return &t.Status.Members[i]
 }
 
-// moveOf describes the move of a member by its record.
+// moveOf builds a Move from a member's status.
 func moveOf(m *memberStatus, pod string) mover.Move {
 	move := mover.Move{Pod: pod}
 	if m.Join != nil {
@@ -48,7 +49,8 @@ func moveOf(m *memberStatus, pod string) mover.Move {
 	return move
 }
 
-// move describes the move of a step's member, with the requested class and size. The claim of the data is recorded first.
+// move returns the Move for a step's member, with the requested classes and size. The size applies only to the first PVC, which contains
+// the database.
 func (e *rollEngine) move(step roll.Step) mover.Move {
 	r, intent := e.t.Spec.Config.RollVolumes, e.c.ClaimIntent
 	move := moveOf(beingCopied(e.t), podOf(e.c, step.Member))
@@ -67,7 +69,7 @@ func (e *rollEngine) move(step roll.Step) mover.Move {
 	return move
 }
 
-// onMove returns the execution of a step that is one call for its member's move.
+// onMove returns an execute function that calls one method of copier with the Move for the step's member.
 func (e *rollEngine) onMove(call func(copier, context.Context, *v1alpha1.EtcdMemberTask, mover.Move) error) func(context.Context, roll.Step) error {
 	return func(ctx context.Context, step roll.Step) error { return call(e.copier, ctx, e.t, e.move(step)) }
 }
@@ -77,7 +79,7 @@ func (e *rollEngine) holdMember(ctx context.Context, step roll.Step) error {
 	return err
 }
 
-// bindTo binds a member's claims. The next pass sees whether that is complete.
+// bindTo returns an execute function that binds a member's PVCs to the given volumes. The next pass checks whether the binding is complete.
 func (e *rollEngine) bindTo(to mover.Volumes) func(context.Context, roll.Step) error {
 	return func(ctx context.Context, step roll.Step) error {
 		_, err := e.copier.BindVolumes(ctx, e.t, e.move(step), to)
@@ -89,8 +91,8 @@ func (e *rollEngine) startOnCopy(ctx context.Context, step roll.Step) error {
 	return e.copier.ReleaseMember(ctx, e.t, e.move(step), mover.NewVolumes)
 }
 
-// releaseMember lets a member run on the volumes that it has. These are its old ones, unless somebody else has released it or deleted a claim.
-// A join has changed no claim when it releases a member in this way, and the member may have none.
+// releaseMember lets a member start on its current volumes. These are the old volumes, unless someone else has released the member or
+// deleted a PVC. A join takes this step only before changing any PVC, and the member may have no PVC at all.
 func (e *rollEngine) releaseMember(ctx context.Context, step roll.Step) error {
 	on := mover.OldVolumes
 	for i, c := range e.copied().Claims {
@@ -101,7 +103,8 @@ func (e *rollEngine) releaseMember(ctx context.Context, step roll.Step) error {
 	return e.copier.ReleaseMember(ctx, e.t, e.move(step), on)
 }
 
-// discardCopy does not wait for the copying pod to end: its node may be dead, and the task owns it.
+// discardCopy discards a copy without waiting for the copier to terminate. The copier's node may be dead, and the pod is deleted with the
+// task anyway.
 func (e *rollEngine) discardCopy(ctx context.Context, step roll.Step) error {
 	_, err := e.copier.DiscardCopy(ctx, e.t, e.move(step))
 	return err
@@ -113,7 +116,7 @@ func (e *rollEngine) resetReclaimPolicy(ctx context.Context, step roll.Step) err
 	return e.claims.RestoreReclaimPolicy(ctx, e.t.Namespace, step.Claim, claims[i].Claim.Volume, step.Argument)
 }
 
-// copied is the observed state of the copy that is in progress. Its claims are in the order of the member's record.
+// copied returns the observed state of the copy in progress. The PVCs are in the same order as in the member's status.
 func (e *rollEngine) copied() *model.Copy {
 	i := slices.IndexFunc(e.view.Members, func(m roll.Member) bool { return m.Record.Phase == v1alpha1.TaskMemberInProgress })
 	return &e.view.Members[i].Copy
@@ -165,7 +168,7 @@ func copyOf(m *memberStatus) *v1alpha1.TaskCopy {
 	return m.Copy
 }
 
-// trackCopy records the progress of the first pass, and the last revision that the member is seen with before it stops.
+// trackCopy records the progress of the copy's first pass, and the member's last observed revision before the stop.
 func (e *rollEngine) trackCopy(t *v1alpha1.EtcdMemberTask) {
 	m := beingCopied(t)
 	if m == nil || m.Join != nil || (m.Copy != nil && m.Copy.ReleasedAt != nil) {
@@ -187,10 +190,11 @@ func (e *rollEngine) trackCopy(t *v1alpha1.EtcdMemberTask) {
 	}
 }
 
-// heldDown reports whether a member is down because the task holds it. What follows then does not depend on the members' answers.
+// heldDown reports whether a member is down because the task holds its pod. The next step then does not depend on the members' responses.
 func heldDown(c *model.Copy) bool { return c != nil && c.Pod.Held && (c.Pod.Deleting || c.Pod.Ended) }
 
-// releaseHeld removes the hold of a task that has ended with its cluster or namespace. Its finalizer would keep the pod for ever.
+// releaseHeld releases the held pod of a task that has ended because the cluster or the namespace was deleted. Otherwise the finalizer
+// would keep the pod forever.
 func (p *pass) releaseHeld(ctx context.Context) error {
 	m := beingCopied(p.t)
 	if m == nil || !slices.Contains(p.t.Finalizers, v1alpha1.FinalizerTask) || leftHeld(p.t) {

@@ -7,10 +7,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// defragmentationError says that etcd has tried, and failed.
+// defragmentationError means that etcd has started a defragmentation, and that the defragmentation has failed.
 type defragmentationError struct{ error }
 
-// defragmentMember records such a failure as a leftover, by which the next decision ends the task.
+// defragmentMember defragments a member. A defragmentationError is recorded as a leftover, which makes the next decision end the task.
 func (e *rollEngine) defragmentMember(ctx context.Context, step roll.Step) error {
 	err := e.databases.defragment(ctx, e.c, step.Member, step.UID)
 	if errors.As(err, &defragmentationError{}) {

@@ -15,9 +15,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// Rule 13: the controller tries what a task needs before its first step, and gives up a preparation that keeps being refused.
+// Before a task's first step, the controller tries the requests that the task needs. Later, the task gives up if a preparatory step keeps
+// being refused (safety rule 13).
 
-// decideAfterTrying is roll.Decide. Before the first step it tries the steps of the task's plan.
+// decideAfterTrying is like roll.Decide, but tries all planned steps as dry runs before the task begins.
 func (e *rollEngine) decideAfterTrying(ctx context.Context) roll.Decision {
 	d := roll.Decide(e.view)
 	if d.Kind != roll.Act || e.view.Task.Begun {
@@ -31,7 +32,7 @@ func (e *rollEngine) decideAfterTrying(ctx context.Context) roll.Decision {
 	return roll.Decide(e.view)
 }
 
-// obstacleOf returns the obstacle that an error shows, or none if the error may pass.
+// obstacleOf converts an error into a failed precondition. It returns the zero value if the error may be temporary.
 func obstacleOf(err error) roll.Obstacle {
 	switch {
 	case kubeclient.IsRefusal(err):
@@ -52,7 +53,7 @@ func (h *clusterActuator) try(ctx context.Context, c *model.Cluster, t *v1alpha1
 	return h.checkRoot(ctx, c, leader)
 }
 
-// needsOf returns what steps need of Kubernetes, and whether they need etcd's root.
+// needsOf returns the changes that the steps make in Kubernetes, and whether the steps require etcd's root role.
 func needsOf(steps []roll.Step) (needs preflight.Needs, root bool) {
 	for _, s := range steps {
 		switch s.Name {
@@ -78,7 +79,8 @@ func needsOf(steps []roll.Step) (needs preflight.Needs, root bool) {
 	return needs, root
 }
 
-// givingUp makes an action record the step GiveUp if it keeps being refused. The record is saved with the failure.
+// givingUp wraps an action, so that the step GiveUp is recorded if the action keeps being refused. The record is saved together with the
+// failure.
 func (e *rollEngine) givingUp(do action) action {
 	execute := do.execute
 	if execute == nil {
@@ -96,7 +98,8 @@ func (e *rollEngine) givingUp(do action) action {
 	return do
 }
 
-// checkFiles creates the pod that looks for a single member's files. The task does without one that can't be created.
+// checkFiles creates the pod that looks for the files of a single-member cluster. If the pod cannot be created, the task continues without
+// the check.
 func (e *rollEngine) checkFiles(ctx context.Context, step roll.Step) error {
 	err := e.measurer.MeasureVolume(ctx, e.c, e.t, step.Member)
 	keepsFailing := err != nil && e.now().Sub(e.lastStepAt()) > roll.ObstacleGrace
@@ -107,7 +110,7 @@ func (e *rollEngine) checkFiles(ctx context.Context, step roll.Step) error {
 	return nil
 }
 
-// lastStepAt is when a task that has started recorded its last step.
+// lastStepAt returns when the last step was recorded, or the task's start time if there is no step. The task must have started.
 func (p *pass) lastStepAt() time.Time {
 	if steps := p.t.Status.Steps; len(steps) > 0 {
 		return steps[len(steps)-1].RecordedAt.Time

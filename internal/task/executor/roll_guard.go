@@ -11,20 +11,22 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// Rule 15: while a task has one member down, the StatefulSet's controller stops no second one. Policy etcdmember-rollouts reads the pods from the status.
+// While a task has one member down, the StatefulSet controller must not stop a second member (safety rule 15). The admission policy
+// etcdmember-rollouts enforces this rule, and reads the guarded pods from the task's status.
 
-// rolloutGuard checks that policy.
+// rolloutGuard checks the admission policy etcdmember-rollouts.
 type rolloutGuard interface {
 	// confirmGuard fails unless a pod is guarded.
 	confirmGuard(ctx context.Context, namespace, pod string) error
-	// resumeRollout has the StatefulSet's controller try again to delete a pod that was guarded.
+	// resumeRollout makes the StatefulSet controller retry the deletion of a pod that is no longer guarded.
 	resumeRollout(ctx context.Context, set model.Key, pod string)
 }
 
 // maxGuarded is how many pods the schema of a task's status allows.
 const maxGuarded = 15
 
-// guardedPods are the other desired pods if the member in progress is down, or is about to be. While all are up, a rolling update goes first.
+// guardedPods returns the pods of the other desired members if the member in progress is down or about to be stopped. Otherwise it returns
+// nil, so that a rolling update can proceed first.
 func (e *rollEngine) guardedPods(next roll.Step) (pods []string) {
 	down := next.Effects.Has(safety.StopsMember) || next.Name.Disrupts()
 	for _, m := range e.view.Members {
@@ -65,7 +67,8 @@ func (e *rollEngine) updateGuard(ctx context.Context, next roll.Step) error {
 	return nil
 }
 
-// guarded makes a step that stops a member for a hold confirm the policy first. Other tasks also run where no policies are installed.
+// guarded wraps an action, so that the policy is confirmed before a held member is stopped. Tasks that hold no member skip this check,
+// because they also run where no policies are installed.
 func (e *rollEngine) guarded(do action) action {
 	if do.execute == nil || beingCopied(e.t) == nil || !e.view.Workload.RollingUpdate {
 		return do
@@ -89,6 +92,6 @@ func (h *clusterActuator) confirmGuard(ctx context.Context, namespace, pod strin
 
 func (h *clusterActuator) resumeRollout(ctx context.Context, set model.Key, pod string) {
 	if statefulset.AwaitGuard(ctx, h.dynamic, set.Namespace, pod, false) == nil {
-		_ = statefulset.Wake(ctx, h.dynamic, set.Namespace, set.Name) // its controller also tries again by itself, only later
+		_ = statefulset.Wake(ctx, h.dynamic, set.Namespace, set.Name) // Otherwise the StatefulSet controller retries after its backoff.
 	}
 }

@@ -42,8 +42,8 @@ func (e *rollEngine) decideWithImages(ctx context.Context, d roll.Decision) (rol
 	return roll.Decide(e.view), nil
 }
 
-// endingImageTrials makes an action delete the pods that have tried images once it has stopped a member, because the next member needs a new trial.
-// It also deletes them if the action is refused, because a quota may count them.
+// endingImageTrials wraps an action, so that the pods of image trials are deleted after a member is stopped, because the next member needs
+// a new trial. The pods are also deleted if the action is refused, because they may count against a quota.
 func (e *rollEngine) endingImageTrials(do action) action {
 	execute := do.execute
 	if execute == nil || !triesImages(e.t) {

@@ -15,13 +15,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// joiner gives a member empty volumes, and changes the member list for it. The methods of copier hold it and switch its volumes.
+// joiner prepares empty volumes for a member that rejoins the cluster. The methods of copier hold the member and swap the volumes.
 type joiner interface {
 	StartLocator(ctx context.Context, t *v1alpha1.EtcdMemberTask, pod, node string) error
 	PrepareVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, m mover.Move, job model.JoinJob) error
 }
 
-// beginWithJoin is beginMember, and also fixes how the member joins again.
+// beginWithJoin is like beginMember, but also records how the member rejoins.
 func (e *rollEngine) beginWithJoin(to *memberStatus, from *roll.Member, now *metav1.Time) {
 	beginMember(to, from, now)
 	switch e.view.Storage.Join {
@@ -32,18 +32,18 @@ func (e *rollEngine) beginWithJoin(to *memberStatus, from *roll.Member, now *met
 	}
 }
 
-// locateData is the first step that needs etcd's root, or prepares for one (rule 13).
+// locateData starts a locator. It first checks for etcd's root role, which the later steps of a join require (safety rule 13).
 func (e *rollEngine) locateData(ctx context.Context, step roll.Step) error {
 	if err := e.membership.checkRoot(ctx, e.c, e.view.Membership.Leader); err != nil {
 		return err
 	}
-	pod := ptr.Deref(podState(e.c, step.Argument), model.Pod{}) // without one, any node will do
+	pod := ptr.Deref(podState(e.c, step.Argument), model.Pod{}) // Without a pod, the locator can run on any node.
 	return e.joiner.StartLocator(ctx, e.t, podOf(e.c, step.Argument), pod.Node)
 }
 
 // recordLayout records the member's directories, and the owner of the files that were found on the volumes of the member step.Argument.
 func (e *rollEngine) recordLayout(step roll.Step, _ time.Time) {
-	l, _ := e.view.Layout(step.Member, step.Argument) // the step is decided only if they are known
+	l, _ := e.view.Layout(step.Member, step.Argument) // This step is chosen only if the directories are known.
 	to := beingCopied(e.t).Join
 	to.DataDir, to.WALDir, to.User, to.Group = l.Data, l.WAL, int64(l.UID), int64(l.GID)
 }
@@ -75,7 +75,8 @@ func (e *rollEngine) confirmEvictionsDenied(ctx context.Context, step roll.Step)
 	return errors.New("no other member has a pod")
 }
 
-// recordReplacedClaims records the claims that a join is about to delete. The StatefulSet may have created them after the member began.
+// recordReplacedClaims records the PVCs that a join is about to delete. The StatefulSet may have created them after the task began with
+// this member.
 func (e *rollEngine) recordReplacedClaims() {
 	record := beingCopied(e.t)
 	i := slices.IndexFunc(e.view.Members, func(m roll.Member) bool { return m.Name == record.Name })
@@ -88,13 +89,14 @@ func (e *rollEngine) recordReplacedClaims() {
 	}
 }
 
-// leftHeld reports whether a task may have ended without a volume that its member may start on.
+// leftHeld reports whether a task may have left a member held, because there is no volume on which the member can safely start.
 func leftHeld(t *v1alpha1.EtcdMemberTask) bool {
 	return t.Status.Reason != v1alpha1.TaskReasonNamespaceDeleted &&
 		(len(t.Status.Left) > 0 || slices.ContainsFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.LeaveHeld) }))
 }
 
-// listed is the cluster without the other members that are not in the member list. Each needs a task of its own.
+// listed returns the cluster without the members that are neither part of the task nor in etcd's member list. Each of these members needs a
+// separate task.
 func (e *rollEngine) listed() *model.Cluster {
 	if !e.view.Membership.Known || e.view.Storage.Join != roll.JoinByTask {
 		return e.c

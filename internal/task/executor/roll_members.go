@@ -14,7 +14,7 @@ import (
 
 type memberStatus = v1alpha1.TaskMemberStatus
 
-// recordMember returns an action that only changes what the task records of the step's member.
+// recordMember returns an action that only changes the entry for the step's member in the task's status.
 func (e *rollEngine) recordMember(change func(to *memberStatus, from *roll.Member, now *metav1.Time)) action {
 	return action{record: func(step roll.Step, now time.Time) {
 		i := slices.IndexFunc(e.t.Status.Members, func(m memberStatus) bool { return m.Name == step.Member })
@@ -23,7 +23,8 @@ func (e *rollEngine) recordMember(change func(to *memberStatus, from *roll.Membe
 	}}
 }
 
-// beginMember records a member's identity. One that was done begins again if its new claim was deleted, and its former record is dropped.
+// beginMember records a member's identity before the change. A finished member begins again if its new PVC was deleted, and the previous
+// record is then dropped.
 func beginMember(to *memberStatus, from *roll.Member, now *metav1.Time) {
 	*to = memberStatus{Name: to.Name, Phase: v1alpha1.TaskMemberInProgress, StartedAt: now, OldID: v1alpha1.EtcdID(from.ID), OldPodUID: v1alpha1.UID(from.Pod.UID)}
 	to.OldRevision = from.Revision
@@ -31,7 +32,7 @@ func beginMember(to *memberStatus, from *roll.Member, now *metav1.Time) {
 		to.Comparison = from.Record.Comparison
 	}
 	if from.Listed == roll.Unstarted || from.Listed == roll.UnstartedLearner {
-		to.OldID = "" // it never had data, and may start with that ID
+		to.OldID = "" // The member never had data, and may start with this ID.
 	}
 	for _, claim := range from.Claims {
 		to.Claims = append(to.Claims, v1alpha1.TaskClaim{
@@ -66,7 +67,7 @@ func settingsOf(claim roll.Claim) *v1alpha1.TaskClaimSettings {
 	return settings
 }
 
-// countDefragmentation changes how often the step's member was defragmented.
+// countDefragmentation adjusts the number of defragmentations that is recorded for the step's member.
 func countDefragmentation(t *v1alpha1.EtcdMemberTask, step roll.Step, by int32) {
 	for i := range t.Status.Members {
 		if m := &t.Status.Members[i]; m.Name == step.Member {

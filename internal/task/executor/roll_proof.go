@@ -7,12 +7,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// Before a roll changes members, it records etcd's own account of the cluster (rule 20).
+// Before a roll changes any member, the task records what etcd reports about the cluster (safety rule 20).
 
 // maxVoters is how many voters the schema of a task's status allows.
 const maxVoters = 15
 
-// baselineOf is nil if no quorum answers.
+// baselineOf returns the cluster's voters and revision. It returns nil if no quorum confirms the member list.
 func baselineOf(v *roll.View) *v1alpha1.TaskBaseline {
 	if !v.Membership.Known {
 		return nil
@@ -29,7 +29,7 @@ func baselineOf(v *roll.View) *v1alpha1.TaskBaseline {
 		}
 		b.Voters, revisions = append(b.Voters, voter), append(revisions, m.Revision)
 	}
-	// The highest one may be that of a member which has diverged, and is to be replaced.
+	// Use the revision that a quorum has reached. The highest revision may belong to a diverged member that is about to be replaced.
 	slices.Sort(revisions)
 	if i := len(revisions) - v.Membership.Quorum(); i >= 0 {
 		b.Revision = revisions[i]

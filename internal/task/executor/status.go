@@ -19,7 +19,7 @@ import (
 // evidenceEvery is how often evidence is saved while nothing else changes.
 const evidenceEvery = 15 * time.Second
 
-// save writes the task's status if it has changed, and continues with the task as the API server stored it.
+// save writes the task's status if anything has changed. The pass then continues with the status that the API server has stored.
 func (p *pass) save(ctx context.Context, phase v1alpha1.TaskPhase, step, reason, message string) error {
 	st := &p.t.Status
 	st.Phase, st.Step, st.Reason, st.Message = phase, truncate(step, 256), reason, truncate(message, 2048)
@@ -43,8 +43,8 @@ func (p *pass) save(ctx context.Context, phase v1alpha1.TaskPhase, step, reason,
 	return nil
 }
 
-// onlyAnnotated reports whether nothing that a decision depends on has changed since the task was read, and then continues with its new version.
-// A campaign annotates a task every few seconds, so the result of a long step could never be saved otherwise.
+// onlyAnnotated reports whether a campaign's annotation is the only relevant change since the task was read. If so, the pass adopts the new
+// resourceVersion. A campaign annotates a task every few seconds, so the result of a long step could otherwise never be saved.
 func (p *pass) onlyAnnotated(ctx context.Context) bool {
 	now, err := p.store.Task(ctx, p.t.Namespace, p.t.Name)
 	if err != nil || now == nil || now.UID != p.t.UID || now.ResourceVersion == p.t.ResourceVersion {
@@ -59,8 +59,8 @@ func (p *pass) onlyAnnotated(ctx context.Context) bool {
 	return same
 }
 
-// changed reports whether the status differs from what the API server has. New samples of an observer alone count every
-// evidenceEvery; the result of comparing hashes counts at once, since the end of the task depends on it.
+// changed reports whether the status differs from the stored status. New samples from the observer count as a change only once per
+// evidenceEvery. The result of a comparison counts immediately, because the task's outcome depends on that result.
 func (p *pass) changed() bool {
 	a, b := p.stored.Status.DeepCopy(), p.t.Status.DeepCopy()
 	if old, now := a.Evidence, b.Evidence; old != nil && now != nil {
@@ -74,7 +74,7 @@ func (p *pass) changed() bool {
 	return !equality.Semantic.DeepEqual(a, b)
 }
 
-// conditions sets the conditions Ready, Reconciling and Stalled.
+// conditions sets the conditions Ready, Reconciling, Queued and Stalled.
 func (p *pass) conditions() {
 	t := p.t
 	set := func(kind string, status bool, reason, message string) {
@@ -126,7 +126,7 @@ func progress(t *v1alpha1.EtcdMemberTask) time.Time {
 		later(queued.LastTransitionTime.Time)
 	}
 	for _, s := range t.Status.Steps {
-		later(s.RecordedAt.Time) // not DoneAt, which is set when the next decision is made
+		later(s.RecordedAt.Time) // Do not use DoneAt, which is set only at the next decision.
 		if roll.Name(s.Name).Has(roll.Expensive) && s.DoneAt != nil {
 			later(s.DoneAt.Time) // Such a step takes minutes on a large database.
 		}
@@ -146,7 +146,7 @@ func truncate(s string, n int) string {
 		return s
 	}
 	cut := n - len("…")
-	for cut > 0 && s[cut]&0xC0 == 0x80 { // not within a character
+	for cut > 0 && s[cut]&0xC0 == 0x80 { // Do not cut inside a UTF-8 character.
 		cut--
 	}
 	return s[:cut] + "…"

@@ -10,34 +10,35 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// Store reads and writes tasks and what they lock. It bypasses the cache.
+// Store reads and writes tasks, their EtcdMembers and their locks. It bypasses the cache.
 type Store interface {
-	// Task reads a task; nil: it does not exist.
+	// Task reads a task. It returns nil if the task does not exist.
 	Task(ctx context.Context, namespace, name string) (*v1alpha1.EtcdMemberTask, error)
-	// SaveStatus writes the status, if the task is as it was read, and returns the task as the API server stored it.
+	// SaveStatus writes the status, and returns the stored task. It fails if the task has changed since being read.
 	SaveStatus(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error)
 	// SetTaskFinalizer and SetMemberFinalizer set or remove a finalizer, so that the object exists until the task is finished.
 	SetTaskFinalizer(ctx context.Context, t *v1alpha1.EtcdMemberTask, set bool) error
 	SetMemberFinalizer(ctx context.Context, m *v1alpha1.EtcdMember, set bool) error
-	// Member reads an EtcdMember; nil: it does not exist.
+	// Member reads an EtcdMember. It returns nil if the EtcdMember does not exist.
 	Member(ctx context.Context, namespace, name string) (*v1alpha1.EtcdMember, error)
-	// Lock takes or renews the cluster's lock for the task. other is the unfinished task that has it; nil: this one has it.
+	// Lock takes or renews the cluster's lock for t. If another unfinished task holds the lock, that task is returned. If both results are
+	// nil, t holds the lock.
 	Lock(ctx context.Context, t *v1alpha1.EtcdMemberTask) (other *lock.Task, err error)
 	Unlock(ctx context.Context, t *v1alpha1.EtcdMemberTask) error
 	// Remove deletes a finished task.
 	Remove(ctx context.Context, t *v1alpha1.EtcdMemberTask) error
 }
 
-// queueInterval is how often a queued task checks whether it is next. That costs no request.
+// queueInterval is how often a queued task checks its position in the queue. The check sends no request.
 const queueInterval = 2 * time.Second
 
-// Queue limits how many clusters are under disruption.
+// Queue limits how many clusters are disrupted at the same time.
 type Queue interface {
 	Limit() int
-	// Keeps reports, without a request, that a task is queued and must stay so.
+	// Keeps reports whether a task is queued and must keep waiting. It sends no request.
 	Keeps(ctx context.Context, key types.NamespacedName) bool
-	// Admits reports whether a task that has not started may do so in this pass.
+	// Admits reports whether a task may start in this pass.
 	Admits(ctx context.Context, t *v1alpha1.EtcdMemberTask) (bool, error)
-	// Settle ends a pass. t is nil if the task is gone.
+	// Settle is called at the end of each pass. t is nil if the task is gone.
 	Settle(key types.NamespacedName, t *v1alpha1.EtcdMemberTask)
 }

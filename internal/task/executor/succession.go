@@ -16,10 +16,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Rule 17: a task writes on volumes and claims what has become of their data, because the task itself is eventually deleted. All of it follows from
-// the task's status, so also a task that an earlier release has begun leaves a full record.
+// A task records on volumes and PVCs what has happened to their data, because the task itself is eventually deleted (safety rule 17). The
+// records are derived only from the task's status, so a task that an earlier release started also leaves complete records.
 
-// archivist writes that record.
+// archivist writes the records on volumes and PVCs.
 type archivist interface {
 	SettleVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, namespaceDeleted, held bool) ([]v1alpha1.TaskArchive, error)
 	LabelArchive(ctx context.Context, namespace, volume string, r v1alpha1.ArchiveRecord) error
@@ -33,7 +33,8 @@ const (
 	maxArchives = 64
 )
 
-// accountForVolumes leaves each volume that the task has touched in use or an archive, and records which continues which.
+// accountForVolumes ensures that each volume that the task has touched is either in use or archived. For each archive, it records which
+// volume has taken over the data.
 func (p *pass) accountForVolumes(ctx context.Context, phase v1alpha1.TaskPhase, reason string) error {
 	t, config := p.t, p.t.Spec.Config
 	changes := t.Status.StartedAt != nil && (config.RollVolumes != nil || config.Replace != nil || config.Restore != nil)
@@ -56,13 +57,14 @@ func (p *pass) accountForVolumes(ctx context.Context, phase v1alpha1.TaskPhase, 
 		}
 	}
 	t.Status.Archives = t.Status.Archives[:min(len(t.Status.Archives), maxArchives)]
-	if !changes || config.Restore != nil { // a restore annotates its claims as it creates them
+	if !changes || config.Restore != nil { // A restore annotates the PVCs when creating them.
 		return nil
 	}
 	return p.markFilled(ctx)
 }
 
-// orWarn returns an error that may pass. A missing right, or an older admission policy, must not keep a task from ending: without a record nothing is pruned.
+// orWarn returns err if a retry may help, and otherwise sends a warning Event and returns nil. A missing permission or an older admission
+// policy must not prevent a task from ending. That is safe, because a volume without a record is never pruned.
 func (p *pass) orWarn(err error, what string) error {
 	if err != nil && (kubeclient.IsRefusal(err) || forced(p.t) || gaveUp(p.t)) {
 		p.event(p.t, true, reasonNotLabelled, fmt.Sprintf("%s: %v", what, err))
@@ -71,7 +73,7 @@ func (p *pass) orWarn(err error, what string) error {
 	return err
 }
 
-// markFilled annotates the new claims of the members that are verified.
+// markFilled annotates the new PVCs of the verified members.
 func (p *pass) markFilled(ctx context.Context) error {
 	for _, m := range p.t.Status.Members {
 		for _, claim := range m.Claims {
@@ -86,7 +88,8 @@ func (p *pass) markFilled(ctx context.Context) error {
 	return nil
 }
 
-// dataSince is since when the data exists that a member has got from the others. Zero: unknown.
+// dataSince returns the creation time of the data that a member has received from the other members. It returns the zero time if the time
+// is unknown.
 func (p *pass) dataSince(m memberStatus) time.Time {
 	if p.c == nil || p.copies(m) {
 		return time.Time{}
@@ -107,7 +110,7 @@ func (p *pass) dataSince(m memberStatus) time.Time {
 	return slices.MinFunc(times, time.Time.Compare)
 }
 
-// verified reports whether a member has proven its data on its new volumes, and no comparison of hashes has contradicted that.
+// verified reports whether a member's data was verified on the new volumes, and no comparison has found a difference.
 func (p *pass) verified(m memberStatus) bool {
 	evidence := p.t.Status.Evidence
 	return m.Phase == v1alpha1.TaskMemberDone && (evidence == nil || evidence.Difference == "")
@@ -125,7 +128,7 @@ func (p *pass) copies(m memberStatus) bool {
 	return m.Join == nil && w != nil && w.Method == v1alpha1.VolumesCopied
 }
 
-// archiveRecord says whose data an archive has, and which volume continues it.
+// archiveRecord returns the record of an archive, which says whose data the archive contains, and which volume has taken over that data.
 func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 	t, st := p.t, &p.t.Status
 	r := v1alpha1.ArchiveRecord{Cluster: t.Spec.ClusterRef, Member: a.Member, ClusterID: st.ClusterID, Revision: a.Revision, Task: t.Name}
@@ -140,7 +143,7 @@ func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 	next, policy, old := "", "", false
 	for _, claim := range m.Claims {
 		switch a.Location {
-		case "": // a snapshot that is yet to be taken
+		case "": // The VolumeSnapshot has not been created yet.
 		case claim.OldVolume:
 			next, policy, old = claim.NewVolume, claim.OldReclaimPolicy, true
 			r.Revision = max(r.Revision, m.OldRevision)
@@ -157,7 +160,7 @@ func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 		}
 	}
 	switch replaced := next != "" && next != a.Location; {
-	case t.Spec.Config.Archive != nil: // it was kept on request, and nothing was to continue it
+	case t.Spec.Config.Archive != nil: // The user requested this archive, so there is no successor.
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified
 	case m.Phase != v1alpha1.TaskMemberDone && policy != "Delete":
 		r.NoSuccessor = v1alpha1.ArchiveInterrupted
@@ -167,14 +170,15 @@ func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 		r.NoSuccessor = v1alpha1.ArchiveEmpty
 	case st.Restore != nil && (st.Restore.Made == nil || !restore.Continues(st.Restore, a.Member)):
 		r.NoSuccessor = v1alpha1.ArchiveLeftOut
-	case st.Restore != nil && a.Member != st.Restore.Source: // it is not proven equal, so it may have the good copy of a value (rule 22)
+	case st.Restore != nil && a.Member != st.Restore.Source: // The data is not proven equal, so the volume may have the only good copy of a value (rule 22).
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified
 	case st.Restore != nil:
 		r.Successor, r.RestoredClusterID, r.RestoredRevision = next, st.Restore.Made.ClusterID, st.Restore.Made.Revision
 	case p.copies(m) && !skippedComparison(st), safety.Continued(m, st):
 		r.Successor = next
 	default:
-		// It was not found equal to the others, so its volume may have another history, even the only real one.
+		// The member's data was not found equal to the others. The volume may contain a different history, which may even be the only
+		// correct one.
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified
 	}
 	return r

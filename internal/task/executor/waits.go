@@ -11,14 +11,15 @@ import (
 )
 
 const (
-	// longestInterval keeps a task that waits below one request a second: a pass takes up to 30.
+	// longestInterval keeps a waiting task below one request per second, because a pass sends up to 30 requests.
 	longestInterval = 40 * time.Second
-	// usualWait is how long a task that has started keeps its pace. A member needs about as long to come back. A repair keeps it for
-	// longer, because its cluster is down while pods work on large databases.
+	// usualWait is how long a started task polls at the normal rate before backing off. A member needs about that long to come back.
+	// usualRepair is the longer period for a repair, during which the cluster is down while helper pods work on large databases.
 	usualWait, usualRepair = time.Minute, 10 * time.Minute
 )
 
-// Waits gives a task the fewer passes, the longer it has waited for the same thing. The zero value is ready.
+// Waits implements the backoff of waiting tasks. The interval between passes grows while a task waits for the same thing. The zero value is
+// ready to use.
 type Waits struct {
 	mu    sync.Mutex
 	tasks map[types.NamespacedName]*waitState
@@ -27,17 +28,18 @@ type Waits struct {
 type waitState struct {
 	cause waitCause
 	since time.Time
-	// slowed: its next pass is later than the executor has asked for.
+	// slowed is true if the next pass is later than the executor has requested.
 	slowed bool
 }
 
-// waitCause changes whenever a task gets further, or a person changes it.
+// waitCause identifies what a task is waiting for. The value changes whenever the task makes progress or a user edits the spec.
 type waitCause struct {
 	reason               string
 	generation, progress int64
 }
 
-// Stretch returns when the next pass over a task is due, which the executor has asked for after again. t is nil if the task is gone.
+// Stretch returns the delay until the next pass over a task. again is the delay that the executor has requested. t is nil if the task is
+// gone.
 func (w *Waits) Stretch(key types.NamespacedName, t *v1alpha1.EtcdMemberTask, again time.Duration, now time.Time) time.Duration {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -57,7 +59,7 @@ func (w *Waits) Stretch(key types.NamespacedName, t *v1alpha1.EtcdMemberTask, ag
 	waited := now.Sub(state.since)
 	switch typ, _ := task.TypeOf(t.Spec.Config); {
 	case awaitsPerson(t):
-		waited *= 8 // a change of the task has a pass at once
+		waited *= 8 // Back off faster, because editing the task triggers a pass anyway.
 	case t.Status.StartedAt != nil && typ.Has(task.Repairs):
 		waited -= usualRepair
 	case t.Status.StartedAt != nil:
@@ -68,7 +70,7 @@ func (w *Waits) Stretch(key types.NamespacedName, t *v1alpha1.EtcdMemberTask, ag
 	return longer
 }
 
-// Wake restores a task's pace, because its cluster has changed. It reports whether the task needs a pass for that.
+// Wake resets a task's backoff after the cluster has changed. It reports whether the task was backing off, and therefore needs a pass.
 func (w *Waits) Wake(key types.NamespacedName) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -80,15 +82,15 @@ func (w *Waits) Wake(key types.NamespacedName) bool {
 	return true
 }
 
-// mayIdle reports whether a task waits for something that need not be watched closely. A soak must see each failure of its member, and a forced
-// abort has limits on its waits.
+// mayIdle reports whether a waiting task may back off. A soaking task must not, because the soak must see every failure of the member. A
+// task that is aborted by force must not either, because its waits have short timeouts.
 func mayIdle(t *v1alpha1.EtcdMemberTask) bool {
 	waits := t.Status.Phase == v1alpha1.TaskPending || t.Status.Phase == v1alpha1.TaskWaiting || t.Status.Phase == v1alpha1.TaskPaused
 	watchedClosely := t.Status.Reason == v1alpha1.TaskReasonSoaking || forced(t) || gaveUp(t)
 	return waits && task.Attended(t) && !task.Queued(t) && !watchedClosely
 }
 
-// untilNotAfter shortens the time until the next pass of a task that expires before, since no event reports that.
+// untilNotAfter shortens a delay so that the next pass runs when the task expires, because no event reports the expiry.
 func untilNotAfter(t *v1alpha1.EtcdMemberTask, again time.Duration, now time.Time) time.Duration {
 	if notAfter := task.NotAfter(t); t.Status.StartedAt == nil && !notAfter.IsZero() {
 		return max(min(again, notAfter.Sub(now)+time.Second), pollInterval)

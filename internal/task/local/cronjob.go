@@ -19,13 +19,14 @@ import (
 type CronJob struct {
 	Schedule, Image string
 	Distribution    *distribution.Distribution
-	// CA, Cert and Key are files on the node. Empty: the distribution's.
+	// CA, Cert and Key are paths on the node. An empty path selects the distribution's default.
 	CA, Cert, Key string
-	// Args are the plugin's, without those for the certificates.
+	// Args are the plugin's arguments, without the flags for the certificates.
 	Args []string
 }
 
-// Object returns the manifest. The pod gets three files of the node, and not their directory, which has the CA's key.
+// Object returns the CronJob's manifest. The pod mounts the three files individually, because their directory also contains the CA's
+// private key.
 func (j CronJob) Object() (*unstructured.Unstructured, error) {
 	d, role := j.Distribution, "node-role.kubernetes.io/control-plane"
 	if d == distribution.K3s || d == distribution.RKE2 {

@@ -24,15 +24,16 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// lockTimeout bounds the requests for the lock. An API server stalls while its member of etcd is defragmented.
+// lockTimeout is the timeout for requests for the lock. An API server stalls while the etcd member that it uses is being defragmented.
 const lockTimeout = 10 * time.Second
 
-// clusterLock takes the controller's Lease. Nil: there is no API server.
+// clusterLock takes the same Lease as the controller. A nil pointer means that there is no API server, and locks nothing.
 type clusterLock struct {
 	locker lock.Locker
-	// optional: the task goes on although it can't write the Lease. It still yields to one that it can read.
+	// optional lets the task continue if the Lease cannot be written. The task still yields if it can read that another task holds the
+	// Lease.
 	optional bool
-	// lost ends the task.
+	// lost is called to end the task when the lock is lost.
 	lost func(error)
 }
 
@@ -40,7 +41,7 @@ func (r *Runner) newLock(t *v1alpha1.EtcdMemberTask, lost func(error)) *clusterL
 	if r.Kubernetes == nil {
 		return nil
 	}
-	host, _ := os.Hostname() // only for people who read the Lease
+	host, _ := os.Hostname() // The host name is only informational.
 	return &clusterLock{
 		locker:   lock.Locker{Objects: leases{client: r.Kubernetes}, Identity: "kubectl-etcdmember/" + host + "/" + string(t.UID)},
 		optional: r.unlocked, lost: lost,
@@ -73,13 +74,13 @@ func (l *clusterLock) Unlock(ctx context.Context, t *v1alpha1.EtcdMemberTask) er
 	return l.locker.Unlock(ctx, t)
 }
 
-// tryLock returns why the lock can't be taken, by a dry run. That another task has it is no such reason.
+// tryLock uses a dry run to check that the Lease can be written. A lock that another task holds is not an error.
 func (r *Runner) tryLock(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	switch {
 	case r.Kubernetes == nil:
 		return errors.New("it is a Lease, and --endpoints uses no API server")
 	case c.Unmanaged == model.StaticPods && planner.Full(c):
-		return errors.New("it is a Lease, and the API server's database is full") // a dry run would pass
+		return errors.New("it is a Lease, and the API server's database is full") // A dry run would succeed.
 	}
 	api := leases{client: r.Kubernetes, dryRun: []string{metav1.DryRunAll}}
 	key := types.NamespacedName{Namespace: t.Namespace, Name: v1alpha1.TaskLockName(t.Spec.ClusterRef)}
@@ -96,7 +97,7 @@ func (r *Runner) tryLock(ctx context.Context, c *model.Cluster, t *v1alpha1.Etcd
 	return err
 }
 
-// leases are the lock.Objects of the plugin.
+// leases implements lock.Objects for the plugin.
 type leases struct {
 	client dynamic.Interface
 	dryRun []string

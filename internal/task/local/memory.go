@@ -8,7 +8,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// memory is the executor.Store of one task. Nobody else can change or delete that, so it needs no versions and no finalizers.
+// memory is an in-memory executor.Store for one task. Nobody else can change or delete the task, so no resource versions or finalizers are
+// needed.
 type memory struct {
 	*clusterLock
 	task     *v1alpha1.EtcdMemberTask
@@ -21,14 +22,14 @@ func (m *memory) Task(context.Context, string, string) (*v1alpha1.EtcdMemberTask
 
 func (m *memory) SaveStatus(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error) {
 	if err := ctx.Err(); err != nil {
-		return nil, err // what an interrupted pass has seen says nothing about the cluster
+		return nil, err // The observations of an interrupted pass are unreliable.
 	}
 	m.task = t.DeepCopy()
 	m.progress(m.task)
 	return t.DeepCopy(), nil
 }
 
-// Member returns the member as the task names it: it was planned a moment ago, and needs no EtcdMember.
+// Member builds an EtcdMember from the task's spec. The task was planned a moment ago, so no real EtcdMember is needed.
 func (m *memory) Member(_ context.Context, _, name string) (*v1alpha1.EtcdMember, error) {
 	for _, named := range m.task.Spec.Members {
 		if named.Name == name {

@@ -13,8 +13,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// silentAsPeer reports whether nothing answers at the peer URLs of a member, through which it would vote. That counts only if this machine is in
-// the members' network: all that serve answer at theirs.
+// silentAsPeer reports whether a member is unresponsive at its peer URLs, through which the member would vote. The result is meaningful
+// only if this machine is in the members' network. So the function fails unless all serving members respond at their peer URLs.
 func silentAsPeer(ctx context.Context, c *model.Cluster, list []model.Listed, id string) (silent bool, err error) {
 	serves := map[string]bool{}
 	for i := range c.Members {
@@ -52,7 +52,7 @@ func anyAnswers(ctx context.Context, urls []string) (bool, error) {
 	return false, nil
 }
 
-// meansSilence tells what a dead member causes from a failure on our side, such as a name that can't be resolved.
+// meansSilence reports whether an error indicates a dead member, as opposed to a local failure such as a DNS error.
 func meansSilence(err error) bool {
 	if _, unresolved := errors.AsType[*net.DNSError](err); unresolved {
 		return false
@@ -60,7 +60,8 @@ func meansSilence(err error) bool {
 	return os.IsTimeout(err) || errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, syscall.EHOSTUNREACH)
 }
 
-// knock fails unless a process reacts to a request. With TLS it hangs up, which needs no peer certificate. For a frozen one only the kernel accepts.
+// knock returns an error unless a process at the address reacts to a request. A TLS server reacts by closing the connection, so no peer
+// certificate is needed. Connecting is not enough, because the kernel also accepts connections for a frozen process.
 func knock(ctx context.Context, address string) error {
 	ctx, cancel := context.WithTimeout(ctx, silence)
 	defer cancel()
@@ -71,7 +72,7 @@ func knock(ctx context.Context, address string) error {
 	defer conn.Close()
 	end, _ := ctx.Deadline()
 	_ = conn.SetDeadline(end)
-	_, _ = io.WriteString(conn, "GET /version HTTP/1.0\r\n\r\n") // a failure shows in the read
+	_, _ = io.WriteString(conn, "GET /version HTTP/1.0\r\n\r\n") // The read detects any failure.
 	if _, err := conn.Read(make([]byte, 1)); os.IsTimeout(err) {
 		return err
 	}

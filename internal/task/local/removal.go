@@ -15,7 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// silence is how long the leader must have got nothing from a member: 30 heartbeats by default, and 6 with k3s.
+// silence is how long the leader must have received nothing from a member. That is 30 heartbeats by default, and 6 with k3s.
 const silence = 3 * time.Second
 
 // Removal has the settings and the state of a task that removes a member.
@@ -26,12 +26,13 @@ type Removal struct {
 
 	saved    bool
 	notSaved error
-	// received is how much the leader had got from the member when it was first asked.
+	// leader is the leader that was last queried. received is the number of bytes that this leader had received from the member at the
+	// first query.
 	leader   string
 	received float64
 }
 
-// remover is the executor.Removal.
+// remover implements executor.Removal.
 type remover struct {
 	runner *Runner
 	*Removal
@@ -42,7 +43,8 @@ func (r remover) SaveSnapshot(ctx context.Context, c *model.Cluster) {
 	r.saved = r.notSaved == nil
 }
 
-// Facts listens at each new leader first, so that the members' answers are newer than that.
+// Facts gathers the facts for a removal. With each new leader, Facts first waits to see whether the leader receives anything from the
+// member. The cluster is observed again after that wait, so that the members' responses are current.
 func (r remover) Facts(ctx context.Context, t *v1alpha1.EtcdMemberTask) (removal.Facts, error) {
 	for {
 		c, v, err := r.runner.observe(ctx, t)
@@ -51,7 +53,7 @@ func (r remover) Facts(ctx context.Context, t *v1alpha1.EtcdMemberTask) (removal
 		}
 		f := removal.Facts{Cluster: c, View: v, Silent: true, Snapshot: r.Snapshot, Saved: r.saved, NotSaved: r.notSaved}
 		if removal.Decide(t, f).Kind != roll.Act {
-			return f, nil // even a silent member would not be removed
+			return f, nil // Even a silent member would not be removed.
 		}
 		leader, id := c.Member(v.Membership.Leader), string(t.Spec.Members[0].UID)
 		if leader == nil {
@@ -88,7 +90,7 @@ func (r remover) receivedBy(ctx context.Context, c *model.Cluster, leader *model
 	return bytes, err
 }
 
-// PlanRemoval returns the plan of a task of package removal.
+// PlanRemoval returns the plan for a task that removes a member.
 func (r *Runner) PlanRemoval(ctx context.Context, t *v1alpha1.EtcdMemberTask) (document.TaskPlan, error) {
 	facts, err := remover{r, r.Removal}.Facts(ctx, t)
 	if err != nil {

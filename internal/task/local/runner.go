@@ -1,5 +1,5 @@
-// Package local runs a task in the plugin, with the controller's deciders and executor, and its state in memory. That is only for tasks that need
-// nothing but etcd's API and hold no member down, so that the process may end at any time.
+// Package local runs a task in the plugin. It uses the same decision packages and executor as the controller, but keeps the task's state in
+// memory. The process may end at any time, so only tasks that need nothing but etcd's API and never keep a member down can run locally.
 package local
 
 import (
@@ -27,17 +27,17 @@ type Runner struct {
 	Cluster func(context.Context) (*model.Cluster, error)
 	Connect executor.Connector
 	Now     func() time.Time
-	// Workloads reads the StatefulSet, and Kubernetes has the lock. Both are nil without an API server.
+	// Workloads reads the StatefulSet, and Kubernetes is the client for the lock. Both are nil without an API server.
 	Workloads  planner.WorkloadReader
 	Kubernetes dynamic.Interface
-	// FreeSpace and Quota are the user's word for members of which they are unknown, in bytes. 0: none.
+	// FreeSpace and Quota are values from the user, in bytes, for members whose real values are unknown. 0 means that no value was given.
 	FreeSpace, Quota int64
 	// Removal is set if the task removes a member.
 	Removal *Removal
 
-	// assumed are the members for which FreeSpace counts.
+	// assumed lists the members whose free space is taken from FreeSpace.
 	assumed []string
-	// unlocked: the plan has said that the lock can't be taken.
+	// unlocked is true if the plan has announced that the lock cannot be taken.
 	unlocked bool
 }
 
@@ -58,7 +58,7 @@ func (r *Runner) observe(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*mode
 		return nil, roll.View{}, err
 	}
 	if c.Unmanaged == model.ByEndpoints && len(c.Members) == 1 && !c.Members[0].ID.Known() {
-		c.Members[0].Name = t.Spec.Members[0].Name // no other member tells its name while it is busy
+		c.Members[0].Name = t.Spec.Members[0].Name // The member is busy, and no other member can report its name.
 	}
 	w, err := r.Read(ctx, c, t)
 	if err != nil {
@@ -69,7 +69,8 @@ func (r *Runner) observe(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*mode
 	return c, v, nil
 }
 
-// Complete tries what a planned task needs with the user's own rights and network (rule 13), and notes what it must do without.
+// Complete tries what a planned task needs, with the user's permissions and network (safety rule 13). It either refuses the plan, or adds
+// notes about what is unavailable to the task.
 func (r *Runner) Complete(ctx context.Context, c *model.Cluster, p *document.TaskPlan) {
 	p.FreeSpace, p.Quota = r.FreeSpace, r.Quota
 	if p.End.Kind == string(roll.Refuse) || p.Nothing() {
@@ -97,7 +98,7 @@ func (r *Runner) Complete(ctx context.Context, c *model.Cluster, p *document.Tas
 	}
 }
 
-// obstacle returns what no waiting would remove.
+// obstacle returns a failed precondition that waiting would not fix. It returns the zero value if there is none.
 func (r *Runner) obstacle(ctx context.Context, c *model.Cluster, end document.PlanEnd) roll.Obstacle {
 	if end.Reason == v1alpha1.TaskReasonQuotaNotKnown {
 		return roll.Obstacle{Reason: end.Reason, Message: end.Message + ": give etcd's --quota-backend-bytes, 2Gi by default, with --quota"}
@@ -128,10 +129,12 @@ func (r *Runner) call(ctx context.Context, c *model.Cluster, m *model.Member, ca
 	return call(client.Client)
 }
 
-// nameSuffix ends the name of each local task. The API server generates no such name: its suffixes have no vowels.
+// nameSuffix is the suffix of every local task's name. The API server never generates such a name, because generated suffixes have no
+// vowels.
 const nameSuffix = "local"
 
-// Run carries out a planned task, and shows each change of it to progress. It returns the task as it is at the end, with an error if it has not finished.
+// Run carries out a planned task, and calls progress after each change of the status. It returns the task's last state, and an error if the
+// task has not finished.
 func (r *Runner) Run(ctx context.Context, t *v1alpha1.EtcdMemberTask, progress func(*v1alpha1.EtcdMemberTask)) (*v1alpha1.EtcdMemberTask, error) {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
@@ -144,7 +147,7 @@ func (r *Runner) Run(ctx context.Context, t *v1alpha1.EtcdMemberTask, progress f
 	}
 	err := executor.RunLocal(ctx, t.Namespace, t.Name, o)
 	if err != nil {
-		_ = store.Unlock(context.WithoutCancel(ctx), t) // otherwise it expires
+		_ = store.Unlock(context.WithoutCancel(ctx), t) // If this fails, the lock expires.
 	}
 	return store.task, err
 }

@@ -6,10 +6,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// reportedWithin is how old an agent's report of free space may be to count before the user's word. It reports every five minutes.
+// reportedWithin is the age up to which an agent's report of free space takes precedence over the user's value. The agent reports every
+// five minutes.
 const reportedWithin = 10 * time.Minute
 
-// addSpace takes the user's word for the free disk space of members that neither this machine nor an agent has measured.
+// addSpace applies the user's values to members whose quota is unknown, or whose free space neither this machine nor an agent has measured.
 func (r *Runner) addSpace(c *model.Cluster) {
 	now := r.Now()
 	r.assumed = nil

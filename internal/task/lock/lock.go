@@ -1,4 +1,4 @@
-// Package lock lets one task at a time work on a cluster, by a Lease. The controller and the plugin take the same one.
+// Package lock uses a Lease to ensure that only one task at a time works on a cluster. The controller and the plugin take the same Lease.
 package lock
 
 import (
@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	// Duration is how long a cluster's lock outlives its last renewal. Then another executor may take it over.
+	// Duration is how long a cluster's lock is valid after the last renewal. After that, another executor may take over the lock.
 	Duration = 30 * time.Second
 	// Renewal is the shortest time between two renewals.
 	Renewal = 10 * time.Second
@@ -32,13 +32,14 @@ var ErrBusy = errors.New("another executor holds the cluster's lock")
 // Task names the task that has a lock.
 type Task struct{ Name string }
 
-// Objects reads and writes without a cache. Errors are those of the API server.
+// Objects reads and writes without a cache, and returns the API server's errors.
 type Objects interface {
 	Lease(ctx context.Context, key types.NamespacedName) (*coordinationv1.Lease, error)
-	// SaveLease creates a Lease that has no resourceVersion. Otherwise it fails if the Lease has changed, as DeleteLease does.
+	// SaveLease creates the Lease if resourceVersion is empty, and otherwise updates the Lease. Both an update and DeleteLease fail if the
+	// Lease has changed.
 	SaveLease(ctx context.Context, lease *coordinationv1.Lease) error
 	DeleteLease(ctx context.Context, lease *coordinationv1.Lease) error
-	// Task reads a task; nil: it does not exist.
+	// Task reads a task. It returns nil if the task does not exist.
 	Task(ctx context.Context, namespace, name string) (*v1alpha1.EtcdMemberTask, error)
 }
 
@@ -49,7 +50,7 @@ type Locker struct {
 	Identity string
 
 	mu sync.Mutex
-	// foreign are the locks of other executors, by namespace/name, and when each was last seen to change, by our clock.
+	// foreign records when each lock of another executor was last seen to change, on the local clock. The key is namespace/name.
 	foreign map[string]seenLock
 	// taken are the locks that this executor has taken or tried to take, and has not unlocked.
 	taken map[types.NamespacedName]bool
@@ -61,7 +62,7 @@ type seenLock struct {
 	at      time.Time
 }
 
-// Lock takes the Lease of the cluster for the task, or renews it. It returns the unfinished task that has it instead, if any.
+// Lock takes or renews the cluster's Lease for the task. If another unfinished task holds the Lease, that task is returned.
 func (l *Locker) Lock(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*Task, error) {
 	key := types.NamespacedName{Namespace: t.Namespace, Name: v1alpha1.TaskLockName(t.Spec.ClusterRef)}
 	lease, err := l.Objects.Lease(ctx, key)
@@ -73,7 +74,7 @@ func (l *Locker) Lock(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*Task, e
 		l.own(lease, t)
 		err = l.Objects.SaveLease(ctx, lease)
 		if apierrors.IsAlreadyExists(err) {
-			return nil, ErrBusy // another executor was faster; the next pass sees which
+			return nil, ErrBusy // Another executor was faster. The next pass finds the holder.
 		}
 		return nil, lockError(key, err)
 	}
@@ -146,8 +147,8 @@ func (l *Locker) expired(key types.NamespacedName, lease *coordinationv1.Lease) 
 	return time.Since(seen.at) > Duration
 }
 
-// unfinished is the task of that name and UID if it exists and is not finished. For a finished one whose members still have its finalizer
-// it returns ErrBusy: that would be mistaken for the next task's.
+// unfinished returns the task with the given name and UID, or nil if that task is gone or finished. It returns ErrBusy while a finished
+// task is still removing finalizers, because the finalizers on the EtcdMembers would be mistaken for the next task's.
 func (l *Locker) unfinished(ctx context.Context, namespace, name, uid string) (*Task, error) {
 	t, err := l.Objects.Task(ctx, namespace, name)
 	if err != nil {
@@ -181,7 +182,7 @@ func (l *Locker) Unlock(ctx context.Context, t *v1alpha1.EtcdMemberTask) error {
 	l.setTaken(key, false)
 	err = l.Objects.DeleteLease(ctx, lease)
 	if apierrors.IsConflict(err) || apierrors.IsNotFound(err) {
-		return nil // another task has it by now
+		return nil // Another task has taken the lock since.
 	}
 	return err
 }

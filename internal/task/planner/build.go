@@ -22,20 +22,21 @@ import (
 // Request says which task is wanted.
 type Request struct {
 	Config v1alpha1.TaskConfig
-	// Members are the names of the members to change, and Selector selects them by their labels. Without either, the task is for all.
+	// Members names the members to change, and Selector selects members by label. If neither is set, the task applies to all members.
 	Members  []string
 	Selector labels.Selector
-	// Filter leaves out those of them that need no change. Only Plan applies it.
+	// Filter excludes the selected members that need no change. Plan applies the filter, but Build does not.
 	Filter document.MemberFilter
 	// AllowDowntime permits steps that make the cluster unavailable for a while.
 	AllowDowntime bool
 	// ProgressDeadline is nil for the API's default.
 	ProgressDeadline *metav1.Duration
-	// Adjust completes the task for the state of the cluster. It may be nil.
+	// Adjust adapts the task to the state of the cluster. It may be nil.
 	Adjust func(*model.Cluster, *v1alpha1.EtcdMemberTask)
 }
 
-// Changeable refuses clusters whose members no task can change. staticPods says what to do instead of this type of task for static pods.
+// Changeable returns a refusal if no task can change the cluster's members. staticPods is the advice to give if the members are static
+// pods.
 func Changeable(c *model.Cluster, typ task.Type, staticPods string) error {
 	why := roll.External(c)
 	switch {
@@ -124,7 +125,7 @@ func refuseHibernated(c *model.Cluster) error {
 	return failure.Refusef("%s in namespace %s is hibernated (spec.replicas is 0) and has no members", c.Key.Argument(), c.Key.Namespace)
 }
 
-// existing returns the members that have an EtcdMember, also if none is desired.
+// existing returns the members that have an EtcdMember, even if the cluster is scaled to zero.
 func existing(c *model.Cluster) []v1alpha1.TaskMember {
 	var members []v1alpha1.TaskMember
 	for _, m := range c.Members {
@@ -135,13 +136,14 @@ func existing(c *model.Cluster) []v1alpha1.TaskMember {
 	return members
 }
 
-// RestoredMembers are all members that a task can name: those of the cluster, also if it is scaled to zero. Some may be Pending.
+// RestoredMembers returns the members for the spec of a restore. These are all members of the cluster, even if the cluster is scaled to
+// zero. Some members may be Pending.
 func RestoredMembers(c *model.Cluster) ([]v1alpha1.TaskMember, error) {
 	members := existing(withPending(c))
 	if c.Wanted.Or(-1) == 0 {
 		return stoppedMembers(c, members)
 	}
-	// Under OrderedReady, a member that has lost its claim gets neither that nor a pod while another one is not ready.
+	// Under OrderedReady, a member that has lost its PVC gets neither a new PVC nor a pod while another member is not ready.
 	for pod := range c.DesiredPods() {
 		if c.Key.Kind == model.KindStatefulSet && c.Member(pod) == nil {
 			members = append(members, v1alpha1.TaskMember{Name: pod, UID: pendingUID})
@@ -155,8 +157,9 @@ func RestoredMembers(c *model.Cluster) ([]v1alpha1.TaskMember, error) {
 	return members, nil
 }
 
-// stoppedMembers are what is left of the members of a cluster that is scaled to zero; the task finds the others in their data. The controller deletes
-// the EtcdMembers that it has created, one by one as their pods end, so the claims count as well. Those that a person has adopted stay.
+// stoppedMembers returns the members that can still be identified in a cluster that is scaled to zero. The task finds the other members in
+// the data. PVCs also identify members, because the controller deletes each EtcdMember that it created when the pod terminates. EtcdMembers
+// that a user has adopted remain.
 func stoppedMembers(c *model.Cluster, members []v1alpha1.TaskMember) ([]v1alpha1.TaskMember, error) {
 	incomplete := c.Key.Kind == model.KindEtcd || slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.PodState.Known() })
 	for pod := range model.PodNames(c.Key.Name, c.FirstOrdinal, max(len(members), 1)) {
@@ -167,7 +170,7 @@ func stoppedMembers(c *model.Cluster, members []v1alpha1.TaskMember) ([]v1alpha1
 	}
 	for _, m := range c.Members {
 		named := slices.ContainsFunc(members, func(named v1alpha1.TaskMember) bool { return named.Name == m.Name })
-		if incomplete && !named && len(m.OtherClaims) > 0 { // only its WAL is left
+		if incomplete && !named && len(m.OtherClaims) > 0 { // Only the PVC for the WAL is left.
 			members = append(members, v1alpha1.TaskMember{Name: m.Name, UID: v1alpha1.UID(m.OtherClaims[0].UID)})
 		}
 	}

@@ -9,15 +9,16 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// controllerObstacle is the lack of access that the controller has published for so many members that no task can work. A plan would not notice it,
-// because it queries the members with the user's rights and network. Of members with an agent the controller publishes nothing.
+// controllerObstacle returns a failed precondition if the EtcdMembers show that the controller cannot access a quorum of the members. A
+// plan would otherwise miss this problem, because the plan queries the members with the user's permissions and network. Members with an
+// agent are not counted, because the controller does not publish their status.
 func controllerObstacle(c *model.Cluster, now time.Time) (o roll.Obstacle) {
 	blocked := 0
 	for i := range c.Members {
 		m := &c.Members[i]
 		ready, pod := m.Ready.Value, m.PodState.Value
 		current := m.Published.Source == model.SourceObserver && now.Sub(m.Published.Value) < health.ObserverRefresh+health.StaleAfter
-		// A member may have been down when the controller asked.
+		// The member may have been down at the controller's last query, so the status must be newer than the pod's readiness.
 		unreached := ready.Reason == v1alpha1.ReadyReasonNotAnswering && m.Live.Value.Serves && m.Published.Value.After(pod.ReadySince)
 		if current && pod.Ready == "True" && (unreached || ready.Reason == v1alpha1.ReadyReasonPermissionDenied) {
 			if blocked++; blocked == 1 {

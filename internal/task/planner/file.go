@@ -19,7 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// Parse reads a plan in YAML or JSON. file is its name, for messages.
+// Parse reads a plan in YAML or JSON. file is the file name for error messages.
 func Parse(raw []byte, file string) (document.TaskPlan, error) {
 	var p document.TaskPlan
 	var kind metav1.TypeMeta
@@ -36,7 +36,7 @@ func Parse(raw []byte, file string) (document.TaskPlan, error) {
 	case p.Task == nil:
 		return p, fmt.Errorf("%s has no task", file)
 	case p.Type == string(removal.Type) && len(p.Task.Spec.Members) == 1:
-		return p, nil // only the ID of its member is used
+		return p, nil // A removal uses only the member's ID.
 	}
 	if err := validate(p.Task); err != nil {
 		return p, fmt.Errorf("invalid task in %s: %w", file, err)
@@ -44,10 +44,11 @@ func Parse(raw []byte, file string) (document.TaskPlan, error) {
 	return p, nil
 }
 
-// Replan simulates the task of a saved plan again. It refuses if an object that the plan names was replaced since. file is its name, for messages.
+// Replan simulates the task of a saved plan again. It returns a refusal if an object that the plan names has been replaced. file is the
+// file name for error messages.
 func (p Planner) Replan(ctx context.Context, c *model.Cluster, saved document.TaskPlan, file string) (document.TaskPlan, error) {
 	if saved.End.Reason == reasonNoneSelected {
-		return saved, nil // its task has all members, because none can be without any
+		return saved, nil // The saved task lists all members only because the list cannot be empty.
 	}
 	t := saved.Task.DeepCopy()
 	t.Status = v1alpha1.EtcdMemberTaskStatus{}
@@ -67,8 +68,8 @@ func (p Planner) Replan(ctx context.Context, c *model.Cluster, saved document.Ta
 	return plan, nil
 }
 
-// changedSince describes the objects in an old plan that were replaced since: EtcdMembers, and the objects whose UIDs its steps contain.
-// It compares them with the current objects, not with a new plan, because that can end before it reaches the same steps.
+// changedSince describes the objects of an old plan that have been replaced. It checks the EtcdMembers, and the objects whose UIDs appear
+// in the steps. The comparison uses the current objects, because a new plan might end before reaching the same steps.
 func changedSince(old document.TaskPlan, v *roll.View, c *model.Cluster) []string {
 	existed := old.Task.DeepCopy()
 	existed.Spec.Members = slices.DeleteFunc(existed.Spec.Members, func(m v1alpha1.TaskMember) bool { return m.UID == pendingUID })
@@ -93,7 +94,8 @@ func changedSince(old document.TaskPlan, v *roll.View, c *model.Cluster) []strin
 	return changed
 }
 
-// uidOf returns the current UID of the object that a step changes, or an empty string if it does not exist or can't be read.
+// uidOf returns the current UID of the object that a step changes. It returns an empty string if the object does not exist or cannot be
+// read.
 func uidOf(s document.PlannedStep, v *roll.View) string {
 	if s.Member == "" {
 		return v.Workload.SetUID

@@ -11,7 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// reasonNoneSelected ends a plan whose filter has left no member.
+// reasonNoneSelected is the reason at the end of a plan whose filter selects no member.
 const reasonNoneSelected = "NoneSelected"
 
 func noneSelected(f document.MemberFilter) string {
@@ -48,7 +48,8 @@ func (p Planner) filter(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdM
 	return selected, nil
 }
 
-// outdated reports whether any volume of a member is. It goes by the age of the claim, because a volume without a provisioner can be older than that.
+// outdated reports whether the filter selects any volume of a member. The age of the PVC is used, because a statically provisioned volume
+// can be older than the PVC.
 func outdated(m *model.Member, f document.MemberFilter, classes model.Fact[map[string]model.StorageClass]) (bool, error) {
 	if !m.Claim.Known() {
 		return false, errors.New("it has no claim, or that can't be read")
@@ -65,7 +66,7 @@ func outdated(m *model.Member, f document.MemberFilter, classes model.Fact[map[s
 			return false, fmt.Errorf("claim %s has no volume, or the right to get PersistentVolumes is missing", claim.Name)
 		case !classes.Known():
 			return false, errors.New("the right to get StorageClasses is missing")
-		case claim.Provisioner == "": // an administrator has created it
+		case claim.Provisioner == "": // An administrator has created the volume.
 		case !exists, claim.Provisioner != class.Provisioner:
 			return true, nil
 		}
@@ -73,7 +74,7 @@ func outdated(m *model.Member, f document.MemberFilter, classes model.Fact[map[s
 	return false, nil
 }
 
-// Full reports whether a cluster refuses writes by the alarm NOSPACE, which can be that of a former member.
+// Full reports whether a cluster refuses writes because of a NOSPACE alarm. The alarm may have been raised by a former member.
 func Full(c *model.Cluster) bool {
 	const noSpace = "NOSPACE"
 	return slices.ContainsFunc(c.Members, func(m model.Member) bool {

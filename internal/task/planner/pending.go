@@ -7,7 +7,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// pendingUID stands in a planned task for the UID of an EtcdMember that does not exist yet. A controller rejects such a task, as for any other wrong UID.
+// pendingUID is the placeholder in a planned task for the UID of an EtcdMember that does not exist yet. The controller rejects such a task,
+// like any task with a wrong UID.
 const pendingUID = "not-created-yet"
 
 // withPending returns a copy of a cluster in which every desired member has a UID.
@@ -34,7 +35,7 @@ func Pending(t *v1alpha1.EtcdMemberTask) []string {
 	return names
 }
 
-// SetUIDs gives the pending members of a task the UIDs of their EtcdMembers, by name. Those that have none stay pending.
+// SetUIDs fills in the UIDs of a task's pending members from a map by member name. Members that are missing from the map stay pending.
 func SetUIDs(t *v1alpha1.EtcdMemberTask, uids map[string]string) {
 	for i := range t.Spec.Members {
 		if m := &t.Spec.Members[i]; m.UID == pendingUID && uids[m.Name] != "" {

@@ -1,5 +1,5 @@
-// Package planner builds a task for a cluster, and simulates its steps. It only reads: the caller observes the cluster, shows the plan, and
-// creates the task.
+// Package planner builds a task for a cluster, and simulates the task's steps. It changes nothing. The caller observes the cluster, shows
+// the plan, and creates the task.
 package planner
 
 import (
@@ -24,7 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// WorkloadReader reads the StatefulSet, claims and budgets of a cluster.
+// WorkloadReader reads the StatefulSet, the PVCs and the PodDisruptionBudgets of a cluster.
 type WorkloadReader interface {
 	Read(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask) (*model.Workload, error)
 }
@@ -32,16 +32,17 @@ type WorkloadReader interface {
 // Planner simulates tasks.
 type Planner struct {
 	Workloads WorkloadReader
-	// Local plans for the plugin, which needs neither the controller nor EtcdMembers.
+	// Local is true if the plugin runs the task, which then needs neither the controller nor EtcdMembers.
 	Local bool
 	// Now is the API server's clock.
 	Now func() time.Time
-	// Predict ends a plan with the refusal that the controller's last publications let expect. Otherwise that is only a note, since they are some
-	// seconds old, and the controller checks again.
+	// Predict refuses a plan if the EtcdMembers show that the controller would reject the task. Without Predict, the plan only gets a note,
+	// because the EtcdMembers are a few seconds old and the controller checks again.
 	Predict bool
 }
 
-// Plan builds the requested task, and simulates it on the observed state of the cluster. A safety rule that refuses it is no error, but the plan's end.
+// Plan builds the requested task, and simulates the task on the observed state of the cluster. A refusal by a safety rule is reported in
+// the plan's End, not as an error.
 func (p Planner) Plan(ctx context.Context, c *model.Cluster, r Request) (document.TaskPlan, error) {
 	t, err := Build(c, r)
 	if err != nil {
@@ -76,11 +77,11 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 	v := roll.NewView(c, w, t, now)
 	v.Local = p.Local
 	if r := t.Spec.Config.RollVolumes; r != nil && v.Storage.Copy && (!assumed || r.StorageClassName != "") {
-		r.Method = v1alpha1.RollByCopy // so that the controller does what was reviewed, even if rejoining becomes possible
+		r.Method = v1alpha1.RollByCopy // Pin the reviewed method, even if rejoining becomes possible.
 	}
 	steps, end := roll.Plan(v)
 	if r := t.Spec.Config.RollVolumes; r != nil && r.Size == nil && v.Workload.SizeDiffers && end.Kind != roll.Refuse {
-		r.Size = resource.NewQuantity(v.Storage.Size, resource.BinarySI) // so that it stays, even if the Etcd's size is put back
+		r.Size = resource.NewQuantity(v.Storage.Size, resource.BinarySI) // Pin the size, even if the Etcd resource is reverted.
 	}
 	controllerAsks := v.Task.Type != roll.Archive && !p.Local
 	var lacks roll.Obstacle
@@ -103,15 +104,16 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 		if pending := Pending(t); len(pending) > 0 && !p.Local {
 			note := "no EtcdMember exists yet for " + plural.Enumerate(pending) +
 				". The command creates the missing ones before the task, which does not affect etcd; a plan or a dry run does not."
-			plan.Notes, covered = append(plan.Notes, note), []string{note} // the command prints what it creates
+			plan.Notes, covered = append(plan.Notes, note), []string{note} // The command prints the objects that it creates.
 		}
 	}
 	plan.Summary = summarize(&plan, &v, c, w, covered...)
 	return plan, &v, nil
 }
 
-// assumeClasses takes the StorageClasses to be ordinary ones if the user may not read them, as the admin of a namespace may not. The plan then has
-// all steps, and the controller checks the classes before the first.
+// assumeClasses assumes ordinary StorageClasses if the user lacks permission to read them, which is usual for a namespace administrator.
+// The plan then shows all steps, and the controller checks the classes before the first step. The result reports whether the classes were
+// assumed.
 func assumeClasses(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask) bool {
 	r := t.Spec.Config.RollVolumes
 	if w == nil || w.Classes.Known() || (r == nil && t.Spec.Config.Replace == nil) {
@@ -156,9 +158,9 @@ func MayEndForRestore(other model.MemberTask) bool {
 	return hasBegun && safety.MayGiveWay(other)
 }
 
-// OtherTask refuses a new task while another one on the cluster has not finished. Nil: there is none.
+// OtherTask returns a refusal if another task on the cluster has not finished. Otherwise it returns nil.
 func OtherTask(c *model.Cluster, typ task.Type) *roll.Decision {
-	// A repair does not wait for a task in the controller's queue, which holds nothing.
+	// A repair does not wait for a task in the controller's queue, because a queued task does not hold the lock.
 	blocks := func(other model.MemberTask) bool {
 		return !typ.Has(task.Repairs) || other.Reason != v1alpha1.TaskReasonQueued
 	}

@@ -22,7 +22,7 @@ type DefragPolicy struct {
 	MinimumFreePercent *int32             `json:"minimumFreePercent,omitempty"`
 	MinimumSize        *resource.Quantity `json:"minimumSize,omitempty"`
 	AllowDowntime      bool               `json:"allowDowntime,omitempty"`
-	// BesideSidecar permits it although etcd-druid's sidecar has a schedule of its own.
+	// BesideSidecar allows this schedule even if etcd-druid's sidecar also has a defragmentation schedule.
 	BesideSidecar bool `json:"besideSidecar,omitempty"`
 }
 
@@ -44,7 +44,7 @@ func ParseDefragPolicy(text string) (DefragPolicy, error) {
 // NextRun returns the first time of a cron schedule after the given one. The schedule is in UTC.
 func NextRun(schedule string, after time.Time) (next time.Time, err error) {
 	defer func() {
-		if recover() != nil { // the library panics on a time zone without a schedule
+		if recover() != nil { // The library panics on a time zone without a schedule.
 			err = fmt.Errorf("%q is no cron schedule such as '0 3 * * *'", schedule)
 		}
 	}()

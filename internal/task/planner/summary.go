@@ -17,17 +17,17 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// summary says in a few lines what a plan's steps amount to.
+// summary describes the effect of a plan's steps in a few lines.
 type summary struct {
 	plan     *document.TaskPlan
 	view     *roll.View
 	cluster  *model.Cluster
 	workload *model.Workload
-	// covered are the notes of the plan that the lines stand for.
+	// covered lists the plan's notes that the summary makes redundant.
 	covered []string
 }
 
-// summarize returns the summary of a plan, or nil unless it changes something and reaches its end.
+// summarize returns the summary of a plan. It returns nil if the plan changes nothing, waits or is refused.
 func summarize(p *document.TaskPlan, v *roll.View, c *model.Cluster, w *model.Workload, covered ...string) *document.Summary {
 	if p.End.Kind != string(roll.Done) || p.Nothing() {
 		return nil
@@ -44,7 +44,8 @@ func summarize(p *document.TaskPlan, v *roll.View, c *model.Cluster, w *model.Wo
 // coverMethodNote marks the note on how volumes are changed as covered.
 func (s *summary) coverMethodNote() { s.covered = append(s.covered, s.view.MethodNote) }
 
-// members are those with one of these steps, or with any that changes something, in the plan's order.
+// members returns the members that have one of the given steps, in the plan's order. Without arguments, any step that changes something
+// counts.
 func (s *summary) members(steps ...roll.Name) (names []string) {
 	for _, step := range s.plan.Steps {
 		name := roll.Name(step.Name)
@@ -60,7 +61,7 @@ func (s *summary) has(steps ...roll.Name) bool {
 	return slices.ContainsFunc(s.plan.Steps, func(step document.PlannedStep) bool { return slices.Contains(steps, roll.Name(step.Name)) })
 }
 
-// now lists the different values that the changed members have.
+// now lists the distinct current values among the members that the plan changes.
 func (s *summary) now(value func(*model.Member) string) string {
 	var values []string
 	for _, name := range s.members() {
@@ -95,7 +96,7 @@ func (s *summary) change() string {
 	case config.Defragment != nil:
 		return s.spaceChange()
 	}
-	var steps []string // the other tasks have a step or two
+	var steps []string // The other types of task have only one or two steps.
 	for _, step := range s.plan.Steps {
 		if !roll.Name(step.Name).Records() {
 			steps = append(steps, step.Message)
@@ -216,7 +217,7 @@ func (s *summary) blockedClients() string {
 	return ". The clients of that member wait for about " + estimate.Format(longest) + ", and leases that they renew can expire"
 }
 
-// outage estimates how long the cluster does not serve in all. It returns 0 if the other members keep the quorum while one is down.
+// outage estimates the cluster's total downtime. It returns 0 if the other members keep quorum while one member is down.
 func (s *summary) outage() (total time.Duration) {
 	if s.view.Hibernated || s.view.Membership.Voters >= 3 {
 		return 0

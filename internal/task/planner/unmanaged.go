@@ -33,7 +33,8 @@ func buildUnmanaged(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, erro
 	return r.newTask(c, members)
 }
 
-// identify has members that can't have EtcdMembers go by their IDs, so that a saved plan fits no other cluster.
+// identify uses etcd's member IDs as the UIDs of members that cannot have EtcdMembers, so that a saved plan cannot be applied to another
+// cluster.
 func identify(c *model.Cluster) {
 	if c.Unmanaged == "" {
 		return

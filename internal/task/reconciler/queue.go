@@ -20,17 +20,19 @@ import (
 // queueViewFor is how long all passes share one view of the cached tasks.
 const queueViewFor = time.Second
 
-// queue limits how many clusters are under disruption. Tasks leave it in the order of their creation.
+// queue limits how many clusters are disrupted at the same time. Each running task uses one slot. Waiting tasks get a slot in the order of
+// their creation.
 type queue struct {
 	limit int
-	// list returns all tasks from a cache. They must not be changed.
+	// list returns all tasks from a cache. Do not modify the returned tasks.
 	list func(context.Context) ([]v1alpha1.EtcdMemberTask, error)
 	now  func() time.Time
 
 	mu sync.Mutex
-	// ours are the tasks that have a place by what this process has done, which the cache may not show yet.
+	// ours has the tasks to which this process has given a slot. The cache may not show that yet.
 	ours map[types.NamespacedName]bool
-	// started are the tasks that have one by the cache, and line the queued ones in their order, as of seen.
+	// started has the tasks that use a slot according to the cache. line has the position of each queued task. seen is when both were
+	// computed.
 	started map[types.NamespacedName]bool
 	line    map[types.NamespacedName]int
 	seen    time.Time
@@ -47,7 +49,7 @@ func newQueue(limit int, cache client.Reader) executor.Queue {
 	}}
 }
 
-// disrupts reports whether a task takes a place now.
+// disrupts reports whether a task currently uses a slot.
 func disrupts(t *v1alpha1.EtcdMemberTask) bool {
 	typ, _ := task.TypeOf(t.Spec.Config)
 	onlyReads := t.Spec.Config.Restore != nil && ptr.Deref(t.Spec.Config.Restore.VerifyOnly, false)
@@ -72,7 +74,7 @@ func (q *queue) refresh(ctx context.Context) error {
 			queued = append(queued, *t)
 		}
 	}
-	slices.SortFunc(queued, func(a, b v1alpha1.EtcdMemberTask) int { return strings.Compare(a.Namespace, b.Namespace) }) // the cache has no order
+	slices.SortFunc(queued, func(a, b v1alpha1.EtcdMemberTask) int { return strings.Compare(a.Namespace, b.Namespace) }) // The cache is unordered.
 	task.Sort(queued)
 	for i := range queued {
 		q.line[client.ObjectKeyFromObject(&queued[i])] = i
@@ -80,7 +82,7 @@ func (q *queue) refresh(ctx context.Context) error {
 	return nil
 }
 
-// hasRoom reports whether a place is left for a task after all that are before it.
+// hasRoom reports whether a slot is left for a task, after counting the tasks that are ahead in the queue.
 func (q *queue) hasRoom(key types.NamespacedName) bool {
 	before, inLine := q.line[key]
 	if !inLine {
@@ -95,7 +97,7 @@ func (q *queue) hasRoom(key types.NamespacedName) bool {
 	return q.ours[key] || taken+before < q.limit
 }
 
-// Keeps reports, without a request, that a task is queued and must stay so.
+// Keeps reports whether a task is queued and must keep waiting. It sends no request.
 func (q *queue) Keeps(ctx context.Context, key types.NamespacedName) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -104,7 +106,7 @@ func (q *queue) Keeps(ctx context.Context, key types.NamespacedName) bool {
 	return err == nil && queued && !q.hasRoom(key)
 }
 
-// Admits reports whether a task that has not started may do so in this pass, and then gives it a place until Settle.
+// Admits reports whether a task may start in this pass. If so, a slot is reserved until Settle is called.
 func (q *queue) Admits(ctx context.Context, t *v1alpha1.EtcdMemberTask) (bool, error) {
 	if typ, _ := task.TypeOf(t.Spec.Config); !typ.Has(task.Maintains) || t.Spec.Desired == v1alpha1.DesiredPaused {
 		return true, nil
@@ -119,7 +121,8 @@ func (q *queue) Admits(ctx context.Context, t *v1alpha1.EtcdMemberTask) (bool, e
 	return true, nil
 }
 
-// Settle ends a pass. Only a task that has started keeps its place, so that unhealthy clusters don't block the others. t is nil if it is gone.
+// Settle is called at the end of each pass. Only a task that has started keeps its slot, so that unhealthy clusters do not block the
+// others. t is nil if the task is gone.
 func (q *queue) Settle(key types.NamespacedName, t *v1alpha1.EtcdMemberTask) {
 	q.mu.Lock()
 	defer q.mu.Unlock()

@@ -1,5 +1,5 @@
-// Package reconciler connects the executor to a controller: tasks are stored as EtcdMemberTasks, wait in a queue, and send Events. It imports
-// controller-runtime, so the plugin must not import it.
+// Package reconciler connects the executor to a controller. Tasks are stored as EtcdMemberTasks, wait in a queue, and send Events. Do not
+// import this package in the plugin, because the package depends on controller-runtime.
 package reconciler
 
 import (
@@ -26,8 +26,9 @@ type Reconciler struct {
 	passes sync.RWMutex
 }
 
-// New returns a Reconciler whose executor has the Store, Queue and Event of a manager. identity distinguishes it from others that may hold a cluster's lock, and
-// should be the same after a restart. maxDisrupted is how many clusters tasks may disrupt at once; 0: any number.
+// New returns a Reconciler whose executor gets Store, Queue and Event from a manager. identity distinguishes this executor from others that
+// may hold a cluster's lock, and should be the same after a restart. maxDisrupted is how many clusters may be disrupted at the same time,
+// and 0 means no limit.
 func New(mgr manager.Manager, identity string, maxDisrupted int, o executor.Options) (*Reconciler, error) {
 	recorder := mgr.GetEventRecorder("etcdmember-controller")
 	r := &Reconciler{store: newStore(mgr.GetClient(), mgr.GetAPIReader(), identity)}
@@ -53,7 +54,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, namespace, name string) (tim
 	return r.executor.Reconcile(ctx, namespace, name)
 }
 
-// handOverAtShutdown runs only in the leader. The manager waits for it before it gives up the leadership, so the next leader finds the locks free.
+// handOverAtShutdown runs only in the leader. The manager waits for this function before giving up leadership, so the next leader finds the
+// locks free.
 func (r *Reconciler) handOverAtShutdown(ctx context.Context) error {
 	<-ctx.Done()
 	// Wait for the running passes. Later passes have a cancelled context, so they cannot send a request.

@@ -73,7 +73,7 @@ func (s *serverStore) SetMemberFinalizer(ctx context.Context, m *v1alpha1.EtcdMe
 	return s.setFinalizer(ctx, m.DeepCopy(), set)
 }
 
-// setFinalizer sets or removes our finalizer. An object that is being deleted takes no new one.
+// setFinalizer sets or removes our finalizer. No finalizer is added to an object that is being deleted.
 func (s *serverStore) setFinalizer(ctx context.Context, o client.Object, set bool) error {
 	has := slices.Contains(o.GetFinalizers(), v1alpha1.FinalizerTask)
 	if has == set || (set && o.GetDeletionTimestamp() != nil) {

@@ -1,5 +1,7 @@
-// Package removal decides whether a dead member may be taken out of etcd's member list. It does no I/O. Only the plugin runs such a task, so the
-// API has no type for it: the task has no config, and the UID of its one member is the ID of the entry.
+// Package removal decides whether a dead member may be removed from etcd's member list. It does no I/O.
+//
+// Only the plugin runs a removal, so the API has no task type for removals. The task has no config and names one member, whose UID field
+// contains etcd's member ID.
 package removal
 
 import (
@@ -26,17 +28,18 @@ const (
 	SaveSnapshot roll.Name = "SaveSnapshot"
 )
 
-// Facts are what a decision depends on, beside the task.
+// Facts has everything that a decision depends on, apart from the task.
 type Facts struct {
-	// Cluster was observed just now, and View is made of it.
+	// Cluster is a fresh observation, from which View is derived.
 	Cluster *model.Cluster
 	View    roll.View
-	// Silent: the leader has got nothing from the member for many heartbeats. Unheard says why that is unknown.
+	// Silent means that the leader has received nothing from the member for many heartbeats. Unheard, if not nil, says why that could not
+	// be checked.
 	Silent  bool
 	Unheard error
-	// ByPeerURL: the leader does not tell, so Silent says that nothing answers at the member's peer URLs.
+	// ByPeerURL is true if the leader's metrics cannot be read. Silent then means that nothing responds at the member's peer URLs.
 	ByPeerURL bool
-	// Snapshot is the file for the snapshot. Saved: it is complete. NotSaved says why it has failed.
+	// Snapshot is the file for the snapshot. Saved means that the snapshot is complete. NotSaved is the error if saving has failed.
 	Snapshot string
 	Saved    bool
 	NotSaved error
@@ -50,7 +53,7 @@ func NewTask(c *model.Cluster, nameOrID string) (*v1alpha1.EtcdMemberTask, error
 	hex := strconv.FormatUint(id, 16)
 	name := nameOrID
 	if m := c.Member(name); m != nil {
-		name = cmp.Or(m.ListedAs, name) // a static pod has another name than its entry
+		name = cmp.Or(m.ListedAs, name) // A static pod's name differs from the name in the member list.
 	}
 	for _, e := range memberList(c) {
 		all = append(all, fmt.Sprintf("%s (%s)", cmp.Or(e.Name, "unstarted"), e.ID))
@@ -58,7 +61,8 @@ func NewTask(c *model.Cluster, nameOrID string) (*v1alpha1.EtcdMemberTask, error
 			found = append(found, v1alpha1.TaskMember{Name: cmp.Or(e.Name, e.ID), UID: v1alpha1.UID(e.ID)})
 		}
 	}
-	// An earlier run may have removed the member. But a mistyped word must not pass for that while the one that was meant is still listed.
+	// An earlier run may have removed the member. But a mistyped argument must not count as already removed while the intended member is
+	// still listed.
 	removedID := notID == nil && len(nameOrID) >= shortestID && !slices.ContainsFunc(memberList(c), func(e model.Listed) bool { return resembles(e.ID, hex) })
 	removedName := nameOrID != "" && len(all) > 0 && allAnswer(c)
 	switch {
@@ -79,13 +83,14 @@ func NewTask(c *model.Cluster, nameOrID string) (*v1alpha1.EtcdMemberTask, error
 }
 
 const (
-	// shortestID is a number of digits. A shorter word is more likely a name.
+	// shortestID is the minimum number of hex digits in an ID. A shorter argument is more likely to be a name.
 	shortestID = 12
-	// noID is that of no member, so that a written plan does not remove a later one of that name.
+	// noID is an ID that no member has, so that a saved plan cannot remove a later member with the same name.
 	noID = "0000000000000000"
 )
 
-// resembles reports whether two IDs have a run of digits in common, which random ones do not. One slip of the hand leaves at least one.
+// resembles reports whether two IDs share a run of digits, which is very unlikely for random IDs. An ID with one typo always keeps such a
+// run.
 func resembles(a, b string) bool {
 	const run = shortestID / 2
 	for i := 0; i+run <= len(a); i++ {
@@ -96,7 +101,7 @@ func resembles(a, b string) bool {
 	return false
 }
 
-// allAnswer reports whether no listed member is dead.
+// allAnswer reports whether every listed member responds.
 func allAnswer(c *model.Cluster) bool {
 	for _, e := range memberList(c) {
 		if !slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.ID.Value == e.ID && m.ID.Source == model.SourceLive }) {
@@ -106,7 +111,7 @@ func allAnswer(c *model.Cluster) bool {
 	return true
 }
 
-// memberList is that of a voter that serves, or else of any member.
+// memberList returns the member list from a serving voter, or else from any member.
 func memberList(c *model.Cluster) (list []model.Listed) {
 	for i := range c.Members {
 		if live := c.Members[i].Live.Value; live.List != nil && (list == nil || live.Serves) {
@@ -116,7 +121,8 @@ func memberList(c *model.Cluster) (list []model.Listed) {
 	return list
 }
 
-// Decide returns the next step, or why the task ends. It waits only for the proof of the removal: a person must look at any other obstacle.
+// Decide returns the next step, or the reason why the task ends. The task waits only to verify the removal. Any failed precondition refuses
+// the task, because a person must investigate.
 func Decide(t *v1alpha1.EtcdMemberTask, f Facts) roll.Decision {
 	name, id, list := t.Spec.Members[0].Name, string(t.Spec.Members[0].UID), f.View.Membership
 	sent := slices.ContainsFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.RemoveMember) })
@@ -144,7 +150,7 @@ func Decide(t *v1alpha1.EtcdMemberTask, f Facts) roll.Decision {
 
 const bringBack = "bring the other members back first, as 'doctor' describes"
 
-// objection refuses the removal of a listed member. The zero value: there is none.
+// objection checks the preconditions for removing a listed member. It returns a refusal, or the zero value if all preconditions are met.
 func (f Facts) objection(name, id string) roll.Decision {
 	v, healthy := &f.View, f.healthyWithout(id)
 	var m roll.Member
@@ -189,7 +195,7 @@ func (f Facts) healthyWithout(id string) (n int) {
 	return n
 }
 
-// Plan returns the steps of a new task, and how it ends if they go well.
+// Plan returns the steps of a new task, and the result if all steps succeed.
 func Plan(t *v1alpha1.EtcdMemberTask, f Facts) ([]roll.Step, roll.Decision) {
 	first := Decide(t, f)
 	if first.Kind != roll.Act {

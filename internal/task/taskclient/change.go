@@ -18,7 +18,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// EndedError says that a task can't be changed, because it has ended.
+// EndedError means that a task has ended, and can no longer be changed.
 type EndedError struct{ Task *v1alpha1.EtcdMemberTask }
 
 func (e *EndedError) Error() string {
@@ -65,7 +65,7 @@ func desiredNeeded(t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) (bo
 	return t.Spec.Desired != desired, nil
 }
 
-// Finish confirms a task that waits before a step that can't be undone.
+// Finish confirms a task that is waiting before an irreversible step.
 func (c Client) Finish(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error) {
 	return c.patchSpec(ctx, t, specPatch{
 		fields: `"finish":true`, field: "finish", value: "true",
@@ -88,15 +88,16 @@ func finishNeeded(t *v1alpha1.EtcdMemberTask) (bool, error) {
 
 // specPatch is a change of a field in a task's spec.
 type specPatch struct {
-	// fields are the members of the patch as JSON. field and value name the change in errors.
+	// fields has the JSON fields to set in the spec. field and value describe the change in error messages.
 	fields, field, value string
-	// needed reports whether the task must be changed, or why it can't be. set changes it, for a dry run.
+	// needed reports whether the task must be changed, or returns an error if the change is not possible. set applies the change in memory,
+	// for a client-side dry run.
 	needed func(*v1alpha1.EtcdMemberTask) (bool, error)
 	set    func(*v1alpha1.EtcdMemberTask)
 }
 
-// patchSpec changes a task's spec if the task has not changed since it was read. If it has, patchSpec reads it again and retries,
-// because the controller writes its status often.
+// patchSpec patches a task's spec, with the resourceVersion as a precondition. After a conflict, it reads the task again and retries,
+// because the controller writes the status often.
 func (c Client) patchSpec(ctx context.Context, t *v1alpha1.EtcdMemberTask, p specPatch) (*v1alpha1.EtcdMemberTask, error) {
 	resource := c.in(t.Namespace)
 	for {
@@ -163,8 +164,9 @@ func WhatNext(t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) string {
 	}
 }
 
-// pastPointOfNoReturn returns the member that the task has disrupted, by its recorded steps. The task continues until that member is a healthy voter
-// again, even if it is paused or aborted. set is true while the task recreates the StatefulSet, which it always completes.
+// pastPointOfNoReturn returns the member that the task has disrupted, according to the recorded steps. Even a paused or aborted task
+// continues until that member is a healthy voter again. set is true while the task recreates the StatefulSet, which is also always
+// completed.
 func pastPointOfNoReturn(t *v1alpha1.EtcdMemberTask) (member string, set bool) {
 	current := task.ProgressOf(t).Current
 	begun := slices.ContainsFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool {

@@ -31,7 +31,7 @@ func (c Client) in(namespace string) dynamic.ResourceInterface {
 	return c.Dynamic.Resource(v1alpha1.EtcdMemberTaskResource).Namespace(namespace)
 }
 
-// ErrMayExist is part of the error of a request to create a task that may have had its effect.
+// ErrMayExist is wrapped in the error of Create if the failed request may still have created the task.
 var ErrMayExist = errors.New("the task may have been created")
 
 // Create creates a task, or returns what a dry run would create.
@@ -56,7 +56,7 @@ func (c Client) Create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*unstru
 	return nil, kubeapi.Explain(err, "create a task of type %s in namespace %s", typ, t.Namespace)
 }
 
-// Annotate sets an annotation of a task. It fails if from is not nil, and the value is another one.
+// Annotate sets an annotation of a task. If from is not nil, the call fails unless the current value equals *from.
 func (c Client) Annotate(ctx context.Context, t *v1alpha1.EtcdMemberTask, key string, from *string, to string) error {
 	kind, patch := types.MergePatchType, any(map[string]any{"metadata": map[string]any{"uid": t.UID, "annotations": map[string]string{key: to}}})
 	if path := "/metadata/annotations/" + strings.ReplaceAll(key, "/", "~1"); from != nil {
@@ -72,7 +72,7 @@ func (c Client) Annotate(ctx context.Context, t *v1alpha1.EtcdMemberTask, key st
 	return nil
 }
 
-// Withdraw deletes a task, unless it has changed since it was read: it may have started then.
+// Withdraw deletes a task. A task that has changed since being read may have started, and is not deleted.
 func (c Client) Withdraw(ctx context.Context, t *v1alpha1.EtcdMemberTask) error {
 	err := c.in(t.Namespace).Delete(ctx, t.Name, metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &t.UID, ResourceVersion: &t.ResourceVersion}})
 	if err != nil && !apierrors.IsConflict(err) && !apierrors.IsNotFound(err) {
@@ -99,12 +99,13 @@ func (c Client) Get(ctx context.Context, namespace, name string) (*v1alpha1.Etcd
 	return Typed(obj)
 }
 
-// List returns the tasks of a namespace, or of all namespaces if it is empty, oldest first. skipped is told of each that can't be decoded.
+// List returns the tasks in a namespace, oldest first. An empty namespace means all namespaces. skipped is called for each task that cannot
+// be decoded.
 func (c Client) List(ctx context.Context, namespace string, skipped func(error)) ([]v1alpha1.EtcdMemberTask, error) {
 	return c.Select(ctx, namespace, "", skipped)
 }
 
-// Select is List for the tasks with some labels.
+// Select is like List, but returns only the tasks that match a label selector.
 func (c Client) Select(ctx context.Context, namespace, selector string, skipped func(error)) ([]v1alpha1.EtcdMemberTask, error) {
 	objects, err := kubeapi.ListAll(ctx, c.in(namespace), selector)
 	switch {
