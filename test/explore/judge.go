@@ -15,7 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
-// Kind is a kind of fault. docs/explore.md says what each means.
+// Kind is a kind of fault. docs/contribute/scenarios.md says what each means.
 type Kind string
 
 // The kinds of faults.

@@ -1,5 +1,5 @@
 // Package explore runs written and drawn scenarios on the lab through the plugin's command line, and judges what they leave.
-// The judge knows only Kubernetes, etcd and the plugin's output. See docs/explore.md.
+// The judge knows only Kubernetes, etcd and the plugin's output. See docs/contribute/scenarios.md.
 package explore
 
 import (

@@ -26,7 +26,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
 )
 
-// shapeRow is a row of the table in docs/get-started/compatibility.md.
+// shapeRow is a row of the table in docs/contribute/shapes.md.
 type shapeRow struct {
 	name       string
 	options    shapes.Options
@@ -98,7 +98,7 @@ func TestShapes(t *testing.T) {
 // shapeTable reads the promised results by shape and task. The table must have exactly the rows and columns of this test.
 func shapeTable(t *testing.T) map[string]map[string]string {
 	t.Helper()
-	const page = "docs/get-started/compatibility.md"
+	const page = "docs/contribute/shapes.md"
 	_, text, _ := strings.Cut(string(e2e.MustGet[[]byte](t)(os.ReadFile(e2e.RepoPath(page)))), "\n| shape | `")
 	text, _, _ = strings.Cut("| shape | `"+text, "\n\n")
 	table, columns := map[string]map[string]string{}, []string(nil)
@@ -206,7 +206,7 @@ func (s *shapeRun) run(t *testing.T, args []string, want string, check func()) {
 		}
 	}
 	if got != want {
-		t.Errorf("docs/get-started/compatibility.md says %q, and the result is: %s", want, got)
+		t.Errorf("docs/contribute/shapes.md says %q, and the result is: %s", want, got)
 	}
 }
 
