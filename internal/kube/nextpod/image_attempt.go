@@ -13,7 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// A trial consists of attempts, and each attempt is a new pod. The kubelet would retry too, but it waits for up to five minutes, and it keeps
+// A trial consists of attempts, and each attempt is a new pod. The kubelet would retry too, but waits for up to five minutes, and keeps
 // reporting the old error during a slow pull.
 
 const (

@@ -34,8 +34,8 @@ func NewImageTester(api *kubeclient.Clients) *ImageTester {
 	return &ImageTester{api: api, sets: statefulset.New(api), workers: worker.New(&asMember)}
 }
 
-// TryImages starts or continues a trial on each of the nodes, and returns the results by node. It does not wait for a result. It deletes the
-// task's pods of other trials.
+// TryImages starts or continues a trial on each of the nodes, and returns the results so far by node, without waiting. The task's pods from
+// other trials are deleted.
 func (c *ImageTester) TryImages(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, nodes []string) (map[string]model.ImageTrial, error) {
 	builder, err := c.builder(ctx, cluster, t)
 	var existing []corev1.Pod

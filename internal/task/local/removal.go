@@ -61,7 +61,7 @@ func (r remover) Facts(ctx context.Context, t *v1alpha1.EtcdMemberTask) (removal
 			return f, nil
 		}
 		received, err := r.receivedBy(ctx, c, leader, id)
-		if err != nil { // With --listen-client-http-urls, as k3s and RKE2 set it, only the leader's own machine can read its metrics.
+		if err != nil { // k3s and RKE2 set --listen-client-http-urls, so the metrics are readable only on the leader's machine.
 			f.ByPeerURL = true
 			if f.Silent, f.Unheard = silentAsPeer(ctx, c, leader.Live.Value.List, id); f.Unheard != nil {
 				f.Unheard = fmt.Errorf("%w; and %w", err, f.Unheard)

@@ -41,7 +41,7 @@ type Runner struct {
 	unlocked bool
 }
 
-// Read returns the workload of a cluster, and adds free space and quota to its members. It is a planner.WorkloadReader.
+// Read returns the workload of a cluster, and adds free space and quota to the members. Read implements planner.WorkloadReader.
 func (r *Runner) Read(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) (*model.Workload, error) {
 	if t.Spec.Config.Defragment != nil {
 		r.addSpace(c)
