@@ -25,8 +25,8 @@ const (
 	provisionerRespondsWithin, provisionerPollInterval = 3 * time.Second, 200 * time.Millisecond
 )
 
-// selectNode requests the volume of a new PVC for the given node, if the StorageClass does not wait for a pod. Otherwise the volume could be
-// created in any zone. It reports whether it has annotated the PVC.
+// selectNode requests the volume of a new PVC for the given node, if the StorageClass does not wait for a pod. Otherwise the volume could
+// be created in any zone. The result reports whether the PVC was annotated.
 func (c *Client) selectNode(ctx context.Context, claim *corev1.PersistentVolumeClaim, node string) (bool, error) {
 	if node == "" {
 		return false, nil
@@ -59,8 +59,9 @@ func (c *Client) unselectUnreadableNode(ctx context.Context, claim *corev1.Persi
 	return err
 }
 
-// readProvisionerResponse reports whether the provisioner has started to work on a PVC, and whether it was forbidden to read the selected node.
-// The reasons and the message are those of sig-storage-lib-external-provisioner, which reads the node before it reports Provisioning.
+// readProvisionerResponse reports whether the provisioner has started to work on a PVC, and whether reading the selected node was
+// forbidden. The reasons and the message come from sig-storage-lib-external-provisioner, which reads the node before reporting
+// Provisioning.
 func (c *Client) readProvisionerResponse(ctx context.Context, claim *corev1.PersistentVolumeClaim) (responded, unreadable bool, err error) {
 	events, err := c.api.Core.Events(claim.Namespace).List(ctx, metav1.ListOptions{FieldSelector: "involvedObject.uid=" + string(claim.UID)})
 	if err != nil {

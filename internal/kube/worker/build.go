@@ -114,7 +114,7 @@ func (w Builder) AgentImage() string {
 	return ""
 }
 
-// inherit returns a worker's own labels or annotations, and those of the members that are in inheritedDomains.
+// inherit merges a worker's own labels or annotations with the members' entries whose keys are in inheritedDomains.
 func inherit(own, members map[string]string) map[string]string {
 	all := map[string]string{}
 	for key, value := range members {
