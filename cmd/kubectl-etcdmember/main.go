@@ -22,11 +22,12 @@ func run() int {
 	defer stop()
 	// A second interrupt ends the program immediately, even during an operation that ignores the first, such as a login.
 	context.AfterFunc(ctx, stop)
-	// client-go also logs errors that it returns or retries, and commands report those that matter. -v shows its log again.
+	// client-go logs errors in addition to returning or retrying them, and the commands already report the relevant errors. The flag -v
+	// enables the log again.
 	klog.SetLogger(klog.Logger{})
 	args := os.Args[1:]
 	// To complete a plugin's arguments, kubectl runs kubectl_complete-NAME. krew installs a single executable, so that name can be a
-	// symbolic link to it.
+	// symbolic link to this program.
 	if strings.HasPrefix(filepath.Base(os.Args[0]), "kubectl_complete-") {
 		args = append([]string{"__complete"}, args...)
 	}

@@ -1,5 +1,5 @@
-// Package founding has the former names of what starts a new cluster, for programs that use them.
+// Package founding provides aliases for the code that bootstraps a new cluster. The package exists only for compatibility.
 //
-// Deprecated: bootstrap clusters with 'kubectl etcdmember adopt --bootstrap', or by annotation v1alpha1.AnnotationBootstrap and the
-// controller. Both use the same code.
+// Deprecated: bootstrap clusters with 'kubectl etcdmember adopt --bootstrap', or with the controller and the annotation
+// v1alpha1.AnnotationBootstrap. Both use the same code.
 package founding

@@ -13,16 +13,16 @@ import (
 type (
 	// Cluster is a cluster to bootstrap, and its initial members.
 	Cluster = bootstrap.Cluster
-	// RefusedError is a bootstrap that must not happen.
+	// RefusedError explains why a cluster must not be bootstrapped.
 	RefusedError = bootstrap.RefusedError
-	// Writer makes the single changes of a bootstrap.
+	// Writer makes the individual changes of a bootstrap.
 	Writer = bootstrap.Writer
 )
 
 var (
-	// ConfigMapResource addresses the records.
+	// ConfigMapResource is the API resource of bootstrap records.
 	ConfigMapResource = bootstrap.ConfigMapResource
-	// ConfigMapKind is their kind.
+	// ConfigMapKind is the kind of bootstrap records.
 	ConfigMapKind = bootstrap.ConfigMapKind
 )
 
@@ -32,10 +32,10 @@ func IsRefused(err error) bool { return bootstrap.IsRefused(err) }
 // IsExisting reports whether an error is, or wraps, a RefusedError because a member has reported a cluster.
 func IsExisting(err error) bool { return bootstrap.IsExisting(err) }
 
-// Ref is how EtcdMembers refer to a cluster.
+// Ref returns the reference with which EtcdMembers identify a cluster.
 func Ref(key model.Key) v1alpha1.ClusterReference { return bootstrap.Ref(key) }
 
-// RecordName is the name of a cluster's bootstrap record.
+// RecordName returns the name of a cluster's bootstrap record.
 func RecordName(key model.Key) string { return bootstrap.RecordName(key) }
 
 // IsComplete reports whether every initial member has its permit.
@@ -46,13 +46,13 @@ func IsRecord(record *unstructured.Unstructured, key model.Key) bool {
 	return bootstrap.IsRecord(record, key)
 }
 
-// Data is the data of a record.
+// Data returns the data of a bootstrap record.
 func Data(record *unstructured.Unstructured) map[string]string { return bootstrap.Data(record) }
 
-// MadeBy says who created a record, and when, as far as it is recorded.
+// MadeBy describes who created a bootstrap record and when, if the record has this information.
 func MadeBy(record *unstructured.Unstructured) string { return bootstrap.MadeBy(record) }
 
-// RecordOfExisting is the record of a cluster that exists already and has none.
+// RecordOfExisting returns a bootstrap record for an existing cluster that has no record.
 func RecordOfExisting(key model.Key, id, by string, at time.Time) *unstructured.Unstructured {
 	return bootstrap.RecordOfExisting(key, id, by, at)
 }

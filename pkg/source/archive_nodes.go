@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// findNodes looks for the nodes on whose own disks kept volumes are. Without its node, the data of such a volume may be lost.
+// findNodes checks that the nodes of archived local volumes still exist. If the node is gone, the volume's data may be lost.
 func (c *Server) findNodes(ctx context.Context, s *Set, volumes []volumeObject, all []model.Archive) error {
 	places, byLabel := map[string]place{}, map[string]place{}
 	for i := range volumes {

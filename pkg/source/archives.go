@@ -40,7 +40,7 @@ type volumeSnapshotObject struct {
 	}] `json:"status"`
 }
 
-// keepingTask is an EtcdMemberTask, as far as it names volumes.
+// keepingTask holds the fields of an EtcdMemberTask that refer to volumes.
 type keepingTask struct {
 	Metadata objectMeta `json:"metadata"`
 	Spec     lax[struct {
@@ -88,20 +88,21 @@ func (t *keepingTask) names(archive string) bool {
 	return false
 }
 
-// archiveSet is what archives are found in.
+// archiveSet holds the objects that are searched for archives.
 type archiveSet struct {
 	volumes   []volumeObject
 	snapshots []volumeSnapshotObject
 	tasks     []keepingTask
 	clusters  []model.Cluster
-	// hidden says that volumes can't be listed, so that they are known only from tasks.
+	// hidden is true if PersistentVolumes cannot be listed. Volumes are then known only from tasks.
 	hidden bool
-	// uids, sharedWith, onNFS and namedAfterClaim are by the names of volumes.
+	// uids, sharedWith, onNFS and namedAfterClaim are keyed by volume name.
 	uids, sharedWith       map[string]string
 	onNFS, namedAfterClaim map[string]bool
 }
 
-// collectVolumes decodes all volumes, also those of other namespaces and programs: any may have the storage of an archive.
+// collectVolumes decodes all volumes, including the volumes of other namespaces and applications. Any volume might share storage with an
+// archive.
 func (s *archiveSet) collectVolumes(set *Set, l *listing) error {
 	var typed []corev1.PersistentVolume
 	for raw := range l.items {
@@ -117,8 +118,9 @@ func (s *archiveSet) collectVolumes(set *Set, l *listing) error {
 	return l.err
 }
 
-// Archives reads the data that is kept of members in a namespace; empty: in all. Volumes of former releases have no labels of ours: they
-// are recognised by the claim that they had, whose name a member of the clusters still uses, or by the task that has kept them.
+// Archives reads the archives in a namespace, or in all namespaces if namespace is empty. Volumes that earlier releases archived have no
+// archive labels. Such a volume is recognized if a task has recorded the volume, or if a member of the given clusters still uses the name
+// of the volume's PVC.
 func (c *Server) Archives(ctx context.Context, namespace string, clusters []model.Cluster) ([]model.Archive, []model.Problem, error) {
 	s, found := &Set{}, archiveSet{clusters: clusters}
 	volumes := c.list(ctx, apiCore, "", "persistentvolumes", "")
@@ -144,7 +146,7 @@ func (c *Server) Archives(ctx context.Context, namespace string, clusters []mode
 	return all, s.Problems, c.findNodes(ctx, s, found.volumes, all)
 }
 
-// archives puts together what is known of each, oldest first.
+// archives combines what is known about each archive. The result is sorted by cluster, and then oldest first.
 func (s *archiveSet) archives(namespace string) []model.Archive {
 	var all []model.Archive
 	for i := range s.volumes {
@@ -172,7 +174,8 @@ func (s *archiveSet) archives(namespace string) []model.Archive {
 	return all
 }
 
-// volume returns a volume as an archive, if it has data of a member, and no member uses it.
+// volume converts a PersistentVolume to an archive, and reports whether the volume is an archive of a member's data. A bound volume counts
+// only if it has an archive record.
 func (s *archiveSet) volume(v *volumeObject) (model.Archive, bool) {
 	ref, st := v.Spec.Value.ClaimRef.Value, v.Status.Value
 	a := model.Archive{
@@ -198,14 +201,14 @@ func (s *archiveSet) volume(v *volumeObject) (model.Archive, bool) {
 	}
 	a.Recorded = recorded || s.keptByTask(&a)
 	is := a.Recorded || s.claimed(&a)
-	// The clusters were read before the volumes, so the volume of a claim that was bound then is among these.
+	// The clusters were read before the volumes, so the list includes the volume of every PVC that was bound at that time.
 	a.Awaited = s.namedAfterClaim[a.Name] && slices.ContainsFunc(s.clusters, func(c model.Cluster) bool {
 		return c.Key.Namespace == a.Cluster.Namespace && c.Key.Name == a.Cluster.Name && safety.AwaitsVolume(&c, a.Claim)
 	})
 	return a, is
 }
 
-// record adds what the labels of ours say.
+// record adds the information from AnnotationArchive, and reports whether the object has a valid record.
 func (s *archiveSet) record(a *model.Archive, meta *objectMeta) bool {
 	var r v1alpha1.ArchiveRecord
 	if json.Unmarshal([]byte(meta.Annotations.Value[v1alpha1.AnnotationArchive]), &r) != nil || r.Member == "" {
@@ -218,7 +221,7 @@ func (s *archiveSet) record(a *model.Archive, meta *objectMeta) bool {
 	return true
 }
 
-// keptByTask adds what a task says that has kept the archive.
+// keptByTask adds the information from the task that created the archive, and reports whether such a task exists.
 func (s *archiveSet) keptByTask(a *model.Archive) bool {
 	for i := range s.tasks {
 		t := &s.tasks[i]
@@ -232,7 +235,7 @@ func (s *archiveSet) keptByTask(a *model.Archive) bool {
 	return false
 }
 
-// claimed looks for the member whose claim has the name of the archive's claim.
+// claimed assigns the archive to the member that has a PVC with the same name, and reports whether such a member exists.
 func (s *archiveSet) claimed(a *model.Archive) bool {
 	for i := range s.clusters {
 		c := &s.clusters[i]
@@ -275,7 +278,7 @@ func (s *archiveSet) snapshot(o *volumeSnapshotObject) model.Archive {
 	return a
 }
 
-// told are the archives that tasks have recorded, which may have been deleted since.
+// told returns the archives that tasks have recorded. These archives may have been deleted since.
 func (s *archiveSet) told() []model.Archive {
 	var all []model.Archive
 	for i := range s.tasks {

@@ -17,10 +17,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// mostBareLogs is how many logs are kept with their text, in case the files have no objects.
+// mostBareLogs is the maximum number of logs whose text is kept, for use if the files contain no Kubernetes objects.
 const mostBareLogs = 20
 
-// ownLines matches lines that only a member writes. Its clients log its errors, too.
+// ownLines matches log lines that only a member writes. Error messages are not enough, because clients also log etcd's errors.
 var ownLines = regexp.MustCompile(`"caller":"(?:etcdmain|etcdserver|rafthttp|mvcc|wal)/| \| (?:etcdmain|etcdserver|rafthttp): `)
 
 func (f *fileSink) keepBare(l dump.Log, entries []model.LogEntry) {
@@ -39,7 +39,7 @@ func (f *fileSink) keepBare(l dump.Log, entries []model.LogEntry) {
 	}
 }
 
-// limitedLogs returns the bare logs that are judged, and says so if there are more.
+// limitedLogs returns the standalone logs to evaluate, and a problem if logs were skipped because of the limit.
 func (f *fileSink) limitedLogs() ([]etcdfiles.Log, []model.Problem) {
 	if len(f.bareLogs) <= mostBareLogs {
 		return f.bareLogs, nil
@@ -48,7 +48,8 @@ func (f *fileSink) limitedLogs() ([]etcdfiles.Log, []model.Problem) {
 	return f.bareLogs[:mostBareLogs], []model.Problem{{Subject: f.bareLogs[mostBareLogs].File, Err: why}}
 }
 
-// AddLogFiles gives the logs in files to the members of a cluster that was asked at its endpoints. What it can't use is a problem of the cluster.
+// AddLogFiles adds logs from files to the members of a cluster that was queried by endpoints. Unusable input is reported in the cluster's
+// Problems.
 func AddLogFiles(ctx context.Context, c *model.Cluster, names []string, stdin io.Reader) error {
 	f := newFileSink(FileOptions{})
 	f.stopped = ctx.Err
@@ -65,7 +66,8 @@ func AddLogFiles(ctx context.Context, c *model.Cluster, names []string, stdin io
 	return nil
 }
 
-// addBare makes a cluster of logs and the output of etcdctl, if no object shows one. A manifest does not.
+// addBare builds a cluster from logs and etcdctl output if no Kubernetes object shows a cluster, and reports whether a cluster was built. A
+// manifest alone does not show a cluster.
 func (f *fileSink) addBare() bool {
 	s := f.set
 	if len(f.bareLogs) == 0 && f.etcdctl.Empty() {
@@ -88,7 +90,7 @@ func (f *fileSink) addBare() bool {
 	all, skipped := f.limitedLogs()
 	c := etcdfiles.Cluster(f.etcdctl, all)
 	c.Problems = append(c.Problems, skipped...)
-	// Nodes say more than logs in which nothing fails.
+	// Node objects are more informative than logs that show no failure.
 	_, onNodes := s.Outside(f.Namespace)
 	fails := slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.PodState.Known() && !m.PodState.Value.Etcd.Ready })
 	if byNodes := onNodes && len(s.nodes) > 0 && f.etcdctl.Empty() && !fails; byNodes || len(c.Members) == 0 {

@@ -28,12 +28,12 @@ type budgetObject struct {
 	}] `json:"status"`
 }
 
-// budget decides as the API server does (kubernetes/pkg/registry/core/pod/storage/eviction.go).
+// budget evaluates the PDB in the same way as the API server (kubernetes/pkg/registry/core/pod/storage/eviction.go).
 func (o *budgetObject) budget() model.PodBudget {
 	st := o.Status.Value
 	b := model.PodBudget{Name: o.Metadata.Name.Value, Unready: o.Spec.Value.Unhealthy.Value == "AlwaysAllow"}
 	if st.ObservedGeneration.Value < o.Metadata.Generation.Value {
-		return b // its controller has not processed the last change, and until then it allows nothing
+		return b // A PDB allows no disruption until the disruption controller has processed the last change.
 	}
 	b.Allowed = int(st.Allowed.Value)
 	b.Never = b.Allowed == 0 && st.Expected.Value > 0 && st.DesiredHealthy.Value >= st.Expected.Value
@@ -41,7 +41,7 @@ func (o *budgetObject) budget() model.PodBudget {
 	return b
 }
 
-// budgetsOf returns those that select a pod. Files with any budget have all of them.
+// budgetsOf returns the PDBs that select a pod. Files that contain any PDB are assumed to contain all PDBs.
 func (b *builder) budgetsOf(o *podObject) model.Fact[[]model.PodBudget] {
 	if !b.budgetsRead && (!b.at.IsZero() || len(b.budgets) == 0) {
 		return model.Fact[[]model.PodBudget]{}

@@ -12,11 +12,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// mostExplained is how many pods' nodes, volumes and warnings are read at most, each with requests of its own.
+// mostExplained is the maximum number of pods whose nodes, volumes and warnings are read. Each pod needs separate requests.
 const mostExplained = 20
 
-// readCauses reads what explains pods that are missing or not ready: their nodes, the volumes that they wait for, warnings and logs. All of it
-// only adds to the answer, so what can't be read, for example without the right to read nodes, stays unknown.
+// readCauses reads the objects that explain missing or unready pods: nodes, the volumes that pods are waiting for, warnings and logs. This
+// information is optional. If a read fails, for example without permission to read nodes, the information stays unknown.
 func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]string, withLogs bool) {
 	r := &causeReading{Server: c, set: s, asked: map[string]bool{}}
 	r.SetLimit(parallelReads)
@@ -34,7 +34,7 @@ func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]
 	for i := range s.claims {
 		claims[s.claims[i].Metadata.key()] = s.claims[i].Spec.Value.VolumeName.Value
 	}
-	// Pods that are not ready come first, and then those with a container that has restarted lately.
+	// Unready pods come first, followed by pods with a recently restarted container.
 	var troubled, restarted []*podObject
 	for i := range s.pods {
 		switch p := s.pods[i].pod(); {
@@ -71,7 +71,7 @@ func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]
 	_ = r.Wait() // no request returns an error
 }
 
-// causeReading is one reading of causes.
+// causeReading holds the state of one call to readCauses.
 type causeReading struct {
 	*Server
 	errgroup.Group
@@ -80,7 +80,7 @@ type causeReading struct {
 	asked map[string]bool
 }
 
-// once runs a request unless it has been run.
+// once starts a request, unless a request with the same key was already started.
 func (r *causeReading) once(what string, request func()) {
 	r.mu.Lock()
 	again := r.asked[what]
@@ -91,7 +91,7 @@ func (r *causeReading) once(what string, request func()) {
 	}
 }
 
-// get reads an object, or with a selector a list.
+// get reads the named object, or a list if name is empty.
 func (r *causeReading) get(ctx context.Context, namespace, resource, name string, selector map[string]string) ([]byte, error) {
 	request := r.client.Get().AbsPath("/"+apiCore).NamespaceIfScoped(namespace, namespace != "").Resource(resource)
 	if name != "" {
@@ -113,7 +113,7 @@ func (r *causeReading) get(ctx context.Context, namespace, resource, name string
 func (r *causeReading) warnings(ctx context.Context, kind string, of objectMeta) {
 	r.once(kind+"/"+of.key(), func() {
 		selector := "involvedObject.kind=" + kind + ",involvedObject.name=" + of.Name.Value
-		if kind != "Pod" && kind != "PersistentVolumeClaim" { // some of their normal events count, too
+		if kind != "Pod" && kind != "PersistentVolumeClaim" { // For these two kinds, some Normal events matter too.
 			selector += ",type=Warning"
 		}
 		// Events about nodes are in the default namespace.
@@ -139,7 +139,7 @@ func (r *causeReading) node(ctx context.Context, name string) {
 	})
 }
 
-// volume reads a volume that a pod waits for, and whether there is a node where it can be used.
+// volume reads a volume that a pod is waiting for, and checks whether any node can use the volume.
 func (r *causeReading) volume(ctx context.Context, name string) {
 	if name == "" {
 		return
@@ -176,7 +176,7 @@ func (r *causeReading) miss(node string) {
 	r.set.missingNodes[node] = true
 }
 
-// addItems adds the items of a list, and returns their number. -1: it is no list.
+// addItems adds the items of a list, and returns their number. The result is -1 if raw is not a list.
 func (r *causeReading) addItems(raw []byte, add func(json.RawMessage)) int {
 	var list struct {
 		Items []json.RawMessage `json:"items"`

@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// podsAndClaims adds the facts from the cluster's pods and claims.
+// podsAndClaims adds the facts from the cluster's pods and PVCs.
 func (b *builder) podsAndClaims(c *cluster) {
 	if len(c.External) > 0 {
 		return
@@ -28,7 +28,7 @@ func (b *builder) podsAndClaims(c *cluster) {
 		name := p.Metadata.Name.Value
 		pods[name] = p
 		if c.member(name); p.static() {
-			c.member(name).ListedAs = p.Spec.Value.NodeName.Value // kubeadm's and OpenShift's choice
+			c.member(name).ListedAs = p.Spec.Value.NodeName.Value // kubeadm and OpenShift name members after their nodes.
 		}
 	}
 	c.PodsRead = b.podsRead[c.Key] || (b.at.IsZero() && c.set.hasAll(len(pods)))
@@ -38,7 +38,7 @@ func (b *builder) podsAndClaims(c *cluster) {
 	if c.set != nil {
 		used = c.set.settings().claims
 	}
-	// A desired member without a pod has a row all the same: by its Lease or claim, or added by pkg/health.
+	// A desired member is listed even without a pod. The member is found through a Lease or a PVC, or is added by pkg/health.
 	for _, o := range b.claimsOf[c.Key.Namespace] {
 		if pod := c.claimant(o, templates); pod != "" && (c.IsDesired(pod) || (b.hibernated && c.Wanted.Or(-1) == 0)) {
 			c.member(pod)
@@ -83,12 +83,12 @@ func (b *builder) pod(c *cluster, m *model.Member, o *podObject) {
 	if c.etcd == nil || !p.Etcd.Ready {
 		return
 	}
-	// The readiness probe of druid's etcd is a linearizable read (etcd-wrapper's /readyz), which a learner does not
-	// answer: a ready member is a voter that has started.
+	// The readiness probe in etcd-druid's pods is a linearizable read (etcd-wrapper's /readyz), which learners do not serve. A ready member
+	// is therefore a started voter.
 	m.State = model.Merge(m.State, model.Known(string(v1alpha1.StateStarted), model.SourcePod, b.readAt))
 }
 
-// claimTemplates are the names of the cluster's claim templates.
+// claimTemplates returns the names of the cluster's volume claim templates.
 func (c *cluster) claimTemplates() []string {
 	switch {
 	case c.set != nil:
@@ -100,8 +100,7 @@ func (c *cluster) claimTemplates() []string {
 	}
 }
 
-// claim adds the facts from the claim of a member's data: the one that its pod uses, or without a pod the one that it
-// would use.
+// claim adds the facts from the PVCs that a member's pod uses. If the member has no pod, the PVC names are derived from the templates.
 func (b *builder) claim(c *cluster, m *model.Member, p *podObject, templates []string) {
 	var claims []podClaim
 	if p != nil {
@@ -121,7 +120,7 @@ func (b *builder) claim(c *cluster, m *model.Member, p *podObject, templates []s
 		case i == 0:
 			m.Claim = model.Known(b.readClaim(o), model.SourceClaim, b.readAt)
 			if v, c := &m.Volume.Value, m.Claim.Value; m.Volume.Source == model.SourceObserver && (v.ClaimUID != c.UID || v.Capacity != c.Capacity) {
-				m.Volume = model.Fact[model.Volume]{} // The observer has it from the claim, as that was earlier.
+				m.Volume = model.Fact[model.Volume]{} // The observer published an outdated state of the PVC.
 			}
 		default:
 			m.OtherClaims = append(m.OtherClaims, b.readClaim(o))
@@ -152,10 +151,10 @@ func (b *builder) readClaim(o *claimObject) model.Claim {
 	return claim
 }
 
-// looseClaims adds the cluster's claims that no member uses.
+// looseClaims adds the cluster's PVCs that no member uses.
 func (b *builder) looseClaims(c *cluster, templates []string) {
 	if c.Wanted.Or(0) == 0 {
-		return // hibernated or unknown: no claim is left over
+		return // No PVC counts as unused if the replicas are zero or unknown.
 	}
 	used := map[string]bool{}
 	for _, m := range c.members {
@@ -171,7 +170,7 @@ func (b *builder) looseClaims(c *cluster, templates []string) {
 		if used[o.Metadata.Name.Value] || b.mounted[o.Metadata.key()] {
 			continue
 		}
-		// The claim of a desired member without a pod waits for the pod.
+		// The PVC of a desired member is not unused, even while the member has no pod.
 		if pod := c.claimant(o, templates); (pod != "" && !c.IsDesired(pod)) || (pod == "" && c.isOfEarlierTemplate(o)) {
 			c.LooseClaims = append(c.LooseClaims, b.readClaim(o))
 		}
@@ -193,7 +192,7 @@ func (c *cluster) isOfEarlierTemplate(o *claimObject) bool {
 	return len(selector) > 0 && slices.ContainsFunc(c.members, func(m *model.Member) bool { return strings.HasSuffix(o.Metadata.Name.Value, "-"+m.Pod) })
 }
 
-// claimant is the name of the pod that a claim was made for. Empty: it is not one of the cluster's.
+// claimant returns the name of the pod that a PVC was created for, or an empty string if the PVC does not belong to the cluster.
 func (c *cluster) claimant(o *claimObject, templates []string) string {
 	for _, t := range templates {
 		if pod, ok := strings.CutPrefix(o.Metadata.Name.Value, t+"-"); ok {
@@ -205,7 +204,7 @@ func (c *cluster) claimant(o *claimObject, templates []string) string {
 	return ""
 }
 
-// intent reads from the workload's annotations what its claims are meant to be.
+// intent reads the intended PVC settings from the workload's annotations.
 func (c *cluster) intent(annotations map[string]string) {
 	var err error
 	if c.ClaimIntent, err = model.ParseClaimIntent(annotations[v1alpha1.AnnotationClaims]); err != nil {

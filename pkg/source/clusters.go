@@ -11,9 +11,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Clusters returns the etcd clusters in the set, sorted, with all their facts: those of all EtcdMembers and Etcds,
-// and the given StatefulSets. A set of files, or one that was read with ReadOptions.Discover, also has the clusters that
-// discover.go finds.
+// Clusters returns the etcd clusters in the set, sorted by key. The result includes the clusters of all EtcdMembers and Etcds, and the
+// given StatefulSets. If the set was read from files or with ReadOptions.Discover, the result also includes discovered clusters.
 func (s *Set) Clusters(statefulSets ...model.Key) []model.Cluster {
 	if s.bare != nil {
 		return []model.Cluster{*s.bare}
@@ -47,7 +46,7 @@ func (s *Set) Clusters(statefulSets ...model.Key) []model.Cluster {
 	clusters := make([]model.Cluster, 0, len(keys))
 	for _, k := range keys {
 		c := b.clusters[k]
-		delete(b.clusters, k) // ten thousand members are large: two copies of one cluster at a time are enough
+		delete(b.clusters, k) // Free memory early, so that only one cluster at a time exists twice.
 		c.Members = slices.Grow(c.Members, len(c.members))
 		for _, m := range c.members {
 			c.Members = append(c.Members, *m)
@@ -65,29 +64,29 @@ type builder struct {
 	// readAt is the time of facts whose objects have no time of their own.
 	readAt time.Time
 
-	// By namespace/name, and by name.
+	// The following indexes are keyed by namespace/name, or by name for cluster-scoped objects.
 	sets   map[string]*statefulSetObject
 	druids map[string]*etcdObject
-	// prefixed are the Etcds with a member name prefix, by namespace/PREFIX-NAME, which the names of their members
-	// begin with.
+	// prefixed holds the Etcds that have a member name prefix. The key is namespace/PREFIX-NAME, because member names begin with
+	// PREFIX-NAME.
 	prefixed       map[string]*etcdObject
 	claimsByName   map[string]*claimObject
 	snapshotLeases map[string]*leaseObject
 	volumesByName  map[string]*volumeObject
 	nodesByName    map[string]*nodeObject
-	// zones are those of the nodes.
+	// zones is the set of the nodes' zones.
 	zones map[string]bool
-	// clocks say how far the clocks of nodes are ahead.
+	// clocks holds how far each node's clock is ahead.
 	clocks map[string]time.Duration
 	// eventsOf are the events by KIND/NAMESPACE/NAME of their object.
 	eventsOf map[string][]*eventObject
-	// By namespace/name of the cluster.
+	// The following indexes are keyed by the cluster's namespace/name.
 	memberLeases map[string][]*leaseObject
 	podsOf       map[string][]*podObject
 	tasksOf      map[string][]*taskObject
-	// By namespace.
+	// claimsOf is keyed by namespace.
 	claimsOf map[string][]*claimObject
-	// mounted are the claims that a pod uses, by namespace/name.
+	// mounted is the set of PVCs that a pod uses, keyed by namespace/name.
 	mounted map[string]bool
 }
 
@@ -98,7 +97,7 @@ type cluster struct {
 	byPod   map[string]*model.Member
 	etcd    *etcdObject
 	set     *statefulSetObject
-	// pods are those of a cluster that is Unmanaged.
+	// pods holds the pods of an Unmanaged cluster.
 	pods []*podObject
 }
 
@@ -114,7 +113,7 @@ func (b *builder) cluster(key model.Key) *cluster {
 	return c
 }
 
-// member returns the member of a pod, and adds it if it is new.
+// member returns the member of a pod, adding a new member if necessary.
 func (c *cluster) member(pod string) *model.Member {
 	m := c.byPod[pod]
 	if m == nil {
@@ -129,7 +128,7 @@ func (c *cluster) add(m *model.Member) {
 	c.byPod[m.Pod] = m
 }
 
-// memberName is the name of the member in a pod: that of the pod, after the Etcd's spec.memberNamePrefix.
+// memberName returns the name of the member in a pod. The name is the pod's name, prefixed with the Etcd's spec.memberNamePrefix.
 func (c *cluster) memberName(pod string) string {
 	if c.etcd != nil {
 		return model.MemberName(c.etcd.Spec.Value.MemberNamePrefix.Value, pod)
@@ -182,8 +181,8 @@ func (b *builder) etcdMembers() {
 	}
 }
 
-// agentRemoved reports whether a member's status is that of an agent which its present pod does not have. Of a pod that is not ready the old
-// status may be all that tells of its data.
+// agentRemoved reports whether a member's status was published by an agent that the current pod no longer has. The result is false for an
+// unready pod, because the old status may be the only record of the member's data.
 func (b *builder) agentRemoved(c *cluster, o *memberObject) bool {
 	st := o.Status.Value
 	return publisher(st) == model.SourceAgent && slices.ContainsFunc(b.podsOf[c.Key.Namespace+"/"+c.Key.Name], func(p *podObject) bool {
@@ -234,7 +233,7 @@ func (b *builder) workload(c *cluster) {
 func (c *cluster) quota(q model.Fact[int64]) {
 	for _, m := range c.members {
 		if m.SourceCluster {
-			continue // it has its own workload
+			continue // The member belongs to another workload.
 		}
 		m.DBSizeQuota = model.Merge(m.DBSizeQuota, q)
 	}

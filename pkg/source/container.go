@@ -40,7 +40,7 @@ type container struct {
 	VolumeMounts lax[[]lax[volumeMount]] `json:"volumeMounts"`
 }
 
-// model is the container as its pod or template specifies it.
+// model returns the container as specified in the pod or template.
 func (c container) model() model.Container {
 	return model.Container{
 		Name: c.Name.Value, Image: c.Image.Value, MemoryLimit: int64(c.Resources.Value.Limits.Value.Memory.Value),
@@ -50,18 +50,19 @@ func (c container) model() model.Container {
 	}
 }
 
-// securityContext is that of a container or a pod.
+// securityContext is the security context of a container or a pod.
 type securityContext struct {
 	User    lax[number] `json:"runAsUser"`
 	FSGroup lax[number] `json:"fsGroup"`
 }
 
-// isBitnami recognises Bitnami's scripts also in the images that others build with them, such as Milvus's.
+// isBitnami reports whether the container uses Bitnami's scripts. This includes third-party images that contain the scripts, such as the
+// image from Milvus.
 func (c container) isBitnami() bool {
 	return strings.Contains(c.Image.Value, "bitnami") || slices.ContainsFunc(c.Env.Value, func(e lax[envVar]) bool { return e.Value.Name.Value == "BITNAMI_DEBUG" })
 }
 
-// startLimit is how long the probes that kill let the container take to start.
+// startLimit returns how long the container can take to start before the startup or liveness probe causes a restart.
 func (c container) startLimit() time.Duration {
 	for _, p := range []lax[probe]{c.Startup, c.Liveness} {
 		if p.OK {
@@ -71,7 +72,8 @@ func (c container) startLimit() time.Duration {
 	return 0
 }
 
-// startupProbe checks what the liveness probe checks, for an hour. Empty: there is a startup probe, or no liveness probe.
+// startupProbe returns a suggested startup probe, as JSON, that repeats the liveness check for up to an hour. The result is empty if the
+// container already has a startup probe, or has no suitable liveness probe.
 func (c container) startupProbe() string {
 	if c.Startup.OK || !c.Liveness.OK {
 		return ""
@@ -91,7 +93,7 @@ func (c container) startupProbe() string {
 		return ""
 	}
 	text, err := json.Marshal(check)
-	if err != nil || bytes.ContainsRune(text, '\'') || logs.Quote(string(text)) != string(text) { // it is pasted into a shell, and must show no password
+	if err != nil || bytes.ContainsRune(text, '\'') || logs.Quote(string(text)) != string(text) { // The text must be safe in a shell, and must not reveal a password.
 		return ""
 	}
 	return string(text)
@@ -118,7 +120,7 @@ type containerPort struct {
 	ContainerPort lax[number] `json:"containerPort"`
 }
 
-// plain is the container without malformed fields.
+// plain returns the container without malformed fields.
 func (c container) plain() etcd.Container {
 	p := etcd.Container{Name: c.Name.Value, Image: c.Image.Value, Command: c.Command.Value, Args: c.Args.Value}
 	for _, e := range c.Env.Value {
@@ -167,7 +169,7 @@ type stateDetail struct {
 	FinishedAt lax[instant] `json:"finishedAt"`
 }
 
-// in adds the container's state to what its pod specifies.
+// in returns m with the container's runtime state added.
 func (c containerState) in(m model.Container) model.Container {
 	m.Name, m.Ready, m.Restarts = c.Name.Value, c.Ready.Value, int(c.RestartCount.Value)
 	m.Last = termination(c.LastState.Value["terminated"])
@@ -196,7 +198,8 @@ func termination(d lax[stateDetail]) model.Termination {
 	}
 }
 
-// harmlessHook reports whether the preStop hook is declared harmless, and only its path suggests otherwise. Tasks accept the same.
+// harmlessHook reports whether the preStop hook is declared harmless, and nothing except the script's path suggests otherwise. Tasks apply
+// the same rule.
 func (o *statefulSetObject) harmlessHook() bool {
 	if o.Metadata.Annotations.Value[v1alpha1.AnnotationHarmlessPreStop] != "true" {
 		return false

@@ -11,7 +11,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Connections to members are in internal/inspect/live. These names keep working for other modules, which can't import it.
+// The code that connects to members is in internal/inspect/live. These aliases exist for other modules, which cannot import an internal
+// package.
 
 // Live queries the members of etcd clusters.
 //

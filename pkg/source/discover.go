@@ -15,23 +15,23 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// ownPods selects pods that run etcd, and that no StatefulSet has created: by the label of kubeadm, that of OpenShift and of older operators, and the one
-// that Kubernetes recommends. By them an API server finds a few pods among many.
+// ownPods lists label selectors for etcd pods that no StatefulSet has created. The selectors use kubeadm's label, the label of OpenShift
+// and older operators, and the label that Kubernetes recommends. They let the API server find a few pods among many.
 var ownPods = []string{
 	"component=etcd,!" + appsv1.StatefulSetPodNameLabel, "app=etcd,!" + appsv1.StatefulSetPodNameLabel, "app.kubernetes.io/name=etcd,!" + appsv1.StatefulSetPodNameLabel,
 }
 
-// discovery reads pods by ownPods.
+// discovery holds the pods that the ownPods selectors find.
 type discovery struct {
 	done     chan struct{}
 	pods     []podObject
 	problems []model.Problem
-	// refused is why the API server does not list them.
+	// refused is the error with which the API server refused to list the pods.
 	refused error
 	err     error
 }
 
-// discover begins to read the pods of etcd that belong to no StatefulSet.
+// discover starts reading the etcd pods that belong to no StatefulSet.
 func (c *Server) discover(ctx context.Context, namespace string) *discovery {
 	d := &discovery{done: make(chan struct{})}
 	cache := &Server{client: c.client, cached: true, Keep: c.Keep}
@@ -56,7 +56,7 @@ func (c *Server) discover(ctx context.Context, namespace string) *discovery {
 	return d
 }
 
-// addProblems adds the problem that pods may not be listed, unless the set has it already.
+// addProblems reports that pods could not be listed, unless the set already has such a problem.
 func (d *discovery) addProblems(s *Set, where string) {
 	if d == nil || d.refused == nil || slices.ContainsFunc(s.Problems, func(p model.Problem) bool { return strings.HasPrefix(p.Subject, "Pods") }) {
 		return
@@ -64,7 +64,8 @@ func (d *discovery) addProblems(s *Set, where string) {
 	s.problem("Pods"+where, fmt.Errorf("can't be listed, so etcd that runs without a StatefulSet is not shown: %w", d.refused))
 }
 
-// add adds the pods to the set. If the caller names no StatefulSets, or wants others, too, it adds those that run etcd to the options.
+// add adds the discovered pods to the set. If the caller named no StatefulSets or set Others, the StatefulSets that run etcd are also added
+// to the options.
 func (d *discovery) add(s *Set, o *ReadOptions) error {
 	<-d.done
 	if d.err != nil {
@@ -83,7 +84,7 @@ func (d *discovery) add(s *Set, o *ReadOptions) error {
 	return nil
 }
 
-// anyContainer reports whether a container of a pod matches the predicate. workload is the name of what runs the pod.
+// anyContainer reports whether any container of a pod matches the predicate. workload is the name of the pod's owner.
 func anyContainer(cs []lax[container], workload string, labels map[string]string, is func(etcd.Container) bool) bool {
 	names := []string{workload, labels["app"], labels["component"], labels["app.kubernetes.io/name"], labels["app.kubernetes.io/component"]}
 	return slices.ContainsFunc(cs, func(c lax[container]) bool {
@@ -102,7 +103,8 @@ func (o *podObject) runs(is func(etcd.Container) bool) bool {
 	return anyContainer(o.Spec.Value.Containers.Value, workload, o.Metadata.Labels.Value, is)
 }
 
-// discovers reports whether a StatefulSet is a cluster that nothing names. Those of druid are named by their Etcds, which only files can lack.
+// discovers reports whether discovery treats a StatefulSet as an etcd cluster. The StatefulSets of etcd-druid are normally found through
+// their Etcds, and are discovered only in files, which can lack the Etcds.
 func (s *Set) discovers(set *statefulSetObject) bool {
 	spec := set.Spec.Value
 	return anyContainer(spec.Template.Value.Spec.Value.Containers.Value, set.Metadata.Name.Value, spec.Selector.Value.MatchLabels.Value, etcd.Container.IsMember) &&
@@ -113,7 +115,8 @@ func (o *statefulSetObject) key() model.Key {
 	return model.Key{Namespace: o.Metadata.Namespace.Value, Kind: model.KindStatefulSet, Name: o.Metadata.Name.Value}
 }
 
-// discovered adds the clusters that no EtcdMember, Etcd or caller names: StatefulSets that run etcd, and pods without one.
+// discovered adds the clusters that no EtcdMember, Etcd or caller refers to. These are StatefulSets that run etcd, and etcd pods without a
+// StatefulSet.
 func (b *builder) discovered() {
 	for i := range b.statefulSets {
 		if set := &b.statefulSets[i]; b.discovers(set) {
@@ -131,11 +134,11 @@ func (b *builder) discovered() {
 		switch {
 		case !ofSet || p.static():
 			own = append(own, p)
-		case b.sets[key.Namespace+"/"+name] == nil: // else discovers has decided
+		case b.sets[key.Namespace+"/"+name] == nil: // Known StatefulSets were handled above.
 			b.named(key)
 		}
 	}
-	// Members that have joined one after the other each name only those before them.
+	// If members joined one after another, each member lists only the earlier members. So use the longest list.
 	longest := map[string][]string{} // by NAMESPACE/PEER
 	for _, p := range own {
 		peers := p.pod().PeerNames()
@@ -154,13 +157,13 @@ func (b *builder) discovered() {
 	}
 }
 
-// static reports whether a kubelet runs the pod from a file. The API server has a copy of it, which no other controller manages.
+// static reports whether the pod is a static pod. The API server has only a mirror of such a pod, which no controller manages.
 func (o *podObject) static() bool {
 	_, mirror := o.Metadata.Annotations.Value["kubernetes.io/config.mirror"]
 	return mirror || o.Metadata.controller().Kind == "Node"
 }
 
-// unmanaged adds a pod that belongs to no StatefulSet to the cluster of its operator, or of its namespace's static pods.
+// unmanaged adds a pod without a StatefulSet to a cluster. Pods are grouped by owner, and static pods are grouped by namespace and name.
 func (b *builder) unmanaged(p *podObject, peers []string) {
 	owner, labels := p.Metadata.controller(), p.Metadata.Labels.Value
 	key := model.Key{Namespace: p.Metadata.Namespace.Value, Name: owner.Name}
@@ -168,12 +171,12 @@ func (b *builder) unmanaged(p *podObject, peers []string) {
 	switch {
 	case p.static():
 		runs, by = model.StaticPods, ""
-		name, ok := strings.CutSuffix(p.Metadata.Name.Value, "-"+cmp.Or(p.Spec.Value.NodeName.Value, owner.Name)) // the kubelet adds its node
+		name, ok := strings.CutSuffix(p.Metadata.Name.Value, "-"+cmp.Or(p.Spec.Value.NodeName.Value, owner.Name)) // The kubelet appends the node's name.
 		if key.Name = name; !ok {
 			key.Name = "etcd"
 		}
 	case owner.Kind == "Job":
-		return // it runs etcd for a while, for example to restore a backup
+		return // A Job runs etcd only temporarily, for example to restore a backup.
 	case owner.Kind == "ReplicaSet":
 		key.Name = strings.TrimSuffix(owner.Name, "-"+labels["pod-template-hash"])
 		if key.Name != owner.Name {
@@ -182,7 +185,7 @@ func (b *builder) unmanaged(p *podObject, peers []string) {
 	case owner.Kind == "":
 		key.Name = p.Metadata.Name.Value
 	}
-	// Members that each have a pod, a Deployment or another owner of their own belong together by the peers that they name.
+	// If each member is a bare pod, or has a separate owner such as a Deployment, group the members by the peers that they list.
 	ownedSingly := owner.Kind == "" || owner.Kind == "ReplicaSet" || slices.Contains(peers, owner.Name)
 	if len(peers) > 1 && runs == model.OwnPods && ownedSingly {
 		key.Name, by = commonName(peers), ""
@@ -191,7 +194,7 @@ func (b *builder) unmanaged(p *podObject, peers []string) {
 	c.Unmanaged, c.Owner, c.pods = runs, by, append(c.pods, p)
 }
 
-// commonName names a cluster by what the names of its members begin with.
+// commonName derives a cluster's name from the common prefix of the members' names.
 func commonName(members []string) string {
 	name := strings.TrimRight(slices.Min(members), "-0123456789")
 	for slices.ContainsFunc(members, func(m string) bool { return !strings.HasPrefix(m, name) }) {
@@ -200,7 +203,7 @@ func commonName(members []string) string {
 	return cmp.Or(name, "etcd")
 }
 
-// unmanagedWorkload adds what the pods themselves say about the cluster, because no workload does.
+// unmanagedWorkload derives the settings of a cluster without a workload from the first pod.
 func (c *cluster) unmanagedWorkload() {
 	like := &statefulSetObject{}
 	like.Spec.Value.Template.Value.Spec = c.pods[0].Spec

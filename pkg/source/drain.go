@@ -9,7 +9,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// ReadDrain adds to a set what a drain of a node depends on: the node, the pods on it, and the PodDisruptionBudgets. namespace limits both to one; empty: all.
+// ReadDrain adds the objects that affect the drain of a node: the node, the pods on the node, and the PodDisruptionBudgets. Pods and PDBs
+// are read from the given namespace, or from all namespaces if namespace is empty.
 func (c *Server) ReadDrain(ctx context.Context, s *Set, namespace, node string) error {
 	r := &causeReading{Server: c, set: s, asked: map[string]bool{}}
 	r.node(ctx, node)
@@ -43,11 +44,12 @@ func (r *causeReading) podsOn(ctx context.Context, namespace, node string) {
 // Stranger is a pod that may run etcd, and that belongs to no known cluster.
 type Stranger struct {
 	Namespace, Pod string
-	// StatefulSet is the name of the one that runs it. Empty: none does.
+	// StatefulSet is the name of the pod's StatefulSet, or empty if there is none.
 	StatefulSet string
 }
 
-// Strangers returns the pods on a node that may run etcd, and are in none of the clusters. The error says why there may be more.
+// Strangers returns the pods on a node that may run etcd and belong to none of the clusters. An error means that the list may be
+// incomplete.
 func (s *Set) Strangers(node string, clusters []model.Cluster) ([]Stranger, error) {
 	known := map[string]bool{}
 	for i := range clusters {
@@ -73,15 +75,15 @@ func (s *Set) Strangers(node string, clusters []model.Cluster) ([]Stranger, erro
 	return found, s.podsOnNodeErr
 }
 
-// NoPods reports that the set is from files without any pod, so that it is unknown what runs where.
+// NoPods reports whether the set was read from files that contain no pods. The placement of the members is then unknown.
 func (s *Set) NoPods() bool { return s.at.IsZero() && len(s.pods) == 0 }
 
-// HasNode reports whether a node exists. known is false if that was not read.
+// HasNode reports whether a node exists. known is false if the set does not show whether the node exists.
 func (s *Set) HasNode(name string) (exists, known bool) {
 	for i := range s.nodes {
 		if s.nodes[i].Metadata.Name.Value == name {
 			return true, true
 		}
 	}
-	return false, s.missingNodes[name] || (s.at.IsZero() && len(s.nodes) > 1) // files with several nodes come from a list of all
+	return false, s.missingNodes[name] || (s.at.IsZero() && len(s.nodes) > 1) // Files with several nodes are assumed to list all nodes.
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// etcd adds the facts from druid's objects about the cluster of an Etcd and its members.
+// etcd adds the facts that etcd-druid's objects provide about a cluster and its members.
 func (b *builder) etcd(o *etcdObject) {
 	if !o.Metadata.Name.OK {
 		b.problem("an Etcd", fmt.Errorf("it has no name"))

@@ -38,7 +38,7 @@ type eventSeries struct {
 	LastObserved lax[instant] `json:"lastObservedTime"`
 }
 
-// about is the object that the event is about.
+// about returns the object that the event refers to.
 func (o *eventObject) about() involved {
 	if o.Regarding.OK {
 		return o.Regarding.Value
@@ -70,8 +70,8 @@ func firstSet(ts ...lax[instant]) time.Time {
 // mostEvents is how many events about one object are kept.
 const mostEvents = 20
 
-// warningsAbout are the last warnings about an object, the oldest first. Kills by a probe or for a new sandbox are only normal events, and count too,
-// as does the wait for a provisioner.
+// warningsAbout returns the most recent warnings about an object, oldest first. Three kinds of Normal events are included too: a kill by a
+// probe, a kill for a new sandbox, and waiting for a provisioner.
 func (b *builder) warningsAbout(kind, namespace, name, uid string) []model.Event {
 	var all []model.Event
 	for _, o := range b.eventsOf[kind+"/"+namespace+"/"+name] {
@@ -90,7 +90,7 @@ func (b *builder) warningsAbout(kind, namespace, name, uid string) []model.Event
 
 const killing, sandboxChanged, provisioning = "Killing", "SandboxChanged", "ExternalProvisioning"
 
-// lastWarning is the last warning about an object. reason selects the warnings; empty: all.
+// lastWarning returns the most recent warning about an object. If reason is not empty, only events with that reason are considered.
 func (b *builder) lastWarning(kind, namespace, name, uid, reason string) model.Event {
 	for _, e := range slices.Backward(b.warningsAbout(kind, namespace, name, uid)) {
 		warning := e.Reason != killing && e.Reason != sandboxChanged && e.Reason != provisioning

@@ -16,24 +16,24 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Logs in files belong to the pod and the container whose names are in their paths. Tools and people each have their own way to put them there, so paths
-// are compared word by word: etcd-0.log, etcd0_prev.txt and pods/etcd-0/etcd/etcd/logs/previous.log are all of pod etcd-0.
+// A log file is assigned to the pod and the container whose names appear in the file's path. Naming conventions vary, so paths are compared
+// word by word. For example, etcd-0.log, etcd0_prev.txt and pods/etcd-0/etcd/etcd/logs/previous.log all belong to pod etcd-0.
 
-// savedLog is a log whose pod may come later in the files.
+// savedLog is a log that is kept until all files are read, because the pod may be in a later file.
 type savedLog struct {
 	dump.Log
 	entries []model.LogEntry
-	// member is the name by which etcd has started, if the log has it.
+	// member is the member name that etcd logged at startup, if any.
 	member string
 }
 
 var startedAs = regexp.MustCompile(`(?:"starting an etcd server".*?"name":"|"--name=|ETCD_NAME=|` +
 	`"variable-name":"ETCD_NAME","variable-value":"|embed: name = )([a-z0-9][-.a-z0-9]*)`)
 
-// SkipsLog skips logs that are not named like etcd, if there are many.
+// SkipsLog reports whether to skip a log. Once many logs have been read, logs whose paths do not suggest etcd are skipped.
 func (f *fileSink) SkipsLog(name string) bool {
 	parts := strings.Split(filepath.ToSlash(name), "/")
-	return f.otherLogs <= 0 && !f.isNamed(strings.Join(parts[max(0, len(parts)-5):], "/")) // must-gather has four parts below the pod
+	return f.otherLogs <= 0 && !f.isNamed(strings.Join(parts[max(0, len(parts)-5):], "/")) // must-gather has four path elements below the pod.
 }
 
 func (f *fileSink) Log(l dump.Log) error {
@@ -64,18 +64,18 @@ func (f *fileSink) Log(l dump.Log) error {
 // loggedPod is a pod that a log can belong to.
 type loggedPod struct {
 	namespace, name string
-	// containers has that of etcd first.
+	// containers lists the container names, starting with the etcd container.
 	containers []string
-	// member says that it may run etcd, and failing that one of its containers has restarted or is not ready.
+	// member is true if the pod may run etcd. failing is true if a container has restarted or is not ready.
 	member, failing bool
 }
 
-// podIndex has pods by the words of their names, and members also by the last words.
+// podIndex indexes pods by the words of their names. Members are also indexed by the last words of their names.
 type podIndex struct {
 	byName, byEnd map[string][]*loggedPod
 	members       []*loggedPod
 	namespaces    map[string]bool
-	// namespace is the one that the user has chosen.
+	// namespace is the namespace that the user has chosen.
 	namespace string
 }
 
@@ -127,19 +127,19 @@ func (f *fileSink) podIndex() *podIndex {
 	return x
 }
 
-// match is what a path says about its log.
+// match is the result of matching a log's path against the pods.
 type match struct {
-	// pods are those that it can belong to. folders are the folders below that of the pod, and rest the other words of the file's name.
+	// pods lists the candidate pods. folders lists the folders below the pod's folder. rest holds the remaining words of the file name.
 	pods          []*loggedPod
 	folders, rest []string
-	// inFolder says that the pod has a folder, so that the file is named after a container.
+	// inFolder is true if a folder is named after the pod, which means that the file is named after a container.
 	inFolder bool
-	// guessed says that nothing names the pod.
+	// guessed is true if nothing names the pod.
 	guessed bool
 }
 
 var (
-	// previousWords mark the log of the run before the last restart. fillWords say nothing about a log.
+	// previousWords mark the log of the run before the last restart. fillWords carry no information about a log.
 	previousWords = []string{"previous", "prev", "p", "old"}
 	fillWords     = []string{
 		"log", "logs", "txt", "out", "json", "gz", "bz", "kubectl", "pod", "container", "current", "output", "stdout", "stderr", "crash", "error", "c",
@@ -148,7 +148,7 @@ var (
 	namespaceInPath = regexp.MustCompile(`(?:^|/)(?:namespaces/([^/]+)/pods|cluster-resources/pods/logs/([^/]+))/`)
 )
 
-// says reports whether a word of a file's name can be part of another name.
+// says reports whether a word in a file name can be part of a pod or container name.
 func says(w string) bool { return !slices.Contains(fillWords, w) && !slices.Contains(previousWords, w) }
 
 // find returns the pods that a log can belong to.
@@ -158,7 +158,8 @@ func (x *podIndex) find(l *savedLog) match {
 	if l.Pod != "" {
 		return match{pods: x.byName[joined(l.Pod)], rest: name}
 	}
-	// The longest name counts: gateway-etcd-0.log is not of etcd-0. A pod with a name of one word could be a container.
+	// The longest name wins, so gateway-etcd-0.log is not assigned to etcd-0. Single words are skipped, because they could name a
+	// container.
 	for n := min(len(name), 40); n >= 2; n-- {
 		for i := range len(name) - n + 1 {
 			if pods := x.byName[strings.Join(name[i:i+n], "-")]; pods != nil {
@@ -185,7 +186,8 @@ func (x *podIndex) find(l *savedLog) match {
 	if pods := slices.Concat(x.byName[joined(l.member)], x.byEnd[joined(l.member)]); l.member != "" && pods != nil {
 		return match{pods: pods, rest: slices.DeleteFunc(name, says)}
 	}
-	// A name like etcd.log is of the pod that made somebody save it. With a number it is of a pod that is not in the files.
+	// A file with a name such as etcd.log probably belongs to the failing pod. If the name contains a number, the log belongs to a pod that
+	// is not in the files.
 	m := match{rest: name, guessed: true}
 	if l.Certain || short == "" || short == "etcd" {
 		m.pods = slices.DeleteFunc(slices.Clone(x.members), func(p *loggedPod) bool {
@@ -197,7 +199,7 @@ func (x *podIndex) find(l *savedLog) match {
 	return m
 }
 
-// inNamespace narrows pods of one name down by the namespace that a log or its path has.
+// inNamespace filters pods with the same name by the namespace that appears in the log or in the log's path.
 func (x *podIndex) inNamespace(pods []*loggedPod, l *savedLog) []*loggedPod {
 	path := filepath.ToSlash(l.File)
 	in := func(is func(namespace string) bool) []*loggedPod {
@@ -224,7 +226,8 @@ func (x *podIndex) inNamespace(pods []*loggedPod, l *savedLog) []*loggedPod {
 	return pods
 }
 
-// container returns the container that a path names, or else that of etcd. unknown counts the words of the file's name that this does not explain.
+// container returns the container that a path names, and defaults to the etcd container. unknown is the number of words in the file name
+// that remain unexplained.
 func (p *loggedPod) container(m match) (name string, unknown int) {
 	rest, found := "-"+strings.Join(m.rest, "-")+"-", ""
 	for _, c := range p.containers {
@@ -233,7 +236,7 @@ func (p *loggedPod) container(m match) (name string, unknown int) {
 			break
 		}
 		whole := joined(c)
-		short, _, _ := strings.Cut(whole, "-") // backup for backup-restore
+		short, _, _ := strings.Cut(whole, "-") // For example, "backup" matches backup-restore.
 		for _, text := range []string{whole, short} {
 			if len(text) > len(found) && strings.Contains(rest, "-"+text+"-") {
 				name, found = c, text
@@ -251,7 +254,8 @@ func (p *loggedPod) container(m match) (name string, unknown int) {
 	return name, unknown
 }
 
-// addLogs gives the logs to their pods. Of several files for one run of a container, that with the plainest name counts.
+// addLogs assigns the logs to their pods. If several files match the same run of a container, the file name with the fewest unexplained
+// words wins.
 func (f *fileSink) addLogs() {
 	if len(f.logs) == 0 {
 		return
@@ -280,7 +284,7 @@ func (f *fileSink) addLogs() {
 		if m.guessed {
 			unknown += 100
 		} else if unknown > 0 && !l.Named && (m.inFolder || !l.Certain) {
-			continue // that of a container that the pod does not have, or no log
+			continue // The file is not a log, or belongs to a container that the pod does not have.
 		}
 		if before, ok := best[of]; ok && before < unknown {
 			continue

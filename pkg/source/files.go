@@ -16,27 +16,28 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// FileOptions say what a caller needs of files.
+// FileOptions configure how files are read.
 type FileOptions struct {
-	// Names are those of StatefulSets that run etcd, even if nothing in them shows it.
+	// Names lists StatefulSets to treat as etcd clusters, even if nothing in their specs shows etcd.
 	Names []string
-	// Namespace is that of a log whose path names only a pod, if several namespaces have a pod of that name.
+	// Namespace is the namespace to assume for a log whose path names only a pod, if several namespaces have a pod with that name.
 	Namespace string
-	// DefaultNamespace is that of objects that name none, as in manifests.
+	// DefaultNamespace is used for objects without a namespace, such as manifests.
 	DefaultNamespace string
 	// Large is called once if the Set takes more than about 100 MiB. It may be nil.
 	Large func()
-	// Keep is given each object of the Set, as it is in the files. It may be nil.
+	// Keep receives each object of the Set, exactly as found in the files. Keep may be nil.
 	Keep ObjectSink
 }
 
-// ReadFiles reads objects, reports and logs from files, from folders and archives, and from stdin for "-". What can't be read is a problem of the Set.
-// It returns an error if a name does not exist or has nothing that can be read. Of large dumps it leaves out workloads and pods without a sign of etcd.
+// ReadFiles reads objects, reports and logs from files, folders and archives. The name "-" means stdin. Unreadable input is reported in
+// Set.Problems. An error is returned if a name does not exist or contains nothing readable. In large dumps, workloads and pods that show no
+// sign of etcd are skipped.
 func ReadFiles(names []string, stdin io.Reader) (*Set, error) {
 	return ReadFilesWith(context.Background(), names, stdin, FileOptions{})
 }
 
-// ReadFilesAndKeep also gives an ObjectSink each object, as it is in the files.
+// ReadFilesAndKeep is like ReadFiles, but also passes each unmodified object to an ObjectSink.
 //
 // Deprecated: use ReadFilesWith and FileOptions.Keep.
 func ReadFilesAndKeep(names []string, stdin io.Reader, keep ObjectSink) (*Set, error) {
@@ -53,13 +54,15 @@ func ReadFilesWith(ctx context.Context, names []string, stdin io.Reader, o FileO
 	return f.finish(), nil
 }
 
-// What is kept of files.
+// Limits on how much of the files is kept in memory.
 const (
-	// otherBytes and otherLogs are how much is kept that has no sign of etcd. So nothing is left out of a dump of ordinary size.
+	// otherBytes and otherLogs limit the objects and logs that are kept although they show no sign of etcd. A dump of ordinary size is kept
+	// completely.
 	otherBytes, otherLogs = 2 << 20, 200
-	// maxKept is the size of all that is kept, as JSON without spaces. Nothing counts as less than minKept, which it takes in memory.
+	// maxKept limits the total size of what is kept, measured as compact JSON. Each item counts as at least minKept, to account for memory
+	// overhead.
 	maxKept, minKept = 512 << 20, 1 << 10
-	// largeKept is the size at which a Set is large.
+	// largeKept is the size at which FileOptions.Large is called.
 	largeKept = 24 << 20
 )
 
@@ -67,17 +70,17 @@ const (
 type fileSink struct {
 	set *Set
 	FileOptions
-	// stopped returns why reading must end, or nil.
+	// stopped returns an error if reading must stop.
 	stopped func() error
-	// signs are texts of which a workload or pod that runs etcd has at least one.
+	// signs lists substrings that suggest etcd. Every workload or pod that runs etcd contains at least one.
 	signs [][]byte
-	// The budgets that are left.
+	// These fields track how much of each limit remains.
 	otherBytes, otherLogs, kept int
 	// newest is the newest event that was left out. It can show when the files were written.
 	newest  []eventObject
 	logs    []savedLog
 	compact bytes.Buffer
-	// etcdctl and bareLogs are judged if no object shows a cluster.
+	// etcdctl and bareLogs are evaluated only if no Kubernetes object shows a cluster.
 	etcdctl  etcdfiles.Output
 	bareLogs []etcdfiles.Log
 }
@@ -91,14 +94,14 @@ func newFileSink(o FileOptions) *fileSink {
 	return f
 }
 
-// etcdSigns are what etcd.Container looks for.
+// etcdSigns are the substrings by which etcd.Container recognizes etcd.
 var etcdSigns = []string{"etcd", "ETCD", "Etcd", "-urls", "_URLS", "_urls", "2379", "2380", "2381"}
 
 func (f *fileSink) hasSign(text []byte) bool {
 	return slices.ContainsFunc(f.signs, func(sign []byte) bool { return bytes.Contains(text, sign) })
 }
 
-// Skips skips pods and their templates without a sign of etcd.
+// Skips reports whether to skip an object. Once otherBytes is used up, pods and pod templates with no sign of etcd are skipped.
 func (f *fileSink) Skips(text []byte) bool {
 	return f.otherBytes <= 0 && (bytes.Contains(text, []byte(`"containers":`)) || bytes.Contains(text, []byte("  containers:\n"))) && !f.hasSign(text)
 }
@@ -120,11 +123,11 @@ func (f *fileSink) Object(t dump.Type, raw []byte, from string) error {
 		return f.count(0)
 	}
 	if !slices.Contains(readKinds, t.Kind) {
-		s.addObject(typeMeta(t), raw, from) // it may be mistyped
+		s.addObject(typeMeta(t), raw, from) // This reports a misspelled kind.
 		return nil
 	}
 	f.compact.Reset()
-	if json.Compact(&f.compact, raw) == nil { // each level of an object is scanned once more
+	if json.Compact(&f.compact, raw) == nil { // Compacting saves time, because each nesting level is scanned again.
 		raw = f.compact.Bytes()
 	}
 	s.bundle = s.bundle || bundled.MatchString(from)
@@ -150,7 +153,8 @@ func (f *fileSink) count(size int) error {
 	return nil
 }
 
-// isOther reports whether an object has nothing to do with etcd. A seed's API servers name etcd in their flags, and are among its largest pods.
+// isOther reports whether an object is unrelated to etcd. Pods need a closer check, because the API servers in a Gardener seed mention etcd
+// in their flags, and are among the largest pod objects.
 func (f *fileSink) isOther(t dump.Type, raw []byte) bool {
 	switch t.Kind {
 	case "Event":
@@ -168,7 +172,7 @@ func (f *fileSink) isOther(t dump.Type, raw []byte) bool {
 	}
 }
 
-// concernsEtcd reports whether a pod may run etcd or one of its tools, or uses the claim of a member.
+// concernsEtcd reports whether a pod may run etcd or an etcd tool, or uses a member's PVC.
 func (f *fileSink) concernsEtcd(p *podObject) bool {
 	isOfControlPlane := p.static() || p.isOwnAPIServer()
 	return f.isNamed(p.Metadata.Name.Value) || isOfControlPlane ||
@@ -178,7 +182,7 @@ func (f *fileSink) concernsEtcd(p *podObject) bool {
 		})
 }
 
-// isNamed reports whether a name has that of etcd, or one that the caller has given.
+// isNamed reports whether a name contains "etcd" or one of FileOptions.Names.
 func (f *fileSink) isNamed(name string) bool {
 	return strings.Contains(name, "etcd") || slices.ContainsFunc(f.Names, func(given string) bool { return strings.Contains(name, given) })
 }
@@ -190,7 +194,8 @@ func (f *fileSink) leaveOut(t dump.Type, raw []byte) {
 	}
 }
 
-// Checkpoint relies on the lists of a Set only growing while files are read.
+// Checkpoint returns a function that rolls the Set back to the current state. A shallow copy is enough, because the lists only grow while
+// files are read.
 func (f *fileSink) Checkpoint() func() {
 	set, other, kept := *f.set, f.otherBytes, f.kept
 	return func() { *f.set, f.otherBytes, f.kept = set, other, kept }
@@ -198,7 +203,7 @@ func (f *fileSink) Checkpoint() func() {
 
 func (f *fileSink) Report(facts report.Facts) { f.set.addFacts(facts) }
 
-// maxProblems is how many problems with single objects are told.
+// maxProblems is the maximum number of reported problems with individual objects.
 const maxProblems = 100
 
 func (f *fileSink) Problem(subject string, err error, unread bool) {
@@ -217,7 +222,7 @@ func (f *fileSink) finish() *Set {
 	return f.set
 }
 
-// unread adds the problem of a file that can't be read. Any cluster could be in it.
+// unread records that a file could not be read. Such a file could contain any cluster.
 func (s *Set) unread(path string, err error) {
 	s.problem(path, err)
 	s.unlist(kindEtcdMember, fmt.Errorf("%s was not read: %w", path, err))

@@ -2,7 +2,7 @@ package source
 
 import "github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 
-// movedMember is what a task records of a member's volumes.
+// movedMember holds the volumes that a task has recorded for a member.
 type movedMember struct {
 	Claims lax[[]lax[struct {
 		Old    lax[string] `json:"oldVolume"`
@@ -11,7 +11,8 @@ type movedMember struct {
 	}]] `json:"claims"`
 }
 
-// filledClaims adds which claims have got their data from a task that has not annotated them: it still runs, or was carried out by an earlier release.
+// filledClaims marks the PVCs that a task has filled but not annotated. Such a task is still running, or was carried out by an earlier
+// release.
 func (b *builder) filledClaims() {
 	for i := range b.memberTasks {
 		t := &b.memberTasks[i]
@@ -27,7 +28,7 @@ func (b *builder) filledClaims() {
 	}
 }
 
-// filled reports whether the task has finished a member with a new volume on the claim of that UID.
+// filled reports whether the task has completed a member whose PVC has the given UID and a new volume.
 func (o *memberTaskObject) filled(uid string) bool {
 	for _, m := range o.Status.Value.Members.Value {
 		for _, c := range m.Value.Claims.Value {

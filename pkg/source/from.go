@@ -14,10 +14,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// FromObjects makes a Set from objects that were read at a time, for example from a cache: EtcdMembers, Leases,
-// StatefulSets, Pods and PersistentVolumeClaims, and druid's Etcds and EtcdOpsTasks as unstructured objects. An
-// object that is not among them can still exist. It returns an error for an object of another kind, or one that can't
-// be encoded as JSON.
+// FromObjects builds a Set from objects that were read at the given time, for example from a cache. The supported types are EtcdMember,
+// EtcdMemberTask, Lease, StatefulSet, Pod and PersistentVolumeClaim. Pass etcd-druid's Etcds and EtcdOpsTasks as unstructured objects. The
+// Set does not assume that the objects are complete. An error is returned if an object has another type or cannot be encoded as JSON.
 func FromObjects(at time.Time, objects ...runtime.Object) (*Set, error) {
 	s := &Set{at: at}
 	for _, o := range objects {

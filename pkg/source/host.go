@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// files adds where etcd has its files, and for a static pod what else a repair by hand needs.
+// files adds the locations of etcd's files. For a static pod, the settings that a manual repair needs are added too.
 func (o *podObject) files(p *model.Pod, settings podspec.Settings) {
 	volumes := o.Spec.Value.Volumes.Value
 	if log, known := settings.LogVolume(); known {
@@ -35,7 +35,7 @@ func (o *podObject) files(p *model.Pod, settings podspec.Settings) {
 	p.Host.DataDir, p.Host.WALDir = settings.OnHost(paths)
 }
 
-// distribution names the Kubernetes that has written a static pod's manifest. Empty: unknown.
+// distribution returns the Kubernetes distribution that wrote a static pod's manifest, or an empty string if unknown.
 func (o *podObject) distribution() string {
 	runs, _ := etcdContainer(o.Spec.Value.Containers.Value)
 	switch d := distribution.ByPath(strings.Join(slices.Concat(runs.Command.Value, runs.Args.Value), " ")); {

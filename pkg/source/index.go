@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// index sorts the set's objects by the keys that they are looked up by.
+// index builds the lookup maps for the set's objects.
 func (b *builder) index() {
 	b.sets, b.druids = map[string]*statefulSetObject{}, map[string]*etcdObject{}
 	for i := range b.statefulSets {
@@ -79,7 +79,7 @@ func (b *builder) index() {
 	}
 }
 
-// leaseCluster is the name of the Etcd that a Lease belongs to.
+// leaseCluster returns the name of the Etcd that a Lease belongs to.
 func leaseCluster(l *leaseObject) string {
 	if c := l.Metadata.controller(); c.Kind == string(model.KindEtcd) {
 		return c.Name
@@ -87,8 +87,7 @@ func leaseCluster(l *leaseObject) string {
 	return l.Metadata.Labels.Value[v1alpha1.LabelPartOf]
 }
 
-// podSet is the name of the StatefulSet that a pod belongs to: its owner, or without one the pod's name without its
-// ordinal.
+// podSet returns the name of a pod's StatefulSet. If the pod has no owner, the name is derived by removing the ordinal from the pod's name.
 func podSet(p *podObject) (string, bool) {
 	owner := p.Metadata.controller()
 	switch {
@@ -104,8 +103,8 @@ func podSet(p *podObject) (string, bool) {
 	return "", false
 }
 
-// resolve finds the cluster of an EtcdMember. Without a kind it is the Etcd of that name; if the EtcdMember names the
-// StatefulSet of an Etcd, it is that Etcd. Two EtcdMembers can name one cluster in two ways.
+// resolve returns the canonical key of a cluster, because EtcdMembers can refer to the same cluster in different ways. A key without a kind
+// resolves to the Etcd with that name. The key of a StatefulSet that an Etcd owns resolves to that Etcd.
 func (b *builder) resolve(key model.Key) model.Key {
 	of := key.Namespace + "/" + key.Name
 	var e *etcdObject
@@ -122,8 +121,8 @@ func (b *builder) resolve(key model.Key) model.Key {
 	return key
 }
 
-// etcdOf is the Etcd that owns a StatefulSet. If the StatefulSet is unknown, it is the Etcd of the same name. Nil:
-// unknown.
+// etcdOf returns the Etcd that owns a StatefulSet, or nil if none is known. If the StatefulSet is not in the set, the Etcd with the same
+// name is returned.
 func (b *builder) etcdOf(set string) *etcdObject {
 	o := b.sets[set]
 	if o == nil {
@@ -136,7 +135,7 @@ func (b *builder) etcdOf(set string) *etcdObject {
 	return b.druids[o.Metadata.Namespace.Value+"/"+owner.Name]
 }
 
-// expand finds the namespaces of StatefulSets that are named without one.
+// expand replaces each key that has no namespace with the keys of all StatefulSets that have that name.
 func (b *builder) expand(keys []model.Key) []model.Key {
 	var expanded []model.Key
 	for _, key := range keys {
@@ -162,8 +161,8 @@ func (b *builder) expand(keys []model.Key) []model.Key {
 	return expanded
 }
 
-// named adds the cluster of a StatefulSet that the caller has named, unless it belongs to a known Etcd or nothing of
-// it exists.
+// named adds the cluster of a StatefulSet that the caller has named. Nothing is added if the StatefulSet belongs to a known Etcd, or if
+// neither the StatefulSet nor any pod exists.
 func (b *builder) named(key model.Key) {
 	of := key.Namespace + "/" + key.Name
 	set := b.sets[of]
@@ -171,9 +170,9 @@ func (b *builder) named(key model.Key) {
 	case set == nil && len(b.podsOf[of]) == 0, b.druids[of] != nil, b.etcdOf(of) != nil:
 		return
 	case set != nil && b.clusters[model.Key{Namespace: key.Namespace, Kind: model.Kind(set.Metadata.controller().Kind), Name: set.Metadata.controller().Name}] != nil:
-		return // its EtcdMembers name an Etcd that is unknown
+		return // The EtcdMembers have already added the cluster, under an Etcd that was not read.
 	case b.clusters[model.Key{Namespace: key.Namespace, Name: key.Name}] != nil:
-		return // its EtcdMembers do not name the kind of their cluster
+		return // The EtcdMembers have already added the cluster, without a kind.
 	}
 	b.cluster(key)
 }

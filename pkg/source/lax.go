@@ -17,7 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// lax is a field that can hold anything. If it is not a T, it is absent, and its text is kept for the problem.
+// lax is a field that accepts any JSON value. If the value is not a T, OK is false, and Bad holds the text for the problem report.
 type lax[T any] struct {
 	Value T
 	OK    bool
@@ -29,7 +29,7 @@ func (l *lax[T]) UnmarshalJSON(b []byte) error {
 	if bytes.Equal(b, []byte("null")) {
 		return nil
 	}
-	if text, is := any(&l.Value).(*string); is && isPlainString(b) { // most fields are, and need no decoder of their own
+	if text, is := any(&l.Value).(*string); is && isPlainString(b) { // Most fields are plain strings, which need no decoder.
 		*text, l.OK = string(b[1:len(b)-1]), true
 		return nil
 	}
@@ -51,7 +51,7 @@ func (l *lax[T]) UnmarshalJSON(b []byte) error {
 	return nil
 }
 
-// shrink frees the spare capacity of a slice, which the decoder doubles as it goes. Lists are most of the memory of a pod.
+// shrink frees the spare capacity that the decoder leaves in a slice. Slices account for most of a pod's memory.
 func shrink(v reflect.Value) {
 	if v.Kind() == reflect.Slice && v.Cap() > v.Len() {
 		exact := reflect.MakeSlice(v.Type(), v.Len(), v.Len())
@@ -68,7 +68,7 @@ func unmarshalValid(b []byte, to any) error {
 	return json.Unmarshal(b, to)
 }
 
-// isPlainString reports whether a valid JSON value is a string that is written as it is meant.
+// isPlainString reports whether a valid JSON value is a valid UTF-8 string without escape sequences.
 func isPlainString(b []byte) bool {
 	return len(b) >= 2 && b[0] == '"' && bytes.IndexByte(b, '\\') < 0 && utf8.Valid(b)
 }
@@ -119,7 +119,7 @@ func (v *size) UnmarshalJSON(b []byte) error {
 	return nil
 }
 
-// number is a whole number that is not negative. It can be in a string, as some JSON writers have 64-bit numbers.
+// number is a non-negative integer. Quoted values are accepted, because some JSON writers encode 64-bit numbers as strings.
 type number int64
 
 func (v *number) UnmarshalJSON(b []byte) error {
@@ -147,7 +147,8 @@ func (v *duration) UnmarshalJSON(b []byte) error {
 	return nil
 }
 
-// instant is a time in RFC 3339, with or without a fraction. Programs that read YAML and write it again have a space for the T, or leave out colons.
+// instant is an RFC 3339 time, with or without fractional seconds. A space instead of the T, and an offset without a colon, are accepted
+// too, because some programs that rewrite YAML produce these forms.
 type instant time.Time
 
 func (v *instant) UnmarshalJSON(b []byte) error {

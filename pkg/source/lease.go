@@ -11,7 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Labels of druid (api/core/v1alpha1/constants.go there).
+// Label values from etcd-druid's api/core/v1alpha1/constants.go.
 const (
 	managedByDruid         = "etcd-druid"
 	componentMemberLease   = "etcd-member-lease"
@@ -28,8 +28,8 @@ type leaseObject struct {
 
 func (o *leaseObject) subject() string { return "Lease " + o.Metadata.key() }
 
-// foreign reports whether a node or a component of Kubernetes renews the Lease, not an etcd member. etcd can also run
-// in kube-system.
+// foreign reports whether the Lease is renewed by a node or a Kubernetes component instead of an etcd member. The namespace alone is not
+// enough, because etcd can also run in kube-system.
 func (o *leaseObject) foreign() bool {
 	switch o.Metadata.Labels.Value[v1alpha1.LabelComponent] {
 	case v1alpha1.ComponentHeartbeat, componentMemberLease, componentSnapshotLease:
@@ -44,7 +44,8 @@ func (o *leaseObject) foreign() bool {
 	return false
 }
 
-// renewed is when the Lease was last renewed. Zero: never, or with an error if the time can't be parsed.
+// renewed returns when the Lease was last renewed, or the zero time if the Lease was never renewed. An error is returned if the time cannot
+// be parsed.
 func (o *leaseObject) renewed() (time.Time, error) {
 	if o.Spec.Bad != "" {
 		return time.Time{}, fmt.Errorf("spec is %.80s, which can't be understood", o.Spec.Bad)
@@ -69,7 +70,7 @@ func memberLease(o *leaseObject) (model.Member, []model.Problem) {
 	case "true", "false":
 		m.PeerTLSConfigured = model.Known(tls == "true", model.SourceMemberLease, renewed)
 	case "":
-		// The sidecar writes it with the first renewal. Until then nothing is known.
+		// The sidecar writes the annotation with the first renewal. Until then, the value is unknown.
 	default:
 		addProblem(fmt.Errorf("annotation %s is %.80q, which is neither true nor false", annotationPeerTLS, tls))
 	}
@@ -78,7 +79,7 @@ func memberLease(o *leaseObject) (model.Member, []model.Problem) {
 		addProblem(fmt.Errorf("spec.holderIdentity is %.80s, which is not a string", identity.Bad))
 	}
 	if identity.Value == "" {
-		// The Lease has never had a holder, or it was removed: the renewal time says nothing about the member.
+		// Without a holder, the renewal time says nothing about the member.
 		m.Lease.Value = time.Time{}
 		return m, problems
 	}
@@ -96,7 +97,7 @@ func memberLease(o *leaseObject) (model.Member, []model.Problem) {
 	return m, problems
 }
 
-// snapshotLease takes the last snapshot from a Lease. Its holder is the snapshot's last revision, in decimal.
+// snapshotLease reads the last snapshot from a Lease. The holder identity is the snapshot's last revision, in decimal.
 func snapshotLease(o *leaseObject) model.Snapshot {
 	renewed, err := o.renewed()
 	if err != nil {

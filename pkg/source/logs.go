@@ -17,13 +17,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// LogOf names the log of a container, or that of its run before the last restart.
+// LogOf identifies the log of a container. Previous selects the run before the last restart.
 type LogOf struct {
 	Namespace, Pod, Container string
 	Previous                  bool
 }
 
-// addLog adds a log, of which only the last logs.MaxBytes matter. It replaces an earlier one of the same run, and keeps only a few kilobytes.
+// addLog parses the last logs.MaxBytes of a log, and keeps only a few kilobytes. An earlier log of the same run is replaced.
 func (s *Set) addLog(of LogOf, text []byte) {
 	s.putLog(of, model.Log{Entries: logs.Parse(string(text[max(0, len(text)-logs.MaxBytes-1):]))})
 }
@@ -41,7 +41,7 @@ func (s *Set) putLog(of LogOf, log model.Log) {
 	s.logs[pod] = append(others, log)
 }
 
-// withLogs gives members the logs of their pods. Members from a report keep those that they were judged by.
+// withLogs adds the pods' logs to the members. Members from a report keep the logs with which they were originally evaluated.
 func (s *Set) withLogs(clusters []model.Cluster) []model.Cluster {
 	for _, c := range clusters {
 		for i := range c.Members {
@@ -56,16 +56,16 @@ func (s *Set) withLogs(clusters []model.Cluster) []model.Cluster {
 }
 
 const (
-	// logsWithin limits the reading of all logs: a kubelet that does not answer must not hold up the verdict.
+	// logsWithin is the timeout for reading all logs, so that an unresponsive kubelet does not block the verdict.
 	logsWithin = 5 * time.Second
-	// restartedLately is how long the log of a container that runs again is of interest.
+	// restartedLately is how long after a restart the logs of a running container are still read.
 	restartedLately = time.Hour
 )
 
-// logsOfTrouble are the logs that can say why a pod is not ready, or why its containers have restarted.
+// logsOfTrouble returns the logs that can explain why a pod is not ready, or why containers have restarted.
 func (o *podObject) logsOfTrouble(now time.Time) []LogOf {
 	p, st := o.pod(), o.Status.Value
-	if !p.Deleting.IsZero() || (p.Ready != "True" && p.ContainersReady == "True") { // it ends, or its kubelet is gone
+	if !p.Deleting.IsZero() || (p.Ready != "True" && p.ContainersReady == "True") { // The pod is terminating, or the kubelet is gone.
 		return nil
 	}
 	var all []LogOf
@@ -75,7 +75,8 @@ func (o *podObject) logsOfTrouble(now time.Time) []LogOf {
 		if c.State == "Terminated" && c.Last.ExitCode == 0 && c.Name != p.Etcd.Name {
 			continue // an init container that has succeeded
 		}
-		// A ready container beside one that is not can be what that waits for, as with druid's sidecar.
+		// Ready containers of an unready pod are included, because the unready container may be waiting for them, as with etcd-druid's
+		// sidecar.
 		runsAgain := c.State == "Running" && now.Sub(c.Last.Time) < restartedLately
 		restarted := !c.Last.Time.IsZero() && (c.State == "Waiting" || runsAgain)
 		if c.State == "Terminated" || (c.State == "Running" && (p.Ready != "True" || restarted)) {
@@ -92,7 +93,7 @@ func (o *podObject) logsOfTrouble(now time.Time) []LogOf {
 func (r *causeReading) log(ctx context.Context, of LogOf) {
 	const most = 8 * logs.MaxBytes
 	text, err := r.Log(ctx, of, logs.MaxLines, most)
-	if len(text) >= most { // the server cuts off the newest lines
+	if len(text) >= most { // The byte limit cut off the newest lines, so request fewer lines.
 		text, err = r.Log(ctx, of, 30, most)
 	}
 	r.mu.Lock()
@@ -104,14 +105,14 @@ func (r *causeReading) log(ctx context.Context, of LogOf) {
 		r.set.addUnreadLog(of, "its kubelet did not send it within "+logsWithin.String())
 	case err != nil:
 		r.set.addUnreadLog(of, errors.Unwrap(err).Error())
-	case bytes.HasPrefix(text, []byte("unable to retrieve container logs")): // the kubelet says so with status 200
+	case bytes.HasPrefix(text, []byte("unable to retrieve container logs")): // The kubelet reports this error with status 200.
 		r.set.addUnreadLog(of, "its kubelet no longer has it")
 	default:
 		r.set.addLog(of, text)
 	}
 }
 
-// Log reads the last lines of a log, and of these at most a number of bytes.
+// Log reads the last lines of a log, truncated to limit bytes.
 func (c *Server) Log(ctx context.Context, of LogOf, lines, limit int64) ([]byte, error) {
 	request := c.client.Get().AbsPath("/"+apiCore).Namespace(of.Namespace).Resource("pods").Name(of.Pod).SubResource("log").
 		Param("container", of.Container).Param("tailLines", strconv.FormatInt(lines, 10)).Param("limitBytes", strconv.FormatInt(limit, 10))

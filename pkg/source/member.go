@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// member takes the facts from an EtcdMember. A malformed field is a problem, and its fact is unknown.
+// member extracts the facts from an EtcdMember. A malformed field is reported as a problem, and the corresponding fact is unknown.
 func member(o *memberObject) (model.Member, []model.Problem) {
 	r := reader{subject: fmt.Sprintf("EtcdMember %s/%s", o.Metadata.Namespace.Value, o.Metadata.Name.Value)}
 	m := model.Member{
@@ -82,7 +82,7 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 	return m, r.problems
 }
 
-// publisher is the source of a status. A status of other software does not name its publisher.
+// publisher returns the source of a status. A status that other software has written names no publisher.
 func publisher(st memberStatus) model.Source {
 	switch v1alpha1.PublisherType(st.PublishedBy.Value.Type.Value) {
 	case v1alpha1.PublisherAgent:
@@ -94,7 +94,7 @@ func publisher(st memberStatus) model.Source {
 	}
 }
 
-// reader has what all facts of one object share.
+// reader holds the source and the time that all facts from one object share, and collects the problems.
 type reader struct {
 	subject  string
 	source   model.Source
@@ -117,7 +117,7 @@ func fact[T, V any](r *reader, field string, l lax[T], convert func(T) V) model.
 	return model.Known(convert(l.Value), r.source, r.at)
 }
 
-// text is a string fact. An empty string is unknown.
+// text converts a string field to a fact. An empty string becomes an unknown fact.
 func text[T ~string](r *reader, field string, l lax[T]) model.Fact[string] {
 	f := fact(r, field, l, func(v T) string { return string(v) })
 	if f.Value == "" {
@@ -130,7 +130,8 @@ func whole[T ~int64](r *reader, field string, l lax[T]) model.Fact[int64] {
 	return fact(r, field, l, func(v T) int64 { return int64(v) })
 }
 
-// alarms are known if the publisher has queried etcd at all: then no alarms in the status means that there are none.
+// alarms returns the member's alarms. If the publisher has queried etcd, a missing list means that there are no alarms. Otherwise the fact
+// is unknown.
 func (r *reader) alarms(st memberStatus) model.Fact[[]string] {
 	if bad(r, "status.alarms", st.Alarms) || (!st.Alarms.OK && !st.Revision.OK) {
 		return model.Fact[[]string]{}

@@ -41,13 +41,15 @@ const (
 	nodeLeaseNamespace = "kube-node-lease"
 )
 
-// leavingTaints are set on a node that is about to be drained: by a cordon, the cluster autoscaler, Karpenter, and clouds that take a machine back.
+// leavingTaints mark a node that is about to be drained. They are set by cordoning, by the cluster autoscaler, by Karpenter, and by cloud
+// providers that reclaim a machine.
 var leavingTaints = []string{
 	"node.kubernetes.io/unschedulable", "ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted", "karpenter.sh/disruption",
 	"cloud.google.com/impending-node-termination", "aws-node-termination-handler/spot-itn",
 }
 
-// troubleWords are in the types of the conditions that report a problem if they are True. Those of other programs can be True when all is well.
+// troubleWords identify the condition types for which True indicates a problem. Other programs add conditions that are True on a healthy
+// node.
 var troubleWords = []string{"Pressure", "Unavailable", "Deadlock", "Readonly", "ReadOnly", "Frequent", "Corrupt", "Problem", "Unhealthy"}
 
 func (o *nodeObject) node() model.Node {
@@ -92,7 +94,7 @@ func (o *nodeObject) hasRole(roles ...string) bool {
 	})
 }
 
-// nodeFacts adds the state of the node that the member's pod is on, and of those that a pending pod depends on.
+// nodeFacts adds the state of the member's node, and of the nodes that a pending pod depends on.
 func (b *builder) nodeFacts(namespace string, m *model.Member) {
 	pod := m.PodState.Value
 	if pod.Phase == "Pending" {
@@ -110,7 +112,8 @@ func (b *builder) nodeFacts(namespace string, m *model.Member) {
 	}
 }
 
-// mostVolumeNodes is how many of the nodes are kept on which a volume can be used. If there are more, no single one is the cause.
+// mostVolumeNodes is the maximum length of Member.VolumeNodes. If more nodes can use a volume, no single node is the cause of a pending
+// pod.
 const mostVolumeNodes = 3
 
 // volumeNodes adds the nodes that the volume of a pending pod can be used on, or is still attached to.
@@ -135,7 +138,7 @@ func (b *builder) volumeNodes(namespace string, m *model.Member) {
 	if len(m.VolumeNodes) > mostVolumeNodes {
 		m.VolumeNodes = nil
 	}
-	// Not every driver lists its volumes in the node. The claim says where it was first used.
+	// Not every driver lists attached volumes in the Node. Fall back to the node on which the PVC was first used.
 	if o := b.claimsByName[namespace+"/"+claim.Name]; o != nil && own != "" && m.AttachedTo.Name == "" {
 		name := o.Metadata.Annotations.Value[annotationSelectedNode]
 		if first := b.nodesByName[name]; first != nil && name != own && first.node().Ready == "Unknown" {
@@ -156,7 +159,7 @@ func (b *builder) surroundings(c *cluster) {
 			addNodeLease(&c.Cluster, l)
 		}
 	}
-	// Where some nodes have role etcd, the others of the control plane run none.
+	// If any node has the role etcd, the other control plane nodes do not run etcd.
 	roles := []string{"control-plane", "master"}
 	if slices.ContainsFunc(b.nodes, func(n nodeObject) bool { return n.hasRole("etcd") }) {
 		roles = []string{"etcd"}
@@ -171,7 +174,8 @@ func (b *builder) surroundings(c *cluster) {
 	c.PodlessNodes = slices.Compact(c.PodlessNodes)
 }
 
-// has reports whether a node is at the place. A node lacks the label of a storage driver that has not registered there.
+// has reports whether a node is in the place. The node's name is compared too, because a storage driver's label is missing until the driver
+// has registered on the node.
 func (p place) has(n *nodeObject) bool {
 	if p.label == "" {
 		return false
@@ -179,7 +183,7 @@ func (p place) has(n *nodeObject) bool {
 	return slices.Contains(p.values, n.Metadata.Labels.Value[p.label]) || (p.isNode() && p.values[0] == n.Metadata.Name.Value)
 }
 
-// nowhere reports whether a volume can be used on no node that exists.
+// nowhere reports whether the place is known to contain no node.
 func (b *builder) nowhere(p place) bool {
 	if p.label == "" || (!b.missingNodes[p.selector()] && !b.allNodes()) {
 		return false
@@ -189,16 +193,18 @@ func (b *builder) nowhere(p place) bool {
 	})
 }
 
-// selector selects the nodes at the place.
+// selector returns a label selector for the nodes in the place.
 func (p place) selector() string { return p.label + " in (" + strings.Join(p.values, ",") + ")" }
 
-// allNodes reports whether the Set has all nodes: files with several nodes come from a list of all.
+// allNodes reports whether the Set contains all nodes. Files with several nodes are assumed to list all nodes.
 func (b *builder) allNodes() bool { return b.at.IsZero() && len(b.nodesByName) > 1 }
 
-// clocksDiffer is how far apart the Leases of ready nodes can be. Kubelets renew them every 10 s, and a node is no longer ready after 50 s.
+// clocksDiffer is the largest normal difference between the renewal times of ready nodes. Kubelets renew their Leases every 10 s, and a
+// node becomes unready after 50 s.
 const clocksDiffer = time.Minute
 
-// nodeClocks compares the Leases of the ready nodes in files. If most of them agree, it returns their time, and how far the others are ahead.
+// nodeClocks compares the renewal times in the Leases of ready nodes. If most nodes agree, the results are the median time, and how far
+// each deviating node is ahead.
 func (s *Set) nodeClocks() (most time.Time, ahead map[string]time.Duration) {
 	ready := map[string]bool{}
 	for i := range s.nodes {

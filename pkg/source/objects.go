@@ -20,7 +20,7 @@ const (
 	kindEtcdMember = "EtcdMember"
 )
 
-// objectMeta has the metadata that is used of all objects.
+// objectMeta holds the metadata fields that this package uses.
 type objectMeta struct {
 	Name              lax[string]            `json:"name"`
 	Namespace         lax[string]            `json:"namespace"`
@@ -43,15 +43,15 @@ type ownerReference struct {
 	Controller bool   `json:"controller"`
 }
 
-// key identifies the object among those of its kind.
+// key returns namespace/name.
 func (m objectMeta) key() string { return m.Namespace.Value + "/" + m.Name.Value }
 
-// stored reports whether the object is from an API server. A manifest has nothing of what that adds.
+// stored reports whether the object came from an API server. A manifest lacks the fields that the API server adds.
 func (m objectMeta) stored() bool {
 	return m.UID.Value != "" || m.ResourceVersion.Value != "" || m.CreationTimestamp.OK || m.Generation.Value > 0
 }
 
-// controller is the owner that manages the object. Zero: it has none.
+// controller returns the object's controlling owner, or the zero value if there is none.
 func (m objectMeta) controller() ownerReference {
 	for _, o := range m.OwnerReferences.Value {
 		if o.Controller {
@@ -216,7 +216,7 @@ var readKinds = []string{
 	"PodDisruptionBudget", "CronJob",
 }
 
-// mistyped returns an error for a type that was edited, so that an object which is meant to be read would be skipped as one of another kind.
+// mistyped returns an error if a supported kind has the wrong capitalization. Such an object would otherwise be skipped silently.
 func (t typeMeta) mistyped() error {
 	for _, kind := range readKinds {
 		for _, meant := range []string{kind, kind + "List", "List"} {
@@ -237,7 +237,7 @@ func add[T any](s *Set, to *[]T, raw []byte, from string) {
 	*to = append(*to, o)
 }
 
-// times are the times in a list of conditions that can't be in the future.
+// times returns the update and heartbeat times of conditions. These times cannot be in the future.
 func times(cs lax[[]lax[condition]]) []time.Time {
 	var ts []time.Time
 	for _, c := range cs.Value {

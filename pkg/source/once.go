@@ -35,8 +35,8 @@ func (s *Set) once() {
 	s.volumes = onceEach(s, "PersistentVolume", s.volumes, func(o *volumeObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
 }
 
-// onceEach removes the duplicates of one kind. Of several copies of an object it keeps the newest, and of different
-// objects with one name the one created last. meta also returns when the object was last written, if it says so.
+// onceEach removes duplicate objects of one kind. Among copies of the same object, the newest copy is kept. Among different objects with
+// the same name, the object that was created last is kept. meta returns an object's metadata, and the time of the last write if known.
 func onceEach[T any](s *Set, kind string, objects []T, meta func(*T) (*objectMeta, time.Time)) []T {
 	at := make(map[string]int, len(objects))
 	kept := objects[:0]
@@ -56,7 +56,7 @@ func onceEach[T any](s *Set, kind string, objects []T, meta func(*T) (*objectMet
 		old, oldWritten := meta(&kept[j])
 		newer := false
 		switch {
-		case m.stored() != old.stored(): // a manifest, and the object that was made of it
+		case m.stored() != old.stored(): // Prefer the stored object to its manifest.
 			newer = m.stored()
 		case m.UID.OK && old.UID.OK && m.UID.Value != old.UID.Value:
 			different.add(key)
@@ -93,8 +93,8 @@ func onceEach[T any](s *Set, kind string, objects []T, meta func(*T) (*objectMet
 	return kept
 }
 
-// compare compares two copies of an object by their resource versions: 1 if this one is newer, -1 if it is older, 0
-// if that is unknown.
+// compare compares two copies of an object by resource version. The result is 1 if m is newer, -1 if m is older, and 0 if the versions are
+// equal or unknown.
 func (m *objectMeta) compare(old *objectMeta) int {
 	version, err := strconv.ParseUint(m.ResourceVersion.Value, 10, 64)
 	oldVersion, oldErr := strconv.ParseUint(old.ResourceVersion.Value, 10, 64)
@@ -104,7 +104,7 @@ func (m *objectMeta) compare(old *objectMeta) int {
 	return cmp.Compare(version, oldVersion)
 }
 
-// repeated counts objects that occur again, and has the first of them.
+// repeated counts duplicate objects, and remembers the first one.
 type repeated struct {
 	n     int
 	first string

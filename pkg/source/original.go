@@ -8,12 +8,12 @@ import (
 	"strings"
 )
 
-// ObjectSink is given each object that is read, from several goroutines.
+// ObjectSink receives each object that is read. An implementation must be safe for concurrent use.
 type ObjectSink interface {
 	Keep(object map[string]any)
 }
 
-// keepObject passes on an object of a file.
+// keepObject passes an object from a file to the ObjectSink.
 func (s *Set) keepObject(t typeMeta, raw []byte) {
 	if s.keep == nil {
 		return
@@ -23,14 +23,14 @@ func (s *Set) keepObject(t typeMeta, raw []byte) {
 	}
 }
 
-// keep passes on the objects in an answer of the server: a single one, or those of a list.
+// keep passes the object or the list items in a response to the ObjectSink.
 func (c *Server) keep(raw []byte) {
 	if c.Keep == nil {
 		return
 	}
 	answer, err := generic(raw)
 	if err != nil {
-		return // the caller that needs the answer reports that
+		return // The caller reports the error when decoding the response.
 	}
 	apiVersion, _ := answer["apiVersion"].(string)
 	kind, _ := answer["kind"].(string)
@@ -46,7 +46,7 @@ func (c *Server) keep(raw []byte) {
 	}
 }
 
-// keepTyped passes on objects that were not read as JSON.
+// keepTyped passes objects that were not read as JSON to the ObjectSink.
 func (c *Server) keepTyped(apiVersion, kind string, items any) {
 	if c.Keep == nil {
 		return
@@ -64,7 +64,7 @@ func generic(raw []byte) (map[string]any, error) {
 	return object, err
 }
 
-// typed adds the type, which items of lists lack.
+// typed adds apiVersion and kind, which list items lack.
 func typed(object map[string]any, apiVersion, kind string) map[string]any {
 	if object["kind"] == nil {
 		object["apiVersion"], object["kind"] = apiVersion, kind
@@ -72,11 +72,11 @@ func typed(object map[string]any, apiVersion, kind string) map[string]any {
 	return object
 }
 
-// KeepEvents reads the events and PodDisruptionBudgets of a namespace for Keep alone.
+// KeepEvents reads the events and PodDisruptionBudgets of a namespace, and only passes them to Keep.
 func (c *Server) KeepEvents(ctx context.Context, namespace string) []error {
 	var failed []error
 	for _, l := range []*listing{c.list(ctx, apiCore, namespace, "events", ""), c.list(ctx, apiPolicy, namespace, "poddisruptionbudgets", "")} {
-		for range l.items { // Keep has them
+		for range l.items { // Keep has already received the items.
 		}
 		if l.err != nil {
 			failed = append(failed, fmt.Errorf("can't list %s%s: %w", l.name, in(namespace), l.err))
@@ -85,10 +85,10 @@ func (c *Server) KeepEvents(ctx context.Context, namespace string) []error {
 	return failed
 }
 
-// KeepPods reads the pods of all namespaces with a label for Keep alone.
+// KeepPods reads the pods that match a selector in all namespaces, and only passes them to Keep.
 func (c *Server) KeepPods(ctx context.Context, selector string) error {
 	l := c.list(ctx, apiCore, "", "pods", selector)
-	for range l.items { // Keep has them
+	for range l.items { // Keep has already received the items.
 	}
 	if l.err != nil {
 		return fmt.Errorf("can't list pods%s: %w", in(""), l.err)

@@ -50,7 +50,7 @@ type podVolume struct {
 	Projected lax[*corev1.ProjectedVolumeSource] `json:"projected"`
 }
 
-// container is a container or init container by its name.
+// container returns the container or init container with the given name.
 func (s podSpec) container(name string) container {
 	for _, c := range slices.Concat(s.Containers.Value, s.InitContainers.Value) {
 		if c.Value.Name.Value == name {
@@ -60,12 +60,12 @@ func (s podSpec) container(name string) container {
 	return container{}
 }
 
-// isManifest reports whether the pod is only specified, so that it says nothing about one that runs.
+// isManifest reports whether the object is only a manifest, which says nothing about a running pod.
 func (o *podObject) isManifest() bool {
 	st := o.Status.Value
 	noStatus := !st.Phase.OK && !st.Conditions.OK && !st.ContainerStatuses.OK
 	meta := o.Metadata
-	meta.UID.Value, meta.CreationTimestamp.OK = "", false // RKE2 writes a UID into its manifests, and one made from a pod keeps the time
+	meta.UID.Value, meta.CreationTimestamp.OK = "", false // RKE2's manifests have a UID, and an exported manifest keeps the creation time.
 	return !meta.stored() && o.Spec.Value.Containers.OK && !o.Spec.Value.NodeName.OK && noStatus
 }
 
@@ -124,7 +124,7 @@ func (o *podObject) containers(p *model.Pod) {
 	for _, c := range st.InitContainerStatuses.Value {
 		if last := state(c); !last.Ready && (last.State != "Terminated" || last.Last.ExitCode != 0) {
 			p.Init = last
-			break // the next one starts when this one has succeeded
+			break // Later init containers have not started yet.
 		}
 	}
 	runs, ok := etcdContainer(spec.Containers.Value)
@@ -169,13 +169,13 @@ func (o *podObject) emptyDir(runs container, settings podspec.Settings) bool {
 	return len(volumes) > 0 && len(settings.UsedVolumes(volumes)) > 0
 }
 
-// podClaim is a claim that a pod uses, with the name of its volume in the pod. In a StatefulSet's pod that is the
-// name of the claim template.
+// podClaim pairs a PVC with the name of the pod volume that refers to the PVC. In a StatefulSet's pod, the volume has the name of the
+// volume claim template.
 type podClaim struct{ volume, claim string }
 
-// usedClaims are the claims that the etcd container uses, that of its data first. If that is unknown, they are those
-// of the whole pod. Beside claims of the StatefulSet's templates, others are not the member's: all pods mount the same
-// ones (spec.volumes of an Etcd).
+// usedClaims returns the PVCs that the etcd container uses, starting with the data PVC. If these cannot be determined, the PVCs of the
+// whole pod are returned. If etcd uses PVCs from the StatefulSet's templates, other PVCs are excluded, because all pods share them
+// (spec.volumes of an Etcd).
 func (o *podObject) usedClaims() []podClaim {
 	c, _ := etcdContainer(o.Spec.Value.Containers.Value)
 	claims := map[string]string{}

@@ -7,7 +7,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Members of an Etcd that have no pod here, and URLs that do not name one (druid's api/core/v1alpha1/etcd.go).
+// This file handles the members of an Etcd that have no pod in this Kubernetes cluster, and URLs that do not refer to a pod. See
+// etcd-druid's api/core/v1alpha1/etcd.go.
 
 // external gives the externally managed members their addresses.
 func (c *cluster) external(addresses []string) {
@@ -22,7 +23,8 @@ func (c *cluster) external(addresses []string) {
 	}
 }
 
-// advertised are the URLs of members beside those of their pods: since 0.39, and as 0.38 had them.
+// advertised holds the URLs that members advertise in addition to their pods' URLs. URLs is the format of etcd-druid 0.39 and later, and
+// PeerURLs is the format of 0.38.
 type advertised struct {
 	URLs lax[struct {
 		Client lax[struct {
@@ -63,8 +65,8 @@ type sourceCluster struct {
 	}]] `json:"members"`
 }
 
-// sourceCluster adds the members of the cluster that the Etcd has joined. The status has those of the time of joining for
-// ever: once they are gone from the spec, they are members only until druid has removed them.
+// sourceCluster adds the members of the cluster that the Etcd has joined. The status permanently lists the members from the time of
+// joining. A member that is no longer in the spec therefore counts only until etcd-druid has removed the member.
 func (c *cluster) sourceCluster(r *reader, o *etcdObject) {
 	spec, status := o.Spec.Value.Etcd.Value.Source, o.Status.Value.Source
 	bad(r, "spec.etcd.bootstrapWithExistingCluster", spec)

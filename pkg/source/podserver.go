@@ -22,11 +22,11 @@ import (
 // parallelReads is how many clusters' pods are read at the same time.
 const parallelReads = 8
 
-// manyLists is up to how many clusters or namespaces are read one by one. Beyond it one long list is faster than many
-// short ones, and takes fewer requests.
+// manyLists is the maximum number of clusters or namespaces that are listed separately. Above this number, one large list is faster than
+// many small lists, and needs fewer requests.
 const manyLists = 10
 
-// readPods reads the pods and claims of all clusters, or only of those whose members do not all publish.
+// readPods reads pods and PVCs. Unless ReadOptions.Pods is set, clusters whose members are all ready and publishing are skipped.
 func (c *Server) readPods(ctx context.Context, s *Set, o ReadOptions) error {
 	r := podReading{Server: c, set: s, pods: s.needPods(o), claims: map[string][]model.Key{}, failed: map[string]map[string]error{}}
 	clusters := maps.Clone(r.pods)
@@ -53,11 +53,10 @@ func (c *Server) readPods(ctx context.Context, s *Set, o ReadOptions) error {
 	return nil
 }
 
-// podReading is one reading of pods and claims.
+// podReading holds the state of one call to readPods.
 type podReading struct {
 	*Server
-	// pods are the selectors of the pods that still must be read, and claims the clusters whose claims must be, by
-	// namespace.
+	// pods holds the selectors of the pods that remain to be read. claims holds, by namespace, the clusters whose PVCs remain to be read.
 	pods   map[model.Key]string
 	claims map[string][]model.Key
 
@@ -67,7 +66,7 @@ type podReading struct {
 	failed map[string]map[string]error
 }
 
-// allNamespaces reads what would otherwise take many lists. What can't be listed like this is left to oneByOne.
+// allNamespaces lists across all namespaces where that saves many requests. Objects that cannot be listed in this way are left to oneByOne.
 func (r *podReading) allNamespaces(ctx context.Context) error {
 	g, ctx := errgroup.WithContext(ctx)
 	namespaces := r.claims
@@ -116,11 +115,12 @@ func (r *podReading) allNamespaces(ctx context.Context) error {
 	return g.Wait()
 }
 
-// podGroup is many clusters whose pods are read in one list.
+// podGroup is a group of clusters whose pods are read with one list.
 type podGroup struct {
 	clusters  []model.Key
 	selectors map[string][]labels.Selector // by namespace
-	// shared are the labels in all selectors. A list needs one: other pods in all namespaces can be a hundred times as many.
+	// shared holds the labels that all selectors have in common. The list needs at least one label, because unrelated pods can outnumber
+	// etcd pods a hundred to one.
 	shared labels.Set
 }
 
@@ -149,7 +149,7 @@ func podGroups(selectors map[model.Key]string) []*podGroup {
 	return slices.DeleteFunc(slices.Collect(maps.Values(groups)), func(g *podGroup) bool { return len(g.clusters) <= manyLists })
 }
 
-// oneByOne reads pods cluster by cluster, and claims namespace by namespace.
+// oneByOne lists the pods of each cluster and the PVCs of each namespace separately.
 func (r *podReading) oneByOne(ctx context.Context) error {
 	g, ctx := errgroup.WithContext(ctx)
 	g.SetLimit(parallelReads)
@@ -168,8 +168,8 @@ func (r *podReading) oneByOne(ctx context.Context) error {
 			return nil
 		})
 	}
-	// Claims have the labels of the StatefulSet's selector only if its controller created them, and druid had another
-	// selector before v0.23. So a claim that is not found by label can still exist.
+	// List PVCs without a selector. A PVC has the StatefulSet's selector labels only if the StatefulSet controller created the PVC, and
+	// etcd-druid used another selector before v0.23.
 	for namespace, keys := range r.claims {
 		g.Go(func() error {
 			objects, problems, err := listOf[claimObject](ctx, r.Server, namespace, "persistentvolumeclaims", "", nil)
@@ -199,7 +199,7 @@ func (r *podReading) fail(what, namespace string, err error) {
 	r.failed[what][namespace] = err
 }
 
-// addProblems adds problems for lists that failed, only once if many namespaces have the same.
+// addProblems reports the lists that failed. Failures in many namespaces are combined into one problem.
 func (r *podReading) addProblems() {
 	for _, kind := range []struct{ what, unknown string }{
 		{"Pods", "the state of members that publish none is"}, {"PersistentVolumeClaims", "the volumes of members are"},
@@ -234,13 +234,13 @@ func listOf[T any](ctx context.Context, c *Server, namespace, resource, selector
 	return kept, part.Problems, l.err
 }
 
-// readVolumes reads the claims' volumes one by one: they have no namespace, and a user who may read some may not be
-// allowed to list all. If one can't be read, only its reclaim policy and handle are unknown.
+// readVolumes reads the PersistentVolumes of the PVCs individually. Volumes are cluster-scoped, and a user who can read some volumes might
+// not be allowed to list all of them. If a volume cannot be read, only details such as the reclaim policy and the handle are unknown.
 func (c *Server) readVolumes(ctx context.Context, s *Set, o ReadOptions) error {
 	var mu sync.Mutex
 	var g errgroup.Group
 	g.SetLimit(parallelReads)
-	told := s.Problems // the final call of Clusters reports them
+	told := s.Problems // Discard new problems, which the final call to Clusters reports again.
 	used := map[string]bool{}
 	for _, c := range s.Clusters(o.StatefulSets...) {
 		for _, m := range c.Members {
@@ -286,7 +286,7 @@ func (s *Set) needPods(o ReadOptions) map[model.Key]string {
 	b.index()
 	published := map[model.Key]int{}
 	need := map[model.Key]bool{}
-	told := s.Problems // the final call of Clusters reports them
+	told := s.Problems // Discard new problems, which the final call to Clusters reports again.
 	heartbeats := s.heartbeats()
 	s.Problems = told
 	for i := range s.members {

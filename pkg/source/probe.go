@@ -25,7 +25,8 @@ type probe struct {
 	Failures lax[number] `json:"failureThreshold"`
 }
 
-// text is the probe's command, or the path and port that it requests. Empty: it does neither. A port can be named.
+// text returns the probe's command, or the path and port of the HTTP request. Named ports are resolved. The result is empty for other types
+// of probe.
 func (p probe) text(ports []lax[containerPort]) string {
 	if len(p.Exec.Value.Command.Value) > 0 {
 		return strings.Join(p.Exec.Value.Command.Value, " ")
@@ -42,8 +43,8 @@ func (p probe) text(ports []lax[containerPort]) string {
 	return p.HTTPGet.Value.Path.Value + ":" + port
 }
 
-// reads reports whether the probe succeeds only if etcd answers a linearizable read, which takes a quorum: etcd's /readyz and /health, 'etcdctl endpoint
-// health', and the script in Bitnami's image that runs it. Only /health succeeds for a learner, too.
+// reads reports whether the probe succeeds only if etcd serves a linearizable read, which requires quorum. That applies to etcd's /readyz
+// and /health, to 'etcdctl endpoint health', and to the Bitnami script that runs this command. Only /health also succeeds for a learner.
 func (p probe) reads() bool {
 	at, query, _ := strings.Cut(p.HTTPGet.Value.Path.Value, "?")
 	switch strings.Trim(at, "/") {
@@ -61,8 +62,8 @@ func (p probe) runsHealth() bool {
 	return strings.Contains(command, "endpoint health") || strings.Contains(command, "/bitnami/scripts/etcd/healthcheck.sh")
 }
 
-// onAlarm says whether the probe fails while alarm NOSPACE is raised. etcd's /health does, unless the alarm is excluded; /livez and /readyz do not. etcdctl does
-// since 3.5.
+// onAlarm returns whether the probe fails while the NOSPACE alarm is raised. etcd's /health fails unless the alarm is excluded. /livez and
+// /readyz do not fail. etcdctl fails in version 3.5 and later.
 func (p probe) onAlarm() model.AlarmProbe {
 	at, query, _ := strings.Cut(p.HTTPGet.Value.Path.Value, "?")
 	values, _ := url.ParseQuery(query)

@@ -12,8 +12,9 @@ import (
 // MostReadyLogs is how many logs of ready pods ReadReady requests.
 const MostReadyLogs = 60
 
-// ReadReady adds what ready pods do not show: their logs, which have alarms and slow disks, and for Kubernetes' own etcd the Leases of their nodes.
-// What can't be read stays unknown. It returns the number of logs beyond MostReadyLogs.
+// ReadReady adds information that the status of a ready pod does not show. The pods' logs reveal alarms and slow disks. For the etcd of a
+// Kubernetes control plane, the nodes' Leases are read too. Information that cannot be read stays unknown. The result is the number of logs
+// that were skipped because of MostReadyLogs.
 func (c *Server) ReadReady(ctx context.Context, clusters []model.Cluster) (skipped int) {
 	ctx, cancel := context.WithTimeout(ctx, logsWithin)
 	defer cancel()
@@ -28,7 +29,7 @@ func (c *Server) ReadReady(ctx context.Context, clusters []model.Cluster) (skipp
 				r.Go(func() error { r.nodeLease(ctx, cluster, node); return nil })
 			}
 			for _, of := range readyLogs(cluster, m) {
-				// A log that is not read stays empty, so that a report is judged by the same facts.
+				// Add an empty entry even if the log is not read, so that a report is later evaluated with the same facts.
 				m.Logs = append(m.Logs, model.Log{Container: of.Container})
 				if wanted++; wanted <= MostReadyLogs {
 					r.Go(func() error { r.log(ctx, of); return nil })
@@ -53,7 +54,7 @@ func currentLog(m *model.Member, container string) int {
 	return slices.IndexFunc(m.Logs, func(l model.Log) bool { return l.Container == container && !l.Previous })
 }
 
-// readyLogs are the logs of a ready member that are judged, and were not read yet.
+// readyLogs returns the relevant logs of a ready member that have not been read yet.
 func readyLogs(c *model.Cluster, m *model.Member) (all []LogOf) {
 	p := m.PodState.Value
 	containers := []string{p.Etcd.Name}
@@ -68,7 +69,8 @@ func readyLogs(c *model.Cluster, m *model.Member) (all []LogOf) {
 	return all
 }
 
-// storesLeases reports whether a cluster is the one of Kubernetes itself. Another one, as for events, has another name.
+// storesLeases reports whether a cluster is the main etcd of the Kubernetes control plane. A separate etcd, for example for events, has a
+// different name.
 func storesLeases(c *model.Cluster) bool {
 	return c.Unmanaged == model.StaticPods && c.Key.Name == "etcd" && (c.Key.Namespace == systemNamespace || c.Key.Namespace == "openshift-etcd")
 }

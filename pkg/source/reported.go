@@ -9,14 +9,14 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Reported says how a cluster in a report was judged when that was written. The fields are those of health.Options.
+// Reported holds the options with which a cluster was evaluated when a report was written. The fields correspond to health.Options.
 type Reported struct {
 	Now                            time.Time
 	FreshnessUnknown, Offline      bool
 	ControllerDown, ControllerCure string
 }
 
-// Reported returns that of each cluster that comes from a report.
+// Reported returns the evaluation options for each cluster that comes from a report.
 func (s *Set) Reported() map[model.Key]Reported {
 	all := map[model.Key]Reported{}
 	for _, r := range s.reports {
@@ -29,8 +29,8 @@ func (s *Set) Reported() map[model.Key]Reported {
 	return all
 }
 
-// withReported adds the clusters of reports. They replace clusters of the same name from objects, which have fewer facts. The newest report of a cluster
-// counts.
+// withReported adds the clusters from reports. A cluster from a report has more facts, and replaces a cluster with the same key that was
+// built from objects. If several reports contain a cluster, the newest report is used.
 func (s *Set) withReported(clusters []model.Cluster) []model.Cluster {
 	if len(s.reports) == 0 {
 		return clusters

@@ -24,15 +24,16 @@ import (
 // Server reads from a Kubernetes API server.
 type Server struct {
 	client rest.Interface
-	// ChunkSize is the number of objects in one response. 0: all.
+	// ChunkSize is the maximum number of objects in one response. The value 0 disables chunking.
 	ChunkSize int64
-	// Keep is given each object as it was read. It may be nil.
+	// Keep receives each unmodified object. Keep may be nil.
 	Keep ObjectSink
-	// cached allows answers from the server's cache, which can be some seconds old. Others can make it read all objects of a kind from its etcd.
+	// cached allows responses from the API server's cache, which can be a few seconds old. An uncached request can make the API server read
+	// all objects of a kind from storage.
 	cached bool
 }
 
-// NewServer makes a Server. It sends nothing yet.
+// NewServer returns a Server without sending any request.
 func NewServer(cfg *rest.Config) (*Server, error) {
 	client, err := kubeapi.NewRawClient(cfg)
 	if err != nil {
@@ -41,7 +42,7 @@ func NewServer(cfg *rest.Config) (*Server, error) {
 	return &Server{client: client, ChunkSize: 500}, nil
 }
 
-// MissingCRDError says that the server has neither the EtcdMember resource nor druid's Etcd.
+// MissingCRDError means that the API server has neither the EtcdMember resource nor etcd-druid's Etcd resource.
 type MissingCRDError struct{ Err error }
 
 func (e *MissingCRDError) Error() string {
@@ -51,37 +52,37 @@ func (e *MissingCRDError) Error() string {
 
 func (e *MissingCRDError) Unwrap() error { return e.Err }
 
-// ReadOptions say what is read.
+// ReadOptions select what is read.
 type ReadOptions struct {
-	// Namespace to read. Empty: all.
+	// Namespace is the namespace to read, or empty for all namespaces.
 	Namespace string
-	// StatefulSets that the caller names as etcd clusters, even without an EtcdMember or Etcd.
+	// StatefulSets lists StatefulSets to treat as etcd clusters, even without an EtcdMember or an Etcd.
 	StatefulSets []model.Key
 	// Discover requests all other clusters whose pods run etcd, too: StatefulSets, static pods, and pods of operators.
 	Discover bool
-	// Others requests the pods of discovered StatefulSets, too, if some are named.
+	// Others requests the pods of discovered StatefulSets even if StatefulSets is not empty.
 	Others bool
-	// Pods requests the pods and claims of all clusters. Without it they are read only for clusters whose members do
-	// not all publish, where they add facts.
+	// Pods requests the pods and PVCs of all clusters. Otherwise these objects are read only where they add facts, such as for clusters in
+	// which some member does not publish a status.
 	Pods bool
-	// Volumes requests the PersistentVolumes of the claims.
+	// Volumes requests the PersistentVolumes of the PVCs.
 	Volumes bool
-	// Hibernated requests a member for each claim of a cluster that is scaled to zero. It may have no EtcdMembers. It needs Pods.
+	// Hibernated derives the members of a cluster that is scaled to zero from the PVCs, because such a cluster may have no EtcdMembers.
+	// This option requires Pods.
 	Hibernated bool
-	// Causes requests what explains pods that are missing or not ready: their nodes, volumes and warnings.
+	// Causes requests the nodes, volumes and warnings that explain missing or unready pods.
 	Causes bool
-	// Logs also requests the ends of the logs of containers that fail or have restarted, and the warnings about their nodes. It needs Causes.
+	// Logs requests the last log lines of failing or restarted containers, and the warnings about their nodes. This option requires Causes.
 	Logs bool
 	// Snapshots requests the CronJobs that save snapshots.
 	Snapshots bool
-	// Now returns the time that decides whether members publish. It is called after the API server has answered,
-	// since its answer can be where the time is from.
+	// Now returns the current time, which determines whether members are still publishing. Now is called after the API server has
+	// responded, because the time can come from that response.
 	Now func() time.Time
 }
 
-// Read reads EtcdMembers, druid's Etcds, and what belongs to them. It fails if the server can't be reached, if the
-// context ends, and if there are no clusters but a list that could have some can't be read. Everything else that
-// can't be read is a problem of the Set.
+// Read reads EtcdMembers, etcd-druid's Etcds, and related objects. Read fails if the server is unreachable or the context ends. Read also
+// fails if no cluster was found, and a list that could contain clusters was unreadable. All other failures are reported in Set.Problems.
 func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 	s := &Set{podsRead: map[model.Key]bool{}, claimsRead: map[model.Key]bool{}}
 	where := in(o.Namespace)
@@ -95,7 +96,7 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 		return c.list(ctx, apiDruid, o.Namespace, v1alpha1.EtcdMemberTaskResource.Resource, "")
 	})
 	if !o.Pods {
-		// Pods take a second round trip, in which tasks are read only if there can be any.
+		// List tasks now. With o.Pods, a second round trip is needed anyway, and tasks are listed then only if any can exist.
 		tasks()
 		memberTasks()
 	}
@@ -119,7 +120,7 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 		return nil, fmt.Errorf("can't list Etcds%s: %w", where, etcdsErr)
 	}
 	s.at = o.Now()
-	// Without druid there are no Etcds, and without our resource no EtcdMembers. Both are normal.
+	// NotFound is normal, because either CustomResourceDefinition may not be installed.
 	if membersErr != nil && !apierrors.IsNotFound(membersErr) {
 		s.unlist(kindEtcdMember, fmt.Errorf("can't list EtcdMembers%s: %w", where, membersErr))
 		s.problem("EtcdMembers"+where, fmt.Errorf("can't be listed, so the published status of members is unknown: %w", membersErr))
@@ -170,7 +171,7 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 	s.completeDeclarations(ctx)
 	var ours, druids *listing
 	if len(s.members) > 0 {
-		ours = memberTasks() // tasks name EtcdMembers: without these, no task is unfinished
+		ours = memberTasks() // Tasks refer to EtcdMembers, so only this case can have unfinished tasks.
 	}
 	if len(s.etcds) > 0 {
 		druids = tasks()
@@ -182,7 +183,7 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 		return nil, err
 	}
 	if snapshots != nil {
-		// Without the right to read them, they are unknown, as without any.
+		// Without permission to list CronJobs, the schedule is unknown, just as if there were none.
 		if err := collect(s, snapshots, &s.cronJobs); lost(err) {
 			return nil, fmt.Errorf("can't list CronJobs%s: %w", where, err)
 		}
@@ -211,22 +212,22 @@ func (s *Set) collectTasks(ours, druids *listing, where string) error {
 	return nil
 }
 
-// lostError is the error of a request without an answer.
+// lostError is the error of a request that got no response.
 type lostError struct{ error }
 
 func (e *lostError) Unwrap() error { return e.error }
 
-// lost reports whether a list failed because the server did not answer, or because the context ended. Then nothing is
-// known, unlike after an answer such as Forbidden.
+// lost reports whether a request failed because the server did not respond or the context ended. Unlike a response such as Forbidden, such
+// a failure provides no information.
 func lost(err error) bool {
 	var e *lostError
 	return errors.As(err, &e) || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
 }
 
-// quiet drops errors: the client also logs those that it returns, even of cancelled requests.
+// quiet is a log sink that drops errors. client-go logs errors in addition to returning them, even for cancelled requests.
 type quiet struct{ klog.LogSink }
 
-// Init is not passed on: the sink is initialized, and other goroutines use it.
+// Init does nothing, because the wrapped sink is already initialized and is in use by other goroutines.
 func (quiet) Init(klog.RuntimeInfo) {}
 
 func (quiet) Error(error, string, ...any) {}
@@ -289,8 +290,8 @@ func (c *Server) chunks(ctx context.Context, prefix, namespace, resource, select
 	})
 }
 
-// pages reads a list page by page. take processes a page and returns where the next one begins; "" is the end.
-// client-go's pager would need decoded objects, and can't continue a list whose revision has expired.
+// pages reads a list page by page. take processes a page and returns the continue token, which is empty after the last page. client-go's
+// pager is not used, because the pager needs decoded objects, and cannot continue a list whose revision has expired.
 func (c *Server) pages(ctx context.Context, prefix, namespace, resource, selector, accept string, take func(raw []byte) (next string, err error)) error {
 	next := ""
 	for {
@@ -306,10 +307,9 @@ func (c *Server) pages(ctx context.Context, prefix, namespace, resource, selecto
 		result := request.Do(ctx)
 		raw, err := result.Raw()
 		if err != nil {
-			err = result.Error() // has the server's message, which Raw does not
+			err = result.Error() // Unlike the error from Raw, this error has the server's message.
 			var status apierrors.APIStatus
-			// The list took longer than the server keeps its revision. The server offers to continue at the current
-			// one.
+			// The list's revision has expired. The server offers a token that continues at the current revision.
 			if apierrors.IsResourceExpired(err) && errors.As(err, &status) && status.Status().Continue != "" {
 				next = status.Status().Continue
 				continue
@@ -317,7 +317,7 @@ func (c *Server) pages(ctx context.Context, prefix, namespace, resource, selecto
 			if !errors.As(err, &status) {
 				return &lostError{err}
 			}
-			// RBAC forbids a resource before the server finds that it has none.
+			// The server checks RBAC first, and so returns Forbidden even for a resource that is not installed.
 			if prefix == apiDruid && apierrors.IsForbidden(err) && c.Lacks(ctx, resource) {
 				return apierrors.NewNotFound(v1alpha1.GroupVersion.WithResource(resource).GroupResource(), "")
 			}
@@ -329,7 +329,8 @@ func (c *Server) pages(ctx context.Context, prefix, namespace, resource, selecto
 	}
 }
 
-// Lacks reports whether the server is known not to have a resource of our and etcd-druid's API group. Every user may ask that.
+// Lacks reports whether a resource of the group druid.gardener.cloud is known not to be installed. The check uses API discovery, which
+// every user can access.
 func (c *Server) Lacks(ctx context.Context, resource string) bool {
 	read := func(path string, into any) bool {
 		raw, err := c.client.Get().AbsPath(path).DoRaw(ctx)
@@ -339,7 +340,7 @@ func (c *Server) Lacks(ctx context.Context, resource string) bool {
 	if read("/"+apiDruid, &resources) && resources.GroupVersion != "" {
 		return !slices.ContainsFunc(resources.APIResources, func(r metav1.APIResource) bool { return r.Name == resource })
 	}
-	// A 404 may be a gateway's, so only the list of groups proves that ours is missing.
+	// A 404 could come from a gateway, so only the list of groups proves that the group is missing.
 	var groups metav1.APIGroupList
 	return read("/apis", &groups) && len(groups.Groups) > 0 &&
 		!slices.ContainsFunc(groups.Groups, func(g metav1.APIGroup) bool { return g.Name == v1alpha1.GroupName })

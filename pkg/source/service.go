@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 )
 
-// addService notes a Service that gives DNS names also to pods that are not ready. Nothing else of a Service matters.
+// addService records a Service if publishNotReadyAddresses is set. No other field of a Service is used.
 func (s *Set) addService(raw []byte) {
 	var o struct {
 		Metadata objectMeta `json:"metadata"`

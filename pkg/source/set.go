@@ -28,36 +28,36 @@ type Set struct {
 	cronJobs     []cronJobObject
 	// publishing are the Services with publishNotReadyAddresses, as NAMESPACE/NAME.
 	publishing []string
-	// logs are by NAMESPACE/POD.
+	// logs is keyed by NAMESPACE/POD.
 	logs map[string][]model.Log
 
-	// Problems say what could not be read of the whole set.
+	// Problems lists the read failures that concern the whole set.
 	Problems []model.Problem
-	// workloadsRead and leasesRead say whether an object that is not in the set does not exist. podsRead and
-	// claimsRead say it for the pods and claims of each cluster. Files never prove that.
+	// workloadsRead and leasesRead are true if the lists are complete, so that an object that is missing from the set does not exist.
+	// podsRead and claimsRead record the same for each cluster's pods and PVCs. Files never prove that a list is complete.
 	workloadsRead, leasesRead bool
 	podsRead, claimsRead      map[model.Key]bool
-	// budgetsRead says that the set has all PodDisruptionBudgets.
+	// budgetsRead is true if the set has all PodDisruptionBudgets.
 	budgetsRead bool
 	// podsOnNode are the pods on the node to drain. podsOnNodeErr says why they could not be read.
 	podsOnNode    []podObject
 	podsOnNodeErr error
-	// discover says that Clusters also finds clusters by their containers.
+	// discover is true if Clusters also finds clusters by inspecting containers.
 	discover bool
-	// hibernated says that the claims of a cluster that is scaled to zero stand for its members.
+	// hibernated is true if the members of a cluster that is scaled to zero are derived from the PVCs.
 	hibernated bool
 	// missingNodes are the names and selectors for which the server has no node.
 	missingNodes map[string]bool
-	// at is when it was read from a server. Zero: it was read from files.
+	// at is when the set was read from a server, or zero if the set was read from files.
 	at time.Time
-	// reports are the facts of clusters that were read before, from reports.
+	// reports holds the facts from saved reports.
 	reports []report.Facts
-	// bare is the cluster that only logs and the output of etcdctl show, and bareAt when the logs end. Nil: there is none.
+	// bare is a cluster that is known only from logs and etcdctl output, or nil if there is none. bareAt is the time at which the logs end.
 	bare   *model.Cluster
 	bareAt time.Time
-	// namespace is that of objects in files that name none, as in manifests.
+	// namespace is the default for objects in files that have no namespace, such as manifests.
 	namespace string
-	// bundle says that the files are from a tool that saves objects in several places.
+	// bundle is true if the files come from a tool that saves the same object in several places.
 	bundle bool
 	// keep is given each object that is read from files. It may be nil.
 	keep ObjectSink
@@ -73,8 +73,8 @@ type unlisted struct {
 
 func (s *Set) unlist(kind string, err error) { s.unlisted = append(s.unlisted, unlisted{kind, err}) }
 
-// ListError says why a cluster that is not in the set can still exist: the error of a list that could have it. kind is
-// that of the cluster, or empty for any. Nil: the set has all clusters.
+// ListError returns the error of a failed list that could contain clusters of the given kind. An empty kind matches any kind. If the result
+// is not nil, a cluster can exist although it is missing from the set.
 func (s *Set) ListError(kind model.Kind) error {
 	for _, l := range s.unlisted {
 		if kind == "" || l.kind == kindEtcdMember || l.kind == string(kind) {
@@ -84,7 +84,7 @@ func (s *Set) ListError(kind model.Kind) error {
 	return nil
 }
 
-// WithoutObjects is the set for ListError and HasNode alone, so that the rest can be freed.
+// WithoutObjects returns a copy that supports only ListError and HasNode, so that the remaining objects can be freed.
 func (s *Set) WithoutObjects() *Set {
 	return &Set{nodes: s.nodes, missingNodes: s.missingNodes, unlisted: s.unlisted, at: s.at}
 }
@@ -93,19 +93,18 @@ func (s *Set) problem(subject string, err error) {
 	s.Problems = append(s.Problems, model.Problem{Subject: subject, Err: err})
 }
 
-// clockTolerance is how much older than the newest publication of members another timestamp in the files may be, and
-// still show when the files were made. Kubelets renew their nodes' Leases every 10 s, and etcd-druid updates its
-// status every 15 s.
+// clockTolerance is how far an independent timestamp in the files can lag behind the members' newest publication, and still show when the
+// files were created. Kubelets renew node Leases every 10 s, and etcd-druid updates the status every 15 s.
 const clockTolerance = 30 * time.Second
 
-// Now is the time to measure ages against if the Set was read from files: the newest time in it. known is false if
-// only the members themselves have recent times, since these can't prove that they are current.
+// Now returns the newest timestamp in the Set, which is the reference for ages if the Set was read from files. known is false if only the
+// members have recent timestamps, because members cannot prove that their own status is current.
 func (s *Set) Now() (now time.Time, known bool) {
 	if s.bare != nil {
 		return s.bareAt, !s.bareAt.IsZero()
 	}
 	var own, others time.Time
-	// A node whose clock is ahead writes times that have not come yet.
+	// A node whose clock is ahead writes timestamps that are in the future.
 	var limit time.Time
 	most, clocks := s.nodeClocks()
 	for _, ahead := range clocks {
@@ -139,8 +138,8 @@ func (s *Set) Now() (now time.Time, known bool) {
 	for i := range s.events {
 		newest(&others, s.events[i].event().Last)
 	}
-	// One cluster could prove the time for another, but which one differs from cluster to cluster. The time of a node
-	// or an operator serves all.
+	// One cluster's timestamps could confirm the time for another cluster, but the result would differ between clusters. Timestamps from
+	// nodes and operators apply to all clusters.
 	for _, cs := range s.conditionLists() {
 		for _, t := range times(cs) {
 			newest(&others, t)
@@ -165,8 +164,7 @@ func (s *Set) conditionLists() []lax[[]lax[condition]] {
 	return all
 }
 
-// heartbeats are the renewal times of the agents' Leases by namespace/name. A Lease that was never renewed has a
-// known zero time.
+// heartbeats returns the renewal times of the agents' Leases by namespace/name. A Lease that was never renewed has a known zero time.
 func (s *Set) heartbeats() map[string]model.Fact[time.Time] {
 	hs := make(map[string]model.Fact[time.Time], len(s.leases))
 	for _, l := range s.leases {
@@ -184,14 +182,15 @@ func (s *Set) heartbeats() map[string]model.Fact[time.Time] {
 
 var ordinal = regexp.MustCompile(`-\d+$`)
 
-// clusterKey finds the cluster of an EtcdMember: by its spec, else by its owner, its labels (DEP-04) or its name.
+// clusterKey finds the cluster of an EtcdMember. The sources, in order of precedence, are the spec, the owner, the labels (DEP-04) and the
+// name.
 func clusterKey(o *memberObject) model.Key {
 	key := model.Key{Namespace: o.Metadata.Namespace.Value}
 	if ref := o.Spec.Value.ClusterRef.Value; ref.Name.OK {
 		key.Kind, key.Name = model.Kind(ref.Kind.Value), ref.Name.Value
 		for _, kind := range []model.Kind{model.KindEtcd, model.KindStatefulSet} {
 			if strings.EqualFold(ref.Kind.Value, string(kind)) {
-				key.Kind = kind // kubectl accepts kinds in lower case, and so people write them
+				key.Kind = kind // Users often write kinds in lower case, as kubectl allows.
 			}
 		}
 		return key

@@ -13,12 +13,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// settings are those of etcd in the container, as far as they are known without ConfigMaps. annotations are those of its StatefulSet.
+// settings returns etcd's settings in the container, as far as they are known without reading ConfigMaps. annotations are the StatefulSet's
+// annotations.
 func (c container) settings(annotations map[string]string) podspec.Settings {
 	return access.Settings(annotations, c.typed())
 }
 
-// typed is the container as far as the packages podspec and access read it.
+// typed converts the container, with only the fields that the packages podspec and access read.
 func (c container) typed() *corev1.Container {
 	typed := &corev1.Container{
 		Name: c.Name.Value, Image: c.Image.Value, Command: c.Command.Value, Args: c.Args.Value, WorkingDir: c.WorkingDir.Value,
@@ -41,7 +42,7 @@ func (c container) typed() *corev1.Container {
 	return typed
 }
 
-// typed is the StatefulSet as far as package access reads it.
+// typed converts the StatefulSet, with only the fields that package access reads.
 func (o *statefulSetObject) typed() *appsv1.StatefulSet {
 	set := &appsv1.StatefulSet{}
 	set.Annotations, set.Spec.ServiceName = o.Metadata.Annotations.Value, o.Spec.Value.ServiceName.Value
@@ -56,7 +57,7 @@ func (o *statefulSetObject) typed() *appsv1.StatefulSet {
 	return set
 }
 
-// typed is the probe's command. Nil: it has none.
+// typed converts an exec probe, and returns nil for any other probe.
 func (p probe) typed() *corev1.Probe {
 	if len(p.Exec.Value.Command.Value) == 0 {
 		return nil
@@ -69,7 +70,8 @@ func (c container) isEtcd() bool {
 	return len(c.Command.Value) > 0 && path.Base(c.Command.Value[0]) == "etcd"
 }
 
-// bootstraps says that etcd starts with initial cluster state "new", which is its default. A script that names both states decides by itself, as the agent does.
+// bootstraps reports whether etcd starts with the initial cluster state "new", which is the default. A script that mentions both states
+// chooses the state at run time, as the agent does.
 func (c container) bootstraps(flags podspec.Flags) bool {
 	if flags.Has("initial-cluster-state") {
 		return flags.Get("initial-cluster-state") == "new"
@@ -77,25 +79,27 @@ func (c container) bootstraps(flags podspec.Flags) bool {
 	return c.isEtcd() && flags.Has("initial-cluster")
 }
 
-// neverCompacts is false where a ConfigMap or a script in the image may have more settings.
+// neverCompacts reports whether automatic compaction is known to be disabled. The result is false if a ConfigMap or a script in the image
+// may add settings.
 func (c container) neverCompacts(s podspec.Settings) bool {
 	visible := s.Flags.Has("advertise-client-urls") && !s.Given.Has("config-file") && len(c.EnvFrom.Value) == 0
 	retention := s.Flags.Get("auto-compaction-retention")
 	return visible && (retention == "" || retention == "0")
 }
 
-// templateSettings is what is kept of etcd's settings in a StatefulSet's template. Zero values are unknown.
+// templateSettings holds the relevant etcd settings from a StatefulSet's pod template. A zero value means that the setting is unknown.
 type templateSettings struct {
 	access                    model.Access
 	peerScheme                string
 	quota                     int64
 	bootstraps, neverCompacts bool
 	isStateExisting           bool
-	// claims are the claim templates that etcd uses, that of its data first. The others are for other containers.
+	// claims lists the volume claim templates that etcd uses, starting with the template for the data. Templates for other containers are
+	// omitted.
 	claims []string
 }
 
-// settings reads the template once.
+// settings parses the pod template, and caches the result.
 func (o *statefulSetObject) settings() *templateSettings {
 	if o.read != nil {
 		return o.read

@@ -38,7 +38,7 @@ func (c container) proxy() bool {
 	return strings.Contains(program, "grpc-proxy start") || strings.Contains(program, "gateway start")
 }
 
-// restarted are the containers that have restarted and run again.
+// restarted returns the containers that have restarted and are running again.
 func (o *podObject) restarted() []model.Container {
 	var all []model.Container
 	for _, s := range slices.Concat(o.Status.Value.ContainerStatuses.Value, o.Status.Value.InitContainerStatuses.Value) {
@@ -52,7 +52,7 @@ func (o *podObject) restarted() []model.Container {
 	return all
 }
 
-// gates are the scheduling gates of a pod, and its readiness gates whose conditions are not True.
+// gates returns a pod's scheduling gates, and the readiness gates whose conditions are not True.
 func (o *podObject) gates() []string {
 	var all []string
 	for _, g := range o.Spec.Value.SchedulingGates.Value {

@@ -16,7 +16,7 @@ const (
 	apiBatch   = "apis/batch/v1"
 )
 
-// cronJobObject is a CronJob that saves snapshots, if it says of which cluster.
+// cronJobObject is a CronJob that may save the snapshots of a cluster.
 type cronJobObject struct {
 	Metadata objectMeta `json:"metadata"`
 	Spec     lax[struct {
@@ -45,15 +45,15 @@ type cronJobObject struct {
 	}] `json:"status"`
 }
 
-// listCronJobs begins to read those that save snapshots.
+// listCronJobs starts listing the CronJobs that save snapshots.
 func (c *Server) listCronJobs(ctx context.Context, namespace string) *listing {
-	return c.list(ctx, apiBatch, namespace, "cronjobs", v1alpha1.LabelComponent+" in ("+v1alpha1.ComponentSnapshot+",snapshotter)") // ours, and that of Bitnami's chart
+	return c.list(ctx, apiBatch, namespace, "cronjobs", v1alpha1.LabelComponent+" in ("+v1alpha1.ComponentSnapshot+",snapshotter)") // Bitnami's chart uses "snapshotter".
 }
 
-// bucketArg matches only URLs that a shell takes as they are, because advice has them.
+// bucketArg matches only URLs that need no shell quoting, because the URL appears in suggested commands.
 var bucketArg = regexp.MustCompile(`^--bucket=(s3://[\w./=+@-]+)$`)
 
-// schedule is what the CronJob does for its cluster.
+// schedule converts the CronJob to a snapshot schedule.
 func (o *cronJobObject) schedule() model.SnapshotSchedule {
 	spec := o.Spec.Value
 	s := model.SnapshotSchedule{
@@ -79,7 +79,7 @@ func (o *cronJobObject) schedule() model.SnapshotSchedule {
 	if since.IsZero() {
 		return s
 	}
-	zone, err := time.LoadLocation(spec.TimeZone.Value) // none: UTC, as in almost every cluster
+	zone, err := time.LoadLocation(spec.TimeZone.Value) // The default is UTC, as in almost every cluster.
 	if err != nil {
 		zone = time.UTC
 	}
@@ -87,8 +87,8 @@ func (o *cronJobObject) schedule() model.SnapshotSchedule {
 	return s
 }
 
-// nextRun is the first time after t at which a cron schedule runs, and the interval until the run after that, since schedules can be uneven.
-// Zero: the schedule can't be read.
+// nextRun returns the first run of a cron schedule after t, and the interval until the following run. The interval depends on t, because
+// schedules can be uneven. Both results are zero if the schedule cannot be parsed.
 func nextRun(schedule string, t time.Time) (next time.Time, interval time.Duration) {
 	times, err := cron.ParseStandard(schedule)
 	if err != nil {
@@ -98,10 +98,10 @@ func nextRun(schedule string, t time.Time) (next time.Time, interval time.Durati
 	return next, times.Next(next).Sub(next)
 }
 
-// othersSnapshots matches the name of a CronJob of other software that saves the snapshots of the cluster whose name it begins with.
+// othersSnapshots matches the names of snapshot CronJobs from other software. The first group is the cluster's name.
 var othersSnapshots = regexp.MustCompile(`^(.+)-(?:snapshot(?:s|ter)?|backups?)$`)
 
-// schedules adds the CronJobs that save snapshots to their clusters. Of several, the one counts that was successful last.
+// schedules assigns the snapshot CronJobs to their clusters. If a cluster has several, the CronJob with the most recent success is used.
 func (b *builder) schedules() {
 	if len(b.cronJobs) == 0 {
 		return
@@ -112,7 +112,7 @@ func (b *builder) schedules() {
 		cluster := o.Metadata.Namespace.Value + "/" + o.Metadata.Annotations.Value[v1alpha1.AnnotationSnapshotOf]
 		next := o.schedule()
 		if name := othersSnapshots.FindStringSubmatch(next.CronJob); name != nil && o.Metadata.Annotations.Value[v1alpha1.AnnotationSnapshotOf] == "" {
-			// Where and how it saves its files is unknown.
+			// The location and format of this CronJob's snapshots are unknown.
 			cluster, next.Claim, next.Bucket = o.Metadata.Namespace.Value+"/other/"+name[1], "", ""
 		}
 		if s, known := of[cluster]; !known || next.Last.After(s.Last) {
@@ -123,7 +123,7 @@ func (b *builder) schedules() {
 		s, known := of[key.Namespace+"/"+key.Argument()]
 		if !known {
 			s, known = of[key.Namespace+"/other/"+key.Name]
-			known = known && !s.Suspended // some are only templates for Jobs
+			known = known && !s.Suspended // Some suspended CronJobs are only templates for Jobs.
 		}
 		if known {
 			c.Schedule = model.Known(s, model.SourceWorkload, b.readAt)

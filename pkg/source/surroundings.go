@@ -10,11 +10,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// mostSurrounded is up to how many pods the nodes and budgets are read. Each node takes a request.
+// mostSurrounded is the maximum number of pods for which nodes and PDBs are read. Each node needs one request.
 const mostSurrounded = 60
 
-// ReadSurroundings adds to a set what can make the next failure fatal, or hold a pod: the nodes of all pods, the PodDisruptionBudgets, and the warnings
-// about claims that are not bound. All of it only adds to the answer, so what can't be read stays unknown.
+// ReadSurroundings adds objects that show whether another failure would be fatal, or why a pod is blocked. These are the nodes of all pods,
+// the PodDisruptionBudgets, and the warnings about unbound PVCs. This information is optional, and stays unknown if a read fails.
 func (c *Server) ReadSurroundings(ctx context.Context, s *Set, namespace string) {
 	if len(s.pods) == 0 || len(s.pods) > mostSurrounded {
 		return
@@ -70,10 +70,10 @@ func (c *Server) ReadSurroundings(ctx context.Context, s *Set, namespace string)
 	s.budgetsRead = collect(&Set{}, c.list(ctx, apiPolicy, namespace, "poddisruptionbudgets", ""), &s.budgets) == nil
 }
 
-// annotationSelectedNode is the node of the first pod that has used a claim.
+// annotationSelectedNode names the node of the first pod that used a PVC.
 const annotationSelectedNode = "volume.kubernetes.io/selected-node"
 
-// ReadOutside reads what shows an etcd that runs in no pod, for Set.Outside. What can't be read is left out.
+// ReadOutside reads the objects with which Set.Outside detects an etcd that does not run in pods. Objects that cannot be read are omitted.
 func (c *Server) ReadOutside(ctx context.Context) *Set {
 	s := &Set{}
 	cache := &Server{client: c.client, cached: true}
@@ -88,8 +88,9 @@ func (c *Server) ReadOutside(ctx context.Context) *Set {
 
 const systemNamespace = "kube-system"
 
-// Outside returns the etcd that runs in none of the set's pods, if nodes or pods show one: on the nodes of k3s, RKE or Talos, behind a proxy, or at the
-// URLs that an API server names. namespace limits it to one; empty: any.
+// Outside returns an etcd cluster that runs outside the set's pods, if nodes or pods show such a cluster. The cluster can run on the nodes
+// of k3s, RKE or Talos, behind a proxy, or at the URLs in an API server's flags. If namespace is not empty, only that namespace is
+// searched.
 func (s *Set) Outside(namespace string) (model.Cluster, bool) {
 	c := model.Cluster{Key: model.Key{Namespace: systemNamespace, Name: "etcd"}, Unmanaged: model.NotInPods}
 	if (namespace == "" || namespace == systemNamespace) && s.onNodes(&c) {
@@ -121,7 +122,7 @@ func (s *Set) Outside(namespace string) (model.Cluster, bool) {
 	return model.Cluster{}, false
 }
 
-// onNodes adds a member for each node that runs etcd by itself, and reports whether there is one.
+// onNodes adds a member for each node that runs etcd directly, and reports whether there is such a node.
 func (s *Set) onNodes(c *model.Cluster) bool {
 	for i := range s.nodes {
 		o := &s.nodes[i]

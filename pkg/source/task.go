@@ -55,7 +55,7 @@ type memberTaskObject struct {
 	}] `json:"status"`
 }
 
-// clusterKey is the cluster of the task.
+// clusterKey returns the key of the task's cluster.
 func (o *memberTaskObject) clusterKey() model.Key {
 	ref := o.Spec.Value.ClusterRef.Value
 	return model.Key{Namespace: o.Metadata.Namespace.Value, Kind: model.Kind(ref.Kind.Value), Name: ref.Name.Value}
@@ -78,7 +78,7 @@ func (o *memberTaskObject) task() model.MemberTask {
 	}
 	t.Watched = time.Time(st.Evidence.Value.LastSampleAt.Value)
 	if o.Metadata.Generation.Value > st.ObservedGeneration.Value {
-		// Only these timestamps show when it was last changed; it was not later.
+		// The time of the last change is not recorded directly, but these timestamps are an upper bound.
 		t.Unseen = time.Time(o.Metadata.DeletionTimestamp.Value)
 		for _, f := range o.Metadata.ManagedFields.Value {
 			if at := time.Time(f.Value.Time.Value); f.Value.Subresource.Value == "" && at.After(t.Unseen) {
@@ -87,7 +87,7 @@ func (o *memberTaskObject) task() model.MemberTask {
 		}
 	}
 	for typ := range o.Spec.Value.Config.Value {
-		t.Type = max(t.Type, typ) // there is only one
+		t.Type = max(t.Type, typ) // The config has exactly one field.
 	}
 	for _, m := range st.Members.Value {
 		if phase := v1alpha1.TaskMemberPhase(m.Value.Phase.Value); phase == v1alpha1.TaskMemberDone || phase == v1alpha1.TaskMemberSkipped {
@@ -105,7 +105,7 @@ func (o *memberTaskObject) task() model.MemberTask {
 	return t
 }
 
-// unfinishedTasks adds the unfinished tasks to their clusters, and the last replacement.
+// unfinishedTasks adds the unfinished tasks and the last finished replace task to each cluster.
 func (b *builder) unfinishedTasks() {
 	for i := range b.memberTasks {
 		o := &b.memberTasks[i]

@@ -13,16 +13,16 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// Kubernetes' own kinds are read from a server as protobuf, which costs both sides a fraction of JSON: each cluster
-// in a long list has a Lease and a StatefulSet. Objects of other software are read as JSON, leniently.
+// Leases and StatefulSets are read from the API server as protobuf, which is much cheaper than JSON for both sides. These lists can be
+// long, because every cluster has such objects. Objects that other software defines are read leniently as JSON.
 
-// protobufType is the requested content type. A server without it answers in JSON, which is an error here.
+// protobufType is the requested content type. A server that does not support protobuf responds with JSON, which is treated as an error.
 const protobufType = "application/vnd.kubernetes.protobuf"
 
-// unmarshaler is a generated type.
+// unmarshaler is implemented by generated protobuf types.
 type unmarshaler interface{ Unmarshal([]byte) error }
 
-// protobufPrefix is before each object in protobuf (k8s.io/apimachinery/pkg/runtime/serializer/protobuf).
+// protobufPrefix precedes each protobuf-encoded object (k8s.io/apimachinery/pkg/runtime/serializer/protobuf).
 const protobufPrefix = "k8s\x00"
 
 func unmarshalProtobuf(raw []byte, into unmarshaler) error {
@@ -115,7 +115,7 @@ func typedStatefulSet(from *appsv1.StatefulSet, o *statefulSetObject) {
 	spec.Template.Value.Spec.Value.InitContainers = typedContainers(from.Spec.Template.Spec.InitContainers)
 	volumes := &spec.Template.Value.Spec.Value.Volumes.Value
 	for _, v := range from.Spec.Template.Spec.Volumes {
-		if v.Secret != nil || v.ConfigMap != nil || v.Projected != nil { // of a template, only credentials are of interest
+		if v.Secret != nil || v.ConfigMap != nil || v.Projected != nil { // Only volumes that can hold credentials are needed.
 			*volumes = append(*volumes, given(podVolume{Name: given(v.Name), Secret: given(v.Secret), ConfigMap: given(v.ConfigMap), Projected: given(v.Projected)}))
 		}
 	}
@@ -195,7 +195,7 @@ func typedMeta(from *metav1.ObjectMeta) objectMeta {
 	return m
 }
 
-// given is a field with a value.
+// given returns a field that is set to v.
 func given[T any](v T) lax[T] { return lax[T]{Value: v, OK: true} }
 
 func listTyped[T any](ctx context.Context, c *Server, prefix, namespace, resource, selector string, decode func([]byte) ([]T, string, error)) *typedListing[T] {

@@ -20,13 +20,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// FileUsage adds up the sizes of the keys in a snapshot, or in the database of a stopped member. It changes nothing. If the context ends, it returns the
-// sum up to then beside the error.
+// FileUsage sums the sizes of the keys in a snapshot or in the database of a stopped member. The file is not modified. If the context ends,
+// the partial result is returned together with the error.
 func FileUsage(ctx context.Context, path string, depth int, progress func(*model.Usage)) (u *model.Usage, err error) {
 	if err := looksLikeDatabase(path); err != nil {
 		return nil, err
 	}
-	// bbolt maps the file into memory, and trusts it. A damaged one makes it panic, or leads it out of the file.
+	// bbolt maps the file into memory and trusts the contents. A damaged file can cause a panic or an access outside the mapping.
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
 		if r := recover(); r != nil {
@@ -51,7 +51,7 @@ func FileUsage(ctx context.Context, path string, depth int, progress func(*model
 	return r.usage, err
 }
 
-// looksLikeDatabase names what people take for a snapshot.
+// looksLikeDatabase returns a specific error for paths that users commonly mistake for a snapshot.
 func looksLikeDatabase(path string) error {
 	info, err := os.Stat(path)
 	switch {
@@ -76,7 +76,7 @@ func looksLikeDatabase(path string) error {
 	return nil
 }
 
-// fileReading is one reading of a file.
+// fileReading holds the state of one call to FileUsage.
 type fileReading struct {
 	path     string
 	usage    *model.Usage
@@ -102,14 +102,14 @@ func (r *fileReading) read(ctx context.Context, tx *bbolt.Tx) error {
 	if err := r.keys(ctx, keys); err != nil {
 		return err
 	}
-	// All pages but the free ones: those of the buckets, and two at the start.
+	// The pages in use are the pages of the buckets and the two meta pages.
 	s := tx.Cursor().Bucket().Stats()
 	r.usage.DBSizeInUse = int64(s.BranchPageN+s.BranchOverflowN+s.LeafPageN+s.LeafOverflowN+2) * int64(tx.DB().Info().PageSize)
 	return nil
 }
 
-// verify compares the checksum at the end of a snapshot with the rest. A member's own database has none. As etcdutl does, it tells them apart by the size: that
-// of a database is a multiple of any disk's sector.
+// verify checks the checksum at the end of a snapshot. A member's own database has no checksum. As in etcdutl, the two are distinguished by
+// size, because the size of a database is a multiple of the disk sector size.
 func (r *fileReading) verify(ctx context.Context, size int64) error {
 	const sector = 512
 	switch size % sector {
@@ -139,15 +139,16 @@ func (r *fileReading) verify(ctx context.Context, size int64) error {
 	return nil
 }
 
-// readFunc is an io.Reader.
+// readFunc adapts a function to io.Reader.
 type readFunc func([]byte) (int, error)
 
 func (f readFunc) Read(p []byte) (int, error) { return f(p) }
 
-// keys reads all versions of all keys. They are sorted by their revisions, so that read from the end the first version of a key is the current one.
+// keys reads all versions of all keys. The bucket is sorted by revision and is read backwards, so the current version of each key comes
+// first.
 func (r *fileReading) keys(ctx context.Context, bucket *bbolt.Bucket) error {
 	seed := maphash.MakeSeed()
-	seen := map[uint64]struct{}{} // hashes take less memory than keys, and two are hardly ever equal
+	seen := map[uint64]struct{}{} // Hashes need less memory than keys, and collisions are very rare.
 	var kv mvccpb.KeyValue
 	cursor, n := bucket.Cursor(), 0
 	for revision, value := cursor.Last(); revision != nil; revision, value = cursor.Prev() {
@@ -157,7 +158,8 @@ func (r *fileReading) keys(ctx context.Context, bucket *bbolt.Bucket) error {
 				return ctx.Err()
 			}
 		}
-		// main and sub in big-endian, an underscore between them, and a 't' at the end if the key was deleted (etcd's server/storage/mvcc/revision.go).
+		// A revision consists of the big-endian main and sub revisions, separated by an underscore. A trailing 't' marks a deletion. See
+		// etcd's server/storage/mvcc/revision.go.
 		const size = 8 + 1 + 8
 		if len(revision) != size && len(revision) != size+1 {
 			return fmt.Errorf("%s is damaged: %x is not a revision", r.path, revision)
@@ -167,7 +169,7 @@ func (r *fileReading) keys(ctx context.Context, bucket *bbolt.Bucket) error {
 			r.usage.LastRevision = r.usage.Revision
 		}
 		if len(value) == 0 {
-			continue // "etcdutl snapshot restore --bump-revision" writes one
+			continue // "etcdutl snapshot restore --bump-revision" writes an empty value.
 		}
 		if err := proto.Unmarshal(value, &kv); err != nil {
 			return fmt.Errorf("%s is damaged: revision %x is unreadable: %w", r.path, revision, err)

@@ -41,7 +41,7 @@ type claimObject struct {
 	}] `json:"status"`
 }
 
-// finalizerInUse keeps a claim until no pod uses it. Every claim has it.
+// finalizerInUse is the finalizer on every PVC that delays deletion until no pod uses the PVC.
 const finalizerInUse = "kubernetes.io/pvc-protection"
 
 func (o *claimObject) claim() model.Claim {
@@ -121,7 +121,7 @@ type nodeAffinity struct {
 	}] `json:"required"`
 }
 
-// place is where a volume can be used, by a label of nodes.
+// place describes the nodes that can use a volume, as a node label and the allowed values.
 type place struct {
 	label  string
 	values []string
@@ -129,7 +129,7 @@ type place struct {
 
 func (o *volumeObject) place() place { return o.Spec.Value.NodeAffinity.Value.place() }
 
-// place is where the volume can be used. Zero: anywhere, or it is unknown.
+// place returns where the volume can be used, or the zero value if no restriction is known.
 func (a *nodeAffinity) place() place {
 	terms := a.Required.Value.Terms.Value
 	if len(terms) != 1 {
@@ -147,7 +147,7 @@ func (a *nodeAffinity) place() place {
 	return found
 }
 
-// isNode reports whether the place is a single node. Drivers of local volumes have labels of their own for that.
+// isNode reports whether the place is a single node. Drivers for local volumes identify the node with their own labels.
 func (p place) isNode() bool {
 	_, name, _ := strings.Cut(p.label, "/")
 	return len(p.values) == 1 && (name == "hostname" || name == "node" || name == "nodename")

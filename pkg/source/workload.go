@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// etcdObject is druid's Etcd. The field names are those of its api/core/v1alpha1.
+// etcdObject is etcd-druid's Etcd resource. The field names follow etcd-druid's api/core/v1alpha1.
 type etcdObject struct {
 	Metadata objectMeta `json:"metadata"`
 	Spec     lax[struct {
@@ -81,7 +81,7 @@ const (
 // defaultQuota is druid's default for etcd's quota.
 const defaultQuota = 8 << 30
 
-// etcd takes the facts from an Etcd, except those of its members.
+// etcd extracts the facts from an Etcd, except for the facts about members.
 func (o *etcdObject) etcd() model.Etcd {
 	spec, st := o.Spec.Value, o.Status.Value
 	has := func(annotation string) bool { _, ok := o.Metadata.Annotations.Value[annotation]; return ok }
@@ -121,7 +121,7 @@ func (o *etcdObject) etcd() model.Etcd {
 	return e
 }
 
-// access is how clients reach an Etcd's members.
+// access returns how clients reach an Etcd's members.
 func (o *etcdObject) access() model.Access {
 	e := o.Spec.Value.Etcd
 	tls := e.Value.ClientURLTLS
@@ -139,7 +139,7 @@ func (o *etcdObject) peerTLS() model.Fact[bool] {
 	return model.Known(o.Spec.Value.Etcd.Value.PeerURLTLS.OK, model.SourceWorkload, time.Time{})
 }
 
-// quota is the database size at which members refuse writes.
+// quota returns the database size at which members refuse writes.
 func (o *etcdObject) quota() model.Fact[int64] {
 	switch q := o.Spec.Value.Etcd.Value.Quota; {
 	case q.OK:
@@ -151,7 +151,7 @@ func (o *etcdObject) quota() model.Fact[int64] {
 	}
 }
 
-// claimTemplate is the name of the members' claim template.
+// claimTemplate returns the name of the members' volume claim template.
 func (o *etcdObject) claimTemplate() string {
 	if t := o.Spec.Value.VolumeClaimTemplate.Value; t != "" {
 		return t
@@ -159,7 +159,8 @@ func (o *etcdObject) claimTemplate() string {
 	return o.Metadata.Name.Value
 }
 
-// backups are the specified backups. The snapshot Leases have the last snapshots.
+// backups returns the backup settings, and whether backups are configured. The last snapshots are read separately, from the snapshot
+// Leases.
 func (o *etcdObject) backups() (model.Backups, bool) {
 	b := o.Spec.Value.Backup.Value
 	if !b.Store.OK {
@@ -206,7 +207,7 @@ type statefulSetObject struct {
 		UpdateRevision     lax[string]           `json:"updateRevision"`
 	}] `json:"status"`
 
-	// read is the result of settings.
+	// read caches the result of the settings method.
 	read *templateSettings
 }
 
@@ -252,7 +253,7 @@ func (o *statefulSetObject) set() model.StatefulSet {
 	return set
 }
 
-// replicas is the desired number of pods. The default is one, as in the API; a malformed value is unknown.
+// replicas returns the desired number of pods, which defaults to 1 as in the API. The second result is false if the value is malformed.
 func (o *statefulSetObject) replicas() (int, bool) {
 	switch r := o.Spec.Value.Replicas; {
 	case r.OK:
@@ -264,7 +265,7 @@ func (o *statefulSetObject) replicas() (int, bool) {
 	}
 }
 
-// hasAll reports whether the StatefulSet has no other pods than those found, according to its status.
+// hasAll reports whether the StatefulSet's status confirms that all pods were found.
 func (o *statefulSetObject) hasAll(found int) bool {
 	if o == nil || o.Status.Value.ObservedGeneration.Value < o.Metadata.Generation.Value {
 		return false
@@ -276,7 +277,7 @@ func (o *statefulSetObject) hasAll(found int) bool {
 	return r.OK && int(r.Value) == found
 }
 
-// claimTemplates are the names of the StatefulSet's claim templates.
+// claimTemplates returns the names of the StatefulSet's volume claim templates.
 func (o *statefulSetObject) claimTemplates() []string {
 	var names []string
 	for _, t := range o.Spec.Value.VolumeClaimTemplates.Value {
@@ -287,7 +288,7 @@ func (o *statefulSetObject) claimTemplates() []string {
 	return names
 }
 
-// access is how clients reach the etcd in a pod of this template.
+// access returns how clients reach etcd in the StatefulSet's pods.
 func (o *statefulSetObject) access() model.Access { return o.settings().access }
 
 func (o *statefulSetObject) peerTLS() model.Fact[bool] {
@@ -298,7 +299,7 @@ func (o *statefulSetObject) peerTLS() model.Fact[bool] {
 }
 
 func (o *statefulSetObject) quota() model.Fact[int64] {
-	if n := o.settings().quota; n > 0 { // 0 is etcd's default, which depends on its version
+	if n := o.settings().quota; n > 0 { // 0 selects etcd's default, which depends on the version.
 		return model.Known(n, model.SourceWorkload, time.Time{})
 	}
 	return model.Fact[int64]{}
@@ -316,8 +317,8 @@ type taskObject struct {
 	}] `json:"status"`
 }
 
-// unfinished reports whether the task has not ended. druid's final states are Succeeded, Failed and Rejected; an
-// unknown one counts as unfinished.
+// unfinished reports whether the task has not ended. The final states in etcd-druid are Succeeded, Failed and Rejected. An unknown state
+// counts as unfinished.
 func (o *taskObject) unfinished() bool {
 	switch o.Status.Value.State.Value {
 	case "Succeeded", "Failed", "Rejected":
@@ -332,7 +333,7 @@ func (o *taskObject) task() model.Task {
 		Created: time.Time(o.Metadata.CreationTimestamp.Value),
 	}
 	for typ := range o.Spec.Value.Config.Value {
-		t.Type = max(t.Type, typ) // there is only one
+		t.Type = max(t.Type, typ) // The config has exactly one field.
 	}
 	return t
 }

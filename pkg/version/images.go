@@ -11,7 +11,7 @@ const (
 // released matches the versions that are released. Other builds have versions such as v0.1.0-5-g1a2b3c4, or a pseudo-version of Go.
 var released = regexp.MustCompile(`^v\d+\.\d+\.\d+(-(alpha|beta|rc)\.?\d+)?$`)
 
-// AgentImage is the published image of the agent of this version. Empty: it is not released.
+// AgentImage returns the published agent image for this version, or an empty string if this build is not a release.
 func AgentImage() string {
 	if !IsRelease(Version) {
 		return ""

@@ -1,5 +1,5 @@
-// Package version identifies the build. The Makefile has the linker set the variables. Without that, as after 'go install', they come from
-// what Go records in each binary.
+// Package version identifies the build. The Makefile sets the variables with linker flags. In other builds, such as with 'go install', the
+// values come from the build information that Go embeds in each binary.
 package version
 
 import (
@@ -19,9 +19,9 @@ const (
 var (
 	// Version is the released version with a leading v, a pseudo-version of Go for other commits, or "dev".
 	Version = unknown
-	// Commit is the commit of the source, or its first digits, or empty.
+	// Commit is the full or abbreviated commit hash of the source, or empty if unknown.
 	Commit = ""
-	// Date is the time of that commit in RFC 3339, or empty. It is not the time of the build, so that builds are reproducible.
+	// Date is the commit time in RFC 3339 format, or empty if unknown. The build time is not used, so that builds are reproducible.
 	Date = ""
 )
 
@@ -34,7 +34,8 @@ func init() {
 	}
 }
 
-// of returns version, commit and its date, as far as the build information has them. This module may be a dependency of the program.
+// of extracts the version, the commit and the commit date from the build information, where available. This module can be the main module
+// or a dependency.
 func of(build *debug.BuildInfo) (version, commit, date string) {
 	ours := &build.Main
 	for _, m := range build.Deps {
@@ -57,7 +58,7 @@ func of(build *debug.BuildInfo) (version, commit, date string) {
 		}
 	}
 	if commit == "" && gomod.IsPseudoVersion(version) {
-		commit, _ = gomod.PseudoVersionRev(version) // fails only for other versions
+		commit, _ = gomod.PseudoVersionRev(version) // This cannot fail for a pseudo-version.
 	}
 	return version, commit, date
 }

@@ -35,13 +35,13 @@ func (c *Clients) Unprotect(ctx context.Context, cluster *model.Cluster, t *v1al
 	return druid.New(c.api).Unprotect(ctx, cluster, t)
 }
 
-// Release undoes Suspend: it removes the annotations that the task has set, by the task's record and the Etcd's.
+// Release undoes Suspend by removing the annotations that the task has set, as recorded in the task and on the Etcd.
 func (c *Clients) Release(ctx context.Context, cluster *model.Cluster, annotations []string, t *v1alpha1.EtcdMemberTask) error {
 	return druid.New(c.api).Release(ctx, cluster, annotations, t)
 }
 
-// TakeBackCapacity sets the Etcd's size back to that of its StatefulSet's claim templates, if the task has changed it and has not created the StatefulSet
-// again.
+// TakeBackCapacity resets the Etcd's storage capacity to the size in the StatefulSet's volume claim templates. The reset applies only if
+// the task has changed the capacity and has not recreated the StatefulSet.
 func (c *Clients) TakeBackCapacity(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	return druid.New(c.api).TakeBackCapacity(ctx, cluster, t)
 }
@@ -51,12 +51,12 @@ func (c *Clients) SetCapacity(ctx context.Context, cluster *model.Cluster, size 
 	return druid.New(c.api).SetCapacity(ctx, cluster, size)
 }
 
-// RecordIntent notes on the Etcd or StatefulSet how its claims differ from the templates.
+// RecordIntent records on the Etcd or StatefulSet how the PVCs differ from the templates.
 func (c *Clients) RecordIntent(ctx context.Context, cluster *model.Cluster, intent model.ClaimIntent) error {
 	return druid.New(c.api).RecordIntent(ctx, cluster, intent)
 }
 
-// Read reads what a task needs to know about the workload, beyond what the cluster has of it.
+// Read reads the facts about the workload that a task needs in addition to model.Cluster.
 func (c *Clients) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*model.Workload, error) {
 	return facts.New(c.api).Read(ctx, cluster, t)
 }
@@ -66,12 +66,14 @@ func (c *Clients) CreateMemberPod(ctx context.Context, namespace, set, setUID, n
 	return memberpods.New(c.api).CreateMemberPod(ctx, namespace, set, setUID, name)
 }
 
-// ConfirmEvictionsDenied fails unless a dry run shows that the policy denies evicting a pod, which the task's status must list as guarded.
+// ConfirmEvictionsDenied fails unless a dry run shows that the admission policy denies the eviction of a pod. The task's status must list
+// the pod as guarded.
 func (c *Clients) ConfirmEvictionsDenied(ctx context.Context, namespace, pod, uid string) error {
 	return memberpods.New(c.api).ConfirmEvictionsDenied(ctx, namespace, pod, uid)
 }
 
-// Evict evicts a pod if its PodDisruptionBudget allows it, so that a drain can't take a second one (safety rule 5).
+// Evict evicts a pod through the Eviction API, so that the PodDisruptionBudget prevents a concurrent drain from stopping a second member
+// (safety rule 5).
 func (c *Clients) Evict(ctx context.Context, namespace, name, uid string, dryRun bool) error {
 	return memberpods.New(c.api).Evict(ctx, namespace, name, uid, dryRun)
 }
@@ -91,7 +93,8 @@ func (c *Clients) ForceDeletePod(ctx context.Context, namespace, name, uid strin
 	return memberpods.New(c.api).ForceDeletePod(ctx, namespace, name, uid)
 }
 
-// KeepManifest stores the StatefulSet's manifest in the cluster's bootstrap record, which it creates if necessary, so that no crash loses it.
+// KeepManifest stores the StatefulSet's manifest in the cluster's bootstrap record, so that the manifest survives a crash. The record is
+// created if necessary.
 func (c *Clients) KeepManifest(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) (*v1alpha1.TaskWorkload, error) {
 	return statefulset.New(c.api).KeepManifest(ctx, cluster, t, setUID)
 }
@@ -101,9 +104,9 @@ func (c *Clients) ForgetManifest(ctx context.Context, cluster *model.Cluster, t 
 	return statefulset.New(c.api).ForgetManifest(ctx, cluster, t)
 }
 
-// DryRunSet checks by a dry run whether the StatefulSet and its claims can be created as the task requests.
+// DryRunSet uses a dry run to check whether the StatefulSet and the PVCs can be created as the task requests.
 //
-// Deprecated: a task makes this check itself, before it changes the StatefulSet.
+// Deprecated: a task makes this check itself before changing the StatefulSet.
 func (c *Clients) DryRunSet(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	return statefulset.New(c.api).DryRunSet(ctx, cluster, t)
 }
@@ -133,7 +136,7 @@ func (c *Clients) ChangeImage(ctx context.Context, cluster *model.Cluster, t *v1
 	return statefulset.New(c.api).ChangeImage(ctx, cluster, t, setUID)
 }
 
-// RestoreImage takes back what ChangeImage has changed, from the manifest that the task has stored.
+// RestoreImage undoes ChangeImage, using the manifest that the task has stored.
 func (c *Clients) RestoreImage(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error {
 	return statefulset.New(c.api).RestoreImage(ctx, cluster, t, setUID)
 }
@@ -143,28 +146,28 @@ func (c *Clients) LabelArchive(ctx context.Context, namespace, name string, r v1
 	return volumes.New(c.api).LabelArchive(ctx, namespace, name, r)
 }
 
-// SnapshotClaim takes a VolumeSnapshot of a claim, and returns its name.
+// SnapshotClaim takes a VolumeSnapshot of a PVC, and returns the snapshot's name.
 func (c *Clients) SnapshotClaim(ctx context.Context, t *v1alpha1.EtcdMemberTask, name, uid string, r v1alpha1.ArchiveRecord) (string, error) {
 	return volumes.New(c.api).SnapshotClaim(ctx, t, name, uid, r)
 }
 
-// Retain makes the volume of a claim outlive it (safety rule 4): the API server has answered that the volume is bound to that claim and has reclaim policy
-// Retain.
+// Retain ensures that a volume outlives its PVC (safety rule 4). On success, the API server has confirmed that the volume is bound to the
+// PVC and has the reclaim policy Retain.
 func (c *Clients) Retain(ctx context.Context, namespace, name, uid string) (volume string, size resource.Quantity, err error) {
 	return volumes.New(c.api).Retain(ctx, namespace, name, uid)
 }
 
-// DeleteClaim deletes a claim if its volume is retained.
+// DeleteClaim deletes a PVC, provided that the volume is retained.
 func (c *Clients) DeleteClaim(ctx context.Context, namespace, name, uid string) error {
 	return volumes.New(c.api).DeleteClaim(ctx, namespace, name, uid)
 }
 
-// GrowClaim requests a larger size, another VolumeAttributesClass, or both; nil and "" change nothing.
+// GrowClaim requests a larger size, another VolumeAttributesClass, or both. A nil size or an empty class leaves that setting unchanged.
 func (c *Clients) GrowClaim(ctx context.Context, namespace, name, uid string, size *resource.Quantity, attributesClass string) error {
 	return volumes.New(c.api).GrowClaim(ctx, namespace, name, uid, size, attributesClass)
 }
 
-// RestoreReclaimPolicy gives the volume of a claim the reclaim policy that ReadCopy has shown before RetainCopy.
+// RestoreReclaimPolicy resets the reclaim policy of a PVC's volume to the value that ReadCopy reported before RetainCopy.
 func (c *Clients) RestoreReclaimPolicy(ctx context.Context, namespace, name, volume, policy string) error {
 	return volumes.New(c.api).RestoreReclaimPolicy(ctx, namespace, name, volume, policy)
 }

@@ -19,7 +19,7 @@ func (c *Clients) RetainRestored(ctx context.Context, cluster *model.Cluster, t 
 	return restorepods.New(c.api, c.AgentImage).RetainRestored(ctx, cluster, t)
 }
 
-// PlaceVolumes gives the claims of a stopped member the volumes with its restored data.
+// PlaceVolumes binds the PVCs of a stopped member to the volumes with the restored data.
 func (c *Clients) PlaceVolumes(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error {
 	return restorepods.New(c.api, c.AgentImage).PlaceVolumes(ctx, cluster, t, member)
 }
@@ -29,12 +29,12 @@ func (c *Clients) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *
 	return restorepods.New(c.api, c.AgentImage).RemoveWorkers(ctx, cluster, t, all)
 }
 
-// ReleaseVolumes gives the volumes that the task has made the reclaim policy of their storage class again.
+// ReleaseVolumes resets the volumes that the task has created to the reclaim policy of their StorageClass.
 func (c *Clients) ReleaseVolumes(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	return restorepods.New(c.api, c.AgentImage).ReleaseVolumes(ctx, cluster, t)
 }
 
-// HoldUnplaced keeps a member stopped when the others start: its pod has a finalizer, and is being deleted.
+// HoldUnplaced keeps a member stopped while the other members start. A finalizer keeps the member's pod in the terminating state.
 func (c *Clients) HoldUnplaced(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error {
 	return restorepods.New(c.api, c.AgentImage).HoldUnplaced(ctx, cluster, t, member)
 }
@@ -44,27 +44,28 @@ func (c *Clients) ReleasePlaced(ctx context.Context, cluster *model.Cluster, t *
 	return restorepods.New(c.api, c.AgentImage).ReleasePlaced(ctx, cluster, t, member)
 }
 
-// SurveyData creates a pod for each member that reads its data.
+// SurveyData creates one pod per member to read the member's data.
 func (c *Clients) SurveyData(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) error {
 	return restorepods.New(c.api, c.AgentImage).SurveyData(ctx, cluster, t, members)
 }
 
-// CheckRebuild creates what the new data is made with, and a pod that tries the source's new volume and etcd's programs.
+// CheckRebuild creates the objects that are needed to build the new data, and a pod that tests the source's new volume and the etcd
+// binaries.
 func (c *Clients) CheckRebuild(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error {
 	return restorepods.New(c.api, c.AgentImage).CheckRebuild(ctx, cluster, t, job)
 }
 
-// RebuildSource creates the pod that makes the new data of the first member.
+// RebuildSource creates the pod that builds the new data of the first member.
 func (c *Clients) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error {
 	return restorepods.New(c.api, c.AgentImage).RebuildSource(ctx, cluster, t, job)
 }
 
-// RebuildTargets creates the pods that make the new data of the other members, from the database at the address.
+// RebuildTargets creates the pods that build the new data of the other members, from the database that is served at address.
 func (c *Clients) RebuildTargets(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, address string, jobs []restore.Job) error {
 	return restorepods.New(c.api, c.AgentImage).RebuildTargets(ctx, cluster, t, address, jobs)
 }
 
-// ReadRestore reads what exists of a cluster and of its restore.
+// ReadRestore reads the existing objects of a cluster and of the restore.
 func (c *Clients) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*restore.Objects, error) {
 	return restorepods.New(c.api, c.AgentImage).ReadRestore(ctx, cluster, t)
 }
@@ -79,7 +80,7 @@ func (c *Clients) StartMembers(ctx context.Context, cluster *model.Cluster, setU
 	return restorepods.New(c.api, c.AgentImage).StartMembers(ctx, cluster, setUID, replicas)
 }
 
-// TryTransfer creates the pods that try what those with the new data will need.
+// TryTransfer creates pods that test the volumes and connections that are needed to distribute the new data.
 func (c *Clients) TryTransfer(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, source, address string) error {
 	return restorepods.New(c.api, c.AgentImage).TryTransfer(ctx, cluster, t, source, address)
 }

@@ -14,33 +14,34 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// ReadArchive has a pod read the data on a kept volume.
+// ReadArchive runs a pod that reads the data on an archived volume.
 func (c *Clients) ReadArchive(ctx context.Context, a model.Archive, agent string, tell func(string)) (*model.ArchivedData, error) {
 	return archivepod.New(c.api, c.AgentImage).ReadArchive(ctx, a, agent, tell)
 }
 
-// ProveStorage creates the canary: claims as the task requests them, and pods that mount them, one for each zone of the members, or for their nodes if the
-// zones are unknown.
+// ProveStorage creates test PVCs with the requested settings, and pods that mount them. There is one pod for each zone of the members, or
+// for each of their nodes if the zones are unknown.
 func (c *Clients) ProveStorage(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	return canary.New(c.api).ProveStorage(ctx, cluster, t)
 }
 
-// RemoveProof deletes what ProveStorage has created, with the volumes, which have no data.
+// RemoveProof deletes the objects that ProveStorage has created, including the empty volumes.
 func (c *Clients) RemoveProof(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	return canary.New(c.api).RemoveProof(ctx, cluster, t)
 }
 
-// MeasureVolume creates a pod beside a member's that reports the free space on its volume, and whether etcd uses a database there.
+// MeasureVolume creates a pod on a member's node. The pod reports the free space on the member's volume, and whether etcd uses a database
+// on that volume.
 func (c *Clients) MeasureVolume(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error {
 	return measure.New(c.api, c.AgentImage).MeasureVolume(ctx, cluster, t, member)
 }
 
-// EndMeasurement deletes the task's pod that measures the volume of the member in that pod.
+// EndMeasurement deletes the pod that measures the volume of memberPod.
 func (c *Clients) EndMeasurement(ctx context.Context, t *v1alpha1.EtcdMemberTask, memberPod string) error {
 	return measure.New(c.api, c.AgentImage).EndMeasurement(ctx, t, memberPod)
 }
 
-// HoldMember makes sure that a member stays down once its pod is evicted, also while the controller is dead.
+// HoldMember ensures that a member stays down after the pod is evicted, even while the controller is not running.
 func (c *Clients) HoldMember(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) (uid string, err error) {
 	return mover.New(c.api, c.AgentImage).HoldMember(ctx, t, m)
 }
@@ -50,7 +51,7 @@ func (c *Clients) ReleaseMember(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 	return mover.New(c.api, c.AgentImage).ReleaseMember(ctx, t, m, on)
 }
 
-// StartCopy creates the claims of the new volumes, and the pod that copies to them on the member's node.
+// StartCopy creates the PVCs for the new volumes, and the copier pod on the member's node.
 func (c *Clients) StartCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) error {
 	return mover.New(c.api, c.AgentImage).StartCopy(ctx, t, m)
 }
@@ -65,57 +66,59 @@ func (c *Clients) ReadCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mo
 	return mover.New(c.api, c.AgentImage).ReadCopy(ctx, t, m)
 }
 
-// RetainCopy sets the old and the new volume of each claim to Retain (safety rule 4).
+// RetainCopy sets the reclaim policy of each PVC's old and new volume to Retain (safety rule 4).
 func (c *Clients) RetainCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) error {
 	return mover.New(c.api, c.AgentImage).RetainCopy(ctx, t, m)
 }
 
-// BindVolumes gives the claims of a held member that has ended their new volumes, or their old ones again, and reports whether all are bound.
+// BindVolumes binds the PVCs of a held and terminated member to the new volumes, or back to the old volumes. The result is true once all
+// PVCs are bound.
 func (c *Clients) BindVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, to Volumes) (bool, error) {
 	return mover.New(c.api, c.AgentImage).BindVolumes(ctx, t, m, to)
 }
 
-// DiscardCopy deletes the copier and the claims of the new volumes, and reports whether the copier is gone.
+// DiscardCopy deletes the copier and the PVCs of the new volumes, and reports whether the copier is gone.
 func (c *Clients) DiscardCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) (bool, error) {
 	return mover.New(c.api, c.AgentImage).DiscardCopy(ctx, t, m)
 }
 
-// StartLocator creates a pod that looks up etcd's directories on the claims of a member's pod, on that pod's node.
+// StartLocator creates a pod on a member's node that locates etcd's directories on the member's PVCs.
 func (c *Clients) StartLocator(ctx context.Context, t *v1alpha1.EtcdMemberTask, member, node string) error {
 	return mover.New(c.api, c.AgentImage).StartLocator(ctx, t, member, node)
 }
 
-// ReadLocators returns the state of a task's locators, by the pod whose volumes they read, and what the settings of each pod declare.
+// ReadLocators returns the state of a task's locators, and the layout that each member's settings declare. The key is the name of the
+// member's pod.
 func (c *Clients) ReadLocators(ctx context.Context, t *v1alpha1.EtcdMemberTask) (map[string]model.Locator, error) {
 	return mover.New(c.api, c.AgentImage).ReadLocators(ctx, t)
 }
 
-// PrepareVolumes creates the claims of the new volumes, and the pod that does a job on them, in the place of any former one.
+// PrepareVolumes creates the PVCs for the new volumes, and a pod that runs the job on these volumes. Any earlier such pod is replaced.
 func (c *Clients) PrepareVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, job model.JoinJob) error {
 	return mover.New(c.api, c.AgentImage).PrepareVolumes(ctx, t, m, job)
 }
 
-// Try makes the changes that a task needs as dry runs, with the caller's rights (safety rule 13).
+// Try sends the changes that a task needs as dry runs, with the caller's permissions (safety rule 13).
 func (c *Clients) Try(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, needs Needs) error {
 	return preflight.New(c.api, c.AgentImage).Try(ctx, cluster, t, needs)
 }
 
-// FitSnapshots makes the pods of Job and CronJob like the cluster's members, so that etcd's user owns the files.
+// FitSnapshots configures the pods of the snapshot Job and CronJob like the cluster's members, so that etcd's user owns the files.
 func (c *Clients) FitSnapshots(ctx context.Context, s *Snapshots) error {
 	return snapshotjob.New(c.api).FitSnapshots(ctx, s)
 }
 
-// AgentImageOf is the image of the agent that the cluster's pods have.
+// AgentImageOf returns the agent image that the cluster's pods use.
 func (c *Clients) AgentImageOf(ctx context.Context, cluster model.Key) (string, error) {
 	return snapshotjob.New(c.api).AgentImageOf(ctx, cluster)
 }
 
-// AwaitJob looks once at the Job of a single snapshot.
+// AwaitJob checks the Job of a single snapshot once.
 func (c *Clients) AwaitJob(ctx context.Context, namespace, name string, now time.Time) (Outcome, error) {
 	return snapshotjob.New(c.api).AwaitJob(ctx, namespace, name, now)
 }
 
-// RenewSnapshotSecrets gives the CronJob that saves a cluster's snapshots the Secrets that the cluster has now.
+// RenewSnapshotSecrets updates a cluster's snapshot CronJob to use the cluster's current Secrets.
 func (c *Clients) RenewSnapshotSecrets(ctx context.Context, cluster model.Key, access func() (model.Access, error)) (changed bool, err error) {
 	return snapshotjob.New(c.api).RenewSnapshotSecrets(ctx, cluster, access)
 }

@@ -23,7 +23,7 @@ import (
 // Clients reads and changes workloads. It uses no cache.
 type Clients struct {
 	api *kubeclient.Clients
-	// AgentImage has the agent, for the short-lived pods of a cluster whose own pods have none.
+	// AgentImage is the agent image for short-lived pods, if the cluster's own pods do not contain the agent.
 	AgentImage string
 }
 
@@ -36,19 +36,19 @@ func NewClients(cfg *rest.Config) (*Clients, error) {
 	return &Clients{api: api}, nil
 }
 
-// ErrNoAgentImage says that no short-lived pod can be built.
+// ErrNoAgentImage means that a short-lived pod cannot be built because no agent image is known.
 var ErrNoAgentImage = kubeclient.ErrNoAgentImage
 
-// EvictionRefusedError: a PodDisruptionBudget does not allow an eviction now.
+// EvictionRefusedError means that a PodDisruptionBudget currently does not allow an eviction.
 type EvictionRefusedError = memberpods.EvictionRefusedError
 
 // Move is the move of one member to new volumes by copying.
 type Move = mover.Move
 
-// ClaimMove is the move of one claim.
+// ClaimMove is the move of one PVC.
 type ClaimMove = mover.ClaimMove
 
-// Volumes says which volumes a member is to have.
+// Volumes selects which volumes a member should use.
 type Volumes = mover.Volumes
 
 // The volumes of a move.
@@ -58,13 +58,13 @@ const (
 	AnyVolumes = mover.AnyVolumes
 )
 
-// Join makes a Move one to empty volumes.
+// Join configures a Move to use empty volumes instead of a copy.
 type Join = mover.Join
 
 // Needs are the kinds of changes that a task is going to make.
 type Needs = preflight.Needs
 
-// Snapshots are those of a cluster on a claim.
+// Snapshots configures how a cluster's snapshots are saved.
 type Snapshots = snapshotjob.Snapshots
 
 // Outcome is how a short-lived pod has ended.
@@ -75,7 +75,7 @@ func IsDenied(err error) bool {
 	return kubeclient.IsDenied(err)
 }
 
-// IsRefusal reports whether a request fails until a person changes something: a right, a quota, a policy, or the agent's image.
+// IsRefusal reports whether a request will keep failing until a person changes a permission, a quota, a policy or the agent image.
 func IsRefusal(err error) bool {
 	return kubeclient.IsRefusal(err)
 }
@@ -90,27 +90,27 @@ func SameStore(a, b *appsv1.StatefulSet) bool {
 	return restorepods.SameStore(a, b)
 }
 
-// CronJobName is the name of a cluster's CronJob.
+// CronJobName returns the name of a cluster's snapshot CronJob.
 func CronJobName(cluster model.Key) string {
 	return snapshotjob.CronJobName(cluster)
 }
 
-// Wanted returns the StatefulSet that a task requests, made from the present one or its manifest.
+// Wanted returns the StatefulSet that a task requests, based on the current StatefulSet or the saved manifest.
 func Wanted(old *unstructured.Unstructured, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*unstructured.Unstructured, error) {
 	return statefulset.Wanted(old, cluster, t)
 }
 
-// InitialMembers is the number of members in etcd's --initial-cluster in the template of a StatefulSet.
+// InitialMembers returns the number of members in etcd's --initial-cluster in a StatefulSet's pod template.
 func InitialMembers(set *appsv1.StatefulSet) int {
 	return statefulset.InitialMembers(set)
 }
 
-// OutcomeOf judges a pod that is not restarted.
+// OutcomeOf returns the outcome of a pod whose containers are not restarted.
 func OutcomeOf(pod *corev1.Pod) Outcome {
 	return worker.OutcomeOf(pod)
 }
 
-// CannotStart says why the container that does a short-lived pod's job will not start without a person's help.
+// CannotStart explains why the main container of a short-lived pod will not start without manual intervention.
 func CannotStart(pod *corev1.Pod, now time.Time) string {
 	return worker.CannotStart(pod, now)
 }
