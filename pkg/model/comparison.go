@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// ComparisonResult is what a comparison of the members' data has shown about one member. The values are those of the API.
+// ComparisonResult is what a comparison of the members' data has shown about one member. The values are the same as in the API.
 type ComparisonResult string
 
 const (

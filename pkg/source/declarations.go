@@ -7,7 +7,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// completeDeclarations adds the annotations that a running task has recorded, and that its cluster has lost since. It changes nothing outside of a task.
+// completeDeclarations adds the annotations that a running task has recorded, and that have since been removed from the cluster. Outside a
+// task, the function does nothing.
 func (s *Set) completeDeclarations(ctx context.Context) {
 	complete := func(kind v1alpha1.ClusterKind, m *objectMeta) {
 		o := declarations.Object{Kind: kind, Namespace: m.Namespace.Value, Name: m.Name.Value}

@@ -46,8 +46,8 @@ type EtcdMemberStatus struct {
 	// dbSizeQuota is the database size at which etcd raises alarm NOSPACE.
 	// +optional
 	DBSizeQuota *resource.Quantity `json:"dbSizeQuota,omitempty"`
-	// revision is the revision of the member's store at publishedAt. A new revision alone does not cause a publication, so
-	// the value can be minutes old. A member that has lost its data has no id, and keeps its last revision until it has data again.
+	// revision is the revision of the member's store at publishedAt. A new revision alone does not cause a publication, so the value can be
+	// minutes old. After a loss of data, id is absent, and revision keeps the last value until the member has data again.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Revision int64 `json:"revision,omitempty"`
@@ -299,8 +299,8 @@ const (
 // Comparison is what a comparison of the members' data hashes has shown about one member.
 // +structType=atomic
 type Comparison struct {
-	// result is Equal if the member has the majority's data, and Differs if it has other data. It is Disputed if the members
-	// have different data, and either no majority agrees or the majority started empty.
+	// result is Equal if the member has the majority's data, and Differs if the member has other data. The result is Disputed if the
+	// members have different data, and either no majority agrees or the majority started empty.
 	// +required
 	Result ComparisonResult `json:"result,omitempty"`
 	// comparedAt is when the comparison ended.

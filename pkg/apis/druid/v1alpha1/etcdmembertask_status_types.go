@@ -412,7 +412,7 @@ type TaskWorkload struct {
 	GuardedPods []string `json:"guardedPods,omitempty"`
 }
 
-// TaskStep is one step. It is recorded before it is carried out.
+// TaskStep is one step of a task. Each step is recorded before being carried out.
 type TaskStep struct {
 	// number is the step's number. The first step of a task has number 1.
 	// +required
