@@ -87,7 +87,7 @@ func (o *adoptOptions) complete(args []string) (err error) {
 		return errors.New("--field-manager is empty; leave it out or name a manager")
 	}
 	if o.Bootstrap && o.Prune {
-		return errors.New("--bootstrap is for a new cluster, and --prune for the rest of an old one: run one after the other")
+		return errors.New("--bootstrap cannot be used with --prune. --bootstrap starts a new cluster, and --prune cleans up after an old one. Run two separate commands")
 	}
 	for _, arg := range args {
 		kind, name, err := parseClusterArg(arg)

@@ -64,7 +64,7 @@ func (o *archiveDeleteOptions) run(ctx context.Context, name string) error {
 		return err
 	}
 	o.warnOfNFS(a)
-	if err := confirm(ctx, o.Factory, o.yes, "delete this data for good", a.Name); err != nil {
+	if err := confirm(ctx, o.Factory, o.yes, "delete this data permanently", a.Name); err != nil {
 		return err
 	}
 	if !o.yes { // A task or another volume may have started to use the archive during the prompt.
@@ -73,7 +73,7 @@ func (o *archiveDeleteOptions) run(ctx context.Context, name string) error {
 			return err
 		}
 		if a.UID != shown {
-			return failure.Refusef("%s is not deleted: it was created again meanwhile", name)
+			return failure.Refusef("archive %s was not deleted, because the archive was recreated during the confirmation", name)
 		}
 	}
 	if err := archives.Delete(ctx, o.client, a); err != nil {
@@ -85,7 +85,7 @@ func (o *archiveDeleteOptions) run(ctx context.Context, name string) error {
 
 func (o *archiveOptions) warnOfNFS(due ...model.Archive) {
 	if i := slices.IndexFunc(due, func(a model.Archive) bool { return a.NFS }); i >= 0 {
-		o.warn("deleting a volume on NFS, such as %s, may free nothing: nfs-subdir-external-provisioner by default only renames its directory to "+
-			"archived-*. Delete that on the server", due[i].Name)
+		o.warn("deleting a volume on NFS, such as %s, may not free any space. By default, nfs-subdir-external-provisioner only renames the directory to "+
+			"archived-*. Delete that directory on the NFS server", due[i].Name)
 	}
 }

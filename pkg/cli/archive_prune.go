@@ -266,7 +266,7 @@ func (o *archivePruneOptions) run(ctx context.Context) error {
 		_, err := fmt.Fprintln(o.Out, "freed "+describeArchives(due)+o.dryRun.Suffix())
 		return err
 	}
-	if err := confirm(ctx, o.Factory, o.yes, "delete "+describeArchives(due)+" for good", strconv.Itoa(len(due))); err != nil {
+	if err := confirm(ctx, o.Factory, o.yes, "delete "+describeArchives(due)+" permanently", strconv.Itoa(len(due))); err != nil {
 		return err
 	}
 	if !o.yes { // A cluster may have failed during the prompt.

@@ -136,7 +136,7 @@ func (o *savedOptions) readClaim(ctx context.Context, reading snapshotjob.Readin
 		return nil, err
 	}
 	if o.cluster.name == "" {
-		return nil, errors.New("name a cluster: the pod that reads a claim runs as its etcd does")
+		return nil, errors.New("name a cluster, because the pod that reads the PVC runs as the same user as the cluster's etcd")
 	}
 	jobs := snapshotjob.New(api)
 	s := &snapshotjob.Snapshots{Cluster: model.Key{Namespace: namespace, Kind: cmp.Or(o.cluster.kind, model.KindStatefulSet), Name: o.cluster.name}, Reading: reading}
@@ -197,7 +197,7 @@ func (o *savedOptions) verify(ctx context.Context, out *results) (err error) {
 	}
 	found, err := o.read(ctx, snapshotjob.Verify)
 	if err != nil || len(found) != 1 {
-		return cmp.Or(err, fmt.Errorf("reading %s has had %d results, not one", o.from, len(found)))
+		return cmp.Or(err, fmt.Errorf("reading %s returned %d results instead of one", o.from, len(found)))
 	}
 	s := found[0]
 	var p printers.ResourcePrinter
@@ -260,7 +260,7 @@ Exit codes:
 				return err
 			}
 			if o.from.Kind == "" {
-				return errors.New("name the snapshots with --from, or a cluster whose CronJob saves them and can be read")
+				return errors.New("the location of the snapshots is unknown. Set --from, or name a cluster that has a snapshot CronJob that you can read")
 			}
 			found, err := o.read(cmd.Context(), snapshotjob.List)
 			switch {

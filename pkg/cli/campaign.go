@@ -107,7 +107,7 @@ const campaignExitCodes = `
 func campaignError(r document.CampaignResult) error {
 	switch {
 	case r.State == document.StateRefused:
-		return exitWith(ExitRefused, errors.New("the plan refuses all of its clusters: correct that, and plan again"))
+		return exitWith(ExitRefused, errors.New("the plan refuses all clusters. Fix the causes that the plan lists, and create a new plan"))
 	case r.State == document.StateDone:
 		return nil
 	case r.State == document.StateAborted, r.Counts[document.StateFailed] > 0:

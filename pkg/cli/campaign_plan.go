@@ -103,7 +103,7 @@ func (o *campaignPlanner) planCampaign(ctx context.Context, args []string) (*doc
 	case o.canaries < 0:
 		return nil, fmt.Errorf("--canaries must not be negative: %d", o.canaries)
 	case o.flags.Changed("not-after"):
-		return nil, errors.New("--not-after is for one task; a campaign has --window")
+		return nil, errors.New("--not-after applies only to a single task. For a campaign, use --window")
 	case o.flags.Changed("selector") && strings.TrimSpace(o.Selector) == "":
 		return nil, errors.New("--selector is empty")
 	}
@@ -122,7 +122,7 @@ func (o *campaignPlanner) planCampaign(ctx context.Context, args []string) (*doc
 			c.Canary = canary.Matches(labels.Set(rows[i].Report.Labels)) && c.Action != document.ActionRefuse
 		}
 		if !slices.ContainsFunc(p.Clusters, func(c document.PlannedCluster) bool { return c.Canary }) {
-			return nil, fmt.Errorf("--canary-selector: no cluster that can have the task has labels %s", canary)
+			return nil, fmt.Errorf("--canary-selector %s does not match any cluster that can run the task", canary)
 		}
 	}
 	campaign.Complete(p, canaries)

@@ -134,7 +134,7 @@ func (o *campaignRunOptions) run(ctx context.Context) error {
 	if junit != nil {
 		printErr = errors.Join(printErr, printer.WriteJUnit(junit, o.routedResult(r)), junit.Sync())
 	}
-	const goOn = "the tasks that exist continue; run the command again to go on"
+	const goOn = "the existing tasks continue. To start the remaining tasks, run the command again"
 	switch {
 	case r.Kind == "":
 		return err

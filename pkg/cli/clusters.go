@@ -129,7 +129,7 @@ func (o *readOptions) warnAll(warnings []string) {
 		o.warn("%s", text)
 	}
 	if more := len(warnings) - maxWarnings; more > 0 {
-		o.warn("%d more; '%s' has those of a cluster", more, advice.Plugin("doctor"))
+		o.warn("%d more not shown. To see all warnings for a cluster, run '%s'", more, advice.Plugin("doctor"))
 	}
 }
 

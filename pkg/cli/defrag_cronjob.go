@@ -41,7 +41,7 @@ func (o *taskCommand) printCronJob(args []string) error {
 	case s.image == "":
 		return errors.New("the CronJob needs --image, an image whose entry point is kubectl-etcdmember")
 	case o.local.freeSpace == 0:
-		return errors.New("the CronJob can't measure the members' disks: give the space that is always free on each with --free-space")
+		return errors.New("the CronJob cannot measure the members' disks. Set --free-space to the space that is always free on each disk")
 	}
 	if o.results.lines() {
 		*o.results.flags.OutputFormat = "yaml"

@@ -53,7 +53,7 @@ func (o *taskCommand) validateSchedule(args []string) error {
 		return fmt.Errorf("--%s can't be used with --schedule", once[i])
 	}
 	if policy.Schedule == "" || len(args) > 1 {
-		return errors.New("a schedule needs --schedule with a value, and is for all members of a cluster")
+		return errors.New("a schedule requires a value for --schedule, and applies to all members of a cluster. Do not name members")
 	}
 	if _, err := planner.NextRun(policy.Schedule, o.Now()); err != nil && policy.Schedule != noSchedule {
 		return fmt.Errorf("invalid --schedule: %w", err)

@@ -125,7 +125,7 @@ func (o *doctorOptions) run(ctx context.Context) error {
 		o.noteUnverified(reports)
 	}
 	if o.skippedLogs > 0 {
-		fmt.Fprintf(o.ErrOut, "note: Only %d logs of ready pods were read, and %d were not. Name fewer clusters to have all read.\n", source.MostReadyLogs, o.skippedLogs)
+		fmt.Fprintf(o.ErrOut, "note: Only %d logs of ready pods were read, and %d were not. To read all logs, name fewer clusters.\n", source.MostReadyLogs, o.skippedLogs)
 	}
 	if err := o.missing(); err != nil {
 		return err

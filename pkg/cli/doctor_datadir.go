@@ -135,7 +135,7 @@ func (o *doctorOptions) writeDataDir(r *dataReport, d *rescue.Data, advised, alt
 	case r.Intact && r.DiskFull:
 		labelled(o.Out, "Next", "Free at least 128 MB on the disk, and start etcd. Do not delete any file in the data directory.")
 	case r.Intact:
-		labelled(o.Out, "Next", "If etcd does not start, give its log to "+advice.Plugin("doctor -f FILE").Quoted()+".")
+		labelled(o.Out, "Next", "If etcd does not start, analyze etcd's log with "+advice.Plugin("doctor -f FILE").Quoted()+".")
 	}
 	return nil
 }
@@ -148,7 +148,7 @@ func (o *doctorOptions) writeRescueAdvice(r *recovery, advised, alternative *res
 			labelled(o.Out, "Note", "There is no etcd in PATH. "+rescue.WhereIsEtcd+".")
 		}
 	}
-	labelled(o.Out, "Next", "Keep the directory. If other members serve, they have the data: replace only this member. Else make a snapshot to restore"+needs+":")
+	labelled(o.Out, "Next", "Keep the directory. If other members are serving, they have the data, so replace only this member. Otherwise, create a snapshot to restore"+needs+":")
 	fmt.Fprintf(o.Out, "%11s%s\n", "", printer.Sanitize(r.Command))
 	if alternative == nil {
 		return

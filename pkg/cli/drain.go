@@ -47,7 +47,7 @@ func (o *doctorOptions) runDrain(ctx context.Context) error {
 		unread = append(unread, fmt.Sprintf("there may be more etcd clusters: %v", err))
 	}
 	if o.noPods {
-		unread = append(unread, "the files have no pods, so it is unknown which run on this node")
+		unread = append(unread, "the files contain no pods, so the pods on this node are unknown")
 	}
 	exists, known := o.hasNode(o.drain)
 	drain := health.JudgeDrain(o.drain, reports, len(o.Files) > 0, unread...)
@@ -57,7 +57,7 @@ func (o *doctorOptions) runDrain(ctx context.Context) error {
 		return fmt.Errorf("there is no node %s%s", o.drain, o.inFiles())
 	default:
 		drain = health.JudgeDrain(o.drain, reports, len(o.Files) > 0,
-			append(unread, "whether this node exists: no etcd member is known to run on it, and it could not be read"+o.inFiles())...)
+			append(unread, "whether this node exists. No etcd member is known to run on the node, and the node could not be read"+o.inFiles())...)
 	}
 	if o.printer != nil {
 		object, err := printer.Object(printer.NewNodeDrain(drain))
@@ -89,12 +89,12 @@ func (o *readOptions) findUnrecognized(set *source.Set, clusters []model.Cluster
 		texts = append(texts, fmt.Sprintf("there may be more etcd members on this node: %v", err))
 	}
 	for _, s := range found {
-		next := "find out whether it may be stopped"
+		next := "check whether the pod can be stopped safely"
 		if s.StatefulSet != "" {
 			// Do not add the pod's namespace to the command, because that would hide the other clusters on this node.
-			next = fmt.Sprintf("if it does, name its StatefulSet: %s", advice.Plugin("doctor", "sts/"+s.StatefulSet).With("--drain", o.drain).In(o.namespace).Via(o.route()))
+			next = fmt.Sprintf("if so, include the pod's StatefulSet in the check: %s", advice.Plugin("doctor", "sts/"+s.StatefulSet).With("--drain", o.drain).In(o.namespace).Via(o.route()))
 		}
-		text := fmt.Sprintf("pod %s in namespace %s may run etcd: %s", s.Pod, s.Namespace, next)
+		text := fmt.Sprintf("pod %s in namespace %s may run etcd; %s", s.Pod, s.Namespace, next)
 		if o.namespace == "" || o.namespace == s.Namespace {
 			texts = append(texts, text)
 		}

@@ -24,16 +24,16 @@ import (
 func (o *readOptions) completeEndpoints() error {
 	for _, name := range []string{"filename", "in-cluster", "all-namespaces", "selector"} {
 		if logs := name == "filename" && o.withNode; o.flags.Changed(name) && !logs {
-			return fmt.Errorf("--%s can't be used with --endpoints, which asks the members of one cluster without Kubernetes", name)
+			return fmt.Errorf("--%s cannot be used with --endpoints, which queries the members of one cluster without Kubernetes", name)
 		}
 	}
 	switch {
 	case len(o.live.Endpoints) == 0:
 		return errors.New("--endpoints is empty")
 	case o.At != "" && len(o.Files) > 0:
-		return errors.New("--now can't be used with --endpoints, whose members answer now")
+		return errors.New("--now cannot be used with --endpoints, which queries the current state of the members")
 	case len(o.clusters) > 0:
-		return fmt.Errorf("%s can't be used with --endpoints, which says which cluster to ask: leave it out", o.clusters[0].name)
+		return fmt.Errorf("%s cannot be used with --endpoints, which already selects the cluster. Remove the argument", o.clusters[0].name)
 	case o.live.MemberTimeout <= 0:
 		return fmt.Errorf("--member-timeout must be greater than 0: %s", o.live.MemberTimeout)
 	}

@@ -92,7 +92,7 @@ func (o *followOptions) follow(ctx context.Context, f *Factory, client dynamic.I
 	case limited.Err() != nil:
 		err = failure.Timeoutf("task/%s is %s after %s, and %s", t.Name, describeUnfinished(seen), o.timeout, whatFollows(t))
 		if w.watch.warned && task.Attended(t) && !t.Status.Phase.Finished() {
-			err = failure.Timeoutf("task/%s is %s after %s, and waits for a controller. Follow it: %s",
+			err = failure.Timeoutf("task/%s is %s after %s, and waits for a controller. To follow the task: %s",
 				t.Name, describeUnfinished(seen), o.timeout, advice.Plugin("rollout status").ForTask(t.Namespace, t.Name))
 		}
 		if *r.flags.OutputFormat != "" {
@@ -116,14 +116,14 @@ func whatFollows(t *v1alpha1.EtcdMemberTask) string {
 	rollout := func(words string) string {
 		return advice.Plugin("rollout").With(words).ForTask(t.Namespace, t.Name).String()
 	}
-	follow := "Follow it: " + rollout("status")
+	follow := "To follow the task: " + rollout("status")
 	becomes, verb := "continues", "pause"
 	switch {
 	case t.Status.Phase.Finished():
 		return "has ended meanwhile: " + task.PhaseLine(t)
 	case t.Spec.Desired == v1alpha1.DesiredAborted: // An abort cannot be undone.
 		if t.Status.Phase == v1alpha1.TaskWaiting && t.Status.ObservedGeneration == t.Generation && !ptr.Deref(t.Spec.Force, false) {
-			follow += "; end it without waiting: " + rollout("abort --force")
+			follow += "; to end the task without waiting: " + rollout("abort --force")
 		}
 		return "is being aborted. " + follow
 	case t.Spec.Desired == v1alpha1.DesiredPaused && t.Status.Phase == v1alpha1.TaskPaused:
@@ -136,7 +136,7 @@ func whatFollows(t *v1alpha1.EtcdMemberTask) string {
 	if !task.Attended(t) {
 		becomes = "waits for a controller"
 	}
-	return fmt.Sprintf("%s. %s; %s it: %s; or abort it: %s", becomes, follow, verb, rollout(verb), rollout("abort"))
+	return fmt.Sprintf("%s. %s; to %s: %s; to abort: %s", becomes, follow, verb, rollout(verb), rollout("abort"))
 }
 
 // endError returns the error for a finished task, or nil if the task succeeded.

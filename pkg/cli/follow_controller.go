@@ -54,7 +54,7 @@ func (w *controllerWatch) checkThat(it string) string {
 	if c := w.found; c != nil && c.Host != "" {
 		return fmt.Sprintf("check that the controller inside %s %s, with '%s'", c.Host, it, c.Pods)
 	}
-	return fmt.Sprintf("check that etcdmember-controller %s. To install it: %s", it, advice.Plugin("install"))
+	return fmt.Sprintf("check that etcdmember-controller %s. To install the controller: %s", it, advice.Plugin("install"))
 }
 
 // controllerWarning returns a warning if the controller is known to be down, and otherwise an empty string.
@@ -62,7 +62,7 @@ func controllerWarning(c *install.Controller, t *v1alpha1.EtcdMemberTask) string
 	if c == nil || c.Down == "" {
 		return ""
 	}
-	return fmt.Sprintf("task/%s can't go on: %s; %s", t.Name, c.Down, c.Cure)
+	return fmt.Sprintf("task/%s cannot continue: %s; %s", t.Name, c.Down, c.Cure)
 }
 
 // findController calls controller with the timeout of a single read.

@@ -157,7 +157,7 @@ func (w *taskFollower) printProgress(t *v1alpha1.EtcdMemberTask) {
 		w.clear()
 		what, instead := "read the change of task/"+t.Name, ""
 		if !task.PickedUp(t) {
-			what, instead = "picked up task/"+t.Name, fmt.Sprintf(". The task has not started; to delete it: %s",
+			what, instead = "picked up task/"+t.Name, fmt.Sprintf(". The task has not started. To delete the task: %s",
 				advice.Kubectl("delete etcdmembertasks", t.Name).In(t.Namespace))
 		}
 		w.printf("warning: no controller has %s for %s; %s%s", what, pickUpWithin, w.watch.checkThat("runs and watches namespace "+t.Namespace), instead)

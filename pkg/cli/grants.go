@@ -58,7 +58,8 @@ func (o *taskOptions) checkCredentials(ctx context.Context, c *model.Cluster) er
 // checkRoot refuses if the certificate that was found in the pods lacks etcd's role root.
 func checkRoot(ctx context.Context, querier *live.Querier, c *model.Cluster) error {
 	if cure := querier.RootCure(ctx, c); cure != "" {
-		return failure.Refusef("this needs etcd's role root, and the certificate that the pods of %s mount does not have it; name one that does: %s",
+		return failure.Refusef("this command needs etcd's role root, but the certificate that the pods of %s mount does not have that role. "+
+			"Name a certificate that has the role: %s",
 			c.Key.Argument(), cure)
 	}
 	return nil
@@ -98,7 +99,7 @@ func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) (lacks []
 				o.warn("%s", g.Warning)
 			}
 			if assumed {
-				g.Lack = "if it runs in namespace " + controller.Namespace + ", " + g.Lack
+				g.Lack = "if the controller runs in namespace " + controller.Namespace + ", " + g.Lack
 			}
 			lacks = append(lacks, lack{g, fatal && (!assumed || slices.ContainsFunc(c.Members, denied))})
 		}
@@ -124,9 +125,9 @@ func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) (lacks []
 // warnOfLacks prints each missing grant, with instructions for adding the grant.
 func (o *readOptions) warnOfLacks(lacks []lack) {
 	for _, l := range lacks {
-		how := "A task's command, or 'snapshot', copies it with --grant"
+		how := "To copy the pull secret, add --grant to a command that creates a task, or to 'snapshot'"
 		if len(l.Commands) > 0 {
-			how = "A task's command allows that with --grant. Or have an administrator run:\n  " + strings.Join(l.Commands, "\n  ")
+			how = "To grant this permission, add --grant to a command that creates a task. Or have an administrator run:\n  " + strings.Join(l.Commands, "\n  ")
 		}
 		fmt.Fprintf(o.ErrOut, "warning: %s. %s\n", printer.Sanitize(l.Lack), printer.SanitizeMultiline(o.route().Message(how)))
 	}
@@ -165,7 +166,7 @@ func (g granter) agree(ctx context.Context, lacks []lack) ([]lack, error) {
 		}
 	}
 	if asks {
-		answer, err := ask(ctx, g.Factory, "This cluster needs more:\n  - "+strings.Join(offers, "\n  - ")+"\nGrant that? [y/N] ")
+		answer, err := ask(ctx, g.Factory, "Additional access is needed for this cluster:\n  - "+strings.Join(offers, "\n  - ")+"\nGrant that? [y/N] ")
 		if err != nil {
 			return nil, err
 		}
@@ -176,7 +177,7 @@ func (g granter) agree(ctx context.Context, lacks []lack) ([]lack, error) {
 	}
 	g.warnOfLacks(lacks)
 	if g.dryRun == kubeapi.DryRunNone && slices.ContainsFunc(lacks, func(l lack) bool { return l.fatal }) {
-		return nil, failure.Refusef("no task was created, because the controller would reject it: grant it that right first")
+		return nil, failure.Refusef("no task was created, because the controller lacks a permission and would reject the task. Grant the permission first")
 	}
 	return nil, nil
 }

@@ -154,7 +154,7 @@ func installNamespace(f *Factory) (string, error) {
 		return "", nil
 	}
 	if problems := utilvalidation.IsDNS1123Label(*f.Config.Namespace); len(problems) > 0 {
-		return "", fmt.Errorf("--namespace=%q is no valid name: %s", *f.Config.Namespace, strings.Join(problems, ", "))
+		return "", fmt.Errorf("--namespace=%q is not a valid name: %s", *f.Config.Namespace, strings.Join(problems, ", "))
 	}
 	return *f.Config.Namespace, nil
 }
@@ -165,23 +165,23 @@ func (o *installOptions) chooseImages() error {
 		return nil
 	}
 	if o.Image == "" && !version.IsRelease(version.Version) {
-		return fmt.Errorf("this plugin is a development build (%s), for which no image is published; in its clone, run "+
-			"'make deploy REGISTRY=registry.example/team' (kind, k3d and minikube need no REGISTRY); or set --image and --agent-image, "+
-			"or use --without=controller", version.Version)
+		return fmt.Errorf("this plugin is a development build (%s), for which no image is published. "+
+			"In your clone of the repository, run 'make deploy REGISTRY=registry.example/team' (kind, k3d and minikube need no REGISTRY). "+
+			"Alternatively, set --image and --agent-image, or use --without=controller", version.Version)
 	}
 	onlyOne := (o.Image == "") != (o.AgentImage == "")
 	if o.AgentImage = cmp.Or(o.AgentImage, version.AgentImage()); o.AgentImage == "" {
 		o.results.Printf("warning: without --agent-image, volumes can be copied, replaced or restored only where etcd's own pods have the agent; " +
 			"'make deploy' builds and sets both images")
 	} else if onlyOne {
-		o.results.Printf("warning: only one of --image and --agent-image is set, so the other is the published one of %s", version.Version)
+		o.results.Printf("warning: only one of --image and --agent-image is set, so the other flag defaults to the published image of %s", version.Version)
 	}
 	if o.Image == "" {
 		o.Image = version.ControllerRepository + ":" + version.Version
 	}
 	for flag, image := range map[string]string{"--image": o.Image, "--agent-image": o.AgentImage} {
 		if strings.ContainsAny(image, " \t\r\n,") {
-			return fmt.Errorf("%s=%q is no image", flag, image)
+			return fmt.Errorf("%s=%q is not a valid image name", flag, image)
 		}
 	}
 	return nil
@@ -209,7 +209,8 @@ func (o *installOptions) run(ctx context.Context) error {
 		return err
 	}
 	if o.ReadSecrets {
-		o.Report.Printf("It may read Secrets in all namespaces, and so reaches etcd also after they are renamed; --read-secrets=false withdraws that.")
+		o.Report.Printf("The controller may read Secrets in all namespaces, so renaming a Secret does not interrupt access to etcd. " +
+			"To revoke this permission, install again with --read-secrets=false.")
 	}
 	o.reportUnreached(ctx)
 	return ctx.Err()

@@ -44,7 +44,7 @@ func (o *installOptions) completePod() error {
 	for flag, amounts := range map[string]map[string]string{"--requests": p.Requests, "--limits": p.Limits} {
 		for name, amount := range amounts {
 			if _, err := resource.ParseQuantity(amount); err != nil {
-				return fmt.Errorf("%s: %s=%s is no quantity such as 200m or 256Mi", flag, name, amount)
+				return fmt.Errorf("%s: %s=%s is not a quantity such as 200m or 256Mi", flag, name, amount)
 			}
 		}
 	}

@@ -50,13 +50,14 @@ func (o *installOptions) reportUnreached(ctx context.Context) {
 		o.Report.Printf("  and %d more: see '%s'", more, advice.Plugin("doctor -A"))
 	}
 	if slices.ContainsFunc(found, func(u unreached) bool { return u.secret }) {
-		o.Report.Printf("The command of a cluster's first task offers to grant its Secrets. To grant all at once, install again with --read-secrets.")
+		o.Report.Printf("The command that creates a cluster's first task offers to grant access to the cluster's Secrets. " +
+			"To grant access to all Secrets, install again with --read-secrets.")
 	}
 	if slices.ContainsFunc(found, func(u unreached) bool { return !u.secret }) {
 		o.Report.Printf("If NetworkPolicies require labels of the controller's pod, set them with --pod-labels.")
 	}
 	if o.profile == "" && slices.ContainsFunc(found, func(u unreached) bool { return u.cluster.Kind == model.KindEtcd }) {
-		o.Report.Printf("On a Gardener seed, uninstall it, and install with --profile %s.", manifests.ProfileGardener)
+		o.Report.Printf("On a Gardener seed, uninstall the controller, and install again with --profile %s.", manifests.ProfileGardener)
 	}
 }
 
@@ -87,7 +88,7 @@ func (o *installOptions) awaitReach(ctx context.Context) ([]unreached, error) {
 				denied[c.Key] = o.deniedSecret(ctx, &c)
 			}
 			if name := denied[c.Key]; name != "" {
-				found = append(found, unreached{c.Key, "it may not read Secret " + name, true})
+				found = append(found, unreached{c.Key, "the controller lacks permission to read Secret " + name, true})
 			} else if why := whyUnreached(&c); why != "" {
 				found = append(found, unreached{c.Key, why, false})
 			}
@@ -129,7 +130,7 @@ func whyUnreached(c *model.Cluster) (why string) {
 		case !shouldAnswer(m):
 		case !m.Published.Known():
 			if why == "" && (m.HasEtcdMember || c.Key.Kind == model.KindEtcd) {
-				why = "it has not published anything yet"
+				why = "the controller has not published any status yet"
 			}
 		case m.Published.Source != model.SourceObserver,
 			ready.Reason != v1alpha1.ReadyReasonNotAnswering && ready.Reason != v1alpha1.ReadyReasonPermissionDenied:

@@ -48,6 +48,6 @@ func planSummary(p printer.TaskPlan, width int, route advice.Route) string {
 			line("Warning", note)
 		}
 	}
-	fmt.Fprintf(&b, "-o wide shows its %s.\n", plural.Of(len(p.Steps), "step"))
+	fmt.Fprintf(&b, "-o wide shows the %s.\n", plural.Of(len(p.Steps), "step"))
 	return b.String()
 }

@@ -194,7 +194,7 @@ func (o *readOptions) set(ctx context.Context) (*source.Set, health.Options, err
 		Causes: true, Logs: o.withLogs, Snapshots: true, Now: o.serverNow, Discover: o.discovers(), Others: o.drain != "", Hibernated: o.hibernated,
 	})
 	if kubeapi.Unreachable(err) {
-		return nil, health.Options{}, fmt.Errorf("%w%s; if it is down because of its etcd, ask that: %s",
+		return nil, health.Options{}, fmt.Errorf("%w%s; if the API server is down because of etcd, query etcd directly: %s",
 			err, kubeapi.Hint(err), advice.Plugin("status --endpoints https://HOST:2379"))
 	}
 	if err != nil {

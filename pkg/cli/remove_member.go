@@ -83,7 +83,7 @@ func (o *taskOptions) ownWayToRemove(c *model.Cluster) string {
 		return ""
 	}
 	if d := cmp.Or(distribution.Of(c), distribution.ByPath(o.live.CACert)); d != nil && d.Remove != "" {
-		return d.Name + " has its own way: " + d.Remove
+		return d.Name + " has its own procedure for removing a member: " + d.Remove
 	}
 	var ways []string
 	for _, d := range distribution.All {
@@ -91,5 +91,5 @@ func (o *taskOptions) ownWayToRemove(c *model.Cluster) string {
 			ways = append(ways, d.Name+": "+d.Remove)
 		}
 	}
-	return "if a distribution manages the members, prefer its own way. " + strings.Join(ways, ". ")
+	return "if a Kubernetes distribution manages the members, prefer the distribution's procedure. " + strings.Join(ways, ". ")
 }

@@ -36,7 +36,7 @@ taint node.kubernetes.io/out-of-service, or with --fenced MEMBER.`,
   # Replace a member whose node is permanently switched off
   kubectl etcdmember replace main-1 --fenced main-1`,
 		planSample: "kubectl etcdmember plan replace main-1",
-		staticPods: "'doctor' prints the steps by hand for a member that is damaged, or whose node is dead",
+		staticPods: "run 'doctor', which prints the manual steps for a member that is damaged or whose node is dead",
 		add: func(cmd *cobra.Command, _ *Factory) {
 			soak.add(cmd.Flags())
 			cmd.Flags().StringVar(&fenced, "fenced", "", fencedUsage+" Without a value, the flag applies to the member that is replaced.")

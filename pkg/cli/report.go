@@ -80,7 +80,7 @@ func (o *reportOptions) complete(cmd *cobra.Command, args []string) error {
 	case o.flags.Changed("to") && o.to == "":
 		return errors.New("--to is empty: name a file")
 	case o.to == "json" || o.to == "yaml" || o.to == "wide": // The user probably meant an output format.
-		return fmt.Errorf("--to names a file, and a report has no format %s: use a name such as report.tar.gz", o.to)
+		return fmt.Errorf("%s is an output format, but --to expects a file name such as report.tar.gz", o.to)
 	case o.logLines < 0:
 		return fmt.Errorf("--log-lines must not be negative: %d", o.logLines)
 	case o.flags.Changed("selector"):
@@ -110,7 +110,7 @@ func (o *reportOptions) run(ctx context.Context) error {
 		return errors.New("there is nothing to report: " + o.nothing())
 	}
 	if len(o.reported) > 0 {
-		return fmt.Errorf("%s has a report already: copy that", strings.Join(o.Files, ", "))
+		return fmt.Errorf("%s already contains a report. Copy that report instead", strings.Join(o.Files, ", "))
 	}
 	o.addController(ctx, clusters, &judgement)
 	return o.save(ctx, collect.Input{
@@ -134,7 +134,7 @@ func (o *reportOptions) save(ctx context.Context, in collect.Input) error {
 	if o.to == "-" {
 		out = o.ErrOut
 	}
-	fmt.Fprintln(out, printer.Sanitize(fmt.Sprintf("saved a report of %s to %s, %d KiB; look through it before you publish it",
+	fmt.Fprintln(out, printer.Sanitize(fmt.Sprintf("saved a report of %s to %s, %d KiB. Review the report before you publish it",
 		plural.Of(len(in.Clusters), "cluster"), o.to, (size+1023)/1024)))
 	for _, gap := range gaps {
 		o.warn("the report lacks %s", gap)

@@ -105,7 +105,7 @@ func (o *rescueOptions) complete(cmd *cobra.Command, args []string) (err error) 
 	case !o.list && o.to == "":
 		return errors.New("name the snapshot's file with --to, or list the WAL's deletions with --list")
 	case o.to == "-", strings.Contains(o.to, "://"):
-		return fmt.Errorf("--to=%s: name a file on this machine, because etcd works on a copy beside it", o.to)
+		return fmt.Errorf("--to=%s: name a file on this machine, because etcd works on a copy in the same directory", o.to)
 	case cmd.Flags().Changed("before") && o.before < 2:
 		return fmt.Errorf("--before=%d leaves no entry: name an index that --list shows", o.before)
 	}
@@ -167,7 +167,7 @@ func (o *rescueOptions) run(ctx context.Context) error {
 
 func (o *rescueOptions) printDeletions(ctx context.Context, d *rescue.Data, report *dataReport) error {
 	if d.LogState() == rescue.Missing {
-		return fmt.Errorf("there is no WAL in %s: name its directory with --wal-dir", d.WAL)
+		return fmt.Errorf("there is no WAL in %s. Set --wal-dir to the directory of the WAL", d.WAL)
 	}
 	all, err := d.Deletions(ctx, o.output.is(""))
 	if err != nil {
@@ -191,6 +191,6 @@ func (o *rescueOptions) printDeletions(ctx context.Context, d *rescue.Data, repo
 	if err := table.Write(o.Out); err != nil {
 		return err
 	}
-	fmt.Fprintf(o.ErrOut, "note: The WAL has %s. It has requests, not their results: one may have failed, or found no key.\n", has)
+	fmt.Fprintf(o.ErrOut, "note: The WAL has %s. The WAL records requests but not their results, so a listed request may have failed or matched no key.\n", has)
 	return nil
 }

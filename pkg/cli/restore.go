@@ -235,11 +235,11 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 	if err != nil {
 		return nil, err
 	}
-	reads := "the members' data, and changes nothing before it is confirmed"
+	reads := "the members' data, and changes nothing until you confirm"
 	if ptr.Deref(o.config.Restore.VerifyOnly, false) {
 		reads = "the backup, and changes nothing"
 	}
-	fmt.Fprintf(o.ErrOut, "%s created; it reads %s\n", printer.Sanitize(kubeapi.ObjectName(created)), reads)
+	fmt.Fprintf(o.ErrOut, "%s created. The task reads %s\n", printer.Sanitize(kubeapi.ObjectName(created)), reads)
 	return taskclient.Typed(created)
 }
 

@@ -37,7 +37,7 @@ func (r *restoreFlags) readFrom(config *v1alpha1.Restore) (err error) {
 		config.Source = v1alpha1.RestoreFromFile
 	case location.File:
 		if info, err := os.Stat(r.at.Path); err != nil || !info.Mode().IsRegular() {
-			return errors.Join(fmt.Errorf("--from=%s: want the file of a snapshot, or auto, backup, member=NAME, archive=NAME, s3://BUCKET or pvc/NAME", r.from), err)
+			return errors.Join(fmt.Errorf("--from=%s is not a snapshot file. Use a file, auto, backup, member=NAME, archive=NAME, s3://BUCKET or pvc/NAME", r.from), err)
 		}
 		config.Source, r.file = v1alpha1.RestoreFromFile, r.at.Path
 	default:
@@ -109,6 +109,6 @@ func (o *restoreOptions) compareOrigin(ctx context.Context, saved, namespace str
 		return
 	}
 	if here := snapshotjob.New(api).Origin(ctx, namespace); snapshotjob.OriginsDiffer(saved, here) {
-		o.warn("the snapshot may be of ANOTHER cluster: its origin is %s, and that of this one is %s", saved, here)
+		o.warn("the snapshot may belong to ANOTHER cluster. The snapshot's origin is %s, but this cluster's origin is %s", saved, here)
 	}
 }

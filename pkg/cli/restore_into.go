@@ -60,7 +60,7 @@ func (o *restoreOptions) complete(ctx context.Context, args []string) error {
 		return fmt.Errorf("--into: %w", err)
 	}
 	if kind == model.KindEtcd {
-		return errors.New("--into takes a StatefulSet: etcd-druid starts the members of a new Etcd by itself")
+		return errors.New("--into takes a StatefulSet, because etcd-druid starts the members of a new Etcd automatically")
 	}
 	into.name, into.of = name, args[0]
 	if _, into.ofName, err = parseClusterArg(args[0]); err != nil {

@@ -24,7 +24,7 @@ restarted member has been a healthy voter for the duration of --soak.`,
   # Replace the pod of only one member
   kubectl etcdmember roll-pods sts/main main-2`,
 		planSample: "kubectl etcdmember plan roll-pods main",
-		staticPods: "change their manifests on one node after the other",
+		staticPods: "change the pods' manifests on one node at a time",
 		add:        func(cmd *cobra.Command, _ *Factory) { soak.add(cmd.Flags()) },
 		config: func(fs *pflag.FlagSet) (v1alpha1.TaskConfig, error) {
 			return v1alpha1.TaskConfig{RollPods: &v1alpha1.RollPods{Soak: soak.value(fs)}}, nil

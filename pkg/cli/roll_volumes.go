@@ -62,7 +62,7 @@ the volumes are copied. The plan shows which method was chosen.`,
   kubectl etcdmember plan roll-volumes main --storage-class fast -o yaml > plan.yaml
   kubectl etcdmember roll-volumes --plan plan.yaml`,
 		planSample: "kubectl etcdmember plan roll-volumes main --storage-class fast --size 25Gi",
-		staticPods: "their data is on the nodes' disks, so replace one control-plane node after the other",
+		staticPods: "replace one control-plane node at a time, because the data is on the nodes' disks",
 		add: func(cmd *cobra.Command, f *Factory) {
 			fs := cmd.Flags()
 			soak.add(fs)
@@ -128,8 +128,8 @@ the volumes are copied. The plan shows which method was chosen.`,
 				}
 			}
 			if class == "" && size == "" && attributes == "" && !renew {
-				return v1alpha1.TaskConfig{}, fmt.Errorf("nothing to change: set --storage-class, --size or --volume-attributes-class, " +
-					"or --renew to replace the volumes by equal ones")
+				return v1alpha1.TaskConfig{}, fmt.Errorf("nothing to change: set --storage-class, --size or --volume-attributes-class, or use --renew to create " +
+					"new volumes with the same settings")
 			}
 			return v1alpha1.TaskConfig{RollVolumes: r}, nil
 		},
@@ -142,7 +142,7 @@ the volumes are copied. The plan shows which method was chosen.`,
 		warning: func(c *model.Cluster, t *v1alpha1.EtcdMemberTask) string {
 			if size := t.Spec.Config.RollVolumes.Size; size != nil {
 				if claim := larger(c, size.Value()); claim != nil {
-					return fmt.Sprintf("the new volumes are smaller: claim %s requests %s now%s",
+					return fmt.Sprintf("the new volumes are smaller: PVC %s requests %s now%s",
 						claim.Name, resource.NewQuantity(claim.Requested, resource.BinarySI), littleRoom(c, size.Value()))
 				}
 			}
@@ -172,7 +172,7 @@ func littleRoom(c *model.Cluster, size int64) string {
 	}
 	// Allow 10% for the overhead of the file system.
 	if safe := (fullLog + 2*database) * 10 / 9; size < safe {
-		return fmt.Sprintf(". They may fill up, which stops etcd: its WAL grows to %dMi, and defragmenting needs a copy of the database. Use at least %dMi",
+		return fmt.Sprintf(". The new volumes may fill up, which stops etcd. The WAL grows to %dMi, and defragmenting needs a copy of the database. Use at least %dMi",
 			fullLog/mebi, safe/mebi+1)
 	}
 	return ""

@@ -67,7 +67,7 @@ func (s *s3Flags) complete(at location.Location) (err error) {
 			return fmt.Errorf("--s3-cacert: %w", err)
 		}
 		if s.CA = string(ca); strings.Contains(s.CA, "PRIVATE KEY") {
-			return fmt.Errorf("--s3-cacert: %s has a private key, which a Job would show: name a file with only certificates", s.caFile)
+			return fmt.Errorf("--s3-cacert: %s contains a private key, which would be visible in a Job. Use a file that contains only certificates", s.caFile)
 		}
 	}
 	_, err = s.Server()

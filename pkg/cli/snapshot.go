@@ -171,7 +171,7 @@ func (o *readOptions) onlyCluster(ctx context.Context) (*model.Cluster, error) {
 	return &clusters[0], nil
 }
 
-var errDamaged = errors.New("its snapshot is damaged, and so probably its database")
+var errDamaged = errors.New("the snapshot is damaged, so the member's database is probably damaged too")
 
 // checkPages reads every page and every key of a snapshot. A valid checksum is not enough, because etcd computes the checksum over whatever
 // is on disk.
@@ -230,7 +230,7 @@ func (o *readOptions) fromSoundMember(ctx context.Context, c *model.Cluster, mem
 			o.warn("%s: %v; trying %s", m.Name, err, next.Name)
 			return o.fromSoundMember(ctx, &rest, member, save)
 		}
-		err = fmt.Errorf("%w; name another member with --member, or save this one unchecked with --to -", err)
+		err = fmt.Errorf("%w. Choose another member with --member, or save the damaged snapshot with --to -", err)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("can't save a snapshot of %s: %w", m.Name, cmp.Or(ctx.Err(), err))

@@ -32,8 +32,8 @@ var opsTaskResource = v1alpha1.GroupVersion.WithResource("etcdopstasks")
 func (o *snapshotOptions) completeBackup() error {
 	for _, name := range []string{"member", "endpoints", "schedule", "keep", "agent-image"} {
 		if o.flags.Changed(name) {
-			return fmt.Errorf("--%s does not work with --to %s, which etcd-druid's sidecar takes by the Etcd's spec.backup; "+
-				"for a file of that name use ./%[2]s", name, toBackup)
+			return fmt.Errorf("--%s does not work with --to %s, because etcd-druid's sidecar takes that snapshot according to the Etcd's spec.backup. "+
+				"For a file with that name, use ./%[2]s", name, toBackup)
 		}
 	}
 	if o.timeout < 0 {
@@ -119,7 +119,7 @@ func (o *snapshotOptions) followOpsTask(ctx context.Context, tasks dynamic.Resou
 		case state == "Succeeded":
 			return t, nil
 		case state == "Rejected":
-			return t, failure.Refusef("etcd-druid has rejected %s: %s. It needs a store, a quorum, and no other EtcdOpsTask of the cluster", subject, why)
+			return t, failure.Refusef("etcd-druid has rejected %s: %s. The cluster must have a backup store and quorum, and must not have another EtcdOpsTask", subject, why)
 		case state == "Failed":
 			return t, fmt.Errorf("%s has failed: %s; read the log of container backup-restore in the leader's pod", subject, why)
 		case ctx.Err() != nil:

@@ -27,12 +27,12 @@ func (o *snapshotOptions) completeBucket() error {
 	case file != "" && (scheduled || o.flags.Changed("keep")):
 		return fmt.Errorf("%s is one file: name a directory for --schedule and --keep", o.to)
 	case file == "" && o.member != "":
-		return fmt.Errorf("--member may save old or damaged data, which must not pass for the cluster's newest snapshot: name a file, as in %s", o.to.Join(o.member+".db"))
+		return fmt.Errorf("--member may save old or damaged data, which must not be mistaken for the cluster's newest snapshot. Name a file, as in %s", o.to.Join(o.member+".db"))
 	case o.flags.Changed("endpoints") && (scheduled || o.s3.Secret != ""):
-		return errors.New("--schedule and --s3-secret need Kubernetes, and do not work with --endpoints: " +
-			"set the credentials in variables, and let cron or a systemd timer run this command with --keep")
+		return errors.New("--schedule and --s3-secret need Kubernetes, and do not work with --endpoints. " +
+			"Set the credentials in environment variables, and let cron or a systemd timer run this command with --keep")
 	case scheduled && o.s3.Secret == "" && !o.s3.Instance:
-		return errors.New("a CronJob needs its credentials in a Secret, which --s3-secret NAME names: " +
+		return errors.New("a CronJob needs the bucket's credentials in a Secret. Add --s3-secret NAME after you create the Secret: " +
 			advice.Kubectl("create secret generic NAME --from-env-file=FILE").In(*o.Config.Namespace).String() + ", with lines for " + location.EnvKeyID + " and " + location.EnvSecretKey)
 	}
 	return nil
@@ -83,8 +83,7 @@ func (o *snapshotOptions) upload(ctx context.Context, c *model.Cluster) (err err
 // useBucket configures a Job to access the bucket.
 func (o *snapshotOptions) useBucket(ctx context.Context, jobs *snapshotjob.Client, c *model.Cluster, s *snapshotjob.Snapshots) error {
 	if c.Unmanaged == model.StaticPods && c.Access.TLS && c.Access.CASecret == "" {
-		return failure.Refusef("the certificates of %s are files on its nodes, which a Job does not get: on one of them, let cron or a systemd timer run "+
-			"'%s'", c.Key.Argument(), advice.Plugin("snapshot --endpoints https://127.0.0.1:2379 --to", o.to.String()).With("--keep N").OnNode())
+		return failure.Refusef("the certificates of %s are files on the nodes, which a Job cannot read. On one of these nodes, let cron or a systemd timer run '%s'", c.Key.Argument(), advice.Plugin("snapshot --endpoints https://127.0.0.1:2379 --to", o.to.String()).With("--keep N").OnNode())
 	}
 	s.Bucket, s.S3, s.Origin = o.to, o.s3.S3, jobs.Origin(ctx, c.Key.Namespace)
 	getenv, err := o.s3.variables(ctx, o.Factory)
@@ -107,7 +106,7 @@ func (o *snapshotOptions) useBucket(ctx context.Context, jobs *snapshotjob.Clien
 		return invalid
 	}
 	if err != nil || s.S3.Instance {
-		o.warn("the access to the bucket was not tried: run the command once without --schedule")
+		o.warn("access to the bucket was not tested. To test access, run the command once without --schedule")
 		return nil
 	}
 	return o.tryBucket(ctx, s.S3.Or(inSecret), getenv)
@@ -126,7 +125,7 @@ func (o *snapshotOptions) tryBucket(ctx context.Context, settings location.S3, g
 		return err
 	}
 	if err != nil && ctx.Err() == nil {
-		o.warn("from this machine: %v. To try it from a pod, run the command once without --schedule", err)
+		o.warn("cannot access the bucket from this machine: %v. To test access from a pod, run the command once without --schedule", err)
 	}
 	return ctx.Err()
 }

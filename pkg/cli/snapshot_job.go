@@ -78,7 +78,7 @@ func (o *snapshotOptions) completeJob() error {
 	}
 	switch {
 	case t.keep < 0:
-		return fmt.Errorf("--keep=%d: want a positive number, or 0 to keep all", t.keep)
+		return fmt.Errorf("invalid --keep=%d: use a positive number, or 0 to keep all snapshots", t.keep)
 	case o.flags.Changed("schedule") && t.schedule == "":
 		return errors.New("--schedule is empty")
 	}
@@ -89,7 +89,7 @@ func (o *snapshotOptions) completeJob() error {
 	}
 	if t.schedule != "" {
 		if _, err := cron.ParseStandard(t.schedule); err != nil {
-			return fmt.Errorf("--schedule %q is no cron schedule such as '0 */6 * * *': %w", t.schedule, err)
+			return fmt.Errorf("--schedule %q is not a cron schedule such as '0 */6 * * *': %w", t.schedule, err)
 		}
 	}
 	t.results.suffix = t.dryRun.Suffix()
@@ -126,7 +126,7 @@ func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error
 		before, _ := jobs.ScheduleOf(ctx, c.Key)
 		err := o.scheduleSnapshots(ctx, api.Dynamic, s)
 		if err == nil && before.To.Kind != "" && before.To != o.to {
-			o.warn("a cluster has one schedule, so this one takes the place of that for %s; the snapshots there stay", before.To)
+			o.warn("a cluster can have only one schedule, so this schedule replaces the schedule for %s. The existing snapshots there are kept", before.To)
 		}
 		return err
 	}
@@ -151,7 +151,7 @@ func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error
 func useClaim(ctx context.Context, api *kubeclient.Clients, s *snapshotjob.Snapshots, at location.Location) error {
 	claim, err := api.Core.PersistentVolumeClaims(s.Cluster.Namespace).Get(ctx, at.Name, metav1.GetOptions{})
 	if err != nil {
-		return kubeapi.Explain(err, "read claim %s in namespace %s for the snapshots", at.Name, s.Cluster.Namespace)
+		return kubeapi.Explain(err, "read PVC %s in namespace %s for the snapshots", at.Name, s.Cluster.Namespace)
 	}
 	s.Claim, s.ClaimUID, s.Dir = at.Name, string(claim.UID), at.Path
 	return nil
@@ -167,7 +167,7 @@ func endpointsForPods(c *model.Cluster) ([]string, error) {
 		return nil, fmt.Errorf("can't read the members' URLs: %w", err)
 	}
 	if len(endpoints) == 0 {
-		return nil, fmt.Errorf("no member of %s answers with a client URL that other pods can reach: see '%s'",
+		return nil, fmt.Errorf("no member of %s reports a client URL that other pods can reach. See '%s'",
 			c.Key.Argument(), advice.Plugin("doctor", c.Key.Argument()).With("--live").In(c.Key.Namespace))
 	}
 	return endpoints, nil
@@ -243,7 +243,7 @@ func (o *snapshotOptions) scheduleSnapshots(ctx context.Context, client dynamic.
 	case err != nil:
 		return kubeapi.Explain(err, "read CronJob %s in namespace %s", want.GetName(), want.GetNamespace())
 	case before.GetAnnotations()[v1alpha1.AnnotationSnapshotOf] != s.Cluster.Argument():
-		return failure.Refusef("CronJob %s in namespace %s exists, and does not save snapshots of %s: rename or delete it",
+		return failure.Refusef("CronJob %s in namespace %s exists, and does not save snapshots of %s. Rename or delete that CronJob",
 			want.GetName(), want.GetNamespace(), s.Cluster.Argument())
 	}
 	after := want
@@ -284,7 +284,7 @@ func (f *Factory) awaitJob(ctx context.Context, jobs *snapshotjob.Client, job *u
 // whyFailed returns the error message of a Job's pod.
 func whyFailed(outcome worker.Outcome) string {
 	if strings.Contains(outcome.Message, "unknown flag") || strings.Contains(outcome.Message, "unknown command") {
-		return "the agent's image is older than this plugin: upgrade it with " + advice.Plugin("install").Quoted() + ", or set --agent-image"
+		return "the agent's image is older than this plugin. Upgrade the image with " + advice.Plugin("install").Quoted() + ", or set --agent-image"
 	}
 	return strings.TrimPrefix(outcome.Message[strings.LastIndexByte(outcome.Message, '\n')+1:], "error: ")
 }

@@ -182,7 +182,7 @@ func (o *statusOptions) print(w io.Writer, reports []health.Report) error {
 		if o.missing() == nil {
 			fmt.Fprintln(o.ErrOut, o.nothing())
 			if o.server != nil && len(o.found) == 0 {
-				fmt.Fprintln(o.ErrOut, "note: name a StatefulSet if its containers do not show that it runs etcd: "+
+				fmt.Fprintln(o.ErrOut, "note: If a StatefulSet runs etcd but was not recognized, name the StatefulSet: "+
 					advice.Plugin("status sts/NAME --live").In(o.namespace).Via(o.route()).String())
 			}
 		}

@@ -158,7 +158,7 @@ func (o *taskCommand) completePlan(ctx context.Context, args []string) error {
 		o.from = &p
 		return o.completeClusters(nil)
 	case atEndpoints:
-		return fmt.Errorf("%s was planned with --endpoints: give them again", o.planFile)
+		return fmt.Errorf("%s was planned with --endpoints. Pass the same --endpoints again", o.planFile)
 	case key.Namespace == "":
 		return fmt.Errorf("the task in %s has no namespace", o.planFile)
 	}

@@ -133,7 +133,7 @@ func (o *taskOptions) prepareRunner(c *model.Cluster) (err error) {
 		return o.noneAnswers(c)
 	}
 	if i := slices.IndexFunc(c.Members, func(m model.Member) bool { return m.Live.Value.Proxy }); i >= 0 {
-		return failure.Refusef("%s is etcd's gRPC proxy, and no member: give the members' own URLs, which are in the proxy's --endpoints", c.Members[i].Live.Value.Endpoint)
+		return failure.Refusef("%s is etcd's gRPC proxy, not a member. Use the members' own URLs, which are in the proxy's --endpoints", c.Members[i].Live.Value.Endpoint)
 	}
 	o.deferWarnings = true              // The first read has printed the warnings.
 	ahead := o.serverNow().Sub(o.Now()) // Read the offset once, because each response changes the estimate.
@@ -160,7 +160,7 @@ func (o *taskOptions) prepareRunner(c *model.Cluster) (err error) {
 func (o *taskOptions) noneAnswers(c *model.Cluster) error {
 	first := c.Members[0]
 	why, _, _ := strings.Cut(first.Live.Value.Err, live.OnNode)
-	err := fmt.Errorf("no member of %s can be asked; %s: %s", c.Key.Argument(), first.Name, why)
+	err := fmt.Errorf("cannot query any member of %s. %s: %s", c.Key.Argument(), first.Name, why)
 	if c.Unmanaged == "" || o.live.Cert != "" {
 		return err
 	}

@@ -228,7 +228,7 @@ func (o *taskOptions) plan(ctx context.Context) (printer.TaskPlan, error) {
 	if o.runsHere(c) {
 		return o.planHere(ctx, c, nil, "")
 	}
-	if err := o.rejectLocalFlags("needs --local: the controller measures by itself"); err != nil {
+	if err := o.rejectLocalFlags("needs --local, because the controller measures this value automatically"); err != nil {
 		return printer.TaskPlan{}, err
 	}
 	if err := o.checkCredentials(ctx, c); err != nil {

@@ -95,7 +95,7 @@ func (o *timelineOptions) run(ctx context.Context) error {
 	}
 	if len(entries) == 0 {
 		if len(reports) > 0 {
-			fmt.Fprintln(o.ErrOut, "No changes of state found: only members that publish their status in an EtcdMember have them.")
+			fmt.Fprintln(o.ErrOut, "No changes of state found. Changes are recorded only for members whose status is published in an EtcdMember.")
 		} else {
 			fmt.Fprintln(o.ErrOut, o.nothing())
 		}

@@ -35,7 +35,7 @@ Save a snapshot before you upgrade. The plan lists the other prerequisites that 
   kubectl etcdmember upgrade sts/main --image registry/etcd:v3.7.3 --finish --yes \
     --remove-flag experimental-compact-hash-check-enabled --set-flag feature-gates=CompactHashCheck=true`,
 		planSample: "kubectl etcdmember plan upgrade main --image registry/etcd:v3.7.3",
-		staticPods: "upgrade them with the control plane, for example by 'kubeadm upgrade'",
+		staticPods: "upgrade the members together with the control plane, for example with 'kubeadm upgrade'",
 		add: func(cmd *cobra.Command, _ *Factory) {
 			fs := cmd.Flags()
 			fs.StringVar(&u.Image, "image", "", "New image of the container that runs etcd. Required.")

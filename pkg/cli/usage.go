@@ -147,7 +147,7 @@ func (o *statusOptions) printUsage(u *model.Usage, stopped error, complete func(
 		return err
 	}
 	fmt.Fprintln(o.ErrOut,
-		"note: the database is larger than its keys: it also has old versions of keys until they are compacted, and free pages until it is defragmented.")
+		"note: The database is larger than the current keys. Old versions of keys use space until compaction, and free pages use space until defragmentation.")
 	return stopped
 }
 
@@ -181,11 +181,11 @@ func usageMember(c *model.Cluster) (*model.Member, error) {
 		if live, asked := m.Live.Get(); asked && (live.Err == "" || live.Refused) { // After a denial, the read either works or names the missing permission.
 			answering = append(answering, m)
 		} else {
-			failures = append(failures, m.Name+": "+cmp.Or(live.Err, "not asked"))
+			failures = append(failures, m.Name+": "+cmp.Or(live.Err, "not queried"))
 		}
 	}
 	if len(answering) == 0 {
-		return nil, fmt.Errorf("no member of %s can be asked for its keys: %s", c.Key.Argument(), cmp.Or(strings.Join(failures, "; "), "it has none"))
+		return nil, fmt.Errorf("cannot read the keys from any member of %s: %s", c.Key.Argument(), cmp.Or(strings.Join(failures, "; "), "the cluster has no members"))
 	}
 	return slices.MinFunc(answering, func(a, b *model.Member) int { return cmp.Compare(rank(a), rank(b)) }), nil
 }

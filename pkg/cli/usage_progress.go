@@ -43,7 +43,7 @@ func (p *usageProgress) show(u *model.Usage) {
 	p.line = fmt.Sprintf("%d%s keys read, %s", u.Keys, of, printer.Bytes(u.Bytes))
 	if now := time.Now(); p.isTerminal && now.Sub(p.drawnAt) >= interval {
 		p.drawnAt = now
-		fmt.Fprintf(p.ErrOut, "\r\x1b[K%s. Ctrl-C prints what there is.", p.line)
+		fmt.Fprintf(p.ErrOut, "\r\x1b[K%s. Press Ctrl-C for a partial result.", p.line)
 	}
 }
 

@@ -137,7 +137,7 @@ func WriteArchivedData(w io.Writer, a model.Archive, data *model.ArchivedData) e
 		return nil // The caller reports the problem as an error.
 	}
 	_, err := fmt.Fprintf(w, `Archive:      %s
-Data:         sound: every page of the database, and the whole log
+Data:         intact (every page of the database and the whole WAL were checked)
 Revision:     %d
 Keys:         %d
 DB size:      %s

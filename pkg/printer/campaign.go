@@ -56,7 +56,7 @@ func WriteCampaignPlan(w io.Writer, p *CampaignPlan, wide bool) error {
 	case s.DownClusters > 0:
 		line("Downtime", "%s with one member, each for up to about %ds", plural.Of(s.DownClusters, "cluster"), s.LongestDowntimeSeconds)
 	case p.Task.AllowDowntime && slices.ContainsFunc(p.Clusters, unplanned):
-		line("Downtime", "for each postponed cluster that has one member at its turn")
+		line("Downtime", "for each postponed cluster that has only one member when the cluster's task starts")
 	default:
 		line("Downtime", "none")
 	}

@@ -56,9 +56,9 @@ func NewNodeDrain(d health.Drain) NodeDrain {
 func WriteDrain(w io.Writer, d health.Drain, o StatusOptions) error {
 	var b strings.Builder
 	text := map[health.DrainAnswer]string{
-		health.DrainYes: "may be drained now", health.DrainNo: "must not be drained now", health.DrainUnknown: "can't tell whether it may be drained now",
+		health.DrainYes: "may be drained now", health.DrainNo: "must not be drained now", health.DrainUnknown: "cannot determine whether the node may be drained now",
 	}[d.Answer]
-	fmt.Fprintf(&b, "%s: %s. etcd members on it: %d\n", Sanitize(d.Node), text, len(d.Members))
+	fmt.Fprintf(&b, "%s: %s. etcd members on the node: %d\n", Sanitize(d.Node), text, len(d.Members))
 	for _, m := range d.Members {
 		answer := strings.ToUpper(string(m.Answer))
 		if o.Color {

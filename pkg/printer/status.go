@@ -102,7 +102,7 @@ func TaskGlance(t model.MemberTask) string {
 		text += " (" + t.Reason + ")"
 	}
 	if t.Desired == string(v1alpha1.DesiredPaused) && t.Phase != string(v1alpha1.TaskPaused) {
-		text += ", paused at the next safe point"
+		text += ", will pause at the next safe point"
 	}
 	if t.Stalled != "" {
 		text += ", stalled"

@@ -182,7 +182,7 @@ func writeKept(b *strings.Builder, t *v1alpha1.EtcdMemberTask) {
 	if len(t.Status.Archives) == 0 {
 		return
 	}
-	fmt.Fprintln(b, "Kept until you delete it:")
+	fmt.Fprintln(b, "Archives, kept until you delete them:")
 	for _, a := range t.Status.Archives {
 		text := fmt.Sprintf("%s  %s  %s", a.Member, a.Mode, cmp.Or(a.Location, a.Name))
 		if a.Size != nil {
