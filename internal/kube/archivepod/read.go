@@ -67,7 +67,7 @@ func (c *Client) ReadArchive(ctx context.Context, a model.Archive, agent string,
 	phase := kept.Status.Phase
 	unclaimed := phase == corev1.VolumeReleased || phase == corev1.VolumeAvailable
 	if string(kept.UID) != a.UID || !unclaimed {
-		return nil, fmt.Errorf("PersistentVolume %s is %s, or was recreated: only a volume that no claim uses can be read", a.Name, phase)
+		return nil, fmt.Errorf("PersistentVolume %s is %s, or was recreated. A volume can be read only if no PVC uses the volume", a.Name, phase)
 	}
 	r := &archiveReading{Client: c, name: kubeclient.Shorten(a.Name, "-verify"), namespace: a.Cluster.Namespace, tell: tell}
 	pod, err := r.pod(ctx, a, agent)
@@ -92,13 +92,13 @@ func (r *archiveReading) pod(ctx context.Context, a model.Archive, agent string)
 		return nil, err
 	}
 	if set == nil {
-		return nil, fmt.Errorf("StatefulSet %s/%s does not exist, and its pod template is needed to read the data: create it with replicas: 0", a.Cluster.Namespace, a.Cluster.Name)
+		return nil, fmt.Errorf("StatefulSet %s/%s does not exist, and its pod template is needed to read the data. Create the StatefulSet with replicas: 0", a.Cluster.Namespace, a.Cluster.Name)
 	}
 	if r.builder, err = worker.NewBuilder(&set.Set.Spec.Template); err != nil {
 		return nil, fmt.Errorf("reading StatefulSet %s/%s: %w", a.Cluster.Namespace, a.Cluster.Name, err)
 	}
 	if agent = cmp.Or(agent, r.builder.AgentImage(), r.agentImage); agent == "" {
-		return nil, errors.New("the cluster's pods have no agent, which would read the data: name its image with --agent-image")
+		return nil, errors.New("the agent is needed to read the data, but the cluster's pods have no agent. Specify the agent's image with --agent-image")
 	}
 	pod := r.builder.AgentPod(r.meta(), "restore", agent, "restore", "survey", "--keys")
 	pod.Namespace, pod.Spec.ActiveDeadlineSeconds = r.namespace, new(int64(readWithin))
@@ -125,13 +125,13 @@ func (r *archiveReading) read(ctx context.Context, kept *corev1.PersistentVolume
 		return nil, fmt.Errorf("creating PersistentVolume %s for the storage of %s: %w", r.name, kept.Name, err)
 	}
 	if _, err := r.api.Core.PersistentVolumeClaims(r.namespace).Create(ctx, claim, options); err != nil {
-		return nil, fmt.Errorf("creating claim %s/%s: %w", r.namespace, r.name, err)
+		return nil, fmt.Errorf("creating PVC %s/%s: %w", r.namespace, r.name, err)
 	}
 	created, err := r.workers.Admit(ctx, r.builder, pod, options)
 	if err != nil {
 		return nil, fmt.Errorf("creating pod %s/%s: %w", r.namespace, r.name, err)
 	}
-	r.tell(fmt.Sprintf("pod %s/%s reads the volume", r.namespace, r.name))
+	r.tell(fmt.Sprintf("pod %s/%s is reading the volume", r.namespace, r.name))
 	return r.result(ctx, created.UID)
 }
 
@@ -141,7 +141,7 @@ func (r *archiveReading) result(ctx context.Context, uid types.UID) (data *model
 	err = wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {
 		pod, err := r.api.Core.Pods(r.namespace).Get(ctx, r.name, metav1.GetOptions{})
 		if replaced := err == nil && pod.UID != uid; replaced || apierrors.IsNotFound(err) {
-			return false, fmt.Errorf("pod %s/%s was deleted before it had read the volume", r.namespace, r.name)
+			return false, fmt.Errorf("pod %s/%s was deleted before the volume was read", r.namespace, r.name)
 		}
 		if err != nil {
 			return false, fmt.Errorf("reading pod %s/%s: %w", r.namespace, r.name, err)
@@ -174,7 +174,7 @@ func (r *archiveReading) result(ctx context.Context, uid types.UID) (data *model
 func resultOf(pod *corev1.Pod) (*model.ArchivedData, error) {
 	outcome, found := worker.OutcomeOf(pod), &restore.Found{}
 	if !outcome.Succeeded || json.Unmarshal([]byte(outcome.Message), found) != nil {
-		return nil, fmt.Errorf("pod %s/%s, which was to read the volume, has failed: %s", pod.Namespace, pod.Name, outcome.Message)
+		return nil, fmt.Errorf("pod %s/%s failed to read the volume: %s", pod.Namespace, pod.Name, outcome.Message)
 	}
 	return archivedData(found), nil
 }
@@ -186,9 +186,9 @@ func archivedData(found *restore.Found) *model.ArchivedData {
 	}
 	switch {
 	case found.Empty:
-		data.Problem = "there is no data of an etcd member"
+		data.Problem = "the volume contains no etcd data"
 	case found.InUse:
-		data.Problem = "an etcd runs with the data"
+		data.Problem = "a running etcd is using the data"
 	}
 	for _, v := range found.Voters {
 		data.Voters = append(data.Voters, v.Name)
@@ -218,7 +218,7 @@ func (r *archiveReading) remove(ctx context.Context) error {
 				return false, err
 			}
 			if found.GetLabels()[v1alpha1.LabelComponent] != v1alpha1.ComponentArchiveReader {
-				return false, errors.New("it is not one that this command has created")
+				return false, errors.New("this command did not create the object")
 			}
 			uid := found.GetUID()
 			err = object.delete(metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &uid}})
@@ -228,7 +228,7 @@ func (r *archiveReading) remove(ctx context.Context) error {
 			return false, err
 		})
 		if err != nil {
-			return fmt.Errorf("deleting %s %s (namespace %s), which has served to read the volume: %w", object.kind, r.name, r.namespace, err)
+			return fmt.Errorf("deleting temporary %s %s (namespace %s): %w", object.kind, r.name, r.namespace, err)
 		}
 	}
 	return nil

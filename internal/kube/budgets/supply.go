@@ -30,8 +30,7 @@ func (c *Client) CreateWith(ctx context.Context, cluster *model.Cluster, t *v1al
 	b := taskBudget(&m.Set, t)
 	switch _, err := c.api.Policy.PodDisruptionBudgets(t.Namespace).Create(ctx, b, options); {
 	case apierrors.IsForbidden(err):
-		return fmt.Errorf("creating PodDisruptionBudget %s/%s: %w; if the controller lacks the right, run '%s'; "+
-			"or create a budget with maxUnavailable: 1 yourself", t.Namespace, b.Name, err, advice.Plugin("install"))
+		return fmt.Errorf("creating PodDisruptionBudget %s/%s: %w. If the controller lacks permission, run '%s', or create a PDB with maxUnavailable: 1 yourself", t.Namespace, b.Name, err, advice.Plugin("install"))
 	case err != nil && !apierrors.IsAlreadyExists(err):
 		return fmt.Errorf("creating PodDisruptionBudget %s/%s: %w", t.Namespace, b.Name, err)
 	}

@@ -42,10 +42,10 @@ func New(api *kubeclient.Clients) *Client {
 // failed before mounting its volumes is replaced. Read reports the progress.
 func (c *Client) ProveStorage(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	if t.UID == "" {
-		return fmt.Errorf("proving the storage of %s: the task has no UID", cluster.Key.Resource())
+		return fmt.Errorf("testing the new storage of %s: the task has no UID", cluster.Key.Resource())
 	}
 	if err := c.volumes.MayRetain(ctx, cluster); err != nil {
-		return fmt.Errorf("proving the storage of %s: %w", cluster.Key.Resource(), err)
+		return fmt.Errorf("testing the new storage of %s: %w", cluster.Key.Resource(), err)
 	}
 	m, err := c.sets.SetOrManifest(ctx, cluster, t)
 	if err != nil {
@@ -64,7 +64,7 @@ func (c *Client) ProveStorage(ctx context.Context, cluster *model.Cluster, t *v1
 	}
 	for _, where := range places {
 		if err := c.createCanary(ctx, m, t, where, len(places)); err != nil {
-			return fmt.Errorf("proving the storage of %s in %s: %w", cluster.Key.Resource(), where, err)
+			return fmt.Errorf("testing the new storage of %s in %s: %w", cluster.Key.Resource(), where, err)
 		}
 	}
 	return nil
@@ -102,7 +102,7 @@ func (c *Client) createCanary(ctx context.Context, wanted *statefulset.Manifest,
 		claims[template.Name] = claim.Name
 		_, err := c.api.Core.PersistentVolumeClaims(t.Namespace).Create(ctx, claim, kubeclient.CreateOptions())
 		if err != nil && !apierrors.IsAlreadyExists(err) {
-			return fmt.Errorf("creating claim %s: %w", claim.Name, err)
+			return fmt.Errorf("creating PVC %s: %w", claim.Name, err)
 		}
 	}
 	w, err := worker.NewBuilder(&wanted.Set.Spec.Template)

@@ -26,7 +26,7 @@ func canaryOf(t *v1alpha1.EtcdMemberTask) metav1.ListOptions {
 func (c *Client) listCanary(ctx context.Context, t *v1alpha1.EtcdMemberTask) ([]corev1.PersistentVolumeClaim, []corev1.Pod, error) {
 	claims, err := c.api.Core.PersistentVolumeClaims(t.Namespace).List(ctx, canaryOf(t))
 	if err != nil {
-		return nil, nil, fmt.Errorf("listing the canary claims: %w", err)
+		return nil, nil, fmt.Errorf("listing the canary PVCs: %w", err)
 	}
 	pods, err := c.api.Core.Pods(t.Namespace).List(ctx, canaryOf(t))
 	if err != nil {
@@ -62,7 +62,7 @@ func (c *Client) Read(ctx context.Context, t *v1alpha1.EtcdMemberTask) (model.Pr
 			p.Mounted++
 			there++
 		case kubeclient.PodFinished(pod) || pod.DeletionTimestamp != nil:
-			waiting = append(waiting, fmt.Sprintf("in %s pod %s has failed: %s %s", where, pod.Name, pod.Status.Reason, pod.Status.Message))
+			waiting = append(waiting, fmt.Sprintf("in %s, pod %s has failed: %s %s", where, pod.Name, pod.Status.Reason, pod.Status.Message))
 		default:
 			there++
 			if warnings == nil {
@@ -70,7 +70,7 @@ func (c *Client) Read(ctx context.Context, t *v1alpha1.EtcdMemberTask) (model.Pr
 					return model.Proof{}, err
 				}
 			}
-			waiting = append(waiting, fmt.Sprintf("in %s %s", where, worker.WhyPending(pod, volumes[pod.Name], warnings)))
+			waiting = append(waiting, fmt.Sprintf("in %s, %s", where, worker.WhyPending(pod, volumes[pod.Name], warnings)))
 		}
 	}
 	p.Incomplete = there < p.Pods
@@ -97,7 +97,7 @@ func canaryLeaving(claims []corev1.PersistentVolumeClaim, pods []corev1.Pod) str
 		if claims[i].DeletionTimestamp == nil {
 			return ""
 		}
-		left = append(left, "claim "+claims[i].Name)
+		left = append(left, "PVC "+claims[i].Name)
 	}
 	return strings.Join(left, ", ")
 }

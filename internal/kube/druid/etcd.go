@@ -110,9 +110,9 @@ func (c *Client) annotateEtcd(ctx context.Context, cluster *model.Cluster, t *v1
 		case err != nil:
 			return err
 		case etcd == nil:
-			return fmt.Errorf("%s: there is none", subject)
+			return fmt.Errorf("%s: the Etcd resource does not exist", subject)
 		case etcd.GetDeletionTimestamp() != nil:
-			return fmt.Errorf("%s: it is being deleted", subject)
+			return fmt.Errorf("%s: the Etcd resource is being deleted", subject)
 		case t.UID == "":
 			return fmt.Errorf("%s: the task has no UID", subject)
 		}
@@ -248,7 +248,7 @@ func (c *Client) SetCapacity(ctx context.Context, cluster *model.Cluster, size r
 		case err != nil:
 			return err
 		case etcd == nil:
-			return fmt.Errorf("%s: there is none", subject)
+			return fmt.Errorf("%s: the Etcd resource does not exist", subject)
 		}
 		text, _, _ := unstructured.NestedString(etcd.Object, "spec", "storageCapacity")
 		if has, err := resource.ParseQuantity(text); err == nil && has.Cmp(size) == 0 {

@@ -25,7 +25,7 @@ func Hint(err error) string {
 	case apierrors.IsUnauthorized(err):
 		return "; log in again, or use another --context"
 	case Unreachable(err) && atDefaultAddress(err):
-		return "; that is the address without a kubeconfig: set --kubeconfig or KUBECONFIG"
+		return "; this default address is used when no kubeconfig is found, so set --kubeconfig or KUBECONFIG"
 	case Unreachable(err):
 		return "; check that the cluster is running and that --context is right"
 	default:

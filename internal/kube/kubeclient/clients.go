@@ -35,7 +35,7 @@ type Clients struct {
 func New(cfg *rest.Config) (*Clients, error) {
 	client, err := rest.HTTPClientFor(cfg)
 	if err != nil {
-		return nil, fmt.Errorf("making a client of workloads: %w", err)
+		return nil, fmt.Errorf("creating a Kubernetes client: %w", err)
 	}
 	var errs [6]error
 	c := &Clients{Config: cfg}
@@ -46,7 +46,7 @@ func New(cfg *rest.Config) (*Clients, error) {
 	c.Authorization, errs[4] = authorizationv1client.NewForConfigAndClient(cfg, client)
 	c.Network, errs[5] = networkingv1client.NewForConfigAndClient(cfg, client)
 	if err := errors.Join(errs[:]...); err != nil {
-		return nil, fmt.Errorf("making a client of workloads: %w", err)
+		return nil, fmt.Errorf("creating a Kubernetes client: %w", err)
 	}
 	return c, nil
 }

@@ -48,5 +48,5 @@ func Refuse(err error) error { return unsafeError{err} }
 
 // PolicyAdvice is the advice for an admission policy that reads tasks and is not in effect. The API server's admission plugin looks up the
 // tasks' kind only every 30 seconds.
-var PolicyAdvice = "if the API server has just started, try again in 30 seconds; otherwise run " +
-	advice.Plugin("install").Quoted() + " (Kubernetes 1.30 or later)"
+var PolicyAdvice = "If the API server has just started, try again in 30 seconds. Otherwise run " +
+	advice.Plugin("install").Quoted() + " (the policy requires Kubernetes 1.30 or later)"

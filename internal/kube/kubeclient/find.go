@@ -33,7 +33,7 @@ func (c *Clients) FindPod(ctx context.Context, namespace, name string) (*corev1.
 
 // FindClaim reads a PVC. It returns nil if the PVC does not exist.
 func (c *Clients) FindClaim(ctx context.Context, namespace, name string) (*corev1.PersistentVolumeClaim, error) {
-	return Find(ctx, c.Core.PersistentVolumeClaims(namespace).Get, "claim", name)
+	return Find(ctx, c.Core.PersistentVolumeClaims(namespace).Get, "PVC", name)
 }
 
 // FindVolume reads a PersistentVolume. It returns nil if the volume does not exist.

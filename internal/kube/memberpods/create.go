@@ -38,20 +38,20 @@ func (c *Client) createMemberPod(ctx context.Context, namespace, setName, setUID
 		return err
 	}
 	if m == nil || m.SetUID != setUID || m.Set.DeletionTimestamp != nil {
-		return fmt.Errorf("it is gone, is being deleted, or has another UID than %s", setUID)
+		return fmt.Errorf("the StatefulSet with UID %s is gone or is being deleted", setUID)
 	}
 	set := &m.Set
 	ordinal, err := strconv.Atoi(strings.TrimPrefix(name, setName+"-"))
 	index := ordinal - int(ptr.Deref(set.Spec.Ordinals, appsv1.StatefulSetOrdinals{}).Start)
 	if err != nil || index < 0 || index >= int(ptr.Deref(set.Spec.Replicas, 1)) {
-		return errors.New("it is not one of its replicas")
+		return errors.New("the pod is not one of the StatefulSet's replicas")
 	}
 	for _, template := range set.Spec.VolumeClaimTemplates {
 		claim := model.ClaimName(template.Name, name)
 		if found, err := c.api.FindClaim(ctx, namespace, claim); err != nil {
 			return err
 		} else if found == nil || found.DeletionTimestamp != nil {
-			return fmt.Errorf("claim %s is missing or being deleted", claim)
+			return fmt.Errorf("PVC %s is missing or being deleted", claim)
 		}
 	}
 	return c.CreatePodOf(ctx, set, name, revisionFor(set, index), nil)

@@ -125,7 +125,7 @@ func (c *Client) deletePod(ctx context.Context, namespace, name, uid string, may
 			return err
 		}
 		if kubeclient.PodReady(pod) && !mayBeReady {
-			return fmt.Errorf("pod %s/%s is not deleted: it is ready, so it must be evicted", namespace, name)
+			return fmt.Errorf("pod %s/%s was not deleted, because a ready pod must be evicted", namespace, name)
 		}
 		err = c.api.Core.Pods(namespace).Delete(ctx, name, kubeclient.Preconditions(pod.UID, pod.ResourceVersion))
 		if err != nil && !apierrors.IsNotFound(err) {
@@ -159,7 +159,7 @@ func (c *Client) ConfirmEvictionsDenied(ctx context.Context, namespace, pod, uid
 		return false, err
 	})
 	if err == nil && !denied {
-		err = fmt.Errorf("ValidatingAdmissionPolicy %s is not in force for pod %s/%s, so a drain could evict a voter: %s",
+		err = fmt.Errorf("ValidatingAdmissionPolicy %s is not in force for pod %s/%s, so a drain could evict a voter. %s",
 			evictionPolicy, namespace, pod, kubeclient.PolicyAdvice)
 	}
 	return err

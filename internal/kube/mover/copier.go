@@ -92,7 +92,7 @@ func (c *Client) FinishCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 		err = checkStopped(t, m, member)
 	}
 	if err != nil {
-		return fmt.Errorf("requesting the last pass: %w", err)
+		return fmt.Errorf("requesting the last pass of the copy: %w", err)
 	}
 	if state := copierState(copier, member); copier != nil && !state.Stale {
 		if state.Requested == member.UID {
@@ -101,7 +101,7 @@ func (c *Client) FinishCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 		if takesRequest(copier) {
 			patch := kubeclient.JSONPatch(kubeclient.SameUID(state.UID), kubeclient.Op("add", "/metadata/annotations/"+kubeclient.EscapePointer(v1alpha1.AnnotationLastPass), member.UID))
 			if _, err := c.api.Core.Pods(t.Namespace).Patch(ctx, copier.Name, types.JSONPatchType, patch, kubeclient.PatchOptions()); err != nil {
-				return fmt.Errorf("requesting the last pass of pod %s/%s: %w", t.Namespace, copier.Name, err)
+				return fmt.Errorf("requesting the last pass of the copy from pod %s/%s: %w", t.Namespace, copier.Name, err)
 			}
 			return nil
 		}
@@ -125,7 +125,7 @@ func (c *Client) FinishCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 // copySources reads the member's PVCs, which must still be the PVCs from before the move.
 func (c *Client) copySources(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) ([]*corev1.PersistentVolumeClaim, error) {
 	if len(m.Claims) == 0 {
-		return nil, fmt.Errorf("copying the volumes of pod %s/%s: no claim is named", t.Namespace, m.Pod)
+		return nil, fmt.Errorf("copying the volumes of pod %s/%s: no PVC is specified", t.Namespace, m.Pod)
 	}
 	var sources []*corev1.PersistentVolumeClaim
 	for _, move := range m.Claims {
@@ -134,14 +134,14 @@ func (c *Client) copySources(ctx context.Context, t *v1alpha1.EtcdMemberTask, m 
 		case err != nil:
 			return nil, err
 		case claim == nil || claim.DeletionTimestamp != nil:
-			err = fmt.Errorf("there is no claim of UID %s, or it is being deleted", move.UID)
+			err = fmt.Errorf("the PVC with UID %s is gone or is being deleted", move.UID)
 		case claim.Status.Phase != corev1.ClaimBound:
-			err = errors.New("it has no volume")
+			err = errors.New("the PVC is not bound to a volume")
 		case ptr.Deref(claim.Spec.VolumeMode, "") == corev1.PersistentVolumeBlock:
-			err = errors.New("it is a block device, and only files can be copied")
+			err = errors.New("the volume is a block device, and only files can be copied")
 		}
 		if err != nil {
-			return nil, fmt.Errorf("copying claim %s/%s: %w", t.Namespace, move.Name, err)
+			return nil, fmt.Errorf("copying PVC %s/%s: %w", t.Namespace, move.Name, err)
 		}
 		sources = append(sources, claim)
 	}
@@ -157,7 +157,7 @@ func (c *Client) singleMount(ctx context.Context, namespace string, state *model
 	}
 	name, patch := state.Claims[i].StandIn.Name, fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"true"}}}`, worker.AnnotationSingleMount)
 	if _, err := c.api.Core.PersistentVolumeClaims(namespace).Patch(ctx, name, types.MergePatchType, patch, kubeclient.PatchOptions()); err != nil {
-		return false, fmt.Errorf("noting a failed mount on claim %s/%s: %w", namespace, name, err)
+		return false, fmt.Errorf("recording a failed mount on PVC %s/%s: %w", namespace, name, err)
 	}
 	return true, nil
 }

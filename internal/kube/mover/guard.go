@@ -108,7 +108,7 @@ func (c *Client) guardInForce(ctx context.Context, t *v1alpha1.EtcdMemberTask, m
 		case err == nil, apierrors.IsAlreadyExists(err), apierrors.IsForbidden(err), kubeclient.IsDenied(err):
 			return false, nil
 		default:
-			return false, fmt.Errorf("checking policy %s with a dry run for claim %s/%s: %w", guardPolicy, t.Namespace, move.Name, err)
+			return false, fmt.Errorf("checking policy %s with a dry run for PVC %s/%s: %w", guardPolicy, t.Namespace, move.Name, err)
 		}
 	}
 	return true, nil

@@ -30,7 +30,7 @@ func (c *Client) HoldMember(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 	for _, move := range m.Claims {
 		err := c.api.Core.PersistentVolumeClaims(t.Namespace).Delete(ctx, move.Name, metav1.DeleteOptions{DryRun: []string{metav1.DryRunAll}})
 		if err != nil && !apierrors.IsNotFound(err) {
-			return "", fmt.Errorf("claim %s/%s could not be replaced, as a dry run of its deletion shows: %w", t.Namespace, move.Name, err)
+			return "", fmt.Errorf("PVC %s/%s cannot be replaced, because a dry run of the deletion failed: %w", t.Namespace, move.Name, err)
 		}
 	}
 	records, err := c.recordClaims(ctx, t, m, "")
@@ -39,13 +39,13 @@ func (c *Client) HoldMember(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 	}
 	for _, move := range m.Claims {
 		if _, recorded := records[move.Name]; !recorded {
-			return "", fmt.Errorf("holding pod %s/%s: there is no claim %s of UID %s", t.Namespace, m.Pod, move.Name, move.UID)
+			return "", fmt.Errorf("holding pod %s/%s: there is no PVC %s with UID %s", t.Namespace, m.Pod, move.Name, move.UID)
 		}
 	}
 	if inForce, err := kubeclient.Settle(ctx, func() (bool, error) { return c.guardInForce(ctx, t, m, records) }); err != nil {
 		return "", err
 	} else if !inForce {
-		return "", fmt.Errorf("holding pod %s/%s: ValidatingAdmissionPolicy %s is not in force, so the member could start on an empty volume: %s",
+		return "", fmt.Errorf("holding pod %s/%s: ValidatingAdmissionPolicy %s is not in force, so the member could start on an empty volume. %s",
 			t.Namespace, m.Pod, guardPolicy, kubeclient.PolicyAdvice)
 	}
 	pod, err := c.api.FindPod(ctx, t.Namespace, m.Pod)
@@ -57,7 +57,7 @@ func (c *Client) HoldMember(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 	}
 	switch held := heldPod(t, pod); {
 	case !isHeldPod(m, held):
-		return "", fmt.Errorf("holding pod %s/%s: its UID is %q and not %q: it was deleted or created meanwhile", t.Namespace, m.Pod, held.UID, m.PodUID)
+		return "", fmt.Errorf("holding pod %s/%s: the pod was deleted or created meanwhile (found UID %q, expected %q)", t.Namespace, m.Pod, held.UID, m.PodUID)
 	case held.Held:
 		return held.UID, nil
 	default:
@@ -156,7 +156,7 @@ func (c *Client) checkBound(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 		if apierrors.HasStatusCause(c.tryEmptyClaim(ctx, t.Namespace, move.Name, nil), corev1.NamespaceTerminatingCause) {
 			return nil // No pod can be created, and the finalizer would block the namespace's deletion.
 		}
-		return fmt.Errorf("claim %s is not bound to the %s volume %s", move.Name, on, wanted)
+		return fmt.Errorf("PVC %s is not bound to the %s volume %s", move.Name, on, wanted)
 	}
 	return nil
 }

@@ -78,7 +78,7 @@ func (c *Client) nodeFor(ctx context.Context, w worker.Builder, stand *corev1.Pe
 	}
 	class, err := c.volumes.ImmediateClassOf(ctx, stand)
 	if err != nil {
-		return "", fmt.Errorf("trying claim %s/%s: %w", stand.Namespace, stand.Name, err)
+		return "", fmt.Errorf("checking PVC %s/%s with a dry run: %w", stand.Namespace, stand.Name, err)
 	}
 	if class == nil {
 		return "", nil
@@ -93,7 +93,7 @@ func (c *Client) nodeFor(ctx context.Context, w worker.Builder, stand *corev1.Pe
 		return scout.Spec.NodeName != "", err
 	})
 	if err == nil && !scheduled {
-		err = fmt.Errorf("finding a node for the volume of claim %s/%s: %s", stand.Namespace, stand.Name, worker.WhyPending(scout, nil, nil))
+		err = fmt.Errorf("finding a node for the volume of PVC %s/%s: %s", stand.Namespace, stand.Name, worker.WhyPending(scout, nil, nil))
 	}
 	return scout.Spec.NodeName, errors.Join(err, c.api.Core.Pods(scout.Namespace).Delete(ctx, scout.Name, metav1.DeleteOptions{GracePeriodSeconds: new(int64)}))
 }

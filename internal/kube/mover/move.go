@@ -95,7 +95,7 @@ func (c *Client) moveOrigins(ctx context.Context, t *v1alpha1.EtcdMemberTask, m 
 		o.Asked = model.ClaimIntent{StorageClass: move.StorageClass, AttributesClass: move.AttributesClass}
 		switch {
 		case m.Join != nil && o.Template == nil:
-			return nil, nil, fmt.Errorf("StatefulSet %s/%s has no template for claim %s that etcd uses", t.Namespace, found.Set.Name, move.Name)
+			return nil, nil, fmt.Errorf("etcd uses no volume claim template of StatefulSet %s/%s that matches PVC %s", t.Namespace, found.Set.Name, move.Name)
 		case move.Size != nil && move.SizeImplied:
 			o.Intent.Size = move.Size.Value()
 		case move.Size != nil:

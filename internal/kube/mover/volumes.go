@@ -84,13 +84,13 @@ func (c *Client) BindVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, m 
 func (c *Client) readSwap(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, move ClaimMove, to Volumes) (s volumes.Swap, err error) {
 	wanted, other := move.volumes(to)
 	if wanted == "" || to == AnyVolumes {
-		return s, fmt.Errorf("binding claim %s/%s: its %s volume is unknown", t.Namespace, move.Name, to)
+		return s, fmt.Errorf("binding PVC %s/%s: the %s volume is unknown", t.Namespace, move.Name, to)
 	}
 	s = volumes.Swap{Namespace: t.Namespace, Name: move.Name, Volume: wanted, StandIn: volumes.CopyStandIn(t, move.Name)}
 	s.Vacate = func(claim *corev1.PersistentVolumeClaim) error {
 		// Delete only the PVC from before the move, a PVC that an earlier call created, or a PVC without data.
 		if has := claim.Spec.VolumeName; string(claim.UID) != move.UID && has != "" && has != other && has != wanted {
-			return fmt.Errorf("claim %s/%s is not deleted: somebody has created it again, with volume %s", t.Namespace, move.Name, has)
+			return fmt.Errorf("PVC %s/%s was not deleted, because another client has recreated the PVC with volume %s", t.Namespace, move.Name, has)
 		}
 		return c.vacateHeld(ctx, t, m, claim)
 	}
@@ -119,7 +119,7 @@ func (c *Client) beginSwaps(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 				continue
 			}
 			if pv == nil || pv.Spec.PersistentVolumeReclaimPolicy != corev1.PersistentVolumeReclaimRetain {
-				return nil, fmt.Errorf("claim %s/%s is not replaced: volume %q is not retained, or does not exist", t.Namespace, move.Name, name)
+				return nil, fmt.Errorf("PVC %s/%s was not replaced, because volume %q is not retained or does not exist", t.Namespace, move.Name, name)
 			}
 		}
 	}
@@ -142,7 +142,7 @@ func (c *Client) beginSwaps(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 		forOtherPod := !begun && m.Join == nil && token != member.UID
 		copierDisagrees := copier != nil && state.Completed != token
 		if token == "" || forOtherPod || copierDisagrees {
-			return nil, fmt.Errorf("the claims of pod %s/%s are not replaced: no last pass was completed since the member has stopped", t.Namespace, m.Pod)
+			return nil, fmt.Errorf("the PVCs of pod %s/%s were not replaced, because no last pass of the copy has completed since the member stopped", t.Namespace, m.Pod)
 		}
 	}
 	if gone, err := c.removeCopier(ctx, t, m, completed); !gone {
@@ -159,7 +159,7 @@ func (c *Client) vacateHeld(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 	}
 	pods, err := c.api.Core.Pods(t.Namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
-		return fmt.Errorf("listing the pods that may use claim %s/%s: %w", t.Namespace, claim.Name, err)
+		return fmt.Errorf("listing the pods that may use PVC %s/%s: %w", t.Namespace, claim.Name, err)
 	}
 	var member *corev1.Pod
 	for i := range pods.Items {
@@ -170,11 +170,11 @@ func (c *Client) vacateHeld(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 		if pod.Name == m.Pod {
 			member = pod
 		} else if uses && !kubeclient.PodFinished(pod) {
-			return fmt.Errorf("claim %s/%s is not deleted: pod %s uses it: delete that pod, or wait until it has ended", t.Namespace, claim.Name, pod.Name)
+			return fmt.Errorf("PVC %s/%s was not deleted, because pod %s uses the PVC. Delete that pod, or wait until that pod has finished", t.Namespace, claim.Name, pod.Name)
 		}
 	}
 	if err := checkStopped(t, m, heldPod(t, member)); err != nil {
-		return fmt.Errorf("claim %s/%s is not deleted: %w", t.Namespace, claim.Name, err)
+		return fmt.Errorf("PVC %s/%s was not deleted: %w", t.Namespace, claim.Name, err)
 	}
 	if err := c.volumes.DeleteClaim(ctx, t.Namespace, claim.Name, string(claim.UID)); err != nil {
 		return err
@@ -182,7 +182,7 @@ func (c *Client) vacateHeld(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 	patch := fmt.Appendf(nil, `{"metadata":{"uid":%q,"$deleteFromPrimitiveList/finalizers":[%q]}}`, claim.UID, volumes.ClaimProtection)
 	_, err = c.api.Core.PersistentVolumeClaims(t.Namespace).Patch(ctx, claim.Name, types.StrategicMergePatchType, patch, kubeclient.PatchOptions())
 	if err != nil && !apierrors.IsNotFound(err) {
-		return fmt.Errorf("removing finalizer %s of claim %s/%s: %w", volumes.ClaimProtection, t.Namespace, claim.Name, err)
+		return fmt.Errorf("removing finalizer %s of PVC %s/%s: %w", volumes.ClaimProtection, t.Namespace, claim.Name, err)
 	}
 	return nil
 }
@@ -191,7 +191,7 @@ func (c *Client) vacateHeld(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 func recordedClaim(r volumes.ClaimRecords, move ClaimMove, pv *corev1.PersistentVolume) (*corev1.PersistentVolumeClaim, error) {
 	record, ok := r[move.Name]
 	if !ok {
-		return nil, fmt.Errorf("creating claim %s again: it is not in the task's annotation %s", move.Name, v1alpha1.AnnotationHeldClaimRecords)
+		return nil, fmt.Errorf("recreating PVC %s: the PVC is not recorded in the task's annotation %s", move.Name, v1alpha1.AnnotationHeldClaimRecords)
 	}
 	switch {
 	case pv.Name != move.NewVolume:

@@ -115,9 +115,9 @@ func (a attempt) result() model.ImageTrial {
 	case failures >= definiteFailures:
 		return model.ImageTrial{Failure: failure}
 	case a.hasEnded():
-		return model.ImageTrial{Skipped: fmt.Sprintf("pod %s has ended: %s", a.pod.Name, cmp.Or(a.pod.Status.Message, a.pod.Status.Reason, "it was deleted"))}
+		return model.ImageTrial{Skipped: fmt.Sprintf("pod %s has ended: %s", a.pod.Name, cmp.Or(a.pod.Status.Message, a.pod.Status.Reason, "the pod was deleted"))}
 	case a.age() > pullTimeout && a.pull.Failure == "":
-		return model.ImageTrial{Skipped: fmt.Sprintf("pod %s has not pulled them within %s", a.pod.Name, pullTimeout)}
+		return model.ImageTrial{Skipped: fmt.Sprintf("pod %s has not pulled the images within %s", a.pod.Name, pullTimeout)}
 	}
 	return model.ImageTrial{Pod: a.pod.Name}
 }

@@ -111,9 +111,9 @@ func (t *Trial) lookUp(ctx context.Context) (*needs, error) {
 	for _, r := range slices.SortedFunc(maps.Keys(all), func(a, b reference) int { return cmp.Compare(a.String(), b.String()) }) {
 		switch lacking, err := t.lacking(ctx, r, all[r]); {
 		case apierrors.IsForbidden(err):
-			n.unchecked = append(n.unchecked, r.String()+" (no right to read it)")
+			n.unchecked = append(n.unchecked, r.String()+" (no read permission)")
 		case apierrors.IsNotFound(err) && r.kind == kindSecret && syncsSecrets:
-			n.unchecked = append(n.unchecked, r.String()+" (a CSI driver may create it)")
+			n.unchecked = append(n.unchecked, r.String()+" (a CSI driver may create the Secret)")
 		case apierrors.IsNotFound(err):
 			n.missing = append(n.missing, r.String())
 		case err != nil:

@@ -28,7 +28,7 @@ func (t *Trial) Settings(ctx context.Context, name string) (*model.NextPod, erro
 	flags := podspec.Read(podspec.Pod{Set: set, Name: name, Container: container, ConfigMap: t.files.Data}).Flags
 	var known bool
 	if next.ForcesNewCluster, known = flags.ForcesNewCluster(); !known {
-		next.Unchecked = []string{"--force-new-cluster (a script or a Secret decides it)"}
+		next.Unchecked = []string{"--force-new-cluster (the value depends on a script or a Secret)"}
 	}
 	next.Image.To, next.ChecksHashes = container.Image, flags.ChecksHashesAtStart()
 	if i := slices.IndexFunc(t.Pods, func(p corev1.Pod) bool { return p.Name == name }); i >= 0 {

@@ -51,7 +51,7 @@ func (t *Trial) Pod(ctx context.Context, name string) (*model.NextPod, error) {
 		err = t.admitPod(ctx, next, name)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("trying the next pod %s/%s: %w", t.Set.Set.Namespace, name, err)
+		return nil, fmt.Errorf("checking the replacement pod %s/%s: %w", t.Set.Set.Namespace, name, err)
 	}
 	return next, nil
 }
@@ -98,7 +98,7 @@ func (t *Trial) Claim(ctx context.Context, next *model.NextPod, name string, ori
 		return nil
 	}
 	if err := t.judge(next, "persistentvolumeclaims", err); err != nil {
-		return fmt.Errorf("trying the next claim %s/%s: %w", t.Set.Set.Namespace, claim.Name, err)
+		return fmt.Errorf("checking the replacement PVC %s/%s: %w", t.Set.Set.Namespace, claim.Name, err)
 	}
 	return nil
 }
@@ -127,7 +127,7 @@ func (t *Trial) judge(next *model.NextPod, resource string, err error) error {
 	case apierrors.IsAlreadyExists(err): // Admission runs before the check for existence.
 	case apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause): // The task ends anyway.
 	case says("cannot create resource"):
-		next.Unchecked = append(next.Unchecked, unchecked+" (no right to create them)")
+		next.Unchecked = append(next.Unchecked, unchecked+" (no permission to create them)")
 	case says("does not support dry run"), says("status unknown for quota"), apierrors.IsMethodNotSupported(err), t.Task == "" && personal:
 		next.Unchecked = append(next.Unchecked, unchecked+" ("+err.Error()+")")
 	case kubeclient.IsRefusal(err), apierrors.IsBadRequest(err), says("failed calling webhook"):

@@ -58,7 +58,7 @@ func (r *Reader) Read(ctx context.Context, name string, old, fresh []string) (mo
 		}
 	}
 	if err != nil {
-		return facts, fmt.Errorf("finding a node for the next pod %s/%s: %w", r.Set.Namespace, name, err)
+		return facts, fmt.Errorf("finding a node for the replacement pod %s/%s: %w", r.Set.Namespace, name, err)
 	}
 	return facts, nil
 }
@@ -138,7 +138,7 @@ func (r *Reader) fitting(ctx context.Context, next safety.NextPod, own *corev1.N
 	nodes, err := r.listNodes(ctx)
 	zonal := slices.ContainsFunc(next.Volumes, func(v *corev1.PersistentVolume) bool { return v.Spec.NodeAffinity != nil })
 	if apierrors.IsForbidden(err) && ownUnfit != "" && zonal {
-		return nil, ownUnfit + "; other nodes are unknown without the right to list nodes", nil
+		return nil, ownUnfit + ", and the permission to list other nodes is missing", nil
 	}
 	if err != nil {
 		return nil, "", err

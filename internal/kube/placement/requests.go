@@ -38,7 +38,7 @@ func (r *Reader) checkRequests(ctx context.Context, next safety.NextPod, pod *co
 		return requestCheck{}, nil
 	}
 	if _, isResized := pod.Annotations[annotationVPA]; isResized {
-		return requestCheck{skipped: "a VerticalPodAutoscaler decides them"}, nil
+		return requestCheck{skipped: "a VerticalPodAutoscaler sets the requests"}, nil
 	}
 	var found requestCheck
 	var err error
@@ -49,7 +49,7 @@ func (r *Reader) checkRequests(ctx context.Context, next safety.NextPod, pod *co
 	}
 	shortage := found.failure
 	if next.PinnedTo(own) {
-		return requestCheck{failure: shortage + ". Its volume is bound to that node. Lower the requests in the pod template, or move other pods off the node"}, nil
+		return requestCheck{failure: shortage + ". The member's volume is bound to that node. Lower the requests in the pod template, or move other pods off the node"}, nil
 	}
 	nodes, err := r.listNodes(ctx)
 	if apierrors.IsForbidden(err) {

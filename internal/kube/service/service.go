@@ -40,7 +40,7 @@ func (s Service) Pod(ctx context.Context, core corev1client.CoreV1Interface) (st
 	}
 	i := slices.IndexFunc(service.Spec.Ports, func(p corev1.ServicePort) bool { return int(p.Port) == s.Port })
 	if i < 0 || len(service.Spec.Selector) == 0 {
-		return "", 0, fmt.Errorf("no port-forward is possible to Service %s/%s, which lacks port %d or a selector: name another address", s.Namespace, s.Name, s.Port)
+		return "", 0, fmt.Errorf("cannot port-forward to Service %s/%s, which lacks port %d or a selector. Specify another address", s.Namespace, s.Name, s.Port)
 	}
 	pods, err := core.Pods(s.Namespace).List(ctx, metav1.ListOptions{LabelSelector: labels.FormatLabels(service.Spec.Selector)})
 	if err != nil {

@@ -54,7 +54,7 @@ func (c *Client) judgeJob(ctx context.Context, job *batchv1.Job, pods []corev1.P
 	}
 	for _, ended := range job.Status.Conditions {
 		if ended.Status == corev1.ConditionTrue && (ended.Type == batchv1.JobFailed || ended.Type == batchv1.JobComplete) {
-			message := fmt.Sprintf("Job %s has ended as %s, and no pod has its result: %s", job.Name, ended.Type, ended.Message)
+			message := fmt.Sprintf("Job %s has ended as %s, but no pod has reported a result: %s", job.Name, ended.Type, ended.Message)
 			return worker.Outcome{Ended: true, Message: message}, false, nil
 		}
 	}
@@ -66,6 +66,6 @@ func (c *Client) judgeJob(ctx context.Context, job *batchv1.Job, pods []corev1.P
 	if len(pods) > 0 {
 		return worker.Outcome{Message: worker.WhyPending(&pods[0], nil, warnings)}, age > worker.MountWithin, err
 	}
-	o.Message = fmt.Sprintf("Job %s has no pod: %s", job.Name, cmp.Or(warnings[job.UID], "its controller has not created one"))
+	o.Message = fmt.Sprintf("Job %s has no pod: %s", job.Name, cmp.Or(warnings[job.UID], "the Job controller has not created one"))
 	return o, warnings[job.UID] != "" || age > worker.MountWithin, err
 }

@@ -49,7 +49,7 @@ func (c *Client) RenewSnapshotSecrets(ctx context.Context, cluster model.Key, ac
 	patch := kubeclient.JSONPatch(kubeclient.Op("test", "/metadata/resourceVersion", job.ResourceVersion),
 		kubeclient.Op("replace", fmt.Sprintf("/spec/jobTemplate/spec/template/spec/volumes/%d/projected/sources", i), want.Projected.Sources))
 	if _, err := jobs.Patch(ctx, name, types.JSONPatchType, patch, kubeclient.PatchOptions()); err != nil {
-		return false, fmt.Errorf("giving CronJob %s/%s the Secrets of %s: %w", cluster.Namespace, name, cluster.Resource(), err)
+		return false, fmt.Errorf("updating CronJob %s/%s to use the Secrets of %s: %w", cluster.Namespace, name, cluster.Resource(), err)
 	}
 	return true, nil
 }

@@ -127,7 +127,7 @@ func decode(text string) (*Manifest, error) {
 	}
 	uid := object.GetAnnotations()[v1alpha1.AnnotationSetUID]
 	if uid == "" {
-		return nil, fmt.Errorf("it has no annotation %s", v1alpha1.AnnotationSetUID)
+		return nil, fmt.Errorf("the manifest has no annotation %s", v1alpha1.AnnotationSetUID)
 	}
 	return NewManifest(object, uid)
 }
@@ -178,7 +178,7 @@ func (c *Client) ReadManifest(ctx context.Context, t *v1alpha1.EtcdMemberTask) (
 func (c *Client) needManifest(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*Manifest, error) {
 	m, err := c.needStrategy(ctx, t)
 	if err == nil && m.ChangedFor(t) {
-		return nil, fmt.Errorf("the manifest in key %s of ConfigMap %s/%s was changed since the task stored it, and is not used",
+		return nil, fmt.Errorf("the manifest in key %s of ConfigMap %s/%s was changed after being stored, so the task does not use the manifest",
 			manifestKey(t), t.Namespace, v1alpha1.BootstrapRecordName(t.Spec.ClusterRef))
 	}
 	return m, err
@@ -193,9 +193,9 @@ func (c *Client) needStrategy(ctx context.Context, t *v1alpha1.EtcdMemberTask) (
 	name := v1alpha1.BootstrapRecordName(t.Spec.ClusterRef)
 	switch {
 	case m == nil:
-		return nil, fmt.Errorf("there is no manifest of the StatefulSet in key %s of ConfigMap %s/%s: it was deleted", manifestKey(t), t.Namespace, name)
+		return nil, fmt.Errorf("the stored manifest of the StatefulSet was deleted from key %s of ConfigMap %s/%s", manifestKey(t), t.Namespace, name)
 	case t.Status.Workload != nil && t.Status.Workload.OldSetUID != "" && m.SetUID != string(t.Status.Workload.OldSetUID):
-		return nil, fmt.Errorf("the manifest in key %s of ConfigMap %s/%s is of a StatefulSet with UID %s, but the task recorded %s: it was changed", manifestKey(t), t.Namespace, name, m.SetUID, t.Status.Workload.OldSetUID)
+		return nil, fmt.Errorf("the manifest in key %s of ConfigMap %s/%s was changed. The manifest describes a StatefulSet with UID %s, but the task recorded %s", manifestKey(t), t.Namespace, name, m.SetUID, t.Status.Workload.OldSetUID)
 	}
 	return m, nil
 }
@@ -210,11 +210,11 @@ func (c *Client) KeepManifest(ctx context.Context, cluster *model.Cluster, t *v1
 	case err != nil:
 		return nil, err
 	case m == nil:
-		return nil, fmt.Errorf("storing the manifest of StatefulSet %s/%s: there is none", namespace, name)
+		return nil, fmt.Errorf("storing the manifest of StatefulSet %s/%s: the StatefulSet does not exist", namespace, name)
 	case m.SetUID != setUID:
-		return nil, fmt.Errorf("storing the manifest of StatefulSet %s/%s: its UID is %s and no longer %s: it was deleted and created again", namespace, name, m.SetUID, setUID)
+		return nil, fmt.Errorf("storing the manifest of StatefulSet %s/%s: the StatefulSet was deleted and created again (found UID %s, expected %s)", namespace, name, m.SetUID, setUID)
 	case m.Object.GetDeletionTimestamp() != nil:
-		return nil, fmt.Errorf("storing the manifest of StatefulSet %s/%s: it is being deleted", namespace, name)
+		return nil, fmt.Errorf("storing the manifest of StatefulSet %s/%s: the StatefulSet is being deleted", namespace, name)
 	case t.UID == "":
 		return nil, fmt.Errorf("storing the manifest of StatefulSet %s/%s: the task has no UID", namespace, name)
 	}
@@ -276,9 +276,9 @@ func (c *Client) store(ctx context.Context, cluster *model.Cluster, t *v1alpha1.
 	case err != nil:
 		return err
 	case !bootstrap.IsRecord(record, cluster.Key):
-		return fmt.Errorf("it exists and is not the bootstrap record of %s: find out who uses it", cluster.Key.Resource())
+		return fmt.Errorf("the ConfigMap exists and is not the bootstrap record of %s. Find out who uses the ConfigMap", cluster.Key.Resource())
 	case record.GetDeletionTimestamp() != nil:
-		return fmt.Errorf("it is being deleted")
+		return fmt.Errorf("the ConfigMap is being deleted")
 	}
 	switch was, kept := bootstrap.Data(record)[key]; {
 	case was == text:
@@ -286,7 +286,7 @@ func (c *Client) store(ctx context.Context, cluster *model.Cluster, t *v1alpha1.
 	case kept:
 		// The StatefulSet may have changed since the manifest was stored, but the UID must be the same.
 		if m, err := decode(was); err != nil || m.SetUID != setUID {
-			return fmt.Errorf("it has the manifest of another StatefulSet for this task, in key %s", key)
+			return fmt.Errorf("the task's key %s already contains the manifest of another StatefulSet", key)
 		}
 	}
 	patch, err := json.Marshal(map[string]any{
@@ -305,7 +305,7 @@ func (c *Client) store(ctx context.Context, cluster *model.Cluster, t *v1alpha1.
 
 func readBack(record *unstructured.Unstructured, key, text string) error {
 	if bootstrap.Data(record)[key] != text {
-		return fmt.Errorf("the API server has not stored it as written: an admission webhook or policy may have changed it")
+		return fmt.Errorf("the API server has not stored the manifest as written. An admission webhook or policy may have changed the request")
 	}
 	return nil
 }

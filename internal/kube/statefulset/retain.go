@@ -43,7 +43,7 @@ func ReleaseVolumes(ctx context.Context, core corev1client.CoreV1Interface, set 
 func changePolicies(ctx context.Context, core corev1client.CoreV1Interface, set *appsv1.StatefulSet, change func(*corev1.PersistentVolume) (string, *string)) error {
 	claims, err := core.PersistentVolumeClaims(set.Namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
-		return fmt.Errorf("listing the claims of StatefulSet %s/%s: %w", set.Namespace, set.Name, err)
+		return fmt.Errorf("listing the PVCs of StatefulSet %s/%s: %w", set.Namespace, set.Name, err)
 	}
 	for _, claim := range claims.Items {
 		if !claimOf(set, claim.Name) || claim.Status.Phase != corev1.ClaimBound || claim.DeletionTimestamp != nil {

@@ -46,8 +46,8 @@ func AwaitGuard(ctx context.Context, client dynamic.Interface, namespace, pod st
 	case answer != nil:
 		return fmt.Errorf("checking policy %s with a dry run for pod %s/%s: %w", rolloutPolicy, namespace, pod, answer)
 	}
-	return fmt.Errorf("ValidatingAdmissionPolicy %s is not in force for pod %s/%s, so a rolling update could stop a second member: "+
-		"if the API server has just started, try again in 30 seconds; otherwise run '%s'", rolloutPolicy, namespace, pod, advice.Plugin("install"))
+	return fmt.Errorf("ValidatingAdmissionPolicy %s is not in force for pod %s/%s, so a rolling update could stop a second member. "+
+		"If the API server has just started, try again in 30 seconds. Otherwise run '%s'", rolloutPolicy, namespace, pod, advice.Plugin("install"))
 }
 
 // Wake makes the StatefulSet controller retry without waiting for its backoff. Wake sets an annotation and then removes it, which leaves no
@@ -57,7 +57,7 @@ func Wake(ctx context.Context, client dynamic.Interface, namespace, name string)
 		patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%s}}}`, annotationWake, value)
 		options := metav1.PatchOptions{FieldManager: v1alpha1.FieldManagerController}
 		if _, err := client.Resource(Resource).Namespace(namespace).Patch(ctx, name, types.MergePatchType, patch, options); err != nil {
-			return fmt.Errorf("annotating StatefulSet %s/%s, so that its controller continues: %w", namespace, name, err)
+			return fmt.Errorf("annotating StatefulSet %s/%s, so that the StatefulSet controller continues: %w", namespace, name, err)
 		}
 	}
 	return nil

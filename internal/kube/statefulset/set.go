@@ -66,16 +66,16 @@ func (m *Manifest) Wanted(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*
 	subject := fmt.Sprintf("StatefulSet %s/%s", m.Set.Namespace, m.Set.Name)
 	used := ClaimTemplates(&m.Set)
 	if len(used) == 0 {
-		return nil, fmt.Errorf("%s has no claim templates", subject)
+		return nil, fmt.Errorf("%s has no volume claim templates", subject)
 	}
 	templates, _, err := unstructured.NestedSlice(wanted.Object, "spec", "volumeClaimTemplates")
 	if err != nil {
-		return nil, fmt.Errorf("reading the claim templates of %s: %w", subject, err)
+		return nil, fmt.Errorf("reading the volume claim templates of %s: %w", subject, err)
 	}
 	for _, template := range templates {
 		object, ok := template.(map[string]any)
 		if !ok {
-			return nil, fmt.Errorf("reading the claim templates of %s: one is a %T", subject, template)
+			return nil, fmt.Errorf("reading the volume claim templates of %s: a template has the unexpected type %T", subject, template)
 		}
 		name, _, _ := unstructured.NestedString(object, "metadata", "name")
 		unstructured.RemoveNestedField(object, "status")
@@ -95,7 +95,7 @@ func (m *Manifest) Wanted(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*
 				continue
 			}
 			if err := unstructured.SetNestedField(object, value, append([]string{"spec"}, strings.Split(field, ".")...)...); err != nil {
-				return nil, fmt.Errorf("changing claim template %s of %s: %w", name, subject, err)
+				return nil, fmt.Errorf("changing volume claim template %s of %s: %w", name, subject, err)
 			}
 		}
 	}
@@ -167,10 +167,11 @@ func (c *Client) dryRun(ctx context.Context, m *Manifest, cluster *model.Cluster
 		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: kubeclient.Shorten(name, "-dry-run-"+template.Name)}, Spec: template.Spec}
 		made, err := c.api.Core.PersistentVolumeClaims(namespace).Create(ctx, claim, options)
 		if err != nil {
-			return fmt.Errorf("claims of template %s of StatefulSet %s/%s can't be created as the task requests: %w", template.Name, namespace, name, err)
+			return fmt.Errorf("the PVCs for template %s of StatefulSet %s/%s cannot be created as the task requests: %w", template.Name, namespace, name, err)
 		}
 		if template.Spec.VolumeAttributesClassName != nil && made.Spec.VolumeAttributesClassName == nil {
-			return fmt.Errorf("claims of template %s of StatefulSet %s/%s can't be created as the task requests: the API server drops their VolumeAttributesClass, because the feature gate VolumeAttributesClass is off", template.Name, namespace, name)
+			return fmt.Errorf("the PVCs for template %s of StatefulSet %s/%s cannot be created as the task requests. "+
+				"The API server drops their VolumeAttributesClass, because the feature gate VolumeAttributesClass is off", template.Name, namespace, name)
 		}
 	}
 	return nil
@@ -189,7 +190,7 @@ func (c *Client) OrphanSet(ctx context.Context, name, uid string, t *v1alpha1.Et
 	case err != nil:
 		return err
 	case StaleManifest(kept, set):
-		return fmt.Errorf("StatefulSet %s/%s is not deleted yet: it was changed after its manifest was stored", namespace, name)
+		return fmt.Errorf("StatefulSet %s/%s is not deleted yet, because the StatefulSet was changed after its manifest was stored", namespace, name)
 	}
 	if err := RetainVolumes(ctx, c.api.Core, &set.Set); err != nil {
 		return err
@@ -215,7 +216,7 @@ func (c *Client) CreateSet(ctx context.Context, cluster *model.Cluster, t *v1alp
 	for _, owner := range m.Object.GetOwnerReferences() {
 		if e := cluster.Etcd.Value; owner.Kind == string(model.KindEtcd) && string(owner.UID) != e.UID {
 			// The owning Etcd resource is gone, so the garbage collector would delete the StatefulSet and the pods.
-			return fmt.Errorf("StatefulSet %s/%s is not created again: it belonged to an Etcd with UID %s, and the Etcd's UID is now %s", namespace, name, owner.UID, cmp.Or(e.UID, "unknown"))
+			return fmt.Errorf("StatefulSet %s/%s was not recreated. The StatefulSet belonged to an Etcd with UID %s, but the Etcd's UID is now %s", namespace, name, owner.UID, cmp.Or(e.UID, "unknown"))
 		}
 	}
 	wanted, err := m.Wanted(cluster, t)
@@ -237,7 +238,7 @@ func (c *Client) RestoreStrategy(ctx context.Context, namespace, name, uid, stra
 	}
 	whole, found, err := unstructured.NestedMap(m.Object.Object, "spec", "updateStrategy")
 	if err != nil || !found || m.Strategy() != strategy {
-		return fmt.Errorf("restoring the update strategy of StatefulSet %s/%s to %s: its manifest has %v", namespace, name, strategy, whole)
+		return fmt.Errorf("restoring the update strategy of StatefulSet %s/%s to %s: the stored manifest has the strategy %v", namespace, name, strategy, whole)
 	}
 	patch := kubeclient.JSONPatch(kubeclient.SameUID(uid), kubeclient.Op("replace", "/spec/updateStrategy", whole))
 	if _, err := c.api.Dynamic.Resource(Resource).Namespace(namespace).Patch(ctx, name, types.JSONPatchType, patch, kubeclient.PatchOptions()); err != nil {

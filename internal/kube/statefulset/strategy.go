@@ -23,7 +23,7 @@ func (c *Client) HoldStrategy(ctx context.Context, cluster *model.Cluster, t *v1
 	case err != nil:
 		return err
 	case m == nil || m.SetUID != setUID:
-		return fmt.Errorf("setting the update strategy of StatefulSet %s/%s (UID %s) to OnDelete: it is gone, or has another UID", namespace, name, setUID)
+		return fmt.Errorf("setting the update strategy of StatefulSet %s/%s (UID %s) to OnDelete: the StatefulSet is gone, or has another UID", namespace, name, setUID)
 	case m.Strategy() == string(appsv1.OnDeleteStatefulSetStrategyType):
 		return nil
 	}
@@ -41,7 +41,7 @@ func (c *Client) HoldStrategy(ctx context.Context, cluster *model.Cluster, t *v1
 		}
 	}
 	if _, err := c.needStrategy(ctx, t); err != nil {
-		return fmt.Errorf("setting the update strategy of StatefulSet %s/%s to OnDelete: the former one could not be restored: %w", namespace, name, err)
+		return fmt.Errorf("the update strategy of StatefulSet %s/%s was not set to OnDelete, because the task would be unable to restore the current strategy: %w", namespace, name, err)
 	}
 	kept, _, err := unstructured.NestedMap(m.Object.Object, "spec", "updateStrategy")
 	if err != nil {

@@ -29,7 +29,7 @@ func (m *Manifest) container() (map[string]any, int, error) {
 	all, _, err := unstructured.NestedSlice(m.Object.Object, "spec", "template", "spec", "containers")
 	runs := etcd.ContainerIn(&m.Set.Spec.Template.Spec)
 	if err != nil || runs == nil {
-		return nil, 0, errors.Join(errors.New("it is unknown which container runs etcd: name it etcd"), err)
+		return nil, 0, errors.Join(errors.New("cannot determine which container runs etcd. Give that container the name etcd"), err)
 	}
 	for i := range all {
 		if c, ok := all[i].(map[string]any); ok && c["name"] == runs.Name {
@@ -68,7 +68,7 @@ func upgraded(container map[string]any, u *v1alpha1.Upgrade) (map[string]any, er
 	put(changed, "env", env)
 	setsOthers := slices.ContainsFunc(u.SetFlags, func(flag string) bool { return !strings.HasPrefix(flag, "config-file=") })
 	if setsOthers && slices.Contains(startedAs(etcd.Container{}, changed).Flags(), "config-file") {
-		return nil, errors.New("etcd ignores flags beside --config-file, so they belong in that file")
+		return nil, errors.New("etcd ignores other flags when --config-file is set, so the settings belong in that file")
 	}
 	return changed, nil
 }
@@ -129,7 +129,8 @@ func ReadTemplate(set, kept *Manifest, u *v1alpha1.Upgrade) *model.Template {
 	}
 	requested, err := upgraded(was, u)
 	if err != nil {
-		t.Problem = err.Error() + ": set updateStrategy OnDelete, change image and flags in the StatefulSet, and upgrade to that image without changing flags"
+		t.Problem = err.Error() + ". Set the StatefulSet's updateStrategy to OnDelete, and change the image and flags in the StatefulSet. " +
+			"Then upgrade to that image without changing flags"
 		requested = is
 	}
 	switch {
@@ -220,7 +221,7 @@ func (c *Client) ChangeImage(ctx context.Context, cluster *model.Cluster, t *v1a
 	return c.changeContainer(ctx, cluster, t, setUID, func(is, was map[string]any) (map[string]any, error) {
 		next, err := upgraded(was, t.Spec.Config.Upgrade)
 		if err == nil && !sameUpgraded(is, was) && !sameUpgraded(is, next) {
-			err = errors.New("they were changed since the task saved them")
+			err = errors.New("the image or flags were changed since the task saved them")
 		}
 		return next, err
 	})
@@ -256,7 +257,7 @@ func (c *Client) changeContainer(ctx context.Context, cluster *model.Cluster, t 
 	case err != nil:
 		return err
 	case set == nil || set.SetUID != setUID:
-		return fail(errors.New("it is gone, or has another UID"))
+		return fail(errors.New("the StatefulSet is gone, or has another UID"))
 	}
 	is, at, err := set.container()
 	if err != nil {

@@ -74,7 +74,7 @@ func (c *Client) MarkFilled(ctx context.Context, t *v1alpha1.EtcdMemberTask, fil
 	patch := fmt.Appendf(nil, `{"metadata":{"uid":%q,"annotations":{%q:%q}}}`, claim.UID, v1alpha1.AnnotationFilled, record)
 	_, err = c.api.Core.PersistentVolumeClaims(t.Namespace).Patch(ctx, claim.Name, types.MergePatchType, patch, kubeclient.PatchOptions())
 	if err != nil && !apierrors.IsNotFound(err) {
-		return fmt.Errorf("annotating claim %s/%s: %w", t.Namespace, claim.Name, err)
+		return fmt.Errorf("annotating PVC %s/%s: %w", t.Namespace, claim.Name, err)
 	}
 	return nil
 }
@@ -100,7 +100,7 @@ func (c *Client) SnapshotClaim(ctx context.Context, t *v1alpha1.EtcdMemberTask, 
 		return "", err
 	}
 	if claim == nil {
-		return "", fmt.Errorf("taking a VolumeSnapshot of claim %s/%s: there is no claim of UID %s", t.Namespace, name, uid)
+		return "", fmt.Errorf("taking a VolumeSnapshot of PVC %s/%s: there is no PVC with UID %s", t.Namespace, name, uid)
 	}
 	if r.ClusterID != "" && r.Revision > 0 { // The member continues with the same data.
 		r.Successor, r.NoSuccessor = claim.Spec.VolumeName, ""
@@ -109,7 +109,7 @@ func (c *Client) SnapshotClaim(ctx context.Context, t *v1alpha1.EtcdMemberTask, 
 	}
 	record, err := json.Marshal(r)
 	if err != nil {
-		return "", fmt.Errorf("encoding the record of claim %s/%s: %w", t.Namespace, name, err)
+		return "", fmt.Errorf("encoding the record of PVC %s/%s: %w", t.Namespace, name, err)
 	}
 	spec := map[string]any{"source": map[string]any{"persistentVolumeClaimName": name}}
 	if class := t.Spec.Config.Archive.VolumeSnapshotClassName; class != "" {
@@ -125,7 +125,7 @@ func (c *Client) SnapshotClaim(ctx context.Context, t *v1alpha1.EtcdMemberTask, 
 	snapshot.SetAnnotations(map[string]string{v1alpha1.AnnotationArchive: string(record)})
 	_, err = c.api.Dynamic.Resource(snapshotResource).Namespace(t.Namespace).Create(ctx, snapshot, kubeclient.CreateOptions())
 	if err != nil && !apierrors.IsAlreadyExists(err) {
-		return "", fmt.Errorf("taking a VolumeSnapshot of claim %s/%s: %w", t.Namespace, name, err)
+		return "", fmt.Errorf("taking a VolumeSnapshot of PVC %s/%s: %w", t.Namespace, name, err)
 	}
 	return snapshot.GetName(), nil
 }

@@ -22,9 +22,9 @@ func (c *Client) Retain(ctx context.Context, namespace, name, uid string) (volum
 	case err != nil:
 		return "", size, err
 	case claim == nil:
-		return "", size, fmt.Errorf("retaining the volume of claim %s/%s: there is no claim of UID %s", namespace, name, uid)
+		return "", size, fmt.Errorf("retaining the volume of PVC %s/%s: there is no PVC with UID %s", namespace, name, uid)
 	case claim.Spec.VolumeName == "":
-		return "", size, fmt.Errorf("retaining the volume of claim %s/%s: it is not bound to one", namespace, name)
+		return "", size, fmt.Errorf("retaining the volume of PVC %s/%s: the PVC is not bound to a volume", namespace, name)
 	}
 	pv, err := c.SetReclaimPolicy(ctx, claim, corev1.PersistentVolumeReclaimRetain)
 	if err != nil {
@@ -43,13 +43,13 @@ func (c *Client) SetReclaimPolicy(ctx context.Context, claim *corev1.PersistentV
 	pv, err := c.api.Core.PersistentVolumes().Patch(ctx, name, types.JSONPatchType, patch, kubeclient.PatchOptions())
 	switch {
 	case apierrors.IsInvalid(err):
-		return nil, fmt.Errorf("setting volume %s to %s, if it is that of claim %s/%s (UID %s): %w", name, policy, claim.Namespace, claim.Name, claim.UID, err)
+		return nil, fmt.Errorf("setting volume %s to %s, provided that the volume belongs to PVC %s/%s (UID %s): %w", name, policy, claim.Namespace, claim.Name, claim.UID, err)
 	case err != nil:
 		return nil, fmt.Errorf("setting volume %s to %s: %w", name, policy, err)
 	}
 	// An admission webhook may have changed the request.
 	if pv.Spec.PersistentVolumeReclaimPolicy != policy || pv.Spec.ClaimRef == nil || pv.Spec.ClaimRef.UID != claim.UID {
-		return nil, fmt.Errorf("setting volume %s to %s: the API server has stored %s instead: an admission webhook or policy may have changed it", name, policy, pv.Spec.PersistentVolumeReclaimPolicy)
+		return nil, fmt.Errorf("setting volume %s to %s: the API server has stored %s instead. An admission webhook or policy may have changed the request", name, policy, pv.Spec.PersistentVolumeReclaimPolicy)
 	}
 	return pv, nil
 }
@@ -78,7 +78,7 @@ func (c *Client) DeleteClaim(ctx context.Context, namespace, name, uid string) e
 		}
 		err = c.api.Core.PersistentVolumeClaims(namespace).Delete(ctx, name, kubeclient.Preconditions(claim.UID, claim.ResourceVersion))
 		if err != nil && !apierrors.IsNotFound(err) {
-			return fmt.Errorf("deleting claim %s/%s (UID %s): %w", namespace, name, uid, err)
+			return fmt.Errorf("deleting PVC %s/%s (UID %s): %w", namespace, name, uid, err)
 		}
 		return nil
 	})
@@ -95,10 +95,10 @@ func (c *Client) checkRetained(ctx context.Context, claim *corev1.PersistentVolu
 		return nil // There is no volume to keep.
 	}
 	if err != nil {
-		return fmt.Errorf("reading volume %s of claim %s/%s: %w", name, claim.Namespace, claim.Name, err)
+		return fmt.Errorf("reading volume %s of PVC %s/%s: %w", name, claim.Namespace, claim.Name, err)
 	}
 	if policy := pv.Spec.PersistentVolumeReclaimPolicy; policy != corev1.PersistentVolumeReclaimRetain {
-		return fmt.Errorf("claim %s/%s is not deleted: its volume %s is not retained (its reclaim policy is %s)", claim.Namespace, claim.Name, name, policy)
+		return fmt.Errorf("PVC %s/%s was not deleted, because volume %s is not retained (the reclaim policy is %s)", claim.Namespace, claim.Name, name, policy)
 	}
 	return nil
 }
@@ -111,15 +111,15 @@ func (c *Client) GrowClaim(ctx context.Context, namespace, name, uid string, siz
 	case err != nil:
 		return err
 	case claim == nil:
-		return fmt.Errorf("growing claim %s/%s: there is no claim of UID %s", namespace, name, uid)
+		return fmt.Errorf("expanding PVC %s/%s: there is no PVC with UID %s", namespace, name, uid)
 	case claim.DeletionTimestamp != nil:
-		return fmt.Errorf("growing claim %s/%s: it is being deleted", namespace, name)
+		return fmt.Errorf("expanding PVC %s/%s: the PVC is being deleted", namespace, name)
 	}
 	operations := []kubeclient.Operation{kubeclient.SameUID(uid)}
 	if size != nil {
 		switch has := claim.Spec.Resources.Requests[corev1.ResourceStorage]; size.Cmp(has) {
 		case -1:
-			return fmt.Errorf("growing claim %s/%s to %s: it requests %s already, and a volume never shrinks", namespace, name, size, &has)
+			return fmt.Errorf("expanding PVC %s/%s to %s: the PVC already requests %s, and a volume cannot shrink", namespace, name, size, &has)
 		case 1:
 			operations = append(operations, kubeclient.Op("replace", "/spec/resources/requests/storage", size.String()))
 		}
@@ -131,7 +131,7 @@ func (c *Client) GrowClaim(ctx context.Context, namespace, name, uid string, siz
 		return nil
 	}
 	if _, err := c.api.Core.PersistentVolumeClaims(namespace).Patch(ctx, name, types.JSONPatchType, kubeclient.JSONPatch(operations...), kubeclient.PatchOptions()); err != nil {
-		return fmt.Errorf("growing claim %s/%s: %w", namespace, name, err)
+		return fmt.Errorf("expanding PVC %s/%s: %w", namespace, name, err)
 	}
 	return nil
 }
@@ -143,7 +143,7 @@ func (c *Client) ClaimWithUID(ctx context.Context, namespace, name, uid string) 
 	case apierrors.IsNotFound(err):
 		return nil, nil
 	case err != nil:
-		return nil, fmt.Errorf("reading claim %s/%s: %w", namespace, name, err)
+		return nil, fmt.Errorf("reading PVC %s/%s: %w", namespace, name, err)
 	case string(claim.UID) != uid:
 		return nil, nil
 	}
@@ -162,7 +162,7 @@ func ClaimNamed(claims []corev1.PersistentVolumeClaim, name string) *corev1.Pers
 func (c *Client) ClaimsIn(ctx context.Context, namespace string) ([]corev1.PersistentVolumeClaim, error) {
 	list, err := c.api.Core.PersistentVolumeClaims(namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
-		return nil, fmt.Errorf("listing claims in namespace %s: %w", namespace, err)
+		return nil, fmt.Errorf("listing PVCs in namespace %s: %w", namespace, err)
 	}
 	return list.Items, nil
 }
@@ -183,7 +183,7 @@ func (c *Client) RestoreReclaimPolicy(ctx context.Context, namespace, name, volu
 		return err
 	}
 	if !HasVolume(claim, volume) {
-		return fmt.Errorf("setting volume %s to %s: claim %s/%s is not bound to it, or is being deleted", volume, policy, namespace, name)
+		return fmt.Errorf("setting volume %s to %s: PVC %s/%s is not bound to that volume, or is being deleted", volume, policy, namespace, name)
 	}
 	_, err = c.SetReclaimPolicy(ctx, claim, corev1.PersistentVolumeReclaimPolicy(policy))
 	return err

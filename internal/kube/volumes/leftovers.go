@@ -169,7 +169,7 @@ func (c *Client) RemoveUnusedClaim(ctx context.Context, claim *corev1.Persistent
 		// to finish.
 		pv, err := c.api.Core.PersistentVolumes().Get(ctx, claim.Spec.VolumeName, metav1.GetOptions{})
 		if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
-			return fmt.Errorf("reading volume %s of claim %s/%s: %w", claim.Spec.VolumeName, claim.Namespace, claim.Name, err)
+			return fmt.Errorf("reading volume %s of PVC %s/%s: %w", claim.Spec.VolumeName, claim.Namespace, claim.Name, err)
 		}
 		ours := err == nil && ProvisionedSince(pv, claim.CreationTimestamp)
 		if ours && pv.Spec.PersistentVolumeReclaimPolicy == corev1.PersistentVolumeReclaimRetain {
@@ -180,7 +180,7 @@ func (c *Client) RemoveUnusedClaim(ctx context.Context, claim *corev1.Persistent
 	}
 	err = c.api.Core.PersistentVolumeClaims(claim.Namespace).Delete(ctx, claim.Name, metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &claim.UID}})
 	if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsConflict(err) {
-		return fmt.Errorf("deleting claim %s/%s: %w", claim.Namespace, claim.Name, err)
+		return fmt.Errorf("deleting PVC %s/%s: %w", claim.Namespace, claim.Name, err)
 	}
 	return nil
 }

@@ -72,7 +72,7 @@ func (c *Client) CreateStandIn(ctx context.Context, claim *corev1.PersistentVolu
 		err = c.unselectUnreadableNode(ctx, created)
 	}
 	if err != nil && !apierrors.IsAlreadyExists(err) {
-		return fmt.Errorf("creating claim %s/%s for a new volume: %w", claim.Namespace, claim.Name, err)
+		return fmt.Errorf("creating PVC %s/%s for a new volume: %w", claim.Namespace, claim.Name, err)
 	}
 	return nil
 }
@@ -142,7 +142,7 @@ func (c *Client) undone(ctx context.Context, set *appsv1.StatefulSet, o safety.C
 	if class == nil {
 		return "", err
 	}
-	return "may be bound at once by StorageClass " + class.Name + " where its member must not run", nil
+	return "may be bound immediately by StorageClass " + class.Name + " in a zone or on a node where the member must not run", nil
 }
 
 func (c *Client) readSharedStorage(ctx context.Context, w *model.Workload, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (err error) {

@@ -132,7 +132,7 @@ func (c *Client) ChangeClaimRecords(ctx context.Context, t *v1alpha1.EtcdMemberT
 			return nil
 		}
 		if now == nil {
-			return fmt.Errorf("it is gone, or has another UID than %s", t.UID)
+			return fmt.Errorf("the task with UID %s is gone", t.UID)
 		}
 		annotations := map[string]any{v1alpha1.AnnotationHeldClaims: nil, v1alpha1.AnnotationHeldClaimRecords: nil}
 		guarded := slices.DeleteFunc(slices.Sorted(maps.Keys(records)), func(name string) bool { return records[name].Unguarded })
@@ -157,7 +157,7 @@ func (c *Client) ChangeClaimRecords(ctx context.Context, t *v1alpha1.EtcdMemberT
 		return err
 	})
 	if err != nil {
-		return nil, fmt.Errorf("recording the held claims in task %s/%s: %w", t.Namespace, t.Name, err)
+		return nil, fmt.Errorf("recording the PVCs of the held member in task %s/%s: %w", t.Namespace, t.Name, err)
 	}
 	return records, nil
 }

@@ -27,7 +27,7 @@ func (c *Client) MayRetain(ctx context.Context, cluster *model.Cluster) error {
 			continue
 		}
 		if _, err := c.api.Core.PersistentVolumes().Patch(ctx, name, types.JSONPatchType, patch, options); apierrors.IsForbidden(err) {
-			return fmt.Errorf("volume %s could not be retained; bind ClusterRole etcdmember-controller-volumes to the controller: %w", name, err)
+			return fmt.Errorf("volume %s cannot be retained: %w. Bind ClusterRole etcdmember-controller-volumes to the controller", name, err)
 		}
 	}
 	return nil
@@ -43,11 +43,11 @@ func (c *Client) MayRebind(ctx context.Context, namespace string) error {
 			ResourceAttributes: &authorizationv1.ResourceAttributes{Verb: right.verb, Resource: right.resource, Namespace: right.namespace},
 		}}, metav1.CreateOptions{})
 		if err != nil {
-			return fmt.Errorf("checking the right to %s %s: %w", right.verb, right.resource, err)
+			return fmt.Errorf("checking the permission to %s %s: %w", right.verb, right.resource, err)
 		}
 		if !review.Status.Allowed {
 			return apierrors.NewForbidden(corev1.Resource(right.resource), "",
-				fmt.Errorf("a copy requires the verb %s: run '%s', or bind ClusterRole %s to the controller", right.verb, advice.Plugin("install"), right.role))
+				fmt.Errorf("a copy requires permission for the verb %s. Run '%s', or bind ClusterRole %s to the controller", right.verb, advice.Plugin("install"), right.role))
 		}
 	}
 	return nil

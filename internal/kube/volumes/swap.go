@@ -46,7 +46,7 @@ func (c *Client) AdvanceSwap(ctx context.Context, s Swap) (bool, error) {
 	}
 	pv, err := c.api.Core.PersistentVolumes().Get(ctx, s.Volume, metav1.GetOptions{})
 	if err != nil {
-		return false, fmt.Errorf("reading volume %s for claim %s/%s: %w", s.Volume, s.Namespace, s.Name, err)
+		return false, fmt.Errorf("reading volume %s for PVC %s/%s: %w", s.Volume, s.Namespace, s.Name, err)
 	}
 	if ref := pv.Spec.ClaimRef; pv.Status.Phase == corev1.VolumeBound && ref != nil && (ref.Name == s.StandIn || ref.Name == s.Name) {
 		return false, nil // The PVC is gone, but the admission policy allows reserving only a Released volume.
@@ -63,7 +63,7 @@ func (c *Client) AdvanceSwap(ctx context.Context, s Swap) (bool, error) {
 	claim.Spec.VolumeName, claim.Spec.StorageClassName = pv.Name, &pv.Spec.StorageClassName
 	claim.Spec.VolumeAttributesClassName = pv.Spec.VolumeAttributesClassName
 	if _, err := c.api.Core.PersistentVolumeClaims(s.Namespace).Create(ctx, claim, kubeclient.CreateOptions()); err != nil && !apierrors.IsAlreadyExists(err) {
-		return false, fmt.Errorf("creating claim %s/%s for volume %s: %w", s.Namespace, s.Name, pv.Name, err)
+		return false, fmt.Errorf("creating PVC %s/%s for volume %s: %w", s.Namespace, s.Name, pv.Name, err)
 	}
 	return false, nil
 }
@@ -88,7 +88,7 @@ func (c *Client) Reserve(ctx context.Context, pv *corev1.PersistentVolume, names
 	ref := pv.Spec.ClaimRef
 	inNamespace := ref != nil && ref.Namespace == namespace
 	if ofClaim := inNamespace && (stand == "" || ref.Name == stand || ref.Name == name); !ofClaim {
-		return fmt.Errorf("volume %s is not that of claim %s/%s", pv.Name, namespace, cmp.Or(stand, name))
+		return fmt.Errorf("volume %s does not belong to PVC %s/%s", pv.Name, namespace, cmp.Or(stand, name))
 	}
 	return c.setClaimRef(ctx, pv, name, "")
 }
@@ -105,7 +105,7 @@ func (c *Client) setClaimRef(ctx context.Context, pv *corev1.PersistentVolume, n
 	to := corev1.ObjectReference{APIVersion: "v1", Kind: "PersistentVolumeClaim", Namespace: was.Namespace, Name: name, UID: uid}
 	patch := kubeclient.JSONPatch(kubeclient.Op("test", "/spec/claimRef", was), kubeclient.Op("replace", "/spec/claimRef", to))
 	if _, err := c.api.Core.PersistentVolumes().Patch(ctx, pv.Name, types.JSONPatchType, patch, kubeclient.PatchOptions()); err != nil {
-		return fmt.Errorf("reserving volume %s for claim %s/%s; bind ClusterRole etcdmember-controller-restore to the controller: %w", pv.Name, was.Namespace, name, err)
+		return fmt.Errorf("reserving volume %s for PVC %s/%s: %w. If the controller lacks permission, bind ClusterRole etcdmember-controller-restore to the controller", pv.Name, was.Namespace, name, err)
 	}
 	return nil
 }

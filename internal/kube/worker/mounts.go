@@ -35,10 +35,10 @@ func singleMountDriver(claim *corev1.PersistentVolumeClaim, pv *corev1.Persisten
 // Exclusive explains why a second pod cannot mount a PVC. It returns an empty string if no reason is known.
 func Exclusive(claim *corev1.PersistentVolumeClaim, pv *corev1.PersistentVolume) string {
 	if slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteOncePod) {
-		return "claim " + claim.Name + " is ReadWriteOncePod"
+		return "PVC " + claim.Name + " is ReadWriteOncePod"
 	}
 	if driver := singleMountDriver(claim, pv); driver != "" {
-		return fmt.Sprintf("driver %s of claim %s allows no second mount", driver, claim.Name)
+		return fmt.Sprintf("driver %s of PVC %s does not allow a second mount", driver, claim.Name)
 	}
 	return ""
 }

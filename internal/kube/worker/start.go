@@ -45,14 +45,14 @@ func startFailure(s corev1.ContainerStatus, retried bool) string {
 	ended := cmp.Or(s.State.Terminated, s.LastTerminationState.Terminated)
 	crashLoops := s.RestartCount > 0 && s.State.Running == nil && ended != nil && ended.ExitCode != 0
 	if s.Name == installContainer && crashLoops {
-		return fmt.Sprintf("image %s does not install the agent (%s, exit code %d): name the agent's image with '%s'",
+		return fmt.Sprintf("image %s does not install the agent (%s, exit code %d). Specify the agent's image with '%s'",
 			s.Image, cmp.Or(LastWords(ended.Message), ended.Reason), ended.ExitCode, advice.Plugin("install --agent-image IMAGE"))
 	}
 	waits := cmp.Or(s.State.Waiting, &corev1.ContainerStateWaiting{})
 	switch {
 	case model.IsPullFailure(waits.Reason):
 		if retried || isPermanentPullFailure(waits.Reason) {
-			return fmt.Sprintf("image %s can't be pulled (%s): correct its name, or add a pull secret to the members or to their ServiceAccount",
+			return fmt.Sprintf("image %s cannot be pulled (%s). Correct the image name, or add a pull secret to the members or to their ServiceAccount",
 				s.Image, cmp.Or(waits.Message, waits.Reason))
 		}
 	case waits.Reason == "CreateContainerConfigError", waits.Reason == "CreateContainerError":

@@ -108,7 +108,7 @@ const MountWithin = 3 * time.Minute
 // WhyPending explains what a pod is waiting for. unbound is an unbound PVC of the pod, or nil.
 func WhyPending(pod *corev1.Pod, unbound *corev1.PersistentVolumeClaim, warnings map[types.UID]string) string {
 	if unbound != nil && warnings[unbound.UID] != "" {
-		return fmt.Sprintf("claim %s has no volume yet: %s", unbound.Name, warnings[unbound.UID])
+		return fmt.Sprintf("PVC %s has no volume yet: %s", unbound.Name, warnings[unbound.UID])
 	}
 	for _, c := range pod.Status.Conditions {
 		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
@@ -117,7 +117,7 @@ func WhyPending(pod *corev1.Pod, unbound *corev1.PersistentVolumeClaim, warnings
 	}
 	switch {
 	case unbound != nil:
-		return fmt.Sprintf("claim %s has no volume yet", unbound.Name)
+		return fmt.Sprintf("PVC %s has no volume yet", unbound.Name)
 	case warnings[pod.UID] != "":
 		return fmt.Sprintf("pod %s has not mounted its volume yet: %s", pod.Name, warnings[pod.UID])
 	}

@@ -57,11 +57,11 @@ func Assess(cluster document.FleetCluster, typ task.Type, o Observation) documen
 	hibernated := r != nil && r.Wanted.Or(-1) == 0
 	switch {
 	case r == nil && o.Err == nil:
-		return as(document.ActionNone, ReasonGone, "it no longer exists")
+		return as(document.ActionNone, ReasonGone, "the cluster no longer exists")
 	case hibernated && (typ == task.RollPods || typ == task.Defragment):
-		return as(document.ActionNone, v1alpha1.TaskReasonHibernated, "it has no running members")
+		return as(document.ActionNone, v1alpha1.TaskReasonHibernated, "the cluster has no running members")
 	case hibernated && !typ.Has(task.WhileStopped):
-		return as(document.ActionPostpone, v1alpha1.TaskReasonHibernated, "it has no running members")
+		return as(document.ActionPostpone, v1alpha1.TaskReasonHibernated, "the cluster has no running members")
 	case failure.IsRefused(o.Err):
 		return as(document.ActionRefuse, v1alpha1.TaskReasonNotSupported, o.Err.Error())
 	case o.Err != nil:
@@ -79,7 +79,7 @@ func Assess(cluster document.FleetCluster, typ task.Type, o Observation) documen
 	case end.Kind == string(roll.Refuse):
 		return as(document.ActionRefuse, end.Reason, end.Message)
 	case slices.ContainsFunc(o.Plan.Steps, func(s document.PlannedStep) bool { return s.Name == string(roll.AwaitFinish) }):
-		return as(document.ActionRefuse, v1alpha1.TaskReasonFinishNotConfirmed, "the task would wait for a person before its last member: add --finish")
+		return as(document.ActionRefuse, v1alpha1.TaskReasonFinishNotConfirmed, "the task would wait for confirmation before the last member. Add --finish")
 	case end.Kind == string(roll.Wait):
 		as(document.ActionPostpone, end.Reason, end.Message)
 	case hibernated:
@@ -189,17 +189,17 @@ func atTurn(planned document.PlannedCluster, typ task.Type, o Observation, other
 		return entry
 	}
 	if planned.ClusterID != "" && entry.ClusterID != "" && planned.ClusterID != entry.ClusterID {
-		return postpone(ReasonReplaced, "its cluster ID is %s, and the plan is for %s: check --context, or create a new plan", entry.ClusterID, planned.ClusterID)
+		return postpone(ReasonReplaced, "the cluster ID is %s, but the plan is for %s. Check --context, or create a new plan", entry.ClusterID, planned.ClusterID)
 	}
 	if was, is := planned.Storage, entry.Storage; was.Before > 0 && is.Before > max(was.Before, is.After) {
-		return postpone(ReasonEnlarged, "it has more storage than the plan knew, and the task would shrink it: create a new plan")
+		return postpone(ReasonEnlarged, "the cluster's storage has grown since the plan was created, and the task would shrink the volumes. Create a new plan")
 	}
 	if other := task.Holder(others); other != nil {
 		return postpone(v1alpha1.TaskReasonOtherTask, "task/%s in the same namespace has not finished", other.Name)
 	}
 	if next, err := planner.NextRun(o.Report.Etcd.Value.DefragSchedule, now.Add(-sidecarMargin)); err == nil && next.Before(now.Add(sidecarMargin)) &&
 		o.Report.Wanted.Value > 0 {
-		return postpone(ReasonSidecar, "etcd-druid's sidecar defragments it at %s UTC", next.Format("15:04"))
+		return postpone(ReasonSidecar, "etcd-druid's sidecar defragments the cluster at %s UTC", next.Format("15:04"))
 	}
 	return entry
 }

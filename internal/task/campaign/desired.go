@@ -16,9 +16,9 @@ func (c *Campaign) SetDesired(ctx context.Context, desired v1alpha1.TaskDesired)
 	case !answered:
 		return nil, err
 	case err != nil:
-		errs = append(errs, fmt.Errorf("%w; only the other contexts are changed: repeat the command when all answer", err))
+		errs = append(errs, fmt.Errorf("%w. The change applies only to the other contexts. Repeat the command when all contexts respond", err))
 	case len(c.tasks) == 0 && desired != v1alpha1.DesiredRun:
-		return nil, fmt.Errorf("campaign %s has no task that could hold its state, so there is nothing to stop: end the command that is to run it", c.plan.Metadata.Name)
+		return nil, fmt.Errorf("campaign %s has no task yet in which to record a pause or an abort. To stop the campaign, interrupt the command that runs the campaign", c.plan.Metadata.Name)
 	}
 	// Write the annotation first, so that no new task is created after the existing tasks were changed. Annotate two tasks, because a
 	// namespace may be deleted.

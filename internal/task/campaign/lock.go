@@ -54,12 +54,12 @@ func (r *run) lock(ctx context.Context) (held bool, err error) {
 	case holder == r.Identity, holder == "":
 	case r.contested == "":
 		r.contested = value
-		r.Warn(fmt.Errorf("%s ran the campaign a moment ago; waiting up to %s to see whether it still does", holder, (lockFor - age).Round(time.Second)))
+		r.Warn(fmt.Errorf("%s ran the campaign a moment ago. Waiting up to %s to see whether that command is still running", holder, (lockFor - age).Round(time.Second)))
 		return false, nil
 	case r.contested == value:
 		return false, nil
 	default:
-		return false, failure.Refusef("%s runs campaign %s now; follow it with '%s'", holder, r.plan.Metadata.Name, advice.Plugin("campaign status FILE"))
+		return false, failure.Refusef("%s is already running campaign %s. Follow the campaign with '%s'", holder, r.plan.Metadata.Name, advice.Plugin("campaign status FILE"))
 	}
 	site, from := r.sites[oldest.Context], &value
 	if !annotated {

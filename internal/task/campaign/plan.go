@@ -120,7 +120,7 @@ func Validate(p *document.CampaignPlan) error {
 	case !Type(p).Has(task.Maintains):
 		return errors.New("task.config must have exactly one of rollVolumes, rollPods, upgrade and defragment")
 	case p.Limits.Concurrency < 1 || p.Limits.MaxFailures < 1:
-		return fmt.Errorf("the concurrency is %d, and the failures that stop the campaign are %d: both must be at least 1", p.Limits.Concurrency, p.Limits.MaxFailures)
+		return fmt.Errorf("the concurrency (%d) and the maximum number of failures (%d) must both be at least 1", p.Limits.Concurrency, p.Limits.MaxFailures)
 	case p.PlannedAt.IsZero():
 		return errors.New("plannedAt is missing")
 	case renewsAll(&p.Task):

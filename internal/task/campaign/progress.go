@@ -115,7 +115,8 @@ func (p *progress) rows() []document.ClusterResult {
 		if t, has := latest[c.FleetCluster]; has && needsNothing && t.Status.Phase == v1alpha1.TaskFailed {
 			row = withTask(row, t)
 			row.Reason = ReasonNotRepeated
-			row.Message = "no further task has anything to do, so none can verify it. Check its data, and then delete this task, which says: " + row.Message
+			row.Message = "the task has failed, and a new task would have nothing to change, so the result cannot be verified. " +
+				"Check the cluster's data, and then delete the failed task. The task reported: " + row.Message
 		}
 		rows[i] = row
 	}
@@ -158,15 +159,16 @@ func timestamp(t *metav1.Time) *time.Time {
 
 // stopped explains why no task may start now. It returns an empty string if tasks may start.
 func (p *progress) stopped(rows []document.ClusterResult, now time.Time) string {
-	failures, retry := 0, "; correct the cause, and run it again with --retry-failed"
+	failures, retry := 0, ". Correct the cause, and run the campaign again with --retry-failed"
 	if slices.ContainsFunc(rows, func(row document.ClusterResult) bool {
 		return row.State == document.StateFailed && row.Reason == ReasonStalled
 	}) {
-		retry = "; a stalled task goes on when its cause is corrected: wait for that, or end it with 'rollout abort'; then run it again with --retry-failed"
+		retry = ". A stalled task continues when the cause is corrected. Wait for the task, or end the task with 'rollout abort'. " +
+			"Then run the campaign again with --retry-failed"
 	}
 	for _, row := range rows {
 		if row.Reason == ReasonNotRepeated {
-			retry = fmt.Sprintf("; check the data of %s, delete its EtcdMemberTask %s, and run it again", row.FleetCluster, row.Task)
+			retry = fmt.Sprintf(". Check the data of %s, delete EtcdMemberTask %s, and run the campaign again", row.FleetCluster, row.Task)
 		}
 		if row.State == document.StateFailed && row.Canary {
 			return fmt.Sprintf("the canary %s has failed%s", row.FleetCluster, retry)
@@ -177,13 +179,13 @@ func (p *progress) stopped(rows []document.ClusterResult, now time.Time) string 
 	}
 	switch {
 	case p.desired() == v1alpha1.DesiredAborted:
-		return "it was aborted"
+		return "the campaign was aborted"
 	case p.desired() == v1alpha1.DesiredPaused:
-		return "it is paused"
+		return "the campaign is paused"
 	case failures >= p.plan.Limits.MaxFailures:
-		return fmt.Sprintf("it stops after %s%s, or with a higher --max-failures", plural.Of(p.plan.Limits.MaxFailures, "failure"), retry)
+		return fmt.Sprintf("the campaign stops after %s%s. To tolerate more failures, raise --max-failures", plural.Of(p.plan.Limits.MaxFailures, "failure"), retry)
 	case !p.window.Open(now):
-		return "it is outside of the window " + p.plan.Limits.Window
+		return "the current time is outside of the window " + p.plan.Limits.Window
 	}
 	return ""
 }
@@ -238,13 +240,13 @@ func (p *progress) result(runner string, now time.Time) document.CampaignResult 
 	case len(rows) > 0 && r.Counts[document.StateRefused] == len(rows):
 		r.State, r.Message = document.StateRefused, ""
 	case p.noneFound(rows) != nil:
-		r.State, r.Message = document.StateUnfinished, "its clusters were not found"
+		r.State, r.Message = document.StateUnfinished, "the campaign's clusters were not found"
 	case left == 0 && r.Counts[document.StateFailed] == 0:
 		r.State, r.Message = document.StateDone, ""
 	case desired == v1alpha1.DesiredAborted:
-		r.State, r.Message = document.StateAborted, "to go on, resume it, and run it with --retry-failed"
+		r.State, r.Message = document.StateAborted, "to continue, resume the campaign, and then run it with --retry-failed"
 	case desired == v1alpha1.DesiredPaused:
-		r.State, r.Message = document.StatePaused, "to go on, resume it, and run it again"
+		r.State, r.Message = document.StatePaused, "to continue, resume the campaign, and then run it again"
 	case runner != "":
 		r.State = document.StateRunning
 	case r.Counts[document.StateFailed] > 0:
@@ -264,7 +266,7 @@ func (p *progress) noneFound(rows []document.ClusterResult) (err error) {
 		case row.State != document.StateUnchanged || row.Reason != ReasonGone:
 			return nil
 		case err == nil:
-			err = fmt.Errorf("none of the clusters that the campaign is to change exists, such as %s: check --context, or create a new plan", row.FleetCluster)
+			err = fmt.Errorf("none of the clusters that the campaign should change was found (for example, %s). Check --context, or create a new plan", row.FleetCluster)
 		}
 	}
 	return err

@@ -236,7 +236,7 @@ func (r *run) loop(ctx context.Context) error {
 				break
 			}
 			if ctx.Err() != nil || r.now().Sub(r.readAt) > silentFor {
-				return cmp.Or(ctx.Err(), fmt.Errorf("the campaign's tasks can't be read for %s, so no further one starts: %w", silentFor, err))
+				return cmp.Or(ctx.Err(), fmt.Errorf("the campaign's tasks could not be read for %s, so no further task starts: %w", silentFor, err))
 			}
 			r.Warn(fmt.Errorf("%w; retrying, and no task starts meanwhile", err))
 			if err := r.sleep(ctx, pollEvery); err != nil {
@@ -326,8 +326,8 @@ func (r *run) holdBack(ctx context.Context, stopped bool) error {
 		switch {
 		case t.Status.Phase.Finished() || t.DeletionTimestamp != nil:
 		case unseen:
-			return errors.Join(fmt.Errorf("no controller has picked up the task of %s for %s, so it is withdrawn: check that etcdmember-controller runs there, "+
-				"or install it", t.cluster(), unseenFor), site.Withdraw(ctx, t.EtcdMemberTask))
+			return errors.Join(fmt.Errorf("no controller has picked up the task of %s for %s, so the task is withdrawn. "+
+				"Check that etcdmember-controller is installed and running in that Kubernetes cluster", t.cluster(), unseenFor), site.Withdraw(ctx, t.EtcdMemberTask))
 		case desired != v1alpha1.DesiredRun && t.Spec.Desired == v1alpha1.DesiredRun:
 			err = site.SetDesired(ctx, t.EtcdMemberTask, desired)
 		case stopped && desired == v1alpha1.DesiredRun && t.Status.StartedAt == nil && t.moves():

@@ -58,7 +58,8 @@ func (p *pass) act(ctx context.Context, step roll.Step) (time.Duration, error) {
 	}
 	if !p.isLast(step) {
 		// The schema of another version has pruned the record.
-		return idleInterval, fmt.Errorf("the API server has not kept the record of step %s in the status of EtcdMemberTask %s/%s: install this version's CustomResourceDefinitions (%s)",
+		return idleInterval, fmt.Errorf("the API server has not kept the record of step %s in the status of EtcdMemberTask %s/%s. "+
+			"Install this version's CustomResourceDefinitions (%s)",
 			step, t.Namespace, t.Name, advice.Plugin("crd install"))
 	}
 	if step.Name.Has(roll.Rechecked) {

@@ -37,7 +37,7 @@ func (h dataHashes) common() (hash, difference string) {
 	case len(majority) == 0:
 		return "", fmt.Sprintf("at revision %d the data of %s differ, and no majority agrees", h.revision, plural.Enumerate(differing))
 	}
-	return "", fmt.Sprintf("at revision %d the data of %s differs from that of %s", h.revision, plural.Enumerate(differing), plural.Enumerate(majority))
+	return "", fmt.Sprintf("at revision %d the data of %s differs from the data of %s", h.revision, plural.Enumerate(differing), plural.Enumerate(majority))
 }
 
 func (h *etcdActuator) hash(ctx context.Context, c *model.Cluster) (dataHashes, error) {
@@ -45,7 +45,7 @@ func (h *etcdActuator) hash(ctx context.Context, c *model.Cluster) (dataHashes, 
 	for _, m := range members {
 		if l := m.Live.Value; !l.Serves {
 			// Without this check, the others would send their whole databases in vain, again and again.
-			return dataHashes{}, fmt.Errorf("%s does not serve: %s", m.Name, cmp.Or(l.Err, l.ServeErr, "it is a learner"))
+			return dataHashes{}, fmt.Errorf("%s does not serve: %s", m.Name, cmp.Or(l.Err, l.ServeErr, "the member is a learner"))
 		}
 	}
 	var clients []*etcd.Client

@@ -68,7 +68,7 @@ func agreesOn(ctx context.Context, client *etcd.Client, version string) error {
 		}
 	}
 	if want := safety.Minor(version); safety.Minor(is) != want {
-		return fmt.Errorf("its cluster version is %s, and not %s yet", cmp.Or(is, "unknown"), want)
+		return fmt.Errorf("the member reports cluster version %s, and not %s yet", cmp.Or(is, "unknown"), want)
 	}
 	return nil
 }

@@ -24,11 +24,11 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 	case !p.supported:
 		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonNotSupported, "this version of the controller does not support tasks of this type")
 	case t.Spec.Desired == v1alpha1.DesiredAborted:
-		return end(v1alpha1.TaskAborted, v1alpha1.TaskReasonAborted, "aborted before it started")
+		return end(v1alpha1.TaskAborted, v1alpha1.TaskReasonAborted, "aborted before the task started")
 	case gaveWay(t) != "":
 		return end(v1alpha1.TaskAborted, v1alpha1.TaskReasonGaveWay, "%s", gaveWay(t))
 	case !notAfter.IsZero() && p.now().After(notAfter):
-		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonExpired, "the task has not started by %s, as spec.notAfter requires", notAfter.UTC().Format(time.RFC3339))
+		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonExpired, "the task has not started by %s, which is the deadline in spec.notAfter", notAfter.UTC().Format(time.RFC3339))
 	}
 	if p.queue != nil {
 		if admitted, err := p.queue.Admits(ctx, t); err != nil {
@@ -59,7 +59,8 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 		if t.Status.Phase != "" {
 			return idleInterval, true, nil // Do not write the status. The other executor may be running this same task.
 		}
-		return idleInterval, true, p.save(ctx, v1alpha1.TaskPending, "", v1alpha1.TaskReasonExecutorBusy, "another executor holds the cluster's lock, and may be running")
+		return idleInterval, true, p.save(ctx, v1alpha1.TaskPending, "", v1alpha1.TaskReasonExecutorBusy, "another controller or plugin command holds the "+
+			"cluster's lock, and may still be running")
 	case err != nil:
 		return 0, false, err
 	case other != nil:
@@ -74,9 +75,10 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 func checkNamed(t *v1alpha1.EtcdMemberTask, named v1alpha1.TaskMember, m *v1alpha1.EtcdMember) (reason, message string) {
 	switch {
 	case m == nil:
-		return v1alpha1.TaskReasonMemberMissing, fmt.Sprintf("there is no EtcdMember %s: adopt the cluster, and create the task again", named.Name)
+		return v1alpha1.TaskReasonMemberMissing, fmt.Sprintf("there is no EtcdMember %s. Adopt the cluster, and create the task again", named.Name)
 	case string(m.UID) != string(named.UID):
-		return v1alpha1.TaskReasonMemberReplaced, fmt.Sprintf("EtcdMember %s has UID %s, and the task was created for UID %s: a task that is restored from a backup does not run again", named.Name, m.UID, named.UID)
+		return v1alpha1.TaskReasonMemberReplaced, fmt.Sprintf("EtcdMember %s has UID %s, but the task was created for UID %s. "+
+			"A task that is restored from a backup does not run again", named.Name, m.UID, named.UID)
 	case m.Spec.ClusterRef != t.Spec.ClusterRef:
 		return v1alpha1.TaskReasonOtherCluster, fmt.Sprintf("EtcdMember %s belongs to %s %s", named.Name, m.Spec.ClusterRef.Kind, m.Spec.ClusterRef.Name)
 	case m.DeletionTimestamp != nil:
@@ -130,6 +132,6 @@ func (p *pass) enqueue(ctx context.Context) error {
 			return err
 		}
 	}
-	return p.save(ctx, v1alpha1.TaskPending, "", v1alpha1.TaskReasonQueued, fmt.Sprintf("the controller disrupts as many clusters as it may at once "+
-		"(--max-disrupted-clusters=%d); the task starts when earlier ones have ended, and does not expire meanwhile", p.queue.Limit()))
+	return p.save(ctx, v1alpha1.TaskPending, "", v1alpha1.TaskReasonQueued, fmt.Sprintf("the controller has reached the limit of clusters that are "+
+		"disrupted at once (--max-disrupted-clusters=%d). The task starts when earlier tasks have ended, and does not expire meanwhile", p.queue.Limit()))
 }

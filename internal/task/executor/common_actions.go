@@ -41,7 +41,8 @@ func (p *pass) takeBackCapacity(ctx context.Context) error {
 	if !slices.ContainsFunc(p.t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.SetCapacity) }) {
 		return nil
 	}
-	return p.orLeave("storageCapacity", "set spec.storageCapacity of the Etcd to the size in its StatefulSet's claim template: etcd-druid can't change that",
+	return p.orLeave("storageCapacity", "set spec.storageCapacity of the Etcd to the size in the StatefulSet's volume claim template, because etcd-druid "+
+		"cannot change that template",
 		p.druid.TakeBackCapacity(ctx, p.c, p.t))
 }
 
@@ -50,7 +51,8 @@ func (p *pass) createPod(ctx context.Context, step roll.Step) error {
 }
 
 func (p *pass) forgetManifest(ctx context.Context) error {
-	return p.orLeave("manifest", "the ConfigMap that status.workload.manifest of the task names may still have that key, which nothing needs",
+	return p.orLeave("manifest", "the stored manifest of the StatefulSet may be left in a ConfigMap, and is no longer needed. "+
+		"The task's status.workload.manifest names the ConfigMap and the key",
 		p.sets.ForgetManifest(ctx, p.c, p.t))
 }
 

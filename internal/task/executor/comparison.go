@@ -168,7 +168,7 @@ func (p *pass) saveComparison(ctx context.Context, step roll.Step, isKept func()
 		return err
 	}
 	setDone(nil)
-	return fmt.Errorf("the API server has not kept the result: install this version's CustomResourceDefinitions (%s)", advice.Plugin("crd install"))
+	return fmt.Errorf("the API server has not kept the result of the comparison. Install this version's CustomResourceDefinitions (%s)", advice.Plugin("crd install"))
 }
 
 // onlyCompared reports whether a task is refused because of a comparison, before the task has changed anything in the cluster.

@@ -30,7 +30,7 @@ const (
 )
 
 // errNoCluster means that the cluster has neither a workload nor any EtcdMember.
-var errNoCluster = errors.New("neither the cluster's workload nor any EtcdMember of it exists")
+var errNoCluster = errors.New("the cluster has neither a workload nor any EtcdMember")
 
 // Options configure an Executor.
 type Options struct {
@@ -172,11 +172,12 @@ func (p *pass) reconcile(ctx context.Context) (time.Duration, error) {
 		return 0, err
 	} else if other != nil && forced(t) {
 		t.Status.GaveUpAt = new(v1alpha1.NewMicroTime(p.now()))
-		leave(t, leftLock, "the task has given nothing back, because the cluster's lock names task "+other.Name+": check the cluster when that has ended", nil)
+		leave(t, leftLock, "cleanup was skipped, because the cluster's lock belongs to task "+other.Name+". Check the cluster when that task has ended", nil)
 		return p.endGivenUp(ctx)
 	} else if other != nil {
 		// The lock was changed by hand. Two tasks must never work on one cluster.
-		return idleInterval, p.save(ctx, v1alpha1.TaskWaiting, t.Status.Step, v1alpha1.TaskReasonLockLost, fmt.Sprintf("the cluster's lock names task %s: abort one of the two with --force", other.Name))
+		return idleInterval, p.save(ctx, v1alpha1.TaskWaiting, t.Status.Step, v1alpha1.TaskReasonLockLost, fmt.Sprintf("the cluster's lock belongs to task %s. "+
+			"Abort one of the two tasks with --force", other.Name))
 	}
 	if err := p.obeyForce(ctx); err != nil {
 		return 0, err

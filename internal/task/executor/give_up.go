@@ -46,7 +46,7 @@ func (p *pass) obeyForce(ctx context.Context) error {
 		return nil
 	}
 	p.t.Status.GaveUpAt = new(v1alpha1.NewMicroTime(p.now()))
-	return p.save(ctx, v1alpha1.TaskRunning, p.t.Status.Step, v1alpha1.TaskReasonForced, "giving back what the task holds")
+	return p.save(ctx, v1alpha1.TaskRunning, p.t.Status.Step, v1alpha1.TaskReasonForced, "cleaning up before the task ends")
 }
 
 // proves reports whether a step only verifies the result of the task.
@@ -87,7 +87,7 @@ func (p *pass) nextDuty(duties []roll.Duty) roll.Decision {
 		case d.Step.Name != "" && tried == nil:
 			return roll.Decision{Kind: roll.Act, Step: d.Step, Reason: string(d.Step.Name), Message: d.Step.Message}
 		case d.Await && p.idle() < dutyWithin:
-			return roll.Decision{Kind: roll.Wait, Reason: v1alpha1.TaskReasonTemplateNotSeen, Message: "the StatefulSet's controller has not observed it yet"}
+			return roll.Decision{Kind: roll.Wait, Reason: v1alpha1.TaskReasonTemplateNotSeen, Message: "the StatefulSet controller has not observed the latest change yet"}
 		case tried != nil && tried.Error != "":
 			causes[d.Name] = errors.New(tried.Error)
 			causes[d.Step.Member] = cmp.Or(causes[d.Step.Member], causes[d.Name])
@@ -113,14 +113,14 @@ func (p *pass) lastDecision() roll.Decision {
 	if c := meta.FindStatusCondition(p.t.Status.Conditions, v1alpha1.ConditionVerified); c != nil && c.Status == metav1.ConditionFalse && !forced(p.t) {
 		return roll.Decision{Kind: roll.Refuse, Rule: 12, Reason: v1alpha1.TaskReasonNotVerified, Message: "the result could not be verified: " + c.Message}
 	}
-	p.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonForced, "the task has ended without asking the members for its result")
+	p.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonForced, "the task has ended without querying the members to verify the result")
 	return roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonForced, Message: "aborted by force; finished members keep their changes"}
 }
 
 // howToRelease names the commands that undo the hold of a pod.
 func (p *pass) howToRelease(pod string) string {
 	t := p.t
-	text := "To release it: " + advice.RemoveFinalizer(t.Namespace, pod, v1alpha1.FinalizerHold).String()
+	text := "To release the pod, run: " + advice.RemoveFinalizer(t.Namespace, pod, v1alpha1.FinalizerHold).String()
 	if t.Annotations[v1alpha1.AnnotationHeldClaims] != "" {
 		text += fmt.Sprintf(" && %s", advice.Kubectl("annotate etcdmembertask", t.Name).In(t.Namespace).With(v1alpha1.AnnotationHeldClaims+"-"))
 	}
@@ -152,10 +152,10 @@ func (p *pass) tryDuty(ctx context.Context, step roll.Step) (time.Duration, erro
 func (p *pass) unobserved(ctx context.Context, cause error) (time.Duration, error) {
 	t := p.t
 	t.Status.Left = nil
-	leave(t, "cluster", "the cluster could not be read, so the task has not given back what status.workload, status.members and status.restore record. "+
-		"Check the StatefulSet's replicas, updateStrategy and scheduling gates, and the pods for finalizer "+v1alpha1.FinalizerHold, cause)
+	leave(t, "cluster", "cleanup was skipped, because the cluster could not be read. The task's changes are recorded in status.workload, status.members "+
+		"and status.restore. Check the StatefulSet's replicas, updateStrategy and scheduling gates. Also check the pods for finalizer "+v1alpha1.FinalizerHold, cause)
 	if w := t.Status.Workload; w != nil && len(w.Suspended) > 0 {
-		err := errors.New("it would start the members that the task has stopped")
+		err := errors.New("resuming etcd-druid would start the members that the task has stopped")
 		if r := t.Status.Restore; r == nil || r.Replicas == nil {
 			err = p.druid.Release(ctx, &model.Cluster{Key: task.Key(t)}, w.Suspended, t)
 		}

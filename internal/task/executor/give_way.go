@@ -20,7 +20,7 @@ import (
 // meetHolder decides for a new task whose cluster is locked by another task. The new task is rejected, unless the other task gives way.
 func (p *pass) meetHolder(ctx context.Context, name string) (time.Duration, error) {
 	t := p.t
-	refusal := fmt.Sprintf("task %s is not finished on %s %s: one at a time", name, t.Spec.ClusterRef.Kind, t.Spec.ClusterRef.Name)
+	refusal := fmt.Sprintf("task %s is not finished on %s %s, and a cluster runs only one task at a time", name, t.Spec.ClusterRef.Kind, t.Spec.ClusterRef.Name)
 	r := repair.Of(t)
 	if r.Type == "" {
 		return p.end(ctx, v1alpha1.TaskRejected, v1alpha1.TaskReasonOtherTask, refusal)
@@ -71,5 +71,5 @@ func gaveWay(t *v1alpha1.EtcdMemberTask) string {
 	if c == nil || c.Reason != v1alpha1.TaskReasonGaveWay {
 		return ""
 	}
-	return c.Message + ". This task does not resume. Repeat its command after the repair"
+	return c.Message + ". This task does not resume. Repeat the original command after the repair"
 }

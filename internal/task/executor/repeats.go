@@ -31,7 +31,7 @@ func (p *pass) repeating() string {
 		}
 		times[step.String()]++
 	}
-	const advice = ": find out what undoes it, or abort the task"
+	const advice = ". Find out what undoes the step, or abort the task"
 	last := t.Status.Steps[len(t.Status.Steps)-1]
 	overdue := p.now().Sub(last.RecordedAt.Time) > effectWithin
 	switch {

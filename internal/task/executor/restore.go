@@ -153,8 +153,8 @@ func (e *restoreEngine) conclude(ctx context.Context, d roll.Decision) (v1alpha1
 		}
 		e.finishMembers()
 		if e.view.Asleep() && !e.view.Written {
-			e.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonHibernated, "the pods that have made the members' data have reported one cluster ID and "+
-				"revision; no member was asked")
+			e.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonHibernated, "the pods that built the members' data have reported the same cluster ID and "+
+				"revision. No member was queried")
 		} else {
 			e.setVerified(metav1.ConditionTrue, v1alpha1.TaskReasonSucceeded, "every member serves the restored data, and has accepted a write")
 		}

@@ -194,7 +194,7 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 			return job, errors.New("no member has data that can be restored")
 		}
 		if job.Members, ok = e.view.Peers(source); !ok {
-			return job, fmt.Errorf("the peer URLs of the members do not follow from the data of %s", source.Member)
+			return job, fmt.Errorf("the peer URLs of the members cannot be derived from the data of %s", source.Member)
 		}
 		job.From, job.Former = restore.Layout{Data: source.DataPath, WAL: source.WALPath}, string(source.ClusterID)
 		job.FromMember, job.Damaged = source.Member, source.Recovery.Suffices()
@@ -237,7 +237,7 @@ func (e *restoreEngine) recordVolumes(ctx context.Context, step roll.Step) error
 		}
 		for _, claim := range m.Claims {
 			if claim.NewVolume == "" {
-				return fmt.Errorf("the new volume for claim %s is unknown", claim.Name)
+				return fmt.Errorf("the new volume for PVC %s is unknown", claim.Name)
 			}
 			to.Claims = append(to.Claims, v1alpha1.TaskClaim{Name: claim.Name, OldUID: v1alpha1.UID(claim.UID), OldVolume: claim.Volume, NewVolume: claim.NewVolume})
 			if claim.Volume != "" {

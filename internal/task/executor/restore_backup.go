@@ -64,12 +64,12 @@ func storedBackup(reader restore.Worker) *v1alpha1.RestoreBackup {
 	found := restore.Found{}
 	switch {
 	case !reader.Done:
-		b.Message = "it could not be read in time: " + cmp.Or(reader.Message, "the sidecar is still restoring it")
+		b.Message = "the backup could not be read in time: " + cmp.Or(reader.Message, "the sidecar is still restoring the backup")
 	case reader.Result == "":
 		b.Message = cmp.Or(reader.Message, "the backup sidecar has failed, without a reason in its log")
 	default:
 		if err := json.Unmarshal([]byte(reader.Result), &found); err != nil {
-			found.Err = fmt.Sprintf("the result of the pod that has read it is broken: %v", err)
+			found.Err = fmt.Sprintf("the pod that read the backup returned an invalid result: %v", err)
 		}
 		b.Message = cmp.Or(found.Corrupt, found.Err)
 	}
@@ -92,7 +92,7 @@ func storedBackup(reader restore.Worker) *v1alpha1.RestoreBackup {
 func complete(revision int64, last model.Snapshot) (until *metav1.Time, missing string) {
 	switch {
 	case revision < last.Revision:
-		return nil, fmt.Sprintf("the sidecar has announced snapshots up to revision %d, and the later ones are missing in the store", last.Revision)
+		return nil, fmt.Sprintf("the sidecar has announced snapshots up to revision %d, but the newest snapshots are missing in the store", last.Revision)
 	case last.Time.IsZero() || last.Revision == 0:
 		return nil, ""
 	}

@@ -84,9 +84,9 @@ func onlyTrue(b bool) *bool {
 func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.Alarm) {
 	data := v1alpha1.RestoreData{Member: m.Name, State: v1alpha1.RestoreDataUnknown}
 	if c := e.c.Member(m.Name); e.view.Replicas == 0 && e.view.Live[m.Name].Answers && c != nil {
-		data.State, data.Message = v1alpha1.RestoreDataInUse, "it runs, without a quorum"
+		data.State, data.Message = v1alpha1.RestoreDataInUse, "the member is running without a quorum"
 		if c.Live.Value.Serves {
-			data.Message = "it serves"
+			data.Message = "the member is serving"
 		}
 		data.ClusterID, data.MemberID = v1alpha1.EtcdID(c.ClusterID.Value), v1alpha1.EtcdID(c.ID.Value)
 		data.Node, data.DBSize = m.Pod.Node, resource.NewQuantity(c.DBSize.Value, resource.BinarySI)
@@ -104,16 +104,16 @@ func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.
 		return data, c.Live.Value.Alarms
 	}
 	if len(m.Claims) > 0 && !m.HasVolume() {
-		data.State, data.Message = v1alpha1.RestoreDataLost, fmt.Sprintf("claim %s has no volume", m.Claims[0].Name)
+		data.State, data.Message = v1alpha1.RestoreDataLost, fmt.Sprintf("PVC %s has no volume", m.Claims[0].Name)
 		return data, nil
 	}
 	if !m.Reader.Done {
-		data.Message = truncate(cmp.Or(m.Unreadable, "it could not be read in time: "+m.Reader.Message), 1024)
+		data.Message = truncate(cmp.Or(m.Unreadable, "the volume could not be read in time: "+m.Reader.Message), 1024)
 		return data, nil
 	}
 	found := restore.Found{}
 	if err := json.Unmarshal([]byte(m.Reader.Result), &found); err != nil {
-		data.Message = truncate(fmt.Sprintf("the result of the pod that has read it is broken: %v", err), 1024)
+		data.Message = truncate(fmt.Sprintf("the pod that read the volume returned an invalid result: %v", err), 1024)
 		return data, nil
 	}
 	data.Node = m.Reader.Node
@@ -127,7 +127,7 @@ func foundData(data v1alpha1.RestoreData, f *restore.Found) v1alpha1.RestoreData
 	case f.Sound:
 		data.State = v1alpha1.RestoreDataSound
 	case f.InUse:
-		data.State, data.Message = v1alpha1.RestoreDataInUse, "etcd is starting on it, without a quorum"
+		data.State, data.Message = v1alpha1.RestoreDataInUse, "etcd is starting on this data, without a quorum"
 	case f.Empty:
 		data.State, data.Message = v1alpha1.RestoreDataLost, "the volume is empty"
 	case f.Corrupt != "":

@@ -18,7 +18,7 @@ func stillDown(t *v1alpha1.EtcdMemberTask, c *model.Cluster) string {
 	if m := c.Member(current.Name); m != nil && mayServe(m) {
 		return ""
 	}
-	return fmt.Sprintf("; %s does not serve yet: see '%s'", current.Name, advice.Plugin("doctor").For(c.Key).With("--live"))
+	return fmt.Sprintf(". %s does not serve yet. See '%s'", current.Name, advice.Plugin("doctor").For(c.Key).With("--live"))
 }
 
 // mayServe reports whether a member serves. If the member has not responded, the pod's readiness decides.

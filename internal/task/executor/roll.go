@@ -75,7 +75,7 @@ func (e *rollEngine) conclude(ctx context.Context, d roll.Decision) (v1alpha1.Ta
 	}
 	if e.view.Hibernated && e.view.Storage.Copy && finalPhase(d) == v1alpha1.TaskSucceeded {
 		e.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonHibernated,
-			"each copy was compared with its old volume; no member was asked for its ID, revision or hash")
+			"each copy was compared with its old volume. No member was queried for its ID, revision or hash")
 	}
 	if e.onlyCompared(d) {
 		return v1alpha1.TaskRejected, nil

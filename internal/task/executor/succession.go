@@ -80,7 +80,8 @@ func (p *pass) markFilled(ctx context.Context) error {
 			if !p.verified(m) || claim.NewUID == "" || claim.NewVolume == claim.OldVolume {
 				continue
 			}
-			if err := p.orWarn(p.archivist.MarkFilled(ctx, p.t, claim, p.dataSince(m)), "doctor may take claim "+claim.Name+" for an empty one"); err != nil {
+			if err := p.orWarn(p.archivist.MarkFilled(ctx, p.t, claim, p.dataSince(m)), "PVC "+claim.Name+" could not be marked as containing data, so doctor "+
+				"may report the PVC as empty"); err != nil {
 				return err
 			}
 		}

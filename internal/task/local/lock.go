@@ -58,7 +58,7 @@ func (l *clusterLock) Lock(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*lo
 	taken := other != nil || errors.Is(err, lock.ErrBusy)
 	switch {
 	case taken && t.Status.StartedAt != nil:
-		l.lost(failure.Refusef("another task has taken the cluster's lock, so this one has stopped: run the command again when that has ended"))
+		l.lost(failure.Refusef("this task has stopped, because another task has taken the cluster's lock. Run the command again when the other task has ended"))
 	case !taken && l.optional:
 		return nil, nil
 	}
@@ -78,9 +78,9 @@ func (l *clusterLock) Unlock(ctx context.Context, t *v1alpha1.EtcdMemberTask) er
 func (r *Runner) tryLock(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	switch {
 	case r.Kubernetes == nil:
-		return errors.New("it is a Lease, and --endpoints uses no API server")
+		return errors.New("the lock is a Lease, and --endpoints uses no API server")
 	case c.Unmanaged == model.StaticPods && planner.Full(c):
-		return errors.New("it is a Lease, and the API server's database is full") // A dry run would succeed.
+		return errors.New("the lock is a Lease, and the API server's database is full") // A dry run would succeed.
 	}
 	api := leases{client: r.Kubernetes, dryRun: []string{metav1.DryRunAll}}
 	key := types.NamespacedName{Namespace: t.Namespace, Name: v1alpha1.TaskLockName(t.Spec.ClusterRef)}
@@ -142,7 +142,7 @@ func (l leases) Task(ctx context.Context, namespace, name string) (*v1alpha1.Etc
 	case apierrors.IsNotFound(err), apierrors.IsForbidden(err) && strings.HasSuffix(name, "-"+nameSuffix):
 		return nil, nil
 	case err != nil:
-		return nil, fmt.Errorf("%w: reading its task %s: %w", lock.ErrBusy, name, err)
+		return nil, fmt.Errorf("%w: reading task %s: %w", lock.ErrBusy, name, err)
 	}
 	return taskclient.Typed(obj)
 }

@@ -30,7 +30,7 @@ func silentAsPeer(ctx context.Context, c *model.Cluster, list []model.Listed, id
 		case entry.ID == id:
 			silent = !answers
 		case !answers:
-			return false, fmt.Errorf("the peer URL of %s is out of reach: run this on a member's machine", entry.Name)
+			return false, fmt.Errorf("the peer URL of %s is unreachable from this machine. Run this command on a member's machine", entry.Name)
 		}
 	}
 	return silent, ctx.Err()

@@ -57,14 +57,14 @@ func (r remover) Facts(ctx context.Context, t *v1alpha1.EtcdMemberTask) (removal
 		}
 		leader, id := c.Member(v.Membership.Leader), string(t.Spec.Members[0].UID)
 		if leader == nil {
-			f.Unheard = errors.New("the members name no leader that can be asked")
+			f.Unheard = errors.New("the members report no leader that can be queried")
 			return f, nil
 		}
 		received, err := r.receivedBy(ctx, c, leader, id)
 		if err != nil { // k3s and RKE2 set --listen-client-http-urls, so the metrics are readable only on the leader's machine.
 			f.ByPeerURL = true
 			if f.Silent, f.Unheard = silentAsPeer(ctx, c, leader.Live.Value.List, id); f.Unheard != nil {
-				f.Unheard = fmt.Errorf("%w; and %w", err, f.Unheard)
+				f.Unheard = fmt.Errorf("%w. In addition, %w", err, f.Unheard)
 			}
 			return f, nil
 		}
@@ -103,7 +103,8 @@ func (r *Runner) PlanRemoval(ctx context.Context, t *v1alpha1.EtcdMemberTask) (d
 	p := document.NewTaskPlan(t, steps, end, r.Now())
 	p.Type = string(removal.Type)
 	if facts.ByPeerURL && facts.Silent {
-		p.Notes = append(p.Notes, "the leader's metrics can't be read, so the member counts as dead because it does not answer at its peer URL, while the others do")
+		p.Notes = append(p.Notes, "the leader's metrics cannot be read. The member counts as dead because its peer URL does not respond, while the peer "+
+			"URLs of the serving members respond")
 	}
 	return p, nil
 }

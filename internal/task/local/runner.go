@@ -81,11 +81,11 @@ func (r *Runner) Complete(ctx context.Context, c *model.Cluster, p *document.Tas
 		p.End = document.PlanEnd{Kind: string(roll.Refuse), Rule: 13, Reason: o.Reason, Message: o.Message}
 		return
 	}
-	p.Notes = append(p.Notes, "this command carries out the steps itself; if it is interrupted, run it again")
+	p.Notes = append(p.Notes, "this command carries out the steps itself. After an interruption, run the command again")
 	if p.End.Reason == v1alpha1.TaskReasonMemberUnhealthy {
-		way := "the command waits until --not-after, in case the member is only busy. Otherwise bring it back: 'doctor' says how"
+		way := "the command waits until --not-after, in case the member is only busy. If the member is down, 'doctor' explains how to bring the member back"
 		if c.Unmanaged != "" {
-			way += ", and how to free a full database without it. If its machine is gone for good, use 'remove-member'"
+			way += ", and how to free space in a full database without that member. If the member's machine is permanently gone, use 'remove-member'"
 		}
 		p.Notes = append(p.Notes, way)
 	}
@@ -94,14 +94,14 @@ func (r *Runner) Complete(ctx context.Context, c *model.Cluster, p *document.Tas
 	}
 	if err := r.tryLock(ctx, c, p.Task); err != nil {
 		r.unlocked = true
-		p.Notes = append(p.Notes, fmt.Sprintf("the cluster's lock can't be taken, so make sure that nothing else works on its members meanwhile: %v", err))
+		p.Notes = append(p.Notes, fmt.Sprintf("the cluster's lock cannot be taken (%v). Make sure that nothing else works on the members while this command runs", err))
 	}
 }
 
 // obstacle returns a failed precondition that waiting would not fix. It returns the zero value if there is none.
 func (r *Runner) obstacle(ctx context.Context, c *model.Cluster, end document.PlanEnd) roll.Obstacle {
 	if end.Reason == v1alpha1.TaskReasonQuotaNotKnown {
-		return roll.Obstacle{Reason: end.Reason, Message: end.Message + ": give etcd's --quota-backend-bytes, 2Gi by default, with --quota"}
+		return roll.Obstacle{Reason: end.Reason, Message: end.Message + ". Use --quota to specify the value of etcd's --quota-backend-bytes, which is 2Gi by default"}
 	}
 	var serving *model.Member
 	for i := range c.Members {
@@ -109,12 +109,12 @@ func (r *Runner) obstacle(ctx context.Context, c *model.Cluster, end document.Pl
 		if answer := m.Live.Value; answer.Serves && answer.Err == "" {
 			serving = m
 		} else if end.Kind == string(roll.Wait) && (answer.NotAsked || answer.Refused) {
-			return roll.Obstacle{Reason: v1alpha1.TaskReasonNoAccess, Message: m.Name + " can't be asked: " + answer.Err}
+			return roll.Obstacle{Reason: v1alpha1.TaskReasonNoAccess, Message: m.Name + " cannot be queried: " + answer.Err}
 		}
 	}
 	if serving != nil {
 		if err := r.call(ctx, c, serving, func(client *etcd.Client) error { return client.CheckRoot(ctx) }); etcd.IsPermissionDenied(err) {
-			return roll.Obstacle{Reason: v1alpha1.TaskReasonNoAccess, Message: "name a user of etcd with the role root by --etcd-user: " + err.Error()}
+			return roll.Obstacle{Reason: v1alpha1.TaskReasonNoAccess, Message: "use --etcd-user to specify an etcd user with the role root: " + err.Error()}
 		}
 	}
 	return roll.Obstacle{}

@@ -27,7 +27,7 @@ const (
 )
 
 // ErrBusy says that another executor holds the cluster's lock, and may be running.
-var ErrBusy = errors.New("another executor holds the cluster's lock")
+var ErrBusy = errors.New("another controller or plugin command holds the cluster's lock")
 
 // Task names the task that has a lock.
 type Task struct{ Name string }

@@ -41,9 +41,9 @@ func Changeable(c *model.Cluster, typ task.Type, staticPods string) error {
 	why := roll.External(c)
 	switch {
 	case c.Unmanaged == model.StaticPods:
-		why = "its members are static pods, which only the kubelets of their nodes start and stop: " + staticPods
+		why = "the members are static pods, which only the kubelets of their nodes start and stop: " + staticPods
 	case c.Unmanaged == model.OwnPods:
-		why = "its pods belong to no StatefulSet: use the operator that creates them"
+		why = "the pods belong to no StatefulSet. Use the operator that creates the pods"
 	case why == "":
 		return nil
 	}
@@ -66,18 +66,18 @@ func Build(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, error) {
 	for _, name := range r.Members {
 		if c.Member(name) == nil {
 			if c.IsDesired(name) && !slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.Pod == name }) {
-				return nil, fmt.Errorf("%s of %s in namespace %s has neither a pod nor a claim: try again when its StatefulSet has created them",
+				return nil, fmt.Errorf("%s of %s in namespace %s has neither a pod nor a PVC. Try again when the StatefulSet has created them",
 					name, c.Key.Argument(), c.Key.Namespace)
 			}
 			var names []string
 			for _, m := range c.Members {
 				names = append(names, m.Name)
 			}
-			return nil, fmt.Errorf("%s in namespace %s has no member %s; it has %s", c.Key.Argument(), c.Key.Namespace, name, plural.Enumerate(names))
+			return nil, fmt.Errorf("%s in namespace %s has no member %s. The cluster has %s", c.Key.Argument(), c.Key.Namespace, name, plural.Enumerate(names))
 		}
 	}
 	if typ.Has(task.OneMember) && len(r.Members) != 1 {
-		return nil, fmt.Errorf("%s takes exactly one member of %s, not %d: the next one only after this one votes again",
+		return nil, fmt.Errorf("%s takes exactly one member of %s, not %d. Wait until each member is a voter again before you continue with the next member",
 			typ.Command(), c.Key.Argument(), len(r.Members))
 	}
 	selected := func(m model.Member) bool {
@@ -99,7 +99,7 @@ func Build(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, error) {
 	}
 	for _, name := range r.Members {
 		if !slices.ContainsFunc(members, func(m v1alpha1.TaskMember) bool { return m.Name == name }) {
-			return nil, fmt.Errorf("%s is not a desired member of %s in namespace %s: it was removed by scaling in, or its pod does not belong to the cluster",
+			return nil, fmt.Errorf("%s is not a desired member of %s in namespace %s. Either the member was removed by scaling in, or its pod does not belong to the cluster",
 				name, c.Key.Argument(), c.Key.Namespace)
 		}
 	}
@@ -151,7 +151,7 @@ func RestoredMembers(c *model.Cluster) ([]v1alpha1.TaskMember, error) {
 	}
 	slices.SortStableFunc(members, func(a, b v1alpha1.TaskMember) int { return model.CompareNatural(a.Name, b.Name) })
 	if len(members) < c.Wanted.Value || len(members) == 0 {
-		return nil, fmt.Errorf("%s in namespace %s has %s and %s; create them with '%s'",
+		return nil, fmt.Errorf("%s in namespace %s has %s and %s. Create the missing EtcdMembers with '%s'",
 			c.Key.Argument(), c.Key.Namespace, plural.Of(c.Wanted.Value, "member"), plural.Of(len(members), "EtcdMember"), advice.Plugin("adopt").For(c.Key))
 	}
 	return members, nil
@@ -178,12 +178,13 @@ func stoppedMembers(c *model.Cluster, members []v1alpha1.TaskMember) ([]v1alpha1
 	case len(members) > 0:
 		return members, nil
 	case c.Set.Value.NoClaims:
-		return nil, failure.Refusef("can't restore %s in namespace %s: it has no claim template, as with data on a hostPath, and a restore makes new volumes from one. "+
-			"Restore a snapshot to a StatefulSet with claims; or move each member's data directory aside, and run 'etcdutl snapshot restore' of one snapshot "+
-			"with that member's --data-dir, --name and --initial-advertise-peer-urls, and the full --initial-cluster", c.Key.Argument(), c.Key.Namespace)
+		return nil, failure.Refusef("cannot restore %s in namespace %s. A restore creates new volumes from a volume claim template, but the StatefulSet has "+
+			"none, for example because the data is on a hostPath. Restore a snapshot to a StatefulSet with PVCs. "+
+			"Alternatively, move each member's data directory aside, and run 'etcdutl snapshot restore' for each member with the same snapshot. "+
+			"Pass that member's --data-dir, --name and --initial-advertise-peer-urls, and the full --initial-cluster", c.Key.Argument(), c.Key.Namespace)
 	}
-	return nil, failure.Refusef("%s in namespace %s is scaled to zero, and has neither an EtcdMember nor a claim, so its members are unknown: "+
-		"restore a snapshot to a StatefulSet with --from, or scale an Etcd to its size, and run the command again", c.Key.Argument(), c.Key.Namespace)
+	return nil, failure.Refusef("%s in namespace %s is scaled to zero, and has neither an EtcdMember nor a PVC, so the members are unknown. "+
+		"For a StatefulSet, restore a snapshot with --from. For an Etcd resource, set the intended number of replicas, and run the command again", c.Key.Argument(), c.Key.Namespace)
 }
 
 // SetNotAfter sets the time by which a task must start. The zero time sets no limit.

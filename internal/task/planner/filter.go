@@ -16,7 +16,7 @@ const reasonNoneSelected = "NoneSelected"
 
 func noneSelected(f document.MemberFilter) string {
 	if f.MinimumSize != nil {
-		return fmt.Sprintf("no database has %s", f.MinimumSize)
+		return fmt.Sprintf("no database has a size of at least %s", f.MinimumSize)
 	}
 	return "no volume is out of date"
 }
@@ -52,7 +52,7 @@ func (p Planner) filter(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdM
 // can be older than the PVC.
 func outdated(m *model.Member, f document.MemberFilter, classes model.Fact[map[string]model.StorageClass]) (bool, error) {
 	if !m.Claim.Known() {
-		return false, errors.New("it has no claim, or that can't be read")
+		return false, errors.New("the member's PVC is missing or cannot be read")
 	}
 	claims := append([]model.Claim{m.Claim.Value}, m.OtherClaims...)
 	if f.CreatedBefore != nil && slices.ContainsFunc(claims, func(c model.Claim) bool { return c.Created.Before(*f.CreatedBefore) }) {
@@ -63,9 +63,9 @@ func outdated(m *model.Member, f document.MemberFilter, classes model.Fact[map[s
 		switch {
 		case !f.OtherProvisioner:
 		case claim.ReclaimPolicy == "":
-			return false, fmt.Errorf("claim %s has no volume, or the right to get PersistentVolumes is missing", claim.Name)
+			return false, fmt.Errorf("PVC %s has no volume, or the permission to get PersistentVolumes is missing", claim.Name)
 		case !classes.Known():
-			return false, errors.New("the right to get StorageClasses is missing")
+			return false, errors.New("the permission to get StorageClasses is missing")
 		case claim.Provisioner == "": // An administrator has created the volume.
 		case !exists, claim.Provisioner != class.Provisioner:
 			return true, nil

@@ -96,14 +96,15 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 	if end.Kind != roll.Refuse {
 		plan.Notes = append(roll.Notes(v), ending...)
 		if assumed {
-			plan.Notes = append(plan.Notes, "you may not read StorageClasses, so only the controller checks them; it enlarges volumes in place where that is enough")
+			plan.Notes = append(plan.Notes, "you lack permission to read StorageClasses, so only the controller checks them. "+
+				"The controller expands volumes in place if that is enough")
 		}
 		if lacks.Reason != "" {
 			plan.Notes = append(plan.Notes, "the controller will reject the task, unless this has just been corrected: "+lacks.Message)
 		}
 		if pending := Pending(t); len(pending) > 0 && !p.Local {
 			note := "no EtcdMember exists yet for " + plural.Enumerate(pending) +
-				". The command creates the missing ones before the task, which does not affect etcd; a plan or a dry run does not."
+				". The command creates the missing EtcdMembers before the task, which does not affect etcd. A plan or a dry run does not create them."
 			plan.Notes, covered = append(plan.Notes, note), []string{note} // The command prints the objects that it creates.
 		}
 	}
@@ -145,7 +146,7 @@ func withoutEndingTasks(c *model.Cluster, t *v1alpha1.EtcdMemberTask) (_ *model.
 	without.MemberTasks = slices.DeleteFunc(slices.Clone(c.MemberTasks), func(other model.MemberTask) bool {
 		ends := other.Reason != v1alpha1.TaskReasonQueued && repair.Of(t).Ends(other, c)
 		if ends {
-			notes = append(notes, fmt.Sprintf("EtcdMemberTask %s (%s) is waiting. It cleans up and ends before this task starts, and does not resume", other.Name, other.Type))
+			notes = append(notes, fmt.Sprintf("EtcdMemberTask %s (%s) is waiting. That task cleans up and ends before this task starts, and does not resume", other.Name, other.Type))
 		}
 		return ends
 	})
@@ -166,12 +167,12 @@ func OtherTask(c *model.Cluster, typ task.Type) *roll.Decision {
 	}
 	if i := slices.IndexFunc(c.MemberTasks, blocks); i >= 0 {
 		other := c.MemberTasks[i]
-		state, next := "has not finished; follow it", "status"
+		state, next := "has not finished. Follow that task", "status"
 		switch {
 		case other.Desired == string(v1alpha1.DesiredPaused):
-			state, next = "is paused; let it go on", "resume"
+			state, next = "is paused. Resume that task", "resume"
 		case other.Reason == v1alpha1.TaskReasonQueued:
-			state = "waits in the controller's queue; follow it"
+			state = "waits in the controller's queue. Follow that task"
 		}
 		return &roll.Decision{
 			Kind: roll.Refuse, Rule: 2, Reason: v1alpha1.TaskReasonOtherTask,

@@ -36,7 +36,7 @@ func ParseDefragPolicy(text string) (DefragPolicy, error) {
 		_, err = NextRun(p.Schedule, time.Now())
 	}
 	if err != nil {
-		return p, fmt.Errorf("invalid annotation %s; set it with 'defrag --schedule': %w", v1alpha1.AnnotationDefragSchedule, err)
+		return p, fmt.Errorf("invalid annotation %s: %w. Set the annotation with 'defrag --schedule'", v1alpha1.AnnotationDefragSchedule, err)
 	}
 	return p, nil
 }
@@ -45,18 +45,18 @@ func ParseDefragPolicy(text string) (DefragPolicy, error) {
 func NextRun(schedule string, after time.Time) (next time.Time, err error) {
 	defer func() {
 		if recover() != nil { // The library panics on a time zone without a schedule.
-			err = fmt.Errorf("%q is no cron schedule such as '0 3 * * *'", schedule)
+			err = fmt.Errorf("%q is not a cron schedule such as '0 3 * * *'", schedule)
 		}
 	}()
 	parsed, err := cron.ParseStandard(schedule)
 	if err != nil {
-		return next, fmt.Errorf("%q is no cron schedule such as '0 3 * * *': %w", schedule, err)
+		return next, fmt.Errorf("%q is not a cron schedule such as '0 3 * * *': %w", schedule, err)
 	}
 	if _, isCalendar := parsed.(*cron.SpecSchedule); !isCalendar {
-		return next, fmt.Errorf("%q names no time of day: use a cron schedule such as '0 3 * * *'", schedule)
+		return next, fmt.Errorf("%q does not specify a time of day. Use a cron schedule such as '0 3 * * *'", schedule)
 	}
 	if next = parsed.Next(after.UTC()); next.IsZero() {
-		return next, fmt.Errorf("the cron schedule %q has no date that exists", schedule)
+		return next, fmt.Errorf("the cron schedule %q does not match any date", schedule)
 	}
 	return next, nil
 }
@@ -65,10 +65,10 @@ func NextRun(schedule string, after time.Time) (next time.Time, err error) {
 func (p DefragPolicy) Check(c *model.Cluster) error {
 	switch own := c.Etcd.Value.DefragSchedule; {
 	case own != "" && !p.BesideSidecar:
-		return failure.Refusef("etcd-druid's sidecar defragments %s in namespace %s by its own schedule %q: add --beside-sidecar to have both",
+		return failure.Refusef("etcd-druid's sidecar already defragments %s in namespace %s on the schedule %q. To run both schedules, add --beside-sidecar",
 			c.Key.Argument(), c.Key.Namespace, own)
 	case c.Wanted.Or(0) == 1 && !p.AllowDowntime:
-		return failure.Refusef("%s in namespace %s has one member, which does not serve while it is defragmented: allow that with --allow-downtime",
+		return failure.Refusef("%s in namespace %s has one member, which does not serve during defragmentation. To accept the downtime, add --allow-downtime",
 			c.Key.Argument(), c.Key.Namespace)
 	}
 	return nil

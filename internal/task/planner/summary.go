@@ -132,7 +132,7 @@ func (s *summary) spaceChange() string {
 		}
 	}
 	if total > 0 {
-		parts = append(parts, fmt.Sprintf("the databases shrink from %.1f MiB in all to about %.1f MiB or less", float64(total)/(1<<20), float64(used)/(1<<20)))
+		parts = append(parts, fmt.Sprintf("the databases shrink from %.1f MiB in total to about %.1f MiB or less", float64(total)/(1<<20), float64(used)/(1<<20)))
 	}
 	if s.has(roll.DisarmAlarms) {
 		parts = append(parts, "the alarm NOSPACE is disarmed")
@@ -147,10 +147,10 @@ func (s *summary) method() string {
 		return ""
 	case v.Storage.Expand:
 		s.coverMethodNote()
-		return "enlarge in place, since the class allows it: no data is moved"
+		return "enlarge in place, since the StorageClass allows volume expansion. No data is moved"
 	case !v.Storage.Copy:
 		s.coverMethodNote()
-		return "rejoin, since the pods can do that: each member gets an empty volume, a new ID, and its data from the leader"
+		return "rejoin, since the pods support rejoining. Each member gets an empty volume, a new ID, and its data from the leader"
 	}
 	why := "rejoining is not possible or was not wanted"
 	switch {
@@ -161,7 +161,7 @@ func (s *summary) method() string {
 	case v.Workload.Keeper == "":
 		why = "the pods have no agent to rejoin with"
 	}
-	return "copy, since " + why + ": each member keeps its ID and its data"
+	return "copy, since " + why + ". Each member keeps its ID and its data"
 }
 
 func (s *summary) order() string {
@@ -174,7 +174,7 @@ func (s *summary) order() string {
 	}
 	text := strings.Join(names, ", ")
 	if s.has(roll.AwaitFinish) {
-		text += "; before the last one it waits for 'rollout finish'"
+		text += ". Before the last member, the task waits for 'rollout finish'"
 	}
 	return text
 }
@@ -196,7 +196,7 @@ func (s *summary) downtime() string {
 	case len(s.disrupted()) == 0:
 		return "none"
 	case voters < 3 && s.has(roll.DefragmentMember):
-		return "the cluster does not answer while a database is rewritten, for about " + estimate.Format(s.outage())
+		return "the cluster does not respond while a database is rewritten, for about " + estimate.Format(s.outage())
 	case voters < 3:
 		return "the cluster is down while a pod restarts, for about " + estimate.Format(s.outage())
 	}

@@ -14,7 +14,7 @@ import (
 // buildUnmanaged returns a task for static pods or endpoints, which only the plugin can carry out.
 func buildUnmanaged(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, error) {
 	if !r.Selector.Empty() {
-		return nil, fmt.Errorf("%s has no EtcdMembers that -l could select: name the members", c.Key.Argument())
+		return nil, fmt.Errorf("%s has no EtcdMembers that -l could select. Specify the members by name", c.Key.Argument())
 	}
 	identify(c)
 	var members []v1alpha1.TaskMember
@@ -27,7 +27,7 @@ func buildUnmanaged(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, erro
 	}
 	for _, name := range r.Members {
 		if c.Member(name) == nil {
-			return nil, fmt.Errorf("%s has no member %s; it has %s", c.Key.Argument(), name, plural.Enumerate(names))
+			return nil, fmt.Errorf("%s has no member %s. The cluster has %s", c.Key.Argument(), name, plural.Enumerate(names))
 		}
 	}
 	return r.newTask(c, members)

@@ -73,7 +73,7 @@ func NewTask(c *model.Cluster, nameOrID string) (*v1alpha1.EtcdMemberTask, error
 	case len(all) == 0:
 		return nil, fmt.Errorf("can't look up %q: no member of %s returns the member list", nameOrID, c.Key.Argument())
 	case len(found) == 0:
-		return nil, fmt.Errorf("%s has no member %q; it has %s", c.Key.Argument(), nameOrID, plural.Enumerate(all))
+		return nil, fmt.Errorf("%s has no member %q. The cluster has %s", c.Key.Argument(), nameOrID, plural.Enumerate(all))
 	case len(found) > 1:
 		return nil, fmt.Errorf("%q names several members: use the ID of one of %s", nameOrID, plural.Enumerate(all))
 	}
@@ -129,15 +129,15 @@ func Decide(t *v1alpha1.EtcdMemberTask, f Facts) roll.Decision {
 	listed := slices.ContainsFunc(memberList(f.Cluster), func(e model.Listed) bool { return e.ID == id })
 	switch {
 	case list.Split != "":
-		return refuse(8, v1alpha1.TaskReasonSplitCluster, "members belong to different clusters: %s; stop those that are not part of the real one", list.Split)
+		return refuse(8, v1alpha1.TaskReasonSplitCluster, "members belong to different clusters: %s. Stop the members that are not part of the real cluster", list.Split)
 	case !list.Known && sent:
 		return roll.Decision{Kind: roll.Wait, Rule: 12, Reason: v1alpha1.TaskReasonMembershipNotKnown, Message: "the member list is unknown: " + list.Why}
 	case !list.Known:
-		return refuse(1, v1alpha1.TaskReasonMembershipNotKnown, "no quorum confirms the member list: %s; %s", list.Why, bringBack)
+		return refuse(1, v1alpha1.TaskReasonMembershipNotKnown, "no quorum confirms the member list: %s. %s", list.Why, bringBack)
 	case !listed && !sent:
-		return done("the member list has no %s", name)
+		return done("%s is not in the member list", name)
 	case !listed:
-		return done("%s is removed, and %d of %d voters are healthy; the snapshot is %s", name, f.healthyWithout(id), list.Voters, f.Snapshot)
+		return done("%s is removed, and %d of %d voters are healthy. The snapshot was saved to %s", name, f.healthyWithout(id), list.Voters, f.Snapshot)
 	}
 	if d := f.objection(name, id); d.Kind != "" {
 		return d
@@ -145,10 +145,10 @@ func Decide(t *v1alpha1.EtcdMemberTask, f Facts) roll.Decision {
 	if !f.Saved {
 		return act(roll.Step{Name: SaveSnapshot, Message: "save a snapshot to " + f.Snapshot})
 	}
-	return act(roll.Step{Name: roll.RemoveMember, Member: name, UID: id, Message: "remove ID " + id + " from the member list, for good"})
+	return act(roll.Step{Name: roll.RemoveMember, Member: name, UID: id, Message: "remove ID " + id + " from the member list permanently"})
 }
 
-const bringBack = "bring the other members back first, as 'doctor' describes"
+const bringBack = "Bring the other members back first, as 'doctor' describes"
 
 // objection checks the preconditions for removing a listed member. It returns a refusal, or the zero value if all preconditions are met.
 func (f Facts) objection(name, id string) roll.Decision {
@@ -162,24 +162,26 @@ func (f Facts) objection(name, id string) roll.Decision {
 	err := membership.Removal{Runs: m.Answers || rejectsUs, QuorumWithout: membership.QuorumWithout(healthy, v.Membership.Voters)}.Check()
 	switch key := f.Cluster.Key; {
 	case m.Wanted && f.Cluster.Unmanaged == "":
-		return refuse(18, v1alpha1.TaskReasonNotSupported, "%s requests %s, whose pod would never join again: use '%s'",
+		return refuse(18, v1alpha1.TaskReasonNotSupported, "%s still requests a pod for %s, and that pod could never join again after the removal. Use '%s' instead",
 			key.Argument(), m.Name, advice.Plugin("replace", key.Argument(), m.Name).In(key.Namespace))
 	case errors.Is(err, membership.ErrRuns):
-		return refuse(1, v1alpha1.TaskReasonMemberRuns, "%s answers, and only a dead member is removed: if it is to leave, stop it while all others are healthy", name)
+		return refuse(1, v1alpha1.TaskReasonMemberRuns, "%s responds, and this command removes only dead members. "+
+			"To remove this member, first stop the member while all other members are healthy", name)
 	case err != nil:
-		return refuse(1, v1alpha1.TaskReasonQuorumAtRisk, "without %s, %d of %d voters answer a linearizable read, and quorum is %d: %s",
+		return refuse(1, v1alpha1.TaskReasonQuorumAtRisk, "without %s, %d of %d voters respond to a linearizable read, and quorum is %d. %s",
 			name, healthy, v.Membership.Voters, v.Membership.Quorum(), bringBack)
 	case v.Operation != "":
-		return refuse(2, v1alpha1.TaskReasonOtherOperation, "%s: try again afterwards", v.Operation)
+		return refuse(2, v1alpha1.TaskReasonOtherOperation, "%s. Try again afterwards", v.Operation)
 	case f.Unheard != nil:
-		return refuse(7, v1alpha1.TaskReasonNotObserved, "whether the leader hears from %s is unknown: %v. If that stays so, make sure on its node "+
-			"that it is stopped, save a snapshot, and run '%s'", name, f.Unheard, advice.Etcdctl("member remove", id))
+		return refuse(7, v1alpha1.TaskReasonNotObserved, "cannot determine whether the leader receives messages from %s: %v. "+
+			"If the problem persists, check on the member's node that the member is stopped. Then save a snapshot, and run '%s'", name, f.Unheard, advice.Etcdctl("member remove", id))
 	case !f.Silent && f.ByPeerURL:
-		return refuse(1, v1alpha1.TaskReasonMemberRuns, "%s answers at its peer URL, so it runs: check it on its node", name)
+		return refuse(1, v1alpha1.TaskReasonMemberRuns, "%s is still running, because its peer URL responds. Check the member on its node", name)
 	case !f.Silent:
-		return refuse(1, v1alpha1.TaskReasonMemberRuns, "%s does not answer here, but the leader hears from it, so it runs: check it on its node", name)
+		return refuse(1, v1alpha1.TaskReasonMemberRuns, "%s does not respond to this command, but is still running, because the leader receives its "+
+			"messages. Check the member on its node", name)
 	case f.NotSaved != nil:
-		return refuse(4, v1alpha1.TaskReasonStepFailed, "%v; nothing was removed", f.NotSaved)
+		return refuse(4, v1alpha1.TaskReasonStepFailed, "%v. No member was removed", f.NotSaved)
 	}
 	return roll.Decision{}
 }

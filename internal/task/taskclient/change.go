@@ -45,8 +45,7 @@ func (c Client) Force(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha
 		set: func(t *v1alpha1.EtcdMemberTask) { t.Spec.Desired, t.Spec.Force = v1alpha1.DesiredAborted, new(true) },
 	})
 	if err == nil && !t.Status.Phase.Finished() && !forced(t) {
-		return nil, fmt.Errorf("task/%s in namespace %s is being aborted, but the installed version does not know --force: run '%s', "+
-			"and then this command again", t.Name, t.Namespace, advice.Plugin("install"))
+		return nil, fmt.Errorf("task/%s in namespace %s is being aborted, but the installed version does not support --force. Run '%s', and then repeat this command", t.Name, t.Namespace, advice.Plugin("install"))
 	}
 	return t, err
 }
@@ -60,7 +59,7 @@ func desiredNeeded(t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) (bo
 	case t.Status.Phase.Finished():
 		return false, &EndedError{t}
 	case t.Spec.Desired == v1alpha1.DesiredAborted && desired != v1alpha1.DesiredAborted:
-		return false, fmt.Errorf("task/%s in namespace %s is being aborted and can't be resumed; create another task when it has ended", t.Name, t.Namespace)
+		return false, fmt.Errorf("task/%s in namespace %s is being aborted and cannot be resumed. Create another task when this task has ended", t.Name, t.Namespace)
 	}
 	return t.Spec.Desired != desired, nil
 }
@@ -81,7 +80,7 @@ func finishNeeded(t *v1alpha1.EtcdMemberTask) (bool, error) {
 	case t.Status.Phase.Finished():
 		return false, &EndedError{t}
 	case t.Spec.Desired == v1alpha1.DesiredAborted:
-		return false, fmt.Errorf("task/%s in namespace %s is being aborted; create another task when it has ended", t.Name, t.Namespace)
+		return false, fmt.Errorf("task/%s in namespace %s is being aborted. Create another task when this task has ended", t.Name, t.Namespace)
 	}
 	return t.Spec.Finish == nil || !*t.Spec.Finish, nil
 }
@@ -122,7 +121,7 @@ func (c Client) patchSpec(ctx context.Context, t *v1alpha1.EtcdMemberTask, p spe
 			return nil, err
 		}
 		if t.UID != uid {
-			return nil, fmt.Errorf("task/%s in namespace %s was replaced by another task of that name; check it first", t.Name, t.Namespace)
+			return nil, fmt.Errorf("task/%s in namespace %s was replaced by another task of that name. Check the new task first", t.Name, t.Namespace)
 		}
 	}
 }
@@ -138,29 +137,29 @@ func WhatNext(t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) string {
 		return name + " continues"
 	}
 	typ, _ := task.TypeOf(t.Spec.Config)
-	orForce := "; if it can't, end it with " + advice.Plugin("rollout abort --force").ForTask(t.Namespace, t.Name).Quoted()
+	orForce := ". If the task gets stuck, end it with " + advice.Plugin("rollout abort --force").ForTask(t.Namespace, t.Name).Quoted()
 	switch member, set := pastPointOfNoReturn(t); {
 	case t.Status.StartedAt == nil && desired == v1alpha1.DesiredAborted:
-		return name + " has not started; it ends as soon as a controller reads it"
+		return name + " has not started, and ends as soon as a controller reads the request"
 	case forced(t):
-		return name + " gives back what it can without waiting for its members; then it ends"
+		return name + " cleans up as far as possible without waiting for the members, and then ends"
 	case t.Status.Restore != nil && len(t.Status.Members) > 0 && len(t.Status.Members[0].Claims) > 0:
-		return name + " has begun to replace the volumes, so it completes the restore" + orForce
+		return name + " has begun to replace the volumes, and therefore completes the restore" + orForce
 	case typ == task.Restore && desired == v1alpha1.DesiredAborted:
 		return name + " ends, and the members keep the data that they had"
 	case typ.OnAbort() != "" && desired == v1alpha1.DesiredAborted:
-		return name + " " + typ.OnAbort() + "; then it ends"
+		return name + " " + typ.OnAbort() + ". Then the task ends"
 	case t.Status.StartedAt == nil && t.Spec.NotAfter != nil:
-		return fmt.Sprintf("%s does not start until it is resumed; it is rejected if it has not started by %s",
+		return fmt.Sprintf("%s does not start until it is resumed. The task is rejected if it has not started by %s",
 			name, t.Spec.NotAfter.UTC().Format(time.RFC3339))
 	case t.Status.StartedAt == nil:
 		return name + " does not start until it is resumed"
 	case member != "":
-		return fmt.Sprintf("%s %s when %s, which it has disrupted, is a healthy voter again%s", name, ends, member, orForce)
+		return fmt.Sprintf("%s %s when the disrupted member %s is a healthy voter again%s", name, ends, member, orForce)
 	case set:
 		return fmt.Sprintf("%s %s when the StatefulSet is restored", name, ends)
 	default:
-		return fmt.Sprintf("%s %s before it disrupts the next member", name, ends)
+		return fmt.Sprintf("%s %s before disrupting the next member", name, ends)
 	}
 }
 

@@ -91,7 +91,7 @@ func (c Client) Get(ctx context.Context, namespace, name string) (*v1alpha1.Etcd
 	obj, err := c.in(namespace).Get(ctx, name, metav1.GetOptions{})
 	switch {
 	case apierrors.IsNotFound(err):
-		return nil, fmt.Errorf("no task/%s in namespace %s; finished tasks are kept for a week: see '%s'",
+		return nil, fmt.Errorf("no task/%s in namespace %s. By default, finished tasks are kept for a week. See '%s'",
 			name, namespace, advice.Plugin("rollout history").In(namespace))
 	case err != nil:
 		return nil, kubeapi.Explain(err, "read task/%s in namespace %s", name, namespace)
