@@ -28,6 +28,11 @@ var (
 	})
 	// atEndpoints matches a command for the cluster at --endpoints. That cluster is named "etcd" and has no namespace.
 	atEndpoints = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^( [a-z-]+) etcd(?: --live)?( --.*)?$`) })
+	// forAdministrator matches the text before a command that an administrator must run. The command follows directly, or is part of an
+	// indented list.
+	forAdministrator = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`administrator (?:\w+ )?run[: ']*(?:\n  .*)*$`)
+	})
 	// needsNoRoute matches the arguments of plugin commands that do not use an API server. This includes all commands that run on a node.
 	needsNoRoute = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`^ (?:explain|rescue)\b| (?:--endpoints|--help|-f)\b`)
@@ -75,7 +80,11 @@ func (r Route) Message(message string) string {
 	from := 0
 	for _, at := range Find(message) {
 		b.WriteString(message[from:at.Start])
-		b.WriteString(r.complete(message[at.Start:at.Args], message[at.Args:at.End]).String())
+		route := r
+		if before := message[:at.Start]; strings.Contains(before, "administrator") && forAdministrator().MatchString(before) {
+			route = r.withoutImpersonation()
+		}
+		b.WriteString(route.complete(message[at.Start:at.Args], message[at.Args:at.End]).String())
 		from = at.End
 	}
 	return b.String() + message[from:]

@@ -41,6 +41,7 @@ func TestRoutes(t *testing.T) {
 		{direct.Message("kubectl etcdmember defrag etcd --disarm"), "kubectl etcdmember defrag --endpoints https://a:2379 --cacert ca --disarm"},
 		{r.Message("kubectl etcdmember doctor etcd -n ns --live"), "kubectl etcdmember --user 'a b' --context c doctor etcd -n ns --live --cacert ca"},
 		{r.Message("kubectl create rolebinding b --user=eve"), "kubectl --context c create rolebinding b --user=eve"},
+		{r.Message("kubectl create clusterrolebinding b --user=eve"), "kubectl --context c create clusterrolebinding b --user=eve"},
 		{Kubectl("get nodes").OnNode().Via(r).String(), "kubectl get nodes"},
 		{Kubectl("get x").Pipe(Program("sed", "s/a b//")).Pipe(Kubectl("replace")).Via(Route{Kubectl: " --context c"}).String(),
 			"kubectl --context c get x | sed 's/a b//' | kubectl --context c replace"},
@@ -97,6 +98,19 @@ func TestFieldsOutrankWords(t *testing.T) {
 	} {
 		if !holds {
 			t.Errorf("got false, want that %s", name)
+		}
+	}
+}
+
+func TestAdministratorDoesNotImpersonate(t *testing.T) {
+	r := Route{Kubectl: " --context c --as eve --as-uid 1 --as-group 'a b'"}
+	for _, text := range []string{
+		"Have an administrator run:\n  kubectl etcdmember<admin> install\n  kubectl<admin> create role r\nThen run: kubectl<user> get pods",
+		"an administrator must run 'kubectl etcdmember<admin> install'; see 'kubectl<user> get pods'",
+	} {
+		got := r.Message(strings.NewReplacer("<admin>", "", "<user>", "").Replace(text))
+		if want := strings.NewReplacer("<admin>", " --context c", "<user>", r.Kubectl).Replace(text); got != want {
+			t.Errorf("got\n%s\nwant\n%s", got, want)
 		}
 	}
 }

@@ -22,13 +22,26 @@ func (c Command) ToMembers(r Route) Command {
 	return c.With(r.Members)
 }
 
-var userFlag = regexp.MustCompile(` --user (?:` + shellQuoted + `|\S+)`)
+var (
+	userFlag           = regexp.MustCompile(` --user (?:` + shellQuoted + `|\S+)`)
+	impersonationFlags = regexp.MustCompile(` --as(?:-uid|-group)? (?:` + shellQuoted + `|\S+)`)
+)
 
-// flagsFor returns kubectl's connection flags for a command. --user is omitted for 'create rolebinding', where that flag names the user who
-// receives the role.
+// flagsFor returns kubectl's connection flags for a command. --user is omitted for a command that binds a role, where that flag names the
+// user who receives the role.
 func (r Route) flagsFor(c Command) string {
-	if len(c.args) > 0 && strings.HasPrefix(c.args[0], "create rolebinding") {
+	if c.isRoleBinding() {
 		return userFlag.ReplaceAllString(r.Kubectl, "")
 	}
 	return r.Kubectl
+}
+
+func (c Command) isRoleBinding() bool {
+	return len(c.args) > 0 && (strings.HasPrefix(c.args[0], "create rolebinding") || strings.HasPrefix(c.args[0], "create clusterrolebinding"))
+}
+
+// withoutImpersonation returns the route for an administrator, who must not act as the user who lacks the permission.
+func (r Route) withoutImpersonation() Route {
+	r.Kubectl = impersonationFlags.ReplaceAllString(r.Kubectl, "")
+	return r
 }

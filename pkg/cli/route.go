@@ -29,10 +29,14 @@ func (f *Factory) route() advice.Route {
 		{"kubeconfig", c.KubeConfig}, {"context", c.Context}, {"cluster", c.ClusterName}, {"user", c.AuthInfoName},
 		{"server", new(withoutLogin(ptr.Deref(c.APIServer, "")))}, {"tls-server-name", c.TLSServerName},
 		{"certificate-authority", c.CAFile}, {"client-certificate", c.CertFile}, {"client-key", c.KeyFile},
+		{"as", c.Impersonate}, {"as-uid", c.ImpersonateUID},
 	} {
 		if value := ptr.Deref(flag.value, ""); value != "" && (flag.value != c.KubeConfig || value != f.ownKubeconfig) {
 			r.Kubectl += " --" + flag.name + " " + advice.Quote(printer.Sanitize(value))
 		}
+	}
+	for _, group := range ptr.Deref(c.ImpersonateGroup, nil) {
+		r.Kubectl += " --as-group " + advice.Quote(printer.Sanitize(group))
 	}
 	if ptr.Deref(c.Insecure, false) {
 		r.Kubectl += " --insecure-skip-tls-verify"

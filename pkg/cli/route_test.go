@@ -31,6 +31,17 @@ func TestRouteHasNoSecret(t *testing.T) {
 	}
 }
 
+func TestRouteRepeatsImpersonation(t *testing.T) {
+	f := NewFactory()
+	if err := NewRootCommand(f).ParseFlags([]string{"--as=eve", "--as-uid=7", "--as-group=system:masters", "--as-group=on call"}); err != nil {
+		t.Fatal(err)
+	}
+	const want = "kubectl --as eve --as-uid 7 --as-group system:masters --as-group 'on call' get pv"
+	if got := f.route().Message("kubectl get pv"); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestCampaignNamesEachContext(t *testing.T) {
 	f := NewFactory()
 	*f.Config.KubeConfig, *f.Config.Context = "seeds", "current"
