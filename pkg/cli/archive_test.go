@@ -111,7 +111,7 @@ func TestArchiveDeleteRefused(t *testing.T) {
 		code int
 		says string
 	}{
-		"pv-needed":      {ExitRefused, "task again is not finished and names it"},
+		"pv-needed":      {ExitRefused, "task again is not finished and refers to this archive"},
 		"pv-old":         {ExitRefused, "kubectl patch pv pv-old"},
 		"pv-task":        {ExitRefused, "no storage driver has created the volume"},
 		"pv-deleting":    {ExitRefused, "its state is Deleting"},
@@ -132,7 +132,7 @@ func TestArchiveVerifyRefused(t *testing.T) {
 		code int
 		says string
 	}{
-		"snap":        {ExitRefused, "create a claim from it"},
+		"snap":        {ExitRefused, "Create a PVC from the VolumeSnapshot"},
 		"pv-deleting": {ExitRefused, "its state is Deleting"},
 		"pv-no-node":  {ExitRefused, "node gone, which no longer exists"},
 		"pv-used":     {ExitError, "no archive pv-used"},
@@ -177,7 +177,7 @@ func TestPruneOnRecord(t *testing.T) {
 		}
 	}
 	says("status", 0, "Healthy")
-	says("archive prune --older-than=1d --dry-run=client", 0, "freed 3 archives", "first: left-out", "first: before", "first: namesake", "first: shared", "may free nothing")
+	says("archive prune --older-than=1d --dry-run=client", 0, "freed 3 archives", "first: left-out", "first: before", "first: namesake", "first: shared", "may not free any space")
 	says("archive delete shared --yes", ExitRefused, "volume pv-used has the same storage")
 	says("archive show left-out", 0, "Revision:    94", "none (LeftOut)")
 }

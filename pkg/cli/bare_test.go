@@ -53,7 +53,7 @@ func TestBareLogs(t *testing.T) {
 	given(t, later+`"ready to serve client requests"}
 {"level":"warn","msg":"prober detected unhealthy status","error":"connection refused"}
 {"level":"info","msg":"received signal; shutting down"}`, "doctor", "-f", "-").says(t, 2, "has no error, and ends with: received signal")
-	given(t, "E1227 09:58:20.000000 1 shop.go:7] no such shop", "doctor", "-f", "-").says(t, 2, "no line is etcd's")
+	given(t, "E1227 09:58:20.000000 1 shop.go:7] no such shop", "doctor", "-f", "-").says(t, 2, "no line was written by etcd")
 }
 
 // TestEtcdctlOutput reads what each etcdctl printed of a full etcd 3.5 whose cp-3 was killed. No part of that is taken for a healthy cluster of three.

@@ -116,9 +116,9 @@ func TestEndpointsRefused(t *testing.T) {
 	for args, want := range map[string]string{
 		"status --endpoints=":                     "--endpoints is empty",
 		"status --endpoints=htps://10.0.0.1:2379": `invalid endpoint "htps://10.0.0.1:2379": it begins with neither https:// nor http://; write it as https://HOST:2379`,
-		"status -A " + url:                        "--all-namespaces can't be used with --endpoints",
-		"status -f x.yaml " + url:                 "--filename can't be used with --endpoints",
-		"status main " + url:                      "main can't be used with --endpoints",
+		"status -A " + url:                        "--all-namespaces cannot be used with --endpoints",
+		"status -f x.yaml " + url:                 "--filename cannot be used with --endpoints",
+		"status main " + url:                      "main cannot be used with --endpoints",
 		"status --member-timeout=0s " + url:       "--member-timeout must be greater than 0",
 		"doctor --cert=x " + url:                  "--cert and --key must be used together",
 		"doctor --cacert=/nonexistent " + url:     "can't read --cacert",

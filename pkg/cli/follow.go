@@ -154,6 +154,9 @@ func endError(t *v1alpha1.EtcdMemberTask) error {
 // printTask prints the result of a task, or the object if -o is set.
 func printTask(f *Factory, r *results, t *v1alpha1.EtcdMemberTask) error {
 	if *r.flags.OutputFormat == "" {
+		if isRejectedRestore(t) {
+			return nil // The caller returns the reason as an error.
+		}
 		return f.tellAll(f.Out, func(w io.Writer) error { return printer.WriteTask(w, t, f.Now()) })
 	}
 	obj, err := taskclient.Object(t)

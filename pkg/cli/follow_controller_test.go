@@ -20,9 +20,9 @@ func TestFollowNamesMissingController(t *testing.T) {
 		every int
 		want  map[int]string
 	}{
-		"scaled to 0": {down, v1alpha1.TaskRunning, 999, map[int]string{20: "task/roll can't go on: it is scaled to 0; start it"}},
+		"scaled to 0": {down, v1alpha1.TaskRunning, 999, map[int]string{20: "task/roll cannot continue: it is scaled to 0; start it"}},
 		"deleted": {nil, v1alpha1.TaskWaiting, 999, map[int]string{
-			60: "no controller has updated task/roll for 1m0s; check that etcdmember-controller runs. To install it: kubectl etcdmember install",
+			60: "no controller has updated task/roll for 1m0s; check that etcdmember-controller runs. To install the controller: kubectl etcdmember install",
 		}},
 		"its host restarts": {&install.Controller{Host: "druid", Pods: advice.Kubectl("get pods").In("garden")}, v1alpha1.TaskWaiting, 999, map[int]string{
 			60: "no controller has updated task/roll for 1m0s; check that the controller inside druid runs, with 'kubectl get pods -n garden'",

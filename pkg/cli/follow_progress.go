@@ -149,6 +149,7 @@ func (w *taskFollower) printf(format string, a ...any) {
 
 // printProgress prints what has changed.
 func (w *taskFollower) printProgress(t *v1alpha1.EtcdMemberTask) {
+	t = withoutStaleConfirmation(t)
 	if task.Attended(t) {
 		w.lastAttended = w.Now()
 	}

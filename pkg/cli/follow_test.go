@@ -240,16 +240,16 @@ func TestFollowHung(t *testing.T) {
 
 // TestWhatFollows: what is offered for a task that nobody follows is what can be done about it.
 func TestWhatFollows(t *testing.T) {
-	const follow = ". Follow it: kubectl etcdmember rollout status task/roll -n ns"
+	const follow = ". To follow the task: kubectl etcdmember rollout status task/roll -n ns"
 	for _, tc := range []struct {
 		desired v1alpha1.TaskDesired
 		phase   v1alpha1.TaskPhase
 		want    string
 	}{
-		{v1alpha1.DesiredRun, v1alpha1.TaskRunning, "continues" + follow + "; pause it: kubectl etcdmember rollout pause task/roll -n ns; or abort it: kubectl etcdmember rollout abort task/roll -n ns"},
-		{v1alpha1.DesiredPaused, v1alpha1.TaskPaused, "waits until it is resumed" + follow + "; resume it: kubectl etcdmember rollout resume task/roll -n ns; or abort it: kubectl etcdmember rollout abort task/roll -n ns"},
-		{v1alpha1.DesiredPaused, v1alpha1.TaskWaiting, "continues" + follow + "; resume it: kubectl etcdmember rollout resume task/roll -n ns; or abort it: kubectl etcdmember rollout abort task/roll -n ns"},
-		{v1alpha1.DesiredRun, v1alpha1.TaskPaused, "continues" + follow + "; pause it: kubectl etcdmember rollout pause task/roll -n ns; or abort it: kubectl etcdmember rollout abort task/roll -n ns"},
+		{v1alpha1.DesiredRun, v1alpha1.TaskRunning, "continues" + follow + "; to pause: kubectl etcdmember rollout pause task/roll -n ns; to abort: kubectl etcdmember rollout abort task/roll -n ns"},
+		{v1alpha1.DesiredPaused, v1alpha1.TaskPaused, "waits until it is resumed" + follow + "; to resume: kubectl etcdmember rollout resume task/roll -n ns; to abort: kubectl etcdmember rollout abort task/roll -n ns"},
+		{v1alpha1.DesiredPaused, v1alpha1.TaskWaiting, "continues" + follow + "; to resume: kubectl etcdmember rollout resume task/roll -n ns; to abort: kubectl etcdmember rollout abort task/roll -n ns"},
+		{v1alpha1.DesiredRun, v1alpha1.TaskPaused, "continues" + follow + "; to pause: kubectl etcdmember rollout pause task/roll -n ns; to abort: kubectl etcdmember rollout abort task/roll -n ns"},
 		{v1alpha1.DesiredAborted, v1alpha1.TaskPaused, "is being aborted" + follow},
 	} {
 		task := followed()
@@ -266,9 +266,9 @@ func TestGivingUpBeforeConfirmation(t *testing.T) {
 		interrupted, forbidden bool
 		says                   string
 	}{
-		{false, false, "task/roll is still Waiting after 1ms, and is being aborted. Follow it"},
-		{true, false, "interrupted; task/roll is being aborted. Follow it"},
-		{true, true, "interrupted; task/roll continues. Follow it"},
+		{false, false, "task/roll is still Waiting after 1ms, and is being aborted. To follow the task"},
+		{true, false, "interrupted; task/roll is being aborted. To follow the task"},
+		{true, true, "interrupted; task/roll continues. To follow the task"},
 	} {
 		waiting := followed()
 		waiting.SetGroupVersionKind(v1alpha1.EtcdMemberTaskKind)
@@ -319,7 +319,7 @@ func TestFollowTimeout(t *testing.T) {
 		task.SetGroupVersionKind(v1alpha1.EtcdMemberTaskKind)
 		o := followOptions{wait: true, timeout: time.Millisecond}
 		err := o.followToEnd(t.Context(), f, dynamicfake.NewSimpleDynamicClient(runtime.NewScheme()), r, task)
-		if exitCode(err) != ExitTimeout || !strings.HasPrefix(err.Error(), "task/roll is still Waiting after 1ms, and continues. Follow it: ") || out.String() != want {
+		if exitCode(err) != ExitTimeout || !strings.HasPrefix(err.Error(), "task/roll is still Waiting after 1ms, and continues. To follow the task: ") || out.String() != want {
 			t.Errorf("-o %s: %v, %q, want %q", format, err, &out, want)
 		}
 	}

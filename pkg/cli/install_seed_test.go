@@ -23,7 +23,7 @@ func TestInstallProfile(t *testing.T) {
 			[]string{binding, "c: d", "memory: 1Gi", `cpu: "1"`, "memory: 64Mi", "- name: pull"}, []string{label, "name: other"}},
 		{"--profile seed", 2, []string{"use gardener"}, nil},
 		{"--profile gardener -n ops", 2, []string{"admit only pods in namespace garden"}, nil},
-		{"--limits memory=much", 2, []string{"--limits: memory=much is no quantity"}, nil},
+		{"--limits memory=much", 2, []string{"--limits: memory=much is not a quantity"}, nil},
 		{"--pod-labels a=b/c", 2, []string{"--pod-labels"}, nil},
 	} {
 		var out buffer
@@ -59,7 +59,7 @@ func TestWhyUnreached(t *testing.T) {
 		"one answers":        {[]model.Member{blocked, member("True", model.SourceObserver, v1alpha1.ReadyReasonLearner)}, ""},
 		"the member is down": {[]model.Member{member("False", model.SourceObserver, v1alpha1.ReadyReasonNotAnswering)}, ""},
 		"an agent publishes": {[]model.Member{member("True", model.SourceAgent, v1alpha1.ReadyReasonNotAnswering)}, ""},
-		"nothing yet":        {[]model.Member{member("True", model.SourceObserver, "")}, "it has not published anything yet"},
+		"nothing yet":        {[]model.Member{member("True", model.SourceObserver, "")}, "the controller has not published any status yet"},
 	} {
 		if got := whyUnreached(&model.Cluster{Members: c.members}); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)

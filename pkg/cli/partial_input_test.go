@@ -20,7 +20,7 @@ func TestPartialInput(t *testing.T) {
 		two     = "b=https://b:2380,c=https://c:2380"
 		three   = "a=https://a:2380," + two
 		damage  = "panic: assertion failed: Page expected to be: 237\n"
-		ask     = "1. Ask the other members|doctor -f LOG --endpoints URLS_OF_ALL_MEMBERS"
+		ask     = "1. Query the other members|doctor -f LOG --endpoints URLS_OF_ALL_MEMBERS"
 		tls     = " --cacert CA_FILE --cert CERT_FILE --key KEY_FILE"
 		status  = "https://a:99, a, 3.5.21, 2 MB, true, false, 5, 9, 9,\nhttps://b:99, b, 3.5.21, 2 MB, false, false, 5, 9, 9,\n"
 		third   = "https://c:99, c, 3.5.21, 2 MB, false, false, 5, 9, 9, memberID:12 alarm:NOSPACE\n"
@@ -56,7 +56,7 @@ func TestPartialInput(t *testing.T) {
 		"end of a crash": {[]string{"go.etcd.io/bbolt.Open()\n\tgo.etcd.io/bbolt@v1.3.12/db.go:295 +0x43f\n"}, 2, "etcd has ended|db.go:295|cut off", "etcdutl"},
 		"etcdctl fails": {
 			[]string{`{"level":"warn","ts":"2026-12-27T09:00:00Z","logger":"etcd-client","msg":"retrying of unary invoker failed"}` + "\nError: context deadline exceeded\n"},
-			2, "error of etcdctl (context deadline exceeded)|endpoint status", "kubectl get",
+			2, "error from etcdctl (context deadline exceeded)|endpoint status", "kubectl get",
 		},
 		"manifest":       {[]string{kind + `"name":"etcd"},"spec":{` + runs + `}}`}, 2, "no sign of an outage", "DataWithoutClaim"},
 		"only pod fails": {[]string{pod("a", crashed)}, 2, "crictl logs $(", "unknown members"},

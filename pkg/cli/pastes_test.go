@@ -49,7 +49,7 @@ func TestPastes(t *testing.T) {
 	}{
 		"seven columns":                  {table, 1, []string{"Degraded. 2 of 3", "leader 10.60.0.22"}, []string{"understood"}},
 		"quoted in a mail":               {eachLine(table, "> %s"), 1, []string{"Degraded. 2 of 3"}, nil},
-		"seven columns without a leader": {strings.Replace(table, "true", "false", 1), 2, []string{"no row shows its leader"}, []string{"2 of 3 endpoints healthy"}},
+		"seven columns without a leader": {strings.Replace(table, "true", "false", 1), 2, []string{"no row shows a leader for this member"}, []string{"2 of 3 endpoints healthy"}},
 		"prose":                          {"Any ideas?\n" + table, 1, []string{"Degraded. 2 of 3", "1 line could not be understood: Any ideas?"}, nil},
 		"unknown rows": {
 			strings.ReplaceAll(table, "|        12 |", "|"), 2, []string{"2 lines could not be understood", "10.60.0.22"}, []string{"CRITICAL", "nothing serves", "force-new-cluster"},
@@ -78,7 +78,7 @@ func TestPastes(t *testing.T) {
 		"an early alarm":      {alarm + strings.Repeat(works, 20000), 2, []string{"NOSPACE", "only its alarms and its end are judged"}, nil},
 		"an alarm that ended": {alarm + strings.Replace(alarm, "raised", "disarmed", 1) + strings.Repeat(works, 20000), 2, []string{"Unknown"}, []string{"NOSPACE"}},
 		"no known cause":      {works + `{"level":"error","msg":"the moon is in the way"}` + "\n" + `{"level":"warn","msg":"it rains"}`, 2, []string{"the moon is in the way"}, []string{"it rains"}},
-		"another program":     {"E1227 09:58:20.000000 1 shop.go:7] no such shop", 2, []string{"no line is etcd's", "the worst line is: no such shop"}, nil},
+		"another program":     {"E1227 09:58:20.000000 1 shop.go:7] no such shop", 2, []string{"no line was written by etcd", "the worst line is: no such shop"}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := given(t, c.text, "doctor", "-f", "-", "-o", "wide")
@@ -129,7 +129,7 @@ func TestLogBesideEndpoints(t *testing.T) {
 	got := given(t, "", "doctor", "-o", "wide", "-f", log, both, "--member-timeout=2s")
 	got.says(t, 1, "cp-1: its data is damaged", "give it the data of the others", "cp-2=http://cp-2:2380")
 	got.omits(t, "LIST")
-	given(t, strings.ReplaceAll(string(readFile(t, log)), "cp-1", "other"), "doctor", "-f", "-", both, "--member-timeout=2s").says(t, 1, "it is the log of no member")
+	given(t, strings.ReplaceAll(string(readFile(t, log)), "cp-1", "other"), "doctor", "-f", "-", both, "--member-timeout=2s").says(t, 1, "the log does not match any member")
 	given(t, "", "doctor", "-f", "testdata/pastes/old-table.txt", both, "--member-timeout=2s").says(t, 1, "only etcd's logs are used")
 
 	given(t, "", "doctor", "-f", log, "--endpoints", url).says(t, 1, "cp-1: could not be asked", "cp-1: its data is damaged")

@@ -26,17 +26,10 @@ func (f *Factory) writePlan(w io.Writer, p printer.TaskPlan, wide bool) error {
 
 // planSummary wraps the summary of a plan to a width. A width of 0 disables wrapping.
 func planSummary(p printer.TaskPlan, width int, route advice.Route) string {
-	const indent, narrowest = 14, 30
-	if width > 0 {
-		width = max(width-indent, narrowest)
-	}
 	var b strings.Builder
 	head, _, _ := strings.Cut(printer.PlanGlance(p), " (") // The summary lines already show the settings.
 	fmt.Fprintln(&b, printer.Sanitize(head))
-	line := func(label, text string) {
-		text = strings.ReplaceAll(printer.Break(printer.Sanitize(route.Message(text)), width), "\n", "\n"+strings.Repeat(" ", indent))
-		fmt.Fprintf(&b, "  %-*s%s\n", indent-2, label+":", text)
-	}
+	line := func(label, text string) { b.WriteString(summaryLine(label, route.Message(text), width)) }
 	for _, l := range p.Summary.Lines {
 		line(l.Label, l.Text)
 	}
@@ -50,4 +43,14 @@ func planSummary(p printer.TaskPlan, width int, route advice.Route) string {
 	}
 	fmt.Fprintf(&b, "-o wide shows the %s.\n", plural.Of(len(p.Steps), "step"))
 	return b.String()
+}
+
+// summaryLine formats one labelled line of a summary, wrapped to a width. A width of 0 disables wrapping.
+func summaryLine(label, text string, width int) string {
+	const indent, narrowest = 14, 30
+	if width > 0 {
+		width = max(width-indent, narrowest)
+	}
+	text = strings.ReplaceAll(printer.Break(printer.Sanitize(text), width), "\n", "\n"+strings.Repeat(" ", indent))
+	return fmt.Sprintf("  %-*s%s\n", indent-2, label+":", text)
 }

@@ -267,12 +267,12 @@ func TestReportFlags(t *testing.T) {
 	for args, want := range map[string]string{
 		"--to= -f " + from:                               "--to is empty: name a file",
 		"-f " + from + " -o " + existing:                 "exists: name another file",
-		"-f " + from + " -o yaml":                        "a report has no format yaml: use a name such as report.tar.gz",
+		"-f " + from + " -o yaml":                        "yaml is an output format, but --to expects a file name such as report.tar.gz",
 		"-f " + from + " --now= -o x":                    "--now is empty",
 		"-f " + from + " --log-lines=-1 -o x":            "--log-lines must not be negative: -1",
 		"-f " + from + " -l a=b -o x":                    "--selector can't be used with report",
 		"nosuch -o x -f " + from:                         "no etcd cluster nosuch in the files",
-		"-o " + filepath.Join(dir, "x") + " -f " + whole: "has a report already: copy that",
+		"-o " + filepath.Join(dir, "x") + " -f " + whole: "already contains a report. Copy that report instead",
 		"-f " + from + " -o " + dir + "/no/x":            "no such file or directory",
 	} {
 		if got := here(t, append([]string{"report"}, strings.Fields(args)...)...); got.code != 2 || !strings.Contains(got.stderr, want) {

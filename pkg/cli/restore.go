@@ -294,9 +294,7 @@ func (o *restoreOptions) run(ctx context.Context) error {
 	if t.Status.Phase.Finished() {
 		return errors.Join(printTask(o.Factory, o.results, t), endError(t))
 	}
-	// Print the message again, because a terminal has cleared the progress. Drop the last sentence, which explains how to confirm a task
-	// that no command is following.
-	o.tell(o.ErrOut, advice.WithoutLastStep(t.Status.Message))
+	fmt.Fprint(o.ErrOut, restoreSummary(t, printer.Width(o.ErrOut), o.route()))
 	if o.planOnly {
 		if err := o.abortAndWait(ctx, t); err != nil || *o.results.flags.OutputFormat == "" {
 			return err

@@ -13,7 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/dynamic"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
@@ -92,8 +91,7 @@ func (o *snapshotOptions) saveInStore(ctx context.Context, tasks dynamic.Resourc
 		return errors.Join(err, o.job.results.Changed(t, "created"), o.job.results.flush())
 	}
 	if err == nil {
-		fmt.Fprintln(o.Out, printer.Sanitize(fmt.Sprintf("saved a full snapshot of etcd/%s in its backup store; to read it back: %s",
-			name, advice.Plugin("backup verify", name).In(namespace).Via(o.route()))))
+		fmt.Fprintln(o.Out, printer.Sanitize("saved a full snapshot of etcd/"+name+" in its backup store"))
 	}
 	return err
 }

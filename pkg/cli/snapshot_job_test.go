@@ -11,10 +11,10 @@ import (
 // TestSnapshotClaimFlags: what can't work is refused before the API server is asked.
 func TestSnapshotClaimFlags(t *testing.T) {
 	for _, c := range []struct{ args, words string }{
-		{"--to pvc/", "name a claim"},
-		{"--to pvc/backups --keep -1", "want a positive number, or 0 to keep all"},
+		{"--to pvc/", "the name of the PVC is missing"},
+		{"--to pvc/backups --keep -1", "use a positive number, or 0 to keep all snapshots"},
 		{"--to pvc/backups --schedule=", "--schedule is empty"},
-		{"--to pvc/backups --schedule hourly", "is no cron schedule such as"},
+		{"--to pvc/backups --schedule hourly", "is not a cron schedule such as"},
 		{"--to pvc/backups --member main-0", "--member does not work with --to pvc/NAME"},
 		{"--to main.db --keep 3", "--keep works only with --to pvc/NAME"},
 		{"--to main.db --schedule @daily", "--schedule works only with --to pvc/NAME"},
@@ -37,7 +37,7 @@ func TestLocationFlags(t *testing.T) {
 		{"snapshot main --to s3://backups --s3-endpoint https://id:hush@s3.test", "without credentials, bucket or path"},
 		{"snapshot main --to s3://backups --s3-endpoint=", "--s3-endpoint is empty"},
 		{"snapshot main --to s3://backups --s3-addressing dns", "want path or virtual"},
-		{"snapshot main --to s3://backups --schedule @daily", "needs its credentials in a Secret"},
+		{"snapshot main --to s3://backups --schedule @daily", "needs the bucket's credentials in a Secret"},
 		{"snapshot main --to s3://backups --dry-run=client", "--dry-run is for a Job"},
 		{"snapshot main --to s3://backups --member main-0", "as in s3://backups/main-0.db"},
 		{"snapshot main --to s3://backups/main.db --keep 3", "is one file"},
@@ -45,7 +45,7 @@ func TestLocationFlags(t *testing.T) {
 		{"snapshot main --to main.db --s3-secret s3", "--s3-secret works only with s3://"},
 		{"backup list --from s3://backups", "there are no credentials for s3://backups"},
 		{"backup list --from backup", "backup does not work here"},
-		{"backup list", "name the snapshots with --from"},
+		{"backup list", "the location of the snapshots is unknown. Set --from"},
 		{"backup verify --from s3://backups", "name a cluster, or a file"},
 	} {
 		code, stdout, stderr := withoutKubernetes(t, NodePKI{}, strings.Fields(c.args)...)

@@ -38,7 +38,7 @@ func TestLocalFlags(t *testing.T) {
 		"defrag --free-space=8":            "use a size like 8Gi",
 		"defrag --image=x":                 "only with --schedule",
 		"defrag --schedule=@daily":         "needs --image",
-		cron:                               "with --free-space",
+		cron:                               "Set --free-space",
 		cron + " --distribution=talos":     "invalid --distribution",
 		cron + " --free-space=1Gi --key=k": "absolute path",
 		"plan defrag -A":                   "not for a campaign",

@@ -146,8 +146,10 @@ func (o *statusOptions) printUsage(u *model.Usage, stopped error, complete func(
 	if err := printer.WriteKeyUsage(o.Out, d, o.tableOptions()); err != nil {
 		return err
 	}
-	fmt.Fprintln(o.ErrOut,
-		"note: The database is larger than the current keys. Old versions of keys use space until compaction, and free pages use space until defragmentation.")
+	if stopped == nil && u.DBSize > 2*u.Bytes { // A smaller difference needs no explanation.
+		fmt.Fprintln(o.ErrOut, "note: The database is larger than the current keys. Old versions of keys use space until compaction, "+
+			"and free pages use space until defragmentation.")
+	}
 	return stopped
 }
 

@@ -90,7 +90,7 @@ PREFIX             KEYS   SIZE   SHARE
 (none)             1      100    25.0%
 \x00\x1b[2J/x/     1      100    25.0%
 `
-	if code != 0 || squeeze(stdout) != squeeze(want) || !strings.HasPrefix(stderr, "note: the database is larger than its keys") {
+	if code != 0 || squeeze(stdout) != squeeze(want) || !strings.HasPrefix(stderr, "note: The database is larger than the current keys") {
 		t.Errorf("%d\n%s\n%s", code, stdout, stderr)
 	}
 	code, stdout, stderr = withoutKubernetes(t, none, "status", endpoint, "--usage", "--depth=1", "-o", "json")
@@ -152,8 +152,8 @@ func TestUsageRefused(t *testing.T) {
 		"status main --snapshot=x":                       "main can't be used with --snapshot",
 		"status --live --snapshot=x":                     "--live can't be used with --snapshot",
 		"status --snapshot=/nonexistent":                 "can't read the keys: stat /nonexistent: no such file",
-		"status --usage --member-timeout=100ms" + silent: "no member of etcd can be asked for its keys: ",
-		"status main --usage" + silent:                   "main can't be used with --endpoints",
+		"status --usage --member-timeout=100ms" + silent: "cannot read the keys from any member of etcd: ",
+		"status main --usage" + silent:                   "main cannot be used with --endpoints",
 		"doctor --drain node-1" + silent:                 "--endpoints can't be used with --drain",
 	} {
 		code, stdout, stderr := withoutKubernetes(t, NodePKI{Dir: t.TempDir()}, strings.Fields(args)...)

@@ -36,7 +36,7 @@ func WriteRestoreData(w io.Writer, t *v1alpha1.EtcdMemberTask) error {
 		if d.WrittenAt != nil {
 			written = d.WrittenAt.UTC().Format("2006-01-02 15:04:05")
 		}
-		table.Rows = append(table.Rows, []string{d.Member, string(d.State), log, revision, written, dataDetails(d, histories)})
+		table.Rows = append(table.Rows, []string{d.Member, dataState(d), log, revision, written, dataDetails(d, histories)})
 	}
 	if b := r.Backup; b != nil {
 		table.Rows = append(table.Rows, []string{"(backup)", string(b.State), unknown, backupRevision(b), takenAt(b), backupDetails(b)})
@@ -55,13 +55,24 @@ func dataDetails(d *v1alpha1.RestoreData, histories []restore.History) string {
 	for i, h := range histories {
 		add(len(histories) > 1 && slices.Contains(h, d), fmt.Sprintf("history %d of %d, cluster %s", i+1, len(histories), cmp.Or(string(d.ClusterID), unknown)))
 	}
-	add(d.Revision == 1 && d.Recovery == "", "its database is empty")
+	add(hasEmptyDatabase(d), "the database contains no keys")
 	add(ptr.Deref(d.Learner, false), "learner")
 	add(ptr.Deref(d.Removed, false), "removed from its cluster")
 	add(ptr.Deref(d.V2Keys, false), "has keys of the v2 API")
 	add(d.Message != "", d.Message)
 	return cmp.Or(strings.Join(details, "; "), "<none>")
 }
+
+// dataState returns the state of a member's data. An empty database is marked, because Sound alone suggests that the data has survived.
+func dataState(d *v1alpha1.RestoreData) string {
+	mayHaveWritesInWAL := d.Unapplied > 0 && d.Term > 1 // A cluster has no leader in term 1.
+	if d.State == v1alpha1.RestoreDataSound && hasEmptyDatabase(d) && !mayHaveWritesInWAL {
+		return string(d.State) + "(EMPTY)"
+	}
+	return string(d.State)
+}
+
+func hasEmptyDatabase(d *v1alpha1.RestoreData) bool { return d.Revision == 1 && d.Recovery == "" }
 
 // WriteBackup prints the result of verifying a backup.
 func WriteBackup(w io.Writer, b *v1alpha1.RestoreBackup) error {

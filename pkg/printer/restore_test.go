@@ -18,10 +18,10 @@ func TestRestoreDataDetails(t *testing.T) {
 	if err := WriteRestoreData(&out, task); err != nil {
 		t.Fatal(err)
 	}
-	const want = `MEMBER   DATA      TERM/INDEX   REVISION    LAST-WRITTEN   DETAILS
-main-0   Sound     3/9          1           <unknown>      history 2 of 2, cluster c1; its database is empty
-main-1   Sound     2/204        196         <unknown>      history 1 of 2, cluster c1; learner; has keys of the v2 API; alarm NOSPACE is raised
-main-2   Unknown   <unknown>    <unknown>   <unknown>      permission denied
+	const want = `MEMBER   DATA           TERM/INDEX   REVISION    LAST-WRITTEN   DETAILS
+main-0   Sound(EMPTY)   3/9          1           <unknown>      history 2 of 2, cluster c1; the database contains no keys
+main-1   Sound          2/204        196         <unknown>      history 1 of 2, cluster c1; learner; has keys of the v2 API; alarm NOSPACE is raised
+main-2   Unknown        <unknown>    <unknown>   <unknown>      permission denied
 `
 	if out.String() != want {
 		t.Errorf("got\n%s", out.String())

@@ -1,0 +1,37 @@
+package cli
+
+import (
+	"bytes"
+	"io"
+	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+)
+
+func TestHealthyClusterGetsNoHint(t *testing.T) {
+	for verdict, wantHint := range map[health.Verdict]bool{health.Healthy: false, health.Degraded: true} {
+		var hint bytes.Buffer
+		o := newReadOptions(NewFactory())
+		o.ErrOut = &hint
+		var m health.MemberReport
+		m.Health, m.Basis = health.MemberHealthy, model.SourcePod
+		o.noteUnverified([]health.Report{{Verdict: verdict, Members: []health.MemberReport{m}}})
+		if (hint.Len() > 0) != wantHint {
+			t.Errorf("%s: got %q, want a hint: %t", verdict, hint.String(), wantHint)
+		}
+	}
+}
+
+func TestCompactDatabaseGetsNoHint(t *testing.T) {
+	for size, wantHint := range map[int64]bool{1500: false, 5000: true} {
+		var hint bytes.Buffer
+		o := statusOptions{readOptions: newReadOptions(NewFactory())}
+		o.Out, o.ErrOut = io.Discard, &hint
+		err := o.printUsage(&model.Usage{Keys: 1, Bytes: 1000, DBSize: size}, nil, func(*printer.KeyUsage) {})
+		if err != nil || (hint.Len() > 0) != wantHint {
+			t.Errorf("%d bytes: got %q and error %v, want a hint: %t", size, hint.String(), err, wantHint)
+		}
+	}
+}

@@ -1,0 +1,76 @@
+package cli
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+func unconfirmedRestore(s *v1alpha1.RestoreStatement) *v1alpha1.EtcdMemberTask {
+	t := followed()
+	t.APIVersion, t.Kind = v1alpha1.GroupVersion.String(), "EtcdMemberTask"
+	t.Spec.Config = v1alpha1.TaskConfig{Restore: &v1alpha1.Restore{}}
+	t.Status = v1alpha1.EtcdMemberTaskStatus{
+		Phase: v1alpha1.TaskWaiting, Reason: v1alpha1.TaskReasonFinishNotConfirmed, Restore: &v1alpha1.TaskRestore{Statement: s},
+		Message: "the evidence. To stop all members and restore this data, run: kubectl etcdmember rollout finish sts/main -n ns",
+	}
+	return t
+}
+
+func TestRestoreSummary(t *testing.T) {
+	const head, details = "sts/main in namespace ns: restore the cluster\n  Source:     the backup\n", "  Details:    the evidence\n"
+	for want, s := range map[string]v1alpha1.RestoreStatement{
+		"  Revision:   at least 196\n  Voters:     3\n  Data loss:  none\n": {
+			Revision: 196, Voters: 3, FormerVoters: 3, Loss: v1alpha1.LossNone, Identity: v1alpha1.IdentitySame,
+		},
+		"  Voters:     1 (the cluster had 3)\n  Data loss:  at least 5 writes\n  Warning:    the data belongs to ANOTHER cluster\n": {
+			Voters: 1, FormerVoters: 3, Loss: v1alpha1.LossAtLeast, LostWrites: 5, Identity: v1alpha1.IdentityOther,
+		},
+		"  Voters:     3\n  Data loss:  unknown (later writes may be lost)\n  Warning:    cannot verify that the data belongs to this cluster\n": {
+			Voters: 3, Loss: v1alpha1.LossUnknown, Identity: v1alpha1.IdentityUnknown,
+		},
+	} {
+		s.Source = "the backup"
+		if got := restoreSummary(unconfirmedRestore(&s), 0, advice.Route{}); got != head+want+details {
+			t.Errorf("got\n%swant\n%s", got, head+want+details)
+		}
+	}
+	if got := restoreSummary(unconfirmedRestore(nil), 0, advice.Route{}); got != "the evidence\n" {
+		t.Errorf("without a statement: got %q, want only the message", got)
+	}
+}
+
+func TestProgressAsksOnlyForMissingConfirmation(t *testing.T) {
+	for _, redraw := range []bool{false, true} {
+		for _, confirmed := range []bool{false, true} {
+			var out bytes.Buffer
+			w, restore := newFollower(&out), unconfirmedRestore(nil)
+			w.redraw, restore.Spec.Finish = redraw, &confirmed
+			w.printProgress(restore)
+			if asks := strings.Contains(out.String(), "rollout finish"); asks == confirmed {
+				t.Errorf("redraw %t, confirmed %t: got %q", redraw, confirmed, out.String())
+			}
+		}
+	}
+}
+
+func TestRejectedRestorePrintsReasonOnce(t *testing.T) {
+	var out bytes.Buffer
+	f, restore := NewFactory(), unconfirmedRestore(nil)
+	f.Out = &out
+	restore.Status.Phase, restore.Status.Reason, restore.Status.Message = v1alpha1.TaskRejected, v1alpha1.TaskReasonQuorumPossible, "the reason"
+	if err := printTask(f, f.newResults(), restore); err != nil || out.Len() > 0 {
+		t.Errorf("got %q and error %v, want no output", out.String(), err)
+	}
+	if err := endError(restore); exitCode(err) != ExitRefused || !strings.HasSuffix(err.Error(), "the reason") {
+		t.Errorf("got %v, want a refusal with the reason", err)
+	}
+	asJSON := f.newResults()
+	*asJSON.flags.OutputFormat = "json"
+	if err := printTask(f, asJSON, restore); err != nil || !strings.Contains(out.String(), `"Rejected"`) {
+		t.Errorf("with -o json: got %q and error %v, want the task", out.String(), err)
+	}
+}
