@@ -76,6 +76,7 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 	assumed := assumeClasses(c, w, t)
 	v := roll.NewView(c, w, t, now)
 	v.Local = p.Local
+	whyCopy := explainCopy(&v, c, w, t, now)
 	if r := t.Spec.Config.RollVolumes; r != nil && v.Storage.Copy && (!assumed || r.StorageClassName != "") {
 		r.Method = v1alpha1.RollByCopy // Pin the reviewed method, even if rejoining becomes possible.
 	}
@@ -89,7 +90,7 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 		lacks = controllerObstacle(c, now)
 	}
 	if lacks.Reason != "" && p.Predict {
-		steps, end = nil, roll.Decision{Kind: roll.Refuse, Rule: 13, Reason: lacks.Reason, Message: lacks.Message}
+		steps, end = nil, roll.Decision{Kind: roll.Refuse, Rule: safety.RuleTryFirst, Reason: lacks.Reason, Message: lacks.Message}
 	}
 	plan := document.NewTaskPlan(t, steps, end, now)
 	var covered []string
@@ -108,7 +109,7 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 			plan.Notes, covered = append(plan.Notes, note), []string{note} // The command prints the objects that it creates.
 		}
 	}
-	plan.Summary = summarize(&plan, &v, c, w, covered...)
+	plan.Summary = summarize(&plan, &v, c, w, whyCopy, covered...)
 	return plan, &v, nil
 }
 
@@ -175,7 +176,7 @@ func OtherTask(c *model.Cluster, typ task.Type) *roll.Decision {
 			state = "waits in the controller's queue. Follow that task"
 		}
 		return &roll.Decision{
-			Kind: roll.Refuse, Rule: 2, Reason: v1alpha1.TaskReasonOtherTask,
+			Kind: roll.Refuse, Rule: safety.RuleOneMemberAtATime, Reason: v1alpha1.TaskReasonOtherTask,
 			Message: fmt.Sprintf("EtcdMemberTask %s (%s) on %s %s with '%s', or end it with rollout abort",
 				other.Name, other.Type, c.Key.Argument(), state, advice.Plugin("rollout", next).ForTask(c.Key.Namespace, other.Name)),
 		}

@@ -25,14 +25,16 @@ type summary struct {
 	workload *model.Workload
 	// covered lists the plan's notes that the summary makes redundant.
 	covered []string
+	// whyCopy is the result of explainCopy.
+	whyCopy string
 }
 
 // summarize returns the summary of a plan. It returns nil if the plan changes nothing, waits or is refused.
-func summarize(p *document.TaskPlan, v *roll.View, c *model.Cluster, w *model.Workload, covered ...string) *document.Summary {
+func summarize(p *document.TaskPlan, v *roll.View, c *model.Cluster, w *model.Workload, whyCopy string, covered ...string) *document.Summary {
 	if p.End.Kind != string(roll.Done) || p.Nothing() {
 		return nil
 	}
-	s := &summary{plan: p, view: v, cluster: c, workload: w, covered: covered}
+	s := &summary{plan: p, view: v, cluster: c, workload: w, covered: covered, whyCopy: whyCopy}
 	lines := []document.SummaryLine{
 		{Label: "Change", Text: s.change()}, {Label: "Method", Text: s.method()}, {Label: "Order", Text: s.order()},
 		{Label: "Downtime", Text: s.downtime()}, {Label: "Duration", Text: s.duration()}, {Label: "Kept", Text: s.kept()},
@@ -106,6 +108,9 @@ func (s *summary) change() string {
 }
 
 func (s *summary) volumeChange(r *v1alpha1.RollVolumes) string {
+	if len(s.members()) == 0 {
+		return "the volumes are already as requested, so only the workload's settings are updated"
+	}
 	wanted := ""
 	if r.Size != nil {
 		wanted = size(r.Size.Value())
@@ -152,16 +157,34 @@ func (s *summary) method() string {
 		s.coverMethodNote()
 		return "rejoin, since the pods support rejoining. Each member gets an empty volume, a new ID, and its data from the leader"
 	}
-	why := "rejoining is not possible or was not wanted"
-	switch {
+	return "copy, since " + s.whyCopy + ". Each member keeps its ID and its data"
+}
+
+// explainCopy says why a task copies the volumes. It returns an empty string if the task does not copy. The task must still have the method
+// that was requested.
+func explainCopy(v *roll.View, c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, now time.Time) string {
+	switch r := t.Spec.Config.RollVolumes; {
+	case r == nil || !v.Storage.Copy:
+		return ""
 	case v.Hibernated:
-		why = "the cluster is hibernated"
+		return "the cluster is hibernated"
 	case v.Wanted < 3:
-		why = "there are too few members to rejoin"
+		return "there are too few members to rejoin"
 	case v.Workload.Keeper == "":
-		why = "the pods have no agent to rejoin with"
+		return "the pods have no agent to rejoin with"
+	case r.Method == v1alpha1.RollByCopy:
+		return "that method was requested"
+	case v.Task.MaxDowntime > 0:
+		return "rejoining cannot enforce --max-downtime"
+	case v.Unread == "" && len(v.Workload.Budgets) == 0:
+		return "the cluster has no PodDisruptionBudget of its own"
 	}
-	return "copy, since " + why + ". Each member keeps its ID and its data"
+	rejoining := t.DeepCopy()
+	rejoining.Spec.Config.RollVolumes.Method = v1alpha1.RollByRejoin
+	if _, end := roll.Plan(roll.NewView(c, w, rejoining, now)); end.Kind == roll.Refuse {
+		return "rejoining would be refused (" + end.Message + ")"
+	}
+	return "the volumes cannot be enlarged in place"
 }
 
 func (s *summary) order() string {

@@ -21,7 +21,7 @@ func TestSummaryOfDowntime(t *testing.T) {
 		"three members":     {3, roll.EvictPod, "none: one member is out at a time, and 2 of 3 keep the quorum"},
 		"five members":      {5, roll.EvictPod, "none: one member is out at a time, and 4 of 5 keep the quorum"},
 		"a single member":   {1, roll.DeleteOnlyPod, "the cluster is down while a pod restarts, for about 12s"},
-		"a single database": {1, roll.DefragmentMember, "the cluster does not answer while a database is rewritten, for about 12s"},
+		"a single database": {1, roll.DefragmentMember, "the cluster does not respond while a database is rewritten, for about 12s"},
 		"one of three databases": {
 			3, roll.DefragmentMember,
 			"none: one member is out at a time, and 2 of 3 keep the quorum. The clients of that member wait for about 12s, and leases that they renew can expire",
@@ -36,11 +36,39 @@ func TestSummaryOfDowntime(t *testing.T) {
 		steps = append(steps, roll.Step{Name: roll.FinishMember, Member: "main-0", Takes: 30 * time.Second})
 		p := document.NewTaskPlan(&v1alpha1.EtcdMemberTask{}, steps, roll.Decision{Kind: roll.Done}, time.Time{})
 		var lines []string
-		for _, l := range summarize(&p, v, &model.Cluster{}, &model.Workload{}).Lines {
+		for _, l := range summarize(&p, v, &model.Cluster{}, &model.Workload{}, "").Lines {
 			lines = append(lines, l.Label+": "+l.Text+"\n")
 		}
 		if text := strings.Join(lines, ""); !strings.Contains(text, "Downtime: "+c.want+"\n") || !strings.Contains(text, "Duration: about 40s") {
 			t.Errorf("%s:\n%s", name, text)
+		}
+	}
+}
+
+func TestSummaryWithoutChangedVolumes(t *testing.T) {
+	request := &v1alpha1.EtcdMemberTask{}
+	request.Spec.Config.RollVolumes = &v1alpha1.RollVolumes{}
+	steps := []roll.Step{{Name: roll.SkipMember, Member: "main-0"}, {Name: roll.RecordIntent}}
+	p := document.NewTaskPlan(request, steps, roll.Decision{Kind: roll.Done}, time.Time{})
+	s := summary{plan: &p, view: &roll.View{Storage: roll.Storage{Size: 2 << 30}}, cluster: &model.Cluster{}}
+	if got, want := s.change(), "the volumes are already as requested, so only the workload's settings are updated"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestExplainCopy(t *testing.T) {
+	for want, change := range map[string]func(*roll.View, *v1alpha1.RollVolumes){
+		"that method was requested":     func(_ *roll.View, r *v1alpha1.RollVolumes) { r.Method = v1alpha1.RollByCopy },
+		"cannot enforce --max-downtime": func(v *roll.View, _ *v1alpha1.RollVolumes) { v.Task.MaxDowntime = time.Minute },
+		"has no PodDisruptionBudget":    func(*roll.View, *v1alpha1.RollVolumes) {},
+		"too few members to rejoin":     func(v *roll.View, _ *v1alpha1.RollVolumes) { v.Wanted = 1 },
+	} {
+		v, request := &roll.View{}, &v1alpha1.EtcdMemberTask{}
+		v.Wanted, v.Storage.Copy, v.Workload.Keeper = 3, true, model.KeeperAgent
+		request.Spec.Config.RollVolumes = &v1alpha1.RollVolumes{}
+		change(v, request.Spec.Config.RollVolumes)
+		if got := explainCopy(v, &model.Cluster{}, &model.Workload{}, request, time.Time{}); !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }
