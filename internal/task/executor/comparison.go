@@ -176,5 +176,5 @@ func (e *rollEngine) onlyCompared(d roll.Decision) bool {
 	changes := func(s v1alpha1.TaskStep) bool {
 		return !slices.Contains([]roll.Name{roll.CompareHashes, roll.CheckHashes, roll.CreateBudget, roll.DeleteBudget}, roll.Name(s.Name))
 	}
-	return d.Kind == roll.Refuse && (d.Rule == 22 || d.Reason == v1alpha1.TaskReasonKnownBadVersion) && !slices.ContainsFunc(e.t.Status.Steps, changes)
+	return d.Kind == roll.Refuse && (d.Rule == safety.RuleCompareData || d.Reason == v1alpha1.TaskReasonKnownBadVersion) && !slices.ContainsFunc(e.t.Status.Steps, changes)
 }

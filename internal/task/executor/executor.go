@@ -12,6 +12,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/declarations"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/lock"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -240,7 +241,7 @@ func (p *pass) carryOut(ctx context.Context, d roll.Decision) (time.Duration, er
 
 // sentence returns a decision's message, followed by the number of the safety rule.
 func sentence(d roll.Decision) string {
-	if d.Rule == 0 {
+	if d.Rule == safety.RuleNone {
 		return d.Message
 	}
 	return fmt.Sprintf("%s (safety rule %d)", d.Message, d.Rule)

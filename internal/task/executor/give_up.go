@@ -14,6 +14,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -111,7 +112,7 @@ func (p *pass) lastDecision() roll.Decision {
 		return roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonGaveWay, Message: message}
 	}
 	if c := meta.FindStatusCondition(p.t.Status.Conditions, v1alpha1.ConditionVerified); c != nil && c.Status == metav1.ConditionFalse && !forced(p.t) {
-		return roll.Decision{Kind: roll.Refuse, Rule: 12, Reason: v1alpha1.TaskReasonNotVerified, Message: "the result could not be verified: " + c.Message}
+		return roll.Decision{Kind: roll.Refuse, Rule: safety.RuleVerifyFromOutside, Reason: v1alpha1.TaskReasonNotVerified, Message: "the result could not be verified: " + c.Message}
 	}
 	p.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonForced, "the task has ended without querying the members to verify the result")
 	return roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonForced, Message: "aborted by force; finished members keep their changes"}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -55,7 +56,7 @@ func (e *restoreEngine) refusingIfDenied(execute func(context.Context, roll.Step
 		// Without the task, nothing would create a blocked pod after the user has removed the cause of the denial.
 		mayEnd := preparing && step.Name != roll.CreatePod
 		if kubeclient.IsRefusal(err) && mayEnd && e.now().Sub(e.lastStepAt()) > roll.ObstacleGrace {
-			e.restoreStatus().Refusal = &v1alpha1.RestoreRefusal{Reason: v1alpha1.TaskReasonDenied, Message: truncate(err.Error(), 4096), Rule: 13}
+			e.restoreStatus().Refusal = &v1alpha1.RestoreRefusal{Reason: v1alpha1.TaskReasonDenied, Message: truncate(err.Error(), 4096), Rule: safety.RuleTryFirst}
 		}
 		return err
 	}
