@@ -70,7 +70,7 @@ func TestResultOf(t *testing.T) {
 		message, says string
 	}{
 		{corev1.PodSucceeded, `{"sound":true,"revision":7,"keys":3}`, ""},
-		{corev1.PodSucceeded, `{"sound`, "has failed"},
+		{corev1.PodSucceeded, `{"sound`, "failed to read the volume"},
 		{corev1.PodFailed, `error: unknown flag: --keys`, "unknown flag"}, // an old agent
 		{corev1.PodFailed, "", "DeadlineExceeded"},
 	} {

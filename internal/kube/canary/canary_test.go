@@ -152,7 +152,7 @@ func TestWithoutRightsToVolumes(t *testing.T) {
 	c, asked := withoutVolumes(t)
 	task := kubetest.RollVolumes(v1alpha1.RollVolumes{StorageClassName: "fast"})
 	cluster := &model.Cluster{Members: []model.Member{{Name: "main-0", Claim: model.Known(model.Claim{Volume: "pv"}, model.SourcePod, metav1.Now().Time)}}}
-	if err := New(c).ProveStorage(t.Context(), cluster, task); err == nil || !strings.Contains(err.Error(), "bind ClusterRole etcdmember-controller-volumes") || asked() != "" {
+	if err := New(c).ProveStorage(t.Context(), cluster, task); err == nil || !strings.Contains(err.Error(), "Bind ClusterRole etcdmember-controller-volumes") || asked() != "" {
 		t.Errorf("%v, and asked for %s", err, asked())
 	}
 	if err := New(c).RemoveProof(t.Context(), cluster, task); err != nil || asked() != "DELETE /api/v1/namespaces/ns/persistentvolumeclaims/canary" {

@@ -50,7 +50,7 @@ func TestCopierState(t *testing.T) {
 
 func TestCopierThatCannotStartHasFailed(t *testing.T) {
 	pod := kubetest.WaitingFor("ImagePullBackOff", time.Minute)
-	const want = "image agent:typo can't be pulled"
+	const want = "image agent:typo cannot be pulled"
 	if c := copierState(pod, model.HeldPod{}); !c.Final || !strings.Contains(c.Failure, want) {
 		t.Errorf("%+v", c)
 	}

@@ -31,7 +31,7 @@ func TestJobIsNotAwaitedForEver(t *testing.T) {
 	}{
 		"just created":       {job, nil, time.Second, false, ""},
 		"its pod is refused": {job, nil, 30 * time.Second, true, "exceeded quota"},
-		"no image":           {job, []corev1.Pod{*kubetest.WaitingFor("ErrImagePull", 0)}, 30 * time.Second, true, "can't be pulled"},
+		"no image":           {job, []corev1.Pod{*kubetest.WaitingFor("ErrImagePull", 0)}, 30 * time.Second, true, "cannot be pulled"},
 		"no node yet":        {job, []corev1.Pod{unscheduled}, time.Minute, false, "no node"},
 		"no node at all":     {job, []corev1.Pod{unscheduled}, 4 * time.Minute, true, "no node"},
 		"its pod is gone":    {failed, nil, time.Second, true, "past its deadline"},

@@ -26,8 +26,8 @@ func TestCannotStart(t *testing.T) {
 		"a first failed pull":            {kubetest.WaitingFor("ErrImagePull", 5*time.Second), ""},
 		"the same after a slow volume":   {attached, ""},
 		"a slow volume":                  {kubetest.WaitingFor("PodInitializing", time.Hour), ""},
-		"pulls keep failing":             {kubetest.WaitingFor("ImagePullBackOff", 25*time.Second), "image agent:typo can't be pulled"},
-		"an invalid name":                {kubetest.WaitingFor("InvalidImageName", 0), "image agent:typo can't be pulled"},
+		"pulls keep failing":             {kubetest.WaitingFor("ImagePullBackOff", 25*time.Second), "image agent:typo cannot be pulled"},
+		"an invalid name":                {kubetest.WaitingFor("InvalidImageName", 0), "image agent:typo cannot be pulled"},
 		"an image that is not the agent": {noAgent, "image agent:typo does not install the agent"},
 		"a missing Secret":               {own, "can't be created"},
 	} {
@@ -39,7 +39,7 @@ func TestCannotStart(t *testing.T) {
 
 // TestWorkersThatCannotStartHaveFailed: no kind of pod is waited for then.
 func TestWorkersThatCannotStartHaveFailed(t *testing.T) {
-	const want = "image agent:typo can't be pulled"
+	const want = "image agent:typo cannot be pulled"
 	pod := kubetest.WaitingFor("ImagePullBackOff", time.Minute)
 	if o := OutcomeOf(pod); !o.Ended || o.Succeeded || !strings.Contains(o.Message, want) {
 		t.Errorf("%+v", o)

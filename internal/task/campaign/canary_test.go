@@ -17,7 +17,7 @@ func TestCanaryLostItsData(t *testing.T) {
 	w.cluster(0).fate = fails
 	w.want(t, RunOptions{}, document.StateFailed, 1)
 	w.cluster(0).done = true
-	if r := w.want(t, RunOptions{RetryFailed: true}, document.StateFailed, 1); !strings.Contains(r.Message, "delete its EtcdMemberTask "+w.tasks[0].Name) {
+	if r := w.want(t, RunOptions{RetryFailed: true}, document.StateFailed, 1); !strings.Contains(r.Message, "delete EtcdMemberTask "+w.tasks[0].Name) {
 		t.Error(r.Message)
 	}
 	w.pass(time.Hour)
@@ -55,7 +55,7 @@ func TestCanaryWithoutProof(t *testing.T) {
 func TestAllClustersGone(t *testing.T) {
 	w := newWorld(1, 1, twoAtOnce)
 	clear(w.clusters)
-	if r, err := w.run(t, RunOptions{}); err == nil || !strings.Contains(err.Error(), "check --context") || r.State == document.StateDone {
+	if r, err := w.run(t, RunOptions{}); err == nil || !strings.Contains(err.Error(), "Check --context") || r.State == document.StateDone {
 		t.Errorf("%s: %v", r.State, err)
 	}
 }

@@ -33,7 +33,7 @@ func TestParse(t *testing.T) {
 	for _, c := range [][3]string{
 		{"kind: CampaignPlan", "kind: TaskPlan", "f is not a CampaignPlan"},
 		{"concurrency: 2", "concurency: 2", `unknown field "concurency"`},
-		{"concurrency: 2", "concurrency: 0", "must be at least 1"},
+		{"concurrency: 2", "concurrency: 0", "must both be at least 1"},
 		{"concurrency: 2", "concurrency: 2\n  window: night", `invalid window "night"`},
 		{"name: main", "name: events", "is listed twice"},
 		{"action: Change", "action: Skip", `has action "Skip"`},

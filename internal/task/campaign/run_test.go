@@ -149,7 +149,7 @@ func TestFailureStopsUntilRetried(t *testing.T) {
 func TestAdviceForStalledTask(t *testing.T) {
 	w := newWorld(1, 1, twoAtOnce)
 	w.cluster(0).fate = stalls
-	if r := w.want(t, RunOptions{RetryFailed: true}, document.StateFailed, 1); !strings.Contains(r.Message, "end it with 'rollout abort'; then run it again") {
+	if r := w.want(t, RunOptions{RetryFailed: true}, document.StateFailed, 1); !strings.Contains(r.Message, "end the task with 'rollout abort'. Then run the campaign again") {
 		t.Error(r.Message)
 	}
 	w.cluster(0).fate, w.tasks[0].Spec.Desired, w.tasks[0].Status.Conditions = succeeds, v1alpha1.DesiredAborted, nil
@@ -225,7 +225,7 @@ func TestSecondCommandIsRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.onSleep = func() { w.tasks[0].Annotations[v1alpha1.AnnotationCampaignRunner] = lockValue(w.now, "the first") }
-	if _, err := w.run(t, RunOptions{}); !failure.IsRefused(err) || !strings.Contains(err.Error(), "the first runs campaign test now") {
+	if _, err := w.run(t, RunOptions{}); !failure.IsRefused(err) || !strings.Contains(err.Error(), "the first is already running campaign test") {
 		t.Fatal(err)
 	}
 	if r, err := w.campaign().Status(t.Context(), false); err != nil || r.State != document.StateRunning || r.Runner != "the first" {
@@ -257,7 +257,7 @@ func TestPauseAndAbort(t *testing.T) {
 func TestNothingStartsWithoutAllTasks(t *testing.T) {
 	w := newWorld(2, 1, twoAtOnce)
 	w.onSleep = func() { w.silent = true }
-	if _, err := w.run(t, RunOptions{}); err == nil || !strings.Contains(err.Error(), "can't be read for 2m0s") || len(w.created) != 1 {
+	if _, err := w.run(t, RunOptions{}); err == nil || !strings.Contains(err.Error(), "could not be read for 2m0s") || len(w.created) != 1 {
 		t.Errorf("%d tasks: %v", len(w.created), err)
 	}
 }

@@ -102,7 +102,7 @@ func (u *adviceFollower) endsOutage(command restoreCommand) bool {
 	out := u.run(command)
 	if out.refused == v1alpha1.TaskReasonMemberMissing {
 		// For a snapshot, the plugin first prepares a StatefulSet without PVCs as a new cluster. The model does not have that part of the plugin.
-		return strings.Contains(out.message, "restore a snapshot to a StatefulSet with --from")
+		return strings.Contains(out.message, "For a StatefulSet, restore a snapshot with --from")
 	}
 	return out.refused == "" || u.d.startsQuorum(out.message)
 }

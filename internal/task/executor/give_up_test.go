@@ -228,7 +228,7 @@ func (s *sim) wantFreed(fails func(methods ...string) bool) {
 			t.Errorf("it has kept what %q describes, and may: %t. It says: %s", words, may, left)
 		}
 	}
-	const release = "To release it: kubectl patch pod main-"
+	const release = "To release the pod, run: kubectl patch pod main-"
 	for _, m := range s.objects {
 		keeps(len(m.Finalizers) > 0, false, "a finalizer")
 	}
@@ -314,7 +314,7 @@ func (unreadable) observe(context.Context, *v1alpha1.EtcdMemberTask) (*model.Clu
 func TestForcedBlindly(t *testing.T) {
 	for words, blind := range map[string]func(*sim, *Executor){
 		"the cluster could not be read": func(s *sim, e *Executor) { e.actuators = actuatorsOf(unreadable{s}) },
-		"lock names task other":         func(s *sim, e *Executor) { e.store = lostLock{simStore{s}} },
+		"lock belongs to task other":    func(s *sim, e *Executor) { e.store = lostLock{simStore{s}} },
 	} {
 		s := copySims["one member of druid"](t)
 		s.until("the claim is missing", func() bool { return s.claims["data-main-0"] == nil })

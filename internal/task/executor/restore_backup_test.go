@@ -34,7 +34,7 @@ func TestStoredBackup(t *testing.T) {
 		{"the sidecar has failed", restore.Worker{Done: true, Message: "a gap"}, model.Backups{}, v1alpha1.RestoreDataUnknown, "a gap", time.Time{}},
 		{"a delta is missing", restore.Worker{Done: true, Message: "x : mismatched event revision while applying"}, model.Backups{},
 			v1alpha1.RestoreDataCorrupt, "mismatched", time.Time{}},
-		{"the result is cut off", restore.Worker{Done: true, Result: `{"sound`}, model.Backups{}, v1alpha1.RestoreDataUnknown, "is broken", time.Time{}},
+		{"the result is cut off", restore.Worker{Done: true, Result: `{"sound`}, model.Backups{}, v1alpha1.RestoreDataUnknown, "returned an invalid result", time.Time{}},
 		{"it takes too long", restore.Worker{}, model.Backups{}, v1alpha1.RestoreDataUnknown, "in time", time.Time{}},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 )
 
 func TestResultNamesMemberThatIsDown(t *testing.T) {
-	const down = "; main-0 does not serve yet: see 'kubectl etcdmember doctor sts/main -n ns --live'"
+	const down = ". main-0 does not serve yet. See 'kubectl etcdmember doctor sts/main -n ns --live'"
 	task := &v1alpha1.EtcdMemberTask{}
 	task.Namespace, task.Status.Workload = "ns", &v1alpha1.TaskWorkload{Method: v1alpha1.VolumesCopied}
 	task.Status.Members = []memberStatus{{Name: "main-0", Phase: v1alpha1.TaskMemberInProgress}}

@@ -34,7 +34,7 @@ func TestBuildForHibernatedCluster(t *testing.T) {
 func TestBuildForMemberWithoutObjects(t *testing.T) {
 	c := &model.Cluster{Key: model.Key{Kind: model.KindStatefulSet, Namespace: "default", Name: "main"}, Wanted: model.Known(2, model.SourceWorkload, time.Time{})}
 	c.Members = []model.Member{{Name: "main-0", Pod: "main-0"}}
-	for name, want := range map[string]string{"main-1": "has neither a pod nor a claim: try again", "main-2": "has no member main-2; it has main-0"} {
+	for name, want := range map[string]string{"main-1": "has neither a pod nor a PVC. Try again", "main-2": "has no member main-2. The cluster has main-0"} {
 		_, err := Build(c, Request{Config: v1alpha1.TaskConfig{Replace: &v1alpha1.Replace{}}, Members: []string{name}})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", name, err, want)
@@ -96,7 +96,7 @@ func TestRestoredMembersWithoutObjects(t *testing.T) {
 func TestRestoredMembersWithoutClaims(t *testing.T) {
 	c := &model.Cluster{Key: model.Key{Kind: model.KindStatefulSet, Name: "main"}, Wanted: model.Known(0, model.SourceWorkload, time.Time{})}
 	c.Set.Value.NoClaims = true
-	if _, err := RestoredMembers(c); err == nil || !strings.Contains(err.Error(), "hostPath") || strings.Contains(err.Error(), "scale it") {
+	if _, err := RestoredMembers(c); err == nil || !strings.Contains(err.Error(), "hostPath") || strings.Contains(err.Error(), "number of replicas") {
 		t.Errorf("got %v, want a refusal that names the hostPath", err)
 	}
 }

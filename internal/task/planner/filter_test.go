@@ -27,7 +27,7 @@ func TestOutdated(t *testing.T) {
 		{func(c *model.Claim) { c.Provisioner = "in-tree" }, both, "true <nil>"},
 		{func(c *model.Claim) { c.Provisioner = "in-tree" }, document.MemberFilter{CreatedBefore: &now}, "false <nil>"},
 		{func(c *model.Claim) { c.Provisioner = "" }, both, "false <nil>"},
-		{func(c *model.Claim) { c.ReclaimPolicy = "" }, both, "false claim data has no volume, or the right to get PersistentVolumes is missing"},
+		{func(c *model.Claim) { c.ReclaimPolicy = "" }, both, "false PVC data has no volume, or the permission to get PersistentVolumes is missing"},
 	} {
 		// The second claim of a member counts as the first does.
 		m := &model.Member{Claim: model.Known(fresh, model.SourceClaim, now), OtherClaims: []model.Claim{fresh}}
