@@ -64,7 +64,7 @@ func TestExplainCopy(t *testing.T) {
 		"too few members to rejoin":     func(v *roll.View, _ *v1alpha1.RollVolumes) { v.Wanted = 1 },
 	} {
 		v, request := &roll.View{}, &v1alpha1.EtcdMemberTask{}
-		v.Wanted, v.Storage.Copy, v.Workload.Keeper = 3, true, model.KeeperAgent
+		v.Wanted, v.Storage.Copy, v.Workload.Keeper = 3, true, "Agent"
 		request.Spec.Config.RollVolumes = &v1alpha1.RollVolumes{}
 		change(v, request.Spec.Config.RollVolumes)
 		if got := explainCopy(v, &model.Cluster{}, &model.Workload{}, request, time.Time{}); !strings.Contains(got, want) {
