@@ -144,6 +144,10 @@ func typedContainers(from []corev1.Container) lax[[]lax[container]] {
 		c.EnvFrom.Value = make([]struct{}, len(f.EnvFrom))
 		c.Resources.Value.Limits.Value.Memory = given(size(f.Resources.Limits.Memory().Value()))
 		c.Readiness, c.Liveness, c.Startup = typedProbe(f.ReadinessProbe), typedProbe(f.LivenessProbe), typedProbe(f.StartupProbe)
+		if f.Lifecycle != nil && f.Lifecycle.PreStop != nil {
+			hook := corev1.ProbeHandler{Exec: f.Lifecycle.PreStop.Exec, HTTPGet: f.Lifecycle.PreStop.HTTPGet}
+			c.Lifecycle.Value.PreStop = typedProbe(&corev1.Probe{ProbeHandler: hook})
+		}
 		c.Env.Value = make([]lax[envVar], len(f.Env))
 		for j, e := range f.Env {
 			c.Env.Value[j].Value = envVar{Name: given(e.Name), Value: given(e.Value)}

@@ -5,7 +5,10 @@ import (
 	"errors"
 	"testing"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // TestTypedProbes: a template has the same probes from a server as from a file.
@@ -21,6 +24,27 @@ func TestTypedProbes(t *testing.T) {
 	for _, p := range [][2]lax[probe]{{got.Readiness, want.Readiness}, {got.Liveness, want.Liveness}, {got.Startup, want.Startup}} {
 		if !p[0].OK || p[0].Value.text(nil) != p[1].Value.text(nil) {
 			t.Errorf("%q, want %q", p[0].Value.text(nil), p[1].Value.text(nil))
+		}
+	}
+}
+
+// TestTypedPreStopHook checks that a hook that is declared harmless is evaluated in the same way for a server and for a file.
+func TestTypedPreStopHook(t *testing.T) {
+	for lifecycle, want := range map[string]bool{
+		`{}`: true,
+		`{"preStop": {"exec": {"command": ["/opt/bitnami/scripts/etcd/prestop.sh"]}}}`:  true,
+		`{"preStop": {"exec": {"command": ["sh", "-c", "etcdctl member remove $ID"]}}}`: false,
+	} {
+		raw := []byte(`{"metadata": {"annotations": {"` + v1alpha1.AnnotationHarmlessPreStop + `": "true"}},
+			"spec": {"template": {"spec": {"containers": [{"name": "etcd", "command": ["etcd"], "lifecycle": ` + lifecycle + `}]}}}}`)
+		var typed appsv1.StatefulSet
+		var fromFile, fromServer statefulSetObject
+		if err := errors.Join(json.Unmarshal(raw, &typed), json.Unmarshal(raw, &fromFile)); err != nil {
+			t.Fatal(err)
+		}
+		typedStatefulSet(&typed, &fromServer)
+		if server, file := fromServer.harmlessHook(), fromFile.harmlessHook(); server != want || file != want {
+			t.Errorf("%s: harmless is %t for a server and %t for a file, want %t", lifecycle, server, file, want)
 		}
 	}
 }
