@@ -74,6 +74,8 @@ type ObserverReconciler struct {
 
 // memberSample is what earlier samples of a member have shown.
 type memberSample struct {
+	// cluster is the cluster that the sample belongs to. The name of a member does not identify the cluster.
+	cluster model.Key
 	// first is when the member was first sampled. started is true if the member's etcd is known to have run.
 	first   time.Time
 	started bool
@@ -140,6 +142,7 @@ func (r *ObserverReconciler) sample(ctx context.Context, key model.Key, urgent b
 		switch {
 		case !HasAgent(r.Heartbeats, m), AgentRemoved(ctx, r.cache, key, m):
 			mine = append(mine, m)
+			r.change(client.ObjectKeyFromObject(m), func(s *memberSample) { s.cluster = key })
 		case Manages(m, v1alpha1.FieldManagerObserver, "status"):
 			// Release the observer's fields. Fields that the agent also writes remain. The other fields are removed, because nothing would
 			// update them.
@@ -234,7 +237,7 @@ func (r *ObserverReconciler) due(key model.Key) bool {
 	if !s.at.IsZero() && now.Sub(s.at) < r.Interval-r.Interval/10 {
 		return false
 	}
-	s.at = now
+	s.cluster, s.at = key, now
 	r.samples[name] = s
 	return true
 }
@@ -246,8 +249,8 @@ func (r *ObserverReconciler) forget(key model.Key, members []v1alpha1.EtcdMember
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	for name := range r.samples {
-		if name.Namespace == key.Namespace && (name.Name == key.Argument() || strings.HasPrefix(name.Name, key.Name+"-")) {
+	for name, s := range r.samples {
+		if s.cluster == key {
 			delete(r.samples, name)
 		}
 	}

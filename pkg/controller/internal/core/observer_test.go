@@ -280,3 +280,30 @@ func TestObserverRaftIndex(t *testing.T) {
 		}
 	}
 }
+
+// TestObserverForgetsOneCluster checks that the samples of a cluster are dropped regardless of how the members are named.
+func TestObserverForgetsOneCluster(t *testing.T) {
+	r := &ObserverReconciler{Heartbeats: &Heartbeats{}, samples: map[types.NamespacedName]memberSample{}}
+	r.Heartbeats.init()
+	sample := func(cluster string, names ...string) {
+		ref := v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: cluster}
+		members := make([]v1alpha1.EtcdMember, len(names))
+		for i, name := range names {
+			members[i].Namespace, members[i].Name, members[i].Spec.ClusterRef = "n", name, ref
+		}
+		r.cache = withMembers{members: members}
+		if _, err := r.sample(t.Context(), KeyOf("n", ref), false); err != nil {
+			t.Fatal(err)
+		}
+	}
+	sample("etcd", "etcd-0", "prefix-etcd-1")
+	sample("etcd-events", "etcd-events-0")
+	sample("etcd")
+	if _, kept := r.samples[types.NamespacedName{Namespace: "n", Name: "etcd-events-0"}]; !kept {
+		t.Error("forgetting cluster etcd dropped the samples of etcd-events-0")
+	}
+	sample("etcd-events")
+	if len(r.samples) != 0 {
+		t.Errorf("samples remain after both clusters are gone: %v", r.samples)
+	}
+}
