@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"time"
+	"unicode/utf8"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -17,11 +18,16 @@ import (
 // MaxNote is the maximum length of an Event's message.
 const MaxNote = 1024
 
+// Clip shortens s to the given number of bytes, including a final "...". Clip never splits a UTF-8 character.
 func Clip(s string, most int) string {
-	if len(s) > most {
-		return s[:most-3] + "..."
+	if len(s) <= most {
+		return s
 	}
-	return s
+	end := most - len("...")
+	for end > 0 && !utf8.RuneStart(s[end]) {
+		end--
+	}
+	return s[:end] + "..."
 }
 
 // ApplyStatus writes the status of an EtcdMember with server-side apply. A nil status releases all fields that the field manager owns. If
