@@ -123,7 +123,7 @@ func TestDruidGolden(t *testing.T) {
 				verdicts = append(verdicts, c.Verdict)
 				clusters = append(clusters, "etcd/"+c.Metadata.Name+": "+string(c.Verdict)+".")
 				for _, m := range c.Members {
-					if m.Health == health.MemberHealthy && c.Verdict != health.Healthy {
+					if m.Health == health.MemberHealthy {
 						note = unproven
 					}
 				}

@@ -3,6 +3,7 @@ package cli
 import (
 	"bytes"
 	"io"
+	"strings"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
@@ -10,16 +11,16 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
-func TestHealthyClusterGetsNoHint(t *testing.T) {
-	for verdict, wantHint := range map[health.Verdict]bool{health.Healthy: false, health.Degraded: true} {
+func TestUnverifiedHealthGetsNote(t *testing.T) {
+	for _, verdict := range []health.Verdict{health.Healthy, health.Degraded} {
 		var hint bytes.Buffer
 		o := newReadOptions(NewFactory())
 		o.ErrOut = &hint
 		var m health.MemberReport
 		m.Health, m.Basis = health.MemberHealthy, model.SourcePod
 		o.noteUnverified([]health.Report{{Verdict: verdict, Members: []health.MemberReport{m}}})
-		if (hint.Len() > 0) != wantHint {
-			t.Errorf("%s: got %q, want a hint: %t", verdict, hint.String(), wantHint)
+		if want := "note: Health is derived from pods and Leases"; !strings.HasPrefix(hint.String(), want) {
+			t.Errorf("%s: got %q, want prefix %q", verdict, hint.String(), want)
 		}
 	}
 }

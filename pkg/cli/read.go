@@ -247,12 +247,9 @@ func (o *readOptions) warnUnreadable(reports []health.Report) {
 }
 
 // noteUnverified prints a note if the health of a member is derived from its pod and Lease, which verify neither roles nor replication.
-// A Healthy cluster gets no note, because the user has nothing to investigate.
+// A Healthy cluster gets the note too, because the note says what that verdict does not prove.
 func (o *readOptions) noteUnverified(reports []health.Report) {
 	for _, r := range reports {
-		if r.Verdict == health.Healthy {
-			continue
-		}
 		for _, m := range r.Members {
 			from := map[model.Source]string{model.SourcePod: "pods and Leases", model.SourceMemberLease: "Leases"}[m.Basis]
 			if from != "" && m.Health == health.MemberHealthy {
