@@ -12,8 +12,8 @@ import (
 
 const hookName = "etcdmember-check-uninstall"
 
-// uninstallHook is the template of the Job that keeps 'helm uninstall' from removing the controller under a task. It has the pod of the
-// Deployment, with its placeholders, so that it runs wherever the controller does.
+// uninstallHook returns the template of the Job that keeps 'helm uninstall' from removing the controller while a task runs. The Job uses
+// the Deployment's pod template, including the placeholders, so the Job can run wherever the controller runs.
 func uninstallHook(deployment *unstructured.Unstructured) (string, error) {
 	template, _, err := unstructured.NestedMap(deployment.Object, "spec", "template")
 	if err != nil {
@@ -34,7 +34,7 @@ func uninstallHook(deployment *unstructured.Unstructured) (string, error) {
 		}},
 		"spec": map[string]any{"backoffLimit": 0, "activeDeadlineSeconds": 240, "ttlSecondsAfterFinished": 3600, "template": template},
 	})
-	// Its pod must not count for the controller's budget, nor be kept from the nodes that have a controller.
+	// The hook's pod must not count toward the controller's PDB, and must be allowed on nodes that run a controller.
 	return "---\n" + strings.NewReplacer(
 		strconv.Quote(manifests.ControllerName), strconv.Quote(hookName),
 		valueOf("affinity"), `(pick (`+valueOf("affinity")+` | default dict) "nodeAffinity")`,

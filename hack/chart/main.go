@@ -122,7 +122,7 @@ func valueOf(field string) string {
 		for _, key := range slices.Sorted(maps.Keys(labels)) {
 			seed += fmt.Sprintf(" %q %q", key, labels[key])
 		}
-		// Of several values the first counts, so the labels of the Deployment's selector stay.
+		// In a merge the first value wins, so users cannot override the labels of the Deployment's selector.
 		return fmt.Sprintf(`(merge (dict "app.kubernetes.io/name" %q %q %q) (.Values.controller.podLabels | default dict) (ternary (dict%s) (dict) %s))`,
 			manifests.ControllerName, manifests.LabelPartOf, manifests.PartOf, seed, isSeed)
 	}
@@ -153,7 +153,7 @@ var (
 	item  = regexp.MustCompile(`(?m)^( *)- ` + placeholder + `\n`)
 )
 
-// expand replaces the placeholders by template expressions. An empty value leaves the field out, but 0 replicas are a number.
+// expand replaces the placeholders with template expressions. A field with an empty value is omitted, except for 0 replicas.
 func expand(doc string) string {
 	doc = field.ReplaceAllStringFunc(doc, func(line string) string {
 		m := field.FindStringSubmatch(line)

@@ -78,8 +78,8 @@ func architectures(nodes []corev1.Node) []string {
 	return slices.Compact(all)
 }
 
-// storeLogin writes the pull secret as soon as 'install' has created the controller's binding, unless that ends without it. The binding owns the
-// Secret and its copies, so that 'uninstall' leaves no password behind.
+// storeLogin writes the pull secret as soon as 'install' has created the controller's ClusterRoleBinding. Nothing is written if 'install'
+// ends earlier. The binding owns the Secret and all copies, so that 'uninstall' leaves no password behind.
 func (c *cluster) storeLogin(ctx context.Context, ended <-chan struct{}, namespace string, login []byte) error {
 	for last := false; ; {
 		binding, err := c.rbac.ClusterRoleBindings().Get(ctx, manifests.ControllerName, metav1.GetOptions{})

@@ -15,7 +15,7 @@ import (
 // loader delivers images by a command that takes an archive as its last argument.
 type loader []string
 
-// newLoader uses the given command, or else that of the tool which has made the cluster.
+// newLoader uses the given command. The default is the load command of the tool that created the cluster.
 func newLoader(command string, c *cluster) (loader, error) {
 	l := loader(strings.Fields(command))
 	if len(l) == 0 {
@@ -33,7 +33,7 @@ func newLoader(command string, c *cluster) (loader, error) {
 	return l, nil
 }
 
-// localTool recognises kind, k3d and minikube by a node, since a context can be renamed. Nil: it is none of them.
+// localTool recognises kind, k3d and minikube by a node, because a context can be renamed. It returns nil for any other cluster.
 func localTool(contextName string, node *corev1.Node) loader {
 	// kind://PROVIDER/CLUSTER/NODE
 	if parts := strings.Split(node.Spec.ProviderID, "/"); parts[0] == "kind:" && len(parts) == 5 {
@@ -54,7 +54,8 @@ func localTool(contextName string, node *corev1.Node) loader {
 
 func (l loader) String() string { return fmt.Sprintf("loaded with %q", strings.Join(l, " ")) }
 
-// deliver tags the image by its content. Nodes know no digest of a loaded image, and with a new tag the controller's pod is replaced.
+// deliver tags the image with a hash of the content, because nodes do not know the digest of a loaded image. A new tag also replaces the
+// controller's pod.
 func (l loader) deliver(ctx context.Context, _ string, specs []images.Spec) (string, error) {
 	spec := specs[0]
 	digest, err := spec.Digest()

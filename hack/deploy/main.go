@@ -112,7 +112,7 @@ func (d *deployment) validate() error {
 	case d.yes != "" && d.yes != "1":
 		return fmt.Errorf("YES=%s: the only value is 1", d.yes)
 	}
-	// They would make 'install' act on another cluster than the one that was confirmed, or not at all.
+	// These flags would make 'install' do nothing, or do something other than what the user confirmed.
 	own := []string{"--context", "--kubeconfig", "--cluster", "--server", "-s", "--image", "--agent-image", "--dry-run", "--diff"}
 	for _, word := range d.installFlags {
 		if name, _, _ := strings.Cut(word, "="); slices.Contains(own, name) {
@@ -137,7 +137,8 @@ func (d *deployment) namespace(ctx context.Context) (string, error) {
 	return string(out), nil
 }
 
-// delivery chooses the way of the images. login is the Docker configuration with which the nodes can pull them, or nil.
+// delivery chooses how the images reach the nodes. login is the Docker configuration for pulling the images, or nil if there is none to
+// store.
 func (d *deployment) delivery(c *cluster) (way delivery, login []byte, err error) {
 	if d.registry == "" {
 		way, err = newLoader(d.load, c)
@@ -187,7 +188,8 @@ func (d *deployment) build(ctx context.Context, program string, architectures []
 	return specs, nil
 }
 
-// install runs the plugin. The pull secret is stored meanwhile: its namespace may be new, and the plugin waits for a pod that needs it.
+// install runs the plugin and stores the pull secret concurrently. The plugin may first have to create the namespace, and then waits for a
+// pod that needs the Secret.
 func (d *deployment) install(ctx context.Context, c *cluster, namespace string, refs map[string]string, login []byte) error {
 	args := []string{"install", "--context=" + c.context, "--image=" + refs["controller"], "--agent-image=" + refs["agent"]}
 	running, ended := context.WithCancel(ctx)

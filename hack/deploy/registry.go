@@ -53,7 +53,7 @@ func (r *registry) deliver(ctx context.Context, program string, specs []images.S
 	if err != nil {
 		return "", fmt.Errorf("can't pack the image of the %s: %w", program, err)
 	}
-	// With the digest in it, the tag of a running image never moves to another.
+	// The tag includes the digest, so the tag of a running image never moves to another image.
 	tag := r.tags[program].Context().Tag(r.tags[program].TagStr() + "-" + digest.Hex[:12])
 	if err := remote.WriteIndex(tag, index, remote.WithContext(ctx), remote.WithAuthFromKeychain(authn.DefaultKeychain)); err != nil {
 		return "", fmt.Errorf("can't push %s: %w; nothing was installed", tag, err)
@@ -65,7 +65,8 @@ func (r *registry) deliver(ctx context.Context, program string, specs []images.S
 // and such a token may open much more than a registry.
 var tokenUsers = []string{"AWS", "oauth2accesstoken", "_dcgcloud_token", "_token", "<token>", "00000000-0000-0000-0000-000000000000"}
 
-// lastingLogin returns a Docker configuration with only the password of this registry, or nil if the user has none that lasts.
+// lastingLogin returns a Docker configuration with only the password of this registry. It returns nil if the user has no long-lived
+// password.
 func (r *registry) lastingLogin() ([]byte, error) {
 	repository := r.tags["agent"].Context()
 	user, err := authn.DefaultKeychain.Resolve(repository)

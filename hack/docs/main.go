@@ -48,7 +48,7 @@ func fileName(cmd *cobra.Command) string {
 	return strings.ReplaceAll(cmd.CommandPath(), " ", "_") + ".md"
 }
 
-// writePage writes the help of a command, as the plugin prints it, and that of its subcommands.
+// writePage writes the help of a command and of all subcommands, as the plugin prints it.
 func writePage(cmd *cobra.Command, dir string) error {
 	var help strings.Builder
 	cmd.SetOut(&help)

@@ -61,7 +61,7 @@ func writePage(source, note string) error {
 	return os.WriteFile(strings.TrimSuffix(source, ".txtar")+".md", []byte(text), 0o644)
 }
 
-// names stands above the first command of a runbook.
+// names is the note above the first command of a runbook.
 const names = "\nIn the examples the cluster is `main` in namespace `etcd`. `kubectl etcdmember status -A` lists yours; the command comes with [the plugin](../get-started/" +
 	"install.md).\n"
 

@@ -26,8 +26,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lowcpu"
 )
 
-// Server is a real API server with an etcd of its own and nothing else: no controllers, no nodes. Tests that change what
-// belongs to a whole cluster, such as CustomResourceDefinitions, have one to themselves, and need neither root nor the lab.
+// Server is a real API server with a dedicated etcd, and without controllers or nodes. A test that changes cluster-scoped objects, such as
+// CustomResourceDefinitions, starts its own Server. Neither root nor the lab is needed.
 type Server struct {
 	Config     *rest.Config
 	Kubeconfig string
@@ -37,7 +37,7 @@ type Server struct {
 // ContextName is the kubeconfig's current context, which is what a person types to confirm.
 const ContextName = "test"
 
-// startTimeout is far beyond what a busy machine takes, on which several start at once.
+// startTimeout is generous, because several servers may start at once on a busy machine.
 const startTimeout = 3 * time.Minute
 
 // Start starts an API server that ends with the test.
@@ -80,7 +80,7 @@ func StartOn(t testing.TB, flags ...string) *Server {
 	}, flags...)...)
 
 	cfg := clientcmdapi.NewConfig()
-	// The server signs its own certificate, which is its only authority.
+	// The server's certificate is self-signed, and so also serves as the CA.
 	cfg.Clusters[ContextName] = &clientcmdapi.Cluster{Server: "https://" + port, CertificateAuthority: filepath.Join(certs, "apiserver.crt")}
 	cfg.AuthInfos["admin"] = &clientcmdapi.AuthInfo{Token: token}
 	cfg.Contexts[ContextName] = &clientcmdapi.Context{Cluster: ContextName, AuthInfo: "admin"}
@@ -126,12 +126,12 @@ func (s *Server) connect(ctx context.Context) error {
 	return err
 }
 
-// StartProgram starts a program under a name, and ends it with the test. What it says is shown if the test fails.
+// StartProgram runs a program under the given name until the test ends. The output is logged if the test fails.
 func StartProgram(t testing.TB, path, name string, args ...string) {
 	t.Helper()
 	var log bytes.Buffer
 	cmd := &exec.Cmd{Path: path, Args: append([]string{name}, args...), Stdout: &log, Stderr: &log, SysProcAttr: DieWithParent()}
-	// It lives for as long as a test, so that collecting garbage is mostly a waste of processor time.
+	// The process lives only as long as a test, so garbage collection mostly wastes CPU time.
 	cmd.Env = append(os.Environ(), "GOGC=400")
 	start := lowcpu.Start
 	switch name {
@@ -154,7 +154,7 @@ func StartProgram(t testing.TB, path, name string, args ...string) {
 	})
 }
 
-// Metric is the sum of a program's metrics whose lines have the parts, in what /metrics has answered.
+// Metric sums the values of the lines in a /metrics response that contain all parts.
 func Metric(t testing.TB, text string, parts ...string) float64 {
 	t.Helper()
 	sum := 0.0
@@ -178,8 +178,8 @@ func Metric(t testing.TB, text string, parts ...string) float64 {
 // given are the addresses that FreePort has given.
 var given sync.Map
 
-// FreePort is an address on this machine that nobody listens on. The kernel takes ports from 32768 on for connections, and could take
-// one of those before the caller listens.
+// FreePort returns an unused local address. The port is below 32768, because the kernel could assign a higher port to a connection before
+// the caller listens.
 func FreePort(t testing.TB) string {
 	t.Helper()
 	for range 100 {
@@ -196,8 +196,8 @@ func FreePort(t testing.TB) string {
 	return ""
 }
 
-// Binary finds the newest of a set of binaries that the lab has built. Prebuilt ones in KUBEBUILDER_ASSETS, as for envtest, replace Kubernetes and
-// the newest etcd.
+// Binary returns the lab's newest build of a binary in a set. As with envtest, binaries in KUBEBUILDER_ASSETS take precedence for
+// Kubernetes and for the newest etcd.
 func Binary(t testing.TB, set, name string) string {
 	t.Helper()
 	if path := os.Getenv("ETCDMEMBER_TEST_" + set); path != "" {
@@ -209,7 +209,7 @@ func Binary(t testing.TB, set, name string) string {
 		}
 	}
 	if set == "k8s" {
-		name = set // one binary acts as the program that it is called as
+		name = set // one binary contains all programs, and argv[0] selects one
 	}
 	cache, err := os.UserCacheDir()
 	if err != nil {

@@ -2,5 +2,5 @@ package apiserver
 
 import "syscall"
 
-// DieWithParent has the kernel end a process with the one that started it, even after kill -9.
+// DieWithParent makes the kernel kill a process when the parent exits, even after kill -9.
 func DieWithParent() *syscall.SysProcAttr { return &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL} }

@@ -4,5 +4,5 @@ package apiserver
 
 import "syscall"
 
-// DieWithParent does nothing where there is no such thing: a process that the test leaves behind must be ended by hand.
+// DieWithParent does nothing on this platform. Processes that a test leaves behind must be killed manually.
 func DieWithParent() *syscall.SysProcAttr { return nil }

@@ -1,4 +1,4 @@
-// Package controlplane runs what kubeadm would, as processes: three members of etcd with TLS, and an API server on them.
+// Package controlplane runs a kubeadm-style control plane as local processes: three etcd members with TLS, and an API server.
 package controlplane
 
 import (
@@ -28,11 +28,11 @@ import (
 
 // Options configure a Cluster.
 type Options struct {
-	// Etcd is a set of apiserver.Binary. Empty: the newest.
+	// Etcd names a set of binaries for apiserver.Binary. The default is the newest etcd.
 	Etcd string
-	// Quota is in bytes. 0: 32 MiB.
+	// Quota is in bytes. The default is 32 MiB.
 	Quota int64
-	// Names are the members'. Nil: cp-1, cp-2 and cp-3.
+	// Names are the member names. The default is cp-1, cp-2 and cp-3.
 	Names []string
 	// Fsync makes writes durable, which only benchmarks need.
 	Fsync bool
@@ -50,7 +50,7 @@ type Cluster struct {
 // Member is one process.
 type Member struct {
 	Name, URL, PeerURL, DataDir string
-	// Args are its command line, with the program.
+	// Args is the command line, including the program.
 	Args   []string
 	Client *clientv3.Client
 	cmd    *exec.Cmd
@@ -155,12 +155,12 @@ func (c *Cluster) Endpoints() string {
 	return strings.Join(urls, ",")
 }
 
-// TLSFlags are those of the plugin and of etcdctl.
+// TLSFlags returns the TLS flags for the plugin and for etcdctl.
 func (c *Cluster) TLSFlags() []string {
 	return []string{"--cacert=" + c.PKI + "/ca.crt", "--cert=" + c.PKI + "/server.crt", "--key=" + c.PKI + "/server.key"}
 }
 
-// Flags name all members, because the plugin follows no advertised URL with a loopback address.
+// Flags lists all members as endpoints, because the plugin ignores advertised URLs with a loopback address.
 func (c *Cluster) Flags() []string { return append(c.TLSFlags(), "--endpoints="+c.Endpoints()) }
 
 // StartAPIServer starts an API server that uses the first member.
@@ -178,7 +178,7 @@ func (c *Cluster) Fill(t testing.TB) {
 		if errors.Is(err, rpctypes.ErrNoSpace) {
 			return
 		}
-		// An election or a slow write passes.
+		// Retry after an election or a slow write.
 		if refusal := (rpctypes.EtcdError{}); !errors.As(err, &refusal) || refusal.Code() != codes.Unavailable {
 			must(t, err)
 		}

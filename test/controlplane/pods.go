@@ -18,7 +18,8 @@ import (
 	"k8s.io/streaming/pkg/httpstream/spdy"
 )
 
-// ForwardPorts stands in for kubelets. It returns a kubeconfig for the API server by which a port-forward reaches the member whose name ends the pod's.
+// ForwardPorts fakes the port forwarding of kubelets. With the returned kubeconfig, a port-forward to a pod reaches the member whose name
+// is a suffix of the pod's name.
 func (c *Cluster) ForwardPorts(t testing.TB) (kubeconfig string) {
 	t.Helper()
 	api, err := url.Parse(c.API.Config.Host)

@@ -1,5 +1,5 @@
-// Package dbfile is for tests that read or damage a member's database file. An acknowledged write need not be there: a follower may not have applied
-// it, and each member commits in batches.
+// Package dbfile helps tests that read or damage a member's database file. The file can lack an acknowledged write, because followers lag
+// and members commit in batches.
 package dbfile
 
 import (
@@ -19,7 +19,7 @@ const patience = 2 * time.Minute
 // File reports whether a member's database file has a text.
 type File func(text string) bool
 
-// In is the file of a data directory on this machine.
+// In returns the File of a data directory on this machine.
 func In(dataDir string) File {
 	return func(text string) bool {
 		content, _ := os.ReadFile(filepath.Join(dataDir, "member", "snap", "db"))
@@ -27,8 +27,8 @@ func In(dataDir string) File {
 	}
 }
 
-// WaitWritten waits until each file has committed all writes so far. It puts a key of its own twice: the first value shows that their commit has
-// begun, and the second that it has ended.
+// WaitWritten waits until all earlier writes are committed to each file. It writes a marker key twice. The first value shows that the
+// commit has begun, and the second shows that the commit has finished.
 func WaitWritten(t testing.TB, client clientv3.KV, files ...File) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), patience)

@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
 
-// What druid's kinds are called.
+// The resources and kinds of druid's API.
 var (
 	EtcdResource    = schema.GroupVersionResource{Group: "druid.gardener.cloud", Version: "v1alpha1", Resource: "etcds"}
 	OpsTaskResource = schema.GroupVersionResource{Group: "druid.gardener.cloud", Version: "v1alpha1", Resource: "etcdopstasks"}
@@ -58,8 +58,7 @@ func documents(text []byte) ([]*unstructured.Unstructured, error) {
 	}
 }
 
-// Install installs druid's kinds, or replaces what another version defined, and returns when clients can use them. They belong to the
-// whole cluster, and stay.
+// Install creates or replaces druid's CRDs, and returns when clients can use them. The CRDs are cluster-scoped and stay installed.
 func Install(ctx context.Context, cfg *rest.Config) error {
 	client, err := dynamic.NewForConfig(cfg)
 	if err != nil {
@@ -93,7 +92,7 @@ func createOrReplace(ctx context.Context, client dynamic.ResourceInterface, d *u
 	if !apierrors.IsAlreadyExists(err) {
 		return err
 	}
-	// Tests that run side by side install the same.
+	// Parallel tests install the same CRDs.
 	return retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		there, err := client.Get(ctx, d.GetName(), metav1.GetOptions{})
 		if err != nil {
@@ -106,7 +105,7 @@ func createOrReplace(ctx context.Context, client dynamic.ResourceInterface, d *u
 	})
 }
 
-// discovered is nil if clients find the kind: discovery learns of it a moment after it is served.
+// discovered returns nil if discovery lists the kind, which happens shortly after the kind is served.
 func discovered(cfg *rest.Config, kind schema.GroupVersionKind) error {
 	client, err := rest.HTTPClientFor(cfg)
 	if err != nil {
@@ -120,7 +119,7 @@ func discovered(cfg *rest.Config, kind schema.GroupVersionKind) error {
 	return err
 }
 
-// Uninstall removes druid's kinds, and with them all objects of those. It is for a cluster that is the caller's alone.
+// Uninstall removes druid's CRDs and all their objects. Do not call it on a shared cluster.
 func Uninstall(ctx context.Context, cfg *rest.Config) error {
 	client, err := dynamic.NewForConfig(cfg)
 	if err != nil {

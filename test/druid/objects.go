@@ -43,13 +43,13 @@ const (
 	configMount = "/var/etcd/config"
 	configFile  = "etcd.conf.yaml"
 	sslDir      = "/var/etcd/ssl"
-	// The stand-in's program is not in etcd's image, so that each pod has a copy.
+	// The etcd image lacks the fake's program, so each pod gets a copy.
 	programVolume = "standin"
 	programDir    = "/standin"
 	programName   = "etcdmember-backup-restore-standin"
 )
 
-// component is an object that is made for an Etcd, and what of it is set each time.
+// component is an object that belongs to an Etcd, with a function that sets the desired state.
 type component struct {
 	object client.Object
 	mutate func() error
@@ -66,7 +66,7 @@ func (e *etcd) owner() []metav1.OwnerReference {
 	return []metav1.OwnerReference{*metav1.NewControllerRef(e, etcdKind)}
 }
 
-// set returns a component whose labels and owner are set each time, and what fill sets.
+// set returns a component that sets the labels and the owner, and calls fill, on every reconciliation.
 func (e *etcd) set(o client.Object, name, part string, fill func()) component {
 	o.SetName(name)
 	o.SetNamespace(e.Namespace)
@@ -157,7 +157,7 @@ func scheme(c *tlsConfig) string {
 	return "http"
 }
 
-// configText is etcd's configuration of all members: some entries are given by the name of the member.
+// configText returns the etcd configuration that all members share. Some entries are keyed by member name.
 func (e *etcd) configText() (string, error) {
 	clientURLs, peerURLs := map[string][]string{}, map[string][]string{}
 	var initial []string
@@ -198,7 +198,7 @@ func transportSecurity(ca, dir string) map[string]any {
 
 const statefulSetComponent = "etcd-statefulset"
 
-// statefulSet is the desired StatefulSet, with this many replicas. All of its spec is set each time, the claim template too.
+// statefulSet returns the desired StatefulSet. Every reconciliation sets the whole spec, including the PVC template.
 func (e *etcd) statefulSet(o Options, set *appsv1.StatefulSet, replicas int32) component {
 	return e.set(set, e.Name, statefulSetComponent, func() {
 		set.Spec = appsv1.StatefulSetSpec{
@@ -220,7 +220,7 @@ func (e *etcd) statefulSet(o Options, set *appsv1.StatefulSet, replicas int32) c
 	})
 }
 
-// capacity of a volume, druid's default where the Etcd does not say.
+// capacity returns the volume size from the Etcd, or druid's default.
 func (e *etcd) capacity() resource.Quantity {
 	if c := e.Spec.StorageCapacity; c != nil {
 		return *c
@@ -297,7 +297,7 @@ func (s *store) mount() string { return "/home/nonroot/" + s.Container }
 
 type secretVolume struct {
 	name, secret, path string
-	// sidecar: the sidecar has it, too.
+	// sidecar is true if the sidecar also mounts the volume.
 	sidecar bool
 }
 
@@ -325,7 +325,7 @@ func (e *etcd) mounts(sidecar bool) []corev1.VolumeMount {
 	return mounts
 }
 
-// clientFlags tell a program how to be a client of the member in its pod.
+// clientFlags returns the flags for connecting to the member in the same pod.
 func (e *etcd) clientFlags() []string {
 	flags := []string{fmt.Sprintf("--endpoints=%s://%s:%d", scheme(e.Spec.Etcd.ClientURLTLS), e.local(), clientPort)}
 	if c := e.Spec.Etcd.ClientURLTLS; c != nil {

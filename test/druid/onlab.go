@@ -14,18 +14,18 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
 )
 
-// EtcdVersion is that of the stand-in's pods unless Options say otherwise: the newest of the minor version that druid runs.
+// EtcdVersion is the default version in the fake's pods. It is the newest patch of the minor version that druid runs.
 const EtcdVersion = lab.Etcd35
 
-// Lab is a stand-in on the lab.
+// Lab is a fake etcd-druid that runs on the lab.
 type Lab struct {
 	*Operator
 	lab     *lab.Lab
 	version string
 }
 
-// OnLab starts a stand-in in a namespace of the lab until the test ends, installs druid's kinds if need be, and gives the nodes its
-// images. Without Options.EtcdImage, etcd is of EtcdVersion.
+// OnLab runs a fake etcd-druid in a namespace of the lab until the test ends. It also installs druid's CRDs and loads the images. Without
+// Options.EtcdImage, the pods run EtcdVersion.
 func OnLab(t testing.TB, l *lab.Lab, namespace string, o Options) *Lab {
 	t.Helper()
 	l.LoadImages(t, "backup-restore-standin")
@@ -43,7 +43,7 @@ func OnLab(t testing.TB, l *lab.Lab, namespace string, o Options) *Lab {
 		t.Fatal(err)
 	}
 	var err error
-	// It ends by Stop, which is after the test's own context has ended.
+	// The fake must run until Stop, which is called after the test's context is cancelled.
 	if d.Operator, err = Start(context.WithoutCancel(t.Context()), l.RESTConfig(), namespace, o); err != nil {
 		t.Fatal(err)
 	}
@@ -61,7 +61,7 @@ type EtcdOptions struct {
 	Name string
 	// Replicas, 3 unless given.
 	Replicas int
-	// StorageClass is the cluster's default one unless given: spec.storageClass is not set then.
+	// StorageClass sets spec.storageClass. If empty, the cluster's default StorageClass is used.
 	StorageClass string
 	// StorageCapacity, "256Mi" unless given; see [lab.EtcdOptions].
 	StorageCapacity string
@@ -71,8 +71,8 @@ type EtcdOptions struct {
 	Mutate func(etcd map[string]any)
 }
 
-// CreateEtcd creates an Etcd with its Secrets, and returns the cluster that druid is about to make of it, for its pods' names, clients
-// and the like. It does not wait: see [lab.Etcd.WaitReady].
+// CreateEtcd creates an Etcd with its Secrets, and returns a handle for the resulting cluster. To wait for the cluster, call
+// [lab.Etcd.WaitReady].
 func (d *Lab) CreateEtcd(t testing.TB, o EtcdOptions) *lab.Etcd {
 	t.Helper()
 	if o.Name == "" {
@@ -89,7 +89,7 @@ func (d *Lab) CreateEtcd(t testing.TB, o EtcdOptions) *lab.Etcd {
 	ca := func(use string) map[string]any {
 		return map[string]any{"name": o.Name + "-" + use, "dataKey": caKey}
 	}
-	// Without it the pods that druid makes of an Etcd with clientUrlTls are never ready.
+	// Without spec.backup.tls, the pods of an Etcd with clientUrlTls never become ready.
 	backup := map[string]any{"port": int64(backupPort), "tls": map[string]any{"tlsCASecretRef": ca("ca"), "serverTLSSecretRef": ref("server"), "clientTLSSecretRef": ref("client")}}
 	if o.Backups {
 		t.Cleanup(func() {
@@ -137,10 +137,10 @@ func (d *Lab) CreateEtcd(t testing.TB, o EtcdOptions) *lab.Etcd {
 // caKey is the key of CAs in gardener's Secrets.
 const caKey = "bundle.crt"
 
-// createSecrets makes the certificates of a cluster, and returns what its clients need.
+// createSecrets issues the certificates of a cluster, and returns the TLS configuration for clients.
 func (d *Lab) createSecrets(t testing.TB, name string) *tls.Config {
 	t.Helper()
-	// For more than there are replicas, so that the cluster can grow.
+	// Include more pod names than there are replicas, so that the cluster can grow.
 	e := &etcd{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: d.Namespace}, Spec: etcdSpec{Replicas: lab.MaxReplicas}}
 	names := slices.Concat(pki.PodNames(e.pods(), e.peerService(), d.Namespace), pki.LocalNames(), []string{e.local()})
 	create := func(use string, data map[string][]byte) {

@@ -38,11 +38,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// Operator is a stand-in for etcd-druid in one namespace.
+// Operator is a fake etcd-druid for one namespace.
 type Operator struct {
-	// Options that it runs with.
+	// Options configure the fake.
 	Options Options
-	// Namespace that it is in charge of.
+	// Namespace is the namespace that the fake manages.
 	Namespace string
 
 	client client.Client
@@ -56,12 +56,12 @@ type Operator struct {
 	reconciles atomic.Int64
 }
 
-// Reconciles is the number of passes over Etcds that have ended.
+// Reconciles returns the number of completed reconciliations of Etcds.
 func (op *Operator) Reconciles() int64 { return op.reconciles.Load() }
 
-// Start runs a stand-in for druid until [Operator.Stop] or the end of ctx. druid's kinds must be installed, see [Install]. To the API
-// server it is the user system:serviceaccount:NAMESPACE:etcd-druid, and may do all that cfg's user may by the group system:masters,
-// which that user must be allowed to impersonate.
+// Start runs a fake etcd-druid until [Operator.Stop] is called or ctx ends. Call [Install] first. The fake impersonates the user
+// system:serviceaccount:NAMESPACE:etcd-druid and, unless Options.Confined is set, the group system:masters. The user of cfg needs
+// permission to impersonate both.
 func Start(ctx context.Context, cfg *rest.Config, namespace string, o Options) (*Operator, error) {
 	if o.Timing == (Timing{}) {
 		o.Timing = Real()
@@ -78,11 +78,11 @@ func Start(ctx context.Context, cfg *rest.Config, namespace string, o Options) (
 	}
 	cfg = rest.CopyConfig(cfg)
 	cfg.Impersonate = as
-	// The two containers of a pod have ports of the same name, of which the server warns each time.
+	// The API server would warn on every write that two containers have ports with the same name.
 	cfg.WarningHandlerWithContext = rest.NoWarnings{}
 	op := &Operator{Options: o, Namespace: namespace, done: make(chan error, 1)}
 	var err error
-	// What is decided on is read from the server.
+	// Decisions use uncached reads.
 	if op.client, err = client.New(cfg, client.Options{Scheme: clientgoscheme.Scheme}); err != nil {
 		return nil, fmt.Errorf("starting a stand-in for druid in namespace %s: %w", namespace, err)
 	}
@@ -94,7 +94,7 @@ func Start(ctx context.Context, cfg *rest.Config, namespace string, o Options) (
 		Scheme:  clientgoscheme.Scheme,
 		Cache:   cache.Options{DefaultNamespaces: map[string]cache.Config{namespace: {}}},
 		Metrics: server.Options{BindAddress: "0"},
-		// A process may have one for each of its tests. The priority queue logs where it is not told to, and nothing is urgent.
+		// A process may run one controller for each test. The priority queue is not needed, and would bypass the configured logger.
 		Controller: config.Controller{SkipNameValidation: &yes, UsePriorityQueue: &no},
 		Logger:     logr.Discard(),
 	})
@@ -119,7 +119,7 @@ func Start(ctx context.Context, cfg *rest.Config, namespace string, o Options) (
 	return op, nil
 }
 
-// confine lets the stand-in's account do all in its namespace, except with EtcdMembers and their tasks.
+// confine grants the fake's ServiceAccount permissions in one namespace, excluding EtcdMembers and their tasks.
 func confine(ctx context.Context, cfg *rest.Config, namespace string) error {
 	c, err := client.New(cfg, client.Options{Scheme: clientgoscheme.Scheme})
 	if err != nil {
@@ -138,8 +138,8 @@ func confine(ctx context.Context, cfg *rest.Config, namespace string) error {
 		}))
 }
 
-// Stop ends the stand-in, and takes its finalizers off all objects, so that the namespace can be deleted. It returns what the
-// stand-in ended with, and may be called again.
+// Stop stops the fake and removes the finalizers, so that the namespace can be deleted. It returns the fake's final error, and can be
+// called repeatedly.
 func (op *Operator) Stop() error {
 	op.stop.Do(func() {
 		op.cancel()
@@ -176,8 +176,9 @@ func object(kind schema.GroupVersionKind) *unstructured.Unstructured {
 	return o
 }
 
-// events are those that druid reacts to: an Etcd that is new or being deleted; another spec, in automatic mode; and the annotation that
-// asks for a reconciliation, unless the one before has not succeeded and the spec is the same. All else waits for the next look.
+// events selects the events that druid reacts to: creation and deletion of an Etcd, a spec change in automatic mode, and the reconcile
+// annotation. The annotation is ignored if the last reconciliation has not succeeded and the spec is unchanged. Other changes wait for the
+// next periodic reconciliation.
 func (op *Operator) events() predicate.Predicate {
 	return predicate.Funcs{
 		UpdateFunc: func(ev event.UpdateEvent) bool {
@@ -197,7 +198,7 @@ func (op *Operator) events() predicate.Predicate {
 	}
 }
 
-// What an operation of druid's has come to.
+// The states of a druid operation.
 const (
 	stateProcessing = "Processing"
 	stateSucceeded  = "Succeeded"
@@ -210,7 +211,7 @@ type retryError struct{ what string }
 
 func (r retryError) Error() string { return r.what }
 
-// codedError has druid's code.
+// codedError is an error with one of druid's error codes.
 type codedError struct {
 	operation, code, message string
 	cause                    error
@@ -297,7 +298,7 @@ func (op *Operator) reconcileSpec(ctx context.Context, e *etcd, runID string) er
 	}
 }
 
-// logFailure tells of a failure that is not the one of the attempt before.
+// logFailure logs a failure that differs from the previous failure.
 func (op *Operator) logFailure(e *etcd, err error) {
 	if last, _ := op.failures.Swap(e.Name, err.Error()); last != err.Error() {
 		op.Options.Logf("druid stand-in: Etcd %s: %v", e.Name, err)
@@ -325,8 +326,8 @@ func (op *Operator) sync(ctx context.Context, e *etcd) error {
 	return op.syncStatefulSet(ctx, e)
 }
 
-// syncStatefulSet updates the StatefulSet to the desired one. One that has vanished while there are pods is made with as many replicas as
-// there are members in the Etcd's status, so that it adopts them; the next time it gets as many as are wanted.
+// syncStatefulSet creates or updates the StatefulSet. If the StatefulSet is missing and pods exist, it is recreated with one replica for
+// each entry in status.members, to adopt the pods. The next reconciliation sets the desired replicas.
 func (op *Operator) syncStatefulSet(ctx context.Context, e *etcd) error {
 	set, replicas, adopt := &appsv1.StatefulSet{}, e.Spec.Replicas, false
 	err := op.client.Get(ctx, client.ObjectKey{Namespace: e.Namespace, Name: e.Name}, set)
@@ -351,7 +352,7 @@ func (op *Operator) syncStatefulSet(ctx context.Context, e *etcd) error {
 		return codedError{"Sync", "ERR_SYNC_STATEFULSET",
 			fmt.Sprintf("Error creating or patching [StatefulSet: %s/%s, Replicas: %d] for etcd: %s/%s", e.Namespace, e.Name, replicas, e.Namespace, e.Name), err}
 	}
-	// What the server sets by default is patched away each time, and comes back.
+	// Every patch removes the server's defaults, and the server restores them. Only the resourceVersion shows a real change.
 	if set.ResourceVersion != version {
 		op.Options.Logf("druid stand-in: StatefulSet %s: %s, %d replicas", e.Name, done, replicas)
 	}
@@ -361,7 +362,7 @@ func (op *Operator) syncStatefulSet(ctx context.Context, e *etcd) error {
 	return nil
 }
 
-// reconcileStatus says of an Etcd what can be seen of it without asking etcd.
+// reconcileStatus updates an Etcd's status from Kubernetes objects, without querying etcd.
 func (op *Operator) reconcileStatus(ctx context.Context, name string) error {
 	e, err := op.get(ctx, name)
 	if err != nil {
@@ -403,7 +404,7 @@ func (op *Operator) look(ctx context.Context, e *etcd) (seen, error) {
 	return s, client.IgnoreNotFound(err)
 }
 
-// complete says that the spec has been reconciled, when all else of the status is up to date.
+// complete marks the spec as reconciled. The rest of the status must be up to date first.
 func (op *Operator) complete(ctx context.Context, e *etcd) error {
 	if err := op.patchStatus(ctx, e.Name, func(st *etcdStatus) { st.ObservedGeneration = &e.Generation }); err != nil {
 		return err
@@ -444,7 +445,7 @@ func (op *Operator) patchStatus(ctx context.Context, name string, change func(*e
 	return nil
 }
 
-// delete removes all that was made for an Etcd, but for its claims.
+// delete removes all objects that were created for an Etcd, except the PVCs.
 func (op *Operator) delete(ctx context.Context, e *etcd) error {
 	for _, o := range []client.Object{
 		&appsv1.StatefulSet{}, &coordinationv1.Lease{}, &policyv1.PodDisruptionBudget{}, &corev1.ConfigMap{}, &rbacv1.RoleBinding{}, &rbacv1.Role{}, &corev1.ServiceAccount{},

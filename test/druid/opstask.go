@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// What an EtcdOpsTask has come to.
+// The states of an EtcdOpsTask.
 const (
 	taskPending    = "Pending"
 	taskInProgress = "InProgress"
@@ -27,7 +27,7 @@ const (
 	taskRejected   = "Rejected"
 )
 
-// opsTask is what the stand-in knows of druid's EtcdOpsTask.
+// opsTask has the fields of druid's EtcdOpsTask that the fake uses.
 type opsTask struct {
 	metav1.ObjectMeta `json:"metadata"`
 	Spec              struct {
@@ -62,7 +62,7 @@ func parseTask(o *unstructured.Unstructured) (*opsTask, error) {
 	return t, nil
 }
 
-// reconcileTask admits a task, or rejects it if there is another one for its Etcd, carries it out, and deletes it when its time is over.
+// reconcileTask admits and runs a task, and deletes the task when the TTL expires. A second unfinished task for the same Etcd is rejected.
 func (op *Operator) reconcileTask(ctx context.Context, r reconcile.Request) (reconcile.Result, error) {
 	o := object(opsTaskKind)
 	if err := op.client.Get(ctx, r.NamespacedName, o); err != nil {
@@ -131,7 +131,7 @@ func (op *Operator) admitTask(ctx context.Context, o *unstructured.Unstructured,
 	return op.recordTask(ctx, o, t, taskInProgress, &lastOperation{Type: "Execution", State: "InProgress"}, nil)
 }
 
-// snapshotTimeout is that of a delta snapshot.
+// snapshotTimeout is druid's timeout for a delta snapshot.
 const snapshotTimeout = time.Minute
 
 // runTask asks the sidecars for a snapshot, by way of the Service.
@@ -151,7 +151,7 @@ func (op *Operator) runTask(ctx context.Context, o *unstructured.Unstructured, t
 		return reconcile.Result{}, op.recordTask(ctx, o, t, taskFailed, &lastOperation{Type: "Execution", State: "Failed", Description: "Failed to create snapshot"},
 			&lastError{Code: "ERR_CREATE_SNAPSHOT", Description: err.Error()})
 	default:
-		// Nobody answers.
+		// No sidecar responds.
 		op.Options.Logf("druid stand-in: EtcdOpsTask %s: %v", t.Name, err)
 		return reconcile.Result{RequeueAfter: op.Options.Timing.StatusSync}, nil
 	}

@@ -2,41 +2,41 @@ package druid
 
 import "time"
 
-// Options of a stand-in. Images are set by [OnLab].
+// Options configure the fake. [OnLab] sets the images.
 type Options struct {
-	// AutoReconcile applies each change of an Etcd's spec at once, and makes anew what has vanished with every synchronization. Without it,
-	// as is druid's default, both wait for the annotation druid.gardener.cloud/operation=reconcile, but for a new Etcd's first time.
+	// AutoReconcile applies spec changes immediately, and recreates missing objects on every synchronization. If false, which is druid's
+	// default, both wait for the annotation druid.gardener.cloud/operation=reconcile. A new Etcd is reconciled in either mode.
 	AutoReconcile bool
-	// Timing is the real one unless given.
+	// Timing defaults to [Real].
 	Timing Timing
-	// EtcdImage has /usr/local/bin/etcd, and BackupRestoreImage is that of cmd/backup-restore-standin.
+	// EtcdImage must contain /usr/local/bin/etcd. BackupRestoreImage is the image of cmd/backup-restore-standin.
 	EtcdImage, BackupRestoreImage string
-	// Restricted adds to the pods what Pod Security `restricted` demands. Etcds with backups still violate it: their store is on the node.
+	// Restricted makes the pods meet the Pod Security level `restricted`. Etcds with backups still violate that level, because their store
+	// is a hostPath volume.
 	Restricted bool
-	// Confined gives it only rights such as druid has, so that admission policies which exempt administrators apply to it.
+	// Confined limits the fake to permissions like druid's, so that admission policies do not exempt the fake as an administrator.
 	Confined bool
-	// Logf is told what is done, as druid's log would be. nil: nobody is.
+	// Logf receives the fake's log. If Logf is nil, the log is discarded.
 	Logf func(format string, args ...any)
 }
 
 // Timing says how long things take.
 type Timing struct {
-	// StatusSync is the time between two looks at a cluster, by which all that druid says is late.
+	// StatusSync is the interval between status updates, and so the time by which the status can lag.
 	StatusSync time.Duration
-	// Retry is how long is waited when a StatefulSet was made anew, or when a step has to be taken again.
+	// Retry is the delay after a StatefulSet was recreated, or before a step is repeated.
 	Retry time.Duration
-	// UnknownThreshold is the age of a Lease from which on its member is Unknown, or NotReady if its pod is not ready.
+	// UnknownThreshold is the Lease age at which a member becomes Unknown, or NotReady if the pod is not ready.
 	UnknownThreshold time.Duration
-	// NotReadyThreshold is how much older it may get.
+	// NotReadyThreshold is the additional Lease age at which an Unknown member becomes NotReady.
 	NotReadyThreshold time.Duration
-	// LearnerDelay is for how long a learner's sidecar is busy with something else before it renews its Lease and begins to promote it,
-	// 5 s later.
+	// LearnerDelay is how long a learner's sidecar waits before starting to renew the Lease. Promotion begins 5 s later.
 	LearnerDelay time.Duration
-	// ProbeInitialDelaySeconds and ProbePeriodSeconds are those of etcd's readiness probe.
+	// ProbeInitialDelaySeconds and ProbePeriodSeconds configure etcd's readiness probe.
 	ProbeInitialDelaySeconds, ProbePeriodSeconds int32
 }
 
-// Real is what was observed of druid.
+// Real returns the timing that was observed with a real druid.
 func Real() Timing {
 	return Timing{
 		StatusSync: 15 * time.Second, Retry: 10 * time.Second, UnknownThreshold: time.Minute, NotReadyThreshold: 5 * time.Minute,
@@ -44,7 +44,7 @@ func Real() Timing {
 	}
 }
 
-// Fast is the same with less waiting. Thresholds stay, and so does the sidecar's heartbeat of 10 s.
+// Fast returns [Real] with shorter waits. The thresholds and the sidecar's heartbeat of 10 s are unchanged.
 func Fast() Timing {
 	t := Real()
 	t.StatusSync, t.Retry, t.LearnerDelay, t.ProbeInitialDelaySeconds, t.ProbePeriodSeconds = 2*time.Second, 2*time.Second, 5*time.Second, 0, 1

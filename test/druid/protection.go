@@ -18,14 +18,14 @@ const (
 	exemptAnnotation = "druid-standin.etcdmember.local/exempt"
 )
 
-// Protect guards what the stand-in makes in a namespace as druid's webhook for component protection does, when it is turned on: an
-// object of an Etcd's may be changed or deleted by druid alone; a member's Lease by its member, too; by the exempt users
-// ("system:serviceaccount:NAMESPACE:NAME") unless a reconciliation is going on or has failed; and by anybody while the Etcd has the
-// annotation druid.gardener.cloud/disable-etcd-component-protection. Claims are guarded against deletion only, pods not at all.
+// Protect imitates druid's component protection webhook in a namespace. Only druid may change or delete an Etcd's objects, with three
+// exceptions. A member may change its Lease. The exempt users ("system:serviceaccount:NAMESPACE:NAME") may make changes unless a
+// reconciliation is running or has failed. Anybody may make changes while the Etcd has the annotation
+// druid.gardener.cloud/disable-etcd-component-protection. PVCs are protected only against deletion, and pods are not protected.
 //
-// It is a ValidatingAdmissionPolicy of the whole cluster, which stays and does nothing in other namespaces, so that these things differ: the API server says that a policy denied the request, before druid's
-// own words; a claim is guarded by its label even while its StatefulSet is gone, when druid's webhook lets it be deleted; and it takes
-// the server a moment to know of a new policy, or of a namespace that is guarded from now on.
+// The protection is a cluster-scoped ValidatingAdmissionPolicy that stays installed and does not affect other namespaces. The policy
+// differs from the webhook in three ways. The API server adds a prefix to druid's message. A PVC stays protected, by label, while the
+// StatefulSet is missing. A new policy or a newly protected namespace takes effect after a short delay.
 func Protect(ctx context.Context, cfg *rest.Config, namespace string, exempt ...string) error {
 	client, err := dynamic.NewForConfig(cfg)
 	if err != nil {

@@ -15,28 +15,28 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 )
 
-// What druid says of a member and its reasons.
+// The statuses that druid reports for a member.
 const (
 	memberReady    = "Ready"
 	memberNotReady = "NotReady"
 	memberUnknown  = "Unknown"
 )
 
-// seen is all that druid makes a status of. It never asks etcd.
+// seen holds the objects from which druid computes a status. druid never queries etcd.
 type seen struct {
 	now time.Time
-	// leases are the members', by name; pods, claims and events are those of the namespace.
+	// leases holds the member Leases by name. pods, claims and events cover the whole namespace.
 	leases map[string]*coordinationv1.Lease
 	pods   map[string]*corev1.Pod
 	claims map[string]*corev1.PersistentVolumeClaim
 	events []corev1.Event
 	// full and delta are the Leases of snapshots; nil where there are none.
 	full, delta *coordinationv1.Lease
-	// set is nil where there is none.
+	// set is nil if the StatefulSet does not exist.
 	set *appsv1.StatefulSet
 }
 
-// holder is what a Lease's holder says.
+// holder is the parsed holder identity of a Lease.
 type holder struct{ id, cluster, role string }
 
 // parseHolder reads "ID:CLUSTER:ROLE", and "ID:ROLE" of older sidecars.
@@ -91,7 +91,7 @@ func members(e *etcd, s seen, t Timing) []member {
 			m.Status, m.Reason = memberNotReady, "ContainersNotReady"
 		}
 		if i := slices.IndexFunc(e.Status.Members, func(o member) bool { return o.Name == name }); i >= 0 && e.Status.Members[i].Status == m.Status {
-			m.LastTransitionTime = e.Status.Members[i].LastTransitionTime // not with the role, and not with the ID
+			m.LastTransitionTime = e.Status.Members[i].LastTransitionTime // a new role or ID is not a transition
 		}
 		all = append(all, m)
 	}
@@ -105,7 +105,7 @@ func containersReady(p *corev1.Pod) bool {
 	})
 }
 
-// conditions of an Etcd whose members are known.
+// conditions computes the conditions of an Etcd with the given members.
 func conditions(e *etcd, ms []member, s seen) []condition {
 	all := []condition{ready(ms), allMembersReady(e, ms), allMembersUpdated(e, s), dataVolumesReady(e, s), clusterIDMismatch(e, ms, s)}
 	if e.Spec.Backup.Store != nil {
@@ -138,7 +138,7 @@ func conditionOf(e *etcd, kind string) *condition {
 	return &e.Status.Conditions[i]
 }
 
-// ready counts a quorum of the members that are listed, and as ready all that are not surely not.
+// ready checks for a quorum of the listed members. A member with the status Unknown counts as ready.
 func ready(ms []member) condition {
 	c := condition{Type: "Ready", Status: "True", Reason: "Quorate", Message: "The majority of ETCD members is ready"}
 	good := 0
@@ -179,7 +179,8 @@ func allMembersUpdated(e *etcd, s seen) condition {
 	return c
 }
 
-// dataVolumesReady looks for warnings about claims that are not bound and begin with the set's names, whosever they are.
+// dataVolumesReady looks for warnings about unbound PVCs that have the StatefulSet's name prefix, even if they belong to another
+// StatefulSet.
 func dataVolumesReady(e *etcd, s seen) condition {
 	c := condition{Type: "DataVolumesReady", Status: "True", Reason: "NoWarningsFoundForDataVolumes",
 		Message: fmt.Sprintf("No warning events found for PVCs used by StatefulSet %s/%s", e.Namespace, e.Name)}
@@ -201,7 +202,7 @@ func dataVolumesReady(e *etcd, s seen) condition {
 	return c
 }
 
-// clusterIDMismatch is True where something is wrong. One Lease that can't be read hides the others.
+// clusterIDMismatch is True if members report different cluster IDs. One unreadable Lease makes the condition Unknown.
 func clusterIDMismatch(e *etcd, ms []member, s seen) condition {
 	c := condition{Type: "ClusterIDMismatch", Status: "False", Reason: "NoClusterIDMismatchDetected", Message: "No cluster ID mismatch detected among ETCD members"}
 	ids := map[string]bool{}
@@ -248,7 +249,7 @@ func backupReady(e *etcd, s seen) condition {
 	return c
 }
 
-// observe fills what druid's status says from what is seen.
+// observe computes druid's status from the observed objects.
 func observe(e *etcd, s seen, t Timing) etcdStatus {
 	st := e.Status
 	st.Members = members(e, s, t)

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// Labels that druid gives to all that it makes for an Etcd.
+// The labels that druid sets on all objects of an Etcd.
 const (
 	labelManagedBy = "app.kubernetes.io/managed-by"
 	labelPartOf    = "app.kubernetes.io/part-of"
@@ -24,16 +24,16 @@ const (
 	AnnotationOperation  = "druid.gardener.cloud/operation"
 	annotationOperation0 = "gardener.cloud/operation" // deprecated
 	operationReconcile   = "reconcile"
-	// AnnotationSuspend stops reconciling the spec, by being there.
+	// AnnotationSuspend suspends reconciliation of the spec. The value is ignored.
 	AnnotationSuspend = "druid.gardener.cloud/suspend-etcd-spec-reconcile"
-	// AnnotationUnprotected ends component protection, by being there.
+	// AnnotationUnprotected disables component protection. The value is ignored.
 	AnnotationUnprotected = "druid.gardener.cloud/disable-etcd-component-protection"
 
 	etcdFinalizer    = "druid.gardener.cloud/etcd-druid"
 	opsTaskFinalizer = "druid.gardener.cloud/etcd-ops-task"
 )
 
-// etcd is what the stand-in knows of druid's Etcd.
+// etcd has the fields of druid's Etcd that the fake uses.
 type etcd struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata"`
@@ -139,7 +139,7 @@ type condition struct {
 	LastUpdateTime     metav1.Time `json:"lastUpdateTime"`
 }
 
-// parseEtcd reads an Etcd. Anything may be in one.
+// parseEtcd converts an Etcd, which may have invalid content.
 func parseEtcd(o *unstructured.Unstructured) (*etcd, error) {
 	e := &etcd{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, e); err != nil {
@@ -158,7 +158,7 @@ func (e *etcd) reconcileAsked() bool {
 	return e.Annotations[AnnotationOperation] == operationReconcile || e.Annotations[annotationOperation0] == operationReconcile
 }
 
-// pods are the names of the pods of this many replicas.
+// pods returns the pod name of each desired replica.
 func (e *etcd) pods() []string {
 	names := make([]string, e.Spec.Replicas)
 	for i := range names {
@@ -182,7 +182,7 @@ func (e *etcd) claimTemplate() string {
 	return e.Name
 }
 
-// selector selects all that is the Etcd's, and its pods.
+// selector matches all objects of the Etcd, including the pods.
 func (e *etcd) selector() map[string]string {
 	return map[string]string{labelManagedBy: managedBy, labelPartOf: e.Name}
 }
@@ -194,7 +194,7 @@ func (e *etcd) heartbeat() time.Duration {
 	return 10 * time.Second
 }
 
-// deltaPeriod is how often changes are saved, 5 minutes where the Etcd does not say.
+// deltaPeriod returns the interval between delta snapshots. The default is 5 minutes.
 func (e *etcd) deltaPeriod() time.Duration {
 	if d := e.Spec.Backup.DeltaSnapshotPeriod; d != nil {
 		return d.Duration

@@ -46,7 +46,8 @@ func (s *APIServer) Namespace(t *testing.T, name string) string {
 	return name
 }
 
-// StandIn does what Kubernetes' own controllers would: it makes Deployments available, and ends namespaces that are deleted.
+// StandIn fakes Kubernetes' controllers. It marks the controller's Deployment as available, and finalizes the controller's namespace after
+// a deletion.
 func (s *APIServer) StandIn(t *testing.T) {
 	t.Helper()
 	client, done := kubernetes.NewForConfigOrDie(s.Config), make(chan struct{})

@@ -7,7 +7,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 )
 
-// Metric is a counter, which apiserver.Metric reads.
+// Metric returns the result of apiserver.Metric as an integer.
 func Metric(t *testing.T, text string, parts ...string) int {
 	t.Helper()
 	return int(apiserver.Metric(t, text, parts...))
@@ -31,7 +31,7 @@ func NoError(t testing.TB, err error) {
 	}
 }
 
-// WantError is for what must be refused, with words that tell why.
+// WantError fails the test unless err contains all the words.
 func WantError(t *testing.T, err error, words ...string) {
 	t.Helper()
 	if err == nil {

@@ -71,22 +71,22 @@ const controllerName = "etcdmember-controller"
 // ControllerLabel selects the controller's pod.
 const ControllerLabel = "app.kubernetes.io/name=" + controllerName
 
-// ControllerOptions say where a test's controller runs, and what it sees.
+// ControllerOptions configure a test's controller.
 type ControllerOptions struct {
-	// Namespace is where its pod is.
+	// Namespace is the namespace of the controller's pod.
 	Namespace string
-	// Watches is the only namespace that it works on, since other tests run beside it.
+	// Watches is the only namespace that the controller manages, because other tests run in parallel.
 	Watches string
-	// Secrets are those that it may read there.
+	// Secrets names the Secrets that the controller may read in the watched namespace.
 	Secrets []string
-	// AgentImage replaces the image of its short-lived pods.
+	// AgentImage overrides the image of the helper pods.
 	AgentImage string
 	// Image replaces the image of this checkout's controller.
 	Image string
 }
 
-// StartController runs this checkout's controller with the rights that config/controller gives it, and returns the name of its pod.
-// When the test ends, the volumes that tasks have retained are deleted.
+// StartController runs this checkout's controller with the permissions from config/controller, and returns the pod name. When the test
+// ends, the volumes that tasks have retained are deleted.
 func StartController(t testing.TB, l *lab.Lab, o ControllerOptions) (pod string) {
 	t.Helper()
 	t.Cleanup(func() { cleanUpTasks(t, l, o) })
@@ -157,7 +157,8 @@ func StartController(t testing.TB, l *lab.Lab, o ControllerOptions) (pod string)
 	return pod
 }
 
-// cleanUpTasks deletes in the end what outlives the test's namespace, and what would keep it if the test has failed.
+// cleanUpTasks deletes the volumes that would outlive the test's namespace. After a failure, it also removes finalizers that would block
+// the deletion of the namespace.
 func cleanUpTasks(t testing.TB, l *lab.Lab, o ControllerOptions) {
 	if t.Failed() && os.Getenv(lab.EnvKeep) == "1" {
 		return
@@ -165,7 +166,7 @@ func cleanUpTasks(t testing.TB, l *lab.Lab, o ControllerOptions) {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
 	if t.Failed() {
-		// Nobody will end an unfinished task, and remove its finalizers.
+		// Nothing else would remove the finalizers of an unfinished task.
 		client := l.Client()
 		_ = client.AppsV1().Deployments(o.Namespace).Delete(ctx, controllerName, metav1.DeleteOptions{})
 		for ctx.Err() == nil {
@@ -188,7 +189,7 @@ func cleanUpTasks(t testing.TB, l *lab.Lab, o ControllerOptions) {
 	DiscardVolumes(ctx, t, l, o.Watches)
 }
 
-// DiscardVolumes deletes all retained volumes of a namespace, now or when their claims are deleted.
+// DiscardVolumes deletes all retained volumes of a namespace, immediately or when their PVCs are deleted.
 func DiscardVolumes(ctx context.Context, t testing.TB, l *lab.Lab, namespace string) {
 	t.Helper()
 	volumes := l.Client().CoreV1().PersistentVolumes()

@@ -15,8 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Loadable are the kinds of captured objects, in the order in which they are created: owners, and what is referred to by
-// UID, first.
+// Loadable lists the kinds of captured objects in creation order. Owners and other objects that are referenced by UID come first.
 var Loadable = []struct {
 	Kind       string
 	Resource   schema.GroupVersionResource
@@ -33,7 +32,7 @@ var Loadable = []struct {
 	{"Pod", Pods, true},
 }
 
-// Dump are captured objects that are about to be loaded.
+// Dump holds captured objects that are about to be loaded.
 type Dump []*unstructured.Unstructured
 
 func DruidDir(elements ...string) string {
@@ -48,7 +47,7 @@ func ReadDump(t *testing.T, state, namespace string, at time.Time) Dump {
 	for _, obj := range d {
 		obj.Object = Rewrite(obj.Object, func(text string) string {
 			if then, err := time.Parse(time.RFC3339, text); err == nil {
-				// As precise as it was: Kubernetes' own times have whole seconds, and Leases' have more.
+				// Keep the precision. Leases use microseconds, and other objects use whole seconds.
 				layout := time.RFC3339
 				if strings.Contains(text, ".") {
 					layout = metav1.RFC3339Micro
@@ -61,7 +60,7 @@ func ReadDump(t *testing.T, state, namespace string, at time.Time) Dump {
 	return d
 }
 
-// namespace is the one that the objects are of.
+// namespace returns the namespace of the Etcd.
 func (d Dump) namespace(t *testing.T) string {
 	t.Helper()
 	for _, obj := range d {
@@ -73,7 +72,7 @@ func (d Dump) namespace(t *testing.T) string {
 	return ""
 }
 
-// newest is the newest time in the objects that is of the past.
+// newest returns the latest timestamp in the objects, ignoring deadlines.
 func (d Dump) newest(t *testing.T) time.Time {
 	t.Helper()
 	var newest time.Time
@@ -123,7 +122,7 @@ func Rewrite(value any, f func(string) string) any {
 	}
 }
 
-// Without is the objects but those of a kind.
+// Without returns all objects that do not have the given kind.
 func (d Dump) Without(kind string) Dump {
 	return slices.DeleteFunc(slices.Clone(d), func(obj *unstructured.Unstructured) bool { return obj.GetKind() == kind })
 }
@@ -146,7 +145,8 @@ func (d Dump) Write(t *testing.T) string {
 	return file
 }
 
-// Absent are the findings of what there should be and is not. Of a server that is a fact; files may not have been given.
+// Absent returns the finding codes for missing objects. Only an API server proves that an object is missing, because files can be
+// incomplete.
 func (d Dump) Absent(t *testing.T) []string {
 	t.Helper()
 	names := map[string]bool{}

@@ -11,7 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
-// LiveStatus is what came of asking the members of a cluster.
+// LiveStatus is the result of querying the members of a cluster.
 type LiveStatus struct {
 	printer.ClusterStatus
 	Code int
@@ -27,7 +27,7 @@ func (a LiveStatus) Member(name string) printer.MemberStatus {
 	return printer.MemberStatus{}
 }
 
-// NotAsked is why a member could not be asked, by what was found.
+// NotAsked returns the message of a member's MemberNotAsked finding, or an empty string.
 func (a LiveStatus) NotAsked(subject string) string {
 	for _, f := range a.Findings {
 		if f.Subject == subject && f.Code == "MemberNotAsked" {
@@ -47,7 +47,7 @@ func (a LiveStatus) Codes(subject string) []string {
 	return codes
 }
 
-// NoSpaceAlarm has the member that a client is connected to raise NOSPACE, or not any more.
+// NoSpaceAlarm raises or clears the NOSPACE alarm of the member that the client is connected to.
 func NoSpaceAlarm(t *testing.T, client *clientv3.Client, action pb.AlarmRequest_AlarmAction) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), Settled)

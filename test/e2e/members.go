@@ -19,7 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/history"
 )
 
-// ReadyCondition says what condition Ready says.
+// ReadyCondition returns the Ready condition as "STATUS/REASON", or "none" if the condition is missing.
 func ReadyCondition(m *v1alpha1.EtcdMember) string {
 	c := meta.FindStatusCondition(m.Status.Conditions, v1alpha1.ConditionReady)
 	if c == nil {
@@ -102,7 +102,7 @@ func (k Members) WantServing(t *testing.T, within time.Duration, what string, na
 	return objects
 }
 
-// WantWaiting waits until the member waits for that reason, and says so.
+// WantWaiting waits until the member reports waiting with the given reason and message.
 func (k Members) WantWaiting(t *testing.T, name, reason, message string) *v1alpha1.EtcdMember {
 	t.Helper()
 	var object *v1alpha1.EtcdMember
@@ -121,7 +121,7 @@ func (k Members) WantWaiting(t *testing.T, name, reason, message string) *v1alph
 	return object
 }
 
-// WantRestored waits until it is published that a member has got all data from the leader.
+// WantRestored waits until a member's status reports a successful restoration from the leader.
 func (k Members) WantRestored(t *testing.T, name string) {
 	t.Helper()
 	WaitFor(t, Settled, "the restoration of "+name+" has ended", func(ctx context.Context) error {
@@ -136,7 +136,7 @@ func (k Members) WantRestored(t *testing.T, name string) {
 	})
 }
 
-// Act asks one thing of a member.
+// Act sets a member's spec.action.
 func (k Members) Act(t *testing.T, name, action string) {
 	t.Helper()
 	k.Patch(t, name, `{"spec":{"action":`+action+`}}`)
@@ -149,7 +149,7 @@ func (k Members) Patch(t *testing.T, name, patch string) {
 	}
 }
 
-// WantAction waits for the answer to an action.
+// WantAction waits for the result of an action.
 func (k Members) WantAction(t *testing.T, name, id string, state v1alpha1.Outcome, reason string) *v1alpha1.MemberActionStatus {
 	t.Helper()
 	var answer *v1alpha1.MemberActionStatus

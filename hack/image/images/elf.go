@@ -10,9 +10,8 @@ import (
 	"strings"
 )
 
-// libraries are the files of the host that a dynamically linked binary needs beside it, by their paths in the image.
-// A static binary, as all that the lab builds are, needs none; Debian's etcd needs the C library. It is the host's own,
-// since the binary is from the host's own Debian.
+// libraries returns the host files that a dynamically linked binary needs, keyed by path in the image. The lab builds static binaries,
+// which need no files. Debian's etcd needs the C library. The host's library fits, because the binary comes from the host's Debian release.
 func libraries(binary string) (map[string]string, error) {
 	f, err := elf.Open(binary)
 	if err != nil {
@@ -26,7 +25,7 @@ func libraries(binary string) (map[string]string, error) {
 	if err != nil || loader == "" {
 		return nil, err
 	}
-	// The loader lies among the libraries of its architecture, and is linked from where binaries look for it.
+	// The loader's path is a symbolic link into the library directory of the architecture.
 	resolved, err := filepath.EvalSymlinks(loader)
 	if err != nil {
 		return nil, fmt.Errorf("finding the loader of %s: %w", binary, err)
@@ -49,9 +48,10 @@ func loaderOf(f *elf.File) (string, error) {
 	return "", nil
 }
 
-// addNeeded adds the libraries that f asks for, and those that they ask for.
+// addNeeded adds the libraries that f needs, directly or indirectly.
 func addNeeded(f *elf.File, dir string, found map[string]string) error {
-	// Patching its search path, as conda does, can leave a binary without a valid table of names. One that asks for nothing needs none.
+	// Patching the search path, as conda does, can invalidate a binary's string table. Do not read the table if the binary needs no
+	// libraries.
 	if needed, err := f.DynValue(elf.DT_NEEDED); err == nil && len(needed) == 0 {
 		return nil
 	}

@@ -24,7 +24,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// NonRoot is the user that the images' containers run as unless told otherwise, and its group.
+// NonRoot is the default user ID and group ID of the images.
 const NonRoot = 65532
 
 // Spec says what an image holds.
@@ -35,7 +35,7 @@ type Spec struct {
 	Files map[string]string
 	// Entrypoint of the image.
 	Entrypoint []string
-	// Architecture of its binaries, as Go calls it; this machine's own unless given.
+	// Architecture is the GOARCH of the binaries. The default is this machine's architecture.
 	Architecture string
 	// Labels of the image.
 	Labels map[string]string
@@ -62,17 +62,17 @@ func Labels(version, commit string) map[string]string {
 type Archive struct {
 	Ref  string
 	Path string
-	// Digest names the content, so that a node that has it need not import it again.
+	// Digest identifies the content, so that a node does not import the same image twice.
 	Digest string
 }
 
-// Cache makes the archive in dir, under a name that its content gives it. An archive with the same content is used as it is.
+// Cache writes the archive to dir, under a name derived from the content. An existing archive with the same content is reused.
 func Cache(dir string, s Spec) (Archive, error) {
 	ref, err := name.NewTag(s.Ref)
 	if err != nil {
 		return Archive{}, fmt.Errorf("naming an image: %w", err)
 	}
-	// Libraries are the machine's own and may have changed.
+	// The digest includes the libraries, because they come from this machine and may have changed.
 	if s, err = withLibraries(s); err != nil {
 		return Archive{}, err
 	}
@@ -87,7 +87,7 @@ func Cache(dir string, s Spec) (Archive, error) {
 	return archive, Write(archive.Path, s)
 }
 
-// Write makes an archive at path, which readers see wholly or not at all.
+// Write atomically writes an archive to path.
 func Write(path string, s Spec) error {
 	ref, err := name.NewTag(s.Ref)
 	if err != nil {
@@ -100,7 +100,7 @@ func Write(path string, s Spec) error {
 	if err != nil {
 		return err
 	}
-	// The layer is not compressed: it never crosses a network, and gzip would cost more time than all else.
+	// The layer never crosses a network, and compression would take longer than all other steps.
 	img, err := withLayer(empty.Image, static.NewLayer(content, types.DockerUncompressedLayer), s)
 	if err != nil {
 		return err
@@ -159,7 +159,7 @@ func rootFS(img v1.Image) v1.RootFS {
 	return c.RootFS
 }
 
-// Digest names the content of an image without making it.
+// Digest returns a hash of the content without building the image.
 func (s Spec) Digest() (string, error) {
 	h := sha256.New()
 	fmt.Fprintf(h, "layout 1\n%s\n%q\n", s.Ref, s.Entrypoint)

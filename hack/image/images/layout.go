@@ -55,7 +55,7 @@ func ociImage(s Spec) (v1.Image, error) {
 	return withLayer(mutate.ConfigMediaType(mutate.MediaType(empty.Image, types.OCIManifestSchema1), types.OCIConfigJSON), layer, s)
 }
 
-// Architecture returns what a Linux binary was built for, as Go calls it.
+// Architecture returns the GOARCH of a Linux binary.
 func Architecture(binary string) (string, error) {
 	f, err := elf.Open(binary)
 	if err != nil {

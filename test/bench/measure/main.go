@@ -1,8 +1,8 @@
-// Command measure runs commands in turn, and prints how long each took, and the most memory that it had, as JSON.
+// Command measure runs commands in turn, and prints the duration and peak memory of each as JSON.
 //
-// It is a program of its own for two reasons. Benchmarks run it where entering that place is not what they measure. And the
-// kernel counts as a command's memory what its parent had when it started it: a benchmark that holds 10,000 objects would
-// find every command as big as itself, so that what starts commands must be smaller than they are.
+// This is a separate program for two reasons. First, a benchmark can run commands in another environment without measuring the time to
+// enter that environment. Second, the kernel includes the parent's memory at the time of the fork in a command's peak. The parent must
+// therefore be smaller than the commands, and a benchmark with 10,000 objects is not.
 package main
 
 import (
@@ -18,7 +18,7 @@ import (
 	"time"
 )
 
-// turn is what came of one command.
+// turn is the result of one run of a command.
 type turn struct {
 	Command         []string
 	Seconds, MiB    float64

@@ -1,6 +1,6 @@
-// Command backup-restore-standin plays the two programs of druid's etcd pods, as far as package test/druid says: `start-etcd` is the
-// etcd wrapper, `server` the backup sidecar, and `restore` that sidecar's way to read a backup. `install` copies it into a pod whose image lacks it, and `own`
-// gives it the store's directory.
+// Command backup-restore-standin fakes the two programs in druid's etcd pods, within the limits that package test/druid lists. `start-etcd`
+// is the etcd wrapper, `server` is the backup sidecar, and `restore` is the sidecar's restore command. `install` copies this program into a
+// pod, and `own` makes the sidecar's user the owner of the store's directory.
 package main
 
 import (
@@ -52,7 +52,7 @@ func installCommand() *cobra.Command {
 				return fmt.Errorf("reading this program: %w", err)
 			}
 			defer from.Close()
-			// Its own name, by which pods call it.
+			// Keep the file name, because pods run the program by that name.
 			to, err := os.OpenFile(filepath.Join(args[0], filepath.Base(self)), os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o755)
 			if err != nil {
 				return fmt.Errorf("installing this program: %w", err)
@@ -78,7 +78,7 @@ func ownCommand() *cobra.Command {
 // sidecarUser is the user that druid's pods run as, and its group.
 const sidecarUser = 65532
 
-// client says how to be a client of the member in this pod.
+// client holds the connection settings for the member in this pod.
 type client struct {
 	endpoint string
 	tls      etcd.TLSFiles
@@ -92,7 +92,7 @@ func (c *client) flags(command *cobra.Command) {
 	f.StringVar(&c.tls.Key, "key", "", "its key")
 }
 
-// connect makes a client of an endpoint; it connects when it is first asked.
+// connect returns a client that connects to the endpoint on the first request.
 func (c *client) connect(endpoint string) (*etcd.Client, error) {
 	return etcd.New(etcd.Config{Endpoint: endpoint, TLS: c.tls})
 }

@@ -15,7 +15,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
-// loopback is where the etcd listens to which the writes of delta snapshots are applied.
+// loopback is the client URL of the temporary etcd to which delta snapshots are applied.
 const loopback = "http://127.0.0.1:2379"
 
 // restorer makes a data directory of the last full snapshot and all later deltas.
@@ -34,7 +34,7 @@ func restoreCommand() *cobra.Command {
 		Args:  cobra.NoArgs,
 		RunE: func(command *cobra.Command, _ []string) error {
 			if err := r.run(command.Context()); err != nil {
-				// The real one's words and format, from which its user reads the reason.
+				// Use the wording and format of the real sidecar, because the caller parses the reason from this line.
 				fmt.Fprintf(os.Stderr, "time=%q level=fatal msg=%q\n", time.Now().UTC().Format(time.RFC3339), "Failed to restore snapshot: "+err.Error())
 				os.Exit(1)
 			}

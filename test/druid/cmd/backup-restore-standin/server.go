@@ -33,7 +33,7 @@ const (
 	initFailed     = "Failed"
 )
 
-// sidecar makes a member's data directory ready, and speaks for it when it runs.
+// sidecar prepares a member's data directory, and reports the state of the running member.
 type sidecar struct {
 	client
 	store                 store
@@ -48,7 +48,7 @@ type sidecar struct {
 	pod, namespace string
 	leases         coordinationv1.LeaseInterface
 	local          *etcd.Client
-	// caughtUp: as the leader it has saved what was written before it started.
+	// caughtUp is true once the leader's sidecar has saved the writes from before the sidecar started.
 	caughtUp bool
 
 	mu    sync.Mutex
@@ -57,7 +57,7 @@ type sidecar struct {
 	config map[string]any
 }
 
-// reelection is how often the sidecar looks who leads, and whether it can promote its member.
+// reelection is how often the sidecar checks for leadership and tries to promote a learner.
 const reelection = 5 * time.Second
 
 func serverCommand() *cobra.Command {
@@ -127,7 +127,7 @@ func (s *sidecar) handler(ctx context.Context) http.Handler {
 		defer s.mu.Unlock()
 		fmt.Fprint(w, s.state)
 		if s.state == initSuccessful || s.state == initFailed {
-			s.state = initNew // a client that reads that it is over has taken note of it
+			s.state = initNew // a final state is reported only once
 		}
 	})
 	mux.HandleFunc("GET /config", func(w http.ResponseWriter, _ *http.Request) {
@@ -170,7 +170,7 @@ func (s *sidecar) initialize(ctx context.Context) {
 	s.config, s.state = config, initSuccessful
 }
 
-// settings are etcd's, and what of them a member has to itself.
+// settings holds etcd's configuration, with the values for this member filled in.
 type settings struct {
 	all      map[string]any
 	peerURLs map[string][]string
@@ -194,7 +194,7 @@ func (s *sidecar) settings() (settings, error) {
 		return set, fmt.Errorf("understanding etcd's configuration: %w", err)
 	}
 	if len(known.PeerURLs[set.name]) == 0 {
-		// The file is older than the pod: the kubelet brings it up to date in its own time.
+		// The file is older than the pod. The kubelet updates the file eventually.
 		return set, fmt.Errorf("etcd's configuration does not know member %s", set.name)
 	}
 	set.peerURLs = known.PeerURLs
@@ -204,8 +204,8 @@ func (s *sidecar) settings() (settings, error) {
 	return set, nil
 }
 
-// prepare makes the data directory ready, and returns etcd's configuration. A member that is listed but has no data is removed,
-// and joins anew as a learner; one that is not listed joins.
+// prepare prepares the data directory and returns etcd's configuration. A listed member without data is removed and rejoins as a learner.
+// An unlisted member joins.
 func (s *sidecar) prepare(ctx context.Context) (map[string]any, error) {
 	set, err := s.settings()
 	if err != nil {
@@ -279,8 +279,8 @@ func (s *sidecar) prepare(ctx context.Context) (map[string]any, error) {
 	return config, nil
 }
 
-// alone decides without a cluster that answers. A member that has been one, and has no data, waits for the others: it would found a
-// second cluster.
+// alone decides what to do if the cluster does not respond. A former member without data must wait for the others, because starting would
+// bootstrap a second cluster.
 func (s *sidecar) alone(ctx context.Context, set settings, valid bool, why error) error {
 	if valid {
 		log.Printf("the cluster does not answer; member %s has its data: %v", set.name, why)

@@ -17,11 +17,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// annotationTLS says whether peers use TLS, by the configuration and not by what runs.
+// annotationTLS says whether peer TLS is configured. The running member may differ.
 const annotationTLS = "member.etcd.gardener.cloud/tls-enabled"
 
-// speak waits until the member runs, leaves a learner alone for a while, and then renews its Lease, promotes it, and takes snapshots
-// where it leads.
+// speak waits until the member runs, and for a learner also waits for learnerDelay. It then periodically renews the Lease, promotes a
+// learner, and takes snapshots on the leader.
 func (s *sidecar) speak(ctx context.Context) {
 	status := s.wait(ctx)
 	if status == nil {
@@ -57,7 +57,7 @@ func sleep(ctx context.Context, d time.Duration) {
 	}
 }
 
-// wait returns the member's status when it first answers, and nil when ctx has ended.
+// wait returns the member's first status response, or nil if ctx ends first.
 func (s *sidecar) wait(ctx context.Context) *etcd.Status {
 	for ctx.Err() == nil {
 		if status, err := s.local.Status(ctx); err == nil {
@@ -107,7 +107,7 @@ func (s *sidecar) patchLease(ctx context.Context, name, holder string, annotatio
 	return nil
 }
 
-// holder is what a Lease says, which is nothing as long as its member was never one.
+// holder returns the holder of a Lease. The holder is empty if the member has never joined.
 func (s *sidecar) holder(ctx context.Context, name string) (string, error) {
 	lease, err := s.leases.Get(ctx, name, metav1.GetOptions{})
 	if err != nil {
@@ -119,7 +119,7 @@ func (s *sidecar) holder(ctx context.Context, name string) (string, error) {
 	return *lease.Spec.HolderIdentity, nil
 }
 
-// elect promotes the member if it is a learner, and takes the snapshots that are due if it leads.
+// elect promotes a learner, or takes the snapshots that are due on the leader.
 func (s *sidecar) elect(ctx context.Context) error {
 	status, err := s.local.Status(ctx)
 	if err != nil {

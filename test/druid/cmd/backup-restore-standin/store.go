@@ -50,7 +50,7 @@ type snapshot struct {
 	start, last int64
 }
 
-// list returns the last full snapshot and the later deltas. None: there is no full one.
+// list returns the last full snapshot and the later deltas, or nil if there is no full snapshot.
 func (s *store) list() ([]snapshot, error) {
 	dir, err := s.dir()
 	if err != nil {
@@ -84,7 +84,7 @@ func (s *store) list() ([]snapshot, error) {
 	return all[full:], nil
 }
 
-// save writes a snapshot, complete or not at all.
+// save writes a snapshot atomically.
 func (s *store) save(kind string, start, last int64, write func(*os.File) error) error {
 	dir, err := s.dir()
 	if err != nil {
@@ -144,7 +144,7 @@ func (s *sidecar) saveDelta(ctx context.Context, revision int64) error {
 	})
 }
 
-// writes are those from one revision up to another.
+// writes returns the events in a range of revisions, including both ends.
 func (s *sidecar) writes(ctx context.Context, from, to int64) (events []event, err error) {
 	config, err := (transport.TLSInfo{TrustedCAFile: s.tls.CA, CertFile: s.tls.Cert, KeyFile: s.tls.Key}).ClientConfig()
 	if err != nil {
