@@ -1,6 +1,9 @@
-// Package data groups the work on a member's files, beside pkg/datadir: volumecopy copies them, rebuild makes a new cluster's, rescue gets the data out
-// of damaged ones, raftlog reads the WAL, boltfile the database's pages and backend its buckets, transfer sends files between pods, snapshots saves
-// and checks snapshots, snapfile unpacks them, archives deletes kept volumes, and disk writes durably.
+// Package data groups the packages that, together with pkg/datadir, work on a member's files.
 //
-// Its packages may import the model, the API types, pkg/etcd, pkg/datadir, internal/kube and the packages without I/O.
+// Package volumecopy copies the files, rebuild creates the files of a new cluster, and rescue recovers data from damaged files. Package
+// raftlog reads the WAL, boltfile reads the database's pages, and backend reads its buckets. Package transfer sends files between pods,
+// snapshots saves and checks snapshots, and snapfile unpacks them. Package archives deletes retained volumes, and disk writes files
+// durably.
+//
+// These packages may import the model, the API types, pkg/etcd, pkg/datadir, internal/kube and the packages without I/O.
 package data

@@ -44,9 +44,9 @@ type Member struct {
 	SingleMount bool
 	// Sidecar is true if the backup sidecar of etcd-druid adds the member to the cluster.
 	Sidecar bool
-	// LastPass is the time of a copy's last pass, as the copier predicts it from its earlier passes. It is 0 if no copier has reported it.
+	// LastPass is the duration of a copy's last pass, as predicted from the earlier passes. It is 0 until a copier reports a prediction.
 	LastPass time.Duration
-	// Previous is what the task has measured for the member that it copied before this one. It is nil for the first member.
+	// Previous is the task's measurement for the previously copied member. It is nil for the first member.
 	Previous *Measured
 }
 
@@ -62,7 +62,7 @@ type Measured struct {
 // be in the page cache. The delay of a probe passes meanwhile.
 func (m Member) Start() time.Duration { return max(timeFor(m.Database, diskRate), m.ReadyTakes) }
 
-// Restart returns how long the member is down if its pod is replaced, and it keeps its volume.
+// Restart returns how long the member is down if the pod is replaced and the volume is kept.
 func (m Member) Restart() time.Duration { return podRestart + m.Start() }
 
 // NewVolume returns the time until a pod runs with a new volume.
@@ -131,7 +131,7 @@ func (m Member) CachedCopyDowntime() time.Duration {
 	return m.CopyDowntime()
 }
 
-// Rejoin returns the time from the stop of a member until it votes again, if it gets its data from the leader.
+// Rejoin returns the time from a member's stop until the member votes again, if the data comes from the leader.
 func (m Member) Rejoin() time.Duration {
 	wait := learnerWait
 	if m.Sidecar {

@@ -23,5 +23,5 @@ func (e timeout) Unwrap() error { return e.error }
 // Timeoutf returns the error for an operation that was begun, but did not end in the time that the caller allowed.
 func Timeoutf(format string, a ...any) error { return timeout{fmt.Errorf(format, a...)} }
 
-// IsTimeout reports whether an error is, or wraps, one of Timeoutf.
+// IsTimeout reports whether an error is, or wraps, an error from Timeoutf.
 func IsTimeout(err error) bool { return errors.As(err, &timeout{}) }

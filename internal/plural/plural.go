@@ -1,4 +1,4 @@
-// Package plural writes counts with their nouns, so that no message says "1 keys", and lists of words.
+// Package plural formats lists of words, and counts with their nouns, so that no message says "1 keys".
 package plural
 
 import (
@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Of returns a count with its noun, whose plural must end in an added s.
+// Of returns a count with its noun. The noun must form its plural by adding an s.
 func Of[N ~int | ~int32 | ~int64](n N, noun string) string {
 	if n == 1 {
 		return "1 " + noun

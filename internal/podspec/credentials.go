@@ -11,18 +11,19 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// Credentials say where a pod has the files for a client of its etcd. Entries that were not found are zero.
+// Credentials locates the TLS files that a client of a pod's etcd needs. Entries that were not found have the zero value.
 type Credentials struct {
 	// CA has signed the server's certificate.
 	CA Entry
-	// Cert and Key are in one Secret. They are zero too if etcd asks for no certificate.
+	// Cert and Key are in one Secret. They also have the zero value if etcd requires no client certificate.
 	Cert, Key Entry
 }
 
-// FindCredentials follows etcd's flags, and those of its clients in the pod, to the Secrets and ConfigMaps that are mounted there.
+// FindCredentials follows the flags of etcd and of its clients in the pod to the mounted Secrets and ConfigMaps.
 //
-// The certificate is that of a client in the pod, such as a probe. Otherwise it is the peer certificate, if one CA is trusted for peers and clients,
-// since a member shows it as a client. Otherwise it is the server's, which etcd's own HTTP gateway shows as a client.
+// The first choice is the certificate of a client in the pod, such as a probe. The second choice is the peer certificate, if the same CA is
+// trusted for peers and clients, because a member presents that certificate as a client. The last choice is the server certificate, which
+// etcd's own HTTP gateway presents as a client.
 func FindCredentials(p Pod, etcd Flags) Credentials {
 	var found Credentials
 	trusted, server, peer := p.caAt(etcd["trusted-ca-file"]), p.pairAt(etcd["cert-file"], etcd["key-file"]), p.pairAt(etcd["peer-cert-file"], etcd["peer-key-file"])
@@ -40,7 +41,7 @@ func FindCredentials(p Pod, etcd Flags) Credentials {
 	// cert-manager and most charts put the CA beside the certificate.
 	found.CA = cmp.Or(found.CA, trusted, p.caAt(path.Join(path.Dir(etcd["cert-file"]), "ca.crt")))
 	if etcd["trusted-ca-file"] == "" {
-		return found // etcd can verify no client
+		return found // etcd cannot verify client certificates.
 	}
 	if trusted == p.caAt(etcd["peer-trusted-ca-file"]) {
 		pairs = append(pairs, peer)
@@ -50,7 +51,8 @@ func FindCredentials(p Pod, etcd Flags) Credentials {
 	return found
 }
 
-// caAt prefers a ConfigMap: in a volume with several whole sources, it can be there only for what is public.
+// caAt returns the entry of a CA file. If a volume has several sources that are mounted whole, a ConfigMap is preferred, because a
+// ConfigMap can only be there for public data.
 func (p Pod) caAt(file string) Entry {
 	return cmp.Or(p.only(file, func(e Entry) bool { return e.ConfigMap != "" }), p.SecretAt(file))
 }
@@ -63,10 +65,12 @@ func (p Pod) pairAt(cert, key string) [2]Entry {
 	return [2]Entry{}
 }
 
-// clientFile matches a file that is given to etcdctl, curl or a health check, by a flag or a variable. Those of etcd and of servers do not match.
+// clientFile matches a flag or variable that passes a file to etcdctl, curl or a health check. The flags of etcd and of other servers do
+// not match.
 var clientFile = regexp.MustCompile(`(?:--(?:etcd-)?(cacert|cert|key)|--client-(cacert|cert|key)-file|\bETCDCTL_(CACERT|CERT|KEY))[= ]["']?([^\s"';]+)`)
 
-// clientFlags returns cacert, cert and key as the container's variables, its command and each of its probes have them.
+// clientFlags returns the values of cacert, cert and key for the container's command and for each probe. The container's variables provide
+// the defaults.
 func (p Pod) clientFlags() []Flags {
 	c := p.Container
 	env, _ := p.variables()

@@ -14,11 +14,12 @@ import (
 )
 
 // contents names what is in each of the places.
-var contents = [...]string{"database", "log"}
+var contents = [...]string{"database", "WAL"}
 
-// DataPlace judges whether a member's next pod finds the database and the log of its running one. running is nil if there is none.
+// DataPlace checks whether a member's replacement pod will find the database and the WAL of the running pod. running is nil if there is no
+// such pod.
 func DataPlace(running *Pod, next Pod) model.DataPlace {
-	after := storageOf(next, "the next pod of "+next.Name)
+	after := storageOf(next, "the replacement pod of "+next.Name)
 	before := after
 	if running != nil {
 		before = storageOf(*running, "pod "+next.Name)
@@ -33,8 +34,8 @@ func DataPlace(running *Pod, next Pod) model.DataPlace {
 			return model.DataPlace{Ephemeral: lost}
 		}
 	}
-	if before.places.known() && !after.places.known() { // a look at the running etcd would prove nothing
-		return model.DataPlace{Ephemeral: "the template no longer names its directories, so they may have moved: " + after.whyUnknown()}
+	if before.places.known() && !after.places.known() { // Inspecting the running etcd would prove nothing.
+		return model.DataPlace{Ephemeral: "the pod template no longer names etcd's directories, so they may have moved: " + after.whyUnknown()}
 	}
 	for _, s := range []storage{before, after} {
 		if !s.places.known() {
@@ -44,7 +45,8 @@ func DataPlace(running *Pod, next Pod) model.DataPlace {
 	return model.DataPlace{}
 }
 
-// DatabaseDir is the directory on its volume in which a pod has its database, or the volume's root if that or the log's is unknown.
+// DatabaseDir returns the directory of a pod's database, as a path on its volume. It returns the volume's root if the directory of the
+// database or of the WAL is unknown.
 func DatabaseDir(p Pod) string {
 	if at := storageOf(p, "").annotated().places; at.known() {
 		return path.Join("/", at[0].within)
@@ -52,7 +54,8 @@ func DatabaseDir(p Pod) string {
 	return "/"
 }
 
-// WALDir is the directory of a pod's WAL on the volume of its database. Empty: it is on another volume, or unknown.
+// WALDir returns the directory of a pod's WAL on the database's volume. It returns an empty string if the WAL is on another volume, or if
+// the directory is unknown.
 func WALDir(p Pod) string {
 	if at := storageOf(p, "").annotated().places; at.known() && at[0].volume == at[1].volume {
 		return path.Join("/", at[1].within)
@@ -73,7 +76,7 @@ func storageOf(p Pod, subject string) storage {
 	return storage{pod: p, subject: subject, places: s.places, certain: s.Layout.Certain}
 }
 
-// annotated takes a person's word where the settings do not tell, or where a script or the image may correct them.
+// annotated applies the user's annotation if the settings do not show the directories, or if a script or the image may override them.
 func (s storage) annotated() storage {
 	if !s.places.known() || (!s.certain && s.unclaimed() != "") {
 		s.places = Read(s.pod).places
@@ -84,7 +87,7 @@ func (s storage) annotated() storage {
 func (s storage) unclaimed() string {
 	for i, at := range s.places {
 		if at.known && s.pod.claim(at.volume) == "" {
-			return fmt.Sprintf("%s has its %s in %s, which is on none of its claims", s.subject, contents[i], at.dir)
+			return fmt.Sprintf("%s has its %s in %s, which is on none of its PVCs", s.subject, contents[i], at.dir)
 		}
 	}
 	return ""
@@ -97,21 +100,22 @@ func (s storage) movedTo(next storage) string {
 			continue
 		}
 		if was, will := s.describe(from), next.describe(to); was != will {
-			return fmt.Sprintf("%s has its %s in %s, and its next pod would look in %s", s.subject, contents[i], was, will)
+			return fmt.Sprintf("%s has its %s in %s, but the replacement pod would look in %s", s.subject, contents[i], was, will)
 		}
 	}
 	return ""
 }
 
-// describe names a place independently of where its claim is mounted.
+// describe names a place independently of where its PVC is mounted.
 func (s storage) describe(at place) string {
 	if claim := s.pod.claim(at.volume); claim != "" {
-		return path.Join("/", at.within) + " on claim " + claim
+		return path.Join("/", at.within) + " on PVC " + claim
 	}
-	return at.dir + " outside its claims"
+	return at.dir + " outside its PVCs"
 }
 
-// whyUnknown suggests no directory: restores put data wherever the annotation says.
+// whyUnknown explains how to declare the directories. The text suggests no directory, because a restore puts the data wherever the
+// annotation says.
 func (s storage) whyUnknown() string {
 	set := s.pod.Set
 	var flags []string
@@ -121,12 +125,13 @@ func (s storage) whyUnknown() string {
 		}
 	}
 	value := strings.Join(append(flags, "--data-dir=DIR"), " ")
-	return fmt.Sprintf("etcd's directories in %s can't be read in the command, variables or ConfigMaps of container %s; "+
-		"declare the data-dir that etcd has logged at its start as DIR, with $(HOSTNAME) for the pod's name, and add --wal-dir if it has one: %s",
+	return fmt.Sprintf("etcd's directories in %s cannot be determined from the command, variables or ConfigMaps of container %s. "+
+		"Declare them with the following command. Replace DIR with the data-dir that etcd logged at startup, write $(HOSTNAME) for the pod's "+
+		"name, and add --wal-dir if etcd uses that flag: %s",
 		s.subject, s.pod.Container.Name, advice.Kubectl("annotate sts", set.Name).In(set.Namespace).With("--overwrite").Set(v1alpha1.AnnotationEtcdFlags, value))
 }
 
-// claim is the name of the claim behind a volume of the pod. Empty: it is of another kind.
+// claim returns the name of the PVC behind a volume of the pod, or an empty string for any other kind of volume.
 func (p Pod) claim(volume string) string {
 	if p.hasTemplate(volume) {
 		return model.ClaimName(volume, p.Name)

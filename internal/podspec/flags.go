@@ -29,11 +29,11 @@ func Variable(flag string) string {
 
 // Argument is a flag with its value, or another word of a command line.
 type Argument struct {
-	// Name has no dashes. Empty: the word is no flag.
+	// Name is the flag's name without leading dashes. It is empty if the word is not a flag.
 	Name, Value string
 	// Bare says that the flag has no value, as is usual for a boolean one.
 	Bare bool
-	// Words are the one or two words that it consists of.
+	// Words contains the one or two words that make up the argument.
 	Words []string
 }
 
@@ -60,12 +60,12 @@ func firstArgument(words []string) Argument {
 	return Argument{Name: name, Value: value, Bare: !joined, Words: words[:1]}
 }
 
-// isFlag reports whether a word begins with a dash, and is no negative number.
+// isFlag reports whether a word begins with a dash, and is not a negative number.
 func isFlag(word string) bool {
 	return len(word) > 1 && word[0] == '-' && (word[1] < '0' || word[1] > '9')
 }
 
-// Lookup returns a flag as etcd takes it: the last one among the arguments, or else its variable.
+// Lookup returns the flag that etcd would use. That is the last occurrence among the arguments, or else the flag's variable.
 func Lookup(name string, args []string, env func(string) string) Argument {
 	found := Argument{Name: name, Value: env(Variable(name))}
 	for a := range Arguments(args) {
@@ -76,13 +76,13 @@ func Lookup(name string, args []string, env func(string) string) Argument {
 	return found
 }
 
-// Flags are values by the name of the flag.
+// Flags maps the names of flags to their values.
 type Flags map[string]string
 
 // Get returns a flag's value, in which ${unknown} stands for each part that can't be worked out.
 func (f Flags) Get(name string) string { return strings.ReplaceAll(f[name], unknown, "${unknown}") }
 
-// Has reports whether the flag is set, even to nothing.
+// Has reports whether the flag is set, even to an empty value.
 func (f Flags) Has(name string) bool {
 	_, ok := f[name]
 	return ok
@@ -91,7 +91,7 @@ func (f Flags) Has(name string) bool {
 // Known reports whether all of a flag's value could be worked out.
 func (f Flags) Known(name string) bool { return !isUnknown(f[name]) }
 
-// ForcesNewCluster reports whether etcd drops all other members when it starts. It is not known if a script decides that.
+// ForcesNewCluster reports whether etcd drops all other members at startup. The result known is false if a script makes that decision.
 func (f Flags) ForcesNewCluster() (forces, known bool) {
 	forces, _ = strconv.ParseBool(f[flagForce]) // etcd does not start with another value
 	return forces, f.Known(flagForce)
@@ -112,7 +112,7 @@ func (f Flags) ChecksHashesAtStart() bool {
 	return checks
 }
 
-// Names are those of all flags, sorted.
+// Names returns the sorted names of all flags.
 func (f Flags) Names() []string { return slices.Sorted(maps.Keys(f)) }
 
 // InitialMembers are the names in --initial-cluster.
@@ -131,7 +131,7 @@ func parseFlags(args []string) (f Flags, more bool) {
 	f = make(Flags, len(args))
 	for a := range Arguments(args) {
 		if a.Name == flagForce && !strings.Contains(a.Words[0], "=") {
-			a.Value = "true" // so that it differs from a branch of a script that lacks it
+			a.Value = "true" // The value must differ from a script's branch without the flag.
 		}
 		if a.Name != "" {
 			f[a.Name] = a.Value
@@ -142,7 +142,8 @@ func parseFlags(args []string) (f Flags, more bool) {
 	return f, more
 }
 
-// merge adds the flags of another way to start etcd. A flag with two values is unknown. So is one of the required ones that only one way has.
+// merge adds the flags of another way to start etcd. A flag with two different values becomes unknown. A required flag also becomes unknown
+// if only one way sets that flag.
 func (f Flags) merge(other Flags, required ...string) {
 	for _, name := range required {
 		if f[name] != other[name] {
@@ -157,7 +158,8 @@ func (f Flags) merge(other Flags, required ...string) {
 	}
 }
 
-// either is the value of a variable that has one of two different values. Scripts collect flags in variables, and those in both stay known.
+// either returns the value for a variable that may have either of two different values. Scripts collect flags in variables, so the flags
+// that both values share stay known.
 func either(a, b string) string {
 	first, _ := parseFlags(strings.Fields(a))
 	second, _ := parseFlags(strings.Fields(b))

@@ -7,13 +7,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// Entry is a key of a Secret or of a ConfigMap. The zero value is none.
+// Entry is a key of a Secret or of a ConfigMap. The zero value means that there is no entry.
 type Entry struct {
 	Secret, ConfigMap, Key string
 }
 
-// entries returns what may be mounted at a file of the container: the entry that a volume lists for it, or else one for each source that is mounted
-// whole, whose keys are unknown here.
+// entries returns the entries that may be mounted at a file of the container. If the volume lists an item for the file, that item is the
+// only result. Otherwise there is one entry for each source that is mounted whole, because the keys of such a source are unknown here.
 func (p Pod) entries(file string, env variables) []Entry {
 	volume, within := p.onVolume(file, env)
 	volumes := p.Set.Spec.Template.Spec.Volumes
@@ -42,7 +42,7 @@ func (p Pod) entries(file string, env variables) []Entry {
 	return whole
 }
 
-// projections returns the sources of a volume as those of a projected one.
+// projections converts the sources of any volume to the form that a projected volume uses.
 func projections(v corev1.Volume) []corev1.VolumeProjection {
 	switch {
 	case v.Secret != nil:
@@ -69,7 +69,7 @@ func (p Pod) file(name string, env variables) (string, bool) {
 	return "", false
 }
 
-// SecretAt returns the entry of a Secret that the container has at a file, or none if there is not exactly one.
+// SecretAt returns the Secret entry that is mounted at a file. It returns the zero value unless there is exactly one candidate.
 func (p Pod) SecretAt(file string) Entry {
 	return p.only(file, func(e Entry) bool { return e.Secret != "" })
 }

@@ -11,7 +11,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// unknown stands in a text for a part that can't be worked out. It is a character for private use, which YAML and shells leave as it is.
+// unknown is the placeholder for a part of a text that cannot be determined. The placeholder is a private-use character, which YAML and
+// shells leave unchanged.
 const unknown = "\ue000"
 
 // maxText bounds scripts and values, which could otherwise double with each variable that refers to the last.
@@ -19,12 +20,12 @@ const maxText = 64 << 10
 
 // Pod is a pod that a StatefulSet would create.
 type Pod struct {
-	// Set may be nil if only the container is known, and Name empty for any of its pods.
+	// Set may be nil if only the container is known. An empty Name stands for any pod of the StatefulSet.
 	Set  *appsv1.StatefulSet
 	Name string
-	// Container is the one of the set's template to read.
+	// Container is the container of the StatefulSet's template that is read.
 	Container *corev1.Container
-	// ConfigMap returns the data of a ConfigMap in the set's namespace. Nil: it is missing, or can't be read.
+	// ConfigMap returns the data of a ConfigMap in the StatefulSet's namespace, or nil if the ConfigMap is missing or unreadable.
 	ConfigMap func(name string) map[string]string
 }
 
@@ -35,12 +36,13 @@ func (p Pod) configMap(name string) map[string]string {
 	return p.ConfigMap(name)
 }
 
-// Unresolved stands for a variable whose source the caller does not have. References to it stay as they are, and count as unknown.
+// Unresolved returns a placeholder for a variable whose source the caller does not have. References to the variable are not expanded, and
+// count as unknown.
 func Unresolved(name string) corev1.EnvVar {
 	return corev1.EnvVar{Name: name, Value: "$$(" + name + ")"}
 }
 
-// variables are those of a process, by name.
+// variables maps the names of a process's variables to their values.
 type variables map[string]string
 
 // reference matches what Kubernetes replaces in commands and variables.
@@ -75,7 +77,7 @@ func (v variables) expandAll(words []string) []string {
 	return all
 }
 
-// variables returns those that the container sets. complete is false if a Secret or an unreadable ConfigMap can add more.
+// variables returns the variables that the container sets. complete is false if a Secret or an unreadable ConfigMap can add more.
 func (p Pod) variables() (all variables, complete bool) {
 	all, complete = variables{}, true
 	for _, from := range p.Container.EnvFrom {
@@ -139,7 +141,7 @@ func (p Pod) workingDir() string {
 	return unknown
 }
 
-// absolute returns a path as a process in that directory means it.
+// absolute resolves a path relative to a working directory.
 func absolute(dir, file string) string {
 	switch {
 	case path.IsAbs(file):
@@ -150,7 +152,8 @@ func absolute(dir, file string) string {
 	return path.Join(dir, file)
 }
 
-// onVolume returns the volume that has a path of the container, and the path within it. The volume is empty if there is none.
+// onVolume returns the volume that contains a path of the container, and the path within that volume. The volume's name is empty if the
+// path is on no volume.
 func (p Pod) onVolume(file string, env variables) (volume, within string) {
 	longest := -1
 	for _, m := range p.Container.VolumeMounts {

@@ -18,11 +18,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Settings are those of etcd in one pod.
+// Settings describes etcd's configuration in one pod.
 type Settings struct {
-	// Flags are in effect. Their directories are absolute.
+	// Flags contains the effective flags. Directories are absolute paths.
 	Flags Flags
-	// Given are the flags and variables as etcd gets them, even if it ignores them for a configuration file.
+	// Given contains the flags and variables that etcd receives, even if a configuration file makes etcd ignore them.
 	Given  Flags
 	Layout model.DeclaredLayout
 	// PeerURLs are nil if they are unknown.
@@ -98,7 +98,7 @@ func (s *shell) startWith(args []string, defaults bool) start {
 			continue
 		}
 		if _, inherited := s.mounts[variable]; !inherited && !s.exported[variable] && !s.exportsAll {
-			value = unknown // etcd gets it only if the image has such a variable
+			value = unknown // etcd inherits the variable only if the image also sets it.
 		}
 		if name = strings.ReplaceAll(strings.ToLower(name), "_", "-"); !given.Has(name) {
 			given[name] = value
@@ -155,7 +155,7 @@ func (s *shell) section(f Flags, name string, values map[string]any) {
 	}
 }
 
-// sidecar is the container from which etcd-druid's wrapper gets all settings. Nil: the pod's Container is no such wrapper.
+// sidecar returns the container from which etcd-druid's wrapper gets all settings. It returns nil if p.Container is not such a wrapper.
 func (p Pod) sidecar() *corev1.Container {
 	if !slices.Contains(p.Container.Args, "start-etcd") && !slices.Contains(p.Container.Command, "start-etcd") {
 		return nil
@@ -178,7 +178,7 @@ func readSidecar(p Pod) Settings {
 	return p.settings(start{given: given, effective: f}, env, true)
 }
 
-// layout translates the directories in the container to those on the pod's claims.
+// layout translates the directories in the container to directories on the pod's PVCs.
 func (p Pod) layout(f Flags, env variables, certain bool) model.DeclaredLayout {
 	var dirs []string
 	for _, flag := range []string{flagDataDir, flagWALDir} {
@@ -188,10 +188,10 @@ func (p Pod) layout(f Flags, env variables, certain bool) model.DeclaredLayout {
 		}
 		volume, within := p.onVolume(path.Clean(dir), env)
 		if !path.IsAbs(dir) || isUnknown(dir+within) {
-			return model.DeclaredLayout{Why: fmt.Sprintf("etcd's --%s can't be read in the command, variables or ConfigMaps of container %s", flag, p.Container.Name)}
+			return model.DeclaredLayout{Why: fmt.Sprintf("etcd's --%s cannot be determined from the command, variables or ConfigMaps of container %s", flag, p.Container.Name)}
 		}
 		if !p.hasTemplate(volume) {
-			return model.DeclaredLayout{Certain: certain, Why: fmt.Sprintf("etcd's --%s, %s, is on none of the pod's claims", flag, dir)}
+			return model.DeclaredLayout{Certain: certain, Why: fmt.Sprintf("etcd's --%s, %s, is on none of the pod's PVCs", flag, dir)}
 		}
 		dirs = append(dirs, path.Join(volume, within))
 	}

@@ -28,14 +28,14 @@ type shell struct {
 	locals []string
 	// written has the files that the script has made from here-documents.
 	written map[string]string
-	// starts are those of etcd. others are those of programs in the image, which may pass their flags on to it.
+	// starts lists the starts of etcd. others lists the starts of other programs in the image, which may pass their flags on to etcd.
 	starts, others []start
-	// exported are the variables that the script passes to programs. exportsAll is set -a.
+	// exported contains the variables that the script passes to programs. exportsAll is true after "set -a".
 	exported   map[string]bool
 	exportsAll bool
-	// unread: variables may come from a source that can't be read. returns: the function that is being followed may have returned.
+	// unread is true if variables may come from an unreadable source. returns is true if the current function may have returned.
 	unread, returns bool
-	// scripted: a script was read. ended: the present branch has left the shell.
+	// scripted is true if a script was read. ended is true if the current branch has left the shell.
 	scripted, ended bool
 	steps           int
 }
@@ -64,11 +64,12 @@ func (s *shell) follow(words []string) start {
 	case s.scripted:
 		return s.startWith(nil, false)
 	}
-	// The image starts etcd, and probably passes on what it gets.
+	// The image's entrypoint starts etcd, and probably passes the arguments on.
 	return s.startWith(words[slices.Index(words, "--")+1:], onlyFlags || (len(words) == 0 && etcdImages.MatchString(c.Image)))
 }
 
-// agreed returns the flags of all starts. A start may leave out those that are not required, since etcd needs many only the first time.
+// agreed merges the flags of all starts. A start may omit flags that are not required, because etcd needs many flags only for the first
+// start.
 func agreed(starts []start, required ...string) start {
 	all := starts[0]
 	for _, other := range starts[1:] {
@@ -78,7 +79,7 @@ func agreed(starts []start, required ...string) start {
 	return all
 }
 
-// startAnyhow stands for a script that can't be followed, and may start etcd in any way.
+// startAnyhow records a start with unknown flags, for a script that cannot be followed.
 func (s *shell) startAnyhow() {
 	s.starts = append(s.starts, s.startWith([]string{"--" + flagDataDir, unknown, "--" + flagPeerURLs, unknown}, false))
 }
@@ -133,7 +134,7 @@ func (s *shell) run(words []string) {
 	}
 }
 
-// set follows the shell's command of that name.
+// set interprets the shell's set command.
 func (s *shell) set(args []string) {
 	for i, word := range args {
 		if word == "--" {
@@ -144,7 +145,7 @@ func (s *shell) set(args []string) {
 	}
 }
 
-// runWrapped follows the command among the arguments of a program that only starts it.
+// runWrapped follows the command in the arguments of a wrapper program, such as tini or env.
 func (s *shell) runWrapped(args []string) {
 	args = args[slices.Index(args, "--")+1:]
 	for i, word := range args {

@@ -78,7 +78,7 @@ func (s *shell) call(c *syntax.CallExpr, redirects []*syntax.Redirect) {
 	}
 }
 
-// declare follows export and the like. What a function has declared as local is unknown after it.
+// declare interprets export, local and similar commands. A function's local variables are unknown after the function returns.
 func (s *shell) declare(c *syntax.DeclClause) {
 	s.assign(c.Args)
 	for _, a := range c.Args {
@@ -116,13 +116,14 @@ func (s *shell) binary(c *syntax.BinaryCmd) {
 	}
 	s.statement(c.X)
 	if call, ok := c.X.Cmd.(*syntax.CallExpr); ok && c.Op == syntax.AndStmt && (len(call.Args) == 0 || call.Args[0].Lit() == "cd") {
-		s.statement(c.Y) // these are no tests
+		s.statement(c.Y) // An assignment or cd is not a condition.
 	} else {
 		s.branches([]*syntax.Stmt{c.Y}, nil)
 	}
 }
 
-// branches follows each of several alternatives. Afterwards a variable is known if it has one value in all that have not ended.
+// branches follows each of several alternatives. Afterwards, a variable is known only if it has the same value in all branches that have
+// not left the shell.
 func (s *shell) branches(all ...[]*syntax.Stmt) {
 	if s.ended {
 		return

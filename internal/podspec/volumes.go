@@ -11,11 +11,11 @@ import (
 
 // place is where a directory of the container is stored.
 type place struct {
-	// dir is the value of the flag that decides it.
+	// dir is the value of the flag that determines the place.
 	dir string
-	// volume is empty for the container's own file system. within is the path on it.
+	// volume is empty for the container's own file system. within is the path on the volume.
 	volume, within string
-	// known is false if a part of the path is unknown. volume is then that of the part before it.
+	// known is false if a part of the path is unknown. The field volume then refers to the known beginning of the path.
 	known bool
 }
 
@@ -27,7 +27,7 @@ func (p Pod) placeOf(dir, below string, env variables) place {
 	return place{dir: dir, volume: volume, within: within, known: !isUnknown(dir + within)}
 }
 
-// places are those of the database and of the log, in this order.
+// places contains the place of the database and the place of the WAL, in this order.
 type places [2]place
 
 func (p Pod) places(f Flags, env variables) places {
@@ -40,19 +40,21 @@ func (p Pod) places(f Flags, env variables) places {
 
 func (p places) known() bool { return p[0].known && p[1].known }
 
-// DataVolume returns the volume that has the database; empty: none does. known is false if the settings do not tell.
+// DataVolume returns the volume that contains the database, or an empty string if the database is on no volume. known is false if the
+// settings do not show the volume.
 func (s Settings) DataVolume() (volume string, known bool) {
 	data := s.places[0]
 	return data.volume, data.volume != "" || (data.dir != "" && !isUnknown(path.Dir(data.dir)))
 }
 
-// LogVolume is DataVolume for a log with a directory of its own.
+// LogVolume is like DataVolume, for a WAL that has a separate directory.
 func (s Settings) LogVolume() (volume string, known bool) {
 	log := s.places[1]
 	return log.volume, s.Flags[flagWALDir] != "" && log.dir != "" && (log.volume != "" || !isUnknown(path.Dir(log.dir)))
 }
 
-// OnHost returns the data directory, and the log's if it has its own, given the paths of hostPath volumes by name. Both are empty unless both are known.
+// OnHost returns the data directory on the host, and the WAL's directory if that is separate. The map volumes has the paths of the hostPath
+// volumes by name. Both results are empty unless both directories are known.
 func (s Settings) OnHost(volumes map[string]string) (data, log string) {
 	var dirs [2]string
 	for i, at := range s.places {
@@ -71,8 +73,10 @@ func (s Settings) OnHost(volumes map[string]string) (data, log string) {
 	return data, dirs[1]
 }
 
-// UsedVolumes returns those of the given volumes that the container uses, that of its data first, or all if it uses none. It returns none if the
-// database or the log is known to be elsewhere: the given ones alone can't preserve the member. Where the settings do not tell, names decide the order.
+// UsedVolumes returns the given volumes that the container mounts, with the data volume first. If the container mounts none of them, all
+// are returned. If the settings do not show the data volume, the names decide the order.
+//
+// UsedVolumes returns nil if the database or the WAL is known to be elsewhere, because the given volumes alone cannot preserve the member.
 func (s Settings) UsedVolumes(volumes []string) []string {
 	for _, at := range s.places {
 		if at.known && len(s.mounts) > 0 && !slices.Contains(volumes, at.volume) {

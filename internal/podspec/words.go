@@ -97,7 +97,7 @@ func (s *shell) parameter(p *syntax.ParamExp) string {
 	return unknown
 }
 
-// output is that of $(…). Only that of the command hostname is known.
+// output returns the output of a command substitution. Only the output of hostname is known.
 func (s *shell) output(c *syntax.CmdSubst) string {
 	if len(c.Stmts) == 1 {
 		if call, ok := c.Stmts[0].Cmd.(*syntax.CallExpr); ok {

@@ -7,10 +7,10 @@ import (
 	"time"
 )
 
-// For reports whether the time has passed before the context ended.
+// For waits for a duration. It returns false if the context ends first.
 func For(ctx context.Context, d time.Duration) bool { return Until(ctx, nil, time.Now().Add(d)) }
 
-// Until waits for a signal on wake, or for the deadline unless that is zero. It is false if the context has ended first.
+// Until waits for a signal on wake, or for the deadline. A zero deadline never expires. Until returns false if the context ends first.
 func Until(ctx context.Context, wake <-chan struct{}, deadline time.Time) bool {
 	var alarm <-chan time.Time
 	if !deadline.IsZero() {

@@ -24,7 +24,7 @@ var replacements = [][2][]byte{{[]byte("\r\n"), []byte("\n")}, {[]byte("\r"), []
 type plain struct {
 	from   io.Reader
 	buffer [32 << 10]byte
-	// ready is converted. held is the end of what was read, if it can be the beginning of a text to replace.
+	// ready contains converted text. held contains the last bytes that were read, if they may begin a sequence that must be replaced.
 	ready, held []byte
 	err         error
 }

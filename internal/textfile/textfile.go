@@ -21,7 +21,7 @@ func Read(name string) ([]byte, error) {
 	return ReadAll(f, name)
 }
 
-// ReadAll is Read for a stream. name is for errors.
+// ReadAll is like Read, for a stream. The name is used only in errors.
 func ReadAll(in io.Reader, name string) ([]byte, error) {
 	raw, err := io.ReadAll(io.LimitReader(in, Limit+1))
 	if err != nil {
@@ -32,7 +32,7 @@ func ReadAll(in io.Reader, name string) ([]byte, error) {
 	}
 	text, err := io.ReadAll(decoded(bytes.NewReader(raw), raw))
 	if err != nil {
-		return nil, fmt.Errorf("decoding %s: %w; save it as UTF-8", name, err)
+		return nil, fmt.Errorf("decoding %s: %w. Save the file as UTF-8", name, err)
 	}
 	return bytes.TrimPrefix(text, []byte("\ufeff")), nil
 }

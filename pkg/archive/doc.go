@@ -1,6 +1,7 @@
-// Package archive keeps data aside before anything destroys it.
+// Package archive sets data aside before anything destroys that data.
 //
-// Quarantine moves the data of a stopped member out of etcd's way, on the same volume, by renaming. That needs neither time nor space nor a network.
-// It never deletes a copy: if the maximum number is reached, it returns a FullError, and a person must remove one. Resume finishes a move after
-// a crash, and List returns the copies. The agent calls them when it brings up a member with data that etcd can't use.
+// Quarantine moves the data of a stopped member out of etcd's way, by renaming files on the same volume. Renaming is fast, and needs
+// neither free space nor a network. Quarantine never deletes a copy. If the maximum number of copies is reached, Quarantine returns a
+// FullError, and the user must remove a copy. Resume finishes a move after a crash, and List returns the copies. The agent calls these
+// functions when starting a member with data that etcd cannot use.
 package archive

@@ -14,17 +14,17 @@ import (
 
 // Kept is a copy of data that is kept aside.
 type Kept struct {
-	// Name is <time>-<reason>, with a number if there are several of one second.
+	// Name is <time>-<reason>. A number is appended if several copies were made in the same second.
 	Name string
-	// Reason is that of the call of Quarantine.
+	// Reason is the reason that was passed to Quarantine.
 	Reason string
-	// Time is when it was kept aside, to the second, in UTC.
+	// Time is when the data was set aside, in UTC and to the second.
 	Time time.Time
-	// Bytes is the space that it uses on its volumes.
+	// Bytes is the disk space that the copy uses.
 	Bytes int64
-	// Path is its directory, in the data directory.
+	// Path is the copy's directory, inside the data directory.
 	Path string
-	// Elsewhere has the directories of its log, if that is outside the data directory.
+	// Elsewhere lists the copy's WAL directories, if the WAL is outside the data directory.
 	Elsewhere []string
 	// Complete is false while the data is being moved, or if that was interrupted; see Resume.
 	Complete bool

@@ -13,10 +13,10 @@ import (
 	"time"
 )
 
-// root is a directory whose entries, or some of them, are moved to a directory below it.
+// root is a directory from which some or all entries are moved to a subdirectory.
 type root struct {
 	dir string
-	// only are the entries that are moved. Nil: all.
+	// only lists the entries to move. If it is nil, all entries are moved.
 	only []string
 }
 
@@ -65,9 +65,9 @@ func newMover(c changes, dirs []string) (*mover, error) {
 		data := m.roots[0].dir
 		switch {
 		case within(dir, data):
-			continue // It moves with the data directory.
+			continue // The directory moves with the data directory.
 		case within(data, dir):
-			return nil, fmt.Errorf("the data directory %s is in the log's directory %s, which etcd deletes when it creates a new log: move one of them", data, dir)
+			return nil, fmt.Errorf("the data directory %s is inside the WAL directory %s, which etcd deletes when creating a new WAL. Move one of the directories", data, dir)
 		}
 		// etcd creates a new log beside the old one, and may have been interrupted.
 		base := filepath.Base(dir)
@@ -76,7 +76,7 @@ func newMover(c changes, dirs []string) (*mover, error) {
 	return m, nil
 }
 
-// within says whether a path is a directory or below it.
+// within reports whether path is dir or is below dir.
 func within(path, dir string) bool {
 	rel, err := filepath.Rel(dir, path)
 	return err == nil && rel != ".." && !strings.HasPrefix(rel, ".."+string(filepath.Separator))
@@ -154,7 +154,7 @@ func (r root) oneVolume(names []string) error {
 			return &fs.PathError{Op: "lstat", Path: path, Err: err}
 		}
 		if entry.Dev != dir.Dev {
-			return fmt.Errorf("%s is a separate volume and can't be moved to that of %s: mount one volume at %s", path, r.dir, r.dir)
+			return fmt.Errorf("%s is a separate volume and cannot be moved to the volume of %s. Mount a single volume at %s", path, r.dir, r.dir)
 		}
 	}
 	return nil
@@ -184,7 +184,7 @@ func (m *mover) freeName(name string) (string, error) {
 	}
 }
 
-// makeDirs creates the directories that don't exist. Each parent must exist or precede it.
+// makeDirs creates the directories that do not exist. Each parent must exist, or come earlier in the list.
 func (m *mover) makeDirs(paths ...string) error {
 	for _, path := range paths {
 		if err := m.mkdir(path); errors.Is(err, fs.ErrExist) {

@@ -9,9 +9,9 @@ import (
 )
 
 const (
-	// Dir is this project's directory in a data directory. It is never moved, and etcd ignores it.
+	// Dir is this project's subdirectory of a data directory. Dir is never moved, and is ignored by etcd.
 	Dir = ".etcdmember"
-	// asideDir has the copies, in Dir.
+	// asideDir is the subdirectory of Dir that contains the copies.
 	asideDir = "aside"
 	// incomplete is the suffix of a file beside a copy that is still being moved. Its content is for people only.
 	incomplete = ".incomplete"
@@ -35,7 +35,7 @@ type FullError struct {
 // Error lists the copies with their sizes, and says what to do.
 func (e *FullError) Error() string {
 	if e.Max == 0 {
-		return "the data must be kept aside, but no copies are allowed (--keep-aside=0): allow one"
+		return "the data must be kept aside, but no copies are allowed (--keep-aside=0). Set --keep-aside to at least 1"
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "the limit of copies of data that are kept aside is reached (%d of %d): remove one that is not needed", len(e.Kept), e.Max)
@@ -54,11 +54,14 @@ var (
 	namePattern   = regexp.MustCompile(`^(\d{8}T\d{6}Z)-([A-Za-z0-9]{1,63})(?:-\d+)?$`)
 )
 
-// Quarantine moves the data of a stopped member out of etcd's way: the content of its data directory, dirs[0], to .etcdmember/aside/<name> in it, except
-// .etcdmember itself and lost+found. Further dirs are those of a log outside the data directory. Each of them moves as a whole to
-// .etcdmember/aside/<name> beside it, because etcd deletes the content of the log's directory when it creates a new log (wal.WAL.renameWAL).
-// It first finishes a move that was interrupted. Errors are *FullError, ErrNothing, and those of the file system. If a directory can't be created,
-// for example on a read-only file system, nothing was moved. After any later error, Resume finishes the move.
+// Quarantine moves the data of a stopped member out of etcd's way. A move that was interrupted is finished first.
+//
+// dirs[0] is the data directory. Its contents move to the subdirectory .etcdmember/aside/<name>, except for .etcdmember itself and
+// lost+found. Further dirs are WAL directories outside the data directory. Each moves as a whole to .etcdmember/aside/<name> in its parent
+// directory, because etcd deletes the contents of the WAL directory when creating a new WAL (wal.WAL.renameWAL).
+//
+// The errors are *FullError, ErrNothing, and file system errors. If a directory cannot be created, for example on a read-only file system,
+// nothing was moved. After any later error, Resume finishes the move.
 func Quarantine(dirs []string, reason string, now time.Time, max int) (Kept, error) {
 	m, err := newMover(osChanges{}, dirs)
 	if err != nil {
@@ -74,8 +77,8 @@ func Aside(dirs []string, reason string, now time.Time, max int) (Kept, error) {
 	return Quarantine(dirs, reason, now, max)
 }
 
-// Resume finishes moves that a crash has interrupted, if any. Call it with the dirs of Quarantine before anything else reads them: after an interrupted
-// move they hold only a part of the data.
+// Resume finishes any moves that a crash has interrupted. Call Resume with the same dirs as Quarantine, before anything else reads those
+// directories. After an interrupted move, they contain only a part of the data.
 func Resume(dirs []string) error {
 	m, err := newMover(osChanges{}, dirs)
 	if err != nil {

@@ -40,7 +40,7 @@ func (c *checker) check(full bool) (*Survey, error) {
 		return nil, c.emptyDatabase(err)
 	}
 	if b == nil {
-		return nil, &CorruptError{PartDatabase, path, "it is missing, but there is a WAL"}
+		return nil, &CorruptError{PartDatabase, path, "the file is missing, but there is a WAL"}
 	}
 	defer b.file.Close()
 	db, log, err := c.readBoth(b, full, segments)
@@ -56,7 +56,8 @@ func (c *checker) check(full bool) (*Survey, error) {
 		}
 	}
 	if db.ConsistentIndex == 0 && start.index == 0 {
-		// etcd creates such a database in place of a lost one. It names no version, and the WAL of a restored cluster lacks the restored keys.
+		// etcd creates such a database in place of a lost one. That database has no version, and the WAL of a restored cluster lacks the
+		// restored keys.
 		start = log.newest()
 	}
 	last, err := log.replay(start)
@@ -86,7 +87,7 @@ func (c *checker) check(full bool) (*Survey, error) {
 	return s, nil
 }
 
-// readBoth reads database and log side by side. An error of the database comes first.
+// readBoth reads the database and the WAL in parallel. An error in the database takes precedence.
 func (c *checker) readBoth(b *boltFile, full bool, segments []raftlog.Segment) (db *backend.Facts, log *walScan, err error) {
 	var scan errgroup.Group
 	scan.Go(func() (err error) {
@@ -101,7 +102,7 @@ func (c *checker) readBoth(b *boltFile, full bool, segments []raftlog.Segment) (
 // emptyDatabase returns a clearer error if the database is an empty file.
 func (c *checker) emptyDatabase(err error) error {
 	if info, statErr := os.Stat(c.paths.database()); statErr == nil && info.Size() == 0 {
-		return &CorruptError{PartDatabase, c.paths.database(), "it is empty, but there is a WAL"}
+		return &CorruptError{PartDatabase, c.paths.database(), "the file is empty, but there is a WAL"}
 	}
 	return err
 }
@@ -114,8 +115,8 @@ func checkPages(b *boltFile, full bool) (*backend.Facts, error) {
 	return backend.Skim(b.File)
 }
 
-// received checks the database from the leader that replaces etcd's own at the next start: the own one has applied less than the snapshot that etcd
-// starts from.
+// received checks the database that the member has received from the leader. That database replaces the member's own at the next start,
+// because the member's own database is older than the snapshot that etcd starts from.
 func (c *checker) received(snapshot, applied uint64, full bool) (*backend.Facts, error) {
 	path := c.paths.receivedDatabase(snapshot)
 	b, err := c.openDatabase(path)
@@ -123,13 +124,14 @@ func (c *checker) received(snapshot, applied uint64, full bool) (*backend.Facts,
 		return nil, err
 	}
 	if b == nil {
-		return nil, &CorruptError{PartDatabase, c.paths.database(), fmt.Sprintf("it has applied entry %d, the WAL starts after %d, and %s is missing, which would replace it",
+		return nil, &CorruptError{PartDatabase, c.paths.database(), fmt.Sprintf("the database has applied entry %d, the WAL starts after %d, and %s is "+
+			"missing, which would replace the database",
 			applied, snapshot, filepath.Base(path))}
 	}
 	defer b.file.Close()
 	db, err := checkPages(b, full)
 	if err == nil && db.ConsistentIndex < snapshot {
-		err = &CorruptError{PartDatabase, path, fmt.Sprintf("it has applied entry %d, expected %d", db.ConsistentIndex, snapshot)}
+		err = &CorruptError{PartDatabase, path, fmt.Sprintf("the database has applied entry %d, expected %d", db.ConsistentIndex, snapshot)}
 	}
 	return db, err
 }
@@ -158,7 +160,7 @@ func (c *checker) newestFile(log *walScan) (position, error) {
 			return w.position, nil
 		}
 		if broken == nil {
-			broken = &CorruptError{PartSnapshot, path, fmt.Sprintf("etcd can start neither from it nor from an older one: %v", err)}
+			broken = &CorruptError{PartSnapshot, path, fmt.Sprintf("etcd can start neither from this snapshot nor from an older one: %v", err)}
 		}
 	}
 	// Without a snapshot, etcd starts from the log's beginning, if that still exists.
@@ -170,7 +172,8 @@ func (c *checker) newestFile(log *walScan) (position, error) {
 	return position{}, nil
 }
 
-// unlogged is how many entries the database has applied that are missing in the log. More than a crash can leave are an error.
+// unlogged counts the entries that the database has applied and that are missing from the WAL. It fails if there are more than a crash can
+// explain.
 func unlogged(log *walScan, db *backend.Facts, last position, names []string) (uint64, error) {
 	if db.ConsistentIndex <= last.index {
 		return 0, nil
@@ -187,7 +190,7 @@ func unlogged(log *walScan, db *backend.Facts, last position, names []string) (u
 	// The only voter is the leader, and a leader applies entries after its log has them, except the first one, which adds the member itself.
 	alone := voters == 1 && self && (last.index > 0 || db.ConsistentIndex > 1)
 	if alone || n > maxUnlogged || log.shortened(names) {
-		return 0, log.corrupt(log.dir, "it ends with entry %d, but the database has applied %d: its end is lost", last.index, db.ConsistentIndex)
+		return 0, log.corrupt(log.dir, "the WAL ends with entry %d, but the database has applied %d, so the end of the WAL is lost", last.index, db.ConsistentIndex)
 	}
 	return n, nil
 }

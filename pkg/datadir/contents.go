@@ -17,13 +17,13 @@ import (
 type Contents int
 
 const (
-	// Empty: there is no data. etcd may have exited before it wrote a log, for example because it could not reach its peers: it continues with the
-	// empty database that it left.
+	// Empty means that there is no data. etcd may have exited before writing a WAL, for example because the peers were unreachable. In that
+	// case, etcd continues with the empty database at the next start.
 	Empty Contents = iota
-	// Fresh: the first start was interrupted while etcd created the database, before it wrote a log. There is no data to lose, and the member may start
-	// again. But etcd can't continue with a partial database: move it aside first.
+	// Fresh means that the first start was interrupted while etcd was creating the database, before a WAL was written. There is no data to
+	// lose, and the member may start again. Move the partial database aside first, because etcd cannot continue with that file.
 	Fresh
-	// Present: there is data. Sanity and Full say whether it is valid.
+	// Present means that there is data. Sanity and Full check whether the data is valid.
 	Present
 )
 
@@ -85,7 +85,7 @@ func (c *checker) look() (Contents, error) {
 // firstPages is how many pages bbolt first writes to a new file. They contain no data.
 const firstPages = 4
 
-// withoutLog decides by the database if there is no log.
+// withoutLog classifies a directory that has no WAL by looking at the database.
 func (c *checker) withoutLog() (Contents, error) {
 	path := c.paths.database()
 	f, err := c.openIfExists(path)

@@ -1,13 +1,18 @@
-// Package datadir reads and validates the data directory of a stopped etcd member, of etcd 3.5, 3.6 and 3.7. It never changes anything there.
+// Package datadir reads and validates the data directory of a stopped member of etcd 3.5, 3.6 or 3.7. The package never changes the
+// directory.
 //
-// Look says what a directory contains. Sanity and Full check whether etcd can start with the data, and errors that etcd would only find later.
-// Hash computes what etcd's HashKV returns, to compare members. The agent calls them before it starts etcd, for the action Verify, and in a restore.
+// Look reports what a directory contains. Sanity and Full check whether etcd can start with the data, and find errors that etcd would
+// notice only later. Hash computes the result of etcd's HashKV, to compare members. The agent calls these functions before starting etcd,
+// for the Verify action, and in a restore.
 //
-// A CorruptError is proof: no crash of a healthy etcd, and no power failure on a disk that keeps what it has synced, leaves data that is called
-// corrupt here. What such a crash leaves and etcd repairs is accepted: a torn record at the log's end, one invalid meta page, a received snapshot
-// that does not replace the database yet, files named *.tmp, an interrupted first start. Everything else that prevents an answer, such as a missing
-// permission, an I/O error, a running etcd or the end of the context, is an error of another type and says nothing about the data.
+// A CorruptError proves damage. Neither a crash of a healthy etcd nor a power failure causes this error, provided that the disk keeps
+// synced data. The package accepts everything that such a crash leaves and that etcd repairs: a torn record at the end of the WAL, one
+// invalid meta page, a received snapshot that has not replaced the database yet, files named *.tmp, and an interrupted first start.
 //
-// Limits: the database has no checksums of its values, so a value whose bytes have changed is only found by comparing Hash with another member's.
-// A log that lost its end after the last entry that the database has applied is only found by comparing LastIndex with what other members know.
+// Errors of other types say nothing about the data. Their causes include a missing permission, an I/O error, a running etcd, and the end of
+// the context.
+//
+// There are two limits. The database has no checksums of its values, so a changed value is found only by comparing Hash between members. If
+// a WAL has lost its end after the database's last applied entry, the loss is found only by comparing LastIndex with what other members
+// know.
 package datadir

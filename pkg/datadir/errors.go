@@ -17,13 +17,14 @@ const (
 	PartSnapshot = "snapshot"
 )
 
-// CorruptError proves that data is damaged: etcd can't start with it, or would start without entries that it has acknowledged.
+// CorruptError proves that data is damaged. etcd cannot start with the data, or would start without entries that the member has
+// acknowledged.
 type CorruptError struct {
 	// Part is PartDatabase, PartWAL or PartSnapshot.
 	Part string
-	// Path of the file or directory.
+	// Path is the damaged file or directory.
 	Path string
-	// Detail says what is wrong with it.
+	// Detail describes the damage.
 	Detail string
 }
 
@@ -35,9 +36,9 @@ func (e *CorruptError) Error() string {
 // ReadError says that a file could not be read, because of a missing permission or an I/O error. It proves nothing about the data: the same read may
 // succeed later or on another node.
 type ReadError struct {
-	// Path that was read.
+	// Path is the file or directory that could not be read.
 	Path string
-	// Err is the cause. errors.Is finds fs.ErrPermission and syscall.EIO in it.
+	// Err is the cause. Use errors.Is to test for fs.ErrPermission or syscall.EIO.
 	Err error
 }
 
@@ -52,7 +53,7 @@ var (
 	ErrLocked = errors.New("the data is locked by a running etcd")
 	// ErrNoData says that there is no data to check: Look returns Empty or Fresh.
 	ErrNoData = errors.New("there is no member's data")
-	// ErrForeign says that the data directory has other files than etcd's: it may be the wrong directory.
+	// ErrForeign means that the data directory contains only files that are not etcd's, so the path may be wrong.
 	ErrForeign = errors.New("the directory has no member's data, but other files")
 	// ErrCompacted says that the requested revision has been compacted.
 	ErrCompacted = keyhash.ErrCompacted

@@ -27,7 +27,7 @@ type opener func(path string) (file, error)
 
 func openFile(path string) (file, error) { return os.Open(path) }
 
-// A killed process keeps its locks until the kernel has removed it.
+// Locking is retried, because a killed process keeps its locks until the kernel has cleaned the process up.
 const (
 	lockTimeout = time.Second
 	lockRetry   = 20 * time.Millisecond
@@ -108,7 +108,7 @@ func (r *contextReader) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// FileInfo makes it a fileutil.FileReader.
+// FileInfo implements fileutil.FileReader.
 func (r *contextReader) FileInfo() (fs.FileInfo, error) { return r.info, nil }
 
 // isZero says that there are only zeros, as in parts of a file that were never synced.

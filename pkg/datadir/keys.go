@@ -11,7 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 )
 
-// CountKeys counts the keys in a database file or a snapshot, without deleted ones. It trusts the pages, so check them first.
+// CountKeys counts the existing keys in a database file or a snapshot. Check the pages first, because CountKeys trusts them.
 func CountKeys(ctx context.Context, file string) (n int64, err error) {
 	err = backend.View(file, func(tx *bbolt.Tx) error {
 		bucket := tx.Bucket([]byte(backend.BucketKey))
@@ -23,7 +23,7 @@ func CountKeys(ctx context.Context, file string) (n int64, err error) {
 		cursor := bucket.Cursor()
 		for revision, value := cursor.Last(); revision != nil; revision, value = cursor.Prev() {
 			if len(value) == 0 {
-				continue // "etcdutl snapshot restore --bump-revision" writes one
+				continue // Written by "etcdutl snapshot restore --bump-revision".
 			}
 			// The key is the first field. Decoding the value too would read the whole database.
 			field, _, size := protowire.ConsumeTag(value)

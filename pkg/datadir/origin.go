@@ -6,17 +6,18 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// origin finds the first request of a log. The entries before it, the first members and the first leader's empty entry, follow from etcd's flags.
+// origin finds the first request of a WAL. The earlier entries are determined by etcd's flags. They are the initial members and the first
+// leader's empty entry.
 type origin struct {
 	// read is the last entry of the log's gapless beginning.
 	read uint64
-	// index and sum are those of the request. 0: none was found.
+	// index and sum are the request's index and checksum. They are 0 if no request was found.
 	index, sum uint64
 }
 
 func (o *origin) note(e *raftpb.Entry) {
 	if e.GetIndex() <= o.index {
-		o.index, o.sum = 0, 0 // it was not committed, and another leader has replaced it
+		o.index, o.sum = 0, 0 // Another leader has replaced the uncommitted request.
 	}
 	if o.index != 0 || e.GetIndex() > o.read+1 {
 		return

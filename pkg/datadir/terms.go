@@ -5,7 +5,7 @@ import "slices"
 // Term is a range of committed entries that one leader has written. Its earlier entries may be purged.
 type Term struct{ Term, First, Last uint64 }
 
-// committedTerms are those of the entries that are certain to be committed, the oldest first.
+// committedTerms returns the terms of the entries that are certainly committed, oldest first.
 func (s *walScan) committedTerms() []Term {
 	var terms []Term
 	for _, r := range s.runs {

@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 )
 
-// noteV2 remembers the entry if etcd since 3.7 can't apply it. An entry that was not committed may be replaced by another one with its index.
+// noteV2 records an entry that etcd 3.7 and later cannot apply. An uncommitted entry may be replaced by another entry with the same index.
 func (s *walScan) noteV2(e *raftpb.Entry) {
 	n := len(s.v2)
 	for n > 0 && s.v2[n-1] >= e.GetIndex() {
@@ -23,7 +23,7 @@ func (s *walScan) noteV2(e *raftpb.Entry) {
 	}
 }
 
-// v2After is the last such entry that a start from a snapshot reads, 0 if there is none.
+// v2After returns the last v2 entry that a start from a snapshot reads, or 0 if there is none.
 func (s *walScan) v2After(start position) uint64 {
 	if n := len(s.v2); n > 0 && s.v2[n-1] > start.index {
 		return s.v2[n-1]

@@ -46,13 +46,14 @@ type walScan struct {
 	runs []run
 	// v2 are the entries that etcd since 3.7 can't apply.
 	v2 []uint64
-	// v2Write is the last entry that writes a key of the v2 API. v2KeysInSnapshot: the snapshot that etcd starts from has some.
+	// v2Write is the last entry that writes a key of the v2 API. v2KeysInSnapshot is true if the snapshot that etcd starts from has such
+	// keys.
 	v2Write          uint64
 	v2KeysInSnapshot bool
 	origin           origin
 	// torn says that the last record is incomplete.
 	torn bool
-	// lastSize is the size of the last segment's file, and lastEnd the offset where the log ends in it.
+	// lastSize is the size of the last segment's file. lastEnd is the offset in that file at which the WAL ends.
 	lastSize, lastEnd int64
 }
 
@@ -75,15 +76,15 @@ func (c *checker) scanWAL(dir string, segments []raftlog.Segment) (*walScan, err
 		}
 	}
 	if s.metadata == nil {
-		return nil, s.corrupt(dir, "it has no record of its member")
+		return nil, s.corrupt(dir, "the WAL has no record of its member")
 	}
 	if err := proto.Unmarshal(s.rawState, &s.state); err != nil {
-		return nil, s.corrupt(dir, "its state is unreadable: %v", err)
+		return nil, s.corrupt(dir, "the Raft state is unreadable: %v", err)
 	}
 	return s, nil
 }
 
-// scanSegment reads one file of the log. It continues the rolling checksum of the files before, and returns it.
+// scanSegment reads one file of the WAL. It continues the rolling checksum of the earlier files, and returns the new checksum.
 func (c *checker) scanSegment(s *walScan, i int, crc uint32, metadata *[]byte) (uint32, error) {
 	path, last := s.segments[i].Path, i == len(s.segments)-1
 	f, err := c.open(path)
@@ -104,9 +105,9 @@ func (c *checker) scanSegment(s *walScan, i int, crc uint32, metadata *[]byte) (
 	var rec walpb.Record
 	for err = decoder.Decode(&rec); err == nil; err = decoder.Decode(&rec) {
 		if rec.GetType() == wal.CrcType {
-			// 0: nothing was read before, because older segments have been removed.
+			// A checksum of 0 means that nothing was read before, because older segments have been removed.
 			if have := decoder.LastCRC(); have != 0 && rec.Validate(have) != nil {
-				return 0, s.corrupt(path, "its checksum does not continue that of the segment before")
+				return 0, s.corrupt(path, "the segment's checksum does not continue the checksum of the previous segment")
 			}
 			decoder.UpdateCRC(rec.GetCrc())
 			continue
@@ -146,7 +147,7 @@ func (s *walScan) record(i int, rec *walpb.Record, metadata *[]byte) error {
 	switch rec.GetType() {
 	case wal.MetadataType:
 		if *metadata != nil && !bytes.Equal(*metadata, rec.GetData()) {
-			return errors.New("it belongs to another member than the records before")
+			return errors.New("the record belongs to another member than the records before")
 		}
 		*metadata = bytes.Clone(rec.GetData())
 		s.metadata = &etcdserverpb.Metadata{}
@@ -184,7 +185,8 @@ func (s *walScan) valid() []walSnapshot {
 	return slices.DeleteFunc(slices.Clone(s.snapshots), func(w walSnapshot) bool { return w.index > s.state.GetCommit() })
 }
 
-// newest is the last valid snapshot, from which etcd starts since 3.7. Zero: etcd starts from the log's beginning.
+// newest returns the last valid snapshot, from which etcd 3.7 and later starts. The zero value means that etcd starts from the beginning of
+// the WAL.
 func (s *walScan) newest() position {
 	if valid := s.valid(); len(valid) > 0 {
 		return valid[len(valid)-1].position
@@ -201,11 +203,11 @@ func (s *walScan) replay(from position) (position, error) {
 		}
 	}
 	if first < 0 {
-		return position{}, s.corrupt(s.dir, "its oldest segment starts with entry %d, but etcd must read it from %d on", s.segments[0].Index, from.index+1)
+		return position{}, s.corrupt(s.dir, "the oldest segment starts with entry %d, but etcd must read the WAL from %d on", s.segments[0].Index, from.index+1)
 	}
 	for _, w := range s.snapshots {
 		if w.segment >= first && w.index == from.index && w.term != from.term {
-			return position{}, s.corrupt(s.dir, "it has snapshots at entry %d with terms %d and %d", from.index, from.term, w.term)
+			return position{}, s.corrupt(s.dir, "the WAL has snapshots at entry %d with terms %d and %d", from.index, from.term, w.term)
 		}
 	}
 	last := from
@@ -220,7 +222,7 @@ func (s *walScan) replay(from position) (position, error) {
 		}
 	}
 	if commit := s.state.GetCommit(); commit > last.index {
-		return position{}, s.corrupt(s.dir, "it ends with entry %d, but entry %d is committed: its end is lost", last.index, commit)
+		return position{}, s.corrupt(s.dir, "the WAL ends with entry %d, but entry %d is committed, so the end of the WAL is lost", last.index, commit)
 	}
 	return last, nil
 }
@@ -230,9 +232,10 @@ func (s *walScan) shortened(names []string) bool {
 	return s.segments[len(s.segments)-1].Shortened(s.lastSize, s.lastEnd, names)
 }
 
-// maxUnlogged is how many entries a crash can leave applied but not logged. etcd applies committed entries while it writes them to the log, in batches
-// of 1 MiB at most (raft.Config.MaxCommittedSizePerReady) or one larger entry. How large the missing ones are is unknown, so they count as the smallest:
-// term, index, type, and a request with its ID take more than 16 bytes. The agent has a closer limit, the index that it has published.
+// maxUnlogged is the number of entries that a crash can leave applied but not logged. etcd applies committed entries while writing them to
+// the WAL. A batch has at most 1 MiB (raft.Config.MaxCommittedSizePerReady), or is one larger entry. The size of the missing entries is
+// unknown, so the smallest size is assumed. The term, index, type, and a request with its ID take more than 16 bytes. The agent has a
+// tighter limit, which is its last published index.
 const maxUnlogged = 1<<20/16 + 1
 
 // lostRecords says whether synced records are missing at the offset where the log seems to end. A crash may leave parts of the last batch, which was

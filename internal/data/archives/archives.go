@@ -31,25 +31,25 @@ var (
 // deletedWithin is how long to wait until the storage driver has deleted a volume.
 const deletedWithin = time.Minute
 
-// Deletable says why an archive must not be deleted, or nil.
+// Deletable returns the reason why an archive must not be deleted. It returns nil if the archive may be deleted.
 func Deletable(a model.Archive) error {
 	switch shared := safety.DeleteArchive(a); {
 	case a.State == model.ArchiveUnknown && a.UID == "":
-		return failure.Refusef("%s is not deleted: only its task names it, and you may not read it. PersistentVolumes belong to no namespace: have an administrator "+
-			"run '%s'", a.Name, advice.Plugin("archive prune", a.Cluster.Name).In(a.Cluster.Namespace).With("--older-than AGE"))
+		return failure.Refusef("%s is not deleted: the archive is known only from its task, and you lack permission to read the archive. "+
+			"PersistentVolumes are cluster-scoped, so have an administrator run '%s'", a.Name, advice.Plugin("archive prune", a.Cluster.Name).In(a.Cluster.Namespace).With("--older-than AGE"))
 	case a.State != model.ArchiveKept && a.State != model.ArchiveFailed && a.State != model.ArchiveUnknown:
 		return failure.Refusef("%s is not deleted: its state is %s%s", a.Name, a.State, advice.Prefixed(": ", a.Message))
 	case a.NeededBy != "":
-		return failure.Refusef("%s is not deleted: task %s is not finished and names it; see '%s'",
+		return failure.Refusef("%s is not deleted: task %s is not finished and refers to this archive. See '%s'",
 			a.Name, a.NeededBy, advice.Plugin("rollout status").ForTask(a.Cluster.Namespace, a.NeededBy))
 	case shared != nil:
 		return failure.Refusef("%s is not deleted: %s (safety rule %d)", a.Name, shared.Message, shared.Rule)
 	case !a.Recorded:
-		return failure.Refusef("%s is not deleted: no label and no task says that it was kept for %s. If you are sure: %s",
+		return failure.Refusef("%s is not deleted: no label and no task shows that the volume was kept for %s. If you are sure that the data is not needed, run: %s",
 			a.Name, a.Member, advice.Kubectl("patch pv", a.Name).With("--type=merge -p", `{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}`))
 	case a.Manual && !a.Snapshot:
-		return failure.Refusef("%s is not deleted: no storage driver has created the volume, so none would delete its data: delete that by hand, "+
-			"and then '%s'", a.Name, advice.Kubectl("delete pv", a.Name))
+		return failure.Refusef("%s is not deleted: no storage driver has created the volume, so no driver would delete its data. "+
+			"Delete the data manually, and then run '%s'", a.Name, advice.Kubectl("delete pv", a.Name))
 	}
 	return nil
 }
@@ -61,18 +61,19 @@ func resource(client dynamic.Interface, a model.Archive) dynamic.ResourceInterfa
 	return client.Resource(volumeResource)
 }
 
-// Verifiable says why an archive can't be read by a pod, or nil.
+// Verifiable returns the reason why a pod cannot read an archive. It returns nil if a pod can read the archive.
 func Verifiable(a model.Archive) error {
 	switch {
 	case a.Snapshot:
-		return failure.Refusef("%s is a VolumeSnapshot: create a claim from it, and start an etcd on that", a.Name)
+		return failure.Refusef("%s is a VolumeSnapshot. Create a PVC from the VolumeSnapshot, and start an etcd on that PVC", a.Name)
 	case a.State != model.ArchiveKept:
 		return failure.Refusef("%s can't be read: its state is %s%s", a.Name, a.State, advice.Prefixed(": ", a.Message))
 	}
 	return nil
 }
 
-// Delete deletes an archive with its storage if it is deletable and as it was read, and waits until it is gone.
+// Delete deletes an archive with its storage, and waits until the archive is gone. The archive must be deletable, and unchanged since it
+// was read.
 func Delete(ctx context.Context, client dynamic.Interface, a model.Archive) error {
 	if err := Deletable(a); err != nil {
 		return err
@@ -94,7 +95,8 @@ func Delete(ctx context.Context, client dynamic.Interface, a model.Archive) erro
 	return nil
 }
 
-// remove deletes the archive if it is as it was read. A volume's storage is deleted only by its driver, by the reclaim policy.
+// remove deletes the archive unless it has changed since it was read. For a volume, remove sets the reclaim policy, because only the
+// storage driver can delete the storage.
 func remove(ctx context.Context, client dynamic.Interface, a model.Archive) error {
 	if a.Snapshot {
 		uid := types.UID(a.UID)
@@ -114,7 +116,7 @@ func remove(ctx context.Context, client dynamic.Interface, a model.Archive) erro
 	}
 	_, err = resource(client, a).Patch(ctx, a.Name, types.JSONPatchType, patch, metav1.PatchOptions{FieldManager: v1alpha1.FieldManagerCLI})
 	if apierrors.IsInvalid(err) {
-		return failure.Refusef("%s is not deleted: it was changed meanwhile", a.Name)
+		return failure.Refusef("%s is not deleted: the PersistentVolume was changed while this command ran", a.Name)
 	}
 	if err != nil {
 		return kubeapi.Explain(err, "set PersistentVolume %s to Delete", a.Name)

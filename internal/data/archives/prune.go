@@ -8,15 +8,16 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Owner is what has become of the cluster whose data an archive has.
+// Owner describes the current state of the cluster that an archive was taken from.
 type Owner struct {
 	// Verdict is empty if the cluster was not found.
 	Verdict health.Verdict
-	// Busy says that it has an unfinished task.
+	// Busy is true if the cluster has an unfinished task.
 	Busy bool
-	// Heir is the data that it has.
+	// Heir describes the cluster's current data.
 	Heir safety.Heir
-	// NamespaceGone says that its namespace is known to be deleted, and that a person has given up the data of such namespaces.
+	// NamespaceGone is true if the cluster's namespace is known to be deleted, and the user has agreed to discard the data of such
+	// namespaces.
 	NamespaceGone bool
 	// NamespaceCreated is zero if it is unknown.
 	NamespaceCreated time.Time
@@ -30,9 +31,12 @@ func (o *Owner) Found(r *health.Report) {
 	}
 }
 
-// Keep says in a few words why pruning keeps an archive, or is empty. An archive may be the only good copy unless its cluster is known to be well and
-// to continue its data, or was deleted with all that belongs to it. A cluster that has started again without data is healthy, and has the same IDs.
-// volumes are all archived ones by name.
+// Keep returns a short reason why pruning keeps an archive, or an empty string if the archive may be pruned. The map volumes contains all
+// archived volumes by name.
+//
+// An archive may be the only good copy. So the cluster must be known to be healthy and to continue the archive's data, or must have been
+// deleted together with its namespace. Health alone is not enough, because a cluster that has restarted without data is healthy and has the
+// same IDs.
 func Keep(a model.Archive, volumes map[string]model.Archive, owner Owner, before time.Time) string {
 	switch {
 	case a.Time.IsZero():

@@ -26,7 +26,7 @@ type Record struct {
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// Sum is a checksum that is the same on every machine. Processors compute these two faster than one of 64 bits.
+// Sum returns a checksum that is the same on every machine. Processors compute two 32-bit CRCs faster than one 64-bit CRC.
 func Sum(value []byte) uint64 {
 	return uint64(crc32.Checksum(value, castagnoli))<<32 | uint64(crc32.ChecksumIEEE(value))
 }
@@ -35,7 +35,7 @@ func newRecord(r Revision, kv keyValue, offset int64, size int) *Record {
 	return &Record{Revision: r, Key: string(kv.key), Created: kv.created, Version: kv.version, Lease: kv.lease, Value: Sum(kv.value), offset: offset, size: size}
 }
 
-// Equal compares two records, of any files. Either may be nil.
+// Equal compares two records, which may come from different files. Either record may be nil.
 func (r *Record) Equal(o *Record) bool {
 	if r == nil || o == nil {
 		return r == o
@@ -45,16 +45,17 @@ func (r *Record) Equal(o *Record) bool {
 	return moved == *o
 }
 
-// Span is a range of revisions, with both ends.
+// Span is an inclusive range of revisions.
 type Span struct{ First, Last int64 }
 
-// Contents is what can be read of one commit of a database.
+// Contents is the readable part of one commit of a database.
 type Contents struct {
 	Facts
-	// Records are those of bucket key, in order. Buckets are all others.
+	// Records contains the elements of the "key" bucket, in order. Buckets contains all other buckets.
 	Records []*Record
 	Buckets map[string]map[string][]byte
-	// Damage is the first reason why something can't be read. Holes are the revisions that this affects, and Incomplete the other buckets.
+	// Damage is the first read error. Holes lists the revisions that are unreadable. Incomplete lists the other buckets that have
+	// unreadable parts.
 	Damage     error
 	Holes      []Span
 	Incomplete []string
@@ -62,10 +63,10 @@ type Contents struct {
 	Freelist error
 }
 
-// Reader reads commits of one file. They share nearly all their pages, and it reads each only once.
+// Reader reads several commits of one file. The commits share nearly all their pages, so Reader reads each page only once.
 type Reader struct{ leaves map[uint64][]*Record }
 
-// Read goes on after damage. The caller must check whether the file's context has ended.
+// Read reads one commit, and continues after damaged pages. The caller must check whether the file's context has ended.
 func (r *Reader) Read(b *boltfile.File) *Contents {
 	c, w := &Contents{Facts: *newFacts(b), Buckets: map[string]map[string][]byte{}}, b.Walker()
 	lose := func(bucket string, from, to []byte, err error) {
@@ -99,7 +100,7 @@ func (r *Reader) Read(b *boltfile.File) *Contents {
 	return c
 }
 
-// addHole joins those that touch.
+// addHole records an unreadable span, and merges spans that are adjacent or overlap.
 func (c *Contents) addHole(s Span) {
 	for n := len(c.Holes); n > 0 && c.Holes[n-1].Last >= s.First-1; n-- {
 		s, c.Holes = Span{min(s.First, c.Holes[n-1].First), max(s.Last, c.Holes[n-1].Last)}, c.Holes[:n-1]
@@ -107,7 +108,7 @@ func (c *Contents) addHole(s Span) {
 	c.Holes = append(c.Holes, s)
 }
 
-// spanOf has the revisions from one key of bucket key up to, and without, another. Nil is no bound.
+// spanOf returns the revisions between two keys of the "key" bucket. The upper bound is exclusive. A nil key means that there is no bound.
 func spanOf(from, to []byte) Span {
 	s := Span{1, math.MaxInt64}
 	if r, ok := ParseRevision(from); ok {
@@ -161,7 +162,7 @@ func (r *Reader) readKeys(c *Contents, w *boltfile.Walker, value []byte) error {
 	return err
 }
 
-// SetRecords replaces the records, and with them the revision.
+// SetRecords replaces the records, and updates the revision to match.
 func (c *Contents) SetRecords(records []*Record) {
 	if c.Records, c.Revision = records, max(1, c.CompactRevision); len(records) > 0 {
 		c.Revision = max(c.Revision, records[len(records)-1].Main)
@@ -216,7 +217,7 @@ func Scan(b *boltfile.File, visit func(run []*Record)) (roots []*boltfile.File, 
 	return roots, err
 }
 
-// appliedIn reads only the consistent index. 0: there is none.
+// appliedIn reads only the consistent index. It returns 0 if the file has no consistent index.
 func appliedIn(b *boltfile.File) uint64 {
 	f, w := newFacts(b), b.Walker()
 	_ = w.Buckets(func(name, value []byte) error {

@@ -1,4 +1,4 @@
-// Package backend reads etcd's buckets in a bbolt file that may be damaged, and writes what it has read to a new one.
+// Package backend reads etcd's buckets from a bbolt file that may be damaged, and writes the readable data to a new file.
 package backend
 
 import (
@@ -35,11 +35,12 @@ const (
 // NotCompacted is etcd's compact revision until it first compacts.
 const NotCompacted = -1
 
-// Facts are those in the buckets of a database. datadir.Survey explains the fields that it shares.
+// Facts summarizes the buckets of a database. The fields that datadir.Survey also has are explained there.
 type Facts struct {
 	DBSize, DBSizeInUse             int64
 	ConsistentIndex, ConsistentTerm uint64
-	// Revision and CompactRevision are etcd's after its next start (mvcc.store.restore). Up to Swept, a compaction has finished deleting.
+	// Revision and CompactRevision are the values that etcd reports after its next start (mvcc.store.restore). Swept is the revision up to
+	// which a compaction has finished deleting.
 	Revision, CompactRevision, Swept int64
 	StorageVersion                   string
 	Members                          []etcd.Member
@@ -47,7 +48,8 @@ type Facts struct {
 	Alarms                           []etcd.Alarm
 }
 
-// Skim reads all buckets but that of the keys, of which it reads the last key. The time does not depend on the database's size.
+// Skim reads the metadata, the alarms, the membership and the last key of the "key" bucket. The duration does not depend on the database's
+// size.
 func Skim(b *boltfile.File) (*Facts, error) {
 	d := newFacts(b)
 	w := b.Walker()
@@ -106,7 +108,7 @@ func (d *Facts) wants(name []byte) bool {
 	return slices.Contains([]string{BucketMeta, bucketAlarm, BucketMembers, BucketRemoved}, string(name))
 }
 
-// element reads an element of a bucket other than that of the keys.
+// element reads an element of any bucket except the "key" bucket.
 func (d *Facts) element(b *boltfile.File, bucket string, key, value []byte) error {
 	switch bucket {
 	case BucketMeta:
@@ -118,19 +120,19 @@ func (d *Facts) element(b *boltfile.File, bucket string, key, value []byte) erro
 	case bucketAlarm:
 		var a etcdserverpb.AlarmMember
 		if err := proto.Unmarshal(key, &a); err != nil {
-			return b.Corrupt("an alarm: %v", err)
+			return b.Corrupt("an alarm is unreadable: %v", err)
 		}
 		d.Alarms = append(d.Alarms, etcd.Alarm{Member: etcd.ID(a.GetMemberID()), Type: a.GetAlarm().String()})
 	case BucketMembers:
 		m, err := parseMember(key, value)
 		if err != nil {
-			return b.Corrupt("a member: %v", err)
+			return b.Corrupt("a member record is unreadable: %v", err)
 		}
 		d.Members = append(d.Members, m)
 	case BucketRemoved:
 		id, err := etcd.ParseID(string(key))
 		if err != nil {
-			return b.Corrupt("a removed member: %v", err)
+			return b.Corrupt("the ID of a removed member is unreadable: %v", err)
 		}
 		d.Removed = append(d.Removed, id)
 	}
@@ -181,14 +183,14 @@ func parseMember(key, value []byte) (etcd.Member, error) {
 	return etcd.Member{ID: id, Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.IsLearner}, nil
 }
 
-// Revision is a key of bucket key (etcd's server/storage/mvcc/revision.go): main and sub in big-endian, an underscore between them, and a 't' at the
-// end if it deletes the key.
+// Revision is a key of the "key" bucket (etcd's server/storage/mvcc/revision.go). The encoding has Main and Sub in big-endian order, with
+// an underscore between them. A trailing 't' marks a deletion.
 type Revision struct {
 	Main, Sub int64
 	Tombstone bool
 }
 
-// RevisionSize is the length of a Revision. That of a deletion has one byte more.
+// RevisionSize is the length of an encoded Revision. A deletion is one byte longer.
 const RevisionSize = 8 + 1 + 8
 
 // ParseRevision is the inverse of Bytes.
@@ -200,7 +202,7 @@ func ParseRevision(b []byte) (r Revision, ok bool) {
 	return r, r.Main >= 0 && r.Sub >= 0
 }
 
-// Bytes is the key in the bucket.
+// Bytes encodes the revision as a key of the "key" bucket.
 func (r Revision) Bytes() []byte {
 	b := binary.BigEndian.AppendUint64(make([]byte, 0, RevisionSize+1), uint64(r.Main))
 	if b = binary.BigEndian.AppendUint64(append(b, '_'), uint64(r.Sub)); r.Tombstone {
@@ -214,7 +216,7 @@ func (r Revision) Compare(o Revision) int {
 	return cmp.Or(cmp.Compare(r.Main, o.Main), cmp.Compare(r.Sub, o.Sub))
 }
 
-// keyChecker checks the elements of bucket key.
+// keyChecker checks the elements of the "key" bucket.
 type keyChecker struct {
 	any  bool
 	last Revision

@@ -36,7 +36,7 @@ func parseKeyValue(data []byte) (kv keyValue, ok bool) {
 	}, true
 }
 
-// parseElement reads one of bucket key.
+// parseElement decodes an element of the "key" bucket.
 func parseElement(b *boltfile.File, key, value []byte) (Revision, keyValue, error) {
 	r, ok := ParseRevision(key)
 	if !ok {
@@ -44,7 +44,7 @@ func parseElement(b *boltfile.File, key, value []byte) (Revision, keyValue, erro
 	}
 	kv, ok := parseKeyValue(value)
 	switch {
-	case len(value) == 0: // "etcdutl snapshot restore --bump-revision" writes one
+	case len(value) == 0: // Written by "etcdutl snapshot restore --bump-revision".
 	case !ok:
 		return r, kv, b.Corrupt("revision %d.%d has an unreadable value", r.Main, r.Sub)
 	case !r.Tombstone && kv.modified != r.Main:

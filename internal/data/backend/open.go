@@ -11,14 +11,15 @@ import (
 // Mode says how a database is opened.
 type Mode int
 
-// The modes. Unsynced is for a copy that its writer syncs once it is complete.
+// These are the modes. Use Unsynced only for a copy that the caller syncs after the last write.
 const (
 	ReadOnly Mode = iota
 	Synced
 	Unsynced
 )
 
-// Open opens a database with bbolt, which trusts its pages: check them first. It returns bbolt's ErrTimeout if an etcd uses the file.
+// Open opens a database with bbolt. Check the pages first, because bbolt trusts them. Open returns bbolt's ErrTimeout if etcd is using the
+// file.
 func Open(file string, mode Mode) (*bbolt.DB, error) {
 	return bbolt.Open(file, 0o600, &bbolt.Options{
 		ReadOnly: mode == ReadOnly, Timeout: time.Second, NoFreelistSync: true, NoSync: mode == Unsynced, NoGrowSync: mode == Unsynced,

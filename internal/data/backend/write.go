@@ -12,7 +12,8 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// Write fills an empty database with the contents, whose values are in a file. Bucket meta gets the index, term and compaction of the facts.
+// Write copies the contents to an empty database, and reads the values from the original file. The "meta" bucket gets its index, term and
+// compact revision from Facts.
 func (c *Contents) Write(ctx context.Context, from io.ReaderAt, to *bbolt.DB) error {
 	if err := to.Update(c.writeSmall); err != nil {
 		return err
@@ -43,7 +44,7 @@ func writeRecords(tx *bbolt.Tx, records []*Record, from io.ReaderAt, buffer []by
 			return err
 		}
 		if kv, _ := parseKeyValue(value); !r.Equal(newRecord(r.Revision, kv, 0, 0)) {
-			return fmt.Errorf("revision %d has changed since it was checked: stop etcd, or copy the directory to a sound disk", r.Main)
+			return fmt.Errorf("revision %d has changed since it was checked. Stop etcd, or copy the directory to a healthy disk", r.Main)
 		}
 		if err := keys.Put(r.Bytes(), value); err != nil {
 			return err

@@ -1,5 +1,5 @@
-// Package boltfile reads the pages of a bbolt file, and trusts none of them. It uses system calls, where bbolt maps the file into memory: there a
-// page that is out of bounds or unreadable ends the process by a signal.
+// Package boltfile reads the pages of a bbolt file, and validates each page. The package uses system calls instead of a memory map like
+// bbolt's. With a memory map, a page that is out of bounds or unreadable kills the process with a signal.
 package boltfile
 
 import (
@@ -12,8 +12,9 @@ import (
 	"math"
 )
 
-// The format of a bbolt file (go.etcd.io/bbolt/internal/common, all versions): pages of one size, in the byte order of the machine that wrote them.
-// Pages 0 and 1 are meta pages, written in turn. The valid one with the higher transaction ID counts.
+// These constants describe the format of a bbolt file (go.etcd.io/bbolt/internal/common, all versions). All pages have the same size, and
+// use the byte order of the machine that wrote them. Pages 0 and 1 are meta pages, which are written alternately. The valid meta page with
+// the higher transaction ID is the current one.
 const (
 	boltMagic   = 0xED0CDAED
 	boltVersion = 2
@@ -33,7 +34,7 @@ const (
 	// noFreelist is the meta pages' value if there is no list of free pages. etcd never writes one.
 	noFreelist = ^uint64(0)
 
-	// maxTreeDepth is more than any disk can hold: a branch page has at least two children.
+	// maxTreeDepth is deeper than any tree that fits on a disk, because a branch page has at least two children.
 	maxTreeDepth = 32
 )
 
@@ -49,7 +50,7 @@ type meta struct {
 	txid  uint64
 }
 
-// parseMeta reads a meta page after its header. ok is false if it is invalid.
+// parseMeta decodes the part of a meta page that follows the header. The result ok is false if the page is invalid.
 func parseMeta(b []byte) (m meta, ok bool) {
 	if len(b) < metaSize || order.Uint32(b) != boltMagic || order.Uint32(b[4:]) != boltVersion {
 		return m, false
@@ -81,13 +82,13 @@ type File struct {
 	file    io.ReaderAt
 	corrupt func(detail string) error
 	size    int64
-	// meta is the meta page that counts, and previous the other one.
+	// meta is the current meta page, and previous is the other meta page.
 	meta, previous meta
 	// OneMeta says that only one of the two meta pages is valid.
 	OneMeta bool
 }
 
-// Open reads the meta pages. corrupt makes the errors that prove damage; those of r are passed on.
+// Open reads the meta pages. The function corrupt creates the errors that prove damage. Errors from r are returned unchanged.
 func Open(ctx context.Context, r io.ReaderAt, size int64, corrupt func(detail string) error) (*File, error) {
 	b := &File{ctx: ctx, file: r, size: size, corrupt: corrupt}
 	first, firstOK, err := b.metaAt(0)
@@ -118,7 +119,8 @@ func Open(ctx context.Context, r io.ReaderAt, size int64, corrupt func(detail st
 	return b, nil
 }
 
-// Previous returns the file as of the commit before the last, whose pages stay until the next commit begins. Nil: the other meta page shows none.
+// Previous returns the file as of the second-to-last commit, whose pages stay intact until the next commit begins. It returns nil if the
+// other meta page shows no such commit.
 func (b *File) Previous() *File {
 	if b.OneMeta || b.previous.root == b.meta.root {
 		return nil
@@ -128,12 +130,12 @@ func (b *File) Previous() *File {
 	return &other
 }
 
-// Size is that of all pages up to the high water mark.
+// Size returns the total size of all pages up to the high water mark.
 func (b *File) Size() int64 {
 	return int64(min(b.meta.pages, math.MaxInt64/uint64(b.meta.pageSize))) * b.meta.pageSize
 }
 
-// metaAt reads the meta page at an offset. A missing one is invalid.
+// metaAt reads the meta page at an offset. A missing page counts as invalid.
 func (b *File) metaAt(offset int64) (meta, bool, error) {
 	var buf [pageHeaderSize + metaSize]byte
 	if offset+int64(len(buf)) > b.size {
@@ -151,7 +153,7 @@ func (b *File) Corrupt(format string, args ...any) error {
 	return b.corrupt(fmt.Sprintf(format, args...))
 }
 
-// read fills buf. If the file is too short for that, it is corrupt.
+// read fills buf. A file that is too short is reported as corrupt.
 func (b *File) read(buf []byte, offset int64) error {
 	if err := b.ctx.Err(); err != nil {
 		return fmt.Errorf("reading the database: %w", err)
@@ -161,14 +163,14 @@ func (b *File) read(buf []byte, offset int64) error {
 	case n == len(buf):
 		return nil
 	case errors.Is(err, io.EOF):
-		return b.Corrupt("it ends after %d bytes, within the data that starts at byte %d", b.size, offset)
+		return b.Corrupt("the file ends after %d bytes, within the data that starts at byte %d", b.size, offset)
 	default:
 		return err
 	}
 }
 
-// Shorter says that the file is shorter than its meta page says. It was truncated, or etcd ran with --unsafe-no-fsync and has not written the last,
-// free pages.
+// Shorter reports whether the file is shorter than its meta page states. Either the file was truncated, or etcd ran with --unsafe-no-fsync
+// and has not written the free pages at the end.
 func (b *File) Shorter() bool {
 	return b.meta.pages > uint64(b.size/b.meta.pageSize)
 }

@@ -7,9 +7,9 @@ type Page struct {
 	data  []byte
 	Count int
 	Leaf  bool
-	// overflow is the number of further pages that it uses.
+	// overflow is the number of additional pages that this page occupies.
 	overflow uint64
-	// offset is where it is in the file.
+	// offset is the page's position in the file.
 	offset int64
 }
 
@@ -47,7 +47,8 @@ func (p *Page) Offset(i int) int64 {
 // Child is the page that an element of a branch page points to.
 func (p *Page) Child(i int) uint64 { return order.Uint64(p.element(i)[8:]) }
 
-// used is the number of bytes that the elements use. They must be within size bytes. data must contain at least the table of elements.
+// used returns the number of bytes that the elements occupy, and fails if an element extends beyond size. p.data must contain at least the
+// table of elements.
 func (p *Page) used(size int64) (int64, error) {
 	table := int64(pageHeaderSize + p.Count*elementSize)
 	used := table
@@ -60,7 +61,7 @@ func (p *Page) used(size int64) (int64, error) {
 			end += int64(order.Uint32(e[12:]))
 		}
 		if start < table || end > size {
-			return 0, fmt.Errorf("its element %d is out of bounds", i)
+			return 0, fmt.Errorf("element %d is out of bounds", i)
 		}
 		used = max(used, end)
 	}
@@ -71,10 +72,10 @@ func (p *Page) used(size int64) (int64, error) {
 func (b *File) ReadPage(id uint64, buf *[]byte) (*Page, error) {
 	pageSize := b.meta.pageSize
 	if id < 2 || id >= b.meta.pages {
-		return nil, b.Corrupt("it refers to page %d, but has %d pages", id, b.meta.pages)
+		return nil, b.Corrupt("the file refers to page %d, but has %d pages", id, b.meta.pages)
 	}
 	if id > uint64(b.size/pageSize) {
-		return nil, b.Corrupt("it is cut off: it refers to page %d, but ends after %d bytes", id, b.size)
+		return nil, b.Corrupt("the file is cut off: page %d is in use, but the file ends after %d bytes", id, b.size)
 	}
 	offset := int64(id) * pageSize
 	grow(buf, pageSize)

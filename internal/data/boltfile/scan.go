@@ -5,7 +5,8 @@ import (
 	"io"
 )
 
-// Headless opens a file without its meta pages, for Scan. Each page begins with its number, which tells their size.
+// Headless opens a file for Scan without reading the meta pages. Each page begins with its own number, from which Headless infers the page
+// size.
 func Headless(ctx context.Context, r io.ReaderAt, size int64, corrupt func(detail string) error) *File {
 	const sample, largestGuess = 4096, 64 << 10
 	b, most := &File{ctx: ctx, file: r, size: size, corrupt: corrupt}, -1

@@ -115,7 +115,7 @@ func (o *Outline) Leaves(root uint64, visit func(id uint64, d Digest) error) err
 func (o *Outline) leavesBelow(id uint64, level int, visit func(uint64, Digest) error) error {
 	switch {
 	case id >= uint64(len(o.pages)):
-		return o.file.Corrupt("it refers to page %d, but has %d pages", id, len(o.pages))
+		return o.file.Corrupt("the file refers to page %d, but has %d pages", id, len(o.pages))
 	case level >= maxTreeDepth:
 		return o.file.Corrupt("page %d is nested too deep", id)
 	}

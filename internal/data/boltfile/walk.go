@@ -5,9 +5,10 @@ import "bytes"
 // Walker visits trees of pages in order, and each page only once.
 type Walker struct {
 	*File
-	// Skip, if set, is told of each subtree that can't be read, by the bounds of its keys, and the walk goes on.
+	// Skip is optional. If Skip is set, the Walker calls it with the key bounds of each unreadable subtree, and then continues.
 	Skip func(from, to []byte, err error)
-	// Known, if set, may say that a page is a leaf that the caller has read before and that fits these bounds. It is not read again.
+	// Known is optional. Known reports whether a page is a leaf that the caller has already read and that fits the bounds. Such a page is
+	// not read again.
 	Known func(page uint64, from, to []byte) bool
 	// Leaf is the page of the element that is being visited, and Offset is where its value is in the file.
 	Leaf   uint64
@@ -22,7 +23,7 @@ type Walker struct {
 
 // Walker begins a walk.
 func (b *File) Walker() *Walker {
-	// The high water mark may be wrong; the file's size is right.
+	// Limit the bitmap by the file's size, because the high water mark may be wrong.
 	pages := min(b.meta.pages, uint64(b.size/b.meta.pageSize)+1)
 	return &Walker{File: b, seen: make([]uint64, pages/64+1)}
 }
@@ -30,12 +31,12 @@ func (b *File) Walker() *Walker {
 // InUse is the size of the visited pages and the two meta pages.
 func (w *Walker) InUse() int64 { return int64(w.visited+2) * w.meta.pageSize }
 
-// mark marks pages as visited. None may be visited twice.
+// mark marks pages as visited, and fails if a page is visited twice.
 func (w *Walker) mark(id, n uint64) error {
 	for i := id; i < id+n; i++ {
 		word, bit := i/64, uint64(1)<<(i%64)
 		if word >= uint64(len(w.seen)) {
-			return w.Corrupt("it refers to page %d beyond the end of the file", i)
+			return w.Corrupt("the database refers to page %d beyond the end of the file", i)
 		}
 		if w.seen[word]&bit != 0 {
 			return w.Corrupt("page %d is referred to twice", i)
@@ -60,12 +61,14 @@ type treeWalk struct {
 	*Walker
 	buffers *[maxTreeDepth][]byte
 	visit   visitor
-	// depth is the level of the leaves. 0: none was seen below a branch.
+	// depth is the level of the leaves. It is 0 until a leaf has been seen below a branch.
 	depth int
 }
 
-// below visits a page and its subtree. All keys must be less than to, unless that is nil. A write that the disk has dropped leaves an earlier page,
-// which is well-formed. So the page must also begin with from, by which bbolt finds it in its parent, and all leaves must be on one level.
+// below visits a page and its subtree. All keys must be less than the bound "to", unless that bound is nil.
+//
+// If the disk drops a write, an older page remains, which is still well-formed. To detect this, below also checks that the page begins with
+// the key "from", by which bbolt finds the page in its parent, and that all leaves are on the same level.
 func (t *treeWalk) below(id uint64, from, to []byte, level int) error {
 	if level >= maxTreeDepth {
 		return t.Corrupt("page %d is nested too deep", id)
@@ -81,7 +84,7 @@ func (t *treeWalk) below(id uint64, from, to []byte, level int) error {
 		return err
 	}
 	if level > 0 && (p.Count == 0 || !bytes.Equal(p.Key(0), from)) {
-		return t.Corrupt("page %d does not begin with the key that its parent has for it", id)
+		return t.Corrupt("page %d does not begin with the key that its parent expects", id)
 	}
 	if err := t.mark(id, p.overflow+1); err != nil {
 		return err
@@ -89,11 +92,11 @@ func (t *treeWalk) below(id uint64, from, to []byte, level int) error {
 	if p.Leaf {
 		before := t.depth
 		if t.depth = level; before != 0 && before != level {
-			err := t.Corrupt("leaf page %d is on level %d, and the one before it on level %d", id, level, before)
+			err := t.Corrupt("leaf page %d is on level %d, but the previous leaf is on level %d", id, level, before)
 			if t.Skip == nil {
 				return err
 			}
-			t.Skip(nil, to, err) // either of the two has taken the place of a branch
+			t.Skip(nil, to, err) // One of the two leaves has replaced a branch.
 		}
 		return t.leaf(p, id)
 	}
@@ -111,7 +114,7 @@ func (t *treeWalk) below(id uint64, from, to []byte, level int) error {
 	return nil
 }
 
-// checkOrder fails unless the keys of a page rise, and are less than to.
+// checkOrder fails unless the keys of a page are in ascending order and less than the bound "to".
 func (b *File) checkOrder(p *Page, id uint64, to []byte) error {
 	for i := range p.Count {
 		next := to
@@ -172,7 +175,7 @@ func (w *Walker) Bucket(name, value []byte, visit func(key, value []byte) error)
 	return (&treeWalk{Walker: w, visit: element}).leaf(p, 0)
 }
 
-// LastKey is the last key of a bucket, nil if the bucket is empty. It reads one page of each level.
+// LastKey returns the last key of a bucket, or nil if the bucket is empty. It reads one page of each level.
 func (w *Walker) LastKey(name, value []byte) ([]byte, error) {
 	root := order.Uint64(value)
 	var p *Page
@@ -204,7 +207,7 @@ func (w *Walker) Freelist() error {
 	pageSize := w.meta.pageSize
 	var header [pageHeaderSize + 8]byte
 	if id < 2 || id >= w.meta.pages || id > uint64(w.size/pageSize) {
-		return w.Corrupt("its list of free pages is at page %d of %d", id, w.meta.pages)
+		return w.Corrupt("the list of free pages is at page %d of %d", id, w.meta.pages)
 	}
 	if err := w.read(header[:], int64(id)*pageSize); err != nil {
 		return err
@@ -222,7 +225,7 @@ func (w *Walker) Freelist() error {
 		start, count = start+8, order.Uint64(header[pageHeaderSize:])
 	}
 	if size := min(overflow+1, uint64(w.size/pageSize)) * uint64(pageSize); count > (size-start)/8 {
-		return w.Corrupt("its list of free pages is too small for its %d pages", count)
+		return w.Corrupt("the list of free pages is too small for its %d pages", count)
 	}
 	ids := make([]byte, 8*count)
 	if err := w.read(ids, int64(id)*pageSize+int64(start)); err != nil {
@@ -231,11 +234,11 @@ func (w *Walker) Freelist() error {
 	for ; len(ids) > 0; ids = ids[8:] {
 		free := order.Uint64(ids)
 		if free < 2 || free >= w.meta.pages {
-			return w.Corrupt("its list of free pages contains page %d of %d", free, w.meta.pages)
+			return w.Corrupt("the list of free pages contains page %d of %d", free, w.meta.pages)
 		}
 		// A free page may be beyond the end of the file, see Shorter.
 		if free/64 < uint64(len(w.seen)) && w.seen[free/64]&(1<<(free%64)) != 0 {
-			return w.Corrupt("page %d is in use and on its list of free pages", free)
+			return w.Corrupt("page %d is in use and on the list of free pages", free)
 		}
 	}
 	return nil

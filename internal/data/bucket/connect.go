@@ -22,13 +22,13 @@ import (
 )
 
 const (
-	// attempts is how often a request is sent, and connectWithin how long it may take to connect.
+	// attempts is the maximum number of times that a request is sent. connectWithin is the timeout for connecting.
 	attempts, connectWithin = 4, 10 * time.Second
-	// envMetadata names another server than the instance's for its credentials.
+	// envMetadata is the variable that overrides the address of the instance metadata service.
 	envMetadata = "AWS_EC2_METADATA_SERVICE_ENDPOINT"
 )
 
-// silence is how long a connection may carry nothing. A limit for whole requests would end slow uploads that make progress.
+// silence is how long a connection may be idle. A timeout for whole requests would abort slow uploads that are still making progress.
 var silence = time.Minute
 
 // Dial opens a connection.
@@ -36,15 +36,15 @@ type Dial func(ctx context.Context, network, address string) (net.Conn, error)
 
 // Bucket is a directory in a bucket.
 type Bucket struct {
-	// Dir is where it is.
+	// Dir is the location of the directory.
 	Dir    location.Location
 	server *url.URL
 	client *minio.Client
-	// hidden are the credentials, which a server may repeat in its errors.
+	// hidden contains the credentials, which are redacted because a server may repeat them in errors.
 	hidden []string
 }
 
-// Open connects to nothing yet. getenv has the credentials, and the settings that s lacks. dial may be nil.
+// Open creates a client, but does not connect yet. getenv provides the credentials, and the settings that s lacks. dial may be nil.
 func Open(dir location.Location, s location.S3, getenv func(string) string, dial Dial) (*Bucket, error) {
 	s = s.Or(location.FromVariables(getenv))
 	server, err := s.Server()
@@ -76,13 +76,14 @@ func Open(dir location.Location, s location.S3, getenv func(string) string, dial
 	if err != nil {
 		return nil, b.explain("connect to", "", err)
 	}
-	b.client.SetS3EnableDualstack(false) // private endpoints of a VPC answer only to the plain names
+	b.client.SetS3EnableDualstack(false) // Private VPC endpoints do not support the dual-stack host names.
 	return b, nil
 }
 
-// instanceCredentials are those of a web identity, of the container's agent, or else of the instance.
+// instanceCredentials returns the credentials of a web identity, of the container's agent, or else of the instance.
 func instanceCredentials(getenv func(string) string) *credentials.Credentials {
-	// No proxy, which would be asked for the credentials of its own machine. Only the exchange of a web identity's token leaves this one.
+	// Do not use a proxy, which would fetch the credentials of its own machine. Only the token exchange of a web identity leaves this
+	// machine.
 	transport := &http.Transport{}
 	identity := &credentials.IAM{Client: &http.Client{Transport: transport, Timeout: connectWithin}}
 	switch {
@@ -120,7 +121,7 @@ func newTransport(ca string, dial Dial) (*http.Transport, error) {
 	return t, nil
 }
 
-// publicRoots are the system's authorities, or Mozilla's in an image that has none, as the agent's.
+// publicRoots returns the system's root CAs. In an image without any, such as the agent's image, it returns Mozilla's root CAs.
 func publicRoots() *x509.CertPool {
 	pool := x509.NewCertPool()
 	if system, err := x509.SystemCertPool(); err == nil && !system.Equal(pool) {
@@ -134,7 +135,7 @@ func publicRoots() *x509.CertPool {
 	return pool
 }
 
-// watched is a connection that is closed when it falls silent. One through a port-forward has no deadlines.
+// watched is a connection that a timer closes after an idle period. A timer is needed because a port-forward does not support deadlines.
 type watched struct {
 	net.Conn
 	limit  time.Duration

@@ -27,7 +27,8 @@ func (e *Error) Unwrap() error { return e.cause }
 // Is makes a missing object an fs.ErrNotExist.
 func (e *Error) Is(target error) bool { return target == fs.ErrNotExist && e.code == minio.NoSuchKey }
 
-// Misconfigured says that the server has rejected the credentials or the bucket's name, as it would from any other machine.
+// Misconfigured reports whether the server has rejected the credentials or the bucket's name. Such a request would fail from any other
+// machine too.
 func Misconfigured(err error) bool {
 	e := (*Error)(nil)
 	return errors.As(err, &e) && (cures[e.code] == wrongKey || e.code == minio.NoSuchBucket)
@@ -40,17 +41,17 @@ const (
 	mostText = 300
 )
 
-// cures is by the codes of S3's errors.
+// cures maps S3 error codes to advice.
 var cures = map[string]string{
 	"InvalidAccessKeyId": wrongKey, "SignatureDoesNotMatch": wrongKey, "InvalidToken": wrongKey, "ExpiredToken": wrongKey,
 	"AuthorizationHeaderMalformed": wrongRegion, "PermanentRedirect": wrongRegion,
 	"RequestTimeTooSkewed": "correct this machine's clock",
-	minio.AccessDenied:     "check the credentials, and their rights to list the bucket and to get, put and delete its objects",
+	minio.AccessDenied:     "check the credentials, and their permissions to list the bucket and to get, put and delete its objects",
 	minio.NoSuchBucket:     "create the bucket, or check its name and --s3-endpoint",
 	minio.NoSuchKey:        advice.Plugin("backup list").Quoted() + " shows the snapshots",
 }
 
-// explain says what was tried on which file, and what to do. It returns nil for nil.
+// explain adds the operation, the file and advice to an error. It returns nil if err is nil.
 func (b *Bucket) explain(verb, name string, err error) error {
 	if err == nil {
 		return nil
@@ -69,7 +70,7 @@ func (b *Bucket) explain(verb, name string, err error) error {
 		todo = "check --s3-endpoint, and that the server runs"
 	}
 	for _, secret := range b.hidden {
-		if len(secret) > 4 { // a shorter one would be found in any text
+		if len(secret) > 4 { // A shorter secret would match unrelated text.
 			why = strings.ReplaceAll(why, secret, "***")
 		}
 	}

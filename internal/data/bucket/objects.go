@@ -12,7 +12,7 @@ import (
 	"github.com/minio/minio-go/v7/pkg/encrypt"
 )
 
-// An upload has that many parts in memory, whatever its size. 10,000 parts are allowed, which makes 78 GiB.
+// An upload keeps one part per thread in memory, regardless of the file's size. S3 allows 10,000 parts, which limits a file to 78 GiB.
 const threads, partSize = 4, 8 << 20
 
 // Object is a file in the directory.
@@ -34,12 +34,13 @@ func (b *Bucket) List(ctx context.Context) ([]Object, error) {
 			all = append(all, Object{name, o.Size})
 		}
 	}
-	return all, b.explain("list", "", ctx.Err()) // the library ends a listing in silence then
+	return all, b.explain("list", "", ctx.Err()) // The library ends a cancelled listing without an error.
 }
 
-// Resolve finds out whether Dir names a file and no directory. If so it returns the file's name, and Dir becomes its directory.
+// Resolve checks whether Dir names a file instead of a directory. If so, Resolve returns the file's name, and sets Dir to the parent
+// directory.
 func (b *Bucket) Resolve(ctx context.Context) (file string) {
-	// Credentials for a directory may not allow this request. Other errors come again with the next one.
+	// Credentials that are limited to a directory may not allow this request. Any other error recurs with the next request.
 	if o, err := b.client.StatObject(ctx, b.Dir.Name, b.Dir.Path, minio.StatObjectOptions{}); err != nil || o.Size == 0 {
 		return ""
 	}
@@ -50,13 +51,13 @@ func (b *Bucket) Resolve(ctx context.Context) (file string) {
 	return file
 }
 
-// Notes returns what was noted with a file, by keys in the form of HTTP's headers.
+// Notes returns the user metadata of a file. The keys have the canonical form of HTTP headers.
 func (b *Bucket) Notes(ctx context.Context, name string) (map[string]string, error) {
 	o, err := b.client.StatObject(ctx, b.Dir.Name, b.prefix()+name, minio.StatObjectOptions{})
 	return o.UserMetadata, b.explain("read", name, err)
 }
 
-// Put uploads a file. The object appears only when all of it has arrived.
+// Put uploads a file. The object appears only when the upload is complete.
 func (b *Bucket) Put(ctx context.Context, name, file string, notes map[string]string) error {
 	f, err := os.Open(file)
 	if err != nil {
@@ -68,14 +69,16 @@ func (b *Bucket) Put(ctx context.Context, name, file string, notes map[string]st
 		return err
 	}
 	upload := func(encryption encrypt.ServerSide) error {
-		// Content-MD5 is the one checksum that all servers know, and buckets with Object Lock require it. Some servers take the framing of the newer ones for data.
+		// Content-MD5 is the only checksum that all servers support, and buckets with Object Lock require it. Some servers mistake the
+		// framing of newer checksums for data.
 		_, err := b.client.PutObject(ctx, b.Dir.Name, b.prefix()+name, io.NewSectionReader(f, 0, info.Size()), info.Size(), minio.PutObjectOptions{
 			UserMetadata: notes, SendContentMd5: true, DisableContentSha256: true, PartSize: partSize, NumThreads: threads, ConcurrentStreamParts: true,
 			ServerSideEncryption: encryption,
 		})
 		return err
 	}
-	// A policy that demands the encryption header only says "denied". To send it always would override the bucket's key, and fail on servers without any.
+	// A policy that requires the encryption header only responds with "denied". Always sending the header would override the bucket's key,
+	// and would fail on servers that have no key.
 	if err = upload(nil); minio.ToErrorResponse(err).Code != minio.AccessDenied {
 		return b.explain("upload", name, err)
 	}
@@ -88,23 +91,24 @@ func (b *Bucket) Put(ctx context.Context, name, file string, notes map[string]st
 			return fmt.Errorf("%w. With the header for server-side encryption: %w", denied, b.explain("upload", name, err))
 		}
 	}
-	return fmt.Errorf("%w. It was also denied with the header for server-side encryption: if a policy demands a certain key, make that the bucket's default", denied)
+	return fmt.Errorf("%w. The upload was also denied with the header for server-side encryption. If a policy requires a certain key, make that key the bucket's default", denied)
 }
 
-// encryptions are those that a policy may demand. A bucket with a default key gets no other.
+// encryptions returns the kinds of encryption that a policy may require. If the bucket has a default key, only that key is used.
 func (b *Bucket) encryptions(ctx context.Context) []encrypt.ServerSide {
 	key := ""
 	if config, err := b.client.GetBucketEncryption(ctx, b.Dir.Name); err == nil && len(config.Rules) > 0 {
 		key = config.Rules[0].Apply.KmsMasterKeyID
 	}
-	kms, _ := encrypt.NewSSEKMS(key, nil) // only a context can be invalid
+	kms, _ := encrypt.NewSSEKMS(key, nil) // Only an encryption context can be invalid.
 	if key != "" {
 		return []encrypt.ServerSide{kms}
 	}
 	return []encrypt.ServerSide{encrypt.NewSSE(), kms}
 }
 
-// Read gives a file's content to read, and returns its error. A failure of the transfer takes the place of that.
+// Read passes a file's content to the function read, and returns that function's error. If the transfer fails, Read returns the transfer's
+// error instead.
 func (b *Bucket) Read(ctx context.Context, name string, read func(io.Reader) error) error {
 	body, _, _, err := minio.Core{Client: b.client}.GetObject(ctx, b.Dir.Name, b.prefix()+name, minio.GetObjectOptions{})
 	if err != nil {
@@ -137,7 +141,8 @@ func (b *Bucket) Remove(ctx context.Context, name string) error {
 	return b.explain("delete", name, b.client.RemoveObject(ctx, b.Dir.Name, b.prefix()+name, minio.RemoveObjectOptions{}))
 }
 
-// AbortUploads deletes the parts of the unfinished uploads that abandoned selects. No listing shows them, but they take room.
+// AbortUploads deletes the parts of the unfinished uploads that the function abandoned selects. Such parts use storage, although object
+// listings do not show them.
 func (b *Bucket) AbortUploads(ctx context.Context, abandoned func(name string) bool) error {
 	var failed error
 	// The channel must be read to its end.
@@ -146,7 +151,7 @@ func (b *Bucket) AbortUploads(ctx context.Context, abandoned func(name string) b
 		if err == nil && abandoned(strings.TrimPrefix(u.Key, b.prefix())) {
 			err = minio.Core{Client: b.client}.AbortMultipartUpload(ctx, b.Dir.Name, u.Key, u.UploadID)
 		}
-		// Some servers say so if there is none.
+		// Some servers return NoSuchUpload if there are no unfinished uploads.
 		if err != nil && minio.ToErrorResponse(err).Code != minio.NoSuchUpload {
 			failed = err
 		}

@@ -9,8 +9,8 @@ import (
 	"path/filepath"
 )
 
-// CreateFile creates a file, which must not exist, with what write writes. It uses a temporary name first, so that a partial file is never
-// taken for a whole one. Only its owner may read it.
+// CreateFile creates a file with the output of the function write. The file must not exist, and is readable only by its owner. The data
+// goes to a temporary name first, so that a partial file is never mistaken for a complete file.
 func CreateFile(name string, write func(io.Writer) error) error {
 	file, err := os.CreateTemp(filepath.Dir(name), filepath.Base(name)+".*.part")
 	if err != nil {
@@ -23,7 +23,7 @@ func CreateFile(name string, write func(io.Writer) error) error {
 	return Publish(file.Name(), name)
 }
 
-// Publish gives a whole file its name, unless another process has created a file of that name meanwhile.
+// Publish gives a complete file its final name, unless another process has created a file of that name in the meantime.
 func Publish(part, to string) error {
 	err := os.Link(part, to)
 	if err == nil || errors.Is(err, fs.ErrExist) {

@@ -11,11 +11,13 @@ import (
 const (
 	// blockSize is the size of one write. TLS delivers only 16 KiB at a time.
 	blockSize = 1 << 20
-	// writebackSize is after how many bytes the disk begins to write. Smaller files, such as segments of etcd's log, may be deleted before.
+	// writebackSize is the number of bytes after which writeback starts. Smaller files, such as WAL segments, may be deleted before they
+	// reach the disk.
 	writebackSize = 64 << 20
 )
 
-// Write writes a large file, and fails when the context ends. The disk works meanwhile, so that little is left for Sync, which is still needed.
+// Write writes a large file, and fails when the context ends. Writeback runs in the background, so that little work is left for Sync. The
+// caller must still call Sync.
 func Write(ctx context.Context, path string, from io.Reader) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {

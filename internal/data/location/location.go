@@ -13,7 +13,7 @@ import (
 // Kind is a form of location, as help texts write it.
 type Kind string
 
-// The forms. Each command takes those that make sense for it.
+// These are the kinds of location. Each command accepts a subset.
 const (
 	File    Kind = "FILE"
 	Stream  Kind = "-"
@@ -28,20 +28,21 @@ const (
 // Location is a place with a cluster's data.
 type Location struct {
 	Kind Kind
-	// Name is that of the claim, bucket, member or archive.
+	// Name is the name of the PVC, bucket, member or archive.
 	Name string
-	// Path is the file, or a path on the claim or in the bucket. That never leads out of them, and has no slash at either end.
+	// Path is the local file, or a path on the PVC or in the bucket. A path on a PVC or in a bucket never leads outside, and has no slash
+	// at either end.
 	Path string
 }
 
 var (
-	// url has at least two letters before the colon: one is a drive of Windows.
+	// url requires at least two characters before the colon, because a single letter is a Windows drive.
 	url        = regexp.MustCompile(`^([a-zA-Z][a-zA-Z0-9+.-]+)://`)
 	bucketName = regexp.MustCompile(`^[a-zA-Z0-9][a-zA-Z0-9._-]{1,61}[a-zA-Z0-9]$`)
 )
 
-// Parse reads a location of one of the kinds. What has no other form is a file; file=PATH is one whatever PATH looks like.
-// Errors don't repeat a URL, which may have credentials in it.
+// Parse reads a location of one of the given kinds. Text that matches no other kind is a file, and file=PATH is always a file. Errors do
+// not repeat a URL, which may contain credentials.
 func Parse(text string, kinds ...Kind) (Location, error) {
 	l, err := parse(text)
 	if err != nil {
@@ -74,7 +75,7 @@ func parse(text string) (Location, error) {
 		l = Location{Kind: Archive, Name: name}
 	} else if rest, is := strings.CutPrefix(text, "pvc/"); is {
 		if l = within(Claim, rest); l.Name == "" {
-			return l, errors.New("name a claim")
+			return l, errors.New("the name of the PVC is missing")
 		}
 	} else if strings.HasPrefix(text, "s3:") {
 		return l, errors.New("the URL lacks the two slashes before its bucket")
@@ -95,7 +96,7 @@ func parseURL(scheme, rest string) (Location, error) {
 	case strings.ContainsAny(l.Name, ":@") || strings.Contains(rest, "?"):
 		return l, errors.New("an s3:// URL takes no credentials, server or options (see --s3-secret and --s3-endpoint)")
 	case !bucketName.MatchString(l.Name):
-		return l, errors.New("a bucket's name has 3 to 63 letters, digits, dots or hyphens")
+		return l, errors.New("a bucket's name must have 3 to 63 letters, digits, dots or hyphens")
 	}
 	return l, nil
 }
@@ -116,7 +117,7 @@ func join(kinds []Kind) string {
 	return strings.Join(words, "")
 }
 
-// String is a text from which Parse makes the same location.
+// String formats the location so that Parse returns the same location.
 func (l Location) String() string {
 	switch l.Kind {
 	case Claim:
@@ -137,7 +138,8 @@ func (l Location) String() string {
 	}
 }
 
-// Split returns the directory of a location on a claim or in a bucket, and the snapshot that it names. Only a name that ends in .db is one.
+// Split returns the directory and the snapshot's file name of a location on a PVC or in a bucket. Only a name that ends in .db counts as a
+// snapshot.
 func (l Location) Split() (dir Location, file string) {
 	if path.Ext(l.Path) == ".db" {
 		return l.Parent()

@@ -20,17 +20,17 @@ const (
 	EnvCA = "ETCDMEMBER_S3_CA"
 )
 
-// SecretKeys are the keys of a Secret, by the variables that they stand for.
+// SecretKeys maps each environment variable to its key in a Secret.
 var SecretKeys = map[string]string{
 	EnvKeyID: EnvKeyID, EnvSecretKey: EnvSecretKey, EnvToken: EnvToken, EnvEndpoint: EnvEndpoint, EnvS3Endpoint: EnvS3Endpoint,
 	EnvRegion: EnvRegion, EnvDefaultRegion: EnvDefaultRegion, EnvCA: "ca.crt",
 }
 
-// S3 says how to reach a bucket. It has no credentials, so it may be printed and passed in arguments.
+// S3 describes how to reach a bucket. The settings contain no credentials, so they may be printed and passed as arguments.
 type S3 struct {
-	// Endpoint is empty for Amazon's.
+	// Endpoint is empty for Amazon S3.
 	Endpoint, Region string
-	// Addressing is "path", "virtual", or empty for what the server is known to want.
+	// Addressing is "path" or "virtual". An empty value selects the style that the server is known to expect.
 	Addressing string
 	// Instance takes the credentials from the machine's or pod's identity.
 	Instance bool
@@ -40,14 +40,15 @@ type S3 struct {
 
 // AddFlags adds the flags that the plugin and the agent share.
 func (s *S3) AddFlags(fs *pflag.FlagSet) {
-	fs.StringVar(&s.Endpoint, "s3-endpoint", "", "`URL` of the S3 server; default: "+EnvEndpoint+", or Amazon's")
-	fs.StringVar(&s.Region, "s3-region", "", "region of the bucket; default: "+EnvRegion+", or what the server says")
-	fs.StringVar(&s.Addressing, "s3-addressing", "", "'path' names the bucket in the path of requests, 'virtual' in the host name; "+
-		"default: virtual for Amazon, Google and Alibaba, otherwise path")
-	fs.BoolVar(&s.Instance, "s3-instance-credentials", false, "use the credentials of the machine or pod: from instance metadata, a web identity, or the container's agent")
+	fs.StringVar(&s.Endpoint, "s3-endpoint", "", "`URL` of the S3 server. Defaults to "+EnvEndpoint+", or else to Amazon S3.")
+	fs.StringVar(&s.Region, "s3-region", "", "Region of the bucket. Defaults to "+EnvRegion+", or else to the region that the server reports.")
+	fs.StringVar(&s.Addressing, "s3-addressing", "", "Where requests name the bucket: 'path' for the URL path, or 'virtual' for the host name. "+
+		"Defaults to virtual for Amazon, Google and Alibaba, and to path for other servers.")
+	fs.BoolVar(&s.Instance, "s3-instance-credentials", false, "Use the credentials of the machine or pod, which come from instance metadata, a web "+
+		"identity, or the container's agent.")
 }
 
-// Args are the arguments for those flags.
+// Args returns the settings as arguments for the flags of AddFlags.
 func (s S3) Args() []string {
 	args := []string{"--s3-endpoint=" + s.Endpoint, "--s3-region=" + s.Region, "--s3-addressing=" + s.Addressing}
 	if s.Instance {
@@ -56,14 +57,14 @@ func (s S3) Args() []string {
 	return slices.DeleteFunc(args, func(arg string) bool { return strings.HasSuffix(arg, "=") })
 }
 
-// Or takes what is not set from other settings. Instance credentials are never inherited.
+// Or fills the empty settings from other. Instance credentials are never inherited.
 func (s S3) Or(other S3) S3 {
 	s.Endpoint, s.Region, s.Addressing = cmp.Or(s.Endpoint, other.Endpoint), cmp.Or(s.Region, other.Region), cmp.Or(s.Addressing, other.Addressing)
 	s.Secret, s.CA = cmp.Or(s.Secret, other.Secret), cmp.Or(s.CA, other.CA)
 	return s
 }
 
-// FromVariables are the settings that variables make.
+// FromVariables reads the settings from environment variables.
 func FromVariables(getenv func(string) string) S3 {
 	get := func(name string) string { return strings.TrimSpace(getenv(name)) } // a Secret made from a file ends in a newline
 	return S3{Endpoint: cmp.Or(get(EnvS3Endpoint), get(EnvEndpoint)), Region: cmp.Or(get(EnvRegion), get(EnvDefaultRegion)), CA: get(EnvCA)}
@@ -84,6 +85,6 @@ func (s S3) Server() (*neturl.URL, error) {
 			return bare, nil
 		}
 	}
-	// It is not repeated, because it may have credentials in it.
+	// The error does not repeat the endpoint, which may contain credentials.
 	return nil, errors.New("the S3 endpoint must be https://HOST[:PORT] or http://HOST[:PORT], without credentials, bucket or path: correct --s3-endpoint or " + EnvEndpoint)
 }

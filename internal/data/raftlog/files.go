@@ -1,5 +1,5 @@
-// Package raftlog reads etcd's write-ahead log, also where etcd's own reader gives up: it goes on after damage, and returns only entries whose
-// checksums hold and that no later leader has replaced. It never changes the files.
+// Package raftlog reads etcd's write-ahead log (WAL), and never changes the files. Unlike etcd's own reader, the package continues after
+// damage. It returns only entries that have valid checksums and that no later leader has replaced.
 package raftlog
 
 import (
@@ -17,7 +17,7 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// Suffix is that of the log's files.
+// Suffix is the file name extension of WAL segments.
 const Suffix = ".wal"
 
 // Segment is a file of the log. Its name has a sequence number, and the index of its first entry.
@@ -26,8 +26,8 @@ type Segment struct {
 	Seq, Index uint64
 }
 
-// Segments returns the log's files among the names in its directory, in order. etcd ignores other names, such as 0.tmp and 1.tmp, which it prepares
-// for later, and *.wal.broken, which it leaves after a repair.
+// Segments selects the WAL segments from a directory's file names, in order. etcd ignores other names, such as the preallocated 0.tmp and
+// 1.tmp, and the *.wal.broken files that a repair leaves.
 func Segments(dir string, names []string) []Segment {
 	var all []Segment
 	for _, name := range names {
@@ -40,15 +40,17 @@ func Segments(dir string, names []string) []Segment {
 	return all
 }
 
-// Shortened says that the end of a log was removed, by its last segment's size and the offset where the records end in it. etcd creates each file with
-// its full size, and truncates it only for a repair, which leaves a copy named *.broken. And when a segment is full, etcd creates the next one before
-// it applies more entries.
+// Shortened reports whether the end of a WAL was removed. The arguments are the size of the last segment, and the offset at which its
+// records end.
+//
+// etcd creates each segment at full size, and truncates a segment only for a repair, which leaves a copy named *.broken. When a segment is
+// full, etcd creates the next segment before applying more entries.
 func (s Segment) Shortened(size, end int64, names []string) bool {
 	repaired := slices.Contains(names, filepath.Base(s.Path)+".broken")
 	return (size < wal.SegmentSizeBytes && !repaired) || (end >= wal.SegmentSizeBytes && !s.noRoomForNext(names))
 }
 
-// noRoomForNext says that etcd could not allocate the file that it prepares as the next segment. It exits when it needs that.
+// noRoomForNext reports whether etcd failed to preallocate the next segment. etcd exits when that segment is needed.
 func (s Segment) noRoomForNext(names []string) bool {
 	return slices.ContainsFunc(names, func(name string) bool {
 		info, err := os.Stat(filepath.Join(filepath.Dir(s.Path), name))
@@ -56,10 +58,11 @@ func (s Segment) noRoomForNext(names []string) bool {
 	})
 }
 
-// FrameSize is the size of the length field before each record. Records start at multiples of it.
+// FrameSize is the size of the length field before each record. Records start at multiples of FrameSize.
 const FrameSize = 8
 
-// frameLength returns the size of the record that a length field announces, and that of the field, the record and its padding. Zeros: it is none.
+// frameLength decodes a length field. It returns the size of the record, and the total size of the field, the record and the padding. Both
+// are 0 if the field is invalid.
 func frameLength(data []byte) (record, all uint64) {
 	if len(data) < FrameSize {
 		return 0, 0
@@ -77,7 +80,7 @@ func frameLength(data []byte) (record, all uint64) {
 	return size, FrameSize + size + padding
 }
 
-// ParseFrame reads a length field and its record, and returns the size of both; 0 if there is no record. It does not verify the checksum.
+// ParseFrame reads a length field and its record, and returns their total size, or 0 if there is no record. The checksum is not verified.
 func ParseFrame(data []byte, rec *walpb.Record) int {
 	size, all := frameLength(data)
 	if size == 0 || all > uint64(len(data)) {
@@ -89,8 +92,8 @@ func ParseFrame(data []byte, rec *walpb.Record) int {
 	return int(all)
 }
 
-// HasSyncedRecords searches a chain of records with an entry, a state and an entry. etcd syncs a batch of entries and a state before it
-// writes another entry, so all that is before such a chain was on the disk.
+// HasSyncedRecords searches for a chain of records with an entry, a state and another entry. etcd syncs a batch of entries and a state
+// before writing the next entry. So everything before such a chain had reached the disk.
 func HasSyncedRecords(ctx context.Context, data []byte) (bool, error) {
 	var rec walpb.Record
 	for start := 0; start < len(data); start += FrameSize {

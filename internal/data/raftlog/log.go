@@ -13,29 +13,30 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// Log is what can be read of a member's log. The entries' contents stay on the disk.
+// Log is the readable part of a member's WAL. The contents of the entries stay on the disk.
 type Log struct {
-	// Files are the segments. None: there is no log.
+	// Files lists the segments. It is empty if there is no WAL.
 	Files []Segment
 	// ClusterID and MemberID are 0 if no record of them is left.
 	ClusterID, MemberID uint64
-	// Commit is the highest entry that the log records as committed. It can be one that is lost.
+	// Commit is the highest index that the WAL records as committed. The entry itself may be lost.
 	Commit uint64
-	// Damage says where records can't be read. A last record that a crash has torn is no damage: it was never acknowledged.
+	// Damage lists the places where records are unreadable. A last record that a crash has torn does not count, because that record was
+	// never acknowledged.
 	Damage []string
 	// EndLost says that entries may have followed the last one.
 	EndLost bool
 	// Torn says that parts of one more write follow the last record. etcd discards them.
 	Torn bool
-	// DiskFull says that etcd has stopped because there was no room for the next file.
+	// DiskFull is true if etcd stopped because there was no free space for the next segment.
 	DiskFull bool
 
-	entries []entry // by rising index, with gaps
-	// snapshots has the terms of the entries at which etcd has recorded one.
+	entries []entry // Sorted by index. There may be gaps.
+	// snapshots maps the index of each snapshot that etcd has recorded to its term.
 	snapshots map[uint64]uint64
 }
 
-// entry is where one is stored. before is the checksum of all records before it.
+// entry is the position of a Raft entry in the files. The field before is the checksum of all preceding records.
 type entry struct {
 	index, term  uint64
 	file, offset int
@@ -49,7 +50,7 @@ type Run struct {
 	Last  uint64 `json:"last"`
 }
 
-// Runs are all entries.
+// Runs returns all entries, grouped into runs.
 func (l *Log) Runs() []Run {
 	var runs []Run
 	for _, e := range l.entries {
@@ -62,7 +63,8 @@ func (l *Log) Runs() []Run {
 	return runs
 }
 
-// Around returns the run that has an entry, or begins directly after it. Without one it is empty: First is after the entry, and Last is the entry.
+// Around returns the run that contains an index or begins directly after the index. If there is no such run, the result is the empty run
+// from index+1 to index.
 func (l *Log) Around(index uint64) Run {
 	for _, r := range l.Runs() {
 		if r.First <= index+1 && index <= r.Last {
@@ -72,7 +74,7 @@ func (l *Log) Around(index uint64) Run {
 	return Run{index + 1, index}
 }
 
-// Last is the last entry that can be read. 0: none.
+// Last returns the index of the last readable entry, or 0 if there is none.
 func (l *Log) Last() uint64 {
 	if len(l.entries) == 0 {
 		return 0
@@ -80,7 +82,7 @@ func (l *Log) Last() uint64 {
 	return l.entries[len(l.entries)-1].index
 }
 
-// Term is that of an entry. 0: unknown.
+// Term returns the term of an entry, or 0 if the term is unknown.
 func (l *Log) Term(index uint64) uint64 {
 	if i, found := l.find(index); found {
 		return l.entries[i].term
@@ -88,8 +90,8 @@ func (l *Log) Term(index uint64) uint64 {
 	return l.snapshots[index]
 }
 
-// Restored says that 'etcdutl snapshot restore' has begun the log, so that its first entry follows a database with keys. That records a snapshot in
-// term 1, in which no cluster has a leader.
+// Restored reports whether 'etcdutl snapshot restore' created the WAL, so that the first entry follows a database that already has keys. A
+// restore records a snapshot in term 1, in which no cluster has a leader.
 func (l *Log) Restored() bool {
 	for index, term := range l.snapshots {
 		if index > 0 && term == 1 {
@@ -160,7 +162,7 @@ func eachIn(ctx context.Context, path string, entries []entry, visit func(*raftp
 		var rec walpb.Record
 		var e raftpb.Entry
 		if ParseFrame(frame, &rec) == 0 || !follows(at.before, &rec) || proto.Unmarshal(rec.GetData(), &e) != nil {
-			return fmt.Errorf("entry %d in %s has changed while it was read: stop etcd, or copy the directory to a sound disk", at.index, path)
+			return fmt.Errorf("entry %d in %s has changed while it was read. Stop etcd, or copy the directory to a healthy disk", at.index, path)
 		}
 		if err := visit(&e); err != nil {
 			return err

@@ -19,12 +19,12 @@ import (
 )
 
 // ErrLocked says that etcd writes to the log.
-var ErrLocked = errors.New("a running etcd has locked it")
+var ErrLocked = errors.New("a running etcd has locked the file")
 
 const (
-	// sector is the least that a disk writes at once.
+	// sector is the smallest unit that a disk writes at once.
 	sector = 512
-	// mostDamage is how many places are listed.
+	// mostDamage is the maximum number of damaged places that are listed.
 	mostDamage = 5
 )
 
@@ -34,19 +34,19 @@ type reader struct {
 	names []string
 	// crc is the rolling checksum, which goes on from file to file.
 	crc uint32
-	// hole: records were lost since the last entry.
+	// hole is true if records were lost since the last entry.
 	hole bool
-	// final is the last entry that is known to be committed as it was read. A lost record may have replaced later ones.
+	// final is the last entry that is known to be committed with the content that was read. A lost record may have replaced later entries.
 	final uint64
 	data  []byte
-	// checked: etcd's own reader has accepted the log.
+	// checked is true if etcd's own reader has accepted the WAL.
 	checked bool
 }
 
-// Read reads the log in a directory. Damage is no error, and neither is a directory that is missing.
+// Read reads the WAL in a directory. Neither damage nor a missing directory causes an error.
 func Read(ctx context.Context, dir string) (*Log, error) { return new(reader).read(ctx, dir) }
 
-// ReadChecked reads a log that etcd can start with, as etcd does: it ends with the last whole record.
+// ReadChecked reads a WAL that etcd can start with. Like etcd, ReadChecked stops after the last complete record.
 func ReadChecked(ctx context.Context, dir string) (*Log, error) {
 	return (&reader{checked: true}).read(ctx, dir)
 }
@@ -101,7 +101,7 @@ func (r *reader) load(path string) error {
 }
 
 func (r *reader) damage(format string, args ...any) {
-	// What follows from the damage before is not worth a line.
+	// Do not report damage that only results from the preceding damage.
 	if !r.hole && len(r.Damage) < mostDamage {
 		r.Damage = append(r.Damage, fmt.Sprintf(format, args...))
 	}
@@ -146,7 +146,8 @@ func (r *reader) segment(ctx context.Context, file int) {
 	}
 }
 
-// unwritten says that etcd takes an offset for the log's end: the record there has no length, or only zeros in one of its sectors.
+// unwritten reports whether etcd treats an offset as the end of the WAL. That is the case if the record there has no length, or has a
+// sector of only zeros.
 func (r *reader) unwritten(at int) bool {
 	zero := func(from, to int) bool { return len(bytes.TrimLeft(r.data[from:min(to, len(r.data))], "\x00")) == 0 }
 	_, size := frameLength(r.data[at:])
@@ -161,7 +162,8 @@ func (r *reader) unwritten(at int) bool {
 	return false
 }
 
-// laterBatch says that a state and an entry follow an offset, and that this entry is not the next one. Then the next one was in a batch that etcd had synced.
+// laterBatch reports whether a state and an entry follow an offset, and that entry is later than the expected next entry. If so, the
+// expected entry was in a batch that etcd had synced.
 func (r *reader) laterBatch(from, used int) bool {
 	next := r.Last() + 1
 	for index := range r.snapshots {
@@ -179,7 +181,8 @@ func (r *reader) laterBatch(from, used int) bool {
 	return false
 }
 
-// resume finds the next record that can be trusted. A record's checksum continues that of the one before, so it takes two in a row: the first is lost.
+// resume finds the next record that can be trusted. Each checksum continues the previous record's checksum. So two consecutive records are
+// needed, and the first of them is lost.
 func (r *reader) resume(from, used int) int {
 	var first, second walpb.Record
 	for at := from; at < used; at += FrameSize {
@@ -192,13 +195,13 @@ func (r *reader) resume(from, used int) int {
 	return used
 }
 
-// record reads the one at an offset, and returns its size. 0: it is damaged.
+// record reads the record at an offset. It returns the record's size, or 0 if the record is damaged.
 func (r *reader) record(file, at int) int {
 	var rec walpb.Record
 	size := ParseFrame(r.data[at:], &rec)
 	if size > 0 && at == 0 && rec.GetType() == wal.CrcType {
 		if file > 0 && rec.GetCrc() != r.crc {
-			r.damage("%s does not continue the file before it", filepath.Base(r.Files[file].Path))
+			r.damage("%s does not continue the previous file", filepath.Base(r.Files[file].Path))
 		}
 		r.crc = rec.GetCrc()
 		return size
@@ -210,7 +213,7 @@ func (r *reader) record(file, at int) int {
 	return size
 }
 
-// take notes what a record says. False: etcd can't have written it here.
+// take applies a record to the reader's state. It returns false if etcd cannot have written the record at this position.
 func (r *reader) take(rec *walpb.Record, place entry) bool {
 	switch rec.GetType() {
 	case wal.MetadataType:
@@ -219,7 +222,7 @@ func (r *reader) take(rec *walpb.Record, place entry) bool {
 			return false
 		}
 		if r.MemberID != 0 && (m.GetNodeID() != r.MemberID || m.GetClusterID() != r.ClusterID) {
-			r.entries, r.final, r.Commit = nil, 0, 0 // the files before are another member's
+			r.entries, r.final, r.Commit = nil, 0, 0 // The earlier files belong to another member.
 			clear(r.snapshots)
 		}
 		r.ClusterID, r.MemberID = m.GetClusterID(), m.GetNodeID()
@@ -256,10 +259,10 @@ func (r *reader) take(rec *walpb.Record, place entry) bool {
 	return false
 }
 
-// add appends an entry, which replaces that with its index and all later ones.
+// add appends an entry, which replaces all entries with the same or a higher index.
 func (r *reader) add(e entry) {
 	r.dropFrom(e.index)
-	// Across a hole only the same term proves that the entries before were not replaced: they are of the same leader.
+	// After a hole, only an equal term proves that the earlier entries were not replaced, because they then come from the same leader.
 	if (r.hole || r.Last()+1 != e.index) && r.Term(r.Last()) != e.term {
 		r.dropFrom(r.final + 1)
 	}

@@ -8,10 +8,10 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// IsV2 says whether the request is one of the v2 API. With those, etcd up to 3.5 publishes names and versions of members. etcd since 3.7 reads them as
-// requests of v3, and panics if that fails or leaves no ID (etcdserver/apply.Apply).
+// IsV2 reports whether a request belongs to the v2 API. etcd up to 3.5 uses such requests to publish the names and versions of members.
+// etcd 3.7 and later parses them as v3 requests, and panics if parsing fails or yields no ID (etcdserver/apply.Apply).
 func IsV2(request []byte) bool {
-	// Both forms of them begin with field 1 or 2, which requests of v3 do not have. The others need not be parsed.
+	// Both forms of a v2 request begin with field 1 or 2, which v3 requests do not have. Other requests need not be parsed.
 	const id, v2 = 1 << 3, 2<<3 | 2 // field number and wire type
 	if len(request) == 0 || (request[0] != id && request[0] != v2) {
 		return false
@@ -23,7 +23,8 @@ func IsV2(request []byte) bool {
 // V2KeysDir is the directory of the v2 store with the keys of clients. etcd keeps its membership in directory 0.
 const V2KeysDir = "1"
 
-// V2Write returns what a request of the v2 API sets. Empty: nothing. etcd since 3.7 no longer has the type of these requests.
+// V2Write returns the path and value that a v2 request sets. Both are empty if the request sets nothing. The fields are decoded here,
+// because etcd 3.7 and later lacks the request's type.
 func V2Write(request []byte) (path, value string) {
 	const methodField, pathField, valueField = 2, 3, 4
 	fields := map[protowire.Number]string{}

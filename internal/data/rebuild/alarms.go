@@ -17,22 +17,23 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// maxAlarms is how many the task's status can list.
+// maxAlarms is the number of alarms that the task's status can list.
 const maxAlarms = 8
 
 var alarmBucket = []byte("alarm")
 
-// alarm is one in a database. ID 0 says that etcd could not determine which member is corrupt.
+// alarm is an alarm that is stored in a database. ID 0 means that etcd could not determine which member is corrupt.
 type alarm struct {
 	key  []byte
 	kind pb.AlarmType
 	id   etcd.ID
-	// name is that of its member, if that is listed.
+	// name is the member's name, if the database lists the member.
 	name   string
 	listed bool
 }
 
-// ofAnother says that the alarm is about data that is not in the database. If its member is unknown, it was one of the listed ones.
+// ofAnother reports whether the alarm is about another member's data. If the origin of the database is unknown, any listed member may be
+// the origin.
 func (a alarm) ofAnother(d Database) bool {
 	cannotBeOwn := a.id != d.Of && (d.Of != 0 || d.Unalarmed || !a.listed)
 	return a.kind == pb.AlarmType_CORRUPT && a.id != 0 && cannotBeOwn
@@ -59,8 +60,8 @@ func alarmsOf(tx *bbolt.Tx) (all []alarm, err error) {
 	return all, err
 }
 
-// disarmOthers deletes the alarms CORRUPT of members whose data this is not. etcdutl keeps them, and the new cluster would refuse writes because of data
-// that it does not have.
+// disarmOthers deletes the CORRUPT alarms of members other than the origin of the database. etcdutl keeps these alarms, so the new cluster
+// would refuse writes because of data that it does not have.
 func disarmOthers(from Database) error {
 	err := backend.Update(from.File, backend.Synced, func(tx *bbolt.Tx) error {
 		all, err := alarmsOf(tx)

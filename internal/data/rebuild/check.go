@@ -15,12 +15,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 )
 
-// ErrNoRoom says that the new volume is too small. It is final.
-var ErrNoRoom = errors.New("there is no room")
+// ErrNoRoom means that the new volume is too small. A retry would not help.
+var ErrNoRoom = errors.New("there is not enough free space")
 
-const requestMore = `request more in annotation etcdmember.github.io/claims of the StatefulSet or Etcd, such as {"size":"25Gi"}`
+const requestMore = `Request a larger volume in annotation etcdmember.github.io/claims of the StatefulSet or Etcd, such as {"size":"25Gi"}`
 
-// Check fails if the source's pod would lack its programs, or room. It needs no old data, so that it can run while the members do.
+// Check fails if the source's pod would lack its programs or enough free space. Check needs no old data, so it can run while the members
+// are running.
 func (p *Pod) Check(ctx context.Context) error {
 	if err := p.Programs.check(ctx, p.Job.Version); err != nil {
 		return err
@@ -28,9 +29,10 @@ func (p *Pod) Check(ctx context.Context) error {
 	return p.room(restore.Room(p.Job.Size))
 }
 
-// check fails unless both programs run, and have that minor version, if one is given. Members can't start with what a newer etcd has written.
+// check fails unless both programs run and have the given minor version. An empty version accepts any. Members cannot start with data that
+// a newer etcd has written.
 func (p Programs) check(ctx context.Context, minor string) error {
-	// Without a required version, the image is that of the members, so its programs have the cluster's version.
+	// Without a required version, the pod uses the members' own image, whose programs have the cluster's version.
 	clusterMinor := minor
 	for _, command := range [][]string{{p.Etcd, "--version"}, {p.Etcdutl, "version"}} {
 		out, err := exec.CommandContext(ctx, command[0], command[1:]...).Output()
@@ -42,7 +44,7 @@ func (p Programs) check(ctx context.Context, minor string) error {
 		}
 		has := restore.Minor(string(out))
 		if minor != "" && has != minor {
-			return fmt.Errorf("%w: the image has %s %s, and the cluster is of etcd %s. %s", ErrFinal, filepath.Base(command[0]), has, minor, adviseImage(minor))
+			return fmt.Errorf("%w: the image has %s %s, but the cluster uses etcd %s. %s", ErrFinal, filepath.Base(command[0]), has, minor, adviseImage(minor))
 		}
 		clusterMinor = cmp.Or(clusterMinor, has)
 	}
@@ -63,7 +65,7 @@ func adviseImage(minor string) string {
 	return "Use --image to name an image that has etcd and etcdutl of the cluster's minor version, " + bumpRevisionSince + " or later"
 }
 
-// checkVersion fails if etcd would refuse to start with a database, because a newer one has written it. etcdutl restores it all the same.
+// checkVersion fails if etcd would refuse to start with a database that a newer etcd has written. etcdutl does not check this.
 func (p Programs) checkVersion(ctx context.Context, database string) error {
 	stored, err := valueOf(database, "meta", "storageVersion")
 	if err != nil {
@@ -71,12 +73,12 @@ func (p Programs) checkVersion(ctx context.Context, database string) error {
 	}
 	out, err := exec.CommandContext(ctx, p.Etcd, "--version").Output()
 	if err != nil {
-		return fmt.Errorf("asking %s for its version: %w", p.Etcd, err)
+		return fmt.Errorf("reading the version of %s: %w", p.Etcd, err)
 	}
 	data, program := restore.Minor(string(stored)), restore.Minor(string(out))
 	// 3.5 does not know storage versions, and reads the data of 3.6.
 	if semver.Compare("v"+data, "v"+program) > 0 && data != "3.6" {
-		return fmt.Errorf("%w: the data is of etcd %s, and etcd %s can't start with it: give the members an image of etcd %[2]s first", ErrFinal, data, program)
+		return fmt.Errorf("%w: the data was written by etcd %s, and etcd %s cannot start with such data. First give the members an image of etcd %[2]s", ErrFinal, data, program)
 	}
 	return nil
 }
@@ -107,7 +109,7 @@ func (p *Pod) room(needed int64) error {
 		return fmt.Errorf("reading the free space of the new volume: %w", err)
 	}
 	if free := int64(fs.Bavail) * int64(fs.Bsize); free < needed {
-		return fmt.Errorf("%w: %w: the new volume has %d MiB free, and the restore needs %d MiB: %s", ErrFinal, ErrNoRoom, free>>20, needed>>20, requestMore)
+		return fmt.Errorf("%w: %w. The new volume has %d MiB free, and the restore needs %d MiB. %s", ErrFinal, ErrNoRoom, free>>20, needed>>20, requestMore)
 	}
 	return nil
 }

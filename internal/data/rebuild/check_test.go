@@ -18,7 +18,7 @@ func TestRoom(t *testing.T) {
 	if err := p.room(1); err != nil {
 		t.Error(err)
 	}
-	if err := p.room(1 << 62); !errors.Is(err, ErrFinal) || !errors.Is(err, ErrNoRoom) || !strings.Contains(err.Error(), "request more in annotation") {
+	if err := p.room(1 << 62); !errors.Is(err, ErrFinal) || !errors.Is(err, ErrNoRoom) || !strings.Contains(err.Error(), "Request a larger volume in annotation") {
 		t.Error(err)
 	}
 	p.Job.Token = "new"
@@ -44,7 +44,7 @@ func TestPrograms(t *testing.T) {
 	}{
 		{Programs{etcd, etcdutl}, "3.5", ""},
 		{Programs{etcd, etcdutl}, "", ""},
-		{Programs{etcd, etcdutl}, "3.4", "3.5, and the cluster is of etcd 3.4"},
+		{Programs{etcd, etcdutl}, "3.4", "3.5, but the cluster uses etcd 3.4"},
 		{Programs{etcd, etcdutl}, "3.6", "--image " + restore.UpstreamImage("3.6")},
 		{Programs{etcd, etcdutl + "-none"}, "", "--image " + restore.UpstreamImage("3.5")},
 		{Programs{etcd + "-none", etcdutl}, "", "the cluster's minor version, 3.5.10 or later"},

@@ -12,7 +12,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 )
 
-// isData says whether etcd reads a file when it starts. A failed defragmentation or transfer leaves others, as large as the database.
+// isData reports whether etcd reads a file at startup. A failed defragmentation or transfer leaves other files, which are as large as the
+// database.
 func isData(name string) bool {
 	return name == "db" || strings.HasSuffix(name, ".snap") || strings.HasSuffix(name, ".snap.db") || strings.HasSuffix(name, ".wal")
 }

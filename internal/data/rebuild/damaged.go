@@ -17,7 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// examine tries several times, because an etcd that crashes on the data has its lock now and then.
+// examine calls rescue.Examine with retries, because an etcd in a crash loop locks the data from time to time.
 func examine(ctx context.Context, s rescue.Source) (d *rescue.Data, err error) {
 	for range 10 {
 		if d, err = rescue.Examine(ctx, s); !failure.IsRefused(err) {
@@ -27,10 +27,10 @@ func examine(ctx context.Context, s rescue.Source) (d *rescue.Data, err error) {
 	return d, err
 }
 
-var errLacksWrites = errors.New("etcd may start with the data, but it is damaged")
+var errLacksWrites = errors.New("the data is damaged, although etcd may still start")
 
-// judge is datadir.Full with the evidence that 'doctor --data-dir' asks for: well-formed pages can still lack writes. It takes what
-// Examine has returned.
+// judge combines datadir.Full with the evidence that 'doctor --data-dir' requires, because well-formed pages can still lack writes. The
+// arguments d and err are the results of Examine.
 func judge(ctx context.Context, paths datadir.Paths, d *rescue.Data, err error) (*datadir.Survey, error) {
 	if failure.IsRefused(err) {
 		return nil, datadir.ErrLocked
@@ -44,11 +44,11 @@ func judge(ctx context.Context, paths datadir.Paths, d *rescue.Data, err error) 
 			return d.Survey, nil
 		}
 	}
-	s, full := datadir.Full(ctx, paths) // it tells damage from what can't be read
+	s, full := datadir.Full(ctx, paths) // Full distinguishes damage from read errors.
 	return s, cmp.Or(full, err)
 }
 
-// surveyDamaged adds what can be recovered from corrupt data. d is nil if that was not examined yet.
+// surveyDamaged adds to found what can be recovered from corrupt data. d is nil if the data has not been examined yet.
 func surveyDamaged(ctx context.Context, paths datadir.Paths, d *rescue.Data, found *restore.Found) {
 	say := func(format string, args ...any) {
 		found.Corrupt = fmt.Sprintf("%.400s; %.600s", found.Corrupt, fmt.Sprintf(format, args...))
@@ -91,17 +91,17 @@ func surveyDamaged(ctx context.Context, paths datadir.Paths, d *rescue.Data, fou
 	if lost := losses(d, p); lost != "" {
 		mayLackOldKeys := p.Base.Method == rescue.ReadablePages || p.Base.Method == rescue.Rewound
 		found.Recovery, found.Inconsistent = v1alpha1.RecoveryPartial, mayLackOldKeys || p.Base.Differs() != ""
-		say("a part can be recovered from %s: %s", what, lost)
+		say("only part of the data can be recovered from %s: %s", what, lost)
 	} else {
 		found.Recovery = v1alpha1.RecoveryWhole
 		if len(p.Unchecked) > 0 {
 			what += ", as far as its files can show"
 		}
-		say("all can be recovered from %s", what)
+		say("all data can be recovered from %s", what)
 	}
 }
 
-// losses are those of a plan, and an alarm that says that the data is wrong. Empty: there are none.
+// losses describes the losses of a plan, and a CORRUPT alarm of the member. It returns an empty string if there is neither.
 func losses(d *rescue.Data, p *rescue.Plan) string {
 	all := slices.Clone(p.Losses)
 	if slices.Contains(etcd.OwnAlarms(p.Base.Alarms, etcd.ID(d.Log.MemberID)), etcd.AlarmCorrupt) {
@@ -115,7 +115,7 @@ func joinSentences(sentences []string) string {
 	return strings.TrimSuffix(strings.Join(sentences, " "), ".")
 }
 
-// recoverDamaged makes a database in the work directory of what corrupt data still has.
+// recoverDamaged builds a database in the work directory from the recoverable part of corrupt data.
 func (p *Pod) recoverDamaged(ctx context.Context, from datadir.Paths, work string) (Database, error) {
 	d, err := examine(ctx, rescue.Source{Paths: from})
 	if err != nil {
@@ -136,9 +136,10 @@ func (p *Pod) recoverDamaged(ctx context.Context, from datadir.Paths, work strin
 	return Database{File: file, Of: etcd.ID(d.Log.MemberID)}, err
 }
 
-// addLog applies the log of a member with corrupt data to a snapshot's database, and says what has come of it. A log that does not fit is left out.
+// addLog applies the WAL of a member with corrupt data to a snapshot's database, and describes the outcome. A WAL that does not match the
+// snapshot is skipped.
 func (p *Pod) addLog(ctx context.Context, to *Database, work string) (said string, err error) {
-	const without = "restore the snapshot as it is with --allow-data-loss"
+	const without = "use --allow-data-loss to restore the snapshot without the WAL"
 	d, err := examine(ctx, rescue.Source{Paths: pathsOf(p.Old, p.Job.From), Snapshot: to.File})
 	if err != nil {
 		return "", fmt.Errorf("%w: %s", err, without)
@@ -154,7 +155,7 @@ func (p *Pod) addLog(ctx context.Context, to *Database, work string) (said strin
 		return "", fmt.Errorf("applying the member's WAL to the snapshot: %w: %s", err, without)
 	}
 	revision, err := revisionOf(to.File)
-	said = fmt.Sprintf("is applied to it, which gives revision %d instead of %d", max(revision, plan.Base.Revision), plan.Base.Revision)
+	said = fmt.Sprintf("is applied to the snapshot, which gives revision %d instead of %d", max(revision, plan.Base.Revision), plan.Base.Revision)
 	if len(plan.Losses) > 0 {
 		said += fmt.Sprintf(". %.600s", joinSentences(plan.Losses))
 	}

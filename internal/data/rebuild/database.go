@@ -11,13 +11,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 )
 
-// revisionSize is the length of a revision in the database. That of a deletion has one byte more.
+// revisionSize is the length of a revision in the database. A deletion is one byte longer.
 const revisionSize = 8 + 1 + 8
 
 // databaseIn is the database file of a data directory.
 func databaseIn(data string) string { return filepath.Join(data, "member", "snap", "db") }
 
-// valueOf reads one key of a bucket. Nil: there is none.
+// valueOf reads one key of a bucket. It returns nil if the key does not exist.
 func valueOf(file, bucket, key string) (value []byte, err error) {
 	err = backend.View(file, func(tx *bbolt.Tx) error {
 		if b := tx.Bucket([]byte(bucket)); b != nil {
@@ -47,7 +47,8 @@ func revisionOf(file string) (last int64, err error) {
 	return last, nil
 }
 
-// copyOutline copies all that etcdutl reads or changes: the last revision of the keys, which is added, and all other buckets, which are replaced.
+// copyOutline copies everything that etcdutl reads or changes. The last revision of the "key" bucket is added to the target, and all other
+// buckets are replaced.
 func copyOutline(from, to string) error {
 	err := backend.View(from, func(in *bbolt.Tx) error {
 		return backend.Update(to, backend.Synced, func(out *bbolt.Tx) error {

@@ -1,8 +1,9 @@
-// Package rebuild turns the data of one stopped member into the data of a new cluster, without losing a write that the member's log holds. It runs in
-// pods that mount the volumes, beside the etcd and the etcdutl of the member's own minor version. The original files are only read.
+// Package rebuild turns the data of one stopped member into the data of a new cluster, without losing any write in the member's WAL. The
+// code runs in pods that mount the volumes, and that have etcd and etcdutl of the member's minor version. The original files are only read.
 //
-// A member's database lacks what etcd has not applied yet. So Replay has etcd apply the rest of the log to a copy, by package rescue, which also gets
-// what corrupt data still has. Restore creates the first member's data from that database, and Replicate the others'.
+// A member's database lacks the entries that etcd has not applied yet. So Replay lets etcd apply the rest of the WAL to a copy. Replay uses
+// package rescue, which also recovers corrupt data. Restore creates the first member's data from the resulting database, and Replicate
+// creates the data of the other members.
 //
-// Locate and PrepareJoin serve the replacement of one member: they make an empty volume join a cluster that runs.
+// Locate and PrepareJoin are used to replace one member. They prepare an empty volume so that the member joins a running cluster.
 package rebuild

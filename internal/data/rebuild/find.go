@@ -17,7 +17,7 @@ const maxDepth = 8
 // errNoData says that no directory looks like a member's data.
 var errNoData = errors.New("there is no data of an etcd member")
 
-// errOnlyWAL says that the database's volume is gone or empty. The paths that come with it have the WAL.
+// errOnlyWAL means that the database's volume is gone or empty. The paths that are returned with this error locate the WAL.
 var errOnlyWAL = errors.New("there is a WAL, but no data directory")
 
 // Find returns the directories of the only member whose data is on the volumes mounted at roots. The log can be on another volume than the database.
@@ -30,7 +30,7 @@ func Find(roots ...string) (datadir.Paths, error) {
 					return fs.SkipDir
 				}
 				if errors.Is(err, fs.ErrNotExist) && path != root {
-					return nil // a temporary directory of the member's pod, which may run
+					return nil // The member's pod may be running, and has removed a temporary directory.
 				}
 				return err
 			}
@@ -40,7 +40,8 @@ func Find(roots ...string) (datadir.Paths, error) {
 				}
 				return nil
 			}
-			// Copies that are kept aside are in directories with a dot. In DIR.part etcd-druid's sidecar restores a backup, again and again if that is damaged.
+			// Copies that were set aside are in directories whose names begin with a dot. etcd-druid's sidecar restores a backup into
+			// DIR.part, and does so repeatedly if the backup is damaged.
 			aside := path != root && (strings.HasPrefix(entry.Name(), ".") || strings.HasSuffix(entry.Name(), ".part"))
 			if aside || depth(root, path) > maxDepth {
 				return fs.SkipDir
@@ -58,17 +59,18 @@ func Find(roots ...string) (datadir.Paths, error) {
 	case len(data) == 0 && len(logs) == 1:
 		return datadir.Paths{Data: roots[0], WAL: logs[0]}, fmt.Errorf("%s: %w", logs[0], errOnlyWAL)
 	case len(data) == 0 && len(logs) > 1:
-		return datadir.Paths{}, fmt.Errorf("there are several WALs, and no database: %s: give those that etcd does not use a name that begins with a dot", strings.Join(logs, ", "))
+		return datadir.Paths{}, fmt.Errorf("there are several WALs, and no database: %s. Rename the directories that etcd does not use, so that their names "+
+			"begin with a dot", strings.Join(logs, ", "))
 	case len(data) == 0:
 		return datadir.Paths{}, fmt.Errorf("%s: %w", strings.Join(roots, ", "), errNoData)
 	case len(data) > 1:
-		return datadir.Paths{}, fmt.Errorf("there is data of several members: %s: give those that etcd does not use a name that begins with a dot", strings.Join(data, ", "))
+		return datadir.Paths{}, fmt.Errorf("there is data of several members: %s. Rename the directories that etcd does not use, so that their names begin with a dot", strings.Join(data, ", "))
 	}
 	p := datadir.Paths{Data: data[0]}
 	if own := filepath.Join(p.Data, "member", "wal"); len(logs) == 1 && logs[0] != own {
 		p.WAL = logs[0]
 	} else if len(logs) > 1 {
-		return datadir.Paths{}, fmt.Errorf("there are several WALs: %s: give those that etcd does not use a name that begins with a dot", strings.Join(logs, ", "))
+		return datadir.Paths{}, fmt.Errorf("there are several WALs: %s. Rename the directories that etcd does not use, so that their names begin with a dot", strings.Join(logs, ", "))
 	}
 	return p, nil
 }

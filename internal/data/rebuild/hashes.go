@@ -7,8 +7,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// hashes are checksums of the keys that exist at the database's revision, and at some round ones before it, since members rarely stop at the same.
-// Unlike etcd's own hash, they do not depend on how far a compaction has come.
+// hashes returns checksums of the keys that exist at the database's revision and at some earlier, rounded revisions, because members rarely
+// stop at the same revision. Unlike etcd's own hash, the checksums do not depend on the progress of a compaction.
 func hashes(c *backend.Contents) (all []v1alpha1.RestoreHash) {
 	var total uint64
 	sums, done := map[string]uint64{}, 0

@@ -21,31 +21,33 @@ import (
 )
 
 // ErrFinal says that another attempt would fail in the same way.
-var ErrFinal = errors.New("it can't be restored")
+var ErrFinal = errors.New("the data cannot be restored")
 
-// workDir is where a copy or a snapshot is, in the data directory that is made. etcd ignores names that begin with a dot.
+// workDir is the subdirectory of the new data directory that contains a copy or a snapshot. etcd ignores names that begin with a dot.
 const workDir = ".restore"
 
-// tokenFile, beside it, names the restore that has completed the data, and has its report. A volume that was provisioned by hand can have that of another.
+// tokenFile is next to workDir. The file names the restore that completed the data, and contains its report. A manually provisioned volume
+// can contain the file of another restore.
 const tokenFile = ".restored"
 
-// Programs are those of the member's own minor version.
+// Programs has the paths of etcd and etcdutl of the member's minor version.
 type Programs struct{ Etcd, Etcdutl string }
 
-// Pod is what a pod of a restore has: where old and new volumes are mounted, the certificate, and its job.
+// Pod is the configuration of a restore's pod: the mount points of the old and new volumes, the certificate, and the job.
 type Pod struct {
 	Job      restore.Job
 	Programs Programs
 	// Old and New have the volumes of the source and of the new member, each below the name of its claim template.
 	Old, New string
-	// Certificate is the directory with that of the transfer.
+	// Certificate is the directory that contains the certificate for the transfer.
 	Certificate string
 	// Upload is the address at which a snapshot file is received.
 	Upload string
 }
 
-// RunSource makes the data of the source's own new member, and then sends its database to the other pods until the context ends. made is called when the
-// member has its data, in that directory; its error ends the run. It listens at the address only after that, so an open port means that the data is ready.
+// RunSource creates the data of the source's own new member, and then sends the database to the other pods until the context ends. When the
+// data is complete, RunSource calls made with the data directory, and stops if made fails. Only then does RunSource listen at the address,
+// so an open port means that the data is ready.
 func (p *Pod) RunSource(ctx context.Context, address string, made func(restore.Made, string) error) error {
 	config, err := transfer.Config(p.Certificate)
 	if err != nil {
@@ -99,7 +101,7 @@ func (p *Pod) RunSource(ctx context.Context, address string, made func(restore.M
 	return transfer.Serve(ctx, listener, config, databaseIn(dir))
 }
 
-// RunTarget makes the data of a new member of the database that the source's pod sends, and returns its directory.
+// RunTarget creates the data of a new member from the database that the source's pod sends, and returns the data directory.
 func (p *Pod) RunTarget(ctx context.Context, address string) (made restore.Made, dir string, err error) {
 	config, err := transfer.Config(p.Certificate)
 	if err != nil {
@@ -118,8 +120,8 @@ func (p *Pod) RunTarget(ctx context.Context, address string) (made restore.Made,
 	})
 }
 
-// once creates the member's data in an empty work directory, checks it, and returns its directory. Data that an earlier attempt has completed stays:
-// other members may have a copy of it.
+// once builds the member's data in an empty work directory, checks the data, and returns the data directory. Data that an earlier attempt
+// has completed is kept, because other members may already have a copy.
 func (p *Pod) once(ctx context.Context, build func(work string, report *restore.Made) error) (made restore.Made, dir string, err error) {
 	to := pathsOf(p.New, p.Job.Layout)
 	work := filepath.Join(to.Data, workDir)
@@ -131,7 +133,7 @@ func (p *Pod) once(ctx context.Context, build func(work string, report *restore.
 	if token, report, _ := strings.Cut(string(mark), "\n"); token == p.Job.Token {
 		_ = json.Unmarshal([]byte(report), &made) // earlier releases wrote only the token
 	} else if err := build(work, &made); errors.Is(err, syscall.ENOSPC) {
-		return made, "", fmt.Errorf("%w: %w: %w: %s", ErrFinal, ErrNoRoom, err, requestMore)
+		return made, "", fmt.Errorf("%w: %w: %w. %s", ErrFinal, ErrNoRoom, err, requestMore)
 	} else if err != nil {
 		return made, "", err
 	}
@@ -174,7 +176,7 @@ func (p *Pod) database(ctx context.Context, work string) (Database, error) {
 			return p.recoverDamaged(ctx, pathsOf(p.Old, found.Layout), work)
 		}
 		if !found.Sound {
-			return Database{}, fmt.Errorf("%w: the data on the volume: %s", ErrFinal, cmp.Or(found.Corrupt, found.Err, "it is empty"))
+			return Database{}, fmt.Errorf("%w: the volume has no usable data: %s", ErrFinal, cmp.Or(found.Corrupt, found.Err, "the volume is empty"))
 		}
 		from = pathsOf(p.Old, found.Layout)
 	}
@@ -188,7 +190,7 @@ func (p *Pod) database(ctx context.Context, work string) (Database, error) {
 	return Replay(ctx, Source{Paths: from, Etcd: p.Programs.Etcd, Work: work})
 }
 
-// target is the pod's member. Peer URLs that the job does not have follow from the membership in the database.
+// target describes the member that this pod creates. If the job has no peer URLs, they are derived from the membership in the database.
 func (p *Pod) target(database string) (Target, error) {
 	if len(p.Job.Member.PeerURLs) == 0 {
 		if err := p.addURLs(database); err != nil {

@@ -24,7 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Locate returns where the only member on the volumes below a directory has its files. It opens none of them, so the member may run or be corrupt.
+// Locate finds the files of the only member on the volumes below a directory. No file is opened, so the member may be running or corrupt.
 func Locate(root string) (model.DataLayout, error) {
 	paths, err := Find(root)
 	if err != nil {
@@ -45,11 +45,15 @@ func Locate(root string) (model.DataLayout, error) {
 	return l, nil
 }
 
-// PrepareJoin writes a log without entries, which has only the IDs of a learner and its cluster, to the new volumes below a directory. With a log etcd
-// ignores --initial-cluster and --initial-cluster-state. It waits until the leader calls, learns the leader's address from that call, and gets all data.
-// It also writes an empty database: init containers take a missing one for lost data, and would add the member again under another ID.
+// PrepareJoin writes a WAL without entries to the new volumes below a directory. The WAL contains only the IDs of a learner and its
+// cluster. If a WAL exists, etcd ignores --initial-cluster and --initial-cluster-state. etcd then waits until the leader connects, learns
+// the leader's address from that connection, and receives all data.
 //
-// Without a member ID it does the same work, but leaves no file. It can be repeated, also with another ID, until a member has started on the volumes.
+// PrepareJoin also writes an empty database. Init containers treat a missing database as lost data, and would add the member again under
+// another ID.
+//
+// Without a member ID, PrepareJoin does the same work but leaves no file. The call can be repeated, also with another ID, until a member
+// has started on the volumes.
 func PrepareJoin(root string, job model.JoinJob) error {
 	metadata, err := logMetadata(job)
 	if err != nil {
@@ -62,7 +66,7 @@ func PrepareJoin(root string, job model.JoinJob) error {
 	if err := checkUnused(root, paths); err != nil {
 		return err
 	}
-	// Start scripts take the directory "member" for the sign of data, and etcd wants mode 0700.
+	// Start scripts treat the directory "member" as a sign that data exists, and etcd expects mode 0700.
 	for _, dir := range []string{filepath.Dir(databaseIn(paths.Data)), paths.WALDir()} {
 		if err := makeOwnDir(dir, job.Layout); err != nil {
 			return fmt.Errorf("making a directory on the new volume: %w", err)
@@ -89,7 +93,8 @@ func logMetadata(job model.JoinJob) ([]byte, error) {
 	return proto.Marshal(&pb.Metadata{NodeID: new(uint64(member)), ClusterID: new(uint64(cluster))})
 }
 
-// joinPaths returns the directories of a layout. Each must be on a volume: elsewhere the member would not see it, and would start empty.
+// joinPaths returns the directories of a layout. Each directory must be on a volume. Otherwise the member would not see the directory, and
+// would start empty.
 func joinPaths(root string, l model.DataLayout) (datadir.Paths, error) {
 	for _, dir := range []string{l.Data, cmp.Or(l.WAL, l.Data)} {
 		volume, _, _ := strings.Cut(filepath.Clean(dir), "/")
@@ -106,7 +111,7 @@ func joinPaths(root string, l model.DataLayout) (datadir.Paths, error) {
 
 // checkUnused fails if a member has written to these directories. A volume that was provisioned by hand can have old data.
 func checkUnused(root string, p datadir.Paths) error {
-	used := fmt.Errorf("the new volumes have data of a member already, in %s: delete it, or provide empty volumes", strings.TrimPrefix(p.Data, root+"/"))
+	used := fmt.Errorf("the new volumes already contain data of a member, in %s. Delete that data from the new volumes, or provide empty volumes", strings.TrimPrefix(p.Data, root+"/"))
 	if _, err := os.Lstat(databaseIn(p.Data)); !errors.Is(err, fs.ErrNotExist) && !isEmptyDatabase(databaseIn(p.Data)) {
 		return cmp.Or(err, used)
 	}
@@ -134,7 +139,7 @@ func isEmptyDatabase(file string) (empty bool) {
 	return err == nil && empty
 }
 
-// writeEmptyDatabase renames the file when it is complete, so that a repetition does not take a part of it for data.
+// writeEmptyDatabase writes to a temporary name first, so that a retry does not mistake a partial file for data.
 func writeEmptyDatabase(file string, job model.JoinJob) error {
 	staged := file + ".tmp"
 	if err := os.RemoveAll(staged); err != nil {
@@ -165,7 +170,7 @@ func makeOwnDir(dir string, l model.DataLayout) error {
 	return errors.Join(giveToEtcd(dir, l), disk.Sync(dir), disk.Sync(parent))
 }
 
-// giveToEtcd changes a file's owner. Only root can, and any other user is etcd's own.
+// giveToEtcd makes etcd's user the owner of a file. Only root can do so. A process that is not root already runs as etcd's user.
 func giveToEtcd(path string, l model.DataLayout) error {
 	if os.Geteuid() != 0 {
 		return nil
@@ -173,7 +178,8 @@ func giveToEtcd(path string, l model.DataLayout) error {
 	return os.Chown(path, l.UID, l.GID)
 }
 
-// writeLog creates the log in a subdirectory, and moves its only file up: wal.Create replaces its whole directory, which may be a mount point.
+// writeLog creates the WAL in a subdirectory, and then moves its only file up. This is needed because wal.Create replaces the whole
+// directory, which may be a mount point.
 func writeLog(dir string, metadata []byte, job model.JoinJob) error {
 	work := filepath.Join(dir, workDir)
 	if err := os.RemoveAll(work); err != nil {

@@ -22,8 +22,8 @@ func TestPrepareJoin(t *testing.T) {
 		"a path out of the volumes":                   {layout: model.DataLayout{Data: "data/../../x"}, member: "a1", wantErr: "none of the volumes"},
 		"no path":                                     {member: "a1", wantErr: "none of the volumes"},
 		"no ID":                                       {layout: model.DataLayout{Data: "data"}, member: "main-1", wantErr: "member's ID"},
-		"a database of another member":                {layout: model.DataLayout{Data: "data"}, has: "data/member/snap/db", wantErr: "data of a member already"},
-		"a log of another member":                     {layout: model.DataLayout{Data: "data"}, has: "data/member/wal/0-0.wal", wantErr: "data of a member already"},
+		"a database of another member":                {layout: model.DataLayout{Data: "data"}, has: "data/member/snap/db", wantErr: "already contain data of a member"},
+		"a log of another member":                     {layout: model.DataLayout{Data: "data"}, has: "data/member/wal/0-0.wal", wantErr: "already contain data of a member"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			root := t.TempDir()

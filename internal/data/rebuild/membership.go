@@ -10,8 +10,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 )
 
-// addURLs gives the job's members the peer URLs of their settings, or else those that follow from the membership in a snapshot. It fails if
-// that is another cluster's.
+// addURLs sets the peer URLs of the job's members. The URLs come from the members' settings, or else are derived from the membership in a
+// snapshot. addURLs fails if the snapshot belongs to another cluster.
 func (p *Pod) addURLs(file string) error {
 	voters, err := membersOf(file)
 	if err != nil {
@@ -19,11 +19,11 @@ func (p *Pod) addURLs(file string) error {
 	}
 	urls := func(m *restore.Peer) error {
 		if m.PeerURLs = restore.URLsOf(m.Name, p.Job.Members, voters); len(m.PeerURLs) == 0 {
-			return fmt.Errorf("%w: the peer URLs of %s do not follow from the members in the snapshot: %v", ErrFinal, m.Name, voters)
+			return fmt.Errorf("%w: the peer URLs of %s cannot be derived from the members in the snapshot: %v", ErrFinal, m.Name, voters)
 		}
 		for _, u := range m.PeerURLs {
 			if restore.Foreign(u, m.Name, p.Job.Namespace, p.Job.Service) {
-				return fmt.Errorf("%w: the snapshot is of another cluster, with members %v", ErrFinal, voters)
+				return fmt.Errorf("%w: the snapshot belongs to another cluster, with members %v", ErrFinal, voters)
 			}
 		}
 		if len(m.Advertised) > 0 {

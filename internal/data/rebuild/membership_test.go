@@ -50,9 +50,9 @@ func database(t *testing.T, members []restore.Peer, revisions ...int64) string {
 func TestAnotherCluster(t *testing.T) {
 	for _, c := range []struct{ name, url, words string }{
 		{"main-1", "https://main-1.main-peer.etcd.svc:2380", ""},
-		{"other-1", "https://other-1.other-peer.etcd.svc:2380", "is of another cluster"},
-		{"main-1", "https://main-1.main-peer.test.svc:2380", "is of another cluster"},
-		{"main-1", "https://10.0.0.1:2380", "do not follow"},
+		{"other-1", "https://other-1.other-peer.etcd.svc:2380", "belongs to another cluster"},
+		{"main-1", "https://main-1.main-peer.test.svc:2380", "belongs to another cluster"},
+		{"main-1", "https://10.0.0.1:2380", "cannot be derived"},
 	} {
 		p := &Pod{Job: restore.Job{Member: restore.Peer{Name: "main-0"}, Members: []restore.Peer{{Name: "main-0"}, {Name: "main-1"}}, Namespace: "etcd", Service: "main-peer"}}
 		err := p.addURLs(database(t, []restore.Peer{{Name: c.name, PeerURLs: []string{c.url}}}))

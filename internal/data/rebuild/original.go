@@ -13,7 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// originalOf reads what a database says of its cluster. Restoring it replaces all of that.
+// originalOf reads the revision and membership of the cluster that wrote a database. A restore replaces both.
 func originalOf(file string) (o restore.Original, err error) {
 	if o.Revision, err = revisionOf(file); err != nil {
 		return o, err
@@ -55,7 +55,7 @@ func originalOf(file string) (o restore.Original, err error) {
 	return o, nil
 }
 
-// knownIDs are as many as a pod's result has room for, those of the members first.
+// knownIDs returns as many IDs as fit into a pod's result, starting with the IDs of the current members.
 func knownIDs(members []etcd.Member, others []etcd.ID) (ids []string) {
 	for _, m := range members {
 		ids = append(ids, m.ID.String())

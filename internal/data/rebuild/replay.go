@@ -13,17 +13,18 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 )
 
-// Source is a stopped member's data, and what applies its log.
+// Source names a stopped member's data, and the program that applies its WAL.
 type Source struct {
 	datadir.Paths
 	// Etcd is the etcd program of the member's own minor version.
 	Etcd string
-	// Work is a directory for a copy of the data. What is in it is deleted.
+	// Work is a directory for a copy of the data. Existing contents are deleted.
 	Work string
 }
 
-// Replay makes a database in the work directory with every write that the log of sound data holds, also those that the member does not know to be
-// committed: a write is acknowledged when a quorum has it in its logs, and each member learns of that later.
+// Replay builds a database in the work directory from intact data. The database has every write in the WAL, including writes that the
+// member does not know to be committed. These are needed because a write is acknowledged as soon as a quorum has logged it, and each member
+// learns of the commit only later.
 func Replay(ctx context.Context, s Source) (Database, error) {
 	found, err := datadir.Sanity(ctx, s.Paths)
 	if err != nil {

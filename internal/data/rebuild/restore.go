@@ -19,7 +19,7 @@ import (
 // Member is a member of the new cluster.
 type Member struct {
 	Name string
-	// PeerURLs are those that it advertises.
+	// PeerURLs are the URLs that the member advertises.
 	PeerURLs []string
 }
 
@@ -27,31 +27,31 @@ type Member struct {
 type Target struct {
 	datadir.Paths
 	Member
-	// Members are all of the new cluster.
+	// Members lists all members of the new cluster.
 	Members []Member
-	// Token distinguishes the new cluster from all others: it must be fresh.
+	// Token distinguishes the new cluster from all others, and must not have been used before.
 	Token string
 	// Etcdutl is the program of the member's own minor version.
 	Etcdutl string
-	// Published is the highest revision that clients or backups can know. 0: that of the snapshot.
+	// Published is the highest revision that clients or backups can have seen. Zero means the snapshot's revision.
 	Published int64
 }
 
 // Database is a copy of a member's database, on the new volume.
 type Database struct {
 	File string
-	// Of is the member that has written it. 0: unknown.
+	// Of is the member that wrote the database, or 0 if that member is unknown.
 	Of etcd.ID
-	// Unalarmed says that this member had no alarm CORRUPT.
+	// Unalarmed is true if that member is known to have had no CORRUPT alarm.
 	Unalarmed bool
-	// Bare says that it was given as a snapshot, and had no checksum.
+	// Bare is true if the database was given as a snapshot, but had no checksum.
 	Bare bool
 }
 
-// stagingDir is where data is made, in the data directory. It appears in its place complete or not at all.
+// stagingDir is the subdirectory of the data directory in which the data is built, so that only complete data appears in the final place.
 const stagingDir = ".restoring"
 
-// Restore creates the data of the first member of a new cluster. It changes the database, and moves it.
+// Restore creates the data of the first member of a new cluster. The database is modified and moved.
 func Restore(ctx context.Context, from Database, t Target) error {
 	last, err := revisionOf(from.File)
 	if err != nil {
@@ -70,7 +70,8 @@ func Restore(ctx context.Context, from Database, t Target) error {
 	return t.place(staging, from.File)
 }
 
-// Replicate creates the data of a further member from a copy of the first one's database, which it moves. New members differ only in their logs.
+// Replicate creates the data of another member from a copy of the first member's database, and moves that copy. New members differ only in
+// their WALs.
 func Replicate(ctx context.Context, database string, t Target) error {
 	staging, err := t.stage(ctx, database)
 	if err != nil {
@@ -79,8 +80,8 @@ func Replicate(ctx context.Context, database string, t Target) error {
 	return t.place(staging, database)
 }
 
-// stage runs etcdutl on the outline of a database to create the member's data, and returns its directory. On the full database etcdutl would write a
-// whole copy, to change a few entries.
+// stage runs etcdutl on the outline of a database to create the member's data, and returns the staging directory. On the full database,
+// etcdutl would write a complete copy just to change a few entries.
 func (t *Target) stage(ctx context.Context, database string, flags ...string) (string, error) {
 	staging := filepath.Join(t.Data, stagingDir)
 	if err := os.RemoveAll(staging); err != nil {
@@ -106,7 +107,8 @@ func (t *Target) stage(ctx context.Context, database string, flags ...string) (s
 	return staging, nil
 }
 
-// place moves the staged data, with that database, to where etcd expects it. The database comes last: without it etcd has no data.
+// place moves the staged data and the database to where etcd expects them. The database is placed last, because etcd has no data until
+// then.
 func (t *Target) place(staging, database string) error {
 	member := filepath.Join(staging, "member")
 	err := os.Rename(database, databaseIn(staging))
@@ -129,7 +131,7 @@ func (t *Target) place(staging, database string) error {
 	return nil
 }
 
-// moveLog moves a log to another volume, whose root the directory may be.
+// moveLog moves a WAL to another volume. The target directory may be the root of that volume.
 func moveLog(from, to string) error {
 	old, err := filepath.Glob(filepath.Join(to, "*.wal"))
 	for _, file := range old {

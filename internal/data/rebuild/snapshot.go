@@ -21,10 +21,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// receivedFile, in the data directory, has the restore's token once the snapshot file has arrived, and then why it could not be restored.
+// receivedFile is a file in the data directory that is written when the snapshot file has arrived. The file contains the restore's token,
+// followed by the reason why the snapshot could not be restored.
 const receivedFile = ".received"
 
-// OwnerError says that the pod's user may not read a snapshot, and which user may.
+// OwnerError means that the pod's user lacks permission to read a snapshot. Owner is the user who has that permission.
 type OwnerError struct {
 	error
 	Owner int64
@@ -32,8 +33,8 @@ type OwnerError struct {
 
 func (e *OwnerError) Unwrap() error { return e.error }
 
-// snapshot puts the database of the snapshot into the work directory. A checksum proves only that the file is what the member has read from its disk, and
-// bbolt panics at damaged pages, so all are checked before anything opens it.
+// snapshot puts the snapshot's database into the work directory. All pages are checked before anything opens the database, because bbolt
+// panics on damaged pages. The checksum proves only that the file equals what the member read from its disk.
 func (p *Pod) snapshot(ctx context.Context, work string) (d Database, err error) {
 	d.File = filepath.Join(work, "snapshot.db")
 	get := p.receive
@@ -55,12 +56,12 @@ func (p *Pod) snapshot(ctx context.Context, work string) (d Database, err error)
 	}
 	_, err = datadir.CheckFile(ctx, d.File)
 	if corrupt := (*datadir.CorruptError)(nil); errors.As(err, &corrupt) {
-		return d, fmt.Errorf("%w: the snapshot is damaged: %s: restore another one", ErrFinal, corrupt.Detail)
+		return d, fmt.Errorf("%w: the snapshot is damaged: %s. Restore another snapshot", ErrFinal, corrupt.Detail)
 	}
 	return d, err
 }
 
-// copySnapshot copies the snapshot on the claim. The Job that saves them there asks no member with alarm CORRUPT.
+// copySnapshot copies the snapshot from the PVC. The Job that saves snapshots there never uses a member with a CORRUPT alarm.
 func (p *Pod) copySnapshot(ctx context.Context, file string) (unalarmed bool, err error) {
 	kept, err := p.findSnapshot(ctx)
 	if err != nil {
@@ -73,7 +74,7 @@ func (p *Pod) copySnapshot(ctx context.Context, file string) (unalarmed bool, er
 	return snapshots.SavedByJob(cmp.Or(name, kept)), copyFile(ctx, kept, file)
 }
 
-// findSnapshot returns the snapshot on the claim, if the pod may read it.
+// findSnapshot returns the path of the snapshot on the PVC, and fails if the pod cannot read the snapshot.
 func (p *Pod) findSnapshot(ctx context.Context) (string, error) {
 	path := filepath.Join(p.Old, restore.ArchiveDir, filepath.Join("/", p.Job.Path))
 	kept, err := snapshots.Find(ctx, path, p.Job.Cluster)
@@ -88,8 +89,8 @@ func (p *Pod) findSnapshot(ctx context.Context) (string, error) {
 	if !errors.Is(err, fs.ErrPermission) {
 		return "", err
 	}
-	err = fmt.Errorf("%w: make the snapshot readable for etcd's user, %d", err, os.Geteuid())
-	// What denies it is the last part of the path that can be seen.
+	err = fmt.Errorf("%w. Make the snapshot readable for etcd's user, %d", err, os.Geteuid())
+	// The last visible element of the path is the one that denies access.
 	for ; strings.HasPrefix(path, p.Old); path = filepath.Dir(path) {
 		if info, hidden := os.Stat(path); hidden == nil {
 			if owner, ok := info.Sys().(*syscall.Stat_t); ok && int(owner.Uid) != os.Geteuid() {
@@ -101,7 +102,7 @@ func (p *Pod) findSnapshot(ctx context.Context) (string, error) {
 	return "", err
 }
 
-// Fetch copies the snapshot on the claim to a directory of the pod, so that another user can read it.
+// Fetch copies the snapshot from the PVC to a directory of the pod, so that another user can read the snapshot.
 func (p *Pod) Fetch(ctx context.Context, dir string) error {
 	kept, err := p.findSnapshot(ctx)
 	if owner := (*OwnerError)(nil); errors.As(err, &owner) {
@@ -114,12 +115,13 @@ func (p *Pod) Fetch(ctx context.Context, dir string) error {
 	if err := copyFile(ctx, kept, file); err != nil {
 		return err
 	}
-	// A link, because the file's name says who has saved it.
+	// Use a link, because the file's own name shows whether the Job saved the snapshot.
 	link := filepath.Join(dir, restore.FetchedFile)
 	return errors.Join(os.Chmod(file, 0o644), os.RemoveAll(link), os.Symlink(filepath.Base(file), link))
 }
 
-// receive waits for the snapshot file. It is sent only once, so a container that was restarted after it had arrived fails.
+// receive waits for the snapshot file. The file is sent only once, so receive fails in a container that restarted after the file had
+// arrived.
 func (p *Pod) receive(ctx context.Context, file string) (unalarmed bool, err error) {
 	if why, received := p.received(); received {
 		return false, errors.New(why)
@@ -131,7 +133,7 @@ func (p *Pod) receive(ctx context.Context, file string) (unalarmed bool, err err
 	if unalarmed, err = transfer.Receive(ctx, listener, file); err != nil {
 		return false, err
 	}
-	const killed = "the container has ended while it restored the snapshot file: give it more memory if it was killed, and run the command again"
+	const killed = "the container exited while restoring the snapshot file. If the container was killed, give it more memory. Then run the command again"
 	return unalarmed, errors.Join(p.noteReceived(killed), p.checkRoom())
 }
 
@@ -148,7 +150,7 @@ func (p *Pod) received() (why string, ok bool) {
 	return strings.CutPrefix(string(text), p.Job.Token+"\n")
 }
 
-// final makes any failure after the file's arrival final, and keeps it for the container's next start.
+// final wraps any failure after the file's arrival in ErrFinal, and stores the message for the container's next start.
 func (p *Pod) final(err error) error {
 	if _, received := p.received(); err == nil || !received {
 		return err
@@ -160,7 +162,8 @@ func (p *Pod) final(err error) error {
 	return fmt.Errorf("%w: %w", ErrFinal, err)
 }
 
-// removeChecksum verifies a snapshot, and makes a database of it. bare: it has none, as a copy of member/snap/db, and only its pages can be checked.
+// removeChecksum verifies and removes the checksum of a snapshot, which leaves a database. The result bare is true if the file has no
+// checksum, like a copy of member/snap/db. Only the pages of such a file can be checked.
 func removeChecksum(file string) (bare bool, err error) {
 	f, err := os.Open(file)
 	if err != nil {

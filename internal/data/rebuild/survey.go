@@ -23,7 +23,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Survey reads the data of the only member on the volumes below a directory, and judges it. It changes nothing.
+// Survey reads and checks the data of the only member on the volumes below a directory. Nothing is changed.
 func Survey(ctx context.Context, root string) restore.Found {
 	found := surveyMember(ctx, root)
 	found.Blank = isBlank(root, &found)
@@ -78,7 +78,7 @@ func surveyMember(ctx context.Context, root string) restore.Found {
 	if found.Removed = slices.Contains(s.Removed, s.MemberID); found.Removed {
 		found.Term, found.Index = cmp.Or(s.ConsistentTerm, s.Term), s.ConsistentIndex // Replay takes only its database
 	} else if s.LastIndex > s.ConsistentIndex {
-		// The entries to apply are copied, too. Room has one segment.
+		// The entries to apply are copied, too. restore.Room already includes one segment.
 		needed += int64(len(segments(paths))-1) * wal.SegmentSizeBytes
 		found.Unapplied = int64(s.LastIndex - s.ConsistentIndex)
 	}
@@ -123,8 +123,8 @@ func addMembers(found *restore.Found, members []etcd.Member, self etcd.ID) {
 	}
 }
 
-// peek reads locked data. An etcd that has started without a quorum answers no request, and one that fails on corrupt data also holds the lock
-// until it exits. Data that changes while it is read can look corrupt, but not twice in the same place.
+// peek reads locked data. An etcd that has started without quorum responds to no request, and an etcd that fails on corrupt data also keeps
+// the lock until it exits. Data that changes during a read can look corrupt, but not twice in the same place.
 func peek(ctx context.Context, paths datadir.Paths) (*datadir.Survey, error) {
 	s, first := datadir.Peek(ctx, paths)
 	if first == nil {
@@ -137,7 +137,7 @@ func peek(ctx context.Context, paths datadir.Paths) (*datadir.Survey, error) {
 	return s, err
 }
 
-// layoutOf is where the data is below the root.
+// layoutOf returns the data's paths relative to the root.
 func layoutOf(root string, p datadir.Paths) restore.Layout {
 	below := func(path string) string {
 		return strings.TrimPrefix(strings.TrimPrefix(path, filepath.Clean(root)), "/")
@@ -154,7 +154,8 @@ func pathsOf(root string, l restore.Layout) datadir.Paths {
 	return p
 }
 
-// capacity is the size of the volume with a directory. If it can't be read, the pod that makes the new data finds out whether there is room.
+// capacity returns the size of the volume that contains a directory, or the largest value if the size is unreadable. In that case, the pod
+// that creates the new data checks the free space.
 func capacity(dir string) int64 {
 	var fs syscall.Statfs_t
 	if syscall.Statfs(dir, &fs) != nil {
@@ -163,13 +164,13 @@ func capacity(dir string) int64 {
 	return int64(fs.Blocks) * int64(fs.Bsize)
 }
 
-// segments are the files of the log.
+// segments returns the files of the WAL.
 func segments(p datadir.Paths) []string {
 	files, _ := filepath.Glob(filepath.Join(p.WALDir(), "*.wal"))
 	return files
 }
 
-// written is when the log was last written to.
+// written returns the time of the last write to the WAL.
 func written(p datadir.Paths) (last time.Time) {
 	for _, file := range segments(p) {
 		if info, err := os.Stat(file); err == nil && info.ModTime().After(last) {

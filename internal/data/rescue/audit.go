@@ -13,8 +13,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 )
 
-// audit looks for writes that a database should have and has not. The WAL has requests and not their results, so it goes back through the entries
-// that the database has applied, and evaluates each against the keys as they were then.
+// audit looks for writes that are missing from a database. The WAL contains requests, but not their results. So the audit goes backwards
+// through the entries that the database has applied, and evaluates each entry against the keys as they were at that time.
 type audit struct {
 	*requests
 	keys *keyspace
@@ -23,19 +23,22 @@ type audit struct {
 	denial denial
 	visits int
 
-	// possible has the revisions that the cluster can have had after the next entry to visit, each with the number of later writes that must have
-	// been denied. There are several because a request that is repeated succeeds only once. Nil: the revisions are not followed further.
+	// possible contains the revisions that the cluster may have had after the next entry to visit. Each revision maps to the number of
+	// later writes that must have been denied. There can be several revisions, because a repeated request succeeds only once. The map is
+	// nil when the revisions are no longer followed.
 	possible map[int64]int
-	// guessing says that the true revision may have been dropped from them.
+	// guessing is true if the real revision may have been dropped from possible.
 	guessing bool
 
-	// changed are the keys that a visited entry may have brought to their last state, and deleted the ranges. expired says that a lease was revoked
-	// whose keys may be older than the run. All other keys were then as they are at the end, which is known also of compacted revisions.
+	// changed contains the keys that a visited entry may have brought to their final state, and deleted contains the deleted ranges.
+	// expired is true if a lease was revoked whose keys may be older than the run. All other keys already had their final state, which is
+	// known even for compacted revisions.
 	changed map[string]bool
 	deleted map[keyRange]bool
 	expired bool
 
-	// misfit is the last entry that does not fit the revisions, and below the revision that was reached there. 0: none.
+	// misfit is the last entry that does not match the revisions, or 0 if all entries match. below is the revision that the audit had
+	// reached there.
 	misfit uint64
 	below  int64
 	// unapplied is the first entry whose write the last revision lacks, and undeleted has the keys that such entries delete.
@@ -43,7 +46,7 @@ type audit struct {
 	undeleted map[string]bool
 	// unwritten has the keys that may lack a put of a visited entry.
 	unwritten map[string]bool
-	// excused counts the writes that the database lacks and that etcd may have denied. gaveUp is an entry that was too ambiguous to go on.
+	// excused counts the missing writes that etcd may have denied. gaveUp is the entry at which the audit became too ambiguous to continue.
 	excused int
 	gaveUp  uint64
 }
@@ -67,7 +70,7 @@ func (d *Data) audit(ctx context.Context, keys *keyspace) (*audit, error) {
 	})
 }
 
-// followRevisions steps back over an entry, which has either made the revision after it, or changed nothing.
+// followRevisions steps back over an entry. The entry has either created the following revision, or changed nothing.
 func (a *audit) followRevisions(index uint64, r *pb.InternalRaftRequest) {
 	oldest := max(1, a.keys.CompactRevision)
 	if _, reached := a.possible[oldest]; a.possible == nil || (reached && index < a.compactions[oldest]) {
@@ -84,7 +87,7 @@ func (a *audit) followRevisions(index uint64, r *pb.InternalRaftRequest) {
 		denied, records := a.possible[revision], a.keys.Of(revision)
 		if revision > oldest && a.effectOf(r, index, revision-1, nil).makes(records) {
 			allow(revision-1, denied)
-			// No earlier entry can have made it, unless that is older than the run, and nothing was written since.
+			// No earlier entry can have created this revision, unless that entry is older than the run and nothing was written since.
 			if slices.ContainsFunc(records, func(r *backend.Record) bool { return a.writerOf(r) == index }) {
 				a.guessing = len(between(a.dated, a.first, index-1)) < mostPossible
 				break
@@ -110,7 +113,7 @@ func (a *audit) followRevisions(index uint64, r *pb.InternalRaftRequest) {
 	}
 }
 
-// followKeys steps back over an entry, which can't have written a key that has not changed since before it.
+// followKeys steps back over an entry. The entry cannot have written a key that was last changed before the entry.
 func (a *audit) followKeys(index uint64, r *pb.InternalRaftRequest) {
 	operations(r, func(p *pb.PutRequest) {
 		switch key := string(p.GetKey()); {
@@ -149,7 +152,7 @@ func (a *audit) unchanged(key string) bool {
 	return !a.expired && a.neverDeleted(key)
 }
 
-// neverDeleted says of a missing key that no visited entry can have deleted it, unless it had a lease before.
+// neverDeleted reports whether no visited entry can have deleted a missing key, provided that the key had no lease before.
 func (a *audit) neverDeleted(key string) bool {
 	return !a.changed[key] && !a.leased[a.keyHash(key)] && !a.mayBeInDeletedRange(key)
 }
@@ -171,7 +174,7 @@ func (a *audit) affectedKeys() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(a.unwritten)), func(key string) bool { return a.undeleted[key] })
 }
 
-// flaw says what the database lacks. Empty: nothing is known.
+// flaw describes what the database lacks. It returns an empty string if nothing is known to be missing.
 func (a *audit) flaw() string {
 	if own := a.keys.flaw(); own != "" {
 		return own

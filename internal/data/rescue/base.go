@@ -22,10 +22,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// Method says how a base was got out of a database that can't be used as it is.
+// Method says how a base was recovered from a database that cannot be used directly.
 type Method string
 
-// The methods. The last three can lose data.
+// These are the recovery methods. The last three can lose data.
 const (
 	WithoutFreelist Method = "WithoutFreelist"
 	PreviousCommit  Method = "PreviousCommit"
@@ -44,15 +44,15 @@ var methodNames = map[Method]string{
 type Base struct {
 	Kind Kind
 	Path string
-	// Method is empty for a file as it is.
+	// Method is empty if the file is used unchanged.
 	Method Method
 	State  State
-	// Why it is not sound.
+	// Why is the reason why the state is not Sound.
 	Why string
-	// Contents are what can be read of it.
+	// Contents is the readable part of the database.
 	*backend.Contents
 
-	// file has the pages: Path, or what was unpacked from it. pages is nil without a meta page.
+	// file is the open file at Path, or the file that was unpacked from Path. pages is nil if no meta page is valid.
 	file   *os.File
 	size   int64
 	pages  *boltfile.File
@@ -60,7 +60,7 @@ type Base struct {
 
 	fit   fit
 	audit *audit
-	// losses are those of the method.
+	// losses lists the losses that the recovery method causes.
 	losses []string
 	// replaced says that a better base was made from this one.
 	replaced bool
@@ -71,7 +71,7 @@ type Base struct {
 	indexInName uint64
 }
 
-// Name is how a sentence calls the base.
+// Name describes the base as a noun phrase for messages.
 func (b *Base) Name() string {
 	if b.Kind == Nothing {
 		return "an empty database"
@@ -79,7 +79,8 @@ func (b *Base) Name() string {
 	return methodNames[b.Method] + "the " + strings.ToLower(string(b.Kind)) + " " + b.Path
 }
 
-// Differs says how a sound base contradicts itself, the log or the snapshot. Empty: it does not.
+// Differs describes how a base with intact pages contradicts itself, the WAL or the snapshot. It returns an empty string if there is no
+// contradiction.
 func (b *Base) Differs() string { return b.fit.differs }
 
 // HasWrongContents reports whether the pages of a member's database are well-formed, but writes are missing or altered.
@@ -93,7 +94,7 @@ func (b *Base) Keys() int { return len(newKeyspace(b.Contents).current()) }
 // flawless says that nothing is known to be wrong with the base.
 func (b *Base) flawless() bool { return b.State == Sound && b.fit.differs == "" && len(b.losses) == 0 }
 
-// version is the minor version that the members had agreed on. Empty: none yet.
+// version returns the minor version that the members had agreed on, or an empty string if they had not agreed yet.
 func (b *Base) version() string { return safety.Minor(string(b.Buckets[bucketCluster][keyVersion])) }
 
 func (b *Base) corrupt(detail string) error {
@@ -158,7 +159,7 @@ func (b *Base) read(ctx context.Context) (err error) {
 	return cmp.Or(b.Damage, b.Freelist, sum.Wait())
 }
 
-// hasChecksum says that checksums cover all that a result has from this base and the WAL.
+// hasChecksum reports whether checksums cover all data that a result takes from this base and the WAL.
 func (b *Base) hasChecksum() bool {
 	return b.Kind == Nothing || (b.Kind == Snapshot && snapfile.HasChecksum(b.size))
 }
@@ -172,7 +173,7 @@ func (b *Base) derive(m Method, c *backend.Contents) *Base {
 	return derived
 }
 
-// judge holds a sound base against itself, the WAL and the snapshot.
+// judge checks that a base with intact pages is consistent with itself, the WAL and the snapshot.
 func (d *Data) judge(ctx context.Context, b *Base) (err error) {
 	if b.State != Sound || b.audit != nil {
 		return nil
@@ -184,7 +185,7 @@ func (d *Data) judge(ctx context.Context, b *Base) (err error) {
 	b.fit.differs = cmp.Or(b.fit.differs, b.audit.flaw())
 	if s := d.snapshot; s != nil && s.fit.proven && b.fit.differs == "" {
 		if what := d.disagreement(s.Contents, b); what != "" {
-			b.fit.differs = "its " + what + " is not the snapshot's"
+			b.fit.differs = "its " + what + " differs from the snapshot"
 		}
 	}
 	if b.HasWrongContents() {
@@ -193,7 +194,7 @@ func (d *Data) judge(ctx context.Context, b *Base) (err error) {
 	return nil
 }
 
-// disagreement names something that differs between a base and another database of its history. Empty: nothing does.
+// disagreement names a difference between a base and another database of the same history. It returns an empty string if there is none.
 func (d *Data) disagreement(other *backend.Contents, b *Base) string {
 	earlier, later := other, b.Contents
 	if cmp.Or(cmp.Compare(earlier.ConsistentIndex, later.ConsistentIndex), cmp.Compare(earlier.Revision, later.Revision)) > 0 {
@@ -201,7 +202,7 @@ func (d *Data) disagreement(other *backend.Contents, b *Base) string {
 	}
 	logged := earlier == other && b.audit.first <= earlier.ConsistentIndex+1
 	what := ""
-	// Without a compaction in between, the later one has only added records. That saves a second index of all keys.
+	// Without a compaction in between, the later database has only added records. This shortcut avoids a second index of all keys.
 	if !slices.EqualFunc(earlier.Records, later.UpTo(earlier.Revision), (*backend.Record).Equal) {
 		keys := map[*backend.Contents]*keyspace{b.Contents: b.audit.keys, other: newKeyspace(other)}
 		what = disagreement(keys[earlier], keys[later], func(key string) bool { return logged && b.audit.neverDeleted(key) })

@@ -22,7 +22,7 @@ const (
 	keyAuthRevision = "authRevision"
 )
 
-// get returns a copy of a value. Nil: there is none.
+// get returns a copy of a value, or nil if the key does not exist.
 func get(tx *bbolt.Tx, bucket, key string) []byte {
 	if b := tx.Bucket([]byte(bucket)); b != nil {
 		return slices.Clone(b.Get([]byte(key)))
@@ -30,7 +30,7 @@ func get(tx *bbolt.Tx, bucket, key string) []byte {
 	return nil
 }
 
-// put sets a value, or deletes it if that is nil.
+// put sets a value. A nil value deletes the key.
 func put(tx *bbolt.Tx, bucket, key string, value []byte) error {
 	b, err := tx.CreateBucketIfNotExists([]byte(bucket))
 	switch {
@@ -42,7 +42,7 @@ func put(tx *bbolt.Tx, bucket, key string, value []byte) error {
 	return b.Put([]byte(key), value)
 }
 
-// applied is the last entry of the log that a database has.
+// applied returns the last WAL entry that a database has applied.
 func applied(tx *bbolt.Tx) uint64 {
 	if value := get(tx, backend.BucketMeta, backend.MetaIndex); len(value) == 8 {
 		return binary.BigEndian.Uint64(value)

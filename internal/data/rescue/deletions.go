@@ -10,25 +10,27 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// Deletion is a request to delete keys, or several that are close to each other. A transaction may have failed, and a range may have been empty.
+// Deletion is one request to delete keys, or a group of nearby requests. A request may have deleted nothing, because a transaction can fail
+// and a range can be empty.
 type Deletion struct {
 	// Index and Last are the first and the last entry.
 	Index, Last uint64
 	Requests    int
-	// Kind is Key, Prefix, Range, Lease, or Keys for several with a prefix.
+	// Kind is Key, Prefix, Range or Lease. For several single keys with a common prefix, Kind is Keys.
 	Kind string
-	// Key is the key, the prefix, or the beginning of a range. End is that of a range; empty: it has none.
+	// Key is the key, the prefix, or the beginning of a range. End is the end of a range, and is empty if the range is unbounded.
 	Key, End string
 }
 
 // near is how many entries may lie between two deletions of one group.
 const near = 100
 
-// Deletions lists those of the log. With group, single keys below one directory are one row: Kubernetes deletes each object by itself.
+// Deletions lists the deletions in the WAL. If group is true, single keys in the same directory are merged into one row, because Kubernetes
+// deletes each object separately.
 func (d *Data) Deletions(ctx context.Context, group bool) ([]Deletion, error) {
 	var all []Deletion
 	open := map[[2]string]int{}  // the last row of a kind and a directory
-	leased := map[int64]string{} // what the keys of a lease begin with, as far as the log has them
+	leased := map[int64]string{} // the common prefix of each lease's keys in the WAL
 	add := func(next Deletion) {
 		at := [2]string{next.Kind, directory(next.Key)}
 		if i, found := open[at]; found && next.Index-all[i].Last <= near {
@@ -82,7 +84,8 @@ func deletionOf(index uint64, r *pb.DeleteRangeRequest) Deletion {
 // directory is a key up to its last slash.
 func directory(key string) string { return key[:strings.LastIndexByte(key, '/')+1] }
 
-// shared is the key, or the directory that it has in common with the lease's other keys.
+// shared returns the directory that a key has in common with the lease's other keys. If the lease has no other keys, the result is the key
+// itself.
 func shared(leased map[int64]string, lease int64, key string) string {
 	prefix, found := leased[lease]
 	if !found || prefix == key {

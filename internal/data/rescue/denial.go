@@ -12,9 +12,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 )
 
-// denial tells the requests that authentication or an alarm can have denied, among those that a database has applied.
+// denial determines which of a database's applied requests may have been denied by authentication or by an alarm.
 type denial struct {
-	// until is the last entry at which an alarm may have been raised, or authentication may have been other than in the database.
+	// until is the last entry at which an alarm may have been active, or authentication may have differed from the setting in the database.
 	until uint64
 	// With authentication, only the users with role root are sure to be allowed, and only with a token of the current authRevision.
 	authenticates bool

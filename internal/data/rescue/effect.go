@@ -10,17 +10,18 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 )
 
-// effect is what a request does to the keys at one revision. It only judges a database: results are always made by etcd itself.
+// effect is what a request does to the keys at one revision. Effects are used only to check a database. The rescued data is always produced
+// by etcd itself.
 type effect struct {
 	*audit
 	index    uint64
 	revision int64
-	// known says whether the revision shows a key as the request found it. Nil: it does for all.
+	// known reports whether the revision shows a key in the state that the request saw. If known is nil, that is true for all keys.
 	known func(key string) bool
 
 	// changes has the put of each key, or nil for its deletion.
 	changes map[string]*pb.PutRequest
-	// undecided says that the request may have done anything, and mayFail that it may have done nothing instead.
+	// undecided is true if the request may have done anything. mayFail is true if the request may have done nothing instead of the changes.
 	undecided, mayFail bool
 }
 
@@ -83,7 +84,7 @@ func (e *effect) apply(put *pb.PutRequest, del *pb.DeleteRangeRequest, txn *pb.T
 			branch = txn.GetFailure()
 		}
 		for _, op := range branch {
-			e.mayFail = e.mayFail || op.GetRequestRange().GetRevision() != 0 // it may be compacted
+			e.mayFail = e.mayFail || op.GetRequestRange().GetRevision() != 0 // The revision may be compacted.
 			e.apply(op.GetRequestPut(), op.GetRequestDeleteRange(), op.GetRequestTxn())
 		}
 	}
@@ -116,7 +117,7 @@ func (e *effect) holdsFor(c *pb.Compare, kv *backend.Record) bool {
 		order = cmp.Compare(kv.Lease, c.GetLease())
 	case pb.Compare_VALUE:
 		order = cmp.Compare(kv.Value, backend.Sum(c.GetValue()))
-		e.undecided = e.undecided || c.GetResult() == pb.Compare_GREATER || c.GetResult() == pb.Compare_LESS // hashes have another order
+		e.undecided = e.undecided || c.GetResult() == pb.Compare_GREATER || c.GetResult() == pb.Compare_LESS // Hashes do not preserve order.
 	}
 	switch c.GetResult() {
 	case pb.Compare_EQUAL:
@@ -131,10 +132,10 @@ func (e *effect) holdsFor(c *pb.Compare, kv *backend.Record) bool {
 	return true
 }
 
-// writes says that the request makes a revision, unless it is denied.
+// writes reports whether the request creates a revision, unless the request is denied.
 func (e *effect) writes() bool { return len(e.changes) > 0 && !e.undecided && !e.mayFail }
 
-// makes says that the request can have made the records of a revision.
+// makes reports whether the request may have created the records of a revision.
 func (e *effect) makes(records []*backend.Record) bool {
 	left := map[string]*backend.Record{}
 	for _, r := range records {
@@ -146,7 +147,7 @@ func (e *effect) makes(records []*backend.Record) bool {
 	return len(records) > 0 && (same || e.undecided)
 }
 
-// gives says that a put can have made a record of its key.
+// gives reports whether a put may have created a record of its key.
 func gives(put *pb.PutRequest, r *backend.Record) bool {
 	return r != nil && !r.Tombstone && (put.GetIgnoreValue() || backend.Sum(put.GetValue()) == r.Value)
 }

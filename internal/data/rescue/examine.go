@@ -1,9 +1,11 @@
-// Package rescue gets the data out of a member's directory that etcd can't start with, or as it was before a mistake. Any sound database of a cluster,
-// plus the log after the last entry that it has applied, gives the whole state.
+// Package rescue recovers the data from a member's directory that etcd cannot start with, or recovers the state before a mistake. Any
+// intact database of a cluster gives the complete state, if the WAL continues after the database's last applied entry.
 //
-// Examine judges the databases and the log, holds them against each other, and gets what it can out of a damaged database.
-// Plan chooses the database to begin with, the base, and says what the result will lack. Save has etcd itself apply the entries to a copy.
-// The directory is only read, and nothing is taken from a page or a record that fails its check.
+// Examine checks the databases and the WAL, compares them with each other, and recovers as much as possible from a damaged database. Plan
+// chooses the database to begin with, which is called the base, and lists what the result will lack. Save lets etcd itself apply the
+// entries to a copy.
+//
+// The directory is only read. Nothing is taken from a page or a record that fails its check.
 package rescue
 
 import (
@@ -31,9 +33,10 @@ import (
 type Source struct {
 	// Paths.Data may also be the directory "member" itself, under any name.
 	datadir.Paths
-	// Snapshot is a file of the same cluster. Empty: none.
+	// Snapshot is an optional snapshot file of the same cluster.
 	Snapshot string
-	// Trusted takes the user's word for that, where the snapshot neither shares a write with the log nor contradicts it.
+	// Trusted accepts the user's word that the snapshot belongs to the same cluster, if the snapshot neither shares a write with the WAL
+	// nor contradicts the WAL.
 	Trusted bool
 	// Scan also collects possibly deleted keys from the free pages of a damaged database, so that Data.Salvage can be offered.
 	Scan bool
@@ -44,14 +47,14 @@ type Kind string
 
 // The kinds of bases.
 const (
-	// Database is the member's own, or one that it has received from the leader.
+	// Database is the member's own database, or a database that the member has received from the leader.
 	Database Kind = "Database"
 	Snapshot Kind = "Snapshot"
 	// Nothing is the empty database with which a cluster begins.
 	Nothing Kind = "Nothing"
 )
 
-// State is that of a database or of the log.
+// State is the condition of a database or of the WAL.
 type State string
 
 // The states.
@@ -62,26 +65,26 @@ const (
 	Unknown State = "Unknown"
 )
 
-// Data is what was found. Until it is closed, no etcd can start with it.
+// Data is the result of Examine. etcd cannot start with the directory until Data is closed.
 type Data struct {
-	// Member is the directory with snap, and WAL that of the log.
+	// Member is the directory that contains snap. WAL is the directory of the WAL.
 	Member, WAL string
 	// Bases begin with the member's own database.
 	Bases []*Base
 	Log   *raftlog.Log
-	// NoStart is why etcd can't start with the directory. Empty: no reason is known.
+	// NoStart is the reason why etcd cannot start with the directory. It is empty if no reason is known.
 	NoStart string
-	// Survey is what etcd would start with. Nil: it would not, or that is unknown.
+	// Survey describes the data that etcd would start with. It is nil if etcd would not start, or if that is unknown.
 	Survey *datadir.Survey
 	// Salvage lets Plan take keys from free pages even if those keys may have been deleted. Only a person may set it.
 	Salvage bool
 
-	// named is the directory that was asked for.
+	// named is the directory that the caller specified.
 	named    string
 	trusted  bool
 	requests *requests
 	held     *bbolt.DB
-	// snapshot is the source's, if nothing contradicts it.
+	// snapshot is the source's snapshot. It is nil if there is none, or if the snapshot has a flaw.
 	snapshot *Base
 }
 
@@ -95,7 +98,7 @@ func (d *Data) Close() {
 	}
 }
 
-// Examine reads every page and every record. Damage is no error; data that is in use is refused.
+// Examine reads every page and every record. Damage does not cause an error. Examine refuses data that is in use.
 func Examine(ctx context.Context, s Source) (*Data, error) {
 	d, err := locate(s.Paths)
 	if err != nil {
@@ -106,7 +109,7 @@ func Examine(ctx context.Context, s Source) (*Data, error) {
 		d.Close()
 	}
 	if errors.Is(err, datadir.ErrLocked) || errors.Is(err, raftlog.ErrLocked) {
-		return nil, failure.Refusef("%s is in use by a running etcd: stop that, or copy the directory and name the copy", s.Data)
+		return nil, failure.Refusef("%s is in use by a running etcd. Stop that etcd, or copy the directory and run the command on the copy", s.Data)
 	}
 	if errors.Is(err, fs.ErrPermission) {
 		return nil, fmt.Errorf("%w: run the command as etcd's user, or as root", err)
@@ -136,12 +139,12 @@ func locate(p datadir.Paths) (*Data, error) {
 		return &Data{Member: filepath.Join(p.Data, "member"), WAL: p.WAL, named: p.Data}, nil
 	}
 	if below, _ := filepath.Glob(filepath.Join(p.Data, "*", "member")); len(below) > 0 {
-		return nil, fmt.Errorf("%s is no data directory of etcd: did you mean %s?", p.Data, filepath.Dir(below[0]))
+		return nil, fmt.Errorf("%s is not a data directory of etcd: did you mean %s?", p.Data, filepath.Dir(below[0]))
 	}
-	return nil, fmt.Errorf("%s has no data of etcd, neither member/snap nor member/wal: name etcd's --data-dir", p.Data)
+	return nil, fmt.Errorf("%s has no data of etcd, neither member/snap nor member/wal. Specify the directory that etcd uses as --data-dir", p.Data)
 }
 
-// exists is also true for what may not be looked at, so that reading it says why.
+// exists also returns true if permission is denied, so that the following read reports the reason.
 func exists(path string) bool {
 	_, err := os.Stat(path)
 	return !errors.Is(err, fs.ErrNotExist)
@@ -149,7 +152,7 @@ func exists(path string) bool {
 
 func (d *Data) examine(ctx context.Context, s Source) (err error) {
 	own := filepath.Join(d.Member, "snap", "db")
-	// A kubelet starts a crashing etcd again and again. bbolt's lock keeps that from writing, and other errors are found below.
+	// The kubelet keeps restarting a crashing etcd. bbolt's lock prevents that etcd from writing. Other errors are found below.
 	if d.held, err = backend.Open(own, backend.ReadOnly); errors.Is(err, bolterrors.ErrTimeout) {
 		return datadir.ErrLocked
 	}
@@ -190,16 +193,17 @@ func (d *Data) examine(ctx context.Context, s Source) (err error) {
 	return cmp.Or(d.recoverOwn(ctx, s.Scan), ctx.Err())
 }
 
-// askEtcdsReader finds what keeps etcd from starting although each part is sound, such as a database that is older than the log's last snapshot.
+// askEtcdsReader finds problems that prevent etcd from starting although each part is intact, such as a database that is older than the
+// WAL's last snapshot.
 func (d *Data) askEtcdsReader(ctx context.Context) {
 	if d.Bases[0].State != Sound || len(d.Log.Damage) > 0 {
 		return
 	}
 	paths := datadir.Paths{Data: filepath.Dir(d.Member), WAL: d.WAL}
-	if filepath.Base(d.Member) != "member" { // it was moved aside
+	if filepath.Base(d.Member) != "member" { // The directory was renamed.
 		linked, err := linkAsMember(d.Member)
 		defer os.RemoveAll(linked)
-		if paths.Data = linked; err != nil { // only the entries can be judged
+		if paths.Data = linked; err != nil { // Only the entries can be checked.
 			if run := d.Log.Around(d.Bases[0].ConsistentIndex); run.Last != d.Log.Last() {
 				d.NoStart = "the WAL does not continue the database"
 			}
@@ -218,7 +222,7 @@ func (d *Data) askEtcdsReader(ctx context.Context) {
 	}
 }
 
-// linkAsMember returns a temporary data directory that has only a link to a member's.
+// linkAsMember returns a temporary data directory that contains only a link named "member" to the given directory.
 func linkAsMember(member string) (dir string, err error) {
 	if member, err = filepath.Abs(member); err != nil {
 		return "", err
@@ -229,13 +233,13 @@ func linkAsMember(member string) (dir string, err error) {
 	return dir, os.Symlink(member, filepath.Join(dir, "member"))
 }
 
-// fromBeginning says that the log has all that the cluster has ever written.
+// fromBeginning reports whether the WAL contains everything that the cluster has ever written.
 func (d *Data) fromBeginning() bool {
 	return d.Log.Around(0).Last > 0 && !d.Log.Restored() && !d.requests.earlier && !d.seeded()
 }
 
-// seeded says that the log was begun on a database with keys, as after its predecessor was deleted: the database begins with keys that no entry
-// names, and ends with one of the log's, if that has any.
+// seeded reports whether the WAL was started on a database that already had keys, for example after the previous WAL was deleted. Such a
+// database begins with keys that no entry names. If the WAL has any writes, the database ends with a key from the WAL.
 func (d *Data) seeded() bool {
 	records := d.Bases[0].Records
 	if len(records) == 0 {
@@ -243,12 +247,12 @@ func (d *Data) seeded() bool {
 	}
 	logged := func(r *backend.Record) bool { return len(d.requests.touches[d.requests.keyHash(r.Key)]) > 0 }
 	continued := logged(records[len(records)-1]) || len(between(d.requests.writes, 0, d.Bases[0].ConsistentIndex)) == 0
-	// Some of the oldest may have been written again. A single one that no entry names may have a changed byte.
+	// Some of the oldest keys may have been written again. A single key that no entry names may just have a changed byte.
 	unlogged := slices.DeleteFunc(slices.Clone(records[:min(len(records), 100)]), logged)
 	return continued && (!logged(records[0]) || len(unlogged) > 1)
 }
 
-// LogState judges the log.
+// LogState returns the state of the WAL.
 func (d *Data) LogState() State {
 	switch {
 	case len(d.Log.Files) == 0:
@@ -259,7 +263,7 @@ func (d *Data) LogState() State {
 	return Sound
 }
 
-// Intact says that etcd can start with the directory, and that nothing is known to be wrong in it.
+// Intact reports whether etcd can start with the directory, and no damage is known.
 func (d *Data) Intact() bool { return d.Damage() == "" }
 
 // Damage is the first reason why the directory is not intact.
@@ -270,7 +274,7 @@ func (d *Data) Damage() string {
 		}
 	}
 	if d.LogState() != Sound {
-		return "the WAL in " + d.WAL + ": " + cmp.Or(strings.Join(d.Log.Damage, "; "), "it is missing")
+		return "the WAL in " + d.WAL + ": " + cmp.Or(strings.Join(d.Log.Damage, "; "), "the files are missing")
 	}
 	return d.NoStart
 }

@@ -10,18 +10,19 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 )
 
-// fit says whether a base and the log are one history. IDs, terms and indexes do not show that: a cluster that is bootstrapped again with the same
-// flags has the same ones. So the values in the base are compared with the puts in the entries that it has applied.
+// fit says whether a base and the WAL have the same history. IDs, terms and indexes do not prove that, because a cluster that is
+// bootstrapped again with the same flags repeats them. So the values in the base are compared with the puts in the entries that the base
+// has applied.
 type fit struct {
-	// values is how many the base has, old versions included, and matched how many of them were found in the log, in their order.
-	// confirmed is how many of the others the snapshot has, too, and wrong how many contradict either.
+	// values counts the values in the base, including old versions. matched counts the values that were found in the WAL in the right
+	// order. confirmed counts the other values that the snapshot also has. wrong counts the values that contradict the WAL or the snapshot.
 	values, matched, confirmed, wrong int
-	// altered is the first revision whose value the log contradicts. 0: none.
+	// altered is the first revision whose value the WAL contradicts, or 0 if there is none.
 	altered int64
-	// differs says how the two contradict each other. other: in so much that they are not one history.
+	// differs describes the contradiction. other is true if the base and the WAL differ so much that they have different histories.
 	differs string
 	other   bool
-	// proven says that they share a write, or that neither has any.
+	// proven is true if the base and the WAL share a write, or if neither has any write.
 	proven bool
 }
 
@@ -29,30 +30,34 @@ type fit struct {
 type comparison struct {
 	*requests
 	fit
-	// first is where the run of entries begins, and at the entry of the oldest revision that was matched so far, which is revision.
+	// first is the first entry of the current run. revision is the oldest revision that was matched so far, and at is the entry of that
+	// revision.
 	first, at uint64
 	revision  int64
 	compacted int64
-	// earlier are the runs before a gap, and crossed says that first is of one of those.
+	// earlier lists the runs before a gap. crossed is true if first belongs to such a run.
 	earlier []raftlog.Run
 	crossed bool
-	// mayDeny says that authentication or an alarm can have denied any request, and ofSnapshot that the base is one.
+	// mayDeny is true if authentication or an alarm may have denied any request. ofSnapshot is true if the base is a snapshot.
 	mayDeny, ofSnapshot bool
-	// open counts the revisions since the last match that the run does not explain. They are older than it, unless an older one is in it.
+	// open counts the revisions since the last match that the run does not explain. They count as older than the run, unless the run
+	// contains an even older revision.
 	open      int
 	openText  string
 	openFirst int64
-	openWhole bool // one of them is not compacted
-	// related says that the snapshot is of the base's history from here back: it fits the log, or has a later revision in common with the base.
+	openWhole bool // An open revision is not compacted.
+	// related is true if the snapshot shares the base's history up to this point. That is the case if the snapshot matches the WAL, or has
+	// a later revision in common with the base.
 	related bool
 	seen    map[uint64]bool
 }
 
-// compare holds a base against the log. A snapshot that does not contradict that, if there is one, stands in for the entries that the log no longer has.
+// compare compares a base with the WAL. The optional snapshot, which must not contradict the WAL, substitutes for the entries that the WAL
+// no longer has.
 func (d *Data) compare(b, snapshot *Base) fit {
 	index := b.ConsistentIndex
 	if term := d.Log.Term(index); term != 0 && b.ConsistentTerm != 0 && term != b.ConsistentTerm {
-		return fit{other: true, differs: fmt.Sprintf("its entry %d is of term %d, and that in the WAL of term %d", index, b.ConsistentTerm, term)}
+		return fit{other: true, differs: fmt.Sprintf("its entry %d is of term %d, but the same entry in the WAL is of term %d", index, b.ConsistentTerm, term)}
 	}
 	first := d.Log.Around(index).First
 	c := &comparison{
@@ -75,10 +80,10 @@ func (d *Data) compare(b, snapshot *Base) fit {
 	return c.fit
 }
 
-// walk visits the records of a base. saved has those of the snapshot.
+// walk visits the records of a base. saved contains the records of the snapshot.
 func (c *comparison) walk(records []*backend.Record, saved *backend.Contents) {
 	for _, r := range slices.Backward(records) {
-		// A deletion has no value to compare, and neither has what 'etcdutl snapshot restore --bump-revision' writes.
+		// A deletion has no value to compare, and neither has the record that 'etcdutl snapshot restore --bump-revision' writes.
 		if r.Tombstone || r.Key == "" {
 			continue
 		}
@@ -88,14 +93,15 @@ func (c *comparison) walk(records []*backend.Record, saved *backend.Contents) {
 		c.related = c.related || same
 		switch {
 		case c.related && original != nil && !same:
-			c.wrong, c.differs = c.wrong+1, cmp.Or(c.differs, fmt.Sprintf("its value of key %.200q at revision %d is not the snapshot's", r.Key, r.Main))
+			c.wrong, c.differs = c.wrong+1, cmp.Or(c.differs, fmt.Sprintf("its value of key %.200q at revision %d differs from the snapshot", r.Key, r.Main))
 		case !c.match(r.Main, r.Key, r.Value) && same:
 			c.confirmed++
 		}
 	}
 }
 
-// match looks for the last entry that can have made a revision. That is never before the true one, so no older revision is deprived of its own.
+// match looks for the last entry that may have created a revision. That entry is never earlier than the real one, so every older revision
+// can still be matched with its own entry.
 func (c *comparison) match(revision int64, key string, value uint64) bool {
 	c.crossGaps(revision)
 	last := c.at - 1
@@ -104,12 +110,12 @@ func (c *comparison) match(revision int64, key string, value uint64) bool {
 	}
 	known := len(c.seen)
 	found := c.find(key, value, last)
-	// After a gap, the entry may be that of a later revision with the same value, which was taken for one of the gap.
+	// After a gap, the entry may belong to a later revision with the same value, which was wrongly attributed to the gap.
 	witness := len(between(c.dated, found, found)) > 0 && (!c.crossed || len(c.seen) > known)
 	switch {
 	case found == 0:
 		if c.open++; c.open == 1 {
-			c.openText = fmt.Sprintf("its value of key %.200q at revision %d is not one that the WAL has written", key, revision)
+			c.openText = fmt.Sprintf("its value of key %.200q at revision %d does not match any write in the WAL", key, revision)
 		}
 		c.openFirst, c.openWhole = revision, c.openWhole || revision > c.compacted
 		return false
@@ -121,7 +127,8 @@ func (c *comparison) match(revision int64, key string, value uint64) bool {
 	return true
 }
 
-// crossGaps goes on to an earlier run once a revision is too old for the gap after that: each entry makes one at most.
+// crossGaps moves on to an earlier run when a revision is too old for the gap after that run. This works because each entry creates at most
+// one revision.
 func (c *comparison) crossGaps(revision int64) {
 	latest := int64(c.at) - (c.revision - revision)
 	for n := len(c.earlier); n > 0 && latest <= int64(c.earlier[n-1].Last); n-- {
@@ -131,10 +138,11 @@ func (c *comparison) crossGaps(revision int64) {
 	}
 }
 
-// endRun judges the revisions that are still open. whole: nothing is older than the run.
+// endRun evaluates the revisions that are still open. whole is true if nothing is older than the run.
 func (c *comparison) endRun(whole bool) {
-	// One that is not compacted is older than the run only if all entries before the last match have failed, or were taken for a gap's.
-	// A snapshot without any match may follow only denied requests, and is not used anyway without the user's word.
+	// An uncompacted revision is older than the run only if all entries before the last match have failed, or were attributed to a gap. A
+	// snapshot without any match may have been preceded only by denied requests. Such a snapshot is not used anyway unless the user trusts
+	// it.
 	unproven := c.ofSnapshot && c.matched == 0 && c.mayDeny
 	skipped := !c.crossed && !unproven && len(between(c.dated, c.first, c.at-1)) > c.matched
 	if whole || (c.openWhole && skipped) {
@@ -143,7 +151,7 @@ func (c *comparison) endRun(whole bool) {
 	c.open, c.openWhole = 0, false
 }
 
-// find returns the last entry up to one that puts a value. 0: none.
+// find returns the latest entry, up to last, that puts a value. It returns 0 if there is none.
 func (c *comparison) find(key string, value, last uint64) uint64 {
 	keyHash := c.keyHash(key)
 	firstValue, put := c.keys[keyHash]
@@ -161,7 +169,8 @@ func (c *comparison) find(key string, value, last uint64) uint64 {
 		c.seen[hash] = true
 		return max(lastOf(c.puts[hash], last), lastOf(c.puts[keyHash], last))
 	}
-	// A value from before the run can be kept only until the key gets another. One that it got in an earlier run may have been replaced in the gap.
+	// A value from before the run can be kept only until the key gets another value. A value from an earlier run may have been replaced in
+	// the gap.
 	if firstValue >= c.first {
 		last = min(last, firstValue)
 	}

@@ -14,7 +14,7 @@ import (
 // keyspace reads a database's keys at any revision since its compaction.
 type keyspace struct {
 	*backend.Contents
-	// versions has the records of each key, in order, and leased the keys that a lease has had.
+	// versions contains the records of each key, in order. leased contains the keys that were ever attached to each lease.
 	versions map[string][]*backend.Record
 	leased   map[int64][]string
 	sorted   []string
@@ -33,7 +33,7 @@ func newKeyspace(c *backend.Contents) *keyspace {
 	return k
 }
 
-// at returns a key as it was at a revision. Nil: it did not exist.
+// at returns a key's record as of a revision, or nil if the key did not exist then.
 func (k *keyspace) at(key string, revision int64) *backend.Record {
 	all := k.versions[key]
 	if n := sort.Search(len(all), func(i int) bool { return all[i].Main > revision }); n > 0 && !all[n-1].Tombstone {
@@ -47,7 +47,7 @@ func (k *keyspace) current() []*backend.Record {
 	return slices.DeleteFunc(slices.Clone(k.Records), func(r *backend.Record) bool { return k.at(r.Key, k.Revision) != r })
 }
 
-// keyRange is that of a request. Without an end it is one key, and the end "\x00" is no bound.
+// keyRange is the range of keys in a request. An empty end means a single key, and the end "\x00" means no upper bound.
 type keyRange struct{ key, end string }
 
 func (r keyRange) has(key string) bool {
@@ -70,7 +70,7 @@ func (k *keyspace) in(r keyRange) []string {
 	return rest[:sort.Search(len(rest), func(i int) bool { return !r.has(rest[i]) })]
 }
 
-// gaps are the revisions after the compaction that have no record. etcd makes a revision only to write one.
+// gaps returns the revisions after the compaction that have no record. etcd creates a revision only when it writes a record.
 func gaps(c *backend.Contents) (all []backend.Span) {
 	last := max(1, c.CompactRevision)
 	for _, r := range c.Records {
@@ -112,10 +112,10 @@ func spansText(spans []backend.Span) string {
 	return "revisions " + plural.Enumerate(texts)
 }
 
-// flaw says how the records contradict each other. Empty: they do not.
+// flaw describes how the records contradict each other. It returns an empty string if they are consistent.
 func (k *keyspace) flaw() string {
 	if missing := gaps(k.Contents); len(missing) > 0 {
-		return "it lacks " + spansText(missing)
+		return "the file lacks " + spansText(missing)
 	}
 	none := &backend.Record{} // a deletion has version 0, too
 	for _, r := range k.Records {
@@ -127,15 +127,16 @@ func (k *keyspace) flaw() string {
 		switch {
 		case r.Key == "":
 		case r.Main < k.Swept && (r.Tombstone || before.Key != ""):
-			return fmt.Sprintf("it has a version of key %.200q that a compaction has removed, so deleted keys may have returned", r.Key)
+			return fmt.Sprintf("the file has a version of key %.200q that a compaction has removed, so deleted keys may have returned", r.Key)
 		case r.Main > k.CompactRevision && !follows:
-			return fmt.Sprintf("it lacks the version of key %.200q before revision %d", r.Key, r.Main)
+			return fmt.Sprintf("the file lacks the version of key %.200q before revision %d", r.Key, r.Main)
 		}
 	}
 	return ""
 }
 
-// disagreement names a key that differs between a database and a later one of its history. kept says that no request has deleted a key.
+// disagreement names a key that differs between a database and a later database of the same history. kept reports whether no request has
+// deleted a key.
 func disagreement(earlier, later *keyspace, kept func(key string) bool) string {
 	at := earlier.Revision
 	for _, r := range slices.Concat(earlier.Records, later.UpTo(at)) {

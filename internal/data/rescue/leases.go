@@ -24,7 +24,7 @@ type leaseEvent struct {
 	ttl     int64
 }
 
-// unknownTTL, in seconds, is that of a lease whose own is lost. Without the lease its keys would never expire.
+// unknownTTL is the TTL, in seconds, of a lease whose original TTL is lost. Without the lease, its keys would never expire.
 const unknownTTL = 3600
 
 func leaseKey(id int64) string { return string(binary.BigEndian.AppendUint64(nil, uint64(id))) }
@@ -43,7 +43,7 @@ func (q *requests) noteLease(index uint64, r *pb.InternalRaftRequest) {
 	}
 }
 
-// leaseEvent returns the last one of a lease among some entries.
+// leaseEvent returns the last event of a lease among the entries from first to last.
 func (q *requests) leaseEvent(id int64, first, last uint64) (leaseEvent, bool) {
 	events := q.leases[id]
 	if n := sort.Search(len(events), func(i int) bool { return events[i].index > last }); n > 0 && events[n-1].index >= first {
@@ -52,7 +52,7 @@ func (q *requests) leaseEvent(id int64, first, last uint64) (leaseEvent, bool) {
 	return leaseEvent{}, false
 }
 
-// hadLease says that a lease surely existed before an entry.
+// hadLease reports whether a lease certainly existed before an entry.
 func (a *audit) hadLease(id int64, index uint64) bool {
 	if _, since := a.leaseEvent(id, index, a.keys.ConsistentIndex); !since && hasLease(a.keys.Contents, id) {
 		return true
@@ -61,7 +61,7 @@ func (a *audit) hadLease(id int64, index uint64) bool {
 	return e.granted && !a.denial.possible(e.index, e.by)
 }
 
-// leaseFlaw says how the leases contradict the WAL. Empty: they do not.
+// leaseFlaw describes how the leases contradict the WAL. It returns an empty string if they are consistent.
 func (a *audit) leaseFlaw() string {
 	// etcd 3.4 records its index only with a write to a key, so it may have applied later entries.
 	indexLags := a.keys.ConsistentTerm == 0
@@ -71,13 +71,14 @@ func (a *audit) leaseFlaw() string {
 		}
 		e, found := a.leaseEvent(id, a.first, a.keys.ConsistentIndex)
 		if found && e.granted != hasLease(a.keys.Contents, id) && !a.denial.possible(e.index, e.by) {
-			return fmt.Sprintf("its lease %x is not as entry %d of the WAL has left it", id, e.index)
+			return fmt.Sprintf("the state of lease %x contradicts entry %d of the WAL", id, e.index)
 		}
 	}
 	return ""
 }
 
-// leaseDisagreement names a lease that only one of two databases has, although no entry since the earlier one is about it.
+// leaseDisagreement names a lease that only one of two databases has, although no entry after the earlier database grants or revokes that
+// lease.
 func (q *requests) leaseDisagreement(earlier, later *backend.Contents) string {
 	for _, c := range []*backend.Contents{earlier, later} {
 		for _, key := range slices.Sorted(maps.Keys(c.Buckets[backend.BucketLease])) {
@@ -96,8 +97,9 @@ func (q *requests) hasLeaseEventSince(id int64, first uint64) bool {
 	return found
 }
 
-// setLeases makes the leases of a database those that the WAL shows at its index. It uses only the entries that no gap separates from that index,
-// because any lease may have been granted or revoked in a gap. It also recreates, and counts, the missing leases that keys or later entries need.
+// setLeases sets a database's leases to the state that the WAL shows at the database's index. Only entries that no gap separates from that
+// index are used, because any lease may have been granted or revoked in a gap. setLeases also recreates, and counts, the missing leases
+// that keys or later entries need.
 func (d *Data) setLeases(keys *keyspace) (recreated int) {
 	q, leases, index := d.requests, map[string][]byte{}, keys.ConsistentIndex
 	run := d.Log.Around(index)

@@ -30,7 +30,7 @@ func (p *Plan) findLosses(wanted uint64, toEnd bool) {
 		p.findLossesAtEnd(wanted)
 	}
 	if s := d.snapshot; toEnd && s != nil && s.ConsistentIndex > p.Last && s.Revision > b.Revision {
-		p.addLoss("The snapshot %s continues to entry %d. Unless that snapshot is from before a restore, restore it as it is to keep the writes after entry %d.",
+		p.addLoss("The snapshot %s continues to entry %d. Unless that snapshot is from before a restore, restore the snapshot directly to keep the writes after entry %d.",
 			s.Path, s.ConsistentIndex, p.Last)
 	}
 	if d.requests.v2Keys {

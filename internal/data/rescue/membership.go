@@ -20,7 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// member is the JSON of etcd's membership.Member, and of a change of it.
+// member is the JSON form of etcd's membership.Member, which membership changes also use.
 type member struct {
 	ID         uint64   `json:"id"`
 	PeerURLs   []string `json:"peerURLs"`
@@ -29,7 +29,8 @@ type member struct {
 	ClientURLs []string `json:"clientURLs,omitempty"`
 }
 
-// membership is kept out of a replay. No cluster starts with it, but a restore tells by it whose data it is, and which peer URLs the members had.
+// membership is the cluster's member list, which is kept out of a replay. No cluster starts with this list. A restore uses the list to
+// identify the cluster and the members' peer URLs.
 type membership struct {
 	members   map[string]*member
 	removed   []string
@@ -67,7 +68,7 @@ func clearMembers(tx *bbolt.Tx) error {
 	return nil
 }
 
-// Members are those that the result has, by ID.
+// Members returns the members that the result lists, sorted by ID.
 func (p *Plan) Members(ctx context.Context) (all []etcd.Member, err error) {
 	m := &membership{members: map[string]*member{}}
 	for _, one := range p.Base.Members {
@@ -87,7 +88,7 @@ func (p *Plan) Members(ctx context.Context) (all []etcd.Member, err error) {
 	return all, err
 }
 
-// putBack replaces the membership of the replay.
+// putBack replaces the replay's temporary membership with the cluster's membership.
 func (m *membership) putBack(tx *bbolt.Tx) error {
 	err := errors.Join(clearMembers(tx), put(tx, backend.BucketMeta, keyConfState, m.confState))
 	for id, one := range m.members {
@@ -111,7 +112,7 @@ func (m *membership) apply(e *raftpb.Entry) {
 		}
 	} else if key, value := raftlog.V2Write(e.GetData()); strings.HasPrefix(key, "/0/members/") {
 		if one := m.members[path.Base(path.Dir(key))]; one != nil {
-			_ = json.Unmarshal([]byte(value), one) // without a name a restore goes by the URLs
+			_ = json.Unmarshal([]byte(value), one) // Without a name, a restore uses the URLs.
 		}
 	}
 }
@@ -122,13 +123,13 @@ func (m *membership) change(c *raftpb.ConfChange) {
 		member
 		IsPromote bool `json:"isPromote"`
 	}
-	_ = json.Unmarshal(c.GetContext(), &to) // a removal has none
+	_ = json.Unmarshal(c.GetContext(), &to) // A removal has no context.
 	taken := slices.Contains(m.removed, id)
 	for other, one := range m.members {
 		taken = taken || (other != id && slices.ContainsFunc(one.PeerURLs, func(u string) bool { return slices.Contains(to.PeerURLs, u) }))
 	}
 	switch one := m.members[id]; {
-	case taken: // etcd has rejected it
+	case taken: // etcd has rejected the change.
 	case one != nil && c.GetType() == raftpb.ConfChangeRemoveNode:
 		delete(m.members, id)
 		m.removed = append(m.removed, id)

@@ -63,7 +63,7 @@ func untilFirstGap(records []*backend.Record, revision int64) []*backend.Record 
 	return slices.DeleteFunc(records, func(r *backend.Record) bool { return r.Main > max(revision, end-1) })
 }
 
-// addSalvaged adds a base with the records of all pages. The other buckets are those of the commit that has applied most.
+// addSalvaged adds a base with the records of all pages. The other buckets come from the commit that has applied the most entries.
 func (d *Data) addSalvaged(ctx context.Context, commits []*Base, runs scannedRuns) error {
 	last := d.Bases[0].derive(Salvaged, &backend.Contents{Incomplete: []string{backend.BucketMeta}})
 	for _, b := range commits {
@@ -78,7 +78,7 @@ func (d *Data) addSalvaged(ctx context.Context, commits []*Base, runs scannedRun
 	return err
 }
 
-// piece makes a base of records in any order, and of the other buckets of a commit. Nil: there is no key.
+// piece assembles a base from records in any order, and from the other buckets of a commit. It returns nil if the base would have no key.
 func (d *Data) piece(ctx context.Context, m Method, commit *Base, records []*backend.Record) (*Base, error) {
 	c := withRecords(commit.Contents, d.distinct(records))
 	applied := d.lastWriter(c)
@@ -135,7 +135,8 @@ func (d *Data) cutAtLastWriter(c *backend.Contents) *backend.Contents {
 	return all
 }
 
-// align finds the entry after which the WAL continues pieced records. That is before their first gap, if the WAL can make all later ones again.
+// align finds the entry after which the WAL continues the assembled records. That entry is before the records' first gap if the WAL can
+// recreate all later records.
 func (d *Data) align(c *backend.Contents) *backend.Contents {
 	all := d.cutAtLastWriter(c)
 	if all == nil {
@@ -150,8 +151,9 @@ func (d *Data) align(c *backend.Contents) *backend.Contents {
 	return all
 }
 
-// distinct sorts records, and chooses one of each revision: the first, unless the WAL tells more. A value can be overwritten in a free page, and an
-// etcd that has started without some revisions has given their numbers to later writes.
+// distinct sorts records, and keeps one record for each revision. The first record wins, unless the WAL favors another. Records can
+// conflict because a value in a free page may be overwritten. Also, an etcd that started without some revisions has reused their numbers
+// for later writes.
 func (d *Data) distinct(records []*backend.Record) (all []*backend.Record) {
 	slices.SortStableFunc(records, compareRecords)
 	for _, r := range records {

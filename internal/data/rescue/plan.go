@@ -12,16 +12,17 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 )
 
-// Plan is a way to get the data back: a base, and the entries after it up to Last.
+// Plan is a way to recover the data. It consists of a base and the following entries up to Last.
 type Plan struct {
 	Base *Base
-	// Last and Term are those of the last entry in the result.
+	// Last and Term are the index and term of the last entry in the result.
 	Last, Term uint64
-	// Writes is how many of the entries may make a revision. Only etcd can tell how many do.
+	// Writes is the number of entries that may create a revision. Only etcd can determine the real number.
 	Writes int
-	// Version is the cluster's minor version. Empty: unknown.
+	// Version is the cluster's minor version. It is empty if the version is unknown.
 	Version string
-	// Losses say what the result lacks or has wrong, so that a person must accept it. Doubts say what can't be known from one member's files.
+	// Losses lists what is missing or wrong in the result, which the user must accept. Doubts lists what cannot be known from one member's
+	// files.
 	Losses, Doubts []string
 	// Unchecked lists the further losses that would leave no trace in the files. They are possible whether or not Losses is empty.
 	Unchecked []string
@@ -37,14 +38,15 @@ type Plan struct {
 	isEndLost bool
 }
 
-// Replays says that there are entries to apply, which takes etcd.
+// Replays reports whether there are entries to apply, which requires the etcd program.
 func (p *Plan) Replays() bool { return p.Last > p.Base.ConsistentIndex }
 
-// Plan chooses the base that gives the most data. With before, the result has only the entries before that one. Errors are refusals.
+// Plan chooses the base that gives the most data. If before is not 0, the result contains only the entries before that index. All errors
+// are refusals.
 func (d *Data) Plan(before uint64) (*Plan, error) {
 	end := max(d.Log.Last(), d.Log.Commit)
 	if before > end {
-		return nil, failure.Refusef("the WAL in %s has no entry %d: it ends with %d; --list shows its deletions", d.WAL, before, end)
+		return nil, failure.Refusef("the WAL in %s has no entry %d, and ends with entry %d. Use --list to show the deletions in the WAL", d.WAL, before, end)
 	}
 	var plans []*Plan
 	var reasons []string
@@ -55,7 +57,7 @@ func (d *Data) Plan(before uint64) (*Plan, error) {
 		case why == "":
 			plans = append(plans, d.planFrom(b, before))
 		case b.Kind == Snapshot && (b.State != Sound || b.fit.differs != ""):
-			return nil, failure.Refusef("%s: name another snapshot, or see what the directory gives without one", why)
+			return nil, failure.Refusef("%s. Specify another snapshot, or run the command without a snapshot to see what the directory alone gives", why)
 		default:
 			reasons = append(reasons, why)
 		}
@@ -65,7 +67,7 @@ func (d *Data) Plan(before uint64) (*Plan, error) {
 	}
 	best := slices.MaxFunc(plans, better)
 	if best.Replays() && best.Version != "" && semver.Compare("v"+best.Version, "v"+oldestVersion) < 0 {
-		return nil, failure.Refusef("the data is of etcd %s, and rescue needs %s or later: restore a snapshot, or use another member's data", best.Version, oldestVersion)
+		return nil, failure.Refusef("the data was written by etcd %s, and rescue needs %s or later. Restore a snapshot, or use another member's data", best.Version, oldestVersion)
 	}
 	for _, b := range d.Bases {
 		switch why := d.unusable(b, before); {
@@ -79,7 +81,7 @@ func (d *Data) Plan(before uint64) (*Plan, error) {
 	return best, nil
 }
 
-// PlanFromSnapshot is Plan with no other base than the source's snapshot.
+// PlanFromSnapshot is like Plan, but uses only the source's snapshot as the base.
 func (d *Data) PlanFromSnapshot() (*Plan, error) {
 	b := d.Bases[slices.IndexFunc(d.Bases, func(b *Base) bool { return b.Kind == Snapshot })]
 	if why := d.unusable(b, 0); why != "" {
@@ -102,12 +104,12 @@ func better(a, b *Plan) int {
 	}
 	return cmp.Or(
 		prefer(func(p *Plan) bool { return len(p.Losses) == 0 }),
-		prefer(func(p *Plan) bool { return p.Base.Method == Salvaged }), // it is among them only on request
+		prefer(func(p *Plan) bool { return p.Base.Method == Salvaged }), // Only a candidate on request.
 		prefer(func(p *Plan) bool { return !p.Base.fit.other }),
 		cmp.Compare(a.Last, b.Last),
 		prefer(func(p *Plan) bool { return p.Base.flawless() }),
 		prefer(func(p *Plan) bool { return p.Base.fit.proven }),
-		prefer(func(p *Plan) bool { return !p.Replays() && len(p.Base.Unchecked()) == 0 }), // it is as sure, and needs no etcd
+		prefer(func(p *Plan) bool { return !p.Replays() && len(p.Base.Unchecked()) == 0 }), // Just as reliable, and needs no etcd.
 		prefer(func(p *Plan) bool { return p.Base.hasChecksum() }),
 		prefer(func(p *Plan) bool { return p.Base.Kind == Snapshot }),
 		prefer(func(p *Plan) bool { return p.Base.Method == "" }),
@@ -115,7 +117,8 @@ func better(a, b *Plan) int {
 	)
 }
 
-// unusable says why nothing is made from a base. The member's own database is worth having without the log; a snapshot can be restored as it is.
+// unusable returns the reason why a base cannot be used, or an empty string. The member's own database is useful even without the WAL. A
+// snapshot is not, because the user can restore the snapshot directly.
 func (d *Data) unusable(b *Base, before uint64) string {
 	index := b.ConsistentIndex
 	switch run := d.Log.Around(index); {
@@ -126,43 +129,43 @@ func (d *Data) unusable(b *Base, before uint64) string {
 	case b.State != Sound:
 		return fmt.Sprintf("%s is corrupt (%s)", b.Name(), b.Why)
 	case b.Kind == Snapshot && b.fit.differs != "":
-		return b.Name() + " and the WAL are not one history: " + b.fit.differs
+		return b.Name() + " and the WAL have different histories: " + b.fit.differs
 	case before > 0 && index >= before:
 		return fmt.Sprintf("%s has applied entry %d already", b.Name(), before)
-	case b.Kind == Database && index == 0 && b.Method == "": // etcd makes an empty one if the file is missing
+	case b.Kind == Database && index == 0 && b.Method == "": // etcd creates an empty database if the file is missing.
 		return b.Name() + " has not applied any entry"
 	case b.Kind != Snapshot:
 		return ""
 	case index > d.Log.Last():
-		return fmt.Sprintf("%s has entry %d, and is newer than all that can be read of the WAL, or from before a restore", b.Name(), index)
+		return fmt.Sprintf("%s has entry %d, so the snapshot is newer than all that can be read of the WAL, or is from before a restore", b.Name(), index)
 	case run.Last < run.First:
 		return fmt.Sprintf("there is a gap between %s, which ends with entry %d, and the WAL, which has %s", b.Name(), index, d.Entries())
 	case !b.fit.proven && !d.trusted:
-		return b.Name() + " has no write in common with the WAL, so nothing proves that they are one history (if you know that, as of one that was saved " +
-			"right after a restore, give it to 'rescue' with --trust-base)"
+		return b.Name() + " has no write in common with the WAL, so nothing proves that they have the same history (if you know that they do, for example " +
+			"because the snapshot was saved right after a restore, pass the snapshot to 'rescue' with --trust-base)"
 	}
 	return ""
 }
 
-// wayOut says what can be done without a base.
+// wayOut advises what to do if there is no usable base.
 func (d *Data) wayOut(before uint64) string {
 	runs := d.Log.Runs()
 	if len(runs) == 0 {
-		return "The WAL has no entries either: restore a snapshot as it is, or use another member's data"
+		return "The WAL has no entries either. Restore a snapshot directly, or use another member's data"
 	}
 	restored := ""
 	if d.Log.Around(0).Last > 0 && !d.fromBeginning() {
-		restored = "The cluster was restored, so its WAL lacks the keys that it began with, and no snapshot from before fits it. "
+		restored = "The cluster was restored, so the WAL lacks the keys that the cluster began with. No snapshot from before that restore matches the WAL. "
 	}
 	if before > 0 {
-		return restored + fmt.Sprintf("Name with --base a snapshot that was saved between entries %d and %d. "+
+		return restored + fmt.Sprintf("Use --base to specify a snapshot that was saved between entries %d and %d. "+
 			"Until the cluster compacts, 'etcdctl get --rev' still reads deleted keys", d.Log.Around(before-1).First, before)
 	}
-	return restored + fmt.Sprintf("Name with --base a snapshot that was saved after entry %d. Else restore a snapshot as it is, or use another member's data",
+	return restored + fmt.Sprintf("Use --base to specify a snapshot that was saved after entry %d. Otherwise, restore a snapshot directly, or use another member's data",
 		runs[len(runs)-1].First)
 }
 
-// Entries lists those that can be read.
+// Entries describes the ranges of readable entries.
 func (d *Data) Entries() string {
 	var runs []string
 	for _, r := range d.Log.Runs() {

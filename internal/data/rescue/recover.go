@@ -10,11 +10,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/boltfile"
 )
 
-// mostRoots is how many of the root pages that a scan finds are tried.
+// mostRoots is the maximum number of scanned root pages that are tried.
 const mostRoots = 4
 
-// recoverOwn adds the bases that can be got out of the member's database, unless all evidence supports that as it is. bbolt writes a commit to free
-// pages, so the one before it is whole until etcd writes again.
+// recoverOwn adds the bases that can be recovered from the member's database, unless all evidence shows that the database is intact. bbolt
+// writes a commit to free pages, so the previous commit stays complete until etcd writes again.
 func (d *Data) recoverOwn(ctx context.Context, scan bool) error {
 	own := d.Bases[0]
 	if own.size == 0 {
@@ -65,7 +65,7 @@ func (d *Data) recoverOwn(ctx context.Context, scan bool) error {
 		scanned = append(scanned, own.derive(NewestRoot, own.reader.Read(root)))
 	}
 	if own.pages == nil {
-		commits = scanned[:min(len(scanned), 2)] // the pages of earlier ones were used again
+		commits = scanned[:min(len(scanned), 2)] // The pages of earlier commits have been reused.
 		if found, err := d.recoverWhole(ctx, commits); found || err != nil {
 			return err
 		}
@@ -86,8 +86,8 @@ func (d *Data) isOwnFarAhead(b *Base) bool {
 	return int64(newer) > damaged && newer*10 > len(own.Records)
 }
 
-// unloggedAfter is a revision of the member's database that neither a base has, nor an entry after that can make. 0: there is none. If etcd starts
-// with a WAL that has lost its end, it gives those indexes to other entries.
+// unloggedAfter returns a revision of the member's database that is not in the base, and that no later entry can create. It returns 0 if
+// there is none. If etcd starts with a WAL that has lost its end, etcd reuses the lost indexes for other entries.
 func (d *Data) unloggedAfter(b *Base) int64 {
 	own, q, written := d.Bases[0], d.requests, map[string]int{}
 	for _, r := range own.Records[len(own.UpTo(b.Revision)):] {
@@ -101,10 +101,10 @@ func (d *Data) unloggedAfter(b *Base) int64 {
 	return 0
 }
 
-// reaches is the last entry that the WAL leads to from a base.
+// reaches returns the last entry to which the WAL continues a base.
 func (d *Data) reaches(b *Base) uint64 { return d.Log.Around(b.ConsistentIndex).Last }
 
-// recoverWhole looks for a base without a flaw in a file's last commit and the one before it.
+// recoverWhole looks for a base without a flaw in a file's last two commits.
 func (d *Data) recoverWhole(ctx context.Context, commits []*Base) (found bool, err error) {
 	if len(commits) == 0 {
 		return false, nil
@@ -117,19 +117,19 @@ func (d *Data) recoverWhole(ctx context.Context, commits []*Base) (found bool, e
 		if last != own {
 			d.Bases = append(d.Bases, last)
 		}
-		// One that is older than the WAL may have a stale root page.
+		// A commit that is older than the WAL may have a stale root page.
 		if d.reaches(last) >= d.Log.Last() {
 			return true, d.crossCheck(ctx, last, commits[len(commits)-1])
 		}
 	}
 	take := func(b *Base) bool {
-		// Without a WAL that continues the last commit, the one before it is nearly as far.
+		// If no WAL continues the last commit, the previous commit is nearly as recent.
 		continued := d.Log.Term(last.ConsistentIndex) != 0
 		if !b.flawless() || (continued && d.reaches(b) < d.reaches(last)) {
 			return false
 		}
 		if continued && own.State == Sound && d.unloggedAfter(b) > 0 {
-			return false // it is the WAL that lacks writes
+			return false // The WAL lacks the writes, not the database.
 		}
 		d.Bases, own.replaced = append(d.Bases, b), !own.flawless()
 		return continued || b.ConsistentIndex >= last.ConsistentIndex || !last.flawless()
@@ -156,7 +156,8 @@ func (d *Data) recoverWhole(ctx context.Context, commits []*Base) (found bool, e
 	return false, nil
 }
 
-// crossCheck compares a flawless commit with the one before it, which alone can show that it has lost keys that are older than the WAL.
+// crossCheck compares a flawless commit with the previous commit. Only this comparison can reveal the loss of keys that are older than the
+// WAL.
 func (d *Data) crossCheck(ctx context.Context, last, previous *Base) error {
 	if previous == last || previous.State != Sound {
 		return nil
@@ -165,22 +166,23 @@ func (d *Data) crossCheck(ctx context.Context, last, previous *Base) error {
 	if what == "" && last.audit.excused == 0 && last.audit.gaveUp == 0 {
 		return nil
 	}
-	// A flaw in the previous one is no damage: a commit that was interrupted has begun to use its pages.
+	// A flaw in the previous commit is not damage, because an interrupted commit may have begun to reuse its pages.
 	if err := d.judge(ctx, previous); err != nil || !previous.flawless() {
 		return err
 	}
 	if what != "" {
-		last.fit.differs = "its " + what + " is not that of its previous commit"
+		last.fit.differs = "its " + what + " differs from the previous commit"
 		previous.losses = []string{"The last two commits of the database differ in " + what + ", and perhaps in more. Nothing shows which is right."}
 	}
-	// From the previous one, etcd itself decides about the last writes.
+	// Starting from the previous commit lets etcd itself decide about the last writes.
 	if d.reaches(previous) >= d.reaches(last) {
 		d.Bases, last.replaced = append(d.Bases, previous), what != "" || previous.audit.excused < last.audit.excused || previous.audit.gaveUp < last.audit.gaveUp
 	}
 	return nil
 }
 
-// rewind drops the revisions of a commit from its first damage on, so that the WAL makes them again. Nil: that is not possible, or not sure to be right.
+// rewind drops the revisions of a commit from the first damaged one on, so that the WAL recreates them. It returns nil if that is
+// impossible, or if the result might be wrong.
 func (d *Data) rewind(ctx context.Context, b *Base) (*Base, error) {
 	if len(b.Incomplete) > 0 || b.ConsistentIndex == 0 || b.flawless() {
 		return nil, nil
@@ -193,7 +195,8 @@ func (d *Data) rewind(ctx context.Context, b *Base) (*Base, error) {
 	if altered := d.compare(b, nil).altered; altered > 0 {
 		missing = append(missing, backend.Span{First: altered, Last: altered})
 	}
-	// With no revision missing or altered, etcd has numbered on after the last one that it found. Those get other numbers now.
+	// If no revision is missing or altered, etcd has continued numbering after the last revision that it found. The replay gives the later
+	// writes different numbers.
 	renumbers := len(missing) == 0
 	if renumbers && (a.misfit == 0 || slices.ContainsFunc(b.Records[len(b.UpTo(a.below)):], d.requests.isNamed)) {
 		return nil, nil
@@ -223,8 +226,8 @@ func (d *Data) rewind(ctx context.Context, b *Base) (*Base, error) {
 	return nil, nil
 }
 
-// cut returns the contents up to the last revision, within two limits, that only one entry can have made. That entry is their index. Nil: there is no
-// such revision since the compaction.
+// cut returns the contents up to the last revision that only one entry can have created, and makes that entry their consistent index. The
+// arguments revision and index are upper limits. cut returns nil if there is no such revision since the compaction.
 func (d *Data) cut(c *backend.Contents, revision int64, index uint64) *backend.Contents {
 	for _, r := range slices.Backward(c.UpTo(revision)) {
 		if r.Main < c.CompactRevision {
@@ -247,7 +250,7 @@ func withRecords(c *backend.Contents, records []*backend.Record) *backend.Conten
 	return other
 }
 
-// lacksKeyOf says that a later record has changed a key that should exist and does not. The WAL would not make that record again.
+// lacksKeyOf reports whether a later record changes a key that should exist but is missing. The WAL would not recreate that record.
 func lacksKeyOf(keys *keyspace, records []*backend.Record) bool {
 	return slices.ContainsFunc(records, func(r *backend.Record) bool {
 		if r.Main <= keys.Revision || r.Tombstone {

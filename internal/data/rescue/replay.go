@@ -27,20 +27,22 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
 )
 
-// Replay has etcd apply entries of a log to a copy of a database.
+// Replay lets etcd apply entries of a WAL to a copy of a database.
 //
-// etcd gets a new log, numbered from 1, with the requests of the old one. That makes it one of two voters, of which the other does not exist, and in the
-// end removes it. So it applies what is committed and exits, but never leads: it serves no client, lets no lease expire, and adds no entry of its own.
+// etcd gets a new WAL, numbered from 1, with the requests of the old WAL. The new WAL makes this etcd one of two voters, of which the other
+// does not exist. The last entry removes this etcd from the cluster. So etcd applies the committed entries and exits, but never becomes the
+// leader. As a result, etcd serves no client, lets no lease expire, and adds no entry of its own.
 type Replay struct {
-	// Database has applied the entry After, and its pages were checked. Empty: there is none, and After is 0.
+	// Database is a file whose pages were checked, and that has applied the entry After. If there is no database, Database is empty and
+	// After is 0.
 	Database string
 	After    uint64
 	// Move says that the database is a copy already, on the volume of Work.
 	Move bool
-	// Log has all entries from there to Last.
+	// Log contains all entries after After, up to Last.
 	Log  *raftlog.Log
 	Last uint64
-	// Etcd is the program. Version is the cluster's minor version at Last; empty: it stays.
+	// Etcd is the path of the program. Version is the cluster's minor version at Last. An empty Version keeps the version in the database.
 	Etcd, Version string
 	// Work is an empty directory that only this user can read.
 	Work string
@@ -49,13 +51,14 @@ type Replay struct {
 	recovered *Base
 }
 
-// The members of the replay. Nothing can listen on port 0, and to listen there takes any free one.
+// These are the members of the replay. No server is reachable on port 0, and listening on port 0 picks any free port.
 const (
 	replayer, replayerURL = 1, "https://localhost:0"
 	absent, absentURL     = 2, "https://127.0.0.1:0"
 )
 
-// Run returns the database in the work directory. It has the membership that the cluster had, and is not synced.
+// Run returns the path of the resulting database in the work directory. The database has the cluster's original membership, and is not
+// synced to disk.
 func (r *Replay) Run(ctx context.Context) (string, error) {
 	file := filepath.Join(r.Work, "member", "snap", "db")
 	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
@@ -98,7 +101,7 @@ func (r *Replay) Run(ctx context.Context) (string, error) {
 	return file, errors.Join(err, os.RemoveAll(filepath.Join(r.Work, "member", "wal")))
 }
 
-// copyDatabase copies all pages, and not a snapshot's checksum or the room that etcd has reserved.
+// copyDatabase copies all pages, but neither a snapshot's checksum nor the space that etcd has preallocated.
 func (r *Replay) copyDatabase(ctx context.Context, to string) error {
 	if r.Database == "" {
 		return nil
@@ -119,7 +122,7 @@ func (r *Replay) copyDatabase(ctx context.Context, to string) error {
 	var size int64
 	err := backend.View(r.Database, func(tx *bbolt.Tx) error {
 		if size = tx.Size(); applied(tx) != r.After {
-			return errors.New("it has changed since it was checked: stop etcd")
+			return errors.New("the database has changed since it was checked. Stop etcd")
 		}
 		return nil
 	})
@@ -137,7 +140,7 @@ func (r *Replay) copyDatabase(ctx context.Context, to string) error {
 	return nil
 }
 
-// newLog is the one that etcd applies.
+// newLog is the WAL that etcd applies in a replay.
 type newLog struct {
 	wal   *wal.WAL
 	last  uint64
@@ -202,7 +205,8 @@ func (l *newLog) flush() error {
 	return l.wal.Save(&raftpb.HardState{Term: new(uint64(1)), Commit: new(l.last)}, batch)
 }
 
-// runEtcd waits until etcd has applied its own removal, and returns its last words. Only a holder of the certificate could talk to it.
+// runEtcd waits until etcd has applied its own removal, and returns etcd's last message. Only a client with the temporary certificate could
+// connect.
 func (r *Replay) runEtcd(ctx context.Context) (said string, err error) {
 	cert, key, err := transfer.NewCertificate(time.Now())
 	if err != nil {
@@ -247,7 +251,7 @@ func (t *Tail) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// Last is the line that says why the program has ended: that of a panic, which a stack follows, or else the last.
+// Last returns the line that explains why the program exited. That is the message of a panic, or else the last line.
 func (t *Tail) Last() string {
 	if _, after, panicked := strings.Cut("\n"+t.buffer.String(), "\npanic: "); panicked {
 		line, _, _ := strings.Cut(after, "\n")

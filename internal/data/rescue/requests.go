@@ -15,19 +15,23 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 )
 
-// requests is an index of what the log's entries ask for. Whether a request has succeeded is not in the log. Lists of entries are in rising order.
+// requests is an index of the requests in the WAL. The WAL does not record whether a request succeeded. All lists of entries are in
+// ascending order.
 type requests struct {
 	seed maphash.Seed
-	// keys has the first entry that gives a key a value, by the key's hash; 0: all keep its value. puts has the entries by the hash of key and value.
+	// keys maps a key's hash to the first entry that gives the key a value, or to 0 if all puts keep the existing value. puts lists the
+	// entries by the hash of key and value.
 	keys map[uint64]uint64
 	puts map[uint64][]uint64
 	// writes are the entries that may make a revision.
 	writes []uint64
-	// dated are those that put a key without a condition, or on one that holds only once. "Create it if it is missing" may fail again and again.
+	// dated lists the entries that put a key unconditionally, or on a condition that is true only once. A request that creates a key only
+	// if the key is missing is left out, because such a request can fail repeatedly.
 	dated []uint64
 	// conditional are the writes that depend on a comparison.
 	conditional []uint64
-	// leased has the hashes of the keys that a put gives a lease, and named those of keys with a revision that a transaction expects of them.
+	// leased contains the hashes of the keys that a put attaches to a lease. named contains the hash of each key and revision that a
+	// transaction expects.
 	leased, named map[uint64]bool
 	leases        map[int64][]leaseEvent
 	// lastUse has the last entry that puts a key with a lease.
@@ -40,9 +44,10 @@ type requests struct {
 	lastPut, lastSweep uint64
 	// versions are the changes of the cluster's version.
 	versions []versionChange
-	// switches are the entries that turn authentication or an alarm on or off. settings also has those that change users and roles.
+	// switches lists the entries that turn authentication or an alarm on or off. settings also lists the entries that change users and
+	// roles.
 	switches, settings []uint64
-	// earlier says that an entry names a revision that the entries before it can't have made.
+	// earlier is true if an entry names a revision that the preceding entries cannot have created.
 	earlier bool
 	v2Keys  bool
 }
@@ -52,7 +57,7 @@ type versionChange struct {
 	version string
 }
 
-// requestOf returns that of an entry. Nil: it has none of the v3 API.
+// requestOf returns the request in an entry, or nil if the entry has no v3 request.
 func requestOf(e *raftpb.Entry) *pb.InternalRaftRequest {
 	var r pb.InternalRaftRequest
 	if e.GetType() != raftpb.EntryNormal || len(e.GetData()) == 0 || raftlog.IsV2(e.GetData()) || proto.Unmarshal(e.GetData(), &r) != nil {
@@ -61,7 +66,7 @@ func requestOf(e *raftpb.Entry) *pb.InternalRaftRequest {
 	return &r
 }
 
-// eachOperation visits those of both branches, also of nested transactions.
+// eachOperation visits the operations in both branches of a transaction, including nested transactions.
 func eachOperation(txn *pb.TxnRequest, visit func(*pb.RequestOp)) {
 	for _, op := range slices.Concat(txn.GetSuccess(), txn.GetFailure()) {
 		visit(op)
@@ -103,12 +108,12 @@ func readRequests(ctx context.Context, log *raftlog.Log) (*requests, error) {
 
 func (q *requests) keyHash(key string) uint64 { return maphash.String(q.seed, key) }
 
-// putHash is that of a key with a value, by their hashes. A put that keeps the value has the key's own.
+// putHash combines the hashes of a key and a value. A put that keeps the existing value is indexed by the key's hash alone.
 func (q *requests) putHash(key, value uint64) uint64 {
 	return maphash.Comparable(q.seed, [2]uint64{key, value})
 }
 
-// writerOf is the entry that has made a record, if only one can have. Otherwise it is 0.
+// writerOf returns the entry that created a record. It returns 0 unless exactly one entry can have done so.
 func (q *requests) writerOf(r *backend.Record) uint64 {
 	key := q.keyHash(r.Key)
 	if entries := q.puts[q.putHash(key, r.Value)]; len(entries) == 1 && len(q.puts[key]) == 0 && !r.Tombstone {

@@ -28,14 +28,14 @@ type Saved struct {
 	Keys, Size int64
 }
 
-// WhereIsEtcd is for a node without the program: k3s embeds it, and others have it only in an image.
+// WhereIsEtcd is advice for a node without the etcd program. k3s embeds etcd, and other distributions have etcd only in an image.
 const WhereIsEtcd = "The archives at https://github.com/etcd-io/etcd/releases have etcd and etcdutl, which need no installation"
 
-// oldestVersion does not record every entry that it has applied, so nothing would show that it has finished. The next version applies its WAL, as
-// in an upgrade.
+// oldestVersion does not record every applied entry, so nothing would show that a replay has finished. Therefore the next version applies
+// the WAL, as in an upgrade.
 const oldestVersion, oldestApplier = "3.4", "3.5"
 
-// Applier is the minor version of etcd that must apply the entries. Empty: unknown.
+// Applier returns the minor version of etcd that must apply the entries, or an empty string if the version is unknown.
 func (p *Plan) Applier() string {
 	if p.Version == oldestVersion {
 		return oldestApplier
@@ -43,8 +43,8 @@ func (p *Plan) Applier() string {
 	return p.Version
 }
 
-// CheckEtcd fails unless the program can apply the plan's entries. Another minor version may judge a request differently, or write what the
-// cluster's own can't read.
+// CheckEtcd fails unless the program can apply the plan's entries. Another minor version may evaluate a request differently, or write data
+// that the cluster's version cannot read.
 func (p *Plan) CheckEtcd(ctx context.Context, program string) error {
 	if !p.Replays() {
 		return nil
@@ -52,20 +52,20 @@ func (p *Plan) CheckEtcd(ctx context.Context, program string) error {
 	wanted := strings.TrimSpace("etcd " + p.Applier())
 	out, err := exec.CommandContext(ctx, program, "--version").Output()
 	if err != nil {
-		return fmt.Errorf("%s must apply the WAL, and does not run: %w: name the program with --etcd. %s", wanted, err, WhereIsEtcd)
+		return fmt.Errorf("%s is needed to apply the WAL, but cannot be run: %w. Specify the program with --etcd. %s", wanted, err, WhereIsEtcd)
 	}
 	line, _, _ := strings.Cut(string(out), "\n")
 	version, isEtcd := strings.CutPrefix(strings.TrimSpace(line), "etcd Version: ")
 	switch {
 	case !isEtcd:
-		return fmt.Errorf("%s is not etcd: name %s with --etcd", program, wanted)
+		return fmt.Errorf("%s is not etcd. Specify %s with --etcd", program, wanted)
 	case p.Version != "" && safety.Minor(version) != p.Applier():
-		return failure.Refusef("%s is etcd %s, and the data is of etcd %s: name %s with --etcd. %s", program, version, p.Version, wanted, WhereIsEtcd)
+		return failure.Refusef("%s is etcd %s, but the data was written by etcd %s. Specify %s with --etcd. %s", program, version, p.Version, wanted, WhereIsEtcd)
 	}
 	return nil
 }
 
-// Replay is the one that carries the plan out.
+// Replay returns the replay that carries out the plan.
 func (p *Plan) Replay(etcd, work string) *Replay {
 	r := &Replay{After: p.Base.ConsistentIndex, Log: p.data.Log, Last: p.Last, Etcd: etcd, Version: p.Version, Work: work}
 	if p.Base.Kind != Nothing {
@@ -77,7 +77,7 @@ func (p *Plan) Replay(etcd, work string) *Replay {
 	return r
 }
 
-// CheckTarget fails unless a file can be made that is not among the data.
+// CheckTarget fails unless the file is new, and is in an existing directory outside of the examined data.
 func (d *Data) CheckTarget(file string) error {
 	if _, err := os.Lstat(file); !errors.Is(err, fs.ErrNotExist) {
 		return errors.Join(fmt.Errorf("%s exists: name another file", file), err)
@@ -96,7 +96,7 @@ func (d *Data) CheckTarget(file string) error {
 		source, _ := os.Stat(data)
 		for at, below := dir, ""; at != below; at, below = filepath.Dir(at), at {
 			if info, err := os.Stat(at); err == nil && os.SameFile(info, source) {
-				return failure.Refusef("%s is in %s, which is only read: name a file elsewhere, best on another disk", file, data)
+				return failure.Refusef("%s is in %s, which this command only reads. Specify a file elsewhere, preferably on another disk", file, data)
 			}
 		}
 	}
@@ -127,7 +127,7 @@ func (p *Plan) Save(ctx context.Context, etcd, file string) (*Saved, error) {
 	return saved, nil
 }
 
-// seal checks a database, and makes a snapshot of it: its pages, and their checksum.
+// seal checks a database, and turns it into a snapshot by appending the checksum of the pages.
 func seal(ctx context.Context, database string) (*Saved, error) {
 	s, sum := &Saved{}, sha256.New()
 	if err := backend.View(database, func(tx *bbolt.Tx) error { s.Size = tx.Size(); return nil }); err != nil {

@@ -75,13 +75,14 @@ func (b *Base) Unchecked() (all []string) {
 	return all
 }
 
-// droppedWrites says that the disk has not kept what was written to the database. It may have done the same to the WAL.
+// droppedWrites reports whether the disk has lost writes to the database. The disk may then have lost writes to the WAL, too.
 func (d *Data) droppedWrites() bool {
 	own := d.Bases[0]
 	return own.State == Corrupt || own.fit.differs != "" || d.NoStart != ""
 }
 
-// servedDamaged says that etcd may have started with a database that lacks writes, and has then taken new ones. Each start begins a term.
+// servedDamaged reports whether etcd may have started with a database that lacks writes, and then accepted new writes. Each start begins a
+// new term.
 func (d *Data) servedDamaged() bool {
 	own := d.Bases[0]
 	if own.audit == nil || own.fit.wrong > 0 || own.fit.other {

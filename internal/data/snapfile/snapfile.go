@@ -22,7 +22,7 @@ import (
 // MaxUnpacked is twice the largest database that etcd recommends. A small archive could otherwise fill the disk.
 const MaxUnpacked = 16 << 30
 
-// ErrFormat says that a file is not one that can be read here. It may well be a good backup.
+// ErrFormat means that this package cannot read the file's format. The file may still be a good backup.
 var ErrFormat = errors.New("the file's format is unknown")
 
 const (
@@ -32,21 +32,23 @@ const (
 	magic, magicOffset = 0xED0CDAED, 16
 )
 
-// HasChecksum tells a snapshot from a member's database by its size, as etcdutl does: that of a database is a multiple of any disk's sector.
+// HasChecksum distinguishes a snapshot from a member's database by size, as etcdutl does. The size of a database is a multiple of the
+// sector size.
 func HasChecksum(size int64) bool { return size%512 != 0 }
 
 func pagesAndChecksum(size int64) bool {
 	return size > smallestPage && size%smallestPage == sha256.Size
 }
 
-// Likely says whether a file may be a snapshot, by what a listing shows.
+// Likely reports whether a file may be a snapshot, based only on its name and size.
 func Likely(name string, size int64) bool {
 	ending := filepath.Ext(name)
 	return slices.Contains([]string{".db", ".zip", ".snapshot"}, ending) || (pagesAndChecksum(size) && ending != ".part")
 }
 
-// Unpack returns the file itself if it is a snapshot or a database, however damaged. For a zip archive it returns a new file in dir, which the caller
-// deletes; an empty dir is that for temporary files. A damaged archive is a *datadir.CorruptError.
+// Unpack returns the file itself if the file is a snapshot or a database, even a damaged one. For a zip archive, Unpack returns a new file
+// in dir, which the caller must delete. An empty dir means the default directory for temporary files. A damaged archive causes a
+// *datadir.CorruptError.
 func Unpack(ctx context.Context, file, dir string) (string, error) {
 	f, err := os.Open(file)
 	if err != nil {
@@ -72,10 +74,10 @@ func Unpack(ctx context.Context, file, dir string) (string, error) {
 	case beginsDatabase(head), pagesAndChecksum(info.Size()):
 		return file, nil
 	}
-	return "", fmt.Errorf("%w: it is neither a snapshot of etcd nor a zip archive of one; if it is compressed or encrypted, unpack it first", ErrFormat)
+	return "", fmt.Errorf("%w. The file is neither a snapshot of etcd nor a zip archive of a snapshot. If the file is compressed or encrypted, unpack it first", ErrFormat)
 }
 
-// beginsDatabase is also true for zeros, which are damage and no format.
+// beginsDatabase also returns true for zeros, which indicate damage rather than another format.
 func beginsDatabase(head []byte) bool {
 	for page := 0; page <= largestPage; page += smallestPage {
 		if binary.NativeEndian.Uint32(head[page+magicOffset:]) == magic {
@@ -94,13 +96,13 @@ func unzip(ctx context.Context, from io.ReaderAt, size int64, dir string) (strin
 	files := slices.DeleteFunc(archive.File, func(f *zip.File) bool { return f.Mode().IsDir() })
 	switch {
 	case len(files) != 1:
-		return "", fmt.Errorf("%w: the zip archive has %d files, not one; unpack the snapshot first", ErrFormat, len(files))
+		return "", fmt.Errorf("%w: the zip archive has %d files, not one. Unpack the snapshot first", ErrFormat, len(files))
 	case files[0].UncompressedSize64 > MaxUnpacked: // the reader fails at more than the announced size
-		return "", fmt.Errorf("%w: the zip archive holds more than the limit of %d GiB; unpack it first", ErrFormat, MaxUnpacked>>30)
+		return "", fmt.Errorf("%w: the zip archive holds more than the limit of %d GiB. Unpack the snapshot first", ErrFormat, MaxUnpacked>>30)
 	}
 	content, err := files[0].Open()
 	if errors.Is(err, zip.ErrAlgorithm) || files[0].Flags&encrypted != 0 {
-		return "", fmt.Errorf("%w: the zip archive is encrypted, or not compressed by deflate; unpack it first", ErrFormat)
+		return "", fmt.Errorf("%w: the zip archive is encrypted, or not compressed by deflate. Unpack the snapshot first", ErrFormat)
 	}
 	if err != nil {
 		return "", err
@@ -112,7 +114,7 @@ func unzip(ctx context.Context, from io.ReaderAt, size int64, dir string) (strin
 		return "", err
 	}
 	if !beginsDatabase(head) {
-		return "", fmt.Errorf("%w: %.100q in the zip archive is no snapshot of etcd; name another file", ErrFormat, files[0].Name)
+		return "", fmt.Errorf("%w: %.100q in the zip archive is not a snapshot of etcd. Specify another file", ErrFormat, files[0].Name)
 	}
 	to, err := os.CreateTemp(dir, "etcdmember-unzipped-*.db")
 	if err != nil {

@@ -19,13 +19,13 @@ import (
 )
 
 const (
-	// The metadata of an object, so that retention need not download it.
+	// These are the keys of an object's metadata, which lets retention work without downloading the object.
 	noteKeys, noteOrigin = "Etcd-Keys", "Etcd-Origin"
-	// abandonedAfter is the age at which an unfinished upload is not that of a Job which still runs.
+	// abandonedAfter is the age after which an unfinished upload cannot belong to a running Job.
 	abandonedAfter = 2 * time.Hour
-	// undoWithin is how long it may take to delete what a failed upload has left.
+	// undoWithin is the timeout for cleaning up after a failed upload.
 	undoWithin = 15 * time.Second
-	// parallelRequests is for metadata, which takes a request for each object.
+	// parallelRequests limits the concurrent reads of metadata, which need one request for each object.
 	parallelRequests = 4
 )
 
@@ -55,7 +55,7 @@ func (b *inBucket) publish(ctx context.Context, file, name string, has contents)
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), undoWithin)
 	defer cancel()
 	if !uploaded {
-		_ = b.AbortUploads(ctx, func(upload string) bool { return upload == name }) // or else tidy does
+		_ = b.AbortUploads(ctx, func(upload string) bool { return upload == name }) // If this fails, tidy cleans up later.
 		return "", err
 	}
 	if unreachable(err) == nil {
@@ -64,7 +64,7 @@ func (b *inBucket) publish(ctx context.Context, file, name string, has contents)
 	if failed := b.Remove(ctx, name); failed != nil {
 		return "", fmt.Errorf("reading the snapshot back: %w. Verify or delete %s yourself: %w", err, b.Dir.Join(name), failed)
 	}
-	return "", fmt.Errorf("reading the snapshot back: %w. It was deleted again", err)
+	return "", fmt.Errorf("reading the snapshot back: %w. The uploaded snapshot was deleted again", err)
 }
 
 // fetch always writes the same file, so that there is never more than one download on the disk.
@@ -91,7 +91,7 @@ func (b *inBucket) note(ctx context.Context, name, key string) (string, error) {
 	return notes[key], err
 }
 
-// keys downloads only a snapshot that somebody has copied there, without its metadata.
+// keys reads the number of keys from the metadata. Only a snapshot that was copied to the bucket without its metadata is downloaded.
 func (b *inBucket) keys(ctx context.Context, name string) (int64, error) {
 	note, err := b.note(ctx, name, noteKeys)
 	if keys, unknown := strconv.ParseInt(note, 10, 64); err != nil || unknown == nil {

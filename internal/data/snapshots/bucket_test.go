@@ -71,7 +71,7 @@ func TestSaveInBucket(t *testing.T) {
 		"it overtakes one that was copied":  {database: emptied, copied: true, stays: true, files: 2, words: "may have lost data"},
 		"another cluster has the same name": {database: good, origin: "there", stays: true, files: 2, words: "1 snapshot of another cluster named main"},
 		"other data is read back":           {database: good, fault: failing(http.MethodGet, flipByte), stays: true, files: 1, words: "other data than was sent"},
-		"it may not be read back":           {database: good, fault: failing(http.MethodGet, deny), stays: true, files: 1, words: "It was deleted again"},
+		"it may not be read back":           {database: good, fault: failing(http.MethodGet, deny), stays: true, files: 1, words: "The uploaded snapshot was deleted again"},
 		"the old one can't be judged":       {database: emptied, fault: failing(http.MethodHead, deny), stays: true, files: 2, words: "is saved, but"},
 		"the old one may not be deleted":    {database: good, fault: failing(http.MethodDelete, deny), stays: true, files: 2, words: "is saved, but"},
 	} {

@@ -23,10 +23,10 @@ func check(ctx context.Context, file string) (contents, error) {
 	return contents{s.Revision, keys}, err
 }
 
-// Damaged says that an error is about the pages of a snapshot.
+// Damaged reports whether an error is about the pages of a snapshot.
 func Damaged(err error) bool { return errors.As(err, new(*datadir.CorruptError)) }
 
-var errChecksum = errors.New("its checksum does not match: it was cut off or changed")
+var errChecksum = errors.New("the checksum does not match, so the file was cut off or changed")
 
 // checkSum compares the last bytes of a snapshot, which are the checksum of the rest.
 func checkSum(name string) error {

@@ -12,10 +12,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 )
 
-// partial is the end of the names of files that are being written.
+// partial is the suffix of files that are being written.
 const partial = ".part"
 
-// unfinished matches their whole names, because one cluster's name can begin with another's.
+// unfinished matches the whole name of such a file, because one cluster's name can be a prefix of another cluster's name.
 var unfinished = regexp.MustCompile(`^(.+)-\d+\.part$`)
 
 // directory is a store on a volume.
@@ -68,7 +68,7 @@ func (d directory) keys(ctx context.Context, name string) (int64, error) {
 	return has.keys, err
 }
 
-// foreign is never true: a claim belongs to one namespace.
+// foreign always returns false, because a PVC belongs to one namespace.
 func (directory) foreign(context.Context, string) (bool, error) { return false, nil }
 
 func (directory) addOrigins(context.Context, []Snapshot) error { return nil }

@@ -21,16 +21,17 @@ import (
 // Snapshot is an item of docs/schema/snapshotlist.v1.schema.json.
 type Snapshot struct {
 	Name string `json:"name,omitempty"`
-	// Location is the argument of --from for it. The plugin sets it.
+	// Location is the value of --from that selects this snapshot. The plugin sets this field.
 	Location string `json:"location,omitempty"`
-	// Cluster, Time and Revision are those in its name, if a Job has given it. A verification reads the revision from the data.
+	// Cluster, Time and Revision come from the file's name, if a Job has named the file. A verification reads the revision from the data.
 	Cluster  string    `json:"cluster,omitempty"`
 	Time     time.Time `json:"time,omitzero"`
 	Revision int64     `json:"revision,omitempty"`
 	Size     int64     `json:"sizeBytes,omitempty"`
-	// Origin tells clusters of one name apart, as Job.Origin. Only a bucket records it.
+	// Origin distinguishes clusters that have the same name (see Job.Origin). Only a bucket records the origin.
 	Origin string `json:"origin,omitempty"`
-	// State, Keys and Message are set by a verification. A sound snapshot has a message if a restore would not take it by itself.
+	// State, Keys and Message are set by a verification. An intact snapshot has a message if a restore would not choose that snapshot
+	// automatically.
 	State   v1alpha1.RestoreDataState `json:"state,omitempty"`
 	Keys    *int64                    `json:"keys,omitempty"`
 	Message string                    `json:"message,omitempty"`
@@ -42,12 +43,13 @@ type Selection struct {
 	cluster, file string
 }
 
-// InBucket selects a file, or without one the cluster's snapshots. scratch is a directory for a download.
+// InBucket selects a file, or the cluster's snapshots if file is empty. scratch is a directory for downloads.
 func InBucket(b *bucket.Bucket, cluster, file, scratch string) Selection {
 	return Selection{newInBucket(b, scratch, ""), cluster, file}
 }
 
-// AtPath selects the file at path, or the cluster's snapshots if that is a directory. DIRECTORY/NAME are those of the cluster of that name.
+// AtPath selects the file at path, or the cluster's snapshots if path is a directory. If a path DIRECTORY/NAME does not exist, AtPath
+// selects the snapshots of the cluster NAME in that directory.
 func AtPath(path, cluster string) (Selection, error) {
 	dir, name := filepath.Split(path)
 	dir = filepath.Clean(dir)
@@ -62,7 +64,7 @@ func AtPath(path, cluster string) (Selection, error) {
 	return Selection{in: directory(dir), file: name}, nil
 }
 
-// Find returns the file that a restore takes of what AtPath selects.
+// Find returns the file that a restore chooses from the selection of AtPath.
 func Find(ctx context.Context, path, cluster string) (string, error) {
 	s, err := AtPath(path, cluster)
 	if err != nil {
@@ -71,7 +73,8 @@ func Find(ctx context.Context, path, cluster string) (string, error) {
 	return s.Fetch(ctx, func(Snapshot) {})
 }
 
-// Read returns the snapshots, the newest of each cluster last. With verify it returns only the newest, with its state.
+// Read returns the snapshots, with the newest of each cluster last. If verify is true, Read returns only the newest snapshot, with its
+// state.
 func (s Selection) Read(ctx context.Context, verify bool) ([]Snapshot, error) {
 	if verify {
 		last, err := s.verify(ctx)
@@ -87,13 +90,14 @@ func (s Selection) Read(ctx context.Context, verify bool) ([]Snapshot, error) {
 	} else if i := slices.IndexFunc(files, func(f bucket.Object) bool { return f.Name == s.file }); i >= 0 {
 		all = []Snapshot{named(s.file, files[i].Size)}
 	}
-	_ = s.in.addOrigins(ctx, all) // the right to list is enough for the rest
+	_ = s.in.addOrigins(ctx, all) // Origins are optional, so permission to list is enough.
 	return all, ctx.Err()
 }
 
 var errNone = errors.New("there is no snapshot")
 
-// newest returns the selected file, or the cluster's last one and those before it. Its message says why an earlier one may be better.
+// newest returns the selected file, or the cluster's newest snapshot and the earlier ones. If an earlier snapshot may be better,
+// last.Message gives the reason.
 func (s Selection) newest(ctx context.Context) (last Snapshot, earlier []Snapshot, err error) {
 	own := []Snapshot{named(s.file, 0)}
 	if s.file == "" {
@@ -109,17 +113,18 @@ func (s Selection) newest(ctx context.Context) (last Snapshot, earlier []Snapsho
 		return last, nil, err
 	}
 	if each := newestOfEachOrigin(own); len(each) > 1 {
-		return last, nil, fmt.Errorf("%d clusters named %s have saved snapshots there, or one that was created again. The newest of each are %s: "+
-			"name one, as in --from …/FILE, and give each cluster its own directory", len(each), s.cluster, plural.Enumerate(each))
+		return last, nil, fmt.Errorf("%d clusters named %s have saved snapshots in that directory, or one cluster was created again. "+
+			"The newest snapshots of these clusters are %s. Specify the snapshot to use, as in --from …/FILE, and give each cluster its own directory", len(each), s.cluster, plural.Enumerate(each))
 	}
 	last = own[len(own)-1]
 	if last.Message, err = doubt(ctx, s.in, own); last.Message != "" {
-		last.Message += ": name the file to restore, as in --from …/FILE. If the keys were deleted on purpose, delete or move the earlier snapshots"
+		last.Message += ". Specify the file to restore, as in --from …/FILE. If the keys were deleted on purpose, delete or move the earlier snapshots"
 	}
 	return last, own[:len(own)-1], err
 }
 
-// newestOfEachOrigin describes them. An origin that is only a namespace's name, because its UID could not be read, counts as one that has the UID.
+// newestOfEachOrigin describes the newest snapshot of each origin. An origin consists only of a namespace's name if the UID could not be
+// read. Such an origin counts as the same as an origin with that name and a UID.
 func newestOfEachOrigin(all []Snapshot) (each []string) {
 	seen := map[string]bool{"": true}
 	for _, s := range all {
@@ -135,7 +140,7 @@ func newestOfEachOrigin(all []Snapshot) (each []string) {
 	return each
 }
 
-// none says what there is instead.
+// none returns the error for a missing snapshot, and names some snapshots that exist instead.
 func (s Selection) none(others []Snapshot) error {
 	const shown = 3
 	var names []string
@@ -149,11 +154,11 @@ func (s Selection) none(others []Snapshot) error {
 	if len(names) == 0 {
 		return fmt.Errorf("%w %s in that directory: check the path in --from", errNone, wanted)
 	}
-	return fmt.Errorf("%w %s in that directory, but others such as %s: name one in --from", errNone, wanted, strings.Join(names, ", "))
+	return fmt.Errorf("%w %s in that directory, but there are others such as %s. Specify one of them in --from", errNone, wanted, strings.Join(names, ", "))
 }
 
-// Fetch returns a file of this machine with the snapshot to restore, which may be zipped. It refuses to choose if an earlier one may be better.
-// chosen is called before a download.
+// Fetch returns a local file with the snapshot to restore, which may be zipped. Fetch refuses to choose if an earlier snapshot may be
+// better. The function chosen is called before a download.
 func (s Selection) Fetch(ctx context.Context, chosen func(Snapshot)) (string, error) {
 	last, earlier, err := s.newest(ctx)
 	if err != nil {
@@ -167,14 +172,15 @@ func (s Selection) Fetch(ctx context.Context, chosen func(Snapshot)) (string, er
 	if err != nil || len(earlier) == 0 {
 		return file, err
 	}
-	// The restore checks it too, and reports other errors, but knows of no other snapshot.
+	// The restore also checks the snapshot and reports all other errors, but cannot suggest an earlier snapshot.
 	if damage := damageIn(verifyFile(ctx, file, &last)); damage != "" {
 		return "", fmt.Errorf("the newest snapshot, %s, is damaged: %s%s", last.Name, damage, s.soundBefore(ctx, earlier))
 	}
 	return file, nil
 }
 
-// verify reads the newest snapshot, and checks what a restore would: its checksum and every page. An error means that its state is unknown.
+// verify reads the newest snapshot, and checks the checksum and every page, as a restore would. An error means that the snapshot's state is
+// unknown.
 func (s Selection) verify(ctx context.Context) (Snapshot, error) {
 	last, earlier, err := s.newest(ctx)
 	if err == nil {
@@ -193,7 +199,7 @@ func (s Selection) verify(ctx context.Context) (Snapshot, error) {
 	return last, nil
 }
 
-// damageIn is the damage that an error proves. Empty: none.
+// damageIn describes the damage that an error proves. It returns an empty string if the error proves no damage.
 func damageIn(err error) string {
 	if corrupt := (*datadir.CorruptError)(nil); errors.As(err, &corrupt) {
 		return corrupt.Detail
@@ -204,7 +210,7 @@ func damageIn(err error) string {
 	return ""
 }
 
-// soundBefore ends the message about a damaged snapshot with the last sound one of those before it.
+// soundBefore returns the end of the message about a damaged snapshot. The text names the newest earlier snapshot that is intact.
 func (s Selection) soundBefore(ctx context.Context, earlier []Snapshot) string {
 	const mostDownloads = 5
 	if len(earlier) == 0 {
@@ -213,10 +219,10 @@ func (s Selection) soundBefore(ctx context.Context, earlier []Snapshot) string {
 	earlier = earlier[max(0, len(earlier)-mostDownloads):]
 	for _, one := range slices.Backward(earlier) {
 		if s.check(ctx, &one) == nil {
-			return fmt.Sprintf(". An earlier one is sound, with revision %d: name it, as in --from …/%s", one.Revision, one.Name)
+			return fmt.Sprintf(". An earlier snapshot with revision %d is intact. To use that snapshot, specify --from …/%s", one.Revision, one.Name)
 		}
 	}
-	return fmt.Sprintf(". The %s before it could not be verified either; 'backup list' shows all", plural.Of(len(earlier), "snapshot"))
+	return fmt.Sprintf(". The %s before the damaged one could not be verified either. 'backup list' shows all snapshots", plural.Of(len(earlier), "snapshot"))
 }
 
 func (s Selection) check(ctx context.Context, found *Snapshot) error {
@@ -224,7 +230,7 @@ func (s Selection) check(ctx context.Context, found *Snapshot) error {
 	if err != nil {
 		return err
 	}
-	if found.Cluster != "" { // a Job has saved it, so any other format is damage
+	if found.Cluster != "" { // A Job saved the file, so any other format means damage.
 		return verifyFile(ctx, file, found)
 	}
 	unpacked, err := snapfile.Unpack(ctx, file, "")
@@ -244,7 +250,7 @@ func verifyFile(ctx context.Context, file string, found *Snapshot) error {
 	}
 	found.Size = info.Size()
 	if err := checkSum(file); errors.Is(err, errChecksum) && found.Cluster == "" && !snapfile.HasChecksum(found.Size) {
-		return fmt.Errorf("%w, or is a copy of member/snap/db, which has none, and which 'restore' accepts if its pages are sound", err)
+		return fmt.Errorf("%w, or is a copy of member/snap/db. Such a copy has no checksum, and 'restore' accepts the copy if its pages are intact", err)
 	} else if err != nil {
 		return err
 	}

@@ -23,20 +23,20 @@ import (
 type store interface {
 	// list returns all files.
 	list(ctx context.Context) ([]bucket.Object, error)
-	// publish makes a checked file a snapshot, reads that back, and returns where it is.
+	// publish stores a checked file as a snapshot, reads the snapshot back, and returns its location.
 	publish(ctx context.Context, file, name string, has contents) (string, error)
-	// fetch returns a file of this machine with a snapshot.
+	// fetch returns a local file that contains a snapshot.
 	fetch(ctx context.Context, name string) (string, error)
-	// keys counts those of a snapshot.
+	// keys counts the keys in a snapshot.
 	keys(ctx context.Context, name string) (int64, error)
-	// foreign says that a snapshot is of another cluster with the same name.
+	// foreign reports whether a snapshot belongs to another cluster with the same name.
 	foreign(ctx context.Context, name string) (bool, error)
-	// addOrigins sets those that were recorded with the snapshots.
+	// addOrigins sets the origins that were recorded with the snapshots.
 	addOrigins(ctx context.Context, all []Snapshot) error
 	// write makes a small file.
 	write(ctx context.Context, name, text string) error
 	remove(ctx context.Context, name string) error
-	// tidy deletes what interrupted attempts for a cluster have left where no listing shows it.
+	// tidy deletes the remains of a cluster's interrupted attempts that no listing shows.
 	tidy(ctx context.Context, cluster string) error
 }
 
@@ -50,7 +50,7 @@ func fileName(cluster string, at time.Time, revision int64) string {
 	return fmt.Sprintf("%s-%s-r%d.db", cluster, at.UTC().Format(timeFormat), revision)
 }
 
-// named is what the name of a file tells.
+// named describes a snapshot by its file name.
 func named(name string, size int64) Snapshot {
 	s := Snapshot{Name: name, Size: size}
 	if m := saved.FindStringSubmatch(name); m != nil {
@@ -64,7 +64,7 @@ func named(name string, size int64) Snapshot {
 // SavedByJob says whether a file has the name that a Job gives to a snapshot.
 func SavedByJob(file string) bool { return saved.MatchString(filepath.Base(file)) }
 
-// list returns a cluster's snapshots, the newest last. Without a cluster it returns all files that look like one.
+// list returns a cluster's snapshots, with the newest last. If cluster is empty, list returns all files that look like snapshots.
 func list(ctx context.Context, in store, cluster string) ([]Snapshot, error) {
 	files, err := in.list(ctx)
 	return among(files, cluster), err
@@ -82,7 +82,8 @@ func among(files []bucket.Object, cluster string) (all []Snapshot) {
 	return all
 }
 
-// doubt says why an earlier one of a cluster's snapshots may be better than the last. Empty: none is.
+// doubt returns the reason why an earlier snapshot of a cluster may be better than the newest. It returns an empty string if there is no
+// such reason.
 func doubt(ctx context.Context, in store, all []Snapshot) (string, error) {
 	last, largest := all[len(all)-1], all[len(all)-1]
 	for _, s := range slices.Backward(all) {
@@ -94,7 +95,8 @@ func doubt(ctx context.Context, in store, all []Snapshot) (string, error) {
 			largest = s
 		}
 	}
-	// Counting the keys of all would take as long as restoring each. Those that deleteOld has spared are the oldest.
+	// Counting the keys of all snapshots would take as long as restoring each one. So only the largest and the oldest are compared. The
+	// snapshots that deleteOld has spared are the oldest.
 	count := sync.OnceValues(func() (int64, error) { return in.keys(ctx, last.Name) })
 	for _, better := range slices.Compact([]string{largest.Name, all[0].Name}) {
 		if better == last.Name {
@@ -102,11 +104,11 @@ func doubt(ctx context.Context, in store, all []Snapshot) (string, error) {
 		}
 		keys, err := count()
 		if err != nil {
-			return "", unreachable(err) // whoever reads a damaged one is told so
+			return "", unreachable(err) // Damage is reported when the snapshot is read.
 		}
 		is, err := fuller(ctx, in, better, keys)
 		if err != nil {
-			is, err = keys == 0, unreachable(err) // another user may have saved it
+			is, err = keys == 0, unreachable(err) // The file may belong to another user.
 		}
 		if is || err != nil {
 			return fmt.Sprintf("the newest snapshot, %s, has less than half the keys of %s, so the cluster may have started empty in between", last.Name, better), err
@@ -115,15 +117,15 @@ func doubt(ctx context.Context, in store, all []Snapshot) (string, error) {
 	return "", nil
 }
 
-// A file with keepSuffix after a snapshot's name records that it was spared. A cluster that has started empty outgrows the reason for that, and has
-// still not got its data back.
+// A file whose name is a snapshot's name plus keepSuffix records that the snapshot is exempt from retention. The record is needed because a
+// cluster that has started empty eventually catches up in revisions and keys, but still lacks its old data.
 const (
 	keepSuffix = ".keep"
 	keepText   = "The cluster may have lost data between %s and %s.\nWhile this file exists, --keep does not delete the former.\n"
 )
 
-// deleteOld deletes all but the last keep snapshots up to the one just saved; 0 keeps all. It spares those that are or were better than the newest, and those of
-// another cluster, and warns of both.
+// deleteOld keeps the newest keep snapshots up to the one just saved, and deletes the older ones. If keep is 0, all are kept. Snapshots
+// that are or were better than the newest, and snapshots of another cluster, are kept with a warning.
 func deleteOld(ctx context.Context, in store, name string, keep int, now contents) (deleted, warnings []string, err error) {
 	own := named(name, 0)
 	if err := in.tidy(ctx, own.Cluster); err != nil {
@@ -139,24 +141,25 @@ func deleteOld(ctx context.Context, in store, name string, keep int, now content
 			marked[snapshot] = true
 		}
 	}
-	// Later ones are of another run, which may not have read its own back yet.
+	// Later snapshots belong to another run, which may not have read its snapshot back yet.
 	all = all[:slices.IndexFunc(all, func(s Snapshot) bool { return s.Name == name })+1]
 	if keep > 0 {
 		var others int
 		if all, others, err = withoutForeign(ctx, in, all); others > 0 {
-			warnings = append(warnings, fmt.Sprintf("%s of another cluster named %s, or of one that was created again, kept: "+
-				"give each cluster its own directory, and delete yourself what you no longer need", plural.Of(others, "snapshot"), own.Cluster))
+			warnings = append(warnings, fmt.Sprintf("kept %s of another cluster named %s, or of this cluster before it was created again. "+
+				"Give each cluster its own directory, and manually delete the snapshots that you no longer need", plural.Of(others, "snapshot"), own.Cluster))
 		}
 	}
 	better := ""
 	for i := 0; i < len(all) && err == nil; i++ {
 		old, spared := keep > 0 && i < len(all)-keep, marked[all[i].Name] || all[i].Revision > now.revision
-		// The last one before a loss is compared at once: by the time that it is old, the cluster may have many keys again.
+		// Compare the previous snapshot immediately, in case it is the last one before a loss. By the time that snapshot is old, the
+		// cluster may have many keys again.
 		if previous := keep > 0 && i == len(all)-2; !spared && (old || previous) {
 			spared, err = fuller(ctx, in, all[i].Name, now.keys)
 		}
-		if err != nil && unreachable(err) == nil { // another user may have saved it
-			warnings, err = append(warnings, fmt.Sprintf("%s is kept until you delete it, because its keys can't be counted: %v", all[i].Name, err)), nil
+		if err != nil && unreachable(err) == nil { // The file may belong to another user.
+			warnings, err = append(warnings, fmt.Sprintf("%s is not deleted automatically, because its keys cannot be counted: %v", all[i].Name, err)), nil
 			continue
 		}
 		if spared && !marked[all[i].Name] && err == nil {
@@ -171,8 +174,8 @@ func deleteOld(ctx context.Context, in store, name string, keep int, now content
 		}
 	}
 	if better != "" {
-		warnings = append(warnings, "the cluster may have lost data: "+better+" has a higher revision than a later snapshot, or more than twice its keys, "+
-			"and is kept until you delete it")
+		warnings = append(warnings, "the cluster may have lost data: "+better+" has a higher revision than a later snapshot, or more than twice as many "+
+			"keys. The earlier snapshot is kept until you delete it")
 	}
 	if err != nil {
 		err = fmt.Errorf("%s is saved, but deleting old snapshots has failed: %w", name, err)
@@ -180,7 +183,7 @@ func deleteOld(ctx context.Context, in store, name string, keep int, now content
 	return deleted, warnings, err
 }
 
-// spare records that a snapshot is better than a later one, unless it is another cluster's.
+// spare records that a snapshot is better than a later one, unless the snapshot belongs to another cluster.
 func spare(ctx context.Context, in store, better, later string) error {
 	if is, err := in.foreign(ctx, better); is || err != nil {
 		return err
@@ -201,7 +204,8 @@ func withoutForeign(ctx context.Context, in store, all []Snapshot) (own []Snapsh
 	return own, len(all) - len(own), nil
 }
 
-// fuller says that a sound snapshot has more than twice as many keys. A cluster that has started empty reaches the old revision in time.
+// fuller reports whether an intact snapshot has more than twice the given number of keys. Revisions are not enough, because a cluster that
+// has started empty eventually reaches the old revision.
 func fuller(ctx context.Context, in store, name string, than int64) (bool, error) {
 	keys, err := in.keys(ctx, name)
 	if Damaged(err) || errors.Is(err, fs.ErrNotExist) {
@@ -210,7 +214,8 @@ func fuller(ctx context.Context, in store, name string, than int64) (bool, error
 	return keys > 2*than, err
 }
 
-// unreachable returns an error that comes from a request to a bucket or from a download, and so says nothing about a snapshot.
+// unreachable returns err if it comes from a request to a bucket or from a download, and nil otherwise. Such an error says nothing about a
+// snapshot.
 func unreachable(err error) error {
 	if errors.As(err, new(*bucket.Error)) || errors.Is(err, errNotFetched) {
 		return err

@@ -20,19 +20,20 @@ import (
 type Job struct {
 	// RetryFor is how long to try again while no member serves a snapshot.
 	RetryFor time.Duration
-	// Cluster begins the names of the files.
+	// Cluster is the prefix of the file names.
 	Cluster string
 	// Endpoints are the members' client URLs.
 	Endpoints []string
 	TLS       etcd.TLSSource
-	// Session logs in if etcd asks for a password. It may be nil.
+	// Session logs in if etcd requires a password. Session may be nil.
 	Session *etcd.Session
-	// Dir is made if it is missing. With a Bucket, the snapshot is there only until it was uploaded.
+	// Dir is created if missing. If Bucket is set, the snapshot stays in Dir only until the upload is complete.
 	Dir    string
 	Bucket *bucket.Bucket
-	// Keep is how many of the cluster's snapshots remain; 0: all.
+	// Keep is the number of the cluster's snapshots to keep. Zero keeps all.
 	Keep int
-	// Name is that of the snapshot in the Bucket, which must not have it yet. Empty: it has the cluster, the time and the revision.
+	// Name is the snapshot's name in the Bucket, and must not exist yet. If Name is empty, a name is built from the cluster, the time and
+	// the revision.
 	Name string
 	// Origin tells this cluster from others of the same name, whose snapshots in the Bucket are never deleted.
 	Origin string
@@ -40,13 +41,13 @@ type Job struct {
 
 // Saved is a snapshot that was read back.
 type Saved struct {
-	// File is its path, or its name in the bucket.
+	// File is the snapshot's path, or its name in the bucket.
 	File     string   `json:"file"`
 	Endpoint string   `json:"endpoint"`
 	Revision int64    `json:"revision"`
 	Size     int64    `json:"size"`
 	Deleted  []string `json:"deleted,omitempty"`
-	// MoreDeleted counts those that Deleted has no room for in the message of a container.
+	// MoreDeleted counts the deleted snapshots whose names do not fit into a container's termination message.
 	MoreDeleted int `json:"moreDeleted,omitempty"`
 	// Warnings name members whose snapshots were damaged, and older snapshots that are kept beyond Keep.
 	Warnings []string `json:"warnings,omitempty"`
@@ -59,7 +60,8 @@ func (j *Job) store() store {
 	return directory(j.Dir)
 }
 
-// Save saves a snapshot of a member that is up to date, reads it back, and then deletes old ones. If anything fails, these stay.
+// Save saves a snapshot of an up-to-date member, reads the snapshot back, and then deletes old snapshots. If saving fails, the old
+// snapshots are kept.
 func (j *Job) Save(ctx context.Context) (*Saved, error) {
 	for began := time.Now(); ; time.Sleep(time.Second) {
 		saved, err := j.saveFromAny(ctx)
@@ -77,9 +79,9 @@ func (j *Job) saveFromAny(ctx context.Context) (*Saved, error) {
 	for _, m := range members {
 		defer m.Close()
 	}
-	// Tried again like any other failure, since an election can look the same.
+	// This failure is retried, because an election can look the same.
 	if i := slices.IndexFunc(members, func(m member) bool { return m.side != members[0].side }); i >= 0 {
-		return nil, fmt.Errorf("%w: %s and %s have different leaders or cluster IDs, so the cluster may be split: see finding ClusterSplit",
+		return nil, fmt.Errorf("%w: %s and %s have different leaders or cluster IDs, so the cluster may be split. See finding ClusterSplit",
 			errNoMember, members[0].Endpoint(), members[i].Endpoint())
 	}
 	for _, m := range members {
@@ -91,7 +93,7 @@ func (j *Job) saveFromAny(ctx context.Context) (*Saved, error) {
 		client := m.Client
 		done, err := j.SaveFrom(ctx, client)
 		if Damaged(err) {
-			warnings = append(warnings, fmt.Sprintf("the snapshot of %s is damaged, and so probably its database: %v", client.Endpoint(), err))
+			warnings = append(warnings, fmt.Sprintf("the snapshot of %s is damaged, so that member's database is probably damaged too: %v", client.Endpoint(), err))
 			continue
 		}
 		if done != nil {
@@ -102,8 +104,8 @@ func (j *Job) saveFromAny(ctx context.Context) (*Saved, error) {
 	return nil, fmt.Errorf("%w: %s", errNoMember, strings.Join(append(warnings, failures...), "; "))
 }
 
-// SaveFrom is Save for a member that the caller has chosen. The snapshot gets its name only after all its pages were checked. If it was saved,
-// and old ones could not be deleted, both results are set.
+// SaveFrom is like Save, for a member that the caller has chosen. The snapshot gets its name only after all pages were checked. If the
+// snapshot was saved but old snapshots could not be deleted, both results are set.
 func (j *Job) SaveFrom(ctx context.Context, client *etcd.Client) (*Saved, error) {
 	to := j.store()
 	if err := os.MkdirAll(j.Dir, 0o700); err != nil {
@@ -112,7 +114,7 @@ func (j *Job) SaveFrom(ctx context.Context, client *etcd.Client) (*Saved, error)
 	if err := deletePartial(j.Dir, j.Cluster); err != nil {
 		return nil, err
 	}
-	// With wrong credentials it fails here, before the member has sent its database.
+	// Wrong credentials fail here, before the member has sent its database.
 	before, err := to.list(ctx)
 	if err != nil {
 		return nil, err
@@ -144,7 +146,7 @@ func (j *Job) SaveFrom(ctx context.Context, client *etcd.Client) (*Saved, error)
 	return done, err
 }
 
-// member is one that serves.
+// member is a connection to a member that serves requests.
 type member struct {
 	*etcd.Client
 	side   side
@@ -171,7 +173,8 @@ func (j *Job) members(ctx context.Context) (all []member, failures []string) {
 			all = append(all, m)
 		}
 	}
-	// A value can change on one disk unnoticed, so the kept snapshots come from several. Asking for hashes would crash members with a damaged page.
+	// A value can change unnoticed on one disk, so take the snapshots from varying members. Querying hashes instead would crash a member
+	// with a damaged page.
 	rand.Shuffle(len(all), func(a, b int) { all[a], all[b] = all[b], all[a] })
 	return append(all, leaders...), failures
 }

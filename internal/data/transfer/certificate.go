@@ -13,13 +13,13 @@ import (
 	"time"
 )
 
-// serverName is the name in the certificate: pods have no names that are known before.
+// serverName is the name in the certificate. The name is fixed, because the pods' names are not known in advance.
 const serverName = "restore.etcdmember"
 
-// rootUser is the user that etcd always permits everything, if authentication is on.
+// rootUser is the etcd user that has all permissions if authentication is enabled.
 const rootUser = "root"
 
-// NewCertificate makes a self-signed certificate for servers and clients, with the user root as its name. Only holders of its key are trusted.
+// NewCertificate creates a self-signed certificate for servers and clients, with the common name root. Only holders of the key are trusted.
 func NewCertificate(now time.Time) (cert, key []byte, err error) {
 	private, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {

@@ -25,19 +25,19 @@ const (
 	path = "/snapshot"
 	// sumHeader has the file's SHA-256 in hexadecimal.
 	sumHeader = "X-Snapshot-SHA256"
-	// noAlarmHeader says that the snapshot is of a member without alarm CORRUPT.
+	// noAlarmHeader says that the snapshot comes from a member without a CORRUPT alarm.
 	noAlarmHeader = "X-Snapshot-Unalarmed"
 	// idle is how long a connection may transfer nothing.
 	idle = time.Minute
 )
 
-// Files of the certificate, as a Secret of type kubernetes.io/tls is mounted.
+// These are the file names of a mounted Secret of type kubernetes.io/tls.
 const (
 	CertFile = "tls.crt"
 	KeyFile  = "tls.key"
 )
 
-// Config returns the TLS configuration of both sides, of the certificate in a directory.
+// Config loads the certificate in a directory, and returns the TLS configuration for both sides.
 func Config(dir string) (*tls.Config, error) {
 	pair, err := tls.LoadX509KeyPair(filepath.Join(dir, CertFile), filepath.Join(dir, KeyFile))
 	if err != nil {
@@ -56,7 +56,7 @@ func Config(dir string) (*tls.Config, error) {
 func Serve(ctx context.Context, listener net.Listener, config *tls.Config, file string) error {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET "+path, func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, file) })
-	// Without HTTP/2, for which the server would change the configuration that clients use as well.
+	// Disable HTTP/2, for which the server would change the configuration that clients use as well.
 	server := &http.Server{Handler: mux, TLSConfig: config.Clone(), ReadHeaderTimeout: idle, TLSNextProto: map[string]func(*http.Server, *tls.Conn, http.Handler){}}
 	stop := context.AfterFunc(ctx, func() { _ = server.Close() })
 	defer stop()
@@ -66,8 +66,8 @@ func Serve(ctx context.Context, listener net.Listener, config *tls.Config, file 
 	return nil
 }
 
-// Fetch writes the file that is served at host:port to another file, and waits until the server listens. TLS and the announced length prove that it
-// is complete.
+// Fetch waits until the server at host:port listens, and downloads the served file. TLS and the announced length prove that the download is
+// complete.
 func Fetch(ctx context.Context, address string, config *tls.Config, file string) error {
 	fail := func(err error) error { return fmt.Errorf("fetching the snapshot from %s: %w", address, err) }
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+address+path, nil)
@@ -86,7 +86,7 @@ func Fetch(ctx context.Context, address string, config *tls.Config, file string)
 	}
 	defer answer.Body.Close()
 	if answer.StatusCode != http.StatusOK {
-		return fail(fmt.Errorf("the answer is %s", answer.Status))
+		return fail(fmt.Errorf("the server responded with %s", answer.Status))
 	}
 	if err := disk.Write(ctx, file, answer.Body); err != nil {
 		return fail(err)
@@ -128,7 +128,7 @@ func dialIdle(ctx context.Context, network, address string) (net.Conn, error) {
 	return idleConn{conn}, nil
 }
 
-// A pod receives a snapshot file at UploadAddress. Only a port-forward reaches it, which takes a right of its own.
+// A pod receives a snapshot file at UploadAddress. Only a port-forward reaches that address, which requires a separate permission.
 const (
 	UploadPort    = 2379
 	UploadAddress = "127.0.0.1:2379"
@@ -169,7 +169,7 @@ func Receive(ctx context.Context, listener net.Listener, file string) (unalarmed
 	return unalarmed, errors.Join(full, ctx.Err())
 }
 
-// receive writes a file if it has the checksum that is announced.
+// receive stores an uploaded file if the file has the announced checksum.
 func receive(r *http.Request, file string) error {
 	part := file + ".part"
 	sum := sha256.New()
@@ -182,8 +182,8 @@ func receive(r *http.Request, file string) error {
 	return os.Rename(part, file)
 }
 
-// Send sends a file to a pod that receives one, by a connection that the dialer opens. unalarmed says that it is known to be of a member without
-// alarm CORRUPT.
+// Send uploads a file to a receiving pod, over a connection that dial opens. unalarmed is true if the file is known to come from a member
+// without a CORRUPT alarm.
 func Send(ctx context.Context, dial func(context.Context, string, string) (net.Conn, error), file string, unalarmed bool) error {
 	sum, err := sumOf(file)
 	if err != nil {

@@ -15,17 +15,17 @@ import (
 )
 
 var (
-	// ErrInUse refuses a last pass: something still uses the source.
+	// ErrInUse means that the last pass was refused, because something still uses the source.
 	ErrInUse = errors.New("the old volume is in use")
 	// ErrNoRoom says that a target is too small.
 	ErrNoRoom = errors.New("the new volume is too small")
 
 	errNotEmpty = errors.New("the new volume is not empty")
 	errDiffers  = errors.New("the copy differs")
-	errNoData   = errors.New("etcd's database is on none of the member's volumes, so stopping its pod could lose all data: " +
-		"save a snapshot, and check etcd's data directory and its mount")
-	errDataGone = errors.New("the member has stopped, and etcd's database is on none of its volumes: it was deleted, or kept elsewhere. " +
-		"Check etcd's data directory and its mount; then replace the member, or restore a snapshot if it is the only one")
+	errNoData   = errors.New("etcd's database is on none of the member's volumes, so stopping the member's pod could lose all data. " +
+		"Save a snapshot, and check etcd's data directory and its mount")
+	errDataGone = errors.New("the member has stopped, and etcd's database is on none of its volumes. The database was deleted, or was stored elsewhere. " +
+		"Check etcd's data directory and its mount. Then replace the member, or restore a snapshot if the cluster has no other member")
 )
 
 // Failure is the result of a copier that ends with an error.
@@ -93,7 +93,7 @@ func (c *Copier) Close() (err error) {
 	return err
 }
 
-// Progress is that of the current or latest pass. It may be called at any time.
+// Progress returns the progress of the current or latest pass. It may be called at any time.
 func (c *Copier) Progress() model.CopyProgress {
 	p := c.current.Load()
 	progress := model.CopyProgress{Pass: p.number, Done: p.done.Load(), Total: p.total}
@@ -103,7 +103,8 @@ func (c *Copier) Progress() model.CopyProgress {
 	return progress
 }
 
-// Pass brings the copy close to a source that is in use, on one core, and returns how much it has written. bytesPerSecond 0 is no limit.
+// Pass brings the copy close to a source that is in use, and returns the number of bytes written. Pass uses one core. If bytesPerSecond is
+// 0, the rate is unlimited.
 func (c *Copier) Pass(ctx context.Context, bytesPerSecond int64) (written int64, err error) {
 	p := &pass{workers: 1, pace: newPacer(bytesPerSecond, nil)}
 	if c.current.Load().number > 0 {
@@ -120,7 +121,8 @@ func (c *Copier) Pass(ctx context.Context, bytesPerSecond int64) (written int64,
 	return p.written.Load(), err
 }
 
-// LastPass makes the copy exact and durable, as fast as it can. It returns ErrInUse if an etcd runs on a source, or a file changes meanwhile.
+// LastPass makes the copy exact and durable, at full speed. It returns ErrInUse if etcd is running on a source, or if a file changes during
+// the pass.
 func (c *Copier) LastPass(ctx context.Context) (model.CopyResult, error) {
 	began, p := time.Now(), &pass{workers: runtime.GOMAXPROCS(0)}
 	sources, err := c.listSources()
@@ -130,7 +132,7 @@ func (c *Copier) LastPass(ctx context.Context) (model.CopyResult, error) {
 	var locks []*os.File
 	defer func() {
 		for _, l := range locks {
-			_ = l.Close() // it was only read
+			_ = l.Close() // The file was only read.
 		}
 	}()
 	for i, v := range c.volumes {

@@ -364,7 +364,7 @@ func TestChecks(t *testing.T) {
 		c := open(t, newPair(t))
 		v, source := c.volumes[0], tree{".": {mode: fs.ModeDir}, "db": {allocated: 1 << 60}}
 		got := Failure(c.update(t.Context(), &pass{workers: 1}, []tree{source}))
-		if !got.Final || !got.NoRoom || !regexp.MustCompile(`takes 1099511627776 MiB, and `+regexp.QuoteMeta(v.Target)+` has room for \d+ MiB`).MatchString(got.Err) {
+		if !got.Final || !got.NoRoom || !regexp.MustCompile(`takes 1099511627776 MiB, and `+regexp.QuoteMeta(v.Target)+` has space for only \d+ MiB`).MatchString(got.Err) {
 			t.Errorf("%+v", got)
 		}
 	})

@@ -17,11 +17,11 @@ import (
 
 const (
 	databaseName = "db"
-	// lockedWithin lets an etcd that is just restarting open its database.
+	// lockedWithin is how long to wait for a restarting etcd to lock its database.
 	lockedWithin = 30 * time.Second
 )
 
-// lockDatabase takes a shared lock, or returns ErrInUse. etcd has an exclusive one while it runs, and waits for it when it starts.
+// lockDatabase takes a shared lock, or returns ErrInUse. A running etcd has an exclusive lock, and a starting etcd waits for that lock.
 func lockDatabase(path string) (*os.File, error) {
 	db, err := os.Open(path)
 	if err != nil {
@@ -30,15 +30,15 @@ func lockDatabase(path string) (*os.File, error) {
 	if err = unix.Flock(int(db.Fd()), unix.LOCK_SH|unix.LOCK_NB); err == nil {
 		return db, nil
 	}
-	_ = db.Close() // it was not written
+	_ = db.Close() // The file was not written.
 	if errors.Is(err, unix.EWOULDBLOCK) {
 		return nil, fmt.Errorf("%w: an etcd has locked %s", ErrInUse, path)
 	}
 	return nil, fmt.Errorf("finding out whether an etcd has locked %s: %w", path, err)
 }
 
-// DatabaseInUse reports whether a running etcd has locked a database below one of the roots. What can't be read is an error only if none is found.
-// A lock that it gets is released at once.
+// DatabaseInUse reports whether a running etcd has locked a database below one of the roots. Read errors are returned only if no locked
+// database is found. Each lock that the check acquires is released immediately.
 func DatabaseInUse(roots ...string) (bool, error) {
 	var unread error
 	probe := func(path string, e fs.DirEntry, err error) error {
@@ -67,7 +67,7 @@ func DatabaseInUse(roots ...string) (bool, error) {
 	return false, unread
 }
 
-// CheckDatabase fails unless a source has a database. That is all that can be known of a member whose etcd does not run.
+// CheckDatabase fails unless a source has a database. Nothing more can be checked while the member's etcd is not running.
 func (c *Copier) CheckDatabase() error {
 	sources, err := c.listSources()
 	if err != nil {
@@ -96,8 +96,9 @@ func (c *Copier) databaseVanishes(ctx context.Context, request func() string) bo
 	return false
 }
 
-// CheckInUse fails unless etcd uses a database in a source: any other may be left over from earlier settings. A request for the last pass ends the
-// check, because then this copier has restarted, and the member was stopped after it had passed.
+// CheckInUse fails unless etcd is using a database in a source, because an unused database may be left over from earlier settings. A
+// request for the last pass ends the check. Such a request means that this copier has restarted, and that the member was stopped after an
+// earlier check had passed.
 func (c *Copier) CheckInUse(ctx context.Context, request func() string) error {
 	var roots []string
 	for _, v := range c.volumes {
@@ -108,8 +109,9 @@ func (c *Copier) CheckInUse(ctx context.Context, request func() string) error {
 			return err
 		}
 		if time.Since(began) >= lockedWithin {
-			return fmt.Errorf("%w. They have a database, but no etcd has locked it within %s: if the member was down, run the command again; "+
-				"if pods can't see each other's locks there, annotate the StatefulSet with etcdmember.github.io/etcd-flags=--data-dir=DIR", errNoData, lockedWithin)
+			return fmt.Errorf("%w. The volumes contain a database file, but no etcd has locked that file within %s. "+
+				"If the member was down, run the command again. If pods cannot see each other's locks on this storage, annotate the StatefulSet with "+
+				"etcdmember.github.io/etcd-flags=--data-dir=DIR", errNoData, lockedWithin)
 		}
 		if !sleep.For(ctx, retryInterval) {
 			return ctx.Err()

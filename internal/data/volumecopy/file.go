@@ -15,13 +15,13 @@ import (
 )
 
 const (
-	// blockSize is that of the database's pages and of holes, so that neither more is written nor more allocated than in the source.
+	// blockSize is the size of the database's pages and of holes, so that the copy neither writes nor allocates more than the source.
 	blockSize = 4 << 10
-	// chunkSize is read at once. It fits in the processor's cache, where it is hashed.
+	// chunkSize is the size of one read. A chunk fits into the processor's cache for hashing.
 	chunkSize = 256 << 10
 	// flushSize bounds the dirty pages, which count as the pod's memory.
 	flushSize = 32 << 20
-	// pacedFlushSize is for passes beside etcd, whose syncs queue behind ours where the volumes share a disk or a link.
+	// pacedFlushSize applies while etcd is running. If the volumes share a disk or a link, etcd's syncs queue behind the copier's syncs.
 	pacedFlushSize = 2 << 20
 	// unknown is the hash of a block that was not read from the target yet.
 	unknown = 0
@@ -47,14 +47,14 @@ type file struct {
 	finished stamp
 
 	mu sync.Mutex
-	// unchecked was written, but not yet synced and read back.
+	// unchecked lists the extents that were written, but not yet synced and read back.
 	unchecked []extent
 }
 
 // extent is a range of bytes within one chunk.
 type extent struct{ offset, length int64 }
 
-// resize truncates or extends the file. What is added is a hole.
+// resize truncates or extends the file. The added part is a hole.
 func (f *file) resize(path string, size int64) error {
 	if size == f.size {
 		return nil
@@ -86,7 +86,7 @@ func readBlocks(from io.ReaderAt, chunk *[chunkSize]byte, e extent) ([]byte, err
 	return data, err
 }
 
-// update makes the target equal to the source. If the context ends, all that is known of the target remains true.
+// update makes the target equal to the source. If the context ends, the recorded hashes of the target remain correct.
 func (f *file) update(ctx context.Context, p *pass, source, target *os.File) error {
 	flush := int64(flushSize)
 	if p.pace != nil && p.pace.rate > 0 {
@@ -197,7 +197,8 @@ func learn(target *os.File, chunk *[chunkSize]byte, e extent, known []uint64) er
 	return nil
 }
 
-// check syncs what was written, and reads it back: from the disk, but in the last pass, which has no pacer, from the kernel's cache.
+// check syncs the written extents, and reads them back from the disk. The last pass, which has no pacer, reads them from the page cache
+// instead.
 func (f *file) check(target *os.File, pace *pacer) error {
 	if err := target.Sync(); err != nil {
 		return err

@@ -12,7 +12,7 @@ func punchHole(f *os.File, offset, length int64) bool {
 	return unix.Fallocate(int(f.Fd()), unix.FALLOC_FL_PUNCH_HOLE|unix.FALLOC_FL_KEEP_SIZE, offset, length) == nil
 }
 
-// noReadAhead keeps the kernel from queuing megabytes of reads before etcd's next sync. It is only advice, so it can't fail in a way that matters.
+// noReadAhead prevents the kernel from queuing megabytes of reads before etcd's next sync. The call is only advice, so errors are ignored.
 func noReadAhead(f *os.File) { _ = unix.Fadvise(int(f.Fd()), 0, 0, unix.FADV_RANDOM) }
 
 // readFromDisks is how many bytes this process has read that were not in the kernel's cache. It stays 0 if the kernel does not count them.
@@ -22,13 +22,14 @@ func readFromDisks() int64 {
 	return int64(usage.Inblock) * 512
 }
 
-// uncached reads whole blocks of a synced file from the disk, and leaves them in the kernel's cache: etcd reads all of its database when it starts.
+// uncached reads whole blocks of a synced file from the disk. The blocks stay in the page cache, because etcd reads the whole database at
+// startup.
 type uncached struct{ *os.File }
 
 func (f uncached) ReadAt(data []byte, offset int64) (int, error) {
 	if direct, err := unix.Open(f.Name(), unix.O_RDONLY|unix.O_DIRECT|unix.O_NOFOLLOW|unix.O_CLOEXEC, 0); err == nil {
 		n, err := unix.Pread(direct, data, offset)
-		_ = unix.Close(direct) // it was only read
+		_ = unix.Close(direct) // The file was only read.
 		if err == nil && n == len(data) {
 			return n, nil
 		}

@@ -8,12 +8,13 @@ import (
 )
 
 const (
-	// Of the rate at which it may write, a pass may read a multiple from the kernel's cache, and a fraction from the disk, which etcd syncs its log to.
+	// These factors derive the read rates from the write rate. A pass may read faster from the page cache, and must read more slowly from
+	// the disk to which etcd syncs its WAL.
 	cacheRateFactor, diskRateDivisor = 8, 2
 	// idlePerDiskRead leaves two thirds of a slow disk's time to etcd, whatever the rate.
 	idlePerDiskRead = 2
-	// A cloud's disk answers fast until its throughput limit is reached, so paced reads do not show how long the last pass takes. Once, in a pass that
-	// has read sampleAfter from the disk, the copier therefore reads for sampleFor without pauses.
+	// A cloud disk responds quickly until its throughput limit is reached, so paced reads do not predict the duration of the last pass.
+	// Therefore the copier reads once without pauses, for the duration sampleFor, after a pass has read sampleAfter bytes from the disk.
 	sampleAfter, sampleFor = 8 << 20, time.Second
 )
 
@@ -25,7 +26,7 @@ type transfer struct {
 
 func (t *transfer) add(more transfer) { t.bytes, t.took = t.bytes+more.bytes, t.took+more.took }
 
-// timeFor is how long another amount takes at this speed; 0 if there is none.
+// timeFor returns how long a number of bytes takes at this speed. It returns 0 if the transfer is empty.
 func (t transfer) timeFor(bytes int64) time.Duration {
 	if t.bytes == 0 {
 		return 0
@@ -35,7 +36,7 @@ func (t transfer) timeFor(bytes int64) time.Duration {
 
 func perSecond(bytes int64) transfer { return transfer{bytes, time.Second} }
 
-// work is what one chunk took. disk is the part of the source that was not in the kernel's cache.
+// work describes the I/O for one chunk. disk is the part of the source that was not in the page cache.
 type work struct {
 	read, written int64
 	disk          transfer
@@ -47,11 +48,11 @@ type diskSample struct {
 	until time.Time
 }
 
-// pacer slows down a pass that runs beside etcd, and measures how long it would take otherwise. It serves one worker.
+// pacer slows down a pass while etcd is running, and measures how long the pass would take at full speed. A pacer serves one worker.
 type pacer struct {
-	// rate is in bytes written per second. 0: no pauses.
+	// rate is in bytes written per second. Zero means that there are no pauses.
 	rate int64
-	// sample is shared by all passes but the first, which waits for the target, too, and has nil.
+	// sample is shared by the passes. It is nil in the first pass, which also waits for the target.
 	sample *diskSample
 
 	began, resumed time.Time
@@ -100,7 +101,7 @@ func (p *pacer) samples(now time.Time, w work) bool {
 	return true
 }
 
-// unpaced is how long the pass so far would have taken as the last one.
+// unpaced returns how long the work so far would have taken in a last pass.
 func (p *pacer) unpaced() time.Duration {
 	busy := time.Since(p.began) - p.spared
 	if p.sample == nil || p.sample.bytes < sampleAfter {

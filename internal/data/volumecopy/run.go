@@ -17,29 +17,33 @@ const (
 	requestInterval = 10 * time.Millisecond
 	reportInterval  = time.Second
 	retryInterval   = 500 * time.Millisecond
-	// A copier that waits rests for at least minRest after a pass, and so long that it reads waitingRate bytes a second on average.
+	// A waiting copier pauses after each pass for at least minRest, and long enough to limit its average reads to waitingRate bytes per
+	// second.
 	minRest, waitingRate = 30 * time.Second, 4 << 20
-	// farBehind is the growth of the source that ends a rest, as after a defragmentation. Until it is copied, it is expected to take backlogRate.
+	// farBehind is the growth of the source that ends a pause, for example after a defragmentation. backlogRate is the assumed rate for
+	// copying data that has not been copied yet.
 	farBehind, backlogRate = 128 << 20, 100 << 20
-	// The copy is in sync after a pass that has written at most closeEnough, or after maxPasses: under heavy writes it gets no closer.
+	// The copy is in sync after a pass that has written at most closeEnough bytes. The copy also counts as in sync after maxPasses, because
+	// under heavy writes more passes do not help.
 	closeEnough, maxPasses = 32 << 20, 4
 )
 
 // Options say how Run copies.
 type Options struct {
-	// BytesPerSecond limits all passes but the last. 0: no limit.
+	// BytesPerSecond limits all passes except the last. Zero means no limit.
 	BytesPerSecond int64
-	// Request returns the token of the request for the last pass; empty: there is none yet.
+	// Request returns the token of the request for the last pass, or an empty string if there is no request yet.
 	Request func() string
 	// Report gets the progress when it has changed, one call at a time.
 	Report func(model.CopyProgress)
-	// Finish may change each target after the last pass, before that counts as complete.
+	// Finish may change each target after the last pass, before the target is sealed. Finish may be nil.
 	Finish func(target string) error
 }
 
-// Run repeats passes until the last one is requested, and makes that. While the source is in use it reports the refusal, and tries again.
+// Run repeats passes until the last pass is requested, and then runs the last pass. While the source is in use, Run reports the refusal and
+// retries.
 //
-// If the targets are sealed with the token of the request, it writes nothing: the member may run on them by now.
+// If the targets are already sealed with the request's token, Run writes nothing, because the member may be running on them.
 func (c *Copier) Run(ctx context.Context, o Options) (model.CopyResult, error) {
 	if token := o.Request(); token != "" && !slices.ContainsFunc(c.volumes, func(v *volume) bool { return v.sealed != token }) {
 		return model.CopyResult{Token: token}, nil
@@ -97,7 +101,7 @@ func (c *Copier) seal(token string, finish func(string) error) (err error) {
 	return nil
 }
 
-// follow repeats passes until there is a request, which interrupts the current one.
+// follow repeats passes until the last pass is requested. The request interrupts the current pass.
 func (c *Copier) follow(ctx context.Context, o Options, r *reporter) error {
 	ctx, cancel := context.WithCancel(ctx)
 	var background sync.WaitGroup
@@ -126,7 +130,8 @@ func (c *Copier) follow(ctx context.Context, o Options, r *reporter) error {
 	}
 }
 
-// rest waits until another pass is worth its reads, and keeps the prediction current. Sizes and times of files decide only that, never what is copied.
+// rest waits until another pass is worthwhile, and keeps the prediction current. The sizes and times of files decide only when a pass runs,
+// never what is copied.
 func (c *Copier) rest(ctx context.Context, r *reporter) error {
 	p := c.current.Load()
 	measured, until := p.pace.unpaced(), time.Now().Add(max(minRest, perSecond(waitingRate).timeFor(p.read.Load())))

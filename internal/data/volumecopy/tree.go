@@ -17,7 +17,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 )
 
-// markPrefix and a copy's ID name a file in the target. It stays, so that a copier which starts again can tell its own work from others' data.
+// markPrefix, followed by a copy's ID, is the name of a marker file in the target. The file is never removed, so that a restarted copier
+// can distinguish its own work from other data.
 const markPrefix = ".etcdmember-copy-"
 
 // entry is a directory, a regular file or a symbolic link.
@@ -25,7 +26,7 @@ type entry struct {
 	mode     fs.FileMode
 	uid, gid int
 	link     string
-	// allocated is the room that it takes.
+	// allocated is the disk space that the entry uses.
 	allocated int64
 	stamp
 }
@@ -82,7 +83,8 @@ func vanished(err error) bool {
 	return errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR) || errors.Is(err, syscall.ELOOP)
 }
 
-// list reads a tree that may change meanwhile. With writable it gives the owner access to all entries, which an earlier last pass may have taken away.
+// list reads a tree that may be changing. If writable is true, list also gives the owner access to all entries, which an earlier last pass
+// may have removed.
 func list(root string, writable bool) (tree, error) {
 	t := tree{}
 	err := filepath.WalkDir(root, func(path string, found fs.DirEntry, err error) error {
@@ -146,7 +148,8 @@ func (t tree) add(name, path string, found fs.DirEntry, writable bool) error {
 	return nil
 }
 
-// finishedSegment reports whether a file is a segment of etcd's log with a later one beside it. etcd has synced it, and never writes it again.
+// finishedSegment reports whether a file is a WAL segment that is followed by a later segment. etcd has synced such a file, and never
+// writes to the file again.
 func (t tree) finishedSegment(name string) bool {
 	if filepath.Ext(name) != ".wal" {
 		return false
@@ -159,12 +162,13 @@ func (t tree) finishedSegment(name string) bool {
 	return false
 }
 
-// copyAttributes gives the entries below root the owners, modes and times of the tree, and syncs them. The agent's record of a clean exit has the times.
+// copyAttributes applies the tree's owners, modes and times to the entries below root, and syncs them. The times matter because the agent's
+// record of a clean exit contains them.
 func (t tree) copyAttributes(root string) error {
 	paths := t.paths()
 	for _, name := range slices.Backward(paths) {
 		e, path := t[name], filepath.Join(root, name)
-		// Only root may give files away. Any other copier runs as etcd's user, who then owns them.
+		// Only root may change a file's owner. Any other copier runs as etcd's user, who then owns the files.
 		if err := os.Lchown(path, e.uid, e.gid); err != nil && !errors.Is(err, fs.ErrPermission) && !errors.Is(err, syscall.EINVAL) {
 			return err
 		}
@@ -187,7 +191,7 @@ func (t tree) copyAttributes(root string) error {
 	return nil
 }
 
-// differs names the first entry that is not in both trees, or not the same in both. Empty: there is none.
+// differs returns the first entry that is missing from one tree or differs between the trees. It returns an empty string if there is none.
 func (t tree) differs(other tree, same func(a, b entry) bool) string {
 	for _, name := range slices.Concat(t.paths(), other.paths()) {
 		a, here := t[name]

@@ -16,20 +16,20 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Pair is the root of a volume, and that of its copy.
+// Pair has the root directories of a volume and of its copy.
 type Pair struct{ Source, Target string }
 
 // volume is a pair, and what is known of the files in its target.
 type volume struct {
 	Pair
 	files map[string]*file
-	// mark is locked, so that a copier which was replaced, but still runs, is not joined by a second one.
+	// mark is the marker file. The file is locked, so that a new copier cannot write while a replaced copier is still running.
 	mark *os.File
 	// sealed is the content of the mark: the token of a completed last pass, if nothing was written since.
 	sealed string
 }
 
-// openVolume marks and locks the target. It refuses one with other data: a claim may be bound to a volume that was used before.
+// openVolume marks and locks the target. A target with other data is refused, because a PVC may be bound to a volume that was used before.
 func openVolume(p Pair, id string) (*volume, error) {
 	path := filepath.Join(p.Target, markPrefix+id)
 	if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {
@@ -39,7 +39,7 @@ func openVolume(p Pair, id string) (*volume, error) {
 		}
 		for _, name := range found.paths() {
 			if !found[name].mode.IsDir() {
-				return nil, fmt.Errorf("%w: %s has %s, which the copy would delete: use a storage class that gives empty volumes", errNotEmpty, p.Target, name)
+				return nil, fmt.Errorf("%w: %s has %s, which the copy would delete. Use a StorageClass that provides empty volumes", errNotEmpty, p.Target, name)
 			}
 		}
 	}
@@ -66,7 +66,7 @@ func (v *volume) seal(token string) error {
 	return errors.Join(err, v.mark.Truncate(int64(len(token))), v.mark.Sync())
 }
 
-// update makes the target equal to the source as it was listed. It frees room before it takes any.
+// update makes the target equal to the listed state of the source. Space is freed before any is allocated.
 func (v *volume) update(ctx context.Context, p *pass, source tree) error {
 	if err := v.seal(""); err != nil {
 		return err
@@ -78,7 +78,7 @@ func (v *volume) update(ctx context.Context, p *pass, source tree) error {
 	if free, err := freeSpace(v.Target); err != nil {
 		return err
 	} else if source.allocated() > free+target.allocated() {
-		// The copy may fit, because it has holes, but etcd could not allocate its log.
+		// A sparse copy might fit, but etcd could not allocate its WAL afterwards.
 		return syscall.ENOSPC
 	}
 	if err := v.prune(source, target); err != nil {
@@ -135,7 +135,7 @@ func (v *volume) updateFile(ctx context.Context, p *pass, name string, listed en
 	}
 	source, err := os.OpenFile(filepath.Join(v.Source, name), os.O_RDONLY|syscall.O_NOFOLLOW|syscall.O_NONBLOCK, 0)
 	if vanished(err) {
-		return nil // the next pass removes it; the last one notices the change
+		return nil // The next pass removes the file. A last pass notices the change.
 	}
 	if err != nil {
 		return err
@@ -167,7 +167,8 @@ func (v *volume) updateFile(ctx context.Context, p *pass, name string, listed en
 	return nil
 }
 
-// withoutTemporary leaves out the second database of a defragmentation. It is renamed soon, and a smaller volume may have no room for both.
+// withoutTemporary leaves out the temporary database of a defragmentation. That file is renamed soon, and a smaller volume may lack the
+// space for both databases.
 func withoutTemporary(source tree) {
 	maps.DeleteFunc(source, func(name string, e entry) bool {
 		return e.mode.IsRegular() && strings.HasPrefix(filepath.Base(name), "db.tmp")
@@ -189,7 +190,7 @@ func (v *volume) lockDatabases(source tree) (locks []*os.File, err error) {
 	return locks, nil
 }
 
-// complete copies the attributes, and checks that the source is still as it was listed, and the target like it.
+// complete copies the attributes. It also checks that the source is unchanged since the listing, and that the target matches the source.
 func (v *volume) complete(source tree) error {
 	now, err := list(v.Source, false)
 	if err != nil {
@@ -227,6 +228,6 @@ func (v *volume) explain(err error, source tree) error {
 	target, _ := list(v.Target, false)
 	free, _ := freeSpace(v.Target)
 	const mib = 1 << 20
-	return fmt.Errorf("%w: the data in %s takes %d MiB, and %s has room for %d MiB: choose a larger size, or defragment first",
+	return fmt.Errorf("%w: the data in %s takes %d MiB, and %s has space for only %d MiB. Choose a larger size, or defragment first",
 		ErrNoRoom, v.Source, (source.allocated()+mib-1)/mib, v.Target, (free+target.allocated())/mib)
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Of returns the distribution whose etcd a cluster is. Nil: none, or unknown.
+// Of returns the distribution that a cluster belongs to. It returns nil if there is none, or if the distribution is unknown.
 func Of(c *model.Cluster) *Distribution {
 	for _, d := range All {
 		if d.Name == c.Distribution {
@@ -16,7 +16,7 @@ func Of(c *model.Cluster) *Distribution {
 	return nil
 }
 
-// ByPath returns the distribution that alone uses a path in the text, such as etcd's command line. Nil: there is none.
+// ByPath returns the distribution whose characteristic path occurs in a text, such as etcd's command line. It returns nil if there is none.
 func ByPath(text string) *Distribution {
 	for _, own := range []struct {
 		path string
@@ -32,7 +32,7 @@ func ByPath(text string) *Distribution {
 	return nil
 }
 
-// ByProgram returns the distribution whose program has this name. Nil: there is none.
+// ByProgram returns the distribution whose program has this name, or nil if there is none.
 func ByProgram(name string) *Distribution {
 	return map[string]*Distribution{"k3s": K3s, "rke2": RKE2, "k0s": K0s}[name]
 }

@@ -1,4 +1,5 @@
-// Package distribution says where distributions of Kubernetes keep their own etcd on a node, and how they want it changed. It does no I/O.
+// Package distribution describes where Kubernetes distributions keep their own etcd on a node, and how each distribution removes a member.
+// The package does no I/O.
 package distribution
 
 import "github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -9,13 +10,13 @@ const LocalEndpoint = "https://127.0.0.1:2379"
 // Distribution has the defaults of one distribution.
 type Distribution struct {
 	Name string
-	// CA is the file with etcd's CA. Empty: the certificates have no fixed names, or nobody can log in to a node.
+	// CA is the file with etcd's CA. It is empty if the certificates have no fixed names, or if nobody can log in to a node.
 	CA string
 	// Clients are certificates that etcd accepts, without the endings .crt and .key, the best one first.
 	Clients []string
 	// DataDir is etcd's data directory.
 	DataDir string
-	// Remove is its own way to remove the member of a node that is gone. Empty: it has none.
+	// Remove describes the distribution's own way to remove the member of a node that is gone. It is empty if there is no such way.
 	Remove string
 }
 
@@ -24,7 +25,7 @@ var (
 	Kubeadm = &Distribution{
 		Name: "kubeadm", DataDir: "/var/lib/etcd", CA: "/etc/kubernetes/pki/etcd/ca.crt",
 		Clients: []string{"/etc/kubernetes/pki/etcd/healthcheck-client", "/etc/kubernetes/pki/etcd/server"},
-		Remove:  "run 'kubeadm reset' on its node if that still runs and is to leave; with Cluster API, delete its Machine",
+		Remove:  "run 'kubeadm reset' on the member's node, if that node still runs and is to leave the cluster. With Cluster API, delete the node's Machine",
 	}
 	K3s  = rancher("k3s", "k3s")
 	RKE2 = rancher("RKE2", "rke2")
@@ -34,7 +35,7 @@ var (
 		Remove:  "k0s etcd leave --peer-address ADDRESS",
 	}
 	Talos     = &Distribution{Name: "Talos", DataDir: "/var/lib/etcd", Remove: "talosctl etcd remove-member ID"}
-	OpenShift = &Distribution{Name: "OpenShift", DataDir: "/var/lib/etcd", Remove: "follow 'Replacing an unhealthy etcd member' in its manual"}
+	OpenShift = &Distribution{Name: "OpenShift", DataDir: "/var/lib/etcd", Remove: "follow 'Replacing an unhealthy etcd member' in the OpenShift manual"}
 
 	All = []*Distribution{Kubeadm, K3s, RKE2, K0s, Talos, OpenShift}
 )

@@ -13,7 +13,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// ChooseMember returns the member to take a snapshot from: the one of that name, or else the best. see is the command that says why there is none.
+// ChooseMember returns the member to take a snapshot from. That is the named member, or the best member if name is empty. The argument see
+// is the command that errors recommend for details.
 func ChooseMember(c *model.Cluster, name, see string) (*model.Member, error) {
 	var all []*model.Member
 	for i := range c.Members {
@@ -25,17 +26,18 @@ func ChooseMember(c *model.Cluster, name, see string) (*model.Member, error) {
 		return nil, fmt.Errorf("can't save a snapshot: %w", err)
 	}
 	if len(all) == 0 {
-		return nil, fmt.Errorf("no member of %s answers%s: see '%s'", c.Key.Argument(), map[bool]string{true: " by the name " + name}[name != ""], see)
+		return nil, fmt.Errorf("no member of %s%s responds. See '%s'", c.Key.Argument(), map[bool]string{true: " with the name " + name}[name != ""], see)
 	}
 	if slices.ContainsFunc(all, func(m *model.Member) bool { return m.ClusterID.Value != all[0].ClusterID.Value }) {
-		return nil, fmt.Errorf("the members belong to different clusters, so it is unclear whose data to save: name one member or endpoint; see '%s'", see)
+		return nil, fmt.Errorf("the members belong to different clusters, so it is unclear whose data to save. Specify one member or endpoint. See '%s'", see)
 	}
 	if ahead, behind := c.Diverged(); ahead != nil && name == "" {
-		return nil, fmt.Errorf("%s and %s serve different data, so it is unclear whose to save: name one with --member; see '%s'", ahead.Name, behind.Name, see)
+		return nil, fmt.Errorf("%s and %s serve different data, so it is unclear whose data to save. Specify one member with --member. See '%s'", ahead.Name, behind.Name, see)
 	}
 	all = slices.DeleteFunc(all, func(m *model.Member) bool { return name == "" && corrupt(c, m) })
 	if len(all) == 0 {
-		return nil, fmt.Errorf("alarm CORRUPT is raised for all members that answer, or names no member: to save the data of one nevertheless, name it with --member; see '%s'",
+		return nil, fmt.Errorf("alarm CORRUPT is raised for all members that respond, or the alarm names no member. "+
+			"To save a member's data anyway, specify that member with --member. See '%s'",
 			see)
 	}
 	rank := func(m *model.Member) int {
@@ -45,7 +47,7 @@ func ChooseMember(c *model.Cluster, name, see string) (*model.Member, error) {
 		case !live.Serves:
 			return 2
 		case live.Leader == m.ID.Value:
-			return 1 // it has enough to do
+			return 1 // Avoid more load on the leader.
 		default:
 			return 0
 		}
@@ -55,7 +57,8 @@ func ChooseMember(c *model.Cluster, name, see string) (*model.Member, error) {
 	}), nil
 }
 
-// corrupt reports whether any member has raised alarm CORRUPT for m, or without an ID: then etcd could not tell which member is corrupt.
+// corrupt reports whether any member has raised a CORRUPT alarm for m, or without a member ID. An alarm has no ID if etcd could not
+// determine which member is corrupt.
 func corrupt(c *model.Cluster, m *model.Member) bool {
 	return slices.ContainsFunc(c.Members, func(other model.Member) bool {
 		return slices.ContainsFunc(other.Live.Value.Alarms, func(a model.Alarm) bool {
@@ -64,7 +67,7 @@ func corrupt(c *model.Cluster, m *model.Member) bool {
 	})
 }
 
-// ClientURLs are those that the voters advertise, without those that only their own pods reach.
+// ClientURLs returns the client URLs that the voters advertise, except for loopback addresses.
 func ClientURLs(c *model.Cluster) []string {
 	var urls []string
 	for i := range c.Members {
@@ -86,7 +89,7 @@ func isLoopback(host string) bool {
 	return host == "localhost" || strings.HasPrefix(host, "127.") || host == "::1"
 }
 
-// DeniedBy is why a member of the cluster has denied its status. Nil: none has.
+// DeniedBy returns the reason why a member of the cluster has denied a status request. It returns nil if no member has.
 func DeniedBy(c *model.Cluster) error {
 	for i := range c.Members {
 		if l := c.Members[i].Live.Value; l.Denied {
@@ -96,11 +99,12 @@ func DeniedBy(c *model.Cluster) error {
 	return nil
 }
 
-// PodsCanLogIn returns why our pods could not log in to the cluster: they get only the password that the workload names, never the user's.
+// PodsCanLogIn returns an error if our pods could not log in to the cluster. The pods get only the password that the workload names, never
+// the user's password.
 func PodsCanLogIn(c *model.Cluster) error {
 	for i := range c.Members {
 		if c.Members[i].Live.Value.NeedsLogin && c.Access.LoginSecret == "" {
-			return fmt.Errorf("etcd asks for a password, which a pod can get only from a Secret: %s",
+			return fmt.Errorf("etcd requires a password, which a pod can get only from a Secret. To name the Secret, run: %s",
 				advice.Kubectl("annotate").For(c.Key).With(v1alpha1.AnnotationPasswordSecret+"=SECRET/KEY"))
 		}
 	}

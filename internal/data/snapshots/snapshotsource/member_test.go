@@ -37,8 +37,8 @@ func TestChooseMember(t *testing.T) {
 		"the follower lags": {[]model.Member{member("m0", "a", "c"), member("m1", "b", "c", func(l *model.Live) { l.Serves = false })}, "", "m0", ""},
 		"one is corrupt":    {[]model.Member{member("m0", "a", "c", corrupt("b")), member("m1", "b", "c")}, "", "m0", ""},
 		"it is named":       {[]model.Member{member("m0", "a", "c", corrupt("b")), member("m1", "b", "c")}, "m1", "m1", ""},
-		"all are corrupt":   {[]model.Member{member("m0", "a", "c", corrupt("a", "b")), member("m1", "b", "c")}, "", "", "name it with --member"},
-		"any may be":        {[]model.Member{member("m0", "a", "c", corrupt("")), member("m1", "b", "c")}, "", "", "name it with --member"},
+		"all are corrupt":   {[]model.Member{member("m0", "a", "c", corrupt("a", "b")), member("m1", "b", "c")}, "", "", "specify that member with --member"},
+		"any may be":        {[]model.Member{member("m0", "a", "c", corrupt("")), member("m1", "b", "c")}, "", "", "specify that member with --member"},
 		"two clusters":      {[]model.Member{member("m0", "a", "c"), member("m0", "a", "d")}, "", "", "different clusters"},
 		"nobody answers":    {nil, "", "", "no member of sts/main answers"},
 	} {
