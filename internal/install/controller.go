@@ -20,22 +20,24 @@ import (
 // Controller is an installed controller.
 type Controller struct {
 	Namespace, ServiceAccount string
-	// AgentImage is the image of its short-lived pods, and AgentPullSecret the Secret with which they pull it. Both may be empty.
+	// AgentImage is the image of the controller's short-lived pods, and AgentPullSecret is their image pull Secret. Both may be empty.
 	AgentImage, AgentPullSecret string
-	// SchemaVersion is that of the CustomResourceDefinitions which it was installed with.
+	// SchemaVersion is the schema version of the CustomResourceDefinitions that were installed with the controller.
 	SchemaVersion int
-	// Down says why it does not run, and Cure what to do. Empty: it may run.
+	// Down says why the controller is not running, and Cure says what to do. Both are empty unless the controller is known to be down.
 	Down, Cure string
-	// Host names the operator that it runs in, and Pods lists the pods of that. Empty: it has its own Deployment.
+	// Host names the operator that embeds the controller, and Pods is the command that lists that operator's pods. Both are empty if the
+	// controller has a separate Deployment.
 	Host string
 	Pods advice.Command
 	// MembersOnly is true if the only controller runs inside another operator, and is configured to carry out no tasks.
 	MembersOnly bool
-	// Conflict says that a second controller runs, and what to do. It may be empty.
+	// Conflict is a warning that a second controller is running, or empty if there is only one.
 	Conflict string
 }
 
-// FindController returns the controller, in its own Deployment or inside another operator, or nil if there is none. Of two it prefers one that runs.
+// FindController returns the controller, which runs in a separate Deployment or inside another operator. The result is nil if there is no
+// controller. If there are two, a running controller is preferred.
 func FindController(ctx context.Context, client dynamic.Interface) (*Controller, error) {
 	own, err := findDeployed(ctx, client)
 	switch host := findHost(ctx, client); {
@@ -70,21 +72,23 @@ func findDeployed(ctx context.Context, client dynamic.Interface) (*Controller, e
 	}, nil
 }
 
-// whyDown judges the controller's Deployment.
+// whyDown returns why the controller's Deployment is not running, and what to do. Both results are empty unless the Deployment is known to
+// be down.
 func whyDown(d *unstructured.Unstructured) (why, cure string) {
 	replicas, specified, _ := unstructured.NestedInt64(d.Object, "spec", "replicas")
 	available, _, _ := unstructured.NestedInt64(d.Object, "status", "availableReplicas")
 	_, reported, _ := unstructured.NestedInt64(d.Object, "status", "observedGeneration")
 	switch name, namespace := d.GetName(), d.GetNamespace(); {
 	case specified && replicas == 0:
-		return name + " is scaled to 0", "start it: " + advice.Kubectl("scale deployment", name).In(namespace).With("--replicas=1").String()
+		return name + " is scaled to 0", "start the controller: " + advice.Kubectl("scale deployment", name).In(namespace).With("--replicas=1").String()
 	case reported && available == 0:
 		return name + " has no available pod", "find out why: " + advice.Kubectl("describe pods").In(namespace).Flag("-l", controllerPods).String()
 	}
 	return "", ""
 }
 
-// MayReadSecret asks the API server whether the controller may read a Secret. That requires the right to create LocalSubjectAccessReviews.
+// MayReadSecret asks the API server whether the controller may read a Secret. The caller needs permission to create
+// LocalSubjectAccessReviews.
 func (c *Controller) MayReadSecret(ctx context.Context, client dynamic.Interface, namespace, name string) (bool, error) {
 	review := newObject("authorization.k8s.io/v1", "LocalSubjectAccessReview", namespace, "")
 	review.Object["spec"] = map[string]any{

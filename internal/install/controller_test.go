@@ -18,7 +18,7 @@ func TestControllerDown(t *testing.T) {
 	}{
 		{1, 1, ""},
 		{1, 0, "find out why: kubectl describe pods -n etcdmember-system -l app.kubernetes.io/name=etcdmember-controller"},
-		{0, 0, "start it: " + scale},
+		{0, 0, "start the controller: " + scale},
 	} {
 		d := newObject("apps/v1", "Deployment", manifests.DefaultNamespace, manifests.ControllerName)
 		d.Object["spec"], d.Object["status"] = map[string]any{"replicas": c.replicas}, map[string]any{"observedGeneration": int64(1), "availableReplicas": c.available}

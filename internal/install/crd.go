@@ -85,7 +85,7 @@ func getCRD(ctx context.Context, c dynamic.Interface, name string) (*unstructure
 // crdName returns the name of a CustomResourceDefinition as kubectl prints it.
 func crdName(name string) string { return "customresourcedefinition.apiextensions.k8s.io/" + name }
 
-// crdCondition returns the status and message of a CustomResourceDefinition's condition. Both are empty if it is absent.
+// crdCondition returns the status and message of a CustomResourceDefinition's condition. Both are empty if the condition is absent.
 func crdCondition(obj *unstructured.Unstructured, typ string) (status, message string) {
 	conditions, _, _ := unstructured.NestedSlice(obj.Object, "status", "conditions")
 	for _, c := range conditions {

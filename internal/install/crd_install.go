@@ -23,7 +23,7 @@ type CRDInstaller struct {
 	FieldManager string
 }
 
-// Apply checks all of them, and then applies them.
+// Apply checks all CRDs, and then applies them.
 func (o *CRDInstaller) Apply(ctx context.Context) error {
 	live := make([]*unstructured.Unstructured, len(o.CRDs))
 	for i, want := range o.CRDs {
@@ -51,20 +51,18 @@ func (o *CRDInstaller) Apply(ctx context.Context) error {
 func (o *CRDInstaller) check(want, live *unstructured.Unstructured) error {
 	name := crdName(want.GetName())
 	if live != nil && live.GetDeletionTimestamp() != nil {
-		return fmt.Errorf("can't install %s: it is being deleted; wait until '%s' no longer finds it", name, advice.Kubectl("get crd", want.GetName()))
+		return fmt.Errorf("cannot install %s while it is being deleted. Wait until '%s' no longer finds the CRD", name, advice.Kubectl("get crd", want.GetName()))
 	}
 	owner, builtin := ownerOf(live), ownerOf(want)
 	switch {
 	case owner.state == crdForeign:
-		return failure.Refusef("%s belongs to another project, and nothing was changed: %s; "+
-			"the plugin reads the fields that it knows, see "+crdDiff+"; "+
-			"to install this plugin's version, let the owner remove the other one first", name, owner.origin())
+		return failure.Refusef("%s belongs to another project, and nothing was changed: %s. The plugin still reads the fields that it knows. To compare the schemas, run "+crdDiff+". To install this plugin's version, ask the owner "+
+			"to remove the installed CRD first", name, owner.origin())
 	case owner.state == crdTakenOver && !o.ForceConflicts:
-		return failure.Refusef("%s was installed by this plugin and then changed by others, and nothing was changed now: %s; "+
-			"see "+crdDiff+", and overwrite it with --force-conflicts only if they agree", name, owner.origin())
+		return failure.Refusef("%s was installed by this plugin and then changed by others: %s. Nothing was changed. See "+crdDiff+", and overwrite the CRD with --force-conflicts "+
+			"only if the other owners agree", name, owner.origin())
 	case owner.state == crdOurs && (owner.version == 0 || owner.version > builtin.version) && !o.AllowDowngrade:
-		return failure.Refusef("%s has %s, the plugin has %d, and nothing was changed; "+
-			"upgrade the plugin, or check "+crdDiff+" and use --allow-downgrade", name, owner.schemaVersion(), builtin.version)
+		return failure.Refusef("%s has %s, but the plugin has version %d. Nothing was changed. Upgrade the plugin, or check "+crdDiff+" and use --allow-downgrade", name, owner.schemaVersion(), builtin.version)
 	}
 	return nil
 }
@@ -76,13 +74,13 @@ func (o *CRDInstaller) apply(ctx context.Context, want, live *unstructured.Unstr
 	}
 	want = want.DeepCopy()
 	if live != nil {
-		want.SetUID(live.GetUID()) // fails if it was replaced in the meantime
+		want.SetUID(live.GetUID()) // the apply fails if the CRD was replaced meanwhile
 	}
 	after, err := kubeapi.Apply(ctx, o.Client.Resource(crdResource), live, want,
 		metav1.ApplyOptions{FieldManager: o.FieldManager, Force: o.ForceConflicts, DryRun: o.DryRun.Options()})
 	if apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict) {
-		return nil, failure.Refusef("%s was not changed, because others manage some of its fields: %w; "+
-			"see "+crdDiff+", and overwrite the fields with --force-conflicts only if they agree", crdName(want.GetName()), err)
+		return nil, failure.Refusef("%s was not changed, because others manage some of its fields: %w. See "+crdDiff+", and overwrite the fields with --force-conflicts "+
+			"only if their owners agree", crdName(want.GetName()), err)
 	}
 	if err != nil {
 		return nil, kubeapi.Explain(err, "apply %s", crdName(want.GetName()))
@@ -90,7 +88,7 @@ func (o *CRDInstaller) apply(ctx context.Context, want, live *unstructured.Unstr
 	return after, nil
 }
 
-// Wait waits until the API server serves all of them.
+// Wait waits until the API server serves all CRDs.
 func (o *CRDInstaller) Wait(ctx context.Context) error {
 	end := o.deadline()
 	for _, want := range o.CRDs {
@@ -114,7 +112,7 @@ func (o *CRDInstaller) Wait(ctx context.Context) error {
 				return false, nil
 			}
 			_, err = o.Client.Resource(crdObjects(want)).List(ctx, metav1.ListOptions{Limit: 1})
-			// Forbidden is an answer too: as far as the user can know, the API server serves them.
+			// Treat Forbidden as success, because this user has no other way to check that the resource is served.
 			return err == nil || apierrors.IsForbidden(err), nil
 		})
 		switch {
@@ -132,7 +130,7 @@ func (o *CRDInstaller) Wait(ctx context.Context) error {
 	return nil
 }
 
-// overlayCRD returns the result of a server-side apply: the fields of want replace those of live, and other fields of live stay.
+// overlayCRD simulates a server-side apply. The fields of want overwrite the same fields of live, and all other fields are kept.
 func overlayCRD(live, want *unstructured.Unstructured) *unstructured.Unstructured {
 	out := want.DeepCopy()
 	if live != nil {

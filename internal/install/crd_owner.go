@@ -22,24 +22,24 @@ const schemaVersionAnnotation = v1alpha1.AnnotationSchemaVersion
 type crdState int
 
 const (
-	// crdAbsent: it is not installed.
+	// crdAbsent means that the CRD is not installed.
 	crdAbsent crdState = iota
-	// crdOurs: this plugin installed it, or someone applied the output of 'crd print'.
+	// crdOurs means that this plugin installed the CRD, or that someone applied the output of 'crd print'.
 	crdOurs
-	// crdTakenOver: it was ours, but another field manager has written its versions since.
+	// crdTakenOver means that the CRD came from this plugin, but another field manager has since written spec.versions.
 	crdTakenOver
-	// crdForeign: it does not have our annotation.
+	// crdForeign means that the CRD lacks schemaVersionAnnotation.
 	crdForeign
 )
 
 // crdOwner describes the origin of a CustomResourceDefinition in a cluster.
 type crdOwner struct {
 	state crdState
-	// version is the schema's version, or 0 if it can't be read.
+	// version is the schema version, or 0 if the annotation is missing or invalid.
 	version int
 	// writers are the field managers of spec.versions.
 	writers []string
-	// hints are labels and annotations that show its origin.
+	// hints are labels and annotations that show where the CRD came from.
 	hints []string
 }
 
@@ -100,7 +100,7 @@ func ownerOf(obj *unstructured.Unstructured) crdOwner {
 	return o
 }
 
-// origin describes who wrote the CustomResourceDefinition, as far as it is known.
+// origin describes what is known about who wrote the CustomResourceDefinition.
 func (o crdOwner) origin() string {
 	var parts []string
 	if len(o.writers) > 0 {

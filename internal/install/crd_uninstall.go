@@ -23,13 +23,13 @@ import (
 type CRDUninstaller struct {
 	Options
 	CRDs []*unstructured.Unstructured
-	// Confirm is asked with those that are installed, before the first is deleted.
+	// Confirm is called with the installed CRDs before any of them is deleted.
 	Confirm func(context.Context, []*unstructured.Unstructured) error
-	// Wait waits until they are gone.
+	// Wait makes Uninstall wait until the CRDs are gone.
 	Wait bool
 }
 
-// Uninstall checks all of them, and then deletes them.
+// Uninstall checks all CRDs, and then deletes them.
 func (o *CRDUninstaller) Uninstall(ctx context.Context) error {
 	live, err := o.inspect(ctx)
 	if err != nil {
@@ -72,7 +72,7 @@ func (o *CRDUninstaller) Uninstall(ctx context.Context) error {
 func (o *CRDUninstaller) inspect(ctx context.Context) ([]*unstructured.Unstructured, error) {
 	var live []*unstructured.Unstructured
 	for _, want := range o.CRDs {
-		c, err := deletableCRD(ctx, o.Client, want.GetName(), "let its owner remove it")
+		c, err := deletableCRD(ctx, o.Client, want.GetName(), "Ask the owner to remove the CRD")
 		if err != nil {
 			return nil, err
 		}
@@ -90,7 +90,7 @@ func (o *CRDUninstaller) inspect(ctx context.Context) ([]*unstructured.Unstructu
 // checkEmpty returns an error if a CustomResourceDefinition has objects.
 func (o *CRDUninstaller) checkEmpty(ctx context.Context, c *unstructured.Unstructured) error {
 	if c.GetDeletionTimestamp() != nil {
-		return nil // its objects are being deleted already
+		return nil // the objects are already being deleted
 	}
 	objects, err := kubeapi.ListAll(ctx, o.Client.Resource(crdObjects(c)), "")
 	switch {
@@ -102,8 +102,7 @@ func (o *CRDUninstaller) checkEmpty(ctx context.Context, c *unstructured.Unstruc
 	case len(objects) == 0:
 		return nil
 	}
-	return failure.Refusef("%s still has %s in %s, which would be deleted too, so nothing was changed; "+
-		"see '%s', and delete them first", crdName(c.GetName()), plural.Of(len(objects), "object"), namespaces(objects),
+	return failure.Refusef("%s still has %s in %s, which would be deleted too, so nothing was changed. List the objects with '%s', and delete them first", crdName(c.GetName()), plural.Of(len(objects), "object"), namespaces(objects),
 		advice.Kubectl("get", c.GetName()).With("-A"))
 }
 
@@ -138,16 +137,16 @@ func (o Options) deleteCRD(ctx context.Context, c *unstructured.Unstructured) er
 	})
 	switch {
 	case apierrors.IsNotFound(err):
-		return nil // someone else has deleted it
+		return nil // already deleted
 	case apierrors.IsConflict(err):
-		return fmt.Errorf("can't delete %s: it has changed since it was checked; check it, and try again: %w", crdName(c.GetName()), err)
+		return fmt.Errorf("cannot delete %s, which has changed since it was checked. Review the change, and try again: %w", crdName(c.GetName()), err)
 	case err != nil:
 		return kubeapi.Explain(err, "delete %s", crdName(c.GetName()))
 	}
 	return nil
 }
 
-// waitForCRDsGone waits until all of them are gone.
+// waitForCRDsGone waits until the given CRDs no longer exist.
 func (o Options) waitForCRDsGone(ctx context.Context, live []*unstructured.Unstructured, end time.Time) error {
 	for _, c := range live {
 		problem := "the API server has reported no reason"
@@ -174,14 +173,15 @@ func (o Options) waitForCRDsGone(ctx context.Context, live []*unstructured.Unstr
 	return nil
 }
 
-// deletableCRD returns an installed CustomResourceDefinition, or nil. It refuses one that is not this project's, and names the way out.
+// deletableCRD returns a CustomResourceDefinition, or nil if the CRD is not installed. If the CRD does not belong to this project, the
+// result is a refusal that ends with the sentence wayOut.
 func deletableCRD(ctx context.Context, client dynamic.Interface, name, wayOut string) (*unstructured.Unstructured, error) {
 	c, err := getCRD(ctx, client, name)
 	if err != nil || c == nil {
 		return nil, err
 	}
 	if owner := ownerOf(c); owner.state != crdOurs {
-		return nil, failure.Refusef("%s belongs to another project or was changed by others, and nothing was deleted: %s; %s",
+		return nil, failure.Refusef("%s belongs to another project or was changed by others, and nothing was deleted: %s. %s",
 			crdName(c.GetName()), owner.origin(), wayOut)
 	}
 	return c, nil

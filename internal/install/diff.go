@@ -13,7 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 )
 
-// Diff returns what Apply would change, as a unified diff. It only reads.
+// Diff returns what Apply would change, as a unified diff. Nothing is written.
 func (o *CRDInstaller) Diff(ctx context.Context) (string, error) {
 	var all strings.Builder
 	for _, want := range o.CRDs {
@@ -33,7 +33,7 @@ func (o *CRDInstaller) Diff(ctx context.Context) (string, error) {
 	return all.String(), nil
 }
 
-// Diff returns what Apply would change, as a unified diff. The API server calculates it, and saves nothing.
+// Diff returns what Apply would change, as a unified diff. The result comes from a server-side dry run.
 func (o *Installer) Diff(ctx context.Context) (string, error) {
 	if err := o.prepare(ctx); err != nil {
 		return "", err

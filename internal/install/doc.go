@@ -1,5 +1,5 @@
-// Package install installs, upgrades and removes what this project runs in a Kubernetes cluster: the objects of package manifests. It checks
-// everything before the first change, and never overwrites or deletes what belongs to another project.
+// Package install installs, upgrades and removes the Kubernetes objects that package manifests defines. All checks run before the first
+// change. Objects that belong to another project are never overwritten or deleted.
 //
-// It may import config, the API types, internal/kube, internal/member and the client of tasks.
+// The package may import config, the API types, internal/kube, internal/member and the task client.
 package install

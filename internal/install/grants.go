@@ -23,25 +23,25 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// Grant is something that the controller lacks in a cluster's namespace, and that a user can give it.
+// Grant is a permission or a Secret that the controller lacks in a cluster's namespace, and that a user can provide.
 type Grant struct {
-	// Lack says what is missing, and Offer what Give does about it.
+	// Lack describes what is missing, and Offer describes what Give would do.
 	Lack, Offer string
-	// Commands do the same with kubectl.
+	// Commands are the kubectl commands that are equivalent to Give.
 	Commands []string
-	// Warning says what it gives beyond that. It may be empty.
+	// Warning describes any access that the grant gives beyond what is needed, or is empty.
 	Warning string
 
 	objects []*unstructured.Unstructured
-	// instead makes the right needless, and replaces the objects. It may be nil.
+	// instead, if not nil, makes the permission unnecessary. Give then calls this function and applies no objects.
 	instead func(context.Context, kubeapi.DryRun) error
-	// effective reports whether the API server acts on the objects yet. It may be nil.
+	// effective, if not nil, reports whether the grant has taken effect.
 	effective func(context.Context) (bool, error)
 }
 
 var (
 	secretResource = corev1.SchemeGroupVersion.WithResource("secrets")
-	// grantResources are by kind.
+	// grantResources maps each kind to the API resource.
 	grantResources = map[string]schema.GroupVersionResource{
 		"Secret":      secretResource,
 		"Role":        {Group: "rbac.authorization.k8s.io", Version: "v1", Resource: "roles"},
@@ -49,11 +49,12 @@ var (
 	}
 )
 
-// secretGrant returns the right to read a Secret, or nil if the controller has it. Each Secret has its own role, so a rotation only adds one.
+// secretGrant returns a grant for reading a Secret, or nil if the controller already has that permission. Each Secret gets a separate Role,
+// so a rotation only adds a Role.
 func (c *Controller) secretGrant(ctx context.Context, client dynamic.Interface, namespace, name string) (*Grant, error) {
-	// The name may come from an annotation, and a shell could take it for another command.
+	// The name may come from an annotation, and could inject a shell command into the printed commands.
 	if len(utilvalidation.IsDNS1123Subdomain(name)) > 0 {
-		return nil, fmt.Errorf("%q is no name of a Secret", name)
+		return nil, fmt.Errorf("%q is not a valid name for a Secret", name)
 	}
 	allowed := func(ctx context.Context) (bool, error) { return c.MayReadSecret(ctx, client, namespace, name) }
 	if has, err := allowed(ctx); has || err != nil {
@@ -85,14 +86,15 @@ func onlySubject(namespace, account string) []any {
 	return []any{map[string]any{"kind": "ServiceAccount", "namespace": namespace, "name": account}}
 }
 
-// grantedSecret returns the Secret that a binding is named after, if that is only for the controller in a namespace.
+// grantedSecret returns the Secret that a RoleBinding is named after. The boolean is true if the name has the expected prefix and the only
+// subject is the controller in the given namespace.
 func grantedSecret(binding *unstructured.Unstructured, namespace string) (secret string, is bool) {
 	secret, named := strings.CutPrefix(binding.GetName(), manifests.ControllerName+"-")
 	return secret, named && reflect.DeepEqual(binding.Object["subjects"], onlySubject(namespace, manifests.ControllerName))
 }
 
-// PullSecretGrant returns a copy of the Secret with which short-lived pods pull the agent's image, or nil if the namespace needs none or has a current one.
-// A Secret of that name that is no such copy is left alone.
+// PullSecretGrant returns a grant that copies the agent's image pull Secret into a namespace. The result is nil if the namespace needs no
+// copy or has a current one. An unrelated Secret with the same name is not changed.
 func (c *Controller) PullSecretGrant(ctx context.Context, client dynamic.Interface, namespace string) (*Grant, error) {
 	name := c.AgentPullSecret
 	if name == "" || namespace == c.Namespace {
@@ -112,7 +114,7 @@ func (c *Controller) PullSecretGrant(ctx context.Context, client dynamic.Interfa
 		return nil, nil
 	}
 	return &Grant{
-		Lack:    fmt.Sprintf("namespace %s has no current copy of Secret %s/%s, with which our pods pull the agent's image", namespace, c.Namespace, name),
+		Lack:    fmt.Sprintf("namespace %s has no current copy of Secret %s/%s, which is needed to pull the agent's image", namespace, c.Namespace, name),
 		Offer:   fmt.Sprintf("copy the registry's password in Secret %s/%s to namespace %s", c.Namespace, name, namespace),
 		objects: []*unstructured.Unstructured{pullSecret(namespace, name, login, original.GetOwnerReferences())},
 	}, nil
@@ -123,7 +125,7 @@ func loginOf(secret *unstructured.Unstructured) string {
 	return login
 }
 
-// pullSecret returns a Secret with a Docker configuration, which is in base64.
+// pullSecret returns an image pull Secret. login is the base64-encoded Docker configuration.
 func pullSecret(namespace, name, login string, owners []metav1.OwnerReference) *unstructured.Unstructured {
 	secret := newObject("v1", "Secret", namespace, name)
 	secret.SetLabels(map[string]string{manifests.LabelPartOf: manifests.PartOf})
@@ -138,7 +140,7 @@ func StorePullSecret(ctx context.Context, client dynamic.Interface, namespace, n
 	return (&Grant{objects: []*unstructured.Unstructured{secret}}).Give(ctx, client, kubeapi.DryRunNone)
 }
 
-// Give applies the grant's objects, and waits until they count. With a dry run it only finds out whether the user may.
+// Give applies the grant's objects, and waits until they take effect. A dry run only checks whether the user has permission to apply them.
 func (g *Grant) Give(ctx context.Context, client dynamic.Interface, dryRun kubeapi.DryRun) error {
 	if g.instead != nil {
 		return g.instead(ctx, dryRun)
@@ -157,7 +159,7 @@ func (g *Grant) Give(ctx context.Context, client dynamic.Interface, dryRun kubea
 	const within = 10 * time.Second
 	err := poll(ctx, time.Now().Add(within), g.effective)
 	if errors.Is(err, errTimedOut) {
-		return fmt.Errorf("%s, even %s after that was granted: ask an administrator which authorizer denies it", g.Lack, within)
+		return fmt.Errorf("%s, even %s after the permission was granted. Ask an administrator which authorizer denies the request", g.Lack, within)
 	}
 	return err
 }

@@ -20,8 +20,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// AccessGrant returns what the controller lacks of one of a cluster's Secrets, or nil. A right covers a whole Secret, so one with the private key
-// of a CA is avoided where possible.
+// AccessGrant returns the grant that the controller needs for one of a cluster's Secrets, or nil if none is needed. A permission covers the
+// whole Secret, so a Secret that contains a CA's private key is avoided where possible.
 func (c *Controller) AccessGrant(ctx context.Context, client dynamic.Interface, cluster *model.Cluster, name string) (*Grant, error) {
 	g, err := c.secretGrant(ctx, client, cluster.Key.Namespace, name)
 	if g == nil {
@@ -44,8 +44,8 @@ func (c *Controller) AccessGrant(ctx context.Context, client dynamic.Interface, 
 
 const caFile = "ca.crt"
 
-// copyOfCA points the controller to the same certificate in the client's Secret. Nil: there is none, the user has named the CA's Secret, or may
-// not annotate the StatefulSet.
+// copyOfCA returns a grant that makes the controller read the same CA certificate from the client's Secret. The result is nil if that
+// Secret has no such copy, if the user chose the CA's Secret explicitly, or if the user may not annotate the StatefulSet.
 func copyOfCA(ctx context.Context, client dynamic.Interface, cluster *model.Cluster, ca []byte) *Grant {
 	key, secret := cluster.Key, cluster.Access.ClientSecret
 	copied := bytes.TrimSpace(secretData(ctx, client, key.Namespace, secret)[caFile])
@@ -73,7 +73,7 @@ func copyOfCA(ctx context.Context, client dynamic.Interface, cluster *model.Clus
 	}
 }
 
-// secretData is nil if the user can't read the Secret, and so can't grant it either.
+// secretData returns a Secret's data, or nil if the user cannot read the Secret. Such a user cannot grant access either.
 func secretData(ctx context.Context, client dynamic.Interface, namespace, name string) map[string][]byte {
 	var secret corev1.Secret
 	obj, err := client.Resource(secretResource).Namespace(namespace).Get(ctx, name, metav1.GetOptions{})
@@ -83,7 +83,8 @@ func secretData(ctx context.Context, client dynamic.Interface, namespace, name s
 	return secret.Data
 }
 
-// hasCAKey reports whether an entry is the key of a CA's certificate in another one. A key that is encrypted or alone is known only by its name.
+// hasCAKey reports whether a Secret contains the private key of a CA. A key that is encrypted, or stored without the certificate, is
+// recognised only by name.
 func hasCAKey(data map[string][]byte) bool {
 	for _, certificate := range data {
 		for _, key := range data {

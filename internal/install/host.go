@@ -26,9 +26,10 @@ import (
 
 var forgetHost = advice.Kubectl("delete configmap", embedded.Name).In(embedded.Namespace)
 
-// findHost returns the record of a controller inside a host. Nil: there is none, or it can't be read, which must stop no command.
+// findHost returns the record of a controller inside a host. The result is nil if the record is missing or unreadable, because a read error
+// must not stop any command.
 func findHost(ctx context.Context, client dynamic.Interface) *embedded.Record {
-	// The role for installers may list ConfigMaps, and not get them.
+	// The role for installers has the verb list for ConfigMaps, but not the verb get.
 	list, err := client.Resource(bootstrap.ConfigMapResource).Namespace(embedded.Namespace).List(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + embedded.Name})
 	var r *embedded.Record
 	if err == nil && len(list.Items) > 0 {
@@ -49,7 +50,7 @@ func hostedController(r *embedded.Record) *Controller {
 	c.Pods = advice.Kubectl("get pods").In(r.Namespace).Flag("--field-selector", "spec.serviceAccountName="+r.ServiceAccount)
 	switch {
 	case !r.Runs(time.Now()):
-		c.Down, c.Cure = whereItRuns(r), "find out why, and install no second controller: "+c.Pods.String()
+		c.Down, c.Cure = whereItRuns(r), "do not install a second controller. Check the operator's pods: "+c.Pods.String()
 	case r.MembersOnly:
 		c.MembersOnly, c.Down = true, "the controller inside "+r.Host()+" carries out no tasks"
 		c.Cure = fmt.Sprintf("run '%s', bind the controller's roles to that operator, and make the operator call controller.Setup without the option MembersOnly (docs/look-up/embedding.md)",
@@ -65,14 +66,14 @@ func whereItRuns(r *embedded.Record) string {
 	return fmt.Sprintf("the controller inside %s was last seen at %s", r.Host(), r.RenewTime.UTC().Format(time.RFC3339))
 }
 
-// checkHost refuses to add a second controller, also beside a host that is down: that may be restarting.
+// checkHost refuses to add a second controller. This applies even if the host is down, because the host may be restarting.
 func (o *Installer) checkHost(ctx context.Context) error {
 	r := findHost(ctx, o.Client)
 	switch {
 	case r == nil:
 	case !slices.ContainsFunc(o.items, func(i *object) bool { return i.kind.Kind == "Deployment" && i.live != nil }):
-		return failure.Refusef("%s, and two must not run, so nothing was changed; install the rest with '%s', or, if that operator no longer has the controller, "+
-			"first run '%s'", whereItRuns(r), advice.Plugin("install --without=controller"), forgetHost)
+		return failure.Refusef("%s. Two controllers must not run at the same time, so nothing was changed. Install the rest with '%s'. "+
+			"If that operator no longer includes the controller, run '%s' and install again", whereItRuns(r), advice.Plugin("install --without=controller"), forgetHost)
 	case r.Runs(time.Now()):
 		o.Report.Printf("warning: %s", twoControllers(r))
 	}
@@ -80,16 +81,16 @@ func (o *Installer) checkHost(ctx context.Context) error {
 }
 
 func twoControllers(r *embedded.Record) string {
-	return fmt.Sprintf("a second controller runs inside %s; turn that off, or remove %s with '%s'", r.Host(), manifests.ControllerName, advice.Plugin("uninstall"))
+	return fmt.Sprintf("a second controller runs inside %s. Turn that controller off, or remove %s with '%s'", r.Host(), manifests.ControllerName, advice.Plugin("uninstall"))
 }
 
-// checkHost refuses to take the kinds and the roles from under a controller that uninstall can't stop.
+// checkHost refuses to delete the CRDs and roles while an embedded controller, which uninstall cannot stop, still needs them.
 func (o *Uninstaller) checkHost(in *installation) error {
 	if !o.All || in.host == nil || !in.host.Runs(time.Now()) || len(in.objects)+len(in.crds) == 0 {
 		return nil
 	}
-	return failure.Refusef("%s, which needs the CustomResourceDefinitions and roles, so nothing was deleted; turn the controller off in that operator, "+
-		"run '%s', and uninstall again", whereItRuns(in.host), forgetHost)
+	return failure.Refusef("%s, which needs the CustomResourceDefinitions and roles, so nothing was deleted. "+
+		"Turn the controller off in that operator, run '%s', and uninstall again", whereItRuns(in.host), forgetHost)
 }
 
 // deleteHostRecord deletes the record of a controller that no longer runs.
@@ -99,13 +100,14 @@ func (o *Uninstaller) deleteHostRecord(ctx context.Context, in *installation) {
 	}
 	err := o.Client.Resource(bootstrap.ConfigMapResource).Namespace(embedded.Namespace).Delete(ctx, embedded.Name, metav1.DeleteOptions{})
 	if err != nil && !apierrors.IsNotFound(err) {
-		o.Report.Printf("warning: the record of the controller inside %s stays (%v); delete it with '%s'", in.host.Host(), err, forgetHost)
+		o.Report.Printf("warning: the record of the controller inside %s could not be deleted (%v). Delete the record with '%s'", in.host.Host(), err, forgetHost)
 	}
 }
 
-// warnOfUnknownHosts names others that have the controller's role. In earlier releases the controller wrote no record, and its host could not start without the kinds.
+// warnOfUnknownHosts warns about other ServiceAccounts that have the controller's role. A host that embeds an earlier release writes no
+// record, and cannot start without the CRDs.
 func (o *Uninstaller) warnOfUnknownHosts(ctx context.Context) {
-	all, _ := kubeapi.ListAll(ctx, o.Client.Resource(rbacv1.SchemeGroupVersion.WithResource("clusterrolebindings")), "") // inspect has reported a failure
+	all, _ := kubeapi.ListAll(ctx, o.Client.Resource(rbacv1.SchemeGroupVersion.WithResource("clusterrolebindings")), "") // inspect has already reported any error
 	for i := range all {
 		var b rbacv1.ClusterRoleBinding
 		if runtime.DefaultUnstructuredConverter.FromUnstructured(all[i].Object, &b) != nil || b.RoleRef.Name != manifests.ControllerName {
@@ -113,8 +115,9 @@ func (o *Uninstaller) warnOfUnknownHosts(ctx context.Context) {
 		}
 		for _, s := range b.Subjects {
 			if s.Kind == rbacv1.ServiceAccountKind && s.Name != manifests.ControllerName {
-				o.Report.Printf("warning: ServiceAccount %s in namespace %s has the controller's role. If its operator runs the controller, turn that off first: "+
-					"one that was built with an earlier release can't start without the CustomResourceDefinitions", s.Name, s.Namespace)
+				o.Report.Printf("warning: ServiceAccount %s in namespace %s has the controller's role. "+
+					"If that operator runs the controller, turn the controller off first. "+
+					"An operator that was built with an earlier release cannot start without the CustomResourceDefinitions", s.Name, s.Namespace)
 			}
 		}
 	}

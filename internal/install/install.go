@@ -13,7 +13,7 @@ type Installer struct {
 	Options
 	Parts     []manifests.Part
 	Namespace string
-	// Image is that of the controller, and AgentImage that of its short-lived pods.
+	// Image is the controller's image. AgentImage is the image of the controller's short-lived pods.
 	Image, AgentImage string
 	Pod               manifests.Pod
 	// ReadSecrets lets the controller read Secrets in all namespaces.
@@ -25,7 +25,7 @@ type Installer struct {
 	stale []*unstructured.Unstructured
 }
 
-// Objects returns the objects to install. It needs no cluster.
+// Objects returns the objects to install, without contacting a cluster.
 func (o *Installer) Objects() ([]*unstructured.Unstructured, error) {
 	var all []*unstructured.Unstructured
 	for _, part := range o.Parts {
@@ -40,7 +40,7 @@ func (o *Installer) Objects() ([]*unstructured.Unstructured, error) {
 	return all, nil
 }
 
-// Apply checks all objects, applies them, and deletes those of earlier releases that this one does not have.
+// Apply checks all objects, applies them, and deletes obsolete objects from earlier releases.
 func (o *Installer) Apply(ctx context.Context) error {
 	if err := o.prepare(ctx); err != nil {
 		return err
@@ -48,7 +48,7 @@ func (o *Installer) Apply(ctx context.Context) error {
 	return o.apply(ctx)
 }
 
-// prepare finds out what would change, and returns an error if any of it would fail or must not be done.
+// prepare determines the changes, and returns an error if any change would fail or is not allowed.
 func (o *Installer) prepare(ctx context.Context) error {
 	objects, err := o.Objects()
 	if err != nil {

@@ -20,8 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// dryRun lets the API server check each object without saving it, so that a missing right or a conflict is found before the first
-// change.
+// dryRun applies each object as a server-side dry run, so that a missing permission or a conflict is found before the first change.
 func (o *Installer) dryRun(ctx context.Context) error {
 	noNamespace := slices.ContainsFunc(o.items, func(i *object) bool { return i.kind.Kind == "Namespace" && i.live == nil })
 	for _, item := range o.items {
@@ -46,7 +45,7 @@ func (o *Installer) apply(ctx context.Context) error {
 	served := len(o.crds.CRDs) == 0
 	for _, item := range o.items {
 		if !served && item.kind.Part != manifests.CRDs && o.DryRun == kubeapi.DryRunNone {
-			// A controller that starts before would fail.
+			// The controller would fail to start before the CRDs are served.
 			if err := o.crds.Wait(ctx); err != nil {
 				return err
 			}
@@ -82,11 +81,11 @@ func (o *Installer) apply(ctx context.Context) error {
 	return nil
 }
 
-// applyOne applies one object, or lets the API server check it, and returns the result.
+// applyOne applies one object, and returns the result. If check is true, the request is a server-side dry run.
 func (o *Installer) applyOne(ctx context.Context, item *object, check bool) (*unstructured.Unstructured, error) {
 	want := item.want.DeepCopy()
 	if item.live != nil {
-		want.SetUID(item.live.GetUID()) // fails if it was replaced in the meantime
+		want.SetUID(item.live.GetUID()) // the apply fails if the object was replaced meanwhile
 	}
 	options := metav1.ApplyOptions{FieldManager: v1alpha1.FieldManagerCLI, Force: o.ForceConflicts}
 	if check {
@@ -102,8 +101,8 @@ func (o *Installer) applyOne(ctx context.Context, item *object, check bool) (*un
 	case err == nil:
 		return after, nil
 	case apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict):
-		return nil, failure.Refusef("%s was not changed, because others manage some of its fields: %w; "+
-			"see '%s', and overwrite the fields with --force-conflicts only if they agree", item.name(), err, advice.Plugin("install --diff --force-conflicts"))
+		return nil, failure.Refusef("%s was not changed, because others manage some of its fields: %w. "+
+			"See '%s', and overwrite the fields with --force-conflicts only if their owners agree", item.name(), err, advice.Plugin("install --diff --force-conflicts"))
 	case check && apierrors.IsNotFound(err) && item.kind.Part == manifests.Controller:
 		return item.want, nil // A binding can't be checked while its role does not exist.
 	case apierrors.IsForbidden(err):
@@ -112,8 +111,8 @@ func (o *Installer) applyOne(ctx context.Context, item *object, check bool) (*un
 	return nil, kubeapi.Explain(err, "apply %s", item.name())
 }
 
-// explainGrant describes a missing right. Kubernetes lets users grant only rights that they have, and otherwise lists all of them, which
-// hides what is missing.
+// explainGrant explains a Forbidden error. Kubernetes lets users grant only permissions that they have. The API server's error lists all
+// those permissions, which obscures the one verb that the user needs.
 func explainGrant(err error, item *object) error {
 	if !strings.Contains(err.Error(), "attempting to grant RBAC permissions") {
 		return kubeapi.Explain(err, "apply %s", item.name())
@@ -122,8 +121,8 @@ func explainGrant(err error, item *object) error {
 	if strings.HasSuffix(item.kind.Kind, "Binding") {
 		verb, on = "bind", "clusterroles.rbac.authorization.k8s.io"
 	}
-	return fmt.Errorf("can't apply %s: it grants rights that you do not have, which requires the verb %s on %s; "+
-		"let a cluster-admin install, or grant you this verb", item.name(), verb, on)
+	return fmt.Errorf("cannot apply %s: the object grants permissions that you do not have, which requires the verb %s on %s. "+
+		"Ask a cluster-admin to run the installation or to grant you this verb", item.name(), verb, on)
 }
 
 // Field managers of kubectl.
@@ -155,8 +154,8 @@ func onlyKubectl(err error) bool {
 	return found
 }
 
-// takeOver gives the fields that kubectl has applied to this command. Otherwise they would be a conflict, and fields that this version
-// no longer has would stay.
+// takeOver transfers the fields that kubectl manages to the plugin's field manager. Otherwise those fields would cause conflicts, and
+// obsolete fields would never be removed.
 func (o *Installer) takeOver(ctx context.Context, item *object) error {
 	if item.live == nil {
 		return nil
@@ -168,7 +167,7 @@ func (o *Installer) takeOver(ctx context.Context, item *object) error {
 	return nil
 }
 
-// deleteObject deletes an object if it is still the same one.
+// deleteObject deletes an object, provided that the UID has not changed.
 func deleteObject(ctx context.Context, c dynamic.Interface, obj *unstructured.Unstructured, dry kubeapi.DryRun) error {
 	if dry == kubeapi.DryRunClient {
 		return nil
@@ -183,7 +182,7 @@ func deleteObject(ctx context.Context, c dynamic.Interface, obj *unstructured.Un
 	})
 	switch {
 	case apierrors.IsNotFound(err), apierrors.IsConflict(err):
-		return nil // it is gone, or another object has its name
+		return nil // the object was already deleted or replaced
 	case err != nil:
 		return kubeapi.Explain(err, "delete %s", kubeapi.ObjectName(obj))
 	}

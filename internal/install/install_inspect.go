@@ -22,9 +22,9 @@ type object struct {
 	kind manifests.Kind
 	// want is the object to apply. live is the present one, and nil if there is none.
 	want, live *unstructured.Unstructured
-	// keep is set for an object that is left as it is: a namespace that this command has not created.
+	// keep is true for an object that must not be changed, which is a namespace that this command did not create.
 	keep bool
-	// after is what the API server would make of it.
+	// after is the result of the apply or of the dry run.
 	after *unstructured.Unstructured
 }
 
@@ -39,7 +39,7 @@ func resourceOf(c dynamic.Interface, kind manifests.Kind, namespace string) dyna
 	return c.Resource(kind.Resource())
 }
 
-// inspect reads what is in the cluster, and returns an error if some of it must not be overwritten.
+// inspect reads the existing objects, and returns an error if any of them must not be overwritten.
 func (o *Installer) inspect(ctx context.Context) error {
 	var known []*object
 	for _, item := range o.items {
@@ -106,7 +106,7 @@ func (o *Installer) check(item *object) error {
 		return nil
 	}
 	if live.GetDeletionTimestamp() != nil {
-		return fmt.Errorf("can't install %s: it is being deleted; wait until it is gone, and install again", item.name())
+		return fmt.Errorf("cannot install %s while it is being deleted. Wait until the object is gone, and install again", item.name())
 	}
 	labelled := live.GetLabels()[manifests.LabelPartOf] == manifests.PartOf
 	if item.kind.Kind == "Namespace" && !labelled {
@@ -120,7 +120,7 @@ func (o *Installer) check(item *object) error {
 	return checkHelm(live)
 }
 
-// checkHelm refuses an object of a Helm release: Helm would revert the change, or fail at it.
+// checkHelm refuses to change an object of a Helm release, because Helm would revert the change or fail.
 func checkHelm(obj *unstructured.Unstructured) error {
 	release, namespace := obj.GetAnnotations()["meta.helm.sh/release-name"], obj.GetAnnotations()["meta.helm.sh/release-namespace"]
 	if release == "" {
@@ -130,8 +130,8 @@ func checkHelm(obj *unstructured.Unstructured) error {
 		kubeapi.ObjectName(obj), release, namespace)
 }
 
-// checkOtherNamespace refuses a second controller. Both would have the same ClusterRoleBindings, so the first would lose its rights,
-// perhaps within a task.
+// checkOtherNamespace refuses to install a second controller. Both would use the same ClusterRoleBindings, so the first controller would
+// lose all permissions, possibly during a task.
 func (o *Installer) checkOtherNamespace(ctx context.Context) error {
 	there, err := controllerNamespace(ctx, o.Client)
 	if err != nil || there == "" || there == o.Namespace {
@@ -141,23 +141,23 @@ func (o *Installer) checkOtherNamespace(ctx context.Context) error {
 	if there == manifests.GardenerNamespace {
 		flag = "--profile " + manifests.ProfileGardener
 	}
-	return failure.Refusef("the controller is installed in namespace %s, and nothing was changed; upgrade it there with '%s', "+
-		"or remove it first with '%s'", there, flag, advice.Plugin("uninstall"))
+	return failure.Refusef("the controller is installed in namespace %s, and nothing was changed. Upgrade that controller with '%s', or remove it first with '%s'", there, flag, advice.Plugin("uninstall"))
 }
 
-// checkSeed returns an error if the controller belongs in Gardener's namespace, and there is none. It is not ours to create.
+// checkSeed returns an error if the target is Gardener's namespace and that namespace does not exist. The plugin must not create that
+// namespace.
 func (o *Installer) checkSeed(ctx context.Context) error {
 	if o.Namespace != manifests.GardenerNamespace {
 		return nil
 	}
 	_, err := o.Client.Resource(corev1.SchemeGroupVersion.WithResource("namespaces")).Get(ctx, o.Namespace, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
-		return fmt.Errorf("there is no namespace %s, so this is no seed of Gardener, and nothing was changed; check the context", o.Namespace)
+		return fmt.Errorf("there is no namespace %s, so this cluster is not a Gardener seed. Nothing was changed. Check the kubeconfig context", o.Namespace)
 	}
 	return nil // the dry run reports other errors
 }
 
-// controllerNamespace returns the namespace of the installed controller, or nothing.
+// controllerNamespace returns the namespace of the installed controller, or an empty string if no controller is installed.
 func controllerNamespace(ctx context.Context, c dynamic.Interface) (string, error) {
 	binding := newObject("rbac.authorization.k8s.io/v1", "ClusterRoleBinding", "", manifests.ControllerName)
 	kind, err := manifests.KindOf(binding)

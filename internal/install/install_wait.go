@@ -32,9 +32,9 @@ func (o *Installer) WaitForController(ctx context.Context) error {
 		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, d); err != nil {
 			return false, fmt.Errorf("can't read the status of %s: %w", name, err)
 		}
-		if d.Spec.Replicas != nil && *d.Spec.Replicas == 0 { // somebody may have stopped it on purpose
+		if d.Spec.Replicas != nil && *d.Spec.Replicas == 0 { // the controller may have been stopped deliberately
 			why, cure := whyDown(obj)
-			return false, fmt.Errorf("everything is installed, but %s, so no task can go on; %s", why, cure)
+			return false, fmt.Errorf("everything is installed, but %s, so tasks cannot run. To fix this, %s", why, cure)
 		}
 		return available(d), nil
 	})
@@ -66,7 +66,7 @@ func (o *Installer) whyUnavailable(ctx context.Context) string {
 	list, err := o.Client.Resource(corev1.SchemeGroupVersion.WithResource("pods")).Namespace(o.Namespace).
 		List(ctx, metav1.ListOptions{LabelSelector: controllerPods})
 	if err != nil {
-		return "its pods can't be listed"
+		return "the pods cannot be listed"
 	}
 	var newest *corev1.Pod
 	for i := range list.Items {
@@ -79,7 +79,7 @@ func (o *Installer) whyUnavailable(ctx context.Context) string {
 		}
 	}
 	if newest == nil {
-		return "it has no pods yet"
+		return "the Deployment has no pods yet"
 	}
 	return "pod " + newest.Name + " " + podProblem(newest)
 }

@@ -36,7 +36,8 @@ const pollInterval = 100 * time.Millisecond
 // errTimedOut is returned by poll when the deadline passes.
 var errTimedOut = errors.New("timed out")
 
-// poll calls done until it returns true. It returns errTimedOut if the deadline passes, also if a request reports that first in another way.
+// poll calls done until the result is true. Once the deadline has passed, any error is replaced with errTimedOut, because a request may
+// notice the deadline first. A zero deadline means no limit.
 func poll(ctx context.Context, deadline time.Time, done func(context.Context) (bool, error)) error {
 	if deadline.IsZero() {
 		return wait.PollUntilContextCancel(ctx, pollInterval, true, done)

@@ -25,11 +25,11 @@ var leaseResource = coordinationv1.SchemeGroupVersion.WithResource("leases")
 // Uninstaller removes the controller, or everything.
 type Uninstaller struct {
 	Options
-	// Namespace is the controller's. Empty: it is looked up.
+	// Namespace is the controller's namespace. If the field is empty, the namespace is looked up.
 	Namespace string
 	// All also deletes what agents need. AbortTasks aborts unfinished tasks instead of refusing.
 	All, AbortTasks bool
-	// Where describes the Kubernetes cluster in the plan that is reported. Confirm is asked after that.
+	// Where describes the Kubernetes cluster in the printed plan. Confirm is called after the plan is printed.
 	Where   string
 	Confirm func(context.Context) error
 
@@ -37,7 +37,7 @@ type Uninstaller struct {
 	end time.Time
 }
 
-// Uninstall reports what it will delete and what stays, asks for confirmation, and deletes it.
+// Uninstall prints what will be deleted and what will stay, asks for confirmation, and then deletes the objects.
 func (o *Uninstaller) Uninstall(ctx context.Context) error {
 	if o.Namespace == "" {
 		found, err := controllerNamespace(ctx, o.Client)
@@ -111,7 +111,7 @@ func (o *Uninstaller) dryRun(ctx context.Context, in *installation) error {
 	return nil
 }
 
-// stopController deletes the controller, and waits until its pods are gone: it would create EtcdMembers again.
+// stopController deletes the controller, and waits until the pods are gone. A running controller would recreate the EtcdMembers.
 func (o *Uninstaller) stopController(ctx context.Context, in *installation) error {
 	for _, obj := range in.objects {
 		if obj.GetKind() != "Deployment" {
@@ -146,7 +146,8 @@ func (o *Uninstaller) stopController(ctx context.Context, in *installation) erro
 	return nil
 }
 
-// deleteMembers deletes the CustomResourceDefinitions with all their objects, which no finalizer holds any more, and the heartbeats.
+// deleteMembers deletes the CustomResourceDefinitions with all their objects, and then the heartbeat Leases. The objects have no task
+// finalizers at this point.
 func (o *Uninstaller) deleteMembers(ctx context.Context, in *installation) error {
 	for _, c := range in.crds {
 		if err := o.deleteCRD(ctx, c); err != nil {
@@ -186,7 +187,7 @@ func (o *Uninstaller) deleteObjects(ctx context.Context, in *installation) error
 	if in.namespace != nil {
 		return nil
 	}
-	// The Lease for leader election, which the controller has created.
+	// Delete the Lease that the controller created for leader election.
 	err := o.Client.Resource(leaseResource).Namespace(o.Namespace).Delete(ctx, manifests.ControllerName, metav1.DeleteOptions{})
 	if err != nil && !apierrors.IsNotFound(err) {
 		return kubeapi.Explain(err, "delete the controller's Lease in namespace %s", o.Namespace)

@@ -22,14 +22,15 @@ import (
 
 var podsResource = corev1.SchemeGroupVersion.WithResource("pods")
 
-// installation is what is installed, and what keeps it from being removed.
+// installation describes the installed objects, and anything that blocks their removal.
 type installation struct {
 	// objects are the installed ones to delete, in the order of their deletion. crds are the CustomResourceDefinitions to delete.
 	objects, crds []*unstructured.Unstructured
-	// namespace is the controller's, and nil if it stays. usedBy is then what else is in it.
+	// namespace is the controller's namespace, or nil if the namespace is kept. usedBy names an unrelated object that prevents the
+	// deletion.
 	namespace *unstructured.Unstructured
 	usedBy    string
-	// host is the record of a controller inside another operator. It may be nil.
+	// host is the record of a controller inside another operator, or nil if there is none.
 	host *embedded.Record
 	// members and tasks are all EtcdMembers and EtcdMemberTasks.
 	members, tasks []unstructured.Unstructured
@@ -37,7 +38,7 @@ type installation struct {
 	unfinished, finalizing []*unstructured.Unstructured
 }
 
-// inspect reads what is installed, and returns an error if some of it must not be deleted.
+// inspect reads the installed objects, and returns an error if any of them must not be deleted.
 func (o *Uninstaller) inspect(ctx context.Context) (*installation, error) {
 	in := &installation{host: findHost(ctx, o.Client)}
 	kinds := manifests.Kinds()
@@ -63,7 +64,7 @@ func (o *Uninstaller) inspect(ctx context.Context) (*installation, error) {
 			return nil, err
 		}
 		for _, want := range crds {
-			c, err := deletableCRD(ctx, o.Client, want.GetName(), "uninstall without --all")
+			c, err := deletableCRD(ctx, o.Client, want.GetName(), "Uninstall without --all")
 			if err != nil {
 				return nil, err
 			}
@@ -104,12 +105,13 @@ func (o *Uninstaller) installed(ctx context.Context, kind manifests.Kind) ([]*un
 	return objects, nil
 }
 
-// grants returns the bindings and roles by which the controller may read a Secret, as SecretGrant and its commands create them.
+// grants returns the RoleBindings and Roles that let the controller read a Secret, in the form that secretGrant defines.
 func (o *Uninstaller) grants(ctx context.Context) (all []*unstructured.Unstructured, err error) {
 	var roles []*unstructured.Unstructured
 	bindings, err := kubeapi.ListAll(ctx, o.Client.Resource(grantResources["RoleBinding"]), "")
 	if apierrors.IsForbidden(err) {
-		o.Report.Printf("warning: you may not list RoleBindings, so those that let the controller read Secrets stay: delete %s-SECRET in etcd's namespaces", manifests.ControllerName)
+		o.Report.Printf("warning: you lack permission to list RoleBindings, so the bindings that let the controller read Secrets are not deleted. "+
+			"Delete %s-SECRET in etcd's namespaces yourself", manifests.ControllerName)
 		return nil, nil
 	} else if err != nil {
 		return nil, kubeapi.Explain(err, "list RoleBindings in all namespaces")
@@ -130,7 +132,8 @@ func (o *Uninstaller) grants(ctx context.Context) (all []*unstructured.Unstructu
 	return append(all, roles...), nil
 }
 
-// inspectNamespace finds out whether the controller's namespace can be deleted: 'install' has created it, and nothing else runs in it.
+// inspectNamespace determines whether the controller's namespace can be deleted. The namespace must have been created by 'install', and
+// must contain no other pods or PVCs.
 func (o *Uninstaller) inspectNamespace(ctx context.Context, in *installation) error {
 	ns := newObject("v1", "Namespace", "", o.Namespace)
 	kind, err := manifests.KindOf(ns)

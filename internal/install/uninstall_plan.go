@@ -76,7 +76,7 @@ func (in *installation) deleted(controllers string) []string {
 	return lines
 }
 
-// keptVolumes lists the old volumes that tasks have retained. Only the tasks know whose they are.
+// keptVolumes lists the old volumes that tasks have retained. The tasks record which member each volume belonged to.
 func (o *Uninstaller) keptVolumes(ctx context.Context, in *installation) []string {
 	var lines []string
 	for i := range in.tasks {

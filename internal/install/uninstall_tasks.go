@@ -10,8 +10,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// checkTasks refuses to remove the controller while tasks need it. Each holds itself and its EtcdMembers by a finalizer, which only a
-// controller removes: it knows whether a member still needs its data.
+// checkTasks refuses to remove a controller that tasks still need. Each task and the task's EtcdMembers have a finalizer. Only the
+// controller removes these finalizers, because only the controller knows whether a member's data is still needed.
 func (o *Uninstaller) checkTasks(ctx context.Context, in *installation) error {
 	if len(in.unfinished)+len(in.finalizing) == 0 {
 		return nil
@@ -21,7 +21,8 @@ func (o *Uninstaller) checkTasks(ctx context.Context, in *installation) error {
 		return err
 	}
 	if deployment == nil && in.host != nil {
-		return failure.Refusef("%s can be ended only by the controller inside %s, so nothing was deleted; let that run until then, and uninstall again",
+		return failure.Refusef("%s can be ended only by the controller inside %s, so nothing was deleted. "+
+			"Keep that controller running until the tasks have ended, and uninstall again",
 			named(append(in.unfinished, in.finalizing...)), in.host.Host())
 	}
 	if deployment == nil {
@@ -29,12 +30,12 @@ func (o *Uninstaller) checkTasks(ctx context.Context, in *installation) error {
 			"run '%s', and uninstall again", named(append(in.unfinished, in.finalizing...)), o.Namespace, advice.Plugin("install"))
 	}
 	if len(in.unfinished) > 0 && !o.AbortTasks {
-		return failure.Refusef("%s: unfinished, so nothing was deleted; wait until the end, or abort with --abort-tasks", named(in.unfinished))
+		return failure.Refusef("nothing was deleted, because of unfinished tasks: %s. Wait for the tasks to finish, or abort them with --abort-tasks", named(in.unfinished))
 	}
 	return nil
 }
 
-// endTasks aborts the unfinished tasks, and waits until the controller has released everything that they hold.
+// endTasks aborts the unfinished tasks, and waits until the controller has removed all their finalizers.
 func (o *Uninstaller) endTasks(ctx context.Context, in *installation) error {
 	for _, obj := range in.unfinished {
 		t, err := taskclient.Typed(obj)
@@ -43,7 +44,7 @@ func (o *Uninstaller) endTasks(ctx context.Context, in *installation) error {
 		}
 		t, err = taskclient.Client{Dynamic: o.Client, FieldManager: v1alpha1.FieldManagerCLI}.SetDesired(ctx, t, v1alpha1.DesiredAborted)
 		if errors.As(err, new(*taskclient.EndedError)) {
-			continue // it has ended by itself
+			continue // the task has ended meanwhile
 		}
 		if err != nil {
 			return err
@@ -61,8 +62,7 @@ func (o *Uninstaller) endTasks(ctx context.Context, in *installation) error {
 			return len(now.unfinished)+len(now.finalizing) == 0, nil
 		})
 		if errors.Is(err, errTimedOut) {
-			return failure.Timeoutf("%s: not released by the controller after %s, and nothing was deleted; "+
-				"see '%s', and uninstall again", named(waiting), o.Timeout, advice.Plugin("rollout history -A"))
+			return failure.Timeoutf("the controller has not released %s after %s, so nothing was deleted. See '%s', and uninstall again", named(waiting), o.Timeout, advice.Plugin("rollout history -A"))
 		}
 		if err != nil {
 			return err

@@ -14,23 +14,23 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// annotations are those of an Etcd or a StatefulSet.
+// annotations holds the annotations of an Etcd or a StatefulSet.
 type annotations map[string]string
 
-// annotatedSecret reads an annotation of the form NAME or NAME/KEY. name is empty if there is none.
+// annotatedSecret parses an annotation of the form NAME or NAME/KEY. name is empty if the annotation is not set.
 func (m annotations) annotatedSecret(annotation, defaultKey string) (name, key string) {
 	name, key, _ = strings.Cut(strings.TrimSpace(m[annotation]), "/")
 	return name, cmp.Or(key, defaultKey)
 }
 
-// addAnnotatedPassword adds the password that the workload's annotation names, if it does.
+// addAnnotatedPassword adds the password Secret from the workload's annotation, if that annotation is set.
 func (m annotations) addAnnotatedPassword(a *model.Access) {
 	if name, key := m.annotatedSecret(v1alpha1.AnnotationPasswordSecret, corev1.BasicAuthPasswordKey); name != "" {
 		a.LoginSecret, a.LoginKey, a.UserKey = name, key, corev1.BasicAuthUsernameKey
 	}
 }
 
-// addCertificates adds the CA and the client's certificate: those that annotations name, or else those that were found in the pod.
+// addCertificates adds the CA and the client certificate. Annotations take precedence over the files that were found in the pod.
 func (m annotations) addCertificates(a *model.Access, found podspec.Credentials) {
 	a.CASecret, a.CAConfigMap, a.CAKey = found.CA.Secret, found.CA.ConfigMap, found.CA.Key
 	a.ClientSecret, a.ClientCertKey, a.ClientKeyKey, a.ClientFound = found.Cert.Secret, found.Cert.Key, found.Key.Key, found.Cert.Secret != ""
@@ -49,7 +49,8 @@ func (m annotations) addCertificates(a *model.Access, found podspec.Credentials)
 	}
 }
 
-// rootPassword finds the Secret from which a container gets the password of root: by a file, which takes precedence in Bitnami's image, or by a variable.
+// rootPassword finds the Secret from which a container gets root's password, through a file or a variable. The file takes precedence, as in
+// Bitnami's image.
 func rootPassword(spec *corev1.PodSpec, c *corev1.Container) (secret, key string) {
 	if file := variable(c, etcd.EnvRootPasswordFile).Value; file != "" {
 		at := withMounts(spec, c).SecretAt(file)
@@ -62,7 +63,7 @@ func rootPassword(spec *corev1.PodSpec, c *corev1.Container) (secret, key string
 	return from.SecretKeyRef.Name, from.SecretKeyRef.Key
 }
 
-// variable is the last definition of a variable, which is the one that counts.
+// variable returns the last definition of an environment variable, which is the effective one.
 func variable(c *corev1.Container, name string) corev1.EnvVar {
 	for _, e := range slices.Backward(c.Env) {
 		if e.Name == name {
@@ -72,7 +73,7 @@ func variable(c *corev1.Container, name string) corev1.EnvVar {
 	return corev1.EnvVar{}
 }
 
-// withMounts returns one of the pod's containers, with what it takes to follow its files to Secrets and ConfigMaps.
+// withMounts returns a container together with the volumes and containers that are needed to trace file paths to Secrets and ConfigMaps.
 func withMounts(spec *corev1.PodSpec, c *corev1.Container) podspec.Pod {
 	set := &appsv1.StatefulSet{}
 	kept := &set.Spec.Template.Spec

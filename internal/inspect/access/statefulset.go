@@ -33,7 +33,7 @@ func OfContainer(set *appsv1.StatefulSet, c *corev1.Container, flags podspec.Fla
 	named.addCertificates(&a, found)
 	a.LoginSecret, a.LoginKey = rootPassword(spec, c)
 	named.addAnnotatedPassword(&a)
-	// A configuration file or a script can hide the scheme. Then whoever has named certificates means them to be used.
+	// A configuration file or a script can hide the scheme. In that case, assume TLS if annotations name certificates.
 	a.TLSKnown = scheme != ""
 	a.TLS = scheme == "https" || (!a.TLSKnown && a.CAKey != "")
 	if port != 0 {
@@ -71,7 +71,7 @@ func unresolved(c *corev1.Container) *corev1.Container {
 // firstURL matches the scheme and port of the first URL in a list, whose host may be unknown.
 var firstURL = regexp.MustCompile(`^(https?)://(?:[^,]*:(\d+)/?(?:,|$))?`)
 
-// FirstURL returns the scheme and the port of the first URL in a list. Each is its zero value if it is unknown.
+// FirstURL returns the scheme and the port of the first URL in a list. An unknown scheme is empty, and an unknown port is 0.
 func FirstURL(list string) (scheme string, port int) {
 	m := firstURL.FindStringSubmatch(list)
 	if m == nil {

@@ -18,18 +18,20 @@ import (
 )
 
 const (
-	// maxPacked is the number of archives and compressions within each other. An archive can contain itself.
+	// maxPacked limits the nesting of archives and compression layers, because an archive can contain itself.
 	maxPacked = 6
-	// maxZip is for a zip archive that is not a file on a disk. Its index is at its end, so it is read into memory.
+	// maxZip limits the size of a zip archive that is not a file on disk. Such an archive must be read into memory, because the index is at
+	// the end.
 	maxZip = 128 << 20
 )
 
-// otherCompressions are the first bytes of archives that can't be read.
+// otherCompressions holds the magic bytes of unsupported archive formats.
 var otherCompressions = map[string]string{"xz": "\xfd7zXZ\x00", "zstd": "\x28\xb5\x2f\xfd", "7z": "7z\xbc\xaf\x27\x1c", "rar": "Rar!\x1a\x07"}
 
 var bzip2Magic = regexp.MustCompile(`^BZh[1-9]1AY&SY`)
 
-// unpack reads a file that is compressed or an archive. magic is its beginning, in has all of it, and origin is what in reads from.
+// unpack reads a compressed file or an archive, and returns false for any other file. magic holds the first bytes, in provides the whole
+// file, and origin is the reader underneath in.
 func (r *reader) unpack(f file, magic []byte, in, origin io.Reader) (packed bool, err error) {
 	var read func() error
 	switch {
@@ -54,13 +56,13 @@ func (r *reader) unpack(f file, magic []byte, in, origin io.Reader) (packed bool
 	default:
 		for by, begin := range otherCompressions {
 			if bytes.HasPrefix(magic, []byte(begin)) {
-				return true, faultOf(f.name, "is compressed by %s: unpack it, and name its folder", by)
+				return true, faultOf(f.name, "is compressed by %s. Unpack the archive, and pass the folder instead", by)
 			}
 		}
 		return false, nil
 	}
 	if f.packed++; f.packed > maxPacked {
-		return true, faultOf(f.name, "is packed more than %d times: unpack it, and name its folder", maxPacked)
+		return true, faultOf(f.name, "is packed more than %d times. Unpack the archive, and pass the folder instead", maxPacked)
 	}
 	return true, read()
 }
@@ -69,20 +71,20 @@ func (r *reader) unpack(f file, magic []byte, in, origin io.Reader) (packed bool
 type archive struct {
 	*reader
 	of file
-	// danger is about the first file that is dangerous to unpack.
+	// danger describes the first entry that would be unsafe to unpack, or is nil.
 	danger *fault
 }
 
-// archive reads an archive. If it is damaged, the complete files before that place count.
+// archive reads an archive. If the archive is damaged, the complete files before the damage are still used.
 func (r *reader) archive(f file, read func(*archive) error) error {
 	a := &archive{reader: r, of: f}
 	objects, reports := r.objects, r.reports
 	err := read(a)
 	switch {
-	case a.danger != nil && (r.reports > reports || r.objects == objects): // a report has no such file, so somebody has changed it
+	case a.danger != nil && (r.reports > reports || r.objects == objects): // a report with such a file has been tampered with
 		return a.danger
 	case a.danger != nil:
-		r.sink.Problem(f.name, fmt.Errorf("it %w", a.danger.predicate), false)
+		r.sink.Problem(f.name, fmt.Errorf("the archive %w", a.danger.predicate), false)
 	}
 	switch {
 	case err == nil:
@@ -94,11 +96,11 @@ func (r *reader) archive(f file, read func(*archive) error) error {
 	return nil
 }
 
-// inner is a file in the archive.
+// inner returns the description of a file in the archive, and records an unsafe path.
 func (a *archive) inner(name string, size int64) file {
-	name = path.Clean(strings.ReplaceAll(name, `\`, "/")) // as Windows PowerShell writes them
+	name = path.Clean(strings.ReplaceAll(name, `\`, "/")) // Windows PowerShell writes backslashes
 	if !filepath.IsLocal(name) && a.danger == nil {
-		a.danger = faultOf(a.of.name, "has the file %.80q, which would be written outside of its folder: do not unpack it", name)
+		a.danger = faultOf(a.of.name, "has the file %.80q, which would be written outside of the target folder. Do not unpack the archive", name)
 	}
 	// Most archives have one folder at the top.
 	return file{name: a.of.name + "/" + name, size: size, depth: a.of.depth + max(0, strings.Count(name, "/")-1), packed: a.of.packed}
@@ -108,7 +110,7 @@ func (a *archive) tar(in io.Reader) error {
 	for files := tar.NewReader(in); a.end == nil; {
 		h, err := files.Next()
 		if errors.Is(err, io.EOF) {
-			_, err := io.Copy(io.Discard, in) // gzip has its checksum at the end
+			_, err := io.Copy(io.Discard, in) // the gzip checksum is at the end
 			return err
 		}
 		if err != nil && !errors.Is(err, tar.ErrInsecurePath) {
@@ -116,17 +118,17 @@ func (a *archive) tar(in io.Reader) error {
 		}
 		f := a.inner(h.Name, h.Size)
 		if h.Typeflag == tar.TypeSymlink && a.danger == nil && (path.IsAbs(h.Linkname) || !filepath.IsLocal(path.Join(path.Dir(h.Name), h.Linkname))) {
-			a.danger = faultOf(a.of.name, "has the link %.80q to %.80q, which is outside of its folder: do not unpack it", h.Name, h.Linkname)
+			a.danger = faultOf(a.of.name, "has the link %.80q to %.80q, which is outside of the target folder. Do not unpack the archive", h.Name, h.Linkname)
 		}
 		if h.Typeflag != tar.TypeReg || !a.fits(h.Size) {
-			continue // what a link leads to is read under its own name
+			continue // a link's target is read as a separate entry
 		}
-		content := &counted{from: files} // its bytes are counted with those of the archive
+		content := &counted{from: files} // these bytes are already counted for the archive
 		a.entry(f, func(f file) error {
 			if err := a.file(f, content); content.failure == nil {
 				return err
 			}
-			return nil // it is a fault of the archive
+			return nil // reported below for the whole archive
 		})
 		if content.failure != nil {
 			return content.failure
@@ -146,13 +148,13 @@ func (a *archive) zip(in, origin io.Reader) error {
 			return err
 		}
 		if len(all) > maxZip {
-			return fmt.Errorf("a zip archive of more than %d MiB must be a file of its own: save it, and name that file", maxZip>>20)
+			return fmt.Errorf("a zip archive of more than %d MiB must be a file of its own. Save the archive to disk, and pass that file", maxZip>>20)
 		}
 		whole, size = bytes.NewReader(all), int64(len(all))
 	}
 	files, err := zip.NewReader(whole, size)
 	if errors.Is(err, zip.ErrFormat) {
-		return io.ErrUnexpectedEOF // it begins as one, and has no index
+		return io.ErrUnexpectedEOF // the file starts like a zip archive but has no index
 	}
 	if err != nil && !errors.Is(err, zip.ErrInsecurePath) {
 		return err
@@ -182,11 +184,11 @@ func explainUnpacking(err error) error {
 	var structural bzip2.StructuralError
 	switch {
 	case errors.As(err, &corrupt), errors.As(err, &structural), errors.Is(err, tar.ErrHeader), errors.Is(err, gzip.ErrHeader), errors.Is(err, zip.ErrFormat):
-		return errors.New("it is damaged: copy it again")
+		return errors.New("the archive is damaged. Copy it again")
 	case errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, io.EOF):
-		return errors.New("it is cut off: copy it again")
+		return errors.New("the archive is cut off. Copy it again")
 	case errors.Is(err, gzip.ErrChecksum), errors.Is(err, zip.ErrChecksum):
-		return errors.New("it is damaged, its checksum is wrong: copy it again")
+		return errors.New("the archive is damaged (the checksum is wrong). Copy it again")
 	default:
 		return err
 	}

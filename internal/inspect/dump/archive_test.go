@@ -93,7 +93,7 @@ func TestPacked(t *testing.T) {
 		if err != nil || !slices.Equal(f.objects, []string{"Node/b", "Pod/a"}) || len(f.logs) != 1 || !strings.HasSuffix(filepath.ToSlash(f.logs[0].File), "logs/ns/a/etcd.log") {
 			t.Errorf("%s: %v, %v, %+v", name, err, f.objects, f.logs)
 		}
-		if len(f.problems) != 1 || !strings.HasSuffix(f.problems[0], "crds.json and 3 other files: skipped: they have no objects of Kubernetes") {
+		if len(f.problems) != 1 || !strings.HasSuffix(f.problems[0], "crds.json and 3 other files: skipped: the files have no Kubernetes objects") {
 			t.Errorf("%s: %q", name, f.problems)
 		}
 	}
@@ -119,27 +119,27 @@ func TestBadArchives(t *testing.T) {
 	plain := tarred(facts)
 	for name, tc := range map[string]struct{ raw, err, problem string }{
 		"whole":                   {raw: whole},
-		"cut off after the facts": {raw: whole[:len(whole)-20], problem: "some of its files can't be read: it is cut off"},
-		"cut off":                 {raw: whole[:100], err: "it is cut off: copy it again"},
-		"only the beginning":      {raw: whole[:5], err: "it is cut off: copy it again"},
-		"a zip that is cut off":   {raw: zipped(facts)[:100], err: "it is cut off: copy it again"},
-		"a file that is cut off":  {raw: gzipped(podYAML + "a: |\n " + strings.ReplaceAll(long.String(), "\n", "\n "))[:20_000], err: "it is cut off: copy it again"},
+		"cut off after the facts": {raw: whole[:len(whole)-20], problem: "some of its files can't be read: the archive is cut off"},
+		"cut off":                 {raw: whole[:100], err: "the archive is cut off. Copy it again"},
+		"only the beginning":      {raw: whole[:5], err: "the archive is cut off. Copy it again"},
+		"a zip that is cut off":   {raw: zipped(facts)[:100], err: "the archive is cut off. Copy it again"},
+		"a file that is cut off":  {raw: gzipped(podYAML + "a: |\n " + strings.ReplaceAll(long.String(), "\n", "\n "))[:20_000], err: "the archive is cut off. Copy it again"},
 		"damaged":                 {raw: string(damaged), problem: "checksum"},
-		"damaged after the facts": {raw: plain[:len(plain)-1024] + strings.Repeat("x", 1024), problem: "it is damaged"},
+		"damaged after the facts": {raw: plain[:len(plain)-1024] + strings.Repeat("x", 1024), problem: "the archive is damaged"},
 		"too large":               {raw: gzipped(bomb.String()), err: "more than 8 GiB"},
 		"packed too often":        {raw: nested, err: "is packed more than 6 times"},
-		"another compression":     {raw: "\xfd7zXZ\x00", err: "is compressed by xz: unpack it"},
+		"another compression":     {raw: "\xfd7zXZ\x00", err: "is compressed by xz. Unpack the archive"},
 		"other files":             {raw: tarred(saved{"a.go", "b"}), err: "there are no .yaml, .yml or .json files"},
-		"other JSON":              {raw: tarred(saved{"a.json", "[1]"}), err: "has no objects of Kubernetes"},
-		"only logs":               {raw: tarred(saved{"a.log", "b"}), err: "the files have logs, and no objects"},
-		"outside":                 {raw: tarred(saved{"../x", ""}, facts), err: "outside of its folder"},
-		"absolute":                {raw: tarred(saved{"/etc/x", ""}, facts), err: "outside of its folder"},
+		"other JSON":              {raw: tarred(saved{"a.json", "[1]"}), err: "has no Kubernetes objects"},
+		"only logs":               {raw: tarred(saved{"a.log", "b"}), err: "the files contain only logs"},
+		"outside":                 {raw: tarred(saved{"../x", ""}, facts), err: "outside of the target folder"},
+		"absolute":                {raw: tarred(saved{"/etc/x", ""}, facts), err: "outside of the target folder"},
 		"a link to the outside":   {raw: tarred(saved{facts.name, "-> ../../x"}), err: `has the link "r/etcdmember-report.json" to "../../x"`},
-		"newer":                   {raw: withFacts(`{"apiVersion":"cli.etcdmember.github.io/v9","kind":"ClusterReport"}`), err: "update the plugin"},
-		"a list":                  {raw: withFacts(`[]`), err: "it has no facts"},
-		"no time":                 {raw: withFacts(`{"apiVersion":"` + report.APIVersion + `","kind":"ClusterReport"}`), err: "it lacks its time"},
-		"no name":                 {raw: withFacts(strings.Replace(facts.text, `"main"`, `""`, 1)), err: "or the name of a cluster"},
-		"not JSON":                {raw: withFacts(`{`), err: "it is not JSON"},
+		"newer":                   {raw: withFacts(`{"apiVersion":"cli.etcdmember.github.io/v9","kind":"ClusterReport"}`), err: "Update the plugin"},
+		"a list":                  {raw: withFacts(`[]`), err: "the file contains no facts"},
+		"no time":                 {raw: withFacts(`{"apiVersion":"` + report.APIVersion + `","kind":"ClusterReport"}`), err: "the report lacks a timestamp"},
+		"no name":                 {raw: withFacts(strings.Replace(facts.text, `"main"`, `""`, 1)), err: "or a cluster name"},
+		"not JSON":                {raw: withFacts(`{`), err: "the file is not valid JSON"},
 	} {
 		f, err := readText(tc.raw)
 		ok := len(f.objects) == 0 // those of a report are for people

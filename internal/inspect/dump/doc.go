@@ -1,5 +1,6 @@
-// Package dump finds objects, container logs and reports in what people and tools save: files, folders and archives. It contacts no server, and writes
-// nothing to a disk.
+// Package dump finds objects, container logs and reports in saved files, folders and archives. The package contacts no server and writes
+// nothing to disk.
 //
-// Everything is read once, as a stream, and lists item by item. So memory follows what the Sink keeps, not the size of the input.
+// All input is read once, as a stream, and lists are read item by item. Memory use therefore depends on what the Sink keeps, not on the
+// size of the input.
 package dump

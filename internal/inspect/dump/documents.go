@@ -16,14 +16,15 @@ import (
 // scanner reads text line by line, and a long line in parts.
 type scanner struct {
 	from *bufio.Reader
-	// line is what is left of the current line or part. begins says that it begins a line, and continues that the next part does not.
+	// line is the unread rest of the current line or part. begins is true at the start of a line. continues is true if the next part
+	// belongs to the same line.
 	line              []byte
 	begins, continues bool
 	number            int
 	err               error
 }
 
-// peek returns what is left of the current line, or the next one. Empty: the text has ended.
+// peek returns the rest of the current line, or else the next line. The result is empty at the end of the text.
 func (s *scanner) peek() []byte {
 	if len(s.line) == 0 && s.err == nil {
 		s.line, s.err = s.from.ReadSlice('\n')
@@ -39,14 +40,15 @@ func (s *scanner) peek() []byte {
 
 func (s *scanner) take(n int) { s.line, s.begins = s.line[n:], false }
 
-// skipLine takes the current line with all its parts.
+// skipLine consumes all remaining parts of the current line.
 func (s *scanner) skipLine() {
 	for s.take(len(s.line)); s.continues && len(s.peek()) > 0; {
 		s.take(len(s.line))
 	}
 }
 
-// isMark reports whether a line is between documents: YAML's own marks, the fences of Markdown, and what kubectl and Helm print beside objects.
+// isMark reports whether a line separates documents. Separators are YAML document markers, Markdown fences, and the text that kubectl and
+// Helm print around objects.
 func isMark(line []byte) bool {
 	switch line[0] {
 	case '-', '.':
@@ -68,7 +70,7 @@ const helmNotes = "NOTES:\n"
 
 var helmHeader = regexp.MustCompile(`^(Pulled: \S+\nDigest: |NAME: .*\nLAST DEPLOYED: )`)
 
-// nextDocument reads the marks, comments and logs before a document, and reports whether there is one.
+// nextDocument consumes separators, comments and logs, and reports whether a document follows.
 func (r *reader) nextDocument(f file, s *scanner) bool {
 	for r.end == nil {
 		line := s.peek()
@@ -90,14 +92,15 @@ func (r *reader) nextDocument(f file, s *scanner) bool {
 	return false
 }
 
-// document reads one document. It ends at a mark, or at a second apiVersion at the start of a line, since 'kubectl get -o yaml >> FILE' writes no mark.
+// document is a reader for one document. A document ends at a separator, or at a second apiVersion at the start of a line, because 'kubectl
+// get -o yaml >> FILE' writes no separator.
 type document struct {
 	*scanner
 	typed bool
-	// text is its beginning, up to one byte more than limit.
+	// text holds the start of the document, up to limit+1 bytes.
 	text  []byte
 	limit int
-	// zero says that it has a zero byte, which ends it.
+	// zero is true if a NUL byte was read, which ends the document.
 	zero bool
 }
 
@@ -124,9 +127,9 @@ func (d *document) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-// whole reads the rest of the document, and returns all of it if it is small enough.
+// whole reads the rest of the document, and returns the full text. The boolean is false if the text exceeds the limit.
 func (d *document) whole() ([]byte, bool) {
-	_, _ = io.CopyN(io.Discard, d, int64(d.limit+1-len(d.text))) // it fails only at its end
+	_, _ = io.CopyN(io.Discard, d, int64(d.limit+1-len(d.text))) // the only possible error is io.EOF
 	return d.text, len(d.text) <= d.limit
 }
 
@@ -134,14 +137,14 @@ func (d *document) whole() ([]byte, bool) {
 type parser struct {
 	*reader
 	file string
-	// n is the number of values that were read, and undo takes back the objects of the current one.
+	// n is the number of values that were read. undo discards the objects of the current value.
 	n    int
 	undo func()
-	// lost says that the file has an unknown encoding, of which only the letters of ASCII can be read.
+	// lost is true if the file has an unknown encoding, so that only ASCII characters can be read.
 	lost bool
 }
 
-// documents reads a stream of YAML or JSON documents. After an error, the documents before it are kept.
+// documents reads a stream of YAML or JSON documents. If an error occurs, the earlier documents are kept.
 func (r *reader) documents(f file, s *scanner) error {
 	p := &parser{reader: r, file: f.name}
 	logs := r.logs
@@ -151,7 +154,7 @@ func (r *reader) documents(f file, s *scanner) error {
 		}
 	}
 	if p.lost {
-		r.sink.Problem(f.name, errors.New("it is not in UTF-8, so its letters beyond ASCII are lost; no name in Kubernetes has any"), false)
+		r.sink.Problem(f.name, errors.New("the file is not in UTF-8, so non-ASCII characters are lost. Kubernetes names are not affected"), false)
 	}
 	if p.n == 0 && r.logs == logs {
 		return foreign(f.name, "is empty")
@@ -167,13 +170,13 @@ func (p *parser) from() string {
 	return fmt.Sprintf("%s, document %d", p.file, p.n+1)
 }
 
-// checkpoint begins a value.
+// checkpoint marks the start of a value, to which undo rolls back.
 func (p *parser) checkpoint() {
 	undo, objects := p.sink.Checkpoint(), p.objects
 	p.undo = func() { undo(); p.objects = objects }
 }
 
-// valid returns a text in UTF-8.
+// valid replaces invalid UTF-8 in text, and records the loss.
 func (p *parser) valid(text []byte) []byte {
 	if utf8.Valid(text) {
 		return text
@@ -182,7 +185,8 @@ func (p *parser) valid(text []byte) []byte {
 	return bytes.ToValidUTF8(text, []byte(string(utf8.RuneError)))
 }
 
-// document reads a document as a stream. That fails for YAML that begins with a brace, or whose items refer to each other: it is then parsed as a whole.
+// document reads a document as a stream. Streaming fails for YAML that begins with a brace or whose items refer to each other. Such a
+// document is parsed as a whole instead.
 func (p *parser) document(s *scanner) error {
 	d, line, first := &document{scanner: s, limit: int(p.piece)}, s.number, p.n
 	p.checkpoint()
@@ -193,7 +197,7 @@ func (p *parser) document(s *scanner) error {
 		err = p.yamlStream(d, line)
 	}
 	if s.err != nil && !errors.Is(s.err, io.EOF) {
-		p.undo() // what was read of the document can look complete
+		p.undo() // a partial document can look complete
 		return unreadable(p.file, s.err)
 	}
 	if err == nil && !d.zero {
@@ -206,20 +210,20 @@ func (p *parser) document(s *scanner) error {
 	case p.end != nil:
 		return p.end
 	case d.zero:
-		return faultOf(p.file, "is neither YAML nor JSON: it has zero bytes: either it is not a text file, or parts of it have different encodings, "+
-			"as Windows PowerShell's >> appends UTF-16; save each part in a file of its own")
+		return faultOf(p.file, "is neither YAML nor JSON: the file contains NUL bytes. Either it is not a text file, or it mixes encodings (>> in Windows "+
+			"PowerShell appends UTF-16). Save each part in a separate file")
 	case errors.Is(err, errPiece):
 		return faultOf(p.from(), "has more than %d MiB in one piece, which is the limit for an object: "+
 			"save it again with '%s' or '-o yaml'", p.piece>>20, advice.Kubectl("get -o json"))
 	case errors.Is(err, io.ErrUnexpectedEOF):
-		err = fmt.Errorf("%w: it is cut off", err)
+		err = fmt.Errorf("%w: the file is cut off", err)
 	case !errors.As(err, &bad) && small && p.n == first:
 		if err = p.yamlWhole(text, line); err == nil {
 			return nil
 		}
 		p.undo()
 	}
-	// A large dump has all kinds of text in its values.
+	// Explain only small documents, because the values in a large dump can match any pattern.
 	if known := explain(p.file, text, line); known != nil && small {
 		return known
 	}

@@ -13,9 +13,10 @@ import (
 
 // Limits of what is read. An archive can decompress to any size.
 const (
-	// maxInput is for all files together, unpacked.
+	// maxInput limits the total size of all files after unpacking.
 	maxInput = 8 << 30
-	// maxPiece is for text that is parsed as a whole, which takes 25 times its size. An API server stores at most 1.5 MiB for an object.
+	// maxPiece limits text that is parsed as a whole, which takes 25 times as much memory. An API server stores at most 1.5 MiB for an
+	// object.
 	maxPiece = 16 << 20
 )
 
@@ -23,19 +24,20 @@ const (
 var Advice = "save only the namespaces of etcd with " + advice.Kubectl("get", dumpKinds).In("NAMESPACE").With("-o yaml").Quoted() +
 	", or use " + advice.Plugin("report").Quoted()
 
-// Sink is given what is found. An error of one of its methods ends all reading.
+// Sink receives everything that is found. If a method returns an error, all reading stops.
 type Sink interface {
-	// Skips reports whether an object is not needed, by its text in YAML or JSON. Most of the time goes into parsing.
+	// Skips reports whether an object can be skipped, based on the raw YAML or JSON. Skipping avoids parsing, which takes most of the time.
 	Skips(text []byte) bool
-	// Object is given an object as JSON. from names its place in the files.
+	// Object receives an object as JSON. from describes the object's position in the files.
 	Object(t Type, raw []byte, from string) error
-	// Checkpoint returns a function that takes back all objects and problems that are given after it. A part of a list would pass for the whole.
+	// Checkpoint returns a function that discards all objects and problems received after the checkpoint. Otherwise a partial list would be
+	// mistaken for a complete one.
 	Checkpoint() (undo func())
-	// SkipsLog reports whether a log is not needed, by its path or by its pod.
+	// SkipsLog reports whether a log can be skipped. name is a file path or a pod name.
 	SkipsLog(name string) bool
 	Log(Log) error
 	Report(report.Facts)
-	// Problem is given what a user should know about the files. unread says that objects may be missing because of it.
+	// Problem receives a warning about the files. unread is true if objects may be missing as a result.
 	Problem(subject string, err error, unread bool)
 }
 
@@ -47,9 +49,9 @@ type Type struct {
 
 // reader reads all files of one command.
 type reader struct {
-	// etcdctlError is from a file that has nothing but that.
+	// etcdctlError is the error from a file that contains only an etcdctl error.
 	etcdctlError string
-	// worstLine continues a sentence about a log that is not etcd's.
+	// worstLine is a message suffix that quotes the most severe line of a log that etcd did not write.
 	worstLine string
 
 	sink Sink
@@ -57,16 +59,16 @@ type reader struct {
 	left, piece int64
 	// objects, logs and reports count what was found. An empty list counts as an object.
 	objects, logs, reports int
-	// ofEtcd says that a log is etcd's or etcdctl's, so that it can be judged without objects.
+	// ofEtcd is true if some input comes from etcd or etcdctl, and can therefore be evaluated without objects.
 	ofEtcd bool
-	// tree is about the folder or archive that is being read.
+	// tree is the state of the folder or archive that is being read.
 	tree tree
 	// end is the error that ends all reading.
 	end error
 }
 
-// Read reads files, folders and archives, and stdin for "-". A bad file in a folder or archive is a problem. It returns an error if a name does not
-// exist or has nothing that can be read, or if a limit is exceeded.
+// Read reads files, folders and archives. The name "-" means stdin. A bad file inside a folder or archive is reported to Sink.Problem. Read
+// returns an error if a name does not exist or contains nothing readable, or if a limit is exceeded.
 func Read(names []string, stdin io.Reader, sink Sink) error {
 	return (&reader{sink: sink, left: maxInput, piece: maxPiece}).read(names, stdin)
 }
@@ -91,11 +93,10 @@ func (r *reader) read(names []string, stdin io.Reader) error {
 	}
 	if r.objects == 0 && r.logs > 0 && !r.ofEtcd {
 		if r.etcdctlError != "" {
-			return fmt.Errorf("the files have only an error of etcdctl (%s): its endpoint is down, has no quorum, or needs other certificates; "+
-				"add etcd's log, and the output of '%s', which needs no quorum", r.etcdctlError, advice.Etcdctl("endpoint status --endpoints URL,URL,URL 2>&1"))
+			return fmt.Errorf("the files contain only an error from etcdctl (%s). The endpoint is down, has no quorum, or needs other certificates. "+
+				"Add etcd's log and the output of '%s', which needs no quorum", r.etcdctlError, advice.Etcdctl("endpoint status --endpoints URL,URL,URL 2>&1"))
 		}
-		return fmt.Errorf("the files have logs, and no objects, and no line is etcd's: save etcd's log with '2>&1'; or save the objects with "+
-			"'%s', and name both with -f%s", saveAll(dumpKinds), r.worstLine)
+		return fmt.Errorf("the files contain only logs, and no line was written by etcd. Save etcd's log with '2>&1', or save the objects with '%s' and pass both with -f%s", saveAll(dumpKinds), r.worstLine)
 	}
 	return nil
 }
@@ -107,7 +108,7 @@ func (r *reader) argument(name string, stdin io.Reader) error {
 		return r.file(file{name: standardInput, named: true}, stdin)
 	}
 	if strings.Contains(name, "://") {
-		return fmt.Errorf("can't read %s: -f takes files and directories, and contacts no server; fetch it first", name)
+		return fmt.Errorf("cannot read %s: -f takes files and directories, and contacts no server. Download the file first", name)
 	}
 	info, err := os.Stat(name)
 	if err != nil {
@@ -124,7 +125,8 @@ func (r *reader) argument(name string, stdin io.Reader) error {
 
 var errTooMuch = fmt.Errorf("the files have more than %d GiB, unpacked, which is the limit: %s", maxInput>>30, Advice)
 
-// fits ends all reading if a number of bytes can't be read within the limit, so that nobody waits for the refusal.
+// fits reports whether size more bytes are within the limit. If not, all reading stops immediately, so that the user does not wait for a
+// certain failure.
 func (r *reader) fits(size int64) bool {
 	if size > r.left {
 		r.end = errTooMuch
@@ -132,9 +134,9 @@ func (r *reader) fits(size int64) bool {
 	return r.end == nil
 }
 
-// counted reads within the limit of all input, and remembers a failure, which parsers would take for a fault of the text.
+// counted is a reader that enforces the limit on all input. Read errors are recorded, because parsers would report them as syntax errors.
 type counted struct {
-	// of has the limit. Nil: the bytes are counted elsewhere.
+	// of holds the limit, or is nil if the bytes are counted elsewhere.
 	of      *reader
 	from    io.Reader
 	failure error
@@ -154,12 +156,12 @@ func (c *counted) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// fault is what is wrong with a file, or with a document in it.
+// fault describes what is wrong with a file or a document.
 type fault struct {
 	subject string
 	// predicate continues a sentence that begins with the subject.
 	predicate error
-	// foreign says that the file is sound, and has something else than objects.
+	// foreign is true if the file is intact but contains something other than Kubernetes objects.
 	foreign bool
 }
 

@@ -189,7 +189,7 @@ func TestLimits(t *testing.T) {
 		{`{`, `"a": 1,`, piece},
 		{"", "y\n", piece},
 		{"items:\n- a: ", "a", piece},
-		{"", "\x00", "zero bytes"},
+		{"", "\x00", "NUL bytes"},
 	} {
 		in := &endless{text: tc.again}
 		err := (&reader{sink: &found{}, left: 256 << 10, piece: 8 << 10}).read([]string{"-"}, io.MultiReader(strings.NewReader(tc.begin), in))

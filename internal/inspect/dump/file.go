@@ -19,16 +19,17 @@ import (
 // file is a file on a disk or in an archive, or standard input.
 type file struct {
 	name string
-	// size is 0 if it is unknown.
+	// size is in bytes, or 0 if unknown.
 	size int64
-	// named says that a user has named it. Otherwise depth is the number of folders between it and what was named.
+	// named is true if the user passed this file directly. Otherwise, depth is the number of folders between the file and the user's
+	// argument.
 	named bool
 	depth int
-	// packed is the number of archives and compressions around it.
+	// packed is the number of archives and compression layers around the file.
 	packed int
 }
 
-// class is what a file has according to its name.
+// class is the kind of content that a file name suggests.
 type class int
 
 const (
@@ -65,26 +66,26 @@ var (
 	// objectsBegin matches the beginning of what kubectl and Helm print.
 	objectsBegin = regexp.MustCompile(`^(\s|---|#.*\n|Pulled: .*\nDigest: .*\n)*` +
 		`(\{\s*"(apiVersion|kind|items|metadata)"\s*:|(apiVersion|kind|items):|` + logBegins + `|NAME: .*\nLAST DEPLOYED: )`)
-	// typeField matches text that was meant to have objects, wherever they begin.
+	// typeField matches text that is apparently meant to contain objects, at any position.
 	typeField = regexp.MustCompile(`(?m)(^[-\s]*|[{,]\s*)"?(apiVersion|items|kind)"?\s*:`)
-	// logLine matches a line that begins as those of loggers, stack traces, container runtimes and 'kubectl logs --prefix' do.
+	// logLine matches the start of a line from a logger, a stack trace, a container runtime or 'kubectl logs --prefix'.
 	logLine = regexp.MustCompile(`(?m)^(\{"(level|ts|time|log)":|\[pod/|(time|level)=|[IWEF]\d{4} \d\d:|\t\S+\.go:\d+ \+0x|` +
 		`(\x1b\[[0-9;]*m|\w+ | )*(\d{4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d)`)
-	// factsBegin matches the facts of a report under another name.
+	// factsBegin matches the start of a report's facts, in case the file was renamed.
 	factsBegin = regexp.MustCompile(`^\{\s*"apiVersion":\s*"` + regexp.QuoteMeta(report.APIVersion) + `",\s*"at":`)
 )
 
-// headSize is how much of a file tells what it has.
+// headSize is the number of bytes that are used to detect a file's format.
 const headSize = 4 << 10
 
-// file reads a file by what it has. Its name decides only if that is not clear.
+// file detects the format from the content, and reads the file. The file name matters only if the content is ambiguous.
 func (r *reader) file(f file, in io.Reader) error {
 	source, ok := in.(*counted)
 	if !ok {
 		source = &counted{of: r, from: in}
 	}
 	raw := bufio.NewReaderSize(source, headSize)
-	magic, _ := raw.Peek(headSize) // a shorter file has less
+	magic, _ := raw.Peek(headSize) // a short file returns fewer bytes
 	if source.failure != nil {
 		return unreadable(f.name, source.failure)
 	}
@@ -122,7 +123,7 @@ func (r *reader) text(f file, head []byte, text *bufio.Reader) error {
 	default:
 		return r.logFile(f, text, f.named)
 	}
-	if !r.fits(f.size - int64(2*(headSize+text.Size()))) { // its beginning is counted already
+	if !r.fits(f.size - int64(2*(headSize+text.Size()))) { // the buffered bytes are already counted
 		return r.end
 	}
 	err := r.documents(f, &scanner{from: text})
@@ -149,7 +150,7 @@ func (r *reader) facts(f file, text io.Reader) error {
 
 // isEtcdctl reports whether a text is the output of etcdctl, perhaps among prompts and warnings. A start script's log can have such output, too.
 func isEtcdctl(text *bufio.Reader) bool {
-	all, _ := text.Peek(text.Size()) // a shorter file has less
+	all, _ := text.Peek(text.Size()) // a short file returns fewer bytes
 	if len(all) == text.Size() {
 		return false
 	}

@@ -13,7 +13,7 @@ type jsonStream struct {
 	from io.Reader
 	// left is how much more may be read for the current piece.
 	left, piece int64
-	// yaml says that it was converted from YAML, where nothing shows that a text is cut off.
+	// yaml is true if the input was converted from YAML, in which truncation is not a syntax error.
 	yaml bool
 }
 
@@ -33,7 +33,7 @@ func (j *jsonStream) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// next reads the next value into raw, whose memory is used again.
+// next decodes the next value into raw, and reuses that buffer.
 func (j *jsonStream) next(raw *json.RawMessage) error {
 	j.left = j.piece
 	return j.Decode(raw)
@@ -71,7 +71,8 @@ func (p *parser) converted(raw []byte, yaml bool, from string, depth int) error 
 	return p.jsonValue(j, first, from, depth)
 }
 
-// jsonValue reads an object, a list or an array of objects, after its first token. depth is the number of lists around it.
+// jsonValue reads an object, a list or an array of objects, whose first token has already been read. depth is the number of enclosing
+// lists.
 func (p *parser) jsonValue(j *jsonStream, first json.Token, from string, depth int) error {
 	l := p.list(from, depth)
 	l.yaml = j.yaml
@@ -83,8 +84,8 @@ func (p *parser) jsonValue(j *jsonStream, first json.Token, from string, depth i
 		return l.endArray()
 	case json.Delim('{'):
 	default:
-		text, _ := json.Marshal(first) // it was read from JSON
-		return foreign(from, "is not an object of Kubernetes: it is %.40s", text)
+		text, _ := json.Marshal(first) // a JSON token can always be encoded
+		return foreign(from, "is not a Kubernetes object: found %.40s", text)
 	}
 	// head has all fields but the items.
 	head := []byte("{")
@@ -103,7 +104,7 @@ func (p *parser) jsonValue(j *jsonStream, first json.Token, from string, depth i
 		if err := j.next(&raw); err != nil {
 			return err
 		}
-		key, _ := json.Marshal(name) // it is a string
+		key, _ := json.Marshal(name) // a string can always be encoded
 		if head = append(append(append(append(head, key...), ':'), raw...), ','); int64(len(head)) > p.piece {
 			return errPiece
 		}
@@ -119,13 +120,13 @@ func closed(head []byte) []byte {
 	return append(bytes.Clone(bytes.TrimSuffix(head, []byte(","))), '}')
 }
 
-// jsonField reads the value of the field items. head has the fields before it.
+// jsonField reads the value of the field "items". head holds the preceding fields.
 func (l *list) jsonField(j *jsonStream, head []byte) error {
 	switch first, err := j.Token(); {
 	case err != nil, first == nil:
 		return err
 	case first != json.Delim('['):
-		return foreign(l.from, "is not an object of Kubernetes: its items are not a list")
+		return foreign(l.from, "is not a Kubernetes object: its items are not a list")
 	}
 	l.begin(closed(head))
 	return l.jsonItems(j)

@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// maxNested is the number of lists within each other. Each is parsed once more.
+// maxNested limits the nesting of lists, because each level parses the items again.
 const maxNested = 8
 
 // list is a value that is being read, which may turn out to be a single object.
@@ -19,11 +19,12 @@ type list struct {
 	from  string
 	depth int
 	yaml  bool
-	// hasItems says that it has the field items, and n counts them. before is the number of objects before its first.
+	// hasItems is true if the value has the field "items", and n counts the items. before is the number of objects that were read before
+	// this value.
 	hasItems  bool
 	n, before int
 	undo      func()
-	// untyped are the items that wait for the kind of the list, which YAML has after them. They have a size.
+	// untyped holds items until the list's kind is known, because the kind follows the items in YAML. size is their total size in bytes.
 	untyped []untyped
 	size    int64
 }
@@ -37,9 +38,9 @@ func (p *parser) list(from string, depth int) *list {
 	return &list{parser: p, from: from, depth: depth, before: p.objects}
 }
 
-// begin begins the items. head has the fields before them.
+// begin is called at the start of the items. head holds the preceding fields.
 func (l *list) begin(head []byte) {
-	_ = json.Unmarshal(head, &l.Type) // end reports that
+	_ = json.Unmarshal(head, &l.Type) // end reports this error
 	l.hasItems, l.undo = true, l.sink.Checkpoint()
 }
 
@@ -59,11 +60,11 @@ func (l *list) item(raw []byte) error {
 	var t Type
 	switch err := json.Unmarshal(raw, &t); {
 	case err != nil:
-		l.sink.Problem(from, fmt.Errorf("not an object of Kubernetes: %w", err), false)
+		l.sink.Problem(from, fmt.Errorf("not a Kubernetes object: %w", err), false)
 	case strings.HasSuffix(t.Kind, "List") && l.depth < maxNested:
 		var bad *fault
 		if err := l.converted(raw, false, from, l.depth+1); errors.As(err, &bad) {
-			l.sink.Problem(from, fmt.Errorf("it %w", bad.predicate), false)
+			l.sink.Problem(from, fmt.Errorf("the item %w", bad.predicate), false)
 		}
 	case t.Kind != "":
 		return l.object(t, raw, from)
@@ -76,7 +77,8 @@ func (l *list) item(raw []byte) error {
 	return l.reader.end
 }
 
-// addUntyped passes on the items without a type. Those of a typed list need not repeat it, and some tools save no types at all.
+// addUntyped infers the types of the buffered items, and passes the items to the sink. The items of a typed list may omit their type, and
+// some tools save no types at all.
 func (l *list) addUntyped() error {
 	items := l.untyped
 	l.untyped, l.size = nil, 0
@@ -96,25 +98,25 @@ func (l *list) addUntyped() error {
 }
 
 func (l *list) object(t Type, raw []byte, from string) error {
-	if t.APIVersion != "" || (l.depth == 0 && l.n == 0) { // other arrays have a field kind, too
+	if t.APIVersion != "" || (l.depth == 0 && l.n == 0) { // unrelated arrays can also have a field "kind"
 		l.objects++
 	}
 	l.reader.end = cmp.Or(l.reader.end, l.sink.Object(t, raw, from))
 	return l.reader.end
 }
 
-// endArray ends items that have no list around them, as jq and support bundles write them.
+// endArray finishes a bare array of items, as written by jq and support bundles.
 func (l *list) endArray() error {
 	if err := l.addUntyped(); err != nil || l.objects > l.before {
 		return err
 	}
-	return foreign(l.from, "is not an object of Kubernetes: it is an array of something else")
+	return foreign(l.from, "is not a Kubernetes object: found an array of other values")
 }
 
-// end ends the value. head has all its fields but the items.
+// end finishes the value. head holds all fields except the items.
 func (l *list) end(head []byte) error {
 	if err := json.Unmarshal(head, &l.Type); err != nil {
-		return foreign(l.from, "is not an object of Kubernetes: %w", err)
+		return foreign(l.from, "is not a Kubernetes object: %w", err)
 	}
 	switch {
 	case strings.HasSuffix(l.Kind, "List"):
@@ -124,7 +126,7 @@ func (l *list) end(head []byte) error {
 		l.undo()
 		l.n = 0
 	case l.hasItems && l.yaml && l.APIVersion != "":
-		return faultOf(l.from, "is cut off: it has items, but not the kind that kubectl writes after them; save it again")
+		return faultOf(l.from, "is cut off: the kind that kubectl writes after the items is missing. Save the objects again")
 	case l.hasItems:
 		if err := l.addUntyped(); err != nil || l.objects > l.before {
 			return err
@@ -133,7 +135,7 @@ func (l *list) end(head []byte) error {
 		l.Type = typeByFields(head)
 	}
 	if l.Kind == "" {
-		bad := faultOf(l.from, "is not an object of Kubernetes: it has no kind")
+		bad := faultOf(l.from, "is not a Kubernetes object: the kind is missing")
 		bad.foreign = l.APIVersion == "" || !l.yaml
 		return bad
 	}
@@ -143,7 +145,8 @@ func (l *list) end(head []byte) error {
 	return l.object(l.Type, head, l.from)
 }
 
-// telltales are fields that only one of the built-in kinds has. Go programs that save what client-go returns write no types.
+// telltales are fields that identify a built-in kind. They are needed because objects that Go programs save from client-go have no type
+// fields.
 var telltales = []struct {
 	part, field string
 	Type
@@ -153,7 +156,7 @@ var telltales = []struct {
 	{"spec", "progressDeadlineSeconds", Type{"apps/v1", "Deployment"}},
 	{"spec", "jobTemplate", Type{"batch/v1", "CronJob"}},
 	{"spec", "persistentVolumeReclaimPolicy", Type{"v1", "PersistentVolume"}},
-	{"spec", "accessModes", Type{"v1", "PersistentVolumeClaim"}}, // after the volumes, which have it too
+	{"spec", "accessModes", Type{"v1", "PersistentVolumeClaim"}}, // must follow PersistentVolume, which also has this field
 	{"spec", "renewTime", Type{"coordination.k8s.io/v1", "Lease"}},
 	{"status", "nodeInfo", Type{"v1", "Node"}},
 	{"status", "disruptionsAllowed", Type{"policy/v1", "PodDisruptionBudget"}},
@@ -161,10 +164,10 @@ var telltales = []struct {
 	{"regarding", "kind", Type{"events.k8s.io/v1", "Event"}},
 }
 
-// typeByFields returns the type of an object that does not name it. Zero: unknown.
+// typeByFields infers the type of an object that has no type fields. The result is the zero value if the type is unknown.
 func typeByFields(raw []byte) Type {
 	var parts map[string]json.RawMessage
-	_ = json.Unmarshal(raw, &parts) // what is no object has no parts
+	_ = json.Unmarshal(raw, &parts) // parts stays empty if raw is not an object
 	fields := map[string]map[string]json.RawMessage{}
 	has := func(part, field string) bool {
 		of, parsed := fields[part]

@@ -15,31 +15,32 @@ import (
 
 // Log is the end of a container's log.
 type Log struct {
-	// File is the path of its file. Named says that a user has named that, and Near that it is at the top of a folder or archive, where people put theirs.
+	// File is the path of the log's file. Named is true if the user passed the file directly. Near is true if the file is at the top of a
+	// folder or archive, where people put logs that they saved themselves.
 	File        string
 	Named, Near bool
-	// Certain says that it is a log. Otherwise it is any text, unless it has the name of one.
+	// Certain is true if the text is known to be a log. Otherwise only the file name can identify the text as a log.
 	Certain bool
-	// Etcdctl says that it is the output of etcdctl, and Pasted that it has such output beside a log.
+	// Etcdctl is true if the text is etcdctl output. Pasted is true if the text contains both etcdctl output and a log.
 	Etcdctl, Pasted bool
 	// Namespace, Pod and Container are known if the file's text has them.
 	Namespace, Pod, Container string
 	Text                      []byte
-	// Cut says that the log is longer than what is looked at. Alarms then has the lines about alarms from all of it.
+	// Cut is true if the log is longer than the part that is analyzed. In that case, Alarms holds the alarm lines from the whole log.
 	Cut    bool
 	Alarms []string
 }
 
-// 'kubectl cluster-info dump' writes each log between two lines that begin with these.
+// 'kubectl cluster-info dump' writes each log between two lines with these prefixes.
 const logBegins, logEnds = "==== START logs for ", "==== END logs for "
 
-// maxPrefixes is the number of containers in one file of 'kubectl logs --prefix'.
+// maxPrefixes limits the number of containers in one file from 'kubectl logs --prefix'.
 const maxPrefixes = 200
 
 var (
 	sectionOf = regexp.MustCompile(`^` + logBegins + `(?:container (\S+) of pod )?([^\s/]+)/(\S+) ====`)
 	prefixOf  = regexp.MustCompile(`^\[pod/([^\s/]+)/([^\s/]+)\] `)
-	// fromKubectl matches what a saved log has instead of the container's lines, or before them.
+	// fromKubectl matches kubectl's own messages and shell prompts at the start of a saved log.
 	fromKubectl = regexp.MustCompile(`^(?:(?:Error from server|Request log error: |Defaulted container |unable to retrieve container logs |` +
 		`\S*[$#>] *(?:kubectl|oc|k) ).*\n?)+`)
 )
@@ -47,7 +48,7 @@ var (
 // tail is the end of a text.
 type tail struct {
 	text []byte
-	// alarms are the last lines that raise or disarm an alarm. etcd logs these once, and the alarm lasts.
+	// alarms are the last lines that raise or disarm an alarm. etcd logs such a line only once, although the alarm persists.
 	alarms []string
 	lines  int
 }
@@ -63,7 +64,7 @@ func (t *tail) add(line []byte) {
 		}
 	}
 	if t.text = append(t.text, line...); len(t.text) > 2*logs.MaxBytes {
-		t.text = t.text[:copy(t.text, t.text[len(t.text)-logs.MaxBytes-1:])] // one more shows that the first line is not whole
+		t.text = t.text[:copy(t.text, t.text[len(t.text)-logs.MaxBytes-1:])] // the extra byte marks the first line as incomplete
 	}
 }
 
@@ -137,8 +138,8 @@ func (r *reader) logSection(f file, s *scanner) {
 		}
 	}
 	if !ended {
-		r.sink.Problem(f.name, errors.New("it is cut off within a log, so objects may be missing; save it again"), true)
-		text = tail{} // its last lines are not those of the container
+		r.sink.Problem(f.name, errors.New("the file is cut off within a log, so objects may be missing. Save the dump again"), true)
+		text = tail{} // the real end of the log is missing
 	}
 	r.log(f, text.into(l))
 }

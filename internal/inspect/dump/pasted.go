@@ -7,18 +7,18 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 )
 
-// dumpKinds are the built-in kinds that a dump needs, as kubectl takes them. Each cluster has them.
+// dumpKinds lists the kinds that a dump needs, as an argument for kubectl. Every Kubernetes cluster serves these kinds.
 const dumpKinds = "leases,statefulsets,pods,pvc,pv,pdb,cronjobs,nodes,events"
 
 func saveAll(kinds string) advice.Command { return advice.Kubectl("get", kinds).With("-A -o yaml") }
 
-// pasted are texts that people send instead of objects, and what they are. The first match counts.
+// pasted describes the kinds of text that people send instead of objects. The first match is used.
 var pasted = []struct {
 	text *regexp.Regexp
 	is   string
 }{
 	{regexp.MustCompile(`(?m)^[ \t]*(NAMESPACE[ \t]+)?NAME[ \t]+[A-Z]`), "the table that kubectl prints"},
-	{regexp.MustCompile(`(?m)^\+-+\+`), "a table, as etcdctl prints it, without a whole row of a status, a health check or a member"},
+	{regexp.MustCompile(`(?m)^\+-+\+`), "an etcdctl table without a complete row for a status, a health check or a member"},
 	{regexp.MustCompile(`(?m)^Name: +\S[^\n]*\n(Namespace|Labels|Priority|Roles|CreationTimestamp): `), "the text that " + advice.Kubectl("describe").Quoted() + " prints"},
 	{regexp.MustCompile(`(?m)^(error: |Error from server|No resources found)`), "a message of kubectl"},
 }
@@ -28,7 +28,7 @@ var (
 	command = regexp.MustCompile(`(?m)^[^\n:{]*[$#>] *(kubectl|oc|k) [^\n]*$`)
 )
 
-// explain says why a document can't be read, if it has a text that people take for a dump. Nil: it does not.
+// explain returns a specific error if a document contains text that is commonly mistaken for a dump. Otherwise the result is nil.
 func explain(from string, text []byte, firstLine int) *fault {
 	for _, p := range pasted {
 		if p.text.Match(text) {

@@ -13,15 +13,15 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 )
 
-// tree is what was not read of a folder or an archive. Bundles have hundreds of such files.
+// tree summarizes the files in a folder or an archive that were not read. Support bundles contain hundreds of such files.
 type tree struct {
-	// foreign have no objects, and damaged can't be read.
+	// foreign counts files without objects, and damaged counts unreadable files.
 	foreign, damaged tally
-	// reports are the folders of reports. Beside their facts only their logs are read.
+	// reports is the set of folders that contain a report. Only the facts and the logs are read from these folders.
 	reports map[string]bool
 }
 
-// tally counts faults, and has the first.
+// tally counts faults, and keeps the first one.
 type tally struct {
 	n     int
 	first *fault
@@ -35,7 +35,7 @@ func (t *tally) add(f *fault) {
 
 // folder reads all files below a folder.
 func (r *reader) folder(root string) error {
-	// The name can be a link. Links to folders below it are not followed, so that none leads in a circle.
+	// root may be a symbolic link. Links to folders below root are not followed, which prevents cycles.
 	return filepath.WalkDir(root+string(filepath.Separator), func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -47,15 +47,15 @@ func (r *reader) folder(root string) error {
 				r.tree.noteReport(filepath.Join(name, report.FactsFile))
 			}
 		default:
-			below, _ := filepath.Rel(root, name) // it is below root
+			below, _ := filepath.Rel(root, name) // name is always below root
 			r.entry(file{name: name, depth: strings.Count(below, string(filepath.Separator))}, r.openRegular)
 		}
 		return r.end
 	})
 }
 
-// openRegular reads a file in a folder. One that is not regular may never end, or block until something writes to it. Links can lead to files, for
-// example in a volume.
+// openRegular reads a file in a folder. Only regular files are read, because other files may block or never end. Symbolic links to regular
+// files, which are common in volumes, are followed.
 func (r *reader) openRegular(f file) error {
 	info, err := os.Stat(f.name)
 	switch {
@@ -67,7 +67,7 @@ func (r *reader) openRegular(f file) error {
 	case err != nil:
 		return unreadable(f.name, err)
 	default:
-		return faultOf(f.name, "is not a regular file; name it as an argument of -f to read it")
+		return faultOf(f.name, "is not a regular file. To read it, pass it directly to -f")
 	}
 }
 
@@ -89,12 +89,13 @@ func (t *tree) noteReport(name string) {
 	}
 }
 
-// entry reads a file of a folder or archive, if its name says that it can have something. If it is bad, the others are still read.
+// entry reads a file in a folder or archive, if the file name suggests useful content. A bad file is recorded, and does not stop the
+// reading of other files.
 func (r *reader) entry(f file, read func(file) error) {
 	name := filepath.ToSlash(f.name)
 	base := path.Base(name)
 	switch class := f.class(); {
-	case class == classOther, strings.HasPrefix(base, "._"): // macOS packs the attributes of each file in one of that name
+	case class == classOther, strings.HasPrefix(base, "._"): // macOS stores file attributes under this prefix
 		return
 	case r.tree.reports[path.Dir(name)] && base != report.FactsFile && (class == classObjects || reportTexts[base]):
 		return
@@ -111,10 +112,11 @@ func (r *reader) entry(f file, read func(file) error) {
 	}
 }
 
-// reportTexts are the files that a report has for people.
+// reportTexts are the human-readable files of a report.
 var reportTexts = map[string]bool{"README.txt": true, "status.txt": true, "doctor.txt": true, "timeline.txt": true}
 
-// summarize says in a line each which files of a folder or archive have no objects, and which can't be read. found says whether another one has something.
+// summarize reports one problem for all files without objects in a folder or archive, and one for all unreadable files. found is true if
+// any file had useful content. Otherwise summarize returns an error.
 func (r *reader) summarize(name string, found bool) error {
 	skipped, damaged := r.tree.foreign, r.tree.damaged
 	others := ""
@@ -125,17 +127,17 @@ func (r *reader) summarize(name string, found bool) error {
 	case !found && damaged.n > 0:
 		return fmt.Errorf("nothing in %s can be read: %w%s", name, damaged.first, others)
 	case !found && skipped.n > 0:
-		return fmt.Errorf("%s has no objects of Kubernetes: save them with '%s'", name, saveAll(dumpKinds))
+		return fmt.Errorf("%s has no Kubernetes objects: save them with '%s'", name, saveAll(dumpKinds))
 	case !found:
 		return fmt.Errorf("there are no .yaml, .yml or .json files below %s", name)
 	}
 	if damaged.n > 0 {
-		r.sink.Problem(damaged.first.subject, fmt.Errorf("it %w%s", damaged.first.predicate, others), true)
+		r.sink.Problem(damaged.first.subject, fmt.Errorf("the file %w%s", damaged.first.predicate, others), true)
 	}
 	if skipped.n == 1 {
-		r.sink.Problem(skipped.first.subject, errors.New("skipped: it has no objects of Kubernetes"), false)
+		r.sink.Problem(skipped.first.subject, errors.New("skipped: the file has no Kubernetes objects"), false)
 	} else if skipped.n > 1 {
-		r.sink.Problem(skipped.first.subject+" and "+plural.Of(skipped.n-1, "other file"), errors.New("skipped: they have no objects of Kubernetes"), false)
+		r.sink.Problem(skipped.first.subject+" and "+plural.Of(skipped.n-1, "other file"), errors.New("skipped: the files have no Kubernetes objects"), false)
 	}
 	return nil
 }

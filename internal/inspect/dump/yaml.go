@@ -18,22 +18,22 @@ var (
 	topKey    = regexp.MustCompile(`(?m)^[A-Za-z]+:`)
 )
 
-// toJSON converts a text that begins in a line of its file.
+// toJSON converts YAML to JSON. line is the line of the file at which text begins, and is used in errors.
 func toJSON(text []byte, line int) ([]byte, error) {
 	convert := yaml.YAMLToJSON // charts repeat labels, and kubectl takes the last
 	keys := topKey.FindAll(text, -1)
 	slices.SortFunc(keys, bytes.Compare)
 	if len(keys) != len(slices.CompactFunc(keys, bytes.Equal)) {
-		convert = yaml.YAMLToJSONStrict // without a mark between two documents, the second would replace the first
+		convert = yaml.YAMLToJSONStrict // without a separator, a second document would overwrite the first
 	}
 	if hidden := []byte(" ***HIDDEN***"); bytes.Contains(text, hidden) {
-		text = bytes.ReplaceAll(text, hidden, []byte(" HIDDEN")) // support bundles replace addresses without quotes, and YAML takes a star for a reference
+		text = bytes.ReplaceAll(text, hidden, []byte(" HIDDEN")) // support bundles leave this unquoted, which YAML reads as an alias
 	}
 	raw, err := convert(text)
 	if err != nil {
-		// Once more, for an error with the line in the file.
+		// Convert again with padding, so that the error has the line number within the file.
 		_, err = convert(slices.Concat(bytes.Repeat([]byte("\n"), line-1), text))
-		return nil, errors.New(strings.Join(strings.Fields(fmt.Sprint(err)), " ")) // some have several lines
+		return nil, errors.New(strings.Join(strings.Fields(fmt.Sprint(err)), " ")) // some errors span several lines
 	}
 	return raw, nil
 }
@@ -54,18 +54,18 @@ func (p *parser) yamlWhole(text []byte, line int) error {
 	return nil
 }
 
-// yamlList finds the items of a list by the indentation of their lines, since parsers of YAML can only read whole documents.
+// yamlList splits a list into items by indentation, because YAML parsers can read only whole documents.
 type yamlList struct {
 	*list
-	// head has the lines that are not items. text has those of the current item, which begins in itemLine.
+	// head holds the lines outside the items. text holds the lines of the current item, which begins at itemLine.
 	head, text []byte
 	itemLine   int
-	// within says that the next line can be one of an item. indent is that of their dashes, or -1 before the first.
+	// within is true if the next line may belong to an item. indent is the indentation of the items' dashes, or -1 before the first item.
 	within bool
 	indent int
 }
 
-// yamlStream reads a document that begins in a line, and the items of a list one by one.
+// yamlStream reads a document that begins at line first. The items of a list are read one at a time.
 func (p *parser) yamlStream(d io.Reader, first int) error {
 	y := &yamlList{list: p.list(p.from(), 0), within: true, indent: -1} // a document can be an array
 	y.yaml = true
@@ -142,7 +142,7 @@ func (y *yamlList) endItem() error {
 	if err != nil {
 		return err
 	}
-	return y.item(raw[1 : len(raw)-1]) // it is an array of one
+	return y.item(raw[1 : len(raw)-1]) // raw is an array with one element
 }
 
 func (y *yamlList) finish(first int) error {

@@ -17,12 +17,12 @@ import (
 // Log is a log that belongs to no known pod.
 type Log struct {
 	File, Text string
-	// Named says that a user has named its file.
+	// Named is true if the user passed the file directly.
 	Named   bool
 	Entries []model.LogEntry
 }
 
-// End is the time of its last message. Zero: unknown.
+// End returns the time of the log's last message, or the zero time if no message has a timestamp.
 func (l Log) End() (end time.Time) {
 	for _, e := range l.Entries {
 		if e.Time.After(end) {
@@ -35,18 +35,19 @@ func (l Log) End() (end time.Time) {
 type builder struct {
 	model.Cluster
 	Output
-	// byHost has the index of the member at each HOST:PORT.
+	// byHost maps each HOST:PORT to an index in Members.
 	byHost map[string]int
 }
 
-// Cluster returns the one cluster that the files are taken to be of. It has no members if they show none.
+// Cluster builds a cluster from etcdctl output and logs, which are all assumed to describe the same cluster. The result has no members if
+// the files show none.
 func Cluster(o Output, all []Log) model.Cluster {
 	b := &builder{Cluster: model.Cluster{Key: model.Key{Name: "etcd"}, Unmanaged: model.ByEndpoints}, Output: o, byHost: map[string]int{}}
 	b.Problems, b.PartlyRead = o.problems, o.partly
 	for _, s := range b.statuses {
 		listed := slices.ContainsFunc(b.list, func(l model.Listed) bool { return l.ID == s.id })
 		if b.list != nil && !listed && !strings.Contains(s.errors, "no leader") {
-			why := errors.New("it is not used, since it lacks member " + s.id + ", which has a leader: it is cut off, outdated, or of another cluster")
+			why := errors.New("ignored, because member " + s.id + " has a leader but is not listed. The list is truncated, outdated, or from another cluster")
 			b.list, b.Problems = nil, append(b.Problems, model.Problem{Subject: "the member list", Err: why})
 		}
 	}
@@ -70,7 +71,7 @@ func Cluster(o Output, all []Log) model.Cluster {
 	return b.Cluster
 }
 
-// completeFirstEndpoint repairs a paste that begins in the middle of an address, whose member would count twice.
+// completeFirstEndpoint repairs pasted output that begins in the middle of an address. Otherwise that member would be counted twice.
 func (b *builder) completeFirstEndpoint() {
 	if len(b.statuses) == 0 {
 		return
@@ -98,7 +99,7 @@ func isLocal(endpoint string) bool {
 	return slices.ContainsFunc([]string{"127.0.0.1:", "localhost:", "[::1]:"}, func(p string) bool { return strings.HasPrefix(host(endpoint), p) })
 }
 
-// member returns the index of the first member that matches, or of a new one.
+// member returns the index of the first member that matches, and adds a member if none does.
 func (b *builder) member(name string, is func(model.Member) bool) int {
 	if i := slices.IndexFunc(b.Members, is); i >= 0 {
 		return i
@@ -107,7 +108,7 @@ func (b *builder) member(name string, is func(model.Member) bool) int {
 	return len(b.Members) - 1
 }
 
-// answered is a fact from a member's answer. The zero value is unknown.
+// answered returns a fact from a member's response. The fact is unknown if v is the zero value.
 func answered[T comparable](v T) model.Fact[T] {
 	var zero T
 	if v == zero {
@@ -116,12 +117,12 @@ func answered[T comparable](v T) model.Fact[T] {
 	return model.Known(v, model.SourceLive, time.Time{})
 }
 
-// defaultID is that of each member that was restored without a name and peers.
+// defaultID is the ID of every member that was restored without a name and peers.
 const defaultID = "8e9e05c52164694d"
 
 func (b *builder) status(s status) {
 	i := b.member(host(s.endpoint), func(m model.Member) bool {
-		// One member can have several URLs, but leaders with the default ID and different logs are several.
+		// One member can have several URLs. However, leaders with the default ID and different raft indexes are separate members.
 		other := m.Live.Value.Endpoint
 		elsewhere := other != "" && host(other) != host(s.endpoint) && isLocal(other) == isLocal(s.endpoint)
 		cloned := s.id == defaultID && s.leads && elsewhere && m.RaftIndex.Value != s.index
@@ -163,7 +164,7 @@ func (b *builder) check(c check) {
 	switch alarm, _ := logs.Alarm(c.err); {
 	case c.err == "":
 		l.Serves, l.Err, l.ServeErr = true, "", ""
-	case alarm != "": // etcdctl asks for alarms only after its read has succeeded
+	case alarm != "": // etcdctl checks alarms only after a successful read
 		l.Serves = true
 		if len(b.alarms) == 0 {
 			m.Alarms = model.Known([]string{alarm}, model.SourceLive, time.Time{})
@@ -187,18 +188,19 @@ func (b *builder) mayLackTLS(endpoint string) bool {
 	})
 }
 
-// doubtFollowers takes back that a member has a leader, if its row can't say otherwise and nothing else shows one.
+// doubtFollowers marks a member as not queried if nothing proves that the member has a leader. The status rows of old etcdctl versions look
+// the same with and without a leader.
 func (b *builder) doubtFollowers() {
 	for _, s := range b.statuses {
 		l := &b.Members[b.byHost[host(s.endpoint)]].Live.Value
 		led := slices.ContainsFunc(b.statuses, func(o status) bool { return o.leads && o.term == s.term })
 		if checked := l.Serves || l.ServeErr != ""; s.hidesErrors && !led && !checked {
-			l.NotAsked, l.Err = true, "no row shows its leader, and an etcdctl before 3.4 does not print whether it has one"
+			l.NotAsked, l.Err = true, "no row shows a leader for this member, and etcdctl before 3.4 does not print whether a member has a leader"
 		}
 	}
 }
 
-// share gives the members the member list and the alarms. The files do not say which of them has answered these.
+// share copies the member list and the alarms to all members, because the files do not say which member returned them.
 func (b *builder) share() {
 	if len(b.Members) == 0 && len(b.alarms) > 0 {
 		b.Members = []model.Member{{Name: b.alarms[0].MemberID}}
@@ -206,11 +208,11 @@ func (b *builder) share() {
 	for i := range b.Members {
 		m := &b.Members[i]
 		if !m.Live.Known() && !m.PodState.Known() && !b.Empty() {
-			m.Live = model.Known(model.Live{NotAsked: true, Err: "the files have neither its status nor its health"}, model.SourceLive, time.Time{})
+			m.Live = model.Known(model.Live{NotAsked: true, Err: "the files contain neither the status nor the health of this member"}, model.SourceLive, time.Time{})
 		}
 		m.Live.Value.List = b.list
 		for _, a := range b.alarms {
-			// Without the member list, an ID that is not known need not be that of a removed member.
+			// Without the member list, an unknown ID does not prove that the member was removed.
 			unplaced := len(b.list) == 0 && !slices.ContainsFunc(b.Members, func(o model.Member) bool { return o.ID.Value == a.MemberID })
 			if !unplaced {
 				m.Live.Value.Alarms = append(m.Live.Value.Alarms, a)
@@ -222,20 +224,21 @@ func (b *builder) share() {
 	}
 }
 
-// giveLogs gives logs to the members that writer finds, and returns the origin of the newest. Several of one member are read as one, oldest first.
+// giveLogs assigns each log to the member that writer selects, and returns the origin of the newest log. Several logs of one member are
+// concatenated, oldest first.
 func giveLogs(c *model.Cluster, all []Log, writer func(Log, logs.Origin) int) (last logs.Origin) {
 	entries := map[int][]model.LogEntry{}
 	for _, l := range slices.SortedStableFunc(slices.Values(all), func(x, y Log) int { return x.End().Compare(y.End()) }) {
 		o := logs.OriginOf(l.Text)
 		if !o.IsEtcd {
 			if l.Named {
-				c.Problems = append(c.Problems, model.Problem{Subject: l.File, Err: errors.New("skipped: no line is etcd's" + logs.WorstLine(l.Entries))})
+				c.Problems = append(c.Problems, model.Problem{Subject: l.File, Err: errors.New("skipped: no line was written by etcd" + logs.WorstLine(l.Entries))})
 			}
 			continue
 		}
 		i := writer(l, o)
 		if i < 0 {
-			why := "skipped: it is the log of no member in the member list; name it MEMBER.log" + logs.WorstLine(l.Entries)
+			why := "skipped: the log does not match any member in the member list. Rename the file to MEMBER.log" + logs.WorstLine(l.Entries)
 			c.Problems = append(c.Problems, model.Problem{Subject: l.File, Err: errors.New(why)})
 			continue
 		}
@@ -248,8 +251,8 @@ func giveLogs(c *model.Cluster, all []Log, writer func(Log, logs.Origin) int) (l
 	return last
 }
 
-// AddLogs gives logs to the members of a cluster that was asked at its endpoints. A log that fits none is taken for that of the only member
-// which does not serve, unless it names another one.
+// AddLogs assigns logs to the members of a cluster that was queried by endpoint. If exactly one member does not serve, a log that matches
+// no member is assigned to that member, unless the log names a different member.
 func AddLogs(c *model.Cluster, all []Log) {
 	var failing []int
 	for i, m := range c.Members {
@@ -272,13 +275,13 @@ func AddLogs(c *model.Cluster, all []Log) {
 	})
 }
 
-// logs adds the logs, and without the output of etcdctl also the members that they name.
+// logs adds the logs. If there is no etcdctl output, the members that the logs mention are added too.
 func (b *builder) logs(all []Log) {
 	last := giveLogs(&b.Cluster, all, b.writer)
 	if !b.Empty() {
 		return
 	}
-	// A crash in the replay of its log can leave an old configuration as the last one, so other signs of peers count, too.
+	// If etcd crashes while replaying the WAL, the last logged configuration can be outdated. Other evidence of peers therefore counts too.
 	others := slices.MaxFunc([][]string{last.Founders, last.Voters}, func(x, y []string) int { return len(x) - len(y) })
 	size := len(others)
 	if len(last.Voters) < 2 && len(last.Peers) >= size {
@@ -298,7 +301,7 @@ func (l Log) baseName() string {
 	return strings.TrimSuffix(filepath.Base(l.File), filepath.Ext(l.File))
 }
 
-// writerName names the member that has written the log, if nothing else does.
+// writerName returns a fallback name for the member that wrote the log.
 func (l Log) writerName(o logs.Origin) string {
 	return cmp.Or(o.Name, o.ID, o.Machine, strings.ReplaceAll(l.baseName(), " ", "-"))
 }
@@ -311,7 +314,7 @@ func (l Log) isOf(o logs.Origin) func(model.Member) bool {
 	}
 }
 
-// writer returns the index of the member that has written a log. -1: the member list does not have it.
+// writer returns the index of the member that wrote a log, or -1 if that member is not in the member list.
 func (b *builder) writer(l Log, o logs.Origin) int {
 	switch {
 	case o.Name+o.ID == "" && len(b.Members) == 1 && !b.Empty():
@@ -325,7 +328,7 @@ func (b *builder) writer(l Log, o logs.Origin) int {
 	return b.member(l.writerName(o), l.isOf(o))
 }
 
-// logged adds what a member's log shows. Its own answer counts for more.
+// logged adds the facts from a member's log. The member's own response takes precedence.
 func logged(m *model.Member, o logs.Origin, entries []model.LogEntry) {
 	etcd := model.Container{Name: "etcd", State: "Running"}
 	state, since := logs.End(entries)

@@ -1,2 +1,3 @@
-// Package etcdfiles makes the facts of a cluster from what people have without an API server: etcd's logs, and the output of etcdctl. It does no I/O.
+// Package etcdfiles derives the facts of a cluster from etcd's logs and from etcdctl output, which are available without an API server. The
+// package does no I/O.
 package etcdfiles

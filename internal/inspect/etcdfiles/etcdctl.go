@@ -20,17 +20,17 @@ type Output struct {
 	alarms   []model.Alarm
 	// closedConnections are etcdctl's warnings about connections that a server has accepted and closed.
 	closedConnections []string
-	// problems say what was not understood, and partly that some of it may be about members.
+	// problems describe the input that could not be parsed. partly is true if some of that input may be about members.
 	problems []model.Problem
 	partly   bool
 }
 
-// status is the answer of one endpoint. Numbers that a format does not have are 0.
+// status is the response of one endpoint. Numbers that the output format lacks are 0.
 type status struct {
 	endpoint, id, clusterID, version, errors           string
 	leads, learner                                     bool
 	size, inUse, quota, revision, term, index, applied int64
-	// hidesErrors says that the format does not show whether the member has a leader.
+	// hidesErrors is true if the output format does not show whether the member has a leader.
 	hidesErrors bool
 }
 
@@ -47,12 +47,12 @@ var (
 	hexID            = regexp.MustCompile(`^[0-9a-f]{1,16}$`)
 	address          = regexp.MustCompile(`^\S+:\d+/?$`)
 	closedConnection = regexp.MustCompile(`latest (?:connection|balancer) error: .*(?:connection closed|reading server preface: (?:EOF|.*reset by peer))`)
-	// The v2 API's 'cluster-health' and 'member list'.
+	// These patterns match the output of 'cluster-health' and 'member list' in the v2 API.
 	v2Health = regexp.MustCompile(`^member [0-9a-f]+ is (healthy|unhealthy|unreachable): (?:got \w+ result from |\[)(http[^\s\]]+)`)
 	v2Member = regexp.MustCompile(`^([0-9a-f]{1,16})(?:\[unstarted\]:|: name=(\S+)) peerURLs=(\S+)(?: clientURLs=(\S*))?`)
 )
 
-// readLine reports whether it has understood the line.
+// readLine parses a line, and reports whether the line was recognised.
 func (o *Output) readLine(line string) bool {
 	if closedConnection.MatchString(line) && logs.IsLogged(line) {
 		o.closedConnections = append(o.closedConnections, line)
@@ -82,7 +82,7 @@ func (o *Output) addCheck(endpoint, err string) {
 
 func (o *Output) addAlarms(text string) {
 	for _, m := range alarmText.FindAllStringSubmatch(text, -1) {
-		id, _ := strconv.ParseUint(m[1], 10, 64) // an alarm can name no member
+		id, _ := strconv.ParseUint(m[1], 10, 64) // an alarm may lack a member ID
 		o.alarms = append(o.alarms, model.Alarm{MemberID: hex(id), Type: m[2]})
 	}
 }
@@ -120,7 +120,8 @@ func (o *Output) readRow(cells []string) bool {
 	return true
 }
 
-// readStatus reads a row of 'endpoint status'. Before 3.4 it has seven columns. Since 3.6 it has more sizes before IS LEADER, and two columns after ERRORS.
+// readStatus parses a row of 'endpoint status'. Before etcdctl 3.4, a row has seven columns. Since 3.6, there are more sizes before IS
+// LEADER, and two columns after ERRORS.
 func (o *Output) readStatus(cells []string) bool {
 	at := slices.IndexFunc(cells, isBool)
 	if at == 4 && len(cells) == 7 && amount(cells[5]) > 0 {
@@ -145,7 +146,7 @@ func (o *Output) readStatus(cells []string) bool {
 	return true
 }
 
-// amount reads a number, or a size such as "2.1 GB". 0: it is neither.
+// amount parses a number, or a size such as "2.1 GB". The result is 0 for any other text.
 func amount(cell string) int64 {
 	number, unit, _ := strings.Cut(cell, " ")
 	n, err := strconv.ParseFloat(number, 64)
@@ -157,10 +158,10 @@ func amount(cell string) int64 {
 
 func hex(id uint64) string { return strconv.FormatUint(id, 16) }
 
-// jsonID is a number, or with --hex a string.
+// jsonID is an ID in JSON output. etcdctl prints a number by default, and a string with --hex.
 type jsonID string
 
-// UnmarshalJSON makes both hexadecimal.
+// UnmarshalJSON converts either form to hexadecimal.
 func (id *jsonID) UnmarshalJSON(raw []byte) error {
 	base := 10
 	if raw[0] == '"' {
@@ -189,7 +190,7 @@ type jsonEndpoint struct {
 	}
 }
 
-// readJSON reads the value that a text begins with, and returns its length. 0: it is not valid.
+// readJSON parses the JSON value at the start of text. The result is the value's length, or 0 if the value is invalid.
 func (o *Output) readJSON(text string) int {
 	var endpoints []jsonEndpoint
 	var answer struct {

@@ -21,10 +21,12 @@ var (
 	typed       = regexp.MustCompile(`(?m)^(?:\[.*\]|\S*) ?[$#%] .*etcdctl|^[|│] +ENDPOINT `)
 )
 
-// IsPasted reports whether a log also has output of etcdctl that a person has asked for. What a start script has printed is outdated.
+// IsPasted reports whether a log also contains the output of an etcdctl command that a person ran. Output from a start script is outdated,
+// and does not count.
 func IsPasted(log []byte) bool { return typed.Match(log) }
 
-// Read adds a text in the formats simple, table or json, and notes the lines that are neither these nor a logger's.
+// Read parses etcdctl output in the formats simple, table and json. Lines that are neither such output nor log lines are recorded as a
+// problem.
 func (o *Output) Read(file, text string) {
 	var unread []string
 	for rest := text; rest != ""; {
@@ -48,7 +50,8 @@ func (o *Output) Read(file, text string) {
 	o.noteUnread(file, unread)
 }
 
-// noteUnread quotes the first line that may be about a member, or else the first.
+// noteUnread records a problem for lines that could not be parsed. The problem quotes the first line that may be about a member, or else
+// the first line.
 func (o *Output) noteUnread(file string, lines []string) {
 	if len(lines) == 0 {
 		return

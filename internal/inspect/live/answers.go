@@ -16,20 +16,21 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// query is the querying of one member.
+// query holds the connection to one member and the results of querying that member.
 type query struct {
 	*model.Member
 	route  route
 	client *etcd.Client
 	status *etcd.Status
 	live   model.Live
-	// at is when its status request was answered or failed.
+	// at is the time at which the status request completed or failed.
 	at time.Time
-	// distrusted: TLS or authentication has failed with our credentials.
+	// distrusted is true if TLS or authentication failed with the current credentials.
 	distrusted bool
-	// mayUseTLS: it has closed a plain connection, and its workload does not say what it expects.
+	// mayUseTLS is true if the member closed a plaintext connection, and the workload does not specify whether clients use TLS.
 	mayUseTLS bool
-	// acts: the client is for requests to the member whose IDs were observed, and not for finding these out.
+	// acts is true if the client must be bound to the member and cluster IDs that were already observed. The field is false for queries
+	// that discover the IDs.
 	acts bool
 }
 
@@ -39,16 +40,16 @@ func (m *query) open(config etcd.Config) (err error) {
 		if config.MemberID, err = etcd.ParseID(m.ID.Value); err != nil {
 			config.MemberID = unknownID
 		}
-		config.ClusterID, _ = etcd.ParseID(m.ClusterID.Value) // a member that is only listed has none
+		config.ClusterID, _ = etcd.ParseID(m.ClusterID.Value) // a member known only from the member list has no cluster ID
 	}
 	m.client, err = etcd.New(config)
 	return err
 }
 
-// unknownID is that of no member: one that has not told its ID can be read, and nothing acts on it (rule 24).
+// unknownID matches no member. A member that has not reported an ID can therefore be read, but not changed (rule 24).
 const unknownID = ^etcd.ID(0)
 
-// ask sends all requests at once, so that a member that does not answer costs one timeout.
+// ask sends all requests concurrently, so that an unresponsive member costs only one timeout.
 func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 	details, answered := o.Details, make(chan struct{})
 	var wg sync.WaitGroup
@@ -62,7 +63,7 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 		m.at = time.Now()
 		close(answered)
 		if statusErr == nil && m.status.DBSizeQuota == 0 && !details {
-			// Before 3.6 only the metrics have the quota. If they can't be read it is unknown.
+			// Before etcd 3.6, only the metrics contain the quota. The quota stays unknown if the metrics cannot be read.
 			m.status.DBSizeQuota, _ = m.client.MetricsQuota(ctx)
 		}
 	})
@@ -80,7 +81,7 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 			<-answered
 		}
 		if o.NoElection && statusErr == nil && m.status.Leader == 0 {
-			readErr = errors.New("it knows no leader")
+			readErr = errors.New("the member knows no leader")
 			return
 		}
 		_, readErr = m.client.LinearizableRead(ctx)
@@ -122,24 +123,25 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 	case !etcd.IsNotSupportedForLearner(readErr):
 		m.live.ServeErr = readErr.Error()
 	case m.live.Denied:
-		m.live.Learner = true // Its refusal of the read says so.
+		m.live.Learner = true // only a learner rejects the read in this way
 	}
 }
 
-// askAlarm finds an alarm without a user. Reads succeed under one, so the member would count as healthy.
+// askAlarm checks for an alarm without authenticating. Reads succeed during an alarm, so the member would otherwise count as healthy.
 func (m *query) askAlarm(ctx context.Context) {
 	if alarm, _ := m.client.HealthAlarm(ctx); alarm != "" {
 		set(&m.Alarms, []string{alarm}, m.at)
 	}
 }
 
-// idle asks again, because the numbers of one status can be of two moments.
+// idle reports whether the member had applied all entries and has received no more since. A second status is needed, because etcd does not
+// read the numbers in one status atomically.
 func (m *query) idle(ctx context.Context) bool {
 	again, err := m.client.Status(ctx)
 	return err == nil && again.RaftIndex == m.status.RaftAppliedIndex && again.Revision == m.status.Revision
 }
 
-// takeStatus takes the facts from a status.
+// takeStatus records the facts from the status response.
 func (m *query) takeStatus() {
 	s := m.status
 	set(&m.ID, s.MemberID.String(), m.at)
@@ -173,7 +175,7 @@ func (m *query) takeStatus() {
 	}
 }
 
-// takeList takes the facts from a member list. With authentication, a member can return it and deny its status.
+// takeList records the facts from a member list. With authentication enabled, a member may return the list but deny the status request.
 func (m *query) takeList(h etcd.Header, list []etcd.Member) {
 	m.live.List = make([]model.Listed, 0, len(list))
 	for _, e := range list {

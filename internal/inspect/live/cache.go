@@ -8,11 +8,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// cacheLimit limits the bytes of certificates and keys in memory. Beyond it they are read each time.
+// cacheLimit limits the bytes of cached certificates and keys. Entries that do not fit are read again for each query.
 const cacheLimit = 64 << 20
 
-// secretCache caches the contents of Secrets, in memory only, for callers that query members all the time. Nil caches
-// nothing.
+// secretCache caches the contents of Secrets, in memory only, for callers that query members continuously. A nil cache stores nothing.
 type secretCache struct {
 	// lasts is how long an entry is valid.
 	lasts time.Duration

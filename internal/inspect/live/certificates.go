@@ -15,10 +15,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// peerPatience is how long a member may take to show its peer certificate. A firewall can drop connections to that port.
+// peerPatience is the timeout for reading a member's peer certificate. A firewall may drop connections to the peer port.
 const peerPatience = time.Second
 
-// certificates takes the facts from the certificates that were seen.
+// certificates records the validity periods of the certificates that were seen.
 func (m *query) certificates(peer *x509.Certificate) {
 	seen := m.client.Certificates()
 	m.live.Certificates = nil
@@ -34,7 +34,7 @@ func (m *query) certificates(peer *x509.Certificate) {
 	}
 }
 
-// invalid says why a certificate is not valid now. Empty: it is, or was not seen.
+// invalid returns why a certificate is outside its validity period. The result is empty if the certificate is valid or was not seen.
 func (m *query) invalid(use model.CertificateUse) string {
 	for _, c := range m.live.Certificates {
 		switch {
@@ -48,7 +48,8 @@ func (m *query) invalid(use model.CertificateUse) string {
 	return ""
 }
 
-// peerCertificate reads the certificate that a member shows to other members. Nil: it has none, or its port can't be reached from here.
+// peerCertificate reads the certificate that a member presents to other members. The result is nil if the member has no such certificate,
+// or if the peer port is unreachable.
 func (m *query) peerCertificate(ctx context.Context, id etcd.ID, list []etcd.Member) *x509.Certificate {
 	ctx, cancel := context.WithTimeout(ctx, peerPatience)
 	defer cancel()
@@ -73,8 +74,8 @@ func (m *query) peerCertificate(ctx context.Context, id etcd.ID, list []etcd.Mem
 	return nil
 }
 
-// shown reads a server's certificate. It ends the handshake where ours would be sent: the server then sees a closed connection. Only older versions
-// of etcd log a warning about that.
+// shown reads a server's certificate, and closes the connection when the server requests a client certificate. Only older versions of etcd
+// log a warning about the closed connection.
 func shown(ctx context.Context, conn net.Conn, host string) *x509.Certificate {
 	defer conn.Close()
 	var seen *x509.Certificate

@@ -58,10 +58,10 @@ func TestOutdatedCertificates(t *testing.T) {
 		left              []int
 	}{
 		"all valid":                   {ending(t, ca, 12, time.Time{}, "n1"), ending(t, ca, 40, time.Time{}), "", false, false, []int{12, 40, 365}},
-		"the member's has expired":    {ending(t, ca, -3, time.Time{}, "n1"), ending(t, ca, 40, time.Time{}), "no secure connection to https://n1:2379: its certificate expired at " + date(-3), true, false, []int{-3}},
-		"the member's is too young":   {ending(t, ca, 9, tomorrow, "n1"), ending(t, ca, 40, time.Time{}), "its certificate is not valid before " + date(1), true, false, []int{9}},
-		"the client's has expired":    {ending(t, ca, 12, time.Time{}, "n1"), ending(t, ca, -2, time.Time{}), "https://n1:2379 does not accept our certificate, which expired at " + date(-2), false, true, []int{12, -2, 365}},
-		"the client's is not yet one": {ending(t, ca, 12, time.Time{}, "n1"), ending(t, ca, 8, tomorrow), "does not accept our certificate, which is not valid before " + date(1), false, true, []int{12, 8, 365}},
+		"the member's has expired":    {ending(t, ca, -3, time.Time{}, "n1"), ending(t, ca, 40, time.Time{}), "no secure connection to https://n1:2379: the server certificate expired at " + date(-3), true, false, []int{-3}},
+		"the member's is too young":   {ending(t, ca, 9, tomorrow, "n1"), ending(t, ca, 40, time.Time{}), "the server certificate is not valid before " + date(1), true, false, []int{9}},
+		"the client's has expired":    {ending(t, ca, 12, time.Time{}, "n1"), ending(t, ca, -2, time.Time{}), "https://n1:2379 does not accept the client certificate, which expired at " + date(-2), false, true, []int{12, -2, 365}},
+		"the client's is not yet one": {ending(t, ca, 12, time.Time{}, "n1"), ending(t, ca, 8, tomorrow), "does not accept the client certificate, which is not valid before " + date(1), false, true, []int{12, 8, 365}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			address := (&fakeEtcd{id: 0xa0, quota: 1, members: []*pb.Member{{ID: 0xa0, Name: "cp-1"}}}).serve(t, secured(t, ca, tc.server))

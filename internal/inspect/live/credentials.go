@@ -27,14 +27,14 @@ type credentials struct {
 	read   chan struct{}
 	scheme string
 	tls    etcd.TLSSource
-	// guessed: the workload does not specify whether clients use TLS.
+	// guessed is true if the workload does not specify whether clients use TLS.
 	guessed bool
-	// byURL: the user has given the members' URLs, and with them whether to use TLS.
+	// byURL is true if the user specified the members' URLs, whose scheme decides whether TLS is used.
 	byURL bool
 	err   error
 	// ca is set even if the certificate could not be read.
 	ca []byte
-	// anew reads them again, once for all members. Nil: they were read just now.
+	// anew reloads cached credentials, at most once for all members. The function is nil if the credentials did not come from the cache.
 	anew func() *credentials
 }
 
@@ -77,24 +77,24 @@ func (l *Querier) credentials(ctx context.Context, c *model.Cluster) *credential
 	return r
 }
 
-// named says whether certificates must have the name of the endpoint. They have none for a port-forward, which reaches the right pod by other means.
-// In the cluster a pod has several names, which namedTLS checks.
+// named returns a TLS source that verifies the endpoint's host name only for externally managed members. A port-forward needs no such
+// check, because the API server selects the pod. Inside the cluster, a pod has several names, which namedTLS checks.
 func named(c *model.Cluster, pem etcd.TLSPEM) etcd.TLSSource {
 	pem.AnyName = len(c.External) == 0
 	return pem
 }
 
-// namedTLS accepts only certificates with one of several names, of those that its source accepts.
+// namedTLS wraps a TLS source, and also requires the server certificate to be valid for one of several names.
 type namedTLS struct {
 	etcd.TLSSource
 	names []string
 }
 
-// TLSConfig adds the check of the names after that of the CA.
+// TLSConfig returns a configuration that verifies the names after the certificate chain.
 func (n namedTLS) TLSConfig() (*tls.Config, error) {
 	config, err := n.TLSSource.TLSConfig()
 	if err != nil || config.VerifyConnection == nil {
-		return config, err // Without a function of the source, crypto/tls checks the endpoint's name.
+		return config, err // without VerifyConnection, crypto/tls checks the endpoint's name
 	}
 	verifyChain := config.VerifyConnection
 	config.VerifyConnection = func(state tls.ConnectionState) error {
@@ -110,7 +110,7 @@ func (n namedTLS) TLSConfig() (*tls.Config, error) {
 	return config, nil
 }
 
-// OnNode is followed by the command to run where the certificates of a control plane's etcd are.
+// OnNode introduces a command to run on a control-plane node, where etcd's certificates are stored.
 const OnNode = "; the certificates of kubeadm, k3s, RKE2 and k0s are found if you run this as root on a control-plane node: "
 
 var statusOnNode = OnNode + advice.Plugin("status --endpoints", distribution.LocalEndpoint).OnNode().String()
@@ -124,7 +124,7 @@ func (l *Querier) nodeTLS() (etcd.TLSPEM, error) {
 	return etcd.TLSPEM{}, errors.New("the CA of their certificates is unknown: give --cacert, --cert and --key on the command line" + statusOnNode)
 }
 
-// readTLS reads what the options do not have.
+// readTLS reads the certificates and the key that the options do not provide.
 func (l *Querier) readTLS(ctx context.Context, c *model.Cluster) (etcd.TLSPEM, error) {
 	pem, access := l.o.TLS, c.Access
 	var wg sync.WaitGroup
@@ -156,12 +156,12 @@ func (l *Querier) readTLS(ctx context.Context, c *model.Cluster) (etcd.TLSPEM, e
 	return pem, cmp.Or(caErr, certErr)
 }
 
-// nameAnyCA continues the error for an unknown CA.
+// nameAnyCA returns the advice that is appended to the error for an unknown CA.
 func (l *Querier) nameAnyCA(c *model.Cluster) string {
 	return ": " + l.withFlags("give --cacert on the command line, or ") + "name a Secret with ca.crt, tls.crt and tls.key: " + annotateCommand(c, "SECRET")
 }
 
-// withFlags leaves advice out of the controller's errors: no flag of the plugin reaches that.
+// withFlags returns advice about command-line flags, or an empty string in the controller, where the plugin's flags have no effect.
 func (l *Querier) withFlags(advice string) string {
 	if l.o.TimeoutFlag == "" {
 		return ""
@@ -188,7 +188,7 @@ func (l *Querier) readCA(ctx context.Context, namespace string, access model.Acc
 	return nil, missingError{fmt.Sprintf("there is no %s in ConfigMap %s/%s", key, namespace, access.CAConfigMap)}
 }
 
-// secret reads a Secret. flags are the options of the command line that replace it.
+// secret reads a Secret. Errors suggest the given command-line flags as an alternative.
 func (l *Querier) secret(ctx context.Context, namespace, name, flags string) (map[string][]byte, error) {
 	var secret corev1.Secret
 	err := l.get(ctx, "Secret", namespace, name, flags, &secret)
@@ -197,7 +197,7 @@ func (l *Querier) secret(ctx context.Context, namespace, name, flags string) (ma
 
 // get reads a Secret or a ConfigMap.
 func (l *Querier) get(ctx context.Context, kind, namespace, name, flags string, into any) error {
-	// There can be as many as clusters. The client's rate limit would make them time out.
+	// There can be one such request for each cluster. The client's rate limit would make the requests time out.
 	result := l.client.Get().Throttle(flowcontrol.NewFakeAlwaysRateLimiter()).
 		AbsPath(coreAPI).Namespace(namespace).Resource(strings.ToLower(kind) + "s").Name(name).Do(ctx)
 	raw, err := result.Raw()
@@ -205,12 +205,12 @@ func (l *Querier) get(ctx context.Context, kind, namespace, name, flags string, 
 		if ctx.Err() != nil {
 			err = context.Cause(ctx)
 		} else {
-			err = result.Error() // has the server's message, which Raw does not
+			err = result.Error() // includes the server's message, unlike the error from Raw
 		}
 		advice := "try again"
 		switch {
 		case apierrors.IsForbidden(err), apierrors.IsUnauthorized(err):
-			advice = "allow reading it"
+			advice = "grant permission to read it"
 		case apierrors.IsNotFound(err):
 			advice = "check its name"
 		}
@@ -234,7 +234,7 @@ type missingError struct{ text string }
 
 func (e missingError) Error() string { return e.text }
 
-// lacking reports whether credentials can't be had by trying again.
+// lacking reports whether err means that credentials are missing or forbidden, so that a retry would not help.
 func lacking(err error) bool {
 	return errors.As(err, &missingError{}) || apierrors.IsForbidden(err) || apierrors.IsNotFound(err)
 }

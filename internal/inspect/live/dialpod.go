@@ -26,13 +26,13 @@ func DialPod(ctx context.Context, cfg *rest.Config, namespace, pod string, port 
 	return &podConn{Conn: conn, tunnel: t}, nil
 }
 
-// podConn is the only connection through its tunnel.
+// podConn is a connection with a dedicated tunnel.
 type podConn struct {
 	net.Conn
 	tunnel *tunnel
 }
 
-// Close closes both.
+// Close closes the connection and the tunnel.
 func (c *podConn) Close() error {
 	defer c.tunnel.Close()
 	return c.Conn.Close()

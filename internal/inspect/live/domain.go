@@ -12,9 +12,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// ownDomain is the DNS domain of the Kubernetes cluster that this process runs in. Empty: it is unknown.
+// ownDomain returns the DNS domain of the Kubernetes cluster that this process runs in, or an empty string if the domain is unknown.
 var ownDomain = sync.OnceValue(func() string {
-	text, _ := os.ReadFile("/etc/resolv.conf") // Windows has none
+	text, _ := os.ReadFile("/etc/resolv.conf") // Windows has no such file
 	return clusterDomain(string(text))
 })
 
@@ -32,15 +32,17 @@ func clusterDomain(resolvConf string) string {
 	return domain
 }
 
-// podNames are the DNS names of a pod of a StatefulSet, which certificates have in any of these forms. The first one resolves in every namespace.
+// podNames returns the DNS names of a StatefulSet's pod. A certificate may contain any of these names. The first name resolves in every
+// namespace.
 func podNames(pod, service, namespace string) []string {
 	short := pod + "." + service
 	name := short + "." + namespace + ".svc"
 	return []string{name, name + "." + cmp.Or(ownDomain(), "cluster.local"), short + "." + namespace, short}
 }
 
-// dialInDomain first tries the full name of POD.SERVICE.NAMESPACE.svc, which the search list finds only with its third pair of queries.
-// The controller connects to every member every few seconds, so that would triple its load on the cluster's DNS.
+// dialInDomain first tries the fully qualified form of POD.SERVICE.NAMESPACE.svc. The resolver's search list finds that name only with the
+// third pair of queries. The controller connects to every member every few seconds, so relying on the search list would triple the DNS
+// load.
 func dialInDomain(ctx context.Context, dial etcd.Dialer, domain, address string) (net.Conn, error) {
 	if host, port, err := net.SplitHostPort(address); err == nil && domain != "" && strings.HasSuffix(host, ".svc") {
 		if conn, err := dial(ctx, net.JoinHostPort(host+"."+domain+".", port)); !isUnknownName(err) {

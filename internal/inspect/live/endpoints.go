@@ -24,15 +24,15 @@ type Endpoints struct {
 	session *etcd.Session
 }
 
-// NewEndpoints makes an Endpoints. Of the options it uses Timeout, TLS, User, Hash, Hasher, HashProgress, Details and Dialer.
+// NewEndpoints returns an Endpoints that uses the options Timeout, TLS, User, Hash, Hasher, HashProgress, Details and Dialer.
 func NewEndpoints(o Options) *Endpoints {
 	o.Timeout = cmp.Or(max(o.Timeout, 0), etcd.DefaultTimeout)
 	l := &Querier{o: o, slots: semaphore.NewWeighted(atOnce)}
 	return &Endpoints{live: l, session: etcd.NewSession(l.user("", model.Access{}))}
 }
 
-// Cluster queries the members at these URLs, and then those that are only in their member list, at the URLs that they advertise. The error is the
-// context's; errors of members are in their facts.
+// Cluster queries the members at the given URLs, and then the remaining members of the member list at their advertised URLs. Only the
+// context's error is returned. Errors from members are recorded in their facts.
 func (e *Endpoints) Cluster(ctx context.Context, urls []string) (model.Cluster, error) {
 	c := model.Cluster{Key: model.Key{Name: "etcd"}, Unmanaged: model.ByEndpoints}
 	given := make([]*query, len(urls))
@@ -43,7 +43,7 @@ func (e *Endpoints) Cluster(ctx context.Context, urls []string) (model.Cluster, 
 	e.ask(ctx, given, urls)
 	members, listed, strays := sortOut(withoutProxies(&c, given))
 	var again []*query
-	if len(listed) > 0 { // Otherwise each member has a URL, and those that they advertise may be out of reach.
+	if len(listed) > 0 { // otherwise every member has a given URL, and the advertised URLs may be unreachable
 		again = atOwnURLs(members)
 	}
 	e.askListed(ctx, slices.Concat(listed, again), urls)
@@ -51,7 +51,7 @@ func (e *Endpoints) Cluster(ctx context.Context, urls []string) (model.Cluster, 
 		preferOwnURL(members, m)
 	}
 	for _, m := range eliminate(listed, strays) {
-		c.Problems = append(c.Problems, model.Problem{Subject: m.live.Endpoint, Err: fmt.Errorf("no member advertises this URL, and none answers there: %s", m.live.Err)})
+		c.Problems = append(c.Problems, model.Problem{Subject: m.live.Endpoint, Err: fmt.Errorf("no member advertises this URL, and no member responds there: %s", m.live.Err)})
 	}
 	members = append(members, listed...)
 	if e.live.wantsHashes(ctx) {
@@ -68,8 +68,8 @@ func (e *Endpoints) Cluster(ctx context.Context, urls []string) (model.Cluster, 
 	return c, ctx.Err()
 }
 
-// withoutProxies leaves out the endpoints that are etcd's gRPC proxy, unless there are no others. A proxy passes on the status of any member, and lists itself
-// without an ID.
+// withoutProxies removes the endpoints that are etcd's gRPC proxy, unless all endpoints are proxies. A proxy forwards the status of an
+// arbitrary member, and lists itself without an ID.
 func withoutProxies(c *model.Cluster, given []*query) []*query {
 	var members []*query
 	for _, m := range given {
@@ -79,7 +79,7 @@ func withoutProxies(c *model.Cluster, given []*query) []*query {
 		}
 		*m.Member, m.status = model.Member{Name: m.Name}, nil
 		m.live = model.Live{Endpoint: m.live.Endpoint, Proxy: true, Reached: true, Serves: m.live.Serves, ServeErr: m.live.ServeErr}
-		c.Problems = append(c.Problems, model.Problem{Subject: m.live.Endpoint, Err: errors.New("it is etcd's gRPC proxy, and no member")})
+		c.Problems = append(c.Problems, model.Problem{Subject: m.live.Endpoint, Err: errors.New("this endpoint is etcd's gRPC proxy, not a member")})
 	}
 	if len(members) == 0 {
 		return given
@@ -87,7 +87,8 @@ func withoutProxies(c *model.Cluster, given []*query) []*query {
 	return members
 }
 
-// askListed queries members at the URLs that they advertise. From here these can lead to others.
+// askListed queries members at their advertised URLs. From this machine, such a URL may lead to a different member, whose response is
+// discarded.
 func (e *Endpoints) askListed(ctx context.Context, members []*query, given []string) {
 	before := make([]model.Member, len(members))
 	for i, m := range members {
@@ -97,12 +98,13 @@ func (e *Endpoints) askListed(ctx context.Context, members []*query, given []str
 	for i, m := range members {
 		if id := m.ID.Value; id != before[i].ID.Value {
 			*m.Member, m.status, m.live = before[i], nil, model.Live{Endpoint: m.live.Endpoint}
-			m.notAsked(fmt.Errorf("%s leads to member %s from here: add a URL of its own to --endpoints", m.live.Endpoint, id))
+			m.notAsked(fmt.Errorf("%s leads to member %s from here. Add a URL that reaches the intended member to --endpoints", m.live.Endpoint, id))
 		}
 	}
 }
 
-// eliminate gives the failure of a stray endpoint to a member that can't be asked otherwise, if there is only one of each. It returns the other strays.
+// eliminate attributes the failure of an unmatched endpoint to a member that could not be queried, if there is exactly one of each. The
+// result contains the endpoints that remain unmatched.
 func eliminate(listed, strays []*query) []*query {
 	lost := slices.DeleteFunc(slices.Clone(listed), func(m *query) bool { return !m.live.NotAsked || m.unstarted() })
 	if len(lost) != 1 || len(strays) != 1 || !strays[0].live.Reached {
@@ -112,7 +114,8 @@ func eliminate(listed, strays []*query) []*query {
 	return nil
 }
 
-// ask queries members at the same time. Those without an endpoint have said why. A learner logs in at the given URLs.
+// ask queries members concurrently. Members without an endpoint already have an error, and are skipped. The client of a learner logs in at
+// the given URLs.
 func (e *Endpoints) ask(ctx context.Context, members []*query, given []string) {
 	var wg sync.WaitGroup
 	for _, m := range members {
@@ -138,7 +141,7 @@ func (e *Endpoints) member(ctx context.Context, m *query, given []string) {
 	m.ask(ctx, r, e.live.o)
 }
 
-// connect makes the client of a member at its endpoint.
+// connect creates the client for a member's endpoint.
 func (e *Endpoints) connect(m *query, given []string) (*credentials, error) {
 	m.route = &directRoute{dial: e.live.o.Dialer, unresolved: "check the host name"}
 	config := e.config(m.live.Endpoint, m.route.Dial)
@@ -160,8 +163,8 @@ func (e *Endpoints) config(endpoint string, dial etcd.Dialer) etcd.Config {
 	return config
 }
 
-// sortOut finds out which members were asked. listed are those that are only in the member list, and strays the endpoints that have not answered and that
-// no member advertises.
+// sortOut matches the given endpoints to members. listed contains the members that are known only from the member list. strays contains the
+// endpoints that did not respond and that no member advertises.
 func sortOut(given []*query) (members, listed, strays []*query) {
 	list := bestList(given)
 	if list == nil {
@@ -201,8 +204,8 @@ func sortOut(given []*query) (members, listed, strays []*query) {
 	return members, listed, strays
 }
 
-// atOwnURLs returns a second query for each member that has answered at a URL which may be a load balancer's. One on this machine stays: by it, advice
-// and measurements know the local member.
+// atOwnURLs returns a second query for each member that responded at a URL that may belong to a load balancer. Loopback URLs are not
+// replaced, because advice and measurements use them to identify the local member.
 func atOwnURLs(members []*query) (again []*query) {
 	for _, m := range members {
 		if u, err := url.Parse(m.live.Endpoint); err == nil && !onlyThere(u.Hostname()) && !m.isAtOwnURL() {
@@ -212,7 +215,7 @@ func atOwnURLs(members []*query) (again []*query) {
 	return again
 }
 
-// preferOwnURL replaces a member's answer by a second one, if only that is from a URL which the member advertises.
+// preferOwnURL replaces a member's first response with the second, if only the second came from a URL that the member advertises.
 func preferOwnURL(members []*query, second *query) {
 	if i := slices.IndexFunc(members, second.isSame); i >= 0 && second.status != nil && second.isAtOwnURL() && !members[i].isAtOwnURL() {
 		second.Name = members[i].Name
@@ -222,7 +225,7 @@ func preferOwnURL(members []*query, second *query) {
 
 func (m *query) isAtOwnURL() bool { return slices.ContainsFunc(m.ownEntry().ClientURLs, m.isAt) }
 
-// ownEntry is the member in its own list. Zero: it has returned none.
+// ownEntry returns the member's entry in the list that the member returned, or the zero value if there is no such entry.
 func (m *query) ownEntry() model.Listed {
 	if i := slices.IndexFunc(m.live.List, func(l model.Listed) bool { return l.ID == m.ID.Value }); i >= 0 {
 		return m.live.List[i]
@@ -230,7 +233,8 @@ func (m *query) ownEntry() model.Listed {
 	return model.Listed{}
 }
 
-// isSame reports whether two answers are of one member. The ID does not prove that: members that were restored separately have the same.
+// isSame reports whether two responses come from the same member. Equal IDs are not enough, because separately restored members can have
+// the same ID.
 func (m *query) isSame(o *query) bool {
 	if m.ID.Value != o.ID.Value || m.ClusterID.Value != o.ClusterID.Value {
 		return false
@@ -248,7 +252,7 @@ func nameOf(id string, list []model.Listed) string {
 	return ""
 }
 
-// bestList is the member list of a member that serves, or else of any.
+// bestList returns a member list, preferably from a serving member. The result is nil if no member returned a list.
 func bestList(given []*query) []model.Listed {
 	var list []model.Listed
 	for _, m := range given {
@@ -267,7 +271,7 @@ func (m *query) isAt(raw string) bool {
 	return err == nil && here == there
 }
 
-// listedOnly is a member that is in the member list, and at none of the given endpoints.
+// listedOnly returns a query for a member that is in the member list, but at none of the given endpoints.
 func listedOnly(entry model.Listed) *query {
 	m := &query{Member: &model.Member{Name: cmp.Or(entry.Name, entry.ID), ID: model.Known(entry.ID, model.SourceMemberList, time.Now())}}
 	for _, raw := range entry.ClientURLs {
@@ -278,17 +282,17 @@ func listedOnly(entry model.Listed) *query {
 		}
 	}
 	if m.unstarted() {
-		m.notAsked(errors.New("it has never started"))
+		m.notAsked(errors.New("the member has never started"))
 		return m
 	}
-	m.notAsked(fmt.Errorf("it advertises no URL that leads to it from here, only %q: add one to --endpoints", entry.ClientURLs))
+	m.notAsked(fmt.Errorf("the member advertises only %q, which cannot be used from here. Add a reachable URL to --endpoints", entry.ClientURLs))
 	return m
 }
 
-// unstarted reports whether the member has no name in the member list, which it gets when it starts.
+// unstarted reports whether the member has never started. Such a member has no name in the member list.
 func (m *query) unstarted() bool { return m.Name == m.ID.Value }
 
-// onlyThere reports whether a host means another machine on each machine.
+// onlyThere reports whether host is a loopback or unspecified address, which always refers to the caller's own machine.
 func onlyThere(host string) bool {
 	ip := net.ParseIP(host)
 	return host == "localhost" || (ip != nil && (ip.IsLoopback() || ip.IsUnspecified()))

@@ -71,13 +71,13 @@ func TestEndpoints(t *testing.T) {
 		"one": {urls: []string{"n1"}, want: []string{"cp-1 a0 serves", "cp-2 a1 serves", "cp-3 a2 no answer in time"}},
 		"one twice, and a wrong one": {
 			urls: []string{"alias", "n1", "typo"}, want: []string{"cp-1 a0 serves", "cp-2 a1 serves", "cp-3 a2 no answer in time"},
-			problems: []string{"http://typo:2379: no member advertises this URL, and none answers there: dial tcp: lookup typo: no such host: check the host name"},
+			problems: []string{"http://typo:2379: no member advertises this URL, and no member responds there: dial tcp: lookup typo: no such host: check the host name"},
 		},
 		"by elimination":    {urls: []string{"lost2", "silent"}, want: []string{"cp-1 a0 serves", "cp-2 a1 no answer in time"}},
 		"none that answers": {urls: []string{"silent", "typo"}, want: []string{"silent:2379  no answer in time", "typo:2379  not asked: dial tcp: lookup typo: no such host: check the host name"}},
 		"members that can't be found": {urls: []string{"lost"}, want: []string{
-			"a3 a3 not asked: it has never started", "cp-1 a0 serves", `cp-2 a1 not asked: it advertises no URL that leads to it from here, only ["http://localhost:2379" "http://0.0.0.0:2379"]: add one to --endpoints`,
-			"cp-5 a4 not asked: http://alias:2379 leads to member a0 from here: add a URL of its own to --endpoints", "cp-6 a5 not asked: dial tcp: lookup gone: no such host: check the host name",
+			"a3 a3 not asked: the member has never started", "cp-1 a0 serves", `cp-2 a1 not asked: the member advertises only ["http://localhost:2379" "http://0.0.0.0:2379"], which cannot be used from here. Add a reachable URL to --endpoints`,
+			"cp-5 a4 not asked: http://alias:2379 leads to member a0 from here. Add a URL that reaches the intended member to --endpoints", "cp-6 a5 not asked: dial tcp: lookup gone: no such host: check the host name",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -136,12 +136,12 @@ func TestEndpointsTLS(t *testing.T) {
 	}{
 		"right":                  {url: "https://n1:2379", given: good},
 		"plain":                  {url: "http://plain:2379", given: good},
-		"http, and it uses TLS":  {url: "http://n1:2379", given: good, err: "if it uses TLS, use https:// with --cacert, --cert and --key"},
-		"https, and it has none": {url: "https://plain:2379", given: good, err: "it does not use TLS, so its URL begins with http://"},
-		"another name":           {url: "https://alias:2379", given: good, err: "certificate is valid for n1, not alias: use a name or address that is in it"},
-		"another CA":             {url: "https://n1:2379", given: etcd.TLSPEM{CA: other.Cert, Cert: client.Cert, Key: client.Key}, err: "--cacert names another"},
-		"another's certificate":  {url: "https://n1:2379", given: etcd.TLSPEM{CA: ca.Cert, Cert: foreign.Cert, Key: foreign.Key}, err: "it does not accept our certificate", refused: true},
-		"no certificate":         {url: "https://n1:2379", given: etcd.TLSPEM{CA: ca.Cert}, err: "it does not accept our certificate", refused: true},
+		"http, and it uses TLS":  {url: "http://n1:2379", given: good, err: "If the member uses TLS, use https:// with --cacert, --cert and --key"},
+		"https, and it has none": {url: "https://plain:2379", given: good, err: "The member does not use TLS, so the URL must begin with http://"},
+		"another name":           {url: "https://alias:2379", given: good, err: "certificate is valid for n1, not alias. Use a name or address that is in the certificate"},
+		"another CA":             {url: "https://n1:2379", given: etcd.TLSPEM{CA: other.Cert, Cert: client.Cert, Key: client.Key}, err: "--cacert selects another CA"},
+		"another's certificate":  {url: "https://n1:2379", given: etcd.TLSPEM{CA: ca.Cert, Cert: foreign.Cert, Key: foreign.Key}, err: "The member does not accept the client certificate", refused: true},
+		"no certificate":         {url: "https://n1:2379", given: etcd.TLSPEM{CA: ca.Cert}, err: "The member does not accept the client certificate", refused: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c, err := NewEndpoints(Options{Timeout: inTime, TLS: tc.given, Dialer: network(hosts)}).Cluster(t.Context(), []string{tc.url})

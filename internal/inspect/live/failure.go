@@ -24,12 +24,12 @@ func (m *query) failed(ctx context.Context, err error, credentials *credentials)
 	if failure == nil && !etcd.IsNotAnswering(err) {
 		return
 	}
-	// A port-forward fails, too, if it still has our data when the member rejects the certificate.
+	// The port-forward also fails if it has undelivered data when the member rejects the certificate.
 	cutOff := failure != nil && (strings.Contains(failure.Error(), "broken pipe") || strings.Contains(failure.Error(), "connection reset"))
 	text := err.Error()
 	if credentials.tls != nil && !strings.Contains(text, "tls: ") && (failure == nil || cutOff) {
 		if why := m.handshake(ctx, credentials); why != nil && strings.Contains(why.Error(), remoteAlert) {
-			text = fmt.Sprintf("asking etcd at %s: %v", m.live.Endpoint, why)
+			text = fmt.Sprintf("querying etcd at %s: %v", m.live.Endpoint, why)
 			m.live.Err = text
 		}
 	}
@@ -43,58 +43,58 @@ func (m *query) failed(ctx context.Context, err error, credentials *credentials)
 	switch {
 	case strings.Contains(text, remoteAlert):
 		m.live.Refused = true
-		m.live.Err += ": it does not accept our certificate"
+		m.live.Err += ". The member does not accept the client certificate"
 		if why := m.invalid(model.ClientCertificate); why != "" {
-			m.live.Err = fmt.Sprintf("%s does not accept our certificate, which %s", m.live.Endpoint, why)
+			m.live.Err = fmt.Sprintf("%s does not accept the client certificate, which %s", m.live.Endpoint, why)
 		}
 	case strings.Contains(text, "certificate has expired"):
-		// No new client is accepted, by our clock. Peers have other certificates, so the member can still vote.
+		// According to this machine's clock, no new client can connect. Peers use other certificates, so the member may still vote.
 		m.live.NotAsked = true
-		why := "its certificate " + m.invalid(model.ServerCertificate)
+		why := "the server certificate " + m.invalid(model.ServerCertificate)
 		if m.invalid(model.ServerCertificate) == "" {
-			why = "the CA of its certificate has expired, or is not valid yet"
+			why = "the CA of the server certificate has expired, or is not valid yet"
 		}
-		m.live.Err = fmt.Sprintf("no secure connection to %s: %s: renew it, or compare this machine's clock", m.live.Endpoint, why)
+		m.live.Err = fmt.Sprintf("no secure connection to %s: %s. Renew the certificate, or check this machine's clock", m.live.Endpoint, why)
 	case credentials.byURL && otherName(text):
 		m.live.NotAsked = true
-		m.live.Err += ": use a name or address that is in it"
+		m.live.Err += ". Use a name or address that is in the certificate"
 	case otherName(text):
 		m.live.NotAsked = true
 		m.live.Err += ": issue the member a server certificate with that name"
 	case strings.Contains(text, "failed to verify certificate: "):
 		m.live.NotAsked = true
-		m.live.Err += ": the CA that we have is not its own; on the command line --cacert names another"
+		m.live.Err += ". The member's certificate is not signed by the configured CA. On the command line, --cacert selects another CA"
 		if pem, _ := credentials.tls.(etcd.TLSPEM); credentials.byURL && len(pem.CA) == 0 {
 			m.live.Err += statusOnNode
 		}
 	case strings.Contains(text, "first record does not look like a TLS handshake"):
 		m.live.NotAsked = true
-		m.live.Err += ": it does not use TLS"
+		m.live.Err += ". The member does not use TLS"
 		if credentials.byURL {
-			m.live.Err += ", so its URL begins with http://"
+			m.live.Err += ", so the URL must begin with http://"
 		}
 	case credentials.byURL && credentials.tls == nil && strings.Contains(text, "error reading server preface"):
 		m.live.NotAsked = true
-		m.live.Err += ": if it uses TLS, use https:// with --cacert, --cert and --key; otherwise this may be its peer port"
+		m.live.Err += ". If the member uses TLS, use https:// with --cacert, --cert and --key. Otherwise this may be the peer port"
 	case credentials.byURL && strings.Contains(text, "handshake failed: EOF"):
-		m.live.NotAsked = true // etcd closes such a connection without a word
-		m.live.Err += ": it may not use TLS; then its URL begins with http://"
+		m.live.NotAsked = true // etcd closes such a connection silently
+		m.live.Err += ". If the member does not use TLS, the URL must begin with http://"
 	case credentials.guessed && strings.Contains(text, "error reading server preface"):
 		m.live.NotAsked, m.mayUseTLS = true, true
-		m.live.Err += ": it may use TLS, of which its workload says nothing; on the command line give --cacert, and --cert and --key where it asks for them; " +
-			"for tasks, name their Secret in annotation " + v1alpha1.AnnotationClientTLSSecret + " of the StatefulSet"
+		m.live.Err += ". The member may use TLS, although the workload does not say so. On the command line, give --cacert, and also --cert and --key if " +
+			"etcd requires a client certificate. For tasks, name the certificates' Secret in annotation " + v1alpha1.AnnotationClientTLSSecret + " of the StatefulSet"
 	}
 }
 
 // doubtPort adds how to declare the port if a ready pod refuses the connection, and its workload has no client URL.
 func (m *query) doubtPort(credentials *credentials) {
 	if credentials.guessed && !credentials.byURL && m.PodState.Value.Ready == "True" && strings.Contains(m.live.Err, "connection refused") {
-		m.live.Err += ": if it has another port, annotate the StatefulSet with " + v1alpha1.AnnotationEtcdFlags + "=--advertise-client-urls=http://HOST:PORT"
+		m.live.Err += ". If etcd listens on another port, annotate the StatefulSet with " + v1alpha1.AnnotationEtcdFlags + "=--advertise-client-urls=http://HOST:PORT"
 	}
 }
 
-// handshake does a TLS handshake without sending data, and returns why it failed. Since TLS 1.3 a server rejects a
-// client's certificate after the client has begun to send, so the client may see only a broken connection.
+// handshake performs a TLS handshake without sending data, and returns the error. Since TLS 1.3, a server rejects a client certificate
+// after the client has begun to send, so a normal client may see only a broken connection.
 func (m *query) handshake(ctx context.Context, credentials *credentials) error {
 	ctx, cancel := context.WithTimeout(ctx, afterHandshake)
 	defer cancel()
@@ -121,10 +121,10 @@ func (m *query) handshake(ctx context.Context, credentials *credentials) error {
 	return err
 }
 
-// remoteAlert is how crypto/tls begins the error for a rejection by the other side.
+// remoteAlert is the prefix of the crypto/tls error for a rejection by the other side.
 const remoteAlert = "remote error: tls: "
 
-// otherName reports whether a certificate was not accepted for its names, by the texts of crypto/x509.HostnameError.
+// otherName reports whether an error text comes from crypto/x509.HostnameError, which means that the certificate lacks the requested name.
 func otherName(text string) bool {
 	return slices.ContainsFunc([]string{"certificate is valid for ", "certificate is not valid for any names", "doesn't contain any IP SANs", "relies on legacy Common Name"},
 		func(sign string) bool { return strings.Contains(text, sign) })

@@ -22,7 +22,7 @@ func (l *Querier) wantsHashes(ctx context.Context) bool {
 	return l.o.Hash && ctx.Value(withoutHashes{}) == nil
 }
 
-// hashes adds hashes at one revision to the answers of a cluster's voters. A learner is left out, because it may lag far behind.
+// hashes adds hashes at one revision to the responses of a cluster's voters. Learners are left out, because they may lag far behind.
 func (l *Querier) hashes(ctx context.Context, cluster model.Key, all []*query) {
 	var voters []*query
 	for _, m := range all {

@@ -23,7 +23,7 @@ func (l *Querier) Metrics(ctx context.Context, c *model.Cluster, member *model.M
 	return m.client.Metrics(ctx)
 }
 
-// AskActivePeers adds them to the answers of the members that serve. Where metrics can't be read, they stay unknown.
+// AskActivePeers records the active peers of each serving member. The peers stay unknown if the member's metrics cannot be read.
 func (l *Querier) AskActivePeers(ctx context.Context, c *model.Cluster) {
 	for i := range c.Members {
 		m := &query{Member: &c.Members[i]}
@@ -37,14 +37,14 @@ func (l *Querier) AskActivePeers(ctx context.Context, c *model.Cluster) {
 // Sidecar says how to reach etcd-druid's backup sidecars of a cluster.
 type Sidecar struct {
 	Port int
-	// CASecret has the CA of their certificates, under CAKey. Empty: they serve without TLS.
+	// CASecret names the Secret that holds the sidecars' CA under CAKey. CASecret is empty if the sidecars serve without TLS.
 	CASecret, CAKey string
 }
 
 const (
-	// maxSidecarAnswer bounds what is read of an answer. A day of delta snapshots has about 100 KiB.
+	// maxSidecarAnswer limits the size of a response. The list of one day's delta snapshots takes about 100 KiB.
 	maxSidecarAnswer = 4 << 20
-	// listStoreWithin is how long a sidecar may take to list its object store.
+	// listStoreWithin is how long a sidecar may take to list the object store.
 	listStoreWithin = 10 * time.Second
 )
 
@@ -53,16 +53,17 @@ func (l *Querier) SidecarMetrics(ctx context.Context, c *model.Cluster, m *model
 	return l.sidecar(ctx, c, m, s, "/metrics", l.o.Timeout)
 }
 
-// SidecarSnapshots returns its list of the latest snapshots, for which it lists the object store.
+// SidecarSnapshots returns the sidecar's list of the latest snapshots. The request makes the sidecar list the object store.
 func (l *Querier) SidecarSnapshots(ctx context.Context, c *model.Cluster, m *model.Member, s Sidecar) ([]byte, error) {
 	return l.sidecar(ctx, c, m, s, "/snapshot/latest", listStoreWithin)
 }
 
-// sidecar requests a path. Most other paths of the sidecar act on a GET from anybody, so callers can't name one, and no redirect is followed.
+// sidecar sends a GET request to the sidecar. Most of the sidecar's other paths trigger an action on any GET. For that reason, other
+// packages cannot choose the path, and redirects are not followed.
 func (l *Querier) sidecar(ctx context.Context, c *model.Cluster, m *model.Member, s Sidecar, path string, timeout time.Duration) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	// It asks for no client certificate, and gets none.
+	// The sidecar does not require a client certificate, so none is sent.
 	of := &model.Cluster{Key: c.Key, Access: model.Access{
 		Port: s.Port, Service: c.Access.Service, TLS: s.CASecret != "", TLSKnown: true, CASecret: s.CASecret, CAKey: s.CAKey,
 	}}
@@ -76,7 +77,7 @@ func (l *Querier) sidecar(ctx context.Context, c *model.Cluster, m *model.Member
 		DisableKeepAlives: true,
 		DialContext:       func(ctx context.Context, _, address string) (net.Conn, error) { return route.Dial(ctx, address) },
 	}
-	// The programs in the pod reach it as NAME-local, which may be the only name in its certificate.
+	// The programs in the pod reach the sidecar as NAME-local, which may be the only name in the certificate.
 	names := append(podNames(m.Pod, c.Access.Service, c.Key.Namespace), c.Key.Name+"-local")
 	if credentials.tls != nil {
 		var err error

@@ -20,15 +20,18 @@ import (
 
 // Options say how members are queried.
 type Options struct {
-	// Timeout is for reaching one member and all requests to it together. 0: etcd.DefaultTimeout.
+	// Timeout limits the total time for connecting to one member and for all requests to that member. The value 0 means
+	// etcd.DefaultTimeout.
 	Timeout time.Duration
-	// TimeoutFlag is the flag that sets Timeout, for errors. Empty: the caller has no flags, and errors name none.
+	// TimeoutFlag is the name of the flag that sets Timeout, for use in errors. An empty value means that the caller has no flags for
+	// errors to suggest.
 	TimeoutFlag string
-	// TLS replaces what the clusters' Secrets have: the CA, and the certificate with its key.
+	// TLS overrides the CA, or the client certificate and key, from the clusters' Secrets.
 	TLS etcd.TLSPEM
-	// NodeTLS reads the certificates of this machine's etcd, for static pods if TLS has none. It may be nil, and its result empty.
+	// NodeTLS reads the certificates of this machine's etcd. They are used for static pods if TLS is empty. The function may be nil, and
+	// may return an empty result.
 	NodeTLS func() (etcd.TLSPEM, error)
-	// User, if it has a password, replaces the one whose Secret a cluster names.
+	// User overrides the user from a cluster's Secret, if User has a password.
 	User etcd.User
 	// Hash also hashes the members' keys, for which each member sends its whole database. Timeout does not limit that transfer.
 	Hash bool
@@ -36,22 +39,22 @@ type Options struct {
 	Hasher Hasher
 	// HashProgress is called regularly with the number of bytes that have been hashed for a cluster, and their total. It may be nil.
 	HashProgress func(cluster model.Key, read, total int64)
-	// Details also reads the members' metrics and peer certificates. It makes two more connections to each.
+	// Details also reads the members' metrics and peer certificates, which takes two more connections to each member.
 	Details bool
-	// ReadAfterStatus sends the linearizable read after the status is answered. If it succeeds, the member's disk has the log up to the index in
-	// that status. It takes one more round trip.
+	// ReadAfterStatus delays the linearizable read until the status has arrived, which costs one more round trip. A successful read then
+	// proves that the member's disk has the log up to the index in that status.
 	ReadAfterStatus bool
-	// NoElection does not wait for an election: a member that knows no leader does not serve. It would take the whole Timeout to fail the read.
+	// NoElection treats a member that knows no leader as not serving, without waiting for an election. Otherwise the read would take the
+	// whole Timeout to fail.
 	NoElection bool
-	// Suggest looks for a client certificate among the namespace's Secrets if a cluster has no usable one, and names it in Live.Cure.
+	// Suggest searches the namespace's Secrets if a cluster has no usable client certificate. The result is suggested in Live.Cure.
 	Suggest bool
 	// InCluster connects to the pods by their DNS names, without a port-forward.
 	InCluster bool
-	// Dialer opens these connections. Nil: TCP.
+	// Dialer opens direct connections. If Dialer is nil, TCP is used.
 	Dialer etcd.Dialer
-	// KeepTLS is how long Ask reuses certificates and keys from Secrets, which it keeps in memory only. If a member
-	// does not accept them, or has other certificates itself, they are read again at once. 0: they are read each
-	// time.
+	// KeepTLS is how long Ask caches certificates and keys from Secrets, in memory only. If either side rejects the other's certificate,
+	// the Secrets are read again immediately. The value 0 disables the cache.
 	KeepTLS time.Duration
 }
 
@@ -66,7 +69,7 @@ type Querier struct {
 	reach func(ctx context.Context, c *model.Cluster, m *model.Member) route
 }
 
-// New makes a Querier. It sends nothing yet.
+// New returns a Querier, without sending any request.
 func New(cfg *rest.Config, o Options) (*Querier, error) {
 	client, err := kubeapi.NewRawClient(cfg)
 	if err != nil {
@@ -95,22 +98,21 @@ func New(cfg *rest.Config, o Options) (*Querier, error) {
 const (
 	// coreAPI is the path of pods and Secrets.
 	coreAPI = "/api/v1"
-	// defaultClientPort is etcd's.
+	// defaultClientPort is etcd's default port for clients.
 	defaultClientPort = 2379
 	// atOnce is how many members are queried at the same time.
 	atOnce = 64
-	// afterHandshake is how long a member may take to reject our certificate. If it accepts it, it waits for our
-	// first data.
+	// afterHandshake is how long a member may take to reject the client certificate. A member that accepts the certificate waits silently
+	// for data.
 	afterHandshake = 500 * time.Millisecond
 )
 
-// Ask queries all members of the clusters, and writes their answers into the clusters, where they replace older
-// facts. What a member does not answer stays as it was. The error is the context's; errors of members are in their
-// facts.
+// Ask queries all members of the clusters, and stores the responses in the clusters, replacing older facts. Facts that a member does not
+// report stay unchanged. Only the context's error is returned. Errors from members are recorded in their facts.
 func (l *Querier) Ask(ctx context.Context, clusters []*model.Cluster) error {
 	var wg sync.WaitGroup
 	for _, c := range clusters {
-		// A cluster's members are queried at the same time, so that their answers are comparable.
+		// A cluster's members are queried at the same time, so that their responses are comparable.
 		slots := min(len(c.Members), atOnce)
 		if err := l.slots.Acquire(ctx, int64(slots)); err != nil {
 			break
@@ -154,11 +156,11 @@ func (l *Querier) cluster(ctx context.Context, c *model.Cluster, slots int) {
 	}
 }
 
-// member queries one member for everything but its hash.
+// member queries one member for everything except the hash.
 func (l *Querier) member(ctx context.Context, c *model.Cluster, m *query, credentials *credentials) {
 	l.try(ctx, c, m, credentials)
 	if m.distrusted && credentials.anew != nil {
-		// They may have been renewed since they were read. That is not the member's fault.
+		// The certificates may have been renewed since they were cached, so retry before blaming the member.
 		m.close()
 		*m = query{Member: m.Member}
 		l.try(ctx, c, m, credentials.anew())
@@ -176,10 +178,11 @@ func (l *Querier) try(ctx context.Context, c *model.Cluster, m *query, credentia
 	switch {
 	case m.Address != "", m.SourceCluster:
 	case m.NoPod || m.Pod == "":
-		m.notAsked(errors.New("it has no pod"))
+		m.notAsked(errors.New("the member has no pod"))
 		return
 	case l.o.InCluster && c.Access.Service == "":
-		m.notAsked(fmt.Errorf("the headless Service of %s is unknown, and with it the DNS names of its pods: set spec.serviceName, or leave out --in-cluster on the command line", c.Key.Argument()))
+		m.notAsked(fmt.Errorf("the headless Service of %s is unknown, so the DNS names of the pods are unknown too. "+
+			"Set spec.serviceName, or leave out --in-cluster on the command line", c.Key.Argument()))
 		return
 	}
 	if err := l.connect(ctx, c, m, credentials); err != nil {
@@ -188,17 +191,17 @@ func (l *Querier) try(ctx context.Context, c *model.Cluster, m *query, credentia
 		return
 	}
 	m.ask(ctx, credentials, l.o)
-	// A certificate that nobody has named was only worth a try.
+	// A certificate that was discovered and not configured is only a guess. A rejection then means that credentials are missing.
 	tried := len(l.o.TLS.Cert) == 0 && (c.Access.ClientFound || c.Access.ClientSecret == "")
 	m.live.NoCredentials = m.live.Refused && !m.live.Denied && tried && !credentials.byURL
 }
 
-// connect makes the client of a member. The error is a reason on our side.
+// connect creates the client for a member. An error always indicates a client-side problem.
 func (l *Querier) connect(ctx context.Context, c *model.Cluster, m *query, credentials *credentials) error {
 	if m.SourceCluster {
-		return errors.New("it belongs to the source cluster, which is asked by its own name")
+		return errors.New("the member belongs to the source cluster, which must be queried separately")
 	}
-	// Connecting takes longer than reading Secrets.
+	// Start connecting first, because connecting takes longer than reading Secrets.
 	m.route = l.route(ctx, c, m.Member)
 	select {
 	case <-credentials.read:
@@ -240,7 +243,7 @@ func (l *Querier) config(c *model.Cluster, m *model.Member, route route, credent
 	return etcd.Config{Endpoint: endpoint, TLS: source, Timeout: l.o.Timeout, Dialer: route.Dial}
 }
 
-// limited is the context for all requests to one member.
+// limited returns a context with the timeout for all requests to one member.
 func (l *Querier) limited(ctx context.Context) (context.Context, context.CancelFunc) {
 	cause := fmt.Errorf("not done within %s", l.o.Timeout)
 	if l.o.TimeoutFlag != "" {
@@ -249,18 +252,18 @@ func (l *Querier) limited(ctx context.Context) (context.Context, context.CancelF
 	return context.WithTimeoutCause(ctx, l.o.Timeout, cause)
 }
 
-// Client returns a client of one member, for requests beyond its facts. The caller closes it. The error says why the
-// member can't be reached from here, for example that a Secret may not be read.
+// Client returns a client for sending other requests to one member. The caller must close the client. An error explains why the member
+// cannot be reached from here, such as a missing permission to read a Secret.
 func (l *Querier) Client(ctx context.Context, c *model.Cluster, member *model.Member) (*MemberClient, error) {
 	m := &query{Member: member, acts: true}
 	if err := l.connect(ctx, c, m, l.credentials(ctx, c)); err != nil {
 		m.close()
-		return nil, fmt.Errorf("can't ask member %s of %s in namespace %s: %w", member.Name, c.Key.Argument(), c.Key.Namespace, err)
+		return nil, fmt.Errorf("cannot query member %s of %s in namespace %s: %w", member.Name, c.Key.Argument(), c.Key.Namespace, err)
 	}
 	return &MemberClient{Client: m.client, member: m}, nil
 }
 
-// MemberClient is a client of one member, with the route to it.
+// MemberClient is a client for one member, together with the route to that member.
 type MemberClient struct {
 	*etcd.Client
 	member *query

@@ -190,7 +190,7 @@ func TestLiveFailures(t *testing.T) {
 		{"permission denied", true, false, true, true},
 		{"", true, false, false, true},
 		{"", true, false, false, false},
-		{"it has no pod", false, true, false, false},
+		{"the member has no pod", false, true, false, false},
 		{"nothing listens on port 2379 of pod ns/main-0: connection refused", true, false, false, false},
 		{"forwarding to port 2379 of pod ns/main-0: unable to do port forwarding: socat not found", false, true, false, false},
 	} {

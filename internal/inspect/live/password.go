@@ -12,17 +12,18 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// sessionIdle is how long an unused session is kept. etcd's tokens expire after five minutes without use, unless it is configured otherwise.
+// sessionIdle is how long an unused session is kept. By default, etcd's tokens expire after five minutes without use.
 const sessionIdle = 5 * time.Minute
 
-// sessions keeps the logins of clusters from one query to the next. The zero value is empty. Passwords are not kept: each login reads its Secret.
+// sessions caches the logins of clusters between queries. The zero value is ready to use. Passwords are not cached, so each login reads the
+// Secret.
 type sessions struct {
 	mu    sync.Mutex
 	of    map[sessionKey]usedSession
 	swept time.Time
 }
 
-// sessionKey has the Access, so that another Secret means another session.
+// sessionKey includes the Access, so that a different Secret results in a different session.
 type sessionKey struct {
 	cluster model.Key
 	access  model.Access
@@ -33,7 +34,7 @@ type usedSession struct {
 	used time.Time
 }
 
-// get returns the session of a cluster, and makes it if there is none.
+// get returns the session of a cluster, and creates one if necessary.
 func (s *sessions) get(c *model.Cluster, user etcd.UserSource) *etcd.Session {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -53,11 +54,11 @@ func (s *sessions) get(c *model.Cluster, user etcd.UserSource) *etcd.Session {
 	return session
 }
 
-// session is what logs in to a member.
+// session returns the session for logging in to a member, or nil if no password may be sent.
 func (l *Querier) session(c *model.Cluster, m *model.Member) *etcd.Session {
 	switch {
 	case m.Address != "" && len(c.External) == 0:
-		return nil // The address was a pod's. Whoever has it now must not get the password.
+		return nil // another pod may have taken over this address
 	case l.o.User.Password == "" && c.Access.LoginSecret == "":
 		// Without a password there is no token to keep.
 		return etcd.NewSession(l.user(c.Key.Namespace, c.Access))
@@ -65,7 +66,7 @@ func (l *Querier) session(c *model.Cluster, m *model.Member) *etcd.Session {
 	return l.sessions.get(c, l.user(c.Key.Namespace, c.Access))
 }
 
-// user is the one of the options, or else the one whose Secret the workload names.
+// user returns a source for the user from the options, or else from the Secret that the workload names.
 func (l *Querier) user(namespace string, access model.Access) etcd.UserSource {
 	return func(ctx context.Context) (etcd.User, error) {
 		switch {
@@ -74,7 +75,7 @@ func (l *Querier) user(namespace string, access model.Access) etcd.UserSource {
 		case namespace == "":
 			return etcd.User{}, fmt.Errorf("%w: give --etcd-user or --etcd-password-file", etcd.ErrNoPassword)
 		case access.LoginSecret == "":
-			return etcd.User{}, fmt.Errorf("%w: name its Secret in annotation %s of the StatefulSet or Etcd, or give --etcd-password-file on the command line",
+			return etcd.User{}, fmt.Errorf("%w: name the password's Secret in annotation %s of the StatefulSet or Etcd, or give --etcd-password-file on the command line",
 				etcd.ErrNoPassword, v1alpha1.AnnotationPasswordSecret)
 		}
 		data, err := l.secret(ctx, namespace, access.LoginSecret, "--etcd-password-file")
@@ -89,9 +90,9 @@ func (l *Querier) user(namespace string, access model.Access) etcd.UserSource {
 	}
 }
 
-// others says how to reach the other members of a cluster, at which a learner logs in.
+// others returns the client configurations for the other members of a cluster. The client of a learner logs in at those members.
 func (l *Querier) others(c *model.Cluster, learner string, credentials *credentials) func(context.Context) []etcd.Config {
-	// A copy of what leads to them: their queries write into the members meanwhile.
+	// Copy the addresses, because concurrent queries modify the members.
 	var members []model.Member
 	for i := range c.Members {
 		m := &c.Members[i]

@@ -102,8 +102,8 @@ func TestPassword(t *testing.T) {
 		"of root":                 {secret: "root", logins: 1},
 		"of another user":         {secret: "ops", logins: 1},
 		"given, and none is read": {secret: "forbidden", given: "horse", logins: 1},
-		"none":                    {err: "none is known: name its Secret in annotation etcdmember.github.io/password-secret"},
-		"forbidden":               {secret: "forbidden", err: "can't read Secret ns/forbidden; allow reading it, or give --etcd-password-file"},
+		"none":                    {err: "none is known: name the password's Secret in annotation etcdmember.github.io/password-secret"},
+		"forbidden":               {secret: "forbidden", err: "can't read Secret ns/forbidden; grant permission to read it, or give --etcd-password-file"},
 		"without the key":         {secret: "empty", err: "there is no k in Secret ns/empty"},
 		"wrong":                   {secret: "old", err: `etcd does not accept user "root" with the password from Secret ns/old`, logins: 1},
 	} {
@@ -172,7 +172,7 @@ func TestNamesInCluster(t *testing.T) {
 		{"main-0.main", "", ca.Cert},
 		{"main-1.main.ns.svc", wrongName, ca.Cert},
 		{"main-0.main.ns.svc.example.org", wrongName, ca.Cert},
-		{"main-0.main.ns.svc", "the CA that we have is not its own", other.Cert},
+		{"main-0.main.ns.svc", "is not signed by the configured CA", other.Cert},
 	} {
 		pair, err := issue(t, ca, test.name).TLS()
 		if err != nil {

@@ -27,7 +27,7 @@ import (
 const (
 	// tunnelProtocol is the websocket subprotocol in which the API server tunnels SPDY since Kubernetes 1.30.
 	tunnelProtocol = "SPDY/3.1+" + portforward.PortForwardProtocolV1Name
-	// closeGrace is how long the other side may take to close in order.
+	// closeGrace is how long the other side may take to close gracefully.
 	closeGrace = time.Second
 	// maxForwardError limits how much of an error stream is kept in memory.
 	maxForwardError = 4 << 10
@@ -43,8 +43,8 @@ const (
 	streamData  = "data"
 )
 
-// tunnel is one connection to a pod through the API server. Each connection to a port of the pod is a pair of streams
-// in it. Nothing listens on this machine.
+// tunnel is one connection to a pod through the API server. Each connection to a port of the pod is a pair of streams in the tunnel. No
+// port is opened on this machine.
 type tunnel struct {
 	// subject names the pod in errors.
 	subject string
@@ -52,23 +52,23 @@ type tunnel struct {
 	opened chan struct{}
 	conn   httpstream.Connection
 	err    error
-	// kill breaks the connection at once. Nil: not possible.
+	// kill breaks the connection immediately. The function is nil if the transport does not support that.
 	kill     func()
 	requests atomic.Int64
 	// closing is set by Close.
 	closing atomic.Bool
-	// unacknowledged counts the streams that are being created, or that could not be.
+	// unacknowledged counts the streams whose creation is in progress or has failed.
 	unacknowledged atomic.Int64
 }
 
-// openTunnel begins to open a tunnel, and returns at once. Until it is open, the context can cancel it.
+// openTunnel opens a tunnel in the background. Cancelling ctx has an effect only until the tunnel is open.
 func openTunnel(ctx context.Context, config *rest.Config, at *url.URL, subject string) *tunnel {
 	return startTunnel(ctx, subject, func(ctx context.Context) (httpstream.Connection, func(), error) {
 		return upgrade(ctx, config, at)
 	})
 }
 
-// startTunnel is openTunnel with another function to open it.
+// startTunnel is like openTunnel, but takes the function that opens the connection.
 func startTunnel(ctx context.Context, subject string, open func(context.Context) (httpstream.Connection, func(), error)) *tunnel {
 	t := &tunnel{subject: subject, opened: make(chan struct{})}
 	type result struct {
@@ -102,8 +102,8 @@ func startTunnel(ctx context.Context, subject string, open func(context.Context)
 	return t
 }
 
-// upgrade opens a connection to a pod as kubectl does: by websocket, or by SPDY if the server or a proxy refuses
-// that, or if the user may only create port-forwards and not get them.
+// upgrade opens a connection to a pod as kubectl does. WebSocket is tried first. SPDY is the fallback if the server or a proxy refuses
+// WebSocket, or if the user has the verb create but not get for port-forwards.
 func upgrade(ctx context.Context, config *rest.Config, at *url.URL) (httpstream.Connection, func(), error) {
 	conn, kill, err := upgradeWebsocket(ctx, config, at)
 	if err == nil || apierrors.IsNotFound(cause(err)) || !(httpstream.IsUpgradeFailure(err) || httpstream.IsHTTPSProxyError(err)) {
@@ -113,7 +113,7 @@ func upgrade(ctx context.Context, config *rest.Config, at *url.URL) (httpstream.
 	return conn, nil, err
 }
 
-// cause finds why an upgrade has failed, since its error does not unwrap.
+// cause returns the cause of an UpgradeFailureError, which does not implement Unwrap.
 func cause(err error) error {
 	var failure *httpstream.UpgradeFailureError
 	if errors.As(err, &failure) {
@@ -139,15 +139,15 @@ func upgradeWebsocket(ctx context.Context, config *rest.Config, at *url.URL) (ht
 	return conn, func() { _ = socket.NetConn().Close() }, err
 }
 
-// frames writes whole frames of SPDY. Its library writes each field of a frame by itself, which would be a websocket
-// message, a TLS record and a system call each, and again from the API server to the kubelet.
+// frames buffers writes into whole SPDY frames. The SPDY library writes each field of a frame separately. Each field would cost a WebSocket
+// message, a TLS record and a system call, both here and between the API server and the kubelet.
 type frames struct {
 	net.Conn
 	// pending is the beginning of a frame. The library writes one frame at a time.
 	pending []byte
 }
 
-// frameHeader is the length of a frame's header. Its last three bytes are the length of the rest.
+// frameHeader is the length of a frame's header. The last three bytes of the header hold the length of the payload.
 const frameHeader = 8
 
 func (f *frames) Write(p []byte) (int, error) {
@@ -190,7 +190,7 @@ func upgradeSPDY(ctx context.Context, config *rest.Config, at *url.URL) (httpstr
 	return conn, nil
 }
 
-// Close closes the tunnel. It does not wait for that.
+// Close closes the tunnel in the background.
 func (t *tunnel) Close() {
 	t.closing.Store(true)
 	go func() {
@@ -206,8 +206,8 @@ func (t *tunnel) Close() {
 	}()
 }
 
-// part closes a connection. Streams that the other side has never acknowledged would keep it open forever, and so
-// would a network that accepts no more data.
+// part closes a connection, by force after closeGrace. Otherwise an unacknowledged stream or a stalled network would keep the connection
+// open forever.
 func part(conn httpstream.Connection, kill func()) {
 	if kill != nil {
 		timer := time.AfterFunc(closeGrace, kill)
@@ -233,7 +233,7 @@ func (t *tunnel) Dial(ctx context.Context, port int) (*forwardedConn, error) {
 	id := t.requests.Add(1)
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	// Both at once, since each takes a round trip to be acknowledged.
+	// Create both streams concurrently, because each acknowledgement takes a round trip.
 	failures, data := t.stream(ctx, streamError, port, id), t.stream(ctx, streamData, port, id)
 	f, d := <-failures, <-data
 	if f.err == nil && errors.Is(d.err, spdystream.ErrReset) {
@@ -261,13 +261,13 @@ func (resetStream) Reset() error                { return nil }
 func (resetStream) Headers() http.Header        { return nil }
 func (resetStream) Identifier() uint32          { return 0 }
 
-// created is a stream, or the error instead.
+// created is the result of creating a stream.
 type created struct {
 	stream httpstream.Stream
 	err    error
 }
 
-// stream makes a stream, within the context.
+// stream creates a stream in the background, and gives up when ctx ends.
 func (t *tunnel) stream(ctx context.Context, kind string, port int, id int64) <-chan created {
 	headers := http.Header{}
 	headers.Set(headerStreamType, kind)
@@ -295,10 +295,10 @@ func (t *tunnel) stream(ctx context.Context, kind string, port int, id int64) <-
 	return result
 }
 
-// create makes a stream, and waits up to 30 s for its acknowledgement. It makes none on a connection that has ended:
-// the SPDY library would keep that stream, and never close the socket.
+// create creates a stream, and waits up to 30 s for the acknowledgement. No stream is created on a closed connection, because the SPDY
+// library would keep that stream and never close the socket.
 func (t *tunnel) create(headers http.Header) (httpstream.Stream, error) {
-	// Counted first: either Close sees this stream, or this stream sees Close.
+	// Increment the counter first, so that either Close sees this stream or this function sees Close.
 	t.unacknowledged.Add(1)
 	if t.closing.Load() || t.ended() {
 		return nil, io.EOF
@@ -333,11 +333,11 @@ type ForwardError struct {
 	// Subject names the pod.
 	Subject string
 	Port    int
-	// Message is that of the runtime.
+	// Message is the runtime's error message.
 	Message string
 }
 
-// Error is the runtime's message, but short for a refused connection.
+// Error returns the runtime's message, or a shorter message for a refused connection.
 func (e *ForwardError) Error() string {
 	if e.Refused() {
 		return fmt.Sprintf("nothing listens on port %d of %s: connection refused", e.Port, e.Subject)
@@ -350,10 +350,10 @@ func (e *ForwardError) Refused() bool { return strings.Contains(e.Message, "conn
 
 // forwardedConn is a connection to a port of a pod.
 type forwardedConn struct {
-	// Conn is our end of a pipe, which has deadlines; streams have none.
+	// Conn is the local end of a pipe. Unlike a stream, a pipe supports deadlines.
 	net.Conn
 	tunnel *tunnel
-	// answered says that the other side has sent data.
+	// answered is true if the other side has sent data.
 	answered atomic.Bool
 	// told is closed when the error stream has ended. failure is set before that, if there was an error.
 	told    chan struct{}
@@ -368,7 +368,7 @@ func (t *tunnel) connect(port int, failures, data httpstream.Stream) *forwardedC
 	c := &forwardedConn{Conn: near, tunnel: t, told: make(chan struct{})}
 	go func() {
 		defer close(c.told)
-		_ = failures.Close() // nothing is written to it
+		_ = failures.Close() // the error stream is only read
 		message, _ := io.ReadAll(io.LimitReader(failures, maxForwardError))
 		if len(message) > 0 {
 			c.failure = &ForwardError{Subject: t.subject, Port: port, Message: strings.TrimSpace(string(message))}
@@ -395,7 +395,7 @@ func (t *tunnel) connect(port int, failures, data httpstream.Stream) *forwardedC
 	return c
 }
 
-// answering notes when data is written.
+// answering is a writer that sets a flag on each write.
 type answering struct {
 	io.Writer
 	yes *atomic.Bool
@@ -406,7 +406,7 @@ func (a *answering) Write(p []byte) (int, error) {
 	return a.Writer.Write(p)
 }
 
-// Failure is why the connection has ended, as the other side reports it. Nil: it has not, or not yet.
+// Failure returns the error that the other side reported for this connection, or nil if no error has been reported yet.
 func (c *forwardedConn) Failure() error {
 	select {
 	case <-c.told:
@@ -416,7 +416,7 @@ func (c *forwardedConn) Failure() error {
 	}
 }
 
-// Read reads data. At the end it returns why the connection has ended.
+// Read reads data. If the connection ended because of a failure, Read returns that failure instead of io.EOF.
 func (c *forwardedConn) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
 	if errors.Is(err, io.EOF) {

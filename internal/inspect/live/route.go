@@ -18,14 +18,14 @@ import (
 type route interface {
 	// Dial is an etcd.Dialer.
 	Dial(ctx context.Context, address string) (net.Conn, error)
-	// DialPeer connects to the member's port for other members. Whether that works does not change Failure and Reached.
+	// DialPeer connects to the member's peer port. The result does not affect Failure and Reached.
 	DialPeer(ctx context.Context, address string) (net.Conn, error)
-	// Failure is why the route has not reached the member, if that is known. ours says that this proves nothing about
-	// the member.
+	// Failure returns why the route did not reach the member, or nil if no reason is known. ours is true if the failure proves nothing
+	// about the member.
 	Failure() (ours bool, failure error)
-	// Reached reports whether it has reached the member's own network.
+	// Reached reports whether the route reached the member's own network.
 	Reached() bool
-	// Close closes the route. It does not wait.
+	// Close closes the route without blocking.
 	Close()
 }
 
@@ -85,7 +85,7 @@ func (r *forwardRoute) Failure() (bool, error) {
 	return true, fmt.Errorf("the port-forward to %s was not opened in time", r.tunnel.subject)
 }
 
-// Reached: a stream is acknowledged after the attempt to connect inside the pod's network, even if that fails.
+// Reached relies on the kubelet, which acknowledges a stream after trying to connect inside the pod's network, even if the attempt fails.
 func (r *forwardRoute) Reached() bool {
 	ours, failure := r.Failure()
 	return failure == nil || !ours
@@ -96,9 +96,9 @@ func (r *forwardRoute) Close() { r.tunnel.Close() }
 // directRoute goes from pod to pod, or to the address of an externally managed member.
 type directRoute struct {
 	dial etcd.Dialer
-	// unresolved says what to do about a host name that is not found. Empty: the name is of a pod.
+	// unresolved is the advice for a host name that does not resolve. The field is empty for pods, whose advice comes from addHints.
 	unresolved string
-	// external: the address is that of an externally managed member, which may be out of reach from here.
+	// external is true for an externally managed member, whose address may be unreachable from here.
 	external bool
 
 	mu      sync.Mutex
@@ -130,13 +130,14 @@ func (r *directRoute) Failure() (bool, error) {
 		if r.err != nil && !errors.Is(r.err, context.DeadlineExceeded) && !errors.Is(r.err, context.Canceled) {
 			why = r.err
 		}
-		return true, fmt.Errorf("%w: externally managed members are asked at their own addresses: run the command where these can be reached, for example in a pod, or without --live", why)
+		return true, fmt.Errorf("%w: externally managed members are queried at their own addresses. "+
+			"Run the command where these addresses can be reached, for example in a pod, or without --live", why)
 	}
 	var unresolved *net.DNSError
 	if errors.As(r.err, &unresolved) {
 		return true, fmt.Errorf("%w: %s", r.err, cmp.Or(r.unresolved, "the name resolves only inside the cluster, and only if the Service publishes pods that are not ready"))
 	}
-	return false, nil // a refused connection is etcd's answer, and its error says so
+	return false, nil // the client's own error describes a refused connection
 }
 
 func (r *directRoute) Reached() bool {

@@ -54,7 +54,7 @@ func TestAskAddresses(t *testing.T) {
 	}
 	c := cluster()
 	ask(t, l, c)
-	if live := c.Members[0].Live.Value; !live.NotAsked || live.Reached || !strings.HasPrefix(live.Err, "no connection in time: ") || !strings.Contains(live.Err, "run the command where these can be reached") {
+	if live := c.Members[0].Live.Value; !live.NotAsked || live.Reached || !strings.HasPrefix(live.Err, "no connection in time: ") || !strings.Contains(live.Err, "Run the command where these addresses can be reached") {
 		t.Errorf("out of reach: %+v", live)
 	}
 }

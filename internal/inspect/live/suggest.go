@@ -18,7 +18,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// A pod need not mount a certificate for clients. Others in its namespace are only suggested, and never used unasked: they are somebody else's identity.
+// A pod does not always mount a client certificate. Other certificates in the namespace represent somebody else's identity, so they are
+// only suggested, and never used automatically.
 
 // adviseOnCredentials adds a command to the errors of members that had no usable certificate.
 func (l *Querier) adviseOnCredentials(ctx context.Context, c *model.Cluster, members []*query, credentials *credentials) {
@@ -37,13 +38,14 @@ func (l *Querier) adviseOnCredentials(ctx context.Context, c *model.Cluster, mem
 		for _, m := range members {
 			if lacks(m) {
 				m.live.Cure, m.live.NoCredentials = "name the certificate for clients: "+command, m.live.NoCredentials || m.mayUseTLS
-				m.live.Err = strings.TrimSuffix(m.live.Err, l.nameAnyCA(c)) // the command is better
+				m.live.Err = strings.TrimSuffix(m.live.Err, l.nameAnyCA(c)) // the command replaces this generic advice
 			}
 		}
 	}
 }
 
-// RootCure returns what to do if the certificate that was found in the pod is not that of a user with etcd's role root. Empty: it is, or that is unknown.
+// RootCure returns a command to run if the certificate that was found in the pod does not belong to a user with etcd's role root. The
+// result is empty if the user has that role, or if the role cannot be checked.
 func (l *Querier) RootCure(ctx context.Context, c *model.Cluster) string {
 	i := slices.IndexFunc(c.Members, func(m model.Member) bool { return m.Live.Value.Serves })
 	if !c.Access.ClientFound || c.Access.LoginSecret != "" || i < 0 {
@@ -62,10 +64,11 @@ func (l *Querier) RootCure(ctx context.Context, c *model.Cluster) string {
 	return annotateCommand(c, anyPair)
 }
 
-// anyPair stands for a certificate that the user must find.
+// anyPair is a placeholder for a certificate that the user must find.
 const anyPair = "SECRET/CERT-KEY,KEY-KEY"
 
-// WithoutGivenTLS returns a Querier that has only the clusters' own certificates, as the controller does. Nil: this one has no others.
+// WithoutGivenTLS returns a Querier that uses only the clusters' own certificates, as the controller does. The result is nil if the options
+// of l contain no certificates.
 func (l *Querier) WithoutGivenTLS() *Querier {
 	if len(l.o.TLS.CA)+len(l.o.TLS.Cert) == 0 {
 		return nil
@@ -75,7 +78,7 @@ func (l *Querier) WithoutGivenTLS() *Querier {
 	return bare
 }
 
-// annotateCommand names a client certificate, and sets the other annotations.
+// annotateCommand returns the command that sets the client certificate annotation and any other given annotations.
 func annotateCommand(c *model.Cluster, value string, others ...string) string {
 	return annotate(c, append([]string{v1alpha1.AnnotationClientTLSSecret + "=" + value}, others...)...)
 }
@@ -84,7 +87,8 @@ func annotate(c *model.Cluster, annotations ...string) string {
 	return advice.Kubectl("annotate sts", c.Key.Name).In(c.Key.Namespace).With("--overwrite", annotations...).String()
 }
 
-// suggest returns the command that names a better certificate among the namespace's Secrets, and the CA if the cluster names none. It may be empty.
+// suggest returns a command that selects a better certificate from the namespace's Secrets, and also a CA if the cluster specifies none.
+// The result is empty if there is nothing to suggest.
 func (l *Querier) suggest(ctx context.Context, c *model.Cluster, ca []byte, onlyRoot bool) string {
 	if c.Key.Kind != model.KindStatefulSet || c.Unmanaged != "" {
 		return ""
@@ -117,18 +121,18 @@ func (l *Querier) suggest(ctx context.Context, c *model.Cluster, ca []byte, only
 	return annotateCommand(c, best)
 }
 
-// search is one for a client's certificate. Those have the form of their annotation.
+// search holds the criteria for finding a client certificate. Certificates are identified as in the annotation, by NAME/CERT,KEY.
 type search struct {
-	// ca has signed it. Without one, only the Secret that the cluster names is searched.
+	// ca must have signed the certificate. If ca is empty, only the Secret that the cluster names is searched.
 	ca []byte
-	// mounted is the pod's own, and tried one that has failed. Both may be empty.
+	// mounted is the certificate that the pod mounts, and tried is a certificate that has already failed. Both may be empty.
 	mounted, tried string
 	onlyRoot       bool
 }
 
 // bestPair returns the best certificate, and whether its Secret has a ca.crt.
 func (l *Querier) bestPair(ctx context.Context, c *model.Cluster, s search) (best string, hasCA bool) {
-	selector := "type!=helm.sh/release.v1" // those are large
+	selector := "type!=helm.sh/release.v1" // Helm's Secrets are large
 	var roots *x509.CertPool
 	if len(s.ca) == 0 {
 		selector = "metadata.name=" + c.Access.ClientSecret
@@ -172,7 +176,8 @@ func rankOf(leaf *x509.Certificate) int {
 	return 1
 }
 
-// clientPairs returns the valid client certificates in a Secret that has their keys, by "CERT,KEY". Nil roots accept any signer.
+// clientPairs returns the valid client certificates whose private keys are in the same Secret, indexed by "CERT,KEY". If roots is nil, any
+// signer is accepted.
 func clientPairs(data map[string][]byte, roots *x509.CertPool) map[string]*x509.Certificate {
 	pairs, names := map[string]*x509.Certificate{}, slices.Sorted(maps.Keys(data))
 	for _, key := range names {
@@ -192,7 +197,7 @@ func forClients(leaf *x509.Certificate, chain []byte, roots *x509.CertPool) bool
 	options := x509.VerifyOptions{Roots: roots, Intermediates: x509.NewCertPool(), KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}}
 	options.Intermediates.AppendCertsFromPEM(chain)
 	if roots == nil {
-		options.Roots = options.Intermediates // has the leaf itself
+		options.Roots = options.Intermediates // this pool includes the leaf
 	}
 	_, err := leaf.Verify(options)
 	return err == nil

@@ -16,20 +16,20 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Clusters are read without ConfigMaps, so settings in envFrom, a configuration file or a script can hide their certificates. What is found there is
-// put into annotations, where the controller and Jobs see it too.
+// Clusters are read without ConfigMaps, so certificates that are set in envFrom, a configuration file or a script are not discovered. This
+// file finds those certificates and suggests annotations, which the controller and Jobs can read too.
 
-// hidden is what a cluster's ConfigMaps add to its credentials. Annotations are NAME=VALUE, or empty.
+// hidden holds the credentials that were found through a cluster's ConfigMaps. caAnnotation has the form NAME=VALUE, or is empty.
 type hidden struct {
 	ca           []byte
 	caAnnotation string
-	// client is the certificate that the pod mounts, in the form of its annotation.
+	// client is the certificate that the pod mounts, in the form NAME/CERT,KEY.
 	client string
-	// open says that etcd asks for no certificate.
+	// open is true if etcd does not require a client certificate.
 	open bool
 }
 
-// lacksCA says that the cluster names no CA, or a key that does not exist.
+// lacksCA reports whether the cluster names no CA, or names a key that does not exist.
 func (l *Querier) lacksCA(ctx context.Context, c *model.Cluster) bool {
 	if c.Access.CASecret+c.Access.CAConfigMap == "" {
 		return true
@@ -38,7 +38,7 @@ func (l *Querier) lacksCA(ctx context.Context, c *model.Cluster) bool {
 	return errors.As(err, &missingError{})
 }
 
-// findHidden follows etcd's settings through ConfigMaps. The result is zero unless that leads to a CA.
+// findHidden resolves etcd's settings through ConfigMaps. The result is the zero value if no CA is found.
 func (l *Querier) findHidden(ctx context.Context, c *model.Cluster) hidden {
 	set := &appsv1.StatefulSet{}
 	raw, err := l.client.Get().AbsPath("/apis/apps/v1").Namespace(c.Key.Namespace).Resource("statefulsets").Name(c.Key.Name).DoRaw(ctx)
@@ -53,7 +53,7 @@ func (l *Querier) findHidden(ctx context.Context, c *model.Cluster) hidden {
 	pod := podspec.Pod{Set: set, Container: container, ConfigMap: func(name string) map[string]string {
 		if read[name] == nil {
 			read[name] = &corev1.ConfigMap{}
-			_ = l.get(ctx, "ConfigMap", c.Key.Namespace, name, "", read[name]) // then it adds nothing
+			_ = l.get(ctx, "ConfigMap", c.Key.Namespace, name, "", read[name]) // an unreadable ConfigMap counts as empty
 		}
 		return read[name].Data
 	}}

@@ -10,20 +10,20 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Limits of reading all keys, so that a member that serves others hardly notices it.
+// These constants throttle the scan of all keys, so that the member's other clients are hardly affected.
 const (
-	// pageBytes is the size that pages should have. The sizes of the next keys are unknown, so some are larger.
+	// pageBytes is the target size of a page. Some pages are larger, because the sizes of the next keys are unknown.
 	pageBytes = 1 << 20
-	// mostKeys and firstKeys are how many keys a page can have, and the first one has. kubectl lists objects in pages of 500, too.
+	// mostKeys is the maximum number of keys in a page, and equals kubectl's page size. firstKeys is the number of keys in the first page.
 	mostKeys, firstKeys = 500, 16
-	// bytesPerSecond is how much is read in a second at most.
+	// bytesPerSecond is the maximum read rate.
 	bytesPerSecond = 32 << 20
-	// pageTimeout is for one page, which can be 16 MiB on a slow connection.
+	// pageTimeout is the timeout for one page, and allows for 16 MiB over a slow connection.
 	pageTimeout = 30 * time.Second
 )
 
-// Usage reads all keys of the member, page by page and without a quorum, and adds up their sizes. It calls progress after each page. If it
-// fails or the context ends, it returns the sum up to then beside the error.
+// Usage reads all keys of the member page by page, and adds up their sizes. No quorum is needed. progress is called between pages. If a
+// request fails or the context ends, Usage returns the partial result together with the error.
 func (c *MemberClient) Usage(ctx context.Context, depth int, progress func(*model.Usage)) (*model.Usage, error) {
 	r := newUsageReading(c.Client, depth)
 	for {
@@ -43,12 +43,13 @@ func (c *MemberClient) Usage(ctx context.Context, depth int, progress func(*mode
 	}
 }
 
-// usageReading is one reading of all keys.
+// usageReading is the state of one scan of all keys.
 type usageReading struct {
 	client *etcd.Client
 	usage  *model.Usage
 	window window
-	// revision is that of all pages. 0: the next page has the newest one, and sets it.
+	// revision is the revision at which all pages are read. If the value is 0, the next page is read at the newest revision and sets this
+	// field.
 	revision int64
 	limit    int64
 }
@@ -70,7 +71,7 @@ func (r *usageReading) page(ctx context.Context) (more bool, size int, err error
 		r.limit = max(r.limit/8, 1)
 		return true, 0, nil
 	case etcd.IsPermissionDenied(err) && !errors.As(err, new(*etcd.LoginError)):
-		return false, 0, fmt.Errorf("%w: the user needs role root, or the right to read all keys: etcdctl role grant-permission ROLE read '' --prefix", err)
+		return false, 0, fmt.Errorf("%w: the user needs role root, or permission to read all keys: etcdctl role grant-permission ROLE read '' --prefix", err)
 	case err != nil:
 		return false, 0, err
 	}
@@ -87,16 +88,16 @@ func (r *usageReading) page(ctx context.Context) (more bool, size int, err error
 		size += len(k.Key) + k.Value
 		largest = max(largest, len(k.Key)+k.Value)
 	}
-	// The next keys are expected to be as large as the largest of these. Where small ones follow, pages grow again.
+	// Assume that the next keys are as large as the largest key in this page. The limit grows again if small keys follow.
 	r.limit = min(max(pageBytes/int64(largest), 1), 2*r.limit, mostKeys)
 	return r.window.next(page), size, nil
 }
 
-// Client returns a client of a member that Cluster has returned, for requests beyond its facts. The caller closes it.
+// Client returns a client for sending other requests to a member that Cluster returned. The caller must close the client.
 func (e *Endpoints) Client(member *model.Member) (*MemberClient, error) {
 	m := &query{Member: member, acts: true, live: model.Live{Endpoint: member.Live.Value.Endpoint}}
 	if _, err := e.connect(m, nil); err != nil {
-		return nil, fmt.Errorf("can't ask member %s: %w", member.Name, err)
+		return nil, fmt.Errorf("cannot query member %s: %w", member.Name, err)
 	}
 	return &MemberClient{Client: m.client, member: m}, nil
 }

@@ -153,7 +153,7 @@ func TestUsageStops(t *testing.T) {
 		err  error
 		want string
 	}{
-		"denied":    {rpctypes.ErrGRPCPermissionDenied, "permission denied: the user needs role root, or the right to read all keys"},
+		"denied":    {rpctypes.ErrGRPCPermissionDenied, "permission denied: the user needs role root, or permission to read all keys"},
 		"no user":   {rpctypes.ErrGRPCUserEmpty, "etcd asks for a password, and none is known"},
 		"corrupt":   {rpctypes.ErrGRPCCorrupt, "corrupt cluster"},
 		"compacted": {rpctypes.ErrGRPCCompacted, "compacted"}, // at revision 0 this is no answer of etcd, and must not be asked for ever

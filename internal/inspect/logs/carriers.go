@@ -8,36 +8,38 @@ import (
 	"time"
 )
 
-// carried is a line as a program wrote it, and what the journal, a container runtime or a supervisor has put around it. Empty fields are unknown.
+// carried is a log line as the program wrote it, with the metadata that the journal, a container runtime or a supervisor added. An empty
+// field means that the value is unknown.
 type carried struct {
 	line             string
 	machine, program string
-	// writer tells the lines of one member from those of others in the same text.
+	// writer distinguishes the members whose lines are mixed in one text.
 	writer string
 	at     time.Time
 }
 
 var (
-	// journal is what journalctl and syslog have before a line. Its groups are the time, the machine and the program.
+	// journal matches the line prefix of journalctl and syslog. The groups are the time, the machine and the program.
 	journal = pattern(`^(\pL{3,4}\.? +\d+ [\d:.]{8,}|\d+月 +\d+ [\d:.]{8,}|\d{4}-\d\d-\d\dT\S+|\w{3} \d{4}-\d\d-\d\d [\d:]+ \S+|\[ *\d+\.\d+\]) ([\w.-]+) ` +
 		`(?:([\w.@-]+)\[\d+\]|(etcd|k3s|rke2|k0s|systemd|kernel)): `)
-	// talos is talosctl's prefix, for a node that was given by its address or by its name.
+	// talos matches the line prefix of talosctl, which is the address or the name of a node.
 	talos = pattern(`^(\d+(?:\.\d+){3}|[0-9a-f]*:[0-9a-f]*:[0-9a-f:]*): (.*)|^([\w.-]+): (\{"level":.*)`)
 	// compose is the prefix of 'docker compose logs'.
 	compose = pattern(`^([\w.-]*etcd[\w.-]*) +\| (.*)`)
-	// envelope is what 'kubectl logs --prefix --timestamps' and the files of container runtimes have before a line.
+	// envelope matches the line prefix of 'kubectl logs --prefix --timestamps' and of container runtime log files.
 	envelope = pattern(`^(?:\[pod/\S+\] )?(?:(\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)) (?:std(?:out|err) [FP] )?)?`)
 	colour   = pattern(`\x1b\[[0-9;]*[a-zA-Z]`)
-	// supervised is the end of a line in which k0s passes on that of a program.
+	// supervised matches the suffix that k0s adds when forwarding a line from a supervised program.
 	supervised = pattern(` component=([\w-]+)(?: stream=std(?:out|err))?$`)
 )
 
-// bystanders write to the same journal. Their errors, such as a certificate that has expired, are not etcd's.
+// bystanders are other programs that write to the same journal. Their errors, such as an expired certificate, must not be attributed to
+// etcd.
 var bystanders = []string{
 	"systemd", "kernel", "sshd", "kubelet", "containerd", "dockerd", "kube-apiserver", "kube-scheduler", "kube-controller-manager", "konnectivity",
 }
 
-// unwrap takes a line out of all that carries it. The lines of the journal itself and of bystanders become empty.
+// unwrap removes all prefixes and wrappers from a line. Lines from bystanders and from the journal itself become empty.
 func unwrap(line string) carried {
 	c := outermost(colour().ReplaceAllString(strings.TrimRight(strings.TrimPrefix(line, "\ufeff"), " \r\n"), ""))
 	around := envelope().FindStringSubmatch(c.line)
@@ -81,7 +83,8 @@ func outermost(line string) carried {
 	return carried{line: line}
 }
 
-// Split separates the logs of several machines or containers in one text. A line without a prefix belongs to the one before it.
+// Split separates the logs of several machines or containers in one text. A line without a prefix belongs to the same log as the previous
+// line.
 func Split(text string) []string {
 	var writers []string
 	parts, at := [][]byte{nil}, 0
@@ -103,7 +106,7 @@ func Split(text string) []string {
 	return all
 }
 
-// IsLogged reports whether a line has the format of a logger, or of what carries a log.
+// IsLogged reports whether a line has the format of a logger, or a wrapper such as the journal's prefix.
 func IsLogged(line string) bool {
 	_, logged := entry(line)
 	return logged || unwrap(line).line != line

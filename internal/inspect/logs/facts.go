@@ -12,7 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// The text logger has in its sentences what zap has in fields.
+// These patterns extract values from the messages of etcd's text logger. zap logs the same values as fields.
 var (
 	tookInText   = pattern(`(?:sync duration of |took too long \()(\d[\w.µ]*)`)
 	peerInText   = pattern(`(?:\b(?:peer|member|dial)|Vote request to|VoteResp(?: rejection)? from) ([0-9a-f]{12,16})\b`)
@@ -21,7 +21,7 @@ var (
 	memberID     = pattern(`^([0-9a-f]{1,16})$`)
 )
 
-// group returns the first group that takes part in a match. Empty: there is no match.
+// group returns the first non-empty group of a match, or an empty string if there is no match.
 func group(p func() *regexp.Regexp, text string) string {
 	if m := p().FindStringSubmatch(text); m != nil {
 		return cmp.Or(m[1:]...)
@@ -29,10 +29,10 @@ func group(p func() *regexp.Regexp, text string) string {
 	return ""
 }
 
-// withFacts adds what a message has beside its text.
+// withFacts fills in the structured fields of a log entry.
 func withFacts(e model.LogEntry, fields map[string]string) model.LogEntry {
 	if e.Level > model.LogInfo {
-		e.Took, _ = time.ParseDuration(cmp.Or(fields["took"], group(tookInText, e.Text))) // most messages have none
+		e.Took, _ = time.ParseDuration(cmp.Or(fields["took"], group(tookInText, e.Text))) // most messages have no duration
 	}
 	e.NoData = fields["member-initialized"] == "false"
 	if change, err := strconv.ParseInt(fields["current-db-size-bytes-diff"], 10, 64); err == nil {
@@ -59,7 +59,7 @@ func withFacts(e model.LogEntry, fields map[string]string) model.LogEntry {
 // mostRemotes is how many addresses of rejected connections a message keeps.
 const mostRemotes = 5
 
-// addRepeat counts an earlier message of the same kind. The slowest of them is the one to quote.
+// addRepeat counts an earlier message of the same kind. The message with the longest duration is the one that is quoted.
 func addRepeat(last *model.LogEntry, earlier model.LogEntry) {
 	last.Repeats++
 	if earlier.Took > last.Took {
@@ -71,10 +71,11 @@ func addRepeat(last *model.LogEntry, earlier model.LogEntry) {
 	}
 }
 
-// connections are the peers with which a member has connected later in its log, which is read backwards.
+// connections is the set of peers to which a member connected later in the log. The log is read backwards.
 type connections map[string]bool
 
-// settles notes a message, and reports whether it is about a peer's certificate that has been accepted since.
+// settles records a successful connection, and reports whether e is a certificate error that a later connection to a peer has made
+// obsolete.
 func (c connections) settles(e model.LogEntry) bool {
 	if strings.Contains(e.Text, "became active") {
 		c[e.Peer.ID] = true
@@ -83,10 +84,10 @@ func (c connections) settles(e model.LogEntry) bool {
 	return connected && e.Level < model.LogFatal && strings.Contains(e.Text, "certificate")
 }
 
-// shortRun is the longest time that etcd serves in a run that counts as cut short.
+// shortRun is the longest serving time for which a run of etcd counts as short.
 const shortRun = 10 * time.Minute
 
-// markStops notes on each message about a signal how long etcd had served, and how many runs in a row were cut short.
+// markStops annotates each message about a signal with how long etcd had served, and with the number of consecutive short runs.
 func markStops(entries []model.LogEntry) {
 	var since time.Time
 	stops := 0
@@ -116,7 +117,8 @@ var (
 	peerSettled = pattern(`became active|removed (?:remote )?(?:peer|member)`)
 )
 
-// MissedPeers returns a message for each peer that a member still tries to reach, or asks for its vote in vain, where its log ends. They are sorted by ID.
+// MissedPeers returns one message for each peer that, at the end of the log, is still unreachable or does not respond to vote requests. The
+// messages are sorted by peer ID.
 func MissedPeers(entries []model.LogEntry) []model.LogEntry {
 	const triedWithin = 15 * time.Second // etcd tries every 4 or 5 s
 	var end time.Time

@@ -15,7 +15,7 @@ import (
 // parser reads a log line by line.
 type parser struct {
 	entries []model.LogEntry
-	// skipping says that a usage text or a stack trace has begun. It lasts until a line has the format of a logger.
+	// skipping is true inside a usage text or a stack trace, until the next line in a logger's format.
 	skipping bool
 }
 
@@ -32,12 +32,13 @@ var (
 	logfmtField = pattern(`([\w-]+)=("(?:[^"\\]|\\.)*"?|\S*)`)
 	jsonField   = pattern(`"([\w-]+)": ?("(?:[^"\\]|\\.)*"?)`)
 
-	// fatal is the first line of a crash of a Go program, or of its complaint about a flag.
+	// fatal matches the first line of a Go program's crash or flag error.
 	fatal = pattern(`^(?:panic: |fatal error: |SIG[A-Z]+: |flag provided but not defined|flag needs an argument|bad flag syntax|invalid (?:boolean )?value .* for |` +
 		`(?:Error: )?unknown (?:shorthand )?flag|(?i:fatal\b))`)
-	// appendix begins a usage text or a stack trace. The end of a log can also begin within one.
+	// appendix matches the start of a usage text or a stack trace. Later lines match too, because a log tail can begin in the middle of
+	// either.
 	appendix = pattern(`^(?:[Uu]sage(?: of \S+)?:|goroutine \d+ |runtime stack:|\s+--?[a-z][\w-]+(?: '.*| \S+)?$|\s+\S+\.(?:go|s):\d+)`)
-	// failure is a word by which a line without a level is an error.
+	// failure matches words that mark a line without a level as an error.
 	failure = pattern(`(?i)\b(?:error|err|fail(?:s|ed|ure)?|cannot|can't|could not|couldn't|unable|denied|refused|invalid|not (?:found|permitted|set)|no such|no space|` +
 		`read-only file|unbound variable|bad (?:substitution|address)|sh: line \d+|illegal|unexpected|unknown|timed out|segmentation fault|killed|must|missing|can only be run)\b`)
 )
@@ -71,7 +72,8 @@ func (p *parser) add(line string) {
 	}
 }
 
-// Under systemd the text logger of etcd 3.4 gives the level to the journal, which does not print it.
+// These patterns infer the level of a line. Under systemd, the text logger of etcd 3.4 passes the level to the journal, which does not
+// print levels.
 var (
 	journalFatal = pattern(`^(?:listen tcp |cannot (?:access|create|write to) \w+ directory|open \S+: |error (?:verifying flags|validating peerURLs|setting up initial cluster)|` +
 		`member \w+ has already been bootstrapped|couldn't find local name|cannot fetch cluster info|conflicting environment variable|--initial-[\w-]+ (?:has|must)|` +
@@ -93,7 +95,7 @@ func journalLevel(line string) model.LogLevel {
 	}
 }
 
-// waitsForEtcd matches the messages in which k3s and RKE2 say why they can't use their etcd. They log them as information.
+// waitsForEtcd matches the messages in which k3s and RKE2 say why they cannot use etcd. Both log these messages at info level.
 var waitsForEtcd = pattern(`^(?:Failed to test (?:data store|etcd) connection|Waiting for other members to finish joining etcd cluster): `)
 
 // entry reads a line in the format of a logger.
@@ -117,7 +119,8 @@ func entry(line string) (model.LogEntry, bool) {
 	return model.LogEntry{}, false
 }
 
-// jsonFields returns the fields of a line of JSON. The kubelet cuts a termination message anywhere, so it also finds the strings in a part of one.
+// jsonFields returns the fields of a JSON line. String fields are also extracted from a partial line, because the kubelet can truncate a
+// termination message anywhere.
 func jsonFields(line string) map[string]string {
 	var all map[string]any
 	if json.Unmarshal([]byte(line), &all) != nil {
@@ -152,13 +155,13 @@ func matchedFields(field *regexp.Regexp, line string) map[string]string {
 	return fields
 }
 
-// details are the fields that say what an error is about. Others can have keys and values of etcd, and are left out.
+// details are the fields that identify the subject of an error. Other fields are omitted, because they can contain etcd keys and values.
 var details = []string{
 	"path", "data-dir", "dir", "snapshot-file-path", "address", "url", "remote-peer-url", "host", "server-name", "ip-addresses", "dns-names", "remote-peer-id", "took", "clock-drift",
 	"current-server-version", "determined-cluster-version", "local-member-cluster-id", "remote-peer-cluster-id", "environment-variable", "signal", "alarm",
 }
 
-// structured makes a message of the fields of zap or logrus.
+// structured builds a log entry from zap or logrus fields.
 func structured(fields map[string]string) model.LogEntry {
 	text := cmp.Or(fields["msg"], fields["message"])
 	if why := cmp.Or(fields["error"], fields["err"], fields["reason"]); why != "" && !strings.Contains(text, why) {
@@ -182,7 +185,7 @@ func structured(fields map[string]string) model.LogEntry {
 	case "warn", "warning", "w":
 		e.Level = model.LogWarning
 	case "i", "info":
-		if strings.Contains(text, "rejected connection") || waitsForEtcd().MatchString(text) { // the first is a warning since etcd 3.5
+		if strings.Contains(text, "rejected connection") || waitsForEtcd().MatchString(text) { // etcd 3.5 and later log rejections as warnings
 			e.Level = model.LogWarning
 		}
 	case "":
@@ -193,7 +196,8 @@ func structured(fields map[string]string) model.LogEntry {
 	return withFacts(e, fields)
 }
 
-// parseTime reads a time with a date. Without a zone it is UTC, as in nearly all containers.
+// parseTime parses a timestamp with a date, and returns the zero time on failure. The default time zone is UTC, as in nearly all
+// containers.
 func parseTime(text string) time.Time {
 	for _, layout := range []string{time.RFC3339, "2006-01-02T15:04:05Z0700", time.DateTime, "2006/01/02 15:04:05"} {
 		if t, err := time.Parse(layout, text); err == nil {

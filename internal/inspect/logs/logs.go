@@ -10,20 +10,21 @@ import (
 )
 
 const (
-	// MaxLines and MaxBytes are how much of the end of a log is looked at.
+	// MaxLines and MaxBytes limit the tail of a log that is analyzed.
 	MaxLines, MaxBytes = 1500, 256 << 10
 	// perLevel is how many different messages of each level are kept, so that a flood of warnings does not push out an error.
 	perLevel = 25
-	// maxText is the length of a message in characters. Errors are wrapped from the inside, so a longer one loses its middle and keeps its end.
+	// maxText is the maximum length of a message in characters. A longer message is shortened in the middle, because the cause of a wrapped
+	// error is at the end.
 	maxText = 600
-	// repeatsWithin keeps three slow writes in a week from counting as a series.
+	// repeatsWithin is the period in which messages count as repeats. Three slow writes in a week are not a series.
 	repeatsWithin = 10 * time.Minute
 )
 
 // Parse returns the last messages of a log, oldest first.
 func Parse(log string) []model.LogEntry { return ParseAfter(nil, log) }
 
-// ParseAfter is Parse with some lines from before the part that is looked at.
+// ParseAfter is like Parse, but also parses the given lines from before the log's tail.
 func ParseAfter(earlier []string, log string) []model.LogEntry {
 	var p parser
 	for _, line := range slices.Concat(earlier, tail(log)) {
@@ -43,7 +44,7 @@ func ParseAfter(earlier []string, log string) []model.LogEntry {
 			continue
 		}
 		disarmed[alarm] = disarmed[alarm] || ends
-		// These say what holds now, however much is logged after them.
+		// These messages determine the current state, so keep them regardless of how much is logged afterwards.
 		decides := ends || Raises(e.Text) || (!progressed && progress().MatchString(e.Text))
 		progressed = progressed || (decides && alarm == "")
 		if i, seen := at[kind]; seen {
@@ -60,7 +61,8 @@ func ParseAfter(earlier []string, log string) []model.LogEntry {
 	return kept
 }
 
-// WorstLine continues a sentence about a log with the last of its worst messages. Empty: it has no warning.
+// WorstLine returns a message suffix that quotes the last of the most severe entries. The result is empty if no entry is a warning or
+// worse.
 func WorstLine(entries []model.LogEntry) string {
 	worst := model.LogEntry{Level: model.LogWarning}
 	for _, e := range entries {
@@ -86,7 +88,7 @@ func tail(log string) []string {
 	return lines[max(0, len(lines)-MaxLines):]
 }
 
-// kindOf is equal for messages about one peer that differ only in their numbers.
+// kindOf returns a key for grouping messages. Messages about the same peer that differ only in their numbers have the same key.
 func kindOf(e model.LogEntry) string {
 	return string(rune('a'+e.Level)) + e.Peer.ID + strings.Map(func(r rune) rune {
 		if unicode.IsDigit(r) {
@@ -96,7 +98,7 @@ func kindOf(e model.LogEntry) string {
 	}, e.Text)
 }
 
-// Quote makes a message of another program fit to be shown: one line of limited length, without secrets.
+// Quote prepares another program's message for display. The result is one line of limited length, with secrets masked.
 func Quote(text string) string {
 	text = strings.Join(strings.Fields(withoutSecrets(strings.ToValidUTF8(text, "?"))), " ")
 	if runes := []rune(text); len(runes) > maxText {

@@ -6,7 +6,7 @@ import (
 	"sync"
 )
 
-// pattern compiles a regular expression when it is first needed, so that commands start faster.
+// pattern compiles a regular expression on first use, so that commands start faster.
 func pattern(s string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(s) })
 }
@@ -17,8 +17,8 @@ const (
 	value      = `(\\?"(?:[^"\\]|\\[^"])*\\?"|'[^']*'|[^\s,;&"']+)`
 )
 
-// secrets matches a secret in its last group that takes part. Unlike a report, which keeps only known words, a quotation must keep the words of an error
-// that nobody has seen before. So "secret: not found" and "tls.key: permission denied" stay.
+// secrets matches a secret, and captures the value in a group. A report keeps only known words, but a quotation must preserve unfamiliar
+// errors. For example, "secret: not found" and "tls.key: permission denied" do not match.
 var secrets = pattern(`(?is)(-----BEGIN .*?(?:-----END [^-]*-----|$))` +
 	`|` + secretName + `\\?["']?=\s*` + value +
 	`|` + secretName + `\\?["']:\s*` + value +

@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Alarm returns the alarm that a message is about, if any, and whether it says that the alarm has ended.
+// Alarm returns the alarm that a message mentions, or an empty name. ends is true if the message says that the alarm was disarmed.
 func Alarm(text string) (name string, ends bool) {
 	has := func(part string) bool { return strings.Contains(text, part) }
 	switch {
@@ -27,10 +27,10 @@ func Raises(text string) bool {
 	return strings.Contains(text, "alarm raised") || strings.Contains(text, " raised by peer ")
 }
 
-// State is what etcd does where its log ends.
+// State is the state of etcd at the end of a log.
 type State int
 
-// The states. Unclear: the log has no sign of any other.
+// These are the values of State. Unclear means that the log shows none of the other states.
 const (
 	Unclear State = iota
 	Working
@@ -39,20 +39,20 @@ const (
 )
 
 var (
-	// progress matches what takes a quorum.
+	// progress matches messages about events that require quorum.
 	progress   = pattern(`ready to serve client requests|published local member|(?:elected|changed|became) leader|compact tree index|store\.index: compact`)
 	leaderless = pattern(`is starting a new election|failed to publish local member|publish error|etcdserver: no leader|RAFT NO LEADER|lost leader`)
 	ended      = pattern(`closed etcd server|received signal; shutting down|received terminated signal|data-dir used by this member must be removed`)
 	begun      = pattern(`starting an etcd server|etcd Version: `)
 )
 
-// End returns the state at the end of etcd's log, and the index of the first message since it last worked.
+// End returns the state at the end of etcd's log, and the index of the first message after etcd last worked.
 func End(entries []model.LogEntry) (state State, since int) {
 	restarted := false
 	for i, e := range entries {
 		switch {
 		case state == Working && isSignal(e.Text):
-			state, since, restarted = Ended, i, false // what it logged while it worked has not stopped it
+			state, since, restarted = Ended, i, false // earlier messages did not cause the stop
 		case e.Level == model.LogFatal, ended().MatchString(e.Text):
 			state, restarted = Ended, false
 		case begun().MatchString(e.Text):
@@ -62,24 +62,24 @@ func End(entries []model.LogEntry) (state State, since int) {
 		case !leaderless().MatchString(e.Text):
 		case state != Ended:
 			state = Leaderless
-		case restarted: // it has got over what ended it
+		case restarted: // etcd has recovered from the earlier exit
 			state, since = Leaderless, i
 		}
 	}
 	return state, since
 }
 
-// Origin is what a log says about the member that has written it. Empty fields are unknown.
+// Origin describes the member that wrote a log. An empty field means that the value is unknown.
 type Origin struct {
-	// IsEtcd says that it has lines of etcd, or in one of its formats.
+	// IsEtcd is true if the log contains lines from etcd, or lines in one of etcd's formats.
 	IsEtcd bool
 	model.Host
 	ID, Version string
-	// Machine and Program are as the journal names them. Program is etcd, or a distribution that runs it: k3s, rke2 or k0s.
+	// Machine and Program come from the journal. Program is etcd, or one of the distributions k3s, rke2 and k0s.
 	Machine, Program string
 	// Founders are the names in --initial-cluster. Members that have joined later are not among them.
 	Founders []string
-	// Voters are the IDs of the last configuration, and Peers those that it has tried to reach.
+	// Voters are the IDs in the last raft configuration. Peers are the IDs that the member tried to reach.
 	Voters, Peers []string
 }
 
@@ -108,7 +108,7 @@ var (
 	stackFrame   = pattern(`\S+\.(?:go|s):\d+ \+0x[0-9a-f]+`)
 )
 
-// EtcdctlError returns the error of an etcdctl that has printed no result. Empty: the text is something else.
+// EtcdctlError returns the error from an etcdctl run that printed no result, or an empty string for any other text.
 func EtcdctlError(text string) string {
 	if m := etcdctlFails().FindStringSubmatch(text); m != nil {
 		return Quote(m[1])
@@ -116,7 +116,7 @@ func EtcdctlError(text string) string {
 	return ""
 }
 
-// WithCutCrash adds a fatal message to those of a log that ends with a stack trace, and lacks the message before that.
+// WithCutCrash appends a fatal entry if the log ends with a stack trace but lacks the message that preceded the trace.
 func WithCutCrash(log string, entries []model.LogEntry) []model.LogEntry {
 	lines := tail(log)
 	recovered := strings.Contains(log, "panic serving")
@@ -127,7 +127,7 @@ func WithCutCrash(log string, entries []model.LogEntry) []model.LogEntry {
 	return append(slices.Clone(entries), model.LogEntry{Level: model.LogFatal, Text: Quote(text)})
 }
 
-// writerOf returns the last line of etcd, or of a distribution that runs it. found is false if a distribution's lines say nothing about etcd.
+// writerOf returns the last line from etcd, or from a distribution that runs etcd. found is false if no such line mentions etcd.
 func writerOf(log string) (writer carried, found bool) {
 	for _, line := range slices.Backward(tail(log)) {
 		c := unwrap(line)
@@ -141,7 +141,7 @@ func writerOf(log string) (writer carried, found bool) {
 	return writer, false
 }
 
-// OriginOf reads the settings in a log. Of several starts the last one counts.
+// OriginOf extracts the member's settings from a log. If etcd started several times, the last start is used.
 func OriginOf(log string) Origin {
 	writer, tagged := writerOf(log)
 	log = strings.ReplaceAll(log, `\"`, `"`) // Docker, the journal and k0s quote the lines

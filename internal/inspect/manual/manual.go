@@ -1,5 +1,5 @@
-// Package manual writes the steps by which a person repairs an etcd that no task can change, in the way of its distribution. It does no I/O.
-// What is unknown stands in capitals.
+// Package manual generates distribution-specific steps for manually repairing an etcd that tasks cannot change. Unknown values appear as
+// placeholders in capital letters. The package does no I/O.
 package manual
 
 import (
@@ -18,7 +18,7 @@ func Do(text string, commands ...advice.Command) advice.Step {
 	return advice.Do(text, commands...).Numbered()[0]
 }
 
-// shell is a step whose commands are whole lines for a shell.
+// shell returns a step whose commands are complete shell lines.
 func shell(text string, lines ...string) advice.Step {
 	var commands []advice.Command
 	for _, line := range lines {
@@ -27,14 +27,14 @@ func shell(text string, lines ...string) advice.Step {
 	return Do(text, commands...)
 }
 
-// or is a value for a command, or its placeholder.
+// or returns value quoted for a shell, or the placeholder if value is empty.
 func or(value, placeholder string) string { return advice.Quote(cmp.Or(value, placeholder)) }
 
-// Member is a member on its machine. Empty fields are unknown.
+// Member describes a member and the machine that hosts the member. An empty field means that the value is unknown.
 type Member struct {
 	model.Host
 	Node, Pod, ID, Address string
-	// Serves says that it can be asked to change the cluster, and Removed that it is not in the member list.
+	// Serves is true if the member can handle requests that change the cluster. Removed is true if the member is not in the member list.
 	Serves, Removed bool
 }
 
@@ -48,7 +48,7 @@ func (m Member) place() string {
 	return "that machine"
 }
 
-// on begins a step on the member's machine.
+// on returns the opening words of a step that runs on the member's machine.
 func (m Member) on() string { return "As root on " + m.place() + ", " }
 
 func (m Member) peer() *url.URL {
@@ -66,23 +66,23 @@ func (m Member) endpoint() string {
 	return or(first, distribution.LocalEndpoint)
 }
 
-// Cluster is an etcd on machines.
+// Cluster describes an etcd cluster whose members are managed on their host machines.
 type Cluster struct {
-	// Distribution is nil if it is unknown.
+	// Distribution is nil if the distribution is unknown.
 	Distribution *distribution.Distribution
 	Namespace    string
 	Members      []Member
-	// Route is for the commands of kubectl and oc inside a line for a shell.
+	// Route provides the connection flags for kubectl and oc commands inside a shell line.
 	Route advice.Route
-	// Flags and EtcdctlFlags follow --endpoints in our commands and in etcdctl's. They begin with a space.
+	// Flags follow --endpoints in plugin commands, and EtcdctlFlags do so in etcdctl commands. Both begin with a space.
 	Flags, EtcdctlFlags string
-	// Endpoints are the URLs at which the members were asked, with commas. Those that they advertise may not lead to them.
+	// Endpoints are the comma-separated URLs at which the members were queried. The advertised URLs may be unreachable.
 	Endpoints string
-	// Chosen says that earlier steps have saved SNAPSHOT.
+	// Chosen is true if earlier steps have already saved SNAPSHOT.
 	Chosen bool
 }
 
-// repairs are the procedures that each distribution has its own way for.
+// repairs contains the procedures that differ between distributions.
 type repairs interface {
 	rejoin(Member) advice.Steps
 	remove(Member) advice.Steps
@@ -90,22 +90,22 @@ type repairs interface {
 	restore(Member) advice.Steps
 }
 
-// Rejoin gives a member the data of the others, which have a quorum.
+// Rejoin returns the steps that replace a member's data with a copy from the other members, which must have quorum.
 func (c Cluster) Rejoin(m Member) advice.Steps {
 	return c.untried().Then(c.repairs().rejoin(m)).That(advice.DiscardsData)
 }
 
-// Remove takes out the member of a machine that is gone, while the others have a quorum.
+// Remove returns the steps that remove the member of a lost machine. The other members must have quorum.
 func (c Cluster) Remove(m Member) advice.Steps {
 	return c.untried().Then(c.repairs().remove(m)).That(advice.DiscardsData)
 }
 
-// Force makes a member with sound data the only one.
+// Force returns the steps that make a member with intact data the only member.
 func (c Cluster) Force(m Member) advice.Steps {
 	return c.untried().Then(c.repairs().force(m)).That(advice.StartsCluster)
 }
 
-// Restore starts a cluster from the file SNAPSHOT on a member's machine.
+// Restore returns the steps that start a cluster from the file SNAPSHOT on a member's machine.
 func (c Cluster) Restore(m Member) advice.Steps {
 	return c.untried().Then(c.repairs().restore(m)).That(advice.StartsCluster)
 }
@@ -126,7 +126,7 @@ func (c Cluster) repairs() repairs {
 	return plain{c, c.Distribution == distribution.Kubeadm}
 }
 
-// helper is a member other than m that serves.
+// helper returns a serving member other than m, or a placeholder if none is known.
 func (c Cluster) helper(m Member) Member {
 	for _, o := range c.Members {
 		if o.Serves && o != m {
@@ -146,12 +146,12 @@ func (c Cluster) dataDir(m Member) string {
 	return or(m.DataDir, "DATA_DIR")
 }
 
-// plugin is one of our commands, connected to a member.
+// plugin returns a plugin command that connects to one member.
 func (c Cluster) plugin(at Member, words string) advice.Command {
 	return advice.Plugin(words).ToMembers(advice.Route{Endpoints: at.endpoint(), Members: c.Flags}).OnNode()
 }
 
-// removeMember needs answers from a quorum, so it keeps all endpoints.
+// removeMember returns the remove-member command. The command gets all endpoints, because it needs responses from a quorum.
 func (c Cluster) removeMember(helper Member, name string) advice.Command {
 	at := helper.endpoint()
 	if strings.Contains(c.Endpoints, ",") {
@@ -160,21 +160,23 @@ func (c Cluster) removeMember(helper Member, name string) advice.Command {
 	return advice.Plugin("remove-member", cmp.Or(name, "NAME")).ToMembers(advice.Route{Endpoints: at, Members: c.Flags}).OnNode()
 }
 
-// Promote lets a learner vote.
+// Promote returns the step that promotes a learner to a voter.
 func (c Cluster) Promote(m Member) advice.Steps {
-	return advice.Steps{shell("Let it vote. etcd refuses that until it has caught up:", c.etcdctl(c.helper(m))+" member promote "+or(m.ID, "ID"))}
+	return advice.Steps{shell("Promote the learner to a voter. etcd refuses until the learner has caught up:", c.etcdctl(c.helper(m))+" member promote "+or(m.ID, "ID"))}
 }
 
-// AskOthers finds out what one member's log can't tell. The text continues the step's.
+// AskOthers returns a step that queries the other members for facts that one member's log cannot show. text is appended to the step's
+// description.
 func (c Cluster) AskOthers(text string) advice.Step {
 	if c.Distribution == distribution.Talos {
-		return shell("Ask the other members, and add their logs to the files"+text+":", "talosctl -n OTHER_ADDRESS etcd status", "talosctl -n OTHER_ADDRESS logs etcd > OTHER.log")
+		return shell("Query the other members, and add their logs to the files"+text+":", "talosctl -n OTHER_ADDRESS etcd status", "talosctl -n OTHER_ADDRESS logs etcd > OTHER.log")
 	}
 	all := Member{Host: model.Host{ClientURLs: "URLS_OF_ALL_MEMBERS"}}
-	return Do("Ask the other members, and have their answers judged with this log"+text+":", c.plugin(all, "doctor -f LOG"))
+	return Do("Query the other members, and evaluate their responses together with this log"+text+":", c.plugin(all, "doctor -f LOG"))
 }
 
-// etcdctl begins a command for one member. Nodes seldom have the program, and etcd's image does.
+// etcdctl returns the start of an etcdctl command for one member. The command runs in the pod if possible, because nodes rarely have
+// etcdctl.
 func (c Cluster) etcdctl(at Member) string {
 	command := "etcdctl --endpoints " + at.endpoint()
 	switch d := c.Distribution; {
@@ -188,10 +190,10 @@ func (c Cluster) etcdctl(at Member) string {
 	return command + c.EtcdctlFlags
 }
 
-// oc begins a command of OpenShift's client, which takes the flags of kubectl.
+// oc returns the start of a command for OpenShift's client, which accepts kubectl's flags.
 func (c Cluster) oc(words string) string { return "oc" + c.Route.Kubectl + " " + words }
 
-// TLSFlags are the flags for those files that are named.
+// TLSFlags returns the flags --cacert, --cert and --key. A flag is omitted if the path is empty.
 func TLSFlags(ca, cert, key string) (flags string) {
 	for _, f := range [][2]string{{"cacert", ca}, {"cert", cert}, {"key", key}} {
 		if f[1] != "" {
@@ -201,12 +203,12 @@ func TLSFlags(ca, cert, key string) (flags string) {
 	return flags
 }
 
-// unique ends the name of a copy, so that a second attempt does not overwrite the first one's.
+// unique is a suffix for the name of a copy, so that a second attempt does not overwrite the first copy.
 const unique = "-$(date +%s)"
 
 func copyOf(dir string) string { return "cp -a " + dir + "/. " + dir + ".copy" + unique }
 
-// withOthers is a step that a single member does not need.
+// withOthers returns the step, or nil for a single-member cluster.
 func (c Cluster) withOthers(s advice.Step) advice.Steps {
 	if len(c.Members) == 1 {
 		return nil
@@ -215,23 +217,25 @@ func (c Cluster) withOthers(s advice.Step) advice.Steps {
 }
 
 var (
-	fence   = Do("Make sure that etcd is stopped on all other machines, and does not start there with its old data: there would be two clusters.")
+	fence   = Do("Make sure that etcd is stopped on all other machines, and does not start there with the old data. Otherwise there would be two clusters.")
 	stayOff = Do("Make sure that the machine is off, and stays off.")
 )
 
-// rescue makes SNAPSHOT of a member's files, unless it is chosen already. The database alone would silently lack writes.
+// rescue returns the step that creates SNAPSHOT from a member's files, or nil if a snapshot is already chosen. Using only the database file
+// would silently lose writes.
 func (c Cluster) rescue(dir, wal string) advice.Steps {
 	if c.Chosen {
 		return nil
 	}
 	command := advice.Plugin("rescue "+dir+" --to SNAPSHOT").Flag("--wal-dir", wal).OnNode()
-	return advice.Steps{Do("Make a new file SNAPSHOT of database and log, because writes can be only in the log. This takes the etcd of your release, in PATH or by --etcd. "+
-		"If it refuses, add --base with your newest snapshot, and if that fails too, take that as SNAPSHOT:", command)}
+	return advice.Steps{Do("Create a new file SNAPSHOT from the database and the write-ahead log, because some writes may be only in the log. "+
+		"The command needs the etcd binary of your release, in PATH or set with --etcd. "+
+		"If the command refuses, add --base with your newest snapshot. If that fails too, use your newest snapshot as SNAPSHOT:", command)}
 }
 
-// SaveEach saves the data of members that belong to different clusters.
+// SaveEach returns the steps that save the data of members that belong to different clusters.
 func (c Cluster) SaveEach() advice.Steps {
-	steps := advice.Steps{Do("Stop the clients, such as every kube-apiserver: each write adds to the difference.")}
+	steps := advice.Steps{Do("Stop the clients, such as every kube-apiserver, because each write makes the clusters diverge further.")}
 	for i, m := range c.Members {
 		file := or(m.Name, fmt.Sprint("member-", i+1)) + ".db"
 		save := Do("Save the data on "+m.place()+":", c.plugin(m, "snapshot --to "+file))
@@ -247,13 +251,15 @@ func (c Cluster) SaveEach() advice.Steps {
 		}
 		steps = append(steps, save)
 	}
-	return append(steps, Do("Choose one as SNAPSHOT, and go on with its machine. They can't be merged, and the highest revision need not be the right one."))
+	return append(steps, Do("Choose one of the saved files as SNAPSHOT, and continue on the machine that it came from. "+
+		"The files cannot be merged, and the one with the highest revision may not be the right one."))
 }
 
 // CompactedAlready ends the text of a step that compacts.
 const CompactedAlready = "The error 'required revision has been compacted' is harmless:"
 
-// Defragment frees space without a task, on the members that serve. spare says that the quorum can do without one of them.
+// Defragment returns the steps that free space on the serving members without a task. spare is true if the cluster keeps quorum while one
+// member is busy.
 func (c Cluster) Defragment(compact, spare bool) advice.Steps {
 	first := c.helper(Member{})
 	ctl := c.etcdctl
@@ -265,19 +271,19 @@ func (c Cluster) Defragment(compact, spare bool) advice.Steps {
 		revision := "$(" + ctl(first) + ` endpoint status -w fields | awk '/"Revision"/ {print $3}')`
 		steps = advice.Steps{shell("On "+first.place()+", drop the old versions of keys. "+CompactedAlready, ctl(first)+" compact --physical --command-timeout 10m "+revision)}
 	}
-	pause := "It answers nothing meanwhile:"
+	pause := "The member does not respond meanwhile:"
 	if !spare {
-		pause = "The quorum needs it, so the whole cluster pauses meanwhile, for reads too:"
+		pause = "This member is needed for quorum, so the whole cluster pauses meanwhile, for reads too:"
 	}
 	for _, m := range c.Members {
 		if m.Serves && compact {
-			steps = append(steps, shell("Defragment on "+m.place()+", if its disk has room for a copy of the database. "+pause, ctl(m)+defrag))
+			steps = append(steps, shell("Defragment on "+m.place()+", if the disk has enough free space for a copy of the database. "+pause, ctl(m)+defrag))
 		}
 	}
 	return append(steps, shell("Disarm the alarm:", ctl(first)+" alarm disarm"))
 }
 
-// ReadLog is the command that prints a member's log on its machine. Empty: unknown.
+// ReadLog returns the command that prints a member's log on the member's machine, or an empty string if the distribution is unknown.
 func (c Cluster) ReadLog(m Member) string {
 	switch c.Distribution {
 	case nil:

@@ -8,23 +8,25 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// plain is an etcd whose flags a person sets: in kubeadm's manifest, or in a place that is unknown.
+// plain implements the repairs for an etcd whose flags an administrator sets, either in kubeadm's manifest or in an unknown place.
 type plain struct {
 	Cluster
 	kubeadm bool
 }
 
-// A kubelet runs every file in its folder, so the manifest is edited outside.
+// The kubelet runs every file in the manifest folder, so the manifest is edited outside that folder.
 const (
 	manifest = "/etc/kubernetes/manifests/etcd.yaml"
 	parked   = "/etc/kubernetes/etcd.yaml"
 	putBack  = "mv " + parked + " " + manifest
 )
 
-// stop waits for the kubelet, which reads its folder at least every 20 s. Between two crashes a closed port proves nothing.
+// stop returns the step that stops etcd. The step waits for the kubelet, which reads the manifest folder at least every 20 s. A closed port
+// alone proves nothing, because etcd may be between two crashes.
 func (p plain) stop(m Member) advice.Step {
 	if !p.kubeadm {
-		return shell(m.on() + "stop etcd so that nothing restarts it: move a static pod's manifest out of the kubelet's folder, or stop the service. Wait until it has ended.")
+		return shell(m.on() + "stop etcd so that nothing restarts it: move a static pod's manifest out of the kubelet's folder, or stop the service. " +
+			"Wait until etcd has exited.")
 	}
 	s := shell(m.on()+"stop etcd, so that the kubelet does not restart it. Take the next steps there, too:", "mv "+manifest+" "+parked,
 		"sleep 20; while ss -Hltn sport = :"+or(m.peer().Port(), "2380")+" | grep -q .; do sleep 1; done")
@@ -41,7 +43,7 @@ func (p plain) start(command string) advice.Step {
 	return shell("Start etcd again:", command)
 }
 
-// moveAside leaves the directories themselves, which may be mount points.
+// moveAside returns the commands that move a member's data aside. The data directory itself may be a mount point, and stays in place.
 func (p plain) moveAside(m Member) []string {
 	data := p.dataDir(m)
 	commands := []string{"[ ! -e " + data + "/member ] || mv " + data + "/member " + data + ".old" + unique}
@@ -51,7 +53,8 @@ func (p plain) moveAside(m Member) []string {
 	return commands
 }
 
-// ifWALDir ends the text of a step that works on the data directory, while etcd's flags are unknown.
+// ifWALDir returns the end of the text for a step that changes the data directory. If etcd's flags are unknown, the text mentions
+// --wal-dir.
 func (p plain) ifWALDir(m Member, do string) string {
 	if m.DataDir == "" && !p.kubeadm {
 		return ". If etcd has a --wal-dir, " + do + ":"
@@ -60,14 +63,14 @@ func (p plain) ifWALDir(m Member, do string) string {
 }
 
 func (p plain) copyData(m Member) advice.Step {
-	s := shell("Keep a copy of its data"+p.ifWALDir(m, "do the same with that"), copyOf(p.dataDir(m)))
+	s := shell("Keep a copy of the member's data"+p.ifWALDir(m, "do the same with that directory"), copyOf(p.dataDir(m)))
 	if m.WALDir != "" {
 		s.Commands = append(s.Commands, advice.Program(copyOf(advice.Quote(m.WALDir))))
 	}
 	return s
 }
 
-// initialCluster is the value of that flag. Empty: a part is unknown.
+// initialCluster returns the value for --initial-cluster, or an empty string if any name or peer URL is unknown.
 func initialCluster(members ...Member) string {
 	var entries []string
 	for _, m := range members {
@@ -85,11 +88,11 @@ func (p plain) rejoin(m Member) advice.Steps {
 	helper := p.helper(m)
 	steps := advice.Steps{p.stop(m)}
 	if !m.Removed {
-		steps = append(steps, Do("Remove it from the member list, if it is still there:", p.removeMember(helper, m.Name)))
+		steps = append(steps, Do("Remove the member from the member list, if it is still listed:", p.removeMember(helper, m.Name)))
 	}
 	next := slices.DeleteFunc(slices.Clone(p.Members), func(o Member) bool { return o.Removed && o != m })
 	serving := slices.DeleteFunc(slices.Clone(next), func(o Member) bool { return !o.Serves || o == m })
-	// A new voter counts before it has started.
+	// A new voter raises the quorum size even before starting.
 	learner := len(serving) < model.Quorum(len(next))
 	ctl, peer := p.etcdctl(helper), or(m.PeerURLs, "PEER_URL")
 	add := ctl + " member add " + or(m.Name, "NAME") + " --peer-urls " + peer
@@ -104,19 +107,19 @@ func (p plain) rejoin(m Member) advice.Steps {
 		through = ", through another node's API server"
 	}
 	steps = append(steps,
-		shell("Move its data aside"+p.ifWALDir(m, "do the same with that"), p.moveAside(m)...),
-		shell("Add it again"+through+". etcd may refuse that while another member is down:", add),
+		shell("Move the member's data aside"+p.ifWALDir(m, "do the same with that directory"), p.moveAside(m)...),
+		shell("Add the member again"+through+". etcd may refuse that while another member is down:", add),
 		p.joinFlags(initialCluster(next...)),
 		p.start("grep -q initial-cluster-state=existing "+parked+" && "+putBack))
 	if learner {
 		id := "$(" + ctl + " member list | grep -F " + peer + ", | cut -d, -f1)"
-		steps = append(steps, shell("Let it vote when it has caught up:", "until "+ctl+" member promote "+id+"; do sleep 5; done"))
+		steps = append(steps, shell("Promote the learner to a voter when it has caught up:", "until "+ctl+" member promote "+id+"; do sleep 5; done"))
 	}
 	return steps
 }
 
 func (p plain) joinFlags(list string) advice.Step {
-	text := "Set --initial-cluster to the list that the last step has printed, and the state to existing, or it may begin an empty cluster"
+	text := "Set --initial-cluster to the list that the previous step printed, and the state to existing. Otherwise etcd may start an empty cluster"
 	if list == "" || strings.ContainsAny(list, `|&\`) {
 		list, text = "LIST", text+". Put that list in place of LIST"
 	}
@@ -132,30 +135,31 @@ func (p plain) remove(m Member) advice.Steps {
 	if name == "" {
 		name = m.ID
 	}
-	steps := advice.Steps{stayOff, Do(helper.on()+"remove its member:", p.removeMember(helper, name))}
+	steps := advice.Steps{stayOff, Do(helper.on()+"remove the failed member:", p.removeMember(helper, name))}
 	if m.Node != "" {
-		steps = append(steps, Do("Delete its node:", deleteNode(m).With("--ignore-not-found")))
+		steps = append(steps, Do("Delete the member's node:", deleteNode(m).With("--ignore-not-found")))
 	}
 	if p.kubeadm {
-		steps[0].Text += " With Cluster API, delete its Machine instead of the next steps."
+		steps[0].Text += " With Cluster API, delete the Machine object and skip the next steps."
 	}
 	return append(steps, p.join())
 }
 
 func (p plain) join() advice.Step {
 	if !p.kubeadm {
-		return shell("Add members one at a time, each with empty directories for data and WAL: 'etcdctl member add --learner', start it with the flags that this prints, " +
-			"then 'etcdctl member promote'.")
+		return shell("Add members one at a time, each with empty directories for data and WAL. " +
+			"Run 'etcdctl member add --learner', start the member with the printed flags, and then run 'etcdctl member promote'.")
 	}
-	return shell("Join control-plane nodes one at a time. A former one needs 'kubeadm reset' first, which deletes its data. This prints the command to run there:",
+	return shell("Join control-plane nodes one at a time. A former control-plane node needs 'kubeadm reset' first, which deletes the node's data. "+
+		"This prints the command to run on the joining node:",
 		"kubeadm token create --print-join-command --certificate-key $(kubeadm init phase upload-certs --upload-certs | tail -1)")
 }
 
 func (p plain) force(m Member) advice.Steps {
-	const once = "Start it again without that flag, which would drop all other members at every restart"
-	force, unforce := Do("Start it once with --force-new-cluster, and wait until it serves."), shell(once+".")
+	const once = "Start etcd again without that flag, because the flag drops all other members at every restart"
+	force, unforce := Do("Start etcd once with --force-new-cluster, and wait until the member serves requests."), shell(once+".")
 	if p.kubeadm {
-		force = shell("Start it once with --force-new-cluster, and wait until it gives a snapshot:",
+		force = shell("Start etcd once with --force-new-cluster, and wait until a snapshot succeeds:",
 			`sed 's|^\( *- \)--data-dir=.*|&\n\1--force-new-cluster|' `+parked+" > "+parked+".forced && mv "+parked+".forced "+manifest,
 			"until "+p.plugin(m, "snapshot --to forced"+unique+".db").String()+"; do sleep 5; done")
 		unforce = shell(once+":", putBack)
@@ -176,7 +180,7 @@ func (p plain) restore(m Member) advice.Steps {
 	}
 	return slices.Concat(p.withOthers(fence), advice.Steps{p.stop(m), p.copyData(m)}, p.rescue(data, m.WALDir), advice.Steps{
 		shell("Restore the snapshot, with the etcdutl of etcd's release:", restore),
-		shell("Only if that has worked, exchange the data"+p.ifWALDir(m, "move that aside, and member/wal to its place"), swap...),
+		shell("Only if the restore succeeded, swap in the restored data"+p.ifWALDir(m, "move that directory aside, and move member/wal to its place"), swap...),
 		p.start("[ -f " + data + "/member/snap/db ] && " + putBack), restartClients,
 	}, p.withOthers(p.join()))
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// AddClientCertificates gives the members that have not answered the dates of the files with which they were asked. After a restart with expired
-// certificates no member gets as far as a handshake.
+// AddClientCertificates adds the validity periods of the CA file and the client certificate file to each member that did not respond. After
+// a restart with expired certificates, no member gets as far as a TLS handshake.
 func AddClientCertificates(c *model.Cluster, ca, client string) {
 	for i := range c.Members {
 		if l := &c.Members[i].Live.Value; l.Err != "" && strings.HasPrefix(l.Endpoint, "https:") {
@@ -23,7 +23,8 @@ func AddClientCertificates(c *model.Cluster, ca, client string) {
 	}
 }
 
-// AddOwnCertificates gives this machine's member the dates of its certificates in a directory, under the names of kubeadm, k0s, k3s and RKE2.
+// AddOwnCertificates adds the validity periods of the server and peer certificates in dir to this machine's member. The file names are the
+// ones that kubeadm, k0s, k3s and RKE2 use.
 func AddOwnCertificates(m *model.Member, dir string) {
 	for _, name := range []string{"server.crt", "server-client.crt"} {
 		addFile(&m.Live.Value, model.ServerCertificate, filepath.Join(dir, name))
@@ -33,7 +34,7 @@ func AddOwnCertificates(m *model.Member, dir string) {
 	}
 }
 
-// addFile adds a certificate, unless a handshake has shown the one in use. What can't be read stays unknown.
+// addFile adds a certificate from a file, unless a TLS handshake has already shown the certificate in use. An unreadable file is ignored.
 func addFile(l *model.Live, use model.CertificateUse, file string) {
 	seen := slices.ContainsFunc(l.Certificates, func(c model.Certificate) bool { return c.Use == use })
 	if info, err := os.Stat(file); seen || err != nil || !info.Mode().IsRegular() { // a pipe can be read only once
@@ -44,7 +45,7 @@ func addFile(l *model.Live, use model.CertificateUse, file string) {
 		return
 	}
 	c := all[0]
-	if use == model.CACertificate { // after a rotation the file can still have the old one
+	if use == model.CACertificate { // after a rotation, the file may still contain the old CA
 		c = slices.MaxFunc(all, func(a, b *x509.Certificate) int { return a.NotAfter.Compare(b.NotAfter) })
 	}
 	l.Certificates = append(l.Certificates, model.Certificate{Use: use, NotBefore: c.NotBefore, NotAfter: c.NotAfter, File: file})

@@ -8,10 +8,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Disks measures the disks of members that run on this machine. It remembers their open database files, by endpoint.
+// Disks measures the disks of members that run on this machine. The map caches the path of each endpoint's open database file.
 type Disks map[string]string
 
-// Measure adds size and free space to the members of a cluster that was asked at its endpoints.
+// Measure adds the disk size and free space to the members of a cluster that was queried by endpoint.
 func (d Disks) Measure(c *model.Cluster, now time.Time) {
 	for i := range c.Members {
 		m := &c.Members[i]
@@ -30,7 +30,7 @@ func (d Disks) Measure(c *model.Cluster, now time.Time) {
 	}
 }
 
-// MeasureStopped adds the disk of this machine's member, if that does not answer and has its data in a directory.
+// MeasureStopped measures the disk that holds dataDir if this machine's member does not respond. An empty dataDir is ignored.
 func MeasureStopped(m *model.Member, dataDir string, now time.Time) {
 	if m.Live.Value.Err == "" || dataDir == "" {
 		return
@@ -42,9 +42,9 @@ func MeasureStopped(m *model.Member, dataDir string, now time.Time) {
 	}
 }
 
-// leftover returns the copy that a failed defragmentation has left in a directory below root. Empty: there is none.
+// leftover returns the temporary database that a failed defragmentation left in dir below root, or an empty string if there is none.
 func leftover(root, dir string) string {
-	const writtenWithin = 10 * time.Second // while a defragmentation runs
+	const writtenWithin = 10 * time.Second // a newer file may belong to a running defragmentation
 	copies, _ := filepath.Glob(root + dir + "/db.tmp*")
 	for _, file := range copies {
 		if info, err := os.Stat(file); err == nil && time.Since(info.ModTime()) > writtenWithin {

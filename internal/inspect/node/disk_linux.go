@@ -14,8 +14,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// databaseAt returns the open database, as /proc/PID/fd/N, of the etcd that listens at an endpoint on this machine. Empty: there is none, or it may not be
-// inspected. A default path would not do: the data can be elsewhere, and a local port can be a tunnel to another node.
+// databaseAt returns the open database file, as /proc/PID/fd/N, of the local etcd that listens at an endpoint. The result is empty if there
+// is no such process, or no permission to inspect the process. A default path would be unreliable, because the data can be elsewhere and a
+// local port can be a tunnel to another node.
 func databaseAt(endpoint string) string {
 	_, host, _ := strings.Cut(endpoint, "://")
 	at, err := netip.ParseAddrPort(strings.Replace(host, "localhost:", "127.0.0.1:", 1))
@@ -42,7 +43,8 @@ func databaseAt(endpoint string) string {
 	return ""
 }
 
-// listener finds the socket that listens at an address in the table of /proc/net/tcp, and returns it as /proc/PID/fd names it.
+// listener searches the table of /proc/net/tcp for the socket that listens at an address. The result has the form of a link target in
+// /proc/PID/fd, or is empty if there is no such socket.
 func listener(table string, at netip.AddrPort) string {
 	const address, state, inode, listening = 1, 3, 9, "0A"
 	var wanted []string
@@ -68,7 +70,8 @@ func target(fd string) string {
 
 func isDatabase(fd string) bool { return strings.HasSuffix(target(fd), "/member/snap/db") }
 
-// volumeOf measures the file system of an open database. etcd opens it anew when it defragments, so the descriptor may be another file's by now.
+// volumeOf measures the file system of an open database. etcd reopens the database during a defragmentation, so the descriptor may since
+// have been reused for another file.
 func volumeOf(fd string) model.Volume {
 	volume := volumeAt(fd)
 	if !isDatabase(fd) {

@@ -1,4 +1,4 @@
-// Package node reads what this machine shows of an etcd member that runs on it: its disk and its certificates. It changes nothing.
+// Package node reads the disk usage and the certificates of an etcd member that runs on this machine. The package changes nothing.
 package node
 
 import (
@@ -12,7 +12,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Member returns the member that was asked at an address of this machine. Nil: there is none, or it can't be told from tunnels to the others.
+// Member returns the member that was queried at an address of this machine. The result is nil if there is no such member, or if that member
+// cannot be distinguished from tunnels to other members.
 func Member(c *model.Cluster) *model.Member {
 	var here []*model.Member
 	for i := range c.Members {

@@ -1,6 +1,6 @@
-// Package report has the format of the archives that 'kubectl etcdmember report' writes: the facts that '-f' reads back, and
-// what is removed before anything is written. Package collect fills their files.
+// Package report defines the format of the archives that 'kubectl etcdmember report' writes. This covers the facts that '-f' reads back,
+// and the redaction that precedes any write. Package collect produces the files.
 //
-// Free text is kept word by word. A word stays if it is in words.txt, if it is a number, a time or an address, or if it is the name of an
-// object in the report. All else is replaced, so a secret is removed without being recognised as one.
+// Free text is filtered word by word against an allow-list, which consists of words.txt, numbers, times, addresses and the names of the
+// objects in the report. Every other word is replaced, so a secret is removed even if nothing identifies it as a secret.
 package report

@@ -15,11 +15,11 @@ const (
 	Kind       = "ClusterReport"
 	// FactsFile has the facts that '-f' reads back. A folder with a file of this name is a report.
 	FactsFile = "etcdmember-report.json"
-	// TimeLease is the name of a Lease without a namespace that dates the objects in a report.
+	// TimeLease is the name of a synthetic Lease, without a namespace, that records when the objects in a report were read.
 	TimeLease = "etcdmember-report"
 )
 
-// Facts are what was known of clusters at one time. Judged again, they give the same findings.
+// Facts hold what was known about clusters at one time. Evaluating the facts again produces the same findings.
 type Facts struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
@@ -30,15 +30,15 @@ type Facts struct {
 	// ControllerDown and ControllerCure are as in health.Options.
 	ControllerDown string `json:"controllerDown,omitempty"`
 	ControllerCure string `json:"controllerCure,omitempty"`
-	// Version is that of the plugin which has written the report.
+	// Version is the version of the plugin that wrote the report.
 	Version string `json:"version"`
-	// Problems say what could not be read beside the clusters.
+	// Problems are read errors that do not belong to a single cluster.
 	Problems []model.Problem `json:"problems,omitempty"`
-	// Clusters have the fields of model.Cluster, without those that are empty.
+	// Clusters are encoded with the field names of model.Cluster. Empty fields are omitted.
 	Clusters []model.Cluster `json:"clusters"`
 }
 
-// Redact returns the facts without what a report must not contain, and keeps the names in them in all later texts.
+// Redact returns a redacted copy of the facts. The object names in the facts are added to the allow-list for all later texts.
 func (r *Redactor) Redact(f Facts) (Facts, error) {
 	document, err := decoded(f)
 	if err != nil {
@@ -57,7 +57,8 @@ func (r *Redactor) Redact(f Facts) (Facts, error) {
 	return redacted, nil
 }
 
-// keepFields keeps the names of the fields, without which the facts could not be read. The keys of labels are not ours.
+// keepFields adds the field names to the allow-list, because the facts could not be parsed without them. Label keys come from users, and
+// are not added.
 func (r *Redactor) keepFields(field string, v any) {
 	switch v := v.(type) {
 	case []any:
@@ -75,7 +76,7 @@ func (r *Redactor) keepFields(field string, v any) {
 	}
 }
 
-// Encode writes the facts as a file.
+// Encode returns the content of FactsFile.
 func (f Facts) Encode() ([]byte, error) {
 	f.APIVersion, f.Kind = APIVersion, Kind
 	document, err := decoded(f)
@@ -85,7 +86,7 @@ func (f Facts) Encode() ([]byte, error) {
 	return json.MarshalIndent(document, "", " ")
 }
 
-// decoded returns the facts as generic JSON without empty fields, of which a member has about a hundred.
+// decoded returns the facts as generic JSON. Empty fields are omitted, because each member has about a hundred of them.
 func decoded(f Facts) (any, error) {
 	raw, err := json.Marshal(f)
 	if err != nil {
@@ -100,7 +101,7 @@ func decoded(f Facts) (any, error) {
 	return prune(document), nil
 }
 
-// prune removes empty fields. An empty list stays: it says that there is nothing, where no list says that this is unknown.
+// prune removes empty fields. Empty lists are kept, because an empty list means "none" and an absent list means "unknown".
 func prune(v any) any {
 	switch v := v.(type) {
 	case map[string]any:

@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// jsonScalar is a string, a number or a brace in JSON, with the colon after it if it is the name of a field.
+// jsonScalar matches a string, a number or a brace in JSON. For a field name, the match includes the colon.
 var jsonScalar = pattern(`"(?:[^"\\]|\\.)*"(\s*:)?|[-0-9][-+.0-9eE]*|[{}]`)
 
-// Log returns a log without what it must not contain, line by line. It can be called for several logs at once.
+// Log redacts a log line by line. Concurrent calls are safe.
 func (r *Redactor) Log(log []byte) []byte {
 	r = &Redactor{key: r.key, kept: r.kept, ids: map[string]bool{}, texts: map[string]string{}}
 	addIDs(r.ids, string(log))
@@ -29,11 +29,11 @@ func (r *Redactor) Log(log []byte) []byte {
 	return out.Bytes()
 }
 
-// jsonLine changes only the values in a line, so that its fields keep their order.
+// jsonLine redacts a line of JSON in place, so that the fields keep their order.
 func (r *Redactor) jsonLine(line string) string {
-	// secret says that the current field has a secret, or is within one that has. outer has the same for the objects around it.
+	// secret is true if the current field or an enclosing field holds a secret. outer is the stack of that flag for the enclosing objects.
 	secret, outer := false, []bool{}
-	last := "" // the value before, which in a list can be an option
+	last := "" // the previous value, which may be a flag in an argument list
 	return jsonScalar().ReplaceAllStringFunc(line, func(quoted string) string {
 		switch quoted[0] {
 		case '{':
@@ -72,7 +72,7 @@ func (r *Redactor) jsonLine(line string) string {
 	})
 }
 
-// quote returns a string in JSON, without the escapes that JSON needs only in HTML.
+// quote encodes a string as JSON, without HTML escaping.
 func quote(s string) string {
 	var out bytes.Buffer
 	e := json.NewEncoder(&out)

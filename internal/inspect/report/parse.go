@@ -11,24 +11,26 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Limits of the facts. In memory the two bytes of an empty object can take thousands, so the size of the file is not enough.
+// These constants limit the facts that are parsed. A limit on the file size is not enough, because the two bytes of an empty object can
+// take thousands of bytes in memory.
 const (
 	maxFields   = 100
 	maxClusters = 100_000
 	maxMembers  = 300_000
-	// maxValue, in bytes, and maxItems, of all lists and objects together, are for one cluster, or one other field.
+	// maxValue and maxItems apply to each cluster and to each other top-level field. maxValue is in bytes. maxItems counts the entries of
+	// all nested lists and objects.
 	maxValue = 8 << 20
 	maxItems = 100_000
 )
 
 var (
-	errNotJSON = errors.New("it is not JSON: copy it again")
-	errNoFacts = fmt.Errorf("it has no facts: name a report of '%s'", advice.Plugin("report"))
-	errEdited  = errors.New("it lacks its time or the name of a cluster, and may have been edited: copy it again")
-	errTooMany = errors.New("it has more facts than a report can have: copy it again, or report fewer clusters")
+	errNotJSON = errors.New("the file is not valid JSON. Copy the report again")
+	errNoFacts = fmt.Errorf("the file contains no facts. Specify a report that was written by '%s'", advice.Plugin("report"))
+	errEdited  = errors.New("the report lacks a timestamp or a cluster name, and may have been edited. Copy the report again")
+	errTooMany = errors.New("the file contains more facts than a report can have. Copy the report again, or report fewer clusters")
 )
 
-// ParseFacts reads the file of facts. It stops at the first cluster that is wrong, however many follow.
+// ParseFacts parses FactsFile, and stops at the first invalid cluster.
 func ParseFacts(r io.Reader) (Facts, error) {
 	p := &parser{from: limited{Reader: r, left: maxValue, exceeded: errTooMany}}
 	p.json = json.NewDecoder(&p.from)
@@ -40,7 +42,7 @@ func ParseFacts(r io.Reader) (Facts, error) {
 	case errors.As(err, &syntax), errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
 		return Facts{}, errNotJSON
 	case err == nil && (f.Kind != Kind || f.APIVersion == ""), f.APIVersion != "" && f.APIVersion != APIVersion:
-		return Facts{}, fmt.Errorf("its type is %.40q %.40q, and this plugin reads %s %s: update the plugin", f.APIVersion, f.Kind, APIVersion, Kind)
+		return Facts{}, fmt.Errorf("the report has type %.40q %.40q, but this plugin reads %s %s. Update the plugin", f.APIVersion, f.Kind, APIVersion, Kind)
 	case err != nil:
 		return Facts{}, err
 	case f.At.IsZero(): // all ages would be wrong
@@ -124,7 +126,7 @@ func (p *parser) clusters() error {
 	return err
 }
 
-// value reads the next value, within the limits for one.
+// value decodes the next value, and enforces maxValue and maxItems.
 func (p *parser) value(to any) error {
 	p.from.left = maxValue
 	var raw json.RawMessage
@@ -140,12 +142,12 @@ func (p *parser) value(to any) error {
 	return nil
 }
 
-// limited fails after a number of bytes, where io.LimitedReader ends as if there were no more.
+// limited is a reader that returns an error after a number of bytes. io.LimitedReader would report a normal end of file instead.
 type limited struct {
 	io.Reader
 	left     int64
 	exceeded error
-	// failure is the error of the Reader, other than its end.
+	// failure is the last error from Reader, other than io.EOF.
 	failure error
 }
 

@@ -11,17 +11,17 @@ import (
 	"unicode"
 )
 
-// Redactor replaces what a report must not contain. The same text always gets the same marker, so that equal values can still be
-// recognised. The key of the markers is random and never stored: guesses can't be tested against them.
+// Redactor replaces text that a report must not contain. The same text always gets the same marker, so that equal values can still be
+// recognised. Markers are derived from a random key that is never stored, so nobody can test a guess against a marker.
 type Redactor struct {
 	key  [32]byte
 	kept map[string]bool
-	// ids are those of members in one log. texts are the results for its short texts, most of which are on many lines.
+	// ids are the member IDs in one log. texts caches the results for short texts, most of which occur on many lines of that log.
 	ids   map[string]bool
 	texts map[string]string
 }
 
-// pattern compiles a regular expression when it is first needed, so that other commands start faster.
+// pattern compiles a regular expression on first use, so that other commands start faster.
 func pattern(s string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(s) })
 }
@@ -29,11 +29,11 @@ func pattern(s string) func() *regexp.Regexp {
 // NewRedactor makes a Redactor for one report.
 func NewRedactor() *Redactor {
 	r := &Redactor{kept: map[string]bool{}}
-	_, _ = rand.Read(r.key[:]) // it never fails
+	_, _ = rand.Read(r.key[:]) // rand.Read never fails
 	return r
 }
 
-// Keep keeps the names of objects in all texts, also as parts of longer names.
+// Keep adds object names to the allow-list. The names are also kept where they are part of a longer name.
 func (r *Redactor) Keep(names ...string) {
 	for _, name := range names {
 		r.kept[name] = true
@@ -46,7 +46,7 @@ func (r *Redactor) Keep(names ...string) {
 // has reports whether a word is the name or the ID of an object.
 func (r *Redactor) has(word string) bool { return r.kept[word] || r.ids[word] }
 
-// memberID is the ID of a member or cluster, after a word that says so. Group 1 is the ID.
+// memberID matches an ID that follows a word such as "member" or "cluster". Group 1 is the ID.
 var memberID = pattern(`\b(?:[Mm]ember|[Pp]eer|[Ll]eader|[Cc]luster)(?:[-_ ]?(?:id|ID))?[ "'=:]{1,4}([0-9a-f]{12,16})\b`)
 
 // addIDs adds the IDs of members and clusters in a text.
@@ -56,7 +56,7 @@ func addIDs(ids map[string]bool, text string) {
 	}
 }
 
-// Mark replaces a text as a whole.
+// Mark replaces a whole text with a marker.
 func (r *Redactor) Mark(s string) string {
 	if s == "" || marker().FindString(s) == s {
 		return s
@@ -69,24 +69,26 @@ func (r *Redactor) Mark(s string) string {
 var (
 	marker = pattern(`removed-[0-9a-f]{10}`)
 	pem    = pattern(`(?s)-----BEGIN .*?(-----END [^-]*-----|$)`)
-	// assigned is a value after the name of a secret. Group 1 is the value.
+	// assigned matches a value that is assigned to a secretName. Group 1 is the value.
 	assigned = pattern(`(?i)` + secretName + `[\w-]*\\?["']?\s*[:=：]\s*((?:bearer |basic )?(?:\\?"(?:[^"\\]|\\.)*"|'[^']*'|[^\s,;}\]]+))`)
-	// given is a secret without a colon or an equals sign after its name: the value of an option, what follows a user, and a token.
+	// given matches a secret that is not assigned with a colon or an equals sign, such as a flag's value, a password after a user name, or
+	// a bearer token.
 	given = pattern(`(?i)(?:\s|^)--?[\w-]*` + secretName + `[\w-]*\s+("[^"]*"|'[^']*'|[^\s-]\S*)|(?:\s|^)(?:--user|-u|user\s+add)(?:\s+|=)[^\s:]+:([^\s/]\S*)` +
 		`|\b(?:echo|printf)\s+([^|;&\n]*[^|;&\s])\s*\|[^|;&\n]*(?:` + secretName + `|user\s+add)|(?:^|[\s"'=])root:([^\s"'@]+)(?:$|[\s"'])|\b(?:root|admin|user)[:/]([0-9]{5,})|\bbearer\s+([^\s"',;]*[0-9][^\s"',;]*)`)
-	// short is the value of an option of one letter, which does not say what it is: a long number, or anything but a path after -p.
+	// short matches the value of a one-letter flag, whose meaning is unknown. The value is a long number or, after -p, anything but a path.
 	short = pattern(`(?:^|[\s"'\[,])-(?:[pP](?:["']?[\s,]+|=)("[^"/]+"|'[^'/]+'|[^\s"'/-][^\s"';\]]*)|[a-zA-Z][\s"',=]*([0-9]{4,}[0-9-]*))`)
-	// digits is a word that can be a password of digits, also in groups or after its number in a list. Dates, times and addresses are none.
+	// digits matches a word that may be a numeric password, including grouped digits and numbered list entries. Dates, times and addresses
+	// do not match.
 	digits = pattern(`^(?:#?[0-9]{1,2}:)?(?:[0-9]{4,}|[0-9]{3,}(?:-[0-9]{3,})+)[.:!?]*$`)
-	// announcing is the end of a text whose last words name a secret, such as "unseal key 1:" or "the password of root is".
+	// announcing matches a text whose last words introduce a secret, such as "unseal key 1:" or "the password of root is".
 	announcing = pattern(`(?i)(?:` + secretName + `|key\b|\b(?:t?otp|(?:recovery|backup|access|security|verification|unseal|master)[-_ ](?:code|key|share)s?)\b)\S*(?:\s+\S*){0,6}$`)
-	// numbers are the bytes of a text, as Go prints a slice and protobuf a string.
+	// numbers matches text that is encoded as byte values, in the way that Go prints a slice or protobuf prints a string.
 	numbers = pattern(`(\[[0-9]{1,3}(?:[ ,]+[0-9]{1,3}){5,}\]|(?:\\+[0-3][0-7]{2}){3,}(?:\\+[0-7]{1,3})*)`)
-	// key is a key or a value in etcd's descriptions of requests.
+	// key matches a key or a value in etcd's descriptions of requests.
 	key = pattern(`(?i)\b(?:key|value|range_begin|range_end)["']?[:=]("(?:[^"\\]|\\.)*"|'[^']*'|[^\s,;}>\]]+)`)
 )
 
-// secretName matches names of fields, variables and options whose values are secrets, also in messages in the languages of many users.
+// secretName matches the names of fields, variables and flags whose values are secrets, in several widely used languages.
 const secretName = `(?:pass(?:word|wd|phrase|code|wort)|pwd|secret|token|credential|api[-_]?key|access[-_]?key|private[-_]?key|encryption[-_]?key|(?:account|unseal|recovery|master|signing|shared|license)[-_]?key|authorization|signature` +
 	`|(?:\b|_)(?:pass|pw|pin|sig)(?:\b|_)|cookie|kennwort|contraseña|mot de passe|senha|wachtwoord|пароль|密码|密碼|口令|パスワード|비밀번호)`
 
@@ -96,7 +98,7 @@ var (
 	logField = pattern(`(?i)` + secretName + `|^(key|value|range_begin|range_end)$`)
 )
 
-// Text keeps the words of a text that may stay.
+// Text redacts free text. Words that are not on the allow-list are replaced with markers.
 func (r *Redactor) Text(s string) string {
 	if r.texts == nil || len(s) > 200 {
 		return r.text(s)
@@ -121,7 +123,7 @@ func (r *Redactor) text(s string) string {
 		s = r.values(secret, s)
 	}
 	keeps := func(_, word string) bool { return r.keeps(word) }
-	// Markers are not words, and stay.
+	// Keep existing markers unchanged.
 	var out strings.Builder
 	for {
 		at := marker().FindStringIndex(s)
@@ -145,7 +147,7 @@ func (r *Redactor) announced(s string) string {
 	return out.String()
 }
 
-// values replaces the group of each match.
+// values replaces the captured groups of each match with markers.
 func (r *Redactor) values(secret *regexp.Regexp, s string) string {
 	var out strings.Builder
 	last := 0
@@ -162,7 +164,7 @@ func (r *Redactor) values(secret *regexp.Regexp, s string) string {
 	return out.String()
 }
 
-// words replaces the words of a text that may not stay. Words end at spaces, quotes, brackets and the like.
+// words replaces each word for which keeps returns false. Words end at spaces, quotes, brackets and similar characters.
 func (r *Redactor) words(out *strings.Builder, s string, keeps func(before, word string) bool) {
 	begin := -1
 	end := func(at int) {
@@ -186,7 +188,7 @@ func (r *Redactor) words(out *strings.Builder, s string, keeps func(before, word
 	end(len(s))
 }
 
-// Field keeps the name of a field, an option or a variable, which is no secret even if its value is one.
+// Field redacts the name of a field, a flag or a variable. A name that consists of known words is kept, even if the value is a secret.
 func (r *Redactor) Field(name string) string {
 	if r.parts(name) {
 		return name

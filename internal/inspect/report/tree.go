@@ -22,10 +22,11 @@ var names = func() map[string]bool {
 	return all
 }()
 
-// ourAnnotations are the annotations whose values configure or describe members. Others can hold anything, even a whole object.
+// ourAnnotations matches the annotations that configure or describe members. Other annotations can contain anything, even a whole object.
 var ourAnnotations = pattern(`^([\w.-]+\.)?(gardener\.cloud|etcdmember\.github\.io)/|^(pv|volume|volume\.beta)\.kubernetes\.io/|^kubernetes\.io/config\.`)
 
-// KeepNames keeps the names in a decoded document, and the IDs of members in its messages, in all texts. It is called for all documents before Tree.
+// KeepNames adds the names in a decoded document, and the member IDs in the document's messages, to the allow-list. Call KeepNames for all
+// documents before calling Tree.
 func (r *Redactor) KeepNames(document any) {
 	walk("", document, func(field, s string) {
 		if isName(field, s) {
@@ -36,7 +37,7 @@ func (r *Redactor) KeepNames(document any) {
 	})
 }
 
-// isName reports whether a field is a name. One with credentials is none.
+// isName reports whether a field's value is a name. A value that contains credentials is not a name.
 func isName(field, s string) bool {
 	field = strings.ToLower(field)
 	naming := (names[field] && !strings.Contains(s, "://")) || addresses[field]
@@ -49,7 +50,7 @@ var nameLike = pattern(`^[\w\[][\w.:/@+~\[\]-]{0,511}$`)
 // addresses are the fields that can have URLs.
 var addresses = map[string]bool{"urls": true, "external": true, "peerurls": true, "clienturls": true, "endpoint": true, "externallymanagedmemberaddresses": true, "imageid": true, "containerid": true}
 
-// walk calls a function for each string, with the name of its field. A fact's value has the name of the fact.
+// walk calls do for each string, and passes the field name. The Value of a model.Fact is passed with the name of the fact.
 func walk(field string, v any, do func(field, s string)) {
 	switch v := v.(type) {
 	case string:
@@ -72,11 +73,11 @@ func walk(field string, v any, do func(field, s string)) {
 	}
 }
 
-// opaque are the fields whose values are removed as a whole or have rules of their own, so that they name nothing.
+// opaque lists the fields that are not searched for names, because their values are removed entirely or have their own rules.
 var opaque = map[string]bool{"managedFields": true, "data": true, "stringData": true, "binaryData": true, "env": true, "annotations": true, "labels": true, "Labels": true,
 	"volumeAttributes": true, "options": true}
 
-// Tree returns a decoded document without what it must not contain.
+// Tree returns a redacted copy of a decoded document.
 func (r *Redactor) Tree(document any) any { return r.tree("", document) }
 
 func (r *Redactor) tree(field string, v any) any {
@@ -134,9 +135,9 @@ func (r *Redactor) fields(field string, from map[string]any) map[string]any {
 			all[name] = r.remove(v)
 		case field == "env" && name == "value":
 			all[name] = r.each(v, r.Text)
-		case name == "value" && (isSecret(from["name"]) || isSecret(from["key"])): // for example a header of HTTP
+		case name == "value" && (isSecret(from["name"]) || isSecret(from["key"])): // for example an HTTP header
 			all[name] = r.remove(v)
-		case several && (name == "volumeAttributes" || name == "options"): // of a driver, whose names are not those of objects
+		case several && (name == "volumeAttributes" || name == "options"): // driver options, in which names do not refer to objects
 			all[name] = r.options(v.(map[string]any))
 		default:
 			all[r.Field(name)] = r.tree(name, v)
@@ -145,12 +146,12 @@ func (r *Redactor) fields(field string, from map[string]any) map[string]any {
 	return all
 }
 
-// references are the fields by which Kubernetes and etcd-druid refer to a Secret or a token, or say how it is mounted.
+// references are the fields that Kubernetes and etcd-druid use to refer to a Secret or a token, or to describe the mount.
 var references = map[string]bool{
 	"name": true, "namespace": true, "secretName": true, "key": true, "dataKey": true, "path": true, "mode": true, "defaultMode": true, "expirationSeconds": true,
 }
 
-// within returns a field of an object that has the name of a secret. Only references stay.
+// within redacts a field inside an object whose name indicates a secret. Only references are kept.
 func (r *Redactor) within(field string, v any) any {
 	switch v.(type) {
 	case []any, map[string]any:
@@ -172,7 +173,7 @@ func (r *Redactor) remove(v any) any {
 	})
 }
 
-// options returns a map of free names and values.
+// options redacts a map with arbitrary keys and values.
 func (r *Redactor) options(from map[string]any) map[string]any {
 	all := make(map[string]any, len(from))
 	for name, v := range from {
@@ -181,7 +182,8 @@ func (r *Redactor) options(from map[string]any) map[string]any {
 	return all
 }
 
-// option returns a value with a free name. The name of a secret removes it, unless it names an object, such as a Secret.
+// option redacts a value with an arbitrary key. If the key indicates a secret, the value is removed, unless the value names a known object
+// such as a Secret.
 func (r *Redactor) option(name string, v any) any {
 	if text, _ := v.(string); isSecret(name) && !(strings.HasSuffix(name, "-secret") && r.has(text)) {
 		return r.remove(v)
@@ -189,19 +191,19 @@ func (r *Redactor) option(name string, v any) any {
 	return r.each(v, r.Text)
 }
 
-// isSecret reports whether something is the name of a secret.
+// isSecret reports whether name is a string that indicates a secret.
 func isSecret(name any) bool {
 	s, _ := name.(string)
 	return secretField().MatchString(s)
 }
 
-// isSetting reports whether an environment variable configures etcd, and is no secret.
+// isSetting reports whether an environment variable configures etcd and does not hold a secret.
 func isSetting(variable any) bool {
 	name, _ := variable.(string)
 	return strings.HasPrefix(name, "ETCD_") && !isSecret(name)
 }
 
-// each changes all strings of a value alike.
+// each applies change to every string in a value.
 func (r *Redactor) each(v any, change func(string) string) any {
 	return r.scalars(v, func(v any) any {
 		if s, ok := v.(string); ok {
@@ -249,7 +251,7 @@ func (r *Redactor) Arguments(from []any) []any {
 	return all
 }
 
-// followsOption reports whether an argument may be a secret because of the option before it.
+// followsOption reports whether the preceding flag suggests that an argument is a secret.
 func followsOption(before, argument any) bool {
 	option, _ := before.(string)
 	if len(option) != 2 {
@@ -259,7 +261,7 @@ func followsOption(before, argument any) bool {
 	return at != nil && at[0] == 0
 }
 
-// written returns a string, or a number without an exponent.
+// written formats a value as text. Numbers are formatted without an exponent.
 func written(v any) string {
 	if f, ok := v.(float64); ok {
 		return strconv.FormatFloat(f, 'f', -1, 64)

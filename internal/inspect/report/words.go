@@ -12,7 +12,8 @@ import (
 //go:embed words.txt
 var wordList string
 
-// vocabulary are the words that stay in texts: those in the messages and fields of etcd, its sidecar, Kubernetes and this product.
+// vocabulary is the allow-list of words. The words come from the messages and fields of etcd, the backup sidecar, Kubernetes and this
+// project.
 var vocabulary = sync.OnceValue(func() map[string]bool {
 	words := map[string]bool{}
 	for _, word := range strings.Fields(wordList) {
@@ -30,13 +31,13 @@ var (
 	letters    = pattern(`^[A-Za-z]+$`)
 	// generated is a name with the suffix that Kubernetes generates, for example of a revision. Group 1 is the name.
 	generated = pattern(`^(.+)-[bcdfghjklmnpqrstvwxz2456789]{5,10}$`)
-	// compound is a word that makes a name of several words look like a secret itself, such as my-secret-password.
+	// compound matches a word that makes a multi-word name look like a secret, as in my-secret-password.
 	compound = pattern(`(?i)^(pass(word|wd|phrase)|pwd|secret|token|credentials?)$`)
-	// filePath is an absolute path of a file or a request. Others can be keys of etcd.
+	// filePath matches the absolute path of a file or an HTTP request. Other paths may be etcd keys.
 	filePath = pattern(`^/+((var|etc|usr|proc|sys|opt|tmp|dev|run|data|bin|home|health|healthz|livez|readyz|metrics|version|members|raft|api|apis|snapshot|bitnami)(/|$|[?:.])|$)`)
 )
 
-// keeps reports whether a word stays.
+// keeps reports whether a word may appear in a report.
 func (r *Redactor) keeps(word string) bool {
 	if r.has(word) {
 		return true
@@ -45,7 +46,7 @@ func (r *Redactor) keeps(word string) bool {
 	switch {
 	case word == "" || r.has(word) || number().MatchString(word):
 		return true
-	case strings.Contains(word, "@"): // credentials in a URL, or an address of mail
+	case strings.Contains(word, "@"): // credentials in a URL, or an email address
 		return false
 	case strings.HasPrefix(word, "/") && !filePath().MatchString(word):
 		return false
@@ -62,7 +63,7 @@ func (r *Redactor) keeps(word string) bool {
 	if _, err := netip.ParseAddrPort(word); err == nil {
 		return true
 	}
-	if !strings.HasPrefix(word, "-") { // the name of an option
+	if !strings.HasPrefix(word, "-") { // flag names are exempt
 		parts := strings.FieldsFunc(word, isPunctuation)
 		single := 0
 		for _, part := range parts {

@@ -15,7 +15,8 @@ type File struct {
 	Content []byte
 }
 
-// WriteArchive writes the files into a folder of a compressed archive. FactsFile must be the first, so that a report that is cut off still has it.
+// WriteArchive writes the files into a folder of a compressed archive. FactsFile must come first, so that a truncated report still contains
+// the facts.
 func WriteArchive(w io.Writer, folder string, at time.Time, files []File) error {
 	if len(files) == 0 || files[0].Name != FactsFile {
 		return errors.New("the facts must be the first file of a report")

@@ -1,4 +1,5 @@
-// Package embedded has the record by which a controller inside another operator tells the plugin where it runs. It does no I/O.
+// Package embedded defines the record through which the plugin finds a controller that runs inside another operator. The package does no
+// I/O.
 package embedded
 
 import (
@@ -9,7 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// The record is a ConfigMap. The plugin runs the image that it names, and grants Secrets to its ServiceAccount, so it is where only administrators write.
+// The record is a ConfigMap in a namespace that only administrators can write to. This matters because the plugin runs the recorded image,
+// and grants the recorded ServiceAccount access to Secrets.
 const (
 	Namespace = "kube-system"
 	Name      = "etcdmember-embedded"
@@ -19,7 +21,7 @@ const (
 // RenewEvery is how often the controller writes the record.
 const RenewEvery = 30 * time.Second
 
-// lostAfter allows for a restart, and for clocks that differ.
+// lostAfter is the age at which a record expires. The value allows for a restart and for clock skew.
 const lostAfter = 2 * time.Minute
 
 // Record describes the controller and its host.
@@ -29,12 +31,12 @@ type Record struct {
 	AgentImage      string `json:"agentImage,omitempty"`
 	AgentPullSecret string `json:"agentPullSecret,omitempty"`
 	SchemaVersion   int    `json:"schemaVersion"`
-	// MembersOnly says that it carries out no tasks.
+	// MembersOnly is true if the controller does not run tasks.
 	MembersOnly bool      `json:"membersOnly,omitempty"`
 	RenewTime   time.Time `json:"renewTime"`
 }
 
-// Host names the operator, by its ServiceAccount.
+// Host identifies the operator by ServiceAccount and namespace.
 func (r *Record) Host() string { return r.ServiceAccount + " in namespace " + r.Namespace }
 
 // Runs reports whether the controller still renews the record.

@@ -22,8 +22,8 @@ func (k Kind) Resource() schema.GroupVersionResource {
 	return resource
 }
 
-// Kinds returns all kinds in the order in which their objects are created. A kind stays in this list when a release no longer has it,
-// so that its objects are found and deleted.
+// Kinds returns all kinds in the order in which their objects are created. Keep a kind in this list even if the current release does not
+// use that kind, so that obsolete objects are found and deleted.
 func Kinds() []Kind {
 	kind := func(part Part, namespaced bool, group, version, kind string) Kind {
 		return Kind{schema.GroupVersionKind{Group: group, Version: version, Kind: kind}, part, namespaced}

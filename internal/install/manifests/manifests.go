@@ -1,5 +1,5 @@
-// Package manifests makes the objects that install this project in a Kubernetes cluster, from the files in config. The command
-// 'kubectl etcdmember install', install.yaml and the Helm chart have them from here, so that they agree.
+// Package manifests builds the objects that install this project in a Kubernetes cluster, from the files in config. The command 'kubectl
+// etcdmember install', install.yaml and the Helm chart all use this package, so that they stay consistent.
 package manifests
 
 import (
@@ -33,7 +33,7 @@ const (
 // Parts returns all parts in the order in which they are installed.
 func Parts() []Part { return []Part{CRDs, Roles, Policies, Controller} }
 
-// directories has the directory in config of each part but the CustomResourceDefinitions.
+// directories maps each part, except the CustomResourceDefinitions, to a directory in config.
 var directories = map[Part]string{Roles: "rbac", Policies: "admission", Controller: "controller"}
 
 const (
@@ -48,10 +48,10 @@ const (
 
 // Options are what differs between installations.
 type Options struct {
-	// Namespace is the controller's.
+	// Namespace is the controller's namespace.
 	Namespace string
-	// ControllerImage is the controller's image. AgentImage is for pods that restore a cluster; if it is empty, they have that of the
-	// cluster's pods.
+	// ControllerImage is the controller's image. AgentImage is the image for pods that restore a cluster. If AgentImage is empty, those
+	// pods use the agent image from the cluster's pods.
 	ControllerImage, AgentImage string
 	Pod                         Pod
 	// ReadSecrets binds SecretsRole to the controller in all namespaces.
@@ -67,7 +67,7 @@ func Objects(part Part, o Options) ([]*unstructured.Unstructured, error) {
 	var kept []*unstructured.Unstructured
 	for _, obj := range objects {
 		if obj.GetKind() == "Namespace" {
-			// The label for pod security must not get into a namespace of Kubernetes or Gardener, whose pods it would forbid.
+			// Do not put the Pod Security label on a namespace of Kubernetes or Gardener, because the label would forbid their pods.
 			if o.Namespace == "default" || o.Namespace == GardenerNamespace || strings.HasPrefix(o.Namespace, "kube-") {
 				continue
 			}
@@ -143,7 +143,7 @@ func decode(files fs.FS, names []string) ([]*unstructured.Unstructured, error) {
 	return all, nil
 }
 
-// setNamespace sets the namespace of an object, if it has one, and of the ServiceAccounts that it binds.
+// setNamespace sets the namespace of a namespaced object, and of the ServiceAccount subjects of a binding.
 func setNamespace(obj *unstructured.Unstructured, namespace string) error {
 	kind, err := KindOf(obj)
 	if err != nil {
@@ -166,11 +166,11 @@ func setNamespace(obj *unstructured.Unstructured, namespace string) error {
 
 const (
 	agentImageFlag = "--agent-image="
-	// AgentPullSecretFlag begins the controller's flag that names the pull secret of its short-lived pods.
+	// AgentPullSecretFlag is the prefix of the controller argument that names the image pull Secret for short-lived pods.
 	AgentPullSecretFlag = "--agent-pull-secret="
 )
 
-// Agent returns the image of the agent and its pull secret, as far as the controller's Deployment names them.
+// Agent returns the agent's image and pull Secret from the controller's Deployment. A value that is not set is empty.
 func Agent(deployment *unstructured.Unstructured) (image, pullSecret string) {
 	containers, _, _ := unstructured.NestedSlice(deployment.Object, "spec", "template", "spec", "containers")
 	for _, c := range containers {

@@ -6,10 +6,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// Pod has settings of the controller's pod. What is empty stays as it is in config.
+// Pod holds settings for the controller's pod. An empty field keeps the value from config.
 type Pod struct {
 	Labels, Annotations map[string]string
-	// Requests and Limits are quantities by the names of resources.
+	// Requests and Limits map resource names to quantities.
 	Requests, Limits map[string]string
 	PullSecrets      []string
 	PriorityClass    string
@@ -17,12 +17,12 @@ type Pod struct {
 	Args []string
 }
 
-// The profile for a seed of Gardener.
+// These constants define the profile for a Gardener seed.
 const (
 	ProfileGardener = "gardener"
-	// GardenerNamespace is the only one from which the members of shoots admit connections.
+	// GardenerNamespace is the only namespace from which the etcd members of shoots accept connections.
 	GardenerNamespace = "garden"
-	// GardenerPriorityClass is that of etcd-druid.
+	// GardenerPriorityClass is the priority class that etcd-druid uses.
 	GardenerPriorityClass = "gardener-system-800"
 )
 
@@ -37,7 +37,7 @@ func GardenerLabels() map[string]string {
 	return labels
 }
 
-// apply changes the controller's Deployment. The labels that it selects its pods by stay.
+// apply applies the settings to the controller's Deployment. The selector labels cannot be overridden.
 func (p Pod) apply(deployment *unstructured.Unstructured) {
 	template := child(deployment.Object, "spec", "template")
 	spec := child(template, "spec")
@@ -63,7 +63,7 @@ func (p Pod) apply(deployment *unstructured.Unstructured) {
 	}
 }
 
-// child returns the object at a path, which it creates if necessary.
+// child returns the nested object at a path, and creates missing objects along the way.
 func child(object map[string]any, path ...string) map[string]any {
 	for _, field := range path {
 		if object[field] == nil {
@@ -80,10 +80,10 @@ func add(entries map[string]string, object map[string]any, path ...string) {
 	}
 }
 
-// SecretsRole is the ClusterRole that permits to read Secrets, and the name of its binding.
+// SecretsRole is the name of the ClusterRole that allows reading Secrets, and of the corresponding binding.
 const SecretsRole = ControllerName + "-secrets"
 
-// secretsBinding is like the binding of the controller's main role.
+// secretsBinding returns a copy of the controller's main ClusterRoleBinding that binds SecretsRole instead.
 func secretsBinding(main *unstructured.Unstructured) *unstructured.Unstructured {
 	binding := main.DeepCopy()
 	binding.SetName(SecretsRole)

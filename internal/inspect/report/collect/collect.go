@@ -1,4 +1,5 @@
-// Package collect decides which files a report has, and fills them. It stands above pkg/source, which reads reports back.
+// Package collect selects and produces the files of a report. The package is separate from package report because it imports pkg/source,
+// which reads reports back.
 package collect
 
 import (
@@ -16,10 +17,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
 )
 
-// readWithin limits all that is read beside the clusters themselves.
+// readWithin is the timeout for reading additional objects, and separately for reading logs.
 const readWithin = time.Minute
 
-// Input is what was read of the clusters, and how to read more.
+// Input holds the clusters that were read, and the means to read more about them.
 type Input struct {
 	Clusters  []model.Cluster
 	Judgement health.Options
@@ -35,16 +36,17 @@ type Input struct {
 
 type collector struct {
 	Input
-	// pods are those in Objects whose logs are saved.
+	// pods identifies the pods in Objects whose logs are saved.
 	pods   []objectID
 	redact *report.Redactor
 	files  []report.File
 	gaps   []string
-	// beyond is what is missing outside of the clusters' namespaces. A user of one namespace gets a complete report without it.
+	// beyond lists what could not be read outside the clusters' namespaces. These entries are not gaps, so that a user with access to one
+	// namespace can get a complete report.
 	beyond []string
 }
 
-// Files returns the redacted files of a report, and what it lacks. If ctx ends, the rest is such a gap.
+// Files returns the redacted files of a report, and a list of what is missing. If ctx ends, everything not yet read is reported as a gap.
 func Files(ctx context.Context, in Input) (files []report.File, gaps []string, err error) {
 	o, judgement := &collector{Input: in, redact: report.NewRedactor()}, in.Judgement
 	facts, err := o.redact.Redact(report.Facts{
@@ -118,19 +120,20 @@ func (o *collector) views(facts report.Facts, judgement health.Options) error {
 	return nil
 }
 
-// addProblems adds what could not be read of the clusters.
+// addProblems records read errors as gaps.
 func (o *collector) addProblems(problems []model.Problem) {
 	for _, p := range problems {
 		o.gaps = append(o.gaps, fmt.Sprintf("%s: %v", p.Subject, p.Err))
 	}
 }
 
-// addUnqueried adds the members that could not be queried for a reason on our side. A member that does not answer is a finding, and no gap.
+// addUnqueried records a gap for each member that could not be queried because of a client-side problem. An unresponsive member is a
+// finding, not a gap.
 func (o *collector) addUnqueried(clusters []model.Cluster) {
 	for _, c := range clusters {
 		for _, m := range c.Members {
 			if live := m.Live.Value; live.NotAsked && !m.NoPod {
-				o.gaps = append(o.gaps, fmt.Sprintf("the answer of member %s of %s: %s", m.Name, c.Key.Argument(), live.Err))
+				o.gaps = append(o.gaps, fmt.Sprintf("the response of member %s of %s: %s", m.Name, c.Key.Argument(), live.Err))
 			}
 		}
 	}

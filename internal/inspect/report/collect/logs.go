@@ -17,13 +17,14 @@ import (
 )
 
 const (
-	// maxLog and maxLogs are how many bytes a report has of one log, and of all.
+	// maxLog limits the bytes of one log in a report, and maxLogs limits the total.
 	maxLog, maxLogs = 1 << 20, 256 << 20
 	// logsAtOnce is how many logs are read at the same time.
 	logsAtOnce = 8
 )
 
-// addLogs adds the ends of the logs of all containers in the pods of members and controllers, and of their runs before the last restart.
+// addLogs adds the log tail of every container in the pods of members and controllers. For a restarted container, the previous log is added
+// too.
 func (o *collector) addLogs(ctx context.Context, clusters []model.Cluster) {
 	ctx, cancel := context.WithTimeoutCause(ctx, readWithin, fmt.Errorf("all logs together took more than %s", readWithin))
 	defer cancel()
@@ -65,7 +66,8 @@ func (o *collector) addLogs(ctx context.Context, clusters []model.Cluster) {
 // namespaceField is the key and value with which operators log a namespace, as JSON or as text.
 var namespaceField = regexp.MustCompile(`\bnamespace"?[:=] ?"([a-z0-9-]+)"`)
 
-// aboutClusters drops the lines of an operator's log that are only about other namespaces. On a seed these are other tenants'.
+// aboutClusters drops the lines of an operator's log that concern only other namespaces. On a Gardener seed, those namespaces belong to
+// other tenants.
 func aboutClusters(log []byte, clusters []model.Cluster) (kept []byte) {
 	ours := func(match [][]byte) bool {
 		return slices.ContainsFunc(clusters, func(c model.Cluster) bool { return c.Key.Namespace == string(match[1]) })
@@ -87,7 +89,7 @@ func LogFile(of source.LogOf) string {
 	return name + ".log"
 }
 
-// logs returns the logs that exist, by the statuses of the containers.
+// logs returns the logs that exist according to the container statuses.
 func (o *collector) logs() []source.LogOf {
 	var all []source.LogOf
 	for _, id := range o.pods {

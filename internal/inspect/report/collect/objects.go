@@ -19,13 +19,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// maxObjects is how many bytes of objects a report has at most. Ten thousand members have about 100 MiB.
+// maxObjects limits the total bytes of the objects in a report. The objects of 10,000 members take about 100 MiB.
 const maxObjects = 256 << 20
 
 // operatorPods selects the pods of the operators whose logs explain tasks and reconciliations.
 const operatorPods = "app.kubernetes.io/name in (etcdmember-controller,etcd-druid)"
 
-// Objects are the objects that were read, as they were read.
+// Objects holds the objects that were read, before redaction.
 type Objects struct {
 	mu  sync.Mutex
 	all map[objectID]map[string]any
@@ -37,7 +37,7 @@ func (n objectID) compare(o objectID) int {
 	return cmp.Or(cmp.Compare(n.kind, o.kind), cmp.Compare(n.namespace, o.namespace), cmp.Compare(n.name, o.name))
 }
 
-// Keep adds an object. The last copy counts.
+// Keep adds an object, and replaces any earlier copy.
 func (r *Objects) Keep(object map[string]any) {
 	kind, _ := object["kind"].(string)
 	metadata, _ := object["metadata"].(map[string]any)
@@ -54,7 +54,7 @@ func (r *Objects) Keep(object map[string]any) {
 	r.all[objectID{kind, namespace, name}] = object
 }
 
-// of returns the names of the objects that belong to clusters. Lists of whole namespaces have others.
+// of returns the IDs of the objects that belong to the clusters. Listing a whole namespace also returns unrelated objects.
 func (r *Objects) of(clusters []model.Cluster) []objectID {
 	names := map[string]map[string]bool{"": {}}
 	for i := range clusters {
@@ -83,7 +83,7 @@ func (r *Objects) of(clusters []model.Cluster) []objectID {
 	return ours
 }
 
-// namesIn adds the names of a cluster's objects by namespace. Nodes and volumes have none.
+// namesIn adds the names of a cluster's objects, grouped by namespace. Nodes and volumes are stored under the empty namespace.
 func namesIn(c *model.Cluster, names map[string]map[string]bool) {
 	ours := names[c.Key.Namespace]
 	if ours == nil {
@@ -137,7 +137,7 @@ func mentions(v any, names map[string]bool) bool {
 	return false
 }
 
-// readMore reads the objects that explain clusters and that status does not read. It returns the version of Kubernetes.
+// readMore reads additional objects that help to diagnose the clusters, and returns the Kubernetes version.
 func (o *collector) readMore(ctx context.Context, clusters []model.Cluster) (kubernetes string) {
 	ctx, cancel := context.WithTimeout(ctx, readWithin)
 	defer cancel()
@@ -162,7 +162,7 @@ func (o *collector) readMore(ctx context.Context, clusters []model.Cluster) (kub
 	return kubernetes
 }
 
-// reportTime dates the objects, in case they are read without the rest of the report.
+// reportTime is a Lease that records the time of the report, in case the objects are read without the other files.
 const reportTime = `---
 # The time of this report. The cluster has no such object.
 apiVersion: coordination.k8s.io/v1

@@ -54,7 +54,7 @@ func (o *collector) readme(facts report.Facts, kubernetes string) []byte {
 		words = append(words, fmt.Sprint(word))
 	}
 	var out bytes.Buffer
-	_ = readme.Execute(&out, map[string]any{ // a buffer takes everything
+	_ = readme.Execute(&out, map[string]any{ // writing to a buffer cannot fail
 		"At": facts.At.UTC().Format(time.RFC3339), "Command": strings.Join(words, " "), "Plugin": facts.Version,
 		"Kubernetes": cmp.Or(kubernetes, "unknown"), "Files": files, "Gaps": append(o.beyond, o.gaps...),
 	})
