@@ -59,7 +59,7 @@ func (o *Installer) inspect(ctx context.Context) error {
 	if len(known) < len(o.items) {
 		o.Report.Printf("warning: this API server has no ValidatingAdmissionPolicies, which need Kubernetes 1.30, so the policies are left out. " +
 			"Only RBAC then restricts writes: each agent can write the status of all members in its namespace, and a user who can create " +
-			"tasks can create those of all types")
+			"tasks can create tasks of all types")
 	}
 	o.items = known
 	if !slices.Contains(o.Parts, manifests.Controller) {

@@ -49,7 +49,7 @@ func OfContainer(set *appsv1.StatefulSet, c *corev1.Container, flags podspec.Fla
 	return a
 }
 
-// Settings returns etcd's settings in a container, as far as they are known without other objects. setAnnotations are those of the StatefulSet.
+// Settings returns etcd's settings in a container, as far as they are known without other objects. setAnnotations come from the StatefulSet.
 func Settings(setAnnotations map[string]string, c *corev1.Container) podspec.Settings {
 	set := &appsv1.StatefulSet{}
 	set.Annotations = setAnnotations

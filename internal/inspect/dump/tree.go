@@ -67,7 +67,7 @@ func (r *reader) openRegular(f file) error {
 	case err != nil:
 		return unreadable(f.name, err)
 	default:
-		return faultOf(f.name, "is not a regular file. To read it, pass it directly to -f")
+		return faultOf(f.name, "is not a regular file. To read such a file, pass the path directly to -f")
 	}
 }
 
