@@ -29,6 +29,8 @@ type query struct {
 	distrusted bool
 	// mayUseTLS is true if the member closed a plaintext connection, and the workload does not specify whether clients use TLS.
 	mayUseTLS bool
+	// isUnresolved is true if the DNS lookup of the endpoint failed.
+	isUnresolved bool
 	// acts is true if the client must be bound to the member and cluster IDs that were already observed. The field is false for queries
 	// that discover the IDs.
 	acts bool
@@ -103,7 +105,6 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 		m.live.Idle = (details || o.Hash) && readErr == nil && m.idle(ctx)
 	} else {
 		m.failed(ctx, statusErr, credentials)
-		m.doubtPort(credentials)
 		if details && m.live.Denied {
 			m.askAlarm(ctx)
 		}

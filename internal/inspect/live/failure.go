@@ -3,7 +3,9 @@ package live
 import (
 	"context"
 	"crypto/tls"
+	"errors"
 	"fmt"
+	"net"
 	"net/url"
 	"slices"
 	"strings"
@@ -35,6 +37,7 @@ func (m *query) failed(ctx context.Context, err error, credentials *credentials)
 	}
 	if rejected := cutOff && strings.Contains(text, remoteAlert); failure != nil && !rejected {
 		m.live.Err, m.live.NotAsked = failure.Error(), ours
+		m.isUnresolved = errors.As(failure, new(*net.DNSError))
 		return
 	}
 	// gRPC returns handshake errors as text.
@@ -83,13 +86,6 @@ func (m *query) failed(ctx context.Context, err error, credentials *credentials)
 		m.live.NotAsked, m.mayUseTLS = true, true
 		m.live.Err += ". The member may use TLS, although the workload does not say so. On the command line, give --cacert, and also --cert and --key if " +
 			"etcd requires a client certificate. For tasks, name the certificates' Secret in annotation " + v1alpha1.AnnotationClientTLSSecret + " of the StatefulSet"
-	}
-}
-
-// doubtPort adds how to declare the port if a ready pod refuses the connection, and its workload has no client URL.
-func (m *query) doubtPort(credentials *credentials) {
-	if credentials.guessed && !credentials.byURL && m.PodState.Value.Ready == "True" && strings.Contains(m.live.Err, "connection refused") {
-		m.live.Err += ". If etcd listens on another port, annotate the StatefulSet with " + v1alpha1.AnnotationEtcdFlags + "=--advertise-client-urls=http://HOST:PORT"
 	}
 }
 

@@ -35,7 +35,7 @@ type Options struct {
 	User etcd.User
 	// Hash also hashes the members' keys, for which each member sends its whole database. Timeout does not limit that transfer.
 	Hash bool
-	// Hasher computes those hashes. Set it to compare.Each. It is an option so that programs that never hash do not link a reader of databases.
+	// Hasher computes those hashes. Set it to compare.Each. The option keeps the database reader out of programs that never hash.
 	Hasher Hasher
 	// HashProgress is called regularly with the number of bytes that have been hashed for a cluster, and their total. It may be nil.
 	HashProgress func(cluster model.Key, read, total int64)
@@ -150,6 +150,7 @@ func (l *Querier) cluster(ctx context.Context, c *model.Cluster, slots int) {
 		}
 		l.slots.Release(int64(slots))
 	}
+	l.addHints(c, members)
 	l.adviseOnCredentials(ctx, c, members, credentials)
 	for _, m := range members {
 		set(&m.Live, m.live, m.at)

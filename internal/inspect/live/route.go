@@ -1,7 +1,6 @@
 package live
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -135,7 +134,10 @@ func (r *directRoute) Failure() (bool, error) {
 	}
 	var unresolved *net.DNSError
 	if errors.As(r.err, &unresolved) {
-		return true, fmt.Errorf("%w: %s", r.err, cmp.Or(r.unresolved, "the name resolves only inside the cluster, and only if the Service publishes pods that are not ready"))
+		if r.unresolved == "" {
+			return true, r.err
+		}
+		return true, fmt.Errorf("%w: %s", r.err, r.unresolved)
 	}
 	return false, nil // the client's own error describes a refused connection
 }
