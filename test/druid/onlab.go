@@ -57,15 +57,15 @@ func OnLab(t testing.TB, l *lab.Lab, namespace string, o Options) *Lab {
 
 // EtcdOptions say what Etcd to create. The zero value has three members and no backups.
 type EtcdOptions struct {
-	// Name of the Etcd, "main" unless given.
+	// Name is the name of the Etcd. The default is "main".
 	Name string
-	// Replicas, 3 unless given.
+	// Replicas defaults to 3.
 	Replicas int
 	// StorageClass sets spec.storageClass. If empty, the cluster's default StorageClass is used.
 	StorageClass string
-	// StorageCapacity, "256Mi" unless given; see [lab.EtcdOptions].
+	// StorageCapacity defaults to "256Mi". See [lab.EtcdOptions].
 	StorageCapacity string
-	// Backups are saved in a store.
+	// Backups configures a backup store.
 	Backups bool
 	// Mutate changes the Etcd before it is created.
 	Mutate func(etcd map[string]any)

@@ -25,7 +25,7 @@ type Result struct {
 	Code           int
 }
 
-// Invocation is what the plugin is run with.
+// Invocation holds the settings for running the plugin.
 type Invocation struct {
 	Kubeconfig string
 	In         io.Reader
@@ -33,7 +33,7 @@ type Invocation struct {
 	OnStderr func(string)
 }
 
-// Write is standard error.
+// Write passes the plugin's standard error to OnStderr.
 func (i Invocation) Write(p []byte) (int, error) {
 	if i.OnStderr != nil {
 		i.OnStderr(string(p))
@@ -59,7 +59,7 @@ func (i Invocation) Run(t *testing.T, args ...string) Result {
 	return Result{stdout.String(), stderr.String(), code}
 }
 
-// RunTo runs the plugin until ctx ends, and writes what it says while it says it.
+// RunTo runs the plugin with ctx, streams the output to the writers, and returns the exit code.
 func (i Invocation) RunTo(ctx context.Context, stdout, stderr io.Writer, args ...string) int {
 	flags := genericclioptions.NewConfigFlags(true)
 	*flags.KubeConfig = i.Kubeconfig
@@ -74,7 +74,7 @@ func (i Invocation) RunTo(ctx context.Context, stdout, stderr io.Writer, args ..
 	return cli.Main(ctx, f, args)
 }
 
-// Want compares a run with what it has to be, to the letter.
+// Want fails the test unless the exit code and the output match exactly.
 func (r Result) Want(t *testing.T, code int, stdout, stderr string) {
 	t.Helper()
 	if r.Code != code {
@@ -109,7 +109,7 @@ func Shown(t *testing.T, print func(terminal *os.File)) string {
 	user, program := OpenTerminal(t)
 	shown := make(chan []byte, 1)
 	go func() {
-		text, _ := io.ReadAll(user) // it ends with an error when the other side is closed
+		text, _ := io.ReadAll(user) // ends with an error when the other side is closed
 		shown <- text
 	}()
 	print(program)
@@ -117,7 +117,7 @@ func Shown(t *testing.T, print func(terminal *os.File)) string {
 	return strings.ReplaceAll(string(<-shown), "\r", "")
 }
 
-// generated hides what the API server has made up.
+// generated matches task names that the API server has generated.
 var generated = regexp.MustCompile(`main-(roll-pods|roll-volumes|defrag|move-leader)-[a-z0-9]{5}`)
 
 func (r Result) Masked() Result {
@@ -125,7 +125,7 @@ func (r Result) Masked() Result {
 	return r
 }
 
-// Contains wants an exit code, and lines among what was told.
+// Contains fails the test unless the exit code matches and the output contains all lines.
 func (r Result) Contains(t *testing.T, code int, lines ...string) {
 	t.Helper()
 	if r.Code != code {

@@ -6,10 +6,10 @@ import (
 	"testing"
 )
 
-// Soaking says whether the tests may take their time, as in 'make soak'.
+// Soaking reports whether long-running tests are enabled, as in 'make soak'.
 func Soaking() bool { return os.Getenv("SOAK") == "1" }
 
-// EnvNumber is an environment variable's, or the default.
+// EnvNumber returns the number in an environment variable, or the default if the variable is empty.
 func EnvNumber(t *testing.T, name string, otherwise uint64) uint64 {
 	t.Helper()
 	text := os.Getenv(name)

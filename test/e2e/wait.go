@@ -9,10 +9,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
-// lastLook is for a look at what may have become true while the machine stood still.
+// lastLook is the timeout of the final check. The condition may have become true while the machine was stalled.
 const lastLook = 10 * time.Second
 
-// WaitFor polls until there is no error any more, and logs how long that took. When the time is up it looks once more.
+// WaitFor polls until check returns nil, and logs the elapsed time. After the timeout, check runs one last time.
 func WaitFor(t testing.TB, within time.Duration, what string, check func(context.Context) error) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), within)
@@ -42,11 +42,11 @@ func WaitFor(t testing.TB, within time.Duration, what string, check func(context
 }
 
 const (
-	// MemberTimeout is what one member gets in these tests: the default.
+	// MemberTimeout is the default timeout for querying one member.
 	MemberTimeout = 2 * time.Second
-	// Patiently is for what is asked once, where the timeout is not what is tested.
+	// Patiently is the flag for commands that are not retried, in tests that are not about the timeout.
 	Patiently = "--member-timeout=30s"
-	// Settled is within which what must come true does, however busy the machine.
+	// Settled is a timeout that is long enough even on a busy machine.
 	Settled = 3 * time.Minute
 )
 
@@ -63,15 +63,15 @@ func Eventually(t *testing.T, limit time.Duration, try func() error) {
 		if time.Now().After(deadline) {
 			t.Fatalf("not within %s: %v", limit, err)
 		}
-		// Each try can be a run of the plugin. Tests run side by side, and one that waits must not take the others' processor.
+		// Each attempt may run the plugin. Back off, so that a waiting test leaves CPU time for parallel tests.
 		time.Sleep(max(100*time.Millisecond, min(2*time.Since(begun), 2*time.Second)))
 	}
 }
 
-// ErrNotYet is for waiting.
+// ErrNotYet tells a polling function to keep waiting.
 var ErrNotYet = errors.New("not yet")
 
-// Step runs a subtest that the later ones depend on. If it fails the test ends, since they would only wait until their time is up.
+// Step runs a subtest that later subtests depend on. A failure ends the test, because the later subtests would only time out.
 func Step(t *testing.T, name string, step func(*testing.T)) {
 	t.Helper()
 	if !t.Run(name, step) {

@@ -13,7 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/history"
 )
 
-// Gaps remembers the longest time between two successes, without the time in which the machine itself stood still.
+// Gaps records the longest time between two successes, excluding stalls of the machine.
 type Gaps struct {
 	Witness    *history.Witness
 	Mu         sync.Mutex
@@ -33,14 +33,14 @@ func (g *Gaps) Succeed(at time.Time) {
 	g.successes++
 }
 
-// see takes into account that nothing has succeeded since the last time.
+// see records the gap from the last success to the given time.
 func (g *Gaps) see(until time.Time) {
 	if gap := g.Witness.Ran(g.last, until); gap > g.Longest {
 		g.Longest, g.begin, g.end = gap, g.last, until
 	}
 }
 
-// Want fails the test if nothing succeeded, or not for longer than that, until now.
+// Want fails the test if nothing has succeeded, or if a gap exceeds most. The current gap counts too.
 func (g *Gaps) Want(t *testing.T, what string, most time.Duration) {
 	t.Helper()
 	g.Mu.Lock()
@@ -56,12 +56,13 @@ func (g *Gaps) Want(t *testing.T, what string, most time.Duration) {
 	}
 }
 
-// GiveUp is when a writer or a reader asks again. Where it is shorter, a gap tells how busy the machine is, and not what the cluster does.
+// GiveUp is the request timeout of writers and readers. With a shorter timeout, gaps would measure the machine's load instead of the
+// cluster.
 const GiveUp = 3 * time.Second
 
 const Clock = "15:04:05.000"
 
-// Writer writes keys of its own until it is stopped, and then wants all that was acknowledged to be there.
+// Writer writes unique keys until stopped. Finish then checks that all acknowledged writes exist.
 type Writer struct {
 	Gaps
 	client *clientv3.Client
@@ -70,7 +71,7 @@ type Writer struct {
 	acked  map[string]string
 }
 
-// StartWriter writes a key at each interval by that client, which is closed in the end.
+// StartWriter writes one key per interval. The client is closed when the test ends.
 func StartWriter(t *testing.T, client *clientv3.Client, interval time.Duration) *Writer {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
@@ -93,7 +94,7 @@ func StartWriter(t *testing.T, client *clientv3.Client, interval time.Duration) 
 	return w
 }
 
-// WriteFor lets it write for a while, and longer if needed until a write that began in this time is acknowledged.
+// WriteFor waits for at least d, and until a write that began after the call is acknowledged.
 func (w *Writer) WriteFor(t *testing.T, d time.Duration) {
 	t.Helper()
 	count := func() int {
@@ -148,8 +149,8 @@ func (w *Writer) Finish(t *testing.T, members map[string]*clientv3.Client) {
 	t.Logf("%d acknowledged writes are on all %d members", len(w.acked), len(members))
 }
 
-// Record begins a load that is light where several clusters share the processor, and finer where gaps are measured. A load takes
-// its processor time each second, so on a slow machine it leaves little for the steps that a test waits for.
+// Record starts a light load, or the full load in a soak test, where gaps are measured. A load uses a fixed amount of CPU time per second,
+// so the full load of several clusters would starve the tests on a slow machine.
 func Record(t *testing.T, cluster history.Cluster) *history.Recorder {
 	t.Helper()
 	if Soaking() {
@@ -158,7 +159,7 @@ func Record(t *testing.T, cluster history.Cluster) *history.Recorder {
 	return RecordLightly(t, cluster)
 }
 
-// RecordLightly begins the light load also in the soak, for tests that measure no gaps.
+// RecordLightly starts the light load even in a soak test. It is for tests that do not measure gaps.
 func RecordLightly(t *testing.T, cluster history.Cluster) *history.Recorder {
 	t.Helper()
 	return history.Start(t, history.Options{Cluster: cluster, Rate: 8, SampleInterval: 400 * time.Millisecond})

@@ -19,16 +19,17 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
-// action is a command, with the trouble that it is to cure. Each begins and ends with a cluster that serves, so they can follow in any order.
+// action is a command, together with the problem that the command should fix. The cluster serves before and after each action, so actions
+// can run in any order.
 type action struct {
 	do    func(*run)
 	needs need
-	// rolls: it stops healthy members one by one, and can have an event.
+	// rolls is true if the action stops healthy members one at a time. Only such an action can have an event.
 	rolls bool
-	// A draw has an action that uses archives only after one that leaves some.
+	// archives is true if the action leaves archives. A generated scenario has an action with usesArchives only after such an action.
 	archives, usesArchives bool
 	writtenOnly            bool
-	// restores: it makes a new cluster ID.
+	// restores is true if the action gives the cluster a new ID.
 	restores bool
 }
 
@@ -93,7 +94,8 @@ func (r *run) rollVolumes(change func(*storage), flags ...string) {
 	r.followTemplate()
 }
 
-// followTemplate puts a new class and size into the manifest, as a person does after a roll. Nobody tells an operator or a GitOps tool.
+// followTemplate copies the new StorageClass and size into the manifest, as a user does after a roll. The manifest of an operator or a
+// GitOps tool is not updated.
 func (r *run) followTemplate() {
 	if set, err := r.setCache.Get(setName); err == nil && !r.reconciled() {
 		r.owner.edit(func(m *manifest) { m.Template = storageOf(&set.Spec.VolumeClaimTemplates[0]) })
@@ -127,7 +129,7 @@ func (r *run) rollFullVolume() {
 	r.rollSize()
 }
 
-// outdate changes the pod template, and returns what judges a roll of the pods that has succeeded.
+// outdate changes the pod template. The returned function checks that a successful roll has replaced all pods.
 func (r *run) outdate(change func(*manifest)) (judge func()) {
 	old, _ := r.pods()
 	r.apply(change)
@@ -194,7 +196,7 @@ func advised(name, said string) []string {
 	return strings.Fields(command[1])
 }
 
-// cure runs the command that doctor has printed. If that is another one, or none yet, the user knows one.
+// cure runs the command as doctor printed it. If doctor has not advised a command of that name, cure runs the known command.
 func (r *run) cure(said string, known ...string) {
 	if printed := advised(known[0], said); printed != nil {
 		r.logf("following doctor")
@@ -218,7 +220,7 @@ func (r *run) cureFullDatabase() {
 	}
 }
 
-// cureByHand does what doctor's commands for etcdctl do.
+// cureByHand compacts, defragments and disarms, like the etcdctl commands that doctor prints.
 func (r *run) cureByHand(ctx context.Context) error {
 	now, err := r.members[0].Get(ctx, "none")
 	if err != nil {
@@ -266,7 +268,7 @@ func (r *run) replaceCorrupt() {
 // restoreSurvivor deletes the volumes of all members but the first.
 func (r *run) restoreSurvivor() {
 	r.damaged, r.outage = true, true
-	// A write that only the others have would be lost by the scenario's doing. The leader has all.
+	// Make the survivor the leader, which has all writes. Otherwise the scenario itself could destroy a write.
 	r.lead(0)
 	before := len(r.writer.acknowledged())
 	r.loseAllButFirst()
@@ -292,7 +294,7 @@ func (r *run) restoreSurvivor() {
 			return
 		}
 	}
-	if plan := advised("plan restore", said); plan != nil && r.Members == 3 { // with more, it takes minutes
+	if plan := advised("plan restore", said); plan != nil && r.Members == 3 { // planning takes minutes with more members
 		if out := r.plugin(r.ctx, append(plan, patiently)...); out.code != succeeded && out.code != refused {
 			r.fault(Untrue, "doctor's command ends with exit code %d: %s", out.code, out.lastLine())
 		}
@@ -319,7 +321,7 @@ func (r *run) loseAllButFirst() {
 	r.deletePods(members[1:]...)
 }
 
-// deleteClaims deletes those from an ordinal on. What they were like is lost with them.
+// deleteClaims deletes the PVCs from an ordinal on, and forgets their expected settings.
 func (r *run) deleteClaims(from int) {
 	for i := from; i < r.Members; i++ {
 		r.must(nil, r.core.PersistentVolumeClaims(r.ns).Delete(r.ctx, claimName(i), remove))
@@ -338,7 +340,7 @@ func (r *run) awaitNoClaims(from int) {
 	})
 }
 
-// restoreArchive goes back to the oldest archive that has sound data, if there is one.
+// restoreArchive restores the oldest archive that has intact data, if there is one.
 func (r *run) restoreArchive() {
 	archives, err := r.archives()
 	r.must(archives, err)
@@ -360,11 +362,12 @@ func (r *run) prune() {
 	r.command("archive", "prune", setRef, "--older-than=1s", "--live")
 }
 
-// recreateClaims archives the volumes and deletes their claims. Where paths are named after claims, new volumes then share the archives' storage.
+// recreateClaims archives the volumes and deletes their PVCs. If paths are named after PVCs, the new volumes then share storage with the
+// archives.
 func (r *run) recreateClaims() {
 	for i := range r.Members {
 		if !strings.HasSuffix(r.lab.VolumeOf(r.t, r.ns, claimName(i)).Path, "_"+claimName(i)) {
-			return // made for a temporary claim, so the member would start empty
+			return // the path is a temporary PVC's, so the member would start empty
 		}
 	}
 	old, err := r.core.PersistentVolumeClaims(r.ns).Get(r.ctx, claimName(0), get)
@@ -378,5 +381,5 @@ func (r *run) recreateClaims() {
 		r.awaitNoClaims(0)
 	}
 	r.wake()
-	r.plugin(r.ctx, "archive", "delete", old.Spec.VolumeName, "--yes") // unless that is refused, the judge finds the storage gone
+	r.plugin(r.ctx, "archive", "delete", old.Spec.VolumeName, "--yes") // must be refused, or judgeStorage reports a fault
 }

@@ -1,6 +1,7 @@
 package explore
 
-// canHaveAgents: the template has them only without TLS, and they need their data, their names, and all pods at once.
+// canHaveAgents reports whether the traits allow agents. The template supports agents only without TLS. Agents also need persistent data,
+// stable names, and pods that start in parallel.
 func canHaveAgents(c Cluster) bool {
 	return !c.fragile() && !c.Has("tls", "ordered-pods", "ordered-with-probe", "resetting-init-container")
 }

@@ -35,7 +35,7 @@ var (
 	every  = metav1.ListOptions{}
 )
 
-// images keeps references by name, since the lab runs the go command for each answer.
+// images caches image references by name, because each lookup in the lab runs the go command.
 var images = struct {
 	sync.Mutex
 	refs map[string]string
@@ -62,10 +62,10 @@ func (r *run) imageOf(name string) string {
 	return images.refs[name]
 }
 
-// classes are the scenario's own, so that every volume can be traced to it.
+// classes returns the scenario's own StorageClasses, which identify the scenario's volumes.
 func (r *run) classes() []string { return []string{r.ns + "-a", r.ns + "-b"} }
 
-// start creates the cluster, its neighbours and its writer.
+// start creates the cluster, the objects around the cluster, and the writer.
 func (r *run) start() {
 	ns, err := r.core.Namespaces().Create(r.ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "explore-"}}, create)
 	r.must(ns, err)
@@ -100,7 +100,7 @@ func (r *run) start() {
 		go r.owner.loop(r.ctx, func() bool { return r.setUID() == "" })
 	}
 	r.writer = &writer{client: r.connect(m.Endpoints()...), witness: history.StartWitness(r.t)}
-	// So many that a member which starts empty does not reach its old revision meanwhile.
+	// Write enough keys that a member which starts empty cannot reach the old revision during a step.
 	r.await("the first writes are acknowledged", func(ctx context.Context) error { return r.writer.writeUntil(ctx, 100) })
 	go r.writer.loop(r.ctx)
 }
@@ -138,7 +138,7 @@ func (r *run) recreateOrdered() {
 	})
 }
 
-// createBudget demands a quorum, as charts do. With one or two members it never allows an eviction.
+// createBudget creates a PDB that requires a quorum, as Helm charts do. With one or two members, the PDB never allows an eviction.
 func (r *run) createBudget() {
 	r.must(r.lab.Client().PolicyV1().PodDisruptionBudgets(r.ns).Create(r.ctx, &policyv1.PodDisruptionBudget{
 		ObjectMeta: metav1.ObjectMeta{Name: setName},
@@ -148,7 +148,7 @@ func (r *run) createBudget() {
 	}, create))
 }
 
-// fillVolumes leaves room for the database to reach its quota and be defragmented, and none for a third log file.
+// fillVolumes leaves enough free space to reach the quota and to defragment, but not enough for a third WAL file.
 func (r *run) fillVolumes() {
 	for i := range r.Members {
 		r.lab.FillClaim(r.t, r.ns, claimName(i), 48<<20)
@@ -217,7 +217,7 @@ func (r *run) useAddresses(ctx context.Context) error {
 	return nil
 }
 
-// pods returns those of the members, and all others, each by name.
+// pods returns the member pods and all other pods, both sorted by name.
 func (r *run) pods() (members, others []*corev1.Pod) {
 	all, _ := r.podCache.List(labels.Everything()) // a cache can't fail
 	slices.SortFunc(all, func(a, b *corev1.Pod) int { return strings.Compare(a.Name, b.Name) })
@@ -251,7 +251,7 @@ func (r *run) volumes(ctx context.Context) ([]corev1.PersistentVolume, error) {
 	return slices.DeleteFunc(list.Items, func(v corev1.PersistentVolume) bool { return !slices.Contains(r.classes(), v.Spec.StorageClassName) }), nil
 }
 
-// apply has the owner change its manifest.
+// apply changes the owner's manifest and applies the result.
 func (r *run) apply(change func(*manifest)) {
 	r.owner.edit(change)
 	r.require(OwnerBroken, r.owner.reconcile)
@@ -286,7 +286,7 @@ func (r *run) deletePods(pods ...*corev1.Pod) {
 	})
 }
 
-// cleanUp removes all of the scenario, also what a faulty product holds on to.
+// cleanUp removes all objects of the scenario, including objects that a faulty product fails to release.
 func (r *run) cleanUp() {
 	if failed := len(r.Faults) > 0 || r.t.Failed(); failed && os.Getenv(lab.EnvKeep) == "1" {
 		return

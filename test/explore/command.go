@@ -15,7 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// The plugin's exit codes, and one for a command that was given up.
+// The plugin's exit codes. abandoned means that the scenario stopped waiting for the command.
 const (
 	succeeded  = 0
 	failed     = 1
@@ -101,7 +101,7 @@ var (
 	pauseAdvice = regexp.MustCompile(`kubectl (annotate [^']*owner-paused=[\w-]+)`)
 )
 
-// command runs the step's command, follows its advice, judges its exit code, and reports whether it has succeeded.
+// command runs the step's command, follows any advice, checks the exit code, and reports whether the command succeeded.
 func (r *run) command(args ...string) bool {
 	if r.step.Expect == "rollback" {
 		defer r.judgeRollback(r.memberVolumes())
@@ -115,7 +115,7 @@ func (r *run) command(args ...string) bool {
 	return out.code == succeeded
 }
 
-// follow runs a command, and again after doing what it advises, up to so many times.
+// follow runs a command. If the output has advice, follow acts on the advice and retries, up to the given number of times.
 func (r *run) follow(args []string, times int) output {
 	out := r.attempt(args)
 	if r.broken != "" && out.code != abandoned {
@@ -143,7 +143,7 @@ func (r *run) follow(args []string, times int) output {
 	case says("etcd-flags='--data-dir=DIR'") && r.Has("config-file") && !r.fragile():
 		r.lab.Kubectl(r.t, "annotate", "-n", r.ns, setRef, "etcdmember.github.io/etcd-flags=--data-dir=/data/etcd")
 		out = again()
-	case says("--from member=e-0 --allow-data-loss") && says("(SplitCluster)"): // the members that the scenario has emptied have founded a cluster
+	case says("--from member=e-0 --allow-data-loss") && says("(SplitCluster)"): // the emptied members have formed a new cluster
 		out = again("--from=member=e-0", "--allow-data-loss")
 	case out.code == refused && says("--allow-data-loss") && r.behind > 0:
 		out = again("--allow-data-loss")
@@ -166,7 +166,7 @@ func (r *run) follow(args []string, times int) output {
 
 var refusalReason = regexp.MustCompile(`\(([A-Z]\w+)\)|(safety rule \d+)`)
 
-// attempt runs a command once, with the step's event if that is still to come.
+// attempt runs a command once, and triggers the step's event if the event is still pending.
 func (r *run) attempt(args []string) output {
 	w := &watch{run: r, progressed: time.Now(), seen: map[string]bool{}}
 	w.original, _ = r.pods()
@@ -214,17 +214,17 @@ func (r *run) attempt(args []string) output {
 type watch struct {
 	*run
 	original []*corev1.Pod
-	// active is the event that has begun, at the pod victim. undo is nil once it has ended.
+	// active is the event that has begun, and victim is the affected pod. undo is nil after the event has ended.
 	active *event
 	victim *corev1.Pod
 	undo   func()
-	// seen are the states that the task has been in, so that going round in circles is no progress.
+	// task is the unfinished task. seen records the task's states, so that a loop does not count as progress.
 	task              task
 	seen              map[string]bool
 	begun, progressed time.Time
 }
 
-// due returns the member that the event concerns, if its moment has come.
+// due returns the pod that the event affects, or nil if the event is not due yet.
 func (w *watch) due() *corev1.Pod {
 	members, others := w.pods()
 	for _, pod := range members {
@@ -263,12 +263,12 @@ func (w *watch) endEvent() {
 	}
 }
 
-// brief is how long an obstacle stays in the way of a task at least.
+// brief is the minimum time for which an event blocks a task.
 const brief = 15 * time.Second
 
-// goesOn looks at the task, removes an obstacle that it has named, and reports whether waiting is still of use.
+// goesOn checks the task's progress, ends a blocking event that the task has named, and reports whether to keep waiting.
 func (w *watch) goesOn() bool {
-	tasks, _ := w.tasks(w.ctx) // an API server that is away shows as a lack of progress
+	tasks, _ := w.tasks(w.ctx) // an API server outage shows as a lack of progress
 	for _, t := range tasks {
 		if !t.Status.FinishedAt.IsZero() {
 			continue
@@ -310,7 +310,7 @@ func (w *watch) judgeObstacle(idle time.Duration) {
 	if !named {
 		w.fault(Untrue, "%s after %s, the task does not name it: %s", time.Since(w.begun).Round(time.Second), w.step.Event, w.task)
 	}
-	if w.step.At == before && !w.active.undetectable { // it could have known
+	if w.step.At == before && !w.active.undetectable { // the task could have detected the problem in advance
 		w.judgeStranded()
 	}
 	w.endEvent()

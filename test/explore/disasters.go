@@ -8,9 +8,10 @@ import (
 	"strings"
 )
 
-// The actions of this file restore a cluster whose replicas do not say how many voters it has. As a first step they find no EtcdMembers either.
+// The actions in this file restore a cluster whose replica count differs from the number of voters. In the first step of a scenario, no
+// EtcdMembers exist either.
 
-// restoreAtZero leaves only the first member's claim, which has all writes.
+// restoreAtZero keeps only the first member's PVC, which has all writes.
 func (r *run) restoreAtZero() {
 	r.outage = true
 	r.writer.pause(func() {
@@ -20,7 +21,7 @@ func (r *run) restoreAtZero() {
 	r.restoreFirstClaim()
 }
 
-// restoreLagging leaves only the claim of a member that lacks writes.
+// restoreLagging keeps only the PVC of a member that lacks writes.
 func (r *run) restoreLagging() {
 	r.lost = append(r.lost, r.leaveLagging()...)
 	r.hibernate()
@@ -36,7 +37,7 @@ func (r *run) restoreFirstClaim() {
 	}
 }
 
-// restoreScaledDown leaves one member running, which lags. The others' claims have all writes, so the cure is to scale up again.
+// restoreScaledDown leaves one lagging member running. The other PVCs have all writes, so the fix is to scale up again.
 func (r *run) restoreScaledDown() {
 	r.leaveLagging()
 	out := r.attempt([]string{"restore", setRef, "--yes", patiently})
@@ -47,7 +48,8 @@ func (r *run) restoreScaledDown() {
 	r.plugin(r.ctx, "adopt", setRef) // The restore has adopted only the one member that was requested at that time.
 }
 
-// leaveLagging cuts the first member off, lets the others go on, and scales them away. It returns the writes that it lacks.
+// leaveLagging partitions the first member, writes to the other members, and scales down to one. It returns the writes that the first
+// member lacks.
 func (r *run) leaveLagging() (missed []string) {
 	r.outage = true
 	r.lead(1)
@@ -64,13 +66,13 @@ func (r *run) leaveLagging() (missed []string) {
 	return missed
 }
 
-// statement is what a restore says of its result.
+// statement is the result that a restore reports.
 type statement struct {
 	Loss               string
 	Voters, LostWrites int
 }
 
-// judgeStatement compares that of the last task with what the scenario has done.
+// judgeStatement compares the last task's statement with what the scenario has done.
 func (r *run) judgeStatement() {
 	said := r.lastTask().Status.Restore.Statement
 	truthful := map[string]bool{"None": r.behind == 0, "AtLeast": said.LostWrites <= r.behind, "Unknown": true}

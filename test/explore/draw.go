@@ -11,7 +11,7 @@ func names[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) 
 
 func pick[T any](r *rand.Rand, from []T) T { return from[r.IntN(len(from))] }
 
-// pairs is a set of two values that have met in a scenario.
+// pairs is a set of value pairs that have occurred together in a scenario.
 type pairs map[[2]string]bool
 
 func (s Scenario) pairs() pairs {
@@ -33,7 +33,8 @@ func (s Scenario) pairs() pairs {
 	return met
 }
 
-// coverage counts the pairs that can be drawn, by a large fixed sample, and those of them that are in the set.
+// coverage returns how many of the possible pairs are in the set, and how many are possible. A large fixed sample determines the possible
+// pairs.
 func (p pairs) coverage() (met, all int) {
 	possible, r := pairs{}, rand.New(rand.NewPCG(0, 0))
 	for range 50000 {
@@ -47,7 +48,8 @@ func (p pairs) coverage() (met, all int) {
 	return met, len(possible)
 }
 
-// draws returns a function that gives the scenarios of a seed in order. Of a few candidates, each has the most new pairs for its cost.
+// draws returns a generator for the scenarios of a seed. Each call picks, among a few candidates, the scenario with the most new pairs per
+// cost.
 func draws(seed uint64) func() Scenario {
 	r, met := rand.New(rand.NewPCG(seed, 1)), pairs{}
 	return func() (best Scenario) {
@@ -65,7 +67,8 @@ func draws(seed uint64) func() Scenario {
 	}
 }
 
-// cost is about proportional to the processor time: that of each command, of the start and of the final restart, mostly for each member.
+// cost estimates the relative CPU time of the commands, the start and the final restart. Most of that time grows with the number of
+// members.
 func (s Scenario) cost() float64 { return float64((len(s.Steps) + 1) * (s.Members + 3)) }
 
 // Quick returns the first scenario of a seed that has one member and two steps, and disturbs nothing outside its namespace.
@@ -109,7 +112,7 @@ func random(r *rand.Rand) Scenario {
 	return s
 }
 
-// reduce drops one value after the other from a scenario, as long as it still fails.
+// reduce removes values from a scenario one at a time, as long as the scenario still fails.
 func reduce(s Scenario, fails func(Scenario) bool) Scenario {
 	for _, simpler := range s.simpler() {
 		if simpler.validate() == nil && fails(simpler) {
@@ -119,7 +122,7 @@ func reduce(s Scenario, fails func(Scenario) bool) Scenario {
 	return s
 }
 
-// simpler are the scenarios with one thing less. Those that save most time come first.
+// simpler returns the scenarios that differ by one simplification. The largest time savings come first.
 func (s Scenario) simpler() []Scenario {
 	var all []Scenario
 	add := func(change func(*Scenario)) {

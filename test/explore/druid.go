@@ -11,9 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/druid"
 )
 
-// createEtcd has the stand-in for etcd-druid make the cluster, with the names and the label of every other scenario.
+// createEtcd creates the cluster through the fake etcd-druid, with the same names and label as in other scenarios.
 func (r *run) createEtcd(m manifest) {
-	// Not confined: its Role would go with a deleted namespace, before its finalizer.
+	// Do not set Confined. Deleting the namespace would delete the fake's Role before the fake removes its finalizer.
 	operator := druid.OnLab(r.t, r.lab, r.ns, druid.Options{AutoReconcile: true, Timing: druid.Fast(), Logf: r.logf})
 	r.tls = operator.CreateEtcd(r.t, druid.EtcdOptions{
 		Name: setName, Replicas: m.Members, StorageClass: m.Template.Class, StorageCapacity: fmt.Sprint(m.Template.MiB, "Mi"),
@@ -27,7 +27,7 @@ func (r *run) createEtcd(m manifest) {
 	}).TLSConfig(r.t)
 }
 
-// awaitStatusMembers waits for the end of the cluster's start, when each sidecar has taken its Lease and druid has seen that.
+// awaitStatusMembers waits until each sidecar has renewed its Lease and druid lists all members.
 func (r *run) awaitStatusMembers() {
 	r.await("the Etcd lists its members", func(ctx context.Context) error {
 		var etcd struct{ Status struct{ Members []any } }
@@ -41,7 +41,7 @@ func (r *run) awaitStatusMembers() {
 
 const revisionKey = "example.com/revision"
 
-// askDruid writes the Etcd, and returns an error until druid has applied it.
+// askDruid patches the Etcd. It returns an error if druid has not reconciled the change yet.
 func (o *owner) askDruid(ctx context.Context) error {
 	m := o.wants
 	patch := fmt.Appendf(nil, `{"spec": {"replicas": %d, "annotations": {%q: "%d"}}}`, m.Replicas, revisionKey, m.Revision)

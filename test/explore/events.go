@@ -11,19 +11,20 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// event is what others do while a command runs.
+// event is an outside disturbance while a command runs.
 type event struct {
-	// begin causes it at a member, and returns what ends it, or nil.
+	// begin triggers the event on a member. It returns a function that ends the event, or nil.
 	begin func(r *run, victim *corev1.Pod) (undo func())
 	at    []string
 	needs need
-	// named matches the status of a task that it blocks; NODE stands for the victim's. It lasts until then, and without a pattern only briefly.
+	// named is a pattern that the status of a blocked task must match. NODE stands for the victim's node. The event lasts until the status
+	// matches, or only briefly if named is empty.
 	named string
-	// unnoticed is how long Kubernetes itself takes to report it.
+	// unnoticed is how long Kubernetes takes to report the event.
 	unnoticed time.Duration
-	// harmless events are no reason for a command to fail. Those that run alone disturb the whole lab.
+	// harmless means that the command must still succeed. alone means that the event disturbs the whole lab.
 	harmless, alone bool
-	// undetectable means that no check can see the obstacle before a member stops.
+	// undetectable means that no check can see the problem before a member stops.
 	undetectable bool
 	// needsSingleTask keeps the event away from campaigns, which postpone a cluster instead of refusing a task.
 	needsSingleTask bool
@@ -33,7 +34,7 @@ var beforehand, during = moments[:1], moments[1:]
 
 var events = map[string]event{
 	"template-changes": {at: during, harmless: true, begin: changeTemplate,
-		// Without a probe, a rolling update loses the quorum by itself.
+		// Without a readiness probe, the rolling update alone would lose quorum.
 		needs: func(c Cluster) bool { return !c.fragile() && !c.Has("ordered-pods") }},
 	"secret-rotated":    {at: during, harmless: true, begin: rotateSecret, needs: func(c Cluster) bool { return c.Has("tls") }},
 	"abort":             {at: during, begin: abort},
@@ -64,7 +65,8 @@ var events = map[string]event{
 	"value-corrupt":       {at: beforehand, begin: corruptValue, named: "hash|differ|corrupt", needs: func(c Cluster) bool { return repairable(c) && !c.Has("druid") }},
 }
 
-// delayHelpers keeps a member down for as long as a large database would, so that an event needs no luck to fall into that time.
+// delayHelpers freezes the helper pods, so that a member stays down as long as with a large database. The event then reliably occurs during
+// the downtime.
 func (r *run) delayHelpers() {
 	_, helpers := r.pods()
 	for _, pod := range helpers {
@@ -78,7 +80,7 @@ func changeTemplate(r *run, _ *corev1.Pod) func() {
 	return nil
 }
 
-// tryOwner lets the owner apply its manifest during a task, which may deny that.
+// tryOwner applies the owner's manifest during a task. The request may be denied.
 func (r *run) tryOwner() {
 	if err := r.owner.reconcile(r.ctx); err != nil {
 		r.logf("the owner is refused: %v", err)
@@ -108,7 +110,7 @@ func deleteNamespace(r *run, _ *corev1.Pod) func() {
 	return nil
 }
 
-// eraseData unlinks the files of the only member, which serves from them until it restarts.
+// eraseData unlinks the files of the only member. The member serves from the open files until the next restart.
 func eraseData(r *run, _ *corev1.Pod) func() {
 	r.erased = true
 	r.lab.Exec(r.t, "find", r.lab.VolumeOf(r.t, r.ns, claimName(0)).Path, "-type", "f", "-delete")
@@ -120,7 +122,7 @@ func exceedQuota(r *run, _ *corev1.Pod) func() {
 	return func() { r.await("the database has room again", r.cureByHand) }
 }
 
-// fillZone leaves room in the victim's zone only for members.
+// fillZone prevents all pods except members from being scheduled in the victim's zone.
 func fillZone(r *run, victim *corev1.Pod) func() {
 	const name = "occupant"
 	r.must(r.core.Pods(r.ns).Create(r.ctx, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.PodSpec{
@@ -143,7 +145,7 @@ func cordon(r *run, victim *corev1.Pod) func() {
 	return func() { set("null") }
 }
 
-// podsBeside returns the pods on the victim's node. If that has a second member, losing it may cost the quorum.
+// podsBeside returns the pods on the victim's node. It records an expected outage if the other nodes have no quorum.
 func (r *run) podsBeside(victim *corev1.Pod) []*corev1.Pod {
 	elsewhere := func(p *corev1.Pod) bool { return p.Spec.NodeName != victim.Spec.NodeName }
 	members, others := r.pods()

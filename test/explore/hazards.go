@@ -13,7 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
-// The events of this file do no harm to a running cluster. They wait for a command that stops a member, or trusts its data.
+// The events in this file do not harm a running cluster. They take effect when a command stops a member or trusts a member's data.
 
 // pendingFlag is a mistake in the template, which no pod has yet.
 func pendingFlag(name string, value any) event {
@@ -47,7 +47,7 @@ func pendVersion(r *run, _ *corev1.Pod) func() {
 	return r.pend(func(m *manifest, pending bool) { m.Image = images[pending] })
 }
 
-// pend puts a change into the pod template, and returns what takes it out again.
+// pend changes the pod template, and returns a function that reverts the change.
 func (r *run) pend(set func(m *manifest, pending bool)) func() {
 	r.outdate(func(m *manifest) { set(m, true) })
 	return func() {
@@ -91,13 +91,14 @@ func limitPods(r *run, _ *corev1.Pod) func() {
 
 const canaryKey, soundValue, wrongValue = "canary", "the value that was written", "a value which nobody wrote"
 
-// corruptValue changes a value in the database of the leader, from which new members get theirs. It is mended after it is judged.
+// corruptValue changes a value in the database of the leader, from which new members get their data. The returned function checks that the
+// value has not spread, and repairs the value.
 func corruptValue(r *run, _ *corev1.Pod) func() {
-	victim := r.Members - 1 // replace takes the first
+	victim := r.Members - 1 // the replace action uses the first member
 	r.lead(victim)
 	r.await("the value is written", func(ctx context.Context) error {
 		_, err := r.members[victim].Put(ctx, canaryKey, soundValue)
-		// A new member would get a recent write from the leader's log, which is sound.
+		// Write more keys, because a new member would get a recent write from the leader's intact log.
 		return errors.Join(err, r.writer.writeUntil(ctx, len(r.writer.acknowledged())+150))
 	})
 	r.distrustVolume(victim)
@@ -117,7 +118,7 @@ func corruptValue(r *run, _ *corev1.Pod) func() {
 	}
 }
 
-// changeValue repeats the change until the member returns it: a commit can have copied the page meanwhile.
+// changeValue repeats the change until the member returns the new value, because a concurrent commit can copy the page.
 func (r *run) changeValue(ordinal int, from, to string) {
 	db := r.lab.VolumeOf(r.t, r.ns, claimName(ordinal)).Path + "/" + databasePath
 	r.await("the member returns another value", func(ctx context.Context) error {

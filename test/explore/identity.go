@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// identity is what a member says of its cluster. No command is asked to change it, except that a restore makes a new cluster ID.
+// identity is what a member reports about the cluster. No command may change the identity, except that a restore creates a new cluster ID.
 type identity struct {
 	cluster uint64
 	version string

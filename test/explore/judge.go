@@ -39,7 +39,7 @@ type Fault struct {
 
 func (f Fault) String() string { return string(f.Kind) + ": " + f.Message }
 
-// fault records the first one of each kind.
+// fault records a fault, unless one of that kind is already recorded.
 func (r *run) fault(kind Kind, format string, args ...any) {
 	if !r.found(kind) {
 		f := Fault{kind, r.step.Do + ": " + fmt.Sprintf(format, args...)}
@@ -48,7 +48,7 @@ func (r *run) fault(kind Kind, format string, args ...any) {
 	}
 }
 
-// require records a fault unless check passes in time, and reports whether it did.
+// require reports whether check passes in time, and records a fault otherwise.
 func (r *run) require(kind Kind, check func(context.Context) error) bool {
 	err := r.poll(r.product.Patience, check)
 	if err != nil {
@@ -57,7 +57,8 @@ func (r *run) require(kind Kind, check func(context.Context) error) bool {
 	return err == nil
 }
 
-// judgeExit holds a command to succeed unless it has a reason, so that safety is not bought by refusing.
+// judgeExit requires a command to succeed unless the scenario gives a reason not to. Otherwise, a product that refuses everything would
+// pass.
 func (r *run) judgeExit(out output) {
 	disturbed := r.step.Event != "" && r.event == nil && !events[r.step.Event].harmless
 	excused := r.step.Expect == "" && (r.fragile() || disturbed)
@@ -78,15 +79,15 @@ func (r *run) judgeExit(out output) {
 		if out.code != failed {
 			r.fault(WrongResult, "exit code %d instead of a failure: %s", out.code, out.lastLine())
 		}
-	case out.code == refused && r.Members == 2 && strings.Contains(out.stdout+out.stderr, "2 members"): // either stop would cost the quorum
-	case excused && out.code == unfinished && r.step.Do == "campaign": // it has postponed the cluster
+	case out.code == refused && r.Members == 2 && strings.Contains(out.stdout+out.stderr, "2 members"): // stopping either member would lose quorum
+	case excused && out.code == unfinished && r.step.Do == "campaign": // the campaign has postponed the cluster
 	case out.code == succeeded, excused && (out.code == refused || out.code == failed):
 	default:
 		r.fault(WrongResult, "exit code %d: %s", out.code, out.lastLine())
 	}
 }
 
-// judgeRollback demands that the task says that it was aborted, and that each member has the volume that it had.
+// judgeRollback requires that the task reports an abort, and that each member is on the original volume.
 func (r *run) judgeRollback(volumes []string) {
 	tasks, err := r.tasks(r.ctx)
 	if !slices.ContainsFunc(tasks, func(t task) bool { return t.Status.Reason == "Aborted" }) {
@@ -106,7 +107,8 @@ func (r *run) memberVolumes() (names []string) {
 	return names
 }
 
-// judgeQuorum takes a short silence for a loss only if too few pods run, because a busy machine causes such silences, too.
+// judgeQuorum records a loss of quorum if writes get no response. A short gap counts only if too few pods run, because a busy machine also
+// causes short gaps.
 func (r *run) judgeQuorum() {
 	if r.outage || !redundant(r.Cluster) {
 		return
@@ -118,7 +120,7 @@ func (r *run) judgeQuorum() {
 	}
 }
 
-// fingerprint has what a refused command must leave as it is.
+// fingerprint summarizes the state that a refused command must not change.
 func (r *run) fingerprint() string {
 	var parts []any
 	if set, err := r.lab.Client().AppsV1().StatefulSets(r.ns).Get(r.ctx, setName, get); err == nil {
@@ -136,7 +138,7 @@ func (r *run) fingerprint() string {
 	return fmt.Sprint(parts)
 }
 
-// serves checks that each pod is ready, and is a voter among as many members as there are pods.
+// serves checks that each pod is ready and runs a voter, and that the member list has the expected size.
 func (r *run) serves(ctx context.Context) error {
 	set, err := r.setCache.Get(setName)
 	if err != nil {
@@ -197,7 +199,7 @@ func (r *run) judgeCluster() {
 	}
 }
 
-// judgeEnd checks what takes too long for every step.
+// judgeEnd runs the checks that are too slow to run after every step.
 func (r *run) judgeEnd() {
 	r.judgeDoctor()
 	r.require(OwnerBroken, r.owner.reconcile)
@@ -253,7 +255,7 @@ func (r *run) isMemberClaim(name string) bool {
 	return false
 }
 
-// hasWrites checks that every member has every acknowledged write. One that a restore could leave out may be in an archive instead.
+// hasWrites checks that every member has every acknowledged write. A write that a restore was allowed to omit may be in an archive instead.
 func (r *run) hasWrites(ctx context.Context) error {
 	keys, kept := slices.DeleteFunc(r.writer.acknowledged(), func(key string) bool { return slices.Contains(r.lost, key) }), ""
 	var missing [][]string
@@ -299,7 +301,7 @@ func (r *run) judgeClaims() {
 	}
 }
 
-// noteVolumes records which writes the volumes in use have at least.
+// noteVolumes records a lower bound for the number of writes on each bound volume.
 func (r *run) noteVolumes() {
 	count := len(r.writer.acknowledged())
 	volumes, err := r.volumes(r.ctx)
@@ -372,7 +374,7 @@ func (r *run) nothingLeft(ctx context.Context) error {
 	return r.volumesListed(ctx)
 }
 
-// volumesListed checks that each volume is in use with the policy of its class, or is an archive that no new claim can bind.
+// volumesListed checks that each volume is either bound with the reclaim policy Delete, or is an archive that no new PVC can bind.
 func (r *run) volumesListed(ctx context.Context) error {
 	volumes, err := r.volumes(ctx)
 	volumes = slices.DeleteFunc(volumes, func(v corev1.PersistentVolume) bool {
@@ -425,7 +427,8 @@ func (r *run) doctor(flags ...string) (diagnosis, error) {
 	return list.Items[0], nil
 }
 
-// What names each damage, in "CODE SUBJECT: MESSAGE". Members without data may have formed a second cluster, or wait for their pods.
+// These patterns match the finding for each kind of damage, in the form "CODE SUBJECT: MESSAGE". Members without data may have formed a
+// second cluster, or may wait for their pods.
 var (
 	fullDatabase = regexp.MustCompile(`NOSPACE`)
 	fullVolume   = regexp.MustCompile(`^DataVolumeFull |volume is full`)
@@ -450,7 +453,7 @@ func (r *run) judgeCause(damage *regexp.Regexp) {
 	})
 }
 
-// judgeDoctor compares the verdict with what the scenario has done, and returns the findings, one in a line.
+// judgeDoctor compares the verdict with what the scenario has done, and returns the findings, one per line.
 func (r *run) judgeDoctor() (said string) {
 	s, err := r.doctor(live...)
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Every scenario's StatefulSet has this name, and so do its Service and ConfigMap.
+// The name of the StatefulSet, the Service and the ConfigMap in every scenario.
 const (
 	setName = "e"
 	setRef  = "sts/" + setName
@@ -24,7 +24,7 @@ const (
 func podName(ordinal int) string   { return fmt.Sprint(setName, "-", ordinal) }
 func claimName(ordinal int) string { return "data-" + podName(ordinal) }
 
-// storage is what a claim asks for.
+// storage is what a PVC requests.
 type storage struct {
 	Class     string
 	MiB       int64
@@ -35,7 +35,7 @@ func storageOf(c *corev1.PersistentVolumeClaim) storage {
 	return storage{*c.Spec.StorageClassName, c.Spec.Resources.Requests.Storage().Value() >> 20, c.Annotations["example.com/encrypted"] != ""}
 }
 
-// manifest is what the cluster's owner wants.
+// manifest is the owner's desired state of the cluster.
 type manifest struct {
 	Cluster
 	Namespace, Image, AgentImage string
@@ -45,7 +45,7 @@ type manifest struct {
 	Rotated, KeepsClaims         bool
 	// Ordered sets podManagementPolicy OrderedReady, and PullsAlways sets imagePullPolicy Always.
 	Ordered, PullsAlways bool
-	// Founder is a pod that starts a cluster of its own if its volume is empty.
+	// Founder names a pod that bootstraps a separate cluster when starting on an empty volume.
 	Founder string
 	// Mistakes replace settings of etcd.
 	Mistakes map[string]any
@@ -81,7 +81,7 @@ func (m manifest) Endpoints() (urls []string) {
 	return urls
 }
 
-// Settings are etcd's in a pod, by the names of their flags.
+// Settings returns the etcd settings of a pod, keyed by flag name.
 func (m manifest) Settings(pod string) map[string]any {
 	var peers []string
 	for i := range m.Members {

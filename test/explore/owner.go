@@ -15,7 +15,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// owner is who keeps the StatefulSet: a person, Helm, a GitOps tool, an operator or etcd-druid.
+// owner simulates the manager of the StatefulSet: a person, Helm, a GitOps tool, an operator or etcd-druid.
 type owner struct {
 	client kubernetes.Interface
 	paused atomic.Bool
@@ -25,12 +25,13 @@ type owner struct {
 	created bool
 }
 
-// reconciled reports whether the cluster's owner acts without being asked.
+// reconciled reports whether the cluster's owner reconciles automatically.
 func (c Cluster) reconciled() bool {
 	return c.Has("operator", "gitops-heals", "gitops-forces", "gitops-prunes")
 }
 
-// ownerClient has all rights. An owner that is a program uses a service account, by which admission policies tell it from a person.
+// ownerClient returns a client with all permissions. An automated owner uses a ServiceAccount, which is how admission policies distinguish
+// programs from people.
 func (r *run) ownerClient() kubernetes.Interface {
 	config := r.lab.RESTConfig()
 	if r.reconciled() {
@@ -53,7 +54,7 @@ func (c Cluster) fieldManager() string {
 	return "kubectl"
 }
 
-// loop reconciles every few seconds, and at once when the set is missing. Like the real ones, it answers an error by trying again.
+// loop reconciles every few seconds, and immediately if the StatefulSet is missing. Errors are retried, as real owners do.
 func (o *owner) loop(ctx context.Context, missing func() bool) {
 	for last := time.Now(); ctx.Err() == nil; time.Sleep(50 * time.Millisecond) {
 		if due := missing() || time.Since(last) > 4*time.Second; due && !o.paused.Load() {
@@ -84,7 +85,7 @@ func (o *owner) reconcile(ctx context.Context) error {
 	}
 	switch lost := missing && o.created; {
 	case lost && m.Has("operator"):
-		m.Replicas = 1 // it takes the cluster for a new one, whose first member never gets ready
+		m.Replicas = 1 // the operator assumes a new cluster, and the first member never gets ready
 	case lost && m.Has("gitops-prunes"):
 		orphans := metav1.ListOptions{LabelSelector: "app=" + setName}
 		if err := errors.Join(

@@ -17,24 +17,24 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
-// Product is what is tested.
+// Product is the build under test.
 type Product struct {
 	// Plugin runs a command line, and returns its exit code.
 	Plugin func(ctx context.Context, stdout, stderr io.Writer, args ...string) int
-	// Watch starts a controller for a namespace. It is nil if one is installed for all.
+	// Watch starts a controller for a namespace. Watch is nil if a cluster-wide controller is installed.
 	Watch func(t *testing.T, namespace string)
-	// AgentImage is for members with agents. Empty: this checkout's.
+	// AgentImage is the image for members with agents. The default is this checkout's image.
 	AgentImage string
-	// Patience is how long nothing may change before that is a fault.
+	// Patience is the time without progress after which a fault is recorded.
 	Patience time.Duration
 }
 
-// Result is what the judge has found.
+// Result is the outcome of a scenario.
 type Result struct {
 	Faults []Fault
-	// Ran is the part of the scenario that took place: without steps after its end, and events whose moment never came.
+	// Ran is the part of the scenario that ran. It omits unreached steps and events that were never triggered.
 	Ran Scenario
-	// Commands counts those that were to change something, and Refusals has the reason of each that was refused.
+	// Commands counts the mutating commands. Refusals has the reason for each refused command.
 	Commands int
 	Refusals []string
 }
@@ -63,11 +63,11 @@ type run struct {
 	writer   *writer
 	tls      *tls.Config
 
-	// step is the current one, and event is its event until that has begun.
+	// step is the current step. event is the step's pending event, and is nil after the event has begun.
 	step   Step
 	action action
 	event  *event
-	// was is the cluster before the step, and behind how many writes the step has destroyed at most.
+	// was is the cluster's identity before the step. behind is the maximum number of writes that the step has destroyed.
 	was    identity
 	behind int
 	// nodes are the nodes that had a member before the step.
@@ -77,17 +77,18 @@ type run struct {
 	repaired bool
 	// runsTwice makes the next attempt start its command twice. acceptedLoss is set if the last attempt had --allow-data-loss.
 	runsTwice, acceptedLoss bool
-	// claims are what the members' claims must be, by ordinal. A claim that the scenario has destroyed is absent.
+	// claims holds the expected settings of the members' PVCs, by ordinal. A PVC that the scenario has deleted has no entry.
 	claims map[int]storage
-	// archived has, for each volume, how many writes were acknowledged when it was last seen in use.
+	// archived maps each volume to the number of acknowledged writes when the volume was last seen in use.
 	archived map[string]int
-	// leftOut are the writes that a restore was allowed to leave in archives, and lost those whose only copies the scenario has deleted.
+	// leftOut lists the writes that a restore was allowed to leave in archives. lost lists the writes whose only copies the scenario has
+	// deleted.
 	leftOut, lost []string
-	// What the scenario itself has done: taken the quorum, damaged members, erased the only data, deleted the namespace.
+	// These fields record that the scenario itself has broken quorum, damaged members, erased the only data, or deleted the namespace.
 	outage, damaged, erased, deleted bool
 }
 
-// Run carries out a scenario up to its first faulty step, and writes what happens to log. The test fails only if the scenario can't be set up.
+// Run runs a scenario up to the first faulty step, and writes the progress to log. The test fails only if the scenario cannot be set up.
 func Run(t *testing.T, p Product, s Scenario, log io.Writer) Result {
 	r := newRun(t, p, s.Cluster, log)
 	judgeMembers := r.witnessMembers()
@@ -114,7 +115,7 @@ func newRun(t *testing.T, p Product, c Cluster, log io.Writer) *run {
 	return r
 }
 
-// take carries out and judges a step, and reports whether another can follow.
+// take runs and checks a step, and reports whether the scenario can continue.
 func (r *run) take(step Step, e event) bool {
 	r.logf("step %+v", step)
 	r.step, r.action, r.event, r.outage, r.behind = step, actions[step.Do], nil, false, 0
@@ -169,7 +170,7 @@ func (r *run) describe() {
 	}
 }
 
-// must ends the test if the scenario's own doing fails.
+// must ends the test if the scenario's setup fails.
 func (r *run) must(_ any, err error) {
 	r.t.Helper()
 	if err != nil {
@@ -177,7 +178,7 @@ func (r *run) must(_ any, err error) {
 	}
 }
 
-// await waits for the scenario's own doing.
+// await waits for a part of the scenario's setup. A timeout ends the test and is not a fault of the product.
 func (r *run) await(what string, check func(context.Context) error) {
 	r.t.Helper()
 	if err := r.poll(4*time.Minute, check); err != nil {
@@ -185,7 +186,7 @@ func (r *run) await(what string, check func(context.Context) error) {
 	}
 }
 
-// poll returns nil as soon as check does, or its last error.
+// poll retries check until the check passes or the limit expires, and returns the last result.
 func (r *run) poll(limit time.Duration, check func(context.Context) error) error {
 	for begun := time.Now(); ; time.Sleep(500*time.Millisecond + min(time.Since(begun)/10, 2*time.Second)) {
 		late := time.Since(begun) > limit

@@ -1,5 +1,5 @@
-// Package explore runs written and drawn scenarios on the lab through the plugin's command line, and judges what they leave.
-// The judge knows only Kubernetes, etcd and the plugin's output. See docs/contribute/scenarios.md.
+// Package explore runs written and generated scenarios on the lab through the plugin's command line, and checks the outcome. The checks use
+// only Kubernetes, etcd and the plugin's output. See docs/contribute/scenarios.md.
 package explore
 
 import (
@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Scenario is a cluster, and what is done to it.
+// Scenario is a cluster and a sequence of steps.
 type Scenario struct {
 	Cluster `json:"cluster"`
 	Steps   []Step `json:"steps"`
@@ -20,19 +20,19 @@ type Scenario struct {
 // Cluster says how a StatefulSet differs from the plainest one.
 type Cluster struct {
 	Members int `json:"members"`
-	// With are names of traits, at most one of each dimension.
+	// With lists trait names, at most one for each dimension.
 	With []string `json:"with,omitempty"`
 }
 
-// Step is an action, and what happens during its command.
+// Step is an action, with an optional event that occurs during the command.
 type Step struct {
 	Do string `json:"do"`
 	// Args are added to the command.
 	Args  []string `json:"args,omitempty"`
 	Event string   `json:"event,omitempty"`
 	At    string   `json:"at,omitempty"`
-	// Expect is "success", "refusal" or "rollback", at the first attempt.
-	// Without it, the command must succeed unless the scenario gives it a reason not to.
+	// Expect is the required result of the first attempt: "success", "refusal" or "rollback". If Expect is empty, the command must succeed
+	// unless the scenario gives a reason not to.
 	Expect string `json:"expect,omitempty"`
 }
 
@@ -49,7 +49,7 @@ var moments = []string{before, preparing, stopped, restarted}
 //go:embed scenarios/*.yaml
 var written embed.FS
 
-// Written returns a file of the folder scenarios, named without its extension.
+// Written loads a scenario from the directory scenarios. The name has no extension.
 func Written(name string) (Scenario, error) {
 	text, err := written.ReadFile("scenarios/" + name + ".yaml")
 	if err != nil {
@@ -66,7 +66,7 @@ func parse(text []byte) (Scenario, error) {
 	return s, s.validate()
 }
 
-// String is the scenario as a file.
+// String returns the scenario as YAML.
 func (s Scenario) String() string {
 	text, _ := yaml.Marshal(s) // strings and numbers can't fail
 	return string(text)
@@ -77,7 +77,7 @@ func (c Cluster) Has(names ...string) bool {
 	return slices.ContainsFunc(names, func(name string) bool { return slices.Contains(c.With, name) })
 }
 
-// fragile clusters do not survive a restart of their pods, whoever causes it.
+// fragile reports whether any restart of the pods would break the cluster.
 func (c Cluster) fragile() bool { return c.Has("data-off-volume", "peer-addresses") }
 
 func (c Cluster) quorum() int { return c.Members/2 + 1 }
@@ -87,7 +87,7 @@ func (s Scenario) alone() bool {
 	return slices.ContainsFunc(s.Steps, func(step Step) bool { return events[step.Event].alone })
 }
 
-// need says which clusters a value makes sense for. Nil means all.
+// need reports whether a trait, action or event applies to a cluster. A nil need accepts every cluster.
 type need func(Cluster) bool
 
 func (n need) metBy(c Cluster) bool { return n == nil || n(c) }

@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// slowDisks makes a full database take a second to read or write. Only cgroup v1 can do that; elsewhere the value counts as not tried.
+// slowDisks throttles the disks so that reading or writing a full database takes a second. Without cgroup v1, the trait is recorded as not
+// tested.
 func (r *run) slowDisks() {
 	if _, err := os.Stat("/sys/fs/cgroup/blkio"); err != nil {
 		r.logf("the disks stay fast: %v", err)

@@ -9,10 +9,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
 )
 
-// Secrets are those that a controller must read to reach the members of any scenario.
+// Secrets lists the Secrets that a controller must read to reach the members of any scenario.
 var Secrets = []string{"client", "client-rotated", setName + "-ca", setName + "-client"}
 
-// createCertificates makes the Secrets "server" and "client", and the successor of the latter.
+// createCertificates creates the Secrets "server", "client" and "client-rotated".
 func (r *run) createCertificates() {
 	ca, err := pki.NewAuthority("etcd-ca")
 	r.must(ca, err)

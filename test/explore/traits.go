@@ -6,11 +6,11 @@ import "slices"
 type trait struct {
 	dimension string
 	needs     need
-	// parameters are those of the cluster's storage classes.
+	// parameters are added to the cluster's StorageClasses.
 	parameters map[string]string
-	// add gives it to a cluster that has just started.
+	// add applies the trait to a cluster that has just started.
 	add func(*run)
-	// writtenOnly keeps the trait out of draws.
+	// writtenOnly keeps the trait out of generated scenarios.
 	writtenOnly bool
 }
 
@@ -61,7 +61,7 @@ var traits = map[string]trait{
 	"druid":         {dimension: "owner", needs: druidCanMake, add: (*run).awaitStatusMembers},
 }
 
-// druidTraits are those that need no change of the StatefulSet, which etcd-druid writes itself.
+// druidTraits lists the traits that do not change the StatefulSet, which etcd-druid writes.
 var druidTraits = []string{"druid", "expandable", "movable", "zonal", "immediate", "no-second-mount", "paths-by-claim", "enlarged-claims", "slow-disks", "nearly-full"}
 
 func druidCanMake(c Cluster) bool {
@@ -70,7 +70,7 @@ func druidCanMake(c Cluster) bool {
 
 func redundant(c Cluster) bool    { return c.Members >= 3 }
 func repairable(c Cluster) bool   { return redundant(c) && !c.fragile() }
-func staysCorrupt(c Cluster) bool { return repairable(c) && !c.Has("druid", "agents") } // which repair it
+func staysCorrupt(c Cluster) bool { return repairable(c) && !c.Has("druid", "agents") } // both repair a member automatically
 func onDelete(c Cluster) bool     { return c.Has("on-delete") }
 func soundSingle(c Cluster) bool  { return c.Members == 1 && !c.fragile() }
 func canScaleDown(c Cluster) bool { return redundant(c) && canHibernate(c) && !c.Has("druid") }
@@ -88,7 +88,7 @@ func staysEmpty(c Cluster) bool {
 	return staysCorrupt(c) && !c.Has("resetting-init-container", "paths-by-claim")
 }
 
-// findsDataAgain: a new claim gets the directory of the old one, and no agent notices that it is another volume.
+// findsDataAgain reports whether a new PVC gets the old PVC's directory, with no agent to notice that the volume has changed.
 func findsDataAgain(c Cluster) bool {
 	return canHibernate(c) && c.Has("paths-by-claim") && !c.Has("agents")
 }

@@ -16,7 +16,8 @@ import (
 
 const keyPrefix = "written-"
 
-// writer writes each key once, with its name as value. Unlike a history.Recorder, it can be judged after compactions and restores.
+// writer writes each key once, with the key as the value. Unlike a history.Recorder, a writer can be checked after compactions and
+// restores.
 type writer struct {
 	client  *clientv3.Client
 	witness *history.Witness
@@ -62,7 +63,7 @@ func (w *writer) loop(ctx context.Context) {
 	}
 }
 
-// pause writes nothing during a function.
+// pause suspends writing while a function runs.
 func (w *writer) pause(during func()) {
 	w.writing.Lock()
 	defer w.writing.Unlock()
@@ -82,14 +83,14 @@ func (w *writer) acknowledged() []string {
 	return slices.Clone(w.keys)
 }
 
-// silence is the time since the last answer, without that in which the machine stood still.
+// silence returns the time since the last response, excluding stalls of the machine.
 func (w *writer) silence() time.Duration {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.witness.Ran(w.answered, time.Now())
 }
 
-// lacks returns those of the keys that a member does not have.
+// lacks returns the keys that a member does not have.
 func lacks(ctx context.Context, member *clientv3.Client, keys []string) ([]string, error) {
 	answer, err := member.Get(ctx, keyPrefix, clientv3.WithPrefix())
 	if err != nil {

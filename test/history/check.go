@@ -7,27 +7,27 @@ import (
 	"time"
 )
 
-// What can be wrong with a history. Errors of History.Check wrap these, and say more.
+// The kinds of violations in a history. History.Check wraps these errors with details.
 var (
-	// ErrLost: an acknowledged write is not there.
+	// ErrLost means that an acknowledged write is missing.
 	ErrLost = errors.New("an acknowledged write was lost")
-	// ErrWentBack: a revision is older than one that was seen before.
+	// ErrWentBack means that a revision is lower than a revision that was seen earlier.
 	ErrWentBack = errors.New("a revision went back")
-	// ErrTwice: two events have one revision, or one write two.
+	// ErrTwice means that two events have the same revision, or that one write has two revisions.
 	ErrTwice = errors.New("a write was seen twice")
-	// ErrMissed: a watcher did not see what another one did.
+	// ErrMissed means that a watcher missed an event that another watcher saw.
 	ErrMissed = errors.New("an event was missed")
-	// ErrNotWritten: something was seen that no client wrote, or whose client was told that it was refused.
+	// ErrNotWritten means that an observed value was never written, or that the write was refused.
 	ErrNotWritten = errors.New("something was seen that was not written")
-	// ErrNotLinearizable: a key's operations have no order.
+	// ErrNotLinearizable means that the operations on a key have no valid order.
 	ErrNotLinearizable = errors.New("a key's history is not linearizable")
-	// ErrUnequal: members have different keys.
+	// ErrUnequal means that members have different keys.
 	ErrUnequal = errors.New("members have different keys")
-	// ErrIncomplete: too little was seen to judge.
+	// ErrIncomplete means that too little was observed to check the history.
 	ErrIncomplete = errors.New("the history is not complete")
 )
 
-// Check says what can't be true of a store that lost nothing. It changes nothing.
+// Check returns an error for everything that a store without data loss could not have produced. The history is not modified.
 func (h *History) Check() error {
 	if h.Revision == 0 || len(h.Watches) == 0 {
 		return ErrIncomplete
@@ -40,7 +40,7 @@ func (h *History) Check() error {
 	return errors.Join(append(errs, linearizable(resolved(h.Operations, seen)))...)
 }
 
-// seen are all events that some watcher saw, by revision.
+// seen returns the events of all watchers, keyed by revision.
 func (h *History) seen() map[int64]Event {
 	seen := map[int64]Event{}
 	for _, w := range h.Watches {
@@ -53,7 +53,7 @@ func (h *History) seen() map[int64]Event {
 	return seen
 }
 
-// checkWatch judges one watcher by itself and by what others saw.
+// checkWatch checks the order of one watcher's events, and compares the events with the other watchers.
 func (h *History) checkWatch(w *Watch, seen map[int64]Event) error {
 	var p problems
 	own := make(map[int64]Event, len(w.Events))
@@ -90,7 +90,7 @@ func (h *History) checkWatch(w *Watch, seen map[int64]Event) error {
 	return p.join()
 }
 
-// from is the first revision from which on some watcher saw all.
+// from returns the lowest start revision of all watchers.
 func (h *History) from() int64 {
 	from := h.Watches[0].From
 	for _, w := range h.Watches {
@@ -99,7 +99,7 @@ func (h *History) from() int64 {
 	return from
 }
 
-// checkWrites wants every acknowledged write at its revision.
+// checkWrites checks that every acknowledged write was seen at the acknowledged revision.
 func (h *History) checkWrites(seen map[int64]Event) error {
 	var p problems
 	from := h.from()
@@ -120,7 +120,7 @@ func (h *History) checkWrites(seen map[int64]Event) error {
 	return p.join()
 }
 
-// checkEvents wants every event to be what a client wrote, once.
+// checkEvents checks that every event matches a client's write, and that no write appears twice.
 func (h *History) checkEvents(seen map[int64]Event) error {
 	var p problems
 	writers := make(map[string]*Operation, len(h.Operations))
@@ -150,7 +150,7 @@ func (h *History) checkEvents(seen map[int64]Event) error {
 	return p.join()
 }
 
-// checkReads wants all that was read to have been written just so.
+// checkReads checks that every read returned a value and a revision that a watcher saw.
 func (h *History) checkReads(seen map[int64]Event) error {
 	var p problems
 	from := h.from()
@@ -166,7 +166,7 @@ func (h *History) checkReads(seen map[int64]Event) error {
 	return p.join()
 }
 
-// checkFinal wants the keys to be what was last seen of them. A request without an answer may have been carried out since.
+// checkFinal checks that each key's final value matches the last event. A request without a response may have been applied later.
 func (h *History) checkFinal(seen map[int64]Event) error {
 	var p problems
 	late := map[string]bool{}
@@ -200,8 +200,8 @@ func (h *History) checkFinal(seen map[int64]Event) error {
 	return p.join()
 }
 
-// checkRevisions wants each operation to have been carried out at a later revision of the store than any that had ended before it
-// was begun: after it if it writes, and not before it if it does not.
+// checkRevisions checks that an operation's revision is at least the revision of every operation that returned before the call. The
+// revision of a write must be higher.
 func checkRevisions(operations []Operation) error {
 	var p problems
 	var byCall, byReturn []*Operation
@@ -227,7 +227,7 @@ func checkRevisions(operations []Operation) error {
 	return p.join()
 }
 
-// gaps are the times in which no write was acknowledged, between a beginning and an end.
+// gaps returns the intervals between begin and end in which no write was acknowledged.
 func gaps(operations []Operation, begin, end time.Duration) []Gap {
 	acknowledged := []time.Duration{end}
 	for i := range operations {

@@ -18,20 +18,20 @@ import (
 
 // Cluster says how to reach the members of an etcd cluster.
 type Cluster struct {
-	// Endpoints are the members' client URLs, by which they are known. A member may go and come back as another one.
+	// Endpoints are the client URLs, which identify the members. The member behind a URL may be replaced.
 	Endpoints []string
-	// TLS of a client, for https.
+	// TLS is the client configuration for HTTPS endpoints.
 	TLS *tls.Config
-	// User and Password log in, if the cluster asks for that.
+	// User and Password are the credentials for a cluster with authentication.
 	User, Password string
-	// Dialer opens connections. Nil: TCP, directly.
+	// Dialer opens connections. If Dialer is nil, direct TCP connections are used.
 	Dialer etcd.Dialer
 }
 
-// Client returns a client as applications have it, of some of the members.
+// Client returns an ordinary etcd client for the given endpoints.
 func (c Cluster) Client(endpoints ...string) (*clientv3.Client, error) {
 	options := []grpc.DialOption{
-		// A member that is back is used again soon. gRPC's default is two minutes.
+		// Reconnect quickly when a member returns. By default, gRPC backs off for up to two minutes.
 		grpc.WithConnectParams(grpc.ConnectParams{
 			Backoff:           backoff.Config{BaseDelay: 100 * time.Millisecond, Multiplier: 1.6, Jitter: 0.2, MaxDelay: time.Second},
 			MinConnectTimeout: 3 * time.Second,
@@ -55,7 +55,7 @@ type fixedTLS struct{ config *tls.Config }
 
 func (f fixedTLS) TLSConfig() (*tls.Config, error) { return f.config.Clone(), nil }
 
-// askers return a client of each member, by endpoint, and what closes them.
+// askers returns a client for each endpoint, and a function that closes the clients.
 func (c Cluster) askers(timeout time.Duration) (map[string]*etcd.Client, func(), error) {
 	members := map[string]*etcd.Client{}
 	stop := func() {
@@ -81,8 +81,8 @@ func (c Cluster) askers(timeout time.Duration) (map[string]*etcd.Client, func(),
 	return members, stop, nil
 }
 
-// EqualHashes waits until all members have the same keys at one revision, and are compacted at one, until ctx ends. Members that
-// stay different at one compact revision are ErrUnequal, and not waited for long.
+// EqualHashes waits until all members have the same hash and compact revision, or until ctx ends. It returns ErrUnequal early if the hashes
+// keep differing at the same compact revision.
 func EqualHashes(ctx context.Context, members map[string]*etcd.Client) error {
 	const sure = 5
 	for unequal := 0; ; {
@@ -126,7 +126,7 @@ func askHashes(ctx context.Context, members map[string]*etcd.Client) error {
 	return compareHashes(revision, hashes)
 }
 
-// compareHashes wants one hash. Different ones are ErrUnequal only at one compact revision.
+// compareHashes checks that all hashes are equal. A difference is ErrUnequal only if the compact revisions match.
 func compareHashes(revision int64, hashes map[string]*etcd.Hash) error {
 	if len(hashes) == 0 {
 		return fmt.Errorf("%w: no member was asked for its hash", ErrIncomplete)

@@ -1,18 +1,18 @@
-// Package history loads a live etcd cluster with clients that write down all they do and see, and then judges whether what they
-// saw can be true of a store that lost nothing: etcd's own standard for its robustness tests.
+// Package history runs a load against a live etcd cluster and records every request and event. It then checks that a store without
+// data loss could have produced the recording, which is the standard of etcd's own robustness tests.
 //
 //	r := history.Start(t, history.Options{Cluster: history.Cluster{Endpoints: …, TLS: …, Dialer: …}})
-//	… what must do no harm …
+//	… the operation under test …
 //	report, err := r.Check(ctx)
 //
-// What is judged (History.Check, pure):
-//   - every acknowledged write is seen by every watcher, and by a replay from each member, at just its revision and with its value;
-//   - no watcher sees a revision go back, misses an event or sees one twice, whichever members it was served by;
-//   - nothing is seen that nobody wrote, that was refused, or twice what was written once;
-//   - the store's revision never goes back for any client, in real time and over all keys;
-//   - the keys at the end are the last of their histories;
-//   - the history of each key is linearizable (porcupine), where what became of a request without an answer is unknown.
+// History.Check does no I/O, and checks these properties:
+//   - Every watcher, and a replay from each member, sees every acknowledged write with the right revision and value.
+//   - No watcher sees a revision decrease, misses an event or sees an event twice, even after switching members.
+//   - No observed value was refused or never written, and no write is applied twice.
+//   - The store's revision never decreases in real time, across all clients and keys.
+//   - The final value of each key matches the key's last event.
+//   - The history of each key is linearizable, according to porcupine. A request without a response has an unknown outcome.
 //
-// Recorder.Check asks the members for the same hash of their keys at one revision too, and says what the Sampler saw: leaders,
-// terms, voters and learners.
+// Recorder.Check also compares the members' hashes at one revision, and reports the leaders, terms, voters and learners that the
+// Sampler saw.
 package history

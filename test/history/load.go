@@ -18,35 +18,35 @@ import (
 )
 
 const (
-	// requestTimeout is when a client gives up.
+	// requestTimeout is the timeout of each client request.
 	requestTimeout = 3 * time.Second
-	// inFlight bounds the requests that one writer has sent without an answer.
+	// inFlight limits the pending requests of one writer.
 	inFlight = 64
-	// operationsPerKey bounds the history of one key; then there is another one.
+	// operationsPerKey limits the history of one key. Clients then switch to a new key.
 	operationsPerKey = 200
-	// settleTimeout is for what must come to an end once nobody writes any more.
+	// settleTimeout limits each wait after the load has stopped.
 	settleTimeout = 2 * time.Minute
 )
 
-// Options say how to load a cluster. The zero value of all but Cluster is a light load: 50 operations a second.
+// Options configure the load. Only Cluster is required. The defaults give a light load of 50 operations per second.
 type Options struct {
 	Cluster
-	// Prefix is where all keys are, in a directory of this recording's own. "history/" unless given.
+	// Prefix is the parent of the recording's unique key prefix. The default is "history/".
 	Prefix string
-	// Writers is how many clients write keys of their own, and read some. They send at their rate whether or not there are
-	// answers, so that a gap is as long as the cluster makes it, and not as a client's patience. 4 unless given.
+	// Writers is the number of clients that write, and sometimes read, their own keys. Writers do not wait for responses, so gaps depend on
+	// the cluster and not on the request timeout. The default is 4.
 	Writers int
-	// Registers is how many clients read, write, and compare and swap the same few keys, one request at a time. 4 unless given.
+	// Registers is the number of clients that read, write and compare-and-swap shared keys, one request at a time. The default is 4.
 	Registers int
-	// Watchers is how many clients watch all keys, each by way of another member at first. Every second one goes on to the next
-	// member every 5 s; the others stay until that member ends or is silent. 2 unless given.
+	// Watchers is the number of clients that watch all keys. The watchers start on different members. Every second watcher switches members
+	// every 5 s, and the others switch when the watch ends or is silent. The default is 2.
 	Watchers int
-	// Rate is the operations of all writers and registers together, per second. 50 unless given.
+	// Rate is the total number of operations per second. The default is 50.
 	Rate float64
-	// SampleInterval is how often each member is asked for the leader and the membership. 100 ms unless given.
+	// SampleInterval is how often each member is queried for the leader and the membership. The default is 100 ms.
 	SampleInterval time.Duration
-	// MaxOperations bounds what is remembered, about half a kilobyte each. Then the load ends, and Check says so. 200,000 unless
-	// given, which is more than an hour.
+	// MaxOperations limits the recorded operations, which take about half a kilobyte each. At the limit, the load stops and Check returns
+	// an error. The default of 200,000 lasts for more than an hour.
 	MaxOperations int
 }
 
@@ -77,25 +77,25 @@ func (o *Options) complete(t testing.TB) {
 	}
 }
 
-// Report are the figures of a recording.
+// Report holds the statistics of a recording.
 type Report struct {
-	// Started is what durations are counted from.
+	// Started is the start of the recording. Durations are relative to this time.
 	Started time.Time
-	// Acknowledged, Failed and Unknown are writes, compare-and-swaps that found something else left out.
+	// Acknowledged, Failed and Unknown count writes by outcome, excluding compare-and-swaps that did not swap.
 	Acknowledged, Failed, Unknown int
-	// Reads that were answered, compare-and-swaps that found something else included.
+	// Reads counts successful reads, including compare-and-swaps that did not swap.
 	Reads int
-	// Skipped is how often a writer did not send because too many of its requests had no answer.
+	// Skipped counts requests that were not sent because too many requests were pending.
 	Skipped int
 	// LongestGap is the longest time in which no write was acknowledged.
 	LongestGap Gap
-	// JudgedGap is the longest such time without that in which the machine itself stood still: bounds are for this one.
+	// JudgedGap is the longest gap after subtracting stalls of the machine. Tests apply their limits to this value.
 	JudgedGap time.Duration
-	// Resumed is how often watchers went on by way of another member.
+	// Resumed is how often watchers switched to another member.
 	Resumed int
-	// Revision is that of the last write.
+	// Revision is the revision of the last write.
 	Revision int64
-	// Sampled is what was seen of the cluster meanwhile.
+	// Sampled holds the leaders and the membership during the recording.
 	Sampled Sampled
 }
 
@@ -141,7 +141,7 @@ func Start(t testing.TB, o Options) *Recorder {
 	t.Helper()
 	o.complete(t)
 	started := time.Now()
-	// A prefix of its own begins empty, whatever was there before.
+	// A unique prefix is empty, regardless of earlier recordings.
 	r := &Recorder{options: o, prefix: fmt.Sprintf("%s%x/", o.Prefix, started.UnixNano()), started: started, witness: StartWitness(t)}
 	clients, stopClients := context.WithCancel(context.Background())
 	watchers, stopWatchers := context.WithCancel(context.Background())
@@ -161,7 +161,7 @@ func Start(t testing.TB, o Options) *Recorder {
 		r.clients.Wait()
 		r.watching.Wait()
 		for _, c := range all {
-			_ = c.Close() // its context has ended, which it reports as an error
+			_ = c.Close() // Close reports the cancelled context as an error
 		}
 	})
 	r.sampler = StartSampler(t, o.Cluster, o.SampleInterval)
@@ -209,7 +209,7 @@ func (r *Recorder) isFull() bool {
 	return r.full
 }
 
-// write is what a writer does.
+// write is the loop of a writer.
 func (r *Recorder) write(ctx context.Context, client *clientv3.Client, name string, interval time.Duration, random *rand.Rand) {
 	const readEvery = 5
 	slots := make(chan struct{}, inFlight)
@@ -235,7 +235,7 @@ func (r *Recorder) write(ctx context.Context, client *clientv3.Client, name stri
 	requests.Wait()
 }
 
-// swap is what a register's client does.
+// swap is the loop of a register client.
 func (r *Recorder) swap(ctx context.Context, client *clientv3.Client, name string, interval time.Duration, random *rand.Rand) {
 	var key string
 	var known Version
@@ -261,7 +261,7 @@ func (r *Recorder) swap(ctx context.Context, client *clientv3.Client, name strin
 	})
 }
 
-// register is the key that is the register now. All clients take the same one, so that they meet.
+// register returns the current register key. All clients use the same key, so that their requests conflict.
 func (r *Recorder) register() string {
 	r.registers.Lock()
 	defer r.registers.Unlock()
@@ -271,7 +271,7 @@ func (r *Recorder) register() string {
 
 // do carries out an operation, and records it.
 func (r *Recorder) do(client *clientv3.Client, o Operation) Operation {
-	// Not the load's own context: a request that is under way when the load ends has an answer nevertheless.
+	// Use a separate context, so that a pending request still gets a response when the load stops.
 	ctx, cancel := context.WithTimeout(context.Background(), requestTimeout)
 	defer cancel()
 	o.Call = time.Since(r.started)
@@ -284,7 +284,7 @@ func (r *Recorder) do(client *clientv3.Client, o Operation) Operation {
 	return o
 }
 
-// ask sends the request, and notes its answer.
+// ask sends the request and stores the response in o.
 func ask(ctx context.Context, client *clientv3.Client, o *Operation) error {
 	switch o.Kind {
 	case Put:
@@ -300,7 +300,7 @@ func ask(ctx context.Context, client *clientv3.Client, o *Operation) error {
 		}
 		o.Revision, o.Found = answer.Header.Revision, versionIn(answer)
 	case CompareAndSwap:
-		// Values are unique, so that both comparisons mean the same, but etcd does not do them in the same way.
+		// Values are unique, so both comparisons are equivalent. Use both, because etcd implements them differently.
 		compare := clientv3.Compare(clientv3.ModRevision(o.Key), "=", o.Expected.Revision)
 		if o.Expected.Revision%2 == 1 {
 			compare = clientv3.Compare(clientv3.Value(o.Key), "=", o.Expected.Value)
@@ -324,13 +324,13 @@ func versionIn(answer *clientv3.GetResponse) Version {
 	return Version{Value: string(answer.Kvs[0].Value), Revision: answer.Kvs[0].ModRevision}
 }
 
-// outcomeOf says what is known of a request by its error. Only what etcd refuses before it proposes anything has surely had no
-// effect; "no space" is not among that: where the quota is found to be exceeded on applying, the write is done and refused.
+// outcomeOf classifies a request by the error. A request has certainly failed only if etcd refused it before the raft proposal. "No space"
+// is not such an error, because etcd can apply a write and still report that the quota is exceeded.
 func outcomeOf(err error) Outcome {
 	if err == nil {
 		return Acknowledged
 	}
-	// Messages, not codes: those changed between versions.
+	// Compare messages, because the codes differ between etcd versions.
 	for _, refusal := range []error{rpctypes.ErrGRPCNotSupportedForLearner, rpctypes.ErrGRPCRequestTooManyRequests} {
 		if rpctypes.ErrorDesc(err) == rpctypes.ErrorDesc(refusal) {
 			return Failed
@@ -339,8 +339,8 @@ func outcomeOf(err error) Outcome {
 	return Unknown
 }
 
-// Stop ends the load: all requests have an answer or none when it returns, and watchers have seen all or have been given up.
-// Only the first call does anything.
+// Stop ends the load. It waits until all requests have returned, and until the watchers have caught up or timed out. Later calls do
+// nothing.
 func (r *Recorder) Stop() {
 	r.once.Do(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
@@ -380,8 +380,8 @@ func (r *Recorder) settle(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// History is what was recorded until Stop, which is called. Its keys at the end, and what each member replays, are read now. It is
-// the caller's own, to plant faults in.
+// History calls Stop, reads the final keys, replays the events from each member, and returns the recording. The result is a copy, so a test
+// can modify it to inject faults.
 func (r *Recorder) History(ctx context.Context) (*History, error) {
 	r.Stop()
 	h := &History{Operations: slices.Clone(r.operations), Revision: r.revision}
@@ -427,7 +427,7 @@ func (r *Recorder) final(ctx context.Context) (map[string]Version, error) {
 	return final, nil
 }
 
-// replay watches from the first revision on once more, by way of each member: what it serves now is what clients saw.
+// replay watches from the first revision on each member, to check that the member still serves what the clients saw.
 func (r *Recorder) replay(ctx context.Context) ([]Watch, error) {
 	var watches []Watch
 	var errs []error
@@ -450,8 +450,7 @@ func (r *Recorder) replay(ctx context.Context) ([]Watch, error) {
 	return watches, errors.Join(errs...)
 }
 
-// Check stops the load, and says what is wrong with what was recorded, with the keys of all members, and with what was seen of the
-// cluster. The report is valid with an error, too.
+// Check stops the load, and checks the history, the members' hashes and the samples. The report is valid even if the error is not nil.
 func (r *Recorder) Check(ctx context.Context) (*Report, error) {
 	h, err := r.History(ctx)
 	report := r.report(h)
@@ -459,7 +458,7 @@ func (r *Recorder) Check(ctx context.Context) (*Report, error) {
 	if r.full {
 		errs = append(errs, fmt.Errorf("%w: the load ended at %d operations: give a lower rate, or a higher bound", ErrIncomplete, r.options.MaxOperations))
 	}
-	if report.Acknowledged < 2 { // The last one is the recorder's.
+	if report.Acknowledged < 2 { // The recorder's own final write does not count.
 		errs = append(errs, fmt.Errorf("%w: nothing was acknowledged", ErrIncomplete))
 	}
 	if err := errors.Join(errs...); err != nil {
@@ -496,7 +495,7 @@ func (r *Recorder) report(h *History) *Report {
 func (r *Recorder) checkHashes(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, settleTimeout)
 	defer cancel()
-	// A hash takes a reading of the whole database.
+	// Computing a hash reads the whole database.
 	members, stop, err := r.options.askers(requestTimeout)
 	if err != nil {
 		return err

@@ -13,16 +13,16 @@ import (
 )
 
 const (
-	// searchTimeout bounds the search for an order of the operations of all keys. It takes milliseconds each.
+	// searchTimeout limits the linearizability check of all keys together. One key takes milliseconds.
 	searchTimeout = 30 * time.Second
 	// explainTimeout bounds the search for what is wrong with one key.
 	explainTimeout = 3 * time.Second
 )
 
-// register is the model of one key: its state is a Version, and the store's revision.
+// register is the model of one key. The state is a Version and the store's revision.
 //
-// What became of a write without an answer is not known to its client: it may have been carried out at any later time. Watchers
-// know whether it was, and at which revision (see resolved), which keeps the model deterministic.
+// A write without a response may have been applied at any later time. The watchers show whether and at which revision (see resolved), which
+// keeps the model deterministic.
 var register = porcupine.Model{
 	Init: func() any { return state{} },
 	Step: func(s, i, _ any) (bool, any) {
@@ -30,22 +30,22 @@ var register = porcupine.Model{
 	},
 }
 
-// state is a key's, when its last operation was carried out.
+// state is the state of a key after the last operation.
 type state struct {
 	Version
-	// at is the store's revision then.
+	// at is the store's revision at that operation.
 	at int64
 }
 
 // input is an operation of one key.
 type input struct {
 	Operation
-	// after is the revision of the key's write before this one.
+	// after is the revision of the previous write to the key.
 	after int64
 }
 
-// step is what an operation does to its key, if it can have been carried out in this state. Revisions make the search short, even
-// where there is no order: only one write can be next.
+// step reports whether an operation is valid in this state, and returns the next state. Revisions allow only one next write, so the search
+// is short even if no valid order exists.
 func (s state) step(i *input) (bool, state) {
 	if i.read() {
 		return i.Revision >= s.at && i.Found == s.Version && (i.Kind == Get || i.Expected != s.Version), state{s.Version, i.Revision}
@@ -54,9 +54,8 @@ func (s state) step(i *input) (bool, state) {
 	return i.Revision > s.at && i.after == s.Version.Revision && (i.Kind == Put || i.Expected == s.Version), written
 }
 
-// resolved are the operations that had an effect or an answer, by key. A write without an answer has its revision from who saw it,
-// and no end. What nobody saw did nothing before the end of the history, for watchers see all up to there, or the history is judged
-// to be incomplete.
+// resolved returns the operations that had an effect or a response, by key. A write without a response gets the revision that a watcher
+// saw, and no return time. A write that no watcher saw had no effect, because watchers see every event of a complete history.
 func resolved(operations []Operation, seen map[int64]Event) map[string][]porcupine.Operation {
 	byValue := make(map[string]Event, len(seen))
 	for _, e := range seen {
@@ -80,7 +79,7 @@ func resolved(operations []Operation, seen map[int64]Event) map[string][]porcupi
 	return keys
 }
 
-// chain tells each write of a key which one was before it.
+// chain links each write of a key to the previous write.
 func chain(operations []porcupine.Operation) {
 	var writes []*input
 	for _, o := range operations {
@@ -96,13 +95,13 @@ func chain(operations []porcupine.Operation) {
 	}
 }
 
-// linearizable says for which keys there is no order of their operations that respects real time and gives each its answer.
+// linearizable returns an error for each key whose operations have no order that matches both real time and the responses.
 func linearizable(keys map[string][]porcupine.Operation) error {
 	const explained = 3
 	var p problems
 	until := time.Now().Add(searchTimeout)
 	for _, key := range sorted(keys) {
-		// A timeout of 0 would be none.
+		// A timeout of 0 would disable the timeout.
 		switch porcupine.CheckOperationsTimeout(register, keys[key], max(time.Millisecond, time.Until(until))) {
 		case porcupine.Ok:
 		case porcupine.Illegal:
@@ -118,7 +117,7 @@ func linearizable(keys map[string][]porcupine.Operation) error {
 	return p.join()
 }
 
-// explain says how far an order of operations goes, and what does not fit then.
+// explain describes the longest valid order, and the operations that cannot follow.
 func explain(operations []porcupine.Operation) string {
 	const most = 6
 	_, info := porcupine.CheckOperationsVerbose(register, operations, explainTimeout)
@@ -148,7 +147,7 @@ func explain(operations []porcupine.Operation) string {
 	return strings.TrimSuffix(text, ";")
 }
 
-// problems are findings of one kind, of which the first are told.
+// problems collects errors of one kind. Only the first few are reported in full.
 type problems struct {
 	errs []error
 	more int

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Kind is what a client asks for.
+// Kind is the type of an operation.
 type Kind string
 
 // The kinds of operations.
@@ -15,20 +15,20 @@ const (
 	CompareAndSwap Kind = "compare-and-swap"
 )
 
-// Outcome is what a client knows of what became of its request.
+// Outcome is what a client knows about the result of a request.
 type Outcome int
 
 // The outcomes.
 const (
-	// Unknown: no answer, or an error which the request may have been carried out despite, then or at any later time.
+	// Unknown means that there was no response, or an inconclusive error. The request may be applied at any later time.
 	Unknown Outcome = iota
-	// Acknowledged: carried out.
+	// Acknowledged means that the request was applied.
 	Acknowledged
-	// Failed: refused, and surely never carried out.
+	// Failed means that the request was refused and certainly not applied.
 	Failed
 )
 
-// Version is a key's value, and the revision at which it was written. The zero value is that of a key that is not there.
+// Version is a key's value and modification revision. The zero value means that the key does not exist.
 type Version struct {
 	Value    string
 	Revision int64
@@ -41,9 +41,9 @@ func (v Version) String() string {
 	return fmt.Sprintf("%q of revision %d", v.Value, v.Revision)
 }
 
-// Operation is one request of a client, and its answer.
+// Operation is one client request with the response.
 type Operation struct {
-	// Client is whose it is, for example "writer-2".
+	// Client names the sender, for example "writer-2".
 	Client string
 	Kind   Kind
 	Key    string
@@ -51,24 +51,24 @@ type Operation struct {
 	Value string
 	// Expected is what CompareAndSwap replaces.
 	Expected Version
-	// Call and Return are when it was sent and when its answer came, or the client gave up, since the recording began, by a
-	// monotonic clock.
+	// Call is when the request was sent, and Return is when the response arrived or the request timed out. Both are measured from the start
+	// of the recording with a monotonic clock.
 	Call, Return time.Duration
 	Outcome      Outcome
-	// Revision is the store's when it was carried out, by the answer: for a write, the one that was written.
+	// Revision is the store's revision in the response. For a write, this is the revision that was written.
 	Revision int64
-	// Swapped says that CompareAndSwap found what it expected.
+	// Swapped is true if CompareAndSwap found the expected version.
 	Swapped bool
-	// Found is what Get read, and what CompareAndSwap found where it expected something else.
+	// Found is the version that Get or an unsuccessful CompareAndSwap read.
 	Found Version
 }
 
-// wrote says that it was acknowledged that it has written.
+// wrote reports whether the operation is an acknowledged write.
 func (o *Operation) wrote() bool {
 	return o.Outcome == Acknowledged && (o.Kind == Put || o.Kind == CompareAndSwap && o.Swapped)
 }
 
-// read says that it was acknowledged what it found.
+// read reports whether the operation is an acknowledged read.
 func (o *Operation) read() bool {
 	return o.Outcome == Acknowledged && (o.Kind == Get || o.Kind == CompareAndSwap && !o.Swapped)
 }
@@ -100,7 +100,7 @@ type Event struct {
 	Key     string
 	Value   string
 	Deleted bool
-	// Revision is that of the change.
+	// Revision is the revision of the change.
 	Revision int64
 }
 
@@ -111,28 +111,28 @@ func (e Event) String() string {
 	return fmt.Sprintf("%s = %q at revision %d", e.Key, e.Value, e.Revision)
 }
 
-// Watch is all that one watcher saw, in the order in which it saw it.
+// Watch holds the events of one watcher, in the order of arrival.
 type Watch struct {
-	// Name is the watcher's.
+	// Name identifies the watcher.
 	Name string
-	// From is the first revision that it asked for, 1 unless that was compacted.
+	// From is the start revision, which is 1 unless that revision was compacted.
 	From   int64
 	Events []Event
-	// Resumed is how often it asked anew, from the next revision, of another member.
+	// Resumed is how often the watcher resumed on another member.
 	Resumed int
-	// Compacted are the revisions that it could not go on from, because they were compacted: it may have missed events.
+	// Compacted lists the compactions that prevented the watcher from resuming. The watcher may have missed events.
 	Compacted []int64
 }
 
-// History is all that clients of one cluster did and saw below one prefix, which nobody else wrote to. It begins with no keys.
+// History holds everything that clients did and saw below one prefix. The prefix starts empty and has no other writers.
 type History struct {
-	// Operations are the clients', in no order.
+	// Operations holds the requests of all clients, in no particular order.
 	Operations []Operation
-	// Watches are those of watchers and of replays. All must have seen all up to Revision.
+	// Watches holds the events of watchers and replays. Each must be complete up to Revision.
 	Watches []Watch
-	// Revision is that of a write which was begun after all other operations had ended.
+	// Revision is the revision of a final write, which began after all other operations had returned.
 	Revision int64
-	// Final are the keys that were read after that.
+	// Final holds the keys as read after the final write.
 	Final map[string]Version
 }
 
@@ -142,7 +142,7 @@ type Gap struct {
 	Begin, End time.Duration
 }
 
-// Length of the gap.
+// Length returns the duration of the gap.
 func (g Gap) Length() time.Duration { return g.End - g.Begin }
 
 func (g Gap) String() string {

@@ -11,18 +11,18 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// sample is what one member said of itself, and, if it leads, of the membership.
+// sample is one member's status. A leader's sample also has the membership.
 type sample struct {
 	at       time.Duration
 	endpoint string
 	status   *etcd.Status
-	// members is nil unless the leader said it.
+	// members is nil unless the sample comes from the leader.
 	members []etcd.Member
 }
 
 // Leadership is a leader's term.
 type Leadership struct {
-	// At is when it was first seen, since the sampling began.
+	// At is when the leader was first seen, relative to the start of sampling.
 	At     time.Duration
 	Term   uint64
 	Leader etcd.ID
@@ -30,26 +30,26 @@ type Leadership struct {
 
 // Sampled is what was seen of a cluster's leader and membership.
 type Sampled struct {
-	// Answers is how many were got, of all members together.
+	// Answers counts the responses of all members.
 	Answers int
-	// Gap is the longest time in which no member answered.
+	// Gap is the longest time in which no member responded.
 	Gap Gap
 	// Leaders are in order. The first one led when the sampling began.
 	Leaders []Leadership
-	// FirstTerm and LastTerm: more terms than leaders are elections that failed, or leaders that were not seen.
+	// FirstTerm and LastTerm bound the observed terms. A term without an entry in Leaders had a failed election or an unobserved leader.
 	FirstTerm, LastTerm uint64
-	// FewestVoters, MostVoters and MostLearners were in the membership at once, by the leader's word.
+	// FewestVoters, MostVoters and MostLearners are the extremes of the membership that the leader reported.
 	FewestVoters, MostVoters, MostLearners int
-	// Clusters are the cluster IDs, and the endpoint that each was seen at first.
+	// Clusters maps each cluster ID to the first endpoint that reported the ID.
 	Clusters map[etcd.ID]string
 
 	last time.Duration
 }
 
-// LeaderChanges is how often another term's leader was seen. The same member that was elected anew counts.
+// LeaderChanges counts the observed changes of leadership, including re-elections of the same member.
 func (s *Sampled) LeaderChanges() int { return max(0, len(s.Leaders)-1) }
 
-// Check says what no healthy cluster shows: two cluster IDs, or two learners at once.
+// Check returns an error if no leader was seen, or if there were several cluster IDs or several learners at once.
 func (s *Sampled) Check() error {
 	var p problems
 	if len(s.Leaders) == 0 {
@@ -64,10 +64,10 @@ func (s *Sampled) Check() error {
 	return p.join()
 }
 
-// see takes a sample into account.
+// see adds a sample.
 //
-// A term is its first seen leader's: etcd tells the newest leader it knows together with the term of the newest entry it has
-// applied (EtcdServer.setTerm), which for a while is the term before. A new member applies old terms again; those are passed over.
+// A term is attributed to the first leader that is seen with that term. etcd reports the newest known leader with the term of the last
+// applied entry (EtcdServer.setTerm), which is briefly the previous term. Old terms that a new member replays are ignored.
 func (s *Sampled) see(a sample) {
 	s.Answers++
 	s.Gap = s.Gap.longer(Gap{Begin: s.last, End: a.at})
@@ -101,7 +101,7 @@ func (s *Sampled) see(a sample) {
 	s.MostLearners = max(s.MostLearners, len(a.members)-voters)
 }
 
-// Sampler asks all members of a cluster who leads, all the time.
+// Sampler continuously queries all members for the leader.
 type Sampler struct {
 	started time.Time
 	cancel  context.CancelFunc
@@ -111,7 +111,7 @@ type Sampler struct {
 	sampled Sampled
 }
 
-// StartSampler begins to ask each member at that interval, until Stop or the end of the test.
+// StartSampler queries each member at the interval, until Stop or the end of the test.
 func StartSampler(t testing.TB, cluster Cluster, interval time.Duration) *Sampler {
 	t.Helper()
 	members, closeAll, err := cluster.askers(time.Second)
@@ -140,7 +140,7 @@ func StartSampler(t testing.TB, cluster Cluster, interval time.Duration) *Sample
 	return s
 }
 
-// ask takes one sample of a member. One that does not answer says nothing.
+// ask takes one sample. A member that does not respond is skipped.
 func (s *Sampler) ask(ctx context.Context, endpoint string, client *etcd.Client) {
 	status, err := client.Status(ctx)
 	if err != nil {
@@ -148,7 +148,7 @@ func (s *Sampler) ask(ctx context.Context, endpoint string, client *etcd.Client)
 	}
 	a := sample{endpoint: endpoint, status: status}
 	if status.IsLeader() {
-		// The leader's own view is the newest there is, and costs no quorum.
+		// The leader has the newest membership, and a serializable read needs no quorum.
 		if _, members, err := client.MemberList(ctx, etcd.Serializable); err == nil {
 			a.members = members
 		}
@@ -159,14 +159,14 @@ func (s *Sampler) ask(ctx context.Context, endpoint string, client *etcd.Client)
 	s.sampled.see(a)
 }
 
-// Stop ends the asking, and returns what was seen.
+// Stop ends the sampling and returns the result.
 func (s *Sampler) Stop() Sampled {
 	s.cancel()
 	s.loops.Wait()
 	return s.Seen()
 }
 
-// Seen is what was seen so far.
+// Seen returns a copy of the result so far.
 func (s *Sampler) Seen() Sampled {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -9,31 +9,31 @@ import (
 )
 
 const (
-	// quiet is how long a watcher waits for an event before it asks another member. Something is written many times a second.
+	// quiet is how long a watcher waits for an event before switching members. The load writes many times per second.
 	quiet = 2 * time.Second
 	// restlessness is how long a restless watcher stays with one member.
 	restlessness = 5 * time.Second
-	// retryInterval is between two attempts.
+	// retryInterval is the delay between two attempts.
 	retryInterval = 100 * time.Millisecond
 )
 
-// watcher records all changes below a prefix, from the first revision on. It asks one member at a time, and the next one where
-// that ends or is silent: so does a client whose member is replaced, and it must not notice.
+// watcher records all changes below a prefix, from the first revision on. It switches to the next member when the watch ends or is silent.
+// A real client does the same when a member is replaced, and must not miss any event.
 type watcher struct {
 	cluster   Cluster
 	endpoints []string
 	prefix    string
-	// restless ones ask the next member again and again, even where nothing is wrong.
+	// restless makes the watcher switch members periodically, even without a problem.
 	restless bool
 
 	mu    sync.Mutex
 	watch Watch
-	// keys are remembered once each, not with every event.
+	// keys interns the key strings to save memory.
 	keys map[string]string
 	err  error
 }
 
-// newWatcher is one that begins with the member of that number.
+// newWatcher returns a watcher that starts on the member with the index first.
 func newWatcher(name string, cluster Cluster, prefix string, first int) *watcher {
 	n := len(cluster.Endpoints)
 	first %= n
@@ -59,14 +59,14 @@ func (w *watcher) run(ctx context.Context) {
 	}
 }
 
-// follow watches by way of one member, until that ends or is silent.
+// follow watches on one member until the watch ends or is silent.
 func (w *watcher) follow(ctx context.Context, endpoint string) error {
 	client, err := w.cluster.Client(endpoint)
 	if err != nil {
 		return err
 	}
 	defer client.Close()
-	// A member that has lost its leader must say so, instead of being silent.
+	// A member without a leader must return an error instead of staying silent.
 	ctx, cancel := context.WithCancel(clientv3.WithRequireLeader(ctx))
 	defer cancel()
 	silence := time.NewTimer(quiet)
@@ -100,7 +100,7 @@ func (w *watcher) follow(ctx context.Context, endpoint string) error {
 	}
 }
 
-// next is the revision to go on from.
+// next returns the revision at which to resume.
 func (w *watcher) next() int64 {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -112,7 +112,7 @@ func (w *watcher) next() int64 {
 	return w.watch.From
 }
 
-// compacted notes that the next revision is gone. Before the first event that is nothing to lose: the prefix was empty then.
+// compacted records that the next revision was compacted. Before the first event nothing is lost, because the prefix was empty.
 func (w *watcher) compacted(revision int64) {
 	next := w.next()
 	w.mu.Lock()
@@ -139,7 +139,7 @@ func (w *watcher) record(events []*clientv3.Event) {
 	}
 }
 
-// wait waits until it has seen all up to a revision, or ctx ends, and says whether.
+// wait reports whether the watcher reaches a revision before ctx ends.
 func (w *watcher) wait(ctx context.Context, revision int64) bool {
 	for w.next() <= revision {
 		select {
@@ -151,7 +151,7 @@ func (w *watcher) wait(ctx context.Context, revision int64) bool {
 	return true
 }
 
-// seen is what it saw so far, and why it had to resume last.
+// seen returns the events so far, and the error that caused the last switch.
 func (w *watcher) seen() (Watch, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -9,11 +9,11 @@ import (
 const (
 	// blink is how long a Witness sleeps.
 	blink = 50 * time.Millisecond
-	// overslept is how late it must wake up to say that the machine stood still. On a busy one it is late by less all the time.
+	// overslept is the wake-up delay that counts as a stall. Shorter delays are common on a busy machine.
 	overslept = 500 * time.Millisecond
 )
 
-// Witness knows when the machine itself stood still. No program ran then, so that nobody's silence says anything.
+// Witness detects stalls of the whole machine. No program runs during a stall, so a missing response during a stall proves nothing.
 type Witness struct {
 	mu sync.Mutex
 	// awake is when the machine was last seen to run.
@@ -23,7 +23,7 @@ type Witness struct {
 
 type standstill struct{ begin, end time.Time }
 
-// StartWitness begins to look whether the machine runs, until the end of the test.
+// StartWitness detects stalls until the test ends.
 func StartWitness(t testing.TB) *Witness {
 	w, done := &Witness{awake: time.Now()}, make(chan struct{})
 	go func() {
@@ -40,7 +40,7 @@ func StartWitness(t testing.TB) *Witness {
 	return w
 }
 
-// look notes that the machine runs at that time, and that it stood still if it was to be looked at long before.
+// look records that the machine is running, and records a stall if the call is long overdue.
 func (w *Witness) look(now time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -52,8 +52,8 @@ func (w *Witness) look(now time.Time) {
 	}
 }
 
-// Ran is for how long the machine ran between two times, which are not before the Witness was started. Whatever must happen within
-// a while is judged by that.
+// Ran returns the time between begin and end, minus stalls. Use the result to check time limits. Neither time may be before the start of
+// the Witness.
 func (w *Witness) Ran(begin, end time.Time) time.Duration {
 	w.look(time.Now()) // The caller may have woken up first.
 	w.mu.Lock()

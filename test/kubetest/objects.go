@@ -15,7 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// EtcdSet has all fields that a roll must not lose, and one that no version knows.
+// EtcdSet is a StatefulSet with all fields that a roll must preserve, including a field that no Kubernetes version knows.
 const EtcdSet = `
 apiVersion: apps/v1
 kind: StatefulSet
@@ -113,7 +113,7 @@ func Quantity(s string) *resource.Quantity {
 	return &q
 }
 
-// WaitingFor is a worker whose init container waits for that reason.
+// WaitingFor returns a worker pod whose init container waits for the given reason.
 func WaitingFor(reason string, age time.Duration) *corev1.Pod {
 	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "worker", CreationTimestamp: metav1.NewTime(time.Now().Add(-age))}}
 	pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{
@@ -130,7 +130,7 @@ func RetainedVolume(name, claim string, uid types.UID) *corev1.PersistentVolume 
 	return pv
 }
 
-// ClaimOfVolume is the claim that a volume names.
+// ClaimOfVolume returns the PVC that a volume's claimRef names.
 func ClaimOfVolume(pv *corev1.PersistentVolume) *corev1.PersistentVolumeClaim {
 	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: pv.Spec.ClaimRef.Name, UID: pv.Spec.ClaimRef.UID}}
 	claim.Spec.VolumeName, claim.Status.Phase = pv.Name, corev1.ClaimBound

@@ -23,7 +23,7 @@ func Answering(t *testing.T, answer func(*http.Request) any) *kubeclient.Clients
 	return c
 }
 
-// Serving returns the configuration of such a server, without a limit on requests.
+// Serving starts a server as Answering does, and returns a configuration without a rate limit.
 func Serving(t *testing.T, answer func(*http.Request) any) *rest.Config {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/json")

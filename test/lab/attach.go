@@ -7,24 +7,23 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/catalog"
 )
 
-// Attachment says what has to be known of an etcd cluster that somebody else has made, and whose pods and Services are named as
-// those of ours.
+// Attachment describes an etcd cluster that StartEtcd did not create. The pods and Services must be named as StartEtcd names them.
 type Attachment struct {
-	// Name of the StatefulSet, and Namespace that it is in.
+	// Name and Namespace identify the StatefulSet.
 	Name, Namespace string
-	// Version as its image's tag has it.
+	// Version is the etcd version in the image tag.
 	Version string
-	// Replicas that are wanted.
+	// Replicas is the desired number of members.
 	Replicas int
-	// ClaimTemplate is the name of the template of its data volumes.
+	// ClaimTemplate is the name of the PVC template for data volumes.
 	ClaimTemplate string
-	// TLS of its clients; nil without TLS.
+	// TLS is the client configuration, or nil without TLS.
 	TLS *tls.Config
 	// EtcdctlFlags say where in EtcdContainer etcdctl finds certificates.
 	EtcdctlFlags []string
 }
 
-// AttachEtcd returns an etcd cluster that is there.
+// AttachEtcd returns a handle for an existing etcd cluster.
 func (l *Lab) AttachEtcd(a Attachment) *Etcd {
 	return &Etcd{
 		Name: a.Name, Namespace: a.Namespace, Version: a.Version, Replicas: a.Replicas,
@@ -32,7 +31,7 @@ func (l *Lab) AttachEtcd(a Attachment) *Etcd {
 	}
 }
 
-// EtcdImage gives all nodes the image of an etcd version, and returns its reference and the version in full.
+// EtcdImage loads the image of an etcd version on all nodes, and returns the image reference and the full version.
 func (l *Lab) EtcdImage(t testing.TB, version string) (ref, full string) {
 	t.Helper()
 	if !l.IsOwn() {

@@ -1,8 +1,7 @@
-// Package lab gives tests a real Kubernetes with real etcd in it, on this machine, and faults to do to them.
+// Package lab gives tests a real Kubernetes cluster with real etcd on this machine, and injects faults into both.
 //
-// Mocks agree with their author. What this project must not get wrong, such as quorum arithmetic under a stale cache, a claim
-// that is bound while it is being deleted, a port-forward that hangs, a disk that is full, is decided by Kubernetes and
-// etcd themselves, so tests run against these.
+// A mock only reflects the author's assumptions. The critical cases depend on how Kubernetes and etcd really behave. Examples are quorum
+// arithmetic with a stale cache, a PVC that is bound during deletion, a port-forward that hangs, and a full disk.
 //
 //	func TestMain(m *testing.M) { lab.Main(m) }
 //
@@ -13,12 +12,11 @@
 //		…
 //	}
 //
-// The lab is started by the first test that asks for it and stays up, so that the next run begins at once; `make
-// lab-down` ends it. Where it can't be had, tests fail and say why; they never skip. Faults and namespaces are undone
-// when the test ends.
+// The first test that calls Get starts the lab. The lab stays up for later runs, until `make lab-down`. If the lab cannot start, tests
+// fail with the reason and are never skipped. When a test ends, faults are healed and namespaces are deleted.
 //
-// If ETCDMEMBER_TEST_CONTEXT names a context, and ETCDMEMBER_LAB is not 1, tests use that cluster instead. Faults need the lab, because
-// they reach below Kubernetes; tests that do harm fail there with a message that says so.
+// If ETCDMEMBER_TEST_CONTEXT names a context, and ETCDMEMBER_LAB is not 1, tests use that cluster instead. Fault injection works below
+// Kubernetes and needs the lab. On another cluster, a test that injects faults fails with an explanation.
 //
 // README.md lists the systems on which the lab has run.
 package lab

@@ -25,13 +25,13 @@ const (
 
 // The lab's storage classes.
 const (
-	// ClassStandard is the default one. Its volumes can't grow.
+	// ClassStandard is the default StorageClass, and does not allow volume expansion.
 	ClassStandard = storage.Standard
 	// ClassExpandable has volumes that can grow while they are in use.
 	ClassExpandable = storage.Expandable
 )
 
-// AgentImage and ControllerImage are this checkout's own, and so is BackupRestoreImage, which plays druid's sidecar.
+// The images that are built from this checkout. BackupRestoreImage fakes druid's sidecar.
 const (
 	AgentImage         = catalog.Agent
 	ControllerImage    = catalog.Controller
@@ -47,42 +47,42 @@ const (
 	Etcd34 = "3.4"
 )
 
-// readyTimeout is far beyond what a busy machine takes; see the README.
+// readyTimeout is generous even for a busy machine. See the README.
 const readyTimeout = 5 * time.Minute
 
 // EtcdOptions say what etcd cluster to start. The zero value is three members of the newest version without TLS.
 type EtcdOptions struct {
-	// Name of the StatefulSet, "main" unless given.
+	// Name is the name of the StatefulSet. The default is "main".
 	Name string
-	// Replicas, 3 unless given.
+	// Replicas defaults to 3.
 	Replicas int
-	// Version, Etcd37 unless given.
+	// Version defaults to Etcd37.
 	Version string
-	// TLS, with certificates asked of clients and peers.
+	// TLS enables TLS, and requires certificates from clients and peers.
 	TLS bool
-	// StorageClass of the data volume, the cluster's default unless given.
+	// StorageClass is the class of the data volume. If empty, the cluster's default is used.
 	StorageClass string
-	// Size of the data volume, "256Mi" unless given. etcd allocates two log files of 64 MiB before it writes a byte, so
-	// that less than 160 MiB won't do.
+	// Size is the size of the data volume. The default is "256Mi". At least 160 MiB are needed, because etcd preallocates two WAL files of
+	// 64 MiB.
 	Size string
-	// QuotaBytes of the backend, etcd's default unless given.
+	// QuotaBytes is the backend quota. Zero selects etcd's default.
 	QuotaBytes int64
 	// Agent adds the project's agent as a sidecar. It needs the project's CRDs and ClusterRoles in the cluster.
 	Agent bool
-	// Supervisor lets the agent run etcd in etcd's container, and decide how each member starts. It needs what Agent does. A
-	// member without data waits until its cluster is adopted: see Adopt, and NoWait.
+	// Supervisor makes the agent run etcd in the etcd container and decide how each member starts. The CRDs and ClusterRoles must be
+	// installed. A member without data waits until the cluster is adopted. See Adopt and NoWait.
 	Supervisor bool
-	// Adopt is called when all objects are made, to make what the agents wait for: EtcdMembers, Leases and permits.
+	// Adopt is called after all objects are created. It creates the EtcdMembers, Leases and permits that the agents wait for.
 	Adopt func(testing.TB, *Etcd)
 	// AgentImage replaces the image of this checkout's agent.
 	AgentImage string
-	// AgentArgs are added to the agent's.
+	// AgentArgs are additional arguments for the agent.
 	AgentArgs []string
-	// ExtraArgs are added to etcd's.
+	// ExtraArgs are additional arguments for etcd.
 	ExtraArgs []string
-	// Mutate changes the StatefulSet before it is made.
+	// Mutate changes the StatefulSet before creation.
 	Mutate func(*appsv1.StatefulSet)
-	// NoWait returns when all objects are made, without waiting until the members are ready.
+	// NoWait makes StartEtcd return without waiting for the members to become ready.
 	NoWait bool
 }
 
@@ -109,19 +109,19 @@ func (o *EtcdOptions) complete(t testing.TB) {
 
 // Etcd is an etcd cluster in the lab.
 type Etcd struct {
-	// Name of the StatefulSet.
+	// Name is the name of the StatefulSet.
 	Name string
-	// Namespace that it is in.
+	// Namespace is the namespace of the StatefulSet.
 	Namespace string
-	// Version as its image's tag has it.
+	// Version is the etcd version in the image tag.
 	Version string
-	// Replicas that were asked for last.
+	// Replicas is the most recently requested number of members.
 	Replicas int
 
 	lab  *Lab
 	opts EtcdOptions
 	tls  *certificates
-	// attached is what somebody else has said of a cluster that is theirs; nil for our own.
+	// attached describes a cluster from AttachEtcd, and is nil for a cluster from StartEtcd.
 	attached *Attachment
 }
 
@@ -130,7 +130,7 @@ func (l *Lab) StartEtcd(t testing.TB, namespace string, o EtcdOptions) *Etcd {
 	t.Helper()
 	o.complete(t)
 	if l.IsOwn() {
-		// What is not the lab has no 3.4 image, and no way to find out its full version.
+		// Only the lab has a 3.4 image and can determine the full version.
 		if o.Version == Etcd34 {
 			t.Fatal(errOwn)
 		}
@@ -153,14 +153,14 @@ func (l *Lab) StartEtcd(t testing.TB, namespace string, o EtcdOptions) *Etcd {
 	return e
 }
 
-// etcdVersion gives the nodes the image of that version, and returns the version in full.
+// etcdVersion loads the image of a version on the nodes, and returns the full version.
 func (l *Lab) etcdVersion(t testing.TB, version string) string {
 	t.Helper()
 	ref := l.Image(t, "etcd:"+version)
 	return ref[strings.LastIndexByte(ref, ':')+1:]
 }
 
-// Image gives the nodes of the lab the image of that name, and returns its reference.
+// Image loads the named image on the lab's nodes, and returns the image reference.
 func (l *Lab) Image(t testing.TB, name string) string {
 	t.Helper()
 	if l.IsOwn() {
@@ -186,7 +186,7 @@ func (e *Etcd) Pods() []string {
 	return pods
 }
 
-// Claim is the name of a member's claim.
+// Claim returns the name of a member's PVC.
 func (e *Etcd) Claim(ordinal int) string {
 	if e.attached != nil {
 		return e.attached.ClaimTemplate + "-" + e.Pod(ordinal)
@@ -194,7 +194,7 @@ func (e *Etcd) Claim(ordinal int) string {
 	return dataVolume + "-" + e.Pod(ordinal)
 }
 
-// Endpoint is the client URL of a member, by its pod's name.
+// Endpoint returns the client URL of the member in a pod.
 func (e *Etcd) Endpoint(pod string) string {
 	return fmt.Sprintf("%s://%s.%s.%s.svc:2379", e.scheme(), pod, e.PeerService(), e.Namespace)
 }
@@ -205,7 +205,7 @@ func (e *Etcd) PeerService() string { return e.Name + "-peer" }
 // ClientService is the Service of ready members.
 func (e *Etcd) ClientService() string { return e.Name + "-client" }
 
-// ServiceAccount of the pods.
+// ServiceAccount returns the name of the pods' ServiceAccount.
 func (e *Etcd) ServiceAccount() string { return e.Name + "-agent" }
 
 func (e *Etcd) scheme() string {
@@ -237,11 +237,11 @@ func (e *Etcd) WaitReady(t testing.TB) {
 	}
 }
 
-// MaxReplicas is how many members a cluster may be scaled to: so many have names in its certificates.
+// MaxReplicas is the largest size of a cluster, because the certificates name only this many members.
 const MaxReplicas = 7
 
-// Scale asks for that many replicas, and returns when the pods of others are gone, without waiting until those of more are
-// ready. The members that end stay in the membership, and new ones enter it only where their agent adds them.
+// Scale sets the replica count. It waits until surplus pods are gone, but not until new pods are ready. Stopped members stay in the
+// membership, and new members join only if an agent adds them.
 func (e *Etcd) Scale(t testing.TB, replicas int) {
 	t.Helper()
 	if replicas > MaxReplicas {
@@ -280,7 +280,7 @@ func (e *Etcd) GetPod(t testing.TB, pod string) *corev1.Pod {
 	return p
 }
 
-// Etcdctl runs etcdctl in the first member's pod, as an operator would, and returns what it printed.
+// Etcdctl runs etcdctl in the first member's pod, as an operator would, and returns the output.
 func (e *Etcd) Etcdctl(t testing.TB, args ...string) string {
 	t.Helper()
 	return e.EtcdctlIn(t, e.Pod(0), args...)

@@ -117,7 +117,7 @@ func printStatus(out io.Writer, l layout.Layout, s control.Status) error {
 	}
 	fmt.Fprintf(out, "lab %s, started %s ago, kubeconfig %s\n\n", state, time.Since(s.Started).Round(time.Second), l.Kubeconfig())
 	var st sandbox.State
-	_ = sandbox.ReadJSON(l.State(), &st) // the components are shown without memory then
+	_ = sandbox.ReadJSON(l.State(), &st) // on error, memory use is not shown
 	memory := memoryBelow(st.Init)
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	fmt.Fprintln(w, "COMPONENT\tSTATE\tPID\tMEMORY\tRESTARTS\tSINCE")
@@ -143,7 +143,7 @@ func printStatus(out io.Writer, l layout.Layout, s control.Status) error {
 	return nil
 }
 
-// memoryBelow maps the process numbers in the sandbox to what each process has resident.
+// memoryBelow maps each PID in the sandbox to the resident memory in bytes.
 func memoryBelow(init int) map[int]int64 {
 	memory := map[int]int64{}
 	namespace, err := os.Readlink(fmt.Sprintf("/proc/%d/ns/pid", init))
@@ -207,7 +207,7 @@ func newExec() *cobra.Command {
 				return fmt.Errorf("%w (%w); `lab up` starts it", control.ErrDown, err)
 			}
 			argv := append([]string{"nsenter", "--target", fmt.Sprint(s.Init), "--mount", "--net", "--pid", "--uts", "--ipc", "--root", "--wd", "--"}, args...)
-			// Set, not appended: of a variable that is there twice, nsenter takes the first.
+			// Replace the variables instead of appending them, because nsenter uses the first of two duplicates.
 			for name, value := range map[string]string{
 				"PATH":       l.Bin() + ":" + host.Path,
 				"KUBECONFIG": filepath.Join(l.PKI(), "lab-manager.kubeconfig"),

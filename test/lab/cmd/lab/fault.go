@@ -34,7 +34,7 @@ func newFault() *cobra.Command {
 	return cmd
 }
 
-// podFault is a command for a fault that lasts.
+// podFault returns the command for a fault that lasts until healed.
 func podFault(use, short string, args int, kind control.FaultKind, flags func(*cobra.Command, *control.Fault)) *cobra.Command {
 	f := control.Fault{Kind: kind}
 	cmd := &cobra.Command{Use: use, Short: short, Args: cobra.ExactArgs(args)}
@@ -244,7 +244,7 @@ func newListFaults() *cobra.Command {
 	}
 }
 
-// describe is a fault in one line.
+// describe formats a fault as one line.
 func describe(f control.Fault) string {
 	var b strings.Builder
 	if f.ID != "" {

@@ -55,7 +55,7 @@ func client() (control.Client, error) {
 	return control.Client{Socket: l.Socket()}, nil
 }
 
-// newSandbox has the commands by which the lab runs itself.
+// newSandbox returns the hidden commands that run the lab's own processes.
 func newSandbox() *cobra.Command {
 	hidden := &cobra.Command{Use: "sandbox", Hidden: true, Short: "The lab's own processes"}
 	hidden.AddCommand(

@@ -1,5 +1,5 @@
-// Command pause holds a pod's namespaces open: it is process 1 of every pod of the lab, and does nothing but wait to be
-// told to end and reap what is handed to it. It stands in for registry.k8s.io/pause, since the lab pulls no image.
+// Command pause keeps a pod's namespaces open. It runs as PID 1 in every lab pod, reaps orphans, and waits for a termination signal. The
+// lab pulls no images, and so cannot use registry.k8s.io/pause.
 package main
 
 import (

@@ -1,5 +1,5 @@
-// Command preflight says what this machine lacks for the lab. It is apart from the command lab, which takes minutes to compile,
-// and must depend only on the standard library.
+// Command preflight reports what this machine lacks for the lab. It is separate because the lab command takes minutes to compile. Do not
+// add dependencies outside the standard library.
 package main
 
 import (
