@@ -1,5 +1,6 @@
-// Package member groups what the programs share about one member: adopt creates its EtcdMember, bootstrap permits a first start, membership says
-// when it may be added or removed, lifecycle has its states, observe derives them without an agent, and action carries out its spec.
+// Package member groups the code about a single member that the programs share. Package adopt creates the EtcdMember, and bootstrap permits
+// a first start. Package membership decides when a member may be added or removed. Package lifecycle defines the states, and observe
+// derives them without an agent. Package action carries out spec.action.
 //
-// Its packages may import the model, the API types, pkg/etcd, internal/inspect/logs and internal/kube.
+// These packages may import the model, the API types, pkg/etcd, internal/inspect/logs and internal/kube.
 package member

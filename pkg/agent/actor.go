@@ -17,8 +17,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// actor carries out spec.action, once for each ID, and answers in status.action. An action that a restart interrupts starts again:
-// each can be repeated.
+// actor carries out spec.action once for each ID, and reports the result in status.action. Every action can be repeated safely, so an
+// action that a restart interrupts starts again.
 type actor struct {
 	core   *core
 	etcd   *etcd.Client
@@ -26,15 +26,16 @@ type actor struct {
 	log    logr.Logger
 	// publish is signalled when there is something to publish.
 	publish chan<- struct{}
-	// remember writes the answer to the volume. Nil: in sidecar mode the agent writes nothing there.
+	// remember writes the action's status to the volume. It is nil in sidecar mode, where the agent does not write to the volume.
 	remember func(*v1alpha1.MemberActionStatus) error
-	// paths is where the data is. Nil: another program runs etcd.
+	// paths locates the data. It is nil if another program runs etcd.
 	paths *datadir.Paths
 
 	mu sync.Mutex
 }
 
-// next is the requested action if it has no final answer yet and may be carried out now, or nil. Actions that need a task are left to the controller.
+// next returns the requested action if that action is unfinished and may run now, and nil otherwise. Actions that need a task are left to
+// the controller.
 func (a *actor) next() *v1alpha1.MemberAction {
 	object, _ := a.core.seen()
 	if object == nil || object.Spec.Action == nil || action.NeedsTask(object.Spec.Action.Type) {
@@ -47,7 +48,8 @@ func (a *actor) next() *v1alpha1.MemberAction {
 	return asked
 }
 
-// mayBegin says whether a hold is in force: it has started, or its deadline has not passed.
+// mayBegin reports whether a hold is in force. That is the case if the hold has started and not failed, or if it is new and its deadline
+// has not passed.
 func (a *actor) mayBegin(asked *v1alpha1.MemberAction) bool {
 	last := a.core.facts().Action
 	if last != nil && last.ID == asked.ID {
@@ -57,12 +59,12 @@ func (a *actor) mayBegin(asked *v1alpha1.MemberAction) bool {
 	return !expired
 }
 
-// answer publishes how far the action is.
+// answer publishes the progress or result of the action.
 func (a *actor) answer(asked *v1alpha1.MemberAction, result action.Result) {
 	status := result.Status(asked, a.core.facts().Action, time.Now())
 	if a.remember != nil {
 		if err := a.remember(status); err != nil {
-			a.log.Error(err, "Noting the answer to an action on the volume")
+			a.log.Error(err, "Recording the status of an action on the volume")
 		}
 	}
 	a.core.amend(time.Now(), func(s *v1alpha1.EtcdMemberStatus) { s.Action = status })
@@ -73,7 +75,7 @@ func (a *actor) answer(asked *v1alpha1.MemberAction, result action.Result) {
 // supported are the actions that this agent carries out.
 var supported = []v1alpha1.MemberActionType{v1alpha1.MemberActionHold, v1alpha1.MemberActionVerify, v1alpha1.MemberActionStepDown}
 
-// begin says whether the action may be carried out now, and answers it if it never may.
+// begin reports whether the action may run now. An action that can never run is reported as failed.
 func (a *actor) begin(asked *v1alpha1.MemberAction) bool {
 	last := a.core.facts().Action
 	begun := last != nil && last.ID == asked.ID
@@ -83,9 +85,9 @@ func (a *actor) begin(asked *v1alpha1.MemberAction) bool {
 		a.answer(asked, late)
 		return false
 	case asked.Type == v1alpha1.MemberActionHold && a.paths == nil:
-		a.answer(asked, action.Failed(action.ReasonNotSupported, "this agent runs in sidecar mode and does not start etcd: it can't hold the member"))
+		a.answer(asked, action.Failed(action.ReasonNotSupported, "this agent runs in sidecar mode and does not start etcd, so the agent cannot hold the member"))
 		return false
-	case !slices.Contains(supported, asked.Type): // Or the type is one of a newer API.
+	case !slices.Contains(supported, asked.Type): // The type may also come from a newer API.
 		a.answer(asked, action.Failed(action.ReasonNotSupported, fmt.Sprintf("this version of the agent does not support %s", asked.Type)))
 		return false
 	}
@@ -107,7 +109,7 @@ func (a *actor) whileStopped(ctx context.Context) {
 	case v1alpha1.MemberActionHold:
 		a.answer(asked, action.Succeeded(action.ReasonHeld, "etcd is stopped, and does not start until spec.action is removed"))
 	case v1alpha1.MemberActionStepDown:
-		a.answer(asked, action.Succeeded(action.ReasonNotRunning, "etcd is stopped: it is not the leader"))
+		a.answer(asked, action.Succeeded(action.ReasonNotRunning, "etcd is stopped, so this member is not the leader"))
 	case v1alpha1.MemberActionVerify:
 		a.verifyStopped(ctx, asked)
 	default: // next returns supported actions only.
@@ -129,16 +131,16 @@ func (a *actor) whileRunning(ctx context.Context) {
 	case v1alpha1.MemberActionVerify:
 		result = verify.Running(ctx, a.etcd)
 	default:
-		return // The others are not for a running etcd.
+		return // The other actions do not apply to a running etcd.
 	}
 	if result.State == v1alpha1.OutcomeFailed && a.isEnding(ctx) {
-		return // It starts again.
+		return // The action will start again.
 	}
 	a.answer(asked, result)
 }
 
-// isEnding says whether etcd or the agent is ending, so that a failed call says nothing about the member. It waits a second for that: a
-// connection breaks before the process is gone.
+// isEnding reports whether etcd or the agent is shutting down, in which case a failed call says nothing about the member. It waits a
+// second, because a connection breaks before the process exits.
 func (a *actor) isEnding(ctx context.Context) bool {
 	return a.core.isDown() || !sleep.For(ctx, time.Second) || a.core.isDown()
 }

@@ -19,26 +19,27 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
 )
 
-// Config is what an agent needs.
+// Config configures an agent.
 type Config struct {
 	// Etcd says how to reach the member beside the agent. Its Session also logs in to the other members.
 	Etcd etcd.Config
 	// PollInterval is how often the member is observed.
 	PollInterval time.Duration
-	// DataDir is etcd's data directory as the agent has it mounted. Empty: nothing is known of the file system.
+	// DataDir is etcd's data directory as mounted in the agent's container. If it is empty, the agent does not inspect the file system.
 	DataDir string
-	// MemberName is the EtcdMember's name. Empty: it is the one whose spec.podName is PodName.
+	// MemberName is the EtcdMember's name. If it is empty, the agent uses the EtcdMember whose spec.podName is PodName.
 	MemberName string
 	// PodName, PodNamespace and PodUID are the agent's own pod.
 	PodName, PodNamespace, PodUID string
 	// HealthAddress is where /healthz, /readyz and /metrics are served, for example :9980.
 	HealthAddress string
-	// ControllerLease is the controller's Lease for leader election. Empty: the agent does not check whether the controller
-	// is gone.
+	// ControllerLease is the controller's Lease for leader election. If it is empty, the agent does not check whether the controller is
+	// gone.
 	ControllerLease types.NamespacedName
-	// Kubernetes is access to the API server.
+	// Kubernetes configures access to the API server.
 	Kubernetes *rest.Config
-	// Keep says how to run etcd (run mode). Nil: another program runs it, and the agent only observes it (sidecar mode).
+	// Keep configures how the agent runs etcd (run mode). If it is nil, another program runs etcd and the agent only observes (sidecar
+	// mode).
 	Keep *RunConfig
 }
 
@@ -46,11 +47,12 @@ type Config struct {
 type RunConfig struct {
 	// Command is etcd's command line: its binary and flags.
 	Command []string
-	// MemberURLs are client URLs of members, by name, where they don't follow from this one's.
+	// MemberURLs maps member names to client URLs. It is needed only for URLs that cannot be derived from this member's URLs.
 	MemberURLs map[string][]string
-	// MaxAside is how many copies of unusable data are kept on the volume at most. With one more to keep, the member waits for a person.
+	// MaxAside is the maximum number of copies of unusable data on the volume. If another copy is needed, the member waits until a user
+	// removes one.
 	MaxAside int
-	// Signals are those that are passed on to etcd; SIGTERM and SIGINT end the agent, too.
+	// Signals delivers the signals to forward to etcd. SIGTERM and SIGINT also stop the agent.
 	Signals <-chan os.Signal
 }
 
@@ -59,13 +61,15 @@ type RunConfig struct {
 // Deprecated: use RunConfig.
 type KeepConfig = RunConfig
 
-// ExitError is the end of an etcd that the agent has run. Code is its exit code, or 128 and the signal that ended it.
+// ExitError reports that the etcd process started by the agent has exited. Code is the exit code, or 128 plus the number of the fatal
+// signal.
 type ExitError struct{ Code int }
 
 func (e *ExitError) Error() string { return fmt.Sprintf("etcd has exited with code %d", e.Code) }
 
-// Run runs an agent until the context ends, which is no error; with Keep, until etcd ends, which is an *ExitError unless its exit code is
-// 0. Other errors are those of the configuration and of the health address. If etcd or the API server can't be reached, the agent goes on.
+// Run runs an agent until the context ends, which is not an error. If Keep is set, Run also returns when etcd exits, with an *ExitError
+// unless the exit code is 0. Any other error concerns the configuration or the health address. The agent keeps running while etcd or the
+// API server is unreachable.
 func Run(ctx context.Context, config Config, log logr.Logger) error {
 	var command *etcdproc.Command
 	var etcdVersion etcdproc.Version
@@ -131,7 +135,7 @@ func Run(ctx context.Context, config Config, log logr.Logger) error {
 	return err
 }
 
-// readCommand reads etcd's command line, and completes the configuration by what follows from it.
+// readCommand parses etcd's command line, and derives the data directory and the default endpoint.
 func (c *Config) readCommand(ctx context.Context) (*etcdproc.Command, etcdproc.Version, error) {
 	command, err := etcdproc.Parse(c.Keep.Command, os.Getenv)
 	if err != nil {
@@ -149,10 +153,10 @@ func (c *Config) readCommand(ctx context.Context) (*etcdproc.Command, etcdproc.V
 	return command, version, err
 }
 
-// lastPublishWithin is how long an agent that ends tries to publish that etcd has ended.
+// lastPublishWithin is how long a terminating agent tries to publish that etcd has exited.
 const lastPublishWithin = 2 * time.Second
 
-// publishBy waits until all that is worth a write is published, or for a while.
+// publishBy waits until all significant changes are published or the timeout expires.
 func (c *core) publishBy(ctx context.Context, within time.Duration, news chan<- struct{}) {
 	for deadline := time.Now().Add(within); time.Now().Before(deadline) && !c.isUpToDate(time.Now()); {
 		signal(news)
@@ -162,7 +166,7 @@ func (c *core) publishBy(ctx context.Context, within time.Duration, news chan<- 
 	}
 }
 
-// othersTLS is for members on other hosts, which have names of their own.
+// othersTLS returns the TLS settings for the other members. The server name is cleared, because each host has a different name.
 func othersTLS(own etcd.TLSSource) etcd.TLSSource {
 	if files, ok := own.(etcd.TLSFiles); ok {
 		files.ServerName = ""

@@ -15,7 +15,7 @@ import (
 func newBackupCommand() *cobra.Command {
 	root := &cobra.Command{Use: "backup", Short: "Read the snapshots in a directory, and print them as one line of JSON", Hidden: true}
 	from := root.PersistentFlags().String("from", "", "a snapshot, or a directory with snapshots")
-	cluster := root.PersistentFlags().String("cluster", "", "name of the cluster, with which the files' names begin")
+	cluster := root.PersistentFlags().String("cluster", "", "name of the cluster, which is the prefix of the file names")
 	run := func(c *cobra.Command, _ []string) error {
 		if _, err := os.Stat(*from); err != nil && filepath.Ext(*from) != ".db" {
 			return fmt.Errorf("looking for the directory: %w", err)

@@ -18,8 +18,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// bootstrapper starts a new cluster, with this member as one of its initial members. It does so at most once for each permit: the
-// use of a permit is published and read back before etcd first starts.
+// bootstrapper starts a new cluster with this member as an initial member. Each permit is used at most once, because the use is published
+// and read back before etcd first starts.
 type bootstrapper struct {
 	*localMember
 	peers *peers
@@ -30,17 +30,18 @@ type bootstrapper struct {
 }
 
 var (
-	// errVoid says that a permit can't bootstrap a cluster.
+	// errVoid means that a permit is not valid for bootstrapping a cluster.
 	errVoid = errors.New("the permit can't be used")
-	// errGone says that the EtcdMember, which has the permit, has been deleted meanwhile.
+	// errGone means that the EtcdMember with the permit has been deleted.
 	errGone = errors.New("bootstrapping a cluster: the EtcdMember is gone")
-	// errHadData is why a member whose data is gone bootstraps no cluster, although no cluster ID was ever published.
-	errHadData = errors.New("bootstrapping a cluster: this member has had data, so there was a cluster, and a second one is never bootstrapped; to give the old one up for good: " +
-		"delete the EtcdMembers, the claims and the bootstrap record (ConfigMap), and run 'adopt --bootstrap' again")
+	// errHadData explains why a member that has lost its data does not bootstrap a cluster, even if no cluster ID was ever published.
+	errHadData = errors.New("bootstrapping a cluster: this member has had data, so there was a cluster, and a second one is never bootstrapped. " +
+		"To discard the old cluster and all its data permanently, delete the EtcdMembers, the PVCs and the bootstrap record (ConfigMap), and " +
+		"run 'adopt --bootstrap' again")
 )
 
-// usePermit records that the permit is used, on the volume and in the API. It returns before that is done if the permit turns out
-// void, or if something else is requested of the member meanwhile: the next step is then decided again.
+// usePermit records the use of the permit on the volume and in the API. It returns early if the permit is invalid or the EtcdMember starts
+// to request something else. The next step is then decided again.
 func (b *bootstrapper) usePermit(ctx context.Context, s *startupState, todo step) error {
 	reason, message := v1alpha1.ReasonClusterScaledUp, "initial member of a new cluster"
 	if len(todo.members) == 1 {
@@ -56,7 +57,7 @@ func (b *bootstrapper) usePermit(ctx context.Context, s *startupState, todo step
 		}
 		return err
 	}
-	if c := s.cluster; c == nil || !c.confirmed { // Else the other initial members serve already.
+	if c := s.cluster; c == nil || !c.confirmed { // Otherwise the other initial members are already serving.
 		if err := b.awaitMembers(ctx); err != nil {
 			return err
 		}
@@ -73,8 +74,8 @@ func (b *bootstrapper) usePermit(ctx context.Context, s *startupState, todo step
 	return err
 }
 
-// publishUse publishes that the permit is used until the API server returns it so. It is false if the EtcdMember requests
-// something else meanwhile.
+// publishUse publishes the use of the permit until a read from the API server confirms the write. It returns false if the EtcdMember starts
+// to request something else.
 func (b *bootstrapper) publishUse(ctx context.Context, permit v1alpha1.UID) (bool, error) {
 	for {
 		signal(b.publish)
@@ -106,7 +107,7 @@ func (b *bootstrapper) publishUse(ctx context.Context, permit v1alpha1.UID) (boo
 	}
 }
 
-// checkPermit reads the cluster's bootstrap record, and returns an error unless the permit is good.
+// checkPermit reads the cluster's bootstrap record, and returns an error unless the permit is valid.
 func (b *bootstrapper) checkPermit(ctx context.Context, permit v1alpha1.UID) error {
 	object, _ := b.core.seen()
 	if object == nil {
@@ -117,7 +118,7 @@ func (b *bootstrapper) checkPermit(ctx context.Context, permit v1alpha1.UID) err
 	defer cancel()
 	record, err := b.api.GetConfigMap(ctx, name)
 	if apierrors.IsNotFound(err) {
-		return fmt.Errorf("%w: permit %s has no bootstrap record, ConfigMap %s; create permits with: %s",
+		return fmt.Errorf("%w: permit %s has no bootstrap record, ConfigMap %s. Create permits with: %s",
 			errVoid, permit, name, adoptCommand(b.namespace).With("--bootstrap"))
 	}
 	if err != nil {
@@ -126,23 +127,23 @@ func (b *bootstrapper) checkPermit(ctx context.Context, permit v1alpha1.UID) err
 	return permitted(permit, object, name, record)
 }
 
-// permitted makes sure that the permit is that of the bootstrap record and was given to this very EtcdMember, and that the record
-// has no cluster yet. EtcdMembers that are restored from a backup or a repository bring their old permit, without the status that
-// says that it is used: they must bootstrap nothing.
+// permitted checks that the permit belongs to the bootstrap record, that it was issued to this EtcdMember's UID, and that the record has no
+// cluster ID yet. An EtcdMember that is restored from a backup or a repository has the old permit, but not the status that marks the permit
+// as used. Such an EtcdMember must not bootstrap a cluster.
 func permitted(permit v1alpha1.UID, object *v1alpha1.EtcdMember, name string, record *corev1.ConfigMap) error {
 	switch {
 	case v1alpha1.UID(record.UID) != permit:
 		return fmt.Errorf("%w: permit %s belongs to another bootstrap record than ConfigMap %s, whose UID is %s", errVoid, permit, name, record.UID)
 	case !slices.Contains(strings.Split(record.Data[v1alpha1.BootstrapKeyMemberUIDs], ","), object.Name+"="+string(object.UID)):
-		return fmt.Errorf("%w: permit %s was given to another EtcdMember %s: ConfigMap %s has %s, but this one's UID is %s", errVoid, permit, object.Name, name, record.Data[v1alpha1.BootstrapKeyMemberUIDs], object.UID)
+		return fmt.Errorf("%w: permit %s was given to another EtcdMember %s. ConfigMap %s lists %s, but the UID of this EtcdMember is %s", errVoid, permit, object.Name, name, record.Data[v1alpha1.BootstrapKeyMemberUIDs], object.UID)
 	case record.Data[v1alpha1.BootstrapKeyClusterID] != "":
-		return fmt.Errorf("%w: by ConfigMap %s it has bootstrapped cluster %s already", errVoid, name, record.Data[v1alpha1.BootstrapKeyClusterID])
+		return fmt.Errorf("%w: according to ConfigMap %s, the permit has bootstrapped cluster %s already", errVoid, name, record.Data[v1alpha1.BootstrapKeyClusterID])
 	}
 	return nil
 }
 
-// awaitMembers returns an error unless all other initial members have published that they have no data. They usually start together,
-// so it asks again for a moment.
+// awaitMembers returns an error unless all other initial members have published that they have no data. The members usually start together,
+// so the check is retried briefly.
 func (b *bootstrapper) awaitMembers(ctx context.Context) error {
 	object, _ := b.core.seen()
 	if object == nil || object.Spec.Bootstrap == nil {
@@ -151,7 +152,7 @@ func (b *bootstrapper) awaitMembers(ctx context.Context) error {
 	if len(object.Spec.Bootstrap.InitialCluster) == 1 {
 		return nil
 	}
-	// The others wait for this member to publish the same. It may have been held before.
+	// The other members wait for the same report from this member, whose last transition may be a hold.
 	if !saysEmpty(b.core.transitions()) {
 		b.core.enter(lifecycle.New, v1alpha1.ReasonNoPermit, "the data directory is empty, and the bootstrap permit has not been used yet", time.Now())
 		if !saysEmpty(b.core.transitions()) {
@@ -170,7 +171,7 @@ func (b *bootstrapper) awaitMembers(ctx context.Context) error {
 	}
 }
 
-// unproven says why one of the other initial members may have data. Empty: none has.
+// unproven returns the reason why another initial member may have data, or an empty string if none has data.
 func (b *bootstrapper) unproven(ctx context.Context, object *v1alpha1.EtcdMember) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
@@ -180,7 +181,7 @@ func (b *bootstrapper) unproven(ctx context.Context, object *v1alpha1.EtcdMember
 		}
 		other, _, err := b.api.GetMember(ctx, name)
 		if err != nil {
-			return "", fmt.Errorf("bootstrapping a cluster: asking whether %s has data: %w", name, err)
+			return "", fmt.Errorf("bootstrapping a cluster: checking whether %s has data: %w", name, err)
 		}
 		if why := notEmpty(name, object.Spec.Bootstrap.Permit, other); why != "" {
 			return why, nil
@@ -189,7 +190,7 @@ func (b *bootstrapper) unproven(ctx context.Context, object *v1alpha1.EtcdMember
 	return "", nil
 }
 
-// entry is how etcd starts as one of the initial members, and the ID that it gives itself.
+// entry returns the ID that etcd will compute as an initial member, and the settings to start etcd with.
 func (b *bootstrapper) entry(todo step) (etcd.ID, etcdproc.Entry, error) {
 	e := etcdproc.Entry{Bootstrap: true, Permit: todo.permit, Cluster: map[string][]string{}}
 	for _, name := range todo.members {
@@ -198,7 +199,8 @@ func (b *bootstrapper) entry(todo step) (etcd.ID, etcdproc.Entry, error) {
 			continue
 		}
 		if e.Cluster[name] = b.peers.peerURLs(name); e.Cluster[name] == nil {
-			return 0, etcdproc.Entry{}, fmt.Errorf("bootstrapping a cluster: can't derive the peer URLs of member %s from etcd's --initial-advertise-peer-urls: set --initial-cluster", name)
+			return 0, etcdproc.Entry{}, fmt.Errorf("bootstrapping a cluster: cannot derive the peer URLs of member %s from etcd's "+
+				"--initial-advertise-peer-urls. Set --initial-cluster", name)
 		}
 	}
 	id, err := b.command.InitialID(todo.permit)

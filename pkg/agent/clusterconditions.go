@@ -17,14 +17,14 @@ import (
 )
 
 const (
-	// controllerLostAfter is how long the controller's Lease must stay unchanged until the controller counts as gone. A new one takes over
-	// within 20 s.
+	// controllerLostAfter is how long the controller's Lease must stay unchanged before the controller counts as gone. A new controller
+	// takes over within 20 s.
 	controllerLostAfter = 60 * time.Second
 	// watchControllerEvery is how often the agent checks, while its member is not ready.
 	watchControllerEvery = 20 * time.Second
 )
 
-// parseControllerLease parses NAMESPACE/NAME. Empty: there is none.
+// parseControllerLease parses NAMESPACE/NAME. An empty value means that there is no Lease to check.
 func parseControllerLease(value string) (types.NamespacedName, error) {
 	if value == "" {
 		return types.NamespacedName{}, nil
@@ -42,9 +42,9 @@ type clusterConditionsAPI interface {
 	ReplaceConditions(ctx context.Context, member *v1alpha1.EtcdMember, conditions []metav1.Condition) error
 }
 
-// conditionsGuard withdraws the cluster's conditions from its EtcdMember when the controller, which writes them, is gone: they would
-// stay True although the cluster has lost its quorum. A member that serves proves them right, so only the agent of a member that does not
-// serve checks.
+// conditionsGuard sets the cluster's conditions on the EtcdMember to Unknown when the controller, which writes them, is gone. Otherwise
+// they would stay True after the cluster has lost quorum. A serving member proves that there is quorum, so the agent checks only while the
+// member is not serving.
 type conditionsGuard struct {
 	core  *core
 	api   clusterConditionsAPI
@@ -60,8 +60,8 @@ type conditionsGuard struct {
 func (g *conditionsGuard) run(ctx context.Context) {
 	for sleep.For(ctx, jitter(watchControllerEvery)) {
 		if err := g.check(ctx, time.Now()); err != nil {
-			// Without the right, or with a controller that is elsewhere, the conditions stay as they are.
-			g.log.V(1).Info("It is unknown whether the controller is gone", "because", err.Error())
+			// If the agent lacks permission or the controller runs elsewhere, the conditions stay unchanged.
+			g.log.V(1).Info("Cannot check whether the controller is gone", "because", err.Error())
 		}
 	}
 }
@@ -86,7 +86,7 @@ func (g *conditionsGuard) check(ctx context.Context, now time.Time) error {
 	if now.Sub(g.since) < controllerLostAfter {
 		return nil
 	}
-	message := fmt.Sprintf("the controller, which reports this, has not renewed its Lease %s/%s for over a minute, and this member is not ready", g.lease.Namespace, g.lease.Name)
+	message := fmt.Sprintf("the controller, which reports this condition, has not renewed its Lease %s/%s for over a minute, and this member is not ready", g.lease.Namespace, g.lease.Name)
 	for i := range withdrawn {
 		withdrawn[i] = metav1.Condition{Type: withdrawn[i].Type, Status: metav1.ConditionUnknown, Reason: v1alpha1.ClusterReasonControllerLost,
 			Message: message, LastTransitionTime: metav1.NewTime(now.UTC().Truncate(time.Second))}

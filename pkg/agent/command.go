@@ -54,8 +54,8 @@ func newSidecarCommand() *cobra.Command {
 		Short: "Observe an etcd that another program starts, and publish its state",
 		Long: `Observe an etcd that another program starts, and publish its state as the status of this pod's EtcdMember.
 
-The agent creates nothing: it waits for its EtcdMember, which "kubectl etcdmember adopt" creates.
-Set the environment variables POD_NAME, POD_NAMESPACE and POD_UID from the downward API; only POD_UID is optional.`,
+The agent does not create the EtcdMember, but waits until "kubectl etcdmember adopt" has created one.
+Set the environment variables POD_NAME, POD_NAMESPACE and POD_UID from the downward API. Only POD_UID is optional.`,
 		Args: cobra.NoArgs,
 		RunE: func(command *cobra.Command, _ []string) error {
 			config, err := o.config(os.Getenv)
@@ -68,7 +68,7 @@ Set the environment variables POD_NAME, POD_NAMESPACE and POD_UID from the downw
 	f := command.Flags()
 	o.addTo(f)
 	f.StringVar(&o.endpoint, "endpoint", "https://127.0.0.1:2379", "the member's client URL, http or https")
-	f.StringVar(&o.dataDir, "data-dir", "/var/lib/etcd/data", "etcd's data directory as mounted in this container, to publish facts about the volume; empty: publish none")
+	f.StringVar(&o.dataDir, "data-dir", "/var/lib/etcd/data", "etcd's data directory as mounted in this container. If empty, nothing is published about the volume")
 	return command
 }
 
@@ -78,16 +78,18 @@ func newRunCommand() *cobra.Command {
 	memberURLs := ""
 	command := &cobra.Command{
 		Use:   "run [flags] -- ETCD [etcd's flags]",
-		Short: "Run etcd, decide how it starts, and publish its state",
-		Long: `Run etcd as a child process, decide how its member enters its cluster, and publish its state as the status of this pod's EtcdMember.
+		Short: "Run etcd, decide how the member starts, and publish the member's state",
+		Long: `Run etcd as a child process, decide how the member enters the cluster, and publish the member's state as the status of this pod's EtcdMember.
 
-Set etcd's flags as usual, except --initial-cluster-state, which the agent sets, and --initial-cluster, which is needed only if
-the members' peer URLs do not follow from their names. Existing data is validated before etcd starts. A member without data
-bootstraps a cluster only with a permit from "kubectl etcdmember adopt --bootstrap"; otherwise it joins its cluster as a
-learner, and is promoted when it has caught up. Data that can't be used is kept aside on its volume.
+Set etcd's flags as usual, with two exceptions. The agent sets --initial-cluster-state. You need --initial-cluster only if
+the members' peer URLs cannot be derived from their names.
+
+Existing data is validated before etcd starts. Unusable data is moved aside on the same volume. A member without data
+bootstraps a cluster only with a permit from "kubectl etcdmember adopt --bootstrap". Otherwise the member joins the cluster
+as a learner, and is promoted after catching up.
 
 The agent passes signals on to etcd, and exits with etcd's exit code. Use the agent's /readyz as the pod's readiness probe.
-Set the environment variables POD_NAME, POD_NAMESPACE and POD_UID from the downward API; only POD_UID is optional.`,
+Set the environment variables POD_NAME, POD_NAMESPACE and POD_UID from the downward API. Only POD_UID is optional.`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(command *cobra.Command, args []string) error {
 			config, err := o.config(os.Getenv)
@@ -107,34 +109,36 @@ Set the environment variables POD_NAME, POD_NAMESPACE and POD_UID from the downw
 			defer ossignal.Stop(signals)
 			run.Command, run.Signals = args, signals
 			config.Keep = run
-			// Signals end the agent, not the context: etcd must end first.
+			// The agent stops on signals and ignores the context, because etcd must exit first.
 			return Run(context.WithoutCancel(command.Context()), config, klog.Background())
 		},
 	}
 	f := command.Flags()
 	o.addTo(f)
-	f.StringVar(&o.endpoint, "endpoint", "", "the member's client URL, http or https; default: from etcd's --listen-client-urls")
-	f.StringVar(&memberURLs, "member-urls", "", "client URLs of members, NAME=URL,NAME=URL, if they don't follow from etcd's --advertise-client-urls and the members' names")
-	f.IntVar(&run.MaxAside, "keep-aside", 3, "maximum number of copies of unusable data on the volume; if one more is needed, the member waits until you remove one")
+	f.StringVar(&o.endpoint, "endpoint", "", "the member's client URL, http or https. By default, the URL is derived from etcd's --listen-client-urls")
+	f.StringVar(&memberURLs, "member-urls", "", "client URLs of the members, as NAME=URL,NAME=URL. Needed only if they cannot be derived from etcd's "+
+		"--advertise-client-urls and the members' names")
+	f.IntVar(&run.MaxAside, "keep-aside", 3, "maximum number of copies of unusable data on the volume. If another copy is needed, the member waits until you remove one")
 	return command
 }
 
 // addTo adds the flags that both modes have.
 func (o *options) addTo(f *pflag.FlagSet) {
-	f.StringVar(&o.caCert, "cacert", "", "file with the CA that signs the member's server certificate, PEM; default: the system's CAs")
+	f.StringVar(&o.caCert, "cacert", "", "PEM file with the CA that signs the member's server certificate. Defaults to the system's CAs")
 	f.StringVar(&o.cert, "cert", "", "file with the agent's client certificate, PEM")
 	f.StringVar(&o.key, "key", "", "file with the key of --cert, PEM")
-	f.StringVar(&o.user, "etcd-user", "", "user to log in as if etcd's authentication denies a request; default: $"+etcd.EnvUser+", or root")
+	f.StringVar(&o.user, "etcd-user", "", "user to log in as if etcd's authentication denies a request. Defaults to $"+etcd.EnvUser+", or root")
 	f.StringVar(&o.passwordFile, "etcd-password-file", "",
-		"file with that user's password; default: $"+etcd.EnvPassword+", or for root $"+etcd.EnvRootPasswordFile+" or $"+etcd.EnvRootPassword)
-	f.StringVar(&o.serverName, "server-name", "", "expected name in the member's server certificate; default: the host of --endpoint")
-	f.StringVar(&o.metricsURL, "metrics-url", "", "metrics of a member before 3.6, to read its quota; default: --endpoint plus /metrics")
-	f.StringVar(&o.memberName, "member-name", "", "the EtcdMember's name; default: the one whose spec.podName is $POD_NAME")
-	f.StringVar(&o.controllerLease, "controller-lease", "etcdmember-system/etcdmember-controller", "the controller's Lease for leader election, NAMESPACE/NAME: if it expires, a member that is not ready sets the cluster's conditions to Unknown; empty: do not check")
+		"file with the password of --etcd-user. Defaults to $"+etcd.EnvPassword+", or for root $"+etcd.EnvRootPasswordFile+" or $"+etcd.EnvRootPassword)
+	f.StringVar(&o.serverName, "server-name", "", "expected name in the member's server certificate. Defaults to the host of --endpoint")
+	f.StringVar(&o.metricsURL, "metrics-url", "", "URL of the member's metrics, used to read the quota of etcd before 3.6. Defaults to --endpoint plus /metrics")
+	f.StringVar(&o.memberName, "member-name", "", "name of the EtcdMember. Defaults to the EtcdMember whose spec.podName is $POD_NAME")
+	f.StringVar(&o.controllerLease, "controller-lease", "etcdmember-system/etcdmember-controller", "the controller's Lease for leader election, as "+
+		"NAMESPACE/NAME. If the Lease expires, a member that is not ready sets the cluster's conditions to Unknown. An empty value disables the check")
 	f.StringVar(&o.healthAddress, "health-addr", ":9980", "address of /healthz, /readyz and /metrics")
 	f.DurationVar(&o.pollInterval, "poll-interval", 2*time.Second, "how often to query the member, 500ms to 30s")
 	f.DurationVar(&o.timeout, "timeout", etcd.DefaultTimeout, "timeout of one request to the member, 100ms to 30s")
-	f.StringVar(&o.kubeconfig, "kubeconfig", "", "kubeconfig for the API server, to run outside a pod; default: the pod's own access")
+	f.StringVar(&o.kubeconfig, "kubeconfig", "", "kubeconfig for running outside a pod. By default, the pod's ServiceAccount is used")
 }
 
 // config checks the flags and the environment.

@@ -31,7 +31,7 @@ func newCopyCommand() *cobra.Command {
 	o := &copyOptions{}
 	command := &cobra.Command{
 		Use:    "copy SOURCE=TARGET...",
-		Short:  "Copy a member's volumes while it runs, and complete the copy on request; the controller starts these pods",
+		Short:  "Copy the volumes of a running member, and complete the copy on request. The controller starts these pods",
 		Hidden: true,
 		Args:   cobra.MinimumNArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
@@ -49,11 +49,12 @@ func newCopyCommand() *cobra.Command {
 		},
 	}
 	f := command.Flags()
-	f.StringVar(&o.id, "id", "", "identifies the copy: a target must be empty, or have been written with the same ID")
-	f.StringVar(&o.request, "request", "", "file that requests the last pass when it has a token")
+	f.StringVar(&o.id, "id", "", "ID of the copy. A target must be empty or have been written with the same ID")
+	f.StringVar(&o.request, "request", "", "file to watch for a token, which requests the last pass")
 	f.StringVar(&o.lastPass, "last-pass", "", "make only the last pass, with this token")
 	f.StringVar(&o.readyAddress, "ready-address", "", "address that accepts connections when the copy is in sync")
-	f.Int64Var(&o.mibPerSecond, "rate", 100, "MiB per second that are written before the last pass, and twice what is read from the source's disk; 0: no limit")
+	f.Int64Var(&o.mibPerSecond, "rate", 100, "write limit in MiB per second before the last pass. Reads from the source's disk are limited to half of "+
+		"this rate. 0 means no limit")
 	f.BoolVar(&o.running, "running", false, "the member runs, so its etcd must have locked a database in one of the sources")
 	f.BoolVar(&o.crashed, "crashed", false, "the member's etcd is not ready, so a database in one of the sources need not be locked")
 	f.StringVar(&o.result, "result", resultFile, "file for the result, as JSON")
@@ -113,7 +114,7 @@ func (o *copyOptions) run(ctx context.Context, args []string, log io.Writer) (mo
 	return result, err
 }
 
-// token is that of the request for the last pass. A file that can't be read is no request.
+// token returns the token that requests the last pass. An unreadable file counts as no request.
 func (o *copyOptions) token() string {
 	if o.lastPass != "" {
 		return o.lastPass
@@ -151,7 +152,7 @@ func forgetVolume(root string) error {
 		file := &recordFile{dir: path}
 		r, err := file.read()
 		if errors.Is(err, errRecordBroken) || (err == nil && r.Marker == nil) {
-			return fs.SkipDir // the agent treats it as it would on the old volume
+			return fs.SkipDir // the agent handles the record as on the old volume
 		}
 		if err != nil {
 			return err

@@ -9,16 +9,16 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
 )
 
-// core has what the agent knows: of its member from observations, and of the EtcdMember from the API. It decides what to
-// publish and whether that is urgent, and does no I/O. It is safe for concurrent use.
+// core stores what the agent has observed about the member and read from the EtcdMember. It decides what to publish and how urgently, does
+// no I/O, and is safe for concurrent use.
 type core struct {
-	// namespace is the pod's, and never changes.
+	// namespace is the pod's namespace and never changes.
 	namespace string
 
-	// version is the agent's own.
+	// version is the agent's version.
 	version string
 
-	// mu guards all that follows. Each part has a file of its own.
+	// mu guards the fields below. Each embedded part is implemented in a separate file.
 	mu sync.Mutex
 	memberFacts
 	etcdState
@@ -26,32 +26,32 @@ type core struct {
 	publication
 }
 
-// memberFacts are what the next status is made of.
+// memberFacts are the inputs for the next status.
 type memberFacts struct {
 	// known is the last known value of each field, without conditions, transitions and volume.
 	known v1alpha1.EtcdMemberStatus
-	// knownFrom is when an earlier agent published the values that known started with. Zero: there were none.
+	// knownFrom is when an earlier agent published the initial values of known. It is zero if no values were inherited.
 	knownFrom time.Time
 	ready     readiness
 	history   history
-	// recorded is what the history was when the volume's record was read.
+	// recorded is the history as read from the volume's record.
 	recorded []v1alpha1.Transition
 	// changed is signalled when the history has changed. It may be nil.
 	changed chan<- struct{}
 	// looked is when the last observation ended.
 	looked time.Time
-	// corrupt is what is wrong with the data; it counts if checked says that the data was validated.
+	// corrupt describes the damage to the data. It is meaningful only if checked is true, which means that the data was validated.
 	corrupt string
 	checked bool
 }
 
-// newCore returns a core that has just observed. identifies says that the agent finds out which volume the data is on; changed is signalled
-// when the member's transitions have changed.
+// newCore returns a core whose last observation time is now. identifies is true if the agent looks up the data volume. changed is signalled
+// when the member's transitions change.
 func newCore(identifies bool, changed chan<- struct{}) *core {
 	return &core{version: version.Version, memberFacts: memberFacts{looked: time.Now(), changed: changed}, volumeFacts: volumeFacts{identifying: identifies}}
 }
 
-// facts is what will be published next, for decisions that depend on it.
+// facts returns a copy of the values that will be published next.
 func (c *core) facts() v1alpha1.EtcdMemberStatus {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -66,8 +66,8 @@ func (c *core) amend(now time.Time, change func(*v1alpha1.EtcdMemberStatus)) {
 	c.noteStale(now)
 }
 
-// forgetMember drops what was true of data that is gone. The cluster ID stays: the member was in that cluster. So does the revision:
-// clients have seen it, and a restored cluster must begin above it.
+// forgetMember clears the fields that described data that is gone. The cluster ID is kept, because the member was in that cluster. The
+// revision is kept, because a restored cluster must start above any revision that clients have seen.
 func (c *core) forgetMember(now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -76,7 +76,7 @@ func (c *core) forgetMember(now time.Time) {
 	c.noteStale(now)
 }
 
-// setCorrupt records the outcome of a validation: what is wrong with the data, or nothing.
+// setCorrupt records the result of a validation. what describes the damage, and is empty if the data is intact.
 func (c *core) setCorrupt(what string, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -84,7 +84,7 @@ func (c *core) setCorrupt(what string, now time.Time) {
 	c.noteStale(now)
 }
 
-// transitions are all that are known, published or not.
+// transitions returns all known transitions, including unpublished ones.
 func (c *core) transitions() []v1alpha1.Transition {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -107,7 +107,7 @@ func (c *core) enter(to stage, reason, message string, now time.Time) {
 	c.noteStale(now)
 }
 
-// setHistory replaces the history, and signals that if it is another one.
+// setHistory replaces the history, and signals if the history has changed.
 func (c *core) setHistory(h history) {
 	if sameTransitions(c.history, h) {
 		return

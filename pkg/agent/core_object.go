@@ -8,8 +8,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// seen is the EtcdMember as last seen, or nil, and whether the API server has answered whether there is one. The caller must
-// not change the object.
+// seen returns the EtcdMember as last seen, or nil. answered is true once the API server has reported whether the EtcdMember exists. The
+// caller must not modify the object.
 func (c *core) seen() (object *v1alpha1.EtcdMember, answered bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -26,8 +26,8 @@ func (c *core) member() string {
 	return c.object.Name
 }
 
-// see takes over the object as it was just read, nil if there is none. It ignores an older one than is known: a watch lags behind
-// the agent's own writes.
+// see stores the object that was just read, which is nil if the EtcdMember does not exist. An object older than the stored one is ignored,
+// because a watch lags behind the agent's own writes.
 func (c *core) see(object *v1alpha1.EtcdMember, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -45,7 +45,7 @@ func (c *core) see(object *v1alpha1.EtcdMember, now time.Time) {
 	}
 	c.takeRestorationByTask(object.Status.LastRestoration)
 	if asked := object.Spec.Action; asked != nil && action.NeedsTask(asked.Type) {
-		c.known.Action = nil // The agent's last answer must not replace the controller's when this action is removed.
+		c.known.Action = nil // The agent's last result must not replace the controller's result when this action is removed.
 	}
 	c.noteStale(now)
 }
@@ -58,8 +58,8 @@ func (f *memberFacts) takeRestorationByTask(r *v1alpha1.Restoration) {
 	}
 }
 
-// reread prepares for an object that was just read and not watched: such an object counts even if it is older than the known one, as
-// when the API server's own data was restored from a backup.
+// reread must precede see for an object that was read directly instead of through a watch. Such an object is accepted even if it is older
+// than the stored one, which happens after the API server's own data was restored from a backup.
 func (c *core) reread(object *v1alpha1.EtcdMember) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -68,14 +68,14 @@ func (c *core) reread(object *v1alpha1.EtcdMember) {
 	}
 }
 
-// join merges what is known with what an object has that the agent sees for the first time.
+// join merges the known values with the status of an object that the agent sees for the first time.
 func (c *core) join(object *v1alpha1.EtcdMember) {
 	if c.joined != "" && c.known.ID == "" && object.Status.ID == "" {
-		// A user has recreated the EtcdMember, for a member without data: what was published of the former one is given up.
+		// A user has recreated the EtcdMember of a member without data. Forget what was published to the deleted EtcdMember.
 		c.known.ClusterID, c.known.BootstrapPermitUsed = "", ""
 	}
 	if c.joined != "" && c.down != "" && object.Status.Raft == nil {
-		// The log position of the former one is given up, too: see withOldData.
+		// Also forget the log position of the deleted EtcdMember. See withOldData.
 		c.known.Raft = nil
 	}
 	c.joined = object.UID
@@ -94,18 +94,19 @@ func (c *core) join(object *v1alpha1.EtcdMember) {
 	c.refreshAt = time.Time{}
 }
 
-// onlyRecorded says whether the history is only that of the volume's record, and older than the published one: the volume was away, or could
-// not be written to. It then does not say which stage the member is in.
+// onlyRecorded reports whether the history comes only from the volume's record and is older than the published history. That happens if the
+// volume was detached or not writable. Such a history does not show the member's current stage.
 func (f *memberFacts) onlyRecorded(published []v1alpha1.Transition) bool {
 	m, n := len(f.recorded), len(published)
 	return m > 0 && n > 0 && sameTransitions(f.history, f.recorded) && f.recorded[m-1].TransitionTime.Before(&published[n-1].TransitionTime)
 }
 
-// takeOver continues what an earlier agent of this member has published: server-side apply removes each field that its owner leaves out. It
-// takes over everything if the member has not answered yet, and else what observations don't set.
+// takeOver inherits the status that an earlier agent of this member published, because server-side apply removes each field that the owner
+// omits. If the member has not responded yet, all fields are inherited. Otherwise only the fields that observations do not set are
+// inherited.
 func (f *memberFacts) takeOver(object *v1alpha1.EtcdMember) {
 	published := &object.Status
-	// These two count from any publisher: a used permit stays used, and the member was in that cluster.
+	// These two fields are inherited from any publisher, because a used permit stays used and the member was in that cluster.
 	if f.known.BootstrapPermitUsed == "" {
 		f.known.BootstrapPermitUsed = published.BootstrapPermitUsed
 	}
@@ -114,7 +115,7 @@ func (f *memberFacts) takeOver(object *v1alpha1.EtcdMember) {
 	}
 	if published.PublishedBy == nil || published.PublishedBy.Type != v1alpha1.PublisherAgent {
 		if f.known.Action == nil && published.Action != nil {
-			f.known.Action = published.Action.DeepCopy() // What the controller has answered is not carried out again.
+			f.known.Action = published.Action.DeepCopy() // Do not repeat an action that the controller has handled.
 		}
 		return
 	}
@@ -142,8 +143,8 @@ func (f *memberFacts) takeOver(object *v1alpha1.EtcdMember) {
 	f.known.VolumeMismatches, f.known.BootstrapPermitUsed, f.known.Action = p.VolumeMismatches, p.BootstrapPermitUsed, p.Action
 }
 
-// newerAction says whether the recorded answer to an action is newer than the published one: the action is still requested, or it was
-// removed before its end could be published.
+// newerAction reports whether the recorded status of an action is newer than the published status. That is the case if the action is still
+// requested, or was removed before the result could be published.
 func newerAction(recorded *v1alpha1.MemberActionStatus, object *v1alpha1.EtcdMember) bool {
 	if recorded == nil {
 		return false

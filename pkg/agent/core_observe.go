@@ -12,25 +12,26 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// startGrace is how long an etcd that the agent has started may take until it first answers. Until then a missing answer is not a failure.
+// startGrace is how long etcd may take to respond after the agent has started it. During that time, a missing response is not a failure.
 const startGrace = 15 * time.Second
 
-// etcdState is what an agent that runs etcd knows of the process. In sidecar mode it stays empty.
+// etcdState describes the etcd process in run mode. It stays empty in sidecar mode.
 type etcdState struct {
-	// down is why etcd does not run, or is about to end. Empty: it runs, or another program starts it.
+	// down explains why etcd is not running or is about to exit. It is empty if etcd is running or another program starts etcd.
 	down string
-	// startedAt is when the agent started etcd, until etcd first answers. Zero: it has answered, or another program starts it.
+	// startedAt is when the agent started etcd. It is zero once etcd has responded, or if another program starts etcd.
 	startedAt time.Time
-	// expected is the member that the agent has started. Zero: another program starts it, and any member may answer.
+	// expected is the ID of the member that the agent has started. It is zero if another program starts etcd, and any member is then
+	// accepted.
 	expected etcd.ID
-	// undecided says that the agent has not inspected its volume yet since it has started, or since etcd last ran: transitions and
-	// cluster are those that were published before.
+	// undecided is true if the volume has not been inspected since the agent started or etcd last ran. The transitions and the cluster ID
+	// are then the previously published values.
 	undecided bool
-	// unpromoted is why the last attempt to promote this learner failed. Empty: there was none.
+	// unpromoted explains why the last attempt to promote this learner failed. It is empty if no attempt has failed.
 	unpromoted string
 }
 
-// observe takes over an observation of the member.
+// observe records an observation of the member.
 func (c *core) observe(o *observation) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -40,7 +41,7 @@ func (c *core) observe(o *observation) {
 		c.files = o.volume
 	}
 	if c.down != "" {
-		return // If etcd still answers, it is about to end.
+		return // Even if etcd still responds, it is about to exit.
 	}
 	if err := c.identityError(o.status); err != nil {
 		o = &observation{at: o.at, statusErr: err}
@@ -58,11 +59,11 @@ func (c *core) observe(o *observation) {
 	}
 }
 
-// learn takes over the status that etcd has returned.
+// learn records the status that etcd has returned.
 func (c *core) learn(o *observation) {
 	s, k := o.status, &c.known
 	if id := idOf(s.MemberID); k.ID != id {
-		// It is another member: fields that not every observation sets are not known of it.
+		// The member ID has changed. Clear the fields that only some observations set.
 		k.PeerTLSEnabled, k.DBSizeQuota, k.Raft = nil, nil, nil
 		k.ID = id
 	}
@@ -80,9 +81,9 @@ func (c *core) learn(o *observation) {
 	c.setHistory(c.history.Advance(stage, o.at))
 }
 
-// logged is the raft index to publish: the last one that is certainly in the member's log on its volume. The commit index alone can be ahead of the
-// disk, and after a reset of the node, sound data would look like that of a volume that was rolled back. etcd answers a linearizable read only after
-// it has written what it knew to be committed before the read.
+// logged returns the raft index to publish, which is the last index that is certainly in the log on the member's volume. The commit index
+// can be ahead of the disk, so after a node reset intact data would look as if the volume had been rolled back. etcd responds to a
+// linearizable read only after writing all entries that it knew to be committed before the read.
 func (f *memberFacts) logged(o *observation) int64 {
 	switch {
 	case o.serves():
@@ -94,15 +95,15 @@ func (f *memberFacts) logged(o *observation) int64 {
 	}
 }
 
-// identityError returns an error if the status is that of another member than the agent has started.
+// identityError returns an error if the status does not come from the member that the agent has started.
 func (s *etcdState) identityError(status *etcd.Status) error {
 	if status == nil || s.expected == 0 || status.MemberID == s.expected {
 		return nil
 	}
-	return fmt.Errorf("member %s answers at the client URL of this member, %s: make sure that no other etcd uses the same port", status.MemberID, s.expected)
+	return fmt.Errorf("member %s responds at the client URL of this member, %s. Make sure that no other etcd uses the same port", status.MemberID, s.expected)
 }
 
-// checkIdentity is identityError for other goroutines.
+// checkIdentity takes the lock and calls identityError.
 func (c *core) checkIdentity(status *etcd.Status) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -121,7 +122,7 @@ func (c *core) saw(at stage, now time.Time) {
 	c.noteStale(now)
 }
 
-// setDown records that etcd does not run, or is about to end, and why. That is the message of condition Ready.
+// setDown records that etcd is not running or is about to exit. The message gives the reason and appears in the Ready condition.
 func (c *core) setDown(message string, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -143,33 +144,33 @@ func (c *core) setStarted(id etcd.ID, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.etcdState = etcdState{startedAt: now, expected: id}
-	c.ready.believed.message = "etcd has been started and has not answered yet"
+	c.ready.believed.message = "etcd has been started and has not responded yet"
 	c.noteStale(now)
 }
 
-// setUnpromoted records why this learner is not promoted yet.
+// setUnpromoted records why this learner has not been promoted yet.
 func (c *core) setUnpromoted(why string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.unpromoted = why
 }
 
-// isDown says whether the agent has stopped etcd, is stopping it, or has not started it.
+// isDown reports whether etcd is stopped, is being stopped, or has not been started by the agent yet.
 func (c *core) isDown() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.down != ""
 }
 
-// answeredSinceStart says whether etcd has answered since it was last started.
+// answeredSinceStart reports whether etcd has responded since the last start.
 func (c *core) answeredSinceStart() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.down == "" && !c.ready.answered.IsZero()
 }
 
-// serves says whether the member is a voter that answers reads, and if not, why. A member that is full serves: etcd's own /readyz agrees, and
-// clients must reach it to delete keys and so make room.
+// serves reports whether the member is a voter that serves reads, and gives the reason. A member with a full database counts as serving, as
+// in etcd's own /readyz, because clients must reach the member to delete keys and free space.
 func (c *core) serves() (bool, string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -177,19 +178,19 @@ func (c *core) serves() (bool, string) {
 	return v.status == metav1.ConditionTrue || (v.reason == v1alpha1.ReadyReasonAlarm && c.ready.full), v.reason + ": " + v.message
 }
 
-// verdict is what condition Ready says, and the stage that the member was last seen in.
+// verdict returns the content of the Ready condition and the member's last observed stage.
 func (c *core) verdict() (verdict, stage) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.ready.believed, stage{State: c.known.State, SubState: c.known.SubState}
 }
 
-// quantity is a size as people write it: with a binary suffix where it is exact.
+// quantity returns a size that is printed with a binary suffix if that is exact.
 func quantity(n int64) *resource.Quantity {
 	q := resource.NewQuantity(n, resource.BinarySI)
 	_ = q.String() // A Quantity caches its text when it is first printed, which would be a race between readers.
 	return q
 }
 
-// signed clamps: the API has no unsigned numbers, and raft's never get there.
+// signed converts n and clamps at the largest int64. The API has no unsigned numbers, and raft's counters never reach that limit.
 func signed(n uint64) int64 { return int64(min(n, math.MaxInt64)) }

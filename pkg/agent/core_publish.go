@@ -17,7 +17,7 @@ const (
 	// publishWithin is how long a change may stay unpublished until the heartbeat stops. The rate limit alone delays a change by
 	// publishEvery at most.
 	publishWithin = 30 * time.Second
-	// observeWithin is how long the last observation may be ago until the agent counts as stuck: all its calls have far shorter timeouts.
+	// observeWithin is the age of the last observation at which the agent counts as stuck. All calls have much shorter timeouts.
 	observeWithin = 60 * time.Second
 )
 
@@ -27,17 +27,17 @@ const (
 	reasonReadOnly = "ReadOnlyFileSystem"
 )
 
-// publication is what is known of the EtcdMember, and of what was written to it.
+// publication tracks the EtcdMember and the agent's writes to the status.
 type publication struct {
-	// asked says that the API server has answered whether there is an EtcdMember.
+	// asked is true once the API server has reported whether the EtcdMember exists.
 	asked bool
-	// object is the EtcdMember as last seen. Nil: there is none, or it is not known yet.
+	// object is the EtcdMember as last seen. It is nil if the EtcdMember does not exist or has not been read yet.
 	object *v1alpha1.EtcdMember
 	// joined is the UID of the object that the history was last merged with.
 	joined types.UID
-	// staleSince is since when the object differs significantly from what is known. Zero: it does not.
+	// staleSince is when the object began to differ significantly from the known values. It is zero if the object is up to date.
 	staleSince time.Time
-	// silent says that the heartbeat can't be renewed, for example without the right, so that the publisher counts as lost.
+	// silent is true if the heartbeat cannot be renewed, for example for lack of permission. The publisher then counts as lost.
 	silent bool
 	// refreshAt is when to publish even without a change.
 	refreshAt time.Time
@@ -46,8 +46,8 @@ type publication struct {
 	appliedVersion string
 }
 
-// settled says whether enough is known to publish anything: one observation with an answer or two without, and the first attempt to
-// identify the volume has ended. Without the latter an agent that restarts would remove its claim from the status and add it again.
+// settled reports whether enough is known to publish. That takes one successful observation or two failed ones. The first attempt to
+// identify the volume must also have ended, or a restarted agent would remove the PVC from the status and add it again.
 func (c *core) settled() bool {
 	return c.object != nil && c.ready.believed.reason != "" && !c.identifying
 }
@@ -62,8 +62,8 @@ func (c *core) noteStale(now time.Time) {
 	}
 }
 
-// urgent names a field of the object that differs significantly from what is known. Empty: there is none, nothing can be
-// published yet, or publishing again would not help.
+// urgent names a field of the object that differs significantly from the known values. It returns an empty string if no field differs,
+// nothing can be published yet, or publishing again would not help.
 func (c *core) urgent(now time.Time) string {
 	if !c.settled() {
 		return ""
@@ -71,12 +71,12 @@ func (c *core) urgent(now time.Time) string {
 	want := c.status(now)
 	why := significant(want, &c.object.Status)
 	if why != "" && c.applied != nil && c.object.ResourceVersion == c.appliedVersion && significant(want, c.applied) == "" {
-		return "" // Just that was applied, and the server has kept only this of it: see published.
+		return "" // The same status was applied, and the server pruned a field. See published.
 	}
 	return why
 }
 
-// plan says why to publish now, or else, with an empty why, when to publish at the latest.
+// plan returns the reason to publish now. If why is empty, before is the latest time for the next publication.
 func (c *core) plan(now time.Time) (why string, before time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -98,7 +98,7 @@ func (c *core) plan(now time.Time) (why string, before time.Time) {
 	return "", c.refreshAt
 }
 
-// draft is what to publish now, and to which object.
+// draft returns the object to apply. It returns false if nothing can be published yet.
 func (c *core) draft(now time.Time) (*v1alpha1.EtcdMember, bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -113,8 +113,8 @@ func (c *core) draft(now time.Time) (*v1alpha1.EtcdMember, bool) {
 	return m, true
 }
 
-// published records that a draft was written, and the result. It names a field that the server has not kept, if any: a
-// CustomResourceDefinition of another version prunes unknown fields, and applying the same again would not help.
+// published records that a draft was written, together with the result. It returns the name of a field that the server has dropped, if any.
+// A CustomResourceDefinition of another version prunes unknown fields, so applying the same draft again would not help.
 func (c *core) published(draft, result *v1alpha1.EtcdMember, now time.Time) (lost string) {
 	c.see(result, now)
 	c.mu.Lock()
@@ -124,7 +124,7 @@ func (c *core) published(draft, result *v1alpha1.EtcdMember, now time.Time) (los
 	c.staleSince = time.Time{}
 	c.noteStale(now)
 	if slices.ContainsFunc(result.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == v1alpha1.FieldManagerObserver }) {
-		return "" // The status still has what the controller has observed, until that sees the agent.
+		return "" // The controller's observations stay in the status until the controller notices the agent.
 	}
 	return significant(&draft.Status, &result.Status)
 }
@@ -136,7 +136,7 @@ func (c *core) isPublished() bool {
 	return c.object != nil && c.object.Status.PublishedBy != nil && c.object.Status.PublishedBy.Type == v1alpha1.PublisherAgent
 }
 
-// isUpToDate says whether nothing is left that is worth a write.
+// isUpToDate reports whether all significant changes have been published.
 func (c *core) isUpToDate(now time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -153,7 +153,7 @@ func (c *core) isCurrent(now time.Time) bool {
 	return c.staleSince.IsZero() || now.Sub(c.staleSince) <= publishWithin
 }
 
-// isObserving says whether the observer works.
+// isObserving reports whether the observer has completed a poll recently.
 func (c *core) isObserving(now time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -167,7 +167,7 @@ func (c *core) setHeartbeat(renewed bool) {
 	c.silent = !renewed
 }
 
-// status is all that the agent publishes. Fields that it does not know are left out, and so not owned by it.
+// status returns the status to publish. Unknown fields are omitted, so the agent does not own them.
 func (c *core) status(now time.Time) *v1alpha1.EtcdMemberStatus {
 	s := c.known.DeepCopy()
 	s.Volume = c.volume()
@@ -175,7 +175,8 @@ func (c *core) status(now time.Time) *v1alpha1.EtcdMemberStatus {
 	s.Transitions = slices.Clone(c.history)
 	s.ObservedGeneration = c.object.Generation
 	if c.undecided {
-		// Initial members of a new cluster rely on what is published for a generation: an old status must not count for a new one.
+		// The initial members of a new cluster rely on the status for a specific generation. An old status must not count for a new
+		// generation.
 		s.ObservedGeneration = c.object.Status.ObservedGeneration
 	}
 	s.PublishedAt = new(v1alpha1.NewMicroTime(now.UTC().Truncate(time.Microsecond)))
@@ -201,14 +202,15 @@ func (c *core) status(now time.Time) *v1alpha1.EtcdMemberStatus {
 	return s
 }
 
-// actionStatus returns the status.action to publish. It returns nil to leave the field to the controller, which answers actions that need a task.
+// actionStatus returns the status.action to publish. It returns nil to leave the field to the controller, which handles actions that need a
+// task.
 func (c *core) actionStatus() *v1alpha1.MemberActionStatus {
 	asked, published := c.object.Spec.Action, c.object.Status.Action
 	switch {
 	case action.AwaitsTask(c.object):
 		return nil
 	case asked != nil && action.NeedsTask(asked.Type):
-		// An older agent may own the final answer. If that answer were removed, the controller would run the action after all.
+		// An older agent may own the final result. If that result were removed, the controller would run the action after all.
 		return published.DeepCopy()
 	case c.known.Action != nil && action.NeedsTask(c.known.Action.Type):
 		return nil
@@ -218,7 +220,7 @@ func (c *core) actionStatus() *v1alpha1.MemberActionStatus {
 
 func (c *core) readyCondition(now time.Time) metav1.Condition {
 	if seen := meta.FindStatusCondition(c.object.Status.Conditions, v1alpha1.ConditionReady); c.silent && seen != nil && seen.Reason == v1alpha1.ReadyReasonPublisherLost {
-		return *seen // Without a heartbeat the controller would write the same again at once.
+		return *seen // Without a heartbeat, the controller would immediately set PublisherLost again.
 	}
 	v := c.ready.believed
 	message := c.ready.message(c.knownFrom)

@@ -6,18 +6,18 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// volumeFacts are what is known of the data volume.
+// volumeFacts describe the data volume.
 type volumeFacts struct {
-	// mount identifies the volume, by the API. Nil: not known.
+	// mount identifies the volume according to the API. It is nil if unknown.
 	mount *v1alpha1.Volume
-	// files is what its file system reports. Nil: not known.
+	// files is the state of the volume's file system. It is nil if unknown.
 	files *fileSystem
 	// identifying is true until the first attempt to find out mount has ended.
 	identifying bool
 }
 
-// volume is what to publish of the volume: its identity by the API, its sizes by the file system. What an earlier agent has published does not
-// count: a claim of the same name may be another one now.
+// volume returns the status.volume to publish, with the identity from the API and the sizes from the file system. The values of an earlier
+// agent are ignored, because the PVC may have been recreated with the same name.
 func (f *volumeFacts) volume() *v1alpha1.Volume {
 	if f.mount == nil && f.files == nil {
 		return nil
@@ -33,7 +33,7 @@ func (f *volumeFacts) volume() *v1alpha1.Volume {
 	return v
 }
 
-// identify records which volume the data is on, nil if it is on none or that is not known.
+// identify records the data volume. mount is nil if the data is not on a PVC or the volume is unknown.
 func (c *core) identify(mount *v1alpha1.Volume, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -41,14 +41,14 @@ func (c *core) identify(mount *v1alpha1.Volume, now time.Time) {
 	c.noteStale(now)
 }
 
-// mounted is the volume as far as it is known, and whether the first attempt to identify it has ended.
+// mounted returns what is known about the volume, and whether the first identification attempt has ended.
 func (c *core) mounted() (*v1alpha1.Volume, bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.mount, !c.identifying
 }
 
-// space says whether the data volume is read-only, and how many bytes are left on it; -1 if that is not known.
+// space reports whether the data volume is read-only, and the free space in bytes. The free space is -1 if unknown.
 func (c *core) space() (readOnly bool, available int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

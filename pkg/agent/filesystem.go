@@ -13,13 +13,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// fileSystemTimeout is for one call: a file system that has lost its storage can hang for ever.
+// fileSystemTimeout limits each call, because a file system that has lost its storage can hang forever.
 const fileSystemTimeout = 2 * time.Second
 
-// errHangs says that this call, or an earlier one that still waits, has had no answer in time.
-var errHangs = errors.New("the file system does not answer")
+// errHangs means that this call timed out, or that an earlier call is still blocked.
+var errHangs = errors.New("the file system does not respond")
 
-// fileSystemReader reads the state of one directory's file system. A call that hangs stays behind, and no other one starts until it returns.
+// fileSystemReader reads the state of one directory's file system. A blocked call is left running in the background, and no new call starts
+// until that call returns.
 type fileSystemReader struct {
 	dir     string
 	pending atomic.Bool
@@ -74,9 +75,9 @@ func statFileSystem(dir string) (*fileSystem, error) {
 	return fs, nil
 }
 
-// superReadOnly says whether the directory's file system itself is read-only. ST_RDONLY is also set for a read-only mount, which the agent's
-// own should be, and not for a file system that has shut down after an error, which newer kernels mark as emergency_ro. Lines of mountinfo
-// are (proc_pid_mountinfo(5)):
+// superReadOnly reports whether the directory's file system itself is read-only. ST_RDONLY does not show that. The flag is also set for a
+// read-only mount, which is recommended for the agent. The flag is not set for a file system that has shut down after an error, which newer
+// kernels mark as emergency_ro. Lines of mountinfo look like this (proc_pid_mountinfo(5)):
 //
 //	36 35 98:0 /root /mount/point rw,noatime master:1 - ext4 /dev/sda1 rw,errors=remount-ro
 func superReadOnly(mountinfo io.Reader, dir string) (readOnly, found bool) {

@@ -15,7 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// finder asks the other members of the cluster.
+// finder queries the other members of the cluster.
 type finder struct {
 	tls     etcd.TLSSource
 	session *etcd.Session
@@ -29,7 +29,7 @@ type finder struct {
 // ownPort matches the local port in errors of connections, which differs each time.
 var ownPort = regexp.MustCompile(`:\d+->`)
 
-// answer is what one member has said.
+// answer is the response of one member.
 type answer struct {
 	url     string
 	status  *etcd.Status
@@ -38,7 +38,7 @@ type answer struct {
 	err     error
 }
 
-// find asks all of them at once, each for its status and for the member list that a quorum confirms.
+// find queries all addresses in parallel for their status and for a member list that a quorum confirms.
 func (f *finder) find(ctx context.Context, addresses map[string][]string) *cluster {
 	var (
 		names []string
@@ -87,7 +87,7 @@ func (f *finder) report(c *cluster, all []answer) {
 	}
 }
 
-// clusterOf is what follows from the answers of the members that were asked.
+// clusterOf derives the state of the cluster from the members' responses.
 func clusterOf(asked []string, all []answer) *cluster {
 	c := &cluster{asked: asked}
 	var leader etcd.ID
@@ -115,7 +115,7 @@ func clusterOf(asked []string, all []answer) *cluster {
 		}
 	}
 	switch {
-	case len(ids) > 1: // A split cluster: no membership can be trusted.
+	case len(ids) > 1: // The cluster is split, so no member list can be trusted.
 		return &cluster{asked: asked, whyUnconfirmed: "the other members belong to different clusters: " + strings.Join(slices.Sorted(maps.Keys(ids)), ", ")}
 	case c.confirmed:
 		c.addLeader(leader)
@@ -124,14 +124,14 @@ func clusterOf(asked []string, all []answer) *cluster {
 	case login != nil:
 		c.whyUnconfirmed = "the agent is " + login.Error()
 	case denied:
-		c.whyUnconfirmed = "etcd denies the agent's user the member list: give the user the role root"
+		c.whyUnconfirmed = "etcd does not allow the agent's user to read the member list: give the user the role root"
 	default:
 		c.whyUnconfirmed = "none of " + strings.Join(asked, ", ") + " has a leader"
 	}
 	return c
 }
 
-// addLeader puts the leader first among the URLs, if only the member list says where it is.
+// addLeader prepends the leader's URLs if they are known only from the member list.
 func (c *cluster) addLeader(leader etcd.ID) {
 	for _, m := range c.members {
 		if m.ID == leader && len(m.ClientURLs) > 0 && !overlap(m.ClientURLs, c.via) {
@@ -149,7 +149,7 @@ func (f *finder) config(u string) etcd.Config {
 	return etcd.Config{Endpoint: u, TLS: f.tls, Session: f.session, Others: f.lastVoters}
 }
 
-// lastVoters says where a learner can log in.
+// lastVoters returns the members through which a learner can log in.
 func (f *finder) lastVoters(context.Context) []etcd.Config {
 	var configs []etcd.Config
 	if urls := f.voters.Load(); urls != nil {

@@ -15,21 +15,22 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// findEvery is how often a missing EtcdMember is searched by its pod. One whose name is known is watched instead.
+// findEvery is how often the agent searches for a missing EtcdMember by pod name. If the EtcdMember's name is known, a watch is used
+// instead.
 const findEvery = 10 * time.Second
 
 // memberReader reads EtcdMembers of the agent's namespace.
 type memberReader interface {
-	// ListMembers returns all of them.
+	// ListMembers returns all EtcdMembers.
 	ListMembers(ctx context.Context) ([]v1alpha1.EtcdMember, error)
-	// GetMember returns the one with the name, or nil, and the resource version to watch from.
+	// GetMember returns the named EtcdMember, or nil if it does not exist, and the resource version to watch from.
 	GetMember(ctx context.Context, name string) (*v1alpha1.EtcdMember, string, error)
-	// WatchMember watches the one with the name.
+	// WatchMember watches the named EtcdMember.
 	WatchMember(ctx context.Context, name, from string) (watch.Interface, error)
 }
 
-// follower finds this pod's EtcdMember and keeps core up to date with it. It watches a single object, so that its memory does not grow
-// with the namespace.
+// follower finds this pod's EtcdMember and passes each change to core. Only one object is watched, so memory use does not grow with the
+// namespace.
 type follower struct {
 	core *core
 	api  memberReader
@@ -41,7 +42,7 @@ type follower struct {
 	// lost is signalled when the object is gone or was replaced.
 	lost <-chan struct{}
 
-	// waiting is why there is no EtcdMember yet, to log it once.
+	// waiting is the last logged reason why there is no EtcdMember yet.
 	waiting string
 }
 
@@ -75,7 +76,7 @@ func (f *follower) run(ctx context.Context) {
 	}
 }
 
-// pause logs a failure and waits, or waits until a missing object is searched again.
+// pause logs a failure and backs off. If err is nil, it waits until the next search is due.
 func (f *follower) pause(ctx context.Context, err error, failures int) int {
 	delay := jitter(findEvery)
 	if err != nil && ctx.Err() == nil {
@@ -85,7 +86,7 @@ func (f *follower) pause(ctx context.Context, err error, failures int) int {
 			hint := "retrying"
 			switch {
 			case apierrors.IsForbidden(err):
-				hint = "the agent's ServiceAccount lacks rights: it needs ClusterRole etcdmember-agent, bound in this namespace"
+				hint = "the agent's ServiceAccount lacks permissions. Bind ClusterRole etcdmember-agent to the ServiceAccount in this namespace"
 			case apierrors.IsNotFound(err):
 				hint = "the CustomResourceDefinition etcdmembers.druid.gardener.cloud is not installed"
 			}
@@ -98,8 +99,8 @@ func (f *follower) pause(ctx context.Context, err error, failures int) int {
 	return failures
 }
 
-// appears waits for an EtcdMember with the pod's name, which most have, until the next search is due. It is false if the API server refuses the
-// watch.
+// appears waits until an EtcdMember with the pod's name appears or the next search is due. Most EtcdMembers are named after their pod. It
+// returns false if the API server refuses the watch.
 func (f *follower) appears(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, jitter(findEvery))
 	defer cancel()
@@ -120,7 +121,8 @@ func (f *follower) appears(ctx context.Context) bool {
 	}
 }
 
-// find returns the name of the EtcdMember whose spec.podName is the pod. It is empty, and logged, if there is not exactly one.
+// find returns the name of the EtcdMember whose spec.podName is this pod. Unless exactly one matches, find logs the problem and returns an
+// empty string.
 func (f *follower) find(ctx context.Context) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
@@ -136,12 +138,12 @@ func (f *follower) find(ctx context.Context) (string, error) {
 	}
 	switch len(found) {
 	case 0:
-		f.wait("there is no EtcdMember whose spec.podName is this pod: create it with: " + adoptCommand(f.core.namespace).String())
+		f.wait("there is no EtcdMember whose spec.podName is this pod. Create one with: " + adoptCommand(f.core.namespace).String())
 		return "", nil
 	case 1:
 		return found[0], nil
 	default:
-		f.wait("several EtcdMembers have this pod as spec.podName: delete all but one, or set --member-name: " + strings.Join(found, ", "))
+		f.wait("several EtcdMembers have this pod as spec.podName. Set --member-name, or delete all but one of these EtcdMembers: " + strings.Join(found, ", "))
 		return "", nil
 	}
 }
@@ -197,17 +199,17 @@ func (f *follower) follow(ctx context.Context, name string) error {
 					return nil
 				}
 				return fmt.Errorf("watching EtcdMember %s: %w", name, err)
-			case watch.Bookmark: // The watch does not request them.
+			case watch.Bookmark: // The watch does not request bookmarks.
 			}
 		}
 	}
 }
 
-// see gives the object to core if it is this pod's: only the pod in spec.podName may publish.
+// see passes the object to core if the object belongs to this pod. Only the pod in spec.podName may publish.
 func (f *follower) see(object *v1alpha1.EtcdMember, name string) {
 	switch {
 	case object == nil:
-		f.wait(fmt.Sprintf("there is no EtcdMember %s: create it with: %s", name, adoptCommand(f.core.namespace)))
+		f.wait(fmt.Sprintf("there is no EtcdMember %s. Create the EtcdMember with: %s", name, adoptCommand(f.core.namespace)))
 	case object.Spec.PodName != f.pod:
 		f.wait(fmt.Sprintf("EtcdMember %s belongs to pod %q, not to this one", object.Name, object.Spec.PodName))
 		object = nil
@@ -219,7 +221,8 @@ func (f *follower) see(object *v1alpha1.EtcdMember, name string) {
 	signal(f.wake)
 }
 
-// adoptCommand creates EtcdMembers. Only they would tell the cluster's name.
+// adoptCommand returns the command that creates EtcdMembers. The cluster's name is a placeholder, because the agent learns that name only
+// from an EtcdMember.
 func adoptCommand(namespace string) advice.Command {
 	return advice.Plugin("adopt CLUSTER").In(namespace)
 }

@@ -16,7 +16,7 @@ import (
 const (
 	// beatEvery is how often the Lease is renewed.
 	beatEvery = 20 * time.Second
-	// beatFor is how long a renewal is valid: two may fail before readers treat the status as stale.
+	// beatFor is how long a renewal is valid. Two renewals may fail before readers treat the status as stale.
 	beatFor = 60 * time.Second
 	// beatRetry is how soon a renewal that failed is tried again.
 	beatRetry = 10 * time.Second
@@ -29,7 +29,7 @@ type leaseRenewer interface {
 	RenewLease(ctx context.Context, name string, spec coordinationv1.LeaseSpec) error
 }
 
-// heartbeat renews the member's Lease. That says that the publisher works and that its published status is current.
+// heartbeat renews the member's Lease. A fresh Lease shows that the publisher works and that the published status is current.
 type heartbeat struct {
 	core    *core
 	api     leaseRenewer
@@ -63,7 +63,7 @@ func (h *heartbeat) run(ctx context.Context) {
 	}
 }
 
-// beat renews once, and returns when to do so again.
+// beat renews the Lease once, and returns the delay until the next renewal.
 func (h *heartbeat) beat(ctx context.Context, member string) time.Duration {
 	begun := time.Now()
 	call, cancel := context.WithTimeout(ctx, callTimeout)
@@ -81,7 +81,7 @@ func (h *heartbeat) beat(ctx context.Context, member string) time.Duration {
 	case ctx.Err() != nil:
 	case apierrors.IsNotFound(err):
 		h.metrics.renewed("missing")
-		h.complain(err, name, "There is no heartbeat Lease: create it with: "+adoptCommand(h.core.namespace).String())
+		h.complain(err, name, "There is no heartbeat Lease. Create the Lease with: "+adoptCommand(h.core.namespace).String())
 	default:
 		h.metrics.renewed("error")
 		h.complain(err, name, "Renewing the heartbeat failed")

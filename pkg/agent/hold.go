@@ -11,15 +11,15 @@ type holder struct {
 	actor *actor
 }
 
-// hold is an action that keeps etcd from running. The zero value: the member is not held.
+// hold is an action that keeps etcd stopped. The zero value means that the member is not held.
 type hold struct {
 	// action is the action's ID.
 	action string
-	// object is the UID of the EtcdMember that has requested it.
+	// object is the UID of the EtcdMember that requested the hold.
 	object v1alpha1.UID
 }
 
-// by is the ID of the action that holds the member, or empty.
+// by updates the recorded hold and returns the action's ID. It returns an empty string if the member is not held.
 func (h *holder) by(object *v1alpha1.EtcdMember) string {
 	rec := h.record.get()
 	was := hold{rec.Held, rec.HeldFor}
@@ -40,9 +40,9 @@ func (h *holder) by(object *v1alpha1.EtcdMember) string {
 	return is.action
 }
 
-// nextHold is the hold that follows from the EtcdMember, nil if there is none. A hold lasts until its own EtcdMember has no
-// spec.action: an action that replaces it is carried out on a stopped member, and another EtcdMember of the same name has
-// requested nothing yet.
+// nextHold returns the hold that applies after seeing object, which is nil if there is no EtcdMember. A hold lasts until spec.action is
+// removed from the EtcdMember that requested the hold. An action that replaces the hold runs on the stopped member. A recreated EtcdMember
+// has requested nothing yet, and so does not release the hold.
 func nextHold(now hold, object *v1alpha1.EtcdMember, mayBegin func(*v1alpha1.MemberAction) bool) hold {
 	if object == nil {
 		return now

@@ -18,7 +18,7 @@ import (
 const (
 	// identifyRetry is the delay after a failure.
 	identifyRetry = 20 * time.Second
-	// identifyForbiddenRetry is the delay if a right is missing, which is often intended.
+	// identifyForbiddenRetry is the delay if a permission is missing, which is often intended.
 	identifyForbiddenRetry = 30 * time.Minute
 )
 
@@ -29,8 +29,8 @@ type mountReader interface {
 	GetVolume(ctx context.Context, name string) (*corev1.PersistentVolume, error)
 }
 
-// identifier finds out which volume the data directory is on. A running pod's volume never changes, so it stops when it knows all. The observer
-// does not do this, because the API server can be slow.
+// identifier looks up the volume that contains the data directory. A running pod's volume never changes, so the identifier stops after one
+// complete lookup. The lookup is separate from the observer, because the API server can be slow.
 type identifier struct {
 	core         *core
 	api          mountReader
@@ -40,7 +40,7 @@ type identifier struct {
 	wake chan<- struct{}
 }
 
-// run tries until all is known or the context ends.
+// run retries until the lookup is complete or the context ends.
 func (i *identifier) run(ctx context.Context) {
 	logged := ""
 	for {
@@ -67,7 +67,7 @@ func (i *identifier) run(ctx context.Context) {
 	}
 }
 
-// ask reads pod, claim and volume. With an error it returns what it has read before.
+// ask reads the pod, the PVC and the PV. After an error, it also returns the partial result.
 func (i *identifier) ask(ctx context.Context) (*v1alpha1.Volume, error) {
 	pod, err := i.api.GetPod(ctx, i.pod)
 	if err != nil {
@@ -75,7 +75,7 @@ func (i *identifier) ask(ctx context.Context) (*v1alpha1.Volume, error) {
 	}
 	claimName := claimOf(pod, i.dataDir)
 	if claimName == "" {
-		return nil, nil // The directory is on the node's file system or in memory, without a claim.
+		return nil, nil // The directory is on the node's file system or in memory, without a PVC.
 	}
 	v := &v1alpha1.Volume{Claim: claimName}
 	claim, err := i.api.GetClaim(ctx, claimName)
@@ -97,7 +97,8 @@ func (i *identifier) ask(ctx context.Context) (*v1alpha1.Volume, error) {
 	return v, nil
 }
 
-// claimOf is the name of the claim that the directory is on: that of the deepest mount above it in any container of the pod. Empty: it is on none.
+// claimOf returns the name of the PVC that contains the directory, or an empty string if there is none. The deepest mount above the
+// directory in any container of the pod decides.
 func claimOf(pod *corev1.Pod, dir string) string {
 	dir = filepath.Clean(dir)
 	var deepest, volume string
@@ -118,7 +119,7 @@ func claimOf(pod *corev1.Pod, dir string) string {
 		case v.PersistentVolumeClaim != nil:
 			return v.PersistentVolumeClaim.ClaimName
 		case v.Ephemeral != nil:
-			return pod.Name + "-" + v.Name // The API defines this name for the claim of an ephemeral volume.
+			return pod.Name + "-" + v.Name // The API defines this name for the PVC of an ephemeral volume.
 		}
 	}
 	return ""
@@ -129,7 +130,7 @@ func contains(parent, dir string) bool {
 	return parent == dir || parent == "/" || strings.HasPrefix(dir, parent+"/")
 }
 
-// handleOf is the storage system's name of the volume. Empty: it has none.
+// handleOf returns the volume's name in the storage system, or an empty string if there is none.
 func handleOf(pv *corev1.PersistentVolume) string {
 	switch s := pv.Spec.PersistentVolumeSource; {
 	case s.CSI != nil:

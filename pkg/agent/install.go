@@ -17,10 +17,10 @@ const binaryName = "etcdmember-agent"
 func newInstallCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "install DIR",
-		Short: "Copy this program to a directory, for a container whose image lacks it",
-		Long: `Copy this program to DIR/` + binaryName + `, for a container whose image lacks it.
+		Short: "Copy this program to a directory, for a container whose image does not include the agent",
+		Long: `Copy this program to DIR/` + binaryName + `, for a container whose image does not include the agent.
 
-An init container of the agent's image runs this for a volume that etcd's container mounts too. That container then runs
+An init container of the agent's image runs this command on a volume that is shared with etcd's container, which then runs
 DIR/` + binaryName + `. Nothing is written if the same program is there already.`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(command *cobra.Command, args []string) error {
@@ -43,7 +43,7 @@ DIR/` + binaryName + `. Nothing is written if the same program is there already.
 	}
 }
 
-// install makes path a copy of the program, atomically, and says whether it had to write it.
+// install atomically copies the program to path, and reports whether a write was needed.
 func install(program, path string) (copied bool, err error) {
 	from, err := os.Open(program)
 	if err != nil {
@@ -59,7 +59,7 @@ func install(program, path string) (copied bool, err error) {
 	}
 	temporary, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+"-")
 	if err != nil {
-		return false, fmt.Errorf("installing %s: %w: the directory must be a volume that this user can write to", path, err)
+		return false, fmt.Errorf("installing %s: %w. The directory must be a volume that this user can write to", path, err)
 	}
 	defer os.Remove(temporary.Name())
 	_, err = io.Copy(temporary, from)
@@ -88,7 +88,7 @@ func isProgram(path string, want io.Reader) (bool, error) {
 	case err != nil:
 		return false, fmt.Errorf("looking for %s: %w", path, err)
 	case info.IsDir():
-		return false, fmt.Errorf("installing %s: it is a directory; remove it", path)
+		return false, fmt.Errorf("installing %s: this path is a directory. Remove the directory", path)
 	case !info.Mode().IsRegular() || info.Mode().Perm() != 0o755:
 		return false, nil
 	}

@@ -85,7 +85,7 @@ func TestInstallFails(t *testing.T) {
 	}
 	for path, want := range map[string]string{
 		filepath.Join(dir, "missing", binaryName): "must be a volume that this user can write to",
-		filepath.Join(dir, "taken", binaryName):   "it is a directory; remove it",
+		filepath.Join(dir, "taken", binaryName):   "this path is a directory. Remove the directory",
 	} {
 		if copied, err := install(self, path); copied || err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), path) {
 			t.Errorf("%s: copied %v, %v; want %q", path, copied, err, want)

@@ -13,7 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// joiner changes the cluster's membership for a member that etcd does not run for yet.
+// joiner changes the cluster's membership for this member before etcd starts.
 type joiner struct {
 	*localMember
 	// dispute is the result of the last comparison of the voters' hashes.
@@ -26,11 +26,12 @@ func (j *joiner) add(ctx context.Context, s *startupState, waiting string) error
 	if err := j.checkSource(ctx, s); err != nil {
 		return err
 	}
-	// A preStop hook may have removed the member for good, and runs before the agent gets a signal. Without the API server the member joins.
+	// A preStop hook runs before the agent gets a signal, and may have removed the member permanently. If the pod cannot be read, the
+	// member joins.
 	read, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	if pod, err := j.api.GetPod(read, j.pod); err == nil && pod.DeletionTimestamp != nil {
-		return errors.New("its pod is being deleted, so it does not join: that would leave a learner without a pod")
+		return errors.New("this member does not join, because its pod is being deleted. Joining would leave a learner without a pod")
 	}
 	return j.change(ctx, s, waiting, "Joining as a learner", func(ctx context.Context, c *etcd.Client) error {
 		m, err := c.AddLearner(ctx, j.command.AdvertisePeers)
@@ -41,7 +42,7 @@ func (j *joiner) add(ctx context.Context, s *startupState, waiting string) error
 	})
 }
 
-// remove removes the member that this one was before it lost its data.
+// remove removes this member's old entry from the member list after the data was lost.
 func (j *joiner) remove(ctx context.Context, s *startupState, id etcd.ID, waiting string) error {
 	if err := j.checkSource(ctx, s); err != nil {
 		return err
@@ -59,7 +60,7 @@ func (j *joiner) remove(ctx context.Context, s *startupState, id etcd.ID, waitin
 	})
 }
 
-// update gives the membership this member's current peer URLs.
+// update writes this member's current peer URLs to the member list.
 func (j *joiner) update(ctx context.Context, s *startupState, id etcd.ID, waiting string) error {
 	if slices.ContainsFunc(s.cluster.members, func(m etcd.Member) bool { return m.ID == id && !j.mayAdvertise(ctx, m) }) {
 		return nil // memberSyncer tries again
@@ -69,7 +70,8 @@ func (j *joiner) update(ctx context.Context, s *startupState, id etcd.ID, waitin
 	})
 }
 
-// checkRemoval returns why the entry with the ID may not be removed. If it runs, it is another pod's: two pods can't be one member.
+// checkRemoval returns an error if the entry with this ID must not be removed. If a member with the ID is running, the entry belongs to
+// another pod, and two pods cannot be the same member.
 func (j *joiner) checkRemoval(ctx context.Context, c *cluster, id etcd.ID) error {
 	var old etcd.Member
 	if i := slices.IndexFunc(c.members, func(m etcd.Member) bool { return m.ID == id }); i >= 0 {
@@ -86,13 +88,14 @@ func (j *joiner) checkRemoval(ctx context.Context, c *cluster, id etcd.ID) error
 	return err
 }
 
-// change changes the membership through a member that has just confirmed it. The membership is then read again, whatever the answer
-// was. waiting is what the member waits for: etcd may refuse a change for as long as another member is down, which is logged once.
+// change changes the membership through a member that has just confirmed the member list. Whatever the result, the list is read again
+// afterwards. waiting is the current reason for waiting, and prevents repeated log lines, because etcd may refuse a change for as long as
+// another member is down.
 func (j *joiner) change(ctx context.Context, s *startupState, waiting, what string, call func(context.Context, *etcd.Client) error) error {
 	doing := strings.ToLower(what[:1]) + what[1:]
 	via := s.cluster.via
 	s.cluster = nil
-	// The change must be remembered, and must rest on the data that is there now.
+	// The agent must be able to record the change, and the data directory must not have changed since the decision.
 	if err := j.record.file.writable(); err != nil {
 		return fmt.Errorf("%s: %w", doing, err)
 	}
@@ -101,7 +104,7 @@ func (j *joiner) change(ctx context.Context, s *startupState, waiting, what stri
 		return err
 	}
 	if len(via) == 0 {
-		return fmt.Errorf("%s: no member is known that can do that", doing)
+		return fmt.Errorf("%s: no known member can change the membership", doing)
 	}
 	client, err := j.finder.client(via[0])
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 
 // newJoinCommand returns the commands that run in the pods of "kubectl etcdmember replace", for members that nothing else adds again.
 func newJoinCommand() *cobra.Command {
-	root := &cobra.Command{Use: "join", Short: "Prepare new volumes so that a member joins with its own flags; the controller starts these pods", Hidden: true}
+	root := &cobra.Command{Use: "join", Short: "Prepare new volumes so that a member can join with unchanged flags. The controller starts these pods", Hidden: true}
 	result := root.PersistentFlags().String("result", resultFile, "file for the result, or for the error")
 	run := func(do func(args []string) ([]byte, error)) func(*cobra.Command, []string) error {
 		return func(_ *cobra.Command, args []string) error {
@@ -54,7 +54,7 @@ func newJoinCommand() *cobra.Command {
 	return root
 }
 
-// prepareJoin reports as the command copy does, because the controller follows both pods in the same way.
+// prepareJoin reports in the format of the copy command, because the controller follows both pods in the same way.
 func prepareJoin(root string, job model.JoinJob) (model.CopyResult, error) {
 	if job.Layout != (model.DataLayout{}) {
 		if err := rebuild.PrepareJoin(root, job); err != nil {

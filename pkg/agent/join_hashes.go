@@ -15,11 +15,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// comparisonLasts is the shortest time for which a result counts. The voters send their whole databases for a comparison, so the result of a long
-// comparison counts for longer.
+// comparisonLasts is the minimum time for which the result of a comparison is reused. The voters send their whole databases for a
+// comparison, so the result of a slow comparison is reused for longer.
 const comparisonLasts = time.Minute
 
-// checkSource is rule 22: a learner gets the leader's data, and would make a wrong leader the majority.
+// checkSource enforces rule 22. A learner copies the leader's data, so joining could give a leader with wrong data the majority.
 func (j *joiner) checkSource(ctx context.Context, s *startupState) error {
 	begun := time.Now()
 	if begun.After(j.compareAgainAt) {
@@ -34,7 +34,8 @@ func (j *joiner) checkSource(ctx context.Context, s *startupState) error {
 	return cmp.Or(j.dispute, errors.New("comparing the voters' hashes took long, so the member list is read again"))
 }
 
-// dispute returns an error if the voters' data differs, unless the leader has that of a majority. Hashes that can't be compared stop no repair.
+// dispute returns an error if the voters' data differs, unless a majority has the same data as the leader. Hashes that cannot be compared
+// do not block the repair.
 func (f *finder) dispute(ctx context.Context, voters []etcd.Member) error {
 	var leaders uint32
 	var names []string
@@ -55,7 +56,7 @@ func (f *finder) dispute(ctx context.Context, voters []etcd.Member) error {
 	if len(votes) < 2 || votes[leaders] >= model.Quorum(len(voters)) {
 		return nil
 	}
-	return fmt.Errorf("the data of %s differ, and no majority has the leader's, so this member does not copy it: see '%s'",
+	return fmt.Errorf("the data of %s differ, and no majority agrees with the leader, so this member does not copy the leader's data. See '%s'",
 		strings.Join(names, ", "), advice.Plugin("explain HashesDiffer"))
 }
 

@@ -11,7 +11,7 @@ import (
 
 // TestNoJoinWhileDeleted: a chart's preStop hook removes the member when it is scaled in, and the agent has no signal yet.
 func TestNoJoinWhileDeleted(t *testing.T) {
-	for want, deleted := range map[string]*metav1.Time{"its pod is being deleted": new(metav1.Now()), "no member is known that can do that": nil} {
+	for want, deleted := range map[string]*metav1.Time{"its pod is being deleted": new(metav1.Now()), "no known member can change the membership": nil} {
 		api := &clusterAPI{}
 		api.pod.DeletionTimestamp = deleted
 		s, _ := newTestSupervisor(t, api, nil)

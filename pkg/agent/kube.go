@@ -21,7 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// pageSize bounds how many EtcdMembers are in memory while one is searched.
+// pageSize limits how many EtcdMembers are in memory during a search.
 const pageSize = 100
 
 // kube is the agent's access to the API server: one namespace, and only the calls that config/rbac allows. It uses plain REST clients, because
@@ -41,7 +41,7 @@ var (
 	_ clusterConditionsAPI = (*kube)(nil)
 )
 
-// newKube returns access to the namespace. It makes no call.
+// newKube returns a client for the namespace, without sending a request.
 func newKube(config *rest.Config, namespace string) (*kube, error) {
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{v1alpha1.AddToScheme, coordinationv1.AddToScheme, corev1.AddToScheme} {
@@ -74,8 +74,8 @@ func newKube(config *rest.Config, namespace string) (*kube, error) {
 	return k, nil
 }
 
-// ApplyStatus uses server-side apply, and takes over the agent's fields if another writer has changed them. It fails if there is no such object:
-// applying a status creates none.
+// ApplyStatus uses server-side apply, and takes back the agent's fields if another writer has changed them. It fails if the object does not
+// exist, because applying a status does not create an object.
 func (k *kube) ApplyStatus(ctx context.Context, member *v1alpha1.EtcdMember) (*v1alpha1.EtcdMember, error) {
 	body, err := applyBody(member)
 	if err != nil {
@@ -93,7 +93,8 @@ func (k *kube) ApplyStatus(ctx context.Context, member *v1alpha1.EtcdMember) (*v
 	return result, nil
 }
 
-// applyBody is the apply configuration: the object's identity, and the status without a spec to own.
+// applyBody returns the apply configuration, with the object's identity and status. The spec is omitted so that the agent does not own any
+// spec field.
 func applyBody(member *v1alpha1.EtcdMember) ([]byte, error) {
 	body, err := json.Marshal(map[string]any{
 		"apiVersion": member.APIVersion,
@@ -129,7 +130,8 @@ func (k *kube) ListMembers(ctx context.Context) ([]v1alpha1.EtcdMember, error) {
 	return all, nil
 }
 
-// GetMember lists by name, because a list's resource version can be watched from; an object's own may be compacted away.
+// GetMember lists by name, because a watch can start from a list's resource version. The object's own resource version may have been
+// compacted.
 func (k *kube) GetMember(ctx context.Context, name string) (*v1alpha1.EtcdMember, string, error) {
 	list := &v1alpha1.EtcdMemberList{}
 	err := k.members.Get().Namespace(k.namespace).Resource(v1alpha1.EtcdMemberResource.Resource).
@@ -143,7 +145,7 @@ func (k *kube) GetMember(ctx context.Context, name string) (*v1alpha1.EtcdMember
 	return &list.Items[0], list.ResourceVersion, nil
 }
 
-// WatchMember watches the one with the name.
+// WatchMember watches the named EtcdMember.
 func (k *kube) WatchMember(ctx context.Context, name, from string) (watch.Interface, error) {
 	return k.members.Get().Namespace(k.namespace).Resource(v1alpha1.EtcdMemberResource.Resource).
 		VersionedParams(&metav1.ListOptions{FieldSelector: byName(name), ResourceVersion: from, Watch: true}, k.params).Watch(ctx)
@@ -151,8 +153,8 @@ func (k *kube) WatchMember(ctx context.Context, name, from string) (watch.Interf
 
 func byName(name string) string { return fields.OneTermEqualSelector("metadata.name", name).String() }
 
-// ReplaceConditions replaces conditions that the member has, unless they have changed since it was read. It is no apply: the agent would
-// go on to own them.
+// ReplaceConditions replaces existing conditions, unless they have changed since the member was read. It uses a JSON patch, because with
+// server-side apply the agent would keep owning the conditions.
 func (k *kube) ReplaceConditions(ctx context.Context, member *v1alpha1.EtcdMember, conditions []metav1.Condition) error {
 	var patch []map[string]any
 	for _, c := range conditions {
@@ -195,13 +197,13 @@ func (k *kube) GetPod(ctx context.Context, name string) (*corev1.Pod, error) {
 	return pod, k.core.Get().Namespace(k.namespace).Resource("pods").Name(name).Do(ctx).Into(pod)
 }
 
-// GetClaim reads a claim of the namespace.
+// GetClaim reads a PVC of the namespace.
 func (k *kube) GetClaim(ctx context.Context, name string) (*corev1.PersistentVolumeClaim, error) {
 	claim := &corev1.PersistentVolumeClaim{}
 	return claim, k.core.Get().Namespace(k.namespace).Resource("persistentvolumeclaims").Name(name).Do(ctx).Into(claim)
 }
 
-// GetVolume reads a volume, for which the agent may lack the right: volumes belong to no namespace.
+// GetVolume reads a PV. The agent may lack permission, because PVs are cluster-scoped.
 func (k *kube) GetVolume(ctx context.Context, name string) (*corev1.PersistentVolume, error) {
 	volume := &corev1.PersistentVolume{}
 	return volume, k.core.Get().Resource("persistentvolumes").Name(name).Do(ctx).Into(volume)

@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// memberSyncer does what a running member needs: it promotes a learner, and keeps the record and the peer URLs up to date.
+// memberSyncer works while etcd is running. It promotes a learner, and keeps the record and the peer URLs up to date.
 type memberSyncer struct {
 	*localMember
 	etcd   *etcd.Client
@@ -21,10 +21,10 @@ type memberSyncer struct {
 	membersAt time.Time
 }
 
-// sync does once what is due. check is what is known of the data that etcd was started with; it may be nil.
+// sync performs the work that is due. check is the validation result for the data that etcd was started with, and may be nil.
 func (c *memberSyncer) sync(ctx context.Context, check *check) {
 	status, err := c.etcd.Status(ctx)
-	if etcd.IsLearnerLogin(err) && c.peers.find(ctx, check).confirmed { // Now the finder knows where it can log in.
+	if etcd.IsLearnerLogin(err) && c.peers.find(ctx, check).confirmed { // The finder has learned where to log in.
 		status, err = c.etcd.Status(ctx)
 	}
 	if err == nil {
@@ -35,7 +35,7 @@ func (c *memberSyncer) sync(ctx context.Context, check *check) {
 	}
 	c.stamp(ctx, status)
 	if status.Learner {
-		// It may be promoted before the observer's next poll.
+		// The learner may be promoted before the observer's next poll.
 		c.core.saw(lifecycle.Learner, time.Now())
 		if err := c.promote(ctx, status, check); err != nil {
 			why := err.Error()
@@ -63,7 +63,7 @@ func (c *memberSyncer) stamp(ctx context.Context, status *etcd.Status) {
 	rec := c.record.get()
 	spent := rec.Spent
 	if object != nil && spent != object.Annotations[v1alpha1.AnnotationAcceptVolume] && c.caughtUp(ctx, status, &object.Status) {
-		// The data is no longer older than what is published: there is nothing left to accept.
+		// The data has caught up with the published status, so the annotation has served its purpose.
 		spent = object.Annotations[v1alpha1.AnnotationAcceptVolume]
 	}
 	if !rec.stamp(expected) && rec.Joining == "" && rec.Bootstrap == nil && rec.Spent == spent {
@@ -77,7 +77,7 @@ func (c *memberSyncer) stamp(ctx context.Context, status *etcd.Status) {
 	}
 }
 
-// caughtUp says whether the member's log on its volume has reached what is published of it: see core.logged.
+// caughtUp reports whether the log on the volume has reached the published raft index. See core.logged.
 func (c *memberSyncer) caughtUp(ctx context.Context, status *etcd.Status, published *v1alpha1.EtcdMemberStatus) bool {
 	if published.ID != idOf(status.MemberID) || published.Raft == nil || signed(status.RaftIndex) < published.Raft.Index {
 		return false
@@ -86,8 +86,8 @@ func (c *memberSyncer) caughtUp(ctx context.Context, status *etcd.Status, publis
 	return err == nil
 }
 
-// recordMembers records where the other members are, for a start without the API server, and gives the membership this member's current
-// peer URLs.
+// recordMembers records the other members' URLs, for a start without the API server. It also updates this member's peer URLs in the member
+// list.
 func (c *memberSyncer) recordMembers(ctx context.Context, own etcd.ID) error {
 	_, members, err := c.etcd.MemberList(ctx, etcd.Linearizable)
 	if err != nil {

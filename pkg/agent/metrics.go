@@ -43,7 +43,7 @@ func newMetrics() *metrics {
 		}),
 		last: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "etcdmember_agent_last_publish_timestamp_seconds",
-			Help: "When the status was last published, in seconds since 1970. 0: not since the agent started.",
+			Help: "When the status was last published, in seconds since 1970. 0 if nothing was published since the agent started.",
 		}),
 		polls: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "etcdmember_agent_polls_total",
@@ -92,7 +92,7 @@ func (m *metrics) renewed(result string) {
 	m.writes.WithLabelValues("lease", "heartbeat", result).Inc()
 }
 
-// result is the label for the API server's answer.
+// result returns the label value for the API server's response.
 func result(err error) string {
 	switch {
 	case err == nil:
@@ -120,7 +120,7 @@ var pollResults = map[string]string{
 	v1alpha1.ReadyReasonAlarm:            "alarm",
 }
 
-// polled counts an observation by its own verdict, not by condition Ready: only here single slow answers show.
+// polled counts the result of a single observation. Unlike the Ready condition, this metric shows isolated slow responses.
 func (m *metrics) polled(o *observation) {
 	m.polls.WithLabelValues(pollResults[judge(o).reason]).Inc()
 	m.at(o.stage())

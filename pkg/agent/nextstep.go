@@ -11,65 +11,66 @@ import (
 type verb int
 
 const (
-	// doWait: nothing can be done until something changes.
+	// doWait waits until something changes.
 	doWait verb = iota
-	// doInspect: find out what is in the data directory.
+	// doInspect inspects the contents of the data directory.
 	doInspect
-	// doValidate: check the data, in full if the step says so.
+	// doValidate validates the data, in full if the step says so.
 	doValidate
-	// doFindCluster: ask the other members.
+	// doFindCluster queries the other members.
 	doFindCluster
-	// doCompare: compare the keys with the other members'.
+	// doCompare compares this member's keys with the other members' keys.
 	doCompare
-	// doSetAside: keep the data aside on the same volume.
+	// doSetAside moves the data aside on the same volume.
 	doSetAside
-	// doUsePermit: record that the permit is used, and read that back.
+	// doUsePermit records the use of the permit, and reads that record back.
 	doUsePermit
-	// doBootstrap: start as one of the initial members of a new cluster.
+	// doBootstrap starts etcd as an initial member of a new cluster.
 	doBootstrap
-	// doRemove: remove the member with the ID from the membership.
+	// doRemove removes the member with the step's ID from the member list.
 	doRemove
-	// doAdd: add this member as a learner.
+	// doAdd adds this member as a learner.
 	doAdd
-	// doForgetJoining: forget the ID that it was added with, which can't be used any more.
+	// doForgetJoining forgets the ID that this member was added with, because that ID is no longer usable.
 	doForgetJoining
-	// doUpdate: update the member's peer URLs in the membership.
+	// doUpdate updates the member's peer URLs in the member list.
 	doUpdate
-	// doStart: start with the data that is there, or, after doAdd, with none.
+	// doStart starts etcd with the existing data, or without data after doAdd.
 	doStart
 )
 
 // step is what to do next, and the stage that the member is in meanwhile.
 type step struct {
 	do verb
-	// at is the stage that the member is in; unknown: it stays in its stage.
+	// at is the member's stage during the step. If it is unknown, the stage does not change.
 	at      stage
 	reason  string
 	message string
-	// corrupt is what is wrong with the data, for condition DataCorrupt. Empty: the condition stays.
+	// corrupt describes the damage for the DataCorrupt condition. If it is empty, the condition does not change.
 	corrupt string
 	// full says that doValidate reads everything.
 	full bool
 	// id is the member to remove or to update.
 	id etcd.ID
-	// members are the initial ones, for doUsePermit and doBootstrap, and permit is theirs.
+	// members and permit are the initial members and their permit, for doUsePermit and doBootstrap.
 	members []string
 	permit  v1alpha1.UID
 	// kept is why the data is set aside, as a part of the copy's name.
 	kept string
 }
 
-// nextStep decides the next step. A member never starts empty without a permit. With unusable data it joins its cluster again as a
-// learner if that has a leader, and else waits.
+// nextStep decides the next step. A member never starts empty without a permit. A member with unusable data rejoins as a learner if the
+// cluster has a leader, and waits otherwise.
 func nextStep(s *startupState) step {
 	switch {
 	case s.heldBy != "":
 		message := "held by action " + s.heldBy + " until spec.action is removed"
 		if s.api == apiNone {
-			message += ", but this pod has no EtcdMember: create it with: " + adoptCommand(s.namespace).String()
+			message += ", but this pod has no EtcdMember. Create one with: " + adoptCommand(s.namespace).String()
 		}
 		if s.heldForAnother {
-			message = "held by action " + s.heldBy + " of a deleted EtcdMember: to release the member, set a Hold in spec.action of the new one, and remove it"
+			message = "held by action " + s.heldBy + " of a deleted EtcdMember. To release the member, set a Hold in spec.action of the new EtcdMember, and " +
+				"then remove spec.action"
 		}
 		return step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonHeld, message: message}
 	case s.mismatch != "":
@@ -87,7 +88,7 @@ func nextStep(s *startupState) step {
 	}
 	todo := empty(s)
 	if *s.contents == datadir.Fresh && (todo.do == doBootstrap || todo.do == doStart) {
-		// etcd may fail with half a database. There is no data in it.
+		// etcd may fail on a partly created database, which contains no data.
 		return step{do: doSetAside, kept: "Unstarted", message: "the first start was interrupted before etcd wrote its WAL"}
 	}
 	return todo

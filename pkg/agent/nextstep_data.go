@@ -11,7 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-const readOnlyMessage = "the data volume's file system is read-only: etcd can't be started on it"
+const readOnlyMessage = "the data volume's file system is read-only, so etcd cannot be started"
 
 // withData decides for a member that has data.
 func withData(s *startupState) step {
@@ -31,9 +31,9 @@ func withData(s *startupState) step {
 	}
 	bad, older := s.check.corrupt, ""
 	if bad == "" && s.changed != "" && s.check.survey.TornTail {
-		// A crash tears the end of a log, a clean exit does not. The member may have acknowledged the missing entries.
+		// Only a crash can tear the end of a log, and this exit was clean. The member may have acknowledged the missing entries.
 		if bad = "the WAL's end is missing: " + why; s.alone {
-			// There are no others, and a person may have restored a snapshot of the volume, which looks like data after a crash.
+			// This is the only member, and a user may have restored a volume snapshot, which looks like data after a crash.
 			bad, older = "", bad
 		}
 	}
@@ -55,25 +55,27 @@ func withData(s *startupState) step {
 	todo := withSoundData(s)
 	confirmed := s.cluster != nil && s.cluster.confirmed
 	if starts := todo.do == doStart || todo.do == doUpdate; starts && full && s.compared == nil && confirmed {
-		// Keys are compared last: the other members read their whole databases for it.
+		// Keys are compared last, because the other members must read their whole databases.
 		return step{do: doCompare}
 	}
 	return todo
 }
 
-// panics says why this version of etcd would panic at each start with the data, or is empty.
+// panics explains why this version of etcd would panic at every start with this data. It returns an empty string if etcd can start.
 func (s *startupState) panics() string {
 	if s.version.Before(3, 7) || s.check.survey.V2Request == 0 {
 		return ""
 	}
-	return fmt.Sprintf("etcd %s panics at log entry %d, which etcd 3.5 has written: run etcd 3.6 first, until it has saved a snapshot, see docs/change/upgrade.md", s.version, s.check.survey.V2Request)
+	return fmt.Sprintf("etcd %s panics at log entry %d, which etcd 3.5 has written. Run etcd 3.6 first, until that version has saved a snapshot. "+
+		"See docs/change/upgrade.md", s.version, s.check.survey.V2Request)
 }
 
-// full says whether the data must be validated in full: etcd has not exited cleanly, or its files have changed since.
+// full reports whether the data needs a full validation, because etcd did not exit cleanly or the files have changed since.
 func (s *startupState) full() bool { return s.record.Clean == nil || s.changed != "" }
 
-// rolledBack says why the volume is in an older state than the member's published status, or is empty. The member has acknowledged the
-// missing entries. Only the log counts: entries that the database has applied are not enough, and what is published was in the log.
+// rolledBack returns a message if the volume is older than the member's published status, and an empty string otherwise. In that case the
+// member has acknowledged entries that are missing. Only the log is compared, because the published index was in the log. Entries that only
+// the database has applied are not enough.
 func (s *startupState) rolledBack() string {
 	survey := s.check.survey
 	if s.promisedBy != idOf(survey.MemberID) || survey.LastIndex >= s.promised {
@@ -89,13 +91,14 @@ func withOldData(s *startupState, why string) step {
 	case s.alone && s.accepted:
 		return withSoundData(s)
 	case s.alone:
-		wait.message = why + "; to accept that and lose the later writes: " + acceptCommand(s.namespace, s.name, s.volume)
+		wait.message = why + ". To accept this data and lose the later writes, run: " + acceptCommand(s.namespace, s.name, s.volume)
 		if s.record.Spent == s.volume {
 			wait.message += usedBefore
 		}
 		return wait
 	case !s.cluster.confirmed:
-		wait.message = why + "; " + s.cluster.whyUnconfirmed + "; if all members were rolled back, and the later writes may be lost: delete their EtcdMembers, which own nothing, and create them again with: " +
+		wait.message = why + "; " + s.cluster.whyUnconfirmed + ". Only if all members were rolled back and you accept losing the later writes, delete their " +
+			"EtcdMembers, which deletes no data, and create them again with: " +
 			adoptCommand(s.namespace).String()
 		return wait
 	case s.check.survey.ClusterID != s.cluster.clusterID:
@@ -109,7 +112,7 @@ func withSoundData(s *startupState) step {
 	survey := s.check.survey
 	if name := s.another(); name != "" && !s.accepted {
 		wait := step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonVolumeMismatch,
-			message: fmt.Sprintf("the data belongs to member %s (%s), and no quorum confirms that this member replaces it; to give the data to this member: %s", survey.MemberID, name, acceptCommand(s.namespace, s.name, s.volume))}
+			message: fmt.Sprintf("the data belongs to member %s (%s), and no quorum confirms that this member replaces that one. To give the data to this member, run: %s", survey.MemberID, name, acceptCommand(s.namespace, s.name, s.volume))}
 		if s.record.Spent != "" && s.record.Spent == s.volume {
 			wait.message += usedBefore
 		}
@@ -125,7 +128,7 @@ func withSoundData(s *startupState) step {
 	}
 	i := slices.IndexFunc(s.cluster.members, func(m etcd.Member) bool { return m.ID == survey.MemberID })
 	if i < 0 {
-		// A removed ID never returns: etcd would exit at once. The data is kept aside, and the member joins with a new ID.
+		// A removed ID cannot rejoin, so etcd would exit immediately. The data is moved aside, and the member joins with a new ID.
 		return step{do: doSetAside, at: lifecycle.New, reason: v1alpha1.ReasonDBValidationFailed, kept: "Removed",
 			message: fmt.Sprintf("member %s was removed from its cluster", survey.MemberID)}
 	}
@@ -134,23 +137,23 @@ func withSoundData(s *startupState) step {
 		return step{do: doStart}
 	}
 	if m.Name != s.name && !unstarted(m) {
-		// Two pods would be one member, even if a person has accepted the volume. The member list must have this member's URLs first.
+		// Two pods would be the same member, even if a user has accepted the volume. The member list must have this member's URLs first.
 		return step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonVolumeMismatch,
 			message: fmt.Sprintf("the data belongs to member %s (%s), whose peer URLs are %s", m.ID, m.Name, strings.Join(m.PeerURLs, " and "))}
 	}
-	// A learner's URLs stay: before 3.5.31 and 3.6.12 an update makes it look like a voter (etcd#21694).
+	// Do not update a learner's URLs. Before 3.5.31 and 3.6.12, an update makes a learner look like a voter (etcd#21694).
 	if !s.updated && !m.Learner {
 		return step{do: doUpdate, id: m.ID}
 	}
 	return step{do: doStart}
 }
 
-// another is the name of the other member whose data this is by its own member list. It counts while no quorum confirms a membership:
-// two pods would be one member, or, if a person has put one restored directory on several volumes, each would be a cluster of its own.
-// Empty: the data is not another member's.
+// another returns the name of the other member that owns this data, according to the member list stored in the data. It returns an empty
+// string if no other member owns the data. The check applies only while no quorum confirms the membership. Without the check, two pods
+// could be the same member, or a directory restored to several volumes could start several separate clusters.
 //
-// Data may have neither this member's name nor its URL, as etcdutl restores it by default. The first member by name may then start with
-// it, and the others see that it is taken.
+// By default, etcdutl restores data with neither this member's name nor its URL. Only the first member by name may start with such data.
+// The other members treat the data as taken.
 func (s *startupState) another() string {
 	if s.alone || s.cluster.confirmed {
 		return ""
@@ -172,15 +175,15 @@ func withBadData(s *startupState, bad string) step {
 	wait := step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonDBCorruptionDetected, corrupt: bad}
 	switch {
 	case s.alone:
-		wait.message = "the only member's data is corrupt, and no other member has a copy: etcd is not started and nothing is changed; " +
-			"restore a backup as docs/look-up/member-start.md describes: " + bad
+		wait.message = "the only member's data is corrupt, and no other member has a copy. The agent does not start etcd or change the data. " +
+			"Restore a backup as docs/look-up/member-start.md describes. Validation found: " + bad
 		return wait
 	case !s.cluster.confirmed:
-		wait.message = "the data is corrupt, and no quorum confirms that it has a copy: " + s.cluster.whyUnconfirmed + ": " + bad
+		wait.message = "the data is corrupt, and no quorum confirms that other members have a copy: " + s.cluster.whyUnconfirmed + ": " + bad
 		return wait
 	case s.dataCluster() != "" && s.dataCluster() != idOf(s.cluster.clusterID):
 		wait.reason = v1alpha1.ReasonVolumeMismatch
-		wait.message = fmt.Sprintf("the data belongs to cluster %s, but the other members belong to cluster %s; it is also corrupt: %s", s.dataCluster(), s.cluster.clusterID, bad)
+		wait.message = fmt.Sprintf("the data belongs to cluster %s, but the other members belong to cluster %s. The data is also corrupt: %s", s.dataCluster(), s.cluster.clusterID, bad)
 		return wait
 	case s.readOnly:
 		return step{do: doWait, message: readOnlyMessage, corrupt: bad}
@@ -188,7 +191,7 @@ func withBadData(s *startupState, bad string) step {
 	return step{do: doSetAside, at: lifecycle.New, reason: v1alpha1.ReasonDBCorruptionDetected, message: bad, corrupt: bad, kept: "Corrupt"}
 }
 
-// dataCluster is the cluster that the data belongs to, by its log or else by the volume's marker. Empty: it is not known.
+// dataCluster returns the data's cluster ID from the log, or otherwise from the volume's marker. It returns an empty ID if neither has one.
 func (s *startupState) dataCluster() v1alpha1.EtcdID {
 	switch {
 	case s.check.survey != nil && s.check.survey.ClusterID != 0:

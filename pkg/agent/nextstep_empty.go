@@ -25,7 +25,7 @@ func empty(s *startupState) step {
 	}
 	confirmed := s.cluster != nil && s.cluster.confirmed
 	if f := s.record.Bootstrap; f != nil && s.mayBootstrap() {
-		// The bootstrap was interrupted before etcd wrote a log: it continues.
+		// Continue a bootstrap that was interrupted before etcd wrote a log.
 		if s.permitUsed == f.Permit && (!confirmed || s.listedUnstarted()) {
 			return step{do: doBootstrap, permit: f.Permit, members: f.InitialCluster}
 		}
@@ -44,20 +44,22 @@ func empty(s *startupState) step {
 	case s.api == apiAway:
 		return noPermit("the data directory is empty, and the API server can't be reached to read the bootstrap permit")
 	case s.api == apiNone:
-		return noPermit("the data directory is empty, and this pod has no EtcdMember: create it with: %s", adoptCommand(s.namespace))
+		return noPermit("the data directory is empty, and this pod has no EtcdMember. Create one with: %s", adoptCommand(s.namespace))
 	case p == nil:
-		return noPermit("the data directory is empty, and spec.bootstrap has no permit to bootstrap a cluster; %s", s.noCluster())
+		return noPermit("the data directory is empty, and spec.bootstrap has no permit to bootstrap a cluster. The member cannot join a cluster, because %s", s.noCluster())
 	case s.permitUsed == p.Permit || (s.permitUsed != "" && s.clusterID != ""):
-		return noPermit("the data directory is empty, and permit %s has been used: a second cluster is never bootstrapped; %s", s.permitUsed, s.noCluster())
+		return noPermit("the data directory is empty, and permit %s has been used, so a second cluster is never bootstrapped. The member cannot rejoin, because %s",
+			s.permitUsed, s.noCluster())
 	case !s.mayBootstrap():
-		return noPermit("the data directory is empty, and the member was in cluster %s: a second cluster is never bootstrapped; %s", s.knownCluster(), s.noCluster())
+		return noPermit("the data directory is empty, and the member was in cluster %s, so a second cluster is never bootstrapped. The member cannot rejoin, because %s",
+			s.knownCluster(), s.noCluster())
 	case !slices.Contains(p.InitialCluster, s.name):
 		return noPermit("spec.bootstrap names %s, but this member is %s", strings.Join(p.InitialCluster, ", "), s.name)
 	}
 	return step{do: doUsePermit, permit: p.Permit, members: p.InitialCluster}
 }
 
-// mayBootstrap says whether the member has never been in a cluster, by the volume and by the API.
+// mayBootstrap reports whether the member has never been in a cluster, according to both the volume and the API.
 func (s *startupState) mayBootstrap() bool { return s.knownCluster() == "" }
 
 func (s *startupState) knownCluster() v1alpha1.EtcdID {
@@ -67,26 +69,29 @@ func (s *startupState) knownCluster() v1alpha1.EtcdID {
 	return s.clusterID
 }
 
-// notEmpty says why another initial member may have data, by what it has published since it got the permit. Empty: it has none. A cluster that
-// was never published may have lost some of its volumes: members without data must not start a second cluster beside the rest of it. m is nil
-// if there is no such EtcdMember.
+// notEmpty explains why another initial member may have data, based on the status that the member published after getting the permit. It
+// returns an empty string if the member has no data. m is nil if the EtcdMember does not exist.
+//
+// A cluster that never published a status may have lost some volumes. The empty members must not start a second cluster beside the
+// remaining members.
 func notEmpty(name string, permit v1alpha1.UID, m *v1alpha1.EtcdMember) string {
 	switch {
 	case m == nil:
 		return "EtcdMember " + name + " is gone: the permit needs all initial members"
 	case m.Status.BootstrapPermitUsed == permit:
-		return "" // It had none then.
+		return "" // The member had no data when the permit was used.
 	case len(m.Status.Transitions) == 0 || m.Spec.Bootstrap == nil || m.Spec.Bootstrap.Permit != permit || m.Status.ObservedGeneration < m.Generation:
-		return "waiting until " + name + " reports that it has no data: its pod must run"
+		return "waiting until " + name + " reports that it has no data. The pod of that member must be running"
 	case m.Status.ClusterID != "" || !saysEmpty(m.Status.Transitions):
-		return fmt.Sprintf("%s may have data of a cluster, and a second one is never bootstrapped beside it; it is %s: %s", name, history(m.Status.Transitions).Last(), readyMessage(m))
+		return fmt.Sprintf("%s may have data of a cluster, and a second cluster is never bootstrapped. That member is %s: %s",
+			name, history(m.Status.Transitions).Last(), readyMessage(m))
 	default:
 		return ""
 	}
 }
 
-// saysEmpty says whether a member has only ever been New, and for lack of data. A member that was in another state has had data, even if that is
-// gone.
+// saysEmpty reports whether a member has only ever been in state New, and is there for lack of data. A member that was in any other state
+// has had data, even if the data is gone.
 func saysEmpty(h history) bool {
 	if slices.ContainsFunc(h, func(t v1alpha1.Transition) bool { return t.State != v1alpha1.StateNew }) {
 		return false
@@ -101,7 +106,7 @@ func readyMessage(m *v1alpha1.EtcdMember) string {
 	return "no reason is published"
 }
 
-// noCluster is why there is no cluster to join.
+// noCluster explains why there is no cluster to join.
 func (s *startupState) noCluster() string {
 	if s.cluster == nil || len(s.cluster.asked) == 0 {
 		return "no other member is known"
@@ -109,27 +114,30 @@ func (s *startupState) noCluster() string {
 	return s.cluster.whyUnconfirmed
 }
 
-// listedUnstarted says whether the membership has this member as a voter that has never started: an initial member that is late. The ID must be
-// that of the permit: with another one the others have bootstrapped with another token, and this member would start a cluster of its own.
+// listedUnstarted reports whether this member is listed as a voter that has never started, which means a late initial member. The ID must
+// be the one derived from the permit. A different ID means that the others bootstrapped with another token, and this member would start a
+// separate cluster.
 func (s *startupState) listedUnstarted() bool {
 	return slices.ContainsFunc(s.cluster.members, func(m etcd.Member) bool {
 		return unstarted(m) && !m.Learner && m.ID == s.initialID && sameURLs(m.PeerURLs, s.peerURLs)
 	})
 }
 
-// unstarted says whether the member has never started: only then it publishes its client URLs. An initial member has its name before that.
+// unstarted reports whether the member has never started. A member publishes client URLs at the first start. The name is no evidence,
+// because an initial member has a name earlier.
 func unstarted(m etcd.Member) bool { return len(m.ClientURLs) == 0 }
 
 // join decides for an empty member whose cluster has a leader.
 func join(s *startupState) step {
 	pending := step{at: lifecycle.Pending, reason: v1alpha1.ReasonWaitingToJoinAsLearner}
 	if known := s.knownCluster(); known != "" && known != idOf(s.cluster.clusterID) {
-		gone := "its EtcdMember, which owns nothing, and create it again"
+		gone := "EtcdMember, and create the EtcdMember again. The EtcdMember owns no other objects"
 		if m := s.record.Marker; m != nil && m.ClusterID != "" {
-			gone = "its claim, its pod, and " + gone // The volume's marker has the cluster, too.
+			gone = "PVC, pod and " + gone // The volume's marker also records the cluster ID.
 		}
 		return step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonVolumeMismatch,
-			message: fmt.Sprintf("this member was in cluster %s, but the members that answer belong to cluster %s: it does not join another cluster; if that one replaces the old one, for example after a restore: delete %s", known, s.cluster.clusterID, gone)}
+			message: fmt.Sprintf("this member was in cluster %s, but the members that respond belong to cluster %s. A member does not join another cluster. "+
+				"Only if the new cluster replaces the old one, for example after a restore, delete this member's %s", known, s.cluster.clusterID, gone)}
 	}
 	p := s.permit
 	usable := p != nil && p.Permit != s.void && s.permitUsed != p.Permit
@@ -138,7 +146,7 @@ func join(s *startupState) step {
 	}
 	if id := s.record.Joining; id != "" {
 		for _, m := range s.cluster.members {
-			// A voter has had the leader's log, which is gone.
+			// Only a learner may start empty. A voter has received the leader's log, and that copy is gone.
 			if idOf(m.ID) == id && unstarted(m) && m.Learner {
 				pending.do = doStart
 				return pending
@@ -148,20 +156,22 @@ func join(s *startupState) step {
 		return pending
 	}
 	if need := model.CopyRoom(s.cluster.dbSize); s.available >= 0 && s.available < need {
-		pending.message = fmt.Sprintf("the data volume has %s left, and a copy of the cluster's data needs %s: remove data that is kept aside on it, see docs/look-up/member-start.md, or grow it", quantity(s.available), quantity(need))
+		pending.message = fmt.Sprintf("the data volume has %s left, and a copy of the cluster's data needs %s. "+
+			"Expand the volume, or remove data that is kept aside there as docs/look-up/member-start.md describes", quantity(s.available), quantity(need))
 		return pending
 	}
 	switch obstacle, i := membership.CheckAdd(listed(s.cluster.members), s.name, s.peerURLs); obstacle {
 	case membership.OldEntry:
 		pending.do, pending.id = doRemove, s.cluster.members[i].ID
-		pending.message = fmt.Sprintf("member %s is this member from before it lost its data", pending.id)
+		pending.message = fmt.Sprintf("member %s is this member's old entry, from before the data was lost", pending.id)
 	case membership.OtherLearner:
 		m := s.cluster.members[i]
 		name := m.Name
 		if unstarted(m) {
 			name = "not started yet, at " + strings.Join(m.PeerURLs, " and ")
 		}
-		pending.message = fmt.Sprintf("one learner at a time: waiting until %s (%s) is promoted; if it is gone for good, remove it: %s",
+		pending.message = fmt.Sprintf("waiting until %s (%s) is promoted, because only one learner at a time can join. "+
+			"If that learner is permanently gone, remove it with: %s",
 			m.ID, name, advice.Etcdctl("member remove", fmt.Sprint(m.ID)))
 	case membership.NoObstacle:
 		pending.do = doAdd
@@ -169,7 +179,7 @@ func join(s *startupState) step {
 	return pending
 }
 
-// listed is a member list as the rules of the membership take it.
+// listed converts a member list for package membership.
 func listed(members []etcd.Member) []model.Listed {
 	list := make([]model.Listed, len(members))
 	for i, m := range members {

@@ -64,8 +64,8 @@ func TestNextStep(t *testing.T) {
 		{name: "data that can't be read", s: startupState{contents: contents(datadir.Present), check: &check{err: fmt.Errorf("permission denied")}}, do: doWait, message: "permission denied"},
 		{name: "sound data, others not asked", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}}, do: doFindCluster},
 		{name: "sound data, others silent", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: silent}, do: doStart},
-		{name: "sound data that etcd 3.7 can't read", s: startupState{version: etcdproc.Version{Major: 3, Minor: 7, Patch: 3}, contents: contents(datadir.Present), check: &check{survey: written35}, cluster: confirmedBy(self, other, third)}, do: doWait, message: "etcd 3.7.3 panics at log entry 7, which etcd 3.5 has written: run etcd 3.6 first"},
-		{name: "sound data that etcd 3.7 can't read, alone", s: startupState{version: etcdproc.Version{Major: 3, Minor: 7}, contents: contents(datadir.Present), check: &check{survey: written35}, alone: true}, do: doWait, message: "run etcd 3.6 first"},
+		{name: "sound data that etcd 3.7 can't read", s: startupState{version: etcdproc.Version{Major: 3, Minor: 7, Patch: 3}, contents: contents(datadir.Present), check: &check{survey: written35}, cluster: confirmedBy(self, other, third)}, do: doWait, message: "etcd 3.7.3 panics at log entry 7, which etcd 3.5 has written. Run etcd 3.6 first"},
+		{name: "sound data that etcd 3.7 can't read, alone", s: startupState{version: etcdproc.Version{Major: 3, Minor: 7}, contents: contents(datadir.Present), check: &check{survey: written35}, alone: true}, do: doWait, message: "Run etcd 3.6 first"},
 		{name: "the same with etcd 3.6", s: startupState{version: etcdproc.Version{Major: 3, Minor: 6, Patch: 16}, contents: contents(datadir.Present), check: &check{survey: written35}, alone: true}, do: doStart},
 		{name: "sound data, alone", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, alone: true}, do: doStart},
 		{name: "sound data, no API, no member known", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: noMembers}, do: doStart},
@@ -90,7 +90,7 @@ func TestNextStep(t *testing.T) {
 		{name: "sound data, read-only", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, alone: true, readOnly: true}, do: doWait, message: "read-only"},
 
 		{name: "corrupt, others not asked", s: startupState{contents: contents(datadir.Present), check: corrupt}, do: doFindCluster},
-		{name: "corrupt, and the only member", s: startupState{contents: contents(datadir.Present), check: corrupt, alone: true}, do: doWait, at: lifecycle.New, reason: "DBCorruptionDetected", message: "restore a backup", check: func(s step) bool { return s.corrupt == "page 7 is gone" }},
+		{name: "corrupt, and the only member", s: startupState{contents: contents(datadir.Present), check: corrupt, alone: true}, do: doWait, at: lifecycle.New, reason: "DBCorruptionDetected", message: "Restore a backup", check: func(s step) bool { return s.corrupt == "page 7 is gone" }},
 		{name: "corrupt, no quorum elsewhere", s: startupState{contents: contents(datadir.Present), check: corrupt, cluster: silent}, do: doWait, at: lifecycle.New, reason: "DBCorruptionDetected", message: "none of main-1, main-2 has a leader"},
 		{name: "corrupt, a quorum elsewhere", s: startupState{contents: contents(datadir.Present), check: corrupt, cluster: confirmedBy(self, other, third)}, do: doSetAside, at: lifecycle.New, reason: "DBCorruptionDetected", check: func(s step) bool { return s.kept == "Corrupt" }},
 		{name: "corrupt, of another cluster by its marker", s: startupState{contents: contents(datadir.Present), check: &check{corrupt: "x"}, record: record{Marker: &marker{ClusterID: "c9"}}, cluster: confirmedBy(self, other)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch"},
@@ -123,9 +123,9 @@ func TestNextStep(t *testing.T) {
 		{name: "joins", s: startupState{contents: contents(datadir.Empty), api: apiKnown, cluster: confirmedBy(other, third)}, do: doAdd, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
 		{name: "no room for a copy", s: startupState{contents: contents(datadir.Empty), api: apiKnown, available: 100 << 20, cluster: confirmedBy(other, third)}, do: doWait, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", message: "has 100Mi left, and a copy of the cluster's data needs 128Mi"},
 		{name: "joins without the API", s: startupState{contents: contents(datadir.Empty), cluster: confirmedBy(other, third)}, do: doAdd, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "another cluster answers", check: func(s step) bool { return strings.Contains(s.message, ": delete its EtcdMember") }, s: startupState{contents: contents(datadir.Empty), api: apiKnown, clusterID: "c9", cluster: confirmedBy(self, other, third)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "does not join another cluster"},
+		{name: "another cluster answers", check: func(s step) bool { return strings.Contains(s.message, ", delete this member's EtcdMember") }, s: startupState{contents: contents(datadir.Empty), api: apiKnown, clusterID: "c9", cluster: confirmedBy(self, other, third)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "does not join another cluster"},
 		{name: "another cluster answers, by the volume's marker", check: func(s step) bool {
-			return strings.Contains(s.message, ": delete its claim, its pod, and its EtcdMember")
+			return strings.Contains(s.message, ", delete this member's PVC, pod and EtcdMember")
 		}, s: startupState{contents: contents(datadir.Empty), record: record{Marker: &marker{ClusterID: "c9"}}, cluster: confirmedBy(other, third)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "does not join another cluster"},
 		{name: "a permit that is void", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, void: "p", whyVoid: "no bootstrap record", cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "no bootstrap record"},
 		{name: "a late initial member whose permit is void", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, void: "p", cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
@@ -370,7 +370,7 @@ func TestNotEmpty(t *testing.T) {
 		{"it was held, and is empty", member("ClusterScaledUp", "Held", "NoPermit"), ""},
 		{"it has used this permit", but(member("ClusterScaledUp", "ClusterFounded"), func(m *v1alpha1.EtcdMember) { m.Status.BootstrapPermitUsed, m.Status.ClusterID = "p", "c" }), ""},
 		{"it has used another permit", but(member("ClusterScaledUp", "ClusterFounded"), func(m *v1alpha1.EtcdMember) { m.Status.BootstrapPermitUsed = "o" }), "main-2 may have data of a cluster"},
-		{"it has data", member("DetectedPreviousUncleanExit"), "a second one is never bootstrapped"},
+		{"it has data", member("DetectedPreviousUncleanExit"), "a second cluster is never bootstrapped"},
 		{"it has had data", member("DetectedPreviousUncleanExit", "NoPermit"), "main-2 may have data"},
 		{"it was in a cluster", but(member("ClusterScaledUp", "NoPermit"), func(m *v1alpha1.EtcdMember) { m.Status.ClusterID = "c" }), "main-2 may have data"},
 		{"it is held", member("ClusterScaledUp", "Held"), "main-2 may have data"},

@@ -14,11 +14,12 @@ type observation struct {
 	// status is nil if statusErr is not.
 	status    *etcd.Status
 	statusErr error
-	// readErr is why a linearizable read failed. There is none if status failed, the member is a learner, or it knows no leader.
+	// readErr is the error of the linearizable read. No read is sent if the status request failed, the member is a learner, or the member
+	// has no leader.
 	readErr error
-	// peerTLS is nil if it was not requested or not returned: a learner has no member list.
+	// peerTLS is nil if the member list was not requested or not returned. A learner returns no member list.
 	peerTLS *bool
-	// quota is in bytes, for members whose status lacks it. 0: not known.
+	// quota is the quota in bytes, for members whose status does not include one. Zero means unknown.
 	quota int64
 	// volume is nil if the file system was not read.
 	volume *fileSystem
@@ -28,11 +29,11 @@ type observation struct {
 type fileSystem struct {
 	// capacity is the size, and available what is left for unprivileged users, in bytes.
 	capacity, available int64
-	// readOnly says that the file system, and not only the agent's mount of it, can't be written to.
+	// readOnly is true if the file system itself is read-only, and not just the agent's mount.
 	readOnly bool
 }
 
-// serves says whether the member has answered a linearizable read after its status.
+// serves reports whether a linearizable read succeeded after the status request.
 func (o *observation) serves() bool {
 	return o.status != nil && !o.status.Learner && o.status.Leader != 0 && o.readErr == nil
 }

@@ -37,10 +37,10 @@ type observer struct {
 	fileSystem func() (*fileSystem, error)
 	// wake is signalled after each poll.
 	wake chan<- struct{}
-	// promoted asks for a poll at once. Until the pod is ready, its PodDisruptionBudget delays a roll.
+	// promoted triggers an immediate poll, because the PodDisruptionBudget delays a roll until the pod is ready.
 	promoted <-chan struct{}
 
-	// What is not requested by every poll, and when it last was.
+	// These fields cache the values that only some polls request, and the times of those requests.
 	membersAt, quotaAt, fileSystemAt time.Time
 	id                               etcd.ID
 	was                              stage
@@ -50,7 +50,7 @@ type observer struct {
 	reported                         verdict
 }
 
-// run polls until the context ends. Polls never overlap: one that takes longer than the interval delays the next.
+// run polls until the context ends. Polls never overlap, so a slow poll delays the next one.
 func (o *observer) run(ctx context.Context) {
 	ticker := time.NewTicker(o.interval)
 	defer ticker.Stop()
@@ -81,7 +81,7 @@ func (o *observer) poll(ctx context.Context) *observation {
 		fs, err := o.fileSystem()
 		seen.volume = fs
 		if err != nil {
-			o.fileSystemAt = time.Time{} // etcd's first start may create the directory: the next poll tries again
+			o.fileSystemAt = time.Time{} // retry at the next poll, because etcd's first start may create the directory
 		}
 		o.reportFileSystem(err)
 	}
@@ -112,7 +112,7 @@ func (o *observer) poll(ctx context.Context) *observation {
 	return seen
 }
 
-// peerTLS says whether all peer URLs in the member's own entry use TLS. Nil: it is not known.
+// peerTLS reports whether all peer URLs in the member's own entry use TLS. It returns nil if that is unknown.
 func (o *observer) peerTLS(ctx context.Context, id etcd.ID) *bool {
 	_, members, err := o.etcd.MemberList(ctx, etcd.Serializable)
 	if err != nil {
@@ -127,7 +127,7 @@ func (o *observer) peerTLS(ctx context.Context, id etcd.ID) *bool {
 	return nil
 }
 
-// due says whether it is time again, and if so, sets last to now.
+// due reports whether the interval has passed since last, and if so, sets last to the current time.
 func due(last *time.Time, every time.Duration) bool {
 	if !last.IsZero() && time.Since(*last) < every {
 		return false

@@ -12,7 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// parts are the agent's components. They work side by side, and share the core.
+// parts are the agent's components. They run concurrently and share the core.
 type parts struct {
 	core    *core
 	api     *kube
@@ -22,8 +22,8 @@ type parts struct {
 	log     logr.Logger
 	// loops run until the agent ends.
 	loops []func(context.Context)
-	// news is signalled when the core has learned something other than by an observation. It wakes the publisher and, by act, the components
-	// that act on the EtcdMember.
+	// news is signalled when the core has changed for any reason other than an observation. The signal wakes the publisher, and is
+	// forwarded through act to the components that act on the EtcdMember.
 	news, act chan struct{}
 	// history is signalled when the member's transitions have changed.
 	history chan struct{}
@@ -33,7 +33,7 @@ type parts struct {
 
 func (p *parts) add(loops ...func(context.Context)) { p.loops = append(p.loops, loops...) }
 
-// newParts makes what both modes have.
+// newParts creates the components that both modes use.
 func newParts(config Config, client *etcd.Client, others *finder, api *kube, log logr.Logger) *parts {
 	p := &parts{api: api, etcd: client, metrics: newMetrics(), log: log,
 		news: make(chan struct{}, 1), act: make(chan struct{}, 1), history: make(chan struct{}, 1), promoted: make(chan struct{}, 1)}
@@ -63,7 +63,7 @@ func newParts(config Config, client *etcd.Client, others *finder, api *kube, log
 	return p
 }
 
-// newSupervisor makes what an agent has that runs etcd. It reads the volume's record.
+// newSupervisor creates the components for run mode, and reads the volume's record.
 func (p *parts) newSupervisor(config Config, command *etcdproc.Command, version etcdproc.Version) *supervisor {
 	m := newLocalMember(p.core, p.api, command, p.actor.finder, p.metrics, p.log.WithName("supervisor"), config.PodName, config.PodNamespace)
 	paths := command.Paths()

@@ -9,10 +9,10 @@ import (
 // listEvery is how often the EtcdMembers of the cluster are listed while they are needed.
 const listEvery = 10 * time.Second
 
-// peers knows the other members of the cluster and where they are.
+// peers tracks the other members of the cluster and their addresses.
 type peers struct {
 	*localMember
-	// pods are those of the other EtcdMembers of the cluster, by the EtcdMember's name. Nil: not listed yet.
+	// pods maps the names of the cluster's other EtcdMembers to their pod names. It is nil until the first list succeeds.
 	pods     map[string]string
 	listedAt time.Time
 }
@@ -46,17 +46,18 @@ func (p *peers) list(ctx context.Context) error {
 	return nil
 }
 
-// find asks the other members for the membership. check is what is known of this member's own data; it may be nil.
+// find queries the other members for the member list. check is the validation result for this member's data, and may be nil.
 func (p *peers) find(ctx context.Context, check *check) *cluster {
 	p.refresh(ctx)
 	return p.finder.find(ctx, p.addresses(check))
 }
 
-// none says whether it is known that there are no other members.
+// none reports whether this member is known to be the only member.
 func (p *peers) none(check *check) bool { return p.pods != nil && len(p.addresses(check)) == 0 }
 
-// addresses are the client URLs of all other members that are known, by name. Later sources win: the data itself, the last
-// membership, --member-urls, etcd's --initial-cluster for members that nothing else names, and the API.
+// addresses returns the client URLs of all known other members, by name. The sources are the data itself, the last member list,
+// --member-urls and the API, and a later source overrides an earlier one. etcd's --initial-cluster is used only for members that have no
+// URLs otherwise.
 func (p *peers) addresses(check *check) map[string][]string {
 	all := map[string][]string{}
 	if check != nil && check.survey != nil {
@@ -88,7 +89,7 @@ func (p *peers) addresses(check *check) map[string][]string {
 	return all
 }
 
-// peerURLs are those of another member, nil if they can't be derived.
+// peerURLs returns another member's peer URLs, or nil if they cannot be derived.
 func (p *peers) peerURLs(member string) []string {
 	pod := member
 	if p.pods[member] != "" {

@@ -15,7 +15,8 @@ import (
 // lookupTimeout bounds how long DNS can delay a member's start.
 const lookupTimeout = 5 * time.Second
 
-// mayAdvertise says whether the member's entry gets the peer URLs of its flags. Once all entries have unreachable ones, no quorum is left to correct them.
+// mayAdvertise reports whether the member's entry may be updated to the peer URLs from etcd's flags. If all entries got unreachable URLs,
+// no quorum would be left to correct them.
 func (l *localMember) mayAdvertise(ctx context.Context, entry etcd.Member) bool {
 	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
 	defer cancel()
@@ -29,17 +30,18 @@ func (l *localMember) mayAdvertise(ctx context.Context, entry etcd.Member) bool 
 	return err == nil
 }
 
-// checkPeerURLs returns why peers could not call the advertised URLs. A port of the listed ones on which etcd does not listen is taken as forwarded.
+// checkPeerURLs returns an error if peers could not reach the advertised URLs. If etcd does not listen on the port of the currently listed
+// URLs either, the port is assumed to be forwarded.
 func checkPeerURLs(listed, advertised []string, listen string, lookUp func(host string) error) (err error) {
 	open := func(raw string) bool {
 		return strings.Contains(listen+",", ":"+raw[strings.LastIndexByte(raw, ':')+1:]+",")
 	}
 	if slices.ContainsFunc(listed, open) && !slices.ContainsFunc(advertised, open) {
-		return errors.New("--listen-peer-urls lacks their port")
+		return errors.New("--listen-peer-urls does not include the port of the new URLs")
 	}
 	for _, raw := range advertised {
 		host := hostOf(raw)
-		// A pod's name may not resolve until it is ready.
+		// A pod's name may not resolve until the pod is ready.
 		if slices.ContainsFunc(listed, func(old string) bool { return hostOf(old) == host }) {
 			return nil
 		}

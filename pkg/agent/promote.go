@@ -22,7 +22,7 @@ func (c *memberSyncer) promote(ctx context.Context, own *etcd.Status, check *che
 		return errors.New(others.whyUnconfirmed)
 	}
 	p := membership.Promotion{LearnerCluster: own.ClusterID.String(), Cluster: others.clusterID.String(), Applied: own.RaftAppliedIndex}
-	if err := p.Check(); err != nil { // before the leader is asked: it may be that of another cluster
+	if err := p.Check(); err != nil { // check first, because the leader may belong to another cluster
 		return err
 	}
 	leader, err := c.finder.client(others.via[0])
@@ -44,15 +44,14 @@ func (c *memberSyncer) promote(ctx context.Context, own *etcd.Status, check *che
 	if err := p.Check(); err != nil {
 		return err
 	}
-	c.log.Info("Promoting this learner: it has caught up", "leader", before.MemberID, "committed", before.RaftIndex)
+	c.log.Info("Promoting this learner, which has caught up", "leader", before.MemberID, "committed", before.RaftIndex)
 	if err := leader.PromoteMember(ctx, own.MemberID); err != nil && !etcd.IsNotLearner(err) {
 		return err
 	}
 	return nil
 }
 
-// catchUp waits until the learner has caught up, for as long as it makes progress. It is true if the learner has been
-// promoted meanwhile.
+// catchUp waits until the learner has caught up or stops making progress. It returns true if the learner was promoted in the meantime.
 func (c *memberSyncer) catchUp(ctx context.Context, p *membership.Promotion) (promoted bool, err error) {
 	for !p.CaughtUp() {
 		if !sleep.For(ctx, 50*time.Millisecond) {
@@ -73,7 +72,7 @@ func (c *memberSyncer) catchUp(ctx context.Context, p *membership.Promotion) (pr
 	return false, nil
 }
 
-// awaitPromotion waits, for a second at most, until the member itself has applied its promotion, which the leader does first.
+// awaitPromotion waits up to one second for this member to apply the promotion. The leader applies the promotion first.
 func (c *memberSyncer) awaitPromotion(ctx context.Context) {
 	_ = wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, time.Second, true, func(ctx context.Context) (bool, error) {
 		s, err := c.etcd.Status(ctx)
@@ -81,7 +80,7 @@ func (c *memberSyncer) awaitPromotion(ctx context.Context) {
 	})
 }
 
-// restored notes that a learner has become a voter, and so has all data.
+// restored marks a running restoration as succeeded, because a learner that has become a voter has all data.
 func (c *memberSyncer) restored() {
 	if r := c.core.facts().LastRestoration; r == nil || r.Status != v1alpha1.OutcomeInProgress {
 		return

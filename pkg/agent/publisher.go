@@ -14,15 +14,15 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// Bounds of the publisher. They hold whatever the member and the API server do.
+// These limits of the publisher apply regardless of what the member and the API server do.
 const (
-	// publishBurst is how many writes may follow each other at once. It covers a member that loses its data and joins again.
+	// publishBurst is how many writes may be sent without delay. The burst is enough for a member that loses its data and rejoins.
 	publishBurst = 20
-	// publishEvery is the long-term rate: 240 an hour.
+	// publishEvery sets the long-term rate of 240 writes per hour.
 	publishEvery = 15 * time.Second
 	// retryFirst and retryMost bound the delay after a failed write. It doubles, and is shortened by up to a half at random.
 	retryFirst, retryMost = 500 * time.Millisecond, 30 * time.Second
-	// callTimeout is for one call to the API server.
+	// callTimeout limits one call to the API server.
 	callTimeout = 10 * time.Second
 )
 
@@ -42,12 +42,12 @@ type publisher struct {
 	// gone is called when the object is gone or was replaced.
 	gone func()
 
-	// lost is a field that the API server has not kept of the last write.
+	// lost names a field that the API server dropped from the last write.
 	lost string
 }
 
-// run publishes until the context ends. Changes during a write, or while the API server is away, are combined into one later write that has
-// all their transitions.
+// run publishes until the context ends. Changes that occur during a write or an outage of the API server are combined into one later write,
+// which includes all their transitions.
 func (p *publisher) run(ctx context.Context) {
 	limiter := rate.NewLimiter(rate.Every(publishEvery), publishBurst)
 	failures := 0
@@ -108,15 +108,16 @@ func (p *publisher) publish(ctx context.Context, why string) error {
 	if lost := p.core.published(draft, result, time.Now()); lost != p.lost {
 		p.lost = lost
 		if lost != "" {
-			p.log.Error(nil, "The API server does not keep what is published: the CustomResourceDefinition does not match this agent, update it", "member", draft.Name, "lost", lost)
+			p.log.Error(nil, "The API server does not keep what is published, because the CustomResourceDefinition does not match this agent. "+
+				"Update the CustomResourceDefinition", "member", draft.Name, "lost", lost)
 		}
 	}
 	p.log.V(1).Info("Published", "member", draft.Name, "because", why, "state", draft.Status.State, "subState", draft.Status.SubState)
 	return nil
 }
 
-// forget has the follower read the object again, which is gone or was replaced by another one with its name. A write to the latter succeeds,
-// because the API server ignores the UID when a status is applied. That does no harm: the new object is this member's, too.
+// forget makes the follower read the object again, because the object was deleted or recreated. A write to a recreated object succeeds,
+// because the API server ignores the UID when a status is applied. That is harmless, because the new object also belongs to this member.
 func (p *publisher) forget(draft *v1alpha1.EtcdMember) {
 	p.log.Info("The EtcdMember is gone or was replaced", "member", draft.Name)
 	p.core.see(nil, time.Now())
@@ -131,14 +132,14 @@ func (p *publisher) complain(err error, failures int, delay time.Duration) {
 	hint := "retrying"
 	switch {
 	case apierrors.IsForbidden(err):
-		hint = "the agent's ServiceAccount lacks rights: it needs ClusterRole etcdmember-agent, bound in this namespace"
+		hint = "the agent's ServiceAccount lacks permissions. Bind ClusterRole etcdmember-agent to the ServiceAccount in this namespace"
 	case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
-		hint = "the CustomResourceDefinition does not match this agent: update it"
+		hint = "the CustomResourceDefinition does not match this agent. Update the CustomResourceDefinition"
 	}
 	p.log.Error(err, "Publishing failed", "hint", hint, "failures", failures, "retryIn", delay.Round(time.Millisecond).String())
 }
 
-// backoff is the delay after so many failures in a row.
+// backoff returns the delay after the given number of consecutive failures.
 func backoff(failures int) time.Duration {
 	d := retryMost
 	if shift := failures - 1; shift < 10 {

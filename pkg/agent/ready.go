@@ -12,61 +12,64 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// verdict is what condition Ready says.
+// verdict is the content of the Ready condition.
 type verdict struct {
 	status  metav1.ConditionStatus
 	reason  string
 	message string
-	// passing marks failures that a busy member or an election also causes for a moment. They count when they last.
+	// passing marks a failure that may be transient, for example because of load or an election. Such a failure counts only if it persists.
 	passing bool
 }
 
-// same says whether two verdicts differ in their messages at most.
+// same reports whether two verdicts have the same status and reason.
 func (v verdict) same(o verdict) bool { return v.status == o.status && v.reason == o.reason }
 
-// judge is the verdict on a single observation.
+// judge evaluates a single observation.
 func judge(o *observation) verdict {
 	switch err := o.statusErr; {
 	case etcd.IsPermissionDenied(err):
 		return verdict{metav1.ConditionUnknown, v1alpha1.ReadyReasonPermissionDenied,
-			"etcd answers, but denies the agent's user its status: " + err.Error(), false}
+			"etcd responds, but does not allow the agent's user to read the status: " + err.Error(), false}
 	case err != nil:
 		return verdict{metav1.ConditionFalse, v1alpha1.ReadyReasonNotAnswering, err.Error(), true}
 	}
 	alarms := etcd.OwnAlarms(o.status.Alarms, o.status.MemberID)
 	switch {
 	case o.status.Learner:
-		return verdict{metav1.ConditionFalse, v1alpha1.ReadyReasonLearner, "the member is a learner: it does not vote yet", false}
+		return verdict{metav1.ConditionFalse, v1alpha1.ReadyReasonLearner, "the member is a learner and does not vote yet", false}
 	case o.status.Leader == 0 || etcd.IsNoLeader(o.readErr):
-		return verdict{metav1.ConditionFalse, v1alpha1.ReadyReasonNoLeader, "the member answers but knows no leader: the cluster may have lost its quorum, or this member its connection to the others", true}
+		return verdict{metav1.ConditionFalse, v1alpha1.ReadyReasonNoLeader, "the member responds but knows no leader. " +
+			"The cluster may have lost quorum, or this member may be disconnected from the others", true}
 	case o.readErr != nil:
 		return verdict{metav1.ConditionFalse, v1alpha1.ReadyReasonReadFailed, o.readErr.Error(), true}
 	case len(alarms) > 0:
-		// With every alarm it still votes and answers reads. Readers rely on that: the member counts for the quorum.
+		// Whatever the alarm, the member still votes and serves reads here. Readers rely on that, and count the member for quorum.
 		return verdict{metav1.ConditionFalse, v1alpha1.ReadyReasonAlarm, "the member raises " + strings.Join(alarms, ", "), false}
 	default:
-		return verdict{metav1.ConditionTrue, v1alpha1.ReadyReasonServing, "the member votes and answers linearizable reads", false}
+		return verdict{metav1.ConditionTrue, v1alpha1.ReadyReasonServing, "the member votes and serves linearizable reads", false}
 	}
 }
 
-// believeAfter is how many observations in a row must have a passing failure: one slow answer is no outage.
+// believeAfter is how many consecutive observations must show a transient failure before it is published. One slow response is not an
+// outage.
 const believeAfter = 2
 
 // readiness combines the verdicts on single observations into one that does not flap.
 type readiness struct {
 	// believed is the published verdict. Its reason is empty until there are enough observations.
 	believed verdict
-	// failures counts observations in a row with a passing failure, and alike the last of them that have the same reason.
+	// failures counts consecutive observations with a transient failure. alike counts how many of the most recent ones have the same
+	// reason.
 	failures, alike int
 	lastReason      string
 	// full says that the only alarm is NOSPACE.
 	full bool
-	// answered is when etcd last returned its status. Zero: not since the agent or etcd started.
+	// answered is when etcd last returned a status. It is zero if etcd has not responded since the agent or etcd started.
 	answered time.Time
 }
 
-// consider takes over one observation. Verdicts that are not passing count at once. A passing failure counts after believeAfter observations, and
-// replaces another one after as many with its own reason.
+// consider processes one observation. A transient failure takes effect after believeAfter observations, and any other verdict immediately.
+// One transient failure replaces another after believeAfter observations with the new reason.
 func (r *readiness) consider(o *observation) {
 	if o.status != nil {
 		r.answered = o.at
@@ -90,8 +93,8 @@ func (r *readiness) consider(o *observation) {
 	}
 }
 
-// message is the verdict's, with the age of all other published fields if the member does not answer. knownFrom is when an earlier agent
-// published them.
+// message returns the verdict's message. If the member does not respond, the message also says how old the other published fields are.
+// knownFrom is when an earlier agent published those fields.
 func (r *readiness) message(knownFrom time.Time) string {
 	if r.believed.reason != v1alpha1.ReadyReasonNotAnswering {
 		return r.believed.message
@@ -101,7 +104,7 @@ func (r *readiness) message(knownFrom time.Time) string {
 		since = knownFrom
 	}
 	if since.IsZero() {
-		return r.believed.message + "; it has not answered this agent yet: after a start etcd answers only when it has reached a quorum"
+		return r.believed.message + ". The member has not responded to this agent yet. After a start, etcd responds only once there is a quorum"
 	}
 	return fmt.Sprintf("%s; all other fields are as of %s", r.believed.message, since.UTC().Format(time.RFC3339))
 }

@@ -67,7 +67,7 @@ func TestReadiness(t *testing.T) {
 		{"serves", "SSS", "SSS"},
 		{"one slow answer is no outage", "SxSxSrSnS", "SSSSSSSSS"},
 		{"two are", "SxxxS", "SSxxS"},
-		{"has not answered this agent", "xxxS", "-xxS"},
+		{"has not responded to this agent", "xxxS", "-xxS"},
 		{"good news is believed at once", "xxSxS", "-xSSS"},
 		{"different troubles in a row are trouble", "Sxr", "SSr"},
 		{"another trouble instead, when it lasts", "SxxnxnnS", "SSxxxxnS"},
@@ -93,7 +93,7 @@ func TestMessageSaysSinceWhen(t *testing.T) {
 	var r readiness
 	r.consider(frozen(t0))
 	r.consider(frozen(t0))
-	if got := r.message(time.Time{}); !containsText(got, "has not answered this agent yet") {
+	if got := r.message(time.Time{}); !containsText(got, "has not responded to this agent yet") {
 		t.Error(got)
 	}
 	if got := r.message(t0); !containsText(got, "as of 2026-12-01T06:00:00Z") {

@@ -16,33 +16,36 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// recordDir is in the data directory, so that it is on the same volume in every pod. etcd ignores it, except for a line in its log.
+// recordDir is inside the data directory, so that the record is always on the data's volume. etcd logs one line about the directory and
+// otherwise ignores it.
 const recordDir = ".etcdmember"
 
-// record is what the agent keeps on its member's volume: whose volume it is, and what must survive a restart without the API server. It is
-// written before the agent acts on it.
+// record is the state that the agent stores on the member's volume. It names the volume's owner, and has everything that must survive a
+// restart without the API server. The agent writes the record before acting.
 type record struct {
-	// Marker says whose volume this is. Nil: it is new.
+	// Marker identifies the volume's owner. It is nil on a new volume.
 	Marker *marker `json:"marker,omitempty"`
-	// Clean is the data's fingerprint after etcd's last clean exit. Nil: etcd runs, or the exit was not clean.
+	// Clean is the data's fingerprint after etcd's last clean exit. It is nil while etcd is running and after an unclean exit.
 	Clean *fingerprint `json:"clean,omitempty"`
-	// Bootstrap is the new cluster that this volume was first used for, until etcd has served.
+	// Bootstrap describes the new cluster that is being started on this volume. It is cleared once etcd has served.
 	Bootstrap *bootstrapRecord `json:"founding,omitempty"`
-	// Joining is the ID with which the member was added as a learner, until etcd has served with it.
+	// Joining is the ID with which the member was added as a learner. It is cleared once etcd has served with that ID.
 	Joining v1alpha1.EtcdID `json:"joining,omitempty"`
 	// Members has the other members' client URLs by name, from the last member list.
 	Members map[string][]string `json:"members,omitempty"`
 	// Accepted is the value of the annotation by which a person last accepted this volume. Each value counts once.
 	Accepted string `json:"accepted,omitempty"`
-	// Spent is the value of that annotation once etcd has served with the data: an older state that is restored later needs another one.
+	// Spent is the annotation's value after etcd has served with the accepted data. An older state that is restored later must be accepted
+	// again.
 	Spent string `json:"spent,omitempty"`
-	// Held is the ID of the action that holds the member. Empty: it is not held.
+	// Held is the ID of the action that holds the member. It is empty if the member is not held.
 	Held string `json:"held,omitempty"`
-	// HeldFor is the UID of the EtcdMember that has requested the hold. Only that one, or another hold, can release the member.
+	// HeldFor is the UID of the EtcdMember that requested the hold. Only that EtcdMember can release the member, unless another hold takes
+	// over.
 	HeldFor v1alpha1.UID `json:"heldFor,omitempty"`
 	// Action is the progress of the last action.
 	Action *v1alpha1.MemberActionStatus `json:"action,omitempty"`
-	// Transitions has the last ones, published or not.
+	// Transitions are the most recent transitions, including unpublished ones.
 	Transitions []v1alpha1.Transition `json:"transitions,omitempty"`
 }
 
@@ -53,17 +56,17 @@ type marker struct {
 	Member    string          `json:"member,omitempty"`
 	ClusterID v1alpha1.EtcdID `json:"clusterID,omitempty"`
 	VolumeID  string          `json:"volumeID,omitempty"`
-	// FormerClusterID is the cluster that the data was restored from. The EtcdMember names it until the restored member has published.
+	// FormerClusterID is the cluster that the data was restored from. The EtcdMember shows this ID until the restored member has published.
 	FormerClusterID v1alpha1.EtcdID `json:"formerClusterID,omitempty"`
 }
 
-// bootstrapRecord says by which permit and with which initial members a new cluster is started.
+// bootstrapRecord has the permit and the initial members of a new cluster.
 type bootstrapRecord struct {
 	Permit         v1alpha1.UID `json:"permit"`
 	InitialCluster []string     `json:"initialCluster"`
 }
 
-// differs lists the fields that are known in both markers and differ. Empty: there are none.
+// differs lists the fields that are set in both markers and differ. It returns an empty string if there are none.
 func (m *marker) differs(now marker) string {
 	if m == nil {
 		return ""
@@ -86,7 +89,7 @@ func (m *marker) differs(now marker) string {
 	return strings.Join(differences, ", ")
 }
 
-// fill completes the marker by fields that it lacks, and replaces the cluster ID, which only a running etcd provides. It says whether anything has
+// fill sets the marker's empty fields and replaces the cluster ID, which only a running etcd provides. It reports whether anything has
 // changed.
 func (m *marker) fill(now marker) bool {
 	before := *m
@@ -115,7 +118,7 @@ func (r *record) stamp(now marker) bool {
 	return changed
 }
 
-// fingerprint has size and time of etcd's files. It changes when a file does.
+// fingerprint has the size and modification time of each of etcd's files, to detect changes.
 type fingerprint struct {
 	Files map[string]fileMark `json:"files"`
 }
@@ -133,10 +136,10 @@ func fingerprintOf(dataDir, walDir string) (*fingerprint, error) {
 		roots = append(roots, walDir)
 	}
 	for _, root := range roots {
-		// A link is followed, as etcd follows it.
+		// Follow links, as etcd does.
 		root, err := filepath.EvalSymlinks(root)
 		if errors.Is(err, fs.ErrNotExist) {
-			continue // One of two volumes can be lost: there are no files in it.
+			continue // One of two volumes may have been lost, and then has no files.
 		}
 		if err != nil {
 			return nil, fmt.Errorf("reading the names of etcd's files: %w", err)
@@ -165,7 +168,7 @@ func fingerprintOf(dataDir, walDir string) (*fingerprint, error) {
 	return f, nil
 }
 
-// differs names a file that has changed. Empty: none has.
+// differs returns the name of a changed file, or an empty string if no file has changed.
 func (f *fingerprint) differs(now *fingerprint) string {
 	var changed []string
 	for path, was := range f.Files {
@@ -193,7 +196,7 @@ func newRecordFile(dataDir string) *recordFile {
 
 func (f *recordFile) path() string { return filepath.Join(f.dir, "state.json") }
 
-// errRecordBroken says that the record can't be parsed. A person must then say whose volume it is.
+// errRecordBroken means that the record cannot be parsed. A user must then decide who owns the volume.
 var errRecordBroken = errors.New("the agent's record can't be parsed")
 
 // read returns an empty record if there is none.
@@ -208,10 +211,10 @@ func (f *recordFile) read() (*record, error) {
 	var r *record
 	err = json.Unmarshal(data, &r)
 	if err == nil && r == nil {
-		err = errors.New("it is null")
+		err = errors.New("the content is null")
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%w: %s: %w: move the file away if you know that the volume is this member's", errRecordBroken, f.path(), err)
+		return nil, fmt.Errorf("%w: %s: %w. If you know that the volume belongs to this member, move the file away", errRecordBroken, f.path(), err)
 	}
 	return r, nil
 }
@@ -232,7 +235,7 @@ func (f *recordFile) writable() error {
 	return nil
 }
 
-// write replaces the record, so that a crash leaves the old one or the new one. It does not write an unchanged one.
+// write replaces the record atomically, so that a crash leaves either the old or the new record. An unchanged record is not written.
 func (f *recordFile) write(r *record) error {
 	data, err := json.MarshalIndent(r, "", "  ")
 	if err != nil {
@@ -264,5 +267,5 @@ func (f *recordFile) write(r *record) error {
 	return nil
 }
 
-// idOf is an ID as the API has it.
+// idOf converts an ID to the API's format.
 func idOf(id etcd.ID) v1alpha1.EtcdID { return v1alpha1.EtcdID(id.String()) }

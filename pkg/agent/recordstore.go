@@ -14,28 +14,28 @@ import (
 )
 
 // errForeign refuses a write to another member's volume.
-var errForeign = errors.New("the volume is another member's")
+var errForeign = errors.New("the volume belongs to another member")
 
 // recordStore is the record on the member's volume and its copy in memory. It is safe for concurrent use.
 type recordStore struct {
 	file *recordFile
 	core *core
 	log  logr.Logger
-	// dataDir is made if it is not there.
+	// dataDir is created if it does not exist.
 	dataDir string
 	// owner is the member's name and namespace.
 	owner marker
 
 	mu      sync.Mutex
 	current record
-	// broken is why the record can't be read. Nil: it can.
+	// broken is the error from reading the record, or nil.
 	broken error
-	// foreign says that the volume belongs to another member by its record. Nothing else in the record is then true of this
-	// member, and the record is left as it is.
+	// foreign is true if the record says that the volume belongs to another member. The rest of the record then does not apply to this
+	// member, and is not modified.
 	foreign bool
 }
 
-// load reads the record, and has core continue from it. While the record can't be read, the volume's owner is unknown, and a person must
+// load reads the record and passes the content to core. While the record is unreadable, the volume's owner is unknown and a user must
 // decide.
 func (s *recordStore) load() {
 	s.mu.Lock()
@@ -58,7 +58,7 @@ func (s *recordStore) load() {
 	s.core.resumeRecord(r)
 }
 
-// problem is why the record can't be read, or nil.
+// problem returns the error from reading the record, or nil.
 func (s *recordStore) problem() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -72,7 +72,7 @@ func (s *recordStore) get() record {
 	return s.current
 }
 
-// change changes the record, on the volume first.
+// change modifies the record, first on the volume and then in memory.
 func (s *recordStore) change(change func(*record)) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -92,7 +92,7 @@ func (s *recordStore) change(change func(*record)) error {
 	return nil
 }
 
-// claim makes another member's volume this member's.
+// claim takes ownership of another member's volume.
 func (s *recordStore) claim() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -103,7 +103,7 @@ func (s *recordStore) claim() {
 func (s *recordStore) saveTransitions(ctx context.Context, changed <-chan struct{}) {
 	for sleep.Until(ctx, changed, time.Time{}) {
 		if err := s.change(func(*record) {}); err != nil && !errors.Is(err, errForeign) {
-			s.log.Error(err, "The transitions can't be written to the volume: a restart loses those that are not published yet")
+			s.log.Error(err, "Cannot write the transitions to the volume. A restart would lose the unpublished transitions")
 		}
 	}
 }

@@ -17,10 +17,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// resultFile is where Kubernetes reads the message of an ended container.
+// resultFile is where Kubernetes reads a container's termination message.
 const resultFile = "/dev/termination-log"
 
-// maxResult is how long that message may be.
+// maxResult is the maximum length of a termination message.
 const maxResult = 4096
 
 // restorer has the flags of the commands that the controller's pods run to restore a cluster.
@@ -36,26 +36,26 @@ func newRestoreCommand() *cobra.Command {
 	r := &restorer{pod: rebuild.Pod{Upload: transfer.UploadAddress}}
 	root := &cobra.Command{
 		Use:    "restore",
-		Short:  "Do the work of a pod that restores a cluster; the controller starts these pods",
+		Short:  "Do the work of a pod that restores a cluster. The controller starts these pods",
 		Hidden: true,
 	}
 	f := root.PersistentFlags()
-	f.StringVar(&r.pod.Old, "old", "/old", "directory with the volumes of the source, each below the name of its claim template")
+	f.StringVar(&r.pod.Old, "old", "/old", "directory with the source's volumes, each in a subdirectory named after the volumeClaimTemplate")
 	f.StringVar(&r.pod.New, "new", "/new", "directory with the new volumes")
 	f.StringVar(&r.pod.Certificate, "certificate", "/certificate", "directory with the certificate of the transfer")
 	f.StringVar(&r.pod.Programs.Etcd, "etcd", "etcd", "etcd program")
 	f.StringVar(&r.pod.Programs.Etcdutl, "etcdutl", "etcdutl", "etcdutl program")
-	f.StringVar(&r.job, "job", "", "what to make, as JSON")
+	f.StringVar(&r.job, "job", "", "description of the job, as JSON")
 	f.StringVar(&r.result, "result", resultFile, "file for the result, as JSON")
-	f.StringVar(&r.address, "address", ":2380", "address at which the snapshot is sent, or from which it is fetched")
-	survey := &cobra.Command{Use: "survey", Short: "Judge a member's data", Args: cobra.NoArgs, RunE: r.survey}
+	f.StringVar(&r.address, "address", ":2380", "address for serving or fetching the snapshot")
+	survey := &cobra.Command{Use: "survey", Short: "Check a member's data", Args: cobra.NoArgs, RunE: r.survey}
 	survey.Flags().BoolVar(&r.keys, "keys", false, "count the keys, too")
 	root.AddCommand(
 		survey, r.trialCommand(),
-		&cobra.Command{Use: "check", Short: "Check etcd's programs, and the room on a new volume", Args: cobra.NoArgs, RunE: r.check},
-		&cobra.Command{Use: "fetch DIR", Short: "Copy a snapshot on a claim to DIR, for another user", Args: cobra.ExactArgs(1), RunE: r.fetch},
+		&cobra.Command{Use: "check", Short: "Check etcd's programs and the free space on a new volume", Args: cobra.NoArgs, RunE: r.check},
+		&cobra.Command{Use: "fetch DIR", Short: "Copy a snapshot from a PVC to DIR, so that another user can read the snapshot", Args: cobra.ExactArgs(1), RunE: r.fetch},
 		&cobra.Command{Use: "source", Short: "Restore a member's data or a snapshot, and send the database to other pods", Args: cobra.NoArgs, RunE: r.source},
-		&cobra.Command{Use: "target", Short: "Make a member's data of the database that another pod sends", Args: cobra.NoArgs, RunE: r.target},
+		&cobra.Command{Use: "target", Short: "Create a member's data from the database that another pod sends", Args: cobra.NoArgs, RunE: r.target},
 	)
 	return root
 }
@@ -85,11 +85,11 @@ func (r *restorer) fetch(c *cobra.Command, args []string) error {
 	return r.fail(r.pod.Fetch(c.Context(), args[0]))
 }
 
-// errReported ends the source's container with an exit code after which the kubelet starts it again.
-var errReported = errors.New("the container ends once in order to report the restored data, and then sends it")
+// errReported makes the source's container exit with an error, so that the kubelet restarts the container.
+var errReported = errors.New("this exit is expected. The container exits once to report the restored data, and sends the data after restarting")
 
-// report ends every other run of the source with its result, because Kubernetes shows only that of a container that has ended. So while the source
-// sends, its last result is the report.
+// report ends every second run of the source with the result, because Kubernetes shows a message only for a terminated container. While the
+// next run sends the data, the report is visible as the last termination message.
 func (r *restorer) report(made restore.Made, dir string) error {
 	reported, pod := filepath.Join(dir, ".reported"), os.Getenv(restore.PodUIDVariable)
 	if by, err := os.ReadFile(reported); err == nil && string(by) == pod {
@@ -103,7 +103,7 @@ func (r *restorer) source(c *cobra.Command, _ []string) error {
 		return err
 	}
 	err := r.pod.RunSource(c.Context(), r.address, func(m restore.Made, dir string) error {
-		fmt.Fprintf(c.OutOrStdout(), "restored revision %d as member %s of cluster %s; sending it to the other members' pods\n", m.Revision, m.MemberID, m.ClusterID)
+		fmt.Fprintf(c.OutOrStdout(), "restored revision %d as member %s of cluster %s. Sending the data to the other members' pods\n", m.Revision, m.MemberID, m.ClusterID)
 		if err := r.mark(dir); err != nil {
 			return err
 		}
@@ -112,7 +112,7 @@ func (r *restorer) source(c *cobra.Command, _ []string) error {
 	if errors.Is(err, errReported) {
 		return err
 	}
-	// It sends until its pod is deleted. After exit code 0 the kubelet would not start it again.
+	// The source must send until the pod is deleted. After exit code 0, the kubelet would not restart the container.
 	return r.fail(cmp.Or(err, context.Cause(c.Context())))
 }
 
@@ -130,8 +130,8 @@ func (r *restorer) target(c *cobra.Command, _ []string) error {
 	return r.write(made)
 }
 
-// mark records which cluster the data is from. An agent that runs the member would take the new volume for another cluster's otherwise, as long as its
-// EtcdMember has the old ID.
+// mark records which cluster the data came from. Otherwise an agent in run mode would reject the new volume as another cluster's while the
+// EtcdMember still has the old cluster ID.
 func (r *restorer) mark(dir string) error {
 	return newRecordFile(dir).write(&record{Marker: &marker{FormerClusterID: v1alpha1.EtcdID(r.pod.Job.Former)}})
 }
@@ -147,7 +147,7 @@ func (r *restorer) read() error {
 func (r *restorer) write(result any) error {
 	text, err := json.Marshal(result)
 	if err == nil && len(text) > maxResult {
-		err = fmt.Errorf("it has %d bytes, and only %d are kept", len(text), maxResult)
+		err = fmt.Errorf("the result has %d bytes, but Kubernetes keeps only %d", len(text), maxResult)
 	}
 	if err == nil {
 		err = os.WriteFile(r.result, text, 0o600)

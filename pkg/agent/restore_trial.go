@@ -16,8 +16,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// trialCommand returns the command of the pods that try the transfer. Each listens once it has reached its peer, which makes it ready. It runs until it
-// is deleted, because the scheduler keeps only running pods apart.
+// trialCommand returns the command for the pods that test the transfer. Each pod starts listening, and so becomes ready, after reaching its
+// peer. The pods run until they are deleted, because the scheduler keeps only running pods apart.
 func (r *restorer) trialCommand() *cobra.Command {
 	var peer string
 	var within time.Duration
@@ -41,6 +41,6 @@ func (r *restorer) trialCommand() *cobra.Command {
 		return r.fail(cmp.Or(err, context.Cause(c.Context())))
 	}}
 	cmd.Flags().StringVar(&peer, "peer", "", "address of the pod to connect to")
-	cmd.Flags().DurationVar(&within, "within", 20*time.Second, "how long to try that")
+	cmd.Flags().DurationVar(&within, "within", 20*time.Second, "how long to try to connect to --peer")
 	return cmd
 }

@@ -11,8 +11,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 )
 
-// newHandler serves /healthz, /readyz and /metrics. They report on the agent, not on etcd: an agent whose etcd is down works. Only in run mode
-// /readyz reports on the member, because it is the pod's readiness: a PodDisruptionBudget must not count learners and members that wait.
+// newHandler serves /healthz, /readyz and /metrics. They report on the agent, which can be healthy while etcd is down. The exception is
+// /readyz in run mode, which reports on the member and is the pod's readiness probe. A PodDisruptionBudget must not count learners or
+// waiting members.
 func newHandler(c *core, m *metrics, runsEtcd bool) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) {
@@ -28,15 +29,15 @@ func newHandler(c *core, m *metrics, runsEtcd bool) http.Handler {
 				http.Error(w, "the member does not serve: "+why, http.StatusServiceUnavailable)
 				return
 			} else if !c.isObserving(time.Now()) {
-				http.Error(w, "the agent is stuck: it is not known whether the member serves", http.StatusServiceUnavailable)
+				http.Error(w, "the agent is stuck and cannot tell whether the member serves", http.StatusServiceUnavailable)
 				return
 			}
-			fmt.Fprintln(w, "ok: the member votes and answers linearizable reads")
+			fmt.Fprintln(w, "ok: the member votes and serves linearizable reads")
 			return
 		}
 		switch name := c.member(); {
 		case name == "":
-			http.Error(w, "waiting for the EtcdMember of this pod: create it with: "+adoptCommand(c.namespace).String(), http.StatusServiceUnavailable)
+			http.Error(w, "waiting for the EtcdMember of this pod. Create the EtcdMember with: "+adoptCommand(c.namespace).String(), http.StatusServiceUnavailable)
 		case !c.isPublished():
 			http.Error(w, fmt.Sprintf("nothing has been published to EtcdMember %s yet", name), http.StatusServiceUnavailable)
 		case !c.isCurrent(time.Now()):

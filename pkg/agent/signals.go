@@ -7,10 +7,10 @@ import (
 	"time"
 )
 
-// signals are those that the agent receives: SIGTERM and SIGINT end it, the others are for etcd.
+// signals tracks the signals that the agent receives. SIGTERM and SIGINT stop the agent. The other signals are only forwarded to etcd.
 type signals struct {
 	received <-chan os.Signal
-	// ending is the signal that ends the agent. Nil: there was none.
+	// ending is the signal that stops the agent, or nil if none has arrived.
 	ending os.Signal
 }
 
@@ -20,7 +20,8 @@ func endsAgent(s os.Signal) bool { return s == syscall.SIGTERM || s == syscall.S
 // pending says whether signals have arrived that are not handled yet.
 func (s *signals) pending() bool { return len(s.received) > 0 }
 
-// end reads the signals that arrived while etcd does not run, and returns the one that ends the agent, if any. The others have no effect then.
+// end drains the signals that arrived while etcd was not running, and returns the signal that stops the agent, if any. Other signals are
+// discarded.
 func (s *signals) end() os.Signal {
 	for {
 		select {

@@ -24,8 +24,8 @@ func jitter(d time.Duration) time.Duration {
 	return d - d/10 + rand.N(d/5)
 }
 
-// significant names the first field that differs and is worth a write at once. Empty: there is none. seen is the object's current status, not the last
-// one that was written, so that a field that another writer has changed is corrected, too.
+// significant names the first differing field that justifies an immediate write, or returns an empty string. seen is the object's current
+// status rather than the agent's last write, so that changes by other writers are also corrected.
 func significant(want, seen *v1alpha1.EtcdMemberStatus) string {
 	switch common := lifecycle.ChangedField(want, seen); {
 	case seen.PublishedAt == nil || seen.PublishedBy == nil:
@@ -66,15 +66,15 @@ func significant(want, seen *v1alpha1.EtcdMemberStatus) string {
 	return ""
 }
 
-// isLeftToController reports whether the agent publishes no answer to an action, and the published answer is about a task.
+// isLeftToController reports whether the agent publishes no action status, and the published status belongs to an action that needs a task.
 func isLeftToController(want, seen *v1alpha1.MemberActionStatus) bool {
 	return want == nil && seen != nil && action.NeedsTask(seen.Type)
 }
 
 func sameTransitions(a, b []v1alpha1.Transition) bool { return slices.EqualFunc(a, b, lifecycle.Same) }
 
-// crossedFull reports whether free space has passed a tenth of the volume, below which doctor reports DataVolumeFull. A change of less than
-// a hundredth does not count, or a volume that hovers there would cause a write at each look.
+// crossedFull reports whether free space has crossed 10% of the volume, below which doctor reports DataVolumeFull. A change of less than 1%
+// is ignored, because a volume near the threshold would otherwise cause a write at every check.
 func crossedFull(want, seen *v1alpha1.Volume) bool {
 	is, known := freeShare(want)
 	was, published := freeShare(seen)

@@ -44,26 +44,26 @@ func newSnapshotCommand() *cobra.Command {
 			}
 			failed := json.NewEncoder(c.OutOrStdout()).Encode(saved)
 			if err != nil {
-				return err // a result would take its place in the container's message
+				return err // a result would replace the error in the termination message
 			}
-			named := min(len(saved.Deleted), 10) // that message has room for few names
+			named := min(len(saved.Deleted), 10) // only a few names fit into the termination message
 			saved.Deleted, saved.MoreDeleted = saved.Deleted[:named], len(saved.Deleted)-named
 			text, _ := json.Marshal(saved)
 			return errors.Join(failed, os.WriteFile(result, text, 0o600))
 		},
 	}
 	f := command.Flags()
-	f.StringVar(&job.Cluster, "cluster", "", "name of the cluster, with which the files' names begin")
+	f.StringVar(&job.Cluster, "cluster", "", "name of the cluster, which is the prefix of the file names")
 	f.StringSliceVar(&job.Endpoints, "endpoints", nil, "client URLs of the members")
-	f.StringVar(&job.Dir, "to", "", "directory for the snapshots; with --bucket, for each until it is uploaded")
-	f.StringVar(&url, "bucket", "", "s3://BUCKET/PATH to upload them to")
-	f.StringVar(&job.Origin, "origin", "", "what tells this cluster from others with its name in the bucket")
+	f.StringVar(&job.Dir, "to", "", "directory for the snapshots. With --bucket, a snapshot stays there only until the upload ends")
+	f.StringVar(&url, "bucket", "", "s3://BUCKET/PATH to upload the snapshots to")
+	f.StringVar(&job.Origin, "origin", "", "identifier that distinguishes this cluster from others with the same name in the bucket")
 	s3.AddFlags(f)
-	f.IntVar(&job.Keep, "keep", 0, "how many snapshots of the cluster remain; 0: all")
+	f.IntVar(&job.Keep, "keep", 0, "number of the cluster's snapshots to keep. 0 keeps all")
 	f.DurationVar(&job.RetryFor, "retry-for", 0, "how long to try again while no member serves a snapshot")
 	f.StringVar(&files.CA, "cacert", "", "file with the CA of the members' certificates")
 	f.StringVar(&files.Cert, "cert", "", "file with the client certificate")
-	f.StringVar(&files.Key, "key", "", "file with its key")
+	f.StringVar(&files.Key, "key", "", "file with the key of --cert")
 	f.StringVar(&result, "result", resultFile, "file for the result, as JSON")
 	return command
 }

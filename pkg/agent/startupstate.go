@@ -10,51 +10,54 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// Bring-up repeats one question: which is the next step in this state? nextStep answers it without I/O, and the supervisor does the
-// step. Only the volume, the API and the membership keep facts between two steps, so that after a crash bring-up continues where it was.
+// Bring-up is a loop. nextStep chooses a step from the current state without I/O, and the supervisor performs the step. Progress is stored
+// only on the volume, in the API and in the member list, so bring-up can resume after a crash.
 
 // startupState is what the next step depends on. Fields that are nil are not known yet.
 type startupState struct {
-	// name is the member's name as etcd has it, and peerURLs are those that it advertises.
+	// name is the member's name in etcd, and peerURLs are the advertised peer URLs.
 	name     string
 	peerURLs []string
-	// namespace is the pod's.
+	// namespace is the pod's namespace.
 	namespace string
 
-	// version is that of the etcd binary.
+	// version is the version of the etcd binary.
 	version etcdproc.Version
 
-	// heldBy is the action that holds the member. Empty: none.
+	// heldBy is the ID of the action that holds the member. It is empty if the member is not held.
 	heldBy string
-	// heldForAnother says that the EtcdMember has no spec.action: a deleted one of the same name has requested the hold.
+	// heldForAnother is true if the EtcdMember has no spec.action. Any hold was then requested by a deleted EtcdMember with the same name.
 	heldForAnother bool
 	// readOnly says that the data volume's file system can't be written to.
 	readOnly bool
-	// available is what is left on the data volume, in bytes. Negative: it is not known.
+	// available is the free space on the data volume in bytes. A negative value means unknown.
 	available int64
-	// mismatch says why the volume is not the member's. Empty: it is.
+	// mismatch explains why the volume does not belong to the member. It is empty if the volume matches.
 	mismatch string
 
 	api apiKnowledge
-	// permit is the EtcdMember's spec.bootstrap, permitUsed and clusterID are its status' fields.
+	// permit is the EtcdMember's spec.bootstrap. permitUsed and clusterID come from the status.
 	permit     *v1alpha1.BootstrapPermit
 	permitUsed v1alpha1.UID
 	clusterID  v1alpha1.EtcdID
-	// void is a permit that can't be used, and whyVoid says why. Empty: none is known.
+	// void is a permit that was found invalid, and whyVoid is the reason. void is empty if no such permit is known.
 	void    v1alpha1.UID
 	whyVoid string
-	// initialID is the ID that etcd gives this member if it bootstraps a cluster by its permit.
+	// initialID is the ID that etcd gives this member when bootstrapping a cluster with the permit.
 	initialID etcd.ID
-	// promised is the last committed log entry that was published of the member, and promisedBy the member's ID then. Zero: not known.
+	// promised is the last committed log index that was published for the member, or zero if unknown. promisedBy is the member's ID at that
+	// time.
 	promised   uint64
 	promisedBy v1alpha1.EtcdID
-	// volume is the value of the annotation that accepts the volume, and accepted says that a person has set it.
+	// volume is the annotation value that would accept the volume. accepted is true if a user has set that value and the value is not
+	// spent.
 	volume   string
 	accepted bool
 
-	// record is the one on the volume.
+	// record is the record on the volume.
 	record record
-	// changed names a file that has changed since etcd exited cleanly. Empty: none has. It counts only if record.Clean is not nil.
+	// changed names a file that has changed since etcd exited cleanly, and is empty if none has. It is meaningful only if record.Clean is
+	// not nil.
 	changed string
 
 	contents *datadir.Contents
@@ -74,46 +77,47 @@ type startupState struct {
 type apiKnowledge int
 
 const (
-	// apiAway: the API server has not been reached.
+	// apiAway means that the API server has not been reached.
 	apiAway apiKnowledge = iota
-	// apiNone: there is no EtcdMember of this member.
+	// apiNone means that this member has no EtcdMember.
 	apiNone
-	// apiKnown: there is one.
+	// apiKnown means that the EtcdMember has been read.
 	apiKnown
 )
 
 // comparison is the outcome of comparing the keys with the other members'.
 type comparison struct {
-	// against says that a majority of the voters agrees on other keys than this member has. Empty: no majority does.
+	// against describes the difference if a majority of the voters agrees on keys that differ from this member's keys. Otherwise it is
+	// empty.
 	against string
 }
 
 // check is the outcome of a validation of the data.
 type check struct {
 	survey *datadir.Survey
-	// corrupt is what is proven to be wrong with the data. Empty: nothing.
+	// corrupt describes proven damage to the data. It is empty if none was found.
 	corrupt string
 	// err is why the data could not be read.
 	err error
 }
 
-// cluster is what the other members have answered.
+// cluster summarizes the responses of the other members.
 type cluster struct {
-	// asked are the names of the members that were asked.
+	// asked are the names of the members that were queried.
 	asked []string
 	// confirmed says that a quorum has confirmed members and clusterID just now.
 	confirmed bool
 	clusterID etcd.ID
 	members   []etcd.Member
-	// dbSize is the size of the largest database among those that have confirmed it, in bytes.
+	// dbSize is the size in bytes of the largest database among the members that confirmed the list.
 	dbSize int64
-	// via are client URLs of members that have confirmed it, the leader's first.
+	// via are the client URLs of the members that confirmed the list, starting with the leader.
 	via []string
 	// whyUnconfirmed is why the membership is not confirmed.
 	whyUnconfirmed string
 }
 
-// refreshState brings the state up to date with what is known without any request.
+// refreshState updates the state from what the agent already knows, without sending requests.
 func (s *supervisor) refreshState() *startupState {
 	state := &s.state
 	state.namespace = s.namespace
@@ -143,7 +147,8 @@ func (s *supervisor) refreshState() *startupState {
 	return state
 }
 
-// takeFromObject takes over what the EtcdMember says. Only what the API server has returned counts: what is not published yet is not recorded.
+// takeFromObject copies the relevant fields of the EtcdMember. Only values that the API server has returned count, because an unpublished
+// value is not recorded yet.
 func (s *supervisor) takeFromObject(object *v1alpha1.EtcdMember) {
 	state := &s.state
 	state.api = apiKnown
@@ -158,7 +163,8 @@ func (s *supervisor) takeFromObject(object *v1alpha1.EtcdMember) {
 	state.accepted = accepted == state.volume && state.record.Spent != accepted
 }
 
-// permitOf is the permit with the names of members as etcd has them: if etcd's --name is the pod's, without the prefix that EtcdMembers have.
+// permitOf returns the permit with the member names that etcd uses. If etcd's --name is the pod's name, the prefix of the EtcdMembers'
+// names is removed.
 func permitOf(object *v1alpha1.EtcdMember, pod, etcdName string) *v1alpha1.BootstrapPermit {
 	if object.Spec.Bootstrap == nil {
 		return nil

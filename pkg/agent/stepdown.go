@@ -8,9 +8,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// statusOf asks a candidate for leadership at each of its client URLs, until it answers itself.
+// statusOf tries each client URL of a candidate for leadership, until a response has the candidate's ID.
 func (a *actor) statusOf(ctx context.Context, m etcd.Member) (*etcd.Status, error) {
-	why := []error{fmt.Errorf("member %s does not answer", m.ID)}
+	why := []error{fmt.Errorf("member %s does not respond", m.ID)}
 	for _, u := range m.ClientURLs {
 		answer := a.finder.ask(ctx, u)
 		if answer.err == nil && answer.status.MemberID == m.ID {

@@ -19,7 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// stopWithin is how long etcd may take to end in order when the member is held.
+// stopWithin is how long etcd may take to shut down cleanly when the member is held.
 const stopWithin = 30 * time.Second
 
 // start starts etcd with the data that is there, or as the learner that was added.
@@ -50,7 +50,7 @@ func (s *supervisor) start(state *startupState) (*etcdproc.Process, error) {
 	return s.launch(id, e)
 }
 
-// launch records that etcd is about to run, and starts it as the member with the ID.
+// launch records that etcd is about to run, and starts etcd as the member with the given ID.
 func (s *supervisor) launch(id etcd.ID, e etcdproc.Entry) (*etcdproc.Process, error) {
 	expected := s.volume.expected(s.object())
 	if err := s.record.change(func(r *record) {
@@ -59,7 +59,8 @@ func (s *supervisor) launch(id etcd.ID, e etcdproc.Entry) (*etcdproc.Process, er
 	}); err != nil {
 		return nil, err
 	}
-	// etcd gets the memory that the validation has used: both are in one container, and a hash of many keys comes near its limit.
+	// Release the memory that validation has used. etcd runs in the same container, and hashing many keys can come close to the memory
+	// limit.
 	debug.FreeOSMemory()
 	p, err := s.command.Start(e)
 	if err != nil {
@@ -71,24 +72,24 @@ func (s *supervisor) launch(id etcd.ID, e etcdproc.Entry) (*etcdproc.Process, er
 	return p, nil
 }
 
-// etcdRun is one run of etcd, from its start to its end.
+// etcdRun is one run of etcd, from start to exit.
 type etcdRun struct {
 	*supervisor
 	process *etcdproc.Process
-	// stopped is the signal that was sent to end etcd. Nil: none was.
+	// stopped is the signal that was sent to stop etcd, or nil if none was sent.
 	stopped os.Signal
 	// held says that etcd was stopped to hold the member.
 	held bool
-	// killAt is when to kill it if it has not ended. Zero: never.
+	// killAt is when to kill etcd if the process is still running. Zero means never.
 	killAt time.Time
-	// answered says that etcd has answered since its start.
+	// answered is true if etcd has responded during this run.
 	answered bool
 	// mismatch is the last reason why the volume is not the member's, which is logged once.
 	mismatch string
 }
 
-// supervise waits until etcd ends, passes signals on to it, and stops it to hold the member. It is true if etcd has ended only because
-// of a hold.
+// supervise waits until etcd exits. Meanwhile it forwards signals, and stops etcd if the member is held. It returns true if etcd exited
+// only because of a hold.
 func (s *supervisor) supervise(ctx context.Context, p *etcdproc.Process) (again bool) {
 	r := &etcdRun{supervisor: s, process: p}
 	ticker := time.NewTicker(askEvery)
@@ -157,9 +158,10 @@ func (r *etcdRun) pass(received os.Signal) {
 func (r *etcdRun) check() {
 	object := r.object()
 	if why := r.volume.mismatch(object); why != r.mismatch {
-		// It is known only now because the API server was unavailable when etcd was started. To stop a member that serves would be worse.
+		// The mismatch was found late, because the API server was unavailable when etcd started. Stopping a serving member would be worse
+		// than continuing.
 		r.mismatch = why
-		r.log.Error(nil, "The volume belongs to another member by its marker: etcd will not start on it again", "why", why)
+		r.log.Error(nil, "The volume's marker says that the volume belongs to another member. etcd keeps running, but will not start on this volume again", "why", why)
 	}
 	if id := r.hold.by(object); id != "" && r.stopped == nil {
 		r.log.Info("Stopping etcd: the member is held", "action", id)
@@ -171,15 +173,15 @@ func (r *etcdRun) check() {
 	}
 	if !r.killAt.IsZero() && time.Now().After(r.killAt) {
 		r.killAt = time.Time{}
-		r.log.Info("etcd has not stopped in time: killing it; its data survives that", "waited", stopWithin.String())
+		r.log.Info("Killing etcd, which has not stopped in time. The data stays intact", "waited", stopWithin.String())
 		if err := r.process.Signal(syscall.SIGKILL); err != nil {
 			r.log.Error(err, "Killing etcd")
 		}
 	}
 }
 
-// ended records how etcd has ended. It ended in order if it had served and then followed a signal: its data is then not validated in
-// full before the next start.
+// ended records how etcd exited. The exit is clean if etcd had responded and then stopped on the agent's signal. After a clean exit, the
+// next start skips the full validation.
 func (r *etcdRun) ended() {
 	code := r.process.ExitCode()
 	clean := false
@@ -190,12 +192,12 @@ func (r *etcdRun) ended() {
 	if clean {
 		f, err := r.fingerprint()
 		if err != nil {
-			r.log.Error(err, "Recording the state of the data: it will be validated in full")
+			r.log.Error(err, "Cannot record the state of the data. The data will be validated in full")
 		}
 		left = f
 	}
 	if err := r.record.change(func(rec *record) { rec.Clean = left }); err != nil {
-		r.log.Error(err, "Recording how etcd has exited: its data will be validated in full")
+		r.log.Error(err, "Cannot record how etcd has exited. The data will be validated in full")
 	}
 	r.metrics.exits.WithLabelValues(strconv.FormatBool(clean)).Inc()
 	r.core.setDown(fmt.Sprintf("etcd has exited with code %d", code), time.Now())

@@ -16,14 +16,14 @@ import (
 )
 
 const (
-	// waitForAPI is how long a starting agent waits for what only the API knows: whether the member is held, and which volume it
-	// is on. After that a member with data starts without: etcd does not depend on the API server.
+	// waitForAPI is how long a starting agent waits to learn from the API whether the member is held and which volume is mounted. After
+	// that time a member with data starts anyway, because etcd must not depend on the API server.
 	waitForAPI = 10 * time.Second
-	// askEvery is how often a member that waits asks again.
+	// askEvery is how often a waiting member checks again.
 	askEvery = 2 * time.Second
 )
 
-// memberAPI is what an agent that runs etcd reads of the API.
+// memberAPI has the reads from the API server that run mode needs.
 type memberAPI interface {
 	ListMembers(ctx context.Context) ([]v1alpha1.EtcdMember, error)
 	GetMember(ctx context.Context, name string) (*v1alpha1.EtcdMember, string, error)
@@ -31,7 +31,7 @@ type memberAPI interface {
 	GetPod(ctx context.Context, name string) (*corev1.Pod, error)
 }
 
-// localMember is what the jobs of an agent that runs etcd have in common.
+// localMember has the dependencies that the components of run mode share.
 type localMember struct {
 	core    *core
 	api     memberAPI
@@ -49,13 +49,13 @@ func newLocalMember(c *core, api memberAPI, command *etcdproc.Command, f *finder
 		record: &recordStore{file: newRecordFile(command.DataDir), core: c, log: log, dataDir: command.DataDir, owner: marker{Namespace: namespace, Member: command.Name}}}
 }
 
-// fingerprint is that of the member's data now.
+// fingerprint returns the current fingerprint of the member's data.
 func (m *localMember) fingerprint() (*fingerprint, error) {
 	return fingerprintOf(m.command.DataDir, m.command.WALDir)
 }
 
-// supervisor runs etcd as the agent's child: it brings the member up one step at a time, and does so again after a hold.
-// Each job has a type of its own.
+// supervisor runs etcd as the agent's child process. It brings the member up one step at a time, and does so again after a hold. Each job
+// is delegated to a separate type.
 type supervisor struct {
 	*localMember
 	actor        *actor
@@ -71,7 +71,7 @@ type supervisor struct {
 	wake    <-chan struct{}
 	signals *signals
 
-	// sit is what bring-up has found out since etcd last ran.
+	// state is what bring-up has found out since etcd last ran.
 	state startupState
 	// waiting is the last reason to wait, which is logged once.
 	waiting string
@@ -89,7 +89,7 @@ func newSupervisor(m *localMember, client *etcd.Client, a *actor, config *RunCon
 	return s
 }
 
-// run keeps the member up until etcd exits by itself or the agent must end, and returns etcd's exit code, 0 if etcd has not run.
+// run keeps the member up until etcd exits or the agent must stop. It returns etcd's exit code, or 0 if etcd was not running.
 func (s *supervisor) run(ctx context.Context) int {
 	for {
 		p := s.bringUp(ctx)
@@ -102,7 +102,7 @@ func (s *supervisor) run(ctx context.Context) int {
 	}
 }
 
-// bringUp decides the next step and does it, until etcd has been started. It returns nil when the agent ends.
+// bringUp chooses and performs steps until etcd has been started. It returns nil if the agent is stopping.
 func (s *supervisor) bringUp(ctx context.Context) *etcdproc.Process {
 	s.state = startupState{}
 	s.core.setDown("etcd has not been started yet", time.Now())
@@ -115,7 +115,7 @@ func (s *supervisor) bringUp(ctx context.Context) *etcdproc.Process {
 		if s.record.problem() != nil {
 			s.record.load()
 		}
-		// The hold is on the volume before it is answered, so that it outlasts a restart.
+		// Record the hold on the volume before reporting success, so that the hold survives a restart.
 		s.hold.by(s.object())
 		stopped, cancel := s.signals.interrupt(ctx)
 		s.actor.whileStopped(stopped)
@@ -136,14 +136,14 @@ func (s *supervisor) bringUp(ctx context.Context) *etcdproc.Process {
 		if p != nil {
 			return p
 		}
-		// A step that the context's end or a signal has interrupted is no failure: the loop's start handles both.
+		// A step that was interrupted by the context or a signal has not failed. The start of the loop handles both cases.
 		if err != nil && ctx.Err() == nil && !errors.Is(err, context.Canceled) {
 			s.waitAnew(ctx, state, err.Error())
 		}
 	}
 }
 
-// do does a step. It returns the process if the step has started etcd.
+// do performs a step. It returns the process if the step has started etcd.
 func (s *supervisor) do(ctx context.Context, state *startupState, todo step) (*etcdproc.Process, error) {
 	ctx, cancel := s.signals.interrupt(ctx)
 	defer cancel()
@@ -185,7 +185,7 @@ func (s *supervisor) do(ctx context.Context, state *startupState, todo step) (*e
 	return nil, nil
 }
 
-// awaitAPI waits for a while until the API server has answered.
+// awaitAPI waits up to waitForAPI for the API server to respond.
 func (s *supervisor) awaitAPI(ctx context.Context) {
 	deadline := time.Now().Add(waitForAPI)
 	for time.Now().Before(deadline) && ctx.Err() == nil && !s.signals.pending() {
@@ -196,7 +196,7 @@ func (s *supervisor) awaitAPI(ctx context.Context) {
 		}
 		sleep.Until(ctx, s.wake, time.Now().Add(200*time.Millisecond))
 	}
-	s.log.Info("Continuing without the API server: it is not known whether the member is held, or which volume it is on", "waited", waitForAPI.String())
+	s.log.Info("Continuing without the API server. The agent cannot check whether a hold is requested or which volume is mounted", "waited", waitForAPI.String())
 }
 
 // wait publishes what the member waits for, and waits for a while or until something changes.
@@ -208,19 +208,19 @@ func (s *supervisor) wait(ctx context.Context, why string) {
 	s.core.setDown(why, time.Now())
 	ctx, cancel := s.signals.interrupt(ctx)
 	defer cancel()
-	// The minimum keeps frequent changes from causing as many questions to the other members.
+	// The minimum delay keeps frequent changes from flooding the other members with queries.
 	if sleep.For(ctx, 200*time.Millisecond) {
 		sleep.Until(ctx, s.wake, time.Now().Add(jitter(askEvery)))
 	}
 }
 
-// waitAnew waits, and drops what may have changed meanwhile: the answers of the other members, and the data, which a
-// person may have repaired or removed. No step may rest on old facts.
+// waitAnew waits, and then discards the facts that may be outdated, so that no step relies on them. These are the other members' responses
+// and the state of the data, which a user may have repaired or removed.
 func (s *supervisor) waitAnew(ctx context.Context, state *startupState, why string) {
 	s.wait(ctx, why)
 	state.cluster = nil
 	if state.alone {
-		// A member that is alone has no other member to ask: only the list shows EtcdMembers that were created after its own.
+		// There is no other member to query, so only a new list can reveal EtcdMembers that were created later.
 		s.peers.refresh(ctx)
 	}
 	s.data.dropIfChanged(state)

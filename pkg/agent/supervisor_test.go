@@ -165,7 +165,7 @@ func TestWaitingForRoom(t *testing.T) {
 	}
 	wants("--keep-aside=0")
 	other.alone.Store(true)
-	wants("no quorum confirms that it has a copy")
+	wants("no quorum confirms that other members have a copy")
 	other.alone.Store(false)
 	wants("--keep-aside=0")
 	if err := os.RemoveAll(filepath.Join(k.command.DataDir, "member")); err != nil {
@@ -264,7 +264,7 @@ func TestAcceptedBefore(t *testing.T) {
 	object := edm(func(m *v1alpha1.EtcdMember) {
 		m.Annotations = map[string]string{v1alpha1.AnnotationAcceptVolume: "vol-2"}
 	})
-	for _, test := range []struct{ accepted, want string }{{"vol-2", "remove it first"}, {"", ""}} {
+	for _, test := range []struct{ accepted, want string }{{"vol-2", "remove the annotation first"}, {"", ""}} {
 		if err := k.record.change(func(r *record) { r.Marker, r.Accepted = &marker{VolumeID: "vol-1"}, test.accepted }); err != nil {
 			t.Fatal(err)
 		}

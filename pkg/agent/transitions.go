@@ -10,6 +10,6 @@ type (
 	history = lifecycle.History
 )
 
-// CheckTransitions returns an error for the first transition that the graph does not have, or that is older than the one before it. It is for tests and for
-// readers of a history: the agent publishes without it.
+// CheckTransitions returns an error for the first transition that is not in the state graph or is older than the previous transition. It is
+// meant for tests and for readers of a history. The agent does not run this check before publishing.
 func CheckTransitions(transitions []v1alpha1.Transition) error { return lifecycle.Check(transitions) }

@@ -8,7 +8,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// userSource reads etcd's user for each login: by the flags, by our variables, or else by those with which etcd's own container gets the password of root.
+// userSource reads the etcd user's credentials at each login. It tries the flags, then the agent's environment variables, and then the
+// variables that give etcd's own container the root password.
 func userSource(name, file string, env func(string) string) etcd.UserSource {
 	return func(context.Context) (etcd.User, error) {
 		user, err := etcd.ReadUser(name, file, env)

@@ -16,7 +16,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// dataChecker finds out whether etcd can start with the data on the volume, and keeps data aside that it can't use.
+// dataChecker checks whether etcd can start with the data on the volume, and moves unusable data aside.
 type dataChecker struct {
 	*localMember
 	version etcdproc.Version
@@ -51,7 +51,7 @@ func (d *dataChecker) inspect(s *startupState) error {
 	return nil
 }
 
-// dropIfChanged has the data inspected again if it may have changed, or could not be read.
+// dropIfChanged forces a new inspection if the data may have changed or could not be read.
 func (d *dataChecker) dropIfChanged(s *startupState) {
 	if s.contents == nil {
 		return
@@ -64,8 +64,8 @@ func (d *dataChecker) dropIfChanged(s *startupState) {
 	s.contents = nil
 }
 
-// validate checks the data. That it is corrupt, or can't be read, is an outcome and no error. waiting is what the member waits for:
-// data that can't be read is validated again and again, and logged once.
+// validate checks the data. Corrupt or unreadable data is stored as the result, and is not returned as an error. waiting is the current
+// reason for waiting, and prevents repeated log lines while unreadable data is validated again.
 func (d *dataChecker) validate(ctx context.Context, s *startupState, full bool, waiting string) error {
 	begun := time.Now()
 	validate, mode := datadir.Sanity, "sanity"
@@ -94,11 +94,11 @@ func (d *dataChecker) validate(ctx context.Context, s *startupState, full bool, 
 	return nil
 }
 
-// setAside keeps data aside that etcd can't use, on the same volume. The order of the two records matters if the agent ends in between.
+// setAside moves unusable data aside on the same volume. The order of the two record updates matters if the agent stops between them.
 func (d *dataChecker) setAside(s *startupState, todo step) error {
 	if *s.contents == datadir.Present {
-		// The member had a log, so it may have acknowledged entries. Without them it can be neither an initial member nor the learner that was
-		// added before: etcd panics if the leader knows more of its log than it has.
+		// The member had a log, and so may have acknowledged entries. Without those entries, the member cannot continue as an initial
+		// member or as the learner that was added. etcd panics if its log is shorter than the leader expects.
 		if err := d.record.change(func(r *record) { r.Bootstrap, r.Joining = nil, "" }); err != nil {
 			return err
 		}
@@ -108,7 +108,8 @@ func (d *dataChecker) setAside(s *startupState, todo step) error {
 		return err
 	}
 	d.log.Info("Kept the data aside", "at", kept.Path, "why", todo.message)
-	// Until the data is away, how etcd has exited may be the only proof against it: a log that was cut looks like one that a crash has torn.
+	// Clear the clean exit only after the data has been moved. The clean exit may be the only proof of corruption, because a truncated log
+	// looks like a log that was torn by a crash.
 	if err := d.record.change(func(r *record) { r.Clean = nil }); err != nil {
 		return err
 	}
@@ -116,9 +117,9 @@ func (d *dataChecker) setAside(s *startupState, todo step) error {
 	return nil
 }
 
-// compare compares the keys with those of the other voters, at one revision. A difference alone does not say which member is wrong: this
-// one is wrong only if a majority of all voters agrees on other keys. etcd's own check at its start (InitialCorruptCheck) blames the member that
-// starts.
+// compare compares this member's keys with the other voters' keys at one revision. A difference alone does not show which member is wrong.
+// This member counts as wrong only if a majority of all voters agrees on different keys. In contrast, etcd's InitialCorruptCheck always
+// blames the starting member.
 func (d *dataChecker) compare(ctx context.Context, s *startupState) error {
 	begun := time.Now()
 	d.core.setDown("the keys are being compared with the other members'", begun)
@@ -150,7 +151,7 @@ func (d *dataChecker) compare(ctx context.Context, s *startupState) error {
 		if len(names) >= model.Quorum(voters) {
 			s.compared.against = fmt.Sprintf("the keys up to revision %d differ from those of %s", revision, strings.Join(names, " and "))
 		} else {
-			d.log.Error(nil, "Other members have other keys: find out which are right, see docs/findings/HashesDiffer.md", "members", names, "revision", revision)
+			d.log.Error(nil, "Other members have different keys. To find out which members are right, see docs/findings/HashesDiffer.md", "members", names, "revision", revision)
 		}
 	}
 	return nil
@@ -162,7 +163,7 @@ func comparableHash(r compare.Result, compacted int64) (uint32, error) {
 		return 0, r.Err
 	}
 	if r.Hash.CompactRevision != compacted {
-		return 0, fmt.Errorf("it is compacted at revision %d, this member at %d", r.Hash.CompactRevision, compacted)
+		return 0, fmt.Errorf("the other member is compacted at revision %d, and this member at %d", r.Hash.CompactRevision, compacted)
 	}
 	return r.Hash.Hash, nil
 }

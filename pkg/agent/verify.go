@@ -19,7 +19,7 @@ func (a *actor) verifyStopped(ctx context.Context, asked *v1alpha1.MemberAction)
 	}
 	_, err = datadir.Full(ctx, *a.paths)
 	if ctx.Err() != nil {
-		return // It starts again after the restart.
+		return // The action starts again after the restart.
 	}
 	var corrupt *datadir.CorruptError
 	switch {
@@ -36,10 +36,10 @@ func (a *actor) verifyStopped(ctx context.Context, asked *v1alpha1.MemberAction)
 		return
 	}
 	if err != nil {
-		a.answer(asked, action.Failed(action.ReasonFailed, "the data is sound, but its keys could not be hashed: "+err.Error()))
+		a.answer(asked, action.Failed(action.ReasonFailed, "the data is intact, but the keys could not be hashed: "+err.Error()))
 		return
 	}
-	result := action.Succeeded(action.ReasonVerified, "every page, key and WAL record of the stopped member is sound")
+	result := action.Succeeded(action.ReasonVerified, "every page, key and WAL record of the stopped member is intact")
 	result.Hash = &etcd.Hash{Hash: hash, HashRevision: revision, CompactRevision: compacted}
 	a.answer(asked, result)
 }

@@ -14,28 +14,28 @@ import (
 )
 
 const (
-	// unnamedVolume stands for a volume that has no ID, such as a directory of its node's, or whose ID the agent can't find out.
+	// unnamedVolume stands for a volume whose ID is unknown or that has no ID, such as a directory on the node.
 	unnamedVolume = "unnamed"
-	// usedBefore is for a person who would set the annotation to the value that it has already.
-	usedBefore = " (the annotation has been used already: remove it first, with " + v1alpha1.AnnotationAcceptVolume + "-)"
-	// maxMismatches is what the API allows.
+	// usedBefore is appended to a message if the annotation already has the suggested value.
+	usedBefore = " (the annotation has been used already, so remove the annotation first, with " + v1alpha1.AnnotationAcceptVolume + "-)"
+	// maxMismatches is the API's limit for status.volumeMismatches.
 	maxMismatches = 20
 )
 
-// acceptCommand is how a person gives a volume to a member, whatever is on it.
+// acceptCommand returns the command with which a user assigns a volume to a member, regardless of the volume's content.
 func acceptCommand(namespace, member, volume string) string {
 	return advice.Kubectl("annotate --overwrite etcdmembers.druid.gardener.cloud", member).In(namespace).
 		With("", v1alpha1.AnnotationAcceptVolume+"="+volume).String()
 }
 
-// volumeGuard makes sure that the member runs only on its own volume, by the marker in the volume's record.
+// volumeGuard uses the marker in the volume's record to ensure that the member runs only on its own volume.
 type volumeGuard struct {
 	*localMember
 	// reported is the mismatch that status.volumeMismatches was last changed for.
 	reported string
 }
 
-// expected is the marker that the member's own volume has, as far as that is known.
+// expected returns the marker that the member's own volume should have. Unknown fields are empty.
 func (g *volumeGuard) expected(object *v1alpha1.EtcdMember) marker {
 	m := marker{Namespace: g.namespace, Member: g.command.Name}
 	if object != nil {
@@ -47,7 +47,7 @@ func (g *volumeGuard) expected(object *v1alpha1.EtcdMember) marker {
 	return m
 }
 
-// volumeID is what the storage system calls the volume, or the best name for it that is known.
+// volumeID returns the volume's name in the storage system, or otherwise the best known name.
 func volumeID(v *v1alpha1.Volume) string {
 	switch {
 	case v.VolumeHandle != "":
@@ -59,7 +59,8 @@ func volumeID(v *v1alpha1.Volume) string {
 	}
 }
 
-// mismatch says why the volume is not the member's, and keeps status.volumeMismatches up to date. Empty: it is the member's.
+// mismatch explains why the volume does not belong to the member, and updates status.volumeMismatches. It returns an empty string if the
+// volume matches.
 func (g *volumeGuard) mismatch(object *v1alpha1.EtcdMember) string {
 	expected := g.expected(object)
 	if object == nil {
@@ -67,15 +68,15 @@ func (g *volumeGuard) mismatch(object *v1alpha1.EtcdMember) string {
 		return why
 	}
 	if !g.core.answeredSinceStart() {
-		// While etcd runs, its cluster ID is right: a person may have put other data in place, such as a backup's, and the
-		// memberSyncer then updates the marker.
+		// Compare the cluster ID only until etcd responds, because the ID of a running etcd is authoritative. A user may have installed
+		// other data, such as a backup, and memberSyncer then updates the marker.
 		expected.ClusterID = g.core.facts().ClusterID
 	}
 	accepted := object.Annotations[v1alpha1.AnnotationAcceptVolume]
 	g.accept(accepted, expected)
 	expected, why := g.compare(expected)
 	if g.command.Name != g.pod && g.command.Name != object.Name {
-		why = fmt.Sprintf("etcd's --name %s is neither that of pod %s nor of EtcdMember %s: set it to one of them", g.command.Name, g.pod, object.Name)
+		why = fmt.Sprintf("etcd's --name %s matches neither pod %s nor EtcdMember %s. Set --name to one of these names", g.command.Name, g.pod, object.Name)
 	}
 	g.report(why, expected.VolumeID)
 	if why != "" && expected.VolumeID != "" && accepted == expected.VolumeID {
@@ -84,7 +85,7 @@ func (g *volumeGuard) mismatch(object *v1alpha1.EtcdMember) string {
 	return why
 }
 
-// accept makes the volume the member's if a person has said so by the annotation. Each value of it counts once.
+// accept assigns the volume to the member if a user has set the annotation. Each value of the annotation counts once.
 func (g *volumeGuard) accept(accepted string, expected marker) {
 	rec := g.record.get()
 	switch {
@@ -93,7 +94,7 @@ func (g *volumeGuard) accept(accepted string, expected marker) {
 			g.log.Error(err, "Recording that the annotation is gone")
 		}
 	case accepted != "" && accepted == expected.VolumeID && accepted != rec.Accepted && rec.Marker.differs(expected) != "":
-		g.log.Info("Accepting the volume as this member's, by the annotation", "annotation", v1alpha1.AnnotationAcceptVolume, "volume", accepted, "was", rec.Marker)
+		g.log.Info("Accepting the volume for this member, as the annotation requests", "annotation", v1alpha1.AnnotationAcceptVolume, "volume", accepted, "was", rec.Marker)
 		g.record.claim()
 		if err := g.record.change(func(r *record) { r.Marker, r.Accepted = &expected, accepted }); err != nil {
 			g.log.Error(err, "Writing the volume's marker")
@@ -101,8 +102,8 @@ func (g *volumeGuard) accept(accepted string, expected marker) {
 	}
 }
 
-// compare says how the marker in the record differs from the expected one, and returns what was compared. That lacks the volume
-// if only one of the two has its handle: the agent can read a handle only with a right to PersistentVolumes.
+// compare describes how the recorded marker differs from the expected marker, and returns the marker that was compared. The volume ID is
+// left out if only one marker has the volume handle, because reading the handle needs permission for PersistentVolumes.
 func (g *volumeGuard) compare(expected marker) (compared marker, why string) {
 	if err := g.record.problem(); err != nil {
 		return expected, err.Error()
@@ -114,9 +115,9 @@ func (g *volumeGuard) compare(expected marker) (compared marker, why string) {
 	if why = found.differs(expected); why == "" {
 		return expected, ""
 	}
-	why = "the volume belongs to another member by its marker: " + why
+	why = "the volume belongs to another member. The volume's marker names " + why
 	if expected.VolumeID != "" {
-		why += "; attach this member's own volume, or accept this one: " + acceptCommand(g.namespace, g.command.Name, expected.VolumeID)
+		why += ". Attach this member's own volume, or accept this volume with: " + acceptCommand(g.namespace, g.command.Name, expected.VolumeID)
 	}
 	return expected, why
 }

@@ -1,4 +1,4 @@
-// Package action has what the agent and the controller share to answer the actions of an EtcdMember.
+// Package action has the code that the agent and the controller share to handle the actions of an EtcdMember.
 package action
 
 import (
@@ -40,7 +40,8 @@ const (
 	ReasonUnchecked    = "StoredBeforePolicy"
 )
 
-// NeedsTask reports whether an EtcdMemberTask carries out actions of this type. Only the controller answers them, even if the member has an agent.
+// NeedsTask reports whether an EtcdMemberTask carries out actions of this type. Only the controller handles such actions, even if the
+// member has an agent.
 func NeedsTask(t v1alpha1.MemberActionType) bool {
 	return t == v1alpha1.MemberActionArchive || t == v1alpha1.MemberActionDefragment
 }
@@ -50,11 +51,11 @@ func AwaitsTask(m *v1alpha1.EtcdMember) bool {
 	return m.Spec.Action != nil && NeedsTask(m.Spec.Action.Type) && !Finished(m.Spec.Action, m.Status.Action)
 }
 
-// Result is how far an action is.
+// Result is the progress or outcome of an action.
 type Result struct {
 	State           v1alpha1.Outcome
 	Reason, Message string
-	// Hash is the result of Verify. Nil: there is none.
+	// Hash is the result of Verify. It is nil if no hash was computed.
 	Hash *etcd.Hash
 	// Task is the name of the action's EtcdMemberTask, and Location is where Archive has kept the data. Both may be empty.
 	Task, Location string
@@ -70,12 +71,12 @@ func Succeeded(reason, message string) Result {
 	return Result{State: v1alpha1.OutcomeSucceeded, Reason: reason, Message: message}
 }
 
-// Failed is the result of an action that is given up.
+// Failed is the result of an action that has failed and is not retried.
 func Failed(reason, message string) Result {
 	return Result{State: v1alpha1.OutcomeFailed, Reason: reason, Message: message}
 }
 
-// Status is the result as the answer to an action. last is the answer so far, or that to an earlier action.
+// Status converts the result to status.action. last is the current status.action, which may belong to an earlier action.
 func (r Result) Status(asked *v1alpha1.MemberAction, last *v1alpha1.MemberActionStatus, at time.Time) *v1alpha1.MemberActionStatus {
 	now := metav1.NewTime(at.UTC().Truncate(time.Second))
 	s := &v1alpha1.MemberActionStatus{ID: asked.ID, Type: asked.Type, State: r.State, Reason: r.Reason, Message: lifecycle.Clip(r.Message), StartedAt: &now}
@@ -92,12 +93,12 @@ func (r Result) Status(asked *v1alpha1.MemberAction, last *v1alpha1.MemberAction
 	return s
 }
 
-// Finished reports whether last is the final answer to an action.
+// Finished reports whether last is the final status of the requested action.
 func Finished(asked *v1alpha1.MemberAction, last *v1alpha1.MemberActionStatus) bool {
 	return last != nil && last.ID == asked.ID && last.State != v1alpha1.OutcomeInProgress
 }
 
-// Expired reports whether it is too late to start an action, and returns the result for that.
+// Expired reports whether the deadline for starting an action has passed, and if so, returns the failed result.
 func Expired(asked *v1alpha1.MemberAction, now time.Time) (Result, bool) {
 	if asked.NotAfter == nil || !now.After(asked.NotAfter.Time) {
 		return Result{}, false
@@ -105,7 +106,7 @@ func Expired(asked *v1alpha1.MemberAction, now time.Time) (Result, bool) {
 	return Failed(ReasonExpired, "not started before its deadline, "+asked.NotAfter.UTC().Format(time.RFC3339)), true
 }
 
-// StatusOf asks another member for its status.
+// StatusOf queries the status of another member.
 type StatusOf func(context.Context, etcd.Member) (*etcd.Status, error)
 
 // StepDown hands leadership to a voter that has caught up, if the member leads.
@@ -149,7 +150,7 @@ func StepDown(ctx context.Context, member *etcd.Client, asked *v1alpha1.MemberAc
 	return Failed(ReasonFailed, err.Error())
 }
 
-// pause waits a second, and reports whether the context still lasts.
+// pause waits a second. It returns false if the context ends first.
 func pause(ctx context.Context) bool {
 	select {
 	case <-ctx.Done():
@@ -161,8 +162,8 @@ func pause(ctx context.Context) bool {
 
 var errNoCandidate = errors.New("no other voter has caught up")
 
-// candidate is the voter that takes over: the requested one, or the one that has applied most. It has applied what this member had
-// committed before it was asked: a leader that lags would delay all clients.
+// candidate chooses the new leader, which is the requested voter or otherwise the voter that has applied the most entries. The candidate
+// must have applied everything that this member had committed before the query, because a lagging leader would delay all clients.
 func candidate(ctx context.Context, member *etcd.Client, own *etcd.Status, to string, statusOf StatusOf) (etcd.Member, error) {
 	_, members, err := member.MemberList(ctx, etcd.Linearizable)
 	if err != nil {

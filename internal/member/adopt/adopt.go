@@ -1,4 +1,5 @@
-// Package adopt says which EtcdMembers and heartbeat Leases a cluster has, for the plugin and the controller alike. An Adopter creates them once.
+// Package adopt defines the EtcdMembers and heartbeat Leases that a cluster should have. The plugin and the controller share these
+// definitions. An Adopter creates the objects in a single pass.
 package adopt
 
 import (
@@ -30,7 +31,7 @@ type Adopter struct {
 	// Bootstrap permits the members of a new StatefulSet to start a cluster. Prune deletes EtcdMembers that have no replica. Both need Now.
 	Bootstrap, Prune bool
 	Now              func() time.Time
-	// ConfirmPruneAll is asked before Prune deletes all EtcdMembers of a cluster.
+	// ConfirmPruneAll is called for confirmation before Prune deletes all EtcdMembers of a cluster.
 	ConfirmPruneAll func(ctx context.Context, cluster string) error
 }
 
@@ -72,7 +73,7 @@ func (a *Adopter) execute(ctx context.Context, plans []*plan) error {
 		kept = append(kept, k...)
 	}
 	if len(kept) > 0 {
-		return failure.Refusef("not pruned, because an unfinished task needs it: %s; see '%s'",
+		return failure.Refusef("not pruned, because an unfinished task still needs %s. See '%s'",
 			plural.Enumerate(kept), advice.Kubectl("get etcdmembertasks.druid.gardener.cloud").In(a.Namespace))
 	}
 	return nil
@@ -87,7 +88,7 @@ func (a *Adopter) plan(ctx context.Context, keys []model.Key) ([]*plan, error) {
 			return nil, err
 		}
 		if c.Replicas < 0 || c.Replicas > model.MaxReplicas {
-			return nil, fmt.Errorf("can't adopt %s in namespace %s: it requests %d replicas, and an etcd cluster has %d at most; correct spec.replicas first",
+			return nil, fmt.Errorf("cannot adopt %s in namespace %s: the workload requests %d replicas, and an etcd cluster has %d at most. Correct spec.replicas first",
 				c, a.Namespace, c.Replicas, model.MaxReplicas)
 		}
 		if viaSet {
@@ -104,9 +105,8 @@ func (a *Adopter) plan(ctx context.Context, keys []model.Key) ([]*plan, error) {
 	plans := make([]*plan, 0, len(clusters))
 	for _, c := range clusters {
 		if c.Set != nil && !LooksLikeEtcd(c.Set.Spec.Template.Spec) && !a.Force {
-			return nil, failure.Refusef("%s in namespace %s does not look like etcd: none of its containers has an image or a command of that name, "+
-				"or etcd's ports; "+
-				"adopt it with --force if it is one", c, a.Namespace)
+			return nil, failure.Refusef("%s in namespace %s does not look like etcd, because no container has etcd's image, command or ports. "+
+				"If the StatefulSet does run etcd, repeat the command with --force", c, a.Namespace)
 		}
 		p, err := newPlan(c, inv, a.Prune)
 		if err != nil {

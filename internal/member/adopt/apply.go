@@ -43,7 +43,7 @@ func (a *Adopter) apply(ctx context.Context, p *plan) error {
 	return nil
 }
 
-// applyOne applies one object, and returns the result, or in a dry run what it would be.
+// applyOne applies one object and returns the result. In a dry run, the result is only predicted.
 func (a *Adopter) applyOne(ctx context.Context, item change) (*unstructured.Unstructured, error) {
 	if a.DryRun == kubeapi.DryRunClient {
 		out := item.want.DeepCopy()
@@ -55,13 +55,13 @@ func (a *Adopter) applyOne(ctx context.Context, item change) (*unstructured.Unst
 	}
 	want := item.want.DeepCopy()
 	if item.before != nil {
-		want.SetUID(item.before.GetUID()) // not another object that has taken its place
+		want.SetUID(item.before.GetUID()) // fail if the object has been recreated
 	}
 	after, err := kubeapi.Apply(ctx, a.Client.Resource(item.resource).Namespace(a.Namespace), item.before, want,
 		metav1.ApplyOptions{FieldManager: a.FieldManager, Force: a.ForceConflicts, DryRun: a.DryRun.Options()})
 	if apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict) {
-		return nil, failure.Refusef("%s in namespace %s is left as it is, because other managers own some of its fields: %w; "+
-			"take them over with --force-conflicts only if that is agreed", kubeapi.ObjectName(want), a.Namespace, err)
+		return nil, failure.Refusef("%s in namespace %s was not changed, because other managers own some of its fields: %w. "+
+			"Take over the fields with --force-conflicts only if their owners agree", kubeapi.ObjectName(want), a.Namespace, err)
 	}
 	if err != nil {
 		return nil, kubeapi.Explain(err, "apply %s in namespace %s", kubeapi.ObjectName(want), a.Namespace)
@@ -100,8 +100,8 @@ func (a *Adopter) pruneStale(ctx context.Context, p *plan) (kept []string, err e
 	return kept, nil
 }
 
-// recordCluster makes sure that a hibernated cluster has a bootstrap record before its last EtcdMember is deleted. Without it,
-// --bootstrap would start a second cluster if the volumes were lost meanwhile.
+// recordCluster ensures that a hibernated cluster has a bootstrap record before the last EtcdMember is deleted. Without the record,
+// --bootstrap would start a second cluster if the volumes were lost in the meantime.
 func (a *Adopter) recordCluster(ctx context.Context, p *plan) error {
 	id := ""
 	for _, m := range p.staleMembers {
@@ -122,7 +122,7 @@ func (a *Adopter) recordCluster(ctx context.Context, p *plan) error {
 	}
 	made, err := w.Remember(ctx, key, v1alpha1.EtcdID(id), a.Now())
 	if err != nil {
-		return fmt.Errorf("%s is not pruned, because the record that it existed could not be written: %w", p.cluster, bootstrapError(err))
+		return fmt.Errorf("%s is not pruned, because the record of the cluster's existence could not be written: %w", p.cluster, bootstrapError(err))
 	}
 	if made == nil {
 		return nil
@@ -130,7 +130,8 @@ func (a *Adopter) recordCluster(ctx context.Context, p *plan) error {
 	return a.Report.Changed(made, "created")
 }
 
-// deleteStale deletes an object unless it is needed. If the object changes meanwhile, that is checked again.
+// deleteStale deletes an object unless needed returns true, and reports whether the object was needed. The check is repeated if the object
+// changes concurrently.
 func (a *Adopter) deleteStale(ctx context.Context, resource schema.GroupVersionResource, obj *unstructured.Unstructured,
 	needed func(*unstructured.Unstructured) bool) (bool, error) {
 	c := a.Client.Resource(resource).Namespace(a.Namespace)
@@ -155,7 +156,7 @@ func (a *Adopter) deleteStale(ctx context.Context, resource schema.GroupVersionR
 		case !apierrors.IsConflict(err):
 			return false, kubeapi.Explain(err, "delete %s in namespace %s", kubeapi.ObjectName(obj), a.Namespace)
 		}
-		// It was changed meanwhile: by a late heartbeat, or by a task that now needs it.
+		// The object has changed, because of a late heartbeat or a task that needs the object.
 		now, err := c.Get(ctx, obj.GetName(), metav1.GetOptions{})
 		switch {
 		case apierrors.IsNotFound(err):

@@ -18,7 +18,7 @@ func (a *Adopter) bootstrapWriter() bootstrap.Writer {
 	return bootstrap.Writer{Client: a.Client, FieldManager: a.FieldManager, DryRun: a.DryRun.Options()}
 }
 
-// bootstrapError marks a refusal as one, and gives any other error a hint.
+// bootstrapError converts a refused bootstrap to a refusal of package failure, and adds a hint to any other error.
 func bootstrapError(err error) error {
 	if bootstrap.IsRefused(err) {
 		return failure.Refusef("%w", err)
@@ -29,16 +29,17 @@ func bootstrapError(err error) error {
 	return fmt.Errorf("%w%s", err, kubeapi.Hint(err))
 }
 
-// planBootstrap checks whether a cluster may be bootstrapped: never where anything says that it exists or existed.
+// planBootstrap checks whether a cluster may be bootstrapped. Any sign that the cluster exists or existed causes a refusal.
 func (a *Adopter) planBootstrap(ctx context.Context, c *Cluster) (*bootstrap.Procedure, error) {
 	switch {
 	case c.Key.Kind != model.KindStatefulSet:
-		return nil, failure.Refusef("%s in namespace %s is bootstrapped by etcd-druid: --bootstrap is for StatefulSets that no Etcd owns; adopt it without",
+		return nil, failure.Refusef("%s in namespace %s is bootstrapped by etcd-druid, and --bootstrap is for StatefulSets that no Etcd owns. "+
+			"Repeat the command without --bootstrap",
 			c, a.Namespace)
 	case c.Replicas == 0:
-		return nil, failure.Refusef("%s in namespace %s is hibernated (spec.replicas is 0): it has no member to bootstrap; scale it out first", c, a.Namespace)
+		return nil, failure.Refusef("%s in namespace %s is hibernated (spec.replicas is 0) and has no member to bootstrap. Scale out the StatefulSet first", c, a.Namespace)
 	case c.Replicas > v1alpha1.MaxInitialMembers:
-		return nil, fmt.Errorf("can't bootstrap %s in namespace %s with %d members: a cluster starts with %d at most; scale out afterwards",
+		return nil, fmt.Errorf("cannot bootstrap %s in namespace %s with %d members: a cluster starts with %d at most. Start with fewer replicas, and scale out afterwards",
 			c, a.Namespace, c.Replicas, v1alpha1.MaxInitialMembers)
 	}
 	p := &bootstrap.Procedure{
@@ -61,8 +62,8 @@ func (a *Adopter) planBootstrap(ctx context.Context, c *Cluster) (*bootstrap.Pro
 	return p, nil
 }
 
-// refuseBootstrap has the record of a bootstrap that was begun say that there is a cluster, if that is why it was refused. It returns
-// the refusal.
+// refuseBootstrap returns the refusal. If an unfinished bootstrap was refused because a cluster exists, that fact is first written to the
+// bootstrap record.
 func (a *Adopter) refuseBootstrap(ctx context.Context, p *bootstrap.Procedure, refusal error) error {
 	recorded, err := p.RecordExisting(ctx, refusal, a.Now())
 	switch {
@@ -82,7 +83,7 @@ func (a *Adopter) reportBootstrap(p *plan) {
 	} else {
 		a.Report.Printf("%s in namespace %s is bootstrapped, once, with %s", p.cluster, a.Namespace, plural.Enumerate(b.Members))
 	}
-	a.Report.Printf("Their volumes can't be checked from here: a member that has data starts with it, and then no new cluster is created")
+	a.Report.Printf("This command cannot check whether the volumes are empty. If a member has data, the member starts with that data, and no new cluster is created")
 }
 
 // createRecord creates the bootstrap record.

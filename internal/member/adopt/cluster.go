@@ -14,15 +14,15 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Cluster is what the workload of a cluster requests: the spec of an Etcd or a StatefulSet.
+// Cluster is the desired state of a cluster, taken from the spec of an Etcd or a StatefulSet.
 type Cluster struct {
 	Key model.Key
-	// One of Etcd and Set is not nil.
+	// Exactly one of Etcd and Set is set.
 	Etcd *unstructured.Unstructured
 	Set  *appsv1.StatefulSet
 	// Replicas are the desired replicas, and Start is the ordinal of the first pod.
 	Replicas, Start int
-	// Prefix is what member names begin with, before the pod's name.
+	// Prefix precedes the pod's name in each member name.
 	Prefix string
 }
 
@@ -36,7 +36,8 @@ func FromStatefulSet(set *appsv1.StatefulSet) Cluster {
 	return c
 }
 
-// FromEtcd returns the cluster of an Etcd, also with an error. It needs only three fields, so this project does not import etcd-druid's types.
+// FromEtcd returns the cluster of an Etcd. The cluster's key is set even if there is an error. Only three fields are needed, so this
+// project does not import etcd-druid's types.
 func FromEtcd(etcd *unstructured.Unstructured) (Cluster, error) {
 	c := Cluster{Key: model.Key{Namespace: etcd.GetNamespace(), Kind: model.KindEtcd, Name: etcd.GetName()}, Etcd: etcd}
 	replicas, found, err1 := unstructured.NestedInt64(etcd.Object, "spec", "replicas")
@@ -45,7 +46,7 @@ func FromEtcd(etcd *unstructured.Unstructured) (Cluster, error) {
 		return c, err
 	}
 	if !found {
-		return c, errors.New("it has no spec.replicas")
+		return c, errors.New("the Etcd has no spec.replicas")
 	}
 	c.Replicas, c.Prefix = int(replicas), prefix
 	return c, nil
@@ -84,7 +85,7 @@ func (c *Cluster) Members() []Member {
 	return out
 }
 
-// NewMember returns the EtcdMember to apply. has are the labels of the existing one, if there is one.
+// NewMember returns the EtcdMember to apply. The parameter has contains the labels of the existing EtcdMember, if any.
 func (c *Cluster) NewMember(m Member, has map[string]string) *unstructured.Unstructured {
 	obj := &unstructured.Unstructured{Object: map[string]any{
 		"spec": map[string]any{
@@ -97,7 +98,7 @@ func (c *Cluster) NewMember(m Member, has map[string]string) *unstructured.Unstr
 	return obj
 }
 
-// NewHeartbeatLease returns the Lease to apply. It has the same owner as its EtcdMember, which itself owns nothing.
+// NewHeartbeatLease returns the Lease to apply. The Lease has the same owner as the EtcdMember, because an EtcdMember owns no objects.
 func (c *Cluster) NewHeartbeatLease(m Member, has map[string]string) *unstructured.Unstructured {
 	obj := &unstructured.Unstructured{Object: map[string]any{}}
 	obj.SetGroupVersionKind(coordinationv1.SchemeGroupVersion.WithKind("Lease"))

@@ -23,7 +23,7 @@ import (
 
 var leaseResource = coordinationv1.SchemeGroupVersion.WithResource("leases")
 
-// inventory are the EtcdMembers and heartbeat Leases of a namespace, by name.
+// inventory has the EtcdMembers and Leases of a namespace, by name.
 type inventory struct {
 	members, leases map[string]*unstructured.Unstructured
 }
@@ -39,7 +39,7 @@ type plan struct {
 	staleMembers, staleLeases []*unstructured.Unstructured
 }
 
-// change is one object to apply. before is the present one; nil: there is none.
+// change is one object to apply. before is the existing object, or nil if there is none.
 type change struct {
 	resource     schema.GroupVersionResource
 	want, before *unstructured.Unstructured
@@ -54,8 +54,7 @@ func (a *Adopter) list(ctx context.Context) (*inventory, error) {
 	}{{v1alpha1.EtcdMemberResource, inv.members}, {leaseResource, inv.leases}} {
 		objects, err := kubeapi.ListAll(ctx, a.Client.Resource(kind.resource).Namespace(a.Namespace), "")
 		if apierrors.IsNotFound(err) && kind.resource == v1alpha1.EtcdMemberResource {
-			return nil, fmt.Errorf("EtcdMembers are not installed in this Kubernetes cluster; "+
-				"an administrator must run '%s': %w", advice.Plugin("install"), err)
+			return nil, fmt.Errorf("EtcdMembers are not installed in this Kubernetes cluster, so an administrator must run '%s': %w", advice.Plugin("install"), err)
 		}
 		if err != nil {
 			return nil, kubeapi.Explain(err, "list %s in namespace %s", kind.resource.GroupResource(), a.Namespace)
@@ -67,11 +66,11 @@ func (a *Adopter) list(ctx context.Context) (*inventory, error) {
 	return inv, nil
 }
 
-// newPlan plans the changes for a cluster, or returns why it can't be adopted.
+// newPlan plans the changes for a cluster. It returns an error if the cluster cannot be adopted.
 func newPlan(c *Cluster, inv *inventory, prune bool) (*plan, error) {
 	p := &plan{cluster: c}
 	if problems := utilvalidation.IsDNS1123Label(c.Key.Name); len(problems) > 0 {
-		return nil, fmt.Errorf("can't adopt %s in namespace %s: its name would be a label's value and a part of its pods' names: %s",
+		return nil, fmt.Errorf("cannot adopt %s in namespace %s: the name must be usable as a label value and as part of pod names: %s",
 			c, c.Key.Namespace, strings.Join(problems, ", "))
 	}
 	desired := map[string]bool{}
@@ -150,15 +149,15 @@ func checkMember(c *Cluster, m Member, before *unstructured.Unstructured) error 
 	if !refersTo(before, c) {
 		kind, _, _ := unstructured.NestedString(before.Object, "spec", "clusterRef", "kind")
 		of, _, _ := unstructured.NestedString(before.Object, "spec", "clusterRef", "name")
-		return failure.Refusef("%s in namespace %s belongs to %s %s and not to %s, so nothing was changed; "+
-			"if it is stale, delete it first: an EtcdMember owns nothing, so no data is lost", name, c.Key.Namespace, kind, of, c)
+		return failure.Refusef("%s in namespace %s belongs to %s %s and not to %s, so nothing was changed. "+
+			"If the EtcdMember is stale, delete the EtcdMember first. An EtcdMember owns nothing, so no data is lost", name, c.Key.Namespace, kind, of, c)
 	}
 	if pod, _, _ := unstructured.NestedString(before.Object, "spec", "podName"); pod != m.Pod {
-		return failure.Refusef("%s in namespace %s is that of pod %s and not of pod %s, so nothing was changed; "+
-			"if it is stale, delete it first: an EtcdMember owns nothing, so no data is lost", name, c.Key.Namespace, pod, m.Pod)
+		return failure.Refusef("%s in namespace %s belongs to pod %s and not to pod %s, so nothing was changed. "+
+			"If the EtcdMember is stale, delete the EtcdMember first. An EtcdMember owns nothing, so no data is lost", name, c.Key.Namespace, pod, m.Pod)
 	}
 	if before.GetDeletionTimestamp() != nil {
-		return fmt.Errorf("can't adopt %s: %s in namespace %s is being deleted; wait until it is gone, and adopt again", c, name, c.Key.Namespace)
+		return fmt.Errorf("cannot adopt %s: %s in namespace %s is being deleted. Wait until the EtcdMember is gone, and adopt again", c, name, c.Key.Namespace)
 	}
 	return nil
 }
@@ -169,8 +168,8 @@ func checkLease(c *Cluster, lease *unstructured.Unstructured) error {
 	if lease == nil || c.HasHeartbeat(lease) {
 		return nil
 	}
-	return failure.Refusef("%s in namespace %s is not a heartbeat of %s, so nothing was changed: it has labels %s=%q and %s=%q; "+
-		"delete it first if it is unused", kubeapi.ObjectName(lease), c.Key.Namespace, c,
+	return failure.Refusef("%s in namespace %s is not a heartbeat of %s, so nothing was changed. The Lease has labels %s=%q and %s=%q. "+
+		"If nothing uses the Lease, delete the Lease and try again", kubeapi.ObjectName(lease), c.Key.Namespace, c,
 		v1alpha1.LabelComponent, lease.GetLabels()[v1alpha1.LabelComponent], v1alpha1.LabelPartOf, lease.GetLabels()[v1alpha1.LabelPartOf])
 }
 

@@ -29,8 +29,8 @@ var (
 	StatefulSetResource = appsv1.SchemeGroupVersion.WithResource("statefulsets")
 )
 
-// Resolve reads the cluster of a name. Without a kind that is the Etcd if there is one, and else the StatefulSet. For a StatefulSet that an Etcd
-// owns it returns the Etcd, and viaSet is true.
+// Resolve reads the named cluster. If the key has no kind, an Etcd takes precedence over a StatefulSet. For a StatefulSet that an Etcd
+// owns, Resolve returns the Etcd and sets viaSet.
 func Resolve(ctx context.Context, client dynamic.Interface, key model.Key) (c *Cluster, viaSet bool, err error) {
 	if key.Kind != model.KindStatefulSet {
 		if c, err = getEtcd(ctx, client, key); c != nil || err != nil {
@@ -54,7 +54,7 @@ func Resolve(ctx context.Context, client dynamic.Interface, key model.Key) (c *C
 	}
 	owner := model.Key{Namespace: key.Namespace, Kind: model.KindEtcd, Name: EtcdOf(set)}
 	if c, err = getEtcd(ctx, client, owner); c == nil && err == nil {
-		err = fmt.Errorf("can't adopt %s in namespace %s: its owner %s is gone, so it is about to go, too", name, key.Namespace, owner.Resource())
+		err = fmt.Errorf("cannot adopt %s in namespace %s: its owner %s is gone, so the StatefulSet is about to be deleted too", name, key.Namespace, owner.Resource())
 	}
 	return c, true, err
 }
@@ -83,7 +83,7 @@ func getEtcd(ctx context.Context, client dynamic.Interface, key model.Key) (*Clu
 	case apierrors.IsNotFound(err), meta.IsNoMatchError(err):
 		return nil, nil
 	case apierrors.IsForbidden(err) && key.Kind == "":
-		return nil, fmt.Errorf("can't tell whether there is an Etcd %s in namespace %s: %w; write sts/%s if it is a StatefulSet",
+		return nil, fmt.Errorf("cannot tell whether there is an Etcd %s in namespace %s: %w. If you mean a StatefulSet, write sts/%s",
 			key.Name, key.Namespace, err, key.Name)
 	case err != nil:
 		return nil, kubeapi.Explain(err, "read etcd.%s/%s in namespace %s", v1alpha1.GroupName, key.Name, key.Namespace)
@@ -93,20 +93,19 @@ func getEtcd(ctx context.Context, client dynamic.Interface, key model.Key) (*Clu
 	case err != nil:
 		return nil, fmt.Errorf("can't understand %s in namespace %s: %w", &c, key.Namespace, err)
 	case obj.GetDeletionTimestamp() != nil:
-		return nil, fmt.Errorf("can't adopt %s in namespace %s: it is being deleted", &c, key.Namespace)
+		return nil, fmt.Errorf("cannot adopt %s in namespace %s: the Etcd is being deleted", &c, key.Namespace)
 	case c.ExternallyManaged():
-		return nil, fmt.Errorf("can't adopt %s in namespace %s: its members are externally managed and have no pods; "+
-			"'%s' judges them by their Leases", &c, key.Namespace, advice.Plugin("status").In(key.Namespace))
+		return nil, fmt.Errorf("cannot adopt %s in namespace %s: the members are externally managed and have no pods. '%s' evaluates such members by their Leases", &c, key.Namespace, advice.Plugin("status").In(key.Namespace))
 	}
 	return &c, nil
 }
 
-// LooksLikeEtcd reports whether a pod that somebody has named may run a member.
+// LooksLikeEtcd reports whether the pods of a workload that a user has named could run etcd members.
 func LooksLikeEtcd(pod corev1.PodSpec) bool {
 	return slices.ContainsFunc(pod.Containers, func(c corev1.Container) bool {
 		plain := etcd.ContainerOf(&c)
 		if strings.Contains(c.Name+" "+path.Base(c.Image), "etcd") {
-			plain.PodNames = []string{"etcd"} // Beside a person's word, a part of a name is enough.
+			plain.PodNames = []string{"etcd"} // The user named this workload, so a partial match is enough.
 		}
 		return plain.MayBeMember()
 	})

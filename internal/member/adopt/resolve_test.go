@@ -20,9 +20,9 @@ func TestEtcdsThatCantBeAdopted(t *testing.T) {
 		spec map[string]any
 		want string
 	}{
-		"no replicas":        {map[string]any{}, "it has no spec.replicas"},
+		"no replicas":        {map[string]any{}, "the Etcd has no spec.replicas"},
 		"replicas in words":  {map[string]any{"replicas": "three"}, "three is of the type string, expected int64"},
-		"externally managed": {map[string]any{"replicas": int64(1), "externallyManagedMemberAddresses": []any{"10.1.0.1"}}, "its members are externally managed and have no pods"},
+		"externally managed": {map[string]any{"replicas": int64(1), "externallyManagedMemberAddresses": []any{"10.1.0.1"}}, "the members are externally managed and have no pods"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := &unstructured.Unstructured{Object: map[string]any{"spec": c.spec}}

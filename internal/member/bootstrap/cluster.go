@@ -28,10 +28,10 @@ func (c Cluster) CheckRecord(record *unstructured.Unstructured) error {
 	name, data, namespace := objectName(record), Data(record), c.Key.Namespace
 	switch {
 	case !IsRecord(record, c.Key):
-		return refusef("%s in namespace %s exists and is not the bootstrap record of %s, so nothing was changed: it has label %s=%q and %s %q; "+
-			"find out who uses it", name, namespace, c.Key.Resource(), v1alpha1.LabelComponent, record.GetLabels()[v1alpha1.LabelComponent], v1alpha1.BootstrapKeyClusterRef, data[v1alpha1.BootstrapKeyClusterRef])
+		return refusef("%s in namespace %s exists and is not the bootstrap record of %s, so nothing was changed. The ConfigMap has label %s=%q and %s %q. "+
+			"Find out who uses the ConfigMap", name, namespace, c.Key.Resource(), v1alpha1.LabelComponent, record.GetLabels()[v1alpha1.LabelComponent], v1alpha1.BootstrapKeyClusterRef, data[v1alpha1.BootstrapKeyClusterRef])
 	case IsComplete(record) && data[v1alpha1.BootstrapKeyMembers] == "":
-		return refusef("%s in namespace %s records an existing cluster of %s, by %s: %s. %s",
+		return refusef("%s in namespace %s records an existing cluster of %s (recorded by %s): %s. %s",
 			name, namespace, c.Key.Resource(), MadeBy(record), onlyOnce, c.HowToOverrule())
 	case IsComplete(record):
 		what := "the bootstrap permits of " + c.Key.Resource() + " were given"
@@ -40,23 +40,23 @@ func (c Cluster) CheckRecord(record *unstructured.Unstructured) error {
 		}
 		return refusef("%s in namespace %s records that %s by %s: %s. %s", name, namespace, what, MadeBy(record), onlyOnce, c.HowToOverrule())
 	case record.GetDeletionTimestamp() != nil:
-		return fmt.Errorf("can't bootstrap %s: %s in namespace %s is being deleted; wait until it is gone", c.Key.Resource(), name, namespace)
+		return fmt.Errorf("cannot bootstrap %s: %s in namespace %s is being deleted. Wait until the ConfigMap is gone", c.Key.Resource(), name, namespace)
 	case data[v1alpha1.BootstrapKeyMembers] != recordedMembers(c.Members):
-		return refusef("%s in namespace %s records that the bootstrap of %s was begun by %s with %s, but now the members are %s, so nothing was changed; "+
-			"restore spec.replicas and spec.ordinals", name, namespace, c.Key.Resource(), MadeBy(record),
+		return refusef("%s in namespace %s records that the bootstrap of %s was begun by %s with %s, but now the members are %s, so nothing was changed. "+
+			"Set spec.replicas and spec.ordinals back to their earlier values", name, namespace, c.Key.Resource(), MadeBy(record),
 			plural.Enumerate(strings.Split(data[v1alpha1.BootstrapKeyMembers], ",")), plural.Enumerate(c.Members))
 	}
 	return nil
 }
 
-// HowToOverrule is what a person does to start a new cluster in place of an old one.
+// HowToOverrule tells the user how to start a new cluster in place of an old one.
 func (c Cluster) HowToOverrule() string {
-	return fmt.Sprintf("To give up all of its data for good, delete the EtcdMembers and claims of %s, run '%s', and adopt with --bootstrap again",
+	return fmt.Sprintf("To discard all data of the cluster permanently, delete the EtcdMembers and PVCs of %s, run '%s', and adopt with --bootstrap again",
 		c.Key.Resource(), advice.Kubectl("delete configmap").In(c.Key.Namespace).With("", RecordName(c.Key)).With("--ignore-not-found"))
 }
 
-// CheckMember refuses an EtcdMember that was in a cluster, unless by this very bootstrap. All EtcdMembers of the cluster must be
-// checked, also those without a replica. The record is nil where there is none yet.
+// CheckMember refuses an EtcdMember that has been in a cluster, unless this bootstrap created that cluster. The caller must check all
+// EtcdMembers of the cluster, including any without a replica. record is nil if there is no record yet.
 func (c Cluster) CheckMember(m, record *unstructured.Unstructured) error {
 	permit := ""
 	if record != nil {
@@ -70,7 +70,7 @@ func (c Cluster) CheckMember(m, record *unstructured.Unstructured) error {
 	used, cluster, id := field("status", "bootstrapPermitUsed"), field("status", "clusterID"), field("status", "id")
 	switch {
 	case used != "" && used == permit:
-		// This very bootstrap was interrupted.
+		// The permit was used in this bootstrap, which was interrupted.
 	case used != "":
 		return existsf("%s in namespace %s has used bootstrap permit %s: %s. %s", objectName(m), namespace, used, onlyOnce, c.HowToOverrule())
 	case id != "" || cluster != "":
@@ -83,13 +83,13 @@ func (c Cluster) CheckMember(m, record *unstructured.Unstructured) error {
 	}
 	members, _, _ := unstructured.NestedStringSlice(given, "initialCluster")
 	if given["permit"] != permit || !slices.Equal(slices.Sorted(slices.Values(members)), slices.Sorted(slices.Values(c.Members))) {
-		return refusef("%s in namespace %s has the permit of another bootstrap in spec.bootstrap (%v, with %s), so nothing was changed; "+
-			"if that bootstrap never finished, delete the EtcdMember, which owns nothing, and adopt again", objectName(m), namespace, given["permit"], plural.Enumerate(members))
+		return refusef("%s in namespace %s has the permit of another bootstrap in spec.bootstrap (%v, with %s), so nothing was changed. "+
+			"If that bootstrap never finished, delete the EtcdMember, which deletes no data, and adopt again", objectName(m), namespace, given["permit"], plural.Enumerate(members))
 	}
 	return nil
 }
 
-// Bootstrap is the permit as spec.bootstrap has it. It names no permit if the record has no UID, as in a dry run.
+// Bootstrap returns the value for spec.bootstrap. The permit is omitted if the record has no UID, as in a dry run.
 func (c Cluster) Bootstrap(record *unstructured.Unstructured) map[string]any {
 	members := make([]any, 0, len(c.Members))
 	for _, m := range c.Members {

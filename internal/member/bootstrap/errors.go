@@ -5,11 +5,11 @@ import (
 	"fmt"
 )
 
-// RefusedError is a bootstrap that must not happen: something says that the cluster exists or existed, or another client is bootstrapping
-// it. Trying again changes nothing.
+// RefusedError reports that a bootstrap must not happen. Either there is a sign that the cluster exists or existed, or another client is
+// bootstrapping the cluster. Retrying does not help.
 type RefusedError struct {
 	Err error
-	// Exists says that a member has reported a cluster: one exists or existed.
+	// Exists is true if a member has reported a cluster, which proves that the cluster exists or existed.
 	Exists bool
 }
 

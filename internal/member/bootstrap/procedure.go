@@ -16,20 +16,20 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Procedure is the bootstrap of one cluster. Its steps are ReadRecord, Check, CreateRecord and GivePermits. Each may be repeated
-// after a crash. Where Check or GivePermits refuses, RecordExisting comes last.
+// Procedure is the bootstrap of one cluster. The steps are ReadRecord, Check, CreateRecord and GivePermits. Each step may be repeated after
+// a crash. If Check or GivePermits refuses, call RecordExisting last.
 type Procedure struct {
 	Cluster
 	Writer Writer
-	// Unattended says that no user confirms the bootstrap: a permanent annotation requests it. So more is checked, and a cluster
-	// that is found gets a record.
+	// Unattended is true if a permanent annotation requests the bootstrap, and no user confirms. The checks are then stricter, and a record
+	// is created for an existing cluster that is found.
 	Unattended bool
-	// Simulate writes nothing at all. Writer.DryRun leaves that to the API server.
+	// Simulate sends no writes at all. In contrast, Writer.DryRun sends writes that the API server discards.
 	Simulate bool
 
-	// Record is the bootstrap record; nil: there is none yet.
+	// Record is the bootstrap record, or nil if there is none yet.
 	Record *unstructured.Unstructured
-	// Warnings are what could not be checked.
+	// Warnings describe the checks that could not be made.
 	Warnings []string
 }
 
@@ -39,7 +39,7 @@ func (p *Procedure) ReadRecord(ctx context.Context) (err error) {
 	return err
 }
 
-// Check refuses the bootstrap if anything says that the cluster exists or existed. It changes nothing.
+// Check refuses the bootstrap if there is any sign that the cluster exists or existed. It changes nothing.
 func (p *Procedure) Check(ctx context.Context, set *appsv1.StatefulSet) error {
 	if p.Record != nil {
 		if err := p.CheckRecord(p.Record); err != nil {
@@ -52,7 +52,7 @@ func (p *Procedure) Check(ctx context.Context, set *appsv1.StatefulSet) error {
 	return p.checkUnused(ctx, set)
 }
 
-// checkMembers checks all EtcdMembers of the cluster, also those without a replica, and returns them by name.
+// checkMembers checks all EtcdMembers of the cluster, including any without a replica, and returns them by name.
 func (p *Procedure) checkMembers(ctx context.Context) (map[string]*unstructured.Unstructured, error) {
 	all, err := kubeapi.ListAll(ctx, p.Writer.Client.Resource(v1alpha1.EtcdMemberResource).Namespace(p.Key.Namespace), "")
 	if err != nil {
@@ -93,8 +93,9 @@ func (p *Procedure) CreateRecord(ctx context.Context, now time.Time) (created bo
 	return true, nil
 }
 
-// GivePermits gives every initial member its permit, and marks the record as complete. members are their EtcdMembers as they were
-// just written; nil: as the API server has them. It returns those that got a permit now, also with an error.
+// GivePermits gives every initial member a permit, and marks the record as complete. members are the EtcdMembers that the caller has just
+// written. If members is nil, they are read from the API server. The result lists the members that got a permit in this call, even if there
+// is an error.
 func (p *Procedure) GivePermits(ctx context.Context, members map[string]*unstructured.Unstructured) (permitted []*unstructured.Unstructured, err error) {
 	// Since the first check, agents that waited for their EtcdMember may have published a cluster.
 	there, err := p.checkMembers(ctx)
@@ -111,7 +112,7 @@ func (p *Procedure) GivePermits(ctx context.Context, members map[string]*unstruc
 		}
 		uids[name] = members[name].GetUID()
 	}
-	if !p.dryRun() { // which creates no EtcdMembers, so they have no UIDs
+	if !p.dryRun() { // a dry run creates no EtcdMembers, so there are no UIDs
 		if p.Record, err = p.Writer.RecordUIDs(ctx, p.Cluster, p.Record, uids); err != nil {
 			return nil, err
 		}
@@ -147,8 +148,8 @@ func (p *Procedure) complete(ctx context.Context) error {
 	return nil
 }
 
-// RecordExisting records that there is a cluster, if the bootstrap was refused because a member reported one. Otherwise it would
-// continue once the EtcdMembers are deleted, and start a second cluster. It reports whether it changed the record.
+// RecordExisting records that a cluster exists, if the bootstrap was refused because a member reported one. Otherwise the bootstrap would
+// continue once the EtcdMembers are deleted, and would start a second cluster. The result is true if the record was changed.
 func (p *Procedure) RecordExisting(ctx context.Context, refusal error, now time.Time) (recorded bool, err error) {
 	switch {
 	case !IsExisting(refusal) || p.dryRun():
@@ -184,7 +185,8 @@ func (p *Procedure) previewPermit(ctx context.Context, c Cluster, record, member
 	if p.Simulate {
 		return with, true, nil
 	}
-	// The API server can't change an EtcdMember that a dry run has not created: it checks the creation of one that has a permit.
+	// The API server cannot update an EtcdMember that was only created in a dry run. Instead, test the creation of an EtcdMember with a
+	// permit.
 	with.SetManagedFields(nil)
 	with.SetResourceVersion("")
 	with.SetUID("")

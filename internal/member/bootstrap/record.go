@@ -14,7 +14,7 @@ import (
 var (
 	// ConfigMapResource addresses the records.
 	ConfigMapResource = corev1.SchemeGroupVersion.WithResource("configmaps")
-	// ConfigMapKind is their kind.
+	// ConfigMapKind is the kind of the records.
 	ConfigMapKind = corev1.SchemeGroupVersion.WithKind("ConfigMap")
 )
 
@@ -59,8 +59,8 @@ func MadeBy(record *unstructured.Unstructured) string {
 	return by + " at " + at
 }
 
-// NewRecord is the ConfigMap to create before a permit is given. Its creation makes a bootstrap unique: if two clients try, the API
-// server accepts one. by is the user who bootstraps; empty: unknown.
+// NewRecord returns the ConfigMap to create before a permit is given. If two clients try to create the ConfigMap, only one succeeds, which
+// makes the bootstrap unique. by is the user's name, and is empty if unknown.
 func (c Cluster) NewRecord(by string, at time.Time) *unstructured.Unstructured {
 	data := map[string]any{
 		v1alpha1.BootstrapKeyClusterRef: recordedClusterRef(c.Key),
@@ -73,8 +73,8 @@ func (c Cluster) NewRecord(by string, at time.Time) *unstructured.Unstructured {
 	return newRecord(c.Key, data)
 }
 
-// RecordOfExisting is the record of a cluster that exists already and has none. It names no initial members and is complete, so no
-// cluster is ever bootstrapped by it. id is the cluster's ID, and by is the user who creates the record; empty: unknown.
+// RecordOfExisting returns a record for an existing cluster that has none. The record is complete and names no initial members, and so
+// never permits a bootstrap. id is the cluster ID, and by is the user's name. Each is empty if unknown.
 func RecordOfExisting(key model.Key, id, by string, at time.Time) *unstructured.Unstructured {
 	data := map[string]any{
 		v1alpha1.BootstrapKeyClusterRef: recordedClusterRef(key),
@@ -96,7 +96,7 @@ func newRecord(key model.Key, data map[string]any) *unstructured.Unstructured {
 	obj.SetGroupVersionKind(ConfigMapKind)
 	obj.SetNamespace(key.Namespace)
 	obj.SetName(RecordName(key))
-	// No owner: it outlives everything that it is about.
+	// The record has no owner, because the record must outlive the workload and the members.
 	obj.SetLabels(map[string]string{
 		v1alpha1.LabelPartOf:    key.Name,
 		v1alpha1.LabelManagedBy: v1alpha1.ManagedBy,

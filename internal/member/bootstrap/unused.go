@@ -45,27 +45,28 @@ func (p *Procedure) checkUnused(ctx context.Context, set *appsv1.StatefulSet) er
 		}
 	}
 	if !p.Unattended {
-		return nil // The user who adopts knows whose pods and claims these are.
+		return nil // The user who adopts the cluster knows where these pods and PVCs come from.
 	}
 	return p.checkNoneOlder(ctx, set, templates)
 }
 
-// checkPodsNotReady refuses a StatefulSet with ready pods: members that wait for a permit are not ready.
+// checkPodsNotReady refuses a StatefulSet with ready pods, because members that wait for a permit are never ready.
 func (p *Procedure) checkPodsNotReady(set *appsv1.StatefulSet) error {
-	// Without a probe a pod is ready as soon as its containers run, which says nothing.
+	// Without a probe, a pod is ready as soon as the containers run, so readiness proves nothing.
 	probed := slices.ContainsFunc(set.Spec.Template.Spec.Containers, func(c corev1.Container) bool { return c.ReadinessProbe != nil })
 	if set.Status.ReadyReplicas == 0 || !probed {
 		return nil
 	}
-	advice := "adopt it without --bootstrap"
+	advice := "Adopt the cluster without --bootstrap"
 	if p.Unattended {
 		advice = p.HowToOverrule()
 	}
-	return refusef("%s in namespace %s has %s and may serve a cluster already, so no bootstrap permit was given: %s",
+	return refusef("%s in namespace %s has %s and may serve a cluster already, so no bootstrap permit was given. %s",
 		p.Key.Resource(), p.Key.Namespace, plural.Of(set.Status.ReadyReplicas, "ready pod"), advice)
 }
 
-// checkNoneOlder refuses a StatefulSet that has an older pod or claim: another one had its name, and they may hold that one's data.
+// checkNoneOlder refuses a StatefulSet that is newer than one of the pods or PVCs. Such an object comes from an earlier StatefulSet with
+// the same name, and may contain that cluster's data.
 func (p *Procedure) checkNoneOlder(ctx context.Context, set *appsv1.StatefulSet, templates []string) error {
 	check := func(resource schema.GroupVersionResource, name string) error {
 		o, err := p.get(ctx, resource, name)
@@ -73,7 +74,7 @@ func (p *Procedure) checkNoneOlder(ctx context.Context, set *appsv1.StatefulSet,
 			return err
 		}
 		if made := o.GetCreationTimestamp(); made.Before(&set.CreationTimestamp) {
-			return refusef("%s %s in namespace %s is older than %s, so it may hold the data of a cluster, and no bootstrap permit was given. %s",
+			return refusef("%s %s in namespace %s is older than %s and may contain the data of a cluster, so no bootstrap permit was given. %s",
 				o.GetKind(), name, p.Key.Namespace, p.Key.Resource(), p.HowToOverrule())
 		}
 		return nil
@@ -92,7 +93,7 @@ func (p *Procedure) checkNoneOlder(ctx context.Context, set *appsv1.StatefulSet,
 	return nil
 }
 
-// get reads an object of the cluster's namespace; nil: there is none.
+// get reads an object in the cluster's namespace. It returns nil if the object does not exist.
 func (p *Procedure) get(ctx context.Context, resource schema.GroupVersionResource, name string) (*unstructured.Unstructured, error) {
 	o, err := p.Writer.Client.Resource(resource).Namespace(p.Key.Namespace).Get(ctx, name, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
@@ -115,8 +116,8 @@ func ordinals(set *appsv1.StatefulSet) (start, replicas int) {
 	return start, replicas
 }
 
-// ScaledAway are the names of the claims that pods of a StatefulSet would have beyond its present replicas, by its claim
-// templates and the ordinal of its first pod. A bootstrap is refused while one of them exists (RefuseClaim).
+// ScaledAway returns the names of the PVCs that pods beyond the current replicas would have. templates are the names of the
+// volumeClaimTemplates, and start is the first ordinal. A bootstrap is refused while any of these PVCs exists (RefuseClaim).
 func (c Cluster) ScaledAway(templates []string, start, replicas int) []string {
 	var claims []string
 	for pod := range model.PodNames(c.Key.Name, start+replicas, v1alpha1.MaxInitialMembers-replicas) {
@@ -127,9 +128,9 @@ func (c Cluster) ScaledAway(templates []string, start, replicas int) []string {
 	return claims
 }
 
-// RefuseClaim refuses a bootstrap because of a claim of a member that was scaled in. It may hold the data of a cluster that was never
-// published, for example where the only member left has lost its volume.
+// RefuseClaim refuses a bootstrap because a member that was scaled in has left a PVC. The PVC may contain the data of a cluster that never
+// published a status, for example if the only remaining member has lost its volume.
 func (c Cluster) RefuseClaim(claim string) error {
-	return refusef("claim %s in namespace %s is of a member that %s does not have now, and may hold the data of a cluster, so nothing was changed: "+
-		"scale out as before, or, if that data is given up for good, delete the claim", claim, c.Key.Namespace, c.Key.Resource())
+	return refusef("PVC %s in namespace %s belongs to a member that %s no longer has, and may contain the data of a cluster, so nothing was changed. "+
+		"Scale out to the earlier number of replicas. Do not delete the PVC unless you want to discard that data permanently", claim, c.Key.Namespace, c.Key.Resource())
 }

@@ -20,21 +20,21 @@ import (
 
 var reviewResource = schema.GroupVersionResource{Group: "authentication.k8s.io", Version: "v1", Resource: "selfsubjectreviews"}
 
-// Writer makes the single changes of a bootstrap. Each may be repeated after a crash.
+// Writer performs the individual writes of a bootstrap. Each write may be repeated after a crash.
 type Writer struct {
 	Client dynamic.Interface
-	// FieldManager is who writes. The permit is owned by PermitManager.
+	// FieldManager is the field manager for everything except the permit, which PermitManager owns.
 	FieldManager string
 	// DryRun is passed on to the API server.
 	DryRun []string
 }
 
-// PermitManager is the field manager of the permit. The EtcdMember's other fields have another one: server-side apply removes
-// what its manager leaves out, so adopting without --bootstrap would remove the permit.
+// PermitManager returns the separate field manager of the permit. Server-side apply removes the fields that a manager omits, so with a
+// shared manager, adopting without --bootstrap would remove the permit.
 func (w Writer) PermitManager() string { return w.FieldManager + "-bootstrap" }
 
-// WhoAmI is the user's name, as the API server knows it. Empty: the request failed, for example because an administrator has
-// taken the right away that all users have by default.
+// WhoAmI returns the user's name according to the API server. It returns an empty string if the request fails, for example because an
+// administrator has revoked this default permission.
 func (w Writer) WhoAmI(ctx context.Context) string {
 	review := &unstructured.Unstructured{Object: map[string]any{"apiVersion": reviewResource.GroupVersion().String(), "kind": "SelfSubjectReview"}}
 	answer, err := w.Client.Resource(reviewResource).Create(ctx, review, metav1.CreateOptions{})
@@ -45,7 +45,7 @@ func (w Writer) WhoAmI(ctx context.Context) string {
 	return name
 }
 
-// Get reads the bootstrap record; nil: there is none.
+// Get reads the bootstrap record. It returns nil if there is none.
 func (w Writer) Get(ctx context.Context, c Cluster) (*unstructured.Unstructured, error) {
 	name := RecordName(c.Key)
 	record, err := w.Client.Resource(ConfigMapResource).Namespace(c.Key.Namespace).Get(ctx, name, metav1.GetOptions{})
@@ -67,7 +67,8 @@ func (w Writer) Create(ctx context.Context, c Cluster, want *unstructured.Unstru
 		if record, err := configMaps.Get(ctx, want.GetName(), metav1.GetOptions{}); err == nil {
 			other = MadeBy(record)
 		}
-		return nil, refusef("%s in namespace %s was just created by %s, who bootstraps %s, so nothing was changed; if that is interrupted, repeat this to continue it",
+		return nil, refusef("%s in namespace %s was just created by %s, who is bootstrapping %s, so nothing was changed. "+
+			"If that bootstrap is interrupted, repeat this command to continue",
 			objectName(want), c.Key.Namespace, other, c.Key.Resource())
 	}
 	if err != nil {
@@ -98,7 +99,7 @@ func (w Writer) RecordUIDs(ctx context.Context, c Cluster, record *unstructured.
 			// Another client continues the same bootstrap.
 			after, err = w.Client.Resource(ConfigMapResource).Namespace(c.Key.Namespace).Get(ctx, record.GetName(), metav1.GetOptions{})
 			if err == nil && after.GetUID() != record.GetUID() {
-				return nil, refusef("%s in namespace %s was deleted and created again meanwhile, so no permit was given: repeat this", objectName(record), c.Key.Namespace)
+				return nil, refusef("%s in namespace %s was deleted and created again meanwhile, so no permit was given. Try again", objectName(record), c.Key.Namespace)
 			}
 		}
 		if err != nil {
@@ -108,7 +109,7 @@ func (w Writer) RecordUIDs(ctx context.Context, c Cluster, record *unstructured.
 	}
 }
 
-// patch changes the record, if it is as it was read.
+// patch changes the record, and fails if the record has changed since being read.
 func (w Writer) patch(ctx context.Context, record *unstructured.Unstructured, change map[string]any) (*unstructured.Unstructured, error) {
 	change["metadata"] = map[string]any{"uid": string(record.GetUID()), "resourceVersion": record.GetResourceVersion()}
 	body, err := json.Marshal(change)
@@ -119,8 +120,8 @@ func (w Writer) patch(ctx context.Context, record *unstructured.Unstructured, ch
 		Patch(ctx, record.GetName(), types.MergePatchType, body, metav1.PatchOptions{FieldManager: w.FieldManager, DryRun: w.DryRun})
 }
 
-// Permit gives an initial member its permit, after checking the same version that it changes. given is false where it has one
-// already.
+// Permit gives an initial member a permit. The check and the write use the same resource version. given is false if the member already has
+// a permit.
 func (w Writer) Permit(ctx context.Context, c Cluster, record, member *unstructured.Unstructured) (after *unstructured.Unstructured, given bool, err error) {
 	members := w.Client.Resource(v1alpha1.EtcdMemberResource).Namespace(c.Key.Namespace)
 	for {
@@ -128,7 +129,7 @@ func (w Writer) Permit(ctx context.Context, c Cluster, record, member *unstructu
 			return nil, false, err
 		}
 		if _, has, _ := unstructured.NestedMap(member.Object, "spec", "bootstrap"); has {
-			return member, false, nil // by a run that was interrupted
+			return member, false, nil // an interrupted run gave the permit
 		}
 		want := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"bootstrap": c.Bootstrap(record)}}}
 		want.SetGroupVersionKind(v1alpha1.EtcdMemberKind)
@@ -142,13 +143,13 @@ func (w Writer) Permit(ctx context.Context, c Cluster, record, member *unstructu
 		case !apierrors.IsConflict(err) || apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict):
 			return nil, false, fmt.Errorf("can't give %s in namespace %s a bootstrap permit: %w", objectName(member), c.Key.Namespace, err)
 		}
-		// Its agent or another client has written it meanwhile.
+		// The agent or another client has changed the EtcdMember in the meantime.
 		now, err := members.Get(ctx, member.GetName(), metav1.GetOptions{})
 		switch {
 		case err != nil:
 			return nil, false, fmt.Errorf("can't read %s in namespace %s: %w", objectName(member), c.Key.Namespace, err)
 		case now.GetUID() != member.GetUID():
-			return nil, false, fmt.Errorf("can't give %s in namespace %s a bootstrap permit: it was deleted and created again meanwhile; adopt again", objectName(member), c.Key.Namespace)
+			return nil, false, fmt.Errorf("cannot give %s in namespace %s a bootstrap permit: the EtcdMember was deleted and created again meanwhile. Adopt the cluster again", objectName(member), c.Key.Namespace)
 		}
 		member = now
 	}
@@ -168,8 +169,9 @@ func (w Writer) Complete(ctx context.Context, record *unstructured.Unstructured)
 	return done, nil
 }
 
-// Settle ends a bootstrap that was begun before a member reported an existing cluster: no more permits are given by its record.
-// Otherwise it would continue once the EtcdMembers are deleted, and start a second cluster. id is the cluster's; empty: unknown.
+// Settle ends a bootstrap that began before a member reported an existing cluster, so that no more permits are given for the record.
+// Otherwise the bootstrap would continue once the EtcdMembers are deleted, and would start a second cluster. id is the cluster ID, and is
+// empty if unknown.
 func (w Writer) Settle(ctx context.Context, record *unstructured.Unstructured, id v1alpha1.EtcdID) error {
 	record, err := w.Complete(ctx, record)
 	if err == nil && id != "" {
@@ -178,8 +180,8 @@ func (w Writer) Settle(ctx context.Context, record *unstructured.Unstructured, i
 	return err
 }
 
-// Remember makes sure that a cluster has a record before its last EtcdMember is deleted. id is the cluster's. It returns the
-// record if it has created one.
+// Remember ensures that a cluster has a record before the last EtcdMember is deleted. id is the cluster ID. The record is returned only if
+// this call created it.
 func (w Writer) Remember(ctx context.Context, key model.Key, id v1alpha1.EtcdID, now time.Time) (*unstructured.Unstructured, error) {
 	c := Cluster{Key: key}
 	record, err := w.Get(ctx, c)
@@ -187,15 +189,15 @@ func (w Writer) Remember(ctx context.Context, key model.Key, id v1alpha1.EtcdID,
 	case err != nil:
 		return nil, err
 	case record != nil && IsRecord(record, key) && !IsComplete(record):
-		return nil, w.Settle(ctx, record, id) // Its bootstrap was refused or interrupted.
+		return nil, w.Settle(ctx, record, id) // The bootstrap was refused or interrupted.
 	case record != nil:
 		return nil, nil
 	}
 	return w.Create(ctx, c, RecordOfExisting(key, string(id), w.WhoAmI(ctx), now))
 }
 
-// RecordClusterID records the ID of the new cluster. With it the permits count as used, whatever becomes of the members. It never
-// changes an ID that is there.
+// RecordClusterID records the ID of the new cluster. From then on the permits count as used, whatever happens to the members. An existing
+// ID is never changed.
 func (w Writer) RecordClusterID(ctx context.Context, record *unstructured.Unstructured, id v1alpha1.EtcdID) (*unstructured.Unstructured, error) {
 	if Data(record)[v1alpha1.BootstrapKeyClusterID] != "" {
 		return record, nil

@@ -1,7 +1,7 @@
 // Package compare hashes the keys of running members at one revision, without blocking any member (safety rule 25). Tasks, the flag --hash, the
 // action Verify and the agent all use this package.
 //
-// The package never sends etcd's HashKV request. A member answers no read, write or lease renewal while it scans its database for that request. With a
+// The package never sends etcd's HashKV request. A member serves no read, write or lease renewal while scanning the database for that request. With a
 // cold page cache and a network disk, the scan outlasts an election timeout at a few megabytes, and it cannot be cancelled. Instead, each member
 // streams a snapshot, which has a transaction of its own, and package keyhash computes the same hash from the stream.
 package compare
@@ -22,7 +22,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// ErrPastLimit says that a member's keys cannot be hashed harmlessly from here. Trying again soon does not help.
+// ErrPastLimit means that hashing a member's keys would exceed a safety limit. Retrying soon does not help.
 var ErrPastLimit = errors.New("the keys cannot be hashed within the limits that protect the member and this program")
 
 // ErrOtherFailed is the result of a member that was not read, because another member has no hash and Options.NeedsAll is set.

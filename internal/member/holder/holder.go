@@ -16,7 +16,7 @@ type Identity struct{ ID, ClusterID, Role string }
 func Parse(s string) (Identity, error) {
 	parts := strings.Split(s, ":")
 	if len(parts) < 2 || len(parts) > 3 || parts[len(parts)-1] == "" {
-		return Identity{}, fmt.Errorf("holderIdentity %.80q is none of ID:CLUSTERID:ROLE and ID:ROLE", s)
+		return Identity{}, fmt.Errorf("holderIdentity %.80q is neither ID:CLUSTERID:ROLE nor ID:ROLE", s)
 	}
 	h := Identity{Role: parts[len(parts)-1]}
 	id, err := etcd.ParseID(parts[0])

@@ -1,4 +1,4 @@
-// Package lifecycle has the states of a member, the changes between them that are possible, and the history that agent and observer publish.
+// Package lifecycle defines the states of a member, the allowed transitions, and the history that the agent and the observer publish.
 package lifecycle
 
 import (
@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// Stage is a state with its sub-state: a node of the transition graph.
+// Stage is a state together with a sub-state. Stages are the nodes of the transition graph.
 type Stage struct {
 	State    v1alpha1.MemberState
 	SubState v1alpha1.MemberSubState
@@ -44,13 +44,13 @@ func (s Stage) String() string {
 	}
 }
 
-// edge is a change of stage and the reasons that it may have. The first reason is for a change that was only observed.
+// edge is a transition with the allowed reasons. The first reason is used for a transition that was only observed.
 type edge struct {
 	from, to Stage
 	reasons  []string
 }
 
-// edges is the transition graph: the table of etcd-druid's DEP-04 ("Reason Codes"), and changes that the table lacks.
+// edges is the transition graph. It extends the table in etcd-druid's DEP-04 ("Reason Codes") with the transitions that the table lacks.
 var edges = buildEdges()
 
 func buildEdges() []edge {
@@ -86,21 +86,21 @@ func buildEdges() []edge {
 		e = append(e, edge{Unknown, s, []string{v1alpha1.ReasonMemberObserved}})
 	}
 	for _, s := range append([]Stage{Unknown}, Stages...) {
-		// A restart can happen in any stage; DEP-04 has it for New and Started only. The next stage depends on the data.
+		// A restart can happen in any stage, although DEP-04 lists only New and Started. The next stage depends on the data.
 		e = append(e,
 			edge{s, Sanity, []string{v1alpha1.ReasonDetectedPreviousCleanExit, v1alpha1.ReasonMemberRestarted}},
 			edge{s, Full, []string{v1alpha1.ReasonDetectedPreviousUncleanExit, v1alpha1.ReasonMemberRestarted}},
 			edge{s, Pending, []string{v1alpha1.ReasonWaitingToJoinAsLearner, v1alpha1.ReasonMemberRestarted}},
-			// A member that may not start is New, whatever it was before.
+			// A member that must not start becomes New from any stage.
 			edge{s, New, []string{v1alpha1.ReasonHeld, v1alpha1.ReasonNoPermit, v1alpha1.ReasonVolumeMismatch}},
 		)
 	}
 	return e
 }
 
-// Allowed says whether the graph has the change with that reason.
+// Allowed reports whether the transition is valid with the given reason.
 func Allowed(from, to Stage, reason string) bool {
-	// An observer can miss all stages before these. They are no edges, because no path may take them.
+	// An observer can miss all stages before these transitions. They are not edges of the graph, because path must not use them.
 	seenAgain := from != Unknown && (reason == v1alpha1.ReasonMemberRestarted || reason == v1alpha1.ReasonMemberObserved)
 	votesAgain := seenAgain && (to == Follower || to == Leader)
 	restoredByTask := to == Restoration && reason == v1alpha1.ReasonRestoredByTask
@@ -113,8 +113,8 @@ func Allowed(from, to Stage, reason string) bool {
 	})
 }
 
-// path is the shortest path through the graph by passable stages. It is nil if there is none, or if from and to are equal. Every stage has a path to
-// each stage of a running etcd (Learner, Follower, Leader).
+// path returns the shortest path through passable stages. It returns nil if there is no path, or if from and to are equal. Every stage has
+// a path to each stage of a running etcd (Learner, Follower, Leader).
 func path(from, to Stage) []edge {
 	type step struct {
 		at  Stage
@@ -143,7 +143,7 @@ func path(from, to Stage) []edge {
 }
 
 // notObserved is the message of a transition that must have happened between two observations.
-const notObserved = "not observed itself: it happened between two observations"
+const notObserved = "not observed directly. This transition happened between two observations"
 
 // History has a member's transitions, oldest first, at most v1alpha1.MaxTransitions. Its methods return a new history.
 type History []v1alpha1.Transition
@@ -159,8 +159,9 @@ func (h History) Last() Stage {
 // StageOf is the stage that a transition leads to.
 func StageOf(t v1alpha1.Transition) Stage { return Stage{t.State, t.SubState} }
 
-// Advance records that the member was observed in a stage, unless it was in that stage already. If the graph has no direct edge, the stages that the
-// member must have passed are added, too, with a message that says so: a learner that is now the leader was a follower first. Times only grow.
+// Advance records that the member was observed in a stage, unless the stage is unchanged. If the graph has no direct edge, the intermediate
+// stages are added and marked as not observed. For example, a learner that has become the leader was a follower first. Transition times
+// always increase.
 func (h History) Advance(to Stage, at time.Time) History {
 	if to == Unknown || h.Last() == to {
 		return h
@@ -180,8 +181,8 @@ func (h History) Advance(to Stage, at time.Time) History {
 	return h
 }
 
-// Enter records that the member was brought to a stage, and why. The same stage with the same reason is no transition. A history starts
-// with New, as DEP-04 has it.
+// Enter records that the member was brought to a stage, and why. Nothing is added if the stage and the reason are unchanged. As in DEP-04,
+// a history starts with New, unless the first stage is a validation.
 func (h History) Enter(to Stage, reason, message string, at time.Time) History {
 	if n := len(h); n > 0 && h.Last() == to && h[n-1].Reason == reason {
 		return h
@@ -213,8 +214,8 @@ func (h History) add(t v1alpha1.Transition) History {
 	return h[max(0, len(h)-v1alpha1.MaxTransitions):]
 }
 
-// after is the time, or the first one after the last transition if the clock was set back or has not advanced: the time identifies a transition in its
-// history. It has MicroTime's precision, so that JSON preserves it.
+// after returns at, or the earliest time after the last transition if the clock was set back or has not advanced. Times must be unique,
+// because the time identifies a transition in a history. The result has MicroTime's precision, and so survives JSON encoding.
 func (h History) after(at time.Time) v1alpha1.MicroTime {
 	at = at.UTC().Truncate(time.Microsecond)
 	if len(h) > 0 {
@@ -225,8 +226,8 @@ func (h History) after(at time.Time) v1alpha1.MicroTime {
 	return v1alpha1.NewMicroTime(at)
 }
 
-// Resume continues the history that an earlier agent, or this one before it lost the object, has published. Transitions that are only known here
-// follow. The first of them gets another reason than MemberObserved, because there is now a stage before it.
+// Resume continues the history that was published by an earlier agent, or by this agent before losing the object. Unpublished transitions
+// are appended. The reason MemberObserved is derived again from the graph, because the transition has gained a preceding stage.
 func (h History) Resume(published []v1alpha1.Transition) History {
 	merged := History(slices.Clone(published))
 	merged = merged[max(0, len(merged)-v1alpha1.MaxTransitions):]
@@ -242,7 +243,7 @@ func (h History) Resume(published []v1alpha1.Transition) History {
 		case t.Reason == v1alpha1.ReasonClusterScaledUp || t.Reason == v1alpha1.ReasonNewSingleNodeClusterCreated:
 			// This is not the start of the history any more.
 		case t.TransitionTime.Time.Before(newest):
-			// Another publisher has newer transitions: only the current stage counts, which is added last.
+			// Another publisher has newer transitions. Only the current stage is kept, and is added last.
 		case t.Reason != v1alpha1.ReasonMemberObserved && Allowed(merged.Last(), StageOf(t), t.Reason):
 			merged = merged.add(t)
 		default:
@@ -260,15 +261,16 @@ func Same(a, b v1alpha1.Transition) bool {
 	return StageOf(a) == StageOf(b) && a.Reason == b.Reason && a.TransitionTime.Equal(&b.TransitionTime)
 }
 
-// Check returns an error for the first transition that the graph does not have, or that is older than the one before it. It is for tests and for
-// readers of a history: the agent publishes without it.
+// Check returns an error for the first transition that is not in the graph or is older than the previous transition. It is meant for tests
+// and for readers of a history. The agent does not run this check before publishing.
 func Check(transitions []v1alpha1.Transition) error {
 	if len(transitions) > v1alpha1.MaxTransitions {
 		return fmt.Errorf("%d transitions: at most %d are kept", len(transitions), v1alpha1.MaxTransitions)
 	}
 	from := Unknown
 	for i, t := range transitions {
-		// The first of a full list follows one that is no longer kept. While a retry replaces another, such a list is one short.
+		// In a full list, the predecessor of the first transition has been dropped. A full list has one entry less while one retry replaces
+		// another.
 		truncated := i == 0 && len(transitions) >= v1alpha1.MaxTransitions-1
 		if !truncated && !Allowed(from, StageOf(t), t.Reason) {
 			return fmt.Errorf("transition %d: from %s to %s with reason %s is not in the graph", i, from, StageOf(t), t.Reason)

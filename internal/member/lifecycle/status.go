@@ -8,8 +8,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// ChangedField names the first field that differs, of those that both agent and observer publish at once. Empty: there is none.
-// Sizes, revision and raft change all the time, and wait for the next refresh.
+// ChangedField compares the fields that both the agent and the observer publish immediately. It returns the name of the first field that
+// differs, or an empty string. Sizes, revision and raft change constantly, and so wait for the next refresh.
 func ChangedField(want, seen *v1alpha1.EtcdMemberStatus) string {
 	switch {
 	case want.ID != seen.ID:

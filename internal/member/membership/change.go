@@ -8,22 +8,22 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Obstacle is what keeps a member from being added.
+// Obstacle is a failed precondition for adding a member.
 type Obstacle int
 
 const (
-	// NoObstacle: it may be added as a learner.
+	// NoObstacle means that the member may be added as a learner.
 	NoObstacle Obstacle = iota
-	// OldEntry: the list has the member from before it lost its data, and with it the log entries that it had acknowledged. That entry must be removed
-	// first: a member never starts empty under its old ID.
+	// OldEntry means that the list still has the member's entry from before the data was lost. The entry must be removed first. A member
+	// never starts empty under the old ID, because the log entries that it acknowledged are gone.
 	OldEntry
-	// OtherLearner: another learner must be promoted first (rule 2). etcd allows one by default, and each further one would copy the leader's data at
-	// the same time.
+	// OtherLearner means that another learner must be promoted first (rule 2). etcd allows one learner by default, and additional learners
+	// would copy the leader's data at the same time.
 	OtherLearner
 )
 
-// CheckAdd says what keeps a member without data from being added as a learner, and which entry of the list that is (-1: none). A quorum must have
-// confirmed the list just now.
+// CheckAdd returns what prevents adding an empty member as a learner, and the index of the entry concerned, or -1 if there is none. A
+// quorum must have just confirmed the list.
 func CheckAdd(list []model.Listed, name string, peerURLs []string) (obstacle Obstacle, entry int) {
 	isOwnURL := func(u string) bool { return slices.Contains(peerURLs, u) }
 	if i := slices.IndexFunc(list, func(e model.Listed) bool { return e.Name == name || slices.ContainsFunc(e.PeerURLs, isOwnURL) }); i >= 0 {
@@ -43,26 +43,27 @@ type Promotion struct {
 	Committed, Applied uint64
 }
 
-// CaughtUp reports whether the learner has applied what the leader had committed when it was asked. etcd itself requires only nine tenths of the
-// leader's log, and a voter that lags so far can't replace one that fails.
+// CaughtUp reports whether the learner has applied everything that the leader had committed when queried. etcd itself requires only 90% of
+// the leader's log, but a voter that lags so far cannot replace a failed voter.
 func (p Promotion) CaughtUp() bool { return p.Applied >= p.Committed }
 
-// Check returns why the learner may not be promoted now, or nil.
+// Check returns an error if the learner must not be promoted now.
 func (p Promotion) Check() error {
 	switch {
 	case p.LearnerCluster != p.Cluster:
 		return fmt.Errorf("this learner belongs to cluster %s, but the other members belong to cluster %s", p.LearnerCluster, p.Cluster)
 	case !p.CaughtUp():
-		return fmt.Errorf("it has applied log entry %d, the leader had committed %d", p.Applied, p.Committed)
+		return fmt.Errorf("the learner has applied log entry %d, but the leader had committed %d", p.Applied, p.Committed)
 	}
 	return nil
 }
 
 // Removal has the facts that decide whether an entry may be removed from the member list.
 type Removal struct {
-	// Runs: a process answers with the entry's ID.
+	// Runs is true if a process responds with the entry's ID.
 	Runs bool
-	// QuorumWithout: the other voters are a quorum. See the function of that name. A linearizable read proves it, too, if the member does not run.
+	// QuorumWithout is true if the other voters form a quorum. See the function of the same name. If the member is not running, a
+	// linearizable read is also sufficient proof.
 	QuorumWithout bool
 }
 
@@ -72,7 +73,7 @@ var (
 	ErrNoQuorum = errors.New("the other members are not a quorum")
 )
 
-// Check returns why the entry may not be removed now, or nil.
+// Check returns an error if the entry must not be removed now.
 func (r Removal) Check() error {
 	switch {
 	case r.Runs:

@@ -6,21 +6,21 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Member is what was observed of one member just now.
+// Member is a fresh observation of one member.
 type Member struct {
-	// Unknown: it could not be asked, so it may be healthy or down.
+	// Unknown is true if the member could not be queried, and so may be healthy or down.
 	Unknown bool
-	// Answers: it returned its status. Votes: by that status it is no learner.
+	// Answers is true if the member returned a status. Votes is true if that status shows a voter.
 	Answers, Votes bool
-	// Serves: it answered a linearizable read, so it has applied everything that the leader had committed before.
+	// Serves is true if the member served a linearizable read, and so has applied everything that the leader had committed before.
 	Serves bool
-	// ListedAsVoter: the member list has it as a voter that has started.
+	// ListedAsVoter is true if the member list shows a voter that has started.
 	ListedAsVoter bool
-	// Leaving: it is about to lose its pod or its data, or that could not be ruled out.
+	// Leaving is true if the member is about to lose its pod or data, or if that could not be ruled out.
 	Leaving bool
 }
 
-// Health says whether a member is a healthy voter, or the first reason why it is none.
+// Health is either Healthy or the first reason why a member is not a healthy voter.
 type Health int
 
 // The reasons are in the order in which they are checked.
@@ -34,7 +34,7 @@ const (
 	Healthy
 )
 
-// Health judges the member (rule 1). What is not known is not healthy (rule 7).
+// Health evaluates the member (rule 1). A member in an unknown state is not healthy (rule 7).
 func (m Member) Health() Health {
 	switch {
 	case m.Unknown:
@@ -56,11 +56,11 @@ func (m Member) Health() Health {
 // HealthyVoter reports whether the member counts for the quorum.
 func (m Member) HealthyVoter() bool { return m.Health() == Healthy }
 
-// QuorumWithout reports whether the other healthy voters are a quorum if one member never comes back (rule 1). voters is the number of voters in the
-// current member list, that member included: a removal needs the quorum of the membership before it.
+// QuorumWithout reports whether the other healthy voters form a quorum if one member never comes back (rule 1). voters counts all voters in
+// the current list, including that member, because a removal needs a quorum of the membership before the change.
 func QuorumWithout(healthyOthers, voters int) bool { return healthyOthers >= model.Quorum(voters) }
 
-// Voters counts the voters of a member list. Those that have never started count, as they do for etcd.
+// Voters counts the voters in a member list. Like etcd, it includes voters that have never started.
 func Voters(list []model.Listed) int {
 	n := 0
 	for _, e := range list {

@@ -9,10 +9,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// neighbouring is how old the answer before may be for its size and time to describe a defragmentation.
+// neighbouring is the maximum age of the previous response whose size and time are still used to describe a defragmentation.
 const neighbouring = 10 * time.Minute
 
-// findDefragmentation compares etcd's counters with those that are accounted for. etcd counts only what has succeeded.
+// findDefragmentation compares etcd's counters with the recorded values. etcd counts only successful defragmentations.
 func (u *update) findDefragmentation() {
 	e, d := u.Etcd, u.defragmentation
 	running := d != nil && d.Status == v1alpha1.OutcomeInProgress
@@ -30,13 +30,13 @@ func (u *update) findDefragmentation() {
 	}
 	switch {
 	case count > 0 && !u.Answers():
-		return // The next answer has the new size.
+		return // The next response will have the new size.
 	case count > 0 && (u.seen.EtcdStartedAt == nil || u.At.Sub(u.Last.At) > neighbouring):
 		next.Status, next.InitialDBSize = v1alpha1.OutcomeSucceeded, nil
-		next.Message = fmt.Sprintf("it was not observed, and happened between %s and %s", clock(e.Started), clock(u.At))
+		next.Message = fmt.Sprintf("the defragmentation was not observed, and happened between %s and %s", clock(e.Started), clock(u.At))
 	case count > 0:
 		took = max(took, 0) / time.Duration(count)
-		next.Status, next.Message = v1alpha1.OutcomeSucceeded, "it took "+took.Round(time.Millisecond).String()
+		next.Status, next.Message = v1alpha1.OutcomeSucceeded, "the defragmentation took "+took.Round(time.Millisecond).String()
 		next.EndTime, next.FinalDBSize = stamp(u.At), size(u.DBSize)
 		if !running {
 			next.StartTime = stamp(u.At.Add(-took))
@@ -45,9 +45,9 @@ func (u *update) findDefragmentation() {
 		next.Status, next.StartTime = v1alpha1.OutcomeInProgress, stamp(u.At)
 	case u.DefragmentationFailed:
 		next.Status, next.EndTime = v1alpha1.OutcomeFailed, stamp(u.At)
-		next.Message = "the backup sidecar of the leader has counted a failure; its log has the error"
+		next.Message = "the backup sidecar of the leader has counted a failure. See that sidecar's log for the error"
 	case e != nil && !e.Defragmenting && running:
-		next.Status, next.EndTime, next.Message = v1alpha1.OutcomeFailed, stamp(u.At), "it has ended without success; etcd's log has the error"
+		next.Status, next.EndTime, next.Message = v1alpha1.OutcomeFailed, stamp(u.At), "the defragmentation has ended without success. See etcd's log for the error"
 	default:
 		return
 	}

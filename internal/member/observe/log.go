@@ -16,11 +16,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// lookBack is how much of the log is read before the start of etcd's process, or before now: earlier attempts to start are part of the story.
+// lookBack is how far the log is read back from the start of etcd's process, or from now if that is unknown. Earlier start attempts belong
+// in the history.
 const lookBack = 10 * time.Minute
 
-// LogSince says from when on the sidecar's log is needed for a sample, and whether it is: the member does not answer, or has started or
-// was promoted since it last did.
+// LogSince reports whether a sample needs the sidecar's log, and from which time. The log is needed if the member does not respond, or has
+// started or been promoted since the last response.
 func LogSince(before *v1alpha1.EtcdMemberStatus, s *Sample) (since time.Time, needed bool) {
 	seen := cmp.Or(before.Observation, &v1alpha1.Observation{})
 	since = s.At.Add(-lookBack)
@@ -41,7 +42,8 @@ func LogSince(before *v1alpha1.EtcdMemberStatus, s *Sample) (since time.Time, ne
 
 var promotion = regexp.MustCompile(`^Member .* has been promoted`)
 
-// logLines are the lines that the sidecar logs while it prepares a member's data. They are no contract: versions 0.41 to 0.44 have them.
+// logLines are the lines that the sidecar logs while preparing a member's data. They are not a stable interface. Versions 0.41 to 0.44 log
+// these lines.
 var logLines = []struct {
 	text *regexp.Regexp
 	take func(u *update, at time.Time, match []string)
@@ -62,7 +64,7 @@ var logLines = []struct {
 	{regexp.MustCompile(`^Successfully initialized data directory`), (*update).initialized},
 }
 
-// readLog takes the lines that are new. Each begins with the kubelet's timestamp.
+// readLog processes the new lines. Each line begins with the kubelet's timestamp.
 func (u *update) readLog(log string) {
 	var until time.Time
 	if u.seen.LogReadUntil != nil {
@@ -72,11 +74,11 @@ func (u *update) readLog(log string) {
 		timestamp, rest, _ := strings.Cut(line, " ")
 		at, err := time.Parse(time.RFC3339Nano, timestamp)
 		if at = at.Truncate(time.Microsecond); err != nil || !at.After(until) || !strings.HasSuffix(line, "\n") {
-			continue // A line that the limit has cut is read again.
+			continue // A line that was truncated by the size limit is read again.
 		}
 		message := messageOf(rest)
 		if u.Stage == lifecycle.Learner && promotion.MatchString(message) && u.history.Last() == lifecycle.Learner {
-			return // The log is read after the member has answered, and is ahead of that answer. The next sample reads on.
+			return // The log was read after the member's response, and is ahead. The next sample continues here.
 		}
 		u.seen.LogReadUntil = new(v1alpha1.NewMicroTime(at))
 		for i, l := range logLines {
@@ -88,7 +90,7 @@ func (u *update) readLog(log string) {
 	}
 }
 
-// messageOf is the message of a line of the sidecar. A line of Go's runtime is its own message.
+// messageOf returns the message of a log line of the sidecar. A line from the Go runtime is returned whole.
 func messageOf(line string) string {
 	if message, found := logs.LogrusFields(line)["msg"]; found {
 		return message
@@ -96,14 +98,15 @@ func messageOf(line string) string {
 	return strings.TrimSpace(line)
 }
 
-// enter records a transition that the log shows. It is also the state of a member that does not answer.
+// enter records a transition from the log. The new stage is also published as the state if the member does not respond.
 func (u *update) enter(to lifecycle.Stage, reason, message string, at time.Time) {
 	u.dropRetry(to)
 	u.reconstruct(u.history.Enter(to, reason, message, at))
 	u.logged = to
 }
 
-// dropRetry keeps the first and the last of many attempts to start. The sidecar makes one every few seconds, which would displace all history.
+// dropRetry keeps only the first and the last of many start attempts. The sidecar retries every few seconds, which would displace the whole
+// history.
 func (u *update) dropRetry(next lifecycle.Stage) {
 	n := len(u.history)
 	if n < 4 || (next != lifecycle.Full && next != lifecycle.Sanity) {
@@ -120,9 +123,9 @@ func (u *update) validating(at time.Time, match []string) {
 	if u.restores() && u.isStartedByRestore(at) {
 		u.restoration = nil // The task's restoration takes the place of the sidecar's attempt.
 	}
-	// A learner goes on copying after a restart. Anything before that begins again, and may end otherwise.
+	// A learner continues copying after a restart. Any earlier stage starts over, and may have a different result.
 	if last := u.history.Last(); last == lifecycle.New || last == lifecycle.Restoration {
-		u.fail("it was interrupted, for example by a restart of the backup sidecar", at)
+		u.fail("the restoration was interrupted, for example by a restart of the backup sidecar", at)
 	}
 	if !u.isCorrupt() {
 		u.judgeData(metav1.ConditionUnknown, reasonNotObserved, "the log of the backup sidecar has no result of its last validation", at)
@@ -146,10 +149,11 @@ func (u *update) corrupt(at time.Time, match []string) {
 	u.foundCorrupt("the backup sidecar logs: "+match[0], at)
 }
 
-// crashed: the database is mapped into memory, so a page that the file lacks ends the sidecar. It starts again, and repairs nothing.
+// crashed handles a SIGBUS. The database is mapped into memory, so a page that is missing from the file crashes the sidecar. The sidecar
+// then restarts without repairing anything.
 func (u *update) crashed(at time.Time, _ []string) {
 	if u.logged == lifecycle.Sanity || u.logged == lifecycle.Full {
-		u.foundCorrupt("the backup sidecar crashes with SIGBUS while it validates the database, and will not replace it: the file is truncated, or can't be read", at)
+		u.foundCorrupt("the backup sidecar crashes with SIGBUS while validating the database, and will not replace the data. The database file is truncated or unreadable", at)
 	}
 }
 
@@ -160,7 +164,7 @@ func (u *update) foundCorrupt(how string, at time.Time) {
 	u.judgeData(metav1.ConditionTrue, v1alpha1.ReasonDBCorruptionDetected, how, at)
 }
 
-// cause is why the data is replaced: the reason of the restoration, and a sentence.
+// cause returns the reason and the message that explain why the data is replaced.
 func (u *update) cause(at time.Time) (reason, message string) {
 	if u.isCorrupt() {
 		return v1alpha1.RestorationReasonDataCorrupt, "the data is corrupt: " + u.data.Message
@@ -195,7 +199,8 @@ func (u *update) replaced(at time.Time) {
 // hadData reports whether the member is known to have had data before this start.
 func (u *update) hadData() bool { return u.seen.ID != "" || u.isCorrupt() }
 
-// begin starts the history of a new member again. The sidecar's first start looks like one after a crash, until it finds no data.
+// begin restarts the history of a new member. The sidecar's first start looks like a start after a crash, until the sidecar finds that
+// there is no data.
 func (u *update) begin(reason, message string, at time.Time) {
 	if len(u.history) == 1 && u.history.Last().State == v1alpha1.StateInitializing {
 		at, u.history = u.history[0].TransitionTime.Time, nil
@@ -214,13 +219,13 @@ func (u *update) removed(at time.Time, _ []string) {
 	u.discard(at)
 	if !u.restores() {
 		reason, _ := u.cause(at)
-		u.restore(v1alpha1.RestorationFromLeader, reason, "the backup sidecar removes the member, and adds it again as a learner", at)
+		u.restore(v1alpha1.RestorationFromLeader, reason, "the backup sidecar removes the member and adds the member again as a learner", at)
 	}
 }
 
 func (u *update) added(at time.Time, match []string) {
 	u.enter(lifecycle.Pending, v1alpha1.ReasonWaitingToJoinAsLearner, "", at)
-	u.enter(lifecycle.Learner, v1alpha1.ReasonJoinedAsLearner, "its new ID is "+match[1], at)
+	u.enter(lifecycle.Learner, v1alpha1.ReasonJoinedAsLearner, "the member's new ID is "+match[1], at)
 	u.replaced(at)
 }
 
@@ -306,5 +311,5 @@ func (u *update) fail(message string, at time.Time) {
 	}
 }
 
-// initialized: etcd starts now. Whether it serves can't be seen in this log.
+// initialized handles the line after which etcd starts. This log does not show whether etcd then serves.
 func (u *update) initialized(time.Time, []string) { u.logged = lifecycle.Unknown }

@@ -13,10 +13,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// Sample is what was read of a member at one time. A source that is nil was not read.
+// Sample has everything that was read about a member at one time. A nil source was not read.
 type Sample struct {
 	Answer
-	// Last is the answer before. Zero: only the status has it, which can be minutes older.
+	// Last is the previous response. If it is zero, the values are taken from the status, which can be minutes older.
 	Last Answer
 
 	Etcd      *Etcd
@@ -30,44 +30,44 @@ type Sample struct {
 	Unread []string
 	// Crash has the ends of the logs of the member's containers, if the member does not respond.
 	Crash *Crash
-	// DefragmentationFailed: the leader's sidecar has counted another failure for this member.
+	// DefragmentationFailed is true if the leader's sidecar has counted a new failure for this member.
 	DefragmentationFailed bool
 
 	// Name and Created are the name and the creation time of the EtcdMember.
 	Name    string
 	Created time.Time
 
-	// The rest describes its cluster.
+	// The remaining fields describe the member's cluster.
 	Replicas       int
 	ClusterCreated time.Time
-	// HasSidecar: etcd-druid runs the member.
+	// HasSidecar is true if etcd-druid runs the member.
 	HasSidecar bool
 	// Tasks are the EtcdMemberTasks of the cluster.
 	Tasks []v1alpha1.EtcdMemberTask
-	// Others are the other members, with the cluster ID of their answers in this sample.
+	// Others are the other members, with the cluster IDs that they returned in this sample.
 	Others []Other
 }
 
 // Answer is the status that a member has returned.
 type Answer struct {
 	At time.Time
-	// Stage is Unknown if it has not answered. Only At is set then.
+	// Stage is Unknown if the member did not respond. Only At is set in that case.
 	Stage            lifecycle.Stage
 	ID, ClusterID    v1alpha1.EtcdID
 	Revision, DBSize int64
-	// Current: it leads, serves and has applied its log, so that no member has a later revision.
+	// Current is true if the member is a serving leader that has applied its log. No member then has a later revision.
 	Current bool
-	// Alarmed: it raises alarm CORRUPT.
+	// Alarmed is true if the member raises the CORRUPT alarm.
 	Alarmed bool
 }
 
-// Answers reports whether the member has answered.
+// Answers reports whether the member has responded.
 func (a Answer) Answers() bool { return a.Stage != lifecycle.Unknown }
 
 // Other is another member of the same workload.
 type Other struct {
 	Name string
-	// ClusterID and Revision are zero if it does not answer.
+	// ClusterID and Revision are zero if the member does not respond.
 	ClusterID v1alpha1.EtcdID
 	Revision  int64
 	Status    *v1alpha1.EtcdMemberStatus
@@ -81,13 +81,13 @@ type Etcd struct {
 	Defragmenting       bool
 }
 
-// Event is for a Kubernetes Event on the EtcdMember, once the status is written.
+// Event describes a Kubernetes Event to record on the EtcdMember after the status is written.
 type Event struct {
 	Warning         bool
 	Reason, Message string
 }
 
-// Reasons of Events, beside DataCorrupt.
+// These are the reasons of Events, in addition to DataCorrupt.
 const (
 	EventWritesMayBeLost       = "WritesMayBeLost"
 	EventDataRestored          = "DataRestored"
@@ -95,7 +95,7 @@ const (
 	EventDefragmentationFailed = "DefragmentationFailed"
 )
 
-// Reasons of condition DataCorrupt, beside those of transitions.
+// These are the reasons of the DataCorrupt condition, in addition to the reasons of transitions.
 const (
 	reasonDataReplaced = "DataReplaced"
 	reasonNotObserved  = "NotObserved"
@@ -109,14 +109,14 @@ type update struct {
 	restoration     *v1alpha1.Restoration
 	defragmentation *v1alpha1.Defragmentation
 	data            metav1.Condition
-	// logged is the stage that the sidecar keeps the member in, by its log.
+	// logged is the member's stage according to the sidecar's log.
 	logged lifecycle.Stage
-	// news is a message for the transition to the stage that the member has answered in.
+	// news is the message for the transition to the stage in the member's response.
 	news   string
 	events []Event
 }
 
-// Update adds to next what is concluded from the published status and a sample. next has what the member has answered.
+// Update adds to next what can be inferred from the published status and a sample. next already has the values from the member's response.
 func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 	before = before.DeepCopy()
 	u := &update{
@@ -130,7 +130,7 @@ func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 		}
 	}
 	if c := meta.FindStatusCondition(before.Conditions, v1alpha1.ConditionDataCorrupt); c != nil && before.Observation != nil {
-		if c.Reason != v1alpha1.DataCorruptReasonHashesDiffer { // That one follows from status.lastComparison each time.
+		if c.Reason != v1alpha1.DataCorruptReasonHashesDiffer { // That reason is derived from status.lastComparison each time.
 			u.data = *c
 		}
 	}
@@ -167,12 +167,12 @@ func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 	u.publishReadOnly(next, before)
 	follows := s.Answers() && s.Stage != lifecycle.Leader
 	if follows || (next.Snapshots != nil && *next.Snapshots == (v1alpha1.Snapshots{})) {
-		next.Snapshots = nil // They are the cluster's, and the leader has the current ones.
+		next.Snapshots = nil // Snapshots belong to the cluster, and only the leader has the current list.
 	}
 	return u.events
 }
 
-// doubtData makes the data unknown where nothing says how it is, or what was said is out of date.
+// doubtData sets DataCorrupt to Unknown if there is no validation result or the result is outdated.
 func (u *update) doubtData() {
 	unknown := func(message string) { u.judgeData(metav1.ConditionUnknown, reasonNotObserved, message, u.At) }
 	switch {
@@ -187,7 +187,7 @@ func (u *update) doubtData() {
 	}
 }
 
-// answered records the stage that the member has answered in.
+// answered records the stage in the member's response.
 func (u *update) answered() {
 	last, since := u.history.Last(), u.lastTime()
 	// Nothing in the history explains the start of this process.
@@ -196,7 +196,7 @@ func (u *update) answered() {
 	case u.Stage == lifecycle.Learner || last == lifecycle.Unknown:
 		u.advance()
 	case u.seen.AnsweredAt == nil && last != u.Stage && u.At.Sub(since) > unwatched:
-		// The log has told how it started, long before anybody watched its role.
+		// The log describes a start that happened long before the role was first observed.
 		u.history = u.history.Append(u.Stage, v1alpha1.ReasonMemberObserved, "", u.At)
 	case votes(last) && (restarted || u.news != ""):
 		at := u.At
@@ -212,10 +212,10 @@ func (u *update) answered() {
 	}
 }
 
-// unwatched is the time after a start from which on the role that a member has first answered in says nothing about that start.
+// unwatched is the time after a start beyond which the first observed role says nothing about that start.
 const unwatched = 3 * time.Minute
 
-// advance records the way to the stage of the answer. The stages between were not observed.
+// advance records the transitions that lead to the stage in the response. The intermediate stages were not observed.
 func (u *update) advance() {
 	from, end := u.history.Last(), u.lastTime()
 	u.reconstruct(u.history.Advance(u.Stage, u.At))
@@ -231,7 +231,7 @@ func (u *update) advance() {
 	}
 }
 
-// reconstruct takes a longer history, and marks its new transitions.
+// reconstruct adopts a longer history, and marks the new transitions as reconstructed.
 func (u *update) reconstruct(longer lifecycle.History) {
 	end := u.lastTime()
 	u.history = longer
@@ -255,7 +255,7 @@ func (u *update) remember() {
 	if u.Answers() {
 		u.seen.ID, u.seen.ClusterID, u.seen.AnsweredAt = u.ID, u.ClusterID, stamp(u.At)
 		if u.LogErr != "" {
-			// The history has gone on without the log. Its earlier lines would be out of order.
+			// The history has advanced without the log, so earlier log lines would be out of order.
 			u.seen.LogReadUntil = new(v1alpha1.NewMicroTime(u.At))
 		}
 	}
@@ -292,12 +292,13 @@ func votes(s lifecycle.Stage) bool {
 // runs reports whether etcd runs in a stage.
 func runs(s lifecycle.Stage) bool { return votes(s) || s == lifecycle.Learner }
 
-// sameStart reports whether two start times are those of one process. They are computed from the node's boot time, which moves with its clock.
+// sameStart reports whether two start times belong to the same process. A tolerance is needed, because start times are computed from the
+// node's boot time, which shifts with the clock.
 func sameStart(seen *metav1.Time, started time.Time) bool {
 	return seen != nil && started.Sub(seen.Time).Abs() <= 2*time.Second
 }
 
-// stamp is a time as the API server keeps it. Nil: it is unknown.
+// stamp converts a time to the precision of the API server. It returns nil for the zero time.
 func stamp(t time.Time) *metav1.Time {
 	if t.IsZero() {
 		return nil

@@ -202,19 +202,19 @@ func TestDefragmentation(t *testing.T) {
 		change func(*Sample)
 		want   string
 	}{
-		{"before the first sample", func(s *Sample) { s.Etcd.Defragmentations, s.Etcd.DefragmentationTime = 2, time.Minute }, "Succeeded <nil> <nil> it was not observed"},
+		{"before the first sample", func(s *Sample) { s.Etcd.Defragmentations, s.Etcd.DefragmentationTime = 2, time.Minute }, "Succeeded <nil> <nil> the defragmentation was not observed"},
 		{"between two samples", func(s *Sample) {
 			s.Etcd.Defragmentations, s.Etcd.DefragmentationTime, s.DBSize = 3, 62*time.Second, 4<<20
-		}, "Succeeded 8Mi 4Mi it took 2s"},
-		{"nothing since", func(s *Sample) { s.DBSize = 6 << 20 }, "Succeeded 8Mi 4Mi it took 2s"},
-		{"a restart resets the counter", restart, "Succeeded 8Mi 4Mi it took 2s"},
+		}, "Succeeded 8Mi 4Mi the defragmentation took 2s"},
+		{"nothing since", func(s *Sample) { s.DBSize = 6 << 20 }, "Succeeded 8Mi 4Mi the defragmentation took 2s"},
+		{"a restart resets the counter", restart, "Succeeded 8Mi 4Mi the defragmentation took 2s"},
 		{"it does not answer meanwhile", func(s *Sample) { s.Stage, s.Etcd.Defragmenting = lifecycle.Unknown, true }, "InProgress 6Mi <nil>"},
 		{"it is done before it answers", func(s *Sample) {
 			s.Etcd = &Etcd{Started: s.Etcd.Started, Defragmentations: 1, DefragmentationTime: 20 * time.Second}
 		}, "InProgress"},
-		{"it answers", func(s *Sample) { s.Stage, s.DBSize = lifecycle.Leader, 1<<20 }, "Succeeded 6Mi 1Mi it took 20s"},
+		{"it answers", func(s *Sample) { s.Stage, s.DBSize = lifecycle.Leader, 1<<20 }, "Succeeded 6Mi 1Mi the defragmentation took 20s"},
 		{"another one", func(s *Sample) { s.Etcd.Defragmenting = true }, "InProgress 1Mi"},
-		{"it is killed", restart, "Failed 1Mi <nil> it has ended"},
+		{"it is killed", restart, "Failed 1Mi <nil> the defragmentation has ended"},
 		{"the sidecar counts a failure", func(s *Sample) { s.DefragmentationFailed = true }, "Failed 1Mi <nil> the backup sidecar"},
 	} {
 		m.sample(c.change)

@@ -11,7 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// findRestoration looks for a restoration that the log has not shown, in a member that answers.
+// findRestoration checks a responding member for a restoration that the log has not shown.
 func (u *update) findRestoration() {
 	began := u.At
 	if u.Etcd != nil && u.Etcd.Started.After(u.Last.At) {
@@ -40,7 +40,7 @@ func (u *update) findRestoration() {
 		if votes(u.history.Last()) && u.Stage != lifecycle.Learner {
 			u.reconstruct(u.history.Advance(lifecycle.Learner, began))
 		}
-		u.news = "its new ID is " + string(u.ID)
+		u.news = "the member's new ID is " + string(u.ID)
 	case changed && !u.splitOff(), !changed && u.wentBack():
 		u.news = "the member serves other data than before"
 		if changed {
@@ -60,7 +60,7 @@ const (
 	copiedFromLeader  = "the member has copied the leader's data as a learner, and votes again"
 )
 
-// counted is the type of a restoration that only the sidecar's counters show. Empty: there is none.
+// counted returns the type of a restoration that only the sidecar's counters show, or an empty type if there is none.
 func (u *update) counted() v1alpha1.RestorationType {
 	s := u.Sidecar
 	if s == nil {
@@ -80,7 +80,8 @@ func (u *update) counted() v1alpha1.RestorationType {
 	}
 }
 
-// countedEarlier records a restoration from before the sidecar was first read. It can be months old, so its start is that of the sidecar.
+// countedEarlier records a restoration that happened before the sidecar was first read. The restoration can be months old, so the sidecar's
+// start is used as the start time.
 func (u *update) countedEarlier(kind v1alpha1.RestorationType) {
 	started, latest := u.Sidecar.Started, u.At
 	if u.Etcd != nil {
@@ -96,11 +97,11 @@ func (u *update) countedEarlier(kind v1alpha1.RestorationType) {
 	}
 	u.restore(kind, reason, message, started)
 	if u.Stage != lifecycle.Learner {
-		u.succeed(message+"; that was at some time after the sidecar's start at "+clock(started), lost, u.At)
+		u.succeed(message+". This happened at some time after the sidecar's start at "+clock(started), lost, u.At)
 	}
 }
 
-// knownSince reports whether the last restoration is still going on, or has succeeded after a time.
+// knownSince reports whether the last restoration is still copying from the leader, or succeeded after t.
 func (u *update) knownSince(t *metav1.Time) bool {
 	r := u.restoration
 	goesOn := u.restores() && r.Type == v1alpha1.RestorationFromLeader
@@ -108,7 +109,7 @@ func (u *update) knownSince(t *metav1.Time) bool {
 	return goesOn || succeededSince
 }
 
-// joined reports whether a member with new IDs has its data from a cluster that went on without it.
+// joined reports whether a member with new IDs got the data from a cluster that kept running in the meantime.
 func (u *update) joined() bool {
 	if u.Stage == lifecycle.Learner || u.ClusterID == u.seen.ClusterID {
 		return true
@@ -121,7 +122,7 @@ func (u *update) joined() bool {
 	})
 }
 
-// splitOff reports whether the member's former cluster goes on without it. That is a split cluster, and no restoration.
+// splitOff reports whether the member's former cluster is still running without the member. That is a split cluster and not a restoration.
 func (u *update) splitOff() bool {
 	return slices.ContainsFunc(u.Others, func(o Other) bool { return o.ClusterID == u.seen.ClusterID })
 }
@@ -137,7 +138,7 @@ func (u *update) restore(kind v1alpha1.RestorationType, reason, message string, 
 	}
 }
 
-// succeedUpTo ends a restoration whose data goes up to a revision at most.
+// succeedUpTo ends a restoration whose data ends at or before the given revision.
 func (u *update) succeedUpTo(message string, revision int64, at time.Time) {
 	what, lost := u.loss(revision)
 	u.succeed(message+what, lost, at)

@@ -8,8 +8,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// A member applies only what is committed, so a leader that is current has every revision that any member of its cluster has ever had. A lagging
-// survivor that forms a quorum with an empty member does not, although its own revision has never fallen.
+// A member applies only committed entries, so an up-to-date leader normally has every revision that any member of the cluster has ever had.
+// A lagging survivor that forms a quorum with an empty member lacks some of those revisions, even though the survivor's own revision never
+// decreased.
 
 // peak is a revision that a member has had.
 type peak struct {
@@ -27,7 +28,8 @@ func peakOf(member string, seen *v1alpha1.Observation) peak {
 	return peak{member, seen.HighestRevision, seen.HighestRevisionAt.Time}
 }
 
-// highest is the highest of the peaks that are newer than the cluster's data. The loss of an older one has been reported.
+// highest returns the highest peak that was observed after the cluster's data was last restored. The loss of any older peak has already
+// been reported.
 func (u *update) highest(peaks ...peak) (top peak) {
 	restorations, since := []*v1alpha1.Restoration{u.restoration}, time.Time{}
 	for _, o := range u.Others {
@@ -50,7 +52,7 @@ func (u *update) highest(peaks ...peak) (top peak) {
 func (u *update) reached() peak {
 	peaks := []peak{peakOf(itself, u.seen)}
 	for _, o := range u.Others {
-		// What another member still serves is not lost: the cluster is split then, or that member corrupt.
+		// A revision that another member still serves is not lost. In that case the cluster is split or that member is corrupt.
 		if seen := o.Status.Observation; seen != nil && seen.ClusterID == cmp.Or(u.seen.ClusterID, u.ClusterID) && o.Revision < seen.HighestRevision {
 			peaks = append(peaks, peakOf(o.Name, seen))
 		}
@@ -61,7 +63,8 @@ func (u *update) reached() peak {
 	return peak{itself, u.Last.Revision, u.Last.At}
 }
 
-// rememberPeak keeps the member's highest revision, which status.revision forgets as soon as it answers with other data.
+// rememberPeak records the member's highest revision, because status.revision is overwritten as soon as the member responds with other
+// data.
 func (u *update) rememberPeak() {
 	var peaks []peak
 	if !u.Answers() || u.ClusterID == u.seen.ClusterID {
@@ -74,7 +77,7 @@ func (u *update) rememberPeak() {
 	u.seen.HighestRevision, u.seen.HighestRevisionAt = top.revision, stamp(top.at)
 }
 
-// wentBack reports whether the cluster's revision is lower than one that it has had.
+// wentBack reports whether the cluster's revision is lower than a previously observed revision.
 func (u *update) wentBack() bool { return u.Current && u.Revision < u.reached().revision }
 
 // loss is what a restoration means for acknowledged writes.
@@ -86,7 +89,7 @@ const (
 	lossProven
 )
 
-// loss says what is known to be lost of data that goes up to a revision at most. 0: that is unknown.
+// loss describes the writes that are lost if the data ends at or before revision. Zero means that the revision is unknown.
 func (u *update) loss(revision int64) (string, loss) {
 	top := u.reached()
 	if revision == 0 || top.revision <= revision {

@@ -14,15 +14,15 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// Sidecar is what the metrics of etcd-druid's backup sidecar say. Its counters are those of its process.
+// Sidecar has the metrics of etcd-druid's backup sidecar. The counters reset when the sidecar restarts.
 type Sidecar struct {
 	Started time.Time
-	// FromBackup and FromLeader count its restorations. The first includes those that found no backup and removed the data. The second is counted
-	// when the member is added as a learner.
+	// FromBackup and FromLeader count restorations. FromBackup includes restorations that found no backup and removed the data. FromLeader
+	// increases when the member is added as a learner.
 	FromBackup, FromLeader int64
 	// FailedDefragmentations counts by pod. The leader's sidecar defragments all members.
 	FailedDefragmentations map[string]int64
-	// Snapshots changes with each snapshot that it takes. 0: it knows of none.
+	// Snapshots changes whenever the sidecar takes a snapshot. Zero means that the sidecar knows of no snapshot.
 	Snapshots int64
 }
 
@@ -35,7 +35,7 @@ func ParseSidecar(text string) (*Sidecar, error) {
 		series, number, _ := strings.Cut(strings.TrimSpace(line), " ")
 		name, labels, _ := strings.Cut(series, "{")
 		value, err := strconv.ParseFloat(number, 64)
-		if err != nil || !(value >= 0 && value < 1<<37) { // NaN is in no range, and JSON has no later year
+		if err != nil || !(value >= 0 && value < 1<<37) { // rejects NaN, and times too large for JSON
 			continue
 		}
 		n, succeeded := int64(value), strings.Contains(labels, `succeeded="true"`)
@@ -58,7 +58,7 @@ func ParseSidecar(text string) (*Sidecar, error) {
 		}
 	}
 	if !own || s.Started.IsZero() {
-		return nil, errors.New("they are not those of etcd-backup-restore, or lack process_start_time_seconds")
+		return nil, errors.New("the metrics do not come from etcd-backup-restore, or lack process_start_time_seconds")
 	}
 	return s, nil
 }
@@ -76,7 +76,7 @@ func (s *Sidecar) failedAt(endpoint string, n int64) {
 	s.FailedDefragmentations[pod] += n
 }
 
-// ParseSnapshots reads the sidecar's list of the latest snapshots. It has no sizes.
+// ParseSnapshots parses the sidecar's list of the latest snapshots. The list has no sizes.
 func ParseSnapshots(text []byte) (*v1alpha1.Snapshots, error) {
 	type listed struct {
 		Name    string    `json:"snapName"`

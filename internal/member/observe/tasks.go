@@ -12,7 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// A task knows what it has done to a member's data. The functions of this file take that from the task, instead of concluding it from outside.
+// A task records the changes to a member's data. The functions in this file read those records instead of inferring the changes.
 
 // recordOf returns a task's record of a member. It returns an empty record if the task has none.
 func recordOf(t *v1alpha1.EtcdMemberTask, member string) *v1alpha1.TaskMemberStatus {
@@ -80,8 +80,8 @@ func restorationBy(t *v1alpha1.EtcdMemberTask, now time.Time) *v1alpha1.Restorat
 	}
 }
 
-// RestorationByTask returns the restoration that a finished task has made of the data of a member with an agent. The agent does not run meanwhile,
-// so only the task knows of the restoration. It returns nil if there is none, or if the member has had a later restoration.
+// RestorationByTask returns the restoration by a finished task, for a member with an agent. The agent does not run during a restore, so
+// only the task knows about the restoration. The result is nil if there is no such task, or if the member has had a later restoration.
 func RestorationByTask(tasks []v1alpha1.EtcdMemberTask, m *v1alpha1.EtcdMember) *v1alpha1.Restoration {
 	t := restoreServedBy(tasks, m.Name, Answer{ID: m.Status.ID, ClusterID: m.Status.ClusterID, Revision: m.Status.Revision})
 	if t == nil || t.Status.FinishedAt == nil {
@@ -115,7 +115,7 @@ func (u *update) recordRestoreTask() bool {
 	}
 	u.restoration = made
 	if ended != nil && ended.Time.Before(u.Created) {
-		return true // This is no news. Each hibernation ends with new EtcdMembers, which find the task again.
+		return true // Do not announce an old restoration. Each hibernation ends with new EtcdMembers, which find the task again.
 	}
 	if u.seen.ClusterID != u.ClusterID && len(u.history) > 0 {
 		u.enter(lifecycle.Restoration, v1alpha1.ReasonRestoredByTask, "", made.StartTime.Time)
@@ -159,7 +159,7 @@ func (u *update) replacementAt(at time.Time) (*v1alpha1.EtcdMemberTask, *v1alpha
 	})
 }
 
-// replacementWithID returns the task by which the member has got its present ID, and its record of the member.
+// replacementWithID returns the task that gave the member the current ID, and that task's record of the member.
 func (u *update) replacementWithID() (*v1alpha1.EtcdMemberTask, *v1alpha1.TaskMemberStatus) {
 	return u.findReplacement(func(t *v1alpha1.EtcdMemberTask, m *v1alpha1.TaskMemberStatus) bool {
 		isUnderWay := m.FinishedAt == nil && t.Status.FinishedAt == nil

@@ -20,7 +20,8 @@ func Running(ctx context.Context, member *etcd.Client) action.Result {
 	case hashed.Err != nil:
 		return action.Failed(action.ReasonFailed, hashed.Err.Error())
 	}
-	r := action.Succeeded(action.ReasonVerified, "hashed the keys of the running member: compare the hash with another member's at the same revision and compactRevision")
+	r := action.Succeeded(action.ReasonVerified, "hashed the keys of the running member. Compare the hash with another member's hash at the same "+
+		"revision and compactRevision")
 	r.Hash = hashed.Hash
 	return r
 }

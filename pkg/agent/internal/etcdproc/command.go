@@ -16,9 +16,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// Command is the command line of etcd, without the flags that say how the member enters its cluster: the agent decides that.
+// Command is etcd's command line without the flags that control how the member enters the cluster. The agent sets those flags.
 type Command struct {
-	// Binary is etcd's file, and args are its flags without those that the agent sets.
+	// Binary is the path of etcd. args are etcd's flags, except for the flags that the agent sets.
 	Binary string
 	args   []string
 
@@ -30,16 +30,16 @@ type Command struct {
 	listenClients, AdvertiseClients, AdvertisePeers []string
 	// ListenPeers is the value of --listen-peer-urls. It may be empty.
 	ListenPeers string
-	// InitialCluster is the value of --initial-cluster: the peer URLs of members whose URLs don't follow from their names.
+	// InitialCluster is the value of --initial-cluster. It provides the peer URLs that cannot be derived from the members' names.
 	InitialCluster map[string][]string
-	// MemberURLs has client URLs likewise, from the agent's --member-urls.
+	// MemberURLs is the value of the agent's --member-urls. It provides the client URLs that cannot be derived.
 	MemberURLs map[string][]string
 }
 
 // Parse reads etcd's command line and environment.
 func Parse(line []string, env func(string) string) (*Command, error) {
 	if len(line) == 0 {
-		return nil, errors.New("no command line for etcd: add it after --, for example: etcdmember-agent run -- /usr/local/bin/etcd --name=$(POD_NAME) …")
+		return nil, errors.New("no command line for etcd. Add the command line after --, for example: etcdmember-agent run -- /usr/local/bin/etcd --name=$(POD_NAME) …")
 	}
 	f, rest, err := readFlags(line[1:], env)
 	if err != nil {
@@ -74,7 +74,7 @@ func (c *Command) Dirs() []string {
 	return []string{c.DataDir, c.WALDir}
 }
 
-// Endpoint is where the agent reaches its own member: the client port on this machine's own address.
+// Endpoint returns the local client URL at which the agent reaches this member.
 func (c *Command) Endpoint() (string, error) {
 	for _, listen := range c.listenClients {
 		u, err := url.Parse(listen)
@@ -94,8 +94,8 @@ func (c *Command) Endpoint() (string, error) {
 	return "", fmt.Errorf("can't derive this member's client URL from etcd's --listen-client-urls=%s: set --endpoint", strings.Join(c.listenClients, ","))
 }
 
-// PeerURLs are those of the member whose pod has that name: from etcd's --initial-cluster, else this member's own URLs with the other pod's name.
-// Nil: they can't be derived.
+// PeerURLs returns the peer URLs of the member in pod other. They come from etcd's --initial-cluster, or otherwise from this member's URLs
+// with the pod name replaced. It returns nil if the URLs cannot be derived.
 func (c *Command) PeerURLs(own, other string) []string {
 	if u := c.InitialCluster[other]; u != nil {
 		return u
@@ -103,7 +103,7 @@ func (c *Command) PeerURLs(own, other string) []string {
 	return renamed(c.AdvertisePeers, own, other)
 }
 
-// ClientURLs are derived likewise, from the agent's --member-urls or this member's client URLs.
+// ClientURLs is like PeerURLs, but uses the agent's --member-urls or this member's client URLs.
 func (c *Command) ClientURLs(own, other string) []string {
 	if u := c.MemberURLs[other]; u != nil {
 		return u
@@ -128,7 +128,7 @@ func (c *Command) ClientURLOf(peer string) (string, error) {
 	return (&url.URL{Scheme: client.Scheme, Host: net.JoinHostPort(p.Hostname(), client.Port())}).String(), nil
 }
 
-// renamed replaces the pod's name, the first label of each URL's host, by another pod's. Nil: a URL does not start with the name.
+// renamed replaces the pod name own with other in the first label of each URL's host. It returns nil if any host does not start with own.
 func renamed(urls []string, own, other string) []string {
 	var all []string
 	for _, text := range urls {
@@ -146,8 +146,8 @@ func renamed(urls []string, own, other string) []string {
 	return all
 }
 
-// tokenFor is --initial-cluster-token for a bootstrap by that permit. etcd derives all IDs from the token and the peer URLs: with the same token, a
-// later cluster of this name would have the IDs of the former one, and accept its data and members.
+// tokenFor returns the --initial-cluster-token for a bootstrap with the permit. etcd derives all IDs from the token and the peer URLs. With
+// an unchanged token, a later cluster of the same name would have the old cluster's IDs, and would accept the old data and members.
 func (c *Command) tokenFor(permit v1alpha1.UID) string {
 	token := c.token
 	if token == "" {
@@ -156,7 +156,7 @@ func (c *Command) tokenFor(permit v1alpha1.UID) string {
 	return token + "-" + string(permit)
 }
 
-// InitialID is the ID that etcd gives this member as an initial member of a cluster: it follows from the peer URLs and the token.
+// InitialID returns the ID that etcd computes for this initial member from the peer URLs and the token.
 func (c *Command) InitialID(permit v1alpha1.UID) (etcd.ID, error) {
 	urls, err := types.NewURLs(c.AdvertisePeers)
 	if err != nil {
@@ -167,9 +167,9 @@ func (c *Command) InitialID(permit v1alpha1.UID) (etcd.ID, error) {
 
 // Entry is how a member enters its cluster.
 type Entry struct {
-	// Bootstrap: state new, with all initial members. Else: existing.
+	// Bootstrap selects --initial-cluster-state=new, with all initial members. Otherwise the state is "existing".
 	Bootstrap bool
-	// Permit is the one by which the cluster is bootstrapped.
+	// Permit is the bootstrap permit.
 	Permit v1alpha1.UID
 	// Cluster has the peer URLs of all members, including this one.
 	Cluster map[string][]string

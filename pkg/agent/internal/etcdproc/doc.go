@@ -1,3 +1,3 @@
-// Package etcdproc runs etcd as a child process of the agent. Parse reads the command line that the agent was given, Command.Line completes it by how the
-// member enters its cluster, and Start starts it. Only pkg/agent uses it.
+// Package etcdproc runs etcd as a child process of the agent. Parse reads the command line that the agent was given, Command.Line adds the
+// flags for entering the cluster, and Start starts etcd. Only pkg/agent uses this package.
 package etcdproc

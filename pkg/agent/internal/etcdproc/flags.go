@@ -10,18 +10,18 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// Flags of etcd that the agent sets itself, and those that it does not support.
+// These are the flags of etcd that the agent sets or does not support.
 var (
 	decidedFlags  = []string{"initial-cluster", "initial-cluster-state", "initial-cluster-token"}
 	excludedFlags = map[string]string{
-		"config-file":       "etcd then ignores its flags: use flags or environment variables instead",
-		"force-new-cluster": "it starts a second cluster of one member, which the agent never does",
+		"config-file":       "etcd would ignore all flags. Use flags or environment variables instead of the file",
+		"force-new-cluster": "this flag starts a second cluster of one member, which the agent never does",
 		"discovery":         "the agent finds the other members itself",
 		"discovery-srv":     "the agent finds the other members itself",
 	}
 )
 
-// flags are etcd's settings, from its command line and its environment. Errors are collected.
+// flags reads etcd's settings from the command line and the environment, and collects errors.
 type flags struct {
 	args     []string
 	env      func(string) string
@@ -67,7 +67,7 @@ func (f *flags) required(name string) string {
 	return value
 }
 
-// urls are those of a required flag.
+// urls returns the URLs in a required flag.
 func (f *flags) urls(name string) []string {
 	value := f.required(name)
 	if value == "" {
@@ -102,8 +102,8 @@ func ParseMemberURLs(text string) (map[string][]string, error) {
 	return all, nil
 }
 
-// environment is the agent's own without the variables of flags that the agent sets: etcd refuses a variable besides a flag. It also
-// lacks passwords: etcd logs variables that begin with ETCD_ and that it does not know, with their values.
+// environment returns the environment for etcd. Variables for the flags that the agent sets are removed, because etcd refuses a setting
+// that is given both ways. Passwords are removed, because etcd logs the values of unknown variables that begin with ETCD_.
 func environment(all []string) []string {
 	return slices.DeleteFunc(slices.Clone(all), func(variable string) bool {
 		name, _, _ := strings.Cut(variable, "=")

@@ -18,13 +18,13 @@ type Process struct {
 	state *os.ProcessState
 }
 
-// Start starts etcd, which enters its cluster as e says. Its output goes to the agent's.
+// Start starts etcd with the given entry settings. etcd writes to the agent's stdout and stderr.
 func (c *Command) Start(e Entry) (*Process, error) {
 	return start(c.Line(e), environment(os.Environ()), os.Stdout, os.Stderr)
 }
 
-// start starts a command line in an environment. The process is killed if the agent dies: else etcd would go on while the next agent
-// starts a second one on the same data.
+// start runs a command line in the given environment. The process is killed if the agent dies. Otherwise etcd would keep running while the
+// next agent starts a second etcd on the same data.
 func start(line, env []string, stdout, stderr io.Writer) (*Process, error) {
 	p := &Process{Done: make(chan struct{})}
 	p.command = exec.Command(line[0], line[1:]...)
@@ -58,7 +58,8 @@ func (p *Process) Signal(s os.Signal) error {
 	return nil
 }
 
-// ExitCode is what a shell shows: 128 plus the signal if one has ended the process. Call it after Done is closed.
+// ExitCode returns the exit code as a shell would, which is 128 plus the signal number if a signal ended the process. Call it after Done is
+// closed.
 func (p *Process) ExitCode() int {
 	if status, ok := p.state.Sys().(syscall.WaitStatus); ok && status.Signaled() {
 		return 128 + int(status.Signal())
