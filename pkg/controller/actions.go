@@ -120,7 +120,7 @@ func notFromOutside(key model.Key, m *v1alpha1.EtcdMember) string {
 	case v1alpha1.MemberActionVerify, v1alpha1.MemberActionStepDown:
 		return ""
 	case v1alpha1.MemberActionHold:
-		return "the member has no agent, and the kubelet restarts an etcd that is stopped from outside. To stop all members: " + stopCommand(key) +
+		return "the member has no agent, so the kubelet would restart etcd if the controller stopped the process. To stop all members: " + stopCommand(key) +
 			". To give this member new data: " + advice.Plugin("replace", m.Name).In(key.Namespace).String()
 	default:
 		return fmt.Sprintf("this version of the controller does not support %s", m.Spec.Action.Type)
@@ -144,10 +144,10 @@ func (r *ActionReconciler) carryOut(ctx context.Context, key model.Key, m *v1alp
 	own := c.Member(m.Name)
 	switch {
 	case own == nil || !own.Live.Known():
-		return action.Failed(action.ReasonNotRunning, key.Resource()+" requests no pod for the member, and only an agent can read the data of a stopped one"), nil
+		return action.Failed(action.ReasonNotRunning, key.Resource()+" requests no pod for the member, and only an agent can read the data of a stopped member"), nil
 	case own.Live.Value.Err != "":
-		return action.Failed(action.ReasonNotAnswering, "the member has no agent, and the controller can't ask it: "+own.Live.Value.Err+
-			". See why: "+advice.Plugin("doctor").For(key).String()), nil
+		return action.Failed(action.ReasonNotAnswering, "the member has no agent, and the controller cannot query the member: "+own.Live.Value.Err+
+			". To find the cause, run: "+advice.Plugin("doctor").For(key).String()), nil
 	}
 	member, err := r.querier.Client(ctx, c, own)
 	if err != nil {

@@ -193,7 +193,8 @@ func (r *BootstrapReconciler) bootstrap(ctx context.Context, cached *core.Cluste
 		}
 		return err
 	}
-	r.events.Eventf(spec.Set, nil, corev1.EventTypeNormal, reasonBootstrapPermitted, "Bootstrap", "Permitted %s to bootstrap a cluster, once; ConfigMap %s records it", strings.Join(c.Members, ", "), p.Record.GetName())
+	r.events.Eventf(spec.Set, nil, corev1.EventTypeNormal, reasonBootstrapPermitted, "Bootstrap", "Permitted %s to bootstrap a cluster once. "+
+		"The permit is recorded in ConfigMap %s", strings.Join(c.Members, ", "), p.Record.GetName())
 	return nil
 }
 

@@ -32,12 +32,12 @@ func NewCommand() *cobra.Command {
 	o := &commandOptions{}
 	command := &cobra.Command{
 		Use:   "etcdmember-controller",
-		Short: "Keeps EtcdMembers, observes members that have no agent, and carries out EtcdMemberTasks",
-		Long: `Keeps one EtcdMember for each replica of etcd-druid's Etcds and of StatefulSets with the label
-etcdmember.github.io/cluster: "true", writes the cluster's health to each, publishes the status of members that have no
-agent, and carries out EtcdMemberTasks. See docs/look-up/controller.md.
+		Short: "Maintain EtcdMembers, observe members that have no agent, and run EtcdMemberTasks",
+		Long: `Maintain one EtcdMember for each replica of etcd-druid's Etcds, and of StatefulSets with the label
+etcdmember.github.io/cluster: "true". The controller writes the cluster's health to each EtcdMember, publishes the status
+of members that have no agent, and runs EtcdMemberTasks. See docs/look-up/controller.md.
 
-For high availability run several with --leader-elect: one is active.`,
+For high availability, run several replicas with --leader-elect. Only one replica is active at a time.`,
 		Args:          cobra.NoArgs,
 		SilenceErrors: true,
 		SilenceUsage:  true,
@@ -66,20 +66,23 @@ For high availability run several with --leader-elect: one is active.`,
 	}
 	command.CompletionOptions.DisableDefaultCmd = true
 	f := command.Flags()
-	f.BoolVar(&o.manager.LeaderElection, "leader-elect", false, "be active only while holding Lease "+LeaderElectionID+", so that several controllers can run")
-	f.StringVar(&o.manager.LeaderElectionNamespace, "leader-elect-namespace", "", "namespace of that Lease; default: the pod's own")
-	f.StringVar(&o.manager.MetricsAddress, "metrics-bind-address", ":8080", "where to serve /metrics over HTTP; 0: nowhere")
-	f.StringVar(&o.manager.ProbeAddress, "health-probe-bind-address", ":8081", "where to serve /healthz and /readyz; 0: nowhere")
-	f.StringSliceVar(&o.manager.Namespaces, "namespaces", nil, "namespaces to watch, separated by commas; default: all")
-	f.DurationVar(&o.reconciler.SamplingInterval, "sampling-interval", DefaultSamplingInterval, "time between two queries of members that have no agent, 1s to 5m")
-	f.StringVar(&o.reconciler.AgentPullSecret, "agent-pull-secret", "", "Secret in a cluster's namespace with which short-lived pods pull --agent-image")
-	f.StringVar(&o.reconciler.AgentImage, "agent-image", "", "image of etcdmember-agent, for pods that restore a cluster; default: the one that the cluster's pods have")
+	f.BoolVar(&o.manager.LeaderElection, "leader-elect", false, "Enable leader election, so that several replicas can run. Only the replica that holds Lease "+LeaderElectionID+" is active.")
+	f.StringVar(&o.manager.LeaderElectionNamespace, "leader-elect-namespace", "", "The namespace of the Lease for leader election. Defaults to the pod's namespace.")
+	f.StringVar(&o.manager.MetricsAddress, "metrics-bind-address", ":8080", "The address on which to serve /metrics over HTTP. Use 0 to disable the endpoint.")
+	f.StringVar(&o.manager.ProbeAddress, "health-probe-bind-address", ":8081", "The address on which to serve /healthz and /readyz. Use 0 to disable the endpoints.")
+	f.StringSliceVar(&o.manager.Namespaces, "namespaces", nil, "A comma-separated list of namespaces to watch. Defaults to all namespaces.")
+	f.DurationVar(&o.reconciler.SamplingInterval, "sampling-interval", DefaultSamplingInterval, "How often to query members that have no agent. "+
+		"Must be between 1s and 5m.")
+	f.StringVar(&o.reconciler.AgentPullSecret, "agent-pull-secret", "", "The Secret that short-lived pods use to pull --agent-image. "+
+		"The Secret must be in the etcd cluster's namespace.")
+	f.StringVar(&o.reconciler.AgentImage, "agent-image", "", "The image of etcdmember-agent for the short-lived pods of tasks. "+
+		"Defaults to the agent image in the etcd cluster's pods.")
 	f.IntVar(&o.reconciler.MaxDisruptedClusters, "max-disrupted-clusters", DefaultMaxDisruptedClusters,
-		"how many clusters tasks may disrupt at once; further ones wait in a queue, except for restore and replace; -1: any number")
-	f.StringVar(&o.kubeconfig, "kubeconfig", "", "file with access to the API server, outside of a pod; default: the pod's ServiceAccount")
-	f.Float32Var(&o.qps, "kube-api-qps", 50, "sustained requests per second to the API server")
-	f.IntVar(&o.burst, "kube-api-burst", 100, "burst of requests to the API server")
-	f.BoolVar(&o.onlyCheck, "check-uninstall", false, "only check that no task needs the controller, as the Helm chart does before it is uninstalled")
+		"The maximum number of clusters that tasks may disrupt at once. Further tasks wait in a queue, except for restore and replace. Use -1 for no limit.")
+	f.StringVar(&o.kubeconfig, "kubeconfig", "", "The path of a kubeconfig file, for running outside a pod. By default, the pod's ServiceAccount is used.")
+	f.Float32Var(&o.qps, "kube-api-qps", 50, "The maximum sustained number of requests per second to the API server.")
+	f.IntVar(&o.burst, "kube-api-burst", 100, "The maximum burst of requests to the API server.")
+	f.BoolVar(&o.onlyCheck, "check-uninstall", false, "Check that no task needs the controller, and exit. The Helm chart runs this check before uninstalling.")
 	logging := flag.NewFlagSet("klog", flag.ContinueOnError)
 	klog.InitFlags(logging)
 	f.AddGoFlag(logging.Lookup("v"))
@@ -106,17 +109,17 @@ func start(ctx context.Context, mgr manager.Manager) error {
 // config validates the flags, and returns the client configuration for the API server.
 func (o *commandOptions) config() (*rest.Config, error) {
 	if s := o.reconciler.SamplingInterval; s < time.Second || s > 5*time.Minute {
-		return nil, fmt.Errorf("--sampling-interval=%s: want 1s to 5m", s)
+		return nil, fmt.Errorf("--sampling-interval=%s: must be between 1s and 5m", s)
 	}
 	if o.reconciler.MaxDisruptedClusters == 0 {
-		return nil, errors.New("--max-disrupted-clusters=0: want at least 1, or -1 for no limit")
+		return nil, errors.New("--max-disrupted-clusters=0: must be at least 1, or -1 for no limit")
 	}
 	if o.qps <= 0 || o.burst <= 0 {
-		return nil, fmt.Errorf("--kube-api-qps=%v --kube-api-burst=%d: want more than 0", o.qps, o.burst)
+		return nil, fmt.Errorf("--kube-api-qps=%v --kube-api-burst=%d: both must be greater than 0", o.qps, o.burst)
 	}
 	cfg, err := restConfig(o.kubeconfig)
 	if err != nil {
-		return nil, fmt.Errorf("access to the API server: %w", err)
+		return nil, fmt.Errorf("cannot configure access to the API server: %w", err)
 	}
 	cfg.UserAgent = "etcdmember-controller/" + version.Version
 	cfg.QPS, cfg.Burst = o.qps, o.burst

@@ -107,7 +107,7 @@ func (r *defragScheduler) begin(ctx context.Context, key model.Key, workload cli
 	}
 	c, err := modelOf(r.now(), key, objects...)
 	if err == nil && len(members) == 0 && c.Wanted.Or(0) > 0 {
-		err = fmt.Errorf("it has no EtcdMembers; create them with '%s'", advice.Plugin("adopt").For(key))
+		err = fmt.Errorf("the cluster has no EtcdMembers. Create them with '%s'", advice.Plugin("adopt").For(key))
 	}
 	if err != nil || len(members) == 0 {
 		return err

@@ -86,7 +86,7 @@ func filled(ctx context.Context, c cache.Cache) error {
 	ctx, cancel := context.WithTimeout(ctx, 500*time.Millisecond)
 	defer cancel()
 	if !c.WaitForCacheSync(ctx) {
-		return errors.New("the caches are not filled yet; if this persists, see the controller's log for the kind that can't be listed")
+		return errors.New("the caches have not synced yet. If this persists, check the controller's log for a kind that cannot be listed")
 	}
 	return nil
 }

@@ -22,13 +22,13 @@ import (
 
 // The exported metrics. A test compares them with docs/inspect/metrics.md.
 var (
-	metricActive = gauge("controller_active", "1 on the replica that is active and exports the other metrics, 0 on those that wait.")
+	metricActive = gauge("controller_active", "1 on the active replica, which exports the other metrics, and 0 on standby replicas.")
 
-	metricVerdict = gauge("cluster_verdict", "1 for the cluster's verdict, 0 for the other ones.")
+	metricVerdict = gauge("cluster_verdict", "1 for the cluster's current verdict, and 0 for the other verdicts.")
 	metricDesired = gauge("cluster_desired_members", "Members that the cluster's workload requests.")
 	metricHealthy = gauge("cluster_healthy_voters", "Members that vote and serve.")
 	metricQuorum  = gauge("cluster_quorum", "Healthy voters that the cluster needs to serve.")
-	metricFinding = gauge("finding", "1 while the controller finds this in the cluster. The label member is empty if it concerns the whole cluster.")
+	metricFinding = gauge("finding", "1 while the controller reports this finding. The label member is empty if the finding concerns the whole cluster.")
 
 	metricHealth = gauge("member_health", "1 for the member's health.")
 	metricRole   = gauge("member_role", "1 for the member's role, if it is known.")
@@ -36,7 +36,7 @@ var (
 	metricUsed   = gauge("member_database_in_use_bytes", "Part of the database file that is in use. A defragmentation frees the rest.")
 	metricQuota  = gauge("member_database_quota_bytes", "Size of the database file at which etcd refuses writes.")
 
-	metricPhase    = gauge("task_phase", "1 for the phase of an EtcdMemberTask: of all unfinished ones, and of the last finished one of each cluster.")
+	metricPhase    = gauge("task_phase", "1 for the phase of an EtcdMemberTask. Exported for all unfinished tasks, and for the last finished task of each cluster.")
 	metricStalled  = gauge("task_stalled", "1 if an unfinished task has made no progress within its deadline, else 0.")
 	metricLastStep = gauge("task_last_step_timestamp_seconds", "When the last step of an unfinished task was recorded or done, as Unix time.")
 )

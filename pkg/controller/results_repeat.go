@@ -51,7 +51,7 @@ func (r *resultsReconciler) repeatComparison(
 	equal, err := r.proveEqual(ctx, key, members)
 	r.repeatedAt.Store(key, time.Now())
 	if err != nil {
-		log.FromContext(ctx).Info("The members are not known to have the same data again", "namespace", key.Namespace, "cluster", key.Argument(), "reason", err.Error())
+		log.FromContext(ctx).Info("Could not confirm that the members have the same data again", "namespace", key.Namespace, "cluster", key.Argument(), "reason", err.Error())
 		return reconcile.Result{RequeueAfter: shortestPause}, nil
 	}
 	return reconcile.Result{}, r.publish(ctx, members, tasks, equal)

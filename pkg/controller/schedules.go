@@ -57,7 +57,7 @@ func (r *scheduleReconciler) Reconcile(ctx context.Context, key model.Key) (reco
 		return model.Access{}, nil
 	})
 	if changed {
-		log.FromContext(ctx).Info("Gave the CronJob for snapshots the Etcd's new Secrets", "namespace", key.Namespace, "cronJob", snapshotjob.CronJobName(key))
+		log.FromContext(ctx).Info("Updated the snapshot CronJob to use the Etcd's new Secrets", "namespace", key.Namespace, "cronJob", snapshotjob.CronJobName(key))
 	}
 	return reconcile.Result{}, err
 }

@@ -66,7 +66,7 @@ func (r *TaskReconciler) SetupWithManager(mgr manager.Manager) error {
 	if identity == "" {
 		host, err := os.Hostname()
 		if err != nil {
-			return fmt.Errorf("reading the host name, by which the controller holds the locks of clusters: %w", err)
+			return fmt.Errorf("reading the host name, which identifies the controller in task locks: %w", err)
 		}
 		identity = podIdentity(host, os.Getenv(envPodUID), namespaceFile)
 	}

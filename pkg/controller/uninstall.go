@@ -33,7 +33,7 @@ func checkUninstall(ctx context.Context, cfg *rest.Config, namespaces []string) 
 			continue
 		}
 		if err != nil {
-			return fmt.Errorf("can't list the EtcdMemberTasks; if all have ended, uninstall with --no-hooks: %w", err)
+			return fmt.Errorf("cannot list the EtcdMemberTasks: %w. If all tasks have ended, uninstall with --no-hooks", err)
 		}
 		for _, t := range tasks.Items {
 			phase, _, _ := unstructured.NestedString(t.Object, "status", "phase")
@@ -43,7 +43,7 @@ func checkUninstall(ctx context.Context, cfg *rest.Config, namespaces []string) 
 		}
 	}
 	if len(aborts) > 0 {
-		return fmt.Errorf("tasks need the controller, so nothing was deleted; uninstall again after they have ended, or abort them:\n  %s", strings.Join(aborts, "\n  "))
+		return fmt.Errorf("tasks need the controller, so nothing was deleted. Uninstall again after the tasks have ended, or abort them:\n  %s", strings.Join(aborts, "\n  "))
 	}
 	return nil
 }

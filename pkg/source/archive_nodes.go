@@ -35,9 +35,9 @@ func (c *Server) findNodes(ctx context.Context, s *Set, volumes []volumeObject, 
 		if !local || a.Snapshot || slices.ContainsFunc(nodes, func(n nodeObject) bool { return n.Metadata.Labels.Value[at.label] == at.values[0] }) {
 			continue
 		}
-		a.State, a.Message = model.ArchiveUnknown, fmt.Sprintf("it is on a disk of node %s, which no longer exists", at.values[0])
+		a.State, a.Message = model.ArchiveUnknown, fmt.Sprintf("the volume is on a disk of node %s, which no longer exists", at.values[0])
 		if unread {
-			a.Message = fmt.Sprintf("it is on a disk of node %s, and Nodes can't be listed", at.values[0])
+			a.Message = fmt.Sprintf("the volume is on a disk of node %s, and Nodes cannot be listed", at.values[0])
 		}
 	}
 	return nil

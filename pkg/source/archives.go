@@ -134,7 +134,7 @@ func (c *Server) Archives(ctx context.Context, namespace string, clusters []mode
 	}
 	if volumesErr != nil {
 		found.hidden = true
-		s.problem("PersistentVolumes", fmt.Errorf("can't be listed, so only those are known that a task of the last week has kept: %w", volumesErr))
+		s.problem("PersistentVolumes", fmt.Errorf("cannot be listed, so the only known volumes are those that tasks have retained in the last week: %w", volumesErr))
 	}
 	if snapshotsErr != nil && !apierrors.IsNotFound(snapshotsErr) {
 		s.problem("VolumeSnapshots", fmt.Errorf("can't be listed: %w", snapshotsErr))
@@ -189,7 +189,7 @@ func (s *archiveSet) volume(v *volumeObject) (model.Archive, bool) {
 	case phase == "Bound" && !recorded:
 		return a, false
 	case phase == "Bound":
-		a.State, a.Message = model.ArchiveInUse, "claim "+a.Claim+" uses it"
+		a.State, a.Message = model.ArchiveInUse, "PVC "+a.Claim+" uses the volume"
 	case phase == "Failed":
 		a.State = model.ArchiveFailed
 	case v.Metadata.DeletionTimestamp.OK, v.Spec.Value.ReclaimPolicy.Value != "Retain":

@@ -44,7 +44,7 @@ func (f *fileSink) limitedLogs() ([]etcdfiles.Log, []model.Problem) {
 	if len(f.bareLogs) <= mostBareLogs {
 		return f.bareLogs, nil
 	}
-	why := fmt.Errorf("skipped, with any logs after it: without objects only %d logs are judged", mostBareLogs)
+	why := fmt.Errorf("skipped, together with any later logs. Without Kubernetes objects, only %d logs are evaluated", mostBareLogs)
 	return f.bareLogs[:mostBareLogs], []model.Problem{{Subject: f.bareLogs[mostBareLogs].File, Err: why}}
 }
 
@@ -58,7 +58,7 @@ func AddLogFiles(ctx context.Context, c *model.Cluster, names []string, stdin io
 	}
 	s := f.set
 	if len(f.bareLogs) == 0 || !f.etcdctl.Empty() || len(s.pods)+len(s.statefulSets)+len(s.reports) > 0 {
-		s.problem(strings.Join(names, ", "), errors.New("beside --endpoints only etcd's logs are used; name other files without it"))
+		s.problem(strings.Join(names, ", "), errors.New("with --endpoints, only etcd's logs are used. To evaluate other files, run the command without --endpoints"))
 	}
 	all, skipped := f.limitedLogs()
 	c.Problems = slices.Concat(c.Problems, s.Problems, skipped)
@@ -81,7 +81,7 @@ func (f *fileSink) addBare() bool {
 		f.logs = slices.DeleteFunc(f.logs, func(l savedLog) bool {
 			unused := l.Etcdctl && filepath.Ext(l.File) != ".log"
 			if unused && l.Near {
-				s.problem(l.File, errors.New("skipped: the output of etcdctl is judged only without objects; name it alone"))
+				s.problem(l.File, errors.New("skipped, because the output of etcdctl cannot be evaluated together with Kubernetes objects. Pass this file alone"))
 			}
 			return unused
 		})

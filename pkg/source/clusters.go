@@ -156,7 +156,7 @@ func (b *builder) etcdMembers() {
 	for i := range b.members {
 		o := &b.members[i]
 		if !o.Metadata.Name.OK {
-			b.problem("an EtcdMember", fmt.Errorf("it has no name"))
+			b.problem("an EtcdMember", fmt.Errorf("the object has no name"))
 			continue
 		}
 		c := b.cluster(b.resolve(clusterKey(o)))
@@ -224,7 +224,7 @@ func (b *builder) workload(c *cluster) {
 		quota, c.Labels = c.set.quota(), c.set.Metadata.Labels.Value
 		c.intent(c.set.Metadata.Annotations.Value)
 	case b.workloadsRead && c.Key.Kind != "":
-		c.problem(fmt.Sprintf("%s %s", c.Key.Kind, key), fmt.Errorf("it does not exist, so the desired number of members is unknown"))
+		c.problem(fmt.Sprintf("%s %s", c.Key.Kind, key), fmt.Errorf("the object does not exist, so the desired number of members is unknown"))
 	}
 	c.Access.PublishesUnready = slices.Contains(b.publishing, c.Key.Namespace+"/"+c.Access.Service)
 	c.quota(quota)

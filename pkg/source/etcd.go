@@ -10,7 +10,7 @@ import (
 // etcd adds the facts that etcd-druid's objects provide about a cluster and its members.
 func (b *builder) etcd(o *etcdObject) {
 	if !o.Metadata.Name.OK {
-		b.problem("an Etcd", fmt.Errorf("it has no name"))
+		b.problem("an Etcd", fmt.Errorf("the object has no name"))
 		return
 	}
 	key := model.Key{Namespace: o.Metadata.Namespace.Value, Kind: model.KindEtcd, Name: o.Metadata.Name.Value}

@@ -41,7 +41,8 @@ func (f *fileSink) Log(l dump.Log) error {
 		f.etcdctl.Read(l.File, string(l.Text))
 	}
 	if l.Cut && l.Named {
-		f.Problem(l.File, fmt.Errorf("only its alarms and its end are judged (%d lines, %d KiB); for an earlier incident, cut the log there",
+		f.Problem(l.File, fmt.Errorf("only the alarms and the end of this log are evaluated (%d lines, %d KiB). "+
+			"To examine an earlier incident, remove the lines after the incident from a copy of the log",
 			logs.MaxLines, logs.MaxBytes>>10), false)
 	}
 	f.otherLogs--
@@ -292,7 +293,7 @@ func (f *fileSink) addLogs() {
 		best[of] = unknown
 		f.set.putLog(of, model.Log{Entries: l.entries})
 		if m.guessed && len(x.members) > 1 {
-			f.set.problem(l.File, fmt.Errorf("it is taken for the log of %s, the only pod that fails; if it is not, name it after its pod", of.Pod))
+			f.set.problem(l.File, fmt.Errorf("assumed to be the log of %s, the only pod that fails. If the log belongs to another pod, name the file after that pod", of.Pod))
 		}
 	}
 	if len(homeless) > 0 {
@@ -300,6 +301,6 @@ func (f *fileSink) addLogs() {
 		if len(homeless) > 1 {
 			subject += " and " + plural.Of(len(homeless)-1, "other log")
 		}
-		f.set.problem(subject, errors.New("skipped: the name does not tell which pod in the files it is of; use POD.log, or NAMESPACE/POD/CONTAINER.log"))
+		f.set.problem(subject, errors.New("skipped, because the file name does not identify a pod in the other files. Use the name POD.log or NAMESPACE/POD/CONTAINER.log"))
 	}
 }

@@ -109,7 +109,7 @@ func snapshotLease(o *leaseObject) model.Snapshot {
 	case identity.Bad == "" && identity.Value == "":
 		s.Time = time.Time{} // there is no snapshot yet
 	case err != nil || n < 0:
-		return model.Snapshot{Unreadable: fmt.Sprintf("its holderIdentity is %.80q, which is not a revision", identity.Value+identity.Bad)}
+		return model.Snapshot{Unreadable: fmt.Sprintf("the Lease's holderIdentity is %.80q, which is not a revision", identity.Value+identity.Bad)}
 	default:
 		s.Revision = n
 	}

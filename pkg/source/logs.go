@@ -102,11 +102,11 @@ func (r *causeReading) log(ctx context.Context, of LogOf) {
 	case apierrors.IsForbidden(err):
 		r.set.addUnreadLog(of, "you may not get pods/log in namespace "+of.Namespace)
 	case err != nil && ctx.Err() != nil:
-		r.set.addUnreadLog(of, "its kubelet did not send it within "+logsWithin.String())
+		r.set.addUnreadLog(of, "the kubelet did not send the log within "+logsWithin.String())
 	case err != nil:
 		r.set.addUnreadLog(of, errors.Unwrap(err).Error())
 	case bytes.HasPrefix(text, []byte("unable to retrieve container logs")): // The kubelet reports this error with status 200.
-		r.set.addUnreadLog(of, "its kubelet no longer has it")
+		r.set.addUnreadLog(of, "the kubelet no longer has the log")
 	default:
 		r.set.addLog(of, text)
 	}

@@ -221,7 +221,7 @@ func (t typeMeta) mistyped() error {
 	for _, kind := range readKinds {
 		for _, meant := range []string{kind, kind + "List", "List"} {
 			if t.Kind != meant && strings.EqualFold(t.Kind, meant) {
-				return fmt.Errorf("skipped: its kind is %q: write %s", t.Kind, meant)
+				return fmt.Errorf("skipped, because the kind is %q. Change the kind to %s", t.Kind, meant)
 			}
 		}
 	}

@@ -81,14 +81,15 @@ func onceEach[T any](s *Set, kind string, objects []T, meta func(*T) (*objectMet
 		return kept
 	}
 	if copies.n > 0 && !s.bundle {
-		s.problem(copies.subject(kind), fmt.Errorf("%s; the newest is used", copies.either("it is in the files more than once", "each is in the files more than once")))
+		s.problem(copies.subject(kind), fmt.Errorf("%s. The newest copy is used", copies.either("the object is in the files more than once", "each object is in the files more than once")))
 	}
 	if alike.n > 0 && !s.bundle {
-		s.problem(alike.subject(kind), fmt.Errorf("%s, without metadata.resourceVersion to tell the newest; the first is used", alike.either("it is in the files more than once", "each is in the files more than once")))
+		s.problem(alike.subject(kind), fmt.Errorf("%s. The first copy is used, because no metadata.resourceVersion shows which copy is the newest", alike.either("the object is in the files more than once", "each object is in the files more than once")))
 	}
 	if different.n > 0 {
-		s.problem(different.subject(kind), fmt.Errorf("%s; the one created last is used. Either it was recreated between two dumps, or the dumps are of different clusters: then read them one by one",
-			different.either("there are different objects of this name", "of each of these names there are different objects")))
+		s.problem(different.subject(kind), fmt.Errorf("%s. The object that was created last is used. Either the object was recreated between two dumps, or "+
+			"the dumps come from different clusters. Read dumps of different clusters separately",
+			different.either("there are different objects of this name", "each of these names is used by different objects")))
 	}
 	return kept
 }

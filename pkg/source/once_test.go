@@ -33,8 +33,8 @@ func TestTwoDumps(t *testing.T) {
 		return member(version, metadata) + set(version, metadata) + pod(version, metadata) + claim(version, metadata) + etcd(version, metadata) + lease(version, metadata)
 	}
 	tests := map[string]struct{ older, newer, told string }{
-		"of one cluster":  {dump("1", "uid: u, resourceVersion: '99'"), dump("2", "uid: u, resourceVersion: '100'"), "it is in the files more than once; the newest is used"},
-		"of two clusters": {dump("1", "uid: u, resourceVersion: '100', creationTimestamp: '2026-11-01T00:00:00Z'"), dump("2", "uid: v, resourceVersion: '99', creationTimestamp: '2026-11-02T00:00:00Z'"), "the dumps are of different clusters"},
+		"of one cluster":  {dump("1", "uid: u, resourceVersion: '99'"), dump("2", "uid: u, resourceVersion: '100'"), "the object is in the files more than once. The newest copy is used"},
+		"of two clusters": {dump("1", "uid: u, resourceVersion: '100', creationTimestamp: '2026-11-01T00:00:00Z'"), dump("2", "uid: v, resourceVersion: '99', creationTimestamp: '2026-11-02T00:00:00Z'"), "the dumps come from different clusters"},
 	}
 	for name, tc := range tests {
 		for order, files := range map[string]string{"older first": tc.older + tc.newer, "newer first": tc.newer + tc.older} {
@@ -85,7 +85,7 @@ func TestNothingSaysWhichIsNewer(t *testing.T) {
 	const set = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: main, namespace: ns}\nspec: {replicas: 1}\n---\n"
 	s := read(t, set+strings.Replace(set, "1}", "3}", 1)+set)
 	s.Clusters()
-	if len(s.Problems) != 2 || !strings.Contains(s.Problems[1].Err.Error(), "without metadata.resourceVersion to tell the newest") || s.statefulSets[0].Spec.Value.Replicas.Value != 1 {
+	if len(s.Problems) != 2 || !strings.Contains(s.Problems[1].Err.Error(), "no metadata.resourceVersion shows which copy is the newest") || s.statefulSets[0].Spec.Value.Replicas.Value != 1 {
 		t.Errorf("got %v", s.Problems)
 	}
 }

@@ -202,7 +202,7 @@ func (r *podReading) fail(what, namespace string, err error) {
 // addProblems reports the lists that failed. Failures in many namespaces are combined into one problem.
 func (r *podReading) addProblems() {
 	for _, kind := range []struct{ what, unknown string }{
-		{"Pods", "the state of members that publish none is"}, {"PersistentVolumeClaims", "the volumes of members are"},
+		{"Pods", "the state of members without a published status is"}, {"PersistentVolumeClaims", "the volumes of members are"},
 	} {
 		failed := r.failed[kind.what]
 		namespaces := slices.Sorted(maps.Keys(failed))

@@ -46,7 +46,8 @@ func NewServer(cfg *rest.Config) (*Server, error) {
 type MissingCRDError struct{ Err error }
 
 func (e *MissingCRDError) Error() string {
-	return fmt.Sprintf("the server has no resource %s.%s and no etcds of etcd-druid: name a StatefulSet of etcd (sts/NAME, with --live), or install the resource with '%s', then '%s'",
+	return fmt.Sprintf("the server has no resource %s.%s and no etcds of etcd-druid. Name a StatefulSet that runs etcd (sts/NAME, with --live), or "+
+		"install the resource with '%s', then '%s'",
 		v1alpha1.EtcdMemberResource.Resource, v1alpha1.GroupName, advice.Plugin("crd install"), advice.Plugin("adopt CLUSTER"))
 }
 

@@ -107,7 +107,7 @@ func (s *Set) Outside(namespace string) (model.Cluster, bool) {
 			c.Outside.Sign = "pod " + name + " uses an external etcd"
 			if l.Value.proxy() {
 				urls, prefix = runs.FlagAnywhere("endpoints"), ""
-				c.Outside.Sign = "pod " + name + " is a proxy and no member: it forwards to an etcd elsewhere"
+				c.Outside.Sign = "pod " + name + " is not a member, but a proxy that forwards to an etcd elsewhere"
 			}
 			if urls == "" {
 				continue

@@ -27,14 +27,14 @@ const protobufPrefix = "k8s\x00"
 
 func unmarshalProtobuf(raw []byte, into unmarshaler) error {
 	if len(raw) < len(protobufPrefix) || string(raw[:len(protobufPrefix)]) != protobufPrefix {
-		return errors.New("the server's answer is not in protobuf, which it was asked for")
+		return errors.New("the server's response is not in the requested protobuf format")
 	}
 	var u runtime.Unknown
 	if err := u.Unmarshal(raw[len(protobufPrefix):]); err != nil {
-		return fmt.Errorf("the server's answer can't be read: %w", err)
+		return fmt.Errorf("cannot read the server's response: %w", err)
 	}
 	if err := into.Unmarshal(u.Raw); err != nil {
-		return fmt.Errorf("the server's answer can't be read: %w", err)
+		return fmt.Errorf("cannot read the server's response: %w", err)
 	}
 	return nil
 }

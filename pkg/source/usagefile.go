@@ -36,7 +36,7 @@ func FileUsage(ctx context.Context, path string, depth int, progress func(*model
 	db, err := backend.Open(path, backend.ReadOnly)
 	switch {
 	case errors.Is(err, bolterrors.ErrTimeout):
-		return nil, fmt.Errorf("%s is in use by a running etcd: ask that with --endpoints, or save a snapshot of it", path)
+		return nil, fmt.Errorf("%s is in use by a running etcd. Query that etcd with --endpoints, or save a snapshot first", path)
 	case errors.Is(err, os.ErrPermission):
 		return nil, fmt.Errorf("can't read the keys: %w", err)
 	case err != nil:
@@ -58,9 +58,9 @@ func looksLikeDatabase(path string) error {
 	case err != nil:
 		return fmt.Errorf("can't read the keys: %w", err)
 	case info.IsDir():
-		return fmt.Errorf("%s is a directory: name the file in it, of a member's data member/snap/db", path)
+		return fmt.Errorf("%s is a directory. Name the database file, which is member/snap/db in a member's data directory", path)
 	case !info.Mode().IsRegular():
-		return fmt.Errorf("%s is not a regular file: save the snapshot to one", path)
+		return fmt.Errorf("%s is not a regular file. Save the snapshot to a file first", path)
 	case info.Size() == 0:
 		return fmt.Errorf("%s is empty", path)
 	}
@@ -117,7 +117,7 @@ func (r *fileReading) verify(ctx context.Context, size int64) error {
 		return nil
 	case sha256.Size:
 	default:
-		return fmt.Errorf("%s is damaged: the checksum at its end is incomplete, or something follows it; copy it again", r.path)
+		return fmt.Errorf("%s is damaged: the final checksum is incomplete, or is followed by other data. Copy the file again", r.path)
 	}
 	f, err := os.Open(r.path)
 	if err != nil {
@@ -134,7 +134,7 @@ func (r *fileReading) verify(ctx context.Context, size int64) error {
 	case ctx.Err() != nil:
 		return ctx.Err()
 	case err != nil:
-		return fmt.Errorf("can't use %s: %w; copy it again, or save another one", r.path, err)
+		return fmt.Errorf("cannot use %s: %w. Copy the file again, or save another snapshot", r.path, err)
 	}
 	return nil
 }

@@ -137,11 +137,11 @@ func TestFileUsageRefuses(t *testing.T) {
 	changed := bytes.Clone(snapshot)
 	changed[len(content)-1]++ // in a free page, which nobody reads
 	for _, tc := range []struct{ path, want string }{
-		{write("changed", changed), "the snapshot is incomplete: its checksum does not match"},
-		{write("cut", snapshot[:len(snapshot)-1]), "the checksum at its end is incomplete"},
-		{write("longer", append(bytes.Clone(content), '\n')), "or something follows it"},
+		{write("changed", changed), "the snapshot is incomplete: the checksum does not match"},
+		{write("cut", snapshot[:len(snapshot)-1]), "the final checksum is incomplete"},
+		{write("longer", append(bytes.Clone(content), '\n')), "or is followed by other data"},
 		{filepath.Join(t.TempDir(), "none"), "no such file"},
-		{t.TempDir(), "is a directory: name the file in it, of a member's data member/snap/db"},
+		{t.TempDir(), "is a directory. Name the database file, which is member/snap/db"},
 		{os.DevNull, "is not a regular file"},
 		{write("empty", nil), "is empty"},
 		{write("text", []byte("kind: List")), "is not a database of etcd"},

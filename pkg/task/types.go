@@ -105,7 +105,7 @@ var types = []typeInfo{
 	{typ: Snapshot, command: "snapshot", does: "take a backup of", in: func(c config) bool { return c.Snapshot != nil }},
 	{
 		typ: Upgrade, command: "upgrade", does: "upgrade", traits: WholeCluster | ReplacesPods | NeedsFinish | Maintains, validate: validateUpgrade,
-		onAbort: "takes members back to the old image, one at a time, unless the last one was upgraded",
+		onAbort: "rolls the members back to the old image, one at a time, unless the last member was already upgraded",
 		in:      func(c config) bool { return c.Upgrade != nil }, soak: func(c config) *metav1.Duration { return c.Upgrade.Soak },
 	},
 	{

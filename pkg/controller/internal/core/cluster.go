@@ -40,7 +40,7 @@ func (spec *ClusterSpec) HasMembers() bool {
 }
 
 // errNotUnderstood means that a workload has an invalid spec. Retrying does not help until the spec changes.
-var errNotUnderstood = errors.New("its spec is invalid")
+var errNotUnderstood = errors.New("the spec is invalid")
 
 // ReadSpec reads the Etcd or the StatefulSet of a cluster. The result is nil if the object does not exist, or if an Etcd owns the
 // StatefulSet. A partial result can accompany errNotUnderstood. If the kind Etcd is not installed, the error satisfies IsNoKind.
@@ -71,7 +71,7 @@ func ReadSpec(ctx context.Context, c client.Reader, key model.Key) (*ClusterSpec
 		return nil, fmt.Errorf("%w: there are no clusters of kind %q", errNotUnderstood, key.Kind)
 	}
 	if spec.Replicas < 0 || spec.Replicas > model.MaxReplicas {
-		return spec, fmt.Errorf("%s in namespace %s: %w: it requests %d replicas, and an etcd cluster has %d at most", key.Resource(), key.Namespace, errNotUnderstood, spec.Replicas, model.MaxReplicas)
+		return spec, fmt.Errorf("%s in namespace %s: %w: %d replicas are requested, but at most %d are supported", key.Resource(), key.Namespace, errNotUnderstood, spec.Replicas, model.MaxReplicas)
 	}
 	return spec, nil
 }

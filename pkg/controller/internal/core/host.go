@@ -80,7 +80,7 @@ func (h *hostRecorder) Start(ctx context.Context) error {
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
 		err := h.write(ctx)
 		if err != nil && !failed && ctx.Err() == nil {
-			h.mgr.GetLogger().WithName("etcdmember").Info("The plugin can't be told where the controller runs; the reconcilers are not affected", "why", err.Error())
+			h.mgr.GetLogger().WithName("etcdmember").Info("Cannot record for the plugin where the controller runs. The reconcilers are not affected", "why", err.Error())
 		}
 		failed = err != nil
 	}, embedded.RenewEvery)
@@ -124,7 +124,7 @@ func (h *hostRecorder) account(ctx context.Context) (namespace, name string, err
 	}
 	account, is := strings.CutPrefix(h.user, "system:serviceaccount:")
 	if !is {
-		return "", "", fmt.Errorf("the operator runs as %s, which is no ServiceAccount", h.user)
+		return "", "", fmt.Errorf("the operator runs as %s, which is not a ServiceAccount", h.user)
 	}
 	namespace, name, _ = strings.Cut(account, ":")
 	return namespace, name, nil

@@ -106,7 +106,7 @@ func memberMatters(before, after client.Object) bool {
 }
 
 // errChanged means that an object has changed since it was read.
-var errChanged = errors.New("it has changed since it was read")
+var errChanged = errors.New("the object has changed since it was read")
 
 // Reconcile creates, corrects and deletes the EtcdMembers of one cluster.
 func (r *MembersReconciler) Reconcile(ctx context.Context, key model.Key) (reconcile.Result, error) {

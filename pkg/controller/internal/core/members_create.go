@@ -28,8 +28,8 @@ func (r *MembersReconciler) ensure(ctx context.Context, spec *ClusterSpec, m ado
 	case err != nil:
 		return fmt.Errorf("reading EtcdMember %s: %w", name, err)
 	case KeyOf(before.Namespace, before.Spec.ClusterRef) != spec.Key || before.Spec.PodName != m.Pod:
-		r.notOurs(spec, before, fmt.Sprintf("EtcdMember %s is of pod %s of %s %s, and is left alone, so %s has no EtcdMember for pod %s; if it is stale, "+
-			"delete it: it owns nothing",
+		r.notOurs(spec, before, fmt.Sprintf("EtcdMember %s belongs to pod %s of %s %s and is left alone, so %s has no EtcdMember for pod %s. "+
+			"Delete the EtcdMember if it is stale. An EtcdMember owns no other objects",
 			m.Name, before.Spec.PodName, before.Spec.ClusterRef.Kind, before.Spec.ClusterRef.Name, spec.Key.Resource(), m.Pod))
 		return nil
 	case !before.DeletionTimestamp.IsZero():

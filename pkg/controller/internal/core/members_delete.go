@@ -149,7 +149,7 @@ func (r *MembersReconciler) claimsThere(ctx context.Context, members []v1alpha1.
 		return false, nil
 	}
 	if err := r.live.List(ctx, list, client.InNamespace(members[0].Namespace)); err != nil {
-		return false, fmt.Errorf("listing the claims in namespace %s: %w", members[0].Namespace, err)
+		return false, fmt.Errorf("listing the PVCs in namespace %s: %w", members[0].Namespace, err)
 	}
 	for _, c := range list.Items {
 		if slices.ContainsFunc(members, func(m v1alpha1.EtcdMember) bool { return strings.HasSuffix(c.Name, "-"+m.Spec.PodName) }) {
@@ -168,7 +168,7 @@ func (r *MembersReconciler) delete(ctx context.Context, about client.Object, m *
 	switch {
 	case m.Labels[v1alpha1.LabelManagedBy] != v1alpha1.ManagedBy:
 		r.events.Eventf(about, nil, corev1.EventTypeWarning, reasonNotOurs, "Leave", "%s",
-			Clip(fmt.Sprintf("EtcdMember %s has no replica any more (%s), but label %s is %q, so it is left alone: delete it yourself",
+			Clip(fmt.Sprintf("EtcdMember %s no longer has a replica (%s), but was not deleted, because label %s is %q. Delete the EtcdMember manually",
 				m.Name, why, v1alpha1.LabelManagedBy, m.Labels[v1alpha1.LabelManagedBy]), MaxNote))
 		return nil
 	case !m.DeletionTimestamp.IsZero():

@@ -149,7 +149,7 @@ func (r *ObserverReconciler) sample(ctx context.Context, key model.Key, urgent b
 			if err := ApplyStatus(ctx, r.client, m, v1alpha1.FieldManagerObserver, nil, false); client.IgnoreNotFound(err) != nil {
 				return reconcile.Result{}, err
 			}
-			log.FromContext(ctx).Info("An agent publishes for a member that was observed", "namespace", m.Namespace, "member", m.Name)
+			log.FromContext(ctx).Info("An agent has taken over a member's status from the observer", "namespace", m.Namespace, "member", m.Name)
 		}
 	}
 	if len(mine) == 0 {
@@ -409,7 +409,7 @@ func readyOf(f *model.Member) (c metav1.Condition, passing bool) {
 		say(metav1.ConditionFalse, v1alpha1.ReadyReasonLearner, "the member is a learner and has no vote yet")
 		return c, false
 	case l.Leader == "":
-		say(metav1.ConditionFalse, v1alpha1.ReadyReasonNoLeader, "the member answers but knows no leader: its cluster may have lost its quorum")
+		say(metav1.ConditionFalse, v1alpha1.ReadyReasonNoLeader, "the member responds but knows no leader. The cluster may have lost quorum")
 		return c, true
 	case !l.Serves:
 		say(metav1.ConditionFalse, v1alpha1.ReadyReasonReadFailed, l.ServeErr)
@@ -418,7 +418,7 @@ func readyOf(f *model.Member) (c metav1.Condition, passing bool) {
 		say(metav1.ConditionFalse, v1alpha1.ReadyReasonAlarm, "the member reports alarm "+strings.Join(f.Alarms.Value, ", "))
 		return c, false
 	default:
-		say(metav1.ConditionTrue, v1alpha1.ReadyReasonServing, "the member votes and answers linearizable reads")
+		say(metav1.ConditionTrue, v1alpha1.ReadyReasonServing, "the member votes and serves linearizable reads")
 		return c, false
 	}
 }

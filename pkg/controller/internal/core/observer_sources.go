@@ -265,7 +265,7 @@ func (r *ObserverReconciler) readVolume(ctx context.Context, spec *ClusterSpec, 
 	defer cancel()
 	claim := &corev1.PersistentVolumeClaim{}
 	err := r.live.Get(ctx, client.ObjectKey{Namespace: m.object.Namespace, Name: name}, claim)
-	if read.volumeAt, read.volErr = s.At, unread("its claim", err); err != nil {
+	if read.volumeAt, read.volErr = s.At, unread("the member's PVC", err); err != nil {
 		return
 	}
 	s.Volume = &v1alpha1.Volume{Claim: name, ClaimUID: v1alpha1.UID(claim.UID), Volume: claim.Spec.VolumeName}

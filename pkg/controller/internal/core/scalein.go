@@ -36,7 +36,7 @@ func (r *MembersReconciler) scaleIn(ctx context.Context, spec *ClusterSpec, surp
 		case why != nil:
 			return r.reportStall(ctx, spec, &target, why)
 		case target.DeletionTimestamp.IsZero() && !slices.Contains(target.Finalizers, v1alpha1.FinalizerTask):
-			return reconcile.Result{RequeueAfter: time.Second}, r.delete(ctx, spec.Object, &target, tasks, "it was scaled in, and is not in etcd's membership")
+			return reconcile.Result{RequeueAfter: time.Second}, r.delete(ctx, spec.Object, &target, tasks, "the member was scaled in, and is not in etcd's membership")
 		}
 		// A finalizer blocks the deletion of this EtcdMember. Continue with the other surplus members, which still count towards quorum.
 	}
@@ -90,10 +90,11 @@ func (r *MembersReconciler) removeFromMembership(ctx context.Context, spec *Clus
 		return nil, err
 	}
 	if !spec.Same(now) || pod || len(unfinished) > 0 {
-		return &stall{reason: reasonScalingIn, passes: true, message: "scaled in; the StatefulSet, a pod or a task changed meanwhile, so it is checked again"}, nil
+		return &stall{reason: reasonScalingIn, passes: true, message: "scaled in, but the StatefulSet, a pod or a task has changed, so the controller " +
+			"repeats the checks before removing the member"}, nil
 	}
 	if err := r.remove(ctx, cluster, id); err != nil {
-		return &stall{reason: reasonMembershipDiffers, message: fmt.Sprintf("scaled in, but removing it from etcd's membership failed: %v", err)}, nil
+		return &stall{reason: reasonMembershipDiffers, message: fmt.Sprintf("scaled in, but removing the member from etcd's membership failed: %v", err)}, nil
 	}
 	log.FromContext(ctx).Info("Removed a member that was scaled in from etcd's membership", "namespace", target.Namespace, "member", target.Name, "id", id)
 	r.events.Eventf(spec.Object, target, corev1.EventTypeNormal, reasonMemberRemoved, "RemoveMember", "Removed member %s (%s), which was scaled in, from etcd's membership", target.Name, id)

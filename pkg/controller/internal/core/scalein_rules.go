@@ -46,10 +46,10 @@ func removal(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember, s
 
 func noQuorum(spec *ClusterSpec, target *v1alpha1.EtcdMember, voters int) *stall {
 	if voters == 2 {
-		return stuck(reasonNoQuorum, "with 2 voters both are needed to remove one; scale out again, run '%s', and scale in at once",
+		return stuck(reasonNoQuorum, "with 2 voters, both must run to remove one. Scale out again, run '%s', and then scale in immediately",
 			advice.Etcdctl("member remove", string(target.Status.ID)))
 	}
-	return stuck(reasonNoQuorum, "the desired members (%d) are not a quorum of %d voters; scale out again, then scale in by fewer members", spec.Replicas, voters)
+	return stuck(reasonNoQuorum, "the desired members (%d) are not a quorum of %d voters. Scale out again, then scale in by fewer members", spec.Replicas, voters)
 }
 
 // agreedList returns the names of the desired members by ID, and the member list on which they agree. Each desired member must be a healthy
@@ -79,7 +79,7 @@ func agreedList(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember
 		desired[m.ID.Value] = m.Name
 	}
 	if first == nil {
-		return nil, nil, stuck(reasonCantAsk, "the StatefulSet requests no members, so there is none to ask")
+		return nil, nil, stuck(reasonCantAsk, "the StatefulSet requests no members, so no member can be queried")
 	}
 	return desired, first.Live.Value.List, nil
 }
@@ -94,9 +94,9 @@ func unhealthy(m *model.Member, spec *ClusterSpec, target *v1alpha1.EtcdMember) 
 	}.Health()
 	switch voters := membership.Voters(l.List); {
 	case health == membership.NotAsked:
-		return stuck(reasonCantAsk, "member %s can't be asked: %s", m.Name, l.Err)
+		return stuck(reasonCantAsk, "member %s cannot be queried: %s", m.Name, l.Err)
 	case health == membership.NotAnswering:
-		return stuck(reasonNotHealthy, "member %s does not answer: %s", m.Name, l.Err)
+		return stuck(reasonNotHealthy, "member %s does not respond: %s", m.Name, l.Err)
 	case health == membership.Learner:
 		return stuck(reasonNotHealthy, "member %s is a learner", m.Name)
 	case health == membership.NotServing && !membership.QuorumWithout(spec.Replicas, voters):
@@ -139,7 +139,7 @@ func entryOf(list []model.Listed, desired map[string]string, target *v1alpha1.Et
 			return nil, stuck(reasonMembershipChanges, "the member list has %s (%s), which the StatefulSet has never requested", nameOr(*e), e.ID)
 		case gone[match.Member].Name != target.Name:
 		case found != nil:
-			return nil, stuck(reasonMembershipDiffers, "the member list has two entries for it, %s and %s: remove the wrong one with etcdctl member remove", found.ID, e.ID)
+			return nil, stuck(reasonMembershipDiffers, "the member list has two entries for this member, %s and %s. Remove the wrong entry with etcdctl member remove", found.ID, e.ID)
 		default:
 			found = e
 		}

@@ -106,10 +106,10 @@ func TestRemoval(t *testing.T) {
 		{"five to three, the last first", 3, 5, nil, "a4", "", ""},
 		{"four to three", 3, 4, nil, "a3", "", ""},
 		{"it is gone already", 3, 3, nil, "", "", ""},
-		{"two to one: no quorum without it", 1, 2, nil, "", reasonNoQuorum, "run 'etcdctl member remove a1', and scale in at once"},
+		{"two to one: no quorum without it", 1, 2, nil, "", reasonNoQuorum, "run 'etcdctl member remove a1', and then scale in immediately"},
 		{"three to one", 1, 3, nil, "", reasonNoQuorum, "not a quorum of 3 voters"},
 		{"five to two", 2, 5, nil, "", reasonNoQuorum, "not a quorum of 5 voters"},
-		{"a wanted member does not answer", 3, 4, func(c *model.Cluster) { live(c, 1).Err = "no answer" }, "", reasonNotHealthy, "main-1 does not answer"},
+		{"a wanted member does not answer", 3, 4, func(c *model.Cluster) { live(c, 1).Err = "no answer" }, "", reasonNotHealthy, "main-1 does not respond"},
 		{"a wanted member can't be asked", 3, 4, func(c *model.Cluster) { live(c, 1).Err, live(c, 1).NotAsked = "forbidden", true }, "", reasonCantAsk, "forbidden"},
 		{"a wanted member's name is not resolved", 3, 4, func(c *model.Cluster) {
 			live(c, 1).Err, live(c, 1).NotAsked = "lookup main-1 on 10.0.0.10:53: read udp 10.1.0.5:40231->10.0.0.10:53: i/o timeout", true
@@ -147,7 +147,7 @@ func TestRemoval(t *testing.T) {
 		}, "a1", "", ""},
 		{"its name twice", 3, 4, func(c *model.Cluster) {
 			entries(c, func(l []model.Listed) []model.Listed { return append(l, model.Listed{ID: "f", Name: "main-3"}) })
-		}, "", reasonMembershipDiffers, "two entries for it"},
+		}, "", reasonMembershipDiffers, "two entries for this member"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			c, spec, surplus := scaledIn(test.wanted, test.listed)
@@ -174,7 +174,7 @@ func TestRemoval(t *testing.T) {
 func TestRemovalAfterQuorumWasLost(t *testing.T) {
 	c, spec, surplus := scaledIn(1, 3)
 	c.Members[0].Live.Value.Serves, c.Members[0].Live.Value.Leader, c.Members[0].Live.Value.ServeErr = false, "", "it knows no leader"
-	if _, why := removal(c, spec, &surplus[1], surplus); why == nil || why.reason != reasonNoQuorum || !strings.Contains(why.message, "scale out again") {
+	if _, why := removal(c, spec, &surplus[1], surplus); why == nil || why.reason != reasonNoQuorum || !strings.Contains(why.message, "Scale out again") {
 		t.Errorf("it says %+v", why)
 	}
 }
@@ -212,9 +212,9 @@ func TestRemovalLooksAgain(t *testing.T) {
 		says string
 	}{
 		{"nothing has changed", oneSet{set: set}, "not now"}, // which is what this member answers to the removal
-		{"scaled out again", oneSet{set: keptStatefulSet(4)}, "changed meanwhile"},
-		{"deleted", oneSet{}, "changed meanwhile"},
-		{"a task has been created", withTask{oneSet{set: set}, task}, "changed meanwhile"},
+		{"scaled out again", oneSet{set: keptStatefulSet(4)}, "has changed, so the controller repeats the checks"},
+		{"deleted", oneSet{}, "has changed, so the controller repeats the checks"},
+		{"a task has been created", withTask{oneSet{set: set}, task}, "has changed, so the controller repeats the checks"},
 	} {
 		r := &MembersReconciler{Asker: answers{c}, cache: withMembers{oneSet{set: set}, members}, live: test.live}
 		why, err := r.removeFromMembership(t.Context(), spec, &surplus[0], surplus, nil)
