@@ -67,7 +67,7 @@ var ruleCases = map[string]ruleCase{
 		accepted: []string{"{}", "{spec: {action: {stepDown: null}}}"},
 		refused:  []string{"{spec: {action: {type: Defragment}}}"},
 	},
-	"EtcdMember spec.action: an action is immutable: ask for another one under a new id": {
+	"EtcdMember spec.action: an action is immutable: use a new id to request another action": {
 		example:  "etcdmember-stepdown",
 		old:      "{status: {action: {id: a, type: StepDown, state: Succeeded}}}",
 		accepted: []string{"{spec: {action: {id: b, type: Hold, stepDown: null}}}"},
@@ -97,7 +97,7 @@ var ruleCases = map[string]ruleCase{
 		refused:  []string{"{status: {publishedBy: {type: Observer, samplingInterval: -1s}}}"},
 	},
 
-	"EtcdMemberTask : a finished task stays as it ended": {
+	"EtcdMemberTask : status.phase of a finished task is immutable": {
 		example: "etcdmembertask-snapshot", status: true, replace: true,
 		old:      "{status: {phase: Failed, reason: a}}",
 		accepted: []string{"{status: {phase: Failed, reason: b}}"},
@@ -115,7 +115,7 @@ var ruleCases = map[string]ruleCase{
 		accepted: []string{"{status: {evidence: {longestUnobserved: 0s}}}"},
 		refused:  []string{"{status: {evidence: {longestUnobserved: -1s}}}"},
 	},
-	"EtcdMemberTask spec: spec is immutable but for desired and finish: create another task": {
+	"EtcdMemberTask spec: spec is immutable except for desired, finish and force: create another task": {
 		example:  "etcdmembertask-rollvolumes",
 		old:      "{}",
 		accepted: []string{"{spec: {desired: Paused}}", "{spec: {desired: Aborted}}", "{spec: {finish: true}}"},
@@ -132,7 +132,7 @@ var ruleCases = map[string]ruleCase{
 		accepted: []string{"{spec: {config: {upgrade: {soak: 0s}}}}", "{spec: {config: {upgrade: {soak: 24h}}}}"},
 		refused:  []string{"{spec: {config: {upgrade: {soak: -1s}}}}", "{spec: {config: {upgrade: {soak: 24h1s}}}}"},
 	},
-	"EtcdMemberTask spec: a task that replaces a member has exactly one: replace one at a time": {
+	"EtcdMemberTask spec: a replace task must list exactly one member": {
 		example:  "etcdmembertask-replace",
 		accepted: []string{"{}"},
 		refused:  []string{"{spec: {members: [{name: main-1, uid: a}, {name: main-2, uid: b}]}}"},
@@ -148,7 +148,7 @@ var ruleCases = map[string]ruleCase{
 		accepted: []string{"{spec: {desired: Aborted}}"},
 		refused:  []string{"{spec: {desired: Run}}", "{spec: {desired: Paused}}", "{spec: {desired: null}}"},
 	},
-	"EtcdMemberTask spec: force requires desired Aborted": {
+	"EtcdMemberTask spec: force may be set only if desired is Aborted": {
 		example:  "etcdmembertask-snapshot",
 		accepted: []string{"{spec: {desired: Aborted, force: true}}", "{spec: {force: false}}"},
 		refused:  []string{"{spec: {force: true}}", "{spec: {desired: Paused, force: true}}"},

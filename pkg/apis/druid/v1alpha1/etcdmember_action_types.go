@@ -26,7 +26,7 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule="has(self.archive) == (self.type == 'Archive')",message="archive must be set if, and only if, type is Archive"
 // +kubebuilder:validation:XValidation:rule="!has(self.stepDown) || self.type == 'StepDown'",message="stepDown may be set only if type is StepDown"
-// +kubebuilder:validation:XValidation:rule="self.id != oldSelf.id || self == oldSelf",message="an action is immutable: ask for another one under a new id"
+// +kubebuilder:validation:XValidation:rule="self.id != oldSelf.id || self == oldSelf",message="an action is immutable: use a new id to request another action"
 type MemberAction struct {
 	// id identifies the action. It must be unique among the member's actions, for example the UID of a task and the number
 	// of its step.

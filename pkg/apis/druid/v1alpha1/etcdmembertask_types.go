@@ -27,7 +27,7 @@ import (
 // +kubebuilder:printcolumn:name="Message",type=string,JSONPath=`.status.message`,priority=1
 // +kubebuilder:printcolumn:name="Started",type=date,JSONPath=`.status.startedAt`,priority=1
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
-// +kubebuilder:validation:XValidation:rule="!has(oldSelf.status) || !has(oldSelf.status.phase) || !(oldSelf.status.phase in ['Succeeded', 'Failed', 'Aborted', 'Rejected']) || (has(self.status) && has(self.status.phase) && self.status.phase == oldSelf.status.phase)",message="a finished task stays as it ended"
+// +kubebuilder:validation:XValidation:rule="!has(oldSelf.status) || !has(oldSelf.status.phase) || !(oldSelf.status.phase in ['Succeeded', 'Failed', 'Aborted', 'Rejected']) || (has(self.status) && has(self.status.phase) && self.status.phase == oldSelf.status.phase)",message="status.phase of a finished task is immutable"
 type EtcdMemberTask struct {
 	metav1.TypeMeta `json:",inline"`
 	// metadata is the standard object metadata.
@@ -53,9 +53,9 @@ type EtcdMemberTaskList struct {
 
 // EtcdMemberTaskSpec is the requested operation.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.config.replace) || size(self.members) == 1",message="a task that replaces a member has exactly one: replace one at a time"
-// +kubebuilder:validation:XValidation:rule="!has(self.force) || !self.force || has(self.desired) && self.desired == 'Aborted'",message="force requires desired Aborted"
-// +kubebuilder:validation:XValidation:rule="self.clusterRef == oldSelf.clusterRef && self.members == oldSelf.members && self.config == oldSelf.config && has(self.notAfter) == has(oldSelf.notAfter) && (!has(self.notAfter) || self.notAfter == oldSelf.notAfter) && has(self.progressDeadline) == has(oldSelf.progressDeadline) && (!has(self.progressDeadline) || self.progressDeadline == oldSelf.progressDeadline) && has(self.ttlAfterFinished) == has(oldSelf.ttlAfterFinished) && (!has(self.ttlAfterFinished) || self.ttlAfterFinished == oldSelf.ttlAfterFinished) && has(self.allowDowntime) == has(oldSelf.allowDowntime) && (!has(self.allowDowntime) || self.allowDowntime == oldSelf.allowDowntime)",message="spec is immutable but for desired and finish: create another task"
+// +kubebuilder:validation:XValidation:rule="!has(self.config.replace) || size(self.members) == 1",message="a replace task must list exactly one member"
+// +kubebuilder:validation:XValidation:rule="!has(self.force) || !self.force || has(self.desired) && self.desired == 'Aborted'",message="force may be set only if desired is Aborted"
+// +kubebuilder:validation:XValidation:rule="self.clusterRef == oldSelf.clusterRef && self.members == oldSelf.members && self.config == oldSelf.config && has(self.notAfter) == has(oldSelf.notAfter) && (!has(self.notAfter) || self.notAfter == oldSelf.notAfter) && has(self.progressDeadline) == has(oldSelf.progressDeadline) && (!has(self.progressDeadline) || self.progressDeadline == oldSelf.progressDeadline) && has(self.ttlAfterFinished) == has(oldSelf.ttlAfterFinished) && (!has(self.ttlAfterFinished) || self.ttlAfterFinished == oldSelf.ttlAfterFinished) && has(self.allowDowntime) == has(oldSelf.allowDowntime) && (!has(self.allowDowntime) || self.allowDowntime == oldSelf.allowDowntime)",message="spec is immutable except for desired, finish and force: create another task"
 type EtcdMemberTaskSpec struct {
 	// clusterRef names the cluster, in the task's namespace.
 	// +required
