@@ -1,7 +1,7 @@
-# A task supplies a PodDisruptionBudget for its own duration if the members have none. RBAC can't restrict the controller to those: it could
-# delete the budget of any workload, or block drains with a new one.
+# If the members have no PodDisruptionBudget (PDB), a task supplies one while the task runs. RBAC cannot restrict the controller to these
+# PDBs. Without this policy, the controller could delete the PDB of any workload, or block drains with a new PDB.
 #
-# It applies to clients with the verb supply on poddisruptionbudgets but without update, as ClusterRole etcdmember-controller grants them.
+# The policy applies to clients that have the verb supply on poddisruptionbudgets but not update, as in ClusterRole etcdmember-controller.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -27,8 +27,8 @@ spec:
       (object == null || string(dyn(object.spec).?maxUnavailable.orValue(0)) == '1')
     reason: Forbidden
     message: >-
-      the verb supply on poddisruptionbudgets permits to create and delete only budgets that an EtcdMemberTask owns, with maxUnavailable: 1;
-      others require the verb update
+      the verb supply on poddisruptionbudgets permits creating and deleting only PodDisruptionBudgets that an EtcdMemberTask owns, with maxUnavailable: 1.
+      Other PodDisruptionBudgets require the verb update
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -1,8 +1,9 @@
-# While a task gives a member another volume, the member's claim is missing for a moment. If the StatefulSet's controller created it then, the member would
-# start on an empty volume. So nobody may create a claim that a task lists as held, unless it names its volume.
+# While a task gives a member another volume, the member's PVC is missing for a moment. If the StatefulSet controller created the PVC at
+# that moment, the member would start on an empty volume. Therefore, a PVC that a task lists as held can be created only with
+# spec.volumeName.
 #
-# The policy is evaluated for each EtcdMemberTask in the claim's namespace. If tasks can't be read, claims can be created; the task confirms with a dry run
-# that the policy is in force before it stops a member.
+# The policy is evaluated for each EtcdMemberTask in the PVC's namespace. If tasks cannot be read, PVCs can be created. Before stopping a
+# member, the task confirms with a dry run that the policy is in force.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -27,10 +28,10 @@ spec:
   - expression: "!(object.metadata.name in params.metadata.?annotations[?'etcdmember.github.io/held-claims'].orValue('').split(','))"
     reason: Forbidden
     messageExpression: >-
-      'claim ' + object.metadata.name + ' must name its volume while EtcdMemberTask ' + params.metadata.name +
-      ' holds its member: the member would start without its data. To end the task: kubectl etcdmember rollout abort task/' +
+      'PVC ' + object.metadata.name + ' must name its volume while EtcdMemberTask ' + params.metadata.name +
+      ' holds the member. Otherwise, the member would start without its data. To end the task: kubectl etcdmember rollout abort task/' +
       params.metadata.name + ' -n ' + request.namespace
-    message: a claim must name its volume while an EtcdMemberTask holds its member
+    message: a PVC must name its volume while an EtcdMemberTask holds its member
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

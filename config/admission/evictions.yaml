@@ -1,8 +1,9 @@
-# A PodDisruptionBudget counts ready pods. Where a learner is ready, because there is no readiness probe or one that it passes, the budget would let a drain
-# evict a voter that the quorum needs. So a task that adds such a learner lists the other members' pods, and nobody may evict these until the learner votes.
+# A PodDisruptionBudget (PDB) counts ready pods. A learner is ready if the pod has no readiness probe, or a probe that learners pass. The
+# PDB would then let a drain evict a voter that is needed for quorum. Therefore, a task that adds such a learner lists the other members'
+# pods, and these pods cannot be evicted until the learner votes.
 #
-# The policy is evaluated for each EtcdMemberTask in the pod's namespace. If tasks can't be read, pods can be evicted; the task confirms with a dry run that
-# the policy is in force before it stops a member.
+# The policy is evaluated for each EtcdMemberTask in the pod's namespace. If tasks cannot be read, pods can be evicted. Before stopping a
+# member, the task confirms with a dry run that the policy is in force.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -26,7 +27,7 @@ spec:
       !params.?status.?members.orValue([]).exists(m, !has(m.votingSince) && request.name in m.?join.?guardedPods.orValue([]))
     reason: Forbidden
     messageExpression: >-
-      'pod ' + request.name + ' is needed for the quorum of etcd until EtcdMemberTask ' + params.metadata.name + ' has replaced another member: try again later'
+      'pod ' + request.name + ' is needed for the quorum of etcd until EtcdMemberTask ' + params.metadata.name + ' has replaced another member. Try again later'
     message: the pod is needed for the quorum of etcd while an EtcdMemberTask replaces another member
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -1,7 +1,7 @@
 # Only the member's own agent may renew its heartbeat Lease, which shows that the member's status is current. An annotation on the
 # Lease names the agent's pod, because a policy sees only the object that is written.
 #
-# The policy matches only Leases with this project's label. It does not affect others, such as those of nodes.
+# The policy matches only Leases with this project's label. Other Leases, such as node Leases, are not affected.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -41,13 +41,13 @@ spec:
   validations:
   - expression: variables.pod == '' || request.operation == 'UPDATE' || variables.adopts
     reason: Forbidden
-    message: an agent may not create or delete a heartbeat Lease; to adopt clusters from a pod requires the verb adopt on etcdmembers.druid.gardener.cloud by name, as in ClusterRole etcdmember-admin
+    message: an agent may not create or delete a heartbeat Lease. Adopting clusters from a pod requires the verb adopt on etcdmembers.druid.gardener.cloud by name, as in ClusterRole etcdmember-admin
   - expression: variables.own || request.operation == 'DELETE' || variables.before == variables.after || variables.adopts
     reason: Forbidden
     messageExpression: >-
       'heartbeat Lease ' + request.name + ' may be renewed only by the agent in the pod that its annotation etcdmember.github.io/pod-name names, with that pod\'s own token; ' +
-      (variables.pod == '' ? 'this token is not bound to a pod' : 'this token is of pod ' + variables.pod) +
-      '; if the annotation is missing, adopt the cluster again'
+      (variables.pod == '' ? 'this token is not bound to a pod' : 'this token belongs to pod ' + variables.pod) +
+      '. If the annotation is missing, adopt the cluster again'
     message: a heartbeat Lease may be renewed only by the agent in the pod that its annotation etcdmember.github.io/pod-name names
   - expression: >-
       variables.pod == '' || request.operation != 'UPDATE' ||
@@ -57,7 +57,7 @@ spec:
       object.metadata.?finalizers.orValue([]) == oldObject.metadata.?finalizers.orValue([]) ||
       variables.adopts
     reason: Forbidden
-    message: an agent may not change labels, annotations, owners or finalizers of a heartbeat Lease; they identify its member, and "kubectl etcdmember adopt" sets them
+    message: an agent may not change labels, annotations, owners or finalizers of a heartbeat Lease. These fields identify the member, and "kubectl etcdmember adopt" sets them
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

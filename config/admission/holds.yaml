@@ -1,7 +1,8 @@
-# To copy a volume the controller patches pods and claims. RBAC can't restrict fields, and the right to patch a pod includes changing its image and labels.
+# To copy a volume, the controller patches pods and PVCs. RBAC cannot restrict fields, and permission to patch a pod includes changing the
+# pod's image and labels.
 #
-# It applies to clients with the verb hold on the resource but without update, as ClusterRole etcdmember-controller grants them. Cluster-admins, users with the
-# role edit, and the controllers of Kubernetes have update, or lack hold.
+# The policy applies to clients that have the verb hold on the resource but not update, as in ClusterRole etcdmember-controller.
+# Cluster-admins, users with the role edit, and the Kubernetes controllers either have update or lack hold.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -24,7 +25,7 @@ spec:
   variables:
   - name: isPod
     expression: request.resource.resource == 'pods'
-  # The finalizer that may change: ours on a pod, and the protection of a claim that is being deleted.
+  # Only one finalizer may change: this project's finalizer on a pod, or the protection finalizer on a terminating PVC.
   - name: finalizer
     expression: "variables.isPod ? 'etcdmember.github.io/hold' : has(oldObject.metadata.deletionTimestamp) ? 'kubernetes.io/pvc-protection' : ''"
   - name: before
@@ -35,7 +36,7 @@ spec:
   - expression: >-
       object.metadata.?finalizers.orValue([]).filter(f, f != variables.finalizer) == oldObject.metadata.?finalizers.orValue([]).filter(f, f != variables.finalizer)
     reason: Forbidden
-    message: the verb hold permits to change only the finalizer etcdmember.github.io/hold of a pod, and kubernetes.io/pvc-protection of a deleted claim; others require the verb update
+    message: the verb hold permits changing only the finalizer etcdmember.github.io/hold of a pod, and kubernetes.io/pvc-protection of a terminating PVC. Other finalizers require the verb update
   - expression: >-
       !variables.isPod || object.spec == oldObject.spec &&
       object.metadata.?labels.orValue({}) == oldObject.metadata.?labels.orValue({}) &&
@@ -43,7 +44,7 @@ spec:
       variables.after.all(k, k == 'etcdmember.github.io/last-pass' || k in variables.before && variables.before[k] == variables.after[k]) &&
       variables.before.all(k, k in variables.after)
     reason: Forbidden
-    message: the verb hold on pods permits to change only a finalizer and the annotation etcdmember.github.io/last-pass; other fields require the verb update
+    message: the verb hold on pods permits changing only a finalizer and the annotation etcdmember.github.io/last-pass. Other fields require the verb update
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

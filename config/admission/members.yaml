@@ -4,11 +4,11 @@
 # A wildcard verb does not count for a pod's token, because it often grants more than intended. The exception is a cluster-admin, who has
 # all verbs on all resources.
 #
-# For everybody, some changes require a verb of their own: to permit a bootstrap, to request an action, and to accept a volume. The right to
-# label an EtcdMember is not enough for them.
+# Three changes require a custom verb from every client: permitting a bootstrap, requesting an action, and accepting a volume. Permission to
+# label an EtcdMember is not enough for these changes.
 #
-# The controller carries out the actions Archive and Defragment by creating a task with its own permissions. So to request one of them also
-# requires the verb of that task. To remove one does not.
+# For the actions Archive and Defragment, the controller creates a task with the controller's own permissions. Therefore, requesting such an
+# action also requires the verb of that task. Removing the action does not.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -64,7 +64,7 @@ spec:
   validations:
   - expression: variables.pod == '' || !variables.wildcard && variables.rights.check('adopt').allowed()
     reason: Forbidden
-    message: an agent may not create, change or delete an EtcdMember; to adopt clusters from a pod requires the verb adopt on etcdmembers.druid.gardener.cloud by name, as in ClusterRole etcdmember-admin
+    message: an agent may not create, change or delete an EtcdMember. Adopting clusters from a pod requires the verb adopt on etcdmembers.druid.gardener.cloud by name, as in ClusterRole etcdmember-admin
   - expression: "!variables.acts || variables.rights.check('act').allowed()"
     reason: Forbidden
     message: to set, change or remove spec.action of an EtcdMember requires the verb act on etcdmembers.druid.gardener.cloud, as in ClusterRole etcdmember-restorer

@@ -1,7 +1,8 @@
-# Where NetworkPolicies isolate the pods of a restore, the task supplies one that lets them connect to each other. RBAC can't restrict the
-# controller to those: it could open or isolate any pod.
+# If NetworkPolicies isolate the pods of a restore, the task supplies a NetworkPolicy that lets the pods connect to each other. RBAC cannot
+# restrict the controller to these NetworkPolicies. Without this admission policy, the controller could expose or isolate any pod.
 #
-# It applies to clients with the verb supply on networkpolicies but without update, as ClusterRole etcdmember-controller-restore grants them.
+# The policy applies to clients that have the verb supply on networkpolicies but not update, as in ClusterRole
+# etcdmember-controller-restore.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -33,7 +34,7 @@ spec:
       !has(p.namespaceSelector) && p.?podSelector.?matchLabels[?'etcdmember.github.io/restore-of'].hasValue()))
     reason: Forbidden
     message: >-
-      the verb supply on networkpolicies permits to create and delete only policies between the pods of restores; others require the verb update
+      the verb supply on networkpolicies permits creating and deleting only NetworkPolicies between the pods of restores. Other NetworkPolicies require the verb update
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -1,11 +1,13 @@
-# If a pod template changes while a task has one member down, the StatefulSet's controller may delete the pod of a second one: before Kubernetes 1.37 it
-# waits only for pods that it has replaced itself. So the task lists the other members' pods, and that controller may not delete these meanwhile.
-# Unlike updateStrategy OnDelete, this changes nothing that the StatefulSet's owner could see or undo.
+# If a pod template changes while a task has stopped one member, the StatefulSet controller might delete the pod of a second member. Before
+# Kubernetes 1.37, that controller waits only for pods that it has replaced itself. Therefore, the task lists the other members' pods, and
+# the StatefulSet controller cannot delete the listed pods. Unlike updateStrategy OnDelete, this changes nothing that the StatefulSet's
+# owner could see or undo.
 #
-# During a restore it may create only pods with the task's scheduling gate. If the owner scales up, a rolling update makes some from the template before.
+# During a restore, the StatefulSet controller can create only pods that have the task's scheduling gate. If the owner scales up, a rolling
+# update would otherwise create some pods from the previous template.
 #
-# The policy is evaluated for each EtcdMemberTask in the pod's namespace. If tasks can't be read, pods can be deleted. Before it holds a member, a task
-# confirms that the policy is in force, by a dry run with a grace period of 2379 seconds.
+# The policy is evaluated for each EtcdMemberTask in the pod's namespace. If tasks cannot be read, pods can be deleted. Before holding a
+# member, a task confirms that the policy is in force. For that check, the task uses a dry run with a grace period of 2379 seconds.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -49,8 +51,8 @@ spec:
       object.spec.?schedulingGates.orValue([]).exists(g, g.name == 'etcdmember.github.io/restore')
     reason: Forbidden
     messageExpression: >-
-      'the members must stay stopped until EtcdMemberTask ' + params.metadata.name + ' starts them, or is deleted'
-    message: the members must stay stopped until their restore starts them, or is deleted
+      'the members must stay stopped until EtcdMemberTask ' + params.metadata.name + ' starts them, or until the task is deleted'
+    message: the members must stay stopped until their restore starts them, or until the task is deleted
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -1,5 +1,6 @@
-# The controller creates tasks by the annotation etcdmember.github.io/defrag-schedule, with its own rights. So to set or change it requires the verb
-# that such a task does. A schedule that exists stays in force, and whoever may edit the workload may remove it.
+# For the annotation etcdmember.github.io/defrag-schedule, the controller creates tasks with the controller's own permissions. Therefore,
+# setting or changing the annotation requires the same verb as creating such a task. An existing schedule stays in force, and anyone who can
+# edit the workload can remove the schedule.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -7,7 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
 spec:
-  # It sees all StatefulSets, which must stay writable.
+  # The policy matches all StatefulSets, which must stay writable if the policy fails.
   failurePolicy: Ignore
   matchConstraints:
     resourceRules:
@@ -28,7 +29,7 @@ spec:
   - name: rights
     expression: authorizer.group('druid.gardener.cloud').resource('etcdmembertasks').namespace(request.namespace)
   validations:
-  # The controller creates a StatefulSet again with its annotations.
+  # The controller keeps the annotations when recreating a StatefulSet.
   - expression: variables.rights.check('defragment').allowed() || variables.rights.check('control').allowed()
     reason: Forbidden
     message: to set annotation etcdmember.github.io/defrag-schedule requires the verb defragment on etcdmembertasks.druid.gardener.cloud; see ClusterRole etcdmember-operator-restricted

@@ -58,8 +58,8 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'the status of EtcdMember ' + request.name + ' may be published only by the agent in pod ' + request.namespace + '/' + oldObject.spec.podName + ', with that pod\'s own token; ' +
-      (variables.pod == '' ? 'this token is not bound to a pod' : 'this token is of pod ' + variables.pod + ' for ' + request.userInfo.username) +
-      '; a manual repair requires the verb override on etcdmembers.druid.gardener.cloud'
+      (variables.pod == '' ? 'this token is not bound to a pod' : 'this token belongs to pod ' + variables.pod + ' for ' + request.userInfo.username) +
+      '. A manual repair requires the verb override on etcdmembers.druid.gardener.cloud'
     message: the status of an EtcdMember may be published only by the agent in its pod, with that pod's own token
   # What a publisher may not change.
   - expression: >-
@@ -82,7 +82,7 @@ spec:
       variables.permitAfter != '' && variables.permitAfter == oldObject.spec.?bootstrap.?permit.orValue('') ||
       variables.overrides
     reason: Forbidden
-    message: status.bootstrapPermitUsed of an EtcdMember may not be removed, and may be changed only to the permit in spec.bootstrap; a manual repair requires the verb override on etcdmembers.druid.gardener.cloud
+    message: status.bootstrapPermitUsed of an EtcdMember may not be removed, and may be changed only to the permit in spec.bootstrap. A manual repair requires the verb override on etcdmembers.druid.gardener.cloud
   # What the controller may not change.
   - expression: >-
       variables.publishes || variables.overrides ||
@@ -96,7 +96,7 @@ spec:
         c.type == 'Ready' && c.status == 'Unknown' && c.reason == 'PublisherLost') &&
       variables.conditionsBefore.all(c, c.type in variables.controllers || variables.conditionsAfter.exists(d, d.type == c.type))
     reason: Forbidden
-    message: the verb control on etcdmembers.druid.gardener.cloud permits only the conditions Reconciling, Stalled, ClusterReady and ClusterAllMembersReady, and Ready=Unknown with reason PublisherLost; others require the verb observe, or the token of the member's agent
+    message: the verb control on etcdmembers.druid.gardener.cloud permits only the conditions Reconciling, Stalled, ClusterReady and ClusterAllMembersReady, and Ready=Unknown with reason PublisherLost. Other conditions require the verb observe, or the token of the member's agent
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -1,5 +1,6 @@
-# The annotations etcdmember.github.io/held-claim* of a task say which claims can't be created, and how the controller creates them again. Only the
-# controller, which has the verb control on etcdmembertasks, may set them. Whoever may abort the task may remove them, to release a member by hand.
+# A task's annotations etcdmember.github.io/held-claim* list the PVCs that cannot be created, and record how the controller recreates these
+# PVCs. Only the controller, which has the verb control on etcdmembertasks, can set the annotations. Anyone who can abort the task can
+# remove the annotations to release a member manually.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

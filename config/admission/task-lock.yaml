@@ -1,7 +1,8 @@
-# The Lease edmt-KIND-CLUSTER is a lock: it lets one task at a time work on a cluster. Only the controller may write it, which has the verb
-# control on etcdmembertasks. Agents may patch Leases in their namespace, and could otherwise take the lock during a roll, or keep it.
+# The Lease edmt-KIND-CLUSTER is a lock that lets one task at a time work on a cluster. Only the controller, which has the verb control on
+# etcdmembertasks, can write this Lease. Agents can patch Leases in their namespace, so they could otherwise take or keep the lock during a
+# roll.
 #
-# The policy matches the Lease by its name, because the controller does so too. It does not affect the Leases of nodes.
+# Like the controller, the policy identifies the Lease by name. Node Leases are not affected.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,10 +1,12 @@
-# To create, pause, resume or abort an EtcdMemberTask requires the verb of its type, in addition to the right to write EtcdMemberTasks. So a
-# user who may roll pods may not necessarily restore a cluster. To delete an unfinished one aborts it, and requires the same. The verb on etcdmembertasks is the name of the field in spec.config:
-# rollPods, rollVolumes, archive, restore, defragment, moveLeader, snapshot, upgrade or replace. Except for the controller, it is also required to take away
-# the task's finalizer, or one of our annotations or labels: that ends its holds without giving anything back.
+# Creating, pausing, resuming or aborting an EtcdMemberTask requires the verb of the task's type, in addition to permission to write
+# EtcdMemberTasks. For example, a user can be allowed to roll pods but not to restore a cluster. Deleting an unfinished task aborts the
+# task, and requires the same verb. The verb on etcdmembertasks is the name of the field in spec.config: rollPods, rollVolumes, archive,
+# restore, defragment, moveLeader, snapshot, upgrade or replace. Clients other than the controller also need the verb to remove the task's
+# finalizer, or one of this project's annotations or labels. Such a removal ends the task's holds without any cleanup.
 #
-# An image gets the members' data and keys, and a claim may be anyone's. To choose one requires the verb anyImage or anyClaim. A flag of etcd
-# can do as much harm as an image, so an upgrade without anyImage may change only those that are known to keep data, identity and membership.
+# An image has access to the members' data and keys, and a PVC can belong to anyone. Therefore, choosing an image requires the verb
+# anyImage, and choosing a PVC requires anyClaim. An etcd flag can do as much harm as an image, so an upgrade without anyImage can change
+# only flags that are known to preserve data, identity and membership.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -74,7 +76,7 @@ spec:
     message: to change this flag of etcd requires the verb anyImage on etcdmembertasks.druid.gardener.cloud
   - expression: request.operation != 'CREATE' || !object.spec.config.?restore.?claimName.hasValue() || variables.rights.check('anyClaim').allowed()
     reason: Forbidden
-    message: to restore from a claim requires the verb anyClaim on etcdmembertasks.druid.gardener.cloud
+    message: restoring from a PVC requires the verb anyClaim on etcdmembertasks.druid.gardener.cloud
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

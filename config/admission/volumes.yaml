@@ -1,10 +1,9 @@
-# The controller may change a PersistentVolume only to retain it, to label what it has kept, or to delete the volume of a test claim. RBAC can't restrict fields, and a changed
-# claimRef would hand one tenant's data to another. To restore a cluster or copy a volume it may also reserve a released volume for another claim in the same namespace,
-# and undo that.
+# The controller may change a PersistentVolume only to retain the volume, to label a retained volume, or to delete the volume of a test PVC.
+# RBAC cannot restrict fields, and a changed claimRef would hand one tenant's data to another tenant. To restore a cluster or copy a volume,
+# the controller may also reserve a released volume for another PVC in the same namespace, and undo the reservation.
 #
-# It applies to clients with the verb retain on persistentvolumes but without update, as ClusterRoles etcdmember-controller-volumes and
-# etcdmember-controller-restore grant them.
-# Cluster-admins and storage drivers have update.
+# The policy applies to clients that have the verb retain on persistentvolumes but not update, as in ClusterRoles
+# etcdmember-controller-volumes and etcdmember-controller-restore. Cluster-admins and storage drivers have update.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -34,7 +33,7 @@ spec:
       has(oldObject.spec.claimRef) && has(object.spec.claimRef) && oldObject.spec.claimRef.?namespace == object.spec.claimRef.?namespace &&
       (oldObject.?status.?phase.orValue('') == 'Released' || oldObject.spec.claimRef.?uid.orValue('') == '' && oldObject.spec.claimRef.?name == object.spec.claimRef.?name) &&
       authorizer.group('').resource('persistentvolumes').check('rebind').allowed()
-  # Labels and annotations, before and after. Those that say whose data a volume has may change.
+  # The labels and annotations before and after the request. Only the keys that identify the volume's data may change.
   - name: marks
     expression: >-
       [[oldObject.metadata.?labels.orValue({}), object.metadata.?labels.orValue({})],
@@ -44,14 +43,14 @@ spec:
       variables.after.all(k, k == 'persistentVolumeReclaimPolicy' || k == 'claimRef' && variables.rebinds || k in variables.before && variables.before[k] == variables.after[k]) &&
       variables.before.all(k, k == 'persistentVolumeReclaimPolicy' || k in variables.after)
     reason: Forbidden
-    message: the verb retain on persistentvolumes permits to change only spec.persistentVolumeReclaimPolicy, and rebind the claim of a released volume within its namespace; other fields require the verb update
+    message: the verb retain on persistentvolumes permits changing only spec.persistentVolumeReclaimPolicy, and the verb rebind permits reserving a released volume for another PVC in the same namespace. Other fields require the verb update
   - expression: >-
       variables.marks.all(m, m[1].all(k, k.startsWith('etcdmember.github.io/archive') || k in m[0] && m[0][k] == m[1][k]) &&
       m[0].all(k, k.startsWith('etcdmember.github.io/archive') || k in m[1])) &&
       object.metadata.?finalizers.orValue([]) == oldObject.metadata.?finalizers.orValue([]) &&
       object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([])
     reason: Forbidden
-    message: the verb retain on persistentvolumes does not permit to change metadata but etcdmember.github.io/archive*, which requires the verb update
+    message: the verb retain on persistentvolumes does not permit changing metadata, except for etcdmember.github.io/archive*. Other metadata requires the verb update
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -1,9 +1,9 @@
-# While a task replaces pods or volumes, it sets the StatefulSet's updateStrategy to OnDelete. With RollingUpdate the StatefulSet's own controller
-# would replace a second pod at once, without checking etcd, and quorum can be lost before the task notices. Only the controller, which has the
-# verb control on etcdmembertasks, may set it back.
+# A task that replaces pods or volumes sets the StatefulSet's updateStrategy to OnDelete. With RollingUpdate, the StatefulSet controller
+# would immediately replace a second pod without checking etcd, and quorum could be lost before the task notices. Only this project's
+# controller, which has the verb control on etcdmembertasks, can change the strategy back.
 #
-# A restore keeps the members down by a scheduling gate. An operator would remove it, and so would etcd-druid when the Etcd's annotations are
-# replaced, and members would start on a mix of old and restored volumes.
+# A restore keeps the members stopped with a scheduling gate. An operator would remove the gate, and so would etcd-druid when the Etcd's
+# annotations are replaced. The members would then start on a mix of old and restored volumes.
 #
 # The policy is evaluated for each EtcdMemberTask in the StatefulSet's namespace. If tasks can't be read, StatefulSets stay writable.
 apiVersion: admissionregistration.k8s.io/v1
@@ -49,7 +49,7 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'updateStrategy of StatefulSet ' + request.name + ' must stay OnDelete until EtcdMemberTask ' + params.metadata.name +
-      ' has finished: otherwise a second pod is replaced without checking etcd; the task restores the former strategy. To end it early: kubectl etcdmember rollout abort task/' +
+      ' has finished. Otherwise, a second pod would be replaced without checking etcd. The task restores the previous strategy. To end the task early: kubectl etcdmember rollout abort task/' +
       params.metadata.name + ' -n ' + request.namespace
     message: updateStrategy must stay OnDelete until the EtcdMemberTask that works on the cluster has finished
 ---

@@ -1,5 +1,5 @@
-# What Prometheus and Grafana need: alerts and a PodMonitor, whose kinds the Prometheus operator installs, and a ConfigMap with the dashboard,
-# which Grafana's sidecar finds by its label.
+# Resources for Prometheus and Grafana. The alerts and the PodMonitor need the CRDs of the Prometheus operator. The dashboard is in a
+# ConfigMap, which Grafana's sidecar finds by label.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: etcdmember-system

@@ -12,5 +12,5 @@ spec:
   podMetricsEndpoints:
   - port: metrics
     interval: 30s
-    # The label namespace is that of the etcd cluster, not the controller's.
+    # Keep the exported label namespace, which names the etcd cluster's namespace instead of the controller's.
     honorLabels: true

@@ -1,5 +1,5 @@
-# Alerts about etcd clusters. Each critical finding has one, which links to the finding's page. A test compares them with docs/findings, and
-# runs testdata/alerts.yaml on them.
+# Alerts about etcd clusters. Each critical finding has an alert that links to the finding's page. A test compares the alerts with
+# docs/findings, and runs the cases in testdata/alerts.yaml.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/part-of: kubectl-etcdmember
 spec:
   groups:
-  # After a restart the controller exports no cluster for a minute: keep_firing_for bridges that.
+  # After a restart, the controller exports no cluster metrics for a minute. keep_firing_for bridges that gap.
   - name: etcdmember-findings
     rules:
     - alert: EtcdQuorumLost
@@ -19,7 +19,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} has lost its quorum"
-        description: "It takes no writes. Delete no pod, claim or member before you have read the runbook. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        description: "The cluster cannot accept writes. Do not delete any pod, PVC or member before you have read the runbook. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/QuorumLost.md
     - alert: EtcdQuorumUnknown
       expr: max without (instance, pod) (etcdmember_finding{code="QuorumUnknown", severity="Critical"}) == 1
@@ -46,7 +46,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "two members of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} have the same ID"
-        description: "They may run on copies of the same data. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        description: "The two members may be running on copies of the same data. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DuplicateMemberID.md
     - alert: EtcdRevisionsDiffer
       expr: max without (instance, pod) (etcdmember_finding{code="RevisionsDiffer", severity="Critical"}) == 1
@@ -55,7 +55,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "two members of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} serve different data"
-        description: "No lag explains their revisions. Details: kubectl etcdmember doctor {{ $labels.cluster }} --live -n {{ $labels.namespace }}"
+        description: "The members' revisions differ, and replication lag does not explain the difference. Details: kubectl etcdmember doctor {{ $labels.cluster }} --live -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/RevisionsDiffer.md
     - alert: EtcdDataCorrupt
       expr: max without (instance, pod) (etcdmember_finding{code="DataCorrupt", severity="Critical"}) == 1
@@ -64,7 +64,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "etcd member {{ $labels.namespace }}/{{ $labels.member }} reports corrupt data"
-        description: "The cluster can give wrong answers, although it has a quorum. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        description: "The cluster can return wrong data even while it has quorum. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DataCorrupt.md
     - alert: EtcdNoLeaderKnown
       expr: max without (instance, pod) (etcdmember_finding{code="NoLeaderKnown", severity="Critical"}) == 1
@@ -73,7 +73,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} has no leader"
-        description: "Its members answer and none reaches a leader, so it takes no writes. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        description: "The members respond, but no member can reach a leader. The cluster cannot accept writes. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/NoLeaderKnown.md
     - alert: EtcdContainerNotReady
       expr: max without (instance, pod) (etcdmember_finding{code="ContainerNotReady", severity="Critical"}) == 1
@@ -82,7 +82,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "no pod of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} is ready"
-        description: "etcd serves, and clients can't reach it through its Service. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        description: "etcd is serving, but clients cannot reach etcd through the Service. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/ContainerNotReady.md
     - alert: EtcdHashesDiffer
       expr: max without (instance, pod) (etcdmember_finding{code="HashesDiffer", severity="Critical"}) == 1
@@ -100,7 +100,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "a certificate of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} is about to expire, or has expired"
-        description: "Members and clients can't open new connections with it. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        description: "Members and clients cannot open new connections with an expired certificate. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/CertificateExpires.md
     - alert: EtcdClaimYoung
       expr: max without (instance, pod) (etcdmember_finding{code="ClaimYoung", severity="Critical"}) == 1
@@ -109,7 +109,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} has started without its data"
-        description: "No member and no backup has what it held before. Stop what writes to it, and delete no volume. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        description: "No member and no backup has the cluster's previous data. Stop the clients that write to the cluster. Do not delete any volume. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/ClaimYoung.md
     - alert: EtcdAlarmRaised
       expr: max without (instance, pod, member) (etcdmember_finding{code="AlarmRaised", severity="Critical"}) == 1
@@ -127,7 +127,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} has lost its data"
-        description: "Nothing is known to have restored it. Stop what writes to it, and delete no volume. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        description: "There is no evidence that the data was restored. Stop the clients that write to the cluster. Do not delete any volume. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DataRestored.md
     - alert: EtcdWritesMayBeLost
       expr: max without (instance, pod) (etcdmember_finding{code="DataRestored", severity=~"Warning|Critical"}) == 1
@@ -136,7 +136,7 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} may have lost writes"
-        description: "The data of {{ $labels.member }} was replaced by a backup, or by none. Details: kubectl etcdmember timeline {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        description: "The data of {{ $labels.member }} was replaced by a backup or by an empty database. Details: kubectl etcdmember timeline {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DataRestored.md
     - alert: EtcdDataWithoutClaim
       expr: max without (instance, pod) (etcdmember_finding{code="DataWithoutClaim", severity="Critical"}) == 1
@@ -144,7 +144,7 @@ spec:
       keep_firing_for: 5m
       labels: {severity: critical}
       annotations:
-        summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} is losing data that is on no claim"
+        summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} is losing data that is not stored on a PVC"
         description: "The data on an emptyDir is lost with its pod. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DataWithoutClaim.md
     - alert: EtcdRolloutFails
@@ -154,7 +154,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "a rollout is about to stop etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }}"
-        description: "The new template fails in its first pod, and the next pod is one that the quorum needs. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        description: "The first pod with the new template is failing, and the next pod to be replaced is needed for quorum. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/RolloutFails.md
     - alert: EtcdStatefulSetWaits
       expr: max without (instance, pod) (etcdmember_finding{code="StatefulSetWaits", severity="Critical"}) == 1
@@ -163,7 +163,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "the StatefulSet of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} waits for a pod that can't become ready"
-        description: "That pod needs members that the StatefulSet has not created yet. This does not end by itself. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        description: "That pod needs members that the StatefulSet has not created yet. The cluster will not recover automatically. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/StatefulSetWaits.md
     - alert: EtcdProbeFailsOnAlarm
       expr: max without (instance, pod) (etcdmember_finding{code="ProbeFailsOnAlarm", severity="Critical"}) == 1
@@ -172,7 +172,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "a liveness probe restarts full members of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }}"
-        description: "Alarm NOSPACE makes the probe fail. The restarts free no space, and can cost the quorum. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        description: "Alarm NOSPACE makes the probe fail. The restarts do not free any space, and can cause a loss of quorum. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/ProbeFailsOnAlarm.md
   # The verdicts, tasks, and the controller itself.
   - name: etcdmember
@@ -184,7 +184,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} is unhealthy"
-        description: "Its quorum is lost, it is split, or its data is corrupt. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        description: "The cluster has lost quorum, is split, or has corrupt data. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/inspect/status.md#verdicts
     - alert: EtcdUnknown
       expr: max without (instance, pod) (etcdmember_cluster_verdict{verdict="Unknown"}) == 1
@@ -192,8 +192,8 @@ spec:
       keep_firing_for: 5m
       labels: {severity: warning}
       annotations:
-        summary: "the state of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} has been unknown for long"
-        description: "Its members' agents or the controller can't tell whether it has a quorum. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        summary: "the state of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} has been unknown for at least 15 minutes"
+        description: "The agents or the controller cannot determine whether the cluster has quorum. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/inspect/status.md#verdicts
     - alert: EtcdTaskStalled
       expr: max without (instance, pod) (etcdmember_task_stalled) == 1
@@ -202,7 +202,7 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: "EtcdMemberTask {{ $labels.namespace }}/{{ $labels.task }} is stalled"
-        description: "It has made no progress within its deadline, and no other task can start on {{ $labels.cluster }}. Details: kubectl etcdmember rollout status task/{{ $labels.task }} -n {{ $labels.namespace }}"
+        description: "The task has made no progress within its deadline, and no other task can start on {{ $labels.cluster }}. Details: kubectl etcdmember rollout status task/{{ $labels.task }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/TaskStalled.md
     - alert: EtcdMemberControllerAbsent
       expr: absent(etcdmember_controller_active == 1)

@@ -1,6 +1,6 @@
-# For users and pipelines that run "kubectl etcdmember adopt", which creates the EtcdMembers of a cluster and their heartbeat Leases,
-# and deletes stale ones. It is not part of a built-in role. It does not permit to write a status, or to bootstrap a cluster: see
-# etcdmember-restorer.
+# For users and pipelines that run "kubectl etcdmember adopt", which creates a cluster's EtcdMembers and heartbeat Leases, and deletes stale
+# ones. This role is not aggregated to a built-in role, and does not permit writing a status or bootstrapping a cluster. For bootstrapping,
+# see etcdmember-restorer.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -22,8 +22,8 @@ rules:
 - apiGroups: [druid.gardener.cloud]
   resources: [etcds, etcdmembertasks]
   verbs: [get, list]
-# EtcdMembers name their Etcd as owner, and block its deletion. Where the API server enforces owner permissions, as OpenShift does, that
-# requires this right.
+# EtcdMembers name their Etcd as owner, and block the Etcd's deletion. That requires this permission if the API server enforces owner
+# permissions, as OpenShift does.
 - apiGroups: [druid.gardener.cloud]
   resources: [etcds/finalizers]
   verbs: [update]

@@ -1,5 +1,5 @@
-# Optional: lets an agent publish the ID of its volume in the storage system (status.volume.volumeHandle). PersistentVolumes are not
-# namespaced, so it requires a ClusterRoleBinding for each ServiceAccount, and permits to read all PersistentVolumes.
+# This optional role lets an agent publish the volume's ID in the storage system (status.volume.volumeHandle). PersistentVolumes are not
+# namespaced, so the role requires a ClusterRoleBinding for each ServiceAccount, and permits reading all PersistentVolumes.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

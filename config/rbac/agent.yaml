@@ -1,4 +1,5 @@
-# For agents: bind it to their ServiceAccount in the cluster's namespace, as config/samples does. An agent can't create objects.
+# For agents. Bind this role to the agents' ServiceAccount in the cluster's namespace, as config/samples does. An agent cannot create
+# objects.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -6,7 +7,7 @@ metadata:
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
 rules:
-# Its EtcdMember, and changes of the spec.
+# To read the agent's EtcdMember, and to watch the spec for changes.
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembers]
   verbs: [list, watch]
@@ -18,11 +19,11 @@ rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [patch]
-# To find the claim of its data.
+# To find the PVC that contains the member's data.
 - apiGroups: [""]
   resources: [pods, persistentvolumeclaims]
   verbs: [get]
-# To read the bootstrap record before it uses the permit.
+# To read the bootstrap record before using the permit.
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [get]

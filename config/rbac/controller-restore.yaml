@@ -1,6 +1,6 @@
-# For tasks that restore clusters or copy volumes, in addition to etcdmember-controller-volumes: to give a member's claim another volume, and to create
-# the certificate by which the pods of a restore trust each other. PersistentVolumes require a ClusterRoleBinding. Without it such tasks report the
-# missing right.
+# For tasks that restore clusters or copy volumes, in addition to etcdmember-controller-volumes. This role lets the controller bind a
+# member's PVC to another volume, and create the certificate with which the pods of a restore authenticate each other. PersistentVolumes
+# require a ClusterRoleBinding. Without the binding, such tasks report the missing permission.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -10,12 +10,13 @@ metadata:
 rules:
 - apiGroups: [""]
   resources: [persistentvolumes]
-  # Policy etcdmember-volumes (config/admission) restricts rebind to released volumes, and to claims in the same namespace.
+  # Policy etcdmember-volumes (config/admission) restricts rebind to released volumes, and to PVCs in the same namespace.
   verbs: [get, patch, retain, rebind]
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create]
-# To let those pods connect to each other where NetworkPolicies isolate them. With the verb supply, policy etcdmember-networks confines it to that.
+# To let the pods of a restore connect to each other if NetworkPolicies isolate them. Policy etcdmember-networks restricts clients with the
+# verb supply to that purpose.
 - apiGroups: [networking.k8s.io]
   resources: [networkpolicies]
   verbs: [list, create, delete, supply]

@@ -1,6 +1,6 @@
-# For the controller, where Secrets change their names, as on a Gardener seed: a grant by name would end with the next rotation. RBAC can't select
-# Secrets by a label or a prefix, so this permits to read each one whose name is known. Nothing binds it unless you ask for that:
-# 'kubectl etcdmember install --read-secrets' and '--profile gardener' do so for all namespaces.
+# For the controller, in environments where Secrets change their names, such as a Gardener seed. There, a grant by name would stop working
+# at the next rotation. RBAC cannot select Secrets by label or prefix, so this role permits reading any Secret whose name is known. The role
+# is not bound by default. 'kubectl etcdmember install --read-secrets' and '--profile gardener' bind the role for all namespaces.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,5 +1,6 @@
-# For tasks that roll volumes: to retain a volume when its claim is deleted, to check whether a storage class allows expansion, and to test
-# new volumes in the right zones. These resources are not namespaced, so it requires a ClusterRoleBinding. Without it such tasks wait and report the missing right. Everything else works.
+# For tasks that roll volumes. This role lets the controller retain a volume whose PVC is deleted, check whether a StorageClass allows
+# expansion, and test new volumes in the correct zones. These resources are not namespaced, so the role requires a ClusterRoleBinding.
+# Without the binding, such tasks wait and report the missing permission. Everything else works.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,5 +1,6 @@
-# For the controller: bind it to its ServiceAccount with a ClusterRoleBinding, as config/controller does, or with RoleBindings in the
-# namespaces of --namespaces. To connect to members with TLS the controller also needs a right to read Secrets: see docs/look-up/controller.md.
+# For the controller. Bind this role to the controller's ServiceAccount with a ClusterRoleBinding, as config/controller does, or with
+# RoleBindings in the namespaces of --namespaces. To connect to members that use TLS, the controller also needs permission to read Secrets.
+# See docs/look-up/controller.md.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -19,8 +20,9 @@ rules:
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembers/status]
   verbs: [patch]
-# It carries tasks out, protects them with a finalizer, and deletes expired ones. control permits to write their status, and the Lease that
-# locks a cluster. It creates tasks only for a defragmentation schedule, and for the actions Archive and Defragment.
+# The controller runs tasks, protects them with a finalizer, and deletes expired tasks. The verb control permits writing a task's status and
+# the Lease that locks a cluster. The controller creates tasks only for a defragmentation schedule, and for the actions Archive and
+# Defragment.
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembertasks]
   verbs: [get, list, watch, create, patch, delete, control, defragment, archive]
@@ -48,16 +50,17 @@ rules:
 - apiGroups: [apps]
   resources: [controllerrevisions]
   verbs: [list]
-# Tasks replace pods and claims, and create temporary ones to test new volumes.
+# Tasks replace pods and PVCs, and create temporary pods and PVCs to test new volumes.
 - apiGroups: [""]
   resources: [pods]
   verbs: [get, list, create, delete]
 - apiGroups: [""]
   resources: [pods/eviction]
   verbs: [create]
-# To copy a volume: hold the member with a finalizer, request the last pass, and replace its claim. Policy etcdmember-holds (config/admission) restricts
-# clients with the verb hold to that. The log of the pod that copies has its progress; without this right only the progress is unknown.
-# The observer reads in the log of etcd-druid's backup sidecar how a member's data was validated and restored.
+# To copy a volume, a task holds the member with a finalizer, requests the last pass, and replaces the PVC. Policy etcdmember-holds
+# (config/admission) restricts clients with the verb hold to these changes. The task reads the progress from the log of the copying pod.
+# Without permission to read logs, the copy works but shows no progress. The observer reads the log of etcd-druid's backup sidecar to learn
+# how a member's data was validated and restored.
 - apiGroups: [""]
   resources: [pods, persistentvolumeclaims]
   verbs: [patch, hold]
@@ -71,7 +74,8 @@ rules:
 - apiGroups: [snapshot.storage.k8s.io]
   resources: [volumesnapshots]
   verbs: [list, create]
-# A task supplies a missing budget. With the verb supply, a policy in config/admission confines the controller to the budgets of tasks.
+# A task supplies a missing PodDisruptionBudget (PDB). Policy etcdmember-budgets restricts clients with the verb supply to the PDBs of
+# tasks.
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list, create, delete, supply]
@@ -83,11 +87,11 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [list]
-# To give its short-lived pods resources that the namespace admits.
+# To choose requests and limits for short-lived pods that the namespace admits.
 - apiGroups: [""]
   resources: [limitranges]
   verbs: [list]
-# Bootstrap records. It watches only their metadata, and no other ConfigMaps.
+# For bootstrap records. The controller watches only the metadata of these ConfigMaps, and watches no other ConfigMaps.
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [get, list, watch, create, patch]

@@ -1,5 +1,5 @@
-# For users of "kubectl etcdmember status --live". Bind it with a RoleBinding in the clusters' namespace. It is not part of view, because a
-# port-forward reaches every port of every pod in the namespace, and RBAC can't restrict that.
+# For users of "kubectl etcdmember status --live". Bind this role with a RoleBinding in the clusters' namespace. The role is not aggregated
+# to view, because a port-forward reaches every port of every pod in the namespace, and RBAC cannot restrict that.
 #
 # Client certificates for etcd are in Secrets. They give full access to etcd, so grant them by name, in a Role with resourceNames: see
 # docs/get-started/permissions.md. The alternative is files with --cacert, --cert and --key.

@@ -1,5 +1,5 @@
-# For operators: EtcdMemberTasks of the types that lose no data. Upgrades stay within the repository of etcd's present image. It is not part of a
-# built-in role: bind it in the clusters' namespace.
+# For operators. This role permits the types of EtcdMemberTask that lose no data. Upgrades are limited to the repository of the current etcd
+# image. The role is not aggregated to a built-in role. Bind the role in the clusters' namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -31,8 +31,8 @@ rules:
 - apiGroups: [""]
   resources: [pods, persistentvolumeclaims]
   verbs: [get, list]
-# To plan tasks, which also requires etcdmember-live. StorageClasses are not namespaced, so a RoleBinding does not permit to read them. A plan
-# of roll-volumes reports that.
+# To plan tasks, which also requires etcdmember-live. StorageClasses are not namespaced, so a RoleBinding does not permit reading them. A
+# plan of roll-volumes reports the missing permission.
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list]

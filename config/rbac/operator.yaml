@@ -1,5 +1,6 @@
-# etcdmember-operator-restricted, and upgrades to any image, which then runs with the members' data, keys and token. It is not part of a built-in
-# role: bind it in the clusters' namespace. To restore or bootstrap clusters requires etcdmember-restorer.
+# This role permits everything in etcdmember-operator-restricted, and upgrades to any image. That image then runs with the members' data,
+# keys and token. The role is not aggregated to a built-in role. Bind the role in the clusters' namespace. Restoring or bootstrapping a
+# cluster requires etcdmember-restorer.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -31,8 +32,8 @@ rules:
 - apiGroups: [""]
   resources: [pods, persistentvolumeclaims]
   verbs: [get, list]
-# To plan tasks, which also requires etcdmember-live. StorageClasses are not namespaced, so a RoleBinding does not permit to read them. A plan
-# of roll-volumes reports that.
+# To plan tasks, which also requires etcdmember-live. StorageClasses are not namespaced, so a RoleBinding does not permit reading them. A
+# plan of roll-volumes reports the missing permission.
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list]

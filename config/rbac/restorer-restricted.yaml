@@ -1,6 +1,6 @@
-# For the few users who restore clusters from their members, archives, backups or an uploaded file, with etcd's own image. Unlike
-# etcdmember-restorer it permits no other image or claim, no bootstrap, and no change of ConfigMaps. It is not part of a built-in role: bind it in
-# the clusters' namespace, together with the built-in role view.
+# For the few users who restore clusters from members, archives, backups or an uploaded file, with etcd's own image. Unlike
+# etcdmember-restorer, this role does not permit choosing another image or PVC, bootstrapping, or changing ConfigMaps. The role is not
+# aggregated to a built-in role. Bind the role in the clusters' namespace, together with the built-in role view.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

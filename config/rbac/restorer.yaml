@@ -1,7 +1,7 @@
-# For the few users who restore and bootstrap clusters: EtcdMemberTasks of type restore, "kubectl etcdmember adopt --bootstrap", and actions
-# of single members (spec.action). Each can destroy a cluster if it is used on the wrong one. It is not part of a built-in role: bind it in
-# the clusters' namespace, together with etcdmember-admin. A restore may run any image, and read any claim of the namespace. The actions
-# Archive and Defragment also require etcdmember-operator-restricted.
+# For the few users who restore and bootstrap clusters. This role permits EtcdMemberTasks of type restore, "kubectl etcdmember adopt
+# --bootstrap", and actions on single members (spec.action). Each of these operations is destructive if used on the wrong cluster. The role
+# is not aggregated to a built-in role. Bind the role in the clusters' namespace, together with etcdmember-admin. A restore can run any
+# image, and read any PVC in the namespace. The actions Archive and Defragment also require etcdmember-operator-restricted.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -26,7 +26,7 @@ rules:
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [get, create, patch]
-# To refuse a bootstrap if a claim may hold data of an existing cluster.
+# To refuse a bootstrap if a PVC might contain the data of an existing cluster.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [get]

@@ -1,6 +1,6 @@
-# For users of "kubectl etcdmember status" and "kubectl get etcdmembers". It is aggregated to the built-in role view, and so to edit and
-# admin. These roles already permit to read pods, claims and StatefulSets. Leases contain the heartbeats of agents and of etcd-druid's
-# backup sidecars.
+# For users of "kubectl etcdmember status" and "kubectl get etcdmembers". This role is aggregated to the built-in role view, and therefore
+# to edit and admin. The built-in roles already permit reading pods, PVCs and StatefulSets. Leases contain the heartbeats of agents and of
+# etcd-druid's backup sidecars.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

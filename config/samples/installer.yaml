@@ -1,5 +1,5 @@
-# What 'kubectl etcdmember install' and 'uninstall' need, for a pipeline that is not cluster-admin. The verbs escalate and bind permit to
-# grant any right, so who has this role can become cluster-admin.
+# The permissions that 'kubectl etcdmember install' and 'uninstall' need, for a pipeline that is not cluster-admin. The verbs escalate and
+# bind permit granting any permission, so anyone with this role can become cluster-admin.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -30,7 +30,7 @@ rules:
 - apiGroups: [""]
   resources: [pods, persistentvolumeclaims]
   verbs: [list]
-# To say which clusters the controller can't reach. Without these rights it says that it can't check that.
+# To report which clusters the controller cannot reach. Without these permissions, the command reports that the check was skipped.
 - apiGroups: [druid.gardener.cloud]
   resources: [etcds, etcdopstasks]
   verbs: [list]
@@ -40,7 +40,7 @@ rules:
 - apiGroups: [authorization.k8s.io]
   resources: [localsubjectaccessreviews]
   verbs: [create]
-# For that too, and for uninstall: unfinished tasks, and what stays.
+# For the same check, and so that uninstall can list unfinished tasks and the objects that remain.
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembers, etcdmembertasks]
   verbs: [list]

@@ -1,6 +1,6 @@
-# For an operator that runs pkg/controller/members, or the controller with the option MembersOnly: see docs/look-up/embedding.md. Bind it with a
-# ClusterRoleBinding. It permits no change of a pod, a volume or a workload.
-# Members with TLS also take the right to read their client Secrets.
+# For an operator that runs pkg/controller/members, or the controller with the option MembersOnly. See docs/look-up/embedding.md. Bind this
+# role with a ClusterRoleBinding. The role does not permit changing pods, volumes or workloads. For members that use TLS, the operator also
+# needs permission to read the client Secrets.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -32,7 +32,8 @@ rules:
 - apiGroups: [""]
   resources: [pods/log]
   verbs: [get]
-# The record of where the controller runs. For StatefulSets that etcd-druid does not manage, leave out the name: they have bootstrap records.
+# To record where the controller runs. If you have StatefulSets that etcd-druid does not manage, remove resourceNames, because their
+# bootstrap records are ConfigMaps too.
 - apiGroups: [""]
   resources: [configmaps]
   resourceNames: [etcdmember-embedded]

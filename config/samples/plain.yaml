@@ -1,4 +1,5 @@
-# An etcd as people write it by hand, with nothing of this project in it. The tutorial and the demo use it. It has no TLS, so use it only to try things out.
+# An ordinary etcd cluster that contains no part of this project, for the tutorial and the demo. The cluster has no TLS, so use this sample
+# only for experiments.
 apiVersion: v1
 kind: Service
 metadata:

@@ -71,7 +71,7 @@ spec:
         command:
         - /agent/etcdmember-agent
         - run
-        # The agent's client certificate, for its own member and, when it joins or promotes, for the others.
+        # The client certificate with which the agent connects to its own member, and to the others for joining and promotion.
         - --cacert=/etc/etcd/tls/client/ca.crt
         - --cert=/etc/etcd/tls/client/tls.crt
         - --key=/etc/etcd/tls/client/tls.key
@@ -107,14 +107,14 @@ spec:
         - {name: peer, containerPort: 2380}
         - {name: metrics, containerPort: 2381}
         - {name: agent, containerPort: 9980}
-        # Ready: the member votes and answers a linearizable read. Learners and waiting members are not ready.
+        # The pod is ready if the member votes and serves a linearizable read. Learners and waiting members are not ready.
         readinessProbe:
           httpGet: {path: /readyz, port: agent}
           periodSeconds: 2
           timeoutSeconds: 5
           failureThreshold: 2
-        # Fails only if the agent hangs. It does not depend on etcd: validating a large database can take minutes, and restarting
-        # a member does not restore a lost quorum.
+        # This probe fails only if the agent hangs. The probe ignores etcd, because validating a large database can take minutes, and
+        # restarting a member does not restore quorum.
         livenessProbe:
           httpGet: {path: /healthz, port: agent}
           periodSeconds: 20

@@ -19,7 +19,7 @@ tests:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, code: QuorumLost, severity: critical}
         exp_annotations:
           summary: "etcd cluster etcd/main has lost its quorum"
-          description: "It takes no writes. Delete no pod, claim or member before you have read the runbook. Details: kubectl etcdmember doctor main -n etcd"
+          description: "The cluster cannot accept writes. Do not delete any pod, PVC or member before you have read the runbook. Details: kubectl etcdmember doctor main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/QuorumLost.md
     - alertname: EtcdQuorumLost
       eval_time: 23m
@@ -85,7 +85,7 @@ tests:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, code: DuplicateMemberID, severity: critical}
         exp_annotations:
           summary: "two members of etcd cluster etcd/main have the same ID"
-          description: "They may run on copies of the same data. Details: kubectl etcdmember doctor main -n etcd"
+          description: "The two members may be running on copies of the same data. Details: kubectl etcdmember doctor main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DuplicateMemberID.md
     - alertname: EtcdDuplicateMemberID
       eval_time: 27m
@@ -107,7 +107,7 @@ tests:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, code: RevisionsDiffer, severity: critical}
         exp_annotations:
           summary: "two members of etcd cluster etcd/main serve different data"
-          description: "No lag explains their revisions. Details: kubectl etcdmember doctor main --live -n etcd"
+          description: "The members' revisions differ, and replication lag does not explain the difference. Details: kubectl etcdmember doctor main --live -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/RevisionsDiffer.md
     - alertname: EtcdRevisionsDiffer
       eval_time: 27m
@@ -129,7 +129,7 @@ tests:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, member: main-1, code: DataCorrupt, severity: critical}
         exp_annotations:
           summary: "etcd member etcd/main-1 reports corrupt data"
-          description: "The cluster can give wrong answers, although it has a quorum. Details: kubectl etcdmember doctor main -n etcd"
+          description: "The cluster can return wrong data even while it has quorum. Details: kubectl etcdmember doctor main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DataCorrupt.md
     - alertname: EtcdDataCorrupt
       eval_time: 23m
@@ -151,7 +151,7 @@ tests:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, code: NoLeaderKnown, severity: critical}
         exp_annotations:
           summary: "etcd cluster etcd/main has no leader"
-          description: "Its members answer and none reaches a leader, so it takes no writes. Details: kubectl etcdmember doctor main -n etcd"
+          description: "The members respond, but no member can reach a leader. The cluster cannot accept writes. Details: kubectl etcdmember doctor main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/NoLeaderKnown.md
     - alertname: EtcdNoLeaderKnown
       eval_time: 23m
@@ -173,7 +173,7 @@ tests:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, code: ContainerNotReady, severity: critical}
         exp_annotations:
           summary: "no pod of etcd cluster etcd/main is ready"
-          description: "etcd serves, and clients can't reach it through its Service. Details: kubectl etcdmember doctor main -n etcd"
+          description: "etcd is serving, but clients cannot reach etcd through the Service. Details: kubectl etcdmember doctor main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/ContainerNotReady.md
     - alertname: EtcdContainerNotReady
       eval_time: 27m
@@ -217,7 +217,7 @@ tests:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, code: CertificateExpires, severity: critical}
         exp_annotations:
           summary: "a certificate of etcd cluster etcd/main is about to expire, or has expired"
-          description: "Members and clients can't open new connections with it. Details: kubectl etcdmember doctor main -n etcd"
+          description: "Members and clients cannot open new connections with an expired certificate. Details: kubectl etcdmember doctor main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/CertificateExpires.md
     - alertname: EtcdCertificateExpires
       eval_time: 82m
@@ -239,7 +239,7 @@ tests:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, code: ClaimYoung, severity: critical}
         exp_annotations:
           summary: "etcd cluster etcd/main has started without its data"
-          description: "No member and no backup has what it held before. Stop what writes to it, and delete no volume. Details: kubectl etcdmember doctor main -n etcd"
+          description: "No member and no backup has the cluster's previous data. Stop the clients that write to the cluster. Do not delete any volume. Details: kubectl etcdmember doctor main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/ClaimYoung.md
     - alertname: EtcdClaimYoung
       eval_time: 27m
@@ -283,7 +283,7 @@ tests:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, code: DataRestored, severity: critical}
         exp_annotations:
           summary: "etcd cluster etcd/main has lost its data"
-          description: "Nothing is known to have restored it. Stop what writes to it, and delete no volume. Details: kubectl etcdmember doctor main -n etcd"
+          description: "There is no evidence that the data was restored. Stop the clients that write to the cluster. Do not delete any volume. Details: kubectl etcdmember doctor main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DataRestored.md
     - alertname: EtcdDataRestored
       eval_time: 23m
@@ -305,7 +305,7 @@ tests:
       - exp_labels: {namespace: etcd, cluster: main, kind: Etcd, member: main-0, code: DataRestored, severity: warning}
         exp_annotations:
           summary: "etcd cluster etcd/main may have lost writes"
-          description: "The data of main-0 was replaced by a backup, or by none. Details: kubectl etcdmember timeline main -n etcd"
+          description: "The data of main-0 was replaced by a backup or by an empty database. Details: kubectl etcdmember timeline main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DataRestored.md
     - alertname: EtcdWritesMayBeLost
       eval_time: 27m
@@ -326,7 +326,7 @@ tests:
       exp_alerts:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, code: DataWithoutClaim, severity: critical}
         exp_annotations:
-          summary: "etcd cluster etcd/main is losing data that is on no claim"
+          summary: "etcd cluster etcd/main is losing data that is not stored on a PVC"
           description: "The data on an emptyDir is lost with its pod. Details: kubectl etcdmember doctor main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DataWithoutClaim.md
     - alertname: EtcdDataWithoutClaim
@@ -349,7 +349,7 @@ tests:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, code: RolloutFails, severity: critical}
         exp_annotations:
           summary: "a rollout is about to stop etcd cluster etcd/main"
-          description: "The new template fails in its first pod, and the next pod is one that the quorum needs. Details: kubectl etcdmember doctor main -n etcd"
+          description: "The first pod with the new template is failing, and the next pod to be replaced is needed for quorum. Details: kubectl etcdmember doctor main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/RolloutFails.md
     - alertname: EtcdRolloutFails
       eval_time: 23m
@@ -371,7 +371,7 @@ tests:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, code: StatefulSetWaits, severity: critical}
         exp_annotations:
           summary: "the StatefulSet of etcd cluster etcd/main waits for a pod that can't become ready"
-          description: "That pod needs members that the StatefulSet has not created yet. This does not end by itself. Details: kubectl etcdmember doctor main -n etcd"
+          description: "That pod needs members that the StatefulSet has not created yet. The cluster will not recover automatically. Details: kubectl etcdmember doctor main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/StatefulSetWaits.md
     - alertname: EtcdStatefulSetWaits
       eval_time: 27m
@@ -393,7 +393,7 @@ tests:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, code: ProbeFailsOnAlarm, severity: critical}
         exp_annotations:
           summary: "a liveness probe restarts full members of etcd cluster etcd/main"
-          description: "Alarm NOSPACE makes the probe fail. The restarts free no space, and can cost the quorum. Details: kubectl etcdmember doctor main -n etcd"
+          description: "Alarm NOSPACE makes the probe fail. The restarts do not free any space, and can cause a loss of quorum. Details: kubectl etcdmember doctor main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/ProbeFailsOnAlarm.md
     - alertname: EtcdProbeFailsOnAlarm
       eval_time: 27m
@@ -415,7 +415,7 @@ tests:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, verdict: Unhealthy, severity: critical}
         exp_annotations:
           summary: "etcd cluster etcd/main is unhealthy"
-          description: "Its quorum is lost, it is split, or its data is corrupt. Details: kubectl etcdmember doctor main -n etcd"
+          description: "The cluster has lost quorum, is split, or has corrupt data. Details: kubectl etcdmember doctor main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/inspect/status.md#verdicts
     - alertname: EtcdUnhealthy
       eval_time: 28m
@@ -436,8 +436,8 @@ tests:
       exp_alerts:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, verdict: Unknown, severity: warning}
         exp_annotations:
-          summary: "the state of etcd cluster etcd/main has been unknown for long"
-          description: "Its members' agents or the controller can't tell whether it has a quorum. Details: kubectl etcdmember doctor main -n etcd"
+          summary: "the state of etcd cluster etcd/main has been unknown for at least 15 minutes"
+          description: "The agents or the controller cannot determine whether the cluster has quorum. Details: kubectl etcdmember doctor main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/inspect/status.md#verdicts
     - alertname: EtcdUnknown
       eval_time: 38m
@@ -459,7 +459,7 @@ tests:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, task: main-roll-pods-x7k2p, type: rollPods, severity: warning}
         exp_annotations:
           summary: "EtcdMemberTask etcd/main-roll-pods-x7k2p is stalled"
-          description: "It has made no progress within its deadline, and no other task can start on main. Details: kubectl etcdmember rollout status task/main-roll-pods-x7k2p -n etcd"
+          description: "The task has made no progress within its deadline, and no other task can start on main. Details: kubectl etcdmember rollout status task/main-roll-pods-x7k2p -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/TaskStalled.md
     - alertname: EtcdTaskStalled
       eval_time: 24m

@@ -1,6 +1,6 @@
-# The three Secrets that the samples need, created and rotated by cert-manager (https://cert-manager.io). One CA signs all of
-# them. Do not use it for anything else: each of its certificates gives access to this etcd.
-# The DNS names contain the namespace "etcd": change it for another namespace.
+# The three Secrets that the samples need, created and rotated by cert-manager (https://cert-manager.io). One CA signs all certificates. Do
+# not use this CA for anything else, because every certificate from this CA gives access to etcd. The DNS names contain the namespace
+# "etcd". Change the names if you use another namespace.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:

@@ -1,4 +1,4 @@
-# The identity of this cluster's agents. Their rights are in config/rbac/agent.yaml.
+# The identity of this cluster's agents. Their permissions are in config/rbac/agent.yaml.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -27,7 +27,7 @@ spec:
   ports:
   - {name: client, port: 2379}
 ---
-# Lets drains evict one member at a time. There must be exactly one budget per pod: with two, evictions fail.
+# Lets drains evict one member at a time. Exactly one PodDisruptionBudget must select each pod. Evictions fail if there are two.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

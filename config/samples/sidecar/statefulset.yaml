@@ -1,5 +1,5 @@
-# Three members of an etcd with TLS for clients and peers, each with an agent beside it that publishes its status. The agent does
-# not start etcd, and does not add a member again that lost its data: for that it must run etcd, as in ../statefulset.yaml.
+# Three etcd members with TLS for clients and peers. An agent runs as a sidecar of each member, and publishes the member's status. The agent
+# does not start etcd, and does not rejoin a member that has lost its data. For that, the agent must run etcd, as in ../statefulset.yaml.
 #
 # It needs three Secrets with the keys ca.crt, tls.crt and tls.key (../common/certificates.yaml creates them with cert-manager):
 #   main-server-tls  etcd's server certificate: names *.main-peer.NAMESPACE.svc and main-client.NAMESPACE.svc, address
@@ -83,13 +83,13 @@ spec:
         - {name: client, containerPort: 2379}
         - {name: peer, containerPort: 2380}
         - {name: metrics, containerPort: 2381}
-        # Ready: the member answers a linearizable read (/readyz, since 3.4.29 and 3.5.11) and votes (since 3.5.19).
+        # The pod is ready if the member serves a linearizable read (/readyz, since 3.4.29 and 3.5.11) and votes (since 3.5.19).
         readinessProbe:
           httpGet: {path: /readyz, port: metrics}
           periodSeconds: 5
           timeoutSeconds: 5
           failureThreshold: 2
-        # Fails only if etcd hangs. It does not depend on the other members: a restart does not restore a lost quorum.
+        # This probe fails only if etcd hangs. The probe ignores the other members, because a restart does not restore quorum.
         livenessProbe:
           httpGet: {path: /livez, port: metrics}
           periodSeconds: 10
@@ -130,7 +130,8 @@ spec:
           httpGet: {path: /healthz, port: agent}
           periodSeconds: 20
           timeoutSeconds: 5
-        # No readiness probe: etcd's own decides whether clients may use the member. /readyz only says whether the agent publishes.
+        # The agent has no readiness probe, because etcd's probe decides whether clients may use the member. The agent's /readyz only
+        # reports whether the agent publishes the status.
         resources:
           requests: {cpu: 10m, memory: 32Mi}
           limits: {memory: 128Mi}
