@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
 )
 
-// certificates of one cluster.
+// certificates holds the CA and the key pairs of one cluster.
 type certificates struct {
 	ca                   *pki.Authority
 	server, peer, client pki.Pair
@@ -32,7 +32,7 @@ func (e *Etcd) issue() (*certificates, error) {
 	return c, nil
 }
 
-// names are those of the members, of more than there are replicas, so that a cluster can be scaled.
+// names returns the host names of at least MaxReplicas members, so that the cluster can be scaled up.
 func (e *Etcd) names() []string {
 	pods := make([]string, max(e.Replicas, MaxReplicas))
 	for i := range pods {
@@ -41,16 +41,17 @@ func (e *Etcd) names() []string {
 	return slices.Concat(pki.PodNames(pods, e.PeerService(), e.Namespace), pki.LocalNames())
 }
 
-// server is what the servers' certificate is for. etcd's gateway to its own API dials itself with it, so that it is a client's too.
+// server returns the subject of the server certificate. Client authentication is allowed too, because etcd's gRPC gateway connects to etcd
+// with this certificate.
 func (e *Etcd) server() pki.Subject {
 	return pki.Subject{CommonName: e.Name + "-server", Server: true, Client: true, Names: append(pki.ServiceNames(e.ClientService(), e.Namespace), e.names()...)}
 }
 
-// IssueServer makes another certificate for the servers, and returns it with its authority's. No server uses it before it is in the Secret.
+// IssueServer issues another server certificate, and also returns the CA certificate. The caller must store the pair in the Secret.
 func (e *Etcd) IssueServer(t testing.TB, until time.Time) (pair pki.Pair, ca []byte) {
 	t.Helper()
 	subject := e.server()
-	subject.NotBefore, subject.NotAfter = until.AddDate(-1, 0, 0), until // of the usual length, by which it is judged
+	subject.NotBefore, subject.NotAfter = until.AddDate(-1, 0, 0), until // the expiry check depends on the lifetime, so use the usual one
 	pair, err := e.tls.ca.Issue(subject)
 	if err != nil {
 		t.Fatal(err)

@@ -20,10 +20,10 @@ import (
 	"k8s.io/client-go/transport/spdy"
 )
 
-// Client connects to the members with these pods, or to all. It is closed when the test ends.
+// Client returns a client for the members in the given pods, or for all members. The client is closed when the test ends.
 //
-// On the lab it dials the pods' addresses themselves, past the API server and the kubelets, so that what it sees is etcd
-// and the pod's network alone. On a cluster of one's own it goes through port-forwards.
+// On the lab, the client dials the pods directly, so faults of the API server and the kubelets have no effect. On any other cluster, the
+// client uses port-forwards.
 func (e *Etcd) Client(t testing.TB, pods ...string) *clientv3.Client {
 	t.Helper()
 	if len(pods) == 0 {
@@ -44,11 +44,11 @@ func (e *Etcd) Client(t testing.TB, pods ...string) *clientv3.Client {
 	if err != nil {
 		t.Fatalf("making a client of etcd %s/%s: %v", e.Namespace, e.Name, err)
 	}
-	t.Cleanup(func() { _ = c.Close() }) // its context has ended, which it reports as an error
+	t.Cleanup(func() { _ = c.Close() }) // Close reports the cancelled context as an error
 	return c
 }
 
-// TLSConfig is that of a client of the cluster, which must have TLS.
+// TLSConfig returns the client configuration. The cluster must use TLS.
 func (e *Etcd) TLSConfig(t testing.TB) *tls.Config {
 	t.Helper()
 	if e.attached != nil {
@@ -109,7 +109,7 @@ func (l *Lab) forward(ctx context.Context, namespace, pod string, port int) (net
 	return &forwarded{Conn: conn, stop: stop}, nil
 }
 
-// forwarded ends its port-forward with itself.
+// forwarded is a connection whose Close also stops the port-forward.
 type forwarded struct {
 	net.Conn
 	stop chan struct{}
@@ -120,7 +120,7 @@ func (f *forwarded) Close() error {
 	return f.Conn.Close()
 }
 
-// Leader is the pod of the leader, by a majority member's own word. The test fails if there is none within a while.
+// Leader returns the pod of the member that reports being the leader. The test fails if there is no leader within two minutes.
 func (e *Etcd) Leader(t testing.TB) string {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)

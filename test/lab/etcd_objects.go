@@ -29,7 +29,7 @@ const (
 	agentRole    = "etcdmember-agent"
 )
 
-// create makes all objects of the cluster. What they look like is what config/samples shows users.
+// create creates all objects of the cluster. The objects follow the examples in config/samples.
 func (e *Etcd) create(ctx context.Context) error {
 	c, create := e.lab.client, metav1.CreateOptions{}
 	if e.opts.TLS {
@@ -83,7 +83,7 @@ func (e *Etcd) create(ctx context.Context) error {
 
 func (e *Etcd) secret(use string) string { return e.Name + "-" + use + "-tls" }
 
-// Labels of the cluster's objects, which select its pods.
+// Labels returns the labels of the cluster's objects, which are also the pod selector.
 func (e *Etcd) Labels() map[string]string {
 	return map[string]string{"app.kubernetes.io/name": "etcd", "app.kubernetes.io/instance": e.Name}
 }
@@ -193,7 +193,7 @@ func (e *Etcd) etcdContainer() corev1.Container {
 		"--listen-peer-urls=" + e.scheme() + "://0.0.0.0:2380",
 		"--initial-advertise-peer-urls=" + e.scheme() + "://" + host + ":2380",
 		"--initial-cluster-token=" + e.Name,
-		// For the kubelet, which has no client certificate.
+		// The kubelet probes this port, because the kubelet has no client certificate.
 		"--listen-metrics-urls=http://0.0.0.0:2381",
 	}
 	if !e.opts.Supervisor {
@@ -239,7 +239,7 @@ func (e *Etcd) etcdContainer() corev1.Container {
 	}
 	if e.opts.Supervisor {
 		c.Ports = append(c.Ports, corev1.ContainerPort{Name: agentPort, ContainerPort: 9980})
-		// While a member checks its data, waits or joins, the agent lives and the member is not ready.
+		// While a member validates data, waits or joins, the pod is live but not ready.
 		c.ReadinessProbe.HTTPGet = &corev1.HTTPGetAction{Path: "/readyz", Port: intstr.FromString(agentPort)}
 		c.LivenessProbe = agentLiveness()
 		c.VolumeMounts = append(c.VolumeMounts,
@@ -250,13 +250,13 @@ func (e *Etcd) etcdContainer() corev1.Container {
 	return c
 }
 
-// MemberResources is what a member of etcd requests. Without a request its pod gets a fiftieth of the processor time that a pod with
-// one gets, such as our controller, and on a busy machine it can't keep a leader.
+// MemberResources returns the resource requests of a member. A pod without a request gets a fiftieth of the CPU time of a pod such as the
+// controller. On a busy machine, such a cluster could not keep a leader.
 func MemberResources() corev1.ResourceRequirements {
 	return corev1.ResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m")}}
 }
 
-// runCommand is that of an agent that runs etcd, up to the dashes that etcd's own command follows.
+// runCommand returns the part of the command line that starts the agent, before "--" and etcd's command.
 func (e *Etcd) runCommand() []string {
 	command := []string{binaryDir + "/" + AgentProgram, "run", "--health-addr=:9980"}
 	if e.opts.TLS {
@@ -265,13 +265,13 @@ func (e *Etcd) runCommand() []string {
 	return append(command, e.opts.AgentArgs...)
 }
 
-// Where an etcd container finds the agent that runs etcd.
+// The location of the agent binary in the etcd container.
 const (
 	binaryVolume = "agent"
 	binaryDir    = "/agent"
 )
 
-// installContainer gives the etcd container the agent. Its image has etcd, and the agent's has the agent.
+// installContainer returns the init container that copies the agent binary, which the etcd image lacks.
 func (e *Etcd) installContainer() corev1.Container {
 	return corev1.Container{
 		Name:            "install-agent",
@@ -292,7 +292,7 @@ func agentLiveness() *corev1.Probe {
 	}
 }
 
-// readyPath of etcd itself: /readyz came with 3.5.11 and was brought back to 3.4.29; Debian's 3.4 is older.
+// readyPath returns etcd's readiness endpoint. /readyz was added in 3.5.11 and backported to 3.4.29, but Debian's 3.4 is older.
 func (e *Etcd) readyPath() string {
 	if strings.HasPrefix(e.Version, "3.4.") {
 		return "/health"
@@ -326,7 +326,7 @@ const (
 	tokenDir        = "/var/run/secrets/kubernetes.io/serviceaccount"
 )
 
-// tokenVolume is what the kubelet mounts into every container unless told not to; here the agent gets it alone.
+// tokenVolume returns a ServiceAccount token volume like the automatic one, so that only the agent's container needs to mount the token.
 func tokenVolume() corev1.Volume {
 	expiry := int64(3607)
 	return corev1.Volume{Name: tokenVolumeName, VolumeSource: corev1.VolumeSource{Projected: &corev1.ProjectedVolumeSource{Sources: []corev1.VolumeProjection{

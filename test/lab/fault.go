@@ -19,16 +19,16 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/control"
 )
 
-// healTimeout is for undoing a fault after a test, whose own context has ended by then.
+// healTimeout limits healing, which can happen after the test's context is cancelled.
 const healTimeout = 3 * time.Minute
 
-// Fault is a fault in force. It is healed at the latest when its test ends.
+// Fault is an active fault. Remaining faults are healed when the test ends.
 type Fault struct {
 	what string
 	heal func(context.Context) error
 	once sync.Once
 	err  error
-	// lasts is false for what happens once, such as a kill.
+	// lasts is false for a one-time fault, such as a kill.
 	lasts bool
 }
 
@@ -45,7 +45,7 @@ func (f *Fault) Heal(t testing.TB) {
 	}
 }
 
-// inject does what the fault says, or fails the test.
+// inject injects a fault, or fails the test.
 func (l *Lab) inject(t testing.TB, f control.Fault) *Fault {
 	t.Helper()
 	fault, err := l.tryInject(t.Context(), f)
@@ -87,48 +87,48 @@ func (l *Lab) Kill(t testing.TB, namespace, pod, container string, signal syscal
 	l.inject(t, control.Fault{Kind: control.Kill, Namespace: namespace, Pod: pod, Container: container, Processes: programs, Signal: int(signal)})
 }
 
-// Freeze stops all processes of a container, or those that run one of the programs, without their knowing (SIGSTOP);
-// healing lets them go on. Connections to it are still accepted, by the kernel, and then nothing comes.
+// Freeze sends SIGSTOP to all processes of a container, or only to the given programs. Healing resumes the processes. The kernel still
+// accepts connections, but nothing responds.
 func (l *Lab) Freeze(t testing.TB, namespace, pod, container string, programs ...string) *Fault {
 	t.Helper()
 	return l.inject(t, control.Fault{Kind: control.Freeze, Namespace: namespace, Pod: pod, Container: container, Processes: programs})
 }
 
-// Crash kills all processes of a container (signal 9), or those that run one of the programs, and each that is started in
-// their place, before it does anything; healing lets them live.
+// Crash sends SIGKILL to all processes of a container, or only to the given programs. Until the fault is healed, restarted processes are
+// killed before they can serve.
 func (l *Lab) Crash(t testing.TB, namespace, pod, container string, programs ...string) *Fault {
 	t.Helper()
 	return l.inject(t, control.Fault{Kind: control.Crash, Namespace: namespace, Pod: pod, Container: container, Processes: programs})
 }
 
-// BlackHole discards all packets of a pod, those of its loopback too, in both directions: connections to it are not
-// refused, they stall, and so does a port-forward, which enters the pod through its loopback.
+// BlackHole drops all packets of a pod in both directions, including loopback traffic. Connections stall instead of being refused.
+// Port-forwards stall too, because they use the pod's loopback interface.
 func (l *Lab) BlackHole(t testing.TB, namespace, pod string) *Fault {
 	t.Helper()
 	return l.inject(t, control.Fault{Kind: control.BlackHole, Namespace: namespace, Pod: pod})
 }
 
-// Partition cuts a pod off from the network, but not from itself. With from, it is cut off only from those pods of its
-// namespace.
+// Partition drops all traffic of a pod except loopback traffic. If from is given, only traffic with those pods of the same namespace is
+// dropped.
 func (l *Lab) Partition(t testing.TB, namespace, pod string, from ...string) *Fault {
 	t.Helper()
 	return l.inject(t, control.Fault{Kind: control.Partition, Namespace: namespace, Pod: pod, From: from})
 }
 
-// FillVolume takes up all that is free on a pod's data volume, but leave bytes; healing frees it.
+// FillVolume fills a pod's data volume until only leave bytes are free. Healing frees the space.
 func (l *Lab) FillVolume(t testing.TB, namespace, pod string, leave int64) *Fault {
 	t.Helper()
 	return l.inject(t, control.Fault{Kind: control.Fill, Namespace: namespace, Pod: pod, Volume: dataVolume, Leave: leave})
 }
 
-// FillClaim is FillVolume for the volume of any bound claim.
+// FillClaim is like FillVolume, for the volume of any bound PVC.
 func (l *Lab) FillClaim(t testing.TB, namespace, claim string, leave int64) *Fault {
 	t.Helper()
 	return l.inject(t, control.Fault{Kind: control.Fill, Namespace: namespace, Claim: claim, Leave: leave})
 }
 
-// MakeReadOnly remounts a claim's volume so that nobody can write to it; healing lets it be written to again. The kernel
-// refuses that while a file is open for writing: the member must be down (Crash, Scale).
+// MakeReadOnly remounts a PVC's volume read-only until the fault is healed. Stop the member first, with Crash or Scale, because the kernel
+// refuses the remount while a file is open for writing.
 func (l *Lab) MakeReadOnly(t testing.TB, namespace, claim string) *Fault {
 	t.Helper()
 	return l.inject(t, control.Fault{Kind: control.ReadOnly, Namespace: namespace, Claim: claim})
@@ -147,20 +147,20 @@ const (
 	CorruptEmpty    = control.CorruptEmpty
 )
 
-// Where an etcd of StartEtcd has its files, in its volume.
+// The paths of etcd's files, relative to a volume that StartEtcd created.
 const (
 	DBPath = control.DBPath
-	// WALPath is a pattern, which stands for the log's newest file.
+	// WALPath is a pattern that selects the newest WAL file.
 	WALPath = "data/member/wal/*-*.wal"
 )
 
-// CorruptDB damages a member's database in place, or the file that c.Path names, while it is in use. This can't be healed.
+// CorruptDB damages a running member's database in place, or the file that c.Path names. The damage cannot be healed.
 func (l *Lab) CorruptDB(t testing.TB, namespace, pod string, c Corruption) {
 	t.Helper()
 	l.inject(t, control.Fault{Kind: control.Corrupt, Namespace: namespace, Pod: pod, Volume: dataVolume, Corruption: ofDB(c)})
 }
 
-// CorruptClaim is CorruptDB for a claim that no pod need use: its member may have ended in peace.
+// CorruptClaim is like CorruptDB, but also works on a PVC that no pod uses, such as after a clean shutdown.
 func (l *Lab) CorruptClaim(t testing.TB, namespace, claim string, c Corruption) {
 	t.Helper()
 	l.inject(t, control.Fault{Kind: control.Corrupt, Namespace: namespace, Claim: claim, Corruption: ofDB(c)})
@@ -169,7 +169,7 @@ func (l *Lab) CorruptClaim(t testing.TB, namespace, claim string, c Corruption) 
 // CorruptFile damages the file on this machine that c.Path names. It needs no lab.
 func CorruptFile(c Corruption) error { return cluster.CorruptFile(c.Path, c) }
 
-// WaitWritten waits until every member has committed all writes so far to its database's file.
+// WaitWritten waits until every member has committed all earlier writes to the database file.
 func (e *Etcd) WaitWritten(t testing.TB) {
 	t.Helper()
 	var files []dbfile.File
@@ -189,8 +189,8 @@ func ofDB(c Corruption) *Corruption {
 	return &c
 }
 
-// CorruptAndKill damages a member's database, or the file that c.Path names, after all that the member ever wrote to it, and
-// kills the member (signal 9), so that it never sees the damage before it is started again.
+// CorruptAndKill freezes a member, damages the database or the file that c.Path names, and sends SIGKILL. The member can neither overwrite
+// nor notice the damage before the restart.
 func (l *Lab) CorruptAndKill(t testing.TB, namespace, pod string, c Corruption) {
 	t.Helper()
 	fault := l.Freeze(t, namespace, pod, EtcdContainer)
@@ -199,30 +199,30 @@ func (l *Lab) CorruptAndKill(t testing.TB, namespace, pod string, c Corruption) 
 	fault.Heal(t)
 }
 
-// StopComponent stops a component of the cluster, such as "kubelet-node2" or "kube-scheduler", as its administrator
-// would; healing starts it. `lab status` lists them.
+// StopComponent gracefully stops a component, such as "kubelet-node2" or "kube-scheduler", until the fault is healed. `lab status` lists
+// the components.
 func (l *Lab) StopComponent(t testing.TB, name string) *Fault {
 	t.Helper()
 	return l.inject(t, control.Fault{Kind: control.Stop, Component: name})
 }
 
-// KillComponent kills a component of the cluster (signal 9); healing starts it again.
+// KillComponent sends SIGKILL to a component of the cluster. Healing restarts the component.
 func (l *Lab) KillComponent(t testing.TB, name string) *Fault {
 	t.Helper()
 	return l.inject(t, control.Fault{Kind: control.Stop, Component: name, Signal: int(syscall.SIGKILL)})
 }
 
-// StopAPIServer stops the API server; healing starts it and waits until it is ready. The lab's own connections to etcd
-// (Etcd.Client) and all faults but those of pods work on.
+// StopAPIServer stops the API server. Healing restarts the server and waits for readiness. Meanwhile, Etcd.Client still works, and so do
+// faults that need not look up a pod or PVC.
 func (l *Lab) StopAPIServer(t testing.TB) *Fault {
 	t.Helper()
 	return l.StopComponent(t, "kube-apiserver")
 }
 
-// Volume is the file system behind a claim, as its node sees it.
+// Volume describes the file system behind a PVC, as seen from the node.
 type Volume = control.Volume
 
-// VolumeOf measures the file system behind a claim.
+// VolumeOf measures the file system behind a PVC.
 func (l *Lab) VolumeOf(t testing.TB, namespace, claim string) Volume {
 	t.Helper()
 	c, err := l.control()
@@ -236,8 +236,8 @@ func (l *Lab) VolumeOf(t testing.TB, namespace, claim string) Volume {
 	return v
 }
 
-// LoseClaim deletes a member's claim and pod, with the data, and waits until the pod is there again with a new claim. It
-// is what a dead disk and a hasty administrator do. This can't be healed, and needs no lab.
+// LoseClaim deletes a member's PVC and pod, and waits for a replacement pod with a new PVC. This simulates a failed disk or a hasty
+// administrator. The data loss cannot be healed. LoseClaim also works outside the lab.
 func (e *Etcd) LoseClaim(t testing.TB, ordinal int) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
@@ -251,7 +251,7 @@ func (e *Etcd) LoseClaim(t testing.TB, ordinal int) {
 	if err != nil {
 		t.Fatalf("losing a claim: %v", err)
 	}
-	// The claim stays while a pod uses it, so it is gone only with the pod.
+	// The PVC is removed only after the pod is gone.
 	if err := claims.Delete(ctx, claim.Name, deleteOnly(claim.UID)); err != nil {
 		t.Fatalf("losing a claim: %v", err)
 	}
@@ -266,8 +266,8 @@ func (e *Etcd) LoseClaim(t testing.TB, ordinal int) {
 			return
 		}
 		if podErr == nil && newPod.UID != pod.UID && apierrors.IsNotFound(claimErr) && time.Now().After(again) {
-			// The set may make the new pod while the old claim is still there, and then sees no reason to look for
-			// a claim again. Another pod is one.
+			// The StatefulSet controller may create the new pod while the old PVC still exists, and then does not check the PVC again.
+			// Deleting the new pod triggers another check.
 			again = time.Now().Add(5 * time.Second)
 			if err := pods.Delete(ctx, newPod.Name, deleteOnly(newPod.UID)); err != nil && !apierrors.IsNotFound(err) && !apierrors.IsConflict(err) {
 				t.Fatalf("losing a claim: %v", err)

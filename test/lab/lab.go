@@ -25,10 +25,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/owncluster"
 )
 
-// EnvLab set to 1 makes tests use the lab although a context is named; `eval "$(lab env)"` sets it.
+// EnvLab, if set to 1, makes tests use the lab even if a context is named. `eval "$(lab env)"` sets the variable.
 const EnvLab = owncluster.EnvLab
 
-// startTimeout is for the very first start on a machine, which builds a Kubernetes.
+// startTimeout allows for the first start on a machine, which builds Kubernetes.
 const startTimeout = 40 * time.Minute
 
 // Lab is a cluster to test on.
@@ -49,7 +49,7 @@ var get = sync.OnceValues(func() (*Lab, error) {
 	return attach(ctx)
 })
 
-// Main runs a package's tests on the lab. It starts the lab before the first test, so that no test's time includes that.
+// Main starts the lab and then runs a package's tests, so that the startup does not count toward any test's duration.
 func Main(m *testing.M) {
 	if _, err := get(); err != nil {
 		fmt.Fprintln(os.Stderr, "lab:", err)
@@ -58,7 +58,7 @@ func Main(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// Get returns the lab, and starts it if nobody did before. The test fails where it can't be had.
+// Get returns the lab, after starting it if needed. The test fails if the lab cannot start.
 func Get(t testing.TB) *Lab {
 	t.Helper()
 	l, err := get()
@@ -96,8 +96,8 @@ func attach(ctx context.Context) (*Lab, error) {
 	return newLab(where.Kubeconfig(), filepath.Join(where.Bin(), "kubectl"), launcher)
 }
 
-// start has the lab's own command start it: what runs in the sandbox is that command's executable, which a test's is not.
-// Several packages' tests may do this at once; the command waits for the first.
+// start runs `lab up`, because the sandbox needs the lab's executable and not the test binary. Concurrent calls from several packages wait
+// for the first call.
 func start(ctx context.Context) error {
 	if err := host.Check(); err != nil {
 		return err
@@ -131,7 +131,7 @@ func newLab(kubeconfig, kubectl string, launcher *launch.Launcher) (*Lab, error)
 	return &Lab{kubeconfig: kubeconfig, kubectl: kubectl, config: config, client: client, launcher: launcher}, nil
 }
 
-// RESTConfig is an administrator's. Each call returns a copy that the caller may change.
+// RESTConfig returns a copy of the administrator's configuration.
 func (l *Lab) RESTConfig() *rest.Config { return rest.CopyConfig(l.config) }
 
 // Kubeconfig is the path of an administrator's kubeconfig.
@@ -146,7 +146,7 @@ func (l *Lab) KubectlPath() string { return l.kubectl }
 // IsOwn says whether the cluster is the caller's own rather than the lab.
 func (l *Lab) IsOwn() bool { return l.launcher == nil }
 
-// Kubectl runs kubectl and returns what it printed. The test fails if kubectl does.
+// Kubectl runs kubectl and returns the standard output. The test fails if kubectl fails.
 func (l *Lab) Kubectl(t testing.TB, args ...string) string {
 	t.Helper()
 	out, err := l.TryKubectl(t.Context(), args...)
@@ -156,7 +156,7 @@ func (l *Lab) Kubectl(t testing.TB, args ...string) string {
 	return out
 }
 
-// TryKubectl runs kubectl and returns what it printed on its standard output.
+// TryKubectl runs kubectl and returns the standard output.
 func (l *Lab) TryKubectl(ctx context.Context, args ...string) (string, error) {
 	cmd := exec.CommandContext(ctx, l.kubectl, args...)
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+l.kubeconfig)
@@ -172,7 +172,7 @@ func (l *Lab) TryKubectl(ctx context.Context, args ...string) (string, error) {
 // errOwn tells why a test of a fault can't pass on a cluster that is not the lab.
 var errOwn = errors.New("this needs the lab, for it reaches below Kubernetes, and " + owncluster.EnvContext + " names a cluster of your own: unset it, or set " + EnvLab + "=1")
 
-// control reaches the lab's manager, on the lab only.
+// control returns a client for the lab's manager, or errOwn on any other cluster.
 func (l *Lab) control() (control.Client, error) {
 	if l.IsOwn() {
 		return control.Client{}, errOwn
@@ -180,8 +180,8 @@ func (l *Lab) control() (control.Client, error) {
 	return l.launcher.Client(), nil
 }
 
-// Dial connects to an address in the cluster's network, by IP or by a name that the cluster's DNS knows, past the API
-// server and past every kubelet: it works while those are down. Only the lab can do this.
+// Dial connects to an IP address or a DNS name in the cluster's network. The connection works even while the API server and the kubelets
+// are down. Only the lab supports Dial.
 func (l *Lab) Dial(ctx context.Context, address string) (net.Conn, error) {
 	c, err := l.control()
 	if err != nil {
@@ -190,8 +190,8 @@ func (l *Lab) Dial(ctx context.Context, address string) (net.Conn, error) {
 	return c.Dial(ctx, address)
 }
 
-// LoadImages builds images of the current checkout ("agent", "controller", "etcd:3.6") and gives them to all nodes, once per
-// test run. On a cluster of one's own it trusts that they are there.
+// LoadImages builds images of the current checkout, such as "agent", "controller" or "etcd:3.6", and loads them on all nodes once per test
+// run. On any other cluster than the lab, the images must already exist.
 func (l *Lab) LoadImages(t testing.TB, names ...string) {
 	t.Helper()
 	if l.IsOwn() {
@@ -210,7 +210,7 @@ func (l *Lab) LoadImages(t testing.TB, names ...string) {
 	}
 }
 
-// Pause is the time until a test that has waited since then asks again. It grows, because each question takes processor time from what the test waits for.
+// Pause returns the polling delay for a wait that started at begun. The delay grows, because polling takes CPU time from the awaited work.
 func Pause(begun time.Time) time.Duration {
 	return min(100*time.Millisecond+time.Since(begun)/5, 500*time.Millisecond)
 }

@@ -24,12 +24,14 @@ var (
 	machineKubelet string
 )
 
-// Machine has its own /etc, /var, processes and network, so commands for a node run there as they are printed. It is no node of the lab's Kubernetes.
+// Machine has a private /etc, /var, process tree and network, so that printed commands for a node can run unchanged. A Machine is not a
+// node of the lab's cluster.
 type Machine struct {
 	Name, Address string
-	// Shared is a folder that the test and all of its machines have. It is in their PATH, and has their KUBECONFIG, named kubeconfig.
+	// Shared is a directory that the test and all machines share. The directory is in the machines' PATH, and contains their KUBECONFIG
+	// file, named kubeconfig.
 	Shared string
-	// PowerOff ends all of its processes.
+	// PowerOff kills all processes of the machine.
 	PowerOff func()
 
 	lab    *Lab
@@ -37,7 +39,7 @@ type Machine struct {
 	pid    string
 }
 
-// StartMachines starts machines at 10.40.0.10 and up, which reach only each other, through the first one.
+// StartMachines starts machines with addresses from 10.40.0.10. The machines reach only each other, through a bridge on the first machine.
 func (l *Lab) StartMachines(t *testing.T, names ...string) []*Machine {
 	t.Helper()
 	if l.IsOwn() {
@@ -81,7 +83,7 @@ func (m *Machine) labProgram() string { return filepath.Join(m.config.Layout.Bin
 
 func (m *Machine) boot(t *testing.T) {
 	t.Helper()
-	// As a slave it keeps no volume of other tests mounted.
+	// With slave propagation, the machine does not keep the volumes of other tests mounted.
 	cmd := exec.Command(m.labProgram(), "exec", "--", "unshare", "--mount", "--propagation=slave", "--net", "--uts", "--pid", "--fork", "sh", "-ec", machineBoot, m.Name)
 	cmd.Stderr = os.Stderr
 	power, err := cmd.StdinPipe()
@@ -101,7 +103,7 @@ func (m *Machine) boot(t *testing.T) {
 	m.pid = strings.TrimSpace(pid)
 }
 
-// Shell is the command line that runs a script, its next argument, as root on the machine. ~/bin is in its PATH.
+// Shell returns the command line that runs a script as root on the machine, with ~/bin in PATH. Append the script as the last argument.
 func (m *Machine) Shell() []string {
 	return []string{
 		"env", "ETCDMEMBER_LAB_DIR=" + m.config.Layout.Dir, "TMPDIR=/tmp", // the caller may have another HOME
@@ -110,7 +112,7 @@ func (m *Machine) Shell() []string {
 	}
 }
 
-// Try runs a script, and returns what it has printed.
+// Try runs a script and returns the output.
 func (m *Machine) Try(ctx context.Context, script string) (string, error) {
 	argv := append(m.Shell(), script)
 	out, err := exec.CommandContext(ctx, argv[0], argv[1:]...).CombinedOutput()
@@ -128,7 +130,8 @@ func (m *Machine) Run(t *testing.T, script string) string {
 	return out
 }
 
-// StartKubelet starts one that runs the pods in /etc/kubernetes/manifests. It returns the reference of the image, such as etcd:3.6, that they can use.
+// StartKubelet starts a kubelet that runs the pods in /etc/kubernetes/manifests. It loads an image, such as etcd:3.6, and returns the image
+// reference.
 func (m *Machine) StartKubelet(t *testing.T, image string) string {
 	t.Helper()
 	archive, err := m.lab.launcher.Archive(t.Context(), image)
@@ -139,7 +142,7 @@ func (m *Machine) StartKubelet(t *testing.T, image string) string {
 			archives += " " + i.Path
 		}
 	}
-	// A kubelet kills the pods in its group that it does not know.
+	// Use a separate cgroup, because a kubelet kills unknown pods in its cgroup.
 	id, group := m.config.Layout.ID(), filepath.Base(m.Shared)+"-"+m.Name
 	remove, err := sandbox.AddNodeCgroup(id, group)
 	fatalIf(t, err)

@@ -13,13 +13,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// EnvKeep set to 1 keeps the namespaces of tests that fail, to look at.
+// EnvKeep, if set to 1, keeps the namespaces of failed tests for inspection.
 const EnvKeep = "ETCDMEMBER_LAB_KEEP"
 
 var notInNames = regexp.MustCompile(`[^a-z0-9]+`)
 
-// Namespace makes a namespace for this test alone, and deletes it when the test ends. If the test fails, what its pods
-// were doing is logged first.
+// Namespace creates a namespace that is deleted when the test ends. If the test fails, the state of the pods is logged first.
 func (l *Lab) Namespace(t testing.TB) string {
 	t.Helper()
 	prefix := strings.Trim(notInNames.ReplaceAllString(strings.ToLower(t.Name()), "-"), "-")
@@ -48,7 +47,7 @@ func (l *Lab) Namespace(t testing.TB) string {
 	return ns.Name
 }
 
-// describe logs what someone would look at who had to find out why a test failed.
+// describe logs the objects, events and container logs of a namespace.
 func (l *Lab) describe(ctx context.Context, t testing.TB, namespace string) {
 	for _, args := range [][]string{
 		{"get", "all,pvc,pdb", "-o", "wide"},

@@ -21,24 +21,26 @@ import (
 	"k8s.io/client-go/tools/cache"
 )
 
-// The chains of the lab's packet filter that stand for NetworkPolicies. A packet that is allowed returns from them.
+// The iptables chains that implement NetworkPolicies. An allowed packet returns from these chains.
 const chainIngress, chainEgress = "LAB-INGRESS", "LAB-EGRESS"
 
-// policyJumps lead packets between pods to both chains, and those for the DNS and the API server to one. Nodes may reach all pods.
+// policyJumps send packets between pods through both chains, and packets for DNS and the API server through the egress chain. Nodes can
+// reach all pods.
 var policyJumps = []string{"FORWARD -i cni0 -j " + chainEgress, "FORWARD -o cni0 -j " + chainIngress, "INPUT -i cni0 -j " + chainEgress}
 
-// EnforceNetworkPolicies filters packets by the NetworkPolicies of all namespaces until the test ends. Only one test at a time may do so. A new pod
-// has no network until its status has an address, so others should not run beside it. Named ports and exceptions of address blocks are not supported.
+// EnforceNetworkPolicies enforces the NetworkPolicies of all namespaces until the test ends. Do not run other tests in parallel, because
+// only one test can enforce policies, and a new pod has no network until the pod status has an address. Named ports and exceptions in IP
+// blocks are not supported.
 func (l *Lab) EnforceNetworkPolicies(t testing.TB) {
 	t.Helper()
 	if l.IsOwn() {
-		return // its own network plugin does that
+		return // the cluster's network plugin enforces the policies
 	}
 	empty := ":" + chainIngress + " - [0:0]\n:" + chainEgress + " - [0:0]\n"
 	if err := l.filter(empty + "-I " + strings.Join(policyJumps, "\n-I ") + "\n"); err != nil {
 		t.Fatal(err)
 	}
-	// A process of its own removes the rules when its input ends. If they outlived a test that is killed, no new pod would have a network.
+	// A separate process removes the rules when standard input closes. Otherwise, a killed test would leave all new pods without a network.
 	undo := l.filterCommand("cat; ", empty+"-D "+strings.Join(policyJumps, "\n-D ")+"\n-X "+chainIngress+"\n-X "+chainEgress+"\n")
 	undo.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	alive, err := undo.StdinPipe()
@@ -99,7 +101,7 @@ func watchAll[T runtime.Object](ctx context.Context, client cache.Getter, resour
 	}
 }
 
-// network is what NetworkPolicies are about.
+// network holds the objects that determine the filter rules.
 type network struct {
 	pods       []*corev1.Pod
 	namespaces map[string]map[string]string
@@ -141,7 +143,7 @@ func (n *network) rules() string {
 
 const anywhere = "0.0.0.0/0"
 
-// allowed returns the other ends of a pod's connections in one direction: an address, and perhaps a port.
+// allowed returns a pod's permitted peers in one direction, each as an address with an optional port.
 func (n *network) allowed(pod *corev1.Pod, direction networkingv1.PolicyType) (matches []string) {
 	isolated := false
 	for _, p := range n.policies {

@@ -14,8 +14,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/control"
 )
 
-// Exec runs a command inside the lab's namespaces, as on a node, and returns what it printed. The test fails if the command does. It works in a test's
-// cleanup, too.
+// Exec runs a command inside the lab's namespaces, as on a node, and returns the output. The test fails if the command fails. Exec also
+// works during test cleanup.
 func (l *Lab) Exec(t testing.TB, command ...string) string {
 	t.Helper()
 	if l.IsOwn() {
@@ -33,13 +33,14 @@ func (l *Lab) Exec(t testing.TB, command ...string) string {
 	return string(out)
 }
 
-// TryKill is Kill for processes that may have ended already, which is an error. Signal 0 is SIGKILL; SIGCONT finds out whether they run.
+// TryKill is like Kill, but returns an error if no process runs. Signal 0 means SIGKILL. Use SIGCONT to check whether the processes run.
 func (l *Lab) TryKill(ctx context.Context, namespace, pod, container string, signal syscall.Signal, programs ...string) error {
 	_, err := l.tryInject(ctx, control.Fault{Kind: control.Kill, Namespace: namespace, Pod: pod, Container: container, Processes: programs, Signal: int(signal)})
 	return err
 }
 
-// TryFreeze freezes a container for some time, if it runs. Unlike a second signal, the thaw does not need the API server to find the pod.
+// TryFreeze freezes a running container for some time. The container resumes automatically, even if the API server cannot find the pod by
+// then.
 func (l *Lab) TryFreeze(ctx context.Context, namespace, pod, container string, duration time.Duration) error {
 	_, err := l.tryInject(ctx, control.Fault{Kind: control.Freeze, Namespace: namespace, Pod: pod, Container: container, For: duration})
 	return err

@@ -1,5 +1,5 @@
-// Package owncluster decides whether tests and the demo use a cluster other than the lab. They force roles and admission policies onto it, so
-// KUBECONFIG and its current context, which may be production, are never enough.
+// Package owncluster decides whether tests and the demo use a cluster other than the lab. Both overwrite roles and admission policies. The
+// user must therefore name the context explicitly, because the current context may be production.
 package owncluster
 
 import (
@@ -19,8 +19,8 @@ const EnvContext = "ETCDMEMBER_TEST_CONTEXT"
 // EnvLab set to 1 chooses the lab in spite of EnvContext.
 const EnvLab = "ETCDMEMBER_LAB"
 
-// Kubeconfig writes a kubeconfig with only the named context into the user's cache directory, and returns its path. So a run stays on its cluster
-// when the user switches contexts. Empty: the lab is to be used.
+// Kubeconfig writes a kubeconfig with only the named context into the user's cache directory, and returns the path. A run therefore stays
+// on the same cluster if the user switches contexts. An empty path means that the lab is used.
 func Kubeconfig() (string, error) {
 	name := os.Getenv(EnvContext)
 	if name == "" || os.Getenv(EnvLab) == "1" {

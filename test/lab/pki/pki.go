@@ -1,5 +1,5 @@
-// Package pki makes the certificates that the lab's Kubernetes and the etcd clusters in it need. It is a package of
-// its own, without dependencies, so that tests and the demo can make certificates for any cluster, not only the lab's.
+// Package pki issues certificates for the lab's Kubernetes and etcd clusters. The package has no dependencies, so that tests and the demo
+// can also issue certificates for other clusters.
 package pki
 
 import (
@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-// Clocks of a laptop and of a virtual machine differ by more than one expects, so certificates begin in the past.
+// Certificates are backdated, because the clocks of a laptop and a virtual machine can differ considerably.
 const (
 	backdate = time.Hour
 	lifetime = 365 * 24 * time.Hour
@@ -28,7 +28,7 @@ type Pair struct {
 	Cert, Key []byte
 }
 
-// TLS is the pair as crypto/tls wants it.
+// TLS converts the pair for crypto/tls.
 func (p Pair) TLS() (tls.Certificate, error) {
 	c, err := tls.X509KeyPair(p.Cert, p.Key)
 	if err != nil {
@@ -44,7 +44,7 @@ type Authority struct {
 	key  *ecdsa.PrivateKey
 }
 
-// Subject is what a certificate is for.
+// Subject describes a certificate to issue.
 type Subject struct {
 	CommonName    string
 	Organizations []string
@@ -53,7 +53,7 @@ type Subject struct {
 	// Server and Client are the uses allowed. etcd's peers need both: they dial each other with the
 	// certificate that they serve with.
 	Server, Client bool
-	// NotBefore and NotAfter limit its validity. Zero: from an hour ago, for a year.
+	// NotBefore and NotAfter limit the validity. The defaults are one hour ago and one year from now.
 	NotBefore, NotAfter time.Time
 }
 
@@ -122,7 +122,7 @@ func (a *Authority) Issue(s Subject) (Pair, error) {
 	return encode(der, key)
 }
 
-// Pool holds the authority alone, as the roots of a TLS client or server.
+// Pool returns a certificate pool that contains only this authority.
 func (a *Authority) Pool() *x509.CertPool {
 	pool := x509.NewCertPool()
 	pool.AddCert(a.cert)
@@ -162,7 +162,7 @@ func newTemplate(name pkix.Name) (*x509.Certificate, error) {
 }
 
 func encode(der []byte, key *ecdsa.PrivateKey) (Pair, error) {
-	// SEC 1 rather than PKCS 8: openssl's command line shows what kind of key it is.
+	// Use SEC 1 instead of PKCS 8, so that openssl shows the key type.
 	keyDER, err := x509.MarshalECPrivateKey(key)
 	if err != nil {
 		return Pair{}, fmt.Errorf("encoding a key: %w", err)
@@ -185,9 +185,8 @@ func ServiceNames(service, namespace string) []string {
 	return []string{service, service + "." + namespace, base, base + ".cluster.local"}
 }
 
-// PodNames are the names by which the pods of a StatefulSet are reached through its headless Service. They are listed
-// one by one as well as by wildcard: etcd checks a peer's certificate against the address that it dials from, and
-// resolves listed names forwards but wildcards only backwards, which needs pointer records.
+// PodNames returns the DNS names of a StatefulSet's pods below the headless Service, both individually and as wildcards. etcd checks a
+// peer's certificate against the source address. Individual names need only a forward lookup, whereas wildcards need PTR records.
 func PodNames(pods []string, service, namespace string) []string {
 	var names []string
 	for _, base := range ServiceNames(service, namespace)[1:] {

@@ -1,5 +1,5 @@
-// Package build makes the lab's binaries, and keeps each under its version and a hash of all that it was made from, so
-// that nothing is built twice and nothing stale is used.
+// Package build builds the lab's binaries, and caches them by version and by a hash of their inputs. Nothing is built twice, and no stale
+// binary is used.
 package build
 
 import (
@@ -29,16 +29,17 @@ type Set struct {
 	Pin string
 	// Packages maps the name of a binary to the package that it is built from.
 	Packages map[string]string
-	// Links maps names to those of binaries that act by the name that they are called by.
+	// Links maps the names of symbolic links to binaries that select a program by argv[0].
 	Links map[string]string
-	// Stamp are further linker flags, of the version "v1.2.3".
+	// Stamp returns additional linker flags for a version such as "v1.2.3".
 	Stamp func(version string) []string
-	// NoInlining are modules that are compiled without inlining, which is a fifth faster. Little of the run time may be spent in
-	// them, and the project may not import them, or they would be compiled twice. kubectl keeps its inlining: it is the rival in benchmarks.
+	// NoInlining lists modules to compile without inlining, which is a fifth faster. List only modules that use little run time. Do not
+	// list modules that the project imports, because they would be compiled twice. kubectl keeps inlining, because benchmarks compare
+	// against kubectl.
 	NoInlining []string
 }
 
-// noDWARF is the compiler's flag that the Makefile sets, too. With other flags, the go command's cache holds everything twice.
+// noDWARF must match the compiler flag in the Makefile. Otherwise, the Go build cache stores everything twice.
 const noDWARF = "-dwarf=false"
 
 // The sets that can be built from Go modules.
@@ -68,8 +69,8 @@ func etcd(name string) Set {
 	}}
 }
 
-// kubernetesStamp stamps the version as Kubernetes' own build does: without it, `kubectl version` can't parse the
-// server's version and the API server takes itself for version 0.
+// kubernetesStamp sets the version as the Kubernetes build does. Otherwise, `kubectl version` cannot parse the server version, and the API
+// server assumes version 0.
 func kubernetesStamp(version string) []string {
 	part := strings.Split(strings.TrimPrefix(version, "v"), ".")
 	return []string{
@@ -85,19 +86,19 @@ func kubernetesStamp(version string) []string {
 type Built struct {
 	// Dir holds the binaries by their names.
 	Dir string
-	// Version is that of the pinned module, without "v".
+	// Version is the version of the pinned module, without "v".
 	Version string
 }
 
-// Path of one of the set's binaries.
+// Path returns the path of a binary in the set.
 func (b Built) Path(name string) string { return filepath.Join(b.Dir, name) }
 
 // Builder builds sets from a checkout into a cache.
 type Builder struct {
-	// Root of the checkout.
+	// Root is the root directory of the checkout.
 	Root   string
 	Layout layout.Layout
-	// Log gets a line per build; builds that the cache saves are silent.
+	// Log receives the progress of builds. Cache hits are not logged.
 	Log io.Writer
 }
 
@@ -143,20 +144,21 @@ func (b Builder) Build(ctx context.Context, s Set) (Built, error) {
 	return built, err
 }
 
-// Own builds one of the checkout's own commands. The go command's cache knows better than any hash of ours whether it
-// is current, and an up-to-date answer takes it a second.
+// Own builds a command of this checkout. It relies on the Go build cache, which detects changes more reliably than a hash of ours and needs
+// only a second.
 func (b Builder) Own(ctx context.Context, pkg, out string) error {
 	if err := os.MkdirAll(filepath.Dir(out), 0o755); err != nil {
 		return fmt.Errorf("making room for %s: %w", out, err)
 	}
-	// Others may do the same at the same time, in this process, too: each has a directory of its own.
+	// Use a unique directory, because other processes and goroutines may build the same command.
 	dir, err := os.MkdirTemp(filepath.Dir(out), "."+filepath.Base(out)+".")
 	if err != nil {
 		return fmt.Errorf("making room for %s: %w", out, err)
 	}
 	defer os.RemoveAll(dir)
 	tmp := filepath.Join(dir, filepath.Base(out))
-	// The go command links only if its output is missing or stale. A hard link would be cheaper, but overlayfs refuses to rename it back.
+	// Copy the previous binary, because the go command skips linking if the output is current. A hard link would be cheaper, but overlayfs
+	// refuses to rename the link back.
 	if last, err := os.ReadFile(out); err == nil {
 		if err := os.WriteFile(tmp, last, 0o755); err != nil {
 			return fmt.Errorf("copying %s: %w", out, err)
@@ -171,7 +173,7 @@ func (b Builder) Own(ctx context.Context, pkg, out string) error {
 	return nil
 }
 
-// cached makes dir by fill unless it is there, safely against others who do the same at the same time.
+// cached calls fill to create dir, unless dir exists. A file lock makes concurrent calls safe.
 func (b Builder) cached(ctx context.Context, dir, what string, fill func(tmp string) error) error {
 	if _, err := os.Stat(dir); err == nil {
 		return nil
@@ -233,7 +235,7 @@ func pinned(dir, module string) (string, error) {
 	return string(m[1]), nil
 }
 
-// hashOf covers the files of a pinning module, which are all that its binaries depend on, and what else matters.
+// hashOf hashes the files of a pinning module, which determine all sources of the binaries, together with further inputs.
 func hashOf(dir string, more []string) (string, error) {
 	files, err := filepath.Glob(filepath.Join(dir, "*"))
 	if err != nil {

@@ -11,12 +11,11 @@ import (
 	"strings"
 )
 
-// ErrNoEtcd34 is returned on a system that can't have etcd 3.4. A download that fails is another error.
+// ErrNoEtcd34 means that etcd 3.4 is not available for this system. A failed download returns a different error.
 var ErrNoEtcd34 = errors.New("this system can't have etcd 3.4")
 
-// Etcd34 returns etcd 3.4, which can't be built from Go modules any more: its etcd needs versions of gRPC that its
-// module never declared. Debian 12 still ships it. The packages are unpacked into the cache, not installed, for the
-// installed package would start a service.
+// Etcd34 returns etcd 3.4 from the packages of Debian 12. That version cannot be built from Go modules, because it needs gRPC versions that
+// the module does not declare. The packages are only unpacked, because installing them would start a service.
 func (b Builder) Etcd34(ctx context.Context) (Built, error) {
 	if runtime.GOARCH != "amd64" {
 		return Built{}, fmt.Errorf("%w: the lab runs it only on amd64, and this is %s", ErrNoEtcd34, runtime.GOARCH)
@@ -69,7 +68,7 @@ func (b Builder) Registry(ctx context.Context) (Built, error) {
 	})
 }
 
-// unpack downloads packages, and leaves only these programs of theirs in dir.
+// unpack downloads packages, and extracts only the given programs into dir.
 func unpack(ctx context.Context, dir string, packages []string, programs ...string) error {
 	unpacked := filepath.Join(dir, "unpacked")
 	for _, pkg := range packages {

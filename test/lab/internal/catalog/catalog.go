@@ -8,14 +8,14 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/build"
 )
 
-// The references of the lab's images. The registry's name can't be resolved, so that a node that lacks an image says so
-// instead of asking somebody else for it.
+// The references of the lab's images. The registry name does not resolve, so a node fails instead of pulling a missing image from
+// elsewhere.
 const (
 	Registry   = "etcdmember.local"
 	Pause      = Registry + "/pause:1"
 	Agent      = Registry + "/agent:dev"
 	Controller = Registry + "/controller:dev"
-	// BackupRestore plays druid's backup sidecar and etcd wrapper.
+	// BackupRestore fakes druid's backup sidecar and etcd wrapper.
 	BackupRestore = Registry + "/backup-restore-standin:dev"
 )
 

@@ -14,11 +14,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/proc"
 )
 
-// etcd of the control plane. It listens on the sandbox's loopback, which no pod reaches.
+// etcdURL is the URL of the control plane's etcd. Pods cannot reach the sandbox's loopback interface.
 const etcdURL = "http://127.0.0.1:2379"
 
-// controllers are those that the lab's workloads need. The rest of the controller manager's would only cost memory
-// and start-up time.
+// controllers lists the controllers that the lab's workloads need. Other controllers would only cost memory and startup time.
 var controllers = []string{
 	"statefulset-controller", "replicaset-controller", "deployment-controller", "daemonset-controller", "job-controller", "cronjob-controller",
 	"garbage-collector-controller", "namespace-controller", "pod-garbage-collector-controller",
@@ -72,7 +71,7 @@ func (m *Manager) startAPIServer() error {
 		// Fairness between tenants costs memory, and the lab has one tenant.
 		"--enable-priority-and-fairness=false",
 		"--profiling=false", "--allow-privileged=true",
-		// A stopped API server should be gone at once, not after its clients have left.
+		// A stopped API server should exit immediately, without waiting for clients.
 		"--shutdown-delay-duration=0s",
 	))
 }
@@ -84,9 +83,10 @@ func (m *Manager) startControllers() error {
 			"--service-account-private-key-file="+m.pki("sa.key"), "--root-ca-file="+m.pki("ca.crt"),
 			"--use-service-account-credentials=true", "--leader-elect=false", "--profiling=false",
 			"--controllers="+strings.Join(controllers, ","),
-			// The default before 1.37, and the harder case: a rolling update stops a pod although one with a lower ordinal is down.
+			// This is the default before 1.37, and the harder case. A rolling update stops a pod although a pod with a lower ordinal is
+			// down.
 			"--feature-gates=MaxUnavailableStatefulSet=false",
-			// Claims wait for their first pod, which would otherwise find its volume half a minute late.
+			// PVCs wait for their first consumer. With the default period, the pod would get the volume half a minute late.
 			"--pvclaimbinder-sync-period=5s",
 		)...),
 		m.kubernetes("kube-scheduler", append(m.authentication("system:kube-scheduler"),
@@ -99,7 +99,7 @@ func (m *Manager) startControllers() error {
 			"--proxy-mode=iptables", "--cluster-cidr="+podRange,
 			// Pods that share a bridge would answer each other directly, past the proxy's translation.
 			"--masquerade-all",
-			// These would be settings of the whole machine.
+			// These settings would affect the whole machine.
 			"--conntrack-max-per-core=0", "--conntrack-min=0",
 			"--conntrack-tcp-timeout-established=0", "--conntrack-tcp-timeout-close-wait=0",
 			"--conntrack-udp-timeout=0", "--conntrack-udp-timeout-stream=0",
@@ -133,8 +133,7 @@ const corefile = `.:53 {
 }
 `
 
-// startDNS starts CoreDNS beside the nodes rather than in a pod: pods reach it through a Service all the same, and no
-// fault of a node takes the DNS along.
+// startDNS runs CoreDNS outside the nodes, so that node faults do not affect DNS. Pods still reach CoreDNS through a Service.
 func (m *Manager) startDNS() error {
 	path := filepath.Join(m.c.Layout.Run(), "Corefile")
 	text := fmt.Sprintf(corefile, hostAddress, m.kubeconfig("system:coredns"))
@@ -144,7 +143,7 @@ func (m *Manager) startDNS() error {
 	return m.daemons.Start(proc.Daemon{Name: "coredns", Argv: []string{filepath.Join(m.c.CoreDNS, "coredns"), "-conf", path}})
 }
 
-// until asks every 50 ms whether it is so, for as long as ctx lasts.
+// until polls a condition every 50 ms, until the condition holds or ctx ends.
 func until(ctx context.Context, what string, isSo func(context.Context) error) error {
 	for {
 		err := isSo(ctx)
@@ -159,7 +158,7 @@ func until(ctx context.Context, what string, isSo func(context.Context) error) e
 	}
 }
 
-// healthy asks a URL that answers 200 when its server is well.
+// healthy returns a check that the URL responds with status 200.
 func healthy(config *rest.Config, url string) func(context.Context) error {
 	return func(ctx context.Context) error {
 		client, err := rest.HTTPClientFor(config)

@@ -13,13 +13,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/control"
 )
 
-// healTimeout is for undoing a fault: that must not fail because the caller was in a hurry.
+// healTimeout limits automatic healing, independently of the caller's deadline.
 const healTimeout = 30 * time.Second
 
-// stopGrace is for a component that was told to end. The API server would wait a minute for its watches to end.
+// stopGrace is how long a component may take to stop before being killed. The API server would wait a minute for watches to end.
 const stopGrace = 5 * time.Second
 
-// faults are those in force, with what undoes each.
+// faults holds the active faults and their undo functions.
 type faults struct {
 	m      *Manager
 	mu     sync.Mutex
@@ -48,7 +48,7 @@ func (f *faults) list() []control.Fault {
 	return all
 }
 
-// Inject does what the fault says. One that lasts gets an ID, by which it is healed.
+// Inject injects a fault. A lasting fault gets an ID for Heal.
 func (m *Manager) Inject(ctx context.Context, f control.Fault) (control.Fault, error) {
 	undo, err := m.inject(ctx, f)
 	if err != nil {
@@ -75,7 +75,7 @@ func (m *Manager) Inject(ctx context.Context, f control.Fault) (control.Fault, e
 	return f, nil
 }
 
-// Heal undoes a fault. One that is gone already is no error: its time may have come a moment ago.
+// Heal undoes a fault. An unknown ID is not an error, because the fault may have just expired.
 func (m *Manager) Heal(ctx context.Context, id string) error {
 	m.faults.mu.Lock()
 	active := m.faults.active[id]
@@ -93,7 +93,7 @@ func (m *Manager) Heal(ctx context.Context, id string) error {
 	return nil
 }
 
-// inject returns how to undo the fault, or nil for what happens once.
+// inject returns a function that undoes the fault, or nil for a one-time fault.
 func (m *Manager) inject(ctx context.Context, f control.Fault) (undo func(context.Context) error, err error) {
 	if f.Kind == control.Stop {
 		return m.stop(ctx, f)
@@ -127,7 +127,7 @@ func (m *Manager) inject(ctx context.Context, f control.Fault) (undo func(contex
 	}
 }
 
-// stop takes a component of the cluster away.
+// stop stops a component of the cluster.
 func (m *Manager) stop(ctx context.Context, f control.Fault) (func(context.Context) error, error) {
 	signal := syscall.SIGTERM
 	if f.Signal != 0 {
@@ -150,9 +150,8 @@ func (m *Manager) stop(ctx context.Context, f control.Fault) (func(context.Conte
 	}, nil
 }
 
-// restartClients restarts all that has waited for the API server. Each waits longer and longer between attempts, up to a
-// minute, and a test would take that minute for its own fault. Where components hold leases, they restart for their own
-// part, having lost them.
+// restartClients restarts the components that have waited for the API server. Their backoff grows to a minute, which a test would mistake
+// for a failure. In a real cluster, components with leader election also restart, because they lose their Leases.
 func (m *Manager) restartClients(ctx context.Context) error {
 	for _, d := range m.daemons.Status() {
 		switch {
@@ -169,7 +168,7 @@ func (m *Manager) restartClients(ctx context.Context) error {
 	return m.clientsServe(ctx)
 }
 
-// clientsServe waits until those components that are not stopped on purpose answer.
+// clientsServe waits until the components accept connections, except for deliberately stopped components.
 func (m *Manager) clientsServe(ctx context.Context) error {
 	ports := map[string]string{
 		"kube-controller-manager": "127.0.0.1:10257", "kube-scheduler": "127.0.0.1:10259",
@@ -209,11 +208,10 @@ func (m *Manager) kill(p pod, f control.Fault) error {
 	return signalAll(processes, signal)
 }
 
-// crashInterval is how often a container that shall not live is looked for. An etcd takes some hundred milliseconds until
-// it serves.
+// crashInterval is how often crash looks for restarted processes. etcd needs a few hundred milliseconds to start serving.
 const crashInterval = 20 * time.Millisecond
 
-// crash kills what runs in a container, and again whatever the kubelet starts in its place.
+// crash kills the processes of a container, and keeps killing them after each restart.
 func (m *Manager) crash(p pod, f control.Fault) (func(context.Context) error, error) {
 	processes, err := p.processesOf(f.Container, f.Processes...)
 	if err != nil {
@@ -250,8 +248,7 @@ func (m *Manager) crash(p pod, f control.Fault) (func(context.Context) error, er
 	}, nil
 }
 
-// freeze stops all processes of a container, without their knowing. The kernel still answers for them: connections
-// are accepted, and then nothing comes.
+// freeze sends SIGSTOP to the processes of a container. The kernel still accepts connections, but nothing responds.
 func (m *Manager) freeze(p pod, f control.Fault) (func(context.Context) error, error) {
 	processes, err := p.processesOf(f.Container, f.Processes...)
 	if err != nil {
@@ -264,7 +261,7 @@ func (m *Manager) freeze(p pod, f control.Fault) (func(context.Context) error, e
 	return undo, nil
 }
 
-// partition cuts a pod off from the network but not from itself, or, with From, from single other pods only.
+// partition drops all traffic of a pod except loopback traffic. If From is set, only traffic with those pods is dropped.
 func (m *Manager) partition(ctx context.Context, p pod, f control.Fault) (func(context.Context) error, error) {
 	if len(f.From) == 0 {
 		return p.drop(ctx, [][]string{{"INPUT", "!", "-i", "lo"}, {"OUTPUT", "!", "-o", "lo"}})

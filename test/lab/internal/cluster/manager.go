@@ -1,5 +1,4 @@
-// Package cluster runs a Kubernetes inside the sandbox: control plane, nodes, DNS, volumes, and the faults that are
-// done to them.
+// Package cluster runs the control plane, nodes, DNS and volumes of a Kubernetes cluster inside the sandbox, and injects faults.
 package cluster
 
 import (
@@ -23,7 +22,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/sandbox"
 )
 
-// bootTimeout is far beyond what a slow machine takes (see the README), so that a lab that can't start says so.
+// bootTimeout makes a lab that cannot start report an error. The value is generous even for a slow machine. See the README.
 const bootTimeout = 3 * time.Minute
 
 // Manager is the process that runs the cluster.
@@ -42,8 +41,7 @@ type Manager struct {
 	images map[string]control.Image
 }
 
-// Manage runs the cluster until it is killed. A cluster that can't start is kept as far as it came, so that somebody
-// can look at it.
+// Manage runs the cluster until the process is killed. A partly started cluster keeps running for inspection.
 func Manage(ctx context.Context, configPath string) error {
 	m := &Manager{started: time.Now(), images: map[string]control.Image{}}
 	if err := sandbox.ReadJSON(configPath, &m.c); err != nil {
@@ -151,7 +149,7 @@ func (m *Manager) bootNodes(ctx context.Context) error {
 		return err
 	}
 	return m.step(fmt.Sprintf("%d nodes ready", m.c.Nodes), func() error {
-		// A kubelet that finds no API server waits seconds before it asks again.
+		// A kubelet that finds no API server waits for seconds before retrying.
 		if err := until(ctx, "the API server is ready", healthy(m.rest, "https://"+apiAddress+"/readyz")); err != nil {
 			return err
 		}
@@ -183,7 +181,7 @@ func (m *Manager) nodesReady(ctx context.Context) error {
 	return nil
 }
 
-// startVolumes starts the provisioner. It is a process of its own, so that it can be stopped like any component.
+// startVolumes starts the provisioner as a separate process, which tests can stop like any component.
 func (m *Manager) startVolumes() error {
 	return m.daemons.Start(proc.Daemon{Name: "volumes", Argv: []string{
 		filepath.Join(m.c.Layout.Bin(), "lab"), "sandbox", "volumes", "--kubeconfig", m.kubeconfig("lab-manager"), "--dir", m.c.Layout.Volumes(),
@@ -201,7 +199,7 @@ func (m *Manager) step(name string, do func() error) error {
 	return nil
 }
 
-// Status is what the manager knows of the lab.
+// Status returns the current status of the lab.
 func (m *Manager) Status() control.Status {
 	m.mu.Lock()
 	defer m.mu.Unlock()

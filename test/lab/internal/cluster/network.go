@@ -12,8 +12,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/control"
 )
 
-// The lab's addresses. They exist in its network namespace only. All nodes share that namespace, each with an address
-// of its own, and all pods share one bridge.
+// These addresses exist only in the lab's network namespace. All nodes share that namespace, with one address each. All pods share one
+// bridge.
 const (
 	hostAddress    = "10.78.0.1"
 	apiAddress     = hostAddress + ":6443"
@@ -25,7 +25,7 @@ const (
 
 func nodeAddress(i int) string { return fmt.Sprintf("10.78.0.%d", 11+i) }
 
-// makeNetwork gives the sandbox its addresses.
+// makeNetwork configures the sandbox's addresses and routes.
 func (m *Manager) makeNetwork(ctx context.Context) error {
 	commands := [][]string{
 		{"ip", "link", "set", "lo", "up"},
@@ -49,8 +49,8 @@ func (m *Manager) makeNetwork(ctx context.Context) error {
 	return nil
 }
 
-// forward serves the lab's door: what connects to it on the host is joined to the API server in here. While there is no
-// API server, connections are reset, as those to a machine without one would be.
+// forward proxies connections from the lab's host port to the API server in the sandbox. While the API server is down, connections are
+// reset, as a real machine would do.
 func forward(door net.Listener) {
 	for {
 		outside, err := door.Accept()
@@ -84,7 +84,7 @@ func (m *Manager) Dial(ctx context.Context, address string) (net.Conn, error) {
 	if err != nil {
 		return nil, fmt.Errorf("understanding %q: %w", address, err)
 	}
-	// In here nobody searches domains, as pods do.
+	// Unlike a pod, the manager has no DNS search domains.
 	if strings.HasSuffix(host, ".svc") {
 		host += ".cluster.local."
 	}

@@ -30,7 +30,7 @@ func (m *Manager) nodes() []node {
 	return nodes
 }
 
-// socket lies on the sandbox's /run, which is short enough for a socket wherever the lab's directory is.
+// socket returns a path in the sandbox's /run, because the lab's directory may be too long for a socket path.
 func (n node) socket() string { return "/run/" + n.name + "/containerd.sock" }
 
 const containerdConfig = `version = 2
@@ -96,10 +96,11 @@ configMapAndSecretChangeDetectionStrategy: Watch
 shutdownGracePeriod: 0s
 `
 
-// backOff is the shortest that a kubelet accepts. By default a container that crashed twice waits 10 s, and then longer and longer.
+// backOff returns the kubelet setting for the shortest restart backoff. By default, the backoff starts at 10 s after the second crash, and
+// then grows.
 func (m *Manager) backOff() string {
 	if m.c.Prebuilt {
-		return "" // 1.32 to 1.34 refuse it without a feature gate, which earlier versions refuse
+		return "" // 1.32 to 1.34 need a feature gate that earlier versions reject
 	}
 	return "crashLoopBackOff: {maxContainerRestartPeriod: 1s}\n"
 }
@@ -165,8 +166,8 @@ func (m *Manager) startKubelet(n node) error {
 	return m.daemons.Start(d)
 }
 
-// snapshotter is overlayfs, unless the lab's directory is on an overlay itself, as in a container: overlays don't
-// stack, and copying is then the way.
+// snapshotter returns overlayfs, unless the lab's directory is already on an overlay, as in a container. Overlays cannot be stacked, so the
+// native snapshotter then copies the files.
 func snapshotter(dir string) string {
 	const overlayMagic = 0x794c7630
 	var fs syscall.Statfs_t

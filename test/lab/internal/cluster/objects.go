@@ -36,7 +36,7 @@ func (m *Manager) apply(ctx context.Context) error {
 			failed = errors.Join(failed, fmt.Errorf("making the cluster's own objects: %w", err))
 		}
 	}
-	// Retried, for the API server is ready a moment before its namespaces exist.
+	// Retry, because the API server becomes ready shortly before the namespaces exist.
 	return until(ctx, "the cluster's own objects exist", func(ctx context.Context) error {
 		failed = nil
 		did(m.client.RbacV1().ClusterRoles().Create(ctx, role, create))

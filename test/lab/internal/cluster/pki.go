@@ -12,7 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
 )
 
-// The identities that Kubernetes knows by name. What they may do, the API server's own bootstrap policy says.
+// identities lists the client identities of the components. Most get their permissions from the API server's bootstrap policy.
 var identities = []pki.Subject{
 	{CommonName: "lab-manager", Organizations: []string{"system:masters"}, Client: true},
 	{CommonName: "system:kube-controller-manager", Client: true},
@@ -21,8 +21,8 @@ var identities = []pki.Subject{
 	{CommonName: "system:coredns", Client: true},
 }
 
-// writePKI makes all keys and certificates, and a kubeconfig for each identity. They are new at every start: an old
-// kubeconfig can't be mistaken for a new one.
+// writePKI creates all keys and certificates, and a kubeconfig for each identity. All are regenerated at every start, so an old kubeconfig
+// does not work on a new lab.
 func (m *Manager) writePKI() error {
 	ca, err := pki.NewAuthority("etcdmember-lab")
 	if err != nil {
@@ -89,7 +89,7 @@ func (m *Manager) write(name string, text []byte) error {
 	return nil
 }
 
-// writeKubeconfig writes a kubeconfig with everything in it, so that it can be copied elsewhere.
+// writeKubeconfig writes a self-contained kubeconfig that can be copied elsewhere.
 func writeKubeconfig(path, server string, ca *pki.Authority, pair pki.Pair) error {
 	const name = "etcdmember-lab"
 	c := api.NewConfig()

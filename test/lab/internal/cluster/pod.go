@@ -17,13 +17,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/sandbox"
 )
 
-// pod is what faults need to know of a pod.
+// pod holds the details of a pod that fault injection needs.
 type pod struct {
 	name   string
 	node   string
 	cgroup string
 	ip     string
-	// claims maps the names of volumes to those of claims.
+	// claims maps volume names to PVC names.
 	claims map[string]string
 	ns     string
 }
@@ -43,15 +43,16 @@ func (m *Manager) findPod(ctx context.Context, namespace, name string) (pod, err
 	return p, nil
 }
 
-// process is one of a pod's. Its start time tells it from another process that got the same number later.
+// process is a process in a pod. The start time detects a reused PID.
 type process struct {
 	pid     int
 	started string
-	// container is the name of its cgroup, which is the container's ID.
+	// container is the cgroup name, which is the container ID.
 	container string
 }
 
-// processesOf a container, or those of them that run a program with one of these file names. There must be one.
+// processesOf returns the processes of a container, optionally filtered by program file name. It returns an error if there is no such
+// process.
 func (p pod) processesOf(container string, programs ...string) ([]process, error) {
 	found, err := p.running(container, programs)
 	if err != nil {
@@ -67,8 +68,8 @@ func (p pod) processesOf(container string, programs ...string) ([]process, error
 	return found, nil
 }
 
-// running is processesOf, where there may be none. The pod's status, which names its containers' IDs, is some time behind
-// when one was restarted, so the runtime is asked.
+// running is like processesOf, but allows an empty result. It reads the runtime's state, because the container IDs in the pod status lag
+// after a restart.
 func (p pod) running(container string, programs []string) ([]process, error) {
 	var found []process
 	for _, candidate := range p.processes() {
@@ -88,7 +89,7 @@ func (p pod) running(container string, programs []string) ([]process, error) {
 	return found, nil
 }
 
-// containerName is what the pod's spec calls the container with this ID, or empty if it has gone or is the pod's own.
+// containerName returns the name of the container with this ID. The name is empty for a deleted container and for the pause container.
 func (p pod) containerName(id string) (string, error) {
 	text, err := os.ReadFile(filepath.Join("/run", p.node, "io.containerd.runtime.v2.task/k8s.io", id, "config.json"))
 	if errors.Is(err, os.ErrNotExist) {
@@ -106,8 +107,8 @@ func (p pod) containerName(id string) (string, error) {
 	return config.Annotations["io.kubernetes.cri.container-name"], nil
 }
 
-// programOf is the file name of the program that a process of a container runs. It is empty if the process has ended, and
-// while it is the runtime's own, which is about to become the container's.
+// programOf returns the file name of the program that a process runs. The name is empty if the process has exited, or if runc has not yet
+// executed the container's program.
 func programOf(pid int) string {
 	name, err := os.ReadFile(fmt.Sprintf("/proc/%d/comm", pid))
 	if err != nil || strings.HasPrefix(string(name), "runc:") {
@@ -120,9 +121,9 @@ func programOf(pid int) string {
 	return filepath.Base(strings.TrimSuffix(path, " (deleted)"))
 }
 
-// processes lists those of all containers. A crash asks 50 times a second, so it must not read all of /proc.
+// processes lists the processes of all containers. Do not scan all of /proc here, because crash calls this function 50 times per second.
 func (p pod) processes() (found []process) {
-	containers, _ := os.ReadDir(p.cgroup) // a pod or container that has gone has none
+	containers, _ := os.ReadDir(p.cgroup) // a deleted pod or container has no processes
 	for _, c := range containers {
 		if !c.IsDir() {
 			continue
@@ -139,7 +140,7 @@ func (p pod) processes() (found []process) {
 	return found
 }
 
-// startTime is the 22nd field of a process's stat. The second one, its name in brackets, may hold anything.
+// startTime returns field 22 of /proc/PID/stat. Field 2, the name in parentheses, may contain any character.
 func startTime(pid int) string {
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
@@ -153,7 +154,7 @@ func startTime(pid int) string {
 	return fields[19]
 }
 
-// signalAll signals those processes that are still the same.
+// signalAll signals the processes, and skips any PID that was reused.
 func signalAll(processes []process, signal syscall.Signal) error {
 	var failed error
 	for _, p := range processes {
@@ -167,14 +168,14 @@ func signalAll(processes []process, signal syscall.Signal) error {
 	return failed
 }
 
-// drop discards packets inside the pod's own network namespace: nothing of the node or of another pod is touched. A rule
-// is a chain and what must match.
+// drop drops packets inside the pod's network namespace, without affecting the node or other pods. Each rule is a chain name followed by
+// match arguments.
 func (p pod) drop(ctx context.Context, rules [][]string) (undo func(context.Context) error, err error) {
 	processes := p.processes()
 	if len(processes) == 0 {
 		return nil, fmt.Errorf("pod %s/%s has no process whose network could be cut", p.ns, p.name)
 	}
-	// The namespace is held open, so that it can be healed even when the processes have changed.
+	// Keep the namespace open, so that healing works even after the processes have changed.
 	namespace, err := os.Open(fmt.Sprintf("/proc/%d/ns/net", processes[0].pid))
 	if err != nil {
 		return nil, fmt.Errorf("opening the network of pod %s/%s: %w", p.ns, p.name, err)
@@ -184,7 +185,7 @@ func (p pod) drop(ctx context.Context, rules [][]string) (undo func(context.Cont
 		var failed error
 		for _, tool := range []string{"iptables", "ip6tables"} {
 			if tool == "ip6tables" && slices.ContainsFunc(rule, func(s string) bool { return s == "-s" || s == "-d" }) {
-				continue // pods have IPv4 addresses only; a whole cut includes IPv6's loopback
+				continue // pods have only IPv4 addresses; other rules also cover IPv6 loopback
 			}
 			args := append([]string{"--net=" + path, tool, "-w", action, rule[0]}, rule[1:]...)
 			failed = errors.Join(failed, run(ctx, "nsenter", append(args, "-j", "DROP")...))

@@ -22,7 +22,7 @@ import (
 // ballast is the file that fills a volume.
 const ballast = ".lab-ballast"
 
-// VolumeOf says what a claim's file system holds.
+// VolumeOf measures the file system behind a PVC.
 func (m *Manager) VolumeOf(ctx context.Context, namespace, claim string) (control.Volume, error) {
 	pv, err := m.volumeOf(ctx, namespace, claim)
 	if err != nil {
@@ -61,7 +61,7 @@ func (m *Manager) volumeOf(ctx context.Context, namespace, claim string) (*corev
 	return pv, nil
 }
 
-// pathIn is the folder that the fault's volume is mounted on. Without a name the pod must have one volume only.
+// pathIn returns the mount point of the fault's volume. If the fault names neither a PVC nor a volume, the pod must have exactly one PVC.
 func (m *Manager) pathIn(ctx context.Context, f control.Fault) (string, error) {
 	claim := f.Claim
 	if claim == "" {
@@ -85,7 +85,7 @@ func (m *Manager) pathIn(ctx context.Context, f control.Fault) (string, error) {
 	return pv.Spec.Local.Path, nil
 }
 
-// fill takes up all that is free on a pod's volume.
+// fill uses up the free space of a volume.
 func (m *Manager) fill(ctx context.Context, f control.Fault) (func(context.Context) error, error) {
 	dir, err := m.pathIn(ctx, f)
 	if err != nil {
@@ -104,8 +104,8 @@ func (m *Manager) fill(ctx context.Context, f control.Fault) (func(context.Conte
 	return undo, nil
 }
 
-// makeReadOnly remounts a volume so that nobody can write to it. The kernel refuses that while anybody has a file open for
-// writing: a member must be down, or go down now and then (Crash).
+// makeReadOnly remounts a volume read-only. The kernel refuses while a file is open for writing, so the member must be stopped or crashing
+// (see Crash).
 func (m *Manager) makeReadOnly(ctx context.Context, f control.Fault) (func(context.Context) error, error) {
 	dir, err := m.pathIn(ctx, f)
 	if err != nil {
@@ -123,10 +123,10 @@ func (m *Manager) makeReadOnly(ctx context.Context, f control.Fault) (func(conte
 // readOnlyPatience is how long makeReadOnly waits for a moment in which nobody writes.
 const readOnlyPatience = 20 * time.Second
 
-// takeUp makes a file of all free blocks but leave bytes. It allocates without writing, so that it costs no time, in
-// ever smaller portions, because a file system needs some of its last blocks to remember the others.
+// takeUp grows a file until only leave bytes are free. For speed, blocks are allocated and not written. The portions shrink, because the
+// file system needs some of the last blocks for metadata.
 func takeUp(path string, leave int64) error {
-	f, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY, 0o644) // a copy of the volume reads it
+	f, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY, 0o644) // must be readable when the volume is copied
 	if err != nil {
 		return fmt.Errorf("making the ballast: %w", err)
 	}
@@ -228,16 +228,16 @@ func flipHeaders(file *os.File, used int64) error {
 	return nil
 }
 
-// usedBytes is how much of a file is used: etcd allocates in advance, and to damage what is not used would do no harm. Of a
-// bbolt database that are the pages which it ever used, of any other file, such as a log, all up to the last byte that is
-// not zero.
+// usedBytes returns the length of the used part of a file. etcd preallocates files, and damage to the unused part has no effect. For a
+// bbolt database, the used part is all pages that were ever allocated. For other files, such as a WAL, the used part ends at the last
+// nonzero byte.
 func usedBytes(file *os.File) (int64, error) {
 	info, err := file.Stat()
 	if err != nil {
 		return 0, err
 	}
-	// A meta page: a header of 16 bytes, then magic, version, page size and flags of 4 bytes each, the root bucket and the
-	// free list (24 bytes), the first page that was never used, the transaction.
+	// A meta page has a header (16 bytes), the magic number, version, page size and flags (4 bytes each), and the root bucket and free list
+	// (24 bytes). The first unused page ID and the transaction ID follow.
 	const magic, metaOffset, pagesOffset, transactionOffset = 0xED0CDAED, 16, 56, 64
 	used, newest := int64(0), uint64(0)
 	for page := range int64(2) {
@@ -274,7 +274,7 @@ func replaceAll(file *os.File, from, to []byte) error {
 		if i < 0 {
 			break
 		}
-		// In place, and only there: a write of more would undo what the owner writes at the same time.
+		// Write only the changed bytes. A larger write could overwrite concurrent writes of etcd.
 		if _, err := file.WriteAt(to, int64(at+i)); err != nil {
 			return err
 		}

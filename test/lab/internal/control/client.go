@@ -23,28 +23,28 @@ type Client struct {
 	Socket string
 }
 
-// Status asks for the lab's status.
+// Status returns the lab's status.
 func (c Client) Status(ctx context.Context) (Status, error) {
 	var s Status
 	return s, c.do(ctx, http.MethodGet, "/status", nil, &s)
 }
 
-// Load imports an image on all nodes. A node that has that content of it already is left alone.
+// Load imports an image on all nodes, unless the same content is already loaded.
 func (c Client) Load(ctx context.Context, i Image) error {
 	return c.do(ctx, http.MethodPost, "/images", i, nil)
 }
 
-// Inject does what the fault says, and returns it with its ID if it lasts.
+// Inject injects a fault. If the fault lasts, the result has an ID for Heal.
 func (c Client) Inject(ctx context.Context, f Fault) (Fault, error) {
 	return f, c.do(ctx, http.MethodPost, "/faults", f, &f)
 }
 
-// Heal undoes a fault. Healing what is healed is no error.
+// Heal undoes a fault. Healing a fault twice is not an error.
 func (c Client) Heal(ctx context.Context, id string) error {
 	return c.do(ctx, http.MethodDelete, "/faults/"+url.PathEscape(id), nil, nil)
 }
 
-// VolumeOf says what a claim's file system holds.
+// VolumeOf measures the file system behind a PVC.
 func (c Client) VolumeOf(ctx context.Context, namespace, claim string) (Volume, error) {
 	var v Volume
 	return v, c.do(ctx, http.MethodGet, "/volumes/"+url.PathEscape(namespace)+"/"+url.PathEscape(claim), nil, &v)
@@ -76,7 +76,7 @@ func (c Client) Dial(ctx context.Context, address string) (net.Conn, error) {
 	return &buffered{Conn: conn, reader: reader}, nil
 }
 
-// buffered reads what was read ahead first.
+// buffered is a connection that returns already buffered data first.
 type buffered struct {
 	net.Conn
 	reader *bufio.Reader

@@ -1,5 +1,5 @@
-// Package control is how the lab is told what to do from the host: HTTP over a unix socket in the lab's directory,
-// served by the manager in the sandbox. A file is no address, so the forwarder on 127.0.0.1 stays the only port.
+// Package control is the API for controlling the lab from the host. The manager in the sandbox serves HTTP on a Unix socket in the lab's
+// directory, so the API server's forwarder on 127.0.0.1 remains the only open port.
 package control
 
 import (
@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/proc"
 )
 
-// Status of the lab.
+// Status is the status of the lab.
 type Status struct {
 	// Ready is set once everything is up.
 	Ready bool `json:"ready"`
@@ -25,22 +25,22 @@ type Status struct {
 // Step is one part of starting the lab.
 type Step struct {
 	Name string `json:"name"`
-	// Took is how long the step itself took, At when it was done, both since the start.
+	// Took is the duration of the step. At is when the step finished, relative to the lab's start.
 	Took time.Duration `json:"took"`
 	At   time.Duration `json:"at"`
 }
 
-// Image is one that all nodes have.
+// Image is an image that is loaded on all nodes.
 type Image struct {
 	Ref    string `json:"ref"`
 	Path   string `json:"path,omitempty"`
 	Digest string `json:"digest"`
 }
 
-// FaultKind is what is done to a pod.
+// FaultKind is the type of a fault.
 type FaultKind string
 
-// The faults that last until they are healed. Their effects are in package fault.
+// These faults last until they are healed. Package cluster implements them.
 const (
 	Freeze    FaultKind = "Freeze"
 	Crash     FaultKind = "Crash"
@@ -57,33 +57,33 @@ const (
 	Corrupt FaultKind = "Corrupt"
 )
 
-// Fault is a fault asked for, or in force.
+// Fault is a requested or active fault.
 type Fault struct {
 	// ID is given by the lab.
 	ID        string    `json:"id,omitempty"`
 	Kind      FaultKind `json:"kind"`
 	Namespace string    `json:"namespace,omitempty"`
 	Pod       string    `json:"pod,omitempty"`
-	// Claim of the namespace, for Fill, ReadOnly and Corrupt, instead of a pod and one of its volumes: no pod need use it.
+	// Claim names a PVC for Fill, ReadOnly and Corrupt, instead of Pod and Volume. The PVC does not have to be in use.
 	Claim string `json:"claim,omitempty"`
-	// Container, for Freeze, Crash and Kill.
+	// Container is the target of Freeze, Crash and Kill.
 	Container string `json:"container,omitempty"`
 	// Processes limits Freeze, Crash and Kill to those processes of the container that run a program with one of these
 	// file names.
 	Processes []string `json:"processes,omitempty"`
-	// Component of the cluster, for Stop.
+	// Component is the target of Stop.
 	Component string `json:"component,omitempty"`
-	// Signal, for Kill and Stop.
+	// Signal is the signal to send. Zero means SIGKILL for Kill, and SIGTERM for Stop.
 	Signal int `json:"signal,omitempty"`
 	// From limits a Partition to these pods of the same namespace.
 	From []string `json:"from,omitempty"`
-	// Volume of the pod's spec, for Fill, ReadOnly and Corrupt.
+	// Volume names a volume in the pod's spec, for Fill, ReadOnly and Corrupt.
 	Volume string `json:"volume,omitempty"`
 	// Leave is how many bytes Fill leaves free.
 	Leave int64 `json:"leave,omitempty"`
-	// Corruption says how Corrupt does it.
+	// Corruption describes the damage for Corrupt.
 	Corruption *Corruption `json:"corruption,omitempty"`
-	// For heals the fault by itself after that time, even if the caller is gone by then.
+	// For is the time after which the fault heals automatically, even if the caller has exited. Zero disables automatic healing.
 	For   time.Duration `json:"for,omitempty"`
 	Since time.Time     `json:"since,omitzero"`
 }
@@ -91,37 +91,36 @@ type Fault struct {
 // Corruption is one way to damage an etcd's database or log.
 type Corruption struct {
 	Kind CorruptionKind `json:"kind"`
-	// Path of the file in the volume. Of a pattern, as in data/member/wal/*.wal, the last file by name is meant.
+	// Path is relative to the volume. A pattern, such as data/member/wal/*.wal, selects the last match by name.
 	Path string `json:"path"`
-	// From and To, for Value: the bytes to be replaced, and those that replace them, of the same length.
+	// From and To are the old and the new bytes for CorruptValue. They must have the same length.
 	From []byte `json:"from,omitempty"`
 	To   []byte `json:"to,omitempty"`
 }
 
-// DBPath is where an etcd has its database, in its volume, unless it was told otherwise.
+// DBPath is the default path of etcd's database, relative to the volume.
 const DBPath = "data/member/snap/db"
 
 // CorruptionKind names a way to damage a file.
 type CorruptionKind string
 
 const (
-	// CorruptValue replaces bytes wherever they occur. The file stays sound; what it holds is another thing than what
-	// other members hold. This is the corruption that only comparing hashes finds.
+	// CorruptValue replaces all occurrences of some bytes. The file structure stays intact, but the data differs from other members. Only a
+	// hash comparison detects this corruption.
 	CorruptValue CorruptionKind = "Value"
-	// CorruptPages overwrites the middle third of what the file uses with noise.
+	// CorruptPages overwrites the middle third of the file's used part with noise.
 	CorruptPages CorruptionKind = "Pages"
-	// CorruptFlip inverts the first 16 bytes of every page in the middle third of what the file uses, which are the
-	// headers of a database's pages.
+	// CorruptFlip inverts the 16-byte header of every page in the middle third of the file's used part.
 	CorruptFlip CorruptionKind = "Flip"
 	// CorruptMeta zeroes both of bbolt's meta pages: the file can't be opened any more.
 	CorruptMeta CorruptionKind = "Meta"
-	// CorruptTruncate cuts the file to half of what it uses.
+	// CorruptTruncate truncates the file to half of the used part.
 	CorruptTruncate CorruptionKind = "Truncate"
-	// CorruptEmpty cuts the file to nothing.
+	// CorruptEmpty truncates the file to zero bytes.
 	CorruptEmpty CorruptionKind = "Empty"
 )
 
-// Volume is the file system behind a claim.
+// Volume describes the file system behind a PVC.
 type Volume struct {
 	Node      string `json:"node"`
 	Path      string `json:"path"`
@@ -129,7 +128,7 @@ type Volume struct {
 	Available uint64 `json:"available"`
 }
 
-// failure is the body of an answer that is not a success.
+// failure is the body of an error response.
 type failure struct {
 	Error string `json:"error"`
 }

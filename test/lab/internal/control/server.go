@@ -11,7 +11,7 @@ import (
 	"os"
 )
 
-// Handler is what the manager does when asked.
+// Handler implements the requests of the control API.
 type Handler interface {
 	Status() Status
 	Load(ctx context.Context, i Image) error
@@ -21,7 +21,7 @@ type Handler interface {
 	Dial(ctx context.Context, address string) (net.Conn, error)
 }
 
-// Serve answers on the socket until it is closed.
+// Serve serves the control API until the socket is closed.
 func Serve(socket string, h Handler) error {
 	if err := os.Remove(socket); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return fmt.Errorf("removing a stale socket: %w", err)
@@ -30,7 +30,7 @@ func Serve(socket string, h Handler) error {
 	if err != nil {
 		return fmt.Errorf("opening the control socket: %w", err)
 	}
-	// A user who may write to it may do to the cluster what root may.
+	// Write access to the socket gives root's control over the cluster.
 	if err := os.Chmod(socket, 0o600); err != nil {
 		return fmt.Errorf("protecting the control socket: %w", err)
 	}
@@ -47,7 +47,7 @@ func Serve(socket string, h Handler) error {
 	mux.HandleFunc("POST /faults", func(w http.ResponseWriter, r *http.Request) {
 		var f Fault
 		if read(w, r, &f) {
-			// What was begun is carried through even if the caller has gone.
+			// Finish the injection even if the caller disconnects.
 			f, err := h.Inject(context.WithoutCancel(r.Context()), f)
 			answer(w, f, err)
 		}
@@ -127,7 +127,7 @@ func Join(a, b net.Conn) {
 	b.Close()
 }
 
-// copyHalf copies one direction and passes its end on. When the copy breaks, so must the other direction.
+// copyHalf copies one direction and forwards EOF. An error closes both directions.
 func copyHalf(to, from net.Conn) {
 	_, err := io.Copy(to, from)
 	if closer, ok := unwrap(to).(interface{ CloseWrite() error }); ok && err == nil {

@@ -1,4 +1,4 @@
-// Package host checks that this machine can carry the lab, and installs the packages that it lacks.
+// Package host checks that this machine can run the lab, and installs missing packages.
 package host
 
 import (
@@ -18,7 +18,7 @@ import (
 // ErrUnfit is returned where the lab can't run.
 var ErrUnfit = errors.New("the lab can't run here")
 
-// OwnCluster tells how to do without the lab.
+// OwnCluster explains how to run tests without the lab.
 const OwnCluster = `To use a cluster of your own instead, name its context and leave ETCDMEMBER_LAB unset, for example with kind:
   kind create cluster
   export ETCDMEMBER_TEST_CONTEXT=kind-kind
@@ -47,7 +47,7 @@ var needed = map[string]string{
 	"pkill":                    "procps",
 }
 
-// CNIPlugins is where Debian's containernetworking-plugins puts them.
+// CNIPlugins is the directory of Debian's containernetworking-plugins.
 const CNIPlugins = "/usr/lib/cni"
 
 // Path is the PATH that the lab's processes get, whatever the caller's is.
@@ -59,7 +59,7 @@ func Check() error {
 		return fmt.Errorf("%w: it needs Linux's namespaces, and this is %s.\n%s", ErrUnfit, runtime.GOOS, OwnCluster)
 	}
 	if os.Geteuid() != 0 {
-		// Even with -E, sudo replaces PATH by one without Go, and a user's own lacks /usr/sbin on Debian.
+		// Even with -E, sudo sets a PATH without Go. On Debian, a user's PATH lacks /usr/sbin.
 		return fmt.Errorf("%w: it makes namespaces, mounts and loop devices of its own, which needs root, and this is user %d. "+
 			"Try again with 'sudo -E env \"PATH=$PATH:/usr/sbin\"' before the command.\n%s", ErrUnfit, os.Geteuid(), OwnCluster)
 	}
@@ -92,8 +92,7 @@ func lookPath(name string) string {
 	return ""
 }
 
-// Install installs what is missing, and sees to it that no service starts because of that: neither now nor at the
-// machine's next start.
+// Install installs the missing packages. It prevents their services from starting, both immediately and at the next boot.
 func Install(ctx context.Context, log io.Writer) error {
 	lacking := missing()
 	if len(lacking) == 0 {
@@ -144,13 +143,13 @@ func packagesOf(commands []string) []string {
 	return slices.Compact(packages)
 }
 
-// policyFile is asked by invoke-rc.d whether a service may be started; 101 means that it may not.
+// invoke-rc.d runs policyFile before starting a service. The exit code 101 forbids the start.
 const (
 	policyFile = "/usr/sbin/policy-rc.d"
 	policy     = "#!/bin/sh\n# Written by the etcdmember lab while it installs packages.\nexit 101\n"
 )
 
-// forbidServices puts a policy in place that forbids every start of a service, and returns how to undo that.
+// forbidServices installs a policy that forbids starting services, and returns a function that restores the previous policy.
 func forbidServices() (restore func(), err error) {
 	kept := policyFile + ".etcdmember-lab"
 	// A run that was killed half-way may have left its policy behind.
@@ -183,11 +182,10 @@ func forbidServices() (restore func(), err error) {
 	return restore, nil
 }
 
-// silenceContainerd undoes what containerd's package does for its service. It was not installed a moment ago, so nobody
-// else can want that service.
+// silenceContainerd disables and stops the containerd service. The package was just installed, so nothing else depends on the service.
 func silenceContainerd(ctx context.Context) error {
 	if lookPath("deb-systemd-helper") != "" {
-		// The helper serves packages' own scripts only, and asks in whose name it is called.
+		// deb-systemd-helper is meant for maintainer scripts, and requires the package name.
 		if err := runWith(ctx, []string{"DPKG_MAINTSCRIPT_PACKAGE=containerd"}, "deb-systemd-helper", "disable", "containerd.service"); err != nil {
 			return fmt.Errorf("keeping containerd's service from starting with the machine: %w", err)
 		}

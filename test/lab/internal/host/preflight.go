@@ -12,13 +12,13 @@ import (
 	"syscall"
 )
 
-// In GiB: what a running lab needs at least, and an estimate for Go's caches after the first build.
+// The minimum space for a running lab, and the estimated size of Go's caches after the first build, both in GiB.
 const (
 	labSpace        = 1
 	firstBuildSpace = 10
 )
 
-// containerOptions are those of the job in .github/workflows/ci.yaml, which explains them.
+// containerOptions are the options of the job in .github/workflows/ci.yaml, which explains them.
 const containerOptions = "--init --privileged --cgroupns=host --volume /dev:/dev"
 
 // Preflight says what this machine lacks for a lab that keeps its files in dirs, and installs the missing packages.
@@ -50,7 +50,7 @@ func Preflight(ctx context.Context, log io.Writer, dirs ...string) error {
 	return Install(ctx, log)
 }
 
-// lacksSysAdmin reports whether this process certainly may not mount, as in an unprivileged container.
+// lacksSysAdmin reports whether this process is known to lack CAP_SYS_ADMIN, as in an unprivileged container.
 func lacksSysAdmin() bool {
 	const capSysAdmin = 1 << 21
 	status, _ := os.ReadFile("/proc/self/status")

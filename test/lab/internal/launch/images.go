@@ -20,7 +20,7 @@ import (
 // OwnImage is an image of one of the project's own commands.
 type OwnImage struct {
 	Ref, Binary, Package string
-	// Etcd: etcd and etcdutl of druid's minor version are in the image, too.
+	// Etcd adds the etcd binaries of druid's minor version to the image.
 	Etcd bool
 }
 
@@ -54,7 +54,7 @@ func (l *Launcher) buildOwn(ctx context.Context, b build.Builder, own OwnImage) 
 	return archive, l.forgetOthers(archive)
 }
 
-// forgetOthers removes the archives of an image that was built before, since every change of the code makes a new one.
+// forgetOthers removes older archives of an image, because every code change creates a new archive.
 func (l *Launcher) forgetOthers(current images.Archive) error {
 	name := filepath.Base(current.Path)
 	others, err := filepath.Glob(filepath.Join(filepath.Dir(current.Path), name[:strings.LastIndexByte(name, '-')]+"-*.tar"))
@@ -72,12 +72,12 @@ func (l *Launcher) forgetOthers(current images.Archive) error {
 	return nil
 }
 
-// Names of images that can be asked for, besides those of single etcd versions.
+// Names returns the image names that Archive accepts, except for full etcd versions.
 func Names() []string {
 	return []string{"agent", "controller", "backup-restore-standin", "scripted-etcd", "sample-etcd", "old-patch-etcd", "etcd:3.7", "etcd:3.6", "etcd:3.5", "etcd:3.4"}
 }
 
-// OwnNames are the names of the project's own images, as far as the checkout has their commands.
+// OwnNames returns the names of the project's images whose commands exist in the checkout.
 func (l *Launcher) OwnNames() ([]string, error) {
 	b, err := l.builder()
 	if err != nil {
@@ -92,7 +92,8 @@ func (l *Launcher) OwnNames() ([]string, error) {
 	return names, nil
 }
 
-// etcdSpec is the image of an etcd with the program by which a demo freezes it where nobody can from outside.
+// etcdSpec returns an etcd image that includes labfault. The demo uses labfault to freeze etcd on clusters that do not allow freezing from
+// outside.
 func (l *Launcher) etcdSpec(ctx context.Context, b build.Builder, etcd build.Built) (images.Spec, error) {
 	spec := catalog.EtcdSpec(etcd)
 	fault := filepath.Join(l.Layout.Binaries(), "own", "labfault")
@@ -103,7 +104,7 @@ func (l *Launcher) etcdSpec(ctx context.Context, b build.Builder, etcd build.Bui
 	return spec, nil
 }
 
-// Archive makes the image of that name ("agent", "etcd:3.6", "etcd:3.6.16") if it isn't there already.
+// Archive builds the named image, such as "agent", "etcd:3.6" or "etcd:3.6.16", unless the image is cached.
 func (l *Launcher) Archive(ctx context.Context, name string) (images.Archive, error) {
 	b, err := l.builder()
 	if err != nil {
@@ -120,7 +121,7 @@ func (l *Launcher) Archive(ctx context.Context, name string) (images.Archive, er
 		}
 		return images.Cache(l.Layout.Images(), spec)
 	}
-	if name == "sample-etcd" { // the lab pulls nothing, so it has its own build under the name that the samples use
+	if name == "sample-etcd" { // the lab pulls nothing, so give a local build the samples' image name
 		etcd, err := b.Build(ctx, build.Etcd37)
 		if err != nil {
 			return images.Archive{}, err
@@ -156,7 +157,7 @@ func (l *Launcher) Archive(ctx context.Context, name string) (images.Archive, er
 	return l.buildOwn(ctx, b, Own[i])
 }
 
-// Load makes images and gives them to the nodes.
+// Load builds images and loads them on the nodes.
 func (l *Launcher) Load(ctx context.Context, names ...string) ([]images.Archive, error) {
 	var loaded []images.Archive
 	for _, name := range names {
@@ -172,7 +173,7 @@ func (l *Launcher) Load(ctx context.Context, names ...string) ([]images.Archive,
 	return loaded, nil
 }
 
-// LoadProgram gives the nodes an image of one binary, in place of an earlier one with that reference.
+// LoadProgram loads an image of one binary on the nodes, replacing any image with the same reference.
 func (l *Launcher) LoadProgram(ctx context.Context, ref, binary string) error {
 	archive, err := images.Cache(l.Layout.Images(), images.Single(ref, filepath.Base(binary), binary))
 	if err != nil {
@@ -181,7 +182,7 @@ func (l *Launcher) LoadProgram(ctx context.Context, ref, binary string) error {
 	return errors.Join(l.Client().Load(ctx, control.Image{Ref: archive.Ref, Path: archive.Path, Digest: archive.Digest}), l.forgetOthers(archive))
 }
 
-// Import gives the nodes the image in an archive. They get a copy, since the lab has a /tmp of its own.
+// Import loads an image archive on the nodes. The archive is copied first, because the lab has a separate /tmp.
 func (l *Launcher) Import(ctx context.Context, archive string) error {
 	dir, err := os.MkdirTemp(l.Layout.Images(), "import-")
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package launch starts and ends the lab from the host: it installs, builds, hands over to the supervisor, and waits.
+// Package launch starts and stops the lab from the host. A start installs packages, builds binaries, starts the supervisor and waits.
 package launch
 
 import (
@@ -28,12 +28,12 @@ type Launcher struct {
 	Log    io.Writer
 }
 
-// New makes a launcher that tells log what it does.
+// New returns a Launcher that writes progress to log.
 func New(l layout.Layout, log io.Writer) *Launcher {
 	return &Launcher{Layout: l, Log: log}
 }
 
-// Client talks to the lab if it is up.
+// Client returns a client for the lab's control API.
 func (l *Launcher) Client() control.Client { return control.Client{Socket: l.Layout.Socket()} }
 
 func (l *Launcher) builder() (build.Builder, error) {
@@ -61,7 +61,7 @@ func prebuilt(dir string) (build.Built, error) {
 	return built, nil
 }
 
-// Prepare installs and builds all that the lab needs to start, and returns what to run, but for the number of nodes.
+// Prepare installs and builds everything that the lab needs, and returns the configuration. The caller sets the number of nodes.
 func (l *Launcher) Prepare(ctx context.Context) (sandbox.Config, error) {
 	c := sandbox.Config{Layout: l.Layout}
 	if err := host.Install(ctx, l.Log); err != nil {
@@ -109,7 +109,7 @@ func (l *Launcher) Prepare(ctx context.Context) (sandbox.Config, error) {
 	for _, own := range Own {
 		archive, err := l.buildOwn(ctx, b, own)
 		if err != nil {
-			// A lab without the project's own images is still good for much, such as finding out why.
+			// The lab is still useful without the project's images, for example to debug this failure.
 			fmt.Fprintf(l.Log, "going on without the image %s: %v\n", own.Ref, err)
 			continue
 		}
@@ -118,7 +118,7 @@ func (l *Launcher) Prepare(ctx context.Context) (sandbox.Config, error) {
 	return c, nil
 }
 
-// Up starts the lab and waits until it is ready. It says so if it was up before.
+// Up starts the lab and waits for readiness. If the lab is already up, Up only logs a message.
 func (l *Launcher) Up(ctx context.Context, nodes int) error {
 	if s, err := l.Client().Status(ctx); err == nil && s.Ready {
 		fmt.Fprintf(l.Log, "the lab is up, since %s\n", s.Started.Format(time.TimeOnly))
@@ -143,7 +143,7 @@ func (l *Launcher) Up(ctx context.Context, nodes int) error {
 		return nil
 	}
 	if l.supervised() {
-		// Somebody started it and did not wait.
+		// Another process has started the lab without waiting.
 		fmt.Fprintln(l.Log, "the lab is starting")
 	} else {
 		c, err := l.Prepare(ctx)
@@ -162,7 +162,7 @@ func (l *Launcher) Up(ctx context.Context, nodes int) error {
 	return nil
 }
 
-// launch starts the supervisor, in a session of its own.
+// launch starts the supervisor in a new session.
 func (l *Launcher) launch(c sandbox.Config) error {
 	supervisor, err := layout.TryLock(l.Layout.SupervisorLock())
 	if err != nil {
@@ -203,7 +203,8 @@ func (l *Launcher) launch(c sandbox.Config) error {
 	return cmd.Process.Release()
 }
 
-// installSelf copies this executable into the lab, for `go run` removes its own when it ends, and links kubectl.
+// installSelf copies this executable into the lab, because `go run` deletes the original on exit. It also links kubectl, etcdctl and
+// etcdutl.
 func (l *Launcher) installSelf(c sandbox.Config) (string, error) {
 	exe := filepath.Join(l.Layout.Bin(), "lab")
 	text, err := os.ReadFile("/proc/self/exe")
@@ -222,7 +223,7 @@ func (l *Launcher) installSelf(c sandbox.Config) (string, error) {
 	}
 	for name, target := range links {
 		link := filepath.Join(l.Layout.Bin(), name)
-		_ = os.Remove(link) // if it is not there, all the better
+		_ = os.Remove(link) // the link may not exist
 		if err := os.Symlink(target, link); err != nil {
 			return "", fmt.Errorf("linking %s: %w", name, err)
 		}
@@ -230,7 +231,7 @@ func (l *Launcher) installSelf(c sandbox.Config) (string, error) {
 	return exe, nil
 }
 
-// follow prints the steps of a lab that starts, until it is ready or has failed.
+// follow prints the startup steps until the lab is ready or has failed.
 func (l *Launcher) follow(ctx context.Context) error {
 	printed := 0
 	for answered := false; ; {
@@ -268,7 +269,7 @@ func (l *Launcher) supervised() bool {
 	return errors.Is(err, layout.ErrLocked)
 }
 
-// startsUp gives a supervisor that was started a moment ago the time to take its lock.
+// startsUp reports whether a newly started supervisor takes the lock within two seconds.
 func (l *Launcher) startsUp(ctx context.Context) bool {
 	for range 100 {
 		if l.supervised() {
@@ -292,7 +293,7 @@ func (l *Launcher) lastWords() string {
 	return strings.Join(lines[max(0, len(lines)-20):], "\n")
 }
 
-// Down ends the lab, and removes what one that was killed may have left.
+// Down stops the lab, and removes any leftovers of a killed lab.
 func (l *Launcher) Down(ctx context.Context) error {
 	if err := host.Check(); err != nil {
 		return err

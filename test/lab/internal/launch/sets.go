@@ -14,7 +14,7 @@ var sets = []build.Set{build.Kubernetes, build.CoreDNS, build.Etcd37, build.Etcd
 // etcd34 is a set, too, but not built from a Go module.
 const etcd34 = "etcd34"
 
-// testsOfEtcd34 skip themselves without it, which 'go test' shows only with -v.
+// testsOfEtcd34 lists the tests that are skipped without etcd 3.4. 'go test' shows skipped tests only with -v.
 const testsOfEtcd34 = "TestListOf34, TestRescue34, and the cases for 3.4 of TestLiveOldVersions, TestLogin, TestEtcdOfEachVersion and TestCauseSamples"
 
 // SetNames are the sets of binaries that can be built.
@@ -26,8 +26,8 @@ func SetNames() []string {
 	return names
 }
 
-// BuildSets builds sets of binaries into the cache, and nothing else. Unlike a lab this takes neither root nor Debian.
-// etcd34 is left out, with a message, on a system that can't have it.
+// BuildSets builds sets of binaries into the cache, which needs neither root nor Debian. If etcd 3.4 is unavailable on this system, that
+// set is skipped with a message.
 func (l *Launcher) BuildSets(ctx context.Context, names ...string) error {
 	b, err := l.builder()
 	if err != nil {
@@ -56,7 +56,7 @@ next:
 	return nil
 }
 
-// Kubectl builds a kubectl, which takes neither root nor Debian, and returns its path.
+// Kubectl builds kubectl and returns the path. Neither root nor Debian is needed.
 func (l *Launcher) Kubectl(ctx context.Context) (string, error) {
 	b, err := l.builder()
 	if err != nil {

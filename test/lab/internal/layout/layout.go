@@ -1,5 +1,5 @@
-// Package layout says where the lab keeps its files. All of them lie below one directory, so that removing it removes
-// the lab, and binaries lie beside it, so that removing the lab does not cost a build.
+// Package layout defines the paths of the lab's files. All state is below one directory. Binaries are cached outside that directory, so
+// removing a lab does not cause a rebuild.
 package layout
 
 import (
@@ -11,12 +11,12 @@ import (
 	"path/filepath"
 )
 
-// EnvDir overrides where the lab keeps its state; a second directory is a second, independent lab.
+// EnvDir overrides the state directory. Each directory is an independent lab.
 const EnvDir = "ETCDMEMBER_LAB_DIR"
 
 // Layout is the directory of one lab.
 type Layout struct {
-	// Dir is the lab's own state, absolute.
+	// Dir is the absolute path of the state directory.
 	Dir string
 	// Cache holds what outlives any lab: binaries and image archives.
 	Cache string
@@ -56,7 +56,7 @@ func New(dir, cache string) (Layout, error) {
 // ErrNoCheckout is returned by RepoRoot outside a checkout.
 var ErrNoCheckout = errors.New("not inside a checkout of kubectl-etcdmember")
 
-// RepoRoot is the checkout that the working directory is in: the lab builds its binaries from there.
+// RepoRoot returns the checkout that contains the working directory. The lab builds binaries from this checkout.
 func RepoRoot() (string, error) {
 	dir, err := os.Getwd()
 	if err != nil {
@@ -72,7 +72,7 @@ func RepoRoot() (string, error) {
 	}
 }
 
-// ID tells this lab's cgroups from those of another lab on the same machine.
+// ID distinguishes the cgroups of labs on the same machine.
 func (l Layout) ID() string {
 	sum := sha256.Sum256([]byte(l.Dir))
 	return hex.EncodeToString(sum[:4])
@@ -82,22 +82,22 @@ func (l Layout) in(elem ...string) string {
 	return filepath.Join(append([]string{l.Dir}, elem...)...)
 }
 
-// Run is wiped whenever the lab starts or stops: everything of the running cluster.
+// Run holds the state of the running cluster, and is wiped when the lab starts or stops.
 func (l Layout) Run() string { return l.in("run") }
 
-// Log is wiped when the lab starts, so that a dead lab can be looked into.
+// Log holds the logs. The directory is wiped only at the next start, so that a failed lab can be inspected.
 func (l Layout) Log() string { return l.in("log") }
 
-// Bin holds the lab's own executable and kubectl by its usual name.
+// Bin holds the lab's executable and a link to kubectl.
 func (l Layout) Bin() string { return l.in("bin") }
 
-// Kubeconfig is the administrator's, for the host.
+// Kubeconfig is the administrator's kubeconfig for use on the host.
 func (l Layout) Kubeconfig() string { return l.in("kubeconfig") }
 
-// Socket is where the cluster's manager is told what to do.
+// Socket is the manager's control socket.
 func (l Layout) Socket() string { return l.in("control.sock") }
 
-// Port keeps the host's port of the API server, so that it is the same after a restart.
+// Port is the file that preserves the API server's host port across restarts.
 func (l Layout) Port() string { return l.in("port") }
 
 // Config tells the sandbox what to run.
@@ -109,8 +109,7 @@ func (l Layout) State() string { return l.in("state.json") }
 // UpLock is held while somebody starts or stops the lab.
 func (l Layout) UpLock() string { return l.in("up.lock") }
 
-// SupervisorLock is held by the supervisor as long as it lives: the kernel releases it even after kill -9, which no pid
-// file can match.
+// SupervisorLock is held while the supervisor runs. Unlike a PID file, the lock is released even after kill -9.
 func (l Layout) SupervisorLock() string { return l.in("supervisor.lock") }
 
 // PKI holds the cluster's certificates.

@@ -13,7 +13,7 @@ import (
 // ErrLocked is returned by TryLock when another process holds the lock.
 var ErrLocked = errors.New("held by another process")
 
-// TryLock takes the lock at path or fails with ErrLocked. Closing the file releases it, and so does the holder's death.
+// TryLock takes the lock at path or returns ErrLocked. The lock is released when the file is closed or the process exits.
 func TryLock(path string) (*os.File, error) {
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return nil, fmt.Errorf("making room for the lock: %w", err)
@@ -32,7 +32,7 @@ func TryLock(path string) (*os.File, error) {
 	return f, nil
 }
 
-// Lock waits for the lock at path; waiting is called once if it isn't free at first.
+// Lock waits for the lock at path. If another process holds the lock, waiting is called once.
 func Lock(ctx context.Context, path string, waiting func()) (*os.File, error) {
 	for {
 		f, err := TryLock(path)

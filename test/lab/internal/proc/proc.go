@@ -1,5 +1,4 @@
-// Package proc keeps the lab's daemons running, and stops and starts single ones on demand: half of the lab's faults
-// are a daemon that is not there.
+// Package proc keeps the lab's daemons running, and stops and starts individual daemons to inject faults.
 package proc
 
 import (
@@ -21,29 +20,29 @@ import (
 // ErrUnknown is returned for a daemon that does not exist.
 var ErrUnknown = errors.New("no such component")
 
-// restartDelay keeps a daemon that dies at once from eating a core.
+// restartDelay keeps a daemon in a crash loop from using a whole core.
 const restartDelay = time.Second
 
 // Daemon is a program to keep running.
 type Daemon struct {
 	Name string
 	Argv []string
-	// Argv0, if set, is what the program sees as its own name.
+	// Argv0 overrides argv[0] if set.
 	Argv0 string
-	// Env is added to its environment.
+	// Env holds additional environment variables.
 	Env []string
-	// Parallel lets it use all processors. The others have little to do, and would spend much of their time on waking threads.
+	// Parallel lets the daemon use all CPUs. Other daemons are mostly idle, and would waste time waking threads.
 	Parallel bool
 }
 
-// Status of a daemon.
+// Status is the status of a daemon.
 type Status struct {
 	Name     string    `json:"name"`
 	Running  bool      `json:"running"`
 	PID      int       `json:"pid,omitempty"`
 	Since    time.Time `json:"since,omitzero"`
 	Restarts int       `json:"restarts"`
-	// Stopped means that somebody stopped it on purpose, so that it is not restarted.
+	// Stopped means that the daemon was stopped deliberately and is not restarted.
 	Stopped  bool   `json:"stopped,omitempty"`
 	LastExit string `json:"lastExit,omitempty"`
 }
@@ -62,7 +61,7 @@ type running struct {
 	Status
 	wanted bool
 	cmd    *exec.Cmd
-	// gone is closed when the process that cmd is has ended.
+	// gone is closed when the process of cmd has exited.
 	gone chan struct{}
 }
 
@@ -81,7 +80,7 @@ func (g *Group) Start(d Daemon) error {
 	return g.launch(r)
 }
 
-// launch starts the process. The lock is held.
+// launch starts the process. The caller must hold g.mu.
 func (g *Group) launch(r *running) error {
 	log, err := os.OpenFile(filepath.Join(g.LogDir, r.Name()+".log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)
 	if err != nil {
@@ -109,7 +108,7 @@ func (g *Group) launch(r *running) error {
 
 func (r *running) Name() string { return r.Daemon.Name }
 
-// wait sees a process to its end, and restarts the daemon if nobody wanted that end.
+// wait waits for the process to exit, and restarts the daemon unless Stop was called.
 func (g *Group) wait(r *running, cmd *exec.Cmd, gone chan struct{}) {
 	_ = cmd.Wait()
 	g.mu.Lock()
@@ -133,8 +132,7 @@ func (g *Group) wait(r *running, cmd *exec.Cmd, gone chan struct{}) {
 	}
 }
 
-// Stop ends a daemon by signal, and keeps it from being restarted. It returns when the process has ended. One that
-// takes longer than grace is killed.
+// Stop signals a daemon, disables restarts, and waits for the process to exit. After the grace period, the process is killed.
 func (g *Group) Stop(ctx context.Context, name string, signal syscall.Signal, grace time.Duration) error {
 	g.mu.Lock()
 	r := g.daemons[name]
@@ -163,7 +161,7 @@ func (g *Group) Stop(ctx context.Context, name string, signal syscall.Signal, gr
 	}
 }
 
-// Resume starts a daemon that was stopped. One that runs is left alone.
+// Resume starts a stopped daemon. A running daemon is not affected.
 func (g *Group) Resume(name string) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -178,7 +176,7 @@ func (g *Group) Resume(name string) error {
 	return g.launch(r)
 }
 
-// Status of all daemons, by name.
+// Status returns the status of all daemons, sorted by name.
 func (g *Group) Status() []Status {
 	g.mu.Lock()
 	defer g.mu.Unlock()

@@ -14,16 +14,17 @@ import (
 
 const cgroupMount = "/sys/fs/cgroup"
 
-// CgroupRoot is where a lab's cgroups begin, in each hierarchy.
+// CgroupRoot returns the root cgroup of a lab in each hierarchy.
 func CgroupRoot(id string) string { return "/etcdmember-lab-" + id }
 
-// NodeCgroup is where the cgroups of a node begin.
+// NodeCgroup returns the root cgroup of a node.
 func NodeCgroup(id, node string) string { return CgroupRoot(id) + "/" + node }
 
-// daemonsCgroup has all of a lab that is not in a pod: the control plane, kubelets and containerd.
+// daemonsCgroup returns the cgroup of the control plane, the kubelets and containerd.
 func daemonsCgroup(id string) string { return CgroupRoot(id) + "/daemons" }
 
-// PodCgroup is the directory of a pod's cgroup, which has one for each container. Empty: the kubelet has made none.
+// PodCgroup returns a pod's cgroup directory, which has a subdirectory for each container. The result is empty if the cgroup does not
+// exist.
 func PodCgroup(id, node, uid string) string {
 	for _, hierarchy := range []string{"", "pids"} { // v2, v1
 		for _, qos := range []string{"", "burstable", "besteffort"} {
@@ -59,7 +60,7 @@ func cgroupHierarchies() ([]string, error) {
 	return dirs, nil
 }
 
-// makeCgroups makes the group of the daemons, and those that the kubelets are rooted in.
+// makeCgroups creates the daemons' cgroup and the root cgroup of each kubelet.
 func makeCgroups(id string, nodes []string) error {
 	hierarchies, err := cgroupHierarchies()
 	if err != nil {
@@ -82,20 +83,20 @@ func makeCgroups(id string, nodes []string) error {
 				return err
 			}
 			if g == CgroupRoot(id) {
-				prefer(dir, 8) // etcd elects another leader when it does not run for a second
+				prefer(dir, 8) // an etcd leader that is starved for a second loses leadership
 			}
 		}
 	}
 	return nil
 }
 
-// AddNodeCgroup makes the group for one more kubelet. remove works once its processes have ended.
+// AddNodeCgroup creates the cgroup for an additional kubelet. Call remove after all processes in the cgroup have exited.
 func AddNodeCgroup(id, node string) (remove func() error, err error) {
 	return func() error { return removeGroup(NodeCgroup(id, node)) }, makeCgroups(id, []string{node})
 }
 
-// prefer gives a group so many times the processor time of a busy neighbour.
-// It reports false in hierarchies of other controllers, and where this is not allowed. The lab works nevertheless.
+// prefer sets a cgroup's CPU weight to a multiple of the default. It returns false if the hierarchy has no CPU controller or the write
+// fails. The lab still works in that case.
 func prefer(dir string, times int) bool {
 	for file, weight := range map[string]int{"cpu.shares": 1024, "cpu.weight": 100} {
 		if _, err := os.Stat(filepath.Join(dir, file)); err == nil {
@@ -105,19 +106,18 @@ func prefer(dir string, times int) bool {
 	return false
 }
 
-// PrecedePods gives this process and those that it starts precedence over the pods, whose load would make the API server time out.
-// With a higher weight, the starts of containers starve the running members on a slow machine.
+// PrecedePods gives this process and its children more CPU weight than the pods, whose load would make the API server time out. With an
+// even higher weight, container starts would starve the running members on a slow machine.
 func PrecedePods(id string) {
 	hierarchies, _ := cgroupHierarchies() // makeCgroups has read them
 	for _, h := range hierarchies {
 		if dir := filepath.Join(h, daemonsCgroup(id)); prefer(dir, 2) {
-			_ = os.WriteFile(filepath.Join(dir, "cgroup.procs"), []byte("0"), 0o644) // 0 is the writer
+			_ = os.WriteFile(filepath.Join(dir, "cgroup.procs"), []byte("0"), 0o644) // 0 means the calling process
 		}
 	}
 }
 
-// inheritCPUs copies the CPUs and memory nodes of the parent: a new group of the v1 cpuset hierarchy has none, and no
-// process can enter it until it does.
+// inheritCPUs copies the parent's CPUs and memory nodes. A new v1 cpuset cgroup has none, and so accepts no processes.
 func inheritCPUs(dir string) error {
 	for _, f := range []string{"cpuset.cpus", "cpuset.mems"} {
 		own, err := os.ReadFile(filepath.Join(dir, f))
@@ -135,8 +135,8 @@ func inheritCPUs(dir string) error {
 	return nil
 }
 
-// enableControllers lets the children of a cgroup v2 group have limits. Controllers that the kernel or the group's
-// own parent withholds are left out: the kubelet says what it misses.
+// enableControllers enables all available controllers for the children of a v2 cgroup. Failures are ignored, because the kubelet reports
+// missing controllers.
 func enableControllers(dir string) error {
 	available, err := os.ReadFile(filepath.Join(dir, "cgroup.controllers"))
 	if err != nil {
@@ -153,8 +153,7 @@ func isV2(dir string) bool {
 	return err == nil
 }
 
-// removeCgroups removes the lab's groups. Processes that were killed leave their groups a moment later, so it tries for
-// a while.
+// removeCgroups removes the lab's cgroups. Removal is retried, because killed processes take a moment to leave.
 func removeCgroups(id string) error { return removeGroup(CgroupRoot(id)) }
 
 func removeGroup(group string) error {
@@ -176,7 +175,7 @@ func removeGroup(group string) error {
 	return fmt.Errorf("removing the lab's cgroups: %w", failed)
 }
 
-// removeTree removes a group and the groups in it, the deepest first. Their files vanish with them.
+// removeTree removes a cgroup and all descendants, deepest first. The kernel removes the files.
 func removeTree(dir string) error {
 	entries, err := os.ReadDir(dir)
 	if errors.Is(err, os.ErrNotExist) {

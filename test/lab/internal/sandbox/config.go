@@ -1,9 +1,10 @@
-// Package sandbox runs the lab's cluster in namespaces and cgroups of its own.
+// Package sandbox runs the lab's cluster in separate namespaces and cgroups.
 //
-// Three processes nest. The supervisor, on the host, holds the lab's lock, its listener and its cgroups. Its child, the
-// init, is process 1 of a new PID namespace, in new mount, network, UTS and IPC namespaces; the kernel kills it when
-// the supervisor dies, however that dies, and with it every process in the namespace, whereupon the mounts, links and
-// loop devices go too. Init's child, the manager, runs the cluster (package cluster).
+// There are three nested processes. The supervisor runs on the host, and owns the lab's lock, listener and cgroups. The supervisor starts
+// init as PID 1 in new PID, mount, network, UTS and IPC namespaces. Init starts the manager, which runs the cluster (see package cluster).
+//
+// If the supervisor exits for any reason, the kernel kills init and every process in the PID namespace. The mounts, links and loop devices
+// then disappear too.
 package sandbox
 
 import (
@@ -19,15 +20,15 @@ import (
 // Config says what to run. It is written by `lab up` and read by the processes in the sandbox.
 type Config struct {
 	Layout layout.Layout
-	// Nodes is how many there are.
+	// Nodes is the number of nodes.
 	Nodes int
 	// Kubernetes, Etcd and CoreDNS are folders with binaries.
 	Kubernetes, Etcd, CoreDNS string
-	// Prebuilt says that Kubernetes has one binary for each component, as its releases do.
+	// Prebuilt is true if each Kubernetes component has a separate binary, as in a release.
 	Prebuilt bool
 	// Images are imported when the nodes start. The first one is the pause image.
 	Images []images.Archive
-	// Port of the host that the API server is reached at.
+	// Port is the host port of the API server.
 	Port int
 }
 
@@ -40,7 +41,7 @@ func (c Config) NodeNames() []string {
 	return names
 }
 
-// State says which processes are the lab's, for those who look at it from the host.
+// State holds the PIDs and the port of the lab, as seen from the host.
 type State struct {
 	Supervisor int `json:"supervisor"`
 	Init       int `json:"init"`
@@ -59,7 +60,7 @@ func ReadJSON(path string, v any) error {
 	return nil
 }
 
-// WriteJSON writes v to path, so that a reader sees all of it or nothing.
+// WriteJSON atomically writes v to path.
 func WriteJSON(path string, v any) error {
 	text, err := json.MarshalIndent(v, "", "  ")
 	if err != nil {

@@ -10,18 +10,18 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// doorFD is the listener that the supervisor hands down.
+// doorFD is the file descriptor of the listener that is inherited from the supervisor.
 const doorFD = 3
 
-// Init is process 1 of the sandbox: it makes the root, starts the manager and reaps whatever is orphaned. It does
-// nothing else, so that the manager can wait for its own children like any program.
+// Init is PID 1 of the sandbox. It creates the root file system, starts the manager and reaps orphans. The manager is a separate process,
+// and so can wait for child processes in the usual way.
 func Init(configPath string) error {
 	var c Config
 	if err := ReadJSON(configPath, &c); err != nil {
 		return err
 	}
 	PrecedePods(c.Layout.ID())
-	// Opened now, for the host's /proc is gone in a moment and the sandbox's knows this executable by no path.
+	// Open the executable before makeRoot hides the host's /proc. The sandbox has no path to the file.
 	exe, err := os.Open("/proc/self/exe")
 	if err != nil {
 		return fmt.Errorf("opening the lab's executable: %w", err)
@@ -55,7 +55,7 @@ func Init(configPath string) error {
 	}
 }
 
-// Door is the listener on the host, as the manager inherits it.
+// Door returns the host listener that the manager has inherited.
 func Door() (net.Listener, error) {
 	listener, err := net.FileListener(os.NewFile(doorFD, "door"))
 	if err != nil {

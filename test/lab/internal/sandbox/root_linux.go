@@ -10,14 +10,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// The sandbox sees the host's programs but not its state: its root is a fresh tmpfs in which the host's top-level
-// folders are mounted read-only. /var, /run and /tmp are the sandbox's own, because the kubelet, containerd and the CNI
-// plugins write to fixed places there (/var/log/containers, /var/lib/kubelet/device-plugins, /var/lib/cni), and so the
-// host's stay untouched. What the lab may write of the host's is its own directory and /dev.
+// ownFolders lists the top-level directories that are not mounted from the host. The sandbox's root is a new tmpfs, in which the other host
+// directories are mounted read-only. /var, /run and /tmp are private, because the kubelet, containerd and the CNI plugins write to fixed
+// paths there, such as /var/log/containers, /var/lib/kubelet/device-plugins and /var/lib/cni. Only the lab's directory and /dev are mounted
+// writable.
 var ownFolders = []string{"proc", "sys", "run", "var", "tmp", "lost+found"}
 
-// pretended are host-wide kernel settings that the kubelet insists on. The sandbox shows it files that already hold
-// the value that it wants, so that it changes none of the host's.
+// pretended holds the host-wide kernel settings that the kubelet requires. The sandbox shows files with the required values, so that the
+// kubelet does not change the host.
 var pretended = map[string]string{
 	"/proc/sys/vm/overcommit_memory":      "1\n",
 	"/proc/sys/vm/panic_on_oom":           "0\n",
@@ -27,14 +27,14 @@ var pretended = map[string]string{
 	"/proc/sys/kernel/keys/root_maxbytes": "25000000\n",
 }
 
-// makeRoot builds the sandbox's root and moves the calling process into it. It must run in a mount namespace of its own.
-// Paths in writable are the host's own, writable.
+// makeRoot builds and enters the sandbox's root. The caller must be in a separate mount namespace. The host paths in writable are mounted
+// read-write.
 func makeRoot(writable, readable []string) error {
 	// Nothing that is mounted in here may show on the host.
 	if err := unix.Mount("", "/", "", unix.MS_REC|unix.MS_SLAVE, ""); err != nil {
 		return fmt.Errorf("detaching the sandbox's mounts from the host's: %w", err)
 	}
-	// /proc is the one folder that the host surely has and the sandbox surely does not need: it gets its own.
+	// Use /proc as the mount point, because every host has that directory and the sandbox mounts a new proc anyway.
 	root := "/proc"
 	if err := unix.Mount("lab-root", root, "tmpfs", 0, "mode=0755,size=512m"); err != nil {
 		return fmt.Errorf("mounting the sandbox's root: %w", err)
@@ -63,7 +63,7 @@ func makeRoot(writable, readable []string) error {
 	if err := unix.Mount("proc", filepath.Join(root, "proc"), "proc", 0, ""); err != nil {
 		return fmt.Errorf("mounting the sandbox's /proc: %w", err)
 	}
-	// A sysfs of its own shows the sandbox's network devices; the cgroups are the host's.
+	// A new sysfs shows the sandbox's network devices. The cgroups are shared with the host.
 	if err := unix.Mount("sysfs", filepath.Join(root, "sys"), "sysfs", 0, ""); err != nil {
 		return fmt.Errorf("mounting the sandbox's /sys: %w", err)
 	}
@@ -73,14 +73,14 @@ func makeRoot(writable, readable []string) error {
 	if err := enter(root); err != nil {
 		return err
 	}
-	// The kubelet wants its mounts to be shared, which they are among the sandbox's processes.
+	// The kubelet requires shared mounts. They propagate only within the sandbox.
 	if err := unix.Mount("", "/", "", unix.MS_REC|unix.MS_SHARED, ""); err != nil {
 		return fmt.Errorf("sharing mounts within the sandbox: %w", err)
 	}
 	return pretend()
 }
 
-// bindHost mounts the host's top-level folders in root: /dev as it is, all others read-only.
+// bindHost mounts the host's top-level directories in root. All except /dev are read-only.
 func bindHost(root string) error {
 	entries, err := os.ReadDir("/")
 	if err != nil {
@@ -109,7 +109,7 @@ func bindHost(root string) error {
 
 // bind mounts a folder of the host at in.
 func bind(host, in string, writable bool) error {
-	// Inside a read-only folder the mount point is there already: it is the host's folder itself.
+	// Below a read-only mount, the host's directory already exists as the mount point.
 	if err := os.MkdirAll(in, 0o755); err != nil && !errors.Is(err, os.ErrExist) {
 		return fmt.Errorf("making the mount point for %s in the sandbox: %w", host, err)
 	}
@@ -119,17 +119,17 @@ func bind(host, in string, writable bool) error {
 	if writable {
 		return nil
 	}
-	// An old kernel, or a mount that is locked against it, leaves the folder writable: no reason not to go on.
+	// On an old kernel or a locked mount, the directory stays writable. The lab still works.
 	_ = unix.MountSetattr(unix.AT_FDCWD, in, unix.AT_RECURSIVE, &unix.MountAttr{Attr_set: unix.MOUNT_ATTR_RDONLY})
 	return nil
 }
 
-// enter makes root the process's root and lets go of the old one.
+// enter switches the process to the new root and unmounts the old root.
 func enter(root string) error {
 	if err := os.Chdir(root); err != nil {
 		return fmt.Errorf("entering the sandbox: %w", err)
 	}
-	// Both the new and the put-old path may be ".": the old root is then mounted over the new one, and taken off.
+	// With "." as both arguments, the old root is mounted over the new root, and can then be unmounted.
 	if err := unix.PivotRoot(".", "."); err != nil {
 		return fmt.Errorf("entering the sandbox: %w", err)
 	}

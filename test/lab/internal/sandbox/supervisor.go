@@ -26,8 +26,7 @@ func Supervise(ctx context.Context, l layout.Layout) error {
 	if err := ReadJSON(l.Config(), &c); err != nil {
 		return err
 	}
-	// The listener is opened here, in the host's network namespace, and served in there, by the manager: the
-	// sandbox needs no link to the host at all.
+	// The listener is opened in the host's network namespace and served by the manager, so the sandbox needs no network link to the host.
 	listener, err := listen(l)
 	if err != nil {
 		return err
@@ -61,7 +60,7 @@ func Clean(l layout.Layout) error {
 	return failed
 }
 
-// listen opens the port that the lab had before, or any other if somebody else has that now.
+// listen opens the lab's previous port, or any free port if that port is taken.
 func listen(l layout.Layout) (*net.TCPListener, error) {
 	port := 0
 	if text, err := os.ReadFile(l.Port()); err == nil {
@@ -78,7 +77,7 @@ func listen(l layout.Layout) (*net.TCPListener, error) {
 	return listener, nil
 }
 
-// runInit starts process 1 of the sandbox and waits for its end.
+// runInit starts PID 1 of the sandbox and waits for the process to exit.
 func runInit(ctx context.Context, c Config, listener *net.TCPListener) error {
 	door, err := listener.File()
 	if err != nil {
@@ -108,7 +107,7 @@ func runInit(ctx context.Context, c Config, listener *net.TCPListener) error {
 	case err := <-ended:
 		return fmt.Errorf("the sandbox ended by itself: %w", err)
 	case <-ctx.Done():
-		// Process 1's end is everyone's. Wait returns when the namespace is empty.
+		// Killing PID 1 kills all processes. Wait returns when the namespace is empty.
 		if err := cmd.Process.Kill(); err != nil {
 			return fmt.Errorf("ending the sandbox: %w", err)
 		}

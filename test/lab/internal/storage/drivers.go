@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/sig-storage-lib-external-provisioner/v13/controller"
 )
 
-// folderOf names a new volume's storage. With "path: claim", a claim that is created again gets that of its predecessor.
+// folderOf returns the directory name of a new volume. With "path: claim", a recreated PVC gets the directory of the previous PVC.
 func folderOf(o controller.ProvisionOptions) string {
 	if o.StorageClass.Parameters["path"] == "claim" {
 		return o.PVC.Namespace + "_" + o.PVC.Name
@@ -19,8 +19,8 @@ func folderOf(o controller.ProvisionOptions) string {
 	return o.PVName
 }
 
-// reachOf selects the nodes that can mount a new volume: those that share a label with its own. All have one file system, so
-// "reach: zone" and "reach: all" imitate network storage.
+// reachOf selects the nodes that can mount a new volume, by a label of the selected node. All nodes share one file system, so "reach: zone"
+// and "reach: all" can imitate network storage.
 func reachOf(o controller.ProvisionOptions, node *corev1.Node) corev1.NodeSelectorRequirement {
 	labels := map[string]string{"zone": corev1.LabelTopologyZone, "all": corev1.LabelOSStable}
 	label := cmp.Or(labels[o.StorageClass.Parameters["reach"]], corev1.LabelHostname)
@@ -37,7 +37,7 @@ func limitMounts(o controller.ProvisionOptions, folder string) error {
 	return os.WriteFile(folder+onceSuffix, nil, 0o644)
 }
 
-// mountScript gets source and target last. The kubelet makes each bind mount by two calls, of which the second is a remount.
+// mountScript receives the source and the target as the last arguments. For each bind mount, the kubelet runs a mount and then a remount.
 const mountScript = `#!/bin/sh
 for argument; do source=$target target=$argument; done
 case "$*" in

@@ -17,8 +17,8 @@ import (
 	"k8s.io/klog/v2"
 )
 
-// resizer grows the volumes of claims that ask for more than they have, and says so in the same places as the external
-// resizer of a storage driver: the volume's capacity, then the claim's capacity and conditions.
+// resizer expands volumes whose PVCs request more space. Like a driver's external resizer, it updates the volume's capacity first, and then
+// the PVC's capacity and conditions.
 type resizer struct {
 	client  kubernetes.Interface
 	volumes loopVolumes

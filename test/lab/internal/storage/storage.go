@@ -1,7 +1,6 @@
-// Package storage provisions and grows the lab's volumes. Each is a file system in a file behind a loop device, so that
-// it is as large as it says: a full one gives a real "no space left on device", and a grown one really grows.
-// They are `local` volumes, bound to the node that the pod was placed on; for those, unlike for hostPath, the kubelet
-// sets the group that a container without root needs to write.
+// Package storage provisions and expands the lab's volumes. Each volume is a file system on a loop device, so sizes and expansions are
+// real, and a full volume returns "no space left on device". The volumes are `local` volumes, bound to the pod's node. For local volumes,
+// unlike hostPath volumes, the kubelet applies the fsGroup that a non-root container needs.
 package storage
 
 import (
@@ -24,7 +23,7 @@ import (
 	"sigs.k8s.io/sig-storage-lib-external-provisioner/v13/controller"
 )
 
-// Provisioner is the name that storage classes call it by.
+// Provisioner is the provisioner name in the lab's StorageClasses.
 const Provisioner = "lab.etcdmember.local/loop"
 
 // The lab's storage classes.
@@ -33,17 +32,18 @@ const (
 	Expandable = "lab-expandable"
 )
 
-// nodeParameter of a class names the node of volumes for which none is selected.
+// nodeParameter is the StorageClass parameter that names the node if the scheduler has not selected one.
 const nodeParameter = "node"
 
-// smallest is what a file system needs for itself and its journal.
+// smallest is the minimum size of a file system with a journal.
 const smallest = 16 << 20
 
-// large volumes read and write the machine's disk directly, as a real one does. Else their data is in memory twice: in their files, and in their image.
+// large is the size from which volumes use direct I/O. Otherwise, the page cache would hold the data twice, for the files and for the
+// image.
 const large = 2 << 30
 
-// The file systems of the classes. A mounted ext4 can be grown only with CAP_SYS_RESOURCE, which many a container and CI
-// lacks; a mounted XFS can be grown by any root.
+// The file systems of the StorageClasses. Expanding a mounted ext4 needs CAP_SYS_RESOURCE, which many containers and CI systems lack.
+// Expanding a mounted XFS needs only root.
 const (
 	fsParameter = "fsType"
 	ext4        = "ext4"
@@ -99,9 +99,9 @@ func (v loopVolumes) images() string             { return filepath.Join(v.dir, "
 func (v loopVolumes) image(volume string) string { return filepath.Join(v.images(), volume) }
 func (v loopVolumes) mount(volume string) string { return filepath.Join(v.dir, volume) }
 
-// prepare makes the folder of the images, in which nothing waits for the disk: the lab ends with its machine, so that what the
-// kernel has taken is as safe as what the disk has. All volumes share that disk, and on a slow one an fsync of one member waited
-// for whatever the others had written: a cluster then stood still for seconds, through no fault of its own.
+// prepare mounts the image directory as a volatile overlay, on which fsync does not wait for the disk. Durability is not needed, because
+// the lab does not survive a reboot. All volumes share one disk. On a slow disk, one member's fsync would wait for all other writes, and
+// stall the cluster for seconds.
 func (v loopVolumes) prepare(ctx context.Context) error {
 	if isMounted(v.images()) {
 		return nil
@@ -114,7 +114,7 @@ func (v loopVolumes) prepare(ctx context.Context) error {
 	}
 	options := fmt.Sprintf("lowerdir=%s,upperdir=%s,workdir=%s,volatile", lower, upper, work)
 	if err := run(ctx, "mount", "-t", "overlay", "-o", options, "images", v.images()); err != nil {
-		// As in a container, whose root is an overlay itself.
+		// The mount fails, for example, in a container whose root is already an overlay.
 		klog.FromContext(ctx).Info("Volumes wait for the disk", "err", err)
 	}
 	return nil
@@ -154,7 +154,7 @@ func (v loopVolumes) Provision(ctx context.Context, o controller.ProvisionOption
 	}, controller.ProvisioningFinished, nil
 }
 
-// Delete removes a volume and what is on it.
+// Delete removes a volume, including the data.
 func (v loopVolumes) Delete(ctx context.Context, pv *corev1.PersistentVolume) error {
 	folder := pv.Name
 	if local := pv.Spec.Local; local != nil && filepath.Dir(local.Path) == v.dir {
@@ -162,7 +162,7 @@ func (v loopVolumes) Delete(ctx context.Context, pv *corev1.PersistentVolume) er
 	}
 	mount := v.mount(folder)
 	if isMounted(mount) {
-		// The kubelet's mounts of it are gone when the claim is released, but for a moment.
+		// The kubelet's mounts can remain for a moment after the PVC is released.
 		if err := run(ctx, "umount", mount); err != nil {
 			return err
 		}
@@ -189,7 +189,7 @@ func (v loopVolumes) create(ctx context.Context, volume, fs string, size int64) 
 	if err := os.MkdirAll(mount, 0o755); err != nil {
 		return fmt.Errorf("making the mount point of volume %s: %w", volume, err)
 	}
-	// mount's own loop devices free themselves when they are unmounted, be it by the end of the sandbox.
+	// A loop device that mount creates is freed on unmount, including when the sandbox ends.
 	if err := run(ctx, "mount", "-o", "loop", image, mount); err != nil {
 		return err
 	}
@@ -198,7 +198,7 @@ func (v loopVolumes) create(ctx context.Context, volume, fs string, size int64) 
 			klog.FromContext(ctx).Info("The volume is cached twice", "volume", volume, "err", err)
 		}
 	}
-	// A folder that only root may read makes an etcd without root stumble, and no other provisioner leaves one.
+	// A directory that only root can read causes errors in a non-root etcd.
 	if err := os.Remove(filepath.Join(mount, "lost+found")); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return fmt.Errorf("emptying volume %s: %w", volume, err)
 	}
@@ -212,15 +212,15 @@ func format(ctx context.Context, image, fs string) error {
 		// once rather than by a kernel thread that would write during a test.
 		return run(ctx, "mkfs.ext4", "-q", "-F", "-m", "0", "-E", "lazy_itable_init=0,lazy_journal_init=0,nodiscard", image)
 	case xfs:
-		// Unsupported are sizes below 300 MiB: those are too small to be fast, and work.
-		// Reverse mapping and large extent counters, which are the default in Debian 13, would need a larger log.
+		// --unsupported allows sizes below 300 MiB, which are slow but work. Reverse mapping and large extent counters, which are the
+		// default in Debian 13, would need a larger log.
 		return run(ctx, "mkfs.xfs", "-q", "-f", "-K", "--unsupported", "-m", "rmapbt=0", "-i", "nrext64=0", "-l", "size=8m", image)
 	default:
 		return fmt.Errorf("storage class parameter %s is %q; there are %s and %s", fsParameter, fs, ext4, xfs)
 	}
 }
 
-// grow makes a volume of the expandable class larger while it is in use.
+// grow expands a mounted volume of the expandable class.
 func (v loopVolumes) grow(ctx context.Context, volume string, size int64) error {
 	image := v.image(volume)
 	info, err := os.Stat(image)
@@ -263,7 +263,7 @@ func truncate(path string, size int64) error {
 	return nil
 }
 
-// isMounted compares the folder's device with that of the folder that it is in.
+// isMounted reports whether a directory and the parent directory are on different devices.
 func isMounted(path string) bool {
 	inner, err := deviceOf(path)
 	if err != nil {
