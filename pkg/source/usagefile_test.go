@@ -137,7 +137,7 @@ func TestFileUsageRefuses(t *testing.T) {
 	changed := bytes.Clone(snapshot)
 	changed[len(content)-1]++ // in a free page, which nobody reads
 	for _, tc := range []struct{ path, want string }{
-		{write("changed", changed), "the snapshot is incomplete: the checksum does not match"},
+		{write("changed", changed), "the snapshot is incomplete: its checksum does not match"},
 		{write("cut", snapshot[:len(snapshot)-1]), "the final checksum is incomplete"},
 		{write("longer", append(bytes.Clone(content), '\n')), "or is followed by other data"},
 		{filepath.Join(t.TempDir(), "none"), "no such file"},
