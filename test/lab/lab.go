@@ -25,7 +25,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/owncluster"
 )
 
-// EnvLab, if set to 1, makes tests use the lab even if a context is named. `eval "$(lab env)"` sets the variable.
+// EnvLab makes tests use the lab even if a context is named. The value must be 1, which `eval "$(lab env)"` sets.
 const EnvLab = owncluster.EnvLab
 
 // startTimeout allows for the first start on a machine, which builds Kubernetes.

@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// EnvKeep, if set to 1, keeps the namespaces of failed tests for inspection.
+// EnvKeep keeps the namespaces of failed tests for inspection, if set to 1.
 const EnvKeep = "ETCDMEMBER_LAB_KEEP"
 
 var notInNames = regexp.MustCompile(`[^a-z0-9]+`)

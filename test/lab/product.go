@@ -15,7 +15,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/layout"
 )
 
-// ProgramImage gives all nodes an image of a static binary, such as the controller of another checkout, and returns its reference.
+// ProgramImage loads an image of a static binary on all nodes, and returns the image reference. An example is the controller of another
+// checkout.
 func (l *Lab) ProgramImage(t testing.TB, binary, tag string) string {
 	t.Helper()
 	if l.IsOwn() {
@@ -28,8 +29,8 @@ func (l *Lab) ProgramImage(t testing.TB, binary, tag string) string {
 	return ref
 }
 
-// AwaitPolicies waits until admission can read tasks. It looks up kinds only every 30 seconds, so it can miss a new CRD, or any CRD just
-// after the API server has started. The probe is a policy that denies one ConfigMap, with another message once the kind is known.
+// AwaitPolicies waits until admission policies can read tasks. The API server refreshes the known kinds only every 30 seconds, and so can
+// miss a new CRD, or any CRD just after a restart. A probe policy denies one ConfigMap, and the message changes once the kind is known.
 func (l *Lab) AwaitPolicies() (err error) {
 	const limit = 3 * time.Minute
 	root, err := layout.RepoRoot()

@@ -15,7 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/control"
 )
 
-// registryScript runs the registry in the lab until its standard input is closed, since a signal to nsenter would not reach it.
+// registryScript runs the registry until standard input is closed, because nsenter does not forward signals.
 const registryScript = `dir=$(mktemp -d) && cd "$dir" && echo "$3" >users && cat >config.yml <<END
 version: 0.1
 log: {level: error, accesslog: {disabled: true}}
@@ -25,8 +25,8 @@ http: {addr: "$2"}
 END
 "$1" serve config.yml & read -r _; kill $!; rm -r "$dir"`
 
-// StartRegistry runs an OCI registry that admits one user, until the test ends. Its address is the same for the nodes and for this machine, and is
-// a loopback address, which both use without TLS.
+// StartRegistry runs an OCI registry with one user until the test ends. The nodes and this machine use the same loopback address, which
+// needs no TLS.
 func (l *Lab) StartRegistry(t *testing.T, user, password string) (address string) {
 	t.Helper()
 	if l.IsOwn() {

@@ -23,18 +23,18 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/sandbox"
 )
 
-// loopMajor is the major number of loop devices, which the lab's volumes are.
+// loopMajor is the major number of the loop devices behind the lab's volumes.
 const loopMajor = 7
 
-// SlowDisks limits the volumes of a namespace's pods. With cgroup v1 a limit holds for one group, without its children, so the pods' processes
-// are moved into one blkio group, where they compete.
+// SlowDisks throttles the volumes of a namespace's pods. A cgroup v1 limit does not apply to child cgroups, so all processes are moved into
+// one blkio cgroup and share the limit.
 type SlowDisks struct {
 	root, group    string
 	bytesPerSecond int64
 }
 
-// SlowDisks limits reads and, separately, writes of each volume until the test ends. Without cache, the pods' open files are dropped from the
-// kernel's cache four times a second, as on a node that is short of memory; see also PageOut. A rate of 0 sets no limit.
+// SlowDisks limits reads and, separately, writes of each volume until the test ends. A rate of 0 sets no limit. If cache is false, the
+// pods' open files are dropped from the page cache four times per second, as under memory pressure. See also PageOut.
 func (l *Lab) SlowDisks(t testing.TB, namespace string, bytesPerSecond int64, cache bool) *SlowDisks {
 	t.Helper()
 	if l.IsOwn() {
@@ -46,7 +46,7 @@ func (l *Lab) SlowDisks(t testing.TB, namespace string, bytesPerSecond int64, ca
 	}
 	root := "/sys/fs/cgroup/blkio" + sandbox.CgroupRoot(where.ID())
 	d := &SlowDisks{root: root, group: filepath.Join(root, "slow-"+namespace), bytesPerSecond: bytesPerSecond}
-	// The group is removed with the lab's others.
+	// The cgroup is removed when the lab stops.
 	if err := os.Mkdir(d.group, 0o755); err != nil && !errors.Is(err, os.ErrExist) {
 		t.Fatalf("slow disks need the blkio controller of cgroup v1: %v", err)
 	}
@@ -70,7 +70,7 @@ func (l *Lab) SlowDisks(t testing.TB, namespace string, bytesPerSecond int64, ca
 	return d
 }
 
-// follow takes in each new process sooner than etcd opens its database.
+// follow throttles each new process before etcd can open the database.
 func (d *SlowDisks) follow(ctx context.Context, pods watch.Interface) error {
 	defer pods.Stop()
 	groups := map[types.UID]string{}
@@ -99,7 +99,7 @@ func (d *SlowDisks) follow(ctx context.Context, pods watch.Interface) error {
 	return ctx.Err()
 }
 
-// limit moves a process into the group, with a limit for each loop device that it has mounted. Both may be gone by now.
+// limit moves a process into the cgroup, and sets a limit for each mounted loop device. The process or the device may already be gone.
 func (d *SlowDisks) limit(pid string) (failed error) {
 	set := func(file, value string) {
 		if err := os.WriteFile(filepath.Join(d.group, file), []byte(value), 0); !errors.Is(err, unix.ESRCH) && !errors.Is(err, unix.ENODEV) {
@@ -136,7 +136,7 @@ func (d *SlowDisks) DropOpenFiles() {
 	}
 }
 
-// PageOut drops from the kernel's cache what the members have mapped of their databases.
+// PageOut drops the mapped pages of the members' databases from the page cache.
 func (d *SlowDisks) PageOut(t testing.TB) {
 	t.Helper()
 	if err := d.PageOutMember(""); err != nil {
@@ -196,7 +196,7 @@ func (d *SlowDisks) BytesRead() (total int64) {
 	return total
 }
 
-// words returns those of all files that match. Files of processes and cgroups vanish at any time.
+// words returns the words of all matching files. Errors are ignored, because process and cgroup files can disappear at any time.
 func words(pattern string) (all []string) {
 	files, _ := filepath.Glob(pattern)
 	for _, file := range files {

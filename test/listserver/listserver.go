@@ -1,5 +1,5 @@
-// Package listserver is a Kubernetes API server that knows nothing but lists, for tests of what is asked for, and of what is
-// said where a list is refused. What needs a real one has package apiserver.
+// Package listserver is a fake API server for list requests. Tests use it to check which lists are requested, and how refusals are
+// reported. For a real API server, use package apiserver.
 package listserver
 
 import (
@@ -21,10 +21,10 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Server answers with the objects that it was given.
+// Server serves a given set of objects.
 type Server struct {
 	URL string
-	// Log is what it answers as the log of each container.
+	// Log is returned as the log of every container.
 	Log string
 
 	mu       sync.Mutex
@@ -35,8 +35,7 @@ type Server struct {
 	server   *httptest.Server
 }
 
-// Start starts a server of objects in YAML. It stops when the test ends. Resources of which there is no object, and that are
-// not Kubernetes' own, are not installed.
+// Start serves the YAML objects until the test ends. A druid resource without objects is treated as not installed.
 func Start(t testing.TB, objects string) *Server {
 	t.Helper()
 	s := &Server{objects: map[string][]map[string]any{}, refused: map[string]int{}, before: map[string]func(){}}
@@ -47,7 +46,7 @@ func Start(t testing.TB, objects string) *Server {
 	return s
 }
 
-// Stop stops the server: nobody listens any more.
+// Stop closes the listener.
 func (s *Server) Stop() { s.server.Close() }
 
 // Set replaces the objects.
@@ -68,22 +67,22 @@ func (s *Server) Set(t testing.TB, objects string) {
 	}
 }
 
-// Refuse answers with an HTTP status to lists of a resource, or for "pods in all namespaces" to that one alone. 0 answers with
-// objects again, and with none also where the resource was not installed.
+// Refuse makes list requests fail with an HTTP status. list is a resource, or a specific request such as "pods in all namespaces". Status 0
+// makes the requests succeed, even for a resource that was not installed.
 func (s *Server) Refuse(list string, status int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.refused[list] = status
 }
 
-// Before calls a function when a list of a resource is asked for, and then does not answer until the client has gone.
+// Before calls a function when a resource is listed. The request then hangs until the client disconnects.
 func (s *Server) Before(resource string, do func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.before[resource] = do
 }
 
-// Requests are the lists that were asked for since it was last called, sorted: "pods in ns", "pods in all namespaces".
+// Requests returns the sorted requests since the previous call, such as "pods in ns" or "pods in all namespaces".
 func (s *Server) Requests() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -180,7 +179,7 @@ func refuse(w http.ResponseWriter, status int, resource string) {
 	})
 }
 
-// answer answers in protobuf.
+// answer writes a protobuf response.
 func answer(w http.ResponseWriter, list any, typed interface{ Marshal() ([]byte, error) }) {
 	convert(list, typed)
 	raw, err := typed.Marshal()
@@ -195,7 +194,7 @@ func answer(w http.ResponseWriter, list any, typed interface{ Marshal() ([]byte,
 	_, _ = w.Write(append([]byte("k8s\x00"), raw...))
 }
 
-// convert reads a value as another type. What does not fit is left out.
+// convert converts a value through JSON, and omits fields that do not fit.
 func convert(from, to any) {
 	raw, err := json.Marshal(from)
 	if err == nil {

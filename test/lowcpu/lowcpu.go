@@ -9,8 +9,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// PodEnv is the environment for a small Go program, such as a member of etcd. In the soak it runs in parallel, so that races can show,
-// and in benchmarks.
+// PodEnv returns the environment for a small Go program, such as an etcd member. GOMAXPROCS is 1, except in benchmarks and in soak tests,
+// which should expose races.
 func PodEnv() []corev1.EnvVar {
 	env := []corev1.EnvVar{{Name: "GOGC", Value: "400"}}
 	if bench := flag.Lookup("test.bench"); os.Getenv("SOAK") == "1" || bench != nil && bench.Value.String() != "" {

@@ -13,7 +13,7 @@ const timerSlack = 2 * time.Millisecond
 
 // Start starts a command whose timers, and those of its descendants, may fire up to 2 ms late.
 func Start(cmd *exec.Cmd) error {
-	// The slack belongs to a thread, and a child inherits that of the thread that starts it. If it can't be set, time is all that is lost.
+	// A child inherits the timer slack of the thread that starts it. Errors are ignored, because they only cost CPU time.
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
 	if before, err := unix.PrctlRetInt(unix.PR_GET_TIMERSLACK, 0, 0, 0, 0); err == nil {

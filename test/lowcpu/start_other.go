@@ -4,5 +4,5 @@ package lowcpu
 
 import "os/exec"
 
-// Start starts a command. Only Linux can let its timers fire late.
+// Start starts a command. Timer slack is available only on Linux.
 func Start(cmd *exec.Cmd) error { return cmd.Start() }

@@ -15,21 +15,22 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// facts is what is true of one member, beside its EtcdMember.
+// facts holds the real state of one member, for comparison with the EtcdMember.
 type facts struct {
 	identity
 	changes []change
 	// began is when the witness started. What the EtcdMember says about earlier times is not checked.
 	began time.Time
 	claim *corev1.PersistentVolumeClaim
-	// lastRestore is the last restore task that has made data. It is nil if there is none.
+	// lastRestore is the last restore task that has written data, or nil if there is none.
 	lastRestore *v1alpha1.EtcdMemberTask
 	lostWrites  int
 	events      []corev1.Event
 }
 
-// Compare returns an error that lists what the EtcdMembers say wrongly. Call it until it returns nil, because a status is published with a delay.
-// All members must serve intact data. lostWrites is how many acknowledged writes the cluster is known to lack. A cluster without EtcdMembers passes.
+// Compare returns an error that lists the wrong values in the EtcdMembers. Retry until the result is nil, because a status is published
+// with a delay. All members must serve intact data. lostWrites is how many acknowledged writes the cluster is known to lack. A cluster
+// without EtcdMembers passes.
 func (w *Witness) Compare(ctx context.Context, lostWrites int) error {
 	var published v1alpha1.EtcdMemberList
 	var tasks v1alpha1.EtcdMemberTaskList

@@ -16,7 +16,7 @@ import (
 
 // Member is a member of the cluster.
 type Member struct {
-	// Name is the name of its EtcdMember, and Claim is the name of the PVC with its data.
+	// Name is the name of the EtcdMember, and Claim is the name of the data PVC.
 	Name, Claim string
 	// Client has only this member's endpoint.
 	Client *clientv3.Client
@@ -58,7 +58,7 @@ type changeKind int
 const (
 	// rejoined means that the member has a new ID in the same cluster.
 	rejoined changeKind = iota
-	// restored means that the member is in a new cluster, whose revisions were raised as only a restore task does it.
+	// restored means that the member is in a new cluster, with the revision bump that only a restore task applies.
 	restored
 	// unexplained is any other change, such as a start on an empty volume.
 	unexplained

@@ -1,4 +1,4 @@
-// Package s3server starts an S3 server on loopback: that of package memory, or with SOAK=1 SeaweedFS from conda-forge.
+// Package s3server starts an S3 server on loopback. The server comes from package memory, or is SeaweedFS from conda-forge if SOAK=1.
 package s3server
 
 import (
@@ -28,20 +28,20 @@ const Bucket = "backups"
 
 // Server is an S3 server behind a proxy with TLS.
 type Server struct {
-	// URL and CA, in PEM, are the proxy's. Direct is the URL of the server itself, without TLS.
+	// URL and the PEM-encoded CA belong to the proxy. Direct is the URL of the server itself, without TLS.
 	URL, CA, Direct string
-	// Client is for the test's own requests, which pass no proxy.
+	// Client bypasses the proxy, for the test's own requests.
 	Client *minio.Client
-	// Stop ends the server at once, as a power cut would. Restart brings it back with its objects.
+	// Stop stops the server abruptly, as a power cut would. Restart starts the server again with the same objects.
 	Stop, Restart func()
 
 	intercept atomic.Pointer[Interceptor]
 }
 
-// Interceptor gets each request at the proxy. next passes it on.
+// Interceptor handles each request at the proxy. next forwards the request to the server.
 type Interceptor func(w http.ResponseWriter, r *http.Request, next http.Handler)
 
-// Intercept sets what happens to later requests. Nil: they pass.
+// Intercept sets the interceptor for later requests. With nil, requests are forwarded unchanged.
 func (s *Server) Intercept(i Interceptor) { s.intercept.Store(&i) }
 
 func must(t testing.TB, err error) {
@@ -51,7 +51,7 @@ func must(t testing.TB, err error) {
 	}
 }
 
-// Isolate removes the AWS variables of whoever runs a test, and leads the defaults for all of Amazon's services to a closed port on loopback.
+// Isolate clears the user's AWS variables, and points the default endpoints of all AWS services at a closed loopback port.
 func Isolate(t testing.TB) {
 	for _, v := range os.Environ() {
 		if name, _, _ := strings.Cut(v, "="); strings.HasPrefix(name, "AWS_") {
@@ -106,7 +106,7 @@ func (s *Server) serve(t testing.TB) *Server {
 	return s
 }
 
-// Connect returns a client of a server without TLS, once that has the Bucket and takes objects. transport may be nil.
+// Connect creates the Bucket on a server without TLS, waits until uploads succeed, and returns the client. transport may be nil.
 func Connect(t testing.TB, address string, transport http.RoundTripper) *minio.Client {
 	t.Helper()
 	client, err := minio.New(address, &minio.Options{
@@ -116,7 +116,7 @@ func Connect(t testing.TB, address string, transport http.RoundTripper) *minio.C
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
 	for {
-		_ = client.MakeBucket(ctx, Bucket, minio.MakeBucketOptions{}) // it exists after a restart
+		_ = client.MakeBucket(ctx, Bucket, minio.MakeBucketOptions{}) // already exists after a restart
 		_, err := client.PutObject(ctx, Bucket, "ready", bytes.NewReader(make([]byte, 1<<20)), 1<<20, minio.PutObjectOptions{DisableContentSha256: true})
 		if err == nil {
 			return client
@@ -128,7 +128,7 @@ func Connect(t testing.TB, address string, transport http.RoundTripper) *minio.C
 	}
 }
 
-// Getenv has the variables with which a client reaches the proxy.
+// Getenv returns the environment variables that a client needs to reach the proxy.
 func (s *Server) Getenv(name string) string {
 	return map[string]string{"AWS_ACCESS_KEY_ID": memory.KeyID, "AWS_SECRET_ACCESS_KEY": memory.SecretKey, "AWS_ENDPOINT_URL": s.URL, "ETCDMEMBER_S3_CA": s.CA}[name]
 }
@@ -140,7 +140,7 @@ func (s *Server) Put(t testing.TB, key string, content []byte) {
 	must(t, err)
 }
 
-// Names are those of the objects in a directory, which ends in a slash.
+// Names lists the objects in a directory. The prefix must end in a slash.
 func (s *Server) Names(t testing.TB, prefix string) (names []string) {
 	t.Helper()
 	for o := range s.Client.ListObjectsIter(t.Context(), Bucket, minio.ListObjectsOptions{Prefix: prefix}) {

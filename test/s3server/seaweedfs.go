@@ -12,7 +12,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/s3server/memory"
 )
 
-// Conda returns a program of a package of conda-forge: the one in PATH, or else one that micromamba installs in the project's cache.
+// Conda returns the path of a program from a conda-forge package. If the program is not in PATH, micromamba installs the package in the
+// project's cache.
 func Conda(t testing.TB, pkg, program string) string {
 	t.Helper()
 	if path, err := exec.LookPath(program); err == nil {
@@ -30,7 +31,8 @@ func Conda(t testing.TB, pkg, program string) string {
 	return path
 }
 
-// SeaweedFS returns the command line and the variables of a server with all its parts at one address. S3's port is for flags that follow; it is 8333 otherwise.
+// SeaweedFS returns the command line and the environment of a server that runs all components on one address. The S3 port is 8333 unless
+// the caller appends a flag.
 func SeaweedFS(t testing.TB, dir, ip string) (command, env []string) {
 	t.Helper()
 	return []string{
@@ -39,7 +41,7 @@ func SeaweedFS(t testing.TB, dir, ip string) (command, env []string) {
 	}, []string{"AWS_ACCESS_KEY_ID=" + memory.KeyID, "AWS_SECRET_ACCESS_KEY=" + memory.SecretKey}
 }
 
-// StartSeaweedFS is Start with that server, as a process.
+// StartSeaweedFS is like Start, but always runs a SeaweedFS process.
 func StartSeaweedFS(t testing.TB) *Server {
 	t.Helper()
 	dir, address := t.TempDir(), ""

@@ -1,5 +1,5 @@
-// Package seeds is where tests get the seeds of their random choices. They are fixed, so that 'make test' has the same result each time.
-// The soak (SOAK=1) draws new ones, and SEED repeats a run.
+// Package seeds provides the random seeds for tests. The seeds are fixed, so that 'make test' is repeatable. SOAK=1 picks random seeds, and
+// SEED repeats a run.
 package seeds
 
 import (
@@ -26,7 +26,7 @@ func One(t testing.TB) uint64 {
 	return seed
 }
 
-// Range returns n consecutive seeds. With one of them as SEED, it comes first.
+// Range returns n consecutive seeds. If SEED is set, the range starts with that seed.
 func Range(t testing.TB, n uint64) iter.Seq[uint64] {
 	t.Helper()
 	first := One(t)

@@ -11,6 +11,6 @@
 // The manifests and scripts are our own. They have the settings and the behaviour of the originals that matter to a task, but faster probes.
 // Every namespace enforces Pod Security "restricted", and has a LimitRange with minimum and ratio, and a quota.
 //
-// Helm takes minutes to build. So its engine renders the chart, and the objects are applied on the server as field manager "helm", as Helm 4
-// does. There is no release record.
+// The Helm binary takes minutes to build, so only Helm's template engine renders the chart. The objects are applied server-side with the
+// field manager "helm", as Helm 4 does. There is no release record.
 package shapes

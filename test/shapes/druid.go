@@ -20,7 +20,7 @@ func (c *Cluster) startDruid(t *testing.T) {
 	c.Name, c.Service, c.Ref = "etcd-main", "etcd-main-peer", "etcd/etcd-main"
 	c.claimTemplates, c.dbPath = []string{c.Name}, "new.etcd/member/snap/db"
 	c.Secrets = []string{c.Name + "-ca", c.Name + "-client"}
-	// As on a seed, druid acts only when it is asked to.
+	// As on a Gardener seed, druid reconciles only on request.
 	operator := druid.OnLab(t, c.Lab, c.Namespace, druid.Options{Timing: druid.Fast(), Restricted: true, Confined: c.Shoot})
 	var labels map[string]any
 	if c.Shoot {
@@ -51,7 +51,7 @@ func (c *Cluster) startDruid(t *testing.T) {
 // gardenlet writes an Etcd, asks druid to reconcile it, and waits for the result.
 type gardenlet struct{ etcds dynamic.ResourceInterface }
 
-// pin waits until the policy acts, which takes the API server a moment.
+// pin installs the policy that pins the storage settings, and waits until the policy takes effect.
 func (g gardenlet) pin(t *testing.T, c *Cluster) {
 	e2e.NoError(t, c.apply(t, render(t, "pin.yaml", nil), "--server-side"))
 	c.Lab.Kubectl(t, "label", "namespace", c.Namespace, "shapes.etcdmember.local/pinned-storage=true")
@@ -82,7 +82,7 @@ func (g gardenlet) patch(t *testing.T, c *Cluster, spec map[string]any) error {
 	return err
 }
 
-// wait returns druid's errors, or nil when it has reconciled and finds all members ready.
+// wait returns druid's errors, or nil when the Etcd is reconciled and all members are ready.
 func (g gardenlet) wait(t *testing.T, c *Cluster) (failure error) {
 	waitFor(t, "druid has reconciled", func(ctx context.Context) error {
 		u, err := g.etcds.Get(ctx, c.Name, metav1.GetOptions{})

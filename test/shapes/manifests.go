@@ -51,7 +51,7 @@ func (c *Cluster) startTLS(t *testing.T) {
 	c.issueCertificates(t)
 	c.install(t, manifest{file: "tls.yaml", image: c.Lab.Image(t, "etcd:"+lab.Etcd36), flags: asHelm})
 
-	// The original does this in a hook after the installation.
+	// The original chart enables authentication in a post-install hook.
 	c.WaitReady(t)
 	client := c.Client(t)
 	waitFor(t, "authentication is on", func(ctx context.Context) error {
@@ -140,7 +140,7 @@ func (m manifest) reconcile(t *testing.T, c *Cluster) error {
 	}{c, c.Storage.Class, c.Storage.Size, m.image, lowcpu.PodEnv()}), m.flags...)
 }
 
-// chart is Helm.
+// chart is an owner that behaves like Helm.
 type chart struct{ image string }
 
 func (h chart) reconcile(t *testing.T, c *Cluster) error {
@@ -155,7 +155,7 @@ func (h chart) reconcile(t *testing.T, c *Cluster) error {
 	if err != nil {
 		t.Fatalf("rendering the chart: %v\n%s", err, &stderr)
 	}
-	release := strings.TrimSuffix(c.Name, "-etcd") // the engine always names it test
+	release := strings.TrimSuffix(c.Name, "-etcd") // the engine always uses the release name "test"
 	return c.apply(t, []byte(strings.NewReplacer("test-etcd", c.Name, "instance: test", "instance: "+release).Replace(string(objects))), asHelm...)
 }
 

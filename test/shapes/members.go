@@ -19,7 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
-// Access says how the members of these pods, or all, are reached as root: past the API server, at their own addresses.
+// Access returns the settings for connecting as root to the given pods, or to all members. The connections bypass the API server.
 func (c *Cluster) Access(pods ...string) history.Cluster {
 	if len(pods) == 0 {
 		pods = c.Pods()
@@ -66,8 +66,8 @@ func (c *Cluster) with(ctx context.Context, pod string, do func(context.Context,
 	return nil
 }
 
-// WaitReady waits until every pod is ready and serves a linearizable read, and their members are the cluster's only ones, and voters.
-// Of a hibernated cluster it waits until the pods are gone.
+// WaitReady waits until every pod is ready and serves a linearizable read, and the membership consists of exactly these members, as voters.
+// For a hibernated cluster, WaitReady waits until the pods are gone.
 func (c *Cluster) WaitReady(t *testing.T) {
 	t.Helper()
 	waitFor(t, fmt.Sprintf("%d members of %s serve", c.Replicas(), c.Name), func(ctx context.Context) error {
@@ -115,7 +115,7 @@ func (c *Cluster) serves(ctx context.Context, client *clientv3.Client) error {
 	return nil
 }
 
-// Status is what a pod's member says of itself.
+// Status queries the status of a pod's member.
 func (c *Cluster) Status(t *testing.T, pod string) (s *clientv3.StatusResponse) {
 	t.Helper()
 	e2e.Eventually(t, e2e.Settled, func() error {
@@ -159,7 +159,7 @@ func (c *Cluster) RestartPods(t *testing.T) {
 	}
 }
 
-// Corrupt damages a member's database so that it can't be opened, and kills the member. The sidecar of a Druid repairs that by itself.
+// Corrupt makes a member's database unreadable, and kills the member. In a Druid cluster, the sidecar repairs the member automatically.
 func (c *Cluster) Corrupt(t *testing.T, pod string) {
 	t.Helper()
 	frozen := c.Lab.Freeze(t, c.Namespace, pod, c.Container)
@@ -171,8 +171,8 @@ func (c *Cluster) Corrupt(t *testing.T, pod string) {
 // Writes are clients that write and read until Check.
 type Writes struct{ *history.Recorder }
 
-// Record starts clients of all members, and returns when they have written. They send a few requests a second, and more in the soak.
-// Nothing may compact the cluster meanwhile.
+// Record starts clients of all members, and returns after the first writes. The clients send a few requests per second. Do not compact the
+// cluster during the recording.
 func (c *Cluster) Record(t *testing.T) Writes {
 	t.Helper()
 	revision := func() int64 { return c.Status(t, c.Pods()[0]).Header.Revision }

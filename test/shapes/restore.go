@@ -15,7 +15,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
-// Twin creates a second cluster of this shape in the namespace, with no replicas and no data. That of a Druid is Plain.
+// Twin creates a second cluster of this shape in the namespace, with no replicas and no data. The twin of a Druid cluster is a Plain
+// cluster.
 func (c *Cluster) Twin(t *testing.T) *Cluster {
 	t.Helper()
 	twin := *c
@@ -62,7 +63,7 @@ func (c *Cluster) ServiceAccess() history.Cluster {
 	return access
 }
 
-// Erase deletes all files on a member's volumes. Its etcd must not run.
+// Erase deletes all files on a member's volumes. The member must be stopped.
 func (c *Cluster) Erase(t *testing.T, pod string) {
 	t.Helper()
 	core := c.Lab.Client().CoreV1()
@@ -74,7 +75,7 @@ func (c *Cluster) Erase(t *testing.T, pod string) {
 	}
 }
 
-// Damage makes a member's database unreadable. Its etcd must not run.
+// Damage makes a member's database unreadable. The member must be stopped or frozen.
 func (c *Cluster) Damage(t *testing.T, pod string) {
 	t.Helper()
 	c.Lab.CorruptClaim(t, c.Namespace, c.Claims(pod)[0], lab.Corruption{Kind: lab.CorruptMeta, Path: strings.ReplaceAll(c.dbPath, "POD", pod)})

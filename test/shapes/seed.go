@@ -21,14 +21,14 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
-// The names are Gardener's, and not taken from the product, which the seed is there to test.
+// These are Gardener's names. Do not import them from the product, because the seed tests the product's values.
 const (
 	garden, gardenPriority = "garden", "gardener-system-800"
 	serviceLabel           = "networking.resources.gardener.cloud/"
 )
 
-// StartSeed makes the lab a seed of Gardener until the test ends: it has the namespace garden and a priority class, and enforces NetworkPolicies.
-// Druids with Options.Shoot run on it. No other test may run meanwhile.
+// StartSeed makes the lab resemble a Gardener seed until the test ends. It creates the namespace garden and a PriorityClass, and enforces
+// NetworkPolicies. Druid clusters with Options.Shoot need a seed. Do not run other tests in parallel.
 func StartSeed(t *testing.T) {
 	t.Helper()
 	l := lab.Get(t)
@@ -42,7 +42,8 @@ func StartSeed(t *testing.T) {
 	l.EnforceNetworkPolicies(t)
 }
 
-// isolate gives a shoot's namespace its NetworkPolicies, and returns the labels of its members. Only several members may connect to members.
+// isolate creates the NetworkPolicies of a shoot's namespace, and returns the labels for the member pods. Member pods may connect to
+// members only in a cluster with several members.
 func (c *Cluster) isolate(t *testing.T) map[string]any {
 	e2e.NoError(t, c.apply(t, render(t, "seed.yaml", nil)))
 	labels := map[string]any{"networking.gardener.cloud/to-dns": "allowed", "networking.gardener.cloud/to-runtime-apiserver": "allowed"}
@@ -99,7 +100,7 @@ func (c *Cluster) PatchEtcd(t *testing.T, spec map[string]any) {
 	e2e.NoError(t, c.owner.(gardenlet).patch(t, c, spec))
 }
 
-// ReplaceAnnotations leaves the Etcd of a Druid only the annotation that requests a reconciliation, as a rotation of the CA does.
+// ReplaceAnnotations replaces all annotations of a Druid cluster's Etcd with the reconcile annotation, as a CA rotation does.
 func (c *Cluster) ReplaceAnnotations(t *testing.T) {
 	t.Helper()
 	patch := e2e.MustGet[[]byte](t)(json.Marshal([]map[string]any{

@@ -21,9 +21,10 @@ const (
 	Chart Kind = "chart"
 	// TLS is like Kamaji's chart: users by certificate, and neither a readiness probe nor parallel pods. Its owner is Helm.
 	TLS Kind = "tls"
-	// Odd has what hand-written sets have, such as two claims a member. Its owner runs 'kubectl apply --server-side'.
+	// Odd has the quirks of hand-written StatefulSets, such as two PVCs per member. The owner runs 'kubectl apply --server-side'.
 	Odd Kind = "odd"
-	// Druid is an Etcd of the stand-in for etcd-druid, with component protection, and with size and class pinned as on a seed of Gardener.
+	// Druid is an Etcd that the fake etcd-druid manages, with component protection. The size and the StorageClass are pinned, as on a
+	// Gardener seed.
 	Druid Kind = "druid"
 )
 
@@ -43,11 +44,11 @@ type Storage struct{ Class, Size string }
 // Options say which cluster to start.
 type Options struct {
 	Kind Kind
-	// Members is 3 unless given.
+	// Members defaults to 3.
 	Members int
-	// Storage of the data is 384Mi of the lab's standard class unless given.
+	// Storage describes the data volume. The default is 384Mi of the lab's standard class.
 	Storage Storage
-	// Password of a Chart is in a file unless given.
+	// Password applies to a Chart cluster. The default is PasswordFile.
 	Password PasswordSource
 	// PreStop gives the pods of a Chart a hook that removes their member.
 	PreStop bool
@@ -65,17 +66,17 @@ type Options struct {
 type Cluster struct {
 	Options
 	Lab *lab.Lab
-	// Namespace and Name are those of its StatefulSet, and Service is the headless one.
+	// Namespace and Name identify the StatefulSet. Service is the name of the headless Service.
 	Namespace, Name, Service string
-	// Ref names it on the plugin's command line.
+	// Ref names the cluster on the plugin's command line.
 	Ref string
 	// Container runs etcd.
 	Container string
-	// Log is the storage of an Odd's second claim, which Reconcile applies.
+	// Log is the storage of an Odd cluster's second PVC, which Reconcile applies.
 	Log Storage
-	// Secrets are those that a client needs.
+	// Secrets names the Secrets that a client needs.
 	Secrets []string
-	// RootPassword is that of a Chart.
+	// RootPassword is the root password of a Chart cluster.
 	RootPassword string
 
 	layout
@@ -84,19 +85,19 @@ type Cluster struct {
 	hibernated bool
 }
 
-// layout is where a kind has its members and their files.
+// layout describes the member names and file paths of a Kind.
 type layout struct {
 	firstOrdinal int
-	// domain follows the namespace in the host names that its certificates have.
+	// domain is the suffix after the namespace in the certificates' host names.
 	domain string
-	// claimTemplates begin with that of the database, which is at dbPath in its volume. POD stands for the pod's name.
+	// claimTemplates lists the PVC templates. The first volume has the database at dbPath, in which POD stands for the pod name.
 	claimTemplates []string
 	dbPath         string
 }
 
 // owner is what manages a cluster's objects.
 type owner interface {
-	// reconcile makes the objects as the Cluster says, and returns what the owner would report.
+	// reconcile applies the Cluster's desired state, and returns the error that the owner would report.
 	reconcile(t *testing.T, c *Cluster) error
 }
 
@@ -132,7 +133,7 @@ func (c *Cluster) Pods() []string {
 	return pods
 }
 
-// Member is the name that etcd has for a pod's member.
+// Member returns the etcd member name of a pod.
 func (c *Cluster) Member(pod string) string {
 	if c.Prefix != "" {
 		return c.Prefix + "-" + pod
@@ -140,7 +141,7 @@ func (c *Cluster) Member(pod string) string {
 	return pod
 }
 
-// Claims are the names of a pod's claims. The first has the database.
+// Claims returns the names of a pod's PVCs. The first PVC has the database.
 func (c *Cluster) Claims(pod string) []string {
 	var names []string
 	for _, template := range c.claimTemplates {
@@ -162,8 +163,8 @@ func (c *Cluster) Replicas() int {
 	return c.Members
 }
 
-// Reconcile lets the owner apply its manifests with this storage, which may be the old one, and without force. It returns the owner's error.
-// After a success, the storage is the Cluster's.
+// Reconcile makes the owner apply the manifests with the given storage, without force, and returns the owner's error. The storage may be
+// unchanged. On success, c.Storage is updated.
 func (c *Cluster) Reconcile(t *testing.T, s Storage) error {
 	t.Helper()
 	before := c.Storage
@@ -197,7 +198,7 @@ func (c *Cluster) StartController(t *testing.T) (namespace, pod string) {
 	return namespace, e2e.StartController(t, c.Lab, e2e.ControllerOptions{Namespace: namespace, Watches: c.Namespace, Secrets: c.Secrets})
 }
 
-// Plugin runs the plugin in the cluster's namespace, and logs what it has printed.
+// Plugin runs the plugin in the cluster's namespace, and logs the output.
 func (c *Cluster) Plugin(t *testing.T, args ...string) e2e.Result {
 	t.Helper()
 	r := e2e.Invocation{Kubeconfig: c.Lab.Kubeconfig()}.Run(t, append([]string{"-n", c.Namespace}, args...)...)

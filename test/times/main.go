@@ -1,5 +1,5 @@
-// Command times runs a command that prints what `go test -json` does, and prints how long each test took and how busy the
-// machine was meanwhile. With -events and -cpu it reads files that were written before.
+// Command times runs a command that prints `go test -json` events, and reports the duration and the CPU load of each test. With -events and
+// -cpu, the input comes from files instead.
 package main
 
 import (
@@ -53,7 +53,7 @@ func run(events, cpu string, least time.Duration, command []string) error {
 	return nil
 }
 
-// measure runs the command, prints what its tests print, and samples the processor each second.
+// measure runs the command, prints the test output, and samples the CPU every second.
 func (t *table) measure(command []string) error {
 	ctx, cancel := context.WithCancel(context.Background())
 	var sampling sync.WaitGroup

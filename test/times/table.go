@@ -18,7 +18,7 @@ type event struct {
 	Action, Package, Test, Output string
 }
 
-// span is a time in which a test ran: one that waits for its turn does not.
+// span is an interval in which a test was running and not paused.
 type span struct{ begin, end time.Time }
 
 // row is a test, or a package if it has no name.
@@ -27,7 +27,7 @@ type row struct {
 	parallel          bool
 	spans             []span
 	running           bool
-	// paused: it waits for its turn.
+	// paused is true while a parallel test waits for a slot.
 	paused   bool
 	parent   *row
 	subtests []*row
@@ -64,18 +64,18 @@ func (r *row) wall() (sum time.Duration) {
 	return sum
 }
 
-// sample are the jiffies of all cores since the machine started.
+// sample holds the jiffies of all cores since boot.
 type sample struct {
 	at         time.Time
 	busy, idle float64
 }
 
-// table is what is known of all tests.
+// table holds the results of all tests.
 type table struct {
 	least   time.Duration
 	rows    map[string]*row
 	samples []sample
-	// print gets the tests' own output, if it is set.
+	// print receives the test output, and may be nil.
 	print io.Writer
 }
 
@@ -105,7 +105,7 @@ func (t *table) readEvents(from io.Reader) error {
 			t.see(e)
 			last = e.Time
 		} else if t.print != nil {
-			_, _ = t.print.Write(line) // such as what the compiler says
+			_, _ = t.print.Write(line) // for example, compiler errors
 		}
 		if errors.Is(readErr, io.EOF) {
 			break
@@ -114,7 +114,7 @@ func (t *table) readEvents(from io.Reader) error {
 		}
 	}
 	for _, r := range t.rows {
-		r.stop(last) // those that still run
+		r.stop(last) // for tests that have not finished
 	}
 	return nil
 }
@@ -165,7 +165,7 @@ func sampleNow() (sample, error) {
 	return sample{at: time.Now(), busy: user + nice + system + irq + softirq + steal, idle: idle + wait}, nil
 }
 
-// busy is the share of all cores' time that was used in the spans, by whatever ran then.
+// busy returns the CPU utilization of the whole machine during the spans.
 func (t *table) busy(spans []span) (share float64, known bool) {
 	busy, all := 0.0, 0.0
 	for _, s := range spans {

@@ -11,7 +11,7 @@ import (
 // KeyID and SecretKey are the credentials of all S3 servers in tests.
 const KeyID, SecretKey = "test-key-id", "test-secret-key"
 
-// Handler serves no bucket yet.
+// Handler returns an S3 server without buckets.
 func Handler() http.Handler {
 	return gofakes3.New(s3mem.New(), gofakes3.WithV4Auth(map[string]string{KeyID: SecretKey})).Server()
 }
