@@ -47,7 +47,7 @@ var conditions = map[manifests.Part]string{
 
 func generate(dir string) error {
 	for _, part := range manifests.Parts() {
-		// The objects get template expressions as values. The chart has no Namespace: Helm creates it, before it reads the templates.
+		// The objects get template expressions as values. The chart has no Namespace, because Helm creates the namespace first.
 		objects, err := manifests.Objects(part, manifests.Options{
 			Namespace:       `{{ include "etcdmember.namespace" . }}`,
 			ControllerImage: `{{ include "etcdmember.image" (list . "controller") }}`,
@@ -173,7 +173,7 @@ func expand(doc string) string {
 	})
 }
 
-// writeValues writes the chart's values, whose defaults are those of the Deployment.
+// writeValues writes the chart's values, with defaults from the Deployment.
 func writeValues(file string, deployment *unstructured.Unstructured) error {
 	pod, _, err := unstructured.NestedMap(deployment.Object, "spec", "template", "spec")
 	if err != nil {

@@ -65,7 +65,7 @@ func writePage(source, note string) error {
 const names = "\nIn the examples the cluster is `main` in namespace `etcd`. `kubectl etcdmember status -A` lists yours; the command comes with [the plugin](../get-started/" +
 	"install.md).\n"
 
-// page returns the page in a source. If it names the example namespace, the note is added before its first section.
+// page returns the page in a source. If the page uses the example namespace, the note is added before the first section.
 func page(source, note string) (string, error) {
 	archive, err := txtar.ParseFile(source)
 	if err != nil {

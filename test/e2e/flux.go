@@ -31,7 +31,7 @@ func NewFakeFlux(client dynamic.ResourceInterface, obj *unstructured.Unstructure
 }
 
 // Reconcile takes over the fields of all managers whose names start with "kubectl", and then applies the manifest by force. The API server
-// removes those of the fields that the manifest lacks.
+// removes any such field that the manifest lacks.
 func (f *FakeFlux) Reconcile(ctx context.Context) error {
 	live, err := f.client.Get(ctx, f.manifest.GetName(), metav1.GetOptions{})
 	if err != nil {

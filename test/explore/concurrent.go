@@ -8,7 +8,7 @@ import (
 
 // This file starts a command twice, as a repeated CI job does, and checks that tasks exclude each other.
 
-// pluginTwice runs a command twice at once. One run may be refused, and then the output is that of the other run.
+// pluginTwice runs a command twice at once. If one run is refused, the other run's output is returned.
 func (r *run) pluginTwice(ctx context.Context, args ...string) output {
 	other := make(chan output, 1)
 	go func() { other <- r.plugin(ctx, args...) }()

@@ -27,7 +27,7 @@ func loseOtherVolume(r *run, victim *corev1.Pod) func() {
 
 // loseVolume deletes a member's PVC and pod, and waits until etcd has tried to start on the empty volume.
 func (r *run) loseVolume(ordinal int) {
-	// An election would interrupt the writer, and the judge would blame the task.
+	// An election would interrupt the writer, and judgeQuorum would blame the task.
 	r.lead((ordinal + 1) % r.Members)
 	old, err := r.podCache.Get(podName(ordinal))
 	r.must(old, err)
@@ -89,7 +89,7 @@ func (r *run) replaceDiverged() {
 // canHaveFounder requires configuration files, because only those give each member its own settings.
 func canHaveFounder(c Cluster) bool { return staysEmpty(c) && c.Has("config-file") }
 
-// replaceFounder replaces a member that has lost its volume, and has then started an empty cluster of its own.
+// replaceFounder replaces a member that has bootstrapped a separate, empty cluster after losing its volume.
 func (r *run) replaceFounder() {
 	const founder = 1
 	r.damaged = true

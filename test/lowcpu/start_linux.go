@@ -11,7 +11,7 @@ import (
 // timerSlack is how late a timer may fire. Go's monitor thread sleeps for 20 µs at a time, which Linux extends by only 50 µs by default.
 const timerSlack = 2 * time.Millisecond
 
-// Start starts a command whose timers, and those of its descendants, may fire up to 2 ms late.
+// Start starts a command with a timer slack of 2 ms, which all descendants inherit.
 func Start(cmd *exec.Cmd) error {
 	// A child inherits the timer slack of the thread that starts it. Errors are ignored, because they only cost CPU time.
 	runtime.LockOSThread()

@@ -41,7 +41,7 @@ type Options struct {
 	Agent bool
 	// DiskBytesPerSecond limits the reads and, separately, the writes of each volume. Zero sets no limit.
 	DiskBytesPerSecond int64
-	// Checkout is the absolute path of another checkout, with its programs built in bin/. If it is empty, this checkout is built.
+	// Checkout is the absolute path of another checkout that has built programs in bin/. If Checkout is empty, this checkout is built.
 	Checkout string
 }
 

@@ -21,8 +21,8 @@ const (
 	silenceLimit  = time.Second
 )
 
-// leaseClient renews a lease as etcd's own client does: it moves to another member after an error, but keeps waiting for a member that is silent.
-// Unlike etcd's client it returns to its preferred member, so that each member always renews a lease.
+// leaseClient renews a lease. Like etcd's own client, leaseClient moves to another member after an error, but keeps waiting for a silent
+// member. Unlike etcd's client, leaseClient returns to the preferred member, so that each member always renews a lease.
 type leaseClient struct {
 	granter             *clientv3.Client
 	members             []*clientv3.Client

@@ -91,7 +91,7 @@ func (c *Cluster) applyOnDemand(t *testing.T, label, file string) {
 	}()
 }
 
-// PatchEtcd changes the Etcd of a Druid by a merge patch, and requests its reconciliation, as gardenlet does. It does not wait.
+// PatchEtcd applies a merge patch to a Druid cluster's Etcd and requests a reconciliation, as gardenlet does. PatchEtcd does not wait.
 func (c *Cluster) PatchEtcd(t *testing.T, spec map[string]any) {
 	t.Helper()
 	if replicas, scales := spec["replicas"]; scales {

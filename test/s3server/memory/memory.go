@@ -1,4 +1,4 @@
-// Package memory is the S3 server of "rclone serve s3", with its objects in memory. It checks signatures and Content-MD5.
+// Package memory is the S3 server of "rclone serve s3", with in-memory storage. The server checks signatures and Content-MD5.
 package memory
 
 import (

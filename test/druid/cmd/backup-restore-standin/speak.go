@@ -161,7 +161,7 @@ func (s *sidecar) elect(ctx context.Context) error {
 	return nil
 }
 
-// snapshot takes a snapshot, renews the Lease of its kind, and returns its last revision.
+// snapshot takes a full or delta snapshot, renews the given Lease, and returns the snapshot's last revision.
 func (s *sidecar) snapshot(ctx context.Context, lease string) (int64, error) {
 	status, err := s.local.Status(ctx)
 	if err != nil {

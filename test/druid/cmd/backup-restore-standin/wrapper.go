@@ -29,7 +29,7 @@ type wrapper struct {
 	stop  context.CancelFunc
 }
 
-// How often etcd is asked for a linearizable read, and how often the sidecar for its state.
+// The intervals between linearizable reads from etcd, and between status queries to the sidecar.
 const (
 	readEvery = 2 * time.Second
 	askEvery  = 500 * time.Millisecond
@@ -84,7 +84,7 @@ func (w *wrapper) run(ctx context.Context) error {
 	command := exec.CommandContext(ctx, w.binary, "--config-file="+file)
 	command.Stdout, command.Stderr = os.Stdout, os.Stderr
 	command.SysProcAttr = dieWithParent()
-	// A leader hands over when it is asked to end.
+	// On SIGTERM, a leader transfers leadership before exiting.
 	command.Cancel = func() error { return command.Process.Signal(syscall.SIGTERM) }
 	command.WaitDelay = 25 * time.Second
 	log.Printf("starting etcd with %s", file)
@@ -94,7 +94,7 @@ func (w *wrapper) run(ctx context.Context) error {
 	return nil
 }
 
-// initialize asks the sidecar for a data directory until it has one.
+// initialize requests initialization from the sidecar until the data directory is ready.
 func (w *wrapper) initialize(ctx context.Context) error {
 	last := ""
 	for {
