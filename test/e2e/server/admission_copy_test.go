@@ -42,7 +42,7 @@ func copyCases(t *testing.T, s *apiServer, executor, greedy dynamic.Interface) [
 	s.bind(t, "etcd", "user:rebinder", "rebind-volumes")
 	const (
 		claims, holds, tasks = "etcdmember-claims", "etcdmember-holds", "etcdmember-task-holds"
-		finalizers, fields   = "permits to change only the finalizer", "the verb hold on pods permits to change only"
+		finalizers, fields   = "permits changing only the finalizer", "the verb hold on pods permits changing only"
 		unprotect            = `{"metadata":{"finalizers":null}}`
 	)
 	admin, operator, rebinder := s.Dynamic, s.as(t, "operator"), s.as(t, "rebinder")

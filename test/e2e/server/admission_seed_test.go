@@ -22,7 +22,7 @@ func newNetworkPolicy(t *testing.T, name, spec string) *unstructured.Unstructure
 
 // seedCases: a restore supplies only the NetworkPolicy between its pods, and etcd-druid can't start the members that it has stopped.
 func seedCases(t *testing.T, s *apiServer) []admissionCase {
-	const ours, refusal = `{matchLabels: {` + v1alpha1.LabelRestoreOf + `: u}}`, "only policies between the pods of restores"
+	const ours, refusal = `{matchLabels: {` + v1alpha1.LabelRestoreOf + `: u}}`, "only NetworkPolicies between the pods of restores"
 	between := `{podSelector: ` + ours + `, ingress: [{from: [{podSelector: ` + ours + `}]}], egress: [{to: [{podSelector: ` + ours + `}]}]}`
 	s.bind(t, "etcd", "user:networker", "etcdmember-controller-restore")
 	s.in(t, "etcd", networkPolicies, newNetworkPolicy(t, "deny-all", "{podSelector: {}}"))

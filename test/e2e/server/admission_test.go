@@ -115,7 +115,7 @@ func TestAdmission(t *testing.T) {
 		needsAct    = "requires the verb act on etcdmembers.druid.gardener.cloud"
 		needsBoot   = "requires the verb bootstrap on etcdmembers.druid.gardener.cloud"
 		taskStatus  = "to write the status of an EtcdMemberTask requires the verb control"
-		onlyRetain  = "permits to change only spec.persistentVolumeReclaimPolicy"
+		onlyRetain  = "permits changing only spec.persistentVolumeReclaimPolicy"
 		taskLock    = "to write or delete the Lease that locks a cluster for an EtcdMemberTask requires the verb control"
 	)
 	action := `{"spec":{"action":{"id":"a","type":"Hold"}}}`
@@ -140,10 +140,10 @@ func TestAdmission(t *testing.T) {
 		{"publishes for the first time", agent2, publish("east-main-2", `{"id":"a2","bootstrapPermitUsed":"of an earlier EtcdMember","conditions":[`+condition0+`]}`), "", ""},
 		{"renews", agent, patch(e2e.Leases, "etcdmember-main-0", beat), "", ""},
 		{"renews where the member's name is not the pod's", agent2, patch(e2e.Leases, "etcdmember-east-main-2", beat), "", ""},
-		{"writes its own status by far too many rights", ordinary, status("main-1", `{"id":"b"}`), notYours + "this token is of pod ordinary-0 for system:serviceaccount:etcd:ordinary", "etcdmember-status"},
+		{"writes its own status by far too many rights", ordinary, status("main-1", `{"id":"b"}`), notYours + "this token belongs to pod ordinary-0 for system:serviceaccount:etcd:ordinary", "etcdmember-status"},
 
 		// Another's member.
-		{"publishes another", agent, status("main-1", `{"id":"b"}`), notYours + "this token is of pod main-0", "etcdmember-status"},
+		{"publishes another", agent, status("main-1", `{"id":"b"}`), notYours + "this token belongs to pod main-0", "etcdmember-status"},
 		{"applies another", agent, publish("main-1", firstStatus), notYours, "etcdmember-status"},
 		{"publishes another the other way", agent1, status("main-0", `{"id":"b"}`), "may be published only by the agent in pod etcd/main-0", "etcdmember-status"},
 		{"publishes without a pod", unbound, status("main-1", `{"id":"b"}`), notYours + "this token is not bound to a pod", "etcdmember-status"},
@@ -224,11 +224,11 @@ func TestAdmission(t *testing.T) {
 		{"a permit that is there already is in nobody's way", s.as(t, "adopter"), patch(members, "main-0", `{"metadata":{"labels":{"a":"b"}}}`), "", ""},
 
 		// Heartbeats.
-		{"renews another's", agent, patch(e2e.Leases, "etcdmember-main-1", beat), notRenewed + ", with that pod's own token; this token is of pod main-0", "etcdmember-heartbeats"},
+		{"renews another's", agent, patch(e2e.Leases, "etcdmember-main-1", beat), notRenewed + ", with that pod's own token; this token belongs to pod main-0", "etcdmember-heartbeats"},
 		{"renews without a pod", unbound, patch(e2e.Leases, "etcdmember-main-0", beat), "this token is not bound to a pod", "etcdmember-heartbeats"},
 		{"renews from a pod of that name in another namespace", stranger, patch(e2e.Leases, "etcdmember-main-0", beat), notRenewed, "etcdmember-heartbeats"},
 		{"renews by a wildcard", greedy, patch(e2e.Leases, "etcdmember-main-0", beat), notRenewed, "etcdmember-heartbeats"},
-		{"renews one without the annotation", agent, patch(e2e.Leases, "etcdmember-main-9", beat), "if the annotation is missing, adopt the cluster again", "etcdmember-heartbeats"},
+		{"renews one without the annotation", agent, patch(e2e.Leases, "etcdmember-main-9", beat), "If the annotation is missing, adopt the cluster again", "etcdmember-heartbeats"},
 		{"a person renews", s.as(t, "writer"), patch(e2e.Leases, "etcdmember-main-0", beat), notRenewed, "etcdmember-heartbeats"},
 		{"a person creates one that beats", s.as(t, "writer"), create(e2e.Leases, func() *unstructured.Unstructured {
 			l := newLease("new-0", "new-0")
@@ -274,7 +274,7 @@ func TestAdmission(t *testing.T) {
 		{"executor gives a volume to another claim", executor, patchVolume("pv-1", `{"spec":{"claimRef":{"namespace":"etcd","name":"stolen"}}}`), onlyRetain, "etcdmember-volumes"},
 		{"executor takes the class off a volume", executor, patchVolume("pv-1", `{"spec":{"storageClassName":null}}`), onlyRetain, "etcdmember-volumes"},
 		{"executor labels an archive", executor, patchVolume("pv-1", `{"metadata":{"labels":{"etcdmember.github.io/archive-of":"main"},"annotations":{"etcdmember.github.io/archive":"{}"}}}`), "", ""},
-		{"executor labels a volume", executor, patchVolume("pv-1", `{"metadata":{"labels":{"a":"b"}}}`), "does not permit to change metadata", "etcdmember-volumes"},
+		{"executor labels a volume", executor, patchVolume("pv-1", `{"metadata":{"labels":{"a":"b"}}}`), "does not permit changing metadata", "etcdmember-volumes"},
 		{"an administrator gives a volume to a claim", admin, patchVolume("pv-1", `{"spec":{"claimRef":{"namespace":"etcd","name":"given"}}}`), "", ""},
 
 		// The StatefulSet that a task works on.
@@ -292,7 +292,7 @@ func TestAdmission(t *testing.T) {
 		{"executor supplies a budget", executor, create(disruptionBudgets, newBudget("new", "EtcdMemberTask", 1)), "", ""},
 		{"executor deletes a task's budget", executor, remove(disruptionBudgets, "of-a-task"), "", ""},
 		{"executor creates a budget that blocks drains", executor, create(disruptionBudgets, newBudget("new", "EtcdMemberTask", 0)), "with maxUnavailable: 1", "etcdmember-budgets"},
-		{"executor deletes another budget", executor, remove(disruptionBudgets, "of-druid"), "only budgets that an EtcdMemberTask owns", "etcdmember-budgets"},
+		{"executor deletes another budget", executor, remove(disruptionBudgets, "of-druid"), "only PodDisruptionBudgets that an EtcdMemberTask owns", "etcdmember-budgets"},
 		{"an administrator deletes that budget", admin, remove(disruptionBudgets, "of-druid"), "", ""},
 
 		// The lock of a cluster that a task works on.
