@@ -34,7 +34,8 @@ endef
 ##@ Two commands
 
 .PHONY: demo
-demo: preflight ## Show an etcd of three processes within 5 minutes; then, in the lab (or with ETCDMEMBER_TEST_CONTEXT), move a StatefulSet to other volumes
+demo: ## Show an etcd of three processes. Then, as root or with ETCDMEMBER_TEST_CONTEXT, move a StatefulSet to other volumes
+	@if [ "$$(uname -s) $$(id -u)" = "Linux 0" ]; then $(MAKE) --no-print-directory preflight; fi
 	$(call step,building the plugin,$(MAKE) --no-print-directory bin/kubectl-etcdmember)
 	$(call step,demo,PATH="$(CURDIR)/bin:$$PATH" go run ./test/demo)
 
@@ -52,6 +53,32 @@ build: $(BINARIES:%=bin/%) ## Build all binaries into bin/
 .PHONY: FORCE
 bin/%: FORCE
 	@go build -ldflags '$(LDFLAGS)' -o $@ ./cmd/$*
+
+# The directory into which 'make install' copies the plugin.
+BINDIR ?= $(HOME)/.local/bin
+
+# Both targets use only options that the tools of macOS have too.
+.PHONY: install install-krew
+install: bin/kubectl-etcdmember ## Build the plugin and copy it into BINDIR (~/.local/bin)
+	@dir='$(BINDIR)'; dir="$${dir/#\~/$$HOME}"; mkdir -p "$$dir" && install -m 0755 $< "$$dir/" && echo "Installed $$dir/$(<F)." && \
+		{ [ "$$(command -v $(<F))" -ef "$$dir/$(<F)" ] || echo "Add $$dir to the start of your PATH, so that kubectl finds this plugin."; }
+
+# krew skips a plugin that is already installed, so an earlier installation is removed first.
+install-krew: krew-ready bin/krew ## Build the plugin's archive for this machine and install it with krew
+	@if kubectl krew list 2>/dev/null | grep -E '(^|/)etcdmember$$' >/dev/null; then kubectl krew uninstall etcdmember; fi
+	kubectl krew install --manifest=bin/krew/etcdmember.yaml --archive=$(KREW_ARCHIVE)
+
+.PHONY: krew-ready bin/krew
+krew-ready:
+	@command -v kubectl-krew >/dev/null || { echo "kubectl-krew is not in your PATH. Install krew (https://krew.sigs.k8s.io), or run 'make install'." >&2; exit 1; }
+
+KREW_ARCHIVE = bin/krew/kubectl-etcdmember_$(VERSION)_$(shell go env GOOS)_$(shell go env GOARCH).tar.gz
+
+# The archive has the same files as the archive of a release. COPYFILE_DISABLE keeps the tar of macOS from adding metadata files.
+bin/krew: bin/completions
+	@rm -rf $@ && mkdir -p $@/files && cp -R LICENSE bin/kubectl-etcdmember bin/completions/$$(go env GOOS)/* $@/files/
+	@COPYFILE_DISABLE=1 tar -czf $(KREW_ARCHIVE) -C $@/files $$(ls $@/files)
+	@go run ./hack/krew --tag '$(VERSION)' --archive $(KREW_ARCHIVE) <.krew.yaml >$@/etcdmember.yaml
 
 .PHONY: image
 image: $(ARCH:%=bin/etcdmember-agent-%.tar) $(ARCH:%=bin/etcdmember-controller-%.tar) ## Build the images of agent and controller for each ARCH into bin/, as archives for 'docker load' and the like
@@ -207,7 +234,7 @@ soak-seeds: ## Run the unit tests of the packages that make random choices, with
 soak-rolls: soak-lab ## Roll and upgrade clusters of all sizes under full load, beside all kinds of trouble
 	$(call soak-part,-parallel 2 -run '$(SOAK_ROLLS)' ./test/e2e/cluster)
 
-soak-shapes: soak-lab ## Give every command to every shape of cluster, and expect what docs/get-started/compatibility.md says
+soak-shapes: soak-lab ## Give every command to every shape of cluster, and expect what docs/contribute/shapes.md says
 	$(call soak-part,-parallel 2 -run '^TestShapes(Restore)?$$' ./test/e2e/cluster)
 
 soak-scenarios: soak-lab build bin/released ## Run all written scenarios, and finish a copy and a restore that the last release has begun
@@ -221,7 +248,7 @@ bin/released: FORCE
 	$(call step,building the last release,go build -C $@ -buildvcs=false -ldflags '$(LDFLAGS)' -o bin/ ./cmd/...)
 
 .PHONY: explore
-explore: soak-lab build ## Draw COUNT (10) scenarios from SEED, or for DURATION, or run FILES; see docs/explore.md
+explore: soak-lab build ## Draw COUNT (10) scenarios from SEED, or for DURATION, or run FILES; see docs/contribute/scenarios.md
 	@ETCDMEMBER_LAB=1 SEED=$(or $(SEED),$$RANDOM$$RANDOM) REDUCE=$(or $(REDUCE),1) go test -tags soak -count=1 -v -timeout 0 -run '^Test$(if $(FILES),Scenarios,Explore)$$' ./test/explore
 
 soak-alone: soak-lab ## Measure idle members and a roll, kill the controller after each step, take the API server and a node away, corrupt a large database
@@ -242,7 +269,7 @@ test-chart: bin/tools/helm ## Package the Helm chart, push it to a registry, and
 .PHONY: test-krew
 test-krew: bin/tools/krew ## Install the plugin as an archive and with krew itself, also from this repository as its index; brings up the lab
 	@$(LAB) up
-	$(call step,krew,KREW='$(CURDIR)/$<' ETCDMEMBER_LAB=1 go test -tags soak -count=1 -v -run '^TestInstall$$' ./test/krew)
+	$(call step,krew,KREW='$(CURDIR)/$<' ETCDMEMBER_LAB=1 go test -tags soak -count=1 -v -run '^TestInstall' ./test/krew)
 
 .PHONY: runbooks
 runbooks: ## Follow the tutorial and every runbook on the lab, with the commands that it shows; UPDATE_GOLDEN=1 writes what they print into the sources
@@ -357,7 +384,7 @@ verify-tidy:
 # goreleaser builds the archives with the same flags as 'make build'. The images are of the binaries that it has built.
 .PHONY: release
 release: bin/tools/goreleaser bin/tools/cyclonedx-gomod bin/completions bin/install.yaml ## Build into dist/ what a release has: archives, install.yaml, checksums, SBOMs, the krew manifest and images
-	@GORELEASER_CURRENT_TAG='$(VERSION)' LDFLAGS='$(LDFLAGS)' $< release --snapshot --clean
+	@VERSION='$(VERSION)' DATE='$(DATE)' SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct) LDFLAGS='$(LDFLAGS)' $< release --snapshot --clean
 	@cp bin/install.yaml dist/
 	@go run ./hack/krew --tag '$(VERSION)' --checksums 'dist/kubectl-etcdmember_$(VERSION)_checksums.txt' <.krew.yaml >dist/etcdmember.yaml
 	@for program in agent controller; do \

@@ -4,7 +4,6 @@ package krew
 
 import (
 	"bytes"
-	"crypto/sha256"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -26,10 +25,7 @@ const firstStatusWithin = time.Minute
 
 // TestInstall installs a release in each way that has no registry, and shows the status of a real etcd. 'make test-krew' builds krew itself.
 func TestInstall(t *testing.T) {
-	krew := os.Getenv("KREW")
-	if krew == "" {
-		t.Skip("KREW does not name krew's program: run 'make test-krew'")
-	}
+	krew := krewProgram(t)
 	l := lab.Get(t)
 	etcd := l.StartEtcd(t, l.Namespace(t), lab.EtcdOptions{})
 	archive, manifest := release(t)
@@ -76,6 +72,33 @@ func TestInstall(t *testing.T) {
 	}
 }
 
+// TestInstallTargets runs the make targets of the README twice. The second run must replace the plugin of the first run.
+func TestInstallTargets(t *testing.T) {
+	krew := krewProgram(t)
+	for _, target := range []string{"install", "install-krew"} {
+		t.Run(target, func(t *testing.T) {
+			m := newMachine(t, lab.Get(t), krew)
+			m.env = append(m.env, "HOME="+os.Getenv("HOME"))                      // Go keeps its caches there.
+			m.run("git", "init", "-q", filepath.Join(m.krew, "index", "default")) // Installing krew creates this index.
+			for _, version := range []string{"v0.0.1", tag} {
+				m.run("make", "-C", root, target, "VERSION="+version, "BINDIR="+m.bin)
+				if out := m.run("kubectl", "etcdmember", "version"); !strings.HasPrefix(out, "kubectl-etcdmember "+version+" ") {
+					t.Errorf("'kubectl etcdmember version' prints %q, want %s", out, version)
+				}
+			}
+		})
+	}
+}
+
+func krewProgram(t *testing.T) string {
+	t.Helper()
+	krew := os.Getenv("KREW")
+	if krew == "" {
+		t.Skip("KREW does not name krew's program: run 'make test-krew'")
+	}
+	return krew
+}
+
 // machine has kubectl with krew, and a kubeconfig.
 type machine struct {
 	t *testing.T
@@ -118,18 +141,9 @@ func release(t *testing.T) (archive string, manifest []byte) {
 	t.Helper()
 	name := fmt.Sprintf("kubectl-etcdmember_%s_%s_%s.tar.gz", tag, runtime.GOOS, runtime.GOARCH)
 	archive = filepath.Join(t.TempDir(), name)
-	command(t, root, "make", "bin/completions", "VERSION="+tag)
-	command(t, root, "tar", "-czf", archive, "LICENSE", "-C", "bin", "kubectl-etcdmember", "-C", "completions/"+runtime.GOOS, ".")
-	content, err := os.ReadFile(archive)
-	if err != nil {
-		t.Fatal(err)
-	}
-	sums := map[string]string{}
-	for _, other := range archives(t, tag) {
-		sums[other] = strings.Repeat("0", 64)
-	}
-	sums[name] = fmt.Sprintf("%x", sha256.Sum256(content))
-	return archive, render(t, tag, sums)
+	command(t, root, "make", "bin/krew", "VERSION="+tag)
+	command(t, root, "cp", filepath.Join("bin", "krew", name), archive)
+	return archive, []byte(read(t, "bin/krew/etcdmember.yaml"))
 }
 
 // newIndex publishes a manifest in a copy of this repository, by the commands of the workflow that publishes a release.

@@ -72,7 +72,7 @@ func archives(t *testing.T, tag string) []string {
 			}
 			for _, arch := range build.Goarch {
 				var out bytes.Buffer
-				if err := name.Execute(&out, map[string]string{"Tag": tag, "Os": goos, "Arch": arch}); err != nil {
+				if err := name.Execute(&out, map[string]any{"Env": map[string]string{"VERSION": tag}, "Os": goos, "Arch": arch}); err != nil {
 					t.Fatal(err)
 				}
 				names = append(names, out.String()+"."+formats[0])
@@ -113,12 +113,12 @@ func TestSameBuild(t *testing.T) {
 
 // TestReleaseNames: the Makefile, the workflow and the docs use the names that files and images have.
 func TestReleaseNames(t *testing.T) {
-	checksums := strings.ReplaceAll(readGoreleaser(t).Checksum.NameTemplate, "{{ .Tag }}", "$(VERSION)")
+	checksums := strings.ReplaceAll(readGoreleaser(t).Checksum.NameTemplate, "{{ .Env.VERSION }}", "$(VERSION)")
 	if !strings.Contains(read(t, "Makefile"), "dist/"+checksums) {
 		t.Errorf("Makefile does not read %s", checksums)
 	}
 	page := read(t, "docs/change/pipelines.md")
-	for _, name := range []string{archives(t, "${version}")[0], strings.ReplaceAll(readGoreleaser(t).Checksum.NameTemplate, "{{ .Tag }}", "${version}")} {
+	for _, name := range []string{archives(t, "${version}")[0], strings.ReplaceAll(readGoreleaser(t).Checksum.NameTemplate, "{{ .Env.VERSION }}", "${version}")} {
 		if !strings.Contains(page, name) {
 			t.Errorf("docs/change/pipelines.md does not install %s", name)
 		}
