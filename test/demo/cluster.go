@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -16,6 +17,20 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/owncluster"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
 )
+
+// errNoCluster ends the demo after its first part, because the lab cannot run and the user has not named a cluster.
+var errNoCluster = errors.New("the rest of the demo needs a Kubernetes cluster")
+
+const howToContinue = `The demo can start its own Kubernetes only as root on Linux. To continue on a test cluster of your own, for example with kind:
+
+  kind create cluster
+  ETCDMEMBER_TEST_CONTEXT=kind-kind IMAGE_LOADER='kind load image-archive' make demo
+
+For other clusters, see docs/contribute/test-on-your-cluster.md.
+To see the health of every etcd in your current context, without changing anything:
+
+  bin/kubectl-etcdmember status -A
+`
 
 // cluster shows an etcd without Kubernetes, which soon runs, and then brings up the lab, or prepares the user's cluster.
 func (d *demo) cluster(ctx context.Context) error {
@@ -43,6 +58,9 @@ func (d *demo) cluster(ctx context.Context) error {
 			return d.loadImages(ctx, loader)
 		}
 		return nil
+	}
+	if runtime.GOOS != "linux" || os.Geteuid() != 0 {
+		return errNoCluster
 	}
 	takes, err := chooseKubernetes()
 	if err != nil {

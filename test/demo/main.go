@@ -35,7 +35,11 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	d := &demo{started: time.Now()}
-	if err := d.run(ctx, *keep); err != nil {
+	switch err := d.run(ctx, *keep); {
+	case errors.Is(err, errNoCluster):
+		d.say("The first part is done, and " + err.Error())
+		fmt.Print(howToContinue)
+	case err != nil:
 		fmt.Fprintf(os.Stderr, "demo: %v\n", err)
 		os.Exit(1)
 	}
