@@ -4,9 +4,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 func TestColdCacheNote(t *testing.T) {
@@ -27,13 +24,5 @@ func TestColdCacheNote(t *testing.T) {
 		if got := strings.Join(Notes(v), "\n"); !strings.HasSuffix(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("%s: got the notes %q, want the ending %q", name, got, c.want)
 		}
-	}
-}
-
-func TestMemberHasMemoryLimit(t *testing.T) {
-	var from model.Member
-	from.PodState.Value.Etcd.MemoryLimit = 1 << 30
-	if got := (&viewBuilder{View: &View{}, cluster: &model.Cluster{}, task: &v1alpha1.EtcdMemberTask{}}).member(&from).MemoryLimit; got != 1<<30 {
-		t.Errorf("got a limit of %d bytes, want 1 GiB", got)
 	}
 }

@@ -15,11 +15,6 @@ func Look(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, now t
 	return NewView(c, w, t, now)
 }
 
-// HasObject reports whether a step has no Argument.
-//
-// Deprecated: Step.UID is always that of an object.
-func (n Name) HasObject() bool { return !n.Has(takesArgument) }
-
 // UnknownHook says why a member is not stopped whose pod has a hook with unknown effects.
 //
 // Deprecated: Decide returns this message.

@@ -7,6 +7,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -55,7 +57,7 @@ func TestImageTrialNodes(t *testing.T) {
 		c.change(o)
 		v := roll.NewView(o.c, o.w, o.t, now)
 		d := roll.Decide(v)
-		if got := v.ImageTrialNodes(d.Step); d.Step.Name != c.step || !maps.Equal(got, c.want) {
+		if got := precondition.ImageTrialNodes(procedure.NewState(&v), d.Step); d.Step.Name != c.step || !maps.Equal(got, c.want) {
 			t.Errorf("%s: got %v before %s (%s), want %v before %s", name, got, d.Step.Name, d.Message, c.want, c.step)
 		}
 	}

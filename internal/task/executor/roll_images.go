@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -24,7 +26,7 @@ func (e *rollEngine) decideWithImages(ctx context.Context, d roll.Decision) (rol
 	if d.Kind != roll.Act {
 		return d, nil
 	}
-	nodes := e.view.ImageTrialNodes(d.Step)
+	nodes := precondition.ImageTrialNodes(procedure.NewState(&e.view), d.Step)
 	if len(nodes) == 0 {
 		return d, nil
 	}

@@ -1,0 +1,69 @@
+// Package builder builds the View of a task from the observed cluster, the workload and the task's status. Each file adds the facts about one subject.
+package builder
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// NewView combines what was observed of a cluster with what the task has recorded. A fact that no source has reported is unknown in the View.
+func NewView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, now time.Time) view.View {
+	v := buildView(c, w, t, now, false)
+	if shouldCopyInstead(procedure.NewState(&v), t) {
+		return buildView(c, w, t, now, true)
+	}
+	return v
+}
+
+func buildView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, now time.Time, copies bool) view.View {
+	hibernates, c := c.Wanted.Or(-1) == 0, withRunningReplicas(c, t)
+	v := view.View{Now: now, Key: c.Key, Wanted: c.Wanted.Or(0), Hibernated: c.Wanted.Or(-1) == 0, Task: readTask(t), External: ExplainExternal(c)}
+	v.Hibernating, v.LargestDB = hibernates && !v.Hibernated, estimate.LargestDatabase(c, t)
+	b := viewBuilder{State: &state.State{View: &v}, cluster: c, objects: w, task: t}
+	b.chooseVolumeMethod(copies)
+	b.chooseJoinMethod()
+	alone := findAloneMember(c)
+	if alone != nil && v.Task.Type == view.Replace && slices.Contains(t.MemberNames(), alone.Name) {
+		b.cluster = dropResponse(c, alone.Name)
+	}
+	b.addMembers()
+	b.addMembership()
+	b.markAloneMember(alone)
+	b.markLostData()
+	b.markOriginalData()
+	if c.Unmanaged != "" {
+		v.Wanted = cmp.Or(v.Membership.Voters, len(v.Members))
+	}
+	b.addJoinState()
+	b.addWorkload()
+	b.addStorage()
+	b.addOperation()
+	v.MethodNote = procedure.DescribeMethod(b.State)
+	return v
+}
+
+// ExplainExternal says why no task can change a cluster whose members are managed outside etcd-druid. It returns an empty string if the cluster has no
+// such members.
+func ExplainExternal(c *model.Cluster) string {
+	if len(c.External) == 0 {
+		return ""
+	}
+	return "its members are externally managed, at " + strings.Join(c.External, ", ") + ": they have no pods, claims or StatefulSet; use what runs them"
+}
+
+// viewBuilder contains the View that is being built, and its sources. The State has no procedure, because the procedure depends on the View.
+type viewBuilder struct {
+	*state.State
+	cluster *model.Cluster
+	objects *model.Workload
+	task    *v1alpha1.EtcdMemberTask
+}

@@ -1,0 +1,124 @@
+package builder
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// withRunningReplicas returns the cluster with the StatefulSet's number of replicas, if etcd-druid has yet to hibernate the cluster or is prevented
+// from waking it up. The running members still need their quorum, and the member in progress must be finished.
+func withRunningReplicas(c *model.Cluster, t *v1alpha1.EtcdMemberTask) *model.Cluster {
+	e, druid := c.Etcd.Get()
+	set, exists := c.Set.Get()
+	wanted := c.Wanted.Or(-1)
+	yetToHibernate := wanted == 0 && set.Replicas > 0
+	keptAsleep := wanted > 0 && set.Replicas == 0 && e.Suspended
+	lags := druid && exists && (yetToHibernate || keptAsleep)
+	if !lags || t.Status.StartedAt == nil {
+		return c
+	}
+	runs := *c
+	// druid's list of members follows the spec.
+	runs.Wanted.Value, runs.Etcd.Value.StatusMembers = set.Replicas, set.Replicas
+	return &runs
+}
+
+// addDruid adds the facts about the Etcd. The annotations are read for every decision, because other components may replace them.
+func (b *viewBuilder) addDruid(e model.Etcd) {
+	w := &b.Workload
+	// With its component protection on, druid's webhook would deny the deletions.
+	w.Druid, w.StatusMembers, w.Suspended, w.Unprotected = true, e.StatusMembers, e.Suspended && e.ProtectionDisabled, e.ProtectionDisabled
+	if kept := b.task.Status.Workload; kept != nil {
+		w.HadSuspended, w.HadUnprotected = slices.Contains(kept.Suspended, v1alpha1.AnnotationDruidSuspend), len(kept.Suspended) > 0
+	}
+	w.SuspendedByUs = (e.SuspendedBy != "" && e.SuspendedBy == string(b.task.UID)) || (e.SuspendedBy == "" && w.HadUnprotected)
+	r := b.task.Spec.Config.RollVolumes
+	w.CapacitySet = r == nil || r.Size == nil || b.Storage.KeepTemplate || e.StorageCapacity == b.deriveTarget().size
+	if r != nil && b.objects != nil {
+		w.SizePinned, w.SizeDiffers = b.objects.SizePinned, w.Set == view.SetPresent && b.druidSize() != b.templateSize()
+	}
+}
+
+// templateSize returns the size that the claim template for the database requests. It returns 0 if there is no template.
+func (b *viewBuilder) templateSize() int64 {
+	if len(b.objects.ClaimTemplates) == 0 {
+		return 0
+	}
+	return b.objects.ClaimTemplates[0].Size
+}
+
+// druidSize returns the size that etcd-druid would write to the claim template. Without etcd-druid, that is the template's own size.
+func (b *viewBuilder) druidSize() int64 {
+	if size := b.cluster.Etcd.Value.StorageCapacity; size > 0 {
+		return size
+	}
+	return b.templateSize()
+}
+
+func (b *viewBuilder) describeDruidOperation(e model.Etcd) string {
+	scaling, scales := e.Scaling()
+	b.Scaling = scales
+	switch op := e.LastOperation; {
+	case !e.Deleting.IsZero():
+		return "the Etcd is being deleted"
+	case len(b.cluster.Tasks) > 0:
+		return fmt.Sprintf("EtcdOpsTask %s is not finished", b.cluster.Tasks[0].Name)
+	case scales:
+		return fmt.Sprintf("etcd-druid is changing the number of members (%s): %s", scaling.Reason, strings.TrimSpace(scaling.Message))
+	case isFailingOnTemplates(e), b.mayUnblockDruid(op):
+	case op.State != "Succeeded" && op.State != "" && !b.isSuspendedRun(op) && !b.isAbandonedRun(e):
+		return fmt.Sprintf("etcd-druid's last operation (%s) is %s: %s", op.Type, op.State, strings.TrimSpace(op.Description))
+	case (b.Workload.SuspendedByUs && e.Suspended) || b.isRecorded(step.SetCapacity):
+		// The task suspended druid, or changed the spec while somebody else had suspended it.
+	case e.ReconcileAsked && !e.Suspended:
+		return "a reconciliation by etcd-druid was requested and has not started"
+	case e.ObservedGeneration < e.Generation:
+		return "the Etcd's spec was changed, and etcd-druid has not reconciled it yet"
+	}
+	return ""
+}
+
+// druidRun is longer than one reconciliation of etcd-druid takes. druidRetry is longer than etcd-druid waits before a retry.
+const druidRun, druidRetry = 5 * time.Minute, time.Minute
+
+// isSuspendedRun reports whether etcd-druid's last operation cannot continue because the task has suspended etcd-druid. The state of that operation is
+// never updated.
+func (b *viewBuilder) isSuspendedRun(op model.Operation) bool {
+	return b.Workload.SuspendedByUs && b.cluster.Etcd.Value.Suspended && (op.State != "Processing" || b.Now.Sub(op.Time) > druidRun)
+}
+
+// isAbandonedRun reports whether etcd-druid has stopped working on an unfinished operation. etcd-druid only retries while a reconciliation is
+// requested, and can lose that request in a race.
+func (b *viewBuilder) isAbandonedRun(e model.Etcd) bool {
+	op, limit := e.LastOperation, druidRetry
+	if op.State == "Processing" {
+		limit = druidRun
+	}
+	return !e.ReconcileAsked && !op.Time.IsZero() && b.Now.Sub(op.Time) > limit
+}
+
+// isFailingOnTemplates reports whether etcd-druid fails only because the size in the Etcd differs from the immutable claim template. etcd-druid cannot
+// change the StatefulSet then, so it does not interfere with a task.
+func isFailingOnTemplates(e model.Etcd) bool {
+	return e.LastOperation.State == "Error" && len(e.LastErrors) > 0 &&
+		!slices.ContainsFunc(e.LastErrors, func(err model.Error) bool {
+			return err.Code != "ERR_SYNC_STATEFULSET" || !err.ClaimTemplatesRefused()
+		})
+}
+
+// mayUnblockDruid reports whether etcd-druid may be blocked by the problem that the task fixes, which is a broken member or a full database (rule 2).
+func (b *viewBuilder) mayUnblockDruid(op model.Operation) bool {
+	return (op.State == "Error" || op.State == "Requeue") && b.Find(func(m *view.Member) bool {
+		replacesBroken := b.Task.Type == view.Replace && m.Task && !member.IsHealthyWithoutAlarm(m)
+		defragmentsFull := b.Task.Type == view.Defragment && slices.Contains(m.Alarms, view.AlarmNoSpace)
+		return replacesBroken || defragmentsFull
+	}) != nil
+}

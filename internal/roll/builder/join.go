@@ -1,0 +1,107 @@
+package builder
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// chooseJoinMethod decides whether a replacement creates the PVCs itself. The choice is fixed once the member has begun.
+func (b *viewBuilder) chooseJoinMethod() {
+	if b.Task.Type != view.Replace || b.objects == nil {
+		return
+	}
+	members := b.task.Status.Members
+	i := slices.IndexFunc(members, func(m v1alpha1.TaskMemberStatus) bool { return m.StartedAt != nil })
+	switch s := &b.Storage; {
+	case i >= 0 && members[i].Join == nil:
+	case i >= 0 && len(members[i].Join.PeerURLs) == 0:
+		s.Join = view.JoinByKeeper
+	case i >= 0, b.objects.Keeper == "" && b.cluster.Key.Kind == model.KindStatefulSet:
+		s.Join = view.JoinByTask
+	case b.cluster.ClaimIntent != model.ClaimIntent{}, slices.ContainsFunc(b.listNewClaims(), func(c newClaim) bool { return b.describeLostSettings(c) != "" }):
+		s.Join = view.JoinByKeeper
+	}
+}
+
+// addJoinState adds the recorded progress of each member's join, and the peer URLs of a member that is not listed.
+func (b *viewBuilder) addJoinState() {
+	if b.Storage.Join == "" {
+		return
+	}
+	for i := range b.Members {
+		m := &b.Members[i]
+		m.Locator = b.objects.Locators[b.findObserved(m.Name).Pod]
+		if m.Task && m.Listed == view.NotListed {
+			m.Join.PeerURLs = b.derivePeerURLs(m)
+		}
+		if r := b.findJoinRecord(m.Name); r != nil {
+			m.Join = readJoin(r, b.task.Status.Steps)
+		}
+	}
+}
+
+// findJoinRecord returns the status of a member that has begun to join. It returns nil if the member has not begun.
+func (b *viewBuilder) findJoinRecord(name string) *v1alpha1.TaskMemberStatus {
+	return view.FindFirst(b.task.Status.Members, func(m *v1alpha1.TaskMemberStatus) bool { return m.Name == name && m.Join != nil })
+}
+
+// withJoinURLs returns the member with its recorded peer URLs, by which its entry in the member list is recognized. A learner has no name until it
+// starts, and its URLs do not have to contain the pod's name.
+func (b *viewBuilder) withJoinURLs(m *model.Member) *model.Member {
+	r := b.findJoinRecord(m.Name)
+	if r == nil {
+		return m
+	}
+	with := *m
+	with.URLs = slices.Concat(m.URLs, r.Join.PeerURLs)
+	return &with
+}
+
+func readJoin(r *v1alpha1.TaskMemberStatus, steps []v1alpha1.TaskStep) view.Join {
+	j := view.Join{PeerURLs: r.Join.PeerURLs, Located: r.Join.DataDir != ""}
+	for _, s := range steps {
+		if r.StartedAt != nil && s.RecordedAt.Time.Before(r.StartedAt.Time) {
+			continue // the member has begun again
+		}
+		switch j.LastStep = step.Name(s.Name); j.LastStep {
+		case step.DenyEvictions:
+			j.EvictionsDenied = s.DoneAt != nil
+		case step.RemoveMember, step.AddLearner:
+			j.Committed, j.Added = true, j.LastStep == step.AddLearner
+		case step.PrepareVolumes:
+			j.Learner = s.Object
+		case step.SwitchVolumes:
+			j.Committed, j.Switching = true, true
+		case step.LeaveHeld:
+			j.LeftHeld = true
+		}
+	}
+	return j
+}
+
+// derivePeerURLs puts the member's name into the peer URLs of the other members. It returns nil if the results differ. Two members must give the same
+// result, unless the host is the name that a StatefulSet gives its pod.
+func (b *viewBuilder) derivePeerURLs(m *view.Member) view.URLs {
+	var all []view.URLs
+	for _, o := range b.Members {
+		if o.Listed == view.NotListed {
+			continue
+		}
+		urls := slices.Clone(o.Join.PeerURLs)
+		for i := range urls {
+			urls[i] = strings.ReplaceAll(urls[i], o.Name, m.Name)
+		}
+		all = append(all, urls)
+	}
+	otherHost := func(peerURL string) bool { return !strings.Contains(peerURL, "://"+m.Name+".") }
+	unconfirmed := len(all) == 1 && slices.ContainsFunc(all[0], otherHost)
+	if len(all) == 0 || unconfirmed || len(slices.CompactFunc(all, slices.Equal[view.URLs])) > 1 {
+		return nil
+	}
+	return all[0]
+}

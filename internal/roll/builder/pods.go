@@ -1,0 +1,95 @@
+package builder
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+const (
+	crashLoop = "CrashLoopBackOff"
+	// manyCrashes is the number of restarts that take the kubelet more than two minutes.
+	manyCrashes = 5
+)
+
+// singleRestartTime is how long a single crash may keep a pod unready before earlier restarts count as a crash loop.
+const singleRestartTime = 20 * time.Second
+
+// lastingWaitReasons lists the reasons of a waiting container that do not go away without a fix.
+var lastingWaitReasons = map[string]bool{
+	crashLoop: true, "RunContainerError": true, "ImagePullBackOff": true, "ErrImagePull": true, "CreateContainerConfigError": true,
+}
+
+func (b *viewBuilder) buildPod(m *model.Member) view.Pod {
+	from, ok := m.PodState.Get()
+	if !ok {
+		return view.Pod{Unknown: !m.NoPod}
+	}
+	p := view.Pod{
+		Exists: true, UID: from.UID, Node: from.Node, Ready: from.Ready == "True", Terminating: !from.Deleting.IsZero(),
+		Pending: from.Phase == "Pending", Message: cmp.Or(from.Message, from.Reason, from.Stuck()), Age: b.Now.Sub(from.Created), Class: view.PodAlive,
+	}
+	switch c := from.Etcd; {
+	case c.State == "Terminated", c.State == "Waiting" && lastingWaitReasons[c.Reason], from.Phase == "Failed", from.Phase == "Succeeded":
+		p.Class = view.PodDead
+	case c.State == "Waiting", from.Phase == "Pending":
+		p.Class = view.PodStarting
+	}
+	if !p.Ready && !from.ReadySince.IsZero() {
+		p.UnreadyFor = b.Now.Sub(from.ReadySince)
+	}
+	// The kubelet reports CrashLoopBackOff only for a part of each loop. In between, the container is terminated or runs briefly.
+	isBetweenCrashes := p.UnreadyFor > singleRestartTime && (p.Class == view.PodDead || hasJustCrashed(from.Etcd, b.Now))
+	p.CrashLoops = (from.Etcd.Reason == crashLoop || isBetweenCrashes) && from.Etcd.Restarts >= manyCrashes
+	for _, c := range []model.Container{from.Init, from.Etcd, from.Other} {
+		p.LacksImage, p.LacksConfig = p.LacksImage || model.IsPullFailure(c.Reason), p.LacksConfig || c.Reason == "CreateContainerConfigError"
+	}
+	if b.objects != nil {
+		p.Hooks = b.objects.Hooks[m.Name]
+	}
+	if set, ok := b.cluster.Set.Get(); ok {
+		p.Current = set.UpdateRevision != "" && from.RevisionHash == set.UpdateRevision
+		p.Owned = from.OwnerUID == set.UID
+	}
+	return p
+}
+
+// addNode adds the state of the pod's node. Only the nodes of the task's members are read, so a missing node of another member does not count as
+// deleted.
+func (b *viewBuilder) addNode(m *view.Member) {
+	if p := &m.Pod; m.Task && p.Node != "" && b.objects != nil && b.objects.Nodes.Known() {
+		node, exists := b.objects.Nodes.Value[p.Node]
+		p.Fenced = !exists || node.OutOfService
+		p.Lost = p.Fenced || node.Ready == "Unknown"
+	}
+}
+
+// addRestartFacts adds what decides whether a member may be stopped.
+func (b *viewBuilder) addRestartFacts(m *view.Member, from *model.Member) {
+	if b.objects == nil {
+		return
+	}
+	m.Restart = b.objects.Restarts[from.Pod]
+	found := func(s v1alpha1.TaskStep) bool {
+		return s.Member == m.Name && s.Object == step.DatabaseInUse
+	}
+	if slices.ContainsFunc(b.task.Status.Steps, found) && m.Measurement.State != model.MeasurementDone {
+		m.Restart.Data.Unknown = ""
+	}
+	// A supervisor's container keeps running while its etcd crashes.
+	reportedFull := m.Free >= 0 && m.Free < model.CopyRoom(0)
+	crashes := m.Pod.Class == view.PodDead || (reportedFull && !m.Unknown)
+	down := m.Pod.Exists && !m.Pod.Pending && !m.Pod.Ready && !m.Answers
+	grows := b.Storage.Copy && from.Claim.Known() && b.deriveTarget().size > from.Claim.Value.Requested
+	m.OutOfRoom = down && grows && (crashes || hasJustCrashed(from.PodState.Value.Etcd, b.Now))
+}
+
+// hasJustCrashed reports whether a container runs only because the kubelet is trying it again.
+func hasJustCrashed(c model.Container, now time.Time) bool {
+	return c.Restarts > 1 && now.Sub(c.Since) < 10*time.Second
+}

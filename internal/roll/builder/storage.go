@@ -1,0 +1,100 @@
+package builder
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// addStorage adds the requested state of the volumes, and any reason why that state cannot be reached.
+func (b *viewBuilder) addStorage() {
+	r := b.task.Spec.Config.RollVolumes
+	switch {
+	case b.objects == nil:
+	case b.Task.Type == view.Replace:
+		b.addReplacementStorage()
+	case b.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && !b.objects.Snapshots.Known():
+		b.Storage.Unsupported = "this Kubernetes has no VolumeSnapshots, or the controller has no right to list them"
+	}
+	if r == nil || b.objects == nil {
+		return
+	}
+	s, want := &b.Storage, b.deriveTarget()
+	s.Size, s.Intent, s.RecordedIntent = want.size, b.deriveIntent(want), b.cluster.ClaimIntent
+	rejoins := !s.Copy && !s.Expand && !b.AreMembersFinished()
+	if s.KeepTemplate && rejoins && (b.describeWrongTemplates() != "" || b.Workload.SizeDiffers) {
+		s.Immutable = cmp.Or(b.explainFixedTemplate(), "the claim templates are to be kept") + ", and a member that rejoins gets its claims from them: use --method copy"
+	}
+	if rejoins {
+		s.Immutable = cmp.Or(s.Immutable, b.explainUnfitTemplates())
+	}
+	if r.Archive != nil && r.Archive.Mode != v1alpha1.ArchiveRetainVolume {
+		s.Unsupported = fmt.Sprintf("archive mode %s is not supported yet: omit it, and the old volumes are retained", r.Archive.Mode)
+	}
+	s.TooSmall, s.NoBackup = b.explainShrinking(want.size), b.explainMissingBackup()
+	b.checkNewVolumes()
+	b.addTestVolumes()
+}
+
+// addReplacementStorage adds the facts about the new volumes of a replaced member. The storage is only tested first if the member is healthy.
+// Otherwise there is nothing to lose, and the member's zone may be down.
+func (b *viewBuilder) addReplacementStorage() {
+	b.checkNewVolumes()
+	b.addTestVolumes()
+	for i := range b.Members {
+		if m := &b.Members[i]; m.Task && (!member.IsHealthyVoter(m) || b.Storage.Join != "") { // a join tests the very volumes that it makes
+			b.Task.Proved = true
+		}
+	}
+}
+
+// isVolumeTask reports whether the task gives members new volumes.
+func (b *viewBuilder) isVolumeTask() bool {
+	return b.Task.Type == view.RollVolumes || b.Task.Type == view.Replace
+}
+
+// addTestVolumes adds the state of the test volumes.
+func (b *viewBuilder) addTestVolumes() {
+	s, removed := &b.Storage, b.isRecorded(step.RemoveProof)
+	s.CanaryLate = b.objects.Proof.Late
+	switch p := b.objects.Proof; {
+	case !p.Left:
+		// A test volume without a provisioner would use up one that a member needs: it binds no other claim afterwards.
+		b.Task.Proved = removed || s.Static
+	case removed && p.Leaving:
+		s.Canary, s.CanaryMessage = view.CanaryLeaving, p.Message
+	case removed:
+		s.Canary = view.CanaryMounted // its removal must be repeated
+	case p.Incomplete:
+		s.Canary, s.CanaryMessage = view.CanaryIncomplete, p.Message
+	case p.Pods > 0 && p.Mounted == p.Pods:
+		s.Canary = view.CanaryMounted
+	default:
+		s.Canary, s.CanaryMessage = view.CanaryWaiting, cmp.Or(p.Message, "the test volume is being created and mounted")
+	}
+}
+
+// backupGrace is how old the last full snapshot may be beyond its schedule.
+const backupGrace = time.Hour
+
+// explainMissingBackup says why there is no recent backup. It returns an empty string if there is one, or if no backup store is configured.
+func (b *viewBuilder) explainMissingBackup() string {
+	backups, ok := b.cluster.Backups.Get()
+	if !ok {
+		return ""
+	}
+	switch full := backups.Full; {
+	case full.Unreadable != "":
+		return "the state of the backups is unknown: " + full.Unreadable
+	case full.Time.IsZero():
+		return "there is no full backup yet: take one first (with etcd-druid: an EtcdOpsTask)"
+	case b.Now.Sub(full.Time) > cmp.Or(backups.FullInterval, 24*time.Hour)+backupGrace:
+		return fmt.Sprintf("the last full backup is %s old: take one first", b.Now.Sub(full.Time).Round(time.Minute))
+	}
+	return ""
+}

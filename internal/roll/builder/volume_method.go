@@ -1,0 +1,116 @@
+package builder
+
+import (
+	"cmp"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// chooseVolumeMethod decides how volumes are changed, and whether the claim templates are kept. Both choices are fixed once the task has begun.
+func (b *viewBuilder) chooseVolumeMethod(copies bool) {
+	r, s := b.task.Spec.Config.RollVolumes, &b.Storage
+	if r == nil || b.objects == nil {
+		return
+	}
+	s.Renew = ptr.Deref(r.Renew, false)
+	if m := readMethod(b.task); m != "" {
+		s.Copy, s.Expand, s.KeepTemplate = m == v1alpha1.VolumesCopied, m == v1alpha1.VolumesExpanded, ptr.Deref(b.task.Status.Workload.KeepTemplate, false)
+		return
+	}
+	s.Copy = copies || r.Method == v1alpha1.RollByCopy
+	s.Expand = !s.Copy && r.Method == "" && b.canExpand(b.deriveTarget(), b.objects.Classes.Value)
+	s.KeepTemplate = b.explainFixedTemplate() != "" || ptr.Deref(r.KeepTemplate, b.cluster.ClaimIntent != model.ClaimIntent{} || b.objects.Owner.Name != "")
+}
+
+// readMethod returns the method with which the task has begun. It returns an empty string if no method is recorded.
+func readMethod(t *v1alpha1.EtcdMemberTask) v1alpha1.VolumeMethod {
+	if t.Status.Workload == nil {
+		return ""
+	}
+	return t.Status.Workload.Method
+}
+
+// shouldCopyInstead reports whether a task that does not name a method should copy, because expanding or rejoining is refused. A copy also replaces a
+// rejoin if the cluster has no PodDisruptionBudget, because rejoining takes long, or if the user has limited the downtime.
+func shouldCopyInstead(s *state.State, t *v1alpha1.EtcdMemberTask) bool {
+	chosen := readMethod(t) != "" || t.Status.StartedAt != nil
+	if r := t.Spec.Config.RollVolumes; r == nil || r.Method != "" || chosen || s.Workload.Gone != "" {
+		return false
+	}
+	d := precondition.Preflight(s)
+	refused, noBudget := d != nil && d.Kind == decision.KindRefuse, s.Unread == "" && len(s.Workload.Budgets) == 0
+	return refused || (!s.Storage.Expand && (noBudget || s.Task.MaxDowntime > 0))
+}
+
+// canExpand reports whether the request can be met by expanding the existing PVCs, or by changing their attributes class.
+func (b *viewBuilder) canExpand(want target, classes map[string]model.StorageClass) bool {
+	if b.Storage.Renew || want.size == 0 {
+		return false
+	}
+	any := false
+	for i := range b.cluster.Members {
+		m := &b.cluster.Members[i]
+		claim, ok := m.Claim.Get()
+		if !ok {
+			continue
+		}
+		any = true
+		grows := claim.Requested < want.size
+		otherClass := want.class != "" && claim.StorageClass != want.class
+		if claim.Requested > want.size || otherClass || (grows && !classes[claim.StorageClass].Expandable) {
+			return false
+		}
+		for _, other := range m.OtherClaims {
+			if want.class != "" && other.StorageClass != want.class {
+				return false
+			}
+		}
+	}
+	return any
+}
+
+// explainFixedTemplate says why an Etcd cannot get the requested claim template. It returns an empty string if the Etcd can, or if the workload is a
+// StatefulSet.
+func (b *viewBuilder) explainFixedTemplate() string {
+	e, druid := b.cluster.Etcd.Get()
+	switch want := b.deriveTarget(); {
+	case !druid:
+		return ""
+	case want.attributes != "":
+		return "etcd-druid does not support VolumeAttributesClass"
+	case want.class != "" && want.class != e.StorageClass:
+		return "spec.storageClass of an Etcd is immutable (it is " + cmp.Or(e.StorageClass, "the default") + ")"
+	case b.objects.SizePinned:
+		return "an admission webhook overwrites spec.storageCapacity of the Etcd"
+	case want.size == b.templateSize() && want.size != b.druidSize():
+		return "spec.storageCapacity of the Etcd was put back"
+	case b.task.Spec.Config.RollVolumes.Size == nil && b.cluster.ClaimIntent.Size > 0:
+		return "the claims have another size than the Etcd on purpose"
+	}
+	return ""
+}
+
+// deriveIntent returns how the PVCs will differ from their templates after the task.
+func (b *viewBuilder) deriveIntent(want target) (i model.ClaimIntent) {
+	if !b.Storage.KeepTemplate {
+		return i
+	}
+	for n, t := range b.objects.ClaimTemplates {
+		if want.class != t.StorageClass {
+			i.StorageClass = want.class
+		}
+		if want.attributes != t.AttributesClass {
+			i.AttributesClass = want.attributes
+		}
+		if n == 0 && want.size != b.druidSize() {
+			i.Size = want.size
+		}
+	}
+	return i
+}

@@ -1,0 +1,188 @@
+package builder
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// addWorkload adds the facts about the StatefulSet, the Etcd and the PodDisruptionBudgets.
+func (b *viewBuilder) addWorkload() {
+	w, c := &b.Workload, b.cluster
+	if set, ok := c.Set.Get(); ok {
+		w.Set, w.SetUID = view.SetPresent, set.UID
+		if !set.Deleting.IsZero() {
+			w.Set = view.SetDeleting
+		}
+		w.Parallel, w.RollingUpdate = set.PodManagement == "Parallel", set.UpdateStrategy != "OnDelete"
+		w.Partitioned = w.RollingUpdate && set.Partition > 0
+		w.Seen, w.Denied = set.ObservedGeneration >= set.Generation, set.Trouble.Message
+	} else if c.NoSet {
+		w.Set = view.SetAbsent
+	}
+	if w.Gone = b.explainGone(); w.Gone != "" {
+		return
+	}
+	if e, ok := c.Etcd.Get(); ok {
+		b.addDruid(e)
+	}
+	b.addRecreation()
+	kept := b.task.Status.Workload
+	if kept != nil {
+		w.OldSetUID = string(kept.OldSetUID)
+	}
+	rolls := b.Task.Type == view.RollPods || b.isVolumeTask() || b.Task.Type == view.Upgrade
+	if b.objects == nil {
+		w.Spare = -1
+		if rolls {
+			b.Unread = "the workload could not be read"
+		}
+		return
+	}
+	w.Owner = b.objects.Owner
+	manifest := b.objects.Manifest
+	w.Kept = manifest != nil && !manifest.Stale && kept != nil && manifest.SetUID == string(kept.OldSetUID)
+	if kept != nil && b.hasSetOnDelete() {
+		held, own := w.Set == view.SetPresent && !w.RollingUpdate, kept.UpdateStrategy != "" && kept.UpdateStrategy != "OnDelete"
+		// Where nothing is kept, somebody else has made it OnDelete before us, or has deleted what was. Where OnDelete is, and the task has
+		// held the set all the same, its owner had changed it meanwhile.
+		manifestLost := own && manifest == nil
+		changedByOwner := !own && b.isRecorded(step.HoldStrategy)
+		w.StrategyHeld, w.StrategyLost = held && own && manifest != nil, held && (manifestLost || changedByOwner)
+	}
+	if b.objects.Template != nil {
+		w.Template = *b.objects.Template
+	}
+	w.Keeper, w.ReadinessProbe, w.LearnersReady = b.findKeeper(), b.objects.ReadinessProbe, b.objects.LearnersReady
+	w.LivenessPatience, w.ClaimTemplates = b.objects.LivenessPatience, len(b.objects.ClaimTemplates)
+	for _, budget := range b.objects.Budgets.Or(nil) {
+		w.Spare, w.BudgetUser = budget.Spare, budget.Other
+		if budget.Task != "" && budget.Task == string(b.task.UID) {
+			w.Budgets, w.OwnBudget = slices.Insert(w.Budgets, 0, budget.Name), true
+		} else {
+			w.Budgets = append(w.Budgets, budget.Name)
+		}
+	}
+	// Budgets are found by the set's pods. If the set is gone, report that instead of missing budgets.
+	if rolls && w.Set != view.SetAbsent && !b.objects.Budgets.Known() {
+		b.Unread = "the PodDisruptionBudgets could not be read"
+	}
+	if !b.Storage.KeepTemplate {
+		w.Wrong = b.describeWrongTemplates()
+	} else if w.SizeDiffers {
+		w.Wrong = fmt.Sprintf("the claim template requests %s, and the Etcd %s", safety.Bytes(b.templateSize()), safety.Bytes(b.druidSize()))
+	}
+	w.Right = w.Wrong == ""
+}
+
+// addRecreation adds how far the task has come with recreating the StatefulSet. The recreation starts again after YieldTemplate.
+func (b *viewBuilder) addRecreation() {
+	w := &b.Workload
+	for _, s := range b.task.Status.Steps {
+		switch name := step.Name(s.Name); {
+		case name == step.OrphanSet:
+			w.Orphaned = true
+		case name == step.CreateSet:
+			w.RecreatedAt = s.RecordedAt.Time
+		case name == step.YieldTemplate && s.DoneAt != nil:
+			w.Orphaned, w.YieldedAt = false, s.DoneAt.Time
+		}
+	}
+}
+
+// findKeeper returns the component that adds a member to the cluster again after the member has lost its data. The backup sidecar only counts if every
+// member has a Lease. Without a Lease and with an empty store, the sidecar would start a new cluster.
+func (b *viewBuilder) findKeeper() string {
+	if b.objects.Keeper != model.KeeperBackupSidecar {
+		return string(b.objects.Keeper)
+	}
+	for i := range b.cluster.Members {
+		if m := &b.cluster.Members[i]; b.cluster.IsDesired(m.Pod) && !m.LeaseRole.Known() {
+			return ""
+		}
+	}
+	return string(b.objects.Keeper)
+}
+
+// explainGone says why the Etcd on which the task began is gone or going. It returns an empty string if the Etcd is still there. The cluster ID does
+// not show a recreation, because etcd-druid gives all clusters of one name the same token.
+func (b *viewBuilder) explainGone() string {
+	e, known := b.cluster.Etcd.Get()
+	begun := b.task.Status.Workload
+	switch {
+	case b.cluster.NoEtcd:
+		return "the Etcd was deleted"
+	case known && !e.Deleting.IsZero():
+		return "the Etcd is being deleted"
+	case known && begun != nil && begun.EtcdUID != "" && string(begun.EtcdUID) != e.UID:
+		return "the Etcd was deleted and created again"
+	default:
+		return ""
+	}
+}
+
+// hasSetOnDelete reports whether the task has set the update strategy to OnDelete, and has not restored the original strategy. If the strategy is
+// OnDelete after that, someone else has chosen it.
+func (b *viewBuilder) hasSetOnDelete() bool {
+	for _, s := range slices.Backward(b.task.Status.Steps) {
+		switch step.Name(s.Name) {
+		case step.CreateSet, step.HoldStrategy:
+			return true
+		case step.RestoreStrategy:
+			return s.DoneAt == nil
+		}
+	}
+	return false
+}
+
+// describeWrongTemplates says how the StatefulSet differs from what the task needs. It returns an empty string if there is no difference.
+func (b *viewBuilder) describeWrongTemplates() string {
+	if !b.isVolumeTask() || b.Workload.Set != view.SetPresent {
+		return ""
+	}
+	want := b.deriveTarget()
+	var wrong []string
+	for i, t := range b.objects.ClaimTemplates {
+		if want.class != "" && t.StorageClass != want.class {
+			wrong = append(wrong, fmt.Sprintf("the class of claim template %s is %s, not %s", t.Name, cmp.Or(t.StorageClass, "the default"), want.class))
+		}
+		if want.attributes != "" && t.AttributesClass != want.attributes {
+			wrong = append(wrong, fmt.Sprintf("the attributes class of claim template %s is %s, not %s", t.Name, cmp.Or(t.AttributesClass, "unset"), want.attributes))
+		}
+		if i == 0 && want.size > 0 && t.Size != want.size {
+			wrong = append(wrong, fmt.Sprintf("claim template %s requests %s, not %s", t.Name, safety.Bytes(t.Size), safety.Bytes(want.size)))
+		}
+	}
+	if !b.Workload.Parallel && b.Storage.Join != view.JoinByTask && !b.Storage.Copy && !b.Storage.Expand {
+		wrong = append(wrong, "podManagementPolicy is OrderedReady, not Parallel")
+	}
+	return strings.Join(wrong, ", ")
+}
+
+// addOperation adds a change that another component is making to the cluster.
+func (b *viewBuilder) addOperation() {
+	if e, ok := b.cluster.Etcd.Get(); ok {
+		b.Operation = b.describeDruidOperation(e)
+	}
+	if set, ok := b.cluster.Set.Get(); ok && b.Operation == "" {
+		b.Operation = b.describeSetOperation(set)
+	}
+}
+
+func (b *viewBuilder) describeSetOperation(set model.StatefulSet) string {
+	switch {
+	case set.ObservedGeneration < set.Generation:
+		return "the StatefulSet was changed, and its controller has not observed it yet"
+	case b.Task.Type != view.RollPods && b.Task.Type != view.Replace && set.UpdateStrategy != "OnDelete" && b.HasOutdatedPod():
+		return "the StatefulSet's controller is replacing pods, because its template was changed"
+	case set.Replicas != b.Wanted:
+		return fmt.Sprintf("the StatefulSet requests %d replicas and the cluster %d members", set.Replicas, b.Wanted)
+	}
+	return ""
+}

@@ -1,0 +1,61 @@
+package cleanup
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// Abort cleans up, and then ends the task as aborted.
+func Abort(s *state.State) *decision.Decision {
+	if d := NextStep(s); d != nil {
+		return d
+	}
+	message, left := "aborted; finished members keep their changes", ""
+	if m, _ := s.FindMemberInProgress(); s.HasEffect(effect.CreatesEmptyClaims) {
+		left = describeUnfinishedJoin(s, m)
+	} else if m != nil && m.Record.Released && !member.IsHealthyVoter(m) && !s.IsHibernatedCopy() {
+		left = "; " + m.Name + " has its new volumes, and " + s.ExplainUnhealthy(m) + repair.MentionOldVolumes(s)
+	}
+	if s.EndsForHibernation {
+		return endForHibernation(s, left+DescribeLeftovers(s))
+	}
+	if s.HasEffect(effect.RevertsImage) {
+		message = "aborted; all members have the old image"
+	}
+	return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonAborted, Message: message + left + DescribeLeftovers(s)}
+}
+
+// endForHibernation ends a task because the cluster is being hibernated.
+func endForHibernation(s *state.State, left string) *decision.Decision {
+	if s.AreMembersFinished() && s.Task.Compared && s.Task.Unequal == "" {
+		return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded,
+			Message: "every member is as requested; the cluster is being hibernated" + left}
+	}
+	again := "when the cluster is awake"
+	if s.Task.Type == view.RollVolumes {
+		again = "to change the other volumes, which also works while it is hibernated"
+	}
+	return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonAborted,
+		Message: "the cluster is being hibernated, so the task has ended; finished members keep their changes. Run the command again " + again + left}
+}
+
+// describeUnfinishedJoin says in which state an aborted task leaves a member that does not vote yet, as the end of a sentence.
+func describeUnfinishedJoin(s *state.State, m *view.Member) string {
+	switch {
+	case m == nil || !m.Join.Committed || member.IsHealthyVoter(m):
+		return ""
+	case m.Record.Released && repair.AdviseOnPod(s, m) != "":
+		return "; " + m.Name + " has its new volumes, and " + s.ExplainUnhealthy(m) + ". " + repair.AdviseOnPod(s, m) +
+			". If the member does not vote once its pod runs, run " + repair.ReplaceCommand(s, m).Quoted()
+	case m.Record.Released:
+		return "; " + m.Name + " has its new volumes, and " + s.ExplainUnhealthy(m) + ": to begin again, run " + repair.ReplaceCommand(s, m).Quoted()
+	}
+	return "; " + m.Name + " has no volume that it can start on, so the finalizer " + v1alpha1.FinalizerHold + " keeps its pod stopped: run " +
+		repair.ReplaceCommand(s, m).Quoted() + " again, or release the pod with " + advice.RemoveFinalizer(s.Key.Namespace, m.Name, v1alpha1.FinalizerHold).Quoted()
+}

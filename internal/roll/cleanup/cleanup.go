@@ -1,0 +1,62 @@
+// Package cleanup ends a task. It undoes the task's temporary changes, and describes what is left (rule 14).
+package cleanup
+
+import (
+	"cmp"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/workload"
+)
+
+// NextStep returns the next step that undoes a temporary change. It returns nil if everything is cleaned up.
+func NextStep(s *state.State) *decision.Decision {
+	if c := s.Storage.Canary; c != view.CanaryNone && c != view.CanaryLeaving {
+		return decision.Act(step.Step{Name: step.RemoveProof}, "delete the test volumes and their pods")
+	}
+	if s.Workload.StrategyHeld {
+		return workload.RestoreStrategy(s)
+	}
+	if d := cmp.Or(awaitStoppedMember(s), workload.FollowEtcdSize(s), workload.ReleaseDruid(s)); d != nil {
+		return d
+	}
+	if s.Workload.OwnBudget {
+		return decision.Act(step.Step{Name: step.DeleteBudget}, "delete the task's PodDisruptionBudget")
+	}
+	return nil
+}
+
+// awaitStoppedMember waits if the end of the task would let a rolling update stop a second member, while the member that the task has stopped is still
+// down (rule 15).
+func awaitStoppedMember(s *state.State) *decision.Decision {
+	m, _ := s.FindMemberInProgress()
+	guards := s.CanHoldMembers() && s.Workload.RollingUpdate && s.Workload.Gone == "" && s.Wanted > 1
+	if !guards || m == nil || !member.IsPodReplaced(m) {
+		return nil
+	}
+	return precondition.Check(s, effect.UnblocksRollouts, m)
+}
+
+// DescribeLeftovers says what the task could not clean up, as the end of a sentence.
+func DescribeLeftovers(s *state.State) string {
+	if !s.Workload.StrategyLost {
+		return describeEtcdSize(s)
+	}
+	return "; the StatefulSet's updateStrategy stays OnDelete, because the original one was not saved" + describeEtcdSize(s)
+}
+
+// describeEtcdSize says how the size in the Etcd differs from the request, as the end of a sentence.
+func describeEtcdSize(s *state.State) string {
+	switch w := &s.Workload; {
+	case w.SizeDiffers && (s.WasSetRecreated() || !w.YieldedAt.IsZero()):
+		return "; the Etcd has another size than the StatefulSet's claim template, so etcd-druid fails: run roll-volumes with --size and --keep-template"
+	case !w.YieldedAt.IsZero():
+		return "; the Etcd does not keep the requested size, so only the claims have it"
+	}
+	return ""
+}

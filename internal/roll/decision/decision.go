@@ -1,0 +1,63 @@
+// Package decision defines the answer to the question of what a task does next: take a step, wait, refuse, or end.
+//
+// Throughout internal/roll, a nil *Decision means that a function has nothing to do and no failure to report, so its caller continues.
+package decision
+
+import (
+	"fmt"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+)
+
+// Kind is the kind of a decision.
+type Kind string
+
+const (
+	// Act: take Step now.
+	KindAct Kind = "Step"
+	// Wait: look again later.
+	KindWait Kind = "Wait"
+	// Refuse: reject the task, or fail it if it has begun.
+	KindRefuse Kind = "Refuse"
+	// Done: the task is finished.
+	KindDone Kind = "Done"
+)
+
+// Decision is what to do next.
+type Decision struct {
+	Kind Kind
+	Step step.Step
+	// Rule is the number of the safety rule behind a Wait or Refuse. 0: none.
+	Rule int
+	// Reason is one of v1alpha1's TaskReason constants, or the name of the step. Message explains it.
+	Reason, Message string
+	// NeedsPerson is true for a wait that does not end with time, and for the refusal that replaces such a wait before the first change.
+	NeedsPerson bool
+	// Repair is the task that the message advises then. It is the zero value if the fix needs no such task.
+	Repair safety.Repair
+}
+
+// Act returns the decision to take a step. It adds the message and the declared effects to the step.
+func Act(s step.Step, message string, args ...any) *Decision {
+	s.Message, s.Effects = fmt.Sprintf(message, args...), step.EffectsOf(s.Name)
+	return &Decision{Kind: KindAct, Step: s, Reason: string(s.Name), Message: s.Message}
+}
+
+// Wait returns the decision to wait because of a safety rule. Use safety.RuleNone for a wait that is ordinary progress.
+func Wait(rule int, reason, message string, args ...any) *Decision {
+	return &Decision{Kind: KindWait, Rule: rule, Reason: reason, Message: fmt.Sprintf(message, args...)}
+}
+
+// Refuse returns the decision to reject a task, or to fail a task that has begun.
+func Refuse(rule int, reason, message string, args ...any) *Decision {
+	return &Decision{Kind: KindRefuse, Rule: rule, Reason: reason, Message: fmt.Sprintf(message, args...)}
+}
+
+// AsWait turns a refusal into a wait, for a task that has begun and can continue once the cause is gone. It returns nil if d is nil.
+func AsWait(d *Decision) *Decision {
+	if d != nil {
+		d.Kind = KindWait
+	}
+	return d
+}

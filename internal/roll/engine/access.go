@@ -1,0 +1,98 @@
+package engine
+
+import (
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// The controller may lack a permission or a network path that the user has. A task does not wait forever for such access (rule 13). The task is
+// rejected if the problem shows before the first step, and gives up if the problem shows during the preparation.
+
+// ObstacleGrace is how long such a problem may last. A new permission or the DNS name of a new pod needs a few seconds to take effect.
+const ObstacleGrace = 20 * time.Second
+
+// rejectWithoutAccess replaces the decision for a task that has not begun, if the controller could never finish the task.
+func rejectWithoutAccess(s *state.State, d *decision.Decision) *decision.Decision {
+	if s.Task.Begun || s.Task.Created.IsZero() { // for a plan the user has asked the members, and not the controller
+		return d
+	}
+	o := s.Tried
+	if o == (view.Obstacle{}) && needsResponses(s, d) {
+		o = findAccessProblem(s)
+	}
+	switch {
+	case o == view.Obstacle{}:
+		return d
+	case s.Now.Sub(s.Task.Created) > ObstacleGrace && s.Task.Reason == o.Reason: // seen twice in a row
+		return decision.Refuse(safety.RuleTryFirst, o.Reason, "%s", o.Message)
+	}
+	return decision.Wait(safety.RuleTryFirst, o.Reason, "%s", o.Message)
+}
+
+// needsResponses reports whether members that do not respond block the task, now or after its first steps. A task that can begin in spite of such a
+// member may be meant to repair that member.
+func needsResponses(s *state.State, d *decision.Decision) bool {
+	if d.Kind == decision.KindAct {
+		return !s.Membership.Known && s.Task.Type != view.Archive
+	}
+	return slices.Contains([]string{
+		v1alpha1.TaskReasonMembershipNotKnown, v1alpha1.TaskReasonLeaderNotKnown, v1alpha1.TaskReasonQuorumAtRisk, v1alpha1.TaskReasonNoHeir,
+		v1alpha1.TaskReasonMemberUnhealthy, v1alpha1.TaskReasonUpdatedPodUnhealthy, v1alpha1.TaskReasonMemberPending,
+	}, d.Reason)
+}
+
+// findAccessProblem looks for a member whose pod is ready, but which the controller cannot reach. It returns the zero value if there is none.
+func findAccessProblem(s *state.State) view.Obstacle {
+	m := s.Find(func(m *view.Member) bool {
+		serves := m.Pod.Ready && !m.Pod.Terminating
+		toBeReplaced := m.Task && s.Task.Type == view.Replace
+		return m.Wanted && m.Unreached && serves && !toBeReplaced
+	})
+	if m == nil {
+		return view.Obstacle{}
+	}
+	return NoAccess(m.Name, m.Why)
+}
+
+// NoAccess describes a member whose pod is ready, but which the controller cannot query.
+func NoAccess(member, why string) view.Obstacle {
+	return view.Obstacle{Reason: v1alpha1.TaskReasonNoAccess,
+		Message: "the pod of " + member + " is ready, but the controller can't reach the member or log in to it: " +
+			"check the NetworkPolicies, and the controller's certificate or password. The cause: " + why}
+}
+
+// MayGiveUp reports whether the task ends if the step keeps being denied. That applies while the task is only preparing. Later, a person decides
+// whether to fix the cause or to abort.
+func MayGiveUp(s *state.State, st step.Name) bool {
+	preparing := []step.Name{step.SuspendDruid, step.UnprotectDruid, step.CreateBudget, step.ProveStorage, step.KeepManifest, step.SetCapacity, step.TransferLeader, step.GrowLog}
+	untouched := !s.HasBegunAnyMember() && !s.Task.Image.Recorded && !s.Workload.Orphaned
+	return st == step.MeasureVolume || (slices.Contains(preparing, st) && untouched)
+}
+
+// ExplainUnverifiable says why a task cannot verify its changes although all pods are ready (rule 12). It returns an empty string if the task can
+// verify them, or has nothing to verify yet.
+func ExplainUnverifiable(v view.View) string {
+	s := procedure.NewState(&v)
+	if s.Procedure == nil || s.Find(func(m *view.Member) bool { return (m.Wanted && !m.Pod.Ready) || m.Copy.Pod.Held }) != nil {
+		return ""
+	}
+	changed := s.HasMemberInPhase(v1alpha1.TaskMemberDone) && !s.HasMemberInPhase(v1alpha1.TaskMemberPending)
+	if m, _ := s.FindMemberInProgress(); m != nil {
+		changed = s.IsPastPointOfNoReturn(m)
+	}
+	// A network policy that drops the packets looks like members that are all down.
+	silent := s.Find(func(m *view.Member) bool { return m.Answers }) == nil
+	if m := s.Find(func(m *view.Member) bool { return m.Wanted && (m.Unknown || silent) }); changed && m != nil {
+		return "the pod of " + m.Name + " is ready, but the controller can't ask it" + advice.Prefixed(": ", m.Why)
+	}
+	return ""
+}

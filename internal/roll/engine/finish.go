@@ -1,0 +1,100 @@
+package engine
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/cleanup"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/workload"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// finishTask verifies the result, lets the procedure conclude, cleans up, and ends a task whose members are all done.
+func finishTask(s *state.State) *decision.Decision {
+	for i := range s.Members {
+		if m := &s.Members[i]; member.IsPending(m) {
+			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMemberPending, "%s %s", m.Name, s.ExplainUnhealthy(m))
+		}
+	}
+	for _, m := range s.Members {
+		if s.HasEffect(effect.AppliesTemplate) && m.Task && m.Pod.Exists && !m.Pod.Current {
+			return decision.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonWrongRevision,
+				"the pod of %s is outdated again, because the StatefulSet was changed after the pod was replaced: roll the pods again", m.Name)
+		}
+	}
+	if needsFinalComparison(s) && !s.Task.Compared && s.HasMemberInPhase(v1alpha1.TaskMemberDone) {
+		if d := precondition.Check(s, effect.ChangesHarmlessly, nil); d != nil {
+			return d
+		}
+		return decision.Act(step.Step{Name: step.CompareHashes}, "compare the members' data hashes at one revision")
+	}
+	if d := precondition.Check(s, effect.FinishesTask, nil); d != nil {
+		return d
+	}
+	if d := s.Procedure.Conclude(s); d != nil {
+		return d
+	}
+	if d := workload.RecordIntent(s); d != nil {
+		return d
+	}
+	if d := cleanup.NextStep(s); d != nil {
+		return d
+	}
+	if s.IsHibernatedCopy() {
+		return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded,
+			Message: "all volumes are as requested; the cluster is hibernated, so no member was asked" + cleanup.DescribeLeftovers(s)}
+	}
+	for i := range s.Members {
+		// It may have failed after it was done, or after the hashes were compared.
+		changesMembers := s.HasEffect(effect.ReplacesData | effect.CopiesVolumes | effect.AppliesTemplate)
+		if m := &s.Members[i]; m.Task && changesMembers && !member.IsHealthyVoter(m) {
+			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMemberUnhealthy,
+				"all members are done, but %s %s: the task ends when the member is healthy again or when you abort the task", m.Name, s.ExplainUnhealthy(m))
+		}
+	}
+	done := &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: "every member is as requested"}
+	if w := &s.Workload; s.HasEffect(effect.AppliesTemplate) && w.RollingUpdate && !w.Druid {
+		done.Message += "; set updateStrategy OnDelete before you change the template again, or the StatefulSet's controller replaces pods without checking etcd"
+	}
+	if s.IsFull() && s.Task.Type != view.Defragment {
+		done.Message += "; the alarm NOSPACE still refuses writes: run " + advice.Plugin("defrag").For(s.Key).With("--disarm").Quoted()
+	}
+	done.Message += advice.Prefixed("; ", DescribeVersionDefect(s)) + describeOutvoted(s) + cleanup.DescribeLeftovers(s)
+	return done
+}
+
+// needsFinalComparison reports whether the members' hashes are compared at the end of the task.
+func needsFinalComparison(s *state.State) bool {
+	return s.HasEffect(effect.CopiesVolumes|effect.ReplacesData|effect.UpgradesImage) && !s.IsHibernatedCopy()
+}
+
+// describeOutvoted names the members whose data differed from the majority's, as the end of a sentence.
+func describeOutvoted(s *state.State) (text string) {
+	for _, m := range s.Members {
+		if c := m.Record.Comparison; c != nil && slices.Contains(c.Differing, m.Name) {
+			text += "; the old data of " + m.Name + " differed from that of the majority, so 'archive prune' keeps its volume"
+		}
+	}
+	return text
+}
+
+// DescribeVersionDefect says what replacing a member leaves behind with some versions of etcd (rule 10). An upgrade requires the patch release that
+// repairs the defect. It returns an empty string if the task is not affected.
+func DescribeVersionDefect(s *state.State) string {
+	m := s.Find(func(m *view.Member) bool { return safety.HarmsOnlyUpgrades(m.Version) })
+	if s.Task.Type != view.Replace || m == nil {
+		return ""
+	}
+	return fmt.Sprintf("etcd %s can keep traces of the former member that break etcd 3.6: upgrade to %s or a newer patch release before that",
+		m.Version, etcdversion.OldestPatchBefore("3.6"))
+}

@@ -1,0 +1,214 @@
+package engine
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/replacement"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/volumecopy"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/volumes"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/workload"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Every task can end (rule 14). A forced abort waits for no member, and a cleanup step that fails does not prevent the other steps.
+
+// Duty is one item of cleanup for a task that is forced to end.
+type Duty struct {
+	// Name identifies it.
+	Name string
+	// Step would settle it. Without a name there is none: then Await says that it may settle by itself.
+	Step  step.Step
+	Await bool
+	// Left says what remains if it is not settled, and how to go on. Empty: another duty says that.
+	Left string
+	// Held is the member that stays stopped then.
+	Held string
+}
+
+// DutyOf returns the cleanup item that the step of a decision completes.
+func DutyOf(d *decision.Decision, left string, args ...any) Duty {
+	return Duty{Name: d.Step.String(), Step: d.Step, Left: fmt.Sprintf(left, args...)}
+}
+
+// ListDuties returns the cleanup items of a task that is forced to end, in the order in which their steps are tried. cluster is the name of the
+// cluster on the command line.
+func ListDuties(v view.View, cluster string) []Duty {
+	v.Task.Desired = v1alpha1.DesiredAborted
+	s := procedure.NewState(&v)
+	if s.Procedure == nil || s.Workload.Gone != "" {
+		return cleanUpOwnObjects(s)
+	}
+	var all []Duty
+	if s.IsRecreatingSet() {
+		all = append(all, recreateSet(s))
+	}
+	if d := workload.RestoreDruidAnnotations(s); d != nil && s.Workload.SuspendedByUs {
+		all = append(all, DutyOf(d, ""))
+	}
+	for i := range s.Members {
+		if m := &s.Members[i]; m.Record.Phase == v1alpha1.TaskMemberInProgress {
+			all = append(all, cleanUpMember(s, m, cluster)...)
+		}
+	}
+	return slices.Concat(all, cleanUpSet(s, cluster), cleanUpOwnObjects(s))
+}
+
+func recreateSet(s *state.State) Duty {
+	const missing = "there is no StatefulSet, so no pod that ends is created again: "
+	if !s.Workload.Kept {
+		return Duty{Name: string(step.CreateSet), Left: missing + "apply your manifest"}
+	}
+	return DutyOf(decision.Act(step.Step{Name: step.CreateSet}, "recreate the StatefulSet; it adopts the running pods"),
+		missing+"apply your manifest, or the one in the ConfigMap and key that status.workload.manifest of the task names")
+}
+
+// cleanUpMember returns the cleanup items for the member in progress.
+func cleanUpMember(s *state.State, m *view.Member, cluster string) []Duty {
+	switch c := &m.Copy; {
+	case !s.CanHoldMembers():
+	case len(c.Claims) == 0:
+		return []Duty{{Name: m.Name, Held: m.Name, Left: m.Name + " may be stopped, and its claims could not be read: check which volumes they have"}}
+	case c.Pod.Held || c.Guarded:
+		return releaseHeldMember(s, m)
+	}
+	var all []Duty
+	if d := cleanUpReleasedMember(s, m); d != nil && d.Kind == decision.KindAct {
+		all = append(all, DutyOf(d, "this was not done: %s", d.Message))
+	}
+	if !m.Wanted || member.IsHealthyVoter(m) || s.IsHibernatedCopy() {
+		return all
+	}
+	if fix := repair.AdviseOnPod(s, m); fix != "" {
+		return append(all, Duty{Name: m.Name, Left: fmt.Sprintf("%s %s. %s", m.Name, s.ExplainUnhealthy(m), fix)})
+	}
+	return append(all, Duty{Name: m.Name, Left: fmt.Sprintf("%s %s: see '%s'. If it does not come back, run '%s'", m.Name, s.ExplainUnhealthy(m),
+		advice.Plugin("doctor").With(cluster).In(s.Key.Namespace).With("--live"), advice.Plugin("replace").With(cluster).In(s.Key.Namespace).With("", m.Name))})
+}
+
+// cleanUpReleasedMember returns the next step for a member that is not held. It returns nil if no step is left.
+func cleanUpReleasedMember(s *state.State, m *view.Member) *decision.Decision {
+	switch {
+	case !s.CanHoldMembers():
+		return nil
+	case s.HasEffect(effect.CreatesEmptyClaims) && m.Join.Committed && !m.Record.Released && !member.IsOnNewVolumes(m):
+		if d := replacement.DiscardHelpers(m, true); d != nil {
+			return d
+		}
+		return volumes.ResetReclaimPolicy(m)
+	}
+	if d := settleMember(s, m); d != nil || !s.HasEffect(effect.JoinsMember) || !m.Record.Released {
+		return d
+	}
+	if d := replacement.AwaitVoter(s, m); d.Step.Name == step.PromoteLearner {
+		return d
+	}
+	return nil
+}
+
+// releaseHeldMember returns the steps that release a member onto its only valid volumes (rule 11), and says what is left if those steps fail.
+func releaseHeldMember(s *state.State, m *view.Member) (all []Duty) {
+	st, volume := settleMember(s, m), func(v view.Volumes) string { return v.Old }
+	needs := ""
+	switch r := &m.Record; {
+	case r.Released, s.HasEffect(effect.CreatesEmptyClaims) && !m.Join.Committed:
+	case s.HasEffect(effect.CopiesVolumes) && member.HasCurrentCopy(m) && member.IsOnNewVolumes(m):
+		st = volumecopy.StartOnCopy(m)
+	case s.HasEffect(effect.CopiesVolumes):
+	case s.HasEffect(effect.JoinsMember) && m.Listed == view.Voter && m.ID == r.OldID && member.IsOnOldVolumes(m):
+		st = volumes.ReleaseOntoOld(m) // its removal has had no effect
+	default:
+		if st = advanceMember(s, m); st.Step.Name != step.SwitchVolumes && st.Step.Name != step.StartOnCopy {
+			st, needs = replacement.DiscardHelpers(m, true), fmt.Sprintf("it has no volume that it can start on, so run '%s' again", repair.ReplaceCommand(s, m))
+		}
+	}
+	if st != nil && st.Kind == decision.KindAct {
+		all = append(all, DutyOf(st, ""))
+		switch st.Step.Name {
+		case step.SwitchVolumes, step.StartOnCopy:
+			volume = func(v view.Volumes) string { return v.New }
+		case step.RevertVolumes:
+			if member.HasCurrentCopy(m) { // the copy is as good, if the old volumes can't be bound
+				all = append(all, DutyOf(decision.Act(step.Step{Name: step.SwitchVolumes, Member: m.Name, UID: m.Copy.Pod.UID},
+					"bind the claims of %s to the copy instead", m.Name), ""))
+			}
+		}
+	}
+	return append(all, Duty{Name: m.Name, Held: m.Name, Left: m.Name + " is still held, so its pod can't be created again: " + cmp.Or(needs, describeMissingVolumes(m, volume))})
+}
+
+// describeMissingVolumes says which PVCs are not bound to the volume on which the member may start.
+func describeMissingVolumes(m *view.Member, volume func(view.Volumes) string) string {
+	var lacks []string
+	for _, c := range m.Copy.Claims {
+		if want := volume(m.Record.Volumes[c.Claim.Name]); want != "" && (!c.Claim.Bound || c.Claim.Deleting || c.Claim.Volume != want) {
+			lacks = append(lacks, fmt.Sprintf("claim %s to volume %s", c.Claim.Name, want))
+		}
+	}
+	if len(lacks) == 0 {
+		return "its claims have the right volumes"
+	}
+	return "it must not start before you have bound " + strings.Join(lacks, ", and ")
+}
+
+// cleanUpSet returns the cleanup items for the StatefulSet's image and update strategy. The original strategy is only restored if no pod is outdated,
+// because the StatefulSet's controller does not check etcd.
+func cleanUpSet(s *state.State, cluster string) (all []Duty) {
+	w := &s.Workload
+	if w.Set != view.SetPresent {
+		return nil
+	}
+	oldImage := s.HasEffect(effect.RevertsImage) && w.Template.State != model.TemplateOld
+	if oldImage {
+		all = append(all, DutyOf(decision.Act(step.Step{Name: step.RestoreImage, UID: w.SetUID},
+			"set the old image and flags in the StatefulSet's pod template again"),
+			"the pod template has the new image, and a member has the old one: set the old image again, or upgrade again"))
+	}
+	const onDelete = "the StatefulSet's updateStrategy stays OnDelete"
+	setBack := advice.Kubectl("patch statefulset").With(cluster).In(s.Key.Namespace).With("-p", `{"spec":{"updateStrategy":{"type":"RollingUpdate"}}}`).Quoted()
+	switch rollPods := fmt.Sprintf("run '%s'", advice.Plugin("roll-pods").With(cluster).In(s.Key.Namespace)); {
+	case !w.StrategyHeld && s.HasEffect(effect.RevertsImage) && s.HasOutdatedPod():
+		all = append(all, Duty{Name: "pods", Left: "some pods do not have the image of the pod template: " + rollPods})
+	case !w.StrategyHeld:
+	case !w.Seen || oldImage || s.HasOutdatedPod():
+		all = append(all, Duty{
+			Name: "updateStrategy", Await: !w.Seen,
+			Left: onDelete + ", because its controller might replace pods without checking etcd: " + rollPods + ", and then " + setBack,
+		})
+	default:
+		all = append(all, DutyOf(decision.Act(step.Step{Name: step.RestoreStrategy, UID: w.SetUID},
+			"restore the StatefulSet's update strategy"), "%s: run %s", onDelete, setBack))
+	}
+	return all
+}
+
+// cleanUpOwnObjects returns the cleanup items for the test volumes and for the suspension of etcd-druid.
+func cleanUpOwnObjects(s *state.State) (all []Duty) {
+	if c := s.Storage.Canary; c != view.CanaryNone && c != view.CanaryLeaving {
+		all = append(all, DutyOf(decision.Act(step.Step{Name: step.RemoveProof},
+			"delete the test volumes and their pods"), LeftUntilDeleted, "test volumes and their pods"))
+	}
+	if s.Workload.SuspendedByUs {
+		all = append(all, DutyOf(decision.Act(step.Step{Name: step.ReleaseDruid}, "give the cluster back to etcd-druid"), LeftSuspended))
+	}
+	return all // the executor deletes the task's budget, however the task ends
+}
+
+const (
+	// LeftUntilDeleted says that objects are left which the task owns. Its argument names them.
+	LeftUntilDeleted = "the task's %s are left: they are deleted together with the task"
+	// LeftSuspended says how to undo the suspension of etcd-druid.
+	LeftSuspended = "etcd-druid is still suspended: remove the annotations of the Etcd that its annotation " + v1alpha1.AnnotationSuspendedWith + " lists"
+)

@@ -1,0 +1,66 @@
+package engine
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+)
+
+// chooseNextMember skips a member that needs no change, or begins the first member in the queue. It returns nil if no member is left.
+func chooseNextMember(s *state.State) *decision.Decision {
+	for i := range s.Members {
+		m := &s.Members[i]
+		if !s.IsAwaitingTurn(m) {
+			continue
+		}
+		if d := precondition.Check(s, effect.InspectsMember, m); d != nil {
+			return d
+		}
+		if s.NeedsChange(m) || (s.HasEffect(effect.AppliesTemplate) && !member.IsHealthyVoter(m)) {
+			continue
+		}
+		return decision.Act(step.Step{Name: step.SkipMember, Member: m.Name}, "%s", s.Procedure.ExplainSkip(m))
+	}
+	queue := s.Queue()
+	if s.HasEffect(effect.AppliesTemplate) && (len(queue) == 0 || s.CanBecomeLeader(queue[0])) {
+		if d := precondition.Check(s, effect.SpreadsTemplate, nil); d != nil {
+			return d
+		}
+	}
+	if len(queue) == 0 {
+		return nil
+	}
+	return beginMember(s, queue[0])
+}
+
+// beginMember makes m the member in progress, once the preconditions allow disrupting m.
+func beginMember(s *state.State, m *view.Member) *decision.Decision {
+	begin := decision.Act(step.Step{Name: step.BeginMember, Member: m.Name, UID: m.Pod.UID}, "begin with %s", m.Name)
+	if s.CanBeginAnyMember() && (m.Listed != view.NotListed || !s.Membership.Known) {
+		return begin
+	}
+	if d := precondition.Check(s, effect.BeginsMember, m); d != nil {
+		return d
+	}
+	return begin
+}
+
+// advanceMember asks the procedure for the next step of the member in progress.
+func advanceMember(s *state.State, m *view.Member) *decision.Decision {
+	if d := precondition.Check(s, effect.InspectsMember, m); d != nil {
+		return d
+	}
+	return s.Procedure.Advance(s, m)
+}
+
+// settleMember asks a procedure that holds members for an urgent step. It returns nil if there is no such step, or if m is nil.
+func settleMember(s *state.State, m *view.Member) *decision.Decision {
+	if holder, ok := s.Procedure.(state.Holder); ok && m != nil {
+		return holder.Settle(s, m)
+	}
+	return nil
+}

@@ -1,0 +1,119 @@
+package plan
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/restart"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// simulateWait simulates the event for which the task waits. It reports whether that event happens without a person.
+func simulateWait(s *state.State, d decision.Decision) bool {
+	w := &s.Workload
+	switch d.Reason {
+	case v1alpha1.TaskReasonSetDeleting:
+		w.Set, w.SetUID = view.SetAbsent, ""
+	case v1alpha1.TaskReasonAdopting:
+		w.Seen = true
+		for i := range s.Members {
+			s.Members[i].Pod.Owned = true
+		}
+	case v1alpha1.TaskReasonProvingStorage:
+		s.Storage.Canary = view.CanaryMounted
+	case v1alpha1.TaskReasonRemovingProof:
+		s.Storage.Canary, s.Task.Proved = view.CanaryNone, true
+	case v1alpha1.TaskReasonRevisionAging:
+		s.Now = s.Now.Add(*s.Task.Compact)
+	case v1alpha1.TaskReasonSoaking:
+		s.Now = s.Now.Add(s.Task.Soak)
+	default:
+		m, err := s.FindMemberInProgress()
+		if err != nil || m == nil || d.Rule != safety.RuleNone || !willWaitEnd(s, d.Reason, m) {
+			return false
+		}
+		if s.Storage.Join != "" {
+			return simulateJoinWait(s, m)
+		}
+		simulateReturn(s, m)
+	}
+	return true
+}
+
+// willWaitEnd reports whether a wait for the member in progress ends without a person.
+func willWaitEnd(s *state.State, reason string, m *view.Member) bool {
+	if s.HasEffect(effect.ReplacesData) && !member.IsHealthyVoter(m) && s.CountHealthyVoters() < s.Membership.Quorum() {
+		return false // nobody can be added or promoted
+	}
+	switch reason {
+	case v1alpha1.TaskReasonPodMissing, v1alpha1.TaskReasonPodTerminating:
+		return s.Workload.Set == view.SetPresent
+	case v1alpha1.TaskReasonRejoining:
+		return !member.HasTerminatingClaim(m) // somebody else deletes its claim, and it stays as long as its pod
+	case v1alpha1.TaskReasonClaimTerminating, v1alpha1.TaskReasonClaimMissing, v1alpha1.TaskReasonVolumeNotBound, v1alpha1.TaskReasonResizing, v1alpha1.TaskReasonDefragmenting:
+		return true
+	default:
+		return false
+	}
+}
+
+// simulateReturn gives a member the state that it has when it is back.
+func simulateReturn(s *state.State, m *view.Member) {
+	s.Now = s.Now.Add(restart.StuckAfter)
+	if m.OutOfRoom {
+		simulateRecovery(s, m)
+	}
+	if !m.Pod.Exists || m.Pod.Terminating {
+		m.Pod = view.Pod{Exists: true, UID: view.NewUID}
+		var claims []view.Claim
+		for _, c := range m.Claims {
+			if !c.Terminating {
+				claims = append(claims, c)
+			}
+		}
+		m.Claims = claims
+	}
+	m.Pod = view.Pod{Exists: true, UID: m.Pod.UID, Ready: true, Class: view.PodAlive, Current: true, Owned: true}
+	for name := range m.Record.OldClaims {
+		if member.FindClaim(m, name) == nil {
+			m.Claims = append(m.Claims, view.Claim{Name: name, UID: view.NewUID})
+		}
+	}
+	lost := false
+	for i := range m.Claims {
+		c := &m.Claims[i]
+		lost = lost || c.UID != m.Record.OldClaims[c.Name]
+		c.Bound, c.Right, c.Wrong, c.Resize = true, true, "", view.ResizeDone
+	}
+	if s.HasEffect(effect.ReplacesData) && lost {
+		m.ID = view.NewUID
+	}
+	if m.Listed == view.Learner || m.Listed == view.UnstartedLearner {
+		s.Membership.Learners--
+		s.Membership.Voters++
+	} else if m.Listed == view.NotListed {
+		s.Membership.Voters++
+	}
+	if s.Task.Type == view.Upgrade {
+		m.Version = s.Task.Image.Version
+	}
+	m.LostData, m.MayHaveOwnWrites = false, false
+	m.Listed, m.Answers, m.Votes, m.Serves, m.Unknown, m.Why, m.Alarms = view.Voter, true, true, true, false, "", nil
+}
+
+// simulateRecovery simulates the start of a member whose volume was full. Members that only lacked a quorum serve again.
+func simulateRecovery(s *state.State, m *view.Member) {
+	if m.OutOfRoom = false; s.Membership.Known {
+		return
+	}
+	s.Membership = view.Membership{Known: true, Voters: s.Wanted, Leader: m.Name}
+	for i := range s.Members {
+		if o := &s.Members[i]; o.Wanted {
+			up := !o.OutOfRoom
+			o.Listed, o.Answers, o.Votes, o.Serves, o.Unknown = view.Voter, up, up, up, false
+		}
+	}
+}

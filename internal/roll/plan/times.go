@@ -1,0 +1,96 @@
+package plan
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// These functions give each step of a plan its time. Package estimate has all figures.
+
+// estimateStep estimates the time for a step of a plan, including the wait that the step ends. It is called before the step is simulated.
+func estimateStep(s *state.State, st step.Step) time.Duration {
+	switch st.Name {
+	case step.CompareHashes:
+		var databases []int64
+		for i := range s.Members {
+			databases = append(databases, s.Members[i].DB)
+		}
+		return estimate.Comparison(databases...)
+	case step.ProveStorage:
+		return estimate.Member{Attachable: s.Find(func(m *view.Member) bool { return m.Attachable }) != nil}.NewVolume()
+	case step.RemoveProof, step.MeasureVolume, step.CheckFiles, step.LocateData:
+		return estimate.HelperPod
+	case step.CreateSet:
+		return estimate.RecreateSet
+	case step.CompactRevision:
+		return *cmp.Or(s.Task.Compact, new(time.Duration)) + estimate.Compaction(s.LargestDB)
+	}
+	if m := s.Member(st.Member); m != nil {
+		return max(estimateMemberStep(s, st.Name, m), estimate.Step)
+	}
+	return estimate.Step
+}
+
+// estimateMemberStep estimates the time for a step of one member. It returns 0 for a step that takes no time of its own.
+func estimateMemberStep(s *state.State, st step.Name, m *view.Member) time.Duration {
+	member := s.EstimateFor(m)
+	switch st {
+	case step.StartCopy:
+		return member.BackgroundCopy()
+	case step.CompleteCopy:
+		return member.FinalCopy()
+	case step.PrepareVolumes:
+		return member.NewVolume()
+	case step.GrowClaim:
+		return member.Expansion()
+	case step.DefragmentMember:
+		// A plan cannot know what a compaction leaves. Half of the database is within a factor of two for most results.
+		return estimate.Defragmentation(cmp.Or(m.DBInUse, m.DB/2), m.MemoryLimit)
+	case step.BeginSoak:
+		return estimateReturn(s, m, member)
+	case step.FinishMember:
+		if !m.Record.VotingSince.IsZero() {
+			return s.Task.Soak
+		}
+	}
+	return 0
+}
+
+// estimateReturn estimates the time from the stop of a member until it votes again, apart from the steps in between.
+func estimateReturn(s *state.State, m *view.Member, member estimate.Member) time.Duration {
+	switch {
+	case s.Storage.Copy:
+		return member.RestartOnCopy()
+	case s.Storage.Join != "":
+		return member.Rejoin() // The step PrepareVolumes has counted the new volumes.
+	case s.HasEffect(effect.ReplacesData):
+		return member.NewVolume() + estimateAgentComparison(s, m) + member.Rejoin()
+	case m.Pod.UID != m.Record.OldPod:
+		return member.Restart()
+	}
+	return 0
+}
+
+// estimateAgentComparison estimates how long the agent of a member compares the data of the other voters before the member joins.
+func estimateAgentComparison(s *state.State, m *view.Member) time.Duration {
+	if s.Workload.Keeper != string(model.KeeperAgent) {
+		return 0
+	}
+	return estimate.Comparison(slices.Repeat([]int64{s.DatabaseSize(m)}, max(len(s.Members)-1, 0))...)
+}
+
+// sumTimes returns the estimated time for steps of a plan.
+func sumTimes(steps []step.Step) (total time.Duration) {
+	for _, s := range steps {
+		total += s.Takes
+	}
+	return total
+}

@@ -1,0 +1,114 @@
+package precondition
+
+import (
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// The members' hashes are compared before a member gives up its data (rule 22). A stop can have the same result, because a member that misses too many
+// writes gets the leader's database.
+
+// maxComparisonAge is how long a comparison is valid. A task that has paused or waited for longer compares again.
+const maxComparisonAge = 10 * time.Minute
+
+// ensureDataIsComparedFirst compares the hashes before storage and the StatefulSet are prepared, so that a refusal leaves both unchanged (rule 13).
+func ensureDataIsComparedFirst(s *state.State, _ *view.Member) *decision.Decision {
+	if !s.HasEffect(effect.ReplacesData) || s.HasBegunAnyMember() || s.Workload.Orphaned || s.Find(func(m *view.Member) bool { return m.Record.Comparison != nil }) != nil {
+		return nil
+	}
+	if m := s.FindCurrentOrNext(); m != nil && Check(s, effect.BeginsMember, m) == nil {
+		return compareBeforeDiscard(m)
+	}
+	return nil
+}
+
+// ensureLeaderHasMajorityData returns the next step until the hashes are known and the leader has the data of the majority. The member will get its
+// data from the leader.
+func ensureLeaderHasMajorityData(s *state.State, m *view.Member) *decision.Decision {
+	c, leader := m.Record.Comparison, s.Member(s.Membership.Leader)
+	switch {
+	case m.Ahead && !s.Task.AllowDataLoss: // its hash can't be compared, so the others would outvote it
+		return decision.Refuse(safety.RuleCompareData, v1alpha1.TaskReasonDataDiffers,
+			"%s has revisions that other members lack, so it keeps its data: see '%s'", m.Name, advice.Plugin("explain RevisionsDiffer"))
+	case c == nil, m.Serves && s.Now.Sub(c.ComparedAt.Time) > maxComparisonAge:
+		return compareBeforeDiscard(m)
+	case len(c.Majority) == 0, leader == nil, leader == m, slices.Contains(c.Majority, leader.Name):
+		return nil
+	case leader.Serves && !slices.Contains(c.Differing, leader.Name):
+		return compareBeforeDiscard(m) // it was down at that time
+	}
+	if to := s.Find(func(o *view.Member) bool {
+		return o != m && s.CanBecomeLeader(o) && slices.Contains(c.Majority, o.Name)
+	}); to != nil && leader.Serves {
+		return decision.TransferLeadership(leader, to)
+	}
+	return decision.Wait(safety.RuleCompareData, v1alpha1.TaskReasonNoHeir,
+		"%s would get the data of the leader %s, which is not known to be that of the majority", m.Name, leader.Name)
+}
+
+func compareBeforeDiscard(m *view.Member) *decision.Decision {
+	return decision.Act(step.CompareBefore(m.Name), "compare the members' data hashes before %s gives up its data", m.Name)
+}
+
+// ensureDataIsComparedBeforeStop compares the hashes once, before the first healthy member is stopped.
+func ensureDataIsComparedBeforeStop(s *state.State, m *view.Member) *decision.Decision {
+	switch {
+	case !member.IsHealthyVoter(m), s.CountHealthyVoters() < 2:
+	case s.IsFull() && !s.HasEffect(effect.CopiesVolumes): // no member can be replaced until the database is freed
+	case s.Task.Unequal != "":
+		return decision.Refuse(safety.RuleCompareData, v1alpha1.TaskReasonDataDiffers, "%s, and a member that is stopped may get the leader's: see '%s'",
+			s.Task.Unequal, advice.Plugin("explain HashesDiffer"))
+	case !s.Task.Image.Compared:
+		return decision.Act(step.CompareBefore(""), "compare the members' data hashes before one is stopped")
+	}
+	return nil
+}
+
+// checkDataMayBeDiscarded evaluates the recorded comparison. A failure ends the task, because waiting does not make the data equal.
+func checkDataMayBeDiscarded(s *state.State, m *view.Member) *decision.Decision {
+	inProgress := m.Record.Phase == v1alpha1.TaskMemberInProgress
+	if m.Record.Comparison == nil || (!member.IsPending(m) && !inProgress) {
+		return nil
+	}
+	discard := safety.Discard{Member: m.Name, Cluster: s.Key, Hashes: *m.Record.Comparison, AllowDataLoss: s.Task.AllowDataLoss}
+	for _, other := range s.Members {
+		if other.MayHaveOriginalData {
+			discard.Older = append(discard.Older, other.Name)
+		}
+	}
+	o := discard.Check()
+	if o != nil && inProgress && s.HasEffect(effect.CreatesEmptyClaims) {
+		return decision.AbandonReplacement(m, o.Message)
+	}
+	return toRefusal(o)
+}
+
+// checkDataIsEqual ends the task if a comparison has found different data. Such members are neither repaired automatically nor upgraded.
+func checkDataIsEqual(s *state.State, _ *view.Member) *decision.Decision {
+	if s.Task.Unequal != "" {
+		return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonDataDiffers, "%s", s.Task.Unequal)
+	}
+	return nil
+}
+
+// checkLossIsAccepted requires the user's consent before a member that belongs to another cluster gives up what clients have written to that cluster.
+func checkLossIsAccepted(s *state.State, m *view.Member) *decision.Decision {
+	if member.IsPending(m) && m.MayHaveOwnWrites && !s.Task.AllowDataLoss {
+		return decision.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonSplitCluster,
+			"%s belongs to another cluster than the other members, and may have data that they lack. "+
+				"To compare both sides, run %s. If the other members have the data that you need, run %s. The old volume of %s is kept",
+			m.Name, advice.Plugin("plan restore").For(s.Key).Quoted(), repair.ReplaceCommand(s, m).With("--allow-data-loss").Quoted(), m.Name)
+	}
+	return nil
+}

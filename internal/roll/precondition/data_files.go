@@ -1,0 +1,88 @@
+package precondition
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// These preconditions use a helper pod to confirm that a member's data will still be there after a restart (rule 15). An upgrade checks all members in
+// advance, because it cannot give up once it has changed the template.
+
+// ensureDataIsOnClaim returns the next step until a helper pod has found the locked database on the member's PVC.
+func ensureDataIsOnClaim(s *state.State, m *view.Member) *decision.Decision {
+	if !mustFindData(s, m) {
+		return nil
+	}
+	p, stop := m.Measurement, collectStopFacts(s, m)
+	switch late := s.Now.Sub(p.Created) > measurementTimeout; {
+	case p.State == model.MeasurementNone:
+		return decision.Act(step.Step{Name: step.MeasureVolume, Member: m.Name}, "check with a short-lived pod that the database of %s is on its claim", m.Name)
+	case p.State == model.MeasurementDone && p.DatabaseInUse:
+		return decision.Act(step.Step{Name: step.EndMeasurement, Member: m.Name, Argument: step.DatabaseInUse},
+			"delete the pod that has found the database of %s", m.Name)
+	case p.State == model.MeasurementDone && p.Message == "":
+		stop.Data.Unknown = "a pod has found no database in use where the next one would look, so a restart probably loses it: save a snapshot. " +
+			"Only if pods can't see each other's locks there: " + stop.Data.Unknown
+	case p.State == model.MeasurementDone, p.State == model.MeasurementFailed, late:
+		stop.Data.Unknown = "a pod could not confirm it (" + p.Message + "), and " + stop.Data.Unknown
+	default:
+		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMeasuring,
+			"a pod looks for the database of %s on its claim%s", m.Name, advice.Prefixed(": ", p.Message))
+	}
+	o := stop.Check()
+	if s.CanHoldMembers() && m.Record.Phase == v1alpha1.TaskMemberInProgress {
+		return decision.AbandonCopy(m, o.Message)
+	}
+	return decision.GiveUp(view.Obstacle{Reason: o.Reason, Message: o.Message})
+}
+
+// mustFindData reports whether the settings do not show where the member's data is, and a helper pod can look for the data.
+func mustFindData(s *state.State, m *view.Member) bool {
+	return collectStopFacts(s, m).Data.Unknown != "" && m.Answers && m.Measurement.Impossible == ""
+}
+
+// ensureFilesExist returns the next step until a helper pod has looked for the files of a single member, or has failed to look. etcd keeps serving
+// from deleted files until it stops, and a single member has no peer from which to recover them.
+//
+// Only missing files end the task. A helper pod that cannot run does not, because nothing points to a fault, and many clusters do not admit such a
+// pod.
+func ensureFilesExist(s *state.State, m *view.Member) *decision.Decision {
+	if !needsFileCheck(s, m) {
+		return nil
+	}
+	p, end := m.Measurement, step.Step{Name: step.EndMeasurement, Member: m.Name}
+	switch {
+	case !s.Task.FileCheckBegun:
+		return decision.Act(step.Step{Name: step.CheckFiles, Member: m.Name},
+			"check with a short-lived pod, if one can run, that the files of %s were not deleted", m.Name)
+	case p.State == model.MeasurementNone, p.State == model.MeasurementLeaving:
+		return nil
+	case p.FilesMissing:
+		return decision.GiveUp(view.Obstacle{Reason: v1alpha1.TaskReasonFilesMissing,
+			Message: "the database or WAL of " + m.Name + " is missing on its claim, so a restart would lose its data: " +
+				"keep its pod running, stop its clients, save a snapshot with " + advice.Plugin("snapshot").For(s.Key).With("--to FILE").Quoted() + ", and restore that"})
+	case p.State == model.MeasurementRunning && s.Now.Sub(p.Created) <= measurementTimeout:
+		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMeasuring,
+			"a pod looks for the files of %s on its claim%s", m.Name, advice.Prefixed(": ", p.Message))
+	case p.State != model.MeasurementDone:
+		return decision.Act(end, "go on without a check of the files of %s, and delete its pod%s", m.Name, advice.Prefixed(": ", p.Message))
+	}
+	return decision.Act(end, "delete the pod that has looked for the files of %s", m.Name)
+}
+
+// needsFileCheck reports whether the member has the only copy of the data, and its stop can still be avoided. A copy needs no check, because the
+// copying pod looks for the files.
+func needsFileCheck(s *state.State, m *view.Member) bool {
+	onlyData := s.Wanted == 1 && m.Wanted && m.Answers
+	restartsOnVolume := !s.HasEffect(effect.ReplacesData) && !s.HasEffect(effect.CopiesVolumes)
+	avoidable := !s.Task.Image.Recorded && !m.Pod.Terminating
+	canLook := !s.Local && m.Measurement.Impossible == ""
+	return onlyData && restartsOnVolume && avoidable && canLook
+}

@@ -1,0 +1,35 @@
+package precondition
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// checkNodeIsFenced prevents a second etcd process from starting while the first may still run on an unreachable node.
+func checkNodeIsFenced(s *state.State, m *view.Member) *decision.Decision {
+	switch {
+	case m.Pod.Lost && m.Answers:
+		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNotFenced,
+			"the kubelet of node %s can't be reached, but %s still answers: switch the node off first", m.Pod.Node, m.Name)
+	case m.Pod.Lost && !m.Pod.Fenced && !s.Task.Fenced:
+		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNotFenced,
+			"node %s can't be reached, so %s may still run there: switch the node off, then taint it with node.kubernetes.io/out-of-service=nodeshutdown:NoExecute or give --fenced",
+			m.Pod.Node, m.Name)
+	}
+	return nil
+}
+
+// ForceDeleteIfFenced returns the step that deletes a pod on a lost node, once the preconditions allow that step. Only the kubelet could end the pod
+// otherwise, and the StatefulSet creates no replacement until then.
+func ForceDeleteIfFenced(s *state.State, m *view.Member) *decision.Decision {
+	if d := Check(s, effect.ForceDeletesPod, m); d != nil {
+		return decision.AsWait(d)
+	}
+	return decision.Act(step.Step{Name: step.ForceDeletePod, Member: m.Name, UID: m.Pod.UID},
+		"delete the pod of %s without its kubelet, because node %s is out of service", m.Name, m.Pod.Node)
+}

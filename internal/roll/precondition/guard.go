@@ -1,0 +1,78 @@
+package precondition
+
+import (
+	"cmp"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+)
+
+// Guard checks the step that has been chosen. It returns that step if all rows pass, and otherwise the decision of the failed row. A decision without
+// a step is returned unchanged.
+func Guard(s *state.State, d *decision.Decision) *decision.Decision {
+	if d.Kind != decision.KindAct {
+		return d
+	}
+	m := s.Member(d.Step.Member)
+	if instead := Check(s, deriveEffects(s, d.Step, m), m); instead != nil {
+		d = instead
+	} else if d.Step.Name.Disrupts() && !s.Task.Created.IsZero() { // A plan lists skipped checks in its notes instead.
+		d = decision.Act(d.Step, "%s%s", d.Message, safety.Unchecked(m.Restart.Next))
+	}
+	// The last rows also apply to a step that an earlier row has asked for.
+	if d.Kind == decision.KindAct && needsBudget(s, d.Step.Name) {
+		d = cmp.Or(Check(s, effect.NeedsBudget, nil), d)
+	}
+	if d.Kind == decision.KindAct {
+		d = cmp.Or(findFirstFailure(s, effect.AnyStep, nil, d), d)
+	}
+	return d
+}
+
+// deriveEffects returns the effects of a step in the current state. BeginMember has the effects of the steps that will follow, so that the task does
+// not begin a member that it cannot finish.
+func deriveEffects(s *state.State, chosen step.Step, m *view.Member) (effects effect.Set) {
+	add := func(e effect.Set, applies bool) {
+		if applies {
+			effects |= e
+		}
+	}
+	declared, beginsMember := chosen.Effects, chosen.Name == step.BeginMember
+	add(effect.StopsMember, declared.Has(safety.StopsMember) || (beginsMember && s.HasEffect(effect.RestartsPods)))
+	add(effect.MakesVolume, declared.Has(safety.MakesVolume) && (m == nil || !s.IsPastPointOfNoReturn(m)))
+	add(effect.DeletesSet, declared.Has(safety.DeletesSet))
+	add(effect.ChangesPods, declared.Has(safety.ChangesPods))
+	add(effect.DiscardsData, willLeadToDiscard(s, chosen, m))
+	add(effect.CausesCatchUp, beginsMember && mayCauseCatchUp(s))
+	return effects
+}
+
+// willLeadToDiscard reports whether a step discards a member's data, or starts to do so. Stopping the member counts, because a stopped member cannot
+// report a hash.
+func willLeadToDiscard(s *state.State, st step.Step, m *view.Member) bool {
+	switch {
+	case !s.HasEffect(effect.ReplacesData) || m == nil:
+		return false
+	case st.Name == step.BeginMember:
+		return member.IsPending(m)
+	}
+	return st.Effects.Has(safety.DiscardsData|safety.StopsMember) && !s.IsPastPointOfNoReturn(m)
+}
+
+// mayCauseCatchUp reports whether a stopped member keeps its data, but gets the leader's database if it misses too many writes. Upgrades are left out,
+// because they compare the data before they change the image.
+func mayCauseCatchUp(s *state.State) bool {
+	return s.HasEffect(effect.InterruptsMembers) && !s.HasEffect(effect.ReplacesData|effect.ChangesImage)
+}
+
+// needsBudget reports whether a PodDisruptionBudget must exist before the step. A task that evicts pods creates the PDB as its first change, because
+// the controller may lack the permission (rule 13).
+func needsBudget(s *state.State, name step.Name) bool {
+	isFirstChange := name == step.BeginMember || (!s.Task.Begun && !name.Records())
+	return name == step.EvictPod || name == step.DeleteClaim || (s.HasEffect(effect.RestartsPods) && isFirstChange)
+}

@@ -1,0 +1,145 @@
+package precondition
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// These preconditions verify a changed member before the task records the member as done.
+
+// checkMemberVotesAgain requires that the member is a healthy voter of this cluster, and that there is no learner. A member whose data was replaced
+// must have a new ID (rules 2, 7 and 8).
+func checkMemberVotesAgain(s *state.State, m *view.Member) *decision.Decision {
+	switch {
+	case !member.IsHealthyVoter(m):
+		return decision.AwaitMember(m, v1alpha1.TaskReasonRejoining, "%s %s", m.Name, s.ExplainUnhealthy(m))
+	case s.Membership.Split != "":
+		return awaitEndOfSplit(s)
+	case s.HasEffect(effect.ReplacesData) && m.Record.OldID != "" && m.ID == m.Record.OldID:
+		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonSameID,
+			"%s has a new volume but its old member ID %s: it was not added to the cluster again", m.Name, m.ID)
+	case s.Membership.Learners > 0:
+		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonLearnerPresent, "the cluster has a learner")
+	}
+	return nil
+}
+
+// checkDataWasKept requires that a copied member has its old ID and at least its old revision. It also detects data that was lost with the old pod,
+// because a start script kept the data outside the volume.
+func checkDataWasKept(s *state.State, m *view.Member) *decision.Decision {
+	switch {
+	case s.HasEffect(effect.AppliesTemplate) && m.Revision < m.Record.Revision:
+		return decision.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataNotKept,
+			"%s has revision %d in its new pod, and had %d: stop its clients, check that etcd's data directory is on "+
+				"its claim, and restore a snapshot", m.Name, m.Revision, m.Record.Revision)
+	case !s.HasEffect(effect.CopiesVolumes):
+		return nil
+	case m.Record.OldID != "" && m.ID != m.Record.OldID:
+		return decision.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataNotKept,
+			"%s has ID %s on the copy, and had %s%s", m.Name, m.ID, m.Record.OldID, repair.MentionOldVolumes(s))
+	case m.Revision < m.Record.Revision:
+		return decision.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataNotKept,
+			"%s has revision %d on the copy, and had %d%s", m.Name, m.Revision, m.Record.Revision, repair.MentionOldVolumes(s))
+	}
+	return nil
+}
+
+// checkClusterMatchesBaseline requires that the cluster has the voters, the minor version and at least the revision from before the task.
+// checkMemberVotesAgain covers the cluster ID.
+func checkClusterMatchesBaseline(s *state.State, m *view.Member) *decision.Decision {
+	before := s.Task.Baseline
+	if before == nil || !s.HasEffect(effect.RestartsPods) {
+		return nil
+	}
+	if s.Revision < before.Revision {
+		return decision.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonDataNotKept,
+			"since %s is back the cluster has revision %d, and it had %d before the task: stop its clients, "+
+				"and see '%s'", m.Name, s.Revision, before.Revision, advice.Plugin("doctor").For(s.Key).With("--live"))
+	}
+	for _, voter := range before.Voters {
+		// A keeper may be adding it again, so the task only waits.
+		if o := s.Member(voter.Name); o != nil && o.Wanted && o.Listed != view.Voter {
+			return decision.Wait(safety.RuleSameCluster, v1alpha1.TaskReasonMemberMissing, "%s was a voter before the task, and is none since %s is back: "+
+				"see '%s'", o.Name, m.Name, advice.Plugin("doctor").For(s.Key).With("--live"))
+		}
+	}
+	if was := findExpectedVersion(s, m); was != "" && etcdversion.MinorNumber(m.Version) > etcdversion.MinorNumber(was) && !s.HasEffect(effect.ChangesImage) {
+		return decision.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonWrongVersion,
+			"%s has come back with etcd %s instead of %s: while another member has the old version, "+
+				"set the old image in the pod template again and roll the pods, or go on with an upgrade", m.Name, m.Version, was)
+	}
+	return nil
+}
+
+// findExpectedVersion returns the member's version from before the task, or the version of the other members if they are all newer. It returns an
+// empty string if the version is unknown.
+func findExpectedVersion(s *state.State, m *view.Member) string {
+	voters, others := s.Task.Baseline.Voters, findLowestVersion(s, m)
+	i := slices.IndexFunc(voters, func(v v1alpha1.TaskVoter) bool { return v.Name == m.Name })
+	if i < 0 || etcdversion.MinorNumber(voters[i].Version) < etcdversion.MinorNumber(others) {
+		return others
+	}
+	return voters[i].Version
+}
+
+// checkMemberIsAsRequested requires that the member has received what the task requests, so that the task would not change the member again.
+func checkMemberIsAsRequested(s *state.State, m *view.Member) *decision.Decision {
+	switch {
+	case s.HasEffect(effect.ReplacesData|effect.CopiesVolumes) && member.FindWrongClaim(m) != nil:
+		c := member.FindWrongClaim(m)
+		return decision.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonWrongVolume,
+			"the new claim %s of %s is not as requested: %s; the StatefulSet was changed during the task", c.Name, m.Name, c.Wrong)
+	case s.HasEffect(effect.AppliesTemplate) && !m.Pod.Current:
+		return decision.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonWrongRevision,
+			"the new pod of %s is not from the newest template: the StatefulSet was changed during the task", m.Name)
+	}
+	return nil
+}
+
+// ensureMemberHasSoaked requires that the member has voted without interruption for the soak time. If another member follows, the soak starts only
+// when the new pod is ready, because a start script may run a temporary etcd until then.
+func ensureMemberHasSoaked(s *state.State, m *view.Member) *decision.Decision {
+	newPod := s.HasEffect(effect.CopiesVolumes | effect.AppliesTemplate | effect.ReplacesData)
+	// A task that is to pause or end still finishes its member, and must not wait for a pod that may never be ready.
+	anotherFollows := s.HasOtherPendingMember(m) && s.Task.Desired == v1alpha1.DesiredRun
+	// Under NOSPACE the usual probes fail for every member.
+	unready := m.Pod.Exists && !m.Pod.Ready && !s.IsFull()
+	switch {
+	case m.Record.VotingSince.After(s.Now):
+		return decision.Act(step.Step{Name: step.RestartSoak, Member: m.Name},
+			"the task's record has %s healthy since a time in the future, so the clock that wrote it was wrong: the soak starts again", m.Name)
+	case m.Record.VotingSince.IsZero() && newPod && unready && anotherFollows:
+		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonRejoining, "%s votes again, but its pod is not ready yet", m.Name)
+	case m.Record.VotingSince.IsZero():
+		return decision.Act(step.Step{Name: step.BeginSoak, Member: m.Name}, "%s is a healthy voter again", m.Name)
+	case s.Now.Sub(m.Record.VotingSince) < s.Task.Soak:
+		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonSoaking, "%s is a healthy voter, and must stay one for %s", m.Name, s.Task.Soak)
+	}
+	return nil
+}
+
+// checkMemberReachesPeers requires that the followers are connected to each other. A read only proves the connection to the leader, so members with
+// wrong peer settings can serve until the leader changes.
+func checkMemberReachesPeers(s *state.State, m *view.Member) *decision.Decision {
+	misses := func(a, b *view.Member) bool {
+		return a.Name != s.Membership.Leader && a.ActivePeers != nil && !slices.Contains(a.ActivePeers, b.ID)
+	}
+	other := s.Find(func(o *view.Member) bool { return o != m && misses(m, o) && misses(o, m) })
+	if other == nil || s.Task.Desired == v1alpha1.DesiredAborted {
+		return nil
+	}
+	return decision.Wait(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonRejoining,
+		"%s and %s can't reach each other, so do not restart the leader: correct their peer URLs in the member list "+
+			"(etcdctl member update), or correct the peer settings and certificates, and delete the pods that have wrong ones, one at a time", m.Name, other.Name)
+}

@@ -1,0 +1,125 @@
+package precondition
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// A member is only stopped if it can come back (rules 15 and 23). This file collects the facts, and safety.Stop evaluates them.
+
+// checkAllMembersCanReturn checks in advance each member that the task has yet to stop. An upgrade checks all unfinished members, because no pod is
+// outdated until the template has changed.
+func checkAllMembersCanReturn(s *state.State, _ *view.Member) *decision.Decision {
+	willStop := func(m, _ *view.Member) bool {
+		unfinished := member.IsPending(m) || m.Record.Phase == v1alpha1.TaskMemberInProgress
+		due := unfinished && (s.NeedsChange(m) || s.WillChangeImage())
+		// One that has come back without a claim shows what the others would get.
+		return due || (m.Task && member.IsRunningWithoutClaim(m))
+	}
+	return checkEach(checkMemberCanReturn, willStop)(s, nil)
+}
+
+// checkMemberCanReturn checks one member. If a helper pod can find out where the data is, that question is left to ensureDataIsOnClaim.
+func checkMemberCanReturn(s *state.State, m *view.Member) *decision.Decision {
+	stop := collectStopFacts(s, m)
+	if mustFindData(s, m) {
+		stop.Data.Unknown = ""
+	}
+	return toRefusal(stop.Check())
+}
+
+// collectStopFacts returns the facts that matter when this procedure stops the member.
+func collectStopFacts(s *state.State, m *view.Member) safety.Stop {
+	stop, keepsData := safety.Stop{Member: m.Name}, !s.HasEffect(effect.ReplacesData)
+	down := s.IsHibernatedCopy() || m.Copy.Pod.Deleting || member.IsHeldAndStopped(m)
+	if heldDown := m.Copy.Pod.Deleting || member.IsHeldAndStopped(m) || (m.Copy.Guarded && !m.Pod.Exists); !heldDown {
+		stop.Next = collectStartFacts(s, m)
+	}
+	if down || (!keepsData && member.HasTerminatingClaim(m)) {
+		return stop // it is too late, and waiting would only keep it down
+	}
+	stop.Hooks = m.Pod.Hooks
+	if keepsData && m.Pod.Exists {
+		stop.NoClaim = member.IsRunningWithoutClaim(m)
+		// Of a member that is down in a cluster that serves, the others have all data.
+		if (m.Answers || !s.Membership.Known) && !isAboutToRollBack(s) {
+			stop.Data = m.Restart.Data
+		}
+	}
+	// A keeper adds the member again with the URLs of its new pod.
+	if s.Wanted > 1 && (keepsData || s.HasEffect(effect.JoinsMember)) && !hasStableAddresses(s) {
+		stop.PodURL, _ = safety.AddressURL(m.Join.PeerURLs)
+	}
+	if m.Answers {
+		stop.NoNode = m.Restart.NoNodeForNew
+		if keepsData { // also for a copy, which may have to go back
+			stop.NoNode = cmp.Or(m.Restart.NoNodeForOld, stop.NoNode)
+		}
+	}
+	return stop
+}
+
+// hasStableAddresses reports whether the IP addresses in peer URLs belong to Services or nodes, and not to pods. It looks at all members, because one
+// member's URL may have the address of an earlier pod.
+func hasStableAddresses(s *state.State) bool {
+	namesOwnPod := func(m *view.Member) bool {
+		_, address := safety.AddressURL(m.Join.PeerURLs)
+		return slices.Contains(strings.Fields(m.Restart.Addresses), address)
+	}
+	return s.Find(func(m *view.Member) bool { return m.Restart.AddressKnown }) != nil && s.Find(namesOwnPod) == nil
+}
+
+// collectStartFacts returns the facts about the member's replacement pod (rule 23).
+func collectStartFacts(s *state.State, m *view.Member) safety.Start {
+	if m.Restart.Next == nil || isAboutToRollBack(s) {
+		return safety.Start{}
+	}
+	start := safety.Start{Pod: m.Restart.Next, Alone: s.Wanted == 1 && s.Membership.Voters <= 1, Serves: m.Serves, DBSize: m.DB, Quota: m.Quota, Cluster: s.Key}
+	start.FixedPeerURL = !start.Alone && s.Workload.Keeper == ""
+	if !s.HasEffect(effect.ChangesImage) {
+		start.Version = findVersionChange(s, m)
+		start.Downgrade = etcdversion.MinorNumber(start.Version.To) < etcdversion.MinorNumber(start.Version.From) && start.Pod.Image.From != ""
+	}
+	return start
+}
+
+// isAboutToRollBack reports whether an aborted upgrade will restore the old template before any pod is created from the current template.
+func isAboutToRollBack(s *state.State) bool {
+	return s.HasEffect(effect.RevertsImage) && s.Workload.Template.State != model.TemplateOld
+}
+
+// findVersionChange returns the change of etcd's minor version that the image tag of the replacement pod shows. Returning to the version of the other
+// members does not count as a change.
+func findVersionChange(s *state.State, m *view.Member) model.Difference {
+	image, others := m.Restart.Next.Image, findLowestVersion(s, m)
+	was, to := etcdversion.OfImage(image.From), etcdversion.OfImage(image.To)
+	from := cmp.Or(m.Version, others, was)
+	// The tags of some images, such as etcd-druid's, are not versions of etcd.
+	tagsMislead := etcdversion.MinorNumber(to) < 0 || (m.Answers && was != "" && !etcdversion.IsSameMinor(was, from))
+	goesBack := etcdversion.IsSameMinor(to, m.Downgrade) || (etcdversion.IsSameMinor(to, others) && etcdversion.MinorNumber(to) < etcdversion.MinorNumber(from))
+	if from == "" || tagsMislead || etcdversion.IsSameMinor(to, from) || goesBack {
+		return model.Difference{}
+	}
+	return model.Difference{From: from, To: to}
+}
+
+// findLowestVersion returns the oldest version that a member other than m reports. It returns an empty string if no other member reports a version.
+func findLowestVersion(s *state.State, m *view.Member) (lowest string) {
+	for i := range s.Members {
+		if o := &s.Members[i]; o != m && member.HasReportedVersion(o) && (lowest == "" || etcdversion.MinorNumber(o.Version) < etcdversion.MinorNumber(lowest)) {
+			lowest = o.Version
+		}
+	}
+	return lowest
+}

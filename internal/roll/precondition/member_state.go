@@ -1,0 +1,45 @@
+package precondition
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// checkMemberIsObserved requires that the facts which a step needs about the member could be read. This also applies before a member is skipped.
+func checkMemberIsObserved(s *state.State, m *view.Member) *decision.Decision {
+	switch {
+	case m.Pod.Unknown:
+		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonPodNotRead, "the pod of %s could not be read", m.Name)
+	case m.ClaimsUnknown:
+		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonClaimsNotRead, "the claims of %s could not be read", m.Name)
+	case s.HasEffect(effect.Defragments) && member.IsHealthyVoter(m) && (m.DB < 0 || m.DBInUse < 0):
+		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonSizeNotKnown, "the size in use of the database of %s is unknown", m.Name)
+	}
+	return nil
+}
+
+// checkMembersRespond requires that a listed member responds.
+func checkMembersRespond(_ *state.State, m *view.Member) *decision.Decision {
+	if m.Listed != view.NotListed && !m.Answers {
+		return awaitHealthy(m)
+	}
+	return nil
+}
+
+func awaitHealthy(m *view.Member) *decision.Decision {
+	return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonMemberUnhealthy, "%s %s", m.Name, member.ExplainUnhealthy(m))
+}
+
+// checkDataIsNotLost refuses a new task that would wait forever for a member that has lost its data.
+func checkDataIsNotLost(s *state.State, m *view.Member) *decision.Decision {
+	if s.Task.Begun || s.HasEffect(effect.ReplacesData) || !repair.WillStayWithoutData(s, m) || !s.NeedsChange(m) {
+		return nil
+	}
+	return repair.AddAdvice(s, decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMemberUnhealthy, "%s %s", m.Name, s.ExplainUnhealthy(m)))
+}

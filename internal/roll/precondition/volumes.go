@@ -1,0 +1,78 @@
+package precondition
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// checkVolumesCanBeMade requires that the requested volumes can be created (rule 16). If members get empty volumes, something must add them to the
+// cluster again, and backups must be recent (rules 4 and 7).
+func checkVolumesCanBeMade(s *state.State, _ *view.Member) *decision.Decision {
+	claimless := s.Find(func(m *view.Member) bool { return member.IsPending(m) && member.IsRunningWithoutClaim(m) })
+	takesVolume := s.HasEffect(effect.ReplacesData)
+	if s.HasEffect(effect.CopiesVolumes | effect.CreatesEmptyClaims) {
+		takesVolume = s.IsBeforeNextMember() // a member that has begun has its own
+	}
+	excluded := s.Find(func(m *view.Member) bool {
+		return s.HasEffect(effect.CopiesVolumes) && member.IsPending(m) && m.Unmountable != "" && s.NeedsChange(m)
+	})
+	objection := s.Storage.Objection
+	if excluded != nil {
+		objection = *safety.Volume{Member: excluded.Name, ExcludedNode: excluded.Unmountable}.Check()
+	}
+	switch {
+	case claimless != nil:
+		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoClaims,
+			"%s has no PersistentVolumeClaim to replace: it is missing, or etcd's data directory is on none", claimless.Name)
+	case s.Storage.Unsupported != "":
+		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported, "%s", s.Storage.Unsupported)
+	case s.Storage.Immutable != "":
+		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonImmutable, "%s", s.Storage.Immutable)
+	case objection.Reason != "":
+		return toRefusal(&objection)
+	case s.Storage.ClassMissing != "":
+		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonStorageClassMissing, "StorageClass %s does not exist", s.Storage.ClassMissing)
+	case s.Storage.TooSmall != "":
+		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonTooSmall, "%s", s.Storage.TooSmall)
+	case s.Storage.NoVolume != "" && takesVolume:
+		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoVolume, "%s", s.Storage.NoVolume)
+	case !s.HasEffect(effect.ReplacesData):
+		return nil
+	case s.Workload.Keeper == "" && !s.HasEffect(effect.JoinsMember):
+		if s.Workload.Druid {
+			return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoKeeper,
+				"not every member is known to have a backup sidecar that holds its Lease, without which one that lost its data "+
+					"would start a new cluster: try again when the Leases have holders, some seconds after the members have started; for a roll of volumes use --method copy")
+		}
+		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoKeeper,
+			"nothing adds a member to the cluster again after it lost its data: for a roll of volumes use --method copy; or run etcd with the agent (etcdmember-agent run) or with etcd-druid's backup sidecar")
+	case s.Storage.NoBackup != "":
+		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonBackupNotFresh, "%s", s.Storage.NoBackup)
+	}
+	return nil
+}
+
+// checkStorageIsNotShared requires that the member's new volume does not use the same storage as its old volume.
+func checkStorageIsNotShared(s *state.State, m *view.Member) *decision.Decision {
+	return toRefusal(safety.Volume{Member: m.Name, Shared: s.Storage.Shared}.Check())
+}
+
+// checkClaimsAreFree requires that no PVC disappears with the member's pod (rule 4), and that nothing blocks the deletion of a PVC that the task
+// replaces (rule 5).
+func checkClaimsAreFree(s *state.State, m *view.Member) *decision.Decision {
+	switch {
+	case member.HasTerminatingClaim(m) && !s.HasEffect(effect.ReplacesData):
+		return decision.Wait(safety.RuleRetainData, v1alpha1.TaskReasonClaimTerminating,
+			"a claim of %s is being deleted, and its data would be lost with the pod", m.Name)
+	case member.FindBlockedClaim(m) != nil && s.HasEffect(effect.ReplacesData|effect.CopiesVolumes):
+		c := member.FindBlockedClaim(m)
+		return decision.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonClaimInUse,
+			"claim %s of %s is also held by %s, and would stay after its deletion: remove that first", c.Name, m.Name, c.Held)
+	}
+	return nil
+}

@@ -1,0 +1,92 @@
+// Package archive keeps the members' current data, without disrupting any member. Each PVC needs one step. KeepVolume retains the volume, or
+// SnapshotClaim takes a VolumeSnapshot.
+package archive
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// Procedure archives the data of all members of the task together.
+type Procedure struct{ state.Defaults }
+
+// Effects declares that no member is changed.
+func (Procedure) Effects() effect.Set {
+	return effect.None
+}
+
+// NeedsChange is always false.
+func (Procedure) NeedsChange(*state.State, *view.Member) bool { return false }
+
+// Advance returns the next step for any PVC, and ends the task once all data is kept.
+func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
+	switch s.Task.Archive {
+	case v1alpha1.ArchiveRetainVolume, v1alpha1.ArchiveVolumeSnapshot:
+	default:
+		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported,
+			"archive mode %s is not supported: use RetainVolume or VolumeSnapshot", s.Task.Archive)
+	}
+	if s.Storage.Unsupported != "" {
+		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported, "%s%s", s.Storage.Unsupported, adviseSnapshotFile(s))
+	}
+	var next *decision.Decision // what is refused comes before the first step
+	for i := range s.Members {
+		m := &s.Members[i]
+		if !m.Task {
+			continue
+		}
+		if d := precondition.Check(s, effect.InspectsMember, m); d != nil {
+			return d
+		}
+		if len(m.Claims) == 0 {
+			return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoClaims, "%s has no PersistentVolumeClaim%s", m.Name, adviseSnapshotFile(s))
+		}
+		for _, c := range m.Claims {
+			switch d := keepClaim(s, m, &c); {
+			case d == nil:
+			case d.Kind == decision.KindRefuse:
+				return d
+			case next == nil, next.Kind == decision.KindWait && d.Kind == decision.KindAct: // snapshots are taken at the same time
+				next = d
+			}
+		}
+	}
+	if next != nil {
+		return next
+	}
+	return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: "the data is kept until you delete it: see " +
+		advice.Plugin("archive list").In(s.Key.Namespace).Quoted()}
+}
+
+// keepClaim returns the next step that keeps the data of a PVC. It returns nil if the data is kept.
+func keepClaim(s *state.State, m *view.Member, c *view.Claim) *decision.Decision {
+	switch {
+	case !c.Bound:
+		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonVolumeNotBound, "claim %s of %s has no volume, and so no data", c.Name, m.Name)
+	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && c.Snapshot == view.SnapshotNone:
+		return decision.Act(step.Step{Name: step.SnapshotClaim, Member: m.Name, Claim: c.Name, UID: c.UID}, "take a VolumeSnapshot of claim %s of %s", c.Name, m.Name)
+	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && c.Snapshot == view.SnapshotPending:
+		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonArchiving,
+			"the VolumeSnapshot of claim %s is being taken%s", c.Name, advice.Prefixed(": ", c.SnapshotMessage))
+	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot, c.Kept:
+		return nil
+	case m.Pod.Exists && !s.Task.ForAction:
+		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonMemberRuns, "%s runs, so the data on its volume changes%s", m.Name, adviseSnapshotFile(s))
+	}
+	return decision.Act(step.Step{Name: step.KeepVolume, Member: m.Name, Claim: c.Name, UID: c.UID},
+		"set volume %s of %s to Retain, and label it", c.Volume, m.Name)
+}
+
+func adviseSnapshotFile(s *state.State) string {
+	return "; save a snapshot file instead: " + advice.Plugin("snapshot").For(s.Key).With("--to FILE").String()
+}
+
+// IsPastPointOfNoReturn is always false.
+func (Procedure) IsPastPointOfNoReturn(*state.State, *view.Member) bool { return false }

@@ -1,0 +1,121 @@
+// Package defragmentation makes the members rewrite their databases. It also frees a cluster that refuses writes with the alarm NOSPACE. The task has
+// these steps:
+//
+//  1. On request, NoteRevision and CompactRevision turn deleted keys and old versions into free pages.
+//  2. DefragmentMember removes the free pages from the file of one member at a time. The member does not respond meanwhile.
+//  3. On request, DisarmAlarms makes the cluster accept writes again, and ProbeWrites verifies that.
+package defragmentation
+
+import (
+	"fmt"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// Procedure defragments one member at a time.
+type Procedure struct{ state.Defaults }
+
+// Effects declares that members are blocked while they defragment. Their pods keep running.
+func (Procedure) Effects() effect.Set {
+	return effect.InterruptsMembers | effect.Defragments
+}
+
+// NeedsChange reports whether the member's database is worth defragmenting, or has an unknown size.
+func (Procedure) NeedsChange(s *state.State, m *view.Member) bool {
+	return m.DB < 0 || m.DBInUse < 0 || s.IsWorthDefragmenting(m) // what is not known may be
+}
+
+// ExplainSkip says that too little of the database is free.
+func (Procedure) ExplainSkip(m *view.Member) string {
+	if free := m.DB - m.DBInUse; free > 0 && free < member.MinimumGain {
+		return fmt.Sprintf("the database of %s has %s, and less than %s free is not worth a stop", m.Name, describeDatabase(m), safety.Bytes(member.MinimumGain))
+	}
+	return fmt.Sprintf("the database of %s has %s, so there is little to free", m.Name, describeDatabase(m))
+}
+
+// Prepare compacts the cluster. The free space is measured first, because a compaction cannot be undone (rule 13).
+func (Procedure) Prepare(s *state.State) *decision.Decision {
+	if s.WillCompact() {
+		if d := precondition.Check(s, effect.PreparesCompaction, nil); d != nil {
+			return d
+		}
+	}
+	return compact(s)
+}
+
+// Advance returns the member's next step.
+func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
+	switch {
+	case m.Record.NotDefragmented != "":
+		return decision.Refuse(safety.RuleNone, v1alpha1.TaskReasonNotDefragmented, "%s could not defragment its database: %s", m.Name, m.Record.NotDefragmented)
+	case m.Record.Defragmented > 0 && !member.IsHealthyVoter(m):
+		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonDefragmenting, "%s is defragmenting, and %s", m.Name, s.ExplainUnhealthy(m))
+	case !member.IsHealthyVoter(m):
+		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonMemberUnhealthy, "%s %s", m.Name, s.ExplainUnhealthy(m))
+	case !s.IsWorthDefragmenting(m):
+		return decision.Act(step.Step{Name: step.FinishMember, Member: m.Name}, "the database of %s has %s", m.Name, describeDatabase(m))
+	case m.Record.Defragmented > 1:
+		// Once more is for a crash of ours before the first was sent. Whatever else prevented it would do so again, and each try
+		// stops the member.
+		return decision.Refuse(safety.RuleNone, v1alpha1.TaskReasonNotDefragmented, "the database of %s still has %s after two attempts: see its log, and delete "+
+			"member/snap/db.tmp.* in its data directory if etcd has left that", m.Name, describeDatabase(m))
+	}
+	if d := precondition.Check(s, effect.DefragmentsMember, m); d != nil {
+		return d
+	}
+	if m.DBInUse == 0 {
+		return decision.Act(step.Step{Name: step.DefragmentMember, Member: m.Name, UID: m.ID},
+			"defragment the database of %s: %s before compaction", m.Name, safety.Bytes(m.DB))
+	}
+	return decision.Act(step.Step{Name: step.DefragmentMember, Member: m.Name, UID: m.ID},
+		"defragment the database of %s: %s of %s in use", m.Name, safety.Bytes(m.DBInUse), safety.Bytes(m.DB))
+}
+
+// IsPastPointOfNoReturn reports whether the member is still busy with a defragmentation that the task has requested.
+func (Procedure) IsPastPointOfNoReturn(_ *state.State, m *view.Member) bool {
+	return m.Record.Defragmented > 0 && !member.IsHealthyVoter(m)
+}
+
+// Conclude disarms NOSPACE once every database is well below its quota, and verifies that the cluster accepts writes.
+func (Procedure) Conclude(s *state.State) *decision.Decision {
+	t := &s.Task
+	switch {
+	case !t.Disarm, t.Probed:
+		return nil
+	case t.Disarmed:
+		return precondition.AllowHarmless(s, step.Step{Name: step.ProbeWrites}, "write and delete a test key through every voter")
+	}
+	if d := precondition.Check(s, effect.CallsAllMembers, nil); d != nil {
+		return d
+	}
+	for i := range s.Members {
+		switch m := &s.Members[i]; {
+		case m.Listed == view.NotListed:
+		case m.Quota <= 0 || m.DB < 0:
+			return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonQuotaNotKnown, "the database size or quota of %s is unknown, so the alarm stays", m.Name)
+		case member.IsNearQuota(m, m.DB):
+			return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonLiveKeys,
+				"the database of %s has %s with a quota of %s, so the alarm would be raised again: raise the quota", m.Name, safety.Bytes(m.DB), safety.Bytes(m.Quota))
+		}
+	}
+	return decision.Act(step.Step{Name: step.DisarmAlarms}, "disarm the alarm NOSPACE")
+}
+
+// describeDatabase says how full the database is. DBInUse is 0 only in a plan, which cannot know what a compaction leaves.
+func describeDatabase(m *view.Member) string {
+	switch {
+	case m.DBInUse > 0:
+		return safety.Bytes(m.DB) + " with " + safety.Bytes(m.DBInUse) + " in use"
+	case m.DB > 0:
+		return safety.Bytes(m.DB)
+	}
+	return "only what is in use"
+}

@@ -1,0 +1,71 @@
+// Package expansion expands PVCs in place.
+//
+// The engine first recreates the StatefulSet (workload.Prepare). Then each member goes through these steps:
+//
+//  1. GrowClaim requests the new size.
+//  2. EvictPod restarts the member, but only if its file system cannot grow while the pod runs.
+//  3. FinishMember follows when all PVCs have the new size.
+package expansion
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/restart"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// Procedure expands the volumes of one member at a time.
+type Procedure struct{ state.Defaults }
+
+// Effects declares only the expansion. A restart has its own preconditions, which are checked if the restart turns out to be needed.
+func (Procedure) Effects() effect.Set {
+	return effect.ExpandsVolumes
+}
+
+// NeedsChange reports whether a PVC differs from the request.
+func (Procedure) NeedsChange(_ *state.State, m *view.Member) bool {
+	return member.FindWrongClaim(m) != nil
+}
+
+// Advance returns the member's next step.
+func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
+	if member.HasTerminatingClaim(m) {
+		return decision.Wait(safety.RuleRetainData, v1alpha1.TaskReasonClaimTerminating, "a claim of %s is being deleted, and not by this task", m.Name)
+	}
+	for _, c := range m.Claims {
+		switch {
+		case c.Right || c.Resize == view.ResizeDone:
+		case c.Resize == view.ResizeNone:
+			return decision.Act(step.Step{Name: step.GrowClaim, Member: m.Name, Claim: c.Name, UID: c.UID}, "expand claim %s of %s", c.Name, m.Name)
+		case c.Resize == view.ResizeFailed:
+			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonResizeFailed, "the storage driver could not expand claim %s of %s: %s", c.Name, m.Name, c.Wrong)
+		case c.Resize == view.ResizeNeedsPod && m.Pod.Exists && !m.Pod.Terminating: // it is older than that: another one may have come before it
+			return restartForFileSystem(s, m)
+		default:
+			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonResizing, "claim %s of %s is being expanded", c.Name, m.Name)
+		}
+	}
+	if m.Pod.UID == m.Record.OldPod {
+		return decision.Act(step.Step{Name: step.FinishMember, Member: m.Name}, "the volumes of %s are expanded", m.Name)
+	}
+	return restart.FinishMember(s, m)
+}
+
+// restartForFileSystem replaces the member's pod, so that the kubelet grows the file system.
+func restartForFileSystem(s *state.State, m *view.Member) *decision.Decision {
+	if d := precondition.Check(s, effect.RestartsForResize, m); d != nil {
+		return decision.AsWait(d)
+	}
+	return restart.RemovePod(s, m)
+}
+
+// IsPastPointOfNoReturn reports whether the member's old pod is terminating or gone.
+func (Procedure) IsPastPointOfNoReturn(_ *state.State, m *view.Member) bool {
+	return member.IsPodReplaced(m)
+}

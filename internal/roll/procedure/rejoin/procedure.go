@@ -1,0 +1,122 @@
+// Package rejoin gives each member empty volumes. The member's keeper adds the member to the cluster again, and the leader sends the data.
+//
+// The engine first tests the storage and recreates the StatefulSet (workload.Prepare). Then each member goes through these steps:
+//
+//  1. RetainVolume sets the old volumes to Retain.
+//  2. DeleteClaim deletes the PVCs. This is the point of no return.
+//  3. EvictPod stops the member, so that the StatefulSet creates a new pod and new PVCs.
+//  4. FinishMember follows when the member votes with a new ID and has soaked.
+package rejoin
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/restart"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/volumes"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// Procedure replaces the volumes of one member at a time.
+type Procedure struct{ state.Defaults }
+
+// Effects declares that members are stopped and give up their data.
+func (Procedure) Effects() effect.Set {
+	return effect.InterruptsMembers | effect.RestartsPods | effect.ReplacesData
+}
+
+// NeedsChange reports whether a PVC differs from the request or is being deleted, or the user has asked to renew all volumes.
+func (Procedure) NeedsChange(s *state.State, m *view.Member) bool {
+	return s.Storage.Renew || member.HasTerminatingClaim(m) || member.FindWrongClaim(m) != nil
+}
+
+// Advance returns the member's next step.
+func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
+	if d := precondition.Check(s, effect.RenewsClaims, m); d != nil {
+		return d
+	}
+	intact, terminating, absent := classifyClaims(m)
+	// Rule 4: the volume stays, even if somebody else deletes its claim.
+	for _, c := range append(slices.Clone(terminating), intact...) {
+		if c.Volume != "" && !c.Retained {
+			return volumes.Retain(m, c)
+		}
+	}
+	podLacksClaim := absent > 0 && m.Pod.Exists && !m.Pod.Terminating
+	switch {
+	case len(intact) > 0:
+		if d := precondition.Check(s, effect.DeletesClaim, m); d != nil {
+			return d
+		}
+		c := intact[0]
+		return decision.Act(step.Step{Name: step.DeleteClaim, Member: m.Name, Claim: c.Name, UID: c.UID}, "delete claim %s of %s%s", c.Name, m.Name, mentionVolume(c))
+	case m.Pod.Exists && m.Pod.Lost:
+		return precondition.ForceDeleteIfFenced(s, m)
+	case len(terminating) > 0 && m.Pod.Exists && !m.Pod.Terminating:
+		// The claim stays as long as a pod uses it: the old one, or one that the set's controller has bound to it again.
+		return restart.RemovePod(s, m)
+	case len(terminating) > 0:
+		return decision.AwaitMember(m, v1alpha1.TaskReasonClaimTerminating, "claim %s of %s is terminating", terminating[0].Name, m.Name)
+	case podLacksClaim && m.Pod.Pending && m.Pod.Age > restart.StuckAfter:
+		return decision.Act(step.Step{Name: step.DeletePod, Member: m.Name, UID: m.Pod.UID},
+			"delete the pod of %s, which waits for a claim that is not created", m.Name)
+	case podLacksClaim && !m.Pod.Pending && m.Pod.UID == m.Record.OldPod:
+		return restart.RemovePod(s, m) // it runs on a volume whose claim is gone
+	case !m.Pod.Exists:
+		return restart.AwaitPod(s, m)
+	case m.Pod.Terminating:
+		return decision.AwaitTermination(m)
+	case absent > 0:
+		return decision.AwaitMember(m, v1alpha1.TaskReasonClaimMissing, "the StatefulSet has not created the new claim of %s yet", m.Name)
+	}
+	for _, c := range m.Claims {
+		if !c.Bound {
+			return decision.AwaitMember(m, v1alpha1.TaskReasonVolumeNotBound, "claim %s of %s has no volume yet%s", c.Name, m.Name, advice.Prefixed(": ", m.Pod.Message))
+		}
+	}
+	return restart.FinishMember(s, m)
+}
+
+// IsPastPointOfNoReturn reports whether an old PVC is being deleted or is gone. PVCs that cannot be read count as gone.
+func (Procedure) IsPastPointOfNoReturn(_ *state.State, m *view.Member) bool {
+	for name, uid := range m.Record.OldClaims {
+		if c := member.FindClaim(m, name); c == nil || c.UID != uid || c.Terminating {
+			return true
+		}
+	}
+	return m.ClaimsUnknown
+}
+
+// classifyClaims returns the unchanged PVCs from before the task, the PVCs that are being deleted, and the number of old PVCs that are gone without a
+// successor.
+func classifyClaims(m *view.Member) (intact, terminating []view.Claim, absent int) {
+	for _, c := range m.Claims {
+		switch {
+		case c.Terminating:
+			terminating = append(terminating, c)
+		case m.Record.OldClaims[c.Name] == c.UID:
+			intact = append(intact, c)
+		}
+	}
+	for name := range m.Record.OldClaims {
+		if member.FindClaim(m, name) == nil {
+			absent++
+		}
+	}
+	return intact, terminating, absent
+}
+
+// mentionVolume says where the data of a PVC is after the deletion, as the end of a sentence.
+func mentionVolume(c view.Claim) string {
+	if c.Volume == "" {
+		return ", which has no volume"
+	}
+	return "; its volume " + c.Volume + " is retained"
+}

@@ -1,0 +1,126 @@
+package replacement
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/volumes"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// The task finds out where a member expects its files, so that it can write to the same directories on the new volumes (rule 13). A locator is a
+// helper pod that reads the directories on a member's volumes.
+
+// ownVolumeTimeout is how long a locator may take on the member's own volumes. Those volumes may be the broken part.
+const ownVolumeTimeout = time.Minute
+
+// locateData returns the next step until the member's directories are known. It prefers volumes to settings, because volumes also show who owns the
+// files. It reads the member's own volumes, or else the volumes of two peers.
+func locateData(s *state.State, m *view.Member) *decision.Decision {
+	if !s.HasEffect(effect.JoinsMember) || m.Join.Located {
+		return nil
+	}
+	peers := chooseLocatorPeers(s, m)
+	switch own := m.Locator; {
+	case own.Found:
+		return recordLayout(s, m, m)
+	case mustLocateAlone(s, m):
+		return locateAlone(s, m)
+	case slices.ContainsFunc(peers, func(o *view.Member) bool { return o.Locator.Exists }):
+	case !own.Exists && canMountVolumes(m):
+		return startLocator(m, m)
+	case own.Exists && !own.Ended && s.Now.Sub(m.Record.LastStepAt) < ownVolumeTimeout:
+		return awaitLocator(m)
+	}
+	if len(peers) < 2 {
+		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonPreparingJoin,
+			"the directories of %s can't be read from its volumes, and fewer than two other members are healthy", m.Name)
+	}
+	for _, o := range peers {
+		if !o.Locator.Exists {
+			return startLocator(m, o)
+		}
+	}
+	for _, o := range peers {
+		switch l := o.Locator; {
+		case !l.Ended && s.Now.Sub(m.Record.LastStepAt) < volumes.HelperStartTimeout:
+			return awaitLocator(o)
+		case !l.Found:
+			return decision.AbandonReplacement(m, fmt.Sprintf("its directories could not be read from its own volumes, nor from those of %s: %s", o.Name, l.Message))
+		}
+	}
+	return recordLayout(s, m, peers[0])
+}
+
+// mustLocateAlone reports whether no locator can mount volumes while their member runs. Only in that case do new volumes exist before the directories
+// are known. So new volumes are evidence of a failed mount after the locator is gone.
+func mustLocateAlone(s *state.State, m *view.Member) bool {
+	return s.Find(func(o *view.Member) bool { return o.Locator.Exclusive }) != nil ||
+		slices.ContainsFunc(m.Copy.Claims, func(c model.CopiedClaim) bool { return c.StandIn.UID != "" })
+}
+
+// locateAlone uses settings that nothing can override, or else reads the member's volumes after the member has stopped. The member is still listed
+// then, and is released if the reading fails. It returns nil if the later phases must stop the member first.
+func locateAlone(s *state.State, m *view.Member) *decision.Decision {
+	own := m.Locator
+	plain := own.Declared.Certain && !own.Declared.Annotated // no script runs etcd as another user
+	hasVolumes := len(m.Missing) == 0 && !member.HasUnboundClaim(m) && !member.HasTerminatingClaim(m)
+	switch {
+	case plain, own.Ended, !hasVolumes, m.Pod.Lost:
+	case !member.IsHeldAndStopped(m):
+		return nil
+	case !own.Exists:
+		return startLocator(m, m)
+	case s.Now.Sub(m.Record.LastStepAt) < ownVolumeTimeout:
+		return awaitLocator(m)
+	}
+	if _, err := s.Layout(m.Name, m.Name); err != nil || !own.Declared.Certain {
+		return decision.AbandonReplacement(m, "neither its settings nor its volumes show its directories, and no second pod can mount those of the others: "+safety.DeclareLayout)
+	}
+	return recordLayout(s, m, m)
+}
+
+// chooseLocatorPeers returns up to two other members whose volumes are read.
+func chooseLocatorPeers(s *state.State, m *view.Member) (peers []*view.Member) {
+	for i := range s.Members {
+		if o := &s.Members[i]; o != m && len(peers) < 2 && (o.Locator.Exists || member.IsHealthyVoter(o)) {
+			peers = append(peers, o)
+		}
+	}
+	return peers
+}
+
+// canMountVolumes reports whether the member's pod has mounted all its volumes, so that a locator on the same node can mount them too.
+func canMountVolumes(m *view.Member) bool {
+	started := m.Pod.Exists && !m.Pod.Pending && !m.Pod.Lost
+	return started && len(m.Missing) == 0 && !member.HasUnboundClaim(m) && !member.HasTerminatingClaim(m)
+}
+
+func startLocator(m, on *view.Member) *decision.Decision {
+	return decision.Act(step.Step{Name: step.LocateData, Member: m.Name, Argument: on.Name},
+		"look up etcd's directories on the volumes of %s, and try the right to change the member list", on.Name)
+}
+
+func recordLayout(s *state.State, m, from *view.Member) *decision.Decision {
+	l, err := s.Layout(m.Name, from.Name)
+	if err != nil && from.Locator.Layout.Data != "" { // the locators of a plan find no paths
+		return decision.AbandonReplacement(m, fmt.Sprintf("its directories are unknown: %v: %s", err, safety.DeclareLayout))
+	}
+	return decision.Act(step.Step{Name: step.RecordLayout, Member: m.Name, Argument: from.Name}, "note where on its volumes %s has its files%s", m.Name,
+		advice.Prefixed(": ", l.String()))
+}
+
+func awaitLocator(on *view.Member) *decision.Decision {
+	return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonPreparingJoin,
+		"looking up etcd's directories on the volumes of %s%s", on.Name, advice.Prefixed(": ", on.Locator.Message))
+}

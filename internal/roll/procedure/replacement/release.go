@@ -1,0 +1,102 @@
+package replacement
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/volumes"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// quorumTimeout is how long a stopped member that is still listed stays down while the other members have no quorum. An election takes less time.
+const quorumTimeout = 20 * time.Second
+
+// Settle returns the next step that releases the member, or that deletes helper pods and unused volumes. It returns nil if nothing is held, or if the
+// task still needs the hold.
+func (whileHeld) Settle(s *state.State, m *view.Member) *decision.Decision {
+	c, r := &m.Copy, &m.Record
+	aborted := s.Task.Desired == v1alpha1.DesiredAborted
+	switch {
+	case len(c.Claims) == 0:
+		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonClaimsNotRead, "the state of the new volumes of %s could not be read", m.Name)
+	case r.Released, m.Join.Committed && !c.Pod.Held && member.IsOnNewVolumes(m): // without the hold it may have started already
+		return cmp.Or(startOnNewVolumes(m), volumes.ResetReclaimPolicy(m), DiscardHelpers(m, c.Copier.UID != ""))
+	case m.Join.Committed && shouldGiveUp(s, m):
+		return leaveHeld(s, m)
+	case m.Join.Committed:
+		return nil
+	case member.IsHeldAndStopped(m) && s.IsNeededForQuorum(m) && s.Now.Sub(r.LastStepAt) > quorumTimeout:
+		return volumes.ReleaseOntoOld(m) // it is still a member, and may be the one that restores the quorum
+	case s.Task.Desired != v1alpha1.DesiredRun || r.Failure != "":
+		if c.Pod.Held || c.Guarded {
+			return volumes.ReleaseOntoOld(m)
+		}
+	default:
+		if why := explainFailure(s, m); why != "" {
+			return decision.AbandonReplacement(m, why)
+		}
+	}
+	if !aborted && r.Failure == "" {
+		return nil
+	}
+	if d := cmp.Or(DiscardHelpers(m, true), volumes.ResetReclaimPolicy(m)); d != nil || r.Failure == "" {
+		return d
+	}
+	return decision.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonJoinNotPrepared,
+		"%s was not replaced, and keeps its volumes and its entry in the member list: %s", m.Name, r.Failure)
+}
+
+// explainFailure says why a member that is before its point of no return cannot be replaced. It returns an empty string if the replacement may still
+// succeed.
+func explainFailure(s *state.State, m *view.Member) string {
+	switch c := &m.Copy.Copier; {
+	case m.Record.Failing != "":
+		return m.Record.Failing
+	case c.Completed == "" && (c.Final || c.Failures >= volumes.HelperAttempts):
+		return "the new volumes can't be prepared: " + c.Failure
+	case c.Pending != "" && s.Now.Sub(m.Record.LastStepAt) > volumes.HelperStartTimeout:
+		return fmt.Sprintf("the pod that tests the new volumes has not started within %s: %s", volumes.HelperStartTimeout, c.Pending)
+	}
+	return ""
+}
+
+// shouldGiveUp reports whether an aborted task has waited long enough for the member.
+func shouldGiveUp(s *state.State, m *view.Member) bool {
+	awaitsPromotion := m.Listed == view.Learner && m.Answers && m.Join.LastStep != step.PromoteLearner
+	promotable := awaitsPromotion && s.HasEffect(effect.JoinsMember) && precondition.Check(s, effect.ChangesHarmlessly, m) == nil
+	abortedUnhealthy := s.Task.Desired == v1alpha1.DesiredAborted && !member.IsHealthyVoter(m)
+	return m.Join.LeftHeld || (abortedUnhealthy && !promotable && !s.IsAwaitingReturn(m))
+}
+
+// leaveHeld ends a task whose member has no volume on which it may start (rule 14). The old volume belongs to a removed member, and the new volume is
+// not ready. It returns nil if the task has recorded that and has cleaned up.
+func leaveHeld(s *state.State, m *view.Member) *decision.Decision {
+	if m.Join.LeftHeld {
+		return DiscardHelpers(m, true)
+	}
+	d := precondition.Check(s, effect.InspectsMember, m)
+	if d == nil {
+		d = s.Procedure.Advance(s, m)
+	}
+	if d.Kind == decision.KindAct && d.Step.Name != m.Join.LastStep {
+		return d // the controller was down for a while, and the member is not stuck
+	}
+	return decision.Act(step.Step{Name: step.LeaveHeld, Member: m.Name}, "give up on %s, and leave it stopped", m.Name)
+}
+
+// DiscardHelpers returns the step that deletes the helper pods and the unused volumes. It returns nil if they do not exist, or have been deleted.
+func DiscardHelpers(m *view.Member, exist bool) *decision.Decision {
+	if !exist || m.Record.Discarded {
+		return nil
+	}
+	return decision.Act(step.Step{Name: step.DiscardCopy, Member: m.Name}, "delete the task's pods, and the new volumes that %s does not use", m.Name)
+}

@@ -1,0 +1,28 @@
+package upgrade
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// managedByDruid refuses the upgrade, because etcd-druid chooses the version of etcd.
+type managedByDruid struct{ state.Defaults }
+
+func (managedByDruid) Effects() effect.Set {
+	return effect.None
+}
+
+func (managedByDruid) NeedsChange(*state.State, *view.Member) bool { return false }
+
+func (managedByDruid) Advance(s *state.State, _ *view.Member) *decision.Decision {
+	return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported,
+		"etcd-druid chooses the image of etcd, and upgrades its clusters itself: upgrade etcd-druid, and follow the members' versions with '%s'",
+		advice.Plugin("status").For(s.Key).With("--live -o wide"))
+}
+
+func (managedByDruid) IsPastPointOfNoReturn(*state.State, *view.Member) bool { return false }

@@ -1,0 +1,27 @@
+package upgrade
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+)
+
+// needsSnapshot reports whether the members' logs may contain requests that the new version cannot read. etcd 3.5 writes such requests, and etcd 3.7
+// panics on them.
+func needsSnapshot(i *view.Image, members []view.Member) bool {
+	return safety.Minor(i.Version) == "3.7" && slices.ContainsFunc(members, func(m view.Member) bool { return safety.Minor(m.Version) == "3.6" })
+}
+
+// defaultSnapshotCount is etcd's --snapshot-count since 3.6.
+const defaultSnapshotCount = 10000
+
+// countEntriesForSnapshot returns how many log entries make each member write a snapshot to disk.
+func countEntriesForSnapshot(snapshotCount string) int {
+	n, err := strconv.Atoi(snapshotCount)
+	if err != nil || n < 0 {
+		n = defaultSnapshotCount
+	}
+	return n + 100 // a member looks after a batch of entries, and not after each
+}

@@ -1,0 +1,40 @@
+package upgrade
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/cleanup"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// rollback gives the upgraded members the old image again. It restarts them in the same way as the upgrade does.
+type rollback struct{ forward }
+
+func (rollback) Effects() effect.Set {
+	return effect.InterruptsMembers | effect.RestartsPods | effect.AppliesTemplate | effect.RevertsImage
+}
+
+// Prepare restores the old image in the pod template, and ends the task if no pod has the new image. It returns nil if pods have yet to be replaced.
+func (rollback) Prepare(s *state.State) *decision.Decision {
+	// Also if someone has applied the old manifest: only the record of this step keeps the task on its way back.
+	if s.Workload.Template.State != model.TemplateOld || !s.Task.Image.Undone {
+		return decision.Act(step.Step{Name: step.RestoreImage, UID: s.Workload.SetUID}, "set the old image and flags in the StatefulSet's pod template again")
+	}
+	if d := awaitTemplate(s); d != nil {
+		return d
+	}
+	for i := range s.Members {
+		if d := precondition.Check(s, effect.InspectsMember, &s.Members[i]); d != nil {
+			return d
+		}
+	}
+	if m, _ := s.FindMemberInProgress(); m != nil || s.HasOutdatedPod() {
+		return nil
+	}
+	return cleanup.Abort(s)
+}
+
+func (rollback) Conclude(s *state.State) *decision.Decision { return cleanup.Abort(s) }

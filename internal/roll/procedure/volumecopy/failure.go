@@ -1,0 +1,95 @@
+package volumecopy
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/volumes"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// explainFailure says why the member's copy cannot succeed. It returns an empty string if the copy may still succeed.
+func explainFailure(s *state.State, m *view.Member) string {
+	switch c := &m.Copy.Copier; {
+	case m.Restart.NodeLost && m.Copy.Pod.Held && !member.HasCurrentCopy(m):
+		return member.ExplainLostNode(m)
+	case isInLastPass(m) && s.Now.Sub(m.Record.LastStepAt) > lastPassTimeout(s, m):
+		return fmt.Sprintf("the last pass on node %s has not ended within %s: check that node and its disks", c.Node, lastPassTimeout(s, m))
+	case m.Record.Failing != "":
+		return m.Record.Failing
+	case c.Completed == "" && (c.Final || c.Failures >= volumes.HelperAttempts):
+		return c.Failure
+	case c.Pending != "" && s.Now.Sub(m.Record.LastStepAt) > volumes.HelperStartTimeout:
+		return fmt.Sprintf("the copying pod has not started within %s: %s. It must mount old and new volumes on node %s%s",
+			volumes.HelperStartTimeout, c.Pending, cmp.Or(c.Node, "of the old ones"), adviseOnPendingPod(c.Pending))
+	}
+	return ""
+}
+
+func isInLastPass(m *view.Member) bool {
+	c := &m.Copy.Copier
+	return member.IsHeldAndStopped(m) && c.Requested == m.Copy.Pod.UID && c.Completed == "" && c.Pending == ""
+}
+
+// lastPassTimeout is how long a member stays down for a last pass that does not end.
+func lastPassTimeout(s *state.State, m *view.Member) time.Duration {
+	return estimate.Timeout(volumes.HelperStartTimeout, cmp.Or(m.Copy.Copier.Progress.Value.Total, s.Storage.Size))
+}
+
+const otherZone = "; choose a StorageClass that is available there, or move the members to other nodes with --method rejoin"
+
+// nodeFull matches the scheduler's messages about a node that has no capacity left.
+var nodeFull = regexp.MustCompile(`Insufficient |Too many pods|max volume count`)
+
+func adviseOnPendingPod(pending string) string {
+	if nodeFull.MatchString(pending) {
+		return "; make room there for one more pod and its volumes"
+	}
+	return otherZone
+}
+
+// returnToOldVolumes starts the member on its old volumes, and discards the copy (rule 14). When that is done, it fails the task if the copy has
+// failed, and returns nil if the task was aborted.
+func returnToOldVolumes(s *state.State, m *view.Member) *decision.Decision {
+	c, r := &m.Copy, &m.Record
+	unbound := slices.ContainsFunc(c.Claims, func(c model.CopiedClaim) bool { return !c.Claim.Bound })
+	revertible := member.HasCurrentCopy(m) || unbound || !member.HasClaimOnNewVolume(m)
+	switch old := member.IsOnOldVolumes(m); {
+	case !old && member.IsHeldAndStopped(m) && revertible:
+		return decision.Act(step.Step{Name: step.RevertVolumes, Member: m.Name, UID: c.Pod.UID}, "bind the claims of %s to its old volumes again", m.Name)
+	case unbound && c.Pod.UID == "" && c.Guarded:
+		return decision.Act(step.Step{Name: step.HoldMember, Member: m.Name},
+			"create a placeholder for the pod of %s, so that it stays down until it has its volumes", m.Name)
+	case unbound && c.Guarded:
+		return decision.Wait(safety.RuleOneHistory, v1alpha1.TaskReasonClaimMissing,
+			"%s has a pod but not all of its volumes: delete that pod, so that its old volumes can be bound", m.Name)
+	case c.Pod.Held || c.Guarded:
+		return volumes.ReleaseOntoOld(m)
+	case !r.Discarded:
+		return decision.Act(step.Step{Name: step.DiscardCopy, Member: m.Name}, "delete the copying pod, and the new volumes that %s does not use", m.Name)
+	}
+	if d := volumes.ResetReclaimPolicy(m); d != nil {
+		return d
+	}
+	restarted := m.Pod.UID != r.OldPod || m.Pod.Terminating
+	canReturn := m.Wanted && !m.Restart.NodeLost && !m.OutOfRoom
+	switch {
+	case restarted && canReturn && !member.IsHealthyVoter(m) && s.IsAwaitingReturn(m):
+		return decision.Wait(safety.RuleRecordSteps, v1alpha1.TaskReasonRejoining, "the task ends when %s is back: it %s", m.Name, s.ExplainUnhealthy(m))
+	case r.Failure != "":
+		return decision.Refuse(safety.RuleOneHistory, v1alpha1.TaskReasonCopyFailed,
+			"the volumes of %s could not be copied, so it keeps those that it has: %s", m.Name, r.Failure)
+	}
+	return nil
+}

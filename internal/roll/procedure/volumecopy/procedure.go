@@ -1,0 +1,230 @@
+// Package volumecopy gives each member new volumes with a copy of its old volumes. The member keeps its ID.
+//
+// Prepare saves the StatefulSet's manifest. Then each member goes through these steps:
+//
+//  1. StartCopy creates the new volumes under temporary PVCs, and a pod that copies while the member runs.
+//  2. RetainCopy sets the old and the new volumes to Retain.
+//  3. HoldMember puts a finalizer on the member's pod, so that no replacement pod can start.
+//  4. EvictPod stops the member.
+//  5. CompleteCopy runs the last pass, which copies the remaining changes and checks the copy.
+//  6. SwitchVolumes binds the member's PVCs to the new volumes.
+//  7. StartOnCopy releases the member. This is the point of no return.
+//  8. ResetReclaimPolicy restores the reclaim policy of the new volumes.
+//  9. FinishMember follows when the member votes again and has soaked.
+//
+// Advance chooses the steps while the member is free to run (1 to 4, and 9). Settle chooses the steps from the stop to the release (5 to 8). If the
+// copy fails or is aborted before step 7, the member returns to its old volumes (failure.go).
+//
+// Conclude changes the claim templates last, so that nothing has changed if the first copy fails.
+package volumecopy
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/restart"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/volumes"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/workload"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Procedure copies the volumes of one member at a time.
+type Procedure struct {
+	state.Defaults
+	// IsHibernated is true if the members have no pods. The task then starts no member. A placeholder pod holds the member in case the cluster wakes up.
+	IsHibernated bool
+}
+
+var _ state.Holder = Procedure{}
+
+// Effects declares that volumes are copied, and that members are stopped unless the cluster is hibernated.
+func (p Procedure) Effects() effect.Set {
+	if p.IsHibernated {
+		return effect.CopiesVolumes
+	}
+	return effect.InterruptsMembers | effect.RestartsPods | effect.CopiesVolumes
+}
+
+// NeedsChange reports whether a PVC differs from the request, or the user has asked to renew all volumes.
+func (Procedure) NeedsChange(s *state.State, m *view.Member) bool {
+	return (len(m.Claims) > 0 && s.Storage.Renew) || member.FindWrongClaim(m) != nil
+}
+
+// Prepare turns off etcd-druid's protection and saves the manifest. Saving also tries the new claim templates in a dry run (rule 13).
+func (Procedure) Prepare(s *state.State) *decision.Decision {
+	if !s.HasWorkLeft() {
+		return nil
+	}
+	// After the last member, a task that fails would take again what it has just given back.
+	if d := workload.UnprotectDruid(s); d != nil && !s.AreMembersFinished() {
+		return d
+	}
+	if w := &s.Workload; !w.Right && w.OldSetUID == "" {
+		return precondition.AllowHarmless(s, step.Step{Name: step.KeepManifest, UID: w.SetUID},
+			"save the StatefulSet's manifest, and try its new claim templates by a dry run")
+	}
+	return nil
+}
+
+// Advance copies while the member runs, and then holds and stops the member. After the release, it waits for the member to return.
+func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
+	if m.Record.Released {
+		return awaitReleased(s, m)
+	}
+	if d := copyWhileRunning(s, m); d != nil {
+		return d
+	}
+	if d := precondition.Check(s, effect.HoldsForCopy, m); d != nil {
+		return d
+	}
+	switch c := &m.Copy; {
+	case s.IsHibernatedCopy():
+		return decision.Act(step.Step{Name: step.HoldMember, Member: m.Name},
+			"create a placeholder for the pod of %s, so that it stays down if the cluster wakes up", m.Name)
+	case !c.Pod.Held || !c.GuardConfirmed || c.Pod.UID != m.Pod.UID:
+		return decision.Act(step.Step{Name: step.HoldMember, Member: m.Name, UID: m.Pod.UID},
+			"make sure that %s stays down after its pod has stopped%s", m.Name, mentionDowntime(s.EstimateDowntime(m)))
+	}
+	return restart.RemovePod(s, m)
+}
+
+// copyWhileRunning returns the next step until the new volumes have nearly all data and are retained. It then returns nil.
+func copyWhileRunning(s *state.State, m *view.Member) *decision.Decision {
+	switch c := &m.Copy; {
+	case m.Restart.NodeLost:
+		return decision.Wait(safety.RuleMemberComesBack, v1alpha1.TaskReasonNotFenced, "%s", member.ExplainLostNode(m))
+	case !s.IsHibernatedCopy() && !m.Pod.Exists:
+		return restart.AwaitPod(s, m)
+	case m.Pod.Terminating:
+		return decision.AwaitTermination(m)
+	case c.Copier.UID == "" || c.Copier.Stale:
+		return decision.Act(step.Step{Name: step.StartCopy, Member: m.Name}, "create new volumes for %s, and copy its data to them%s", m.Name, mentionRunning(s))
+	case !c.Copier.InSync || slices.ContainsFunc(c.Claims, func(c model.CopiedClaim) bool { return !c.StandIn.Bound }):
+		return awaitCopy(m)
+	}
+	return retainCopy(m)
+}
+
+// retainCopy makes the old and the new volumes outlive their PVCs (rule 4), and records the new volumes. It returns nil if that is done.
+func retainCopy(m *view.Member) *decision.Decision {
+	for _, c := range m.Copy.Claims {
+		if c.Claim.ReclaimPolicy != view.PolicyRetain || c.StandIn.ReclaimPolicy != view.PolicyRetain || c.StandIn.Volume != m.Record.Volumes[c.Claim.Name].New {
+			return decision.Act(step.Step{Name: step.RetainCopy, Member: m.Name}, "set the old and the new volumes of %s to Retain", m.Name)
+		}
+	}
+	return nil
+}
+
+// Settle returns the next step of a member that the task has stopped, or whose copy has failed. It returns nil if the member is free to run.
+//
+// A member never starts on an empty or incomplete volume, and never on its old volume once it may have run on the copy (rule 11). A copy is therefore
+// only valid while the task still holds the pod that had stopped before the last pass.
+func (Procedure) Settle(s *state.State, m *view.Member) *decision.Decision {
+	c, r := &m.Copy, &m.Record
+	switch {
+	case len(c.Claims) == 0:
+		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonClaimsNotRead, "the state of the copy of %s could not be read", m.Name)
+	case r.Released, !c.Pod.Held && member.IsOnNewVolumes(m): // without the hold it may have started already
+		return StartOnCopy(m)
+	case r.Failure != "", s.Task.Desired == v1alpha1.DesiredAborted:
+		return returnToOldVolumes(s, m)
+	case !member.IsOnOldVolumes(m) && !member.HasCurrentCopy(m):
+		return decision.AbandonCopy(m, "its claims were changed by somebody else, or its pod was released before they were bound")
+	case c.Copier.UID == "" && c.Copier.Completed != "" && !member.HasCurrentCopy(m):
+		return decision.AbandonCopy(m, "somebody has released its pod, so it may have written to its old volumes after the last pass")
+	}
+	if why := explainFailure(s, m); why != "" {
+		return decision.AbandonCopy(m, why)
+	}
+	switch {
+	case member.IsHeldAndStopped(m):
+		return switchVolumes(s, m)
+	case c.Pod.Held && c.Pod.Deleting:
+		return decision.AwaitTermination(m)
+	case (c.Pod.Held || c.Guarded) && s.Task.Desired == v1alpha1.DesiredPaused:
+		return volumes.ReleaseOntoOld(m)
+	}
+	return nil
+}
+
+// switchVolumes completes the copy of a stopped member, and binds the member's PVCs to the new volumes.
+func switchVolumes(s *state.State, m *view.Member) *decision.Decision {
+	c := &m.Copy
+	st := step.Step{Member: m.Name, UID: c.Pod.UID}
+	switch {
+	case member.HasCurrentCopy(m) && member.IsOnNewVolumes(m):
+		return StartOnCopy(m)
+	case !c.GuardConfirmed:
+		return decision.AbandonCopy(m, "the admission policy that denies an empty claim is no longer in force: "+
+			"if the API server has just started, try again in 30 seconds; otherwise run "+advice.Plugin("install").Quoted())
+	case member.HasCurrentCopy(m):
+		st.Name = step.SwitchVolumes
+		return decision.Act(st, "bind the claims of %s to the new volumes; the old ones are retained", m.Name)
+	case slices.ContainsFunc(c.Claims, func(c model.CopiedClaim) bool { return !c.StandIn.Bound || c.StandIn.Deleting }):
+		return decision.AbandonCopy(m, "somebody has deleted the claim of a new volume")
+	}
+	if d := retainCopy(m); d != nil {
+		return d
+	}
+	if c.Copier.Stale || c.Copier.Requested != c.Pod.UID {
+		st.Name = step.CompleteCopy
+		return decision.Act(st, "copy what %s has written since, and check the copy", m.Name)
+	}
+	return awaitCopy(m)
+}
+
+// StartOnCopy releases the member onto its new volumes, and then restores their reclaim policy. It returns nil if both are done.
+func StartOnCopy(m *view.Member) *decision.Decision {
+	if c := &m.Copy; !m.Record.Released || c.Pod.Held || c.Guarded {
+		return decision.Act(step.Step{Name: step.StartOnCopy, Member: m.Name, UID: c.Pod.UID},
+			"let %s start on its new volumes; from now on the old ones are only archives", m.Name)
+	}
+	return volumes.ResetReclaimPolicy(m)
+}
+
+// awaitReleased returns the next step of a member that has been released onto its copy.
+func awaitReleased(s *state.State, m *view.Member) *decision.Decision {
+	switch {
+	case s.IsHibernatedCopy():
+		return decision.Act(step.Step{Name: step.FinishMember, Member: m.Name}, "%s has its new volumes", m.Name)
+	case !m.Pod.Exists:
+		return restart.AwaitPod(s, m)
+	case m.Pod.Terminating:
+		return decision.AwaitTermination(m)
+	case isWaitingForFullPeer(s, m):
+		return decision.Act(step.Step{Name: step.FinishMember, Member: m.Name}, "%s runs on its new volumes, and waits for a quorum", m.Name)
+	}
+	return restart.FinishMember(s, m)
+}
+
+// isWaitingForFullPeer reports whether a member runs on its copy, but cannot serve until another member has free space too. All members are verified
+// at the end of the task.
+func isWaitingForFullPeer(s *state.State, m *view.Member) bool {
+	return !s.Membership.Known && m.Pod.Class == view.PodAlive && s.Find(func(o *view.Member) bool { return member.IsPending(o) && o.OutOfRoom }) != nil
+}
+
+// IsPastPointOfNoReturn reports whether the release onto the copy is recorded (rule 11). An aborted task stops waiting for a member that does not come
+// back.
+func (Procedure) IsPastPointOfNoReturn(s *state.State, m *view.Member) bool {
+	return m.Record.Released && (s.Task.Desired != v1alpha1.DesiredAborted || member.IsHealthyVoter(m) || s.IsAwaitingReturn(m))
+}
+
+// Conclude recreates the StatefulSet with the new claim templates. It returns nil if the StatefulSet has them, or is meant to keep its templates.
+func (Procedure) Conclude(s *state.State) *decision.Decision {
+	switch {
+	case !s.Workload.Right:
+		return workload.Prepare(s)
+	case s.Workload.Orphaned:
+		return workload.AwaitAdoption(s)
+	}
+	return nil
+}

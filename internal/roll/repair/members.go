@@ -1,0 +1,108 @@
+package repair
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+const (
+	// crashTimeout is how long a member may crash before a task stops expecting the member back. Peers and DNS names appear sooner.
+	crashTimeout = 2 * time.Minute
+	// startTimeout is how long a member with little data may be pending or starting. It leaves time for an autoscaler to add a node.
+	startTimeout = 10 * time.Minute
+)
+
+// adviseOnMembers returns the repair for members that will not become healthy without a person. The text is empty if there is no such member.
+func adviseOnMembers(s *state.State) (safety.Repair, string) {
+	hasQuorum := s.Membership.Known && s.CountHealthyVoters() >= s.Membership.Quorum()
+	if !hasQuorum && IsQuorumDataLost(s) {
+		return safety.Repair{Type: safety.RepairByRestore}, AdviseRestore(s)
+	}
+	m := s.Find(func(m *view.Member) bool { return isBroken(s, m) })
+	switch {
+	case m == nil:
+		return safety.Repair{}, ""
+	case !hasQuorum && s.Find(func(o *view.Member) bool { return member.HasTerminatingClaim(o) && o.Serves }) != nil:
+		return safety.Repair{}, "Do not delete any pod, because the quorum depends on a PVC that is being deleted. For the repair, run " + doctorCommand(s)
+	case !hasQuorum:
+		return safety.Repair{Type: safety.RepairByRestore}, fmt.Sprintf("The cluster has no quorum. To bring members back, run %s. If their data is lost, run %s%s",
+			doctorCommand(s), advice.Plugin("restore").For(s.Key).Quoted(), mentionEndOfTask(s))
+	case s.IsFull(), s.Task.Type == view.Replace && m.Task, m.Pod.LacksImage, m.Pod.LacksConfig, m.MayHaveOriginalData:
+		// A new volume would not help, or replace would be refused.
+		return safety.Repair{}, fmt.Sprintf("%s does not come back without a fix. For the cause and the fix, run %s", m.Name, doctorCommand(s))
+	case m.LostData:
+		return adviseReplacement(s, m, "%s has lost its data")
+	case member.HasTerminatingClaim(m):
+		return adviseReplacement(s, m, "%s loses its data when its pod ends")
+	}
+	template := ""
+	if m.Record.Phase == v1alpha1.TaskMemberInProgress {
+		template = " If the pod template is wrong, correct the template, and the task continues automatically."
+	}
+	return safety.Repair{Type: safety.RepairByReplace, Member: m.Name}, fmt.Sprintf(
+		"%s does not come back without a fix. For the cause, run %s.%s If the member has lost its data or its node, run %s%s",
+		m.Name, doctorCommand(s), template, ReplaceCommand(s, m).Quoted(), mentionEndOfTask(s))
+}
+
+// AdviseOnPod says what to do for a member whose pod cannot start for a cause that new volumes do not remove. It returns an empty string if no such
+// cause is known.
+func AdviseOnPod(s *state.State, m *view.Member) string {
+	recreate := ". If you change the pod template, also run " + advice.Kubectl("delete pod").With(m.Name).In(s.Key.Namespace).Quoted()
+	switch {
+	case m.Pod.LacksImage:
+		return "Replacing the member does not help, because its new pod needs the same image. Correct the image or its pull secret, or " + MakeImageAvailable + recreate
+	case m.Pod.LacksConfig:
+		return "Replacing the member does not help, because its new pod has the same template. Correct what " +
+			advice.Kubectl("describe pod").With(m.Name).In(s.Key.Namespace).Quoted() + " reports" + recreate
+	case m.Pod.Pending && m.Pod.Node == "" && !member.HasUnboundClaim(m):
+		return "Add or free a node that fits the pod, or correct the requests and the placement in the pod template" + recreate +
+			". Only if the node or zone of its volume is lost, run " + ReplaceCommand(s, m).Quoted()
+	}
+	return ""
+}
+
+// MakeImageAvailable is the advice for an image that a node cannot pull.
+const MakeImageAvailable = "make the image available to the node"
+
+// isBroken reports whether a member is unhealthy, and waiting is not expected to change that.
+func isBroken(s *state.State, m *view.Member) bool {
+	isCatchingUp := m.Listed == view.Learner && m.Answers
+	isDeletedByTask := s.HasEffect(effect.ReplacesData) && m.Task
+	switch {
+	case !m.Wanted, member.IsHealthyVoter(m), m.Pod.Unknown, m.Pod.Terminating, isCatchingUp:
+		return false
+	case member.HasTerminatingClaim(m):
+		return m.Pod.Exists && !isDeletedByTask
+	case WillStayWithoutData(s, m):
+		return true
+	case m.Pod.Class == view.PodDead || m.Pod.CrashLoops:
+		return m.Pod.CrashLoops || m.Pod.UnreadyFor > crashTimeout
+	}
+	return m.Pod.UnreadyFor > estimate.StartTimeout(startTimeout, s.LargestDB)
+}
+
+// WillStayWithoutData reports whether a member has lost its data, and nothing adds the member to the cluster again.
+func WillStayWithoutData(s *state.State, m *view.Member) bool {
+	return m.LostData && s.Workload.Keeper == ""
+}
+
+// IsQuorumDataLost reports whether too few members still have their data for a quorum.
+func IsQuorumDataLost(s *state.State) bool {
+	withData := 0
+	for i := range s.Members {
+		if m := &s.Members[i]; m.Wanted && !m.LostData {
+			withData++
+		}
+	}
+	return s.Wanted > 0 && withData < model.Quorum(s.Wanted)
+}

@@ -1,0 +1,87 @@
+// Package restart has the steps that procedures share to restart a member: remove the pod, wait for the replacement pod, and finish the member.
+package restart
+
+import (
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// RemovePod evicts the member's pod, or deletes the pod if it is not ready. An eviction counts against the PodDisruptionBudget, so a drain cannot take
+// a second member (rule 5).
+func RemovePod(s *state.State, m *view.Member) *decision.Decision {
+	if d := precondition.Check(s, effect.EvictsPod, m); d != nil {
+		return d
+	}
+	if m.Pod.Ready && isEvictionImpossible(s) {
+		return decision.Act(step.Step{Name: step.DeleteOnlyPod, Member: m.Name, UID: m.Pod.UID},
+			"delete the pod of %s, because its PodDisruptionBudget never allows an eviction", m.Name)
+	}
+	if m.Pod.Ready {
+		return decision.Act(step.Step{Name: step.EvictPod, Member: m.Name, UID: m.Pod.UID}, "evict the pod of %s", m.Name)
+	}
+	return decision.Act(step.Step{Name: step.DeletePod, Member: m.Name, UID: m.Pod.UID}, "delete the pod of %s, which is not ready", m.Name)
+}
+
+// isEvictionImpossible reports whether a single member may be stopped, but its PDBs would never allow the eviction (rule 9).
+func isEvictionImpossible(s *state.State) bool {
+	w := &s.Workload
+	refused := len(w.Budgets) > 1 || (len(w.Budgets) == 1 && w.Spare == 0)
+	return s.Wanted == 1 && s.Task.AllowDowntime && refused
+}
+
+// AwaitPod waits until the StatefulSet has recreated the member's pod.
+func AwaitPod(s *state.State, m *view.Member) *decision.Decision {
+	if s.Workload.Set == view.SetAbsent {
+		return decision.AwaitMember(m, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to recreate the pod of %s: restore it", m.Name)
+	}
+	if denied := s.Workload.Denied; denied != "" {
+		return decision.AwaitMember(m, v1alpha1.TaskReasonPodMissing, "the StatefulSet has not recreated the pod of %s yet; its last warning: %s", m.Name, denied)
+	}
+	return decision.AwaitMember(m, v1alpha1.TaskReasonPodMissing, "the StatefulSet has not recreated the pod of %s yet", m.Name)
+}
+
+// FinishMember records that the member is done, once the preconditions allow the next member to begin.
+func FinishMember(s *state.State, m *view.Member) *decision.Decision {
+	if d := applyCorrectedTemplate(s, m); d != nil {
+		return d
+	}
+	if d := precondition.Check(s, effect.FinishesMember, m); d != nil {
+		return d
+	}
+	return decision.Act(step.Step{Name: step.FinishMember, Member: m.Name}, "%s is done", m.Name)
+}
+
+// StuckAfter is how long a pod may be pending before it counts as stuck. The StatefulSet's controller normally creates a missing PVC within seconds.
+// Otherwise, deleting the pod makes the controller create both again (kubernetes#89910).
+const StuckAfter = 30 * time.Second
+
+// applyCorrectedTemplate deletes the new pod of a member that does not come back, if the pod template has changed since the pod was created.
+// It returns nil if the pod is to stay.
+func applyCorrectedTemplate(s *state.State, m *view.Member) *decision.Decision {
+	isNewButOutdated := m.Pod.Exists && m.Pod.UID != m.Record.OldPod && !m.Pod.Current
+	getsNewestTemplate := s.HasEffect(effect.RestartsPods) && !s.HasEffect(effect.ChangesImage) && s.Workload.Seen && !s.Workload.Partitioned
+	canBeDeleted := !m.Pod.Terminating && !member.HasTerminatingClaim(m) && !m.Restart.NodeLost
+	if !isNewButOutdated || !getsNewestTemplate || !canBeDeleted || member.IsHealthyVoter(m) {
+		return nil
+	}
+	isStuck := m.Pod.Age > StuckAfter
+	runsNoEtcd := m.Pod.Class == view.PodDead || (m.Pod.Pending && isStuck)
+	switch {
+	case !m.Answers && !m.Pod.Ready && runsNoEtcd:
+		// etcd does not run in the pod, so its deletion needs no quorum.
+		return decision.Act(step.Step{Name: step.DeletePod, Member: m.Name, UID: m.Pod.UID},
+			"delete the pod of %s, which does not start, because the pod template has changed", m.Name)
+	case isStuck && !m.Unknown && (s.HasEffect(effect.AppliesTemplate) || !m.Answers):
+		// The container of a supervisor keeps running while etcd crashes. A member that responds on a new volume may still be catching up.
+		return RemovePod(s, m)
+	}
+	return nil
+}

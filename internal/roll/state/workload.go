@@ -1,0 +1,34 @@
+package state
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// HasWorkLeft reports whether volumes or the StatefulSet differ from the request.
+func (s *State) HasWorkLeft() bool {
+	if w := &s.Workload; !w.Right || s.IsRecreatingSet() {
+		return true
+	}
+	return slices.ContainsFunc(s.Members, func(m view.Member) bool {
+		inProgress := m.Task && m.Record.Phase == v1alpha1.TaskMemberInProgress
+		return inProgress || (s.IsAwaitingTurn(&m) && (m.ClaimsUnknown || s.NeedsChange(&m)))
+	})
+}
+
+// IsRecreatingSet reports whether the task has deleted the StatefulSet, and no new StatefulSet exists yet.
+func (s *State) IsRecreatingSet() bool {
+	return s.Workload.Orphaned && s.Workload.Set != view.SetPresent
+}
+
+// WasSetRecreated reports whether the task has deleted the StatefulSet and created it again.
+func (s *State) WasSetRecreated() bool {
+	return s.Workload.Orphaned && s.Workload.SetUID != s.Workload.OldSetUID
+}
+
+// HasOutdatedPod reports whether a desired pod has an older template.
+func (s *State) HasOutdatedPod() bool {
+	return slices.ContainsFunc(s.Members, func(m view.Member) bool { return m.Wanted && m.Pod.Exists && !m.Pod.Current })
+}

@@ -1,0 +1,126 @@
+package step
+
+// Name is the name of a step.
+type Name string
+
+const (
+	// SuspendDruid suspends etcd-druid's reconciliation of the cluster.
+	SuspendDruid Name = "SuspendDruid"
+	// UnprotectDruid only turns off etcd-druid's protection of the cluster's objects.
+	UnprotectDruid Name = "UnprotectDruid"
+	// YieldTemplate gives up the requested size for the claim template, which gets that of the Etcd. The claims keep the requested one.
+	YieldTemplate Name = "YieldTemplate"
+	// CreateBudget creates a PodDisruptionBudget that the task owns, if no other one selects the pods. DeleteBudget deletes it.
+	CreateBudget Name = "CreateBudget"
+	DeleteBudget Name = "DeleteBudget"
+	// ProveStorage creates a test claim, and a pod that mounts it, in each zone. RemoveProof deletes them.
+	ProveStorage Name = "ProveStorage"
+	RemoveProof  Name = "RemoveProof"
+	// SetCapacity sets spec.storageCapacity of an Etcd.
+	SetCapacity Name = "SetCapacity"
+	// KeepManifest saves the StatefulSet's manifest and records its UID.
+	KeepManifest Name = "KeepManifest"
+	// OrphanSet deletes the StatefulSet without its pods, once in a task. CreateSet recreates it as requested, with OnDelete.
+	OrphanSet Name = "OrphanSet"
+	CreateSet Name = "CreateSet"
+	// HoldStrategy sets the update strategy to OnDelete, after the manifest was saved. RestoreStrategy restores the original one.
+	HoldStrategy    Name = "HoldStrategy"
+	RestoreStrategy Name = "RestoreStrategy"
+	// BeginMember records a member's identity before it is changed.
+	BeginMember Name = "BeginMember"
+	// SkipMember records that a member needs no change.
+	SkipMember Name = "SkipMember"
+	// PostponeMember undoes BeginMember of an unchanged member, because it became the leader.
+	PostponeMember Name = "PostponeMember"
+	// RetainVolume sets the member's volumes to Retain.
+	RetainVolume Name = "RetainVolume"
+	// TransferLeader transfers leadership to Step.To.
+	TransferLeader Name = "TransferLeader"
+	// DeleteClaim deletes the claim Step.Claim, if a dry run of the pod's eviction passes. This is the member's point of no return.
+	DeleteClaim Name = "DeleteClaim"
+	// EvictPod evicts the pod Step.UID. DeletePod deletes it, which is only for pods that are not ready.
+	EvictPod  Name = "EvictPod"
+	DeletePod Name = "DeletePod"
+	// DeleteOnlyPod deletes the ready pod of a single member whose budget never allows an eviction.
+	DeleteOnlyPod Name = "DeleteOnlyPod"
+	// CreatePod creates the missing pod of a member from the StatefulSet Step.UID, whose controller waits for another pod.
+	CreatePod Name = "CreatePod"
+	// ForceDeletePod deletes a pod whose node is out of service, without waiting for its kubelet.
+	ForceDeletePod Name = "ForceDeletePod"
+	// KeepVolume retains the volume of the claim Step.Claim, which stays, and SnapshotClaim takes a VolumeSnapshot of it.
+	KeepVolume    Name = "KeepVolume"
+	SnapshotClaim Name = "SnapshotClaim"
+	// StartCopy creates a member's new volumes, and the pod that copies to them. RetainCopy sets old and new volumes to Retain.
+	StartCopy  Name = "StartCopy"
+	RetainCopy Name = "RetainCopy"
+	// HoldMember keeps the member down once its pod Step.UID has stopped. Without a UID it creates a placeholder for the pod.
+	HoldMember Name = "HoldMember"
+	// CompleteCopy requests the last pass of a stopped member. SwitchVolumes binds its claims to the new volumes, RevertVolumes to the old ones.
+	CompleteCopy  Name = "CompleteCopy"
+	SwitchVolumes Name = "SwitchVolumes"
+	RevertVolumes Name = "RevertVolumes"
+	// StartOnCopy releases a held member onto its new volumes, which is its point of no return. ReleaseMember releases it onto the old ones.
+	StartOnCopy   Name = "StartOnCopy"
+	ReleaseMember Name = "ReleaseMember"
+	// ResetReclaimPolicy gives the volume of the claim Step.Claim the policy Step.Argument.
+	ResetReclaimPolicy Name = "ResetReclaimPolicy"
+	// AbandonCopy records why a copy is given up. DiscardCopy deletes its pod and the unused volumes.
+	AbandonCopy Name = "AbandonCopy"
+	DiscardCopy Name = "DiscardCopy"
+	// LocateData creates a pod that looks up etcd's directories on the volumes of the member Step.Argument. RecordLayout records its result.
+	LocateData   Name = "LocateData"
+	RecordLayout Name = "RecordLayout"
+	// PrepareVolumes creates a member's empty volumes, and a pod that writes the learner's ID Step.UID to them. Without an ID it tests them.
+	PrepareVolumes Name = "PrepareVolumes"
+	// DenyEvictions has an admission policy protect the other members' pods until the member votes.
+	DenyEvictions Name = "DenyEvictions"
+	// RemoveMember removes the entry Step.UID from the member list, which is the point of no return. AddLearner adds the member again, and
+	// PromoteLearner makes it a voter if it has caught up.
+	RemoveMember   Name = "RemoveMember"
+	AddLearner     Name = "AddLearner"
+	PromoteLearner Name = "PromoteLearner"
+	// LeaveHeld records that an aborted task ends without releasing the member.
+	LeaveHeld Name = "LeaveHeld"
+	// RecordIntent notes on the workload how its claims differ from the templates.
+	RecordIntent Name = "RecordIntent"
+	// GrowClaim requests the new size of the claim Step.Claim.
+	GrowClaim Name = "GrowClaim"
+	// MeasureVolume creates a pod that measures the free space on the member's volume. EndMeasurement deletes it; Step.Argument is the result.
+	MeasureVolume  Name = "MeasureVolume"
+	EndMeasurement Name = "EndMeasurement"
+	// CheckFiles creates the same pod to look for deleted files, unless that is refused.
+	CheckFiles Name = "CheckFiles"
+	// DefragmentMember defragments the member's database.
+	DefragmentMember Name = "DefragmentMember"
+	// NoteRevision records the current revision, and CompactRevision compacts all members to it. Step.Argument is the revision.
+	NoteRevision    Name = "NoteRevision"
+	CompactRevision Name = "CompactRevision"
+	// DisarmAlarms disarms NOSPACE of each member. ProbeWrites writes and deletes a test key through each voter.
+	DisarmAlarms Name = "DisarmAlarms"
+	ProbeWrites  Name = "ProbeWrites"
+	// DisarmCorrupt disarms the alarm CORRUPT of the former self of a member that was replaced.
+	DisarmCorrupt Name = "DisarmCorrupt"
+	// GrowLog has each member write a snapshot to disk, by as many entries of the log as Step.Argument says.
+	GrowLog Name = "GrowLog"
+	// ChangeImage sets the new image and flags in the StatefulSet's pod template, and RestoreImage the old ones.
+	ChangeImage  Name = "ChangeImage"
+	RestoreImage Name = "RestoreImage"
+	// AwaitFinish is where an upgrade waits for a person. Only plans have it.
+	AwaitFinish Name = "AwaitFinish"
+	// ProveVersion checks that all members agree on the version Step.Argument.
+	ProveVersion Name = "ProveVersion"
+	// BeginSoak records that the member is a healthy voter again, RestartSoak that it no longer is.
+	BeginSoak   Name = "BeginSoak"
+	RestartSoak Name = "RestartSoak"
+	// FinishMember records a member's new identity.
+	FinishMember Name = "FinishMember"
+	// CompareHashes compares the hashes of the members' data at one revision. With the argument v1alpha1.ComparisonBeforeChange, the step
+	// precedes the first stop, or precedes Step.Member giving up its data. Without an argument, the step verifies the result of the task.
+	CompareHashes Name = "CompareHashes"
+	// CheckHashes is the name under which earlier releases have recorded a comparison before a change. No task takes this step any more.
+	CheckHashes Name = "CheckHashes"
+	// GiveUp records why the task can't work. Step.Argument is the reason.
+	GiveUp Name = "GiveUp"
+	// ReleaseDruid resumes what SuspendDruid suspended.
+	ReleaseDruid Name = "ReleaseDruid"
+)

@@ -1,0 +1,47 @@
+// Package step defines the steps of a roll. A step is one change that the executor records in the task's status and then carries out.
+//
+// names.go lists the steps, and table.go gives each step its traits and its dangerous effects. Package plan simulates the steps, and
+// internal/task/executor carries them out.
+package step
+
+import (
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// Step is one change to make. A step identifies its object by UID, so that no other object is changed.
+type Step struct {
+	Name Name
+	// Member is the member's name. Empty: the step is about the cluster.
+	Member string
+	// UID is that of the pod, claim, StatefulSet or etcd member that the step changes.
+	UID string
+	// Argument is what a step needs that has no object, such as a revision or a version.
+	Argument string
+	// Claim is the claim's name. To is the future leader.
+	Claim, To string
+	// Message describes the step.
+	Message string
+	// Effects are the dangerous ones that its row in the table of steps declares.
+	Effects safety.Effect
+	// Takes is the estimated time for the step, including the wait that the step ends. Only Plan sets it.
+	Takes time.Duration
+}
+
+// String returns the name of the step and of its member.
+func (s Step) String() string {
+	if s.Member == "" {
+		return string(s.Name)
+	}
+	return string(s.Name) + " " + s.Member
+}
+
+// CompareBefore returns the comparison that precedes a member giving up its data. Without a member, the comparison precedes the first stop.
+func CompareBefore(member string) Step {
+	return Step{Name: CompareHashes, Member: member, Argument: v1alpha1.ComparisonBeforeChange}
+}
+
+// DatabaseInUse is the argument of EndMeasurement if the helper pod has found etcd's lock on the database.
+const DatabaseInUse = "database-in-use"

@@ -1,0 +1,46 @@
+// Package volumes has the steps and limits that are shared by the procedures which give a member new volumes.
+package volumes
+
+import (
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+)
+
+const (
+	// HelperStartTimeout is how long the copying pod may be pending. Clouds need up to two minutes to create and attach a volume.
+	HelperStartTimeout = 3 * time.Minute
+	// HelperAttempts is how often it may fail for a reason that can pass.
+	HelperAttempts = 5
+)
+
+// Retain returns the step that makes a volume outlive its PVC (rule 4).
+func Retain(m *view.Member, c view.Claim) *decision.Decision {
+	return decision.Act(step.Step{Name: step.RetainVolume, Member: m.Name, Claim: c.Name, UID: c.UID},
+		"set volume %s of %s to Retain, so that it outlives its claim", c.Volume, m.Name)
+}
+
+// ResetReclaimPolicy returns the next step that restores the original reclaim policy of a volume that the member keeps. It returns nil if no such
+// volume is left.
+func ResetReclaimPolicy(m *view.Member) *decision.Decision {
+	for _, c := range m.Copy.Claims {
+		own := originalPolicy(m.Record.Volumes[c.Claim.Name], c.Claim.Volume)
+		if c.Claim.Bound && !c.Claim.Deleting && own != "" && own != c.Claim.ReclaimPolicy {
+			st := step.Step{Name: step.ResetReclaimPolicy, Member: m.Name, Claim: c.Claim.Name, Argument: own}
+			return decision.Act(st, "give the volume of claim %s its own reclaim policy again", c.Claim.Name)
+		}
+	}
+	return nil
+}
+
+// originalPolicy returns the reclaim policy that one of the two volumes had before the task. It returns an empty string if no policy was recorded.
+func originalPolicy(v view.Volumes, volume string) string {
+	return map[string]string{v.Old: v.OldPolicy, v.New: v.NewPolicy}[volume]
+}
+
+// ReleaseOntoOld returns the step that ends the hold, so that the member runs on its old volumes.
+func ReleaseOntoOld(m *view.Member) *decision.Decision {
+	return decision.Act(step.Step{Name: step.ReleaseMember, Member: m.Name, UID: m.Copy.Pod.UID}, "let %s run on its old volumes", m.Name)
+}

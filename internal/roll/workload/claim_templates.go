@@ -1,0 +1,123 @@
+// Package workload has the steps that procedures share to change the workload, which is the StatefulSet and, with etcd-druid, the Etcd resource.
+package workload
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Prepare returns the next step that makes the workload ready for new volumes. It suspends etcd-druid, tests the storage, and recreates the
+// StatefulSet, as far as the task needs that. It returns nil if the workload is ready.
+func Prepare(s *state.State) *decision.Decision {
+	w := &s.Workload
+	if d := precondition.Check(s, effect.PreparesSet, nil); d != nil {
+		return d
+	}
+	takeFromDruid := suspendDruid
+	if s.Storage.KeepTemplate && w.Right && !s.HasEffect(effect.ReplacesData) { // the StatefulSet stays as it is
+		takeFromDruid = UnprotectDruid
+	}
+	if d := takeFromDruid(s); d != nil {
+		return d
+	}
+	if s.HasEffect(effect.ReplacesData) && !s.Task.Proved {
+		return testStorage(s)
+	}
+	return prepareSet(s)
+}
+
+// testStorage creates and mounts test volumes before any member depends on a new volume.
+func testStorage(s *state.State) *decision.Decision {
+	if c := s.Storage.Canary; s.Storage.CanaryLate && (c == view.CanaryWaiting || c == view.CanaryIncomplete) {
+		return decision.GiveUp(view.Obstacle{Reason: v1alpha1.TaskReasonProvingStorage,
+			Message: "the test volumes were not mounted in time: " + s.Storage.CanaryMessage})
+	}
+	switch s.Storage.Canary {
+	case view.CanaryNone, view.CanaryIncomplete:
+		return precondition.AllowHarmless(s, step.Step{Name: step.ProveStorage}, "create and mount a test volume in each zone")
+	case view.CanaryWaiting:
+		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonProvingStorage, "%s", s.Storage.CanaryMessage)
+	case view.CanaryLeaving:
+		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonRemovingProof, "the test volumes are being deleted: %s", s.Storage.CanaryMessage)
+	default:
+		return decision.Act(step.Step{Name: step.RemoveProof}, "delete the test volumes and their pods")
+	}
+}
+
+// prepareSet changes the claim templates. The templates are immutable, so the StatefulSet is recreated while its pods keep running.
+func prepareSet(s *state.State) *decision.Decision {
+	switch w := &s.Workload; {
+	case w.Set == view.SetUnknown:
+		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonWorkloadNotRead, "the StatefulSet could not be read")
+	case w.Set == view.SetDeleting:
+		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonSetDeleting, "the StatefulSet is being deleted")
+	case w.Set == view.SetAbsent:
+		return decision.Wait(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonManifestLost,
+			"this task deleted the StatefulSet, and the manifest that it kept is missing or was changed: restore one of them")
+	case !w.Right:
+		return orphanSet(s)
+	}
+	if d := AwaitAdoption(s); d != nil || !NeedsOnDelete(s) {
+		return d
+	}
+	// Its controller first finishes what it has begun.
+	if d := precondition.Check(s, effect.ChangesHarmlessly, s.FindCurrentOrNext()); d != nil {
+		return d
+	}
+	return SetOnDelete(s)
+}
+
+// orphanSet deletes the StatefulSet without its pods, after each pod exists and is adopted, and the manifest is saved.
+func orphanSet(s *state.State) *decision.Decision {
+	if d := precondition.Check(s, effect.OrphansPods, s.FindCurrentOrNext()); d != nil {
+		return d
+	}
+	w := &s.Workload
+	switch {
+	case w.StrategyHeld:
+		return RestoreStrategy(s) // the saved manifest must have the original strategy
+	case w.Druid && !w.CapacitySet && w.SizePinned && !s.HasEffect(effect.ReplacesData):
+		return yieldTemplate("an admission webhook overwrites spec.storageCapacity of the Etcd")
+	case w.Druid && !w.CapacitySet:
+		return decision.Act(step.Step{Name: step.SetCapacity}, "set spec.storageCapacity of the Etcd")
+	case !w.Kept || w.OldSetUID == "":
+		return decision.Act(step.Step{Name: step.KeepManifest, UID: w.SetUID}, "save the StatefulSet's manifest")
+	}
+	return decision.Act(step.Step{Name: step.OrphanSet, UID: w.SetUID},
+		"delete the StatefulSet but not its pods, to recreate it with new claim templates (%s)", w.Wrong)
+}
+
+// AwaitAdoption waits until the StatefulSet's controller has observed the new StatefulSet and adopted the pods.
+func AwaitAdoption(s *state.State) *decision.Decision {
+	for _, m := range s.Members {
+		if m.Wanted && m.Pod.Exists && !m.Pod.Owned {
+			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonAdopting, "the StatefulSet has not yet adopted the pod of %s", m.Name)
+		}
+	}
+	if s.Workload.Orphaned && !s.Workload.Seen {
+		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonAdopting, "the StatefulSet's controller has not observed it yet")
+	}
+	return nil
+}
+
+// RecordIntent notes on the workload how the PVCs differ from their templates. It returns nil if the note is up to date.
+func RecordIntent(s *state.State) *decision.Decision {
+	if s.Task.IntentNoted && s.Workload.Owner.Name != "" {
+		return nil // an owner may remove the note each time
+	}
+	switch i := s.Storage.Intent; i {
+	case s.Storage.RecordedIntent:
+		return nil
+	case model.ClaimIntent{}:
+		return decision.Act(step.Step{Name: step.RecordIntent}, "remove the note that the claims differ from their templates")
+	default:
+		return decision.Act(step.Step{Name: step.RecordIntent}, "note on the workload that its claims differ from their templates on purpose: %s", i)
+	}
+}

@@ -1,0 +1,41 @@
+package workload
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+)
+
+// NeedsOnDelete reports whether the StatefulSet's controller could replace outdated pods while a member has no data. That controller only checks the
+// readiness of the pods that it has replaced itself.
+func NeedsOnDelete(s *state.State) bool {
+	if s.HasEffect(effect.CreatesEmptyClaims) && s.Workload.Owner.Name != "" {
+		return false // the owner would fight OnDelete, and a task that holds a member has confirmed policy etcdmember-rollouts
+	}
+	return s.HasEffect(effect.ReplacesData) && s.Workload.Set == view.SetPresent && s.Workload.RollingUpdate
+}
+
+// SetOnDelete returns the step that stops the StatefulSet's controller from replacing pods until the last member is done.
+func SetOnDelete(s *state.State) *decision.Decision {
+	return decision.Act(step.Step{Name: step.HoldStrategy, UID: s.Workload.SetUID},
+		"set the StatefulSet's updateStrategy to OnDelete, so that only the task replaces pods")
+}
+
+// RestoreStrategy restores the original update strategy. If the pod template was changed during the task, the StatefulSet's controller then replaces
+// the pods.
+func RestoreStrategy(s *state.State) *decision.Decision {
+	if d := AwaitAdoption(s); d != nil {
+		return d
+	}
+	if d := precondition.Check(s, effect.RestoresStrategy, nil); d != nil {
+		return d
+	}
+	st := step.Step{Name: step.RestoreStrategy, UID: s.Workload.SetUID}
+	if !s.HasOutdatedPod() {
+		return decision.Act(st, "restore the StatefulSet's update strategy")
+	}
+	return decision.Act(st, "restore the StatefulSet's update strategy, which then replaces pods because the template was changed")
+}
