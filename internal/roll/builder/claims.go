@@ -61,7 +61,7 @@ func (b *viewBuilder) buildClaim(from model.Claim, data bool, pod time.Time) vie
 		Fresh: b.Now.Sub(from.Created) < freshClaimAge || (b.task.Status.StartedAt != nil && from.Created.After(b.task.Status.StartedAt.Time)),
 	}
 	if from.Phase == "Lost" {
-		c.Volume = "" // there is nothing to retain
+		c.Volume = "" // There is no volume to retain.
 	}
 	if b.Task.Type == view.Archive {
 		b.addArchiveState(&c)
@@ -72,7 +72,7 @@ func (b *viewBuilder) buildClaim(from model.Claim, data bool, pod time.Time) vie
 	if from.Finalizer != "" {
 		c.Held = cmp.Or(c.Held, "finalizer "+from.Finalizer)
 	}
-	c.Right = b.Task.Type == view.Replace // it requests no change
+	c.Right = b.Task.Type == view.Replace // A replacement requests no other settings.
 	if b.Task.Type == view.RollVolumes {
 		want := b.deriveTargetFor(from)
 		c.Wrong = strings.Join(want.listDifferences(from, data), ", ")

@@ -26,7 +26,7 @@ func withRunningReplicas(c *model.Cluster, t *v1alpha1.EtcdMemberTask) *model.Cl
 		return c
 	}
 	runs := *c
-	// druid's list of members follows the spec.
+	// etcd-druid's list of members follows the spec.
 	runs.Wanted.Value, runs.Etcd.Value.StatusMembers = set.Replicas, set.Replicas
 	return &runs
 }
@@ -34,7 +34,7 @@ func withRunningReplicas(c *model.Cluster, t *v1alpha1.EtcdMemberTask) *model.Cl
 // addDruid adds the facts about the Etcd. The annotations are read for every decision, because other components may replace them.
 func (b *viewBuilder) addDruid(e model.Etcd) {
 	w := &b.Workload
-	// With its component protection on, druid's webhook would deny the deletions.
+	// While its component protection is on, etcd-druid's webhook would deny the deletions.
 	w.Druid, w.StatusMembers, w.Suspended, w.Unprotected = true, e.StatusMembers, e.Suspended && e.ProtectionDisabled, e.ProtectionDisabled
 	if kept := b.task.Status.Workload; kept != nil {
 		w.HadSuspended, w.HadUnprotected = slices.Contains(kept.Suspended, v1alpha1.AnnotationDruidSuspend), len(kept.Suspended) > 0
@@ -77,7 +77,7 @@ func (b *viewBuilder) describeDruidOperation(e model.Etcd) string {
 	case op.State != "Succeeded" && op.State != "" && !b.isSuspendedRun(op) && !b.isAbandonedRun(e):
 		return fmt.Sprintf("etcd-druid's last operation (%s) is %s: %s", op.Type, op.State, strings.TrimSpace(op.Description))
 	case (b.Workload.SuspendedByUs && e.Suspended) || b.isRecorded(step.SetCapacity):
-		// The task suspended druid, or changed the spec while somebody else had suspended it.
+		// The task has suspended etcd-druid, or has changed the spec while someone else had suspended etcd-druid.
 	case e.ReconcileAsked && !e.Suspended:
 		return "a reconciliation by etcd-druid was requested and has not started"
 	case e.ObservedGeneration < e.Generation:

@@ -66,7 +66,7 @@ func readJoin(r *v1alpha1.TaskMemberStatus, steps []v1alpha1.TaskStep) view.Join
 	j := view.Join{PeerURLs: r.Join.PeerURLs, Located: r.Join.DataDir != ""}
 	for _, s := range steps {
 		if r.StartedAt != nil && s.RecordedAt.Time.Before(r.StartedAt.Time) {
-			continue // the member has begun again
+			continue // The step belongs to an earlier attempt.
 		}
 		switch j.LastStep = step.Name(s.Name); j.LastStep {
 		case step.DenyEvictions:

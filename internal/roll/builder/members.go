@@ -29,7 +29,7 @@ func (b *viewBuilder) addMembers() {
 		m := b.buildMember(from)
 		m.Wanted, m.Task = b.cluster.IsDesired(from.Pod), named[from.Name]
 		if b.cluster.Unmanaged != "" {
-			// Only its answers count. A mirror pod is as old as the API server's last write, and its deletion stops nothing.
+			// Only the member's responses count. A mirror pod may be outdated, and its deletion does not stop etcd.
 			m.Wanted, m.Pod, m.ClaimsUnknown = true, view.Pod{Exists: true, Class: view.PodAlive}, false
 		}
 		m.Record = readRecord(records[from.Name], m.Task)
@@ -47,13 +47,13 @@ func (b *viewBuilder) addMembers() {
 	}
 	for pod := range b.cluster.DesiredPods() {
 		if !seen[pod] {
-			// Its EtcdMember is missing, too, if a prefix makes its name another.
+			// If member names have a prefix, the EtcdMember of this pod is missing too.
 			unseen(pod, true, view.Pod{Unknown: !b.cluster.PodsRead})
 		}
 	}
 	for _, t := range b.task.Spec.Members {
 		if b.Member(t.Name) == nil {
-			unseen(t.Name, false, view.Pod{Unknown: true}) // what the task has recorded of it still counts
+			unseen(t.Name, false, view.Pod{Unknown: true}) // The task's record of the member still counts.
 		}
 	}
 	for i := range b.Members {
@@ -74,7 +74,7 @@ func (b *viewBuilder) buildMember(from *model.Member) view.Member {
 		if n := len(from.Transitions); n > 0 && from.Transitions[n-1].Reason == v1alpha1.ReasonHeld {
 			m.Why = "action Hold keeps it stopped until spec.action of its EtcdMember is removed"
 		}
-		// Where the way to it is what failed, or it does not let us ask, nothing is known of it.
+		// Nothing is known about the member if the request could not be sent, or was denied.
 		m.Unknown = live.NotAsked || live.Refused
 		m.Unreached = m.Unknown || !live.Reached
 	default:
@@ -94,14 +94,14 @@ func (b *viewBuilder) buildMember(from *model.Member) view.Member {
 	if !m.Answers {
 		m.Alarms = append(m.Alarms, b.listAlarmsFromPeers(from)...)
 	}
-	// A difference that an earlier task has found is no alarm. This task compares the data itself, and may find it equal.
+	// A difference that an earlier task has found is not an alarm. This task makes its own comparison, which may find equal data.
 	corrupt := from.DataCorrupt.Value
 	if corrupt.Status == "True" && corrupt.Reason != v1alpha1.DataCorruptReasonHashesDiffer && !slices.Contains(m.Alarms, "CORRUPT") {
 		m.Alarms = append(m.Alarms, "CORRUPT")
 	}
 	m.Pod = b.buildPod(from)
 	switch claim, ok := from.Claim.Get(); {
-	case ok && (isFromTemplate(claim.Name, from.Pod) || !b.isVolumeTask()): // a pod finds its data again on either
+	case ok && (isFromTemplate(claim.Name, from.Pod) || !b.isVolumeTask()): // Any PVC keeps the data across a restart.
 		m.Claims = append(m.Claims, b.buildClaim(claim, true, from.PodState.Value.Created))
 	case !ok && !from.NoClaim && !from.Unclaimed:
 		m.ClaimsUnknown = true

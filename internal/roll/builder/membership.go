@@ -14,10 +14,10 @@ import (
 
 // responses contains what the members report about their cluster.
 type responses struct {
-	// clusters are the members by the cluster ID that they answer with.
+	// clusters lists the members by the cluster ID that they report.
 	clusters map[string][]string
-	// lists are the different member lists of the voters that answer linearizable reads, who are these voters, and leaders the IDs
-	// that they name as leader. Only such voters are up to date.
+	// These fields only cover voters that serve linearizable reads, because only those are up to date. lists has their distinct member lists, who has
+	// their names, and leaders has the IDs that they report as leader.
 	lists   map[string][]model.Listed
 	who     []string
 	leaders map[string]bool
@@ -27,7 +27,7 @@ type responses struct {
 
 func (b *viewBuilder) collectResponses() responses {
 	a := responses{clusters: map[string][]string{}, lists: map[string][]model.Listed{}, leaders: map[string]bool{}}
-	unasked := "" // often a missing right of ours
+	unasked := "" // The cause is often a missing permission.
 	for i := range b.cluster.Members {
 		m := &b.cluster.Members[i]
 		live, asked := m.Live.Get()
@@ -135,12 +135,12 @@ func (b *viewBuilder) matchEntries(entries []model.Listed) {
 		}
 		switch m := &b.Members[match.Member]; {
 		case members[match.Member].SourceCluster:
-			setEntry(m, e) // it votes, and is no stranger: druid removes it when the Etcd no longer specifies it
+			setEntry(m, e) // This voter is expected. etcd-druid removes the entry when the Etcd no longer specifies the member.
 		case !m.Wanted:
 			*strangers = append(*strangers, cmp.Or(e.Name, e.ID))
 			setEntry(m, e)
 		case !match.Found(), m.Listed != view.NotListed:
-			// A former member of this name, which never comes back: its pod runs another one now.
+			// The entry belongs to an earlier member of this name, which never comes back because the pod runs another member.
 			*strangers = append(*strangers, fmt.Sprintf("%s (%s)", cmp.Or(e.Name, m.Name), e.ID))
 		default:
 			setEntry(m, e)

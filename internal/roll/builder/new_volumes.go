@@ -18,7 +18,7 @@ type newClaim struct {
 	safety.Origin
 	name   string
 	member *model.Member
-	// data: it has the database.
+	// data is true if the PVC has the database.
 	data bool
 }
 
@@ -79,7 +79,7 @@ func (b *viewBuilder) describeLostSettings(c newClaim) string {
 	case want.Size != got.Size:
 		return fmt.Sprintf("would request %s, not %s", safety.Bytes(got.Size), safety.Bytes(want.Size))
 	case b.Task.Type == view.RollVolumes && b.Task.Begun:
-		return "" // its method is fixed, and the rest endangers no member
+		return "" // The method is fixed, and the other settings endanger no member.
 	case want.StorageClass != got.StorageClass && !byDefault:
 		return "would lose its class " + want.StorageClass
 	case want.AttributesClass != "" && want.AttributesClass != cmp.Or(got.AttributesClass, c.Template.AttributesClass):
@@ -117,7 +117,7 @@ func (b *viewBuilder) checkNewVolumes() {
 			continue
 		case o.Reason == v1alpha1.TaskReasonNoVolume:
 			s.NoVolume = cmp.Or(s.NoVolume, o.Message)
-			continue // it matters only until a member has taken its volume
+			continue // This failure only matters until the member has taken its volume.
 		case o.Reason == v1alpha1.TaskReasonTooSmall:
 			s.TooSmall = cmp.Or(s.TooSmall, o.Message)
 		case v.ClassMissing:
@@ -133,7 +133,7 @@ func (b *viewBuilder) collectVolumeFacts(c newClaim) safety.Volume {
 	v := safety.Volume{Member: m.Name, Kind: c.Derive(), NoAttributesClasses: b.objects.NoAttributesClasses, Intent: b.cluster.ClaimIntent}
 	class, exists := b.objects.Classes.Value[v.Kind.StorageClass]
 	v.Class, v.ClassMissing = class, b.objects.Classes.Known() && !exists && v.Kind.StorageClass != ""
-	if !b.Storage.Expand && !b.Task.Begun { // later the claim may be the new one
+	if !b.Storage.Expand && !b.Task.Begun { // Later, the PVC may already be the new one.
 		v.OldClass = c.Old.StorageClass
 	}
 	if !rolls {
@@ -153,7 +153,7 @@ func (b *viewBuilder) collectVolumeFacts(c newClaim) safety.Volume {
 		}
 	case c.data:
 		for i := range b.cluster.Members {
-			// A member on a claim that is no larger proves that its data fits, whatever the driver makes of the size.
+			// A peer whose PVC is no larger proves that the data fits, however the driver rounds the size.
 			if peer := &b.cluster.Members[i]; peer != m && peer.Claim.Value.Requested > v.Kind.Size {
 				v.Needed = max(v.Needed, model.CopyRoom(peer.DBSize.Or(0)))
 			}

@@ -47,13 +47,13 @@ func (b *viewBuilder) addReplacementStorage() {
 	b.checkNewVolumes()
 	b.addTestVolumes()
 	for i := range b.Members {
-		if m := &b.Members[i]; m.Task && (!member.IsHealthyVoter(m) || b.Storage.Join != "") { // a join tests the very volumes that it makes
+		if m := &b.Members[i]; m.Task && (!member.IsHealthyVoter(m) || b.Storage.Join != "") { // A join tests the member's own new volumes.
 			b.Task.Proved = true
 		}
 	}
 }
 
-// isVolumeTask reports whether the task gives members new volumes.
+// isVolumeTask reports whether the task gives members new or larger volumes.
 func (b *viewBuilder) isVolumeTask() bool {
 	return b.Task.Type == view.RollVolumes || b.Task.Type == view.Replace
 }
@@ -64,12 +64,12 @@ func (b *viewBuilder) addTestVolumes() {
 	s.CanaryLate = b.objects.Proof.Late
 	switch p := b.objects.Proof; {
 	case !p.Left:
-		// A test volume without a provisioner would use up one that a member needs: it binds no other claim afterwards.
+		// Without a provisioner, the test would use up a volume that a member needs, because a released volume binds no other PVC.
 		b.Task.Proved = removed || s.Static
 	case removed && p.Leaving:
 		s.Canary, s.CanaryMessage = view.CanaryLeaving, p.Message
 	case removed:
-		s.Canary = view.CanaryMounted // its removal must be repeated
+		s.Canary = view.CanaryMounted // The removal must be repeated.
 	case p.Incomplete:
 		s.Canary, s.CanaryMessage = view.CanaryIncomplete, p.Message
 	case p.Pods > 0 && p.Mounted == p.Pods:

@@ -50,7 +50,7 @@ var stepReaders = map[step.Name]func(*view.Task, v1alpha1.TaskStep){
 	step.MeasureVolume: readFileCheck,
 	step.CheckFiles:    readFileCheck,
 	step.NoteRevision: func(t *view.Task, s v1alpha1.TaskStep) {
-		t.Revision, _ = strconv.ParseInt(s.Object, 10, 64) // 0 if the record was edited: the revision is noted again
+		t.Revision, _ = strconv.ParseInt(s.Object, 10, 64) // An invalid record gives 0, so the revision is noted again.
 		t.RevisionAt = s.RecordedAt.Time
 	},
 	step.CompactRevision: func(t *view.Task, s v1alpha1.TaskStep) { t.Compacted = s.DoneAt != nil },

@@ -50,8 +50,8 @@ func (b *viewBuilder) addWorkload() {
 	w.Kept = manifest != nil && !manifest.Stale && kept != nil && manifest.SetUID == string(kept.OldSetUID)
 	if kept != nil && b.hasSetOnDelete() {
 		held, own := w.Set == view.SetPresent && !w.RollingUpdate, kept.UpdateStrategy != "" && kept.UpdateStrategy != "OnDelete"
-		// Where nothing is kept, somebody else has made it OnDelete before us, or has deleted what was. Where OnDelete is, and the task has
-		// held the set all the same, its owner had changed it meanwhile.
+		// The original strategy is lost in two cases. Either the saved manifest is missing, or the recorded strategy is OnDelete although the task had to
+		// set OnDelete. In the second case, the StatefulSet's owner had changed the strategy in between.
 		manifestLost := own && manifest == nil
 		changedByOwner := !own && b.isRecorded(step.HoldStrategy)
 		w.StrategyHeld, w.StrategyLost = held && own && manifest != nil, held && (manifestLost || changedByOwner)
@@ -69,7 +69,7 @@ func (b *viewBuilder) addWorkload() {
 			w.Budgets = append(w.Budgets, budget.Name)
 		}
 	}
-	// Budgets are found by the set's pods. If the set is gone, report that instead of missing budgets.
+	// PDBs are found through the StatefulSet's pods. If the StatefulSet is gone, report that instead of unread PDBs.
 	if rolls && w.Set != view.SetAbsent && !b.objects.Budgets.Known() {
 		b.Unread = "the PodDisruptionBudgets could not be read"
 	}

@@ -14,13 +14,13 @@ import (
 type Kind string
 
 const (
-	// Act: take Step now.
+	// KindAct means that Decision.Step is taken next.
 	KindAct Kind = "Step"
-	// Wait: look again later.
+	// KindWait means that the cluster is observed again later.
 	KindWait Kind = "Wait"
-	// Refuse: reject the task, or fail it if it has begun.
+	// KindRefuse rejects the task, or fails a task that has begun.
 	KindRefuse Kind = "Refuse"
-	// Done: the task is finished.
+	// KindDone means that the task has finished.
 	KindDone Kind = "Done"
 )
 
@@ -28,7 +28,7 @@ const (
 type Decision struct {
 	Kind Kind
 	Step step.Step
-	// Rule is the number of the safety rule behind a Wait or Refuse. 0: none.
+	// Rule is the number of the safety rule behind a wait or a refusal. It is 0 if no rule is involved.
 	Rule int
 	// Reason is one of v1alpha1's TaskReason constants, or the name of the step. Message explains it.
 	Reason, Message string

@@ -22,7 +22,7 @@ const ObstacleGrace = 20 * time.Second
 
 // rejectWithoutAccess replaces the decision for a task that has not begun, if the controller could never finish the task.
 func rejectWithoutAccess(s *state.State, d *decision.Decision) *decision.Decision {
-	if s.Task.Begun || s.Task.Created.IsZero() { // for a plan the user has asked the members, and not the controller
+	if s.Task.Begun || s.Task.Created.IsZero() { // A plan uses the user's access, not the controller's.
 		return d
 	}
 	o := s.Tried
@@ -32,7 +32,7 @@ func rejectWithoutAccess(s *state.State, d *decision.Decision) *decision.Decisio
 	switch {
 	case o == view.Obstacle{}:
 		return d
-	case s.Now.Sub(s.Task.Created) > ObstacleGrace && s.Task.Reason == o.Reason: // seen twice in a row
+	case s.Now.Sub(s.Task.Created) > ObstacleGrace && s.Task.Reason == o.Reason: // The problem was seen twice in a row.
 		return decision.Refuse(safety.RuleTryFirst, o.Reason, "%s", o.Message)
 	}
 	return decision.Wait(safety.RuleTryFirst, o.Reason, "%s", o.Message)

@@ -35,14 +35,14 @@ func DecideForPlan(v view.View, isPlanned bool) decision.Decision {
 		v.Task.Desired = v1alpha1.DesiredAborted
 	}
 	d := precondition.Guard(s, chooseStep(s))
-	if !v.Local { // the plugin has tried its own access, and creates no pod
+	if !v.Local { // The plugin has tried its own access, and does not create pods.
 		d = rejectWithoutAccess(s, workload.CreateBlockedPod(s, d))
 	}
 	if d = repair.AddAdvice(s, d); d.Kind == decision.KindWait && d.Reason != v1alpha1.TaskReasonPaused {
 		d.Message += describeDelayedStop(s)
 	}
 	if d.Kind == decision.KindRefuse && v.Task.Begun {
-		// A task that fails gives back what it holds first.
+		// A task cleans up before it fails.
 		if c := cleanup.NextStep(s); c != nil {
 			return *c
 		}
@@ -58,7 +58,7 @@ func chooseStep(s *state.State) *decision.Decision {
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonRecordBroken, "%v", err)
 	}
 	if gone := s.Workload.Gone; gone != "" {
-		// Rule 7: its owner removes what is left, and a new cluster of that name is not this task's.
+		// The cluster's owner removes what is left, and a new cluster of the same name does not belong to this task (rule 7).
 		if s.Task.Desired == v1alpha1.DesiredAborted {
 			return cleanup.Abort(s)
 		}
@@ -68,7 +68,7 @@ func chooseStep(s *state.State) *decision.Decision {
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonExternallyManaged, "%s", s.External)
 	}
 	if w := &s.Workload; w.Set == view.SetAbsent && w.Orphaned && w.Kept {
-		// Rule 6: without the StatefulSet no pod comes back, so nothing else is checked first.
+		// No pod comes back without the StatefulSet, so nothing else is checked first (rule 6).
 		return decision.Act(step.Step{Name: step.CreateSet}, "recreate the StatefulSet with the new claim templates; it adopts the running pods")
 	}
 	if d := workload.RestoreDruidAnnotations(s); d != nil {
@@ -89,10 +89,10 @@ func chooseStep(s *state.State) *decision.Decision {
 	if s.Task.Desired != v1alpha1.DesiredRun && !s.HasEffect(effect.RevertsImage) && !mustFinishFirst(s, m) {
 		return pauseOrAbort(s, m)
 	}
-	started := m != nil && m.Wanted && s.IsPastPointOfNoReturn(m) // m must be finished first
+	started := m != nil && m.Wanted && s.IsPastPointOfNoReturn(m) // Such a member must be finished first.
 	switch {
 	case s.Unread != "" && started && workload.NeedsOnDelete(s):
-		return workload.SetOnDelete(s) // needs nothing that was not read, and can't wait
+		return workload.SetOnDelete(s) // This step is urgent, and needs none of the unread facts.
 	case s.Unread != "":
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotObserved, "%s", s.Unread)
 	case s.Procedure.Effects() == effect.None:
@@ -101,7 +101,7 @@ func chooseStep(s *state.State) *decision.Decision {
 		if d := advanceMember(s, m); d.Kind != decision.KindWait || !workload.NeedsOnDelete(s) {
 			return d
 		}
-		// The update strategy was changed back to RollingUpdate. First the steps that bring m back, then this, then waiting.
+		// Someone has reset the update strategy to RollingUpdate. Steps that bring m back are more urgent, but a wait is not.
 		return workload.SetOnDelete(s)
 	}
 	return continueTask(s, m)
@@ -110,7 +110,7 @@ func chooseStep(s *state.State) *decision.Decision {
 // continueTask decides while no member is past its point of no return. m is the member in progress, or nil.
 func continueTask(s *state.State, m *view.Member) *decision.Decision {
 	if s.IsRecreatingSet() {
-		// The StatefulSet comes back even if the rules hold up the members.
+		// The StatefulSet is recreated even if a precondition blocks the members.
 		if d := workload.Prepare(s); d != nil {
 			return d
 		}

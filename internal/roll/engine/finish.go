@@ -55,7 +55,7 @@ func finishTask(s *state.State) *decision.Decision {
 			Message: "all volumes are as requested; the cluster is hibernated, so no member was asked" + cleanup.DescribeLeftovers(s)}
 	}
 	for i := range s.Members {
-		// It may have failed after it was done, or after the hashes were compared.
+		// A member may have failed after it was done, or after the hashes were compared.
 		changesMembers := s.HasEffect(effect.ReplacesData | effect.CopiesVolumes | effect.AppliesTemplate)
 		if m := &s.Members[i]; m.Task && changesMembers && !member.IsHealthyVoter(m) {
 			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMemberUnhealthy,

@@ -27,14 +27,14 @@ import (
 
 // Duty is one item of cleanup for a task that is forced to end.
 type Duty struct {
-	// Name identifies it.
+	// Name identifies the item.
 	Name string
-	// Step would settle it. Without a name there is none: then Await says that it may settle by itself.
+	// Step completes the item. If Step has no name, there is no such step, and Await says whether waiting may complete the item.
 	Step  step.Step
 	Await bool
-	// Left says what remains if it is not settled, and how to go on. Empty: another duty says that.
+	// Left says what remains if the item is not completed, and what to do then. It is empty if another item says that.
 	Left string
-	// Held is the member that stays stopped then.
+	// Held is the member that stays stopped if the item is not completed.
 	Held string
 }
 
@@ -128,7 +128,7 @@ func releaseHeldMember(s *state.State, m *view.Member) (all []Duty) {
 		st = volumecopy.StartOnCopy(m)
 	case s.HasEffect(effect.CopiesVolumes):
 	case s.HasEffect(effect.JoinsMember) && m.Listed == view.Voter && m.ID == r.OldID && member.IsOnOldVolumes(m):
-		st = volumes.ReleaseOntoOld(m) // its removal has had no effect
+		st = volumes.ReleaseOntoOld(m) // The removal from the member list has had no effect.
 	default:
 		if st = advanceMember(s, m); st.Step.Name != step.SwitchVolumes && st.Step.Name != step.StartOnCopy {
 			st, needs = replacement.DiscardHelpers(m, true), fmt.Sprintf("it has no volume that it can start on, so run '%s' again", repair.ReplaceCommand(s, m))
@@ -140,7 +140,7 @@ func releaseHeldMember(s *state.State, m *view.Member) (all []Duty) {
 		case step.SwitchVolumes, step.StartOnCopy:
 			volume = func(v view.Volumes) string { return v.New }
 		case step.RevertVolumes:
-			if member.HasCurrentCopy(m) { // the copy is as good, if the old volumes can't be bound
+			if member.HasCurrentCopy(m) { // The copy is just as valid, in case the old volumes cannot be bound.
 				all = append(all, DutyOf(decision.Act(step.Step{Name: step.SwitchVolumes, Member: m.Name, UID: m.Copy.Pod.UID},
 					"bind the claims of %s to the copy instead", m.Name), ""))
 			}
@@ -203,7 +203,7 @@ func cleanUpOwnObjects(s *state.State) (all []Duty) {
 	if s.Workload.SuspendedByUs {
 		all = append(all, DutyOf(decision.Act(step.Step{Name: step.ReleaseDruid}, "give the cluster back to etcd-druid"), LeftSuspended))
 	}
-	return all // the executor deletes the task's budget, however the task ends
+	return all // The executor always deletes the task's PodDisruptionBudget.
 }
 
 const (

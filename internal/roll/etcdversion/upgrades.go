@@ -11,11 +11,11 @@ import (
 
 // upgrades describes the upgrade to each minor version from the previous minor version.
 var upgrades = map[string]struct {
-	// oldest is the oldest patch release from which it is safe. Empty: any.
+	// oldest is the oldest patch release from which the upgrade is safe. It is empty if every patch release is safe.
 	oldest string
 	// removed are the flags that the new version does not know, or NAME=VALUE if it rejects one value. A star at the end stands for the rest.
 	removed []string
-	// ask is what neither etcd's status nor the pod template tells.
+	// ask is what a person must check, because neither etcd's status nor the pod template shows it.
 	ask string
 }{
 	"3.5": {

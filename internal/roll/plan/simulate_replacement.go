@@ -49,7 +49,7 @@ func simulateJoinWait(s *state.State, m *view.Member) bool {
 		m.Pod, m.Copy.Pod, m.Answers = view.Pod{}, model.HeldPod{}, false
 		return ends
 	}
-	m.Claims, m.Join.Learner = nil, "" // rejoin makes new ones
+	m.Claims, m.Join.Learner = nil, "" // simulateReturn creates the new PVCs.
 	simulateReturn(s, m)
 	if m.Join.Added {
 		s.Membership.Learners++

@@ -100,7 +100,7 @@ var simulations = map[step.Name]func(s *state.State, m *view.Member, st step.Ste
 	step.CreatePod:     simulateNewPod,
 	step.ForceDeletePod: func(_ *state.State, m *view.Member, _ step.Step) {
 		m.Copy.Pod = model.HeldPod{}
-		if m.Pod = (view.Pod{}); m.Record.Phase == v1alpha1.TaskMemberPending { // its StatefulSet creates another one
+		if m.Pod = (view.Pod{}); m.Record.Phase == v1alpha1.TaskMemberPending { // The StatefulSet creates another pod.
 			m.Pod = view.Pod{Exists: true, UID: view.NewUID, Pending: true, Owned: true, Class: view.PodStarting}
 		}
 	},
@@ -155,7 +155,7 @@ var simulations = map[step.Name]func(s *state.State, m *view.Member, st step.Ste
 	step.CompactRevision: func(s *state.State, _ *view.Member, _ step.Step) {
 		s.Task.Compacted = true
 		for i := range s.Members {
-			s.Members[i].DBInUse = min(s.Members[i].DBInUse, 0) // what will be left can't be known; unknown stays unknown
+			s.Members[i].DBInUse = min(s.Members[i].DBInUse, 0) // A plan cannot know what is left. An unknown size stays unknown.
 		}
 	},
 	step.DisarmAlarms: func(s *state.State, _ *view.Member, _ step.Step) {

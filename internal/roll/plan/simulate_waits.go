@@ -46,13 +46,13 @@ func simulateWait(s *state.State, d decision.Decision) bool {
 // willWaitEnd reports whether a wait for the member in progress ends without a person.
 func willWaitEnd(s *state.State, reason string, m *view.Member) bool {
 	if s.HasEffect(effect.ReplacesData) && !member.IsHealthyVoter(m) && s.CountHealthyVoters() < s.Membership.Quorum() {
-		return false // nobody can be added or promoted
+		return false // Without a quorum, no member can be added or promoted.
 	}
 	switch reason {
 	case v1alpha1.TaskReasonPodMissing, v1alpha1.TaskReasonPodTerminating:
 		return s.Workload.Set == view.SetPresent
 	case v1alpha1.TaskReasonRejoining:
-		return !member.HasTerminatingClaim(m) // somebody else deletes its claim, and it stays as long as its pod
+		return !member.HasTerminatingClaim(m) // A PVC that someone else deletes stays as long as its pod.
 	case v1alpha1.TaskReasonClaimTerminating, v1alpha1.TaskReasonClaimMissing, v1alpha1.TaskReasonVolumeNotBound, v1alpha1.TaskReasonResizing, v1alpha1.TaskReasonDefragmenting:
 		return true
 	default:

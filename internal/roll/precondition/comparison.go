@@ -38,7 +38,7 @@ func ensureDataIsComparedFirst(s *state.State, _ *view.Member) *decision.Decisio
 func ensureLeaderHasMajorityData(s *state.State, m *view.Member) *decision.Decision {
 	c, leader := m.Record.Comparison, s.Member(s.Membership.Leader)
 	switch {
-	case m.Ahead && !s.Task.AllowDataLoss: // its hash can't be compared, so the others would outvote it
+	case m.Ahead && !s.Task.AllowDataLoss: // The member's hash cannot be compared, so the others would outvote the member.
 		return decision.Refuse(safety.RuleCompareData, v1alpha1.TaskReasonDataDiffers,
 			"%s has revisions that other members lack, so it keeps its data: see '%s'", m.Name, advice.Plugin("explain RevisionsDiffer"))
 	case c == nil, m.Serves && s.Now.Sub(c.ComparedAt.Time) > maxComparisonAge:
@@ -46,7 +46,7 @@ func ensureLeaderHasMajorityData(s *state.State, m *view.Member) *decision.Decis
 	case len(c.Majority) == 0, leader == nil, leader == m, slices.Contains(c.Majority, leader.Name):
 		return nil
 	case leader.Serves && !slices.Contains(c.Differing, leader.Name):
-		return compareBeforeDiscard(m) // it was down at that time
+		return compareBeforeDiscard(m) // The leader was down during the comparison.
 	}
 	if to := s.Find(func(o *view.Member) bool {
 		return o != m && s.CanBecomeLeader(o) && slices.Contains(c.Majority, o.Name)
@@ -65,7 +65,7 @@ func compareBeforeDiscard(m *view.Member) *decision.Decision {
 func ensureDataIsComparedBeforeStop(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case !member.IsHealthyVoter(m), s.CountHealthyVoters() < 2:
-	case s.IsFull() && !s.HasEffect(effect.CopiesVolumes): // no member can be replaced until the database is freed
+	case s.IsFull() && !s.HasEffect(effect.CopiesVolumes): // No member could be replaced until the database is freed.
 	case s.Task.Unequal != "":
 		return decision.Refuse(safety.RuleCompareData, v1alpha1.TaskReasonDataDiffers, "%s, and a member that is stopped may get the leader's: see '%s'",
 			s.Task.Unequal, advice.Plugin("explain HashesDiffer"))

@@ -81,7 +81,7 @@ func ImageTrialNodes(s *state.State, st step.Step) map[string]string {
 	return nodes
 }
 
-// chooseTrialNode is a node on which the member's replacement pod can run.
+// chooseTrialNode returns a node on which the member's replacement pod can run.
 func chooseTrialNode(m *view.Member) string {
 	return cmp.Or(m.Restart.OtherNode, m.Pod.Node)
 }

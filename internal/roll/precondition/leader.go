@@ -28,7 +28,7 @@ func checkMemberCanBegin(s *state.State, m *view.Member) *decision.Decision {
 func ensureMemberIsNotLeader(s *state.State, m *view.Member) *decision.Decision {
 	transferee, fit := findLastingLeader(s, m), findAnyLeader(s, m)
 	if d := checkEach(checkMemberReachesPeers, isAnyMember)(s, m); d != nil && hasLeadershipToMove(s, m) {
-		return d // they serve only through this leader
+		return d // The followers can only serve through this leader.
 	}
 	switch {
 	case !hasLeadershipToMove(s, m):
@@ -36,7 +36,7 @@ func ensureMemberIsNotLeader(s *state.State, m *view.Member) *decision.Decision 
 	case transferee != nil:
 		return decision.TransferLeadership(m, transferee)
 	case !s.IsPastPointOfNoReturn(m) && s.HasOtherPendingMember(m) && !s.HasEffect(effect.CopiesVolumes):
-		// a copy that has begun is not thrown away
+		// A copy is not postponed, because that would waste the data that has been copied.
 		return decision.Act(step.Step{Name: step.PostponeMember, Member: m.Name}, "%s became the leader, so the other members come first", m.Name)
 	case fit != nil:
 		return decision.TransferLeadership(m, fit)

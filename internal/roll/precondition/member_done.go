@@ -68,7 +68,7 @@ func checkClusterMatchesBaseline(s *state.State, m *view.Member) *decision.Decis
 				"and see '%s'", m.Name, s.Revision, before.Revision, advice.Plugin("doctor").For(s.Key).With("--live"))
 	}
 	for _, voter := range before.Voters {
-		// A keeper may be adding it again, so the task only waits.
+		// A keeper may be adding the member again, so the task only waits.
 		if o := s.Member(voter.Name); o != nil && o.Wanted && o.Listed != view.Voter {
 			return decision.Wait(safety.RuleSameCluster, v1alpha1.TaskReasonMemberMissing, "%s was a voter before the task, and is none since %s is back: "+
 				"see '%s'", o.Name, m.Name, advice.Plugin("doctor").For(s.Key).With("--live"))

@@ -24,7 +24,7 @@ func checkAllMembersCanReturn(s *state.State, _ *view.Member) *decision.Decision
 	willStop := func(m, _ *view.Member) bool {
 		unfinished := member.IsPending(m) || m.Record.Phase == v1alpha1.TaskMemberInProgress
 		due := unfinished && (s.NeedsChange(m) || s.WillChangeImage())
-		// One that has come back without a claim shows what the others would get.
+		// A member that has come back without a PVC shows what would happen to the others.
 		return due || (m.Task && member.IsRunningWithoutClaim(m))
 	}
 	return checkEach(checkMemberCanReturn, willStop)(s, nil)
@@ -47,12 +47,12 @@ func collectStopFacts(s *state.State, m *view.Member) safety.Stop {
 		stop.Next = collectStartFacts(s, m)
 	}
 	if down || (!keepsData && member.HasTerminatingClaim(m)) {
-		return stop // it is too late, and waiting would only keep it down
+		return stop // The stop can no longer be avoided, and waiting would only keep the member down.
 	}
 	stop.Hooks = m.Pod.Hooks
 	if keepsData && m.Pod.Exists {
 		stop.NoClaim = member.IsRunningWithoutClaim(m)
-		// Of a member that is down in a cluster that serves, the others have all data.
+		// If the member is down while the cluster serves, the other members have all its data.
 		if (m.Answers || !s.Membership.Known) && !isAboutToRollBack(s) {
 			stop.Data = m.Restart.Data
 		}
@@ -63,7 +63,7 @@ func collectStopFacts(s *state.State, m *view.Member) safety.Stop {
 	}
 	if m.Answers {
 		stop.NoNode = m.Restart.NoNodeForNew
-		if keepsData { // also for a copy, which may have to go back
+		if keepsData { // This includes a copy, which may have to return to the old volumes.
 			stop.NoNode = cmp.Or(m.Restart.NoNodeForOld, stop.NoNode)
 		}
 	}

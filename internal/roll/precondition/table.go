@@ -118,7 +118,7 @@ func init() {
 		{"MemberIsNotLeader", safety.RuleLeaderLast, stops, once(ensureMemberIsNotLeader)},
 		{"FinishIsConfirmed", safety.RuleRecordSteps, effect.RestartsWithImage, once(checkFinishIsConfirmed)},
 
-		// These rows verify a member before the next member begins, and the cluster before the task lets go of it.
+		// These rows verify a member before the next member begins, and the cluster before the task ends.
 		{"MemberVotesAgain", safety.RuleOneMemberAtATime, effect.FinishesMember, once(checkMemberVotesAgain)},
 		{"DataWasKept", safety.RuleVerifyFromOutside, effect.FinishesMember, once(checkDataWasKept)},
 		{"ClusterMatchesBaseline", safety.RuleSameCluster, effect.FinishesMember, once(checkClusterMatchesBaseline)},

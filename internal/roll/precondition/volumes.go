@@ -16,7 +16,7 @@ func checkVolumesCanBeMade(s *state.State, _ *view.Member) *decision.Decision {
 	claimless := s.Find(func(m *view.Member) bool { return member.IsPending(m) && member.IsRunningWithoutClaim(m) })
 	takesVolume := s.HasEffect(effect.ReplacesData)
 	if s.HasEffect(effect.CopiesVolumes | effect.CreatesEmptyClaims) {
-		takesVolume = s.IsBeforeNextMember() // a member that has begun has its own
+		takesVolume = s.IsBeforeNextMember() // A member that has begun already has its volume.
 	}
 	excluded := s.Find(func(m *view.Member) bool {
 		return s.HasEffect(effect.CopiesVolumes) && member.IsPending(m) && m.Unmountable != "" && s.NeedsChange(m)

@@ -26,7 +26,7 @@ import (
 type taskType struct {
 	// choose returns the procedure.
 	choose func(*state.State) state.Procedure
-	// configure reads the type's settings into the Task. Nil: it has none that decisions depend on, or they are part of Storage.
+	// configure copies the type's settings into the Task. It is nil if the type has no settings outside view.Storage that decisions need.
 	configure func(*view.Task, v1alpha1.TaskConfig)
 }
 

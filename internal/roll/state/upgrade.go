@@ -28,7 +28,7 @@ func (s *State) MayRunOldImage(m *view.Member) bool {
 		return true
 	case !m.Pod.Exists, m.Pod.Terminating:
 		return false
-	case t.State != model.TemplateNew || t.Foreign || !s.Workload.Seen: // Pod.Current does not tell
+	case t.State != model.TemplateNew || t.Foreign || !s.Workload.Seen: // Pod.Current does not show the image in these cases.
 		return !m.Answers || m.Version != s.Task.Image.Version
 	}
 	return !m.Pod.Current

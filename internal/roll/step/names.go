@@ -8,12 +8,12 @@ const (
 	SuspendDruid Name = "SuspendDruid"
 	// UnprotectDruid only turns off etcd-druid's protection of the cluster's objects.
 	UnprotectDruid Name = "UnprotectDruid"
-	// YieldTemplate gives up the requested size for the claim template, which gets that of the Etcd. The claims keep the requested one.
+	// YieldTemplate gives the claim template the size of the Etcd instead of the requested size. The PVCs keep the requested size.
 	YieldTemplate Name = "YieldTemplate"
 	// CreateBudget creates a PodDisruptionBudget that the task owns, if no other one selects the pods. DeleteBudget deletes it.
 	CreateBudget Name = "CreateBudget"
 	DeleteBudget Name = "DeleteBudget"
-	// ProveStorage creates a test claim, and a pod that mounts it, in each zone. RemoveProof deletes them.
+	// ProveStorage creates a test PVC and a pod that mounts the PVC in each zone. RemoveProof deletes them.
 	ProveStorage Name = "ProveStorage"
 	RemoveProof  Name = "RemoveProof"
 	// SetCapacity sets spec.storageCapacity of an Etcd.
@@ -36,18 +36,18 @@ const (
 	RetainVolume Name = "RetainVolume"
 	// TransferLeader transfers leadership to Step.To.
 	TransferLeader Name = "TransferLeader"
-	// DeleteClaim deletes the claim Step.Claim, if a dry run of the pod's eviction passes. This is the member's point of no return.
+	// DeleteClaim deletes the PVC Step.Claim, if a dry run of the pod's eviction passes. This is the member's point of no return.
 	DeleteClaim Name = "DeleteClaim"
-	// EvictPod evicts the pod Step.UID. DeletePod deletes it, which is only for pods that are not ready.
+	// EvictPod evicts the pod Step.UID. DeletePod deletes a pod that is not ready.
 	EvictPod  Name = "EvictPod"
 	DeletePod Name = "DeletePod"
-	// DeleteOnlyPod deletes the ready pod of a single member whose budget never allows an eviction.
+	// DeleteOnlyPod deletes the ready pod of a single member whose PodDisruptionBudget never allows an eviction.
 	DeleteOnlyPod Name = "DeleteOnlyPod"
 	// CreatePod creates the missing pod of a member from the StatefulSet Step.UID, whose controller waits for another pod.
 	CreatePod Name = "CreatePod"
 	// ForceDeletePod deletes a pod whose node is out of service, without waiting for its kubelet.
 	ForceDeletePod Name = "ForceDeletePod"
-	// KeepVolume retains the volume of the claim Step.Claim, which stays, and SnapshotClaim takes a VolumeSnapshot of it.
+	// KeepVolume retains the volume of the PVC Step.Claim, and leaves the PVC in place. SnapshotClaim takes a VolumeSnapshot of the PVC.
 	KeepVolume    Name = "KeepVolume"
 	SnapshotClaim Name = "SnapshotClaim"
 	// StartCopy creates a member's new volumes, and the pod that copies to them. RetainCopy sets old and new volumes to Retain.
@@ -55,14 +55,16 @@ const (
 	RetainCopy Name = "RetainCopy"
 	// HoldMember keeps the member down once its pod Step.UID has stopped. Without a UID it creates a placeholder for the pod.
 	HoldMember Name = "HoldMember"
-	// CompleteCopy requests the last pass of a stopped member. SwitchVolumes binds its claims to the new volumes, RevertVolumes to the old ones.
+	// CompleteCopy requests the last pass for a stopped member. SwitchVolumes binds the member's PVCs to the new volumes, and RevertVolumes binds them
+	// to the old volumes.
 	CompleteCopy  Name = "CompleteCopy"
 	SwitchVolumes Name = "SwitchVolumes"
 	RevertVolumes Name = "RevertVolumes"
-	// StartOnCopy releases a held member onto its new volumes, which is its point of no return. ReleaseMember releases it onto the old ones.
+	// StartOnCopy releases a held member onto the new volumes, which is the point of no return of a copy. ReleaseMember releases the member onto the
+	// old volumes.
 	StartOnCopy   Name = "StartOnCopy"
 	ReleaseMember Name = "ReleaseMember"
-	// ResetReclaimPolicy gives the volume of the claim Step.Claim the policy Step.Argument.
+	// ResetReclaimPolicy gives the volume of the PVC Step.Claim the policy Step.Argument.
 	ResetReclaimPolicy Name = "ResetReclaimPolicy"
 	// AbandonCopy records why a copy is given up. DiscardCopy deletes its pod and the unused volumes.
 	AbandonCopy Name = "AbandonCopy"
@@ -81,11 +83,12 @@ const (
 	PromoteLearner Name = "PromoteLearner"
 	// LeaveHeld records that an aborted task ends without releasing the member.
 	LeaveHeld Name = "LeaveHeld"
-	// RecordIntent notes on the workload how its claims differ from the templates.
+	// RecordIntent notes on the workload how the PVCs differ from their templates.
 	RecordIntent Name = "RecordIntent"
-	// GrowClaim requests the new size of the claim Step.Claim.
+	// GrowClaim requests the new size for the PVC Step.Claim.
 	GrowClaim Name = "GrowClaim"
-	// MeasureVolume creates a pod that measures the free space on the member's volume. EndMeasurement deletes it; Step.Argument is the result.
+	// MeasureVolume creates a pod that measures the free space on the member's volume. EndMeasurement deletes that pod, and has the result in
+	// Step.Argument.
 	MeasureVolume  Name = "MeasureVolume"
 	EndMeasurement Name = "EndMeasurement"
 	// CheckFiles creates the same pod to look for deleted files, unless that is refused.
@@ -98,9 +101,9 @@ const (
 	// DisarmAlarms disarms NOSPACE of each member. ProbeWrites writes and deletes a test key through each voter.
 	DisarmAlarms Name = "DisarmAlarms"
 	ProbeWrites  Name = "ProbeWrites"
-	// DisarmCorrupt disarms the alarm CORRUPT of the former self of a member that was replaced.
+	// DisarmCorrupt disarms the alarm CORRUPT for the old ID of a replaced member.
 	DisarmCorrupt Name = "DisarmCorrupt"
-	// GrowLog has each member write a snapshot to disk, by as many entries of the log as Step.Argument says.
+	// GrowLog adds Step.Argument entries to the log, so that each member writes a snapshot to disk.
 	GrowLog Name = "GrowLog"
 	// ChangeImage sets the new image and flags in the StatefulSet's pod template, and RestoreImage the old ones.
 	ChangeImage  Name = "ChangeImage"
@@ -109,7 +112,7 @@ const (
 	AwaitFinish Name = "AwaitFinish"
 	// ProveVersion checks that all members agree on the version Step.Argument.
 	ProveVersion Name = "ProveVersion"
-	// BeginSoak records that the member is a healthy voter again, RestartSoak that it no longer is.
+	// BeginSoak records that the member is a healthy voter again. RestartSoak records that the member has become unhealthy.
 	BeginSoak   Name = "BeginSoak"
 	RestartSoak Name = "RestartSoak"
 	// FinishMember records a member's new identity.

@@ -14,17 +14,17 @@ import (
 // Step is one change to make. A step identifies its object by UID, so that no other object is changed.
 type Step struct {
 	Name Name
-	// Member is the member's name. Empty: the step is about the cluster.
+	// Member is the member's name. It is empty if the step concerns the whole cluster.
 	Member string
-	// UID is that of the pod, claim, StatefulSet or etcd member that the step changes.
+	// UID identifies the pod, PVC, StatefulSet or etcd member that the step changes.
 	UID string
-	// Argument is what a step needs that has no object, such as a revision or a version.
+	// Argument is the input of a step that has no object, such as a revision or a version.
 	Argument string
-	// Claim is the claim's name. To is the future leader.
+	// Claim is the name of the PVC. To is the name of the new leader.
 	Claim, To string
 	// Message describes the step.
 	Message string
-	// Effects are the dangerous ones that its row in the table of steps declares.
+	// Effects are the dangerous effects that the table of steps declares for this step.
 	Effects safety.Effect
 	// Takes is the estimated time for the step, including the wait that the step ends. Only Plan sets it.
 	Takes time.Duration

@@ -11,25 +11,26 @@ import (
 type Trait uint16
 
 const (
-	// Disrupts: the step takes a member out of service.
+	// Disrupts marks a step that takes a member out of service.
 	Disrupts Trait = 1 << iota
-	// Rechecked: after it was recorded, the cluster is observed again, and the step is taken only if it is still the next one.
+	// Rechecked marks a step for which the cluster is observed again after the step is recorded. The step is only taken if the decision is still the
+	// same.
 	Rechecked
-	// Records: it only writes the task's own status.
+	// Records marks a step that only writes the task's own status.
 	Records
-	// Unlisted: it changes nothing of the cluster, so its result is recorded instead of the step.
+	// Unlisted marks a step that does not change the cluster. The result is recorded instead of the step.
 	Unlisted
-	// Acknowledged: it is done when its call succeeds, because its effect can't be observed afterwards.
+	// Acknowledged marks a step that is done when the call succeeds, because the effect cannot be observed afterwards.
 	Acknowledged
-	// Counted: it is done when its call returns, even with an error, so that each attempt is a step of its own.
+	// Counted marks a step that is done when the call returns, even with an error. Each attempt is therefore a separate step.
 	Counted
-	// Remembered: later decisions depend on its record, so the last one is never dropped from the task's status.
+	// Remembered marks a step on which later decisions depend. The latest record of such a step is never dropped from the task's status.
 	Remembered
-	// Expensive: members read their whole databases for it, so it is retried less often.
+	// Expensive marks a step for which whole databases are read. Such a step is retried less often.
 	Expensive
-	// ByMemberID: Step.UID is the ID of an etcd member, and not the UID of its pod.
+	// ByMemberID marks a step whose UID is the ID of an etcd member, and not the UID of a pod.
 	ByMemberID
-	// takesArgument: it has Step.Argument instead of Step.UID.
+	// takesArgument marks a step that has Step.Argument instead of Step.UID.
 	takesArgument
 )
 

@@ -12,63 +12,64 @@ import (
 // Member contains the facts about one etcd member.
 type Member struct {
 	Name string
-	// Wanted: the workload requests it.
+	// Wanted is true if the workload requests the member.
 	Wanted bool
-	// Task: the task names it.
+	// Task is true if the task names the member.
 	Task bool
 
-	// Listed is its entry in the member list, and ID the entry's.
+	// Listed is the kind of the member's entry in the member list, and ID is the member ID.
 	Listed Listing
 	ID     string
-	// Answers: it returned its status. Votes: by its status it is no learner. Why says why it does not answer or serve.
+	// Answers is true if the member has returned its status. Votes is true if that status is not a learner's. Why says why the member does not respond
+	// or serve.
 	Answers, Votes bool
 	Why            string
-	// Unknown: it could not be asked, so it may be healthy or down.
+	// Unknown is true if the member could not be queried, so the member may be healthy or down.
 	Unknown bool
-	// Unreached: it was asked, and the request did not reach it or was denied.
+	// Unreached is true if a request did not reach the member, or was denied.
 	Unreached bool
-	// Serves: it answered a linearizable read, so it has applied everything that the leader had committed before.
+	// Serves is true if the member has responded to a linearizable read. The member has then applied everything that the leader had committed before.
 	Serves bool
-	// Ahead: it has revisions that another member lacks, and no lag explains that.
+	// Ahead is true if the member has revisions that another member lacks, and lag does not explain the difference.
 	Ahead bool
-	// ActivePeers are the IDs of the members with which it has a connection. Nil: unknown.
+	// ActivePeers are the IDs of the peers to which the member is connected. The slice is nil if they are unknown.
 	ActivePeers []string
-	// Alarms are its active alarms.
+	// Alarms are the member's active alarms.
 	Alarms []string
-	// Corrupt: etcd's alarm CORRUPT names the ID that it has, or had before the task.
+	// Corrupt is true if etcd's alarm CORRUPT names the member's current ID, or the ID from before the task.
 	Corrupt bool
-	// Version is its etcd version. StorageVersion is the one whose format its database has, and Downgrade the one that etcd is
-	// prepared to go back to. Empty: unknown.
+	// Version is the member's etcd version. StorageVersion is the version of the database format, and Downgrade is the target of an enabled downgrade.
+	// Each is empty if unknown.
 	Version, StorageVersion, Downgrade string
-	// DB, DBInUse and Free are bytes: the size of its database, the part in use, and the free space of its volume. -1: unknown.
+	// DB is the size of the database, DBInUse is the part in use, and Free is the free space on the volume. Each is in bytes, or -1 if unknown.
 	DB, DBInUse, Free int64
 	// MemoryLimit is the limit of the etcd container in bytes. It is 0 if there is no limit, or if the limit is unknown.
 	MemoryLimit int64
-	// Measurement is the pod that measures Free where no agent reports it. Measured: Free is its result.
+	// Measurement is the helper pod that inspects the volume. Measured is true if Free comes from that pod, and not from an agent.
 	Measurement model.Measurement
 	Measured    bool
-	// Revision is the last one that it has applied. 0: unknown.
+	// Revision is the last revision that the member has applied, or 0 if unknown.
 	Revision int64
-	// Quota is the size in bytes at which the member raises NOSPACE. 0: unknown.
+	// Quota is the size in bytes at which the member raises NOSPACE, or 0 if unknown.
 	Quota int64
 
 	Pod    Pod
 	Claims []Claim
-	// Missing are the claims that it needs and that do not exist. Only Replace uses them.
+	// Missing lists the PVCs that the member needs and that do not exist. Only Replace uses this field.
 	Missing []string
-	// ClaimsUnknown: its claims could not be read.
+	// ClaimsUnknown is true if the member's PVCs could not be read.
 	ClaimsUnknown bool
-	// Copy is the state of copying its volumes, while it is in progress. Unmountable is its node, if that can't mount the new ones.
+	// Copy is the state of the copy while the member is in progress. Unmountable names the member's node if that node cannot mount the new volumes.
 	Copy        model.Copy
 	Unmountable string
-	// Join is its state if a task of type Replace creates its claims. Locator is the pod that reads its volumes for that task.
+	// Join is the member's progress if a task of type Replace creates the PVCs. Locator is the pod that reads the member's volumes for that task.
 	Join    Join
 	Locator model.Locator
-	// Restart says whether it comes back from a stop.
+	// Restart has the facts that decide whether the member can come back after a stop.
 	Restart model.Restart
 	// Attachable is true if its new volume must be attached to a node. SingleMount is true if no second pod can mount its volume.
 	Attachable, SingleMount bool
-	// OutOfRoom: it crashes, and the task copies it to a larger volume.
+	// OutOfRoom is true if the member crashes and the task copies the member to a larger volume. The old volume is then assumed to be full.
 	OutOfRoom bool
 	// LostData is true if etcd crashes on a PVC that has replaced the one with the member's data.
 	LostData bool
@@ -76,7 +77,7 @@ type Member struct {
 	MayHaveOwnWrites bool
 	// MayHaveOriginalData is true if a majority of the other members started empty after this member got its data.
 	MayHaveOriginalData bool
-	// Record is what the task has recorded about it.
+	// Record is what the task has recorded about the member.
 	Record Record
 }
 
@@ -87,13 +88,13 @@ const AlarmNoSpace = "NOSPACE"
 type Listing string
 
 const (
-	// NotListed: it has none.
+	// NotListed means that the member has no entry.
 	NotListed Listing = ""
-	// Voter: it started, and votes.
+	// Voter means that the member has started and votes.
 	Voter Listing = "Voter"
-	// Learner: it started, and does not vote yet.
+	// Learner means that the member has started and does not vote yet.
 	Learner Listing = "Learner"
-	// Unstarted: it was added and has never started. It counts for the quorum, unless it is an UnstartedLearner.
+	// Unstarted means that a voter was added and has never started. Unlike an UnstartedLearner, such a member raises the size of the quorum.
 	Unstarted        Listing = "Unstarted"
 	UnstartedLearner Listing = "UnstartedLearner"
 )
@@ -102,41 +103,41 @@ const (
 type PodClass int
 
 const (
-	// PodDead: its etcd ended, or can't start.
+	// PodDead means that etcd has exited or cannot start.
 	PodDead PodClass = iota
-	// PodStarting: it is starting.
+	// PodStarting means that the pod is starting.
 	PodStarting
-	// PodAlive: it runs.
+	// PodAlive means that the etcd container runs.
 	PodAlive
 )
 
 // Pod is a member's pod.
 type Pod struct {
-	// Exists is meaningless if Unknown: the pod could not be read.
+	// Unknown is true if the pod could not be read. Exists has no meaning then.
 	Exists, Unknown    bool
 	UID                string
 	Ready, Terminating bool
 	Class              PodClass
-	// Pending: it is not scheduled, or its volumes are not mounted. Message says why.
+	// Pending is true if the pod is not scheduled, or has not mounted its volumes. Message says why.
 	Pending bool
 	Message string
 	// LacksImage is true if the kubelet cannot pull one of its images, and LacksConfig if it cannot configure one of its containers.
 	LacksImage, LacksConfig bool
-	// Age is the time since it was created.
+	// Age is the time since the pod was created.
 	Age time.Duration
 	// UnreadyFor is how long the pod has not been ready. It is 0 if the pod is ready, or if the time is unknown.
 	UnreadyFor time.Duration
 	// CrashLoops is true if etcd has crashed many times, and keeps crashing.
 	CrashLoops bool
-	// Current: it has the workload's newest template.
+	// Current is true if the pod has the workload's newest template.
 	Current bool
-	// Owned: its owner is the current StatefulSet, by UID.
+	// Owned is true if the pod's owner reference has the UID of the current StatefulSet.
 	Owned bool
-	// Node is where it runs. Lost: the node can't be reached, so that etcd may still run there. Fenced: the node is out of service, so that
-	// it does not. Only Replace uses them.
+	// Node is the pod's node. Lost is true if the node is unreachable, so etcd may still run there. Fenced is true if the node is out of service or
+	// deleted. Only Replace uses Lost and Fenced.
 	Node         string
 	Lost, Fenced bool
-	// Hooks are its preStop hooks that are not harmless.
+	// Hooks are the pod's preStop hooks that are not known to be harmless.
 	Hooks model.StopHooks
 }
 
@@ -146,23 +147,24 @@ type Record struct {
 	// OldID, OldPod (a UID) and OldClaims (UIDs by name) are from before the task changed the member.
 	OldID, OldPod string
 	OldClaims     map[string]string
-	// VotingSince is since when it has been a healthy voter again without a break.
+	// VotingSince is the time since which the changed member has been a healthy voter without interruption.
 	VotingSince time.Time
-	// Defragmented is how often its defragmentation was started.
+	// Defragmented counts how often the member's defragmentation was started.
 	Defragmented int
-	// NotDefragmented is the error with which etcd has given that up.
+	// NotDefragmented is the error with which etcd has failed the defragmentation.
 	NotDefragmented string
-	// Revision is the one that it had before it was stopped.
+	// Revision is the member's revision before the stop.
 	Revision int64
-	// Comparison is that of the hashes before it gives up its data. Nil: there was none yet.
+	// Comparison is the result of comparing hashes before the member gives up its data. It is nil until that comparison is done.
 	Comparison *v1alpha1.TaskComparison
 
-	// The rest is only for a copy. Volumes are the member's, by claim.
+	// Volumes has the old and the new volume for each PVC name.
 	Volumes map[string]Volumes
-	// Released: it may start on the new volumes. Failure says why the copy was given up, and Discarded that it was deleted.
+	// Released is true if the member may start on the new volumes. Discarded is true if the unused copy was deleted. Failure says why the copy was
+	// given up.
 	Released, Discarded bool
 	Failure             string
-	// LastStepAt is when its last step was recorded. Failing is the error of that step, if it keeps failing.
+	// LastStepAt is when the member's last step was recorded. Failing is the error of that step, if the step keeps failing.
 	LastStepAt time.Time
 	Failing    string
 	// Down is how long the member was down for its copy, and LastPass is the part of that time which the last pass took. They are 0 until the
@@ -174,24 +176,25 @@ type Record struct {
 
 // Join is the progress of a member whose PVCs are created by a task of type Replace. Member.Copy has the state of the hold and of the volumes.
 type Join struct {
-	// PeerURLs are those with which it is added. Empty: unknown.
+	// PeerURLs are the URLs with which the member is added. The list is empty if they are unknown.
 	PeerURLs URLs
-	// Located: its directories are recorded. EvictionsDenied: a dry run has shown that the other members can't be evicted.
+	// Located is true if the member's directories are recorded. EvictionsDenied is true if a dry run has shown that the other members cannot be
+	// evicted.
 	Located, EvictionsDenied bool
-	// Committed: a change of the member list or of its claims is recorded. Switching: one of its claims is.
+	// Committed is true if a change of the member list or of the member's PVCs is recorded. Switching is true if a change of the PVCs is recorded.
 	Committed, Switching bool
-	// Added: the last recorded change of the member list adds it, so a learner with its URLs is the task's.
+	// Added is true if the last recorded change of the member list adds the member. A learner with the member's URLs then belongs to the task.
 	Added bool
-	// Learner is the ID that was last written to its new volumes.
+	// Learner is the ID that was last written to the new volumes.
 	Learner string
-	// LeftHeld: an aborted task has given up on it.
+	// LeftHeld is true if an aborted task has given up on the member.
 	LeftHeld bool
-	// LastStep is the last one that was recorded.
+	// LastStep is the last step that was recorded.
 	LastStep step.Name
 }
 
 // URLs are the peer URLs of one member.
 type URLs []string
 
-// String lists them as etcd's flags do.
+// String formats the URLs as etcd's flags do.
 func (u URLs) String() string { return strings.Join(u, ",") }

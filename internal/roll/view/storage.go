@@ -10,37 +10,39 @@ import (
 type Storage struct {
 	// ClassMissing is the requested StorageClass, if it does not exist.
 	ClassMissing string
-	// Immutable says why the templates stay as they are, although claims that are created from them would not be as requested.
+	// Immutable says why the claim templates cannot change, although PVCs from these templates would differ from the request.
 	Immutable string
-	// Size is the requested size of the data's claims, from the task or the workload. 0: unknown.
+	// Size is the size that the task or the workload requests for the PVCs with the database, or 0 if unknown.
 	Size int64
 	// TooSmall says why the requested size is too small.
 	TooSmall string
 	// NoBackup says why the backups are not recent enough, if the cluster has a backup store.
 	NoBackup string
-	// Static: the class has no provisioner. NoVolume says why it has no volume for the next member.
+	// Static is true if the StorageClass has no provisioner. NoVolume says why the class has no volume for the next member.
 	Static   bool
 	NoVolume string
-	// Expand: all claims can be expanded in place, so no volume is replaced.
+	// Expand is true if all PVCs are expanded in place, so no volume is replaced.
 	Expand bool
-	// Copy: members get new volumes with a copy of their old ones.
+	// Copy is true if members get new volumes with a copy of their old volumes.
 	Copy bool
-	// Join is set if a task of type Replace creates the claims itself.
+	// Join is set if a task of type Replace creates the PVCs itself.
 	Join JoinMethod
-	// KeepTemplate: only the claims change. Intent is how they then differ from their templates, and RecordedIntent what the workload says of that.
+	// KeepTemplate is true if only the PVCs change. Intent is how the PVCs then differ from their templates. RecordedIntent is the difference that is
+	// noted on the workload.
 	KeepTemplate           bool
 	Intent, RecordedIntent model.ClaimIntent
-	// Renew: volumes are replaced even if they are as requested.
+	// Renew is true if volumes are replaced even if they match the request.
 	Renew bool
 	// Unsupported says which part of the request this version does not support.
 	Unsupported string
 	// Canary is the state of the test volumes. CanaryMessage says what they wait for.
 	Canary        Canary
 	CanaryMessage string
-	// CanaryLate: they have had as long as a cloud needs.
+	// CanaryLate is true if the test volumes have taken longer than a cloud provider needs.
 	CanaryLate bool
 
-	// Objection is that of the gate for new volumes. Shared names the old and the new volume of the member in progress, if they are the same storage.
+	// Objection is the first failed check of the new volumes. Shared names the old and the new volume of the member in progress, if both use the same
+	// storage.
 	Objection safety.Objection
 	Shared    string
 }
@@ -61,7 +63,7 @@ func (s Storage) Method() v1alpha1.VolumeMethod {
 // the PVCs.
 type JoinMethod string
 
-// The methods of a join.
+// These are the methods of a join.
 const (
 	JoinByTask   JoinMethod = "Task"
 	JoinByKeeper JoinMethod = "Keeper"
@@ -72,11 +74,11 @@ type Canary string
 
 const (
 	CanaryNone Canary = ""
-	// CanaryIncomplete: some of their objects are missing and must be created (again).
+	// CanaryIncomplete means that some test objects are missing and must be created.
 	CanaryIncomplete Canary = "Incomplete"
 	CanaryWaiting    Canary = "Waiting"
 	CanaryMounted    Canary = "Mounted"
-	// CanaryLeaving: all are being deleted, and some still exist.
+	// CanaryLeaving means that all test objects are being deleted, and some still exist.
 	CanaryLeaving Canary = "Leaving"
 )
 
@@ -84,25 +86,25 @@ const (
 type Claim struct {
 	Name, UID   string
 	Terminating bool
-	// Fresh: it is so new that a member that does not serve may not have copied its data to it yet.
+	// Fresh is true if the PVC is so new that a member which does not serve may not have received its data yet.
 	Fresh bool
-	// Bound: it has a volume. Volume is its name, which may be known before. Retained: the volume outlives the claim.
+	// Bound is true if the PVC has a volume. Volume is the volume's name, which may be known earlier. Retained is true if the volume outlives the PVC.
 	Bound    bool
 	Volume   string
 	Retained bool
-	// Class, AttributesClass and Size are what it requests. Size is in bytes.
+	// Class, AttributesClass and Size are what the PVC requests. Size is in bytes.
 	Class, AttributesClass string
 	Size                   int64
-	// Right: class, size and attributes class are as requested. Wrong says what is not.
+	// Right is true if the class, the size and the attributes class match the request. Wrong describes the difference.
 	Right bool
 	Wrong string
-	// Held says what else keeps the claim when it is deleted: another pod, or a finalizer. Empty: nothing.
+	// Held names another pod or a finalizer that would block the PVC's deletion. It is empty if there is none.
 	Held string
-	// Kept: the task has kept its volume. Snapshot is the state of the snapshot that the task takes of it. Only Archive uses them.
+	// Kept is true if the task has archived the volume. Snapshot is the state of the task's VolumeSnapshot. Only Archive uses these fields.
 	Kept            bool
 	Snapshot        SnapshotState
 	SnapshotMessage string
-	// Resize is the progress of its expansion.
+	// Resize is the progress of the expansion.
 	Resize Resize
 }
 
@@ -110,15 +112,15 @@ type Claim struct {
 type Resize string
 
 const (
-	// ResizeNone: not requested, or not needed.
+	// ResizeNone means that no expansion has been requested.
 	ResizeNone Resize = ""
-	// ResizeAsked: requested, and in progress.
+	// ResizeAsked means that the expansion is in progress.
 	ResizeAsked Resize = "Asked"
-	// ResizeNeedsPod: the volume is expanded, and its file system grows only when the pod restarts.
+	// ResizeNeedsPod means that the volume is expanded, but the file system only grows when the pod restarts.
 	ResizeNeedsPod Resize = "NeedsPod"
-	// ResizeDone: the claim has the requested capacity.
+	// ResizeDone means that the PVC has the requested capacity.
 	ResizeDone Resize = "Done"
-	// ResizeFailed: the storage driver gave up.
+	// ResizeFailed means that the storage driver has given up.
 	ResizeFailed Resize = "Failed"
 )
 

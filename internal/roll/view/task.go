@@ -25,62 +25,62 @@ type Task struct {
 	Type Type
 	// Desired is Run, Paused or Aborted.
 	Desired v1alpha1.TaskDesired
-	// Begun: the first step was recorded. From then on the task waits, or fails, where it was refused before.
+	// Begun is true once the first step is recorded. From then on, a failed precondition makes the task wait or fail instead of rejecting the task.
 	Begun bool
-	// Created is zero for a plan. Reason is that of the last decision, and GaveUp the obstacle that the task has recorded.
+	// Created is zero for a plan. Reason is the reason of the last decision. GaveUp is the problem that the step GiveUp has recorded.
 	Created time.Time
 	Reason  string
 	GaveUp  Obstacle
 	// AllowDowntime permits stopping a single member.
 	AllowDowntime bool
-	// MaxDowntime is how long a copy may keep a member down. 0: any time.
+	// MaxDowntime is how long a copy may keep a member down. It is 0 if there is no limit.
 	MaxDowntime time.Duration
 	// Soak is how long a member must be a healthy voter before the next one begins.
 	Soak time.Duration
-	// MoveTo is the future leader, for MoveLeader. Empty: any other member.
+	// MoveTo is the new leader for MoveLeader. It is empty if any other member will do.
 	MoveTo string
-	// Compact is how old a revision must be before Defragment compacts to it. Nil: it does not compact. Disarm: it disarms NOSPACE.
+	// Compact is how old a revision must be before Defragment compacts to that revision, or nil for no compaction. Disarm is true if the task disarms
+	// NOSPACE.
 	Compact *time.Duration
 	Disarm  bool
-	// Revision is the one that the task compacts to, noted at RevisionAt. Compacted, Disarmed and Probed: these steps are done.
+	// Revision is the target of the compaction, which was noted at RevisionAt. Compacted, Disarmed and Probed are true once those steps are done.
 	Revision                    int64
 	RevisionAt                  time.Time
 	Compacted, Disarmed, Probed bool
 	// MinimumFree is the fraction of a database, 0 to 1, that must be free before Defragment stops its member.
 	MinimumFree float64
-	// Image is what Upgrade leads to, and how far it is. Finish: it may change the last member.
+	// Image has the target and the progress of an upgrade. Finish is true if the user allows upgrading the last member.
 	Image  Image
 	Finish bool
 	// Archive is how the data is kept, for tasks of type Archive.
 	Archive v1alpha1.ArchiveMode
 	// ForAction is true if the task carries out the action of an EtcdMember. Such a task may retain the volumes of a running member.
 	ForAction bool
-	// Fenced: a person has confirmed that the member to replace is stopped for good, although its node can't be reached.
+	// Fenced is true if the user has confirmed that the member to replace is permanently stopped, although its node is unreachable.
 	Fenced bool
 	// AllowDataLoss is true if the user accepts that the member to replace may have data that the other members lack.
 	AllowDataLoss bool
-	// Proved: a test volume was created and mounted in every zone, and was deleted again.
+	// Proved is true if test volumes were mounted in every zone and deleted again, or if no such test is needed.
 	Proved bool
-	// Compared: the members' hashes were compared at the end. Unequal says how they differ.
+	// Compared is true if the members' hashes were compared at the end. Unequal says how the hashes differ.
 	Compared bool
 	Unequal  string
-	// IntentNoted: the step RecordIntent was taken without an error.
+	// IntentNoted is true if the step RecordIntent was taken without an error.
 	IntentNoted bool
-	// FileCheckBegun: a pod was created that looks for the files of a single member, or none can be.
+	// FileCheckBegun is true if the task has created, or has tried to create, the pod that looks for the files of a single member.
 	FileCheckBegun bool
-	// Baseline is what etcd reported before the first step. Nil: it had no quorum, or an earlier release has begun the task.
+	// Baseline is what etcd reported before the first step. It is nil if the cluster had no quorum, or if an earlier release began the task.
 	Baseline *v1alpha1.TaskBaseline
 }
 
 // Image contains the target of an upgrade, and how far the upgrade has come.
 type Image struct {
-	// Version is etcd's version in the new image. Empty: unknown.
+	// Version is etcd's version in the new image, or empty if unknown.
 	Version string
-	// Recorded: the step that changes the StatefulSet's image was recorded. Changed: it is done. Undone: the old image was, or is about
-	// to be, set again.
+	// Recorded is true once the step ChangeImage is recorded, and Changed is true once that step is done. Undone is true once RestoreImage is recorded.
 	Recorded, Changed, Undone bool
-	// Compared, Logged and Proven: the members' data were compared before the first stop, each has written a snapshot to disk, and all agree on
-	// the new version.
+	// Compared is true if the data was compared before the first stop, which other tasks than upgrades also do. Logged is true if each member has
+	// written a snapshot to disk. Proven is true if all members agree on the new version.
 	Compared, Logged, Proven bool
 }
 

@@ -17,47 +17,48 @@ type View struct {
 	Now time.Time
 	// Key names the cluster.
 	Key model.Key
-	// MethodNote is the one of Notes that says how volumes are changed. Empty: there is none.
+	// MethodNote is the note of a plan that says how volumes are changed. It may be empty.
 	MethodNote string
-	// Task is what is requested, and what is done of it.
+	// Task has the request and the progress of the task.
 	Task Task
-	// Wanted is the desired number of members. 0: unknown, or none.
+	// Wanted is the desired number of members. It is also 0 if the number is unknown.
 	Wanted int
-	// Hibernated: it is known to be 0. Hibernating: the Etcd requests 0, and Wanted is what its StatefulSet still has.
+	// Hibernated is true if Wanted is known to be 0. Hibernating is true if the Etcd requests 0 members while the StatefulSet still has Wanted
+	// replicas.
 	Hibernated, Hibernating bool
-	// Members are the desired ones and all others that are known, in natural order.
+	// Members lists the desired members and all other known members, in natural order.
 	Members []Member
 	// Membership is etcd's member list, as its voters return it.
 	Membership Membership
-	// Revision is the highest revision that a voter has applied. 0: unknown.
+	// Revision is the highest revision that a voter has applied, or 0 if unknown.
 	Revision int64
 	// LargestDB is the size in bytes of the largest database, even if its member does not respond now. It is 0 if no size is known.
 	LargestDB int64
-	// Operation is a change of the cluster by another component that is going on now. Empty: none.
+	// Operation describes a change that another component is making to the cluster. It is empty if there is none.
 	Operation string
-	// Scaling: etcd-druid is adding or removing members, so the desired number is not yet that of the cluster.
+	// Scaling is true while etcd-druid adds or removes members, so that the cluster does not have the desired size yet.
 	Scaling bool
 	// Workload is what runs the pods.
 	Workload Workload
 	// Storage is the requested state of the volumes. Only RollVolumes and Replace use it.
 	Storage Storage
-	// External says that others run the members, so that no task can change them. Empty: the workload runs them.
+	// External says that the members are managed elsewhere, so that no task can change them. It is empty if the workload runs the members.
 	External string
-	// Unread says what the task needs and could not read. Empty: nothing.
+	// Unread says what the task needs and could not read. It is empty if everything was read.
 	Unread string
-	// Local: the plugin carries out the task, and creates no pods.
+	// Local is true if the plugin carries out the task. The plugin does not create pods.
 	Local bool
-	// Tried is what the controller's dry runs of the task's steps have found, before the first one.
+	// Tried is the problem that the controller's dry runs have found before the first step, if any.
 	Tried Obstacle
 }
 
 // Membership is etcd's member list, as its voters return it.
 type Membership struct {
-	// Known: at least one voter that answers linearizable reads returned it, and all such voters return the same.
+	// Known is true if at least one voter that serves linearizable reads has returned the list, and all such voters agree.
 	Known bool
-	// Why says why it is unknown.
+	// Why says why the list is unknown.
 	Why string
-	// Voters and Learners are their numbers. Voters that have never started are counted.
+	// Voters and Learners count the entries, including members that have never started.
 	Voters, Learners int
 	// Strangers are the entries without a desired pod, by name or ID.
 	Strangers []string
@@ -67,7 +68,7 @@ type Membership struct {
 	Alone string
 	// ClusterID is the ID of the cluster. It is empty if no member responds, or if the cluster is split.
 	ClusterID string
-	// Leader is the member that all voters that answer linearizable reads name as leader. Empty: unknown.
+	// Leader is the leader on which all voters that serve linearizable reads agree, or empty if unknown.
 	Leader string
 }
 

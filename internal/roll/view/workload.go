@@ -10,56 +10,63 @@ import (
 type Workload struct {
 	// Gone says why the cluster of the task no longer exists. Only Set is known then.
 	Gone string
-	// Druid: the workload is an Etcd of etcd-druid. StatusMembers is the number of members in its status. Suspended: its
-	// reconciliation is suspended. CapacitySet: its spec requests the size that the task requests.
+	// Druid is true if the workload is an Etcd of etcd-druid. StatusMembers is the number of members in the Etcd's status. Suspended is true if both
+	// reconciliation and protection are off. CapacitySet is true if the size in the Etcd needs no change.
 	Druid         bool
 	StatusMembers int
 	Suspended     bool
 	CapacitySet   bool
-	// SuspendedByUs: this task suspended it, and must resume it.
+	// SuspendedByUs is true if this task has suspended etcd-druid or turned off its protection, and must undo that.
 	SuspendedByUs bool
-	// Unprotected: others may change druid's objects. HadSuspended and HadUnprotected: the task has recorded that it set these annotations.
+	// Unprotected is true if others may change etcd-druid's objects. HadSuspended and HadUnprotected are true if the task has recorded setting the
+	// respective annotation.
 	Unprotected, HadSuspended, HadUnprotected bool
-	// SizeDiffers: the Etcd requests another size than the claim template. SizePinned: it would not take the task's.
+	// SizeDiffers is true if the Etcd and the claim template request different sizes. SizePinned is true if a webhook would overwrite the task's size
+	// in the Etcd.
 	SizeDiffers, SizePinned bool
-	// RecreatedAt is when the task last created the StatefulSet, and YieldedAt when it left the claim template to druid. Zero: never.
+	// RecreatedAt is when the task last created the StatefulSet. YieldedAt is when the task left the claim template to etcd-druid. Each is zero if that
+	// has not happened.
 	RecreatedAt, YieldedAt time.Time
-	// Owner is what else reconciles the StatefulSet.
+	// Owner is the operator or GitOps tool that reconciles the StatefulSet.
 	Owner model.Owner
 	// Set is the state of the StatefulSet.
 	Set SetState
-	// SetUID is its UID, and OldSetUID the recorded one from before the task. Orphaned: the task recorded its deletion.
+	// SetUID is the StatefulSet's UID, and OldSetUID is the recorded UID from before the task. Orphaned is true if the task has recorded the
+	// StatefulSet's deletion.
 	SetUID, OldSetUID string
 	Orphaned          bool
-	// Kept: its manifest is saved in the cluster, and was read back.
+	// Kept is true if the StatefulSet's manifest is saved in the cluster, and was read back.
 	Kept bool
-	// Right: claim templates and podManagementPolicy are as requested. Wrong says what is not.
+	// Right is true if the claim templates and podManagementPolicy are as the task needs them. Wrong describes the difference.
 	Right bool
 	Wrong string
-	// Seen: its controller has observed the latest spec. Parallel, RollingUpdate: its pod management policy and update strategy.
+	// Seen is true if the StatefulSet's controller has observed the latest spec. Parallel and RollingUpdate report the pod management policy and the
+	// update strategy.
 	Seen, Parallel, RollingUpdate bool
 	// Partitioned is true if a rolling update has a partition. A pod below the partition is created again with its old template.
 	Partitioned bool
-	// Denied is the last warning that its controller could not create a pod.
+	// Denied is the last warning that the StatefulSet's controller could not create a pod.
 	Denied string
-	// StrategyHeld: the task set its update strategy to OnDelete, and must restore it. StrategyLost: the original one was not saved.
+	// StrategyHeld is true if the task has set the update strategy to OnDelete, and must restore the original strategy. StrategyLost is true if the
+	// original strategy was not saved.
 	StrategyHeld, StrategyLost bool
-	// ClaimTemplates is how many claims a member needs.
+	// ClaimTemplates is how many PVCs a member needs.
 	ClaimTemplates int
 	// Template is the pod template, for Upgrade.
 	Template model.Template
-	// Keeper is what adds a member to the cluster again after it lost its data: Agent, BackupSidecar, or empty for nothing.
+	// Keeper is the component that adds a member to the cluster again after a loss of data. It is Agent, BackupSidecar, or empty if there is none.
 	Keeper string
-	// LivenessPatience is how long etcd may not answer its liveness probe until the kubelet restarts it. 0: it has none.
+	// LivenessPatience is how long the liveness probe may fail before the kubelet restarts etcd. It is 0 if there is no probe.
 	LivenessPatience time.Duration
-	// ReadinessProbe: the etcd container has one. LearnersReady: it passes for learners.
+	// ReadinessProbe is true if the etcd container has a readiness probe. LearnersReady is true if that probe passes for learners.
 	ReadinessProbe, LearnersReady bool
-	// Budgets are the PodDisruptionBudgets that select the pods. Spare is how many evictions the only one allows at once. -1: unknown.
+	// Budgets are the PodDisruptionBudgets that select the pods. If there is one PDB, Spare is how many concurrent evictions the PDB allows, or -1 if
+	// unknown.
 	Budgets []string
 	Spare   int
-	// OwnBudget: the first of Budgets is the one that the task supplies.
+	// OwnBudget is true if the first entry of Budgets is the PDB that the task has created.
 	OwnBudget bool
-	// BudgetUser is a running pod that the only budget selects, too, and that will finish. Empty: there is none.
+	// BudgetUser names another running pod that the PDB selects, and that will finish. It is empty if there is none.
 	BudgetUser string
 }
 

@@ -10,9 +10,9 @@ import (
 )
 
 const (
-	// HelperStartTimeout is how long the copying pod may be pending. Clouds need up to two minutes to create and attach a volume.
+	// HelperStartTimeout is how long a helper pod may be pending. Cloud providers need up to two minutes to create and attach a volume.
 	HelperStartTimeout = 3 * time.Minute
-	// HelperAttempts is how often it may fail for a reason that can pass.
+	// HelperAttempts is how often a helper pod may fail for a temporary reason.
 	HelperAttempts = 5
 )
 

@@ -21,7 +21,7 @@ func Prepare(s *state.State) *decision.Decision {
 		return d
 	}
 	takeFromDruid := suspendDruid
-	if s.Storage.KeepTemplate && w.Right && !s.HasEffect(effect.ReplacesData) { // the StatefulSet stays as it is
+	if s.Storage.KeepTemplate && w.Right && !s.HasEffect(effect.ReplacesData) { // The StatefulSet does not change.
 		takeFromDruid = UnprotectDruid
 	}
 	if d := takeFromDruid(s); d != nil {
@@ -67,7 +67,7 @@ func prepareSet(s *state.State) *decision.Decision {
 	if d := AwaitAdoption(s); d != nil || !NeedsOnDelete(s) {
 		return d
 	}
-	// Its controller first finishes what it has begun.
+	// Let the StatefulSet's controller finish a rollout that has begun.
 	if d := precondition.Check(s, effect.ChangesHarmlessly, s.FindCurrentOrNext()); d != nil {
 		return d
 	}
@@ -82,7 +82,7 @@ func orphanSet(s *state.State) *decision.Decision {
 	w := &s.Workload
 	switch {
 	case w.StrategyHeld:
-		return RestoreStrategy(s) // the saved manifest must have the original strategy
+		return RestoreStrategy(s) // The saved manifest must have the original strategy.
 	case w.Druid && !w.CapacitySet && w.SizePinned && !s.HasEffect(effect.ReplacesData):
 		return yieldTemplate("an admission webhook overwrites spec.storageCapacity of the Etcd")
 	case w.Druid && !w.CapacitySet:
@@ -110,7 +110,7 @@ func AwaitAdoption(s *state.State) *decision.Decision {
 // RecordIntent notes on the workload how the PVCs differ from their templates. It returns nil if the note is up to date.
 func RecordIntent(s *state.State) *decision.Decision {
 	if s.Task.IntentNoted && s.Workload.Owner.Name != "" {
-		return nil // an owner may remove the note each time
+		return nil // Write the note only once, because an owner may remove the note each time.
 	}
 	switch i := s.Storage.Intent; i {
 	case s.Storage.RecordedIntent:

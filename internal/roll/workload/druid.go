@@ -76,7 +76,7 @@ func FollowEtcdSize(s *state.State) *decision.Decision {
 	w, aborted := &s.Workload, s.Task.Desired == v1alpha1.DesiredAborted
 	switch {
 	case !w.SizeDiffers || w.Set != view.SetPresent:
-	case !w.YieldedAt.IsZero() && aborted: // otherwise the procedure itself prepares the StatefulSet
+	case !w.YieldedAt.IsZero() && aborted: // Unless the task is aborted, the procedure prepares the StatefulSet.
 		if d := Prepare(s); d != nil && (d.Kind == decision.KindAct || (d.Kind == decision.KindWait && s.Now.Sub(w.YieldedAt) < state.ReturnTimeout)) {
 			return d
 		}

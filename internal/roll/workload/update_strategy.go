@@ -13,7 +13,7 @@ import (
 // readiness of the pods that it has replaced itself.
 func NeedsOnDelete(s *state.State) bool {
 	if s.HasEffect(effect.CreatesEmptyClaims) && s.Workload.Owner.Name != "" {
-		return false // the owner would fight OnDelete, and a task that holds a member has confirmed policy etcdmember-rollouts
+		return false // The owner would revert OnDelete. The admission policy etcdmember-rollouts, which the task has confirmed, blocks rollouts instead.
 	}
 	return s.HasEffect(effect.ReplacesData) && s.Workload.Set == view.SetPresent && s.Workload.RollingUpdate
 }

@@ -36,7 +36,7 @@ func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
 	if s.Storage.Unsupported != "" {
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported, "%s%s", s.Storage.Unsupported, adviseSnapshotFile(s))
 	}
-	var next *decision.Decision // what is refused comes before the first step
+	var next *decision.Decision // All PVCs are checked first, so that a refusal precedes the first step.
 	for i := range s.Members {
 		m := &s.Members[i]
 		if !m.Task {
@@ -53,7 +53,7 @@ func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
 			case d == nil:
 			case d.Kind == decision.KindRefuse:
 				return d
-			case next == nil, next.Kind == decision.KindWait && d.Kind == decision.KindAct: // snapshots are taken at the same time
+			case next == nil, next.Kind == decision.KindWait && d.Kind == decision.KindAct: // The snapshots are taken concurrently.
 				next = d
 			}
 		}

@@ -44,7 +44,7 @@ func noteRevision(s *state.State, age time.Duration) *decision.Decision {
 	if s.Revision == 0 {
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonRevisionNotKnown, "the current revision is unknown")
 	}
-	// A member whose data differs may lack the highest one. It would stay uncompacted, and its hash could no longer be compared.
+	// A member whose data differs may lack the highest revision. That member would stay uncompacted, and its hash could no longer be compared.
 	revision := s.Revision
 	for i := range s.Members {
 		revision = min(revision, cmp.Or(s.Members[i].Revision, revision))

@@ -30,7 +30,7 @@ func (Procedure) Effects() effect.Set {
 
 // NeedsChange reports whether the member's database is worth defragmenting, or has an unknown size.
 func (Procedure) NeedsChange(s *state.State, m *view.Member) bool {
-	return m.DB < 0 || m.DBInUse < 0 || s.IsWorthDefragmenting(m) // what is not known may be
+	return m.DB < 0 || m.DBInUse < 0 || s.IsWorthDefragmenting(m)
 }
 
 // ExplainSkip says that too little of the database is free.
@@ -63,8 +63,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	case !s.IsWorthDefragmenting(m):
 		return decision.Act(step.Step{Name: step.FinishMember, Member: m.Name}, "the database of %s has %s", m.Name, describeDatabase(m))
 	case m.Record.Defragmented > 1:
-		// Once more is for a crash of ours before the first was sent. Whatever else prevented it would do so again, and each try
-		// stops the member.
+		// Retry only once, in case the controller crashed before it sent the request. Any other cause would recur, and each attempt blocks the member.
 		return decision.Refuse(safety.RuleNone, v1alpha1.TaskReasonNotDefragmented, "the database of %s still has %s after two attempts: see its log, and delete "+
 			"member/snap/db.tmp.* in its data directory if etcd has left that", m.Name, describeDatabase(m))
 	}

@@ -45,7 +45,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 			return decision.Act(step.Step{Name: step.GrowClaim, Member: m.Name, Claim: c.Name, UID: c.UID}, "expand claim %s of %s", c.Name, m.Name)
 		case c.Resize == view.ResizeFailed:
 			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonResizeFailed, "the storage driver could not expand claim %s of %s: %s", c.Name, m.Name, c.Wrong)
-		case c.Resize == view.ResizeNeedsPod && m.Pod.Exists && !m.Pod.Terminating: // it is older than that: another one may have come before it
+		case c.Resize == view.ResizeNeedsPod && m.Pod.Exists && !m.Pod.Terminating: // This may be a replacement pod that predates the expansion.
 			return restartForFileSystem(s, m)
 		default:
 			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonResizing, "claim %s of %s is being expanded", c.Name, m.Name)

@@ -43,7 +43,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 		return d
 	}
 	intact, terminating, absent := classifyClaims(m)
-	// Rule 4: the volume stays, even if somebody else deletes its claim.
+	// The volume is retained even if someone else is deleting its PVC (rule 4).
 	for _, c := range append(slices.Clone(terminating), intact...) {
 		if c.Volume != "" && !c.Retained {
 			return volumes.Retain(m, c)
@@ -60,7 +60,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	case m.Pod.Exists && m.Pod.Lost:
 		return precondition.ForceDeleteIfFenced(s, m)
 	case len(terminating) > 0 && m.Pod.Exists && !m.Pod.Terminating:
-		// The claim stays as long as a pod uses it: the old one, or one that the set's controller has bound to it again.
+		// A PVC stays as long as a pod uses it. That is the old pod, or a replacement pod that was created too early.
 		return restart.RemovePod(s, m)
 	case len(terminating) > 0:
 		return decision.AwaitMember(m, v1alpha1.TaskReasonClaimTerminating, "claim %s of %s is terminating", terminating[0].Name, m.Name)
@@ -68,7 +68,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Act(step.Step{Name: step.DeletePod, Member: m.Name, UID: m.Pod.UID},
 			"delete the pod of %s, which waits for a claim that is not created", m.Name)
 	case podLacksClaim && !m.Pod.Pending && m.Pod.UID == m.Record.OldPod:
-		return restart.RemovePod(s, m) // it runs on a volume whose claim is gone
+		return restart.RemovePod(s, m) // The pod runs on a volume whose PVC is gone.
 	case !m.Pod.Exists:
 		return restart.AwaitPod(s, m)
 	case m.Pod.Terminating:

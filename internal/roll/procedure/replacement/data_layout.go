@@ -73,7 +73,7 @@ func mustLocateAlone(s *state.State, m *view.Member) bool {
 // then, and is released if the reading fails. It returns nil if the later phases must stop the member first.
 func locateAlone(s *state.State, m *view.Member) *decision.Decision {
 	own := m.Locator
-	plain := own.Declared.Certain && !own.Declared.Annotated // no script runs etcd as another user
+	plain := own.Declared.Certain && !own.Declared.Annotated // No script runs etcd as another user.
 	hasVolumes := len(m.Missing) == 0 && !member.HasUnboundClaim(m) && !member.HasTerminatingClaim(m)
 	switch {
 	case plain, own.Ended, !hasVolumes, m.Pod.Lost:
@@ -113,7 +113,7 @@ func startLocator(m, on *view.Member) *decision.Decision {
 
 func recordLayout(s *state.State, m, from *view.Member) *decision.Decision {
 	l, err := s.Layout(m.Name, from.Name)
-	if err != nil && from.Locator.Layout.Data != "" { // the locators of a plan find no paths
+	if err != nil && from.Locator.Layout.Data != "" { // The simulated locators of a plan find no paths.
 		return decision.AbandonReplacement(m, fmt.Sprintf("its directories are unknown: %v: %s", err, safety.DeclareLayout))
 	}
 	return decision.Act(step.Step{Name: step.RecordLayout, Member: m.Name, Argument: from.Name}, "note where on its volumes %s has its files%s", m.Name,

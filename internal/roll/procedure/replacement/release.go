@@ -28,14 +28,14 @@ func (whileHeld) Settle(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case len(c.Claims) == 0:
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonClaimsNotRead, "the state of the new volumes of %s could not be read", m.Name)
-	case r.Released, m.Join.Committed && !c.Pod.Held && member.IsOnNewVolumes(m): // without the hold it may have started already
+	case r.Released, m.Join.Committed && !c.Pod.Held && member.IsOnNewVolumes(m): // Without the hold, the member may have started already.
 		return cmp.Or(startOnNewVolumes(m), volumes.ResetReclaimPolicy(m), DiscardHelpers(m, c.Copier.UID != ""))
 	case m.Join.Committed && shouldGiveUp(s, m):
 		return leaveHeld(s, m)
 	case m.Join.Committed:
 		return nil
 	case member.IsHeldAndStopped(m) && s.IsNeededForQuorum(m) && s.Now.Sub(r.LastStepAt) > quorumTimeout:
-		return volumes.ReleaseOntoOld(m) // it is still a member, and may be the one that restores the quorum
+		return volumes.ReleaseOntoOld(m) // The member is still listed, and may restore the quorum.
 	case s.Task.Desired != v1alpha1.DesiredRun || r.Failure != "":
 		if c.Pod.Held || c.Guarded {
 			return volumes.ReleaseOntoOld(m)
@@ -88,7 +88,7 @@ func leaveHeld(s *state.State, m *view.Member) *decision.Decision {
 		d = s.Procedure.Advance(s, m)
 	}
 	if d.Kind == decision.KindAct && d.Step.Name != m.Join.LastStep {
-		return d // the controller was down for a while, and the member is not stuck
+		return d // The controller was down for a while, and the member is not stuck.
 	}
 	return decision.Act(step.Step{Name: step.LeaveHeld, Member: m.Name}, "give up on %s, and leave it stopped", m.Name)
 }

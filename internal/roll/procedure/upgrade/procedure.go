@@ -117,7 +117,7 @@ func (forward) Advance(s *state.State, m *view.Member) *decision.Decision {
 		}
 		return restart.RemovePod(s, m)
 	case s.Wanted == 1 && m.Pod.Class == view.PodDead && !s.HasEffect(effect.RevertsImage):
-		// No other member can say whether the data has the new version, so the task does not go back by itself.
+		// No other member can say whether the data has the new version, so the task does not roll back automatically.
 		return decision.AwaitMember(m, v1alpha1.TaskReasonRejoining,
 			"the only member %s does not start with the new image%s. To go back before it has served, run %s, "+
 				"set the old image and flags in the StatefulSet, and run %s", m.Name, advice.Prefixed(": ", m.Pod.Message),

@@ -23,5 +23,5 @@ func countEntriesForSnapshot(snapshotCount string) int {
 	if err != nil || n < 0 {
 		n = defaultSnapshotCount
 	}
-	return n + 100 // a member looks after a batch of entries, and not after each
+	return n + 100 // A member checks the count after each batch of entries, not after each entry.
 }

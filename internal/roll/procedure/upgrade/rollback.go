@@ -19,7 +19,7 @@ func (rollback) Effects() effect.Set {
 
 // Prepare restores the old image in the pod template, and ends the task if no pod has the new image. It returns nil if pods have yet to be replaced.
 func (rollback) Prepare(s *state.State) *decision.Decision {
-	// Also if someone has applied the old manifest: only the record of this step keeps the task on its way back.
+	// The step is also taken if someone has applied the old manifest, because only the record of this step keeps the task rolling back.
 	if s.Workload.Template.State != model.TemplateOld || !s.Task.Image.Undone {
 		return decision.Act(step.Step{Name: step.RestoreImage, UID: s.Workload.SetUID}, "set the old image and flags in the StatefulSet's pod template again")
 	}

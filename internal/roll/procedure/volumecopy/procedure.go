@@ -64,7 +64,7 @@ func (Procedure) Prepare(s *state.State) *decision.Decision {
 	if !s.HasWorkLeft() {
 		return nil
 	}
-	// After the last member, a task that fails would take again what it has just given back.
+	// Skip this after the last member. Otherwise a failing task would turn off the protection that its cleanup has just turned on.
 	if d := workload.UnprotectDruid(s); d != nil && !s.AreMembersFinished() {
 		return d
 	}
@@ -133,7 +133,7 @@ func (Procedure) Settle(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case len(c.Claims) == 0:
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonClaimsNotRead, "the state of the copy of %s could not be read", m.Name)
-	case r.Released, !c.Pod.Held && member.IsOnNewVolumes(m): // without the hold it may have started already
+	case r.Released, !c.Pod.Held && member.IsOnNewVolumes(m): // Without the hold, the member may have started already.
 		return StartOnCopy(m)
 	case r.Failure != "", s.Task.Desired == v1alpha1.DesiredAborted:
 		return returnToOldVolumes(s, m)
