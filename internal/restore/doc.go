@@ -1,19 +1,31 @@
-// Package restore decides the next step of restoring a cluster that has lost its quorum for good. It does no I/O. The types that the pods of a
-// restore and the controller exchange are here, too.
+// Package restore defines the facts, phases and steps of a restore, which rebuilds a cluster that has lost its quorum permanently. This package also
+// defines the messages between the controller and the worker pods. To follow a restore, read phase.go, and then package decide.
 //
-// How a restore goes:
+// A restore stops all members, builds the data of a new cluster on new volumes, and starts the members on those volumes. The old volumes are only
+// read, and are kept. All members start with the same data and the full member list, so no member has to join. The new cluster cannot serve before a
+// quorum of members has its new volumes. The old cluster is stopped by then, so two clusters never serve at the same time.
 //
-//  1. Survey. A pod reads each claim of the StatefulSet, also those above its replicas, unless its member answers. Nothing is stopped or changed.
-//  2. Choose. If a quorum of members has sound data, nothing needs to be restored. Else the source is the newest log or backup, or what the task names.
-//     One statement says what is restored, to how many voters, and what is lost.
-//  3. Check. Pods try the new volumes, etcd's programs, and the transfer. Then a person confirms the choice (spec.finish).
-//  4. Stop. The StatefulSet is scaled to zero, and its template gets a scheduling gate, so that scaling it up starts no member. Members
-//     without data stop first.
-//  5. Rebuild. A pod beside the source's volume makes a database with every write of its log, and each member gets a new volume with the data of a new
-//     cluster. The old volumes are only read.
-//  6. Place. One member after the other gets its new volume under the name of its old claim. The old volume is kept.
-//  7. Start all members, and verify their cluster ID, revision, keys and hashes, and a write.
+// # Terms
 //
-// All members start with the same data and the full membership, so that none has to be added or to join. Until a quorum of them has
-// its new volume, no new cluster can serve; and as the old cluster has no quorum either, two clusters never serve at the same time.
+//   - The source is the data that is restored: one member's data, or an external source (a snapshot, a backup or an archived volume).
+//   - The survey reads the data on each member's volumes, and records the result in the task's status.
+//   - A worker is a short-lived pod of the task. The sender is the member whose worker builds the new data and sends it to the other workers.
+//   - The gate is a scheduling gate in the pod template. The gate keeps the members stopped, even if someone scales the StatefulSet up.
+//   - A member on an unreachable node is fenced if the node is out of service, or if the user has declared that the member does not run.
+//   - The statement tells the user the source, the number of voters and the loss. The user confirms the statement before any member stops.
+//
+// # Packages
+//
+// These packages do no I/O. Each package imports only packages that follow it in the list.
+//
+//	decide        the next step, with one file for each phase
+//	precondition  what must hold before a step, listed in one file
+//	statement     the statement, and other text for the user
+//	restart       whether the members can start with their old data
+//	loss          which writes the source lacks
+//	newcluster    the size, peer URLs and directories of the restored cluster
+//	datasource    which data is restored
+//	history       how the data of two members compares
+//
+// Package restorepods reads the Kubernetes objects and carries out the steps. Package clone creates the target of a restore into a new StatefulSet.
 package restore

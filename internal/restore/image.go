@@ -17,7 +17,8 @@ var upstream = map[string]string{
 // UpstreamImage returns the etcd project's image for a minor version. It returns an empty string if no image of that version is known to restore data.
 func UpstreamImage(minor string) string { return upstream[minor] }
 
-// Image is the default image with etcd and etcdutl, for members of that image and minor version. etcd-druid's wrapper has etcd built in, and neither program.
+// Image returns the default image for workers that need etcd and etcdutl. That is the members' own image, except for etcd-druid's wrapper,
+// which embeds etcd and contains neither program.
 func Image(own, minor string) string {
 	if image := upstream[minor]; image != "" && strings.Contains(own, "etcd-wrapper") {
 		return image
@@ -27,10 +28,10 @@ func Image(own, minor string) string {
 
 var minorVersion = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d{1,3}\.\d{1,3}`) })
 
-// Minor is MAJOR.MINOR of the first version in a text.
+// Minor returns MAJOR.MINOR of the first version in a text.
 func Minor(text string) string { return minorVersion().FindString(text) }
 
-// MinorOfImage is the minor version of etcd that an image's tag names. Empty: it names none.
+// MinorOfImage returns the minor version of etcd in an image's tag, or an empty string if the tag has no such version.
 func MinorOfImage(image string) string {
 	name, _, _ := strings.Cut(path.Base(image), "@")
 	if _, tag, _ := strings.Cut(name, ":"); strings.HasPrefix(strings.TrimPrefix(tag, "v"), "3.") {

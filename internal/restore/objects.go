@@ -8,24 +8,26 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Objects is what exists in Kubernetes of the cluster and of its restore.
+// Objects describes the Kubernetes objects of a cluster and of its restore.
 type Objects struct {
 	Set Set
-	// Members are those of the restored cluster. Surplus are other ordinals that have a claim or a pod: they are read and stopped, and get no new data.
+	// Members lists the members of the restored cluster. Surplus lists the other ordinals that have a PVC or a pod. Surplus members are
+	// surveyed and stopped, but get no new data.
 	Members, Surplus []Member
-	// Store: a container of the StatefulSet is a backup sidecar with a store. BackupReader is the pod that reads the latest backup.
+	// Store is true if the StatefulSet has a backup sidecar with a store. BackupReader is the worker that reads the latest backup.
 	Store        bool
 	BackupReader Worker
-	// ArchiveRevision is the last known revision of the requested kept volume. 0: unknown.
+	// ArchiveRevision is the last known revision of the requested archived volume, or 0 if no revision is known.
 	ArchiveRevision int64
-	// Archive says why the requested kept volume can't be used. Empty: it can, or none is requested. OtherCluster: only because another cluster has used it.
+	// Archive says why the requested archived volume cannot be used, and is otherwise empty. OtherCluster is true if the only reason is
+	// that the volume comes from another cluster.
 	Archive      string
 	OtherCluster bool
-	// Left says that pods, Secrets or claims of the restore exist.
+	// Left is true if pods, Secrets or temporary PVCs of the restore exist.
 	Left bool
 }
 
-// All are the members, and then the surplus ones.
+// All returns the members, followed by the surplus members.
 func (o *Objects) All() []Member {
 	if len(o.Surplus) == 0 {
 		return o.Members
@@ -33,44 +35,45 @@ func (o *Objects) All() []Member {
 	return slices.Concat(o.Members, o.Surplus)
 }
 
-// Set is the StatefulSet.
+// Set describes the StatefulSet.
 type Set struct {
 	Exists                 bool
 	UID                    string
 	Replicas, FirstOrdinal int
-	// Agent: the agent starts etcd in its pods.
+	// Agent is true if the agent starts etcd in the pods.
 	Agent bool
-	// Ordered: it creates a pod only when those before it are ready.
+	// Ordered is true if a pod is created only after all pods with lower ordinals are ready.
 	Ordered bool
-	// Gated: its pods can't start, because the task has stopped the members.
+	// Gated is true if the pod template has the task's scheduling gate, so that no new pod can start.
 	Gated bool
-	// DeletesClaims: its controller deletes claims when it is scaled in.
+	// DeletesClaims is true if Kubernetes deletes PVCs when the StatefulSet is scaled in.
 	DeletesClaims bool
 	Owner         model.Owner
 }
 
-// Member is what exists of a member.
+// Member describes the pod, the PVCs and the workers of one member.
 type Member struct {
 	Name string
 	Pod  Pod
-	// PeerURLs are those that its container's settings advertise. Empty: they can't be read there.
+	// PeerURLs lists the peer URLs in the container's settings. It is empty if the settings do not show the URLs.
 	PeerURLs []string
 	// InitialState is etcd's initial cluster state, "new" or "existing". It is empty if the container's settings do not show the state.
 	InitialState string
-	// PodName differs from Name if the members' names have a prefix. Declared is what its container's settings say about its directories.
+	// PodName differs from Name if the members' names have a prefix. Declared has the directories in the container's settings.
 	PodName  string
 	Declared model.DeclaredLayout
-	// Claims are those that its pod mounts, that of its data first.
+	// Claims lists the PVCs that the pod mounts. The PVC with the data directory comes first.
 	Claims []Claim
-	// UnfencedDisk is the node of its local volume, if that can't be reached and is not out of service. A pod that was deleted by force may still run there.
+	// UnfencedDisk names the node of the member's local volume, if that node is unreachable and is not out of service. A pod that was
+	// deleted by force may still be running there.
 	UnfencedDisk string
-	// Unreadable says why no pod can mount its volumes now. Empty: no reason is known.
+	// Unreadable says why no pod can currently mount the member's volumes. It is empty if no reason is known.
 	Unreadable string
-	// Restart says whether it could start on its new volumes.
+	// Restart has the facts that determine whether the member could start on its new volumes.
 	Restart model.Restart
-	// Reader reads its old data, Checker tries its new volume and etcd's programs, and Maker makes its new data.
+	// Reader surveys the old data. Checker tries the new volume and etcd's programs. Maker builds the new data.
 	Reader, Checker, Maker Worker
-	// Trial takes the place of its Maker before the members are stopped.
+	// Trial tries the volumes and the connection that Maker will need, before the members are stopped.
 	Trial Worker
 }
 
@@ -78,55 +81,58 @@ type Member struct {
 type Pod struct {
 	Exists bool
 	UID    string
-	// Lost: its node can't be reached, so that etcd may still run there. Fenced: the node is out of service for certain.
+	// Lost is true if the node is unreachable, so that etcd may still be running there. Fenced is true if the node is certainly out of
+	// service.
 	Lost, Fenced  bool
 	Node, Address string
-	// Gated: it was created while the members were stopped, and can never start.
+	// Gated is true if the pod was created with the scheduling gate, and can never start.
 	Gated    bool
 	Deleting bool
-	// Held: a finalizer of a task keeps it, so that the member gets no other pod.
+	// Held is true if a task's finalizer keeps the pod, so that no replacement pod is created.
 	Held bool
-	// Hooks are its preStop hooks that are not harmless.
+	// Hooks describes the preStop hooks that are not known to be harmless.
 	Hooks model.StopHooks
 }
 
-// Claim is a claim of a member, and the volume that replaces its present one.
+// Claim describes a PVC of a member, and the volume that replaces the PVC's current volume.
 type Claim struct {
 	Name, UID string
-	// Volume is what it is bound to. Empty: it does not exist, or has none.
+	// Volume is the bound volume. It is empty if the PVC does not exist or is not bound.
 	Volume string
-	// NewVolume has the restored data. Empty: it does not exist yet.
+	// NewVolume is the volume with the restored data. It is empty until that volume exists.
 	NewVolume string
-	// New has the facts about the new volume for its gate, until the members are stopped.
+	// New has the facts for the preconditions of the new volume. It is set only until the members are stopped.
 	New safety.Volume
-	// Holder is another pod or a finalizer that keeps it when it is deleted. Empty: there is none.
+	// Holder names another pod or a finalizer that would block the deletion of the PVC, and is otherwise empty.
 	Holder string
 }
 
-// Placed says that the claim has its new volume.
+// Placed reports whether the PVC is bound to its new volume.
 func (c Claim) Placed() bool { return c.NewVolume != "" && c.Volume == c.NewVolume }
 
-// Worker is a pod that does a part of the work.
+// Worker describes a short-lived pod of the task.
 type Worker struct {
-	// Ending: it is being deleted, and what it has made does not count.
+	// Ending is true if the pod is being deleted. The results of such a pod do not count.
 	Exists, Ending bool
-	// Done: it has ended well, and Result is what it says. Ready: the source's data is made, and can be fetched at Address.
+	// Done is true if the pod has succeeded, and Result is then its report. Ready is true if the pod is ready. For the sender, that means
+	// that the new data can be fetched at Address.
 	Done, Ready     bool
 	Result, Address string
-	// Message is what it waits for, or how it has failed last.
+	// Message says what the pod is waiting for, or why the pod last failed.
 	Message string
-	// Made is what it has reported, if it makes new data.
+	// Made is the report of a worker that builds new data.
 	Made Made
-	// Attaching: it has a node, and waits for its volumes.
+	// Attaching is true if the pod has a node, and is waiting for its volumes.
 	Attaching bool
-	// Failures is how often it has failed.
+	// Failures is the number of times that the pod has failed.
 	Failures int
-	// CannotStart: it won't run without a person's help. Unschedulable: no node fits it now.
+	// CannotStart is true if the pod will not run until a person helps. Unschedulable is true if no node currently fits the pod.
 	CannotStart, Unschedulable bool
-	// NoRoom: it has failed because its volume is too small.
+	// NoRoom is true if the pod failed because its volume is too small.
 	NoRoom  bool
 	Node    string
 	Created time.Time
-	// Announced is the last snapshot by the sidecar's Leases when the pod was created, if it reads the backup.
+	// Announced is the last snapshot in the sidecar's Leases at the time when the pod was created. It is set only for the worker that reads
+	// the backup.
 	Announced model.Snapshot
 }

@@ -5,15 +5,62 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// These steps exist only in restores. Steps also lists the steps that restores share with rolls.
+const (
+	// SurveyData creates workers that read the data of the members in the step's argument.
+	SurveyData roll.Name = "SurveyData"
+	// RecordSurvey records the state of each member's data.
+	RecordSurvey roll.Name = "RecordSurvey"
+	// RecordMembers records the names in the step's argument as the members of the restored cluster, and deletes the workers of the previous list.
+	RecordMembers roll.Name = "RecordMembers"
+	// ReadBackup runs the cluster's own backup sidecar, which restores the latest backup to a temporary volume.
+	ReadBackup roll.Name = "ReadBackup"
+	// RecordBackup records the state of the data on that temporary volume.
+	RecordBackup roll.Name = "RecordBackup"
+	// ReadAsOwner deletes the worker that lacks permission to read the snapshot on a PVC. The next worker reads the snapshot as the user in the step's
+	// argument.
+	ReadAsOwner roll.Name = "ReadAsOwner"
+	// CheckRebuild creates the PVCs for the new data, and a worker that tries the sender's new volume and etcd's programs.
+	CheckRebuild roll.Name = "CheckRebuild"
+	// TryTransfer creates workers on the new volumes that connect to the address in the step's argument. Without an argument, the step creates the worker
+	// that listens, for the step's member.
+	TryTransfer roll.Name = "TryTransfer"
+	// EndTrial deletes the workers of TryTransfer.
+	EndTrial roll.Name = "EndTrial"
+	// StopMembers adds the scheduling gate, and scales the StatefulSet to zero.
+	StopMembers roll.Name = "StopMembers"
+	// ForgetPod deletes a pod whose node is out of service, or that can never start because of the scheduling gate.
+	ForgetPod roll.Name = "ForgetPod"
+	// RebuildSource creates the worker that builds the sender's new data.
+	RebuildSource roll.Name = "RebuildSource"
+	// RebuildTargets creates the workers that build the new data of the other members.
+	RebuildTargets roll.Name = "RebuildTargets"
+	// CheckEmptyVolumes creates workers that read the old volumes which seem to be empty.
+	CheckEmptyVolumes roll.Name = "CheckEmptyVolumes"
+	// RecordVolumes records the volumes that have the new data.
+	RecordVolumes roll.Name = "RecordVolumes"
+	// RemoveWorkers deletes the workers.
+	RemoveWorkers roll.Name = "RemoveWorkers"
+	// PlaceVolumes binds a member's PVCs to the new volumes, and keeps the old volumes.
+	PlaceVolumes roll.Name = "PlaceVolumes"
+	// StartMembers removes the scheduling gate, and sets the StatefulSet's replicas.
+	StartMembers roll.Name = "StartMembers"
+	// CleanUp deletes everything that the task has created for its own use.
+	CleanUp roll.Name = "CleanUp"
+)
+
+// WhileStopped is the argument of RecordSurvey after the members were stopped.
+const WhileStopped = "stopped=true"
+
 const noEffect safety.Effect = 0
 
-// Steps has every step of a restore with its dangerous effects, which decide the gates that it must pass. What a step does to a cluster is in the
-// table of internal/task/executor, under the same name.
+// Steps lists every step of a restore with its dangerous effects. The effects select the checks in precondition.CheckEffects. Package
+// internal/task/executor has a table with the same names, which says what each step does to a cluster.
 var Steps = map[roll.Name]safety.Effect{
 	SurveyData:    noEffect,
 	RecordSurvey:  noEffect,
 	RecordMembers: noEffect,
-	ReadBackup:    noEffect, // its temporary volume is no member's
+	ReadBackup:    noEffect, // No member uses the temporary volume.
 	RecordBackup:  noEffect,
 	ReadAsOwner:   noEffect,
 	CheckRebuild:  safety.MakesVolume,
@@ -27,7 +74,7 @@ var Steps = map[roll.Name]safety.Effect{
 	RebuildTargets:    safety.MakesVolume,
 	RecordVolumes:     noEffect,
 	RemoveWorkers:     noEffect,
-	PlaceVolumes:      noEffect, // what it leaves out was stated and confirmed before the stop (rule 21)
+	PlaceVolumes:      noEffect, // The user confirmed the loss before the members were stopped.
 	roll.HoldMember:   safety.StopsMember,
 
 	CheckEmptyVolumes:  noEffect,

@@ -8,15 +8,16 @@ import (
 	"strings"
 )
 
-// URLsOf are a member's peer URLs by a membership. If that lacks the member, they follow from another one's, in which only the name of the member or of
-// its pod differs. all are the members of the cluster: the name in the membership can be another, or missing.
+// URLsOf returns a member's peer URLs according to a stored list of voters. If the list lacks the member, URLsOf takes another voter's
+// URLs, and replaces the name of that voter or its pod. The argument all lists the cluster's members, because a stored name can be
+// different or missing.
 func URLsOf(member string, all []Peer, voters []Peer) []string {
 	for _, v := range voters {
 		if v.Name == member {
 			return v.PeerURLs
 		}
 	}
-	pod, own := member, map[string]string{} // own has the member's counterpart of each name
+	pod, own := member, map[string]string{} // The map own gives the replacement for each name.
 	if i := slices.IndexFunc(all, func(p Peer) bool { return p.Name == member && p.Pod != "" }); i >= 0 {
 		pod = all[i].Pod
 	}
@@ -26,7 +27,7 @@ func URLsOf(member string, all []Peer, voters []Peer) []string {
 	for _, v := range voters {
 		joined, name := strings.Join(v.PeerURLs, ","), ""
 		for _, n := range append(slices.Sorted(maps.Keys(own)), v.Name) {
-			if len(n) > len(name) && strings.Contains(joined, n) { // main-10, rather than main-1
+			if len(n) > len(name) && strings.Contains(joined, n) { // Prefer main-10 to main-1.
 				name = n
 			}
 		}
@@ -39,19 +40,19 @@ func URLsOf(member string, all []Peer, voters []Peer) []string {
 		}
 		return urls
 	}
-	if len(all) == 1 && len(voters) == 1 { // a single member has no peers, and often etcd's default name and URL
+	if len(all) == 1 && len(voters) == 1 { // A single member has no peers, and often keeps etcd's default name and URL.
 		return voters[0].PeerURLs
 	}
 	return nil
 }
 
-// Foreign says that a peer URL is that of a pod of another StatefulSet or namespace. URLs of another form prove nothing.
+// Foreign reports whether a peer URL names a pod of another StatefulSet or namespace. It returns false for a URL of an unknown form.
 func Foreign(peerURL, member, namespace, service string) bool {
 	u, err := url.Parse(peerURL)
 	if err != nil || service == "" {
 		return false
 	}
-	// POD.SERVICE.NAMESPACE, or NAME.NAMESPACE if each pod has a Service. A member's name can have a prefix.
+	// The host is POD.SERVICE.NAMESPACE, or NAME.NAMESPACE if each pod has its own Service. A member's name can have a prefix.
 	host := strings.Split(u.Hostname(), ".")
 	if len(host) < 2 || (member != host[0] && !strings.HasSuffix(member, "-"+host[0])) || host[1] == namespace {
 		return false

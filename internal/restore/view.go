@@ -3,150 +3,192 @@ package restore
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// Names of the steps. SuspendDruid, ReleaseDruid, CreatePod and CompareHashes are those of package roll.
-const (
-	// SurveyData creates pods that read the members' data, and RecordSurvey records what they say.
-	SurveyData   roll.Name = "SurveyData"
-	RecordSurvey roll.Name = "RecordSurvey"
-	// CheckRebuild creates the claims for the new data, and a pod that tries the source's new volume and etcd's programs.
-	CheckRebuild roll.Name = "CheckRebuild"
-	// StopMembers scales the StatefulSet to zero, behind a scheduling gate, and StartMembers undoes that.
-	StopMembers  roll.Name = "StopMembers"
-	StartMembers roll.Name = "StartMembers"
-	// ForgetPod deletes a pod whose node is out of service.
-	ForgetPod roll.Name = "ForgetPod"
-	// RebuildSource makes the new data of the source, and RebuildTargets that of all others. RecordVolumes records where it is.
-	RebuildSource  roll.Name = "RebuildSource"
-	RebuildTargets roll.Name = "RebuildTargets"
-	RecordVolumes  roll.Name = "RecordVolumes"
-	// CheckEmptyVolumes starts pods that read the old volumes which seem to be empty.
-	CheckEmptyVolumes roll.Name = "CheckEmptyVolumes"
-	// RemoveWorkers deletes the pods that have made the data, and CleanUp everything else that the task has created for itself.
-	RemoveWorkers roll.Name = "RemoveWorkers"
-	CleanUp       roll.Name = "CleanUp"
-	// PlaceVolumes gives a member its new volumes.
-	PlaceVolumes roll.Name = "PlaceVolumes"
-)
-
-// WhileStopped is the argument of RecordSurvey after the members were stopped.
-const WhileStopped = "stopped=true"
-
-// readWithin is how long a pod may take to begin reading a member's data. After that the data is unknown, for example because its node is dead.
-const readWithin = 3 * time.Minute
-
-// attachWithin is how long it may take if it waits for its volume. Kubernetes detaches one from a dead node only after 6 minutes.
-const attachWithin = 10 * time.Minute
-
-// View is everything that a decision depends on.
+// View contains all facts on which a decision depends. The executor builds a new View for each decision.
 type View struct {
 	Objects
 	Now time.Time
-	// Cluster has the name and the namespace for commands, and no kind.
+
+	// The following fields come from the task's spec.
+
+	// Cluster has the name and the namespace for printed commands. The kind is not set.
 	Cluster model.Key
-	// Desired is Run, Paused or Aborted. Begun: the first step was recorded. Confirmed: a person has confirmed the choice.
-	Desired          v1alpha1.TaskDesired
-	Begun, Confirmed bool
-	Request          v1alpha1.Restore
-	// Druid: etcd-druid runs the StatefulSet. Suspended: the task has suspended that.
-	Druid, Suspended bool
-	// Hibernated: the Etcd has no replicas. Its members can't start, because etcd-druid's configuration then names none.
-	Hibernated bool
-	// EtcdReplicas are those of the Etcd. Adopted: the task names EtcdMembers, and not claims.
-	EtcdReplicas int
-	Adopted      bool
-	// SuspensionLost: somebody has removed the task's annotations from the Etcd since.
-	SuspensionLost bool
-	// Record is what the task has recorded. Replicas is its number of replicas; 0: the members were not stopped.
-	Replicas int
-	Data     []v1alpha1.RestoreData
-	// ScaledToZero: the StatefulSet had no replicas then.
-	ScaledToZero bool
-	// Stated is the recorded statement. Nil: there is none.
-	Stated *v1alpha1.RestoreStatement
-	// Asked: a person was asked to confirm it.
-	Asked bool
-	// Stored is the latest backup, as it was read back; nil: it was not. FromBackup: it is what is restored.
-	Stored     *v1alpha1.RestoreBackup
+	Request v1alpha1.Restore
+	// Desired is Run, Paused or Aborted.
+	Desired v1alpha1.TaskDesired
+	// Confirmed is true if the user has confirmed the statement.
+	Confirmed bool
+	// Adopted is true if the task names EtcdMembers, and false if the task names PVCs.
+	Adopted bool
+
+	// The following fields come from the task's status, and determine the phase.
+
+	// StoppedReplicas is the number of replicas that step StopMembers has recorded for the later start. It is 0 before that step.
+	StoppedReplicas int
+	// VolumesRecorded is true if the new volumes of all members are recorded. From then on, the task cannot return to the old data.
+	VolumesRecorded bool
+	// Started is true if step StartMembers is recorded.
+	Started bool
+	// Refused is the recorded reason why the task fails, or nil.
+	Refused *v1alpha1.RestoreRefusal
+
+	// The following fields come from the task's status, and describe the progress within the phases.
+
+	// Begun is true if any step is recorded.
+	Begun bool
+	// LastProgress is when the task recorded its last step, or else when the task was created.
+	LastProgress time.Time
+	// Data is the result of the latest survey.
+	Data []v1alpha1.RestoreData
+	// Backup is the result of reading the latest backup. It is nil if the backup was not read.
+	Backup *v1alpha1.RestoreBackup
+	// FromBackup is true if the backup is recorded as the source.
 	FromBackup bool
-	// Recorded: the task has recorded the volumes with the new data, of all members. From then on it only goes forward.
-	Recorded bool
-	// Made is what the task has recorded of that data. Nil: nothing.
-	Made *v1alpha1.RestoreMade
-	// Started: the task has recorded the step that starts the members. Starting: nothing has followed it.
-	Started, Starting bool
-	// CreatesPodsSince is when the task first recorded step CreatePod. It is zero if the task has not recorded that step.
-	CreatesPodsSince time.Time
-	// ChecksEmptySince is when the task recorded step CheckEmptyVolumes. It is zero if the task has not recorded that step.
-	ChecksEmptySince time.Time
-	// KeepsVolumes: it has recorded old volumes. A new cluster has none.
-	KeepsVolumes bool
-	// ConfirmedMember was the source when the members were stopped, and ConfirmedRevision its revision.
+	// Tried is true if workers have tried the new volumes and the connection between the workers.
+	Tried bool
+	// Statement is the recorded statement, or nil.
+	Statement *v1alpha1.RestoreStatement
+	// Asked is true if the task has asked the user to confirm the statement.
+	Asked bool
+	// ScaledToZero is true if the StatefulSet already had no replicas when the task stopped the members.
+	ScaledToZero bool
+	// ConfirmedMember and ConfirmedRevision describe the source at the time when the members were stopped.
 	ConfirmedMember   string
 	ConfirmedRevision int64
-	// NewestAtRebuild is what Newest was when the new data was begun. 0: it was not.
+	// NewestAtRebuild is the highest known revision at the time when the task began to build the new data. It is 0 before that time.
 	NewestAtRebuild int64
-	// Refused is why the task has begun to release what it holds. Nil: it has not.
-	Refused *v1alpha1.RestoreRefusal
-	// Unfenced are the members that answer at the address of a pod that was deleted without its kubelet.
-	Unfenced []string
-	// Compared: the restored members' data was compared. Unequal says how it differs.
+	// ChecksEmptySince is when the task recorded step CheckEmptyVolumes. It is zero before that step.
+	ChecksEmptySince time.Time
+	// Made is the recorded description of the new data, or nil.
+	Made *v1alpha1.RestoreMade
+	// KeepsVolumes is true if old volumes are recorded as archives. A new cluster has no old volumes.
+	KeepsVolumes bool
+	// LastStep is when the task recorded its last step. It is zero until the new volumes are recorded.
+	LastStep time.Time
+	// Starting is true if StartMembers is the last recorded step, and is not done.
+	Starting bool
+	// CreatesPodsSince is when the task first recorded step CreatePod. It is zero before that step.
+	CreatesPodsSince time.Time
+	// Compared is true if the restored members' data was compared. Unequal describes the difference, if there is one.
 	Compared bool
 	Unequal  string
-	// Written: each has accepted a write.
+	// Written is true if each restored member has accepted a write.
 	Written bool
-	// Tried: pods have tried the new volumes, and the connection between them.
-	Tried bool
-	// LastProgress is when the task was created, or has recorded its last step.
-	LastProgress time.Time
-	// Live is what the members answer, by name.
+
+	// The following fields come from the members and their EtcdMembers.
+
+	// Live has the members' responses, by member name.
 	Live map[string]Live
-	// Published is the highest revision that any member has ever published, and PublishedAt when. Zero: unknown.
+	// Unfenced lists the members that still respond at the address of a pod that was deleted by force.
+	Unfenced []string
+	// Published is the highest revision that a member or the backup sidecar has ever published, at the time PublishedAt. Zero means unknown.
 	Published   int64
 	PublishedAt time.Time
-	// PublishedIDs are those of the members.
+	// PublishedIDs lists the member IDs that the members have published.
 	PublishedIDs []string
-	// Identified: a member has published the ID of a cluster.
+	// Identified is true if a member has published a cluster ID or a revision.
 	Identified bool
-	// Announced is the last revision in the backup by the sidecar's Leases. 0: unknown.
-	Announced int64
-	// BackedUp: the sidecar has announced a full snapshot of the restored cluster. LastStep is when the last step was recorded.
-	BackedUp bool
-	LastStep time.Time
 	// LargestDB is the size in bytes of the largest database that a member has reported. It is 0 if no size is known.
 	LargestDB int64
-	// StatusLags: the status of the Etcd or of an EtcdMember does not show the restored members yet.
+
+	// The following fields concern etcd-druid.
+
+	// Druid is true if etcd-druid manages the StatefulSet.
+	Druid bool
+	// Suspended is true if the task has suspended etcd-druid's reconciliation.
+	Suspended bool
+	// SuspensionLost is true if someone has since removed the task's annotations from the Etcd resource.
+	SuspensionLost bool
+	// EtcdReplicas is the number of replicas in the Etcd resource.
+	EtcdReplicas int
+	// Hibernated is true if the Etcd resource has no replicas. Members cannot start then, because etcd-druid's configuration lists no members.
+	Hibernated bool
+	// Announced is the backup's last revision according to the sidecar's Leases. It is 0 if the revision is unknown.
+	Announced int64
+	// BackedUp is true if the sidecar has announced a full snapshot of the restored cluster.
+	BackedUp bool
+	// StatusLags is true if the status of the Etcd resource or of an EtcdMember does not show the restored members yet.
 	StatusLags bool
 }
 
-// Live is what a member answers.
+// Live is the result of querying a member.
 type Live struct {
-	// Answers: it returned its status. Serves: it answered a linearizable read, which takes a quorum. Why says why not.
+	// Answers is true if the member returned its status. Serves is true if the member served a linearizable read, which requires a quorum.
 	Answers, Serves bool
-	// NotAsked: it could not be asked, which proves nothing about it.
+	// NotAsked is true if the controller could not send the query. That proves nothing about the member.
 	NotAsked bool
-	Why      string
-	// Denied: it has refused to report its status. LoginNeedsQuorum: only because it can't check the password without one.
+	// Why explains why the member does not respond or serve.
+	Why string
+	// Denied is true if the member refused to report its status. LoginNeedsQuorum is true if the only cause is that etcd cannot check a password without
+	// a quorum.
 	Denied, LoginNeedsQuorum bool
-	// ClusterID, Revision and Alarms are in its status. If it does not answer, the first two are what it has published last.
+	// ClusterID, Alarms and Revision come from the member's status. If the member does not respond, ClusterID and Revision are the last published values.
 	ClusterID, Alarms string
 	Revision          int64
-	// Listed is the length of its member list.
+	// Listed is the length of the member list that the member reports.
 	Listed int
-	// Ready: its pod is. Stuck says why etcd does not start there.
+	// Ready is true if the member's pod is ready.
 	Ready bool
+	// Stuck explains why etcd does not start in the pod. It is empty if no cause is known.
 	Stuck string
-	// Outdated is set if the pod template has changed since the member's pod was created.
+	// Outdated is true if the pod template has changed since the member's pod was created.
 	Outdated bool
 }
 
-// DataOf finds the data of a member. Nil: none is recorded.
+// HasStoppedMembers reports whether the task has recorded step StopMembers. The result stays true after the members have started again.
+func (v *View) HasStoppedMembers() bool { return v.StoppedReplicas > 0 }
+
+// AreVolumesPlaced reports whether the PVCs of all members are bound to the new volumes.
+func (v *View) AreVolumesPlaced() bool {
+	return !slices.ContainsFunc(v.Members, func(m Member) bool { return !m.HasNewVolumes() })
+}
+
+// DesiredReplicas returns the replicas of the Etcd resource, or else of the StatefulSet.
+func (v *View) DesiredReplicas() int {
+	if v.Hibernated {
+		return 0
+	}
+	return cmp.Or(v.EtcdReplicas, v.Set.Replicas)
+}
+
+// WantsNoMembers reports whether the cluster's owner has scaled the cluster to zero, so that no member will respond.
+func (v *View) WantsNoMembers() bool { return v.Hibernated || (v.Set.Replicas == 0 && !v.Set.Gated) }
+
+// IsFresh reports whether the cluster has never had data. A fresh cluster may receive another cluster's data, because nothing can be replaced by
+// mistake.
+func (v *View) IsFresh() bool {
+	return !v.Identified && !v.Druid && len(v.Data) > 0 &&
+		!slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.State != v1alpha1.RestoreDataLost })
+}
+
+// CanMembersRejoin reports whether a member without data joins the other members automatically, and never bootstraps a cluster.
+func (v *View) CanMembersRejoin() bool { return v.Druid || v.Set.Agent }
+
+// HasServed reports whether a member has a quorum, or had a quorum during the survey.
+func (v *View) HasServed(member string) bool {
+	d := DataOf(v.Data, member)
+	return v.Live[member].Serves || (d != nil && IsTrue(d.Served))
+}
+
+// ReportedData returns the sender's description of the new data. It returns nil if the sender's worker has not reported yet, or if the worker's agent
+// is too old to report.
+func (v *View) ReportedData() *v1alpha1.RestoreMade {
+	i := slices.IndexFunc(v.Members, func(m Member) bool { return m.Maker.Made.Source })
+	if i < 0 {
+		return nil
+	}
+	made := v.Members[i].Maker.Made
+	alarms := strings.FieldsFunc(made.Alarms, func(r rune) bool { return r == ',' })
+	return &v1alpha1.RestoreMade{ClusterID: v1alpha1.EtcdID(made.ClusterID), Revision: made.Revision, Keys: made.Keys, Alarms: alarms}
+}
+
+// DataOf returns the surveyed data of a member, or nil if none is recorded.
 func DataOf(all []v1alpha1.RestoreData, member string) *v1alpha1.RestoreData {
 	i := slices.IndexFunc(all, func(d v1alpha1.RestoreData) bool { return d.Member == member })
 	if i < 0 {
@@ -155,47 +197,5 @@ func DataOf(all []v1alpha1.RestoreData, member string) *v1alpha1.RestoreData {
 	return &all[i]
 }
 
-func isTrue(b *bool) bool { return b != nil && *b }
-
-// Source is the member's data to restore: what the request names, or the best. Nil: there is none.
-func (v *View) Source() *v1alpha1.RestoreData {
-	if v.Request.Member == "" {
-		for _, h := range Histories(v.Data) {
-			if usable(h[0]) {
-				return h[0]
-			}
-		}
-		consistent := func(d *v1alpha1.RestoreData) bool { return damaged(d) && !isTrue(d.Inconsistent) }
-		return cmp.Or(v.bestDamaged(consistent), v.bestDamaged(damaged))
-	}
-	named := DataOf(v.Data, v.Request.Member)
-	if named == nil || !(readable(named) || damaged(named)) {
-		return nil
-	}
-	// A member that serves stands for its side of a split. Another one of that side may have the last writes.
-	source := named
-	for i := range v.Data {
-		if d := &v.Data[i]; usable(named) && usable(d) && together(named, d) && compareLogs(d, source) > 0 {
-			source = d
-		}
-	}
-	return source
-}
-
-// usable data is restored without being named, and counts for a quorum.
-func usable(d *v1alpha1.RestoreData) bool {
-	return (d.State == v1alpha1.RestoreDataSound || d.State == v1alpha1.RestoreDataInUse) && !isTrue(d.Superseded)
-}
-
-// readable data can be restored.
-func readable(d *v1alpha1.RestoreData) bool { return usable(d) || isTrue(d.Alarmed) }
-
-// votes says whether data is that of a voter. A member that was replaced while it was down has the same name, and does not know it. Without IDs it may be.
-func votes(d *v1alpha1.RestoreData, voters []v1alpha1.RestoreVoter) bool {
-	return d.MemberID == "" || len(voters) == 0 || slices.ContainsFunc(voters, func(v v1alpha1.RestoreVoter) bool { return v.ID == "" || v.ID == d.MemberID })
-}
-
-// Elsewhere says that a snapshot, a backup or a kept volume is restored, and not a member's data.
-func (v *View) Elsewhere() bool {
-	return v.Request.Source != v1alpha1.RestoreFromSurvivor || v.RestoresBackup()
-}
+// IsTrue reports whether an optional field is set to true.
+func IsTrue(b *bool) bool { return b != nil && *b }

@@ -2,9 +2,6 @@ package safety
 
 import "github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 
-// RuleNoHopelessWait is the number of the safety rule by which a task waits only for what can happen without a person.
-const RuleNoHopelessWait = 26
-
 // WaitClass says what ends a wait.
 type WaitClass int
 

@@ -10,7 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -21,7 +21,7 @@ func WriteRestoreData(w io.Writer, t *v1alpha1.EtcdMemberTask) error {
 		return nil
 	}
 	table := &Table{Header: []string{"MEMBER", "DATA", "TERM/INDEX", "REVISION", "LAST-WRITTEN", "DETAILS"}}
-	histories := restore.Histories(r.Data)
+	histories := history.Group(r.Data)
 	for i := range r.Data {
 		d := &r.Data[i]
 		log, revision, written := unknown, unknown, unknown
@@ -45,7 +45,7 @@ func WriteRestoreData(w io.Writer, t *v1alpha1.EtcdMemberTask) error {
 }
 
 // dataDetails has what decides about a member's data besides its numbers.
-func dataDetails(d *v1alpha1.RestoreData, histories []restore.History) string {
+func dataDetails(d *v1alpha1.RestoreData, histories []history.History) string {
 	var details []string
 	add := func(applies bool, text string) {
 		if applies {

@@ -2,442 +2,438 @@
 mutants:
 - rule: 4
   description: the kept side of a split removes its members
-  file: internal/restore/split.go
+  file: internal/restore/precondition/split.go
   old: 'm.Pod.Hooks.Removing != "" &&'
   new: 'false &&'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 4
   description: members are stopped before a new volume was tried
-  file: internal/restore/guard.go
+  file: internal/restore/decide/step_try_sender.go
   old: 'case !w.Done:'
   new: 'case false:'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 6
   description: a restore is aborted while volumes are placed
-  file: internal/restore/decide.go
-  old: 'v1alpha1.DesiredAborted && !v.Recorded'
+  file: internal/restore/phase.go
+  old: 'v1alpha1.DesiredAborted && !v.VolumesRecorded'
   new: 'v1alpha1.DesiredAborted'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 6
   description: a refusal is forgotten with its pod
-  file: internal/restore/decide.go
-  old: 'r := v.Refused; r != nil'
-  new: 'r := v.Refused; r != nil && v.Replicas > 0'
+  file: internal/restore/phase.go
+  old: 'case v.Refused != nil:'
+  new: 'case v.Refused != nil && v.HasStoppedMembers():'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 7
   description: a restore runs a preStop hook that cannot be read
-  file: internal/restore/gates.go
+  file: internal/restore/precondition/effects.go
   old: 'Unknown: m.Pod.Hooks.Unknown, '
   new: ''
   tests:
-  - {package: ./internal/restore, run: '^TestGuard$'}
+  - {package: ./internal/restore/decide, run: '^TestGuard$'}
 - rule: 7
   description: a member that could not be asked counts as down for a restore
-  file: internal/restore/trial.go
+  file: internal/restore/precondition/access.go
   old: 'shutOut := l.NotAsked ||'
   new: 'shutOut := false ||'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 7
   description: a backup that could not be read counts as damaged
-  file: internal/restore/loss.go
-  old: 'v.Stored.State == v1alpha1.RestoreDataUnknown:'
+  file: internal/restore/loss/backup.go
+  old: 'v.Backup.State == v1alpha1.RestoreDataUnknown:'
   new: 'false:'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 7
   description: a volume that is being attached counts as unreadable
-  file: internal/restore/survey.go
+  file: internal/restore/decide/step_survey.go
   old: 'reader.Attaching &&'
   new: 'false &&'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 7
   description: data that could not be read is passed over for another member
-  file: internal/restore/loss.go
+  file: internal/restore/loss/volumes.go
   old: 'case d.State == v1alpha1.RestoreDataUnknown:'
-  new: 'case d.State == v1alpha1.RestoreDataUnknown && v.Elsewhere():'
+  new: 'case d.State == v1alpha1.RestoreDataUnknown && datasource.IsExternal(v):'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 7
   description: data that could not be read counts as lost
-  file: internal/restore/loss.go
+  file: internal/restore/loss/volumes.go
   old: 'case d.State == v1alpha1.RestoreDataUnknown:'
   new: 'case false:'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 7
   description: other data is restored when the confirmed data is unreadable
-  file: internal/restore/guard.go
-  old: 'DataOf(v.Data, v.ConfirmedMember)'
-  new: 'DataOf(v.Data, "")'
+  file: internal/restore/precondition/data_loss.go
+  old: 'restore.DataOf(v.Data, v.ConfirmedMember)'
+  new: 'restore.DataOf(v.Data, "")'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a cluster that serves is restored
-  file: internal/restore/split.go
+  file: internal/restore/precondition/quorum.go
   old: 'case i < 0:'
   new: 'case true:'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a restore needs no confirmation
-  file: internal/restore/before.go
+  file: internal/restore/decide/phase_preparing.go
   old: 'if !v.Confirmed {'
   new: 'if false {'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a quorum of sound members is restored
-  file: internal/restore/start.go
+  file: internal/restore/restart/quorum.go
   old: 'len(names) < model.Quorum(voters)'
   new: 'len(names) <= model.Quorum(voters)'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a member on a lost node needs no fence
-  file: internal/restore/fence.go
+  file: internal/restore/precondition/fence.go
   old: 'm.Pod.Lost && !m.Pod.Fenced'
   new: 'false && !m.Pod.Fenced'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a fenced member may answer before a restore
-  file: internal/restore/fence.go
+  file: internal/restore/precondition/fence.go
   old: '(l.Answers || l.Denied)'
   new: 'l.Denied'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a fenced member may answer during a restore
-  file: internal/restore/fence.go
+  file: internal/restore/precondition/fence.go
   old: 'slices.Contains(v.Unfenced, m.Name)'
   new: 'false'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: newer data is passed over
-  file: internal/restore/loss.go
-  old: 'case isSource || !v.mayBeNewer(d):'
+  file: internal/restore/loss/volumes.go
+  old: 'case isSource || !mayBeNewer(v, d):'
   new: 'case true:'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a part of damaged data is restored without a word
-  file: internal/restore/loss.go
+  file: internal/restore/loss/volumes.go
   old: 'case isSource && d.Recovery'
   new: 'case false && d.Recovery'
   tests:
-  - {package: ./internal/restore, run: '^TestDamaged$'}
+  - {package: ./internal/restore/decide, run: '^TestDamaged$'}
 - rule: 8
   description: newer data is passed over because it is damaged
-  file: internal/restore/loss.go
-  old: 'case !readable(d) && d.Recovery == "":'
-  new: 'case !readable(d):'
+  file: internal/restore/loss/volumes.go
+  old: 'case !history.IsReadable(d) && d.Recovery == "":'
+  new: 'case !history.IsReadable(d):'
   tests:
-  - {package: ./internal/restore, run: '^TestDamaged$'}
+  - {package: ./internal/restore/decide, run: '^TestDamaged$'}
 - rule: 8
   description: a serving cluster is restored once its data was read
-  file: internal/restore/split.go
-  old: 'len(v.Data) == 0 && v.maySplit()'
-  new: 'v.maySplit()'
+  file: internal/restore/precondition/quorum.go
+  old: 'len(v.Data) == 0 && mayBeSplit(v)'
+  new: 'mayBeSplit(v)'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a snapshot replaces a split cluster that serves
-  file: internal/restore/split.go
-  old: 'case v.split() && v.Request.Member == "":'
+  file: internal/restore/precondition/quorum.go
+  old: 'case history.IsSplit(v.Data) && v.Request.Member == "":'
   new: 'case false:'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a restore chooses the side of a split
-  file: internal/restore/split.go
+  file: internal/restore/precondition/split.go
   old: 'v.Request.Source == v1alpha1.RestoreFromSurvivor && v.Request.Member == ""'
   new: 'false'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: the writes of another history are left out unasked
-  file: internal/restore/loss.go
-  old: 'if v.hasWrites(h) {'
+  file: internal/restore/loss/volumes.go
+  old: 'if datasource.MayHaveWrites(v, h) {'
   new: 'if false {'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: members of two histories make a quorum
-  file: internal/restore/start.go
-  old: 'v.Source() == nil || v.split()'
-  new: 'v.Source() == nil'
+  file: internal/restore/restart/quorum.go
+  old: 'datasource.MemberData(v) == nil || history.IsSplit(v.Data)'
+  new: 'datasource.MemberData(v) == nil'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: equal IDs are one history
-  file: internal/restore/history.go
-  old: 'case differ(a.ClusterID, b.ClusterID), differ(a.Origin, b.Origin),'
-  new: 'case differ(a.ClusterID, b.ClusterID),'
+  file: internal/restore/history/group.go
+  old: 'case AreDifferent(a.ClusterID, b.ClusterID), AreDifferent(a.Origin, b.Origin),'
+  new: 'case AreDifferent(a.ClusterID, b.ClusterID),'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a later term wins with a shorter log
-  file: internal/restore/history.go
+  file: internal/restore/history/group.go
   old: 'case a.Term > b.Term:'
   new: 'case false:'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: the named side of a split loses its last write
-  file: internal/restore/view.go
-  old: 'together(named, d) &&'
+  file: internal/restore/datasource/choose.go
+  old: 'history.HaveServedTogether(named, d) &&'
   new: 'false &&'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: data with alarm CORRUPT is sound
-  file: internal/restore/history.go
+  file: internal/restore/history/alarms.go
   old: 'slices.Contains(raised, "CORRUPT")'
   new: 'slices.Contains(raised, "")'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a learner is restored before a voter
-  file: internal/restore/history.go
-  old: 'unless(a.Learner, b.Learner)'
+  file: internal/restore/history/compare.go
+  old: 'preferUnset(a.Learner, b.Learner)'
   new: '0'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: keys of the v2 API are dropped unasked
-  file: internal/restore/loss.go
-  old: 'if isTrue(d.V2Keys) {'
+  file: internal/restore/loss/volumes.go
+  old: 'if restore.IsTrue(d.V2Keys) {'
   new: 'if false {'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a named member supersedes a newer backup unasked
-  file: internal/restore/loss.go
-  old: 'v.Stored == nil && v.Store &&'
+  file: internal/restore/loss/backup.go
+  old: 'v.Backup == nil && v.Store &&'
   new: 'false &&'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: another cluster's backup replaces data
-  file: internal/restore/backup.go
-  old: '!v.Fresh():'
+  file: internal/restore/precondition/backup.go
+  old: '!v.IsFresh():'
   new: 'false:'
   tests:
-  - {package: ./internal/restore, run: '^TestBackupOf$'}
+  - {package: ./internal/restore/decide, run: '^TestBackupOf$'}
 - rule: 8
   description: older data is restored than was confirmed
-  file: internal/restore/guard.go
-  old: 'last(source) < v.ConfirmedRevision'
+  file: internal/restore/precondition/data_loss.go
+  old: 'history.MaxRevision(source) < v.ConfirmedRevision'
   new: 'false'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: data is restored that was read before the members ran again
-  file: internal/restore/fence.go
-  old: '(serves || read)'
-  new: '(serves && read)'
+  file: internal/restore/precondition/fence.go
+  old: 'isServing || isSurveyFinal'
+  new: 'isServing && isSurveyFinal'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a pod that was deleted by force counts as stopped
-  file: internal/restore/fence.go
+  file: internal/restore/precondition/fence.go
   old: 'node := m.UnfencedDisk'
   new: 'node := ""'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a removed member counts for a quorum
-  file: internal/restore/start.go
-  old: 'listed := !isTrue(d.Removed) &&'
+  file: internal/restore/datasource/voters.go
+  old: 'listed := !restore.IsTrue(d.Removed) &&'
   new: 'listed :='
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a backup replaces writes that came after the survey
-  file: internal/restore/loss.go
+  file: internal/restore/loss/published_revision.go
   old: 'case v.NewestAtRebuild > 0 &&'
   new: 'case false &&'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 11
   description: a restore trusts its record of the suspension
-  file: internal/restore/decide.go
-  old: |-
-    if v.SuspensionLost {
-    		return *roll
-  new: |-
-    if false {
-    		return *roll
+  file: internal/restore/decide/next.go
+  old: "if v.SuspensionLost {\n\t\treturn *roll"
+  new: "if false {\n\t\treturn *roll"
   tests:
   - {package: ./internal/task/executor, run: '^TestAnnotationsReplacedInRestore$'}
 - rule: 11
   description: an empty member is started beside a quorum
-  file: internal/restore/start.go
+  file: internal/restore/restart/quorum.go
   old: '(!startsEmpty &&'
   new: '((!startsEmpty || true) &&'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
 - rule: 11
   description: the survivor stops with the empty members
-  file: internal/restore/stop.go
+  file: internal/restore/decide/step_stop_members.go
   old: 'emptyRuns = true'
   new: 'emptyRuns = false'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 11
   description: a failed restore starts the empty side
-  file: internal/restore/start.go
-  old: ', v.leftStopped() != "":'
-  new: ':'
+  file: internal/restore/decide/step_start_members.go
+  old: 'restart.ExplainStayingStopped(v) != "":'
+  new: 'restart.ExplainStayingStopped(v) != "" && false:'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 11
   description: a forced restore starts a member on its old volume
-  file: internal/restore/give_up.go
+  file: internal/restore/decide/forced_abort.go
   old: 'mayStart && m.Pod.Held'
   new: 'mayStart'
   tests:
   - {package: ./internal/task/executor, run: '^TestForcedRestoreCannotHold$'}
 - rule: 11
   description: a restore creates a blocked pod for a member without its data
-  file: internal/restore/ordered.go
-  old: '!m.Pod.Exists && v.hasDataToStartWith(m)'
+  file: internal/restore/decide/step_create_blocked_pods.go
+  old: '!m.Pod.Exists && hasDataToStartWith(v, m)'
   new: '!m.Pod.Exists'
   tests:
-  - {package: ./internal/restore, run: '^TestBlockedPodsAreCreated$'}
+  - {package: ./internal/restore/decide, run: '^TestBlockedPodsAreCreated$'}
 - rule: 11
   description: restored data of two clusters is recorded
-  file: internal/restore/stopped.go
-  old: 'v.unlocated(), v.madeDiffers())'
-  new: 'v.unlocated())'
+  file: internal/restore/precondition/preconditions.go
+  old: 'checkNewDataAgrees, '
+  new: ''
   tests:
-  - {package: ./internal/restore, run: '^TestPodsMakeTwoClusters$'}
+  - {package: ./internal/restore/decide, run: '^TestPodsMakeTwoClusters$'}
 - rule: 12
   description: a restored member may be of another cluster
-  file: internal/restore/after.go
+  file: internal/restore/decide/phase_verifying.go
   old: 'l.ClusterID != string(made.ClusterID)'
   new: 'false'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreIsProven$'}
 - rule: 12
   description: a restored member may lack the raised revision
-  file: internal/restore/after.go
+  file: internal/restore/decide/phase_verifying.go
   old: 'l.Revision < made.Revision'
   new: 'false'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreIsProven$'}
 - rule: 12
   description: a restored cluster need not accept a write
-  file: internal/restore/after.go
+  file: internal/restore/decide/phase_verifying.go
   old: 'case !v.Written:'
   new: 'case false:'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreIsProven$'}
 - rule: 12
   description: a member that denies its status counts as verified
-  file: internal/restore/after.go
+  file: internal/restore/decide/phase_verifying.go
   old: 'l := v.Live[m.Name]; !l.Answers {'
   new: 'l := v.Live[m.Name]; false {'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreIsProven$'}
 - rule: 13
   description: a member that denies the controller is stopped
-  file: internal/restore/trial.go
+  file: internal/restore/precondition/access.go
   old: 'l.Denied && !l.LoginNeedsQuorum'
   new: 'false'
   tests:
-  - {package: ./internal/restore, run: '^TestTriedBeforeTheStop$'}
+  - {package: ./internal/restore/decide, run: '^TestTriedBeforeTheStop$'}
 - rule: 13
   description: members are stopped although a pod holds a claim
-  file: internal/restore/before.go
-  old: 'cmp.Or(v.claimsFree(), v.trial())'
-  new: 'v.trial()'
+  file: internal/restore/precondition/preconditions.go
+  old: 'List{checkClaimsReplaceable}'
+  new: 'List{}'
   tests:
-  - {package: ./internal/restore, run: '^TestTriedBeforeTheStop$'}
+  - {package: ./internal/restore/decide, run: '^TestTriedBeforeTheStop$'}
 - rule: 13
   description: members are stopped before zones and transfer are tried
-  file: internal/restore/trial.go
+  file: internal/restore/decide/step_try_transfer.go
   old: 'v.Tried || len(v.Members) == 1'
   new: 'true'
   tests:
-  - {package: ./internal/restore, run: '^TestTriedBeforeTheStop$'}
+  - {package: ./internal/restore/decide, run: '^TestTriedBeforeTheStop$'}
 - rule: 13
   description: restored data has no known directory, and the members are stopped
-  file: internal/restore/guard.go
-  old: 'v.unlocated(), '
+  file: internal/restore/precondition/preconditions.go
+  old: "\t\tcheckDirectoriesKnown,\n"
   new: ''
   tests:
-  - {package: ./internal/restore, run: '^TestDirectoriesUnknown$'}
+  - {package: ./internal/restore/decide, run: '^TestDirectoriesUnknown$'}
 - rule: 14
   description: a failed restore keeps etcd-druid suspended
-  file: internal/restore/decide.go
+  file: internal/restore/decide/next.go
   old: 'd.Kind == roll.Refuse && v.Begun {'
-  new: 'd.Kind == roll.Refuse && v.Begun && !v.Recorded {'
+  new: 'd.Kind == roll.Refuse && v.Begun && !v.VolumesRecorded {'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreIsProven$'}
 - rule: 14
   description: a denied pod keeps an aborted restore from ending
-  file: internal/restore/ordered.go
+  file: internal/restore/decide/step_create_blocked_pods.go
   old: '(isEnding && hasTriedEnough)'
   new: '(isEnding && hasTriedEnough && false)'
   tests:
-  - {package: ./internal/restore, run: '^TestAbortNamesBlockedPod$'}
+  - {package: ./internal/restore/decide, run: '^TestAbortNamesBlockedPod$'}
 - rule: 14
   description: a restore waits for the members of a hibernated cluster
-  file: internal/restore/after.go
+  file: internal/restore/view.go
   old: 'return v.Hibernated || (v.Set.Replicas == 0 && !v.Set.Gated)'
   new: 'return false'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreHibernated$'}
 - rule: 15
   description: a restore stops members that no node fits
-  file: internal/restore/gates.go
+  file: internal/restore/precondition/effects.go
   old: 'NoNode: m.Restart.NoNodeForNew, '
   new: ''
   tests:
-  - {package: ./internal/restore, run: '^TestGates'}
+  - {package: ./internal/restore/decide, run: '^TestGates'}
 - rule: 17
   description: a volume that could not be read counts as empty
-  file: internal/restore/empty_volumes.go
+  file: internal/restore/member.go
   old: '== nil && found.Blank'
   new: '== nil && !found.Sound'
   tests:
   - {package: ./internal/task/executor, run: '^TestEmptyVolumesOfRestore$'}
 - rule: 20
   description: a restore takes its size from the claims
-  file: internal/restore/size.go
+  file: internal/restore/newcluster/size.go
   old: 'd != nil && v.NewestAtRebuild == 0'
   new: 'false'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
 - rule: 20
   description: a snapshot's voters do not come back
-  file: internal/restore/size.go
-  old: 'max(size, v.snapshotVoters())'
+  file: internal/restore/newcluster/size.go
+  old: 'max(size, countSnapshotVoters(v))'
   new: 'size'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
 - rule: 20
   description: another cluster's snapshot is restored
-  file: internal/restore/identity.go
+  file: internal/restore/precondition/source.go
   old: 'identity == v1alpha1.IdentityOther'
   new: 'identity == ""'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 20
   description: a restore has other voters than were confirmed
-  file: internal/restore/size.go
-  old: 'if v.Asked {'
-  new: 'if false {'
+  file: internal/restore/precondition/new_cluster.go
+  old: 'if v.Asked &&'
+  new: 'if false &&'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 21
   description: claims above the replicas are not read
   file: internal/restore/restorepods/members.go
@@ -447,50 +443,50 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
 - rule: 21
   description: one survivor proves that nothing is lost
-  file: internal/restore/loss.go
+  file: internal/restore/loss/proof.go
   old: 'return read >= quorum'
   new: 'return read > 0'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
 - rule: 21
   description: every entry of a WAL counts as a write
-  file: internal/restore/loss.go
-  old: 'case v.replayed() > 0:'
+  file: internal/restore/datasource/revision.go
+  old: 'case ReplayedRevision(v) > 0:'
   new: 'case false:'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 21
   description: published writes are lost unasked
-  file: internal/restore/loss.go
+  file: internal/restore/loss/published_revision.go
   old: 'case highest == 0 || v.Published <= highest:'
   new: 'case true:'
   tests:
-  - {package: ./internal/restore, run: '^Test'}
+  - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 21
   description: a log that has overwritten committed entries counts as their continuation
-  file: internal/restore/history.go
-  old: ', overwrote(a, b):'
+  file: internal/restore/history/group.go
+  old: ', hasOverwritten(a, b):'
   new: ':'
   tests:
-  - {package: ./internal/restore, run: '^TestHistories$'}
+  - {package: ./internal/restore/decide, run: '^TestHistories$'}
 - rule: 22
   description: a restore spreads values that another survivor contradicts
-  file: internal/restore/loss.go
-  old: 'v.differences(), '
+  file: internal/restore/loss/omission.go
+  old: 'findInHashes(v), '
   new: ''
   tests:
-  - {package: ./internal/restore, run: '^TestPassedOver$'}
+  - {package: ./internal/restore/decide, run: '^TestPassedOver$'}
 - rule: 23
   description: a restore does not try the next pods
-  file: internal/restore/gates.go
+  file: internal/restore/precondition/effects.go
   old: 'Pod: m.Restart.Next, '
   new: ''
   tests:
-  - {package: ./internal/restore, run: '^TestNextPodsAreTried$'}
+  - {package: ./internal/restore/decide, run: '^TestNextPodsAreTried$'}
 - rule: 26
   description: a restore keeps waiting for a stuck pod after the template was corrected
-  file: internal/restore/after.go
-  old: 'v.isStuck(m) && live.Outdated'
+  file: internal/restore/decide/step_await_members.go
+  old: 'isStuck(v, m) && live.Outdated'
   new: 'false && live.Outdated'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreAdviceEndsTask$'}

@@ -55,7 +55,7 @@ mutants:
   old: 'len(witnesses) > 1 || first.Pod'
   new: 'len(witnesses) > 0 || first.Pod'
   tests:
-  - {package: ./internal/restore, run: '^TestDirectoriesUnknown$'}
+  - {package: ./internal/restore/decide, run: '^TestDirectoriesUnknown$'}
 - rule: 10
   description: 3.5.19 persists promotions
   file: internal/safety/versions.go

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -44,7 +45,7 @@ func (r *objects) sortOut(pods []corev1.Pod, claims []corev1.PersistentVolumeCla
 	}
 	st := r.t.Status.Restore
 	for _, ordinal := range slices.Sorted(maps.Keys(ordinals)) {
-		name := restore.Prefix(r.members[0]) + strconv.Itoa(ordinal)
+		name := newcluster.NamePrefix(r.members[0]) + strconv.Itoa(ordinal)
 		// What appears behind the gate has no data.
 		late := st != nil && st.Replicas != nil && restore.DataOf(st.Data, name) == nil
 		if !late && !slices.Contains(r.members, name) {
@@ -60,5 +61,5 @@ func (r *objects) podName(member string) string {
 	if m := r.cluster.Member(member); m != nil && m.Pod != "" {
 		return m.Pod
 	}
-	return r.cluster.Key.Name + "-" + strings.TrimPrefix(member, restore.Prefix(member))
+	return r.cluster.Key.Name + "-" + strings.TrimPrefix(member, newcluster.NamePrefix(member))
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -46,7 +47,7 @@ func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1a
 	}
 	// Empty members have nothing to save, and their start scripts often outlive SIGTERM.
 	empty := func(member string) bool {
-		return t.Status.Restore != nil && restore.Empty(restore.DataOf(t.Status.Restore.Data, member))
+		return t.Status.Restore != nil && history.IsEmpty(restore.DataOf(t.Status.Restore.Data, member))
 	}
 	if err := c.stopPods(ctx, r, empty, new(int64(1))); err != nil {
 		return err

@@ -7,6 +7,9 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/decide"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -68,7 +71,7 @@ func (a *disasterAPI) restore(d *disaster, c *model.Cluster, from string, allowL
 		o.Store = from == fromBackup
 		e.view = restoreView(t, c, o, time.Time{})
 		e.view.Tried = true
-		next := restore.Decide(e.view)
+		next := decide.Next(&e.view)
 		out.message, out.voters = next.Message, t.MemberNames()
 		switch step := next.Step; {
 		case next.Kind == roll.Refuse:
@@ -78,7 +81,7 @@ func (a *disasterAPI) restore(d *disaster, c *model.Cluster, from string, allowL
 			if !strings.Contains(next.Message, "kubectl etcdmember rollout finish main -n ns") {
 				a.t.Fatalf("%+v from %s: the task waits for a confirmation, and does not print the command: %s", *d, from, next.Message)
 			}
-			t.Spec.Finish, out.statements = new(true), append(out.statements, *e.view.Statement())
+			t.Spec.Finish, out.statements = new(true), append(out.statements, *statement.Build(&e.view))
 		case step.Name == restore.SurveyData:
 			each(step.Argument, func(m *restore.Member) {
 				text, _ := json.Marshal(d.report(ordinalOf(m.Name)))
@@ -97,20 +100,20 @@ func (a *disasterAPI) restore(d *disaster, c *model.Cluster, from string, allowL
 		case step.Name == restore.StartMembers:
 			out.started = true
 			return out
-		case step.Name == restore.StopMembers && e.view.Elsewhere():
+		case step.Name == restore.StopMembers && datasource.IsExternal(&e.view):
 			return out
 		case step.Name == restore.StopMembers:
 			status.Replicas, o.Set.Replicas, o.Set.Gated = new(int32(len(o.Members))), 0, true
-			status.Source, status.ConfirmedRevision = e.view.Source().Member, e.view.Source().Revision
+			status.Source, status.ConfirmedRevision = datasource.MemberData(&e.view).Member, datasource.MemberData(&e.view).Revision
 		case step.Name == restore.RebuildSource:
-			status.PublishedRevision = e.view.Newest()
+			status.PublishedRevision = datasource.HighestKnownRevision(&e.view)
 			jobs, err := e.jobs()
 			if err != nil || len(jobs) != len(out.voters) {
 				a.t.Fatalf("%+v from %s: got %d jobs and error %v for %v", *d, from, len(jobs), err, out.voters)
 			}
 			job := jobs[slices.Index(out.voters, step.Member)]
-			if !e.view.Elsewhere() {
-				out.revision, out.statements = d.all()[ordinalOf(job.FromMember)].gives(), append(out.statements, *e.view.Statement())
+			if !datasource.IsExternal(&e.view) {
+				out.revision, out.statements = d.all()[ordinalOf(job.FromMember)].gives(), append(out.statements, *statement.Build(&e.view))
 				return out
 			}
 			maker := restore.Worker{Exists: true, Ready: true}

@@ -10,6 +10,8 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/decide"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -78,16 +80,16 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 			return roll.Decision{}, err
 		}
 	}
-	if refusal := e.view.Refusal(); refusal != nil {
+	if refusal := decide.RefusalToRecord(&e.view); refusal != nil {
 		refusal.Message = truncate(refusal.Message, 4096)
 		e.restoreStatus().Refusal = refusal
 	}
-	return e.stated(restore.Decide(e.view)), nil
+	return e.stated(decide.Next(&e.view)), nil
 }
 
 // stated has source, size and loss saved with the decision.
 func (e *restoreEngine) stated(d roll.Decision) roll.Decision {
-	if s := e.view.Statement(); s != nil {
+	if s := statement.Build(&e.view); s != nil {
 		e.restoreStatus().Statement = s
 	}
 	if d.Reason == v1alpha1.TaskReasonFinishNotConfirmed && !e.view.Asked {
@@ -105,10 +107,10 @@ func (e *restoreEngine) giveUp(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 	if err != nil {
 		return roll.Decision{}, observeError{err}
 	}
-	return e.nextDuty(restore.Duties(e.view)), nil
+	return e.nextDuty(decide.Duties(&e.view)), nil
 }
 
-func (e *restoreEngine) unverifiable() string { return e.view.Unverifiable() }
+func (e *restoreEngine) unverifiable() string { return decide.ExplainUnverifiable(&e.view) }
 
 // decideUnasked returns the next step if it does not depend on what the members answer, or nil. Errors are left to the full observation.
 func (e *restoreEngine) decideUnasked(ctx context.Context, t *v1alpha1.EtcdMemberTask) *roll.Decision {
@@ -119,7 +121,7 @@ func (e *restoreEngine) decideUnasked(ctx context.Context, t *v1alpha1.EtcdMembe
 	if c, err := e.restorer.cluster(ctx, task.Key(t)); err != nil || e.read(ctx, c, t) != nil {
 		return nil
 	}
-	return restore.Unasked(e.view)
+	return decide.NextWithoutQuery(&e.view)
 }
 
 // read builds the view from the cluster and the objects that only a restore needs.
@@ -142,15 +144,15 @@ func (e *restoreEngine) action(name roll.Name) (action, bool) {
 }
 
 func (e *restoreEngine) conclude(ctx context.Context, d roll.Decision) (v1alpha1.TaskPhase, error) {
-	if d.Kind == roll.Refuse && e.view.Replicas == 0 && !e.view.Started {
+	if d.Kind == roll.Refuse && e.view.StoppedReplicas == 0 && !e.view.Started {
 		return v1alpha1.TaskRejected, nil // Only data was read, and nothing of the cluster was changed.
 	}
-	if finalPhase(d) == v1alpha1.TaskSucceeded && e.view.Recorded { // otherwise the new volumes stay retained
+	if finalPhase(d) == v1alpha1.TaskSucceeded && e.view.VolumesRecorded { // otherwise the new volumes stay retained
 		if err := e.restorer.ReleaseVolumes(ctx, e.c, e.t); err != nil {
 			return "", err
 		}
 		e.finishMembers()
-		if e.view.Asleep() && !e.view.Written {
+		if e.view.WantsNoMembers() && !e.view.Written {
 			e.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonHibernated, "the pods that have made the members' data have reported one cluster ID and "+
 				"revision; no member was asked")
 		} else {
@@ -206,16 +208,16 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		return m != nil && m.UID == string(named.UID)
 	})
 	if st.Restore != nil {
-		v.Data, v.Stored, v.FromBackup = st.Restore.Data, st.Restore.Backup, ptr.Deref(st.Restore.FromBackup, false)
+		v.Data, v.Backup, v.FromBackup = st.Restore.Data, st.Restore.Backup, ptr.Deref(st.Restore.FromBackup, false)
 		v.Refused, v.ConfirmedRevision = st.Restore.Refusal, st.Restore.ConfirmedRevision
 		v.ConfirmedMember, v.NewestAtRebuild = st.Restore.Source, st.Restore.PublishedRevision
-		v.Made, v.Stated, v.ScaledToZero = st.Restore.Made, st.Restore.Statement, ptr.Deref(st.Restore.ScaledToZero, false)
+		v.Made, v.Statement, v.ScaledToZero = st.Restore.Made, st.Restore.Statement, ptr.Deref(st.Restore.ScaledToZero, false)
 		v.Asked = st.Restore.AskedAt != nil
 		if st.Restore.Replicas != nil {
-			v.Replicas = int(*st.Restore.Replicas)
+			v.StoppedReplicas = int(*st.Restore.Replicas)
 		}
 	}
-	v.Recorded = len(st.Members) > 0 && !slices.ContainsFunc(st.Members, func(m v1alpha1.TaskMemberStatus) bool {
+	v.VolumesRecorded = len(st.Members) > 0 && !slices.ContainsFunc(st.Members, func(m v1alpha1.TaskMemberStatus) bool {
 		return len(m.Claims) == 0 || slices.ContainsFunc(m.Claims, func(c v1alpha1.TaskClaim) bool { return c.NewVolume == "" })
 	})
 	if e := c.Etcd.Value; e.SuspendedBy != "" && e.SuspendedBy == string(t.UID) && e.Suspended {
@@ -262,7 +264,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	if v.Announced = announced.Revision; v.Announced > v.Published {
 		v.Published, v.PublishedAt = announced.Revision, announced.Time
 	}
-	if v.Recorded && st.Restore != nil && len(st.Steps) > 0 {
+	if v.VolumesRecorded && st.Restore != nil && len(st.Steps) > 0 {
 		v.BackedUp, v.LastStep = c.Backups.Value.Full.Revision > st.Restore.PublishedRevision, st.Steps[len(st.Steps)-1].RecordedAt.Time
 		v.StatusLags = v.Druid && statusLags(c)
 	}

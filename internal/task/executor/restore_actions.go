@@ -12,6 +12,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/decide"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
@@ -63,8 +66,8 @@ func (e *restoreEngine) actions() map[roll.Name]func(context.Context, roll.Step)
 }
 
 func (e *restoreEngine) checkRebuild(ctx context.Context, step roll.Step) error {
-	source := e.view.Source()
-	layout, err := e.view.LayoutOf(step.Member)
+	source := datasource.MemberData(&e.view)
+	layout, err := newcluster.LayoutOf(&e.view, step.Member)
 	if err != nil {
 		return err
 	}
@@ -80,7 +83,7 @@ func (e *restoreEngine) startMembers(ctx context.Context, step roll.Step) error 
 	if err := e.saveStep(ctx, step); err != nil {
 		return err
 	}
-	return e.restorer.StartMembers(ctx, e.c, step.UID, e.view.StartReplicas())
+	return e.restorer.StartMembers(ctx, e.c, step.UID, decide.ReplicasToStart(&e.view))
 }
 
 // recordMembers deletes the pods first: data that they have made has the former member list.
@@ -103,16 +106,16 @@ func (e *restoreEngine) forgetPod(ctx context.Context, step roll.Step) error {
 func (e *restoreEngine) rebuildSource(ctx context.Context, step roll.Step) error {
 	r := e.t.Status.Restore
 	if r.PublishedRevision == 0 { // all members' data must be made with the same one
-		r.PublishedRevision = e.view.Newest()
+		r.PublishedRevision = datasource.HighestKnownRevision(&e.view)
 	}
 	jobs, err := e.jobs()
 	if err != nil {
 		return err
 	}
-	if r.Source = ""; !e.view.Elsewhere() {
-		r.Source = e.view.Source().Member
+	if r.Source = ""; !datasource.IsExternal(&e.view) {
+		r.Source = datasource.MemberData(&e.view).Member
 	}
-	if e.view.RestoresBackup() {
+	if datasource.IsBackup(&e.view) {
 		r.FromBackup = new(true)
 	}
 	if err := e.saveStep(ctx, step); err != nil {
@@ -140,13 +143,13 @@ func (e *restoreEngine) stopMembers(ctx context.Context, step roll.Step) error {
 		if e.view.Set.Replicas == 0 {
 			r.ScaledToZero = new(true)
 		}
-		if !e.view.Elsewhere() {
-			r.Source, r.ConfirmedRevision = e.view.Source().Member, e.view.Source().Revision
+		if !datasource.IsExternal(&e.view) {
+			r.Source, r.ConfirmedRevision = datasource.MemberData(&e.view).Member, datasource.MemberData(&e.view).Revision
 		}
 		e.recordFences()
 	}
 	// Policy etcdmember-rollouts keeps the StatefulSet's controller from stopping these.
-	e.t.Status.Workload.GuardedPods = e.view.StopLater()
+	e.t.Status.Workload.GuardedPods = decide.PodsToStopLater(&e.view)
 	if err := e.saveStep(ctx, step); err != nil {
 		return err
 	}
@@ -171,7 +174,7 @@ func (e *restoreEngine) jobs() ([]restore.Job, error) {
 	}
 	var jobs []restore.Job
 	for _, job.Member = range job.Members {
-		if job.Layout, err = e.view.LayoutOf(job.Member.Name); err != nil {
+		if job.Layout, err = newcluster.LayoutOf(&e.view, job.Member.Name); err != nil {
 			return nil, fmt.Errorf("the directories of %s are unknown: %w", job.Member.Name, err)
 		}
 		jobs = append(jobs, job)
@@ -186,12 +189,12 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 		job.Token += fmt.Sprint("-", members) // a pod keeps data with its token, which may have been made for the former members
 	}
 	job.AllowLoss = ptr.Deref(e.view.Request.AllowDataLoss, false)
-	if !e.view.Elsewhere() {
-		source, ok := e.view.Source(), false
+	if !datasource.IsExternal(&e.view) {
+		source, ok := datasource.MemberData(&e.view), false
 		if source == nil {
 			return job, errors.New("no member has data that can be restored")
 		}
-		if job.Members, ok = e.view.Peers(source); !ok {
+		if job.Members, ok = newcluster.Peers(&e.view, source); !ok {
 			return job, fmt.Errorf("the peer URLs of the members do not follow from the data of %s", source.Member)
 		}
 		job.From, job.Former = restore.Layout{Data: source.DataPath, WAL: source.WALPath}, string(source.ClusterID)
@@ -206,7 +209,7 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 	default:
 		job.Archive = true
 	}
-	if log := e.view.LogSource(); log != nil {
+	if log := datasource.WALForSnapshot(&e.view); log != nil {
 		job.AddLog, job.FromMember, job.From = true, log.Member, restore.Layout{Data: log.DataPath, WAL: log.WALPath}
 	}
 	for _, d := range e.view.Data {
@@ -214,7 +217,7 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 			job.Former = string(d.ClusterID)
 		}
 	}
-	job.Members = e.view.PeersElsewhere()
+	job.Members = newcluster.PeersForExternalSource(&e.view)
 	return job, nil
 }
 
@@ -224,7 +227,7 @@ func (e *restoreEngine) recordVolumes(ctx context.Context, step roll.Step) error
 		return err
 	}
 	now := metav1.NewTime(e.now())
-	e.t.Status.Restore.Made = e.view.Reported()
+	e.t.Status.Restore.Made = e.view.ReportedData()
 	e.recordEmptyVolumes()
 	for _, m := range e.view.Members {
 		i := slices.IndexFunc(e.t.Status.Members, func(s v1alpha1.TaskMemberStatus) bool { return s.Name == m.Name })

@@ -50,7 +50,7 @@ func answersOf(m *model.Member, objects *restore.Objects) restore.Live {
 func (e *restoreEngine) refusingIfDenied(execute func(context.Context, roll.Step) error) func(context.Context, roll.Step) error {
 	return func(ctx context.Context, step roll.Step) error {
 		err := execute(ctx, step)
-		preparing := !e.view.Recorded && e.view.Refused == nil && e.view.Desired != v1alpha1.DesiredAborted
+		preparing := !e.view.VolumesRecorded && e.view.Refused == nil && e.view.Desired != v1alpha1.DesiredAborted
 		// Without the task, nothing would create a blocked pod after the user has removed the cause of the denial.
 		mayEnd := preparing && step.Name != roll.CreatePod
 		if kubeclient.IsRefusal(err) && mayEnd && e.now().Sub(e.lastStepAt()) > roll.ObstacleGrace {

@@ -14,6 +14,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -43,8 +44,8 @@ func (e *restoreEngine) recordSurvey(stopped bool) {
 	if stopped {
 		e.recordEmptyVolumes()
 	}
-	restore.MarkAlarms(r.Data, alarms)
-	restore.MarkSuperseded(r.Data, e.view.Request.Member)
+	history.MarkAlarms(r.Data, alarms)
+	history.MarkSuperseded(r.Data, e.view.Request.Member)
 }
 
 // checkEmptyVolumes starts the pods that read the old volumes. A failure only means that the volumes are kept, so it must not hold up the restore.
@@ -83,7 +84,7 @@ func onlyTrue(b bool) *bool {
 // dataOf is a member's data, and the alarms that it knows of.
 func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.Alarm) {
 	data := v1alpha1.RestoreData{Member: m.Name, State: v1alpha1.RestoreDataUnknown}
-	if c := e.c.Member(m.Name); e.view.Replicas == 0 && e.view.Live[m.Name].Answers && c != nil {
+	if c := e.c.Member(m.Name); e.view.StoppedReplicas == 0 && e.view.Live[m.Name].Answers && c != nil {
 		data.State, data.Message = v1alpha1.RestoreDataInUse, "it runs, without a quorum"
 		if c.Live.Value.Serves {
 			data.Message = "it serves"

@@ -36,7 +36,7 @@ func TestRecordSurvey(t *testing.T) {
 	if d := data[2]; d.State != v1alpha1.RestoreDataSound || d.Learner == nil || d.V2Keys == nil || d.Origin != "00000000000000ab" || d.Served != nil {
 		t.Errorf("%+v", d)
 	}
-	e.view.Replicas, e.view.Live = 3, nil
+	e.view.StoppedReplicas, e.view.Live = 3, nil
 	e.recordSurvey(true)
 	if d := data[0]; d.State != v1alpha1.RestoreDataSound || !ptr.Deref(d.Served, false) || !ptr.Deref(d.Stopped, false) {
 		t.Errorf("%+v", d)

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -165,7 +166,7 @@ func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified
 	case wasEmpty:
 		r.NoSuccessor = v1alpha1.ArchiveEmpty
-	case st.Restore != nil && (st.Restore.Made == nil || !restore.Continues(st.Restore, a.Member)):
+	case st.Restore != nil && (st.Restore.Made == nil || !history.IsContinued(st.Restore, a.Member)):
 		r.NoSuccessor = v1alpha1.ArchiveLeftOut
 	case st.Restore != nil && a.Member != st.Restore.Source: // it is not proven equal, so it may have the good copy of a value (rule 22)
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified

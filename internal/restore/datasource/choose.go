@@ -1,0 +1,88 @@
+package datasource
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// Exists reports whether there is anything to restore.
+func Exists(v *restore.View) bool { return IsExternal(v) || MemberData(v) != nil }
+
+// IsExternal reports whether the source is a snapshot, a backup or an archived volume, and not a member's data.
+func IsExternal(v *restore.View) bool {
+	return v.Request.Source != v1alpha1.RestoreFromSurvivor || IsBackup(v)
+}
+
+// MemberData returns the data of the member that the user has named, or else the best data of any member. That data is the source unless IsExternal
+// is true. MemberData returns nil if no such data can be restored.
+func MemberData(v *restore.View) *v1alpha1.RestoreData {
+	if v.Request.Member == "" {
+		for _, h := range history.Group(v.Data) {
+			if history.IsUsable(h[0]) {
+				return h[0]
+			}
+		}
+		consistent := func(d *v1alpha1.RestoreData) bool { return history.IsRecoverable(d) && !restore.IsTrue(d.Inconsistent) }
+		return cmp.Or(findNewestCorrupt(v, consistent), findNewestCorrupt(v, history.IsRecoverable))
+	}
+	named := restore.DataOf(v.Data, v.Request.Member)
+	if named == nil || !(history.IsReadable(named) || history.IsRecoverable(named)) {
+		return nil
+	}
+	// A serving member stands for its side of a split. Another member of that side may have later writes.
+	source := named
+	for i := range v.Data {
+		if d := &v.Data[i]; history.IsUsable(named) && history.IsUsable(d) && history.HaveServedTogether(named, d) && history.CompareLogs(d, source) > 0 {
+			source = d
+		}
+	}
+	return source
+}
+
+// WALForSnapshot returns the corrupt data whose WAL is applied to the requested snapshot, provided that the WAL continues the snapshot. It returns
+// nil if the snapshot is restored unchanged.
+func WALForSnapshot(v *restore.View) *v1alpha1.RestoreData {
+	snapshot := v.Request.Source == v1alpha1.RestoreFromFile || v.Request.Source == v1alpha1.RestoreFromClaim
+	if !snapshot || restore.IsTrue(v.Request.AllowDataLoss) {
+		return nil
+	}
+	return findNewestCorrupt(v, func(d *v1alpha1.RestoreData) bool { return d.Recovery != "" && d.WrittenAt != nil })
+}
+
+// findNewestCorrupt returns the newest corrupt data that passes a test. It returns nil if there is no such data, or if any member has readable data.
+func findNewestCorrupt(v *restore.View, passes func(*v1alpha1.RestoreData) bool) (best *v1alpha1.RestoreData) {
+	for i := range v.Data {
+		d := &v.Data[i]
+		if history.IsReadable(d) {
+			return nil
+		}
+		switch {
+		case !passes(d):
+		case best == nil, history.CompareLogs(d, best) > 0, history.CompareLogs(d, best) == 0 && d.Recovery == v1alpha1.RecoveryWhole && best.Recovery != d.Recovery:
+			best = d
+		}
+	}
+	return best
+}
+
+// Name returns the name of the source for messages. The source must exist.
+func Name(v *restore.View) string {
+	switch r := v.Request; {
+	case !IsExternal(v):
+		return "the data of " + MemberData(v).Member
+	case r.BackupOf != "":
+		return "the backup of " + r.BackupOf
+	case IsBackup(v):
+		return "the backup"
+	case r.Source == v1alpha1.RestoreFromClaim:
+		return strings.TrimSuffix("the snapshot on claim "+r.ClaimName+"/"+r.Path, "/")
+	case r.Source == v1alpha1.RestoreFromArchive:
+		return "the data of volume " + r.ArchiveName
+	default:
+		return "the snapshot file"
+	}
+}

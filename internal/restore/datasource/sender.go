@@ -1,0 +1,31 @@
+package datasource
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+)
+
+// Sender returns the member whose worker builds the new data and sends the data to the other workers. If the source is a surplus member, the first
+// member is the sender.
+func Sender(v *restore.View) restore.Member {
+	if IsExternal(v) {
+		return ExternalSender(v)
+	}
+	return v.Members[max(0, slices.IndexFunc(v.Members, func(m restore.Member) bool { return m.Name == MemberData(v).Member }))]
+}
+
+// ExternalSender returns the sender for an external source. That is the member whose WAL is applied to the snapshot, or else the first member.
+func ExternalSender(v *restore.View) restore.Member {
+	log := WALForSnapshot(v)
+	return v.Members[max(0, slices.IndexFunc(v.Members, func(m restore.Member) bool { return log != nil && m.Name == log.Member }))]
+}
+
+// ExternalContents returns what the sender's worker has found in an external source. It returns the zero value if the source is not external, if the
+// worker has not reported yet, or if the worker's agent is too old to report.
+func ExternalContents(v *restore.View) restore.Original {
+	if !IsExternal(v) {
+		return restore.Original{}
+	}
+	return ExternalSender(v).Maker.Made.From
+}

@@ -1,0 +1,45 @@
+package datasource
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// OtherHistories returns the histories of a split cluster that are not restored. It returns nil if the cluster is not split.
+func OtherHistories(v *restore.View) []history.History {
+	histories := history.Group(v.Data)
+	if len(histories) < 2 {
+		return nil
+	}
+	return slices.DeleteFunc(histories, func(h history.History) bool { return !IsExternal(v) && slices.Contains(h, MemberData(v)) })
+}
+
+// MayHaveWrites reports whether clients have written to a history, or still can until its members stop. A cluster without writes has revision 1.
+func MayHaveWrites(v *restore.View, h history.History) bool {
+	return slices.ContainsFunc(h, func(d *v1alpha1.RestoreData) bool { return history.MaxRevision(d) != 1 || v.HasServed(d.Member) })
+}
+
+// DescribeHistory names the members of a history, its revision, and the time of its last write.
+func DescribeHistory(v *restore.View, h history.History) string {
+	var names []string
+	var revision int64
+	serving := false
+	for _, d := range h {
+		names, revision, serving = append(names, d.Member), max(revision, d.Revision), serving || v.HasServed(d.Member)
+	}
+	slices.SortFunc(names, model.CompareNatural)
+	facts := fmt.Sprintf("revision %d", revision)
+	switch {
+	case serving:
+		facts += ", still accepting writes"
+	case h[0].WrittenAt != nil:
+		facts += ", last written " + restore.FormatTime(h[0].WrittenAt.Time)
+	}
+	return strings.Join(names, ", ") + " (" + facts + ")"
+}

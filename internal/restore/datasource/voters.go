@@ -1,0 +1,43 @@
+package datasource
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// NewestMemberList returns the newest data that contains a member list, or nil. If a member's data is restored, the other sides of a split are
+// ignored.
+func NewestMemberList(v *restore.View) (newest *v1alpha1.RestoreData) {
+	var otherSide history.History
+	if !IsExternal(v) {
+		otherSide = slices.Concat(OtherHistories(v)...)
+	}
+	for i := range v.Data {
+		switch d := &v.Data[i]; {
+		case len(d.Voters) == 0, restore.IsTrue(d.Superseded), slices.Contains(otherSide, d):
+		case newest == nil, d.Revision > history.MaxRevision(newest):
+			newest = d
+		case newest.Revision <= history.MaxRevision(d) && cmp.Or(history.CompareLogs(d, newest), cmp.Compare(history.AppliedIndex(d), history.AppliedIndex(newest))) > 0:
+			newest = d
+		}
+	}
+	return newest
+}
+
+// DataOfVoters returns the data of the voters in the given data's member list. Empty members and the other sides of a split are left out, because
+// those members no longer have the writes that they acknowledged.
+func DataOfVoters(v *restore.View, list *v1alpha1.RestoreData) (all history.History) {
+	otherSide := slices.Concat(OtherHistories(v)...)
+	for i := range v.Data {
+		d := &v.Data[i]
+		listed := !restore.IsTrue(d.Removed) && d.ClusterID == list.ClusterID && history.MayBeVoter(d, list.Voters)
+		if listed && !history.IsEmpty(d) && !slices.Contains(otherSide, d) {
+			all = append(all, d)
+		}
+	}
+	return all
+}

@@ -1,0 +1,186 @@
+package decide
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+func withStore(w *world, revision int64) *world {
+	w.Store, w.Request.CompareBackup = true, new(true)
+	w.inStore = v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataSound, Revision: revision, Keys: 7, TakenAt: &metav1.Time{Time: time.Unix(1e9, 0)}}
+	return w
+}
+
+var (
+	surveyed = []string{"SurveyData", "RecordSurvey", "RemoveWorkers"}
+	checked  = []string{"CheckRebuild main-2"}
+	readBack = []string{"ReadBackup", "RecordBackup", "RemoveWorkers"}
+	// elsewhere are the steps when no member's data is restored.
+	elsewhere = []string{
+		"StopMembers", "RebuildTargets", "CheckEmptyVolumes", "RecordVolumes", "RemoveWorkers", "PlaceVolumes main-0", "PlaceVolumes main-1", "PlaceVolumes main-2", "StartMembers", "CompareHashes", "ProbeWrites", "CleanUp",
+	}
+)
+
+// TestChoice: the newer one of the members' data and the backup is restored, and what that lacks is said. The survivor has revision 200.
+func TestChoice(t *testing.T) {
+	survivor := func() *world {
+		return newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
+	}
+	none := func() *world { return newWorld(bad("main-0", v1alpha1.RestoreDataLost)) }
+	for _, c := range []struct {
+		name   string
+		world  *world
+		change func(w *world)
+		words  string
+		steps  [][]string
+		backup bool
+	}{
+		{"the backup is older by its Lease, so that nobody waits for it", withStore(survivor(), 150), func(w *world) { w.Announced = 150 },
+			"the data of main-2 is the newest that is left: revision 200; the backup has revision 150", [][]string{surveyed, checked}, false},
+		{"the backup is older, and its Lease is unreadable", withStore(survivor(), 150), nil,
+			"the data of main-2 is the newest that is left: revision 200; the backup has revision 150", [][]string{surveyed, readBack, checked}, false},
+		{"the backup is newer", withStore(survivor(), 260), func(w *world) { w.Announced, w.Published, w.Request.AllowDataLoss = 260, 270, new(true) },
+			"the backup can be restored: revision 260, 7 keys, with all writes until 2001-09-09 01:46:40 UTC; the cluster comes back with 3 voters; the loss is at least 10 writes; revision 270 was published", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
+		{"the log may have more than the backup", withStore(survivor(), 205), func(w *world) {
+			w.Announced = 205
+			d := w.on["main-2"]
+			d.Unapplied = 10
+			w.on["main-2"] = d
+		}, "the data of main-2 is the newest", [][]string{surveyed, checked}, false},
+		{"the newer backup can't be read", withStore(survivor(), 0), func(w *world) {
+			w.Announced, w.Published, w.Request.AllowDataLoss = 260, 260, new(true)
+			w.inStore = v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataUnknown, Message: "no credentials"}
+		}, "at least 60 writes; the backup could not be read (no credentials)", [][]string{surveyed, readBack, checked}, false},
+		{"the backup is requested", withStore(survivor(), 150), func(w *world) {
+			w.Announced, w.Request.Source, w.Request.CompareBackup, w.Request.AllowDataLoss = 150, v1alpha1.RestoreFromBackup, nil, new(true)
+		}, "at least 50 writes; main-2 has data of revision 200", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
+		{"nothing else is left", withStore(none(), 150), nil, "; whether later writes are lost is unknown", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			if c.change != nil {
+				c.change(c.world)
+			}
+			steps, d := c.world.run(t)
+			want(t, steps, d, roll.Wait, v1alpha1.TaskReasonFinishNotConfirmed, c.words, slices.Concat(c.steps...)...)
+			if datasource.IsBackup(&c.world.View) != c.backup {
+				t.Errorf("the backup is restored: %t", !c.backup)
+			}
+		})
+	}
+}
+
+// TestRestoreBackup carries it out. What was chosen stays when the members are stopped.
+func TestRestoreBackup(t *testing.T) {
+	w := withStore(newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100)), 260)
+	w.Confirmed = true
+	steps, d := w.run(t)
+	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "the cluster is restored", slices.Concat(surveyed, readBack, []string{"RebuildSource main-0"}, elsewhere)...)
+}
+
+// TestBadBackup: nothing is stopped for a backup that can't be restored.
+func TestBadBackup(t *testing.T) {
+	w := withStore(newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100)), 0)
+	w.Request.Source, w.Request.CompareBackup, w.Confirmed = v1alpha1.RestoreFromBackup, nil, true
+	w.inStore = v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataUnknown, Message: "expected 12 but applied 9"}
+	steps, d := w.run(t)
+	want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonBackupUnusable, "the backup can't be restored: expected 12 but applied 9", slices.Concat(surveyed, readBack, []string{"CleanUp"})...)
+	if w.StoppedReplicas != 0 {
+		t.Error("the members were stopped")
+	}
+}
+
+// TestVerifyBackup reads the backup of a cluster that serves.
+func TestVerifyBackup(t *testing.T) {
+	healthy := func() *world {
+		w := withStore(newWorld(sound("main-0", 7, 100)), 150)
+		w.Request = v1alpha1.Restore{Source: v1alpha1.RestoreFromBackup, VerifyOnly: new(true)}
+		w.Live["main-0"] = restore.Live{Answers: true, Serves: true}
+		w.Set.DeletesClaims = true
+		return w
+	}
+	for _, c := range []struct {
+		name          string
+		change        func(w *world)
+		kind          roll.Kind
+		reason, words string
+	}{
+		{"it is complete", func(*world) {}, roll.Done, v1alpha1.TaskReasonSucceeded, "the backup can be restored: revision 150, 7 keys"},
+		{"snapshots are missing", func(w *world) { w.inStore.Message = "later ones are missing" }, roll.Refuse, v1alpha1.TaskReasonBackupUnusable, "up to revision 150, but later ones are missing"},
+		{"it is truncated", func(w *world) {
+			w.inStore = v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataUnknown, Message: "expected sha256 1, got 2"}
+		}, roll.Refuse, v1alpha1.TaskReasonBackupUnusable, "the backup can't be restored: expected sha256 1, got 2"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := healthy()
+			c.change(w)
+			steps, d := w.run(t)
+			want(t, steps, d, c.kind, c.reason, c.words, slices.Concat(readBack, []string{"CleanUp"})...)
+		})
+	}
+	t.Run("there is no store", func(t *testing.T) {
+		w := healthy()
+		w.Store = false
+		steps, d := w.run(t)
+		want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNoStore, "no container")
+	})
+	t.Run("it takes too long", func(t *testing.T) {
+		w := healthy()
+		w.BackupReader = restore.Worker{Exists: true, Created: w.Now.Add(-time.Minute), Message: "pod can't be scheduled"}
+		if d := Next(&w.View); d.Kind != roll.Wait || d.Message != "restoring the latest backup to a temporary volume: pod can't be scheduled" {
+			t.Errorf("%s: %s", d.Kind, d.Message)
+		}
+		w.Now = w.Now.Add(backupReadTimeout)
+		if d := Next(&w.View); d.Step.Name != restore.RecordBackup {
+			t.Errorf("%s: %s", d.Kind, d.Message)
+		}
+	})
+}
+
+// TestFirstBackup: the task waits for a backup of the restored cluster, with druid released, and says so if there is none.
+func TestFirstBackup(t *testing.T) {
+	w := withStore(oneSurvivor(), 150)
+	w.Druid, w.LastStep = true, w.Now
+	if _, d := w.run(t); d.Kind != roll.Wait || !strings.Contains(d.Message, "first full snapshot") || w.Suspended {
+		t.Fatalf("%+v, suspended %t", d, w.Suspended)
+	}
+	for words, change := range map[string]func(v *restore.View){
+		"and has a new full backup": func(v *restore.View) { v.BackedUp = true },
+		"but has no backup yet":     func(v *restore.View) { v.Now = v.Now.Add(firstBackupTimeout) },
+		"snapshot main --to backup": func(v *restore.View) { v.Desired = v1alpha1.DesiredAborted },
+		"does not show that yet":    func(v *restore.View) { v.StatusLags, v.Now = true, v.Now.Add(firstBackupTimeout) },
+		"is restored; whether":      func(v *restore.View) { v.Store = false },
+	} {
+		v := w.View
+		change(&v)
+		if d := Next(&v); d.Reason != v1alpha1.TaskReasonSucceeded || !strings.Contains(d.Message, words) {
+			t.Errorf("want %q: %+v", words, d)
+		}
+	}
+	large := w.View
+	large.Now, large.LargestDB = large.Now.Add(firstBackupTimeout), 8<<30
+	if d := Next(&large); d.Kind != roll.Wait {
+		t.Errorf("the task does not wait for the first snapshot of a large database: %+v", d)
+	}
+	w.BackedUp, w.StatusLags = true, true
+	if d := Next(&w.View); d.Kind != roll.Wait || !strings.Contains(d.Message, "Leases and conditions") {
+		t.Errorf("while druid shows the old members: %+v", d)
+	}
+}
+
+// TestSuperseded: a user who restores another source is told that there is a backup.
+func TestSuperseded(t *testing.T) {
+	w := withStore(newWorld(bad("main-0", v1alpha1.RestoreDataLost)), 150)
+	w.Request.Source, w.Request.CompareBackup, w.Announced, w.Druid = v1alpha1.RestoreFromArchive, nil, 150, true
+	if _, d := w.run(t); !strings.Contains(d.Message, "supersedes the backup, which has revision 150") {
+		t.Error(d.Message)
+	}
+}

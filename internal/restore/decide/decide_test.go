@@ -1,0 +1,403 @@
+package decide
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// world is a cluster on which steps have their effects.
+type world struct {
+	restore.View
+	// on has the data of each member's volume.
+	on map[string]v1alpha1.RestoreData
+	// inStore is the backup.
+	inStore v1alpha1.RestoreBackup
+	// failing has the pods that steps create, if these do not succeed.
+	failing map[roll.Name]restore.Worker
+}
+
+func sound(member string, term, index int64) v1alpha1.RestoreData {
+	return v1alpha1.RestoreData{
+		Member: member, State: v1alpha1.RestoreDataSound, ClusterID: "c1", Term: term, Index: index, Revision: index * 2, DataPath: "data/data",
+		Voters: []v1alpha1.RestoreVoter{{Name: "main-0", PeerURLs: []string{"https://main-0.peer:2380"}}, {Name: "main-1", PeerURLs: []string{"https://main-1.peer:2380"}}, {Name: "main-2", PeerURLs: []string{"https://main-2.peer:2380"}}},
+	}
+}
+
+func bad(member string, state v1alpha1.RestoreDataState) v1alpha1.RestoreData {
+	return v1alpha1.RestoreData{Member: member, State: state, Message: "it is " + strings.ToLower(string(state))}
+}
+
+func newWorld(data ...v1alpha1.RestoreData) *world {
+	w := &world{on: map[string]v1alpha1.RestoreData{}}
+	w.View = restore.View{
+		Cluster: model.Key{Name: "main"}, Now: time.Unix(1e9, 0), LastProgress: time.Unix(1e9, 0), Desired: v1alpha1.DesiredRun, Live: map[string]restore.Live{}, Tried: true,
+		Request: v1alpha1.Restore{Source: v1alpha1.RestoreFromSurvivor, Archive: v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume}},
+		Objects: restore.Objects{Set: restore.Set{Exists: true, UID: "set", Replicas: len(data)}},
+	}
+	for _, d := range data {
+		w.on[d.Member] = d
+		w.Members = append(w.Members, restore.Member{
+			Name: d.Member, Pod: restore.Pod{Exists: true, UID: "pod-" + d.Member, Node: "node-" + d.Member},
+			Declared: model.DeclaredLayout{DataLayout: model.DataLayout{Data: "data/data"}, Certain: true},
+			Claims:   []restore.Claim{{Name: "data-" + d.Member, UID: "claim-" + d.Member, Volume: "old-" + d.Member}},
+		})
+	}
+	return w
+}
+
+// oneSurvivor is a confirmed restore of a cluster in which only main-2 has data.
+func oneSurvivor() *world {
+	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
+	w.Confirmed = true
+	return w
+}
+
+// take gives a step its effect.
+func (w *world) take(s roll.Step) {
+	w.Statement = statement.Build(&w.View)
+	w.Refused, w.Begun = RefusalToRecord(&w.View), true
+	each := func(do func(m *restore.Member)) {
+		for i := range w.Members {
+			do(&w.Members[i])
+		}
+	}
+	switch s.Name {
+	case restore.SurveyData:
+		for _, name := range strings.Split(s.Argument, ",") {
+			each(func(m *restore.Member) {
+				if m.Name == name {
+					m.Reader = restore.Worker{Exists: true, Done: true, Created: w.Now}
+				}
+			})
+		}
+		w.Left = true
+	case restore.RecordSurvey:
+		stopped := s.Argument == "stopped=true"
+		w.Data = nil
+		each(func(m *restore.Member) {
+			d := w.on[m.Name]
+			d.Stopped = &stopped
+			w.Data = append(w.Data, d)
+		})
+	case restore.ReadBackup:
+		w.BackupReader, w.Left = restore.Worker{Exists: true, Done: true, Created: w.Now}, true
+	case restore.RecordBackup:
+		w.Backup = &w.inStore
+	case restore.RemoveWorkers, restore.CleanUp:
+		each(func(m *restore.Member) {
+			m.Reader, m.Checker, m.Maker = restore.Worker{}, restore.Worker{}, restore.Worker{}
+		})
+		w.BackupReader, w.Left = restore.Worker{}, w.Left && s.Name != restore.CleanUp
+	case restore.CheckRebuild:
+		each(func(m *restore.Member) {
+			if m.Name == s.Member {
+				m.Checker = cmp.Or(w.failing[s.Name], restore.Worker{Exists: true, Done: true})
+			}
+		})
+		w.Left = true
+	case restore.StopMembers:
+		if w.StoppedReplicas == 0 && !datasource.IsExternal(&w.View) {
+			w.ConfirmedMember, w.ConfirmedRevision = datasource.MemberData(&w.View).Member, datasource.MemberData(&w.View).Revision
+		}
+		w.StoppedReplicas, w.Set.Replicas, w.Set.Gated = len(w.Members), 0, true
+		each(func(m *restore.Member) { m.Pod = restore.Pod{} })
+	case restore.StartMembers:
+		w.Started = true
+		w.Set.Replicas, w.Set.Gated = len(w.Members), false
+		each(func(m *restore.Member) {
+			w.Live[m.Name] = restore.Live{Answers: true, Serves: true, ClusterID: "c2", Revision: restore.Bump + 200}
+		})
+	case restore.RebuildSource:
+		w.FromBackup, w.NewestAtRebuild = datasource.IsBackup(&w.View), cmp.Or(w.NewestAtRebuild, datasource.HighestKnownRevision(&w.View))
+		each(func(m *restore.Member) {
+			if m.Name == s.Member {
+				m.Maker = cmp.Or(w.failing[s.Name], restore.Worker{Exists: true, Ready: true, Address: "10.0.0.1"})
+			}
+		})
+		w.Left = true
+	case restore.RebuildTargets:
+		each(func(m *restore.Member) {
+			if !m.Maker.Exists {
+				m.Maker = restore.Worker{Exists: true, Done: true}
+			}
+		})
+	case restore.CheckEmptyVolumes:
+		w.ChecksEmptySince = w.Now
+	case restore.RecordVolumes:
+		each(func(m *restore.Member) { m.Claims[0].NewVolume = "new-" + m.Name })
+		w.VolumesRecorded = true
+	case restore.PlaceVolumes:
+		each(func(m *restore.Member) {
+			if m.Name == s.Member {
+				m.Claims[0].Volume = m.Claims[0].NewVolume
+			}
+		})
+	case roll.CompareHashes:
+		w.Compared = true
+	case roll.ProbeWrites:
+		w.Written = true
+	case roll.SuspendDruid:
+		w.Suspended = true
+	case roll.ReleaseDruid:
+		w.Suspended = false
+	case restore.ForgetPod:
+		each(func(m *restore.Member) {
+			if m.Name == s.Member {
+				m.Pod = restore.Pod{}
+			}
+		})
+	}
+}
+
+// run takes steps until the task ends or waits.
+func (w *world) run(t *testing.T) (steps []string, last roll.Decision) {
+	t.Helper()
+	for range 100 {
+		d := Next(&w.View)
+		if d.Kind != roll.Act {
+			return steps, d
+		}
+		steps = append(steps, d.Step.String())
+		w.take(d.Step)
+	}
+	t.Fatalf("it does not end: %v", steps)
+	return nil, roll.Decision{}
+}
+
+func want(t *testing.T, steps []string, d roll.Decision, kind roll.Kind, reason, words string, wanted ...string) {
+	t.Helper()
+	if d.Kind != kind || d.Reason != reason || !strings.Contains(d.Message, words) {
+		t.Errorf("it ends with %s, %s: %s", d.Kind, d.Reason, d.Message)
+	}
+	if !slices.Equal(steps, wanted) {
+		t.Errorf("steps %q, want %q", steps, wanted)
+	}
+}
+
+var restored = []string{
+	"StopMembers", "SurveyData", "RecordSurvey", "RemoveWorkers", "RebuildSource main-2", "RebuildTargets", "RecordVolumes", "RemoveWorkers",
+	"PlaceVolumes main-0", "PlaceVolumes main-1", "PlaceVolumes main-2", "StartMembers", "CompareHashes", "ProbeWrites", "CleanUp",
+}
+
+func TestRestoreNewest(t *testing.T) {
+	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataCorrupt), sound("main-2", 7, 100))
+	w.Published, w.Request.AllowDataLoss = 250, new(true)
+	steps, d := w.run(t)
+	want(t, steps, d, roll.Wait, v1alpha1.TaskReasonFinishNotConfirmed, "the data of main-2 is the newest that is left: revision 200; the cluster comes back with 3 voters; the loss is at least 50 writes; revision 250 was published (main-0: lost, it is lost; main-1: corrupt, it is corrupt)",
+		"SurveyData", "RecordSurvey", "RemoveWorkers", "CheckRebuild main-2")
+	w.Confirmed = true
+	steps, d = w.run(t)
+	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "the cluster is restored; the loss is at least 50 writes", restored...)
+}
+
+func TestRestoreDruid(t *testing.T) {
+	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataCorrupt), sound("main-2", 7, 100))
+	w.Druid, w.Confirmed = true, true
+	steps, d := w.run(t)
+	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "", slices.Concat([]string{"SurveyData", "RecordSurvey", "RemoveWorkers", "CheckRebuild main-2", "SuspendDruid"}, restored, []string{"ReleaseDruid"})...)
+}
+
+func TestRestoreRefused(t *testing.T) {
+	lost := func() *world {
+		return newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
+	}
+	for _, c := range []struct {
+		name          string
+		world         *world
+		change        func(w *world)
+		kind          roll.Kind
+		reason, words string
+		steps         []string
+	}{
+		{name: "a quorum holds", world: lost(), change: func(w *world) { w.Live["main-2"] = restore.Live{Answers: true, Serves: true} },
+			kind: roll.Refuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "main-2 serves"},
+		{name: "a member could not be asked", world: lost(), change: func(w *world) { w.Live["main-2"] = restore.Live{NotAsked: true, Why: "no right"} },
+			kind: roll.Wait, reason: v1alpha1.TaskReasonNotObserved, words: "no right"},
+		{name: "a member may run on a lost node", world: lost(), change: func(w *world) { w.Members[1].Pod.Lost = true },
+			kind: roll.Refuse, reason: v1alpha1.TaskReasonNotFenced, words: "--fenced main-1"},
+		{name: "nothing is left", world: newWorld(bad("main-0", v1alpha1.RestoreDataLost)),
+			kind: roll.Refuse, reason: v1alpha1.TaskReasonNoSource, words: "--from file=PATH", steps: []string{"SurveyData", "RecordSurvey", "RemoveWorkers", "CleanUp"}},
+		{name: "a quorum is possible", world: newWorld(sound("main-0", 7, 90), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100)),
+			kind: roll.Refuse, reason: v1alpha1.TaskReasonQuorumPossible, words: "main-0, main-2 have sound data", steps: []string{"SurveyData", "RecordSurvey", "RemoveWorkers", "CleanUp"}},
+		{name: "the claims would go", world: lost(), change: func(w *world) { w.Set.DeletesClaims = true },
+			kind: roll.Refuse, reason: v1alpha1.TaskReasonClaimsDeleted, words: "Retain"},
+		{name: "there is no backup", world: lost(), change: func(w *world) { w.Request.Source = v1alpha1.RestoreFromBackup },
+			kind: roll.Refuse, reason: v1alpha1.TaskReasonNoStore, words: "no container of the StatefulSet"},
+		{name: "another member's data is requested", world: lost(), change: func(w *world) { w.Request.Member = "main-0" },
+			kind: roll.Refuse, reason: v1alpha1.TaskReasonNoSource, words: "main-0: lost", steps: []string{"SurveyData", "RecordSurvey", "RemoveWorkers", "CleanUp"}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			c.world.Confirmed = true
+			if c.change != nil {
+				c.change(c.world)
+			}
+			steps, d := c.world.run(t)
+			want(t, steps, d, c.kind, c.reason, c.words, c.steps...)
+			if c.world.StoppedReplicas != 0 {
+				t.Error("the members were stopped")
+			}
+		})
+	}
+}
+
+// TestRestoreStarted: enough members have sound data, and somebody has scaled the set to zero.
+func TestRestoreStarted(t *testing.T) {
+	w := newWorld(sound("main-0", 7, 90), sound("main-1", 7, 100), sound("main-2", 7, 100))
+	w.Set.Replicas = 0
+	for i := range w.Members {
+		w.Members[i].Pod = restore.Pod{}
+	}
+	steps, d := w.run(t)
+	want(t, steps, d, roll.Wait, v1alpha1.TaskReasonFinishNotConfirmed, "start the members as they are", "SurveyData", "RecordSurvey", "RemoveWorkers")
+	w.Confirmed = true
+	steps, d = w.run(t)
+	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "nothing is lost", "StartMembers")
+}
+
+// TestSnapshotOverSoundData: the members have lost their volumes and bootstrapped an empty cluster, whose data is sound.
+func TestSnapshotOverSoundData(t *testing.T) {
+	for _, accepted := range []bool{false, true} {
+		w := newWorld(sound("main-0", 2, 1), sound("main-1", 2, 1), sound("main-2", 2, 1))
+		w.Set.Replicas, w.Confirmed, w.Request.Source, w.Request.AllowDataLoss = 0, true, v1alpha1.RestoreFromFile, &accepted
+		for i := range w.Members {
+			w.Members[i].Pod = restore.Pod{}
+		}
+		steps, d := w.run(t)
+		if slices.Contains(steps, "RebuildSource main-0") != accepted || (d.Reason == v1alpha1.TaskReasonNewerData) == accepted {
+			t.Errorf("the loss is accepted: %t; the steps are %q, and the end is %+v", accepted, steps, d)
+		}
+	}
+}
+
+// TestRestoreAborted aborts after each step. Before the volumes are recorded the members get their old data back, after that the task goes on.
+func TestRestoreAborted(t *testing.T) {
+	for after := range restored {
+		w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
+		w.Confirmed = true
+		for d := Next(&w.View); d.Kind == roll.Act && after >= 0; d = Next(&w.View) {
+			w.take(d.Step)
+			if w.StoppedReplicas != 0 {
+				after--
+			}
+		}
+		recorded := w.VolumesRecorded
+		w.Desired = v1alpha1.DesiredAborted
+		_, d := w.run(t)
+		if wanted := map[bool]string{true: v1alpha1.TaskReasonSucceeded, false: v1alpha1.TaskReasonAborted}[recorded]; d.Kind != roll.Done || d.Reason != wanted {
+			t.Errorf("recorded %t: %s, %s: %s", recorded, d.Kind, d.Reason, d.Message)
+		}
+		if w.Set.Gated || w.Set.Replicas != 3 || w.Left {
+			t.Errorf("recorded %t: %+v, left %t", recorded, w.Set, w.Left)
+		}
+		for _, m := range w.Members {
+			if recorded != (m.Claims[0].Volume == "new-"+m.Name) {
+				t.Errorf("recorded %t: %s has volume %s", recorded, m.Name, m.Claims[0].Volume)
+			}
+		}
+	}
+}
+
+// TestRestoreFails: a pod can't make the new data. The members are started again.
+func TestRestoreFails(t *testing.T) {
+	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
+	w.Confirmed = true
+	for d := Next(&w.View); d.Kind == roll.Act; d = Next(&w.View) {
+		w.take(d.Step)
+		if d.Step.Name == restore.RebuildSource {
+			w.Members[2].Maker = restore.Worker{Exists: true, Failures: 5, Message: "no room"}
+		}
+	}
+	if _, d := w.run(t); d.Kind != roll.Refuse || d.Reason != v1alpha1.TaskReasonStepFailed || !strings.Contains(d.Message, "no room") || w.Set.Gated || w.Left {
+		t.Errorf("%s: %s, %+v", d.Kind, d.Message, w.Set)
+	}
+}
+
+// TestRestoreScaled: somebody scales the StatefulSet up while the members are stopped. Those pods can't start, and are replaced in the end.
+func TestRestoreScaled(t *testing.T) {
+	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
+	w.Confirmed = true
+	var forgotten []string
+	for d := Next(&w.View); d.Kind == roll.Act; d = Next(&w.View) {
+		w.take(d.Step)
+		if d.Step.Name == restore.StopMembers {
+			w.Members[1].Pod = restore.Pod{Exists: true, UID: "gated", Gated: true}
+		}
+		if d.Step.Name == restore.ForgetPod {
+			forgotten = append(forgotten, d.Step.Member+" "+d.Step.UID)
+		}
+	}
+	if _, d := w.run(t); d.Kind != roll.Done || !slices.Equal(forgotten, []string{"main-1 gated"}) {
+		t.Errorf("%s: %s; forgotten %v", d.Kind, d.Message, forgotten)
+	}
+}
+
+// TestRestoreReverted: the only data turns out to be corrupt when its member is stopped. The members are started again, once.
+func TestRestoreReverted(t *testing.T) {
+	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
+	w.Confirmed = true
+	var steps []string
+	for d := Next(&w.View); d.Kind == roll.Act; d = Next(&w.View) {
+		steps = append(steps, d.Step.String())
+		w.take(d.Step)
+		if d.Step.Name == restore.StopMembers {
+			w.on["main-2"] = bad("main-2", v1alpha1.RestoreDataCorrupt)
+		}
+	}
+	_, d := w.run(t)
+	want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNoSource, "main-2: corrupt",
+		"SurveyData", "RecordSurvey", "RemoveWorkers", "CheckRebuild main-2", "StopMembers", "SurveyData", "RecordSurvey", "RemoveWorkers", "StartMembers", "CleanUp")
+}
+
+func TestPeers(t *testing.T) {
+	d := sound("main-2", 7, 100)
+	d.Voters = d.Voters[1:] // main-0 was removed
+	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), d)
+	all, ok := newcluster.Peers(&w.View, &d)
+	if !ok || len(all) != 3 || all[0].PeerURLs[0] != "https://main-0.peer:2380" || all[1].PeerURLs[0] != "https://main-1.peer:2380" {
+		t.Errorf("%t, %+v", ok, all)
+	}
+	d.Voters = []v1alpha1.RestoreVoter{{Name: "rebuild", PeerURLs: []string{"https://main-1.peer:2380"}}}
+	if all, ok := newcluster.Peers(&w.View, &d); !ok || all[2].PeerURLs[0] != "https://main-2.peer:2380" {
+		t.Errorf("by a membership with another name: %t, %+v", ok, all)
+	}
+	d.Voters = []v1alpha1.RestoreVoter{{Name: "main-2", PeerURLs: []string{"https://10.0.0.1:2380"}}}
+	if all, ok := newcluster.Peers(&w.View, &d); ok {
+		t.Errorf("URLs that do not follow from a name: %+v", all)
+	}
+}
+
+// TestUnasked: no step that reads or changes the cluster is taken without the members' answers.
+func TestUnasked(t *testing.T) {
+	w := oneSurvivor()
+	var steps []string
+	for d := Next(&w.View); d.Kind == roll.Act; d = Next(&w.View) {
+		if own := NextWithoutQuery(&w.View); own != nil {
+			steps = append(steps, own.Step.String())
+		}
+		w.take(d.Step)
+	}
+	if !slices.Equal(steps, []string{"RemoveWorkers", "CheckRebuild main-2"}) {
+		t.Errorf("%q", steps)
+	}
+	w = oneSurvivor()
+	w.until(t, restore.StopMembers)
+	w.Members[2].Pod = restore.Pod{Exists: true, Node: "node", Deleting: true}
+	if d := NextWithoutQuery(&w.View); d == nil || d.Kind != roll.Wait {
+		t.Errorf("while a member stops: %+v", d)
+	}
+	w.SuspensionLost = true
+	if d := NextWithoutQuery(&w.View); d == nil || d.Step.Name != roll.SuspendDruid {
+		t.Errorf("while a member stops, and the Etcd has lost its annotations: %+v", d)
+	}
+}

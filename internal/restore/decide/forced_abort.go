@@ -1,0 +1,109 @@
+package decide
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// Duties lists the cleanup of a restore that gives up, for example after a forced abort (safety.RuleEveryTaskEnds). A duty has a step to try, and a
+// text that tells the user what is left if the step fails. The executor tries the steps in order. The list does not depend on the members' responses.
+func Duties(v *restore.View) []roll.Duty {
+	var all []roll.Duty
+	if v.SuspensionLost {
+		all = append(all, roll.DutyOf(roll.SuspendAgain(), ""))
+	}
+	mayStart := true
+	switch {
+	case v.HasStoppedMembers() && !v.Set.Exists:
+		all = append(all, roll.Duty{Name: "StatefulSet", Left: "there is no StatefulSet: create it with replicas: 0, and restore again"})
+		mayStart = !v.VolumesRecorded
+	case v.VolumesRecorded:
+		all, mayStart = placeOrHoldMembers(v)
+	}
+	if v.HasStoppedMembers() && (v.Set.Gated || isStartInterrupted(v)) {
+		start := roll.DutyOf(restore.Act(restore.StartMembers, "", v.Set.UID, "start the members"), "the members are stopped: remove the scheduling gate %s from the "+
+			"StatefulSet's pod template, and scale it to %d", v1alpha1.RestoreGate, ReplicasToStart(v))
+		if !mayStart {
+			start.Step, start.Left = roll.Step{}, start.Left+", but only when each claim has its new volume"
+		}
+		all = append(all, start)
+	}
+	if left := restart.ExplainStayingStopped(v); left != "" && v.Set.Replicas == 0 {
+		all = append(all, roll.Duty{Name: "replicas", Left: left})
+	}
+	for _, m := range slices.Backward(v.Members) {
+		if v.HasStoppedMembers() && !v.Set.Gated && m.Pod.Gated && !m.Pod.Held {
+			all = append(all, roll.DutyOf(deleteGatedPod(&m), "the pod of %s has a scheduling gate, and can't start: delete it", m.Name))
+		}
+	}
+	for _, m := range findBlockedMembers(v) {
+		all = append(all, roll.DutyOf(createPod(v, m.Name), "%s", describeBlockedPod(v, m.Name)))
+	}
+	if v.Left {
+		all = append(all, roll.DutyOf(cleanUp(), roll.LeftUntilDeleted, "pods and claims"))
+	}
+	if v.Druid && v.Suspended {
+		release := roll.DutyOf(releaseDruid(), roll.LeftSuspended)
+		if !mayStart { // etcd-druid would start the members.
+			release.Step, release.Left = roll.Step{}, release.Left+", but only when each claim has its new volume"
+		}
+		all = append(all, release)
+	}
+	if v.VolumesRecorded {
+		all = append(all, roll.Duty{Name: "result", Left: "the restored data was not verified: run " + advice.Plugin("doctor").For(v.Cluster).With("--live --hash").Quoted()})
+	}
+	return all
+}
+
+// placeOrHoldMembers returns the duties that give each member its new volumes, or else hold the member's pod with a finalizer. The result mayStart is
+// true if no member would start on any other volume (safety.RuleOneHistory).
+func placeOrHoldMembers(v *restore.View) (all []roll.Duty, mayStart bool) {
+	if !v.Set.Gated && !v.Started && !v.AreVolumesPlaced() {
+		all = append(all, roll.DutyOf(stopAgain(v.Set.UID), "members may run with their old data: scale the StatefulSet to zero"))
+	}
+	if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.Maker.Exists }) {
+		all = append(all, roll.DutyOf(restore.Act(restore.RemoveWorkers, "", "", "delete the pods that have made the new data"), ""))
+	}
+	mayStart = true
+	for _, m := range v.Members {
+		if !m.Pod.Held && (m.HasNewVolumes() || (v.Started && !v.Set.Gated)) {
+			continue
+		}
+		lacks := roll.Duty{Name: m.Name, Left: m.Name + " " + describeMissingVolumes(&m)}
+		switch {
+		case m.Pod.Held && m.HasNewVolumes(): // The StatefulSet controller has created the PVC for which the volume was reserved.
+			all = append(all, roll.DutyOf(restore.Act(roll.ReleaseMember, m.Name, "", "let %s start on its new volumes", m.Name), ""))
+			fallthrough
+		case m.Pod.Held:
+			lacks.Held = m.Name
+		case v.Set.Gated && m.DescribeClaimHolder() == "":
+			all = append(all, roll.DutyOf(restore.Act(restore.PlaceVolumes, m.Name, "", "give %s its new volume, and keep the old one", m.Name), ""))
+			fallthrough
+		case v.Set.Gated:
+			all = append(all, roll.DutyOf(restore.Act(roll.HoldMember, m.Name, "", "keep %s stopped, because it does not have its new volume", m.Name), ""))
+		}
+		all, mayStart = append(all, lacks), mayStart && m.Pod.Held
+	}
+	return all, mayStart
+}
+
+// describeMissingVolumes says what a member needs before the member may start. The text follows the member's name.
+func describeMissingVolumes(m *restore.Member) string {
+	var claims []string
+	for _, c := range m.Claims {
+		if !c.Placed() {
+			claims = append(claims, fmt.Sprintf("claim %s to volume %s", c.Name, c.NewVolume))
+		}
+	}
+	if len(claims) == 0 {
+		return "has its new volumes, and is still held"
+	}
+	return strings.TrimSuffix("must not start before you have bound "+strings.Join(claims, ", and ")+"; "+m.DescribeClaimHolder(), "; ")
+}

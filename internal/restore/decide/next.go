@@ -1,0 +1,90 @@
+package decide
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// Next returns the next step of a restore, a reason to wait, or the result.
+func Next(v *restore.View) roll.Decision {
+	if v.SuspensionLost {
+		return *roll.SuspendAgain()
+	}
+	d := decidePhase(v)
+	if d.Kind == roll.Refuse && v.Begun {
+		// A task cleans up before it reports a refusal.
+		if back := decideAborting(v); back.Kind != roll.Done {
+			return *back
+		}
+	}
+	if d.Kind == roll.Refuse || d.Kind == roll.Done {
+		d.Message += describeMembersLeftDown(v)
+	}
+	return *d
+}
+
+// describeMembersLeftDown returns the end of a task's last message, which names the members that the task could not or must not start.
+func describeMembersLeftDown(v *restore.View) (text string) {
+	if why := restart.ExplainStayingStopped(v); why != "" && v.Started {
+		text = "; " + why
+	}
+	if blocked := findBlockedMembers(v); len(blocked) > 0 && !v.VolumesRecorded {
+		text += ". " + describeBlockedPod(v, blocked[0].Name)
+	}
+	return text
+}
+
+// decidePhase calls the function of the current phase.
+func decidePhase(v *restore.View) *roll.Decision {
+	// An incomplete start is finished in any phase, so that the task never ends with members that cannot run.
+	if d := completeStart(v); d != nil {
+		return d
+	}
+	phase := v.Phase()
+	if phase != restore.Failing && phase != restore.CheckingBackup {
+		if d := precondition.CheckSupported(v); d != nil {
+			return d
+		}
+	}
+	return phases[phase](v)
+}
+
+// phases has the function that decides in each phase. None of these functions returns nil.
+var phases = map[restore.Phase]func(*restore.View) *roll.Decision{
+	restore.Preparing:      decidePreparing,
+	restore.Rebuilding:     decideRebuilding,
+	restore.Placing:        decidePlacing,
+	restore.Verifying:      decideVerifying,
+	restore.Restarting:     decideRestarting,
+	restore.CheckingBackup: decideCheckingBackup,
+	restore.Aborting:       decideAborting,
+	restore.Failing:        decideFailing,
+}
+
+// NextWithoutQuery decides for a View that lacks the members' responses, because querying a member without a quorum takes seconds. It returns a
+// decision that only waits, concerns the task's own pods, or continues stopping the members. Otherwise, it returns nil, and the caller must query the
+// members and call Next.
+func NextWithoutQuery(v *restore.View) *roll.Decision {
+	if v.SuspensionLost {
+		return roll.SuspendAgain()
+	}
+	harmless := []string{
+		string(restore.RemoveWorkers), string(restore.CheckRebuild), string(restore.TryTransfer), string(restore.EndTrial), string(restore.RecordMembers),
+		v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonTryingTransfer, v1alpha1.TaskReasonFinishNotConfirmed,
+	}
+	d := decidePhase(v)
+	if d.Step.Name == restore.SurveyData || d.Reason == v1alpha1.TaskReasonSurveying {
+		return awaitReaders(v)
+	}
+	needsNoAnswers := v.Begun && !v.HasStoppedMembers() && slices.Contains(harmless, d.Reason)
+	stopsTheRest := v.Set.Gated && (d.Step.Name == restore.StopMembers || d.Reason == v1alpha1.TaskReasonStopping)
+	if needsNoAnswers || stopsTheRest {
+		return d
+	}
+	return nil
+}

@@ -1,0 +1,24 @@
+package decide
+
+import (
+	"cmp"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// decideAborting starts the stopped members with their old data, and cleans up. A failing task takes the same steps, but only cleans up after the
+// point of no return.
+func decideAborting(v *restore.View) *roll.Decision {
+	if v.HasStoppedMembers() && v.Set.Gated && !v.VolumesRecorded {
+		if ReplicasToStart(v) == 0 {
+			return restore.Act(restore.StartMembers, "", v.Set.UID, "remove the scheduling gate, and leave the members stopped")
+		}
+		return restore.Act(restore.StartMembers, "", v.Set.UID, "start the members with their old data")
+	}
+	if d := createBlockedPod(v); d != nil && !v.VolumesRecorded {
+		return d
+	}
+	return cmp.Or(releaseCluster(v), &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonAborted, Message: "aborted; the members have the data that they had"})
+}

@@ -1,0 +1,32 @@
+package decide
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// decideCheckingBackup restores the latest backup to a temporary volume, and reports the result. The members are not touched, so the cluster may be
+// serving.
+func decideCheckingBackup(v *restore.View) *roll.Decision {
+	if v.Desired == v1alpha1.DesiredAborted {
+		return decideAborting(v)
+	}
+	if d := precondition.WhileCheckingBackup.Check(v); d != nil {
+		return d
+	}
+	if d := readBackup(v); d != nil {
+		return d
+	}
+	switch {
+	case v.Backup.Message != "":
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonBackupUnusable,
+			"the backup can be restored up to revision %d, but %s", v.Backup.Revision, v.Backup.Message)
+	case v.Left:
+		return cleanUp()
+	}
+	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: "the backup can be restored: " + statement.DescribeBackup(v)}
+}

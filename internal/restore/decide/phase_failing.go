@@ -1,0 +1,22 @@
+package decide
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// decideFailing repeats the recorded refusal. Next takes the steps of decideAborting before it reports any refusal.
+func decideFailing(v *restore.View) *roll.Decision {
+	return restore.Refuse(int(v.Refused.Rule), v.Refused.Reason, "%s", v.Refused.Message)
+}
+
+// RefusalToRecord returns the reason why the task fails, or nil. The caller must record the refusal together with the next step, because that step
+// may delete the workers that show the cause. The record moves the task to phase Failing.
+func RefusalToRecord(v *restore.View) *v1alpha1.RestoreRefusal {
+	d := decidePhase(v)
+	if d.Kind != roll.Refuse || !v.Begun {
+		return v.Refused
+	}
+	return &v1alpha1.RestoreRefusal{Reason: d.Reason, Message: d.Message, Rule: int32(d.Rule)}
+}

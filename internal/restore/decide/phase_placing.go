@@ -1,0 +1,35 @@
+package decide
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// decidePlacing binds the PVCs of one member after another to the new volumes, and then starts all members.
+func decidePlacing(v *restore.View) *roll.Decision {
+	if !v.Set.Gated {
+		if !v.AreVolumesPlaced() {
+			return stopAgain(v.Set.UID)
+		}
+		// Someone has removed the gate. The step is still needed, because the admission policy admits pods only after the step.
+		return restore.Act(restore.StartMembers, "", v.Set.UID, "start the restored members")
+	}
+	if d := precondition.WhilePlacing.Check(v); d != nil {
+		return d
+	}
+	for _, m := range v.Members {
+		if m.Maker.Exists {
+			return restore.Act(restore.RemoveWorkers, "", "", "delete the pods that have made the new data")
+		}
+	}
+	for _, m := range v.Members {
+		if !m.HasNewVolumes() {
+			return restore.Act(restore.PlaceVolumes, m.Name, "", "give %s its new volume, and keep the old one", m.Name)
+		}
+	}
+	if v.Hibernated {
+		return restore.Act(restore.StartMembers, "", v.Set.UID, "remove the scheduling gate; the restored members start when the cluster wakes up")
+	}
+	return restore.Act(restore.StartMembers, "", v.Set.UID, "start the restored members")
+}

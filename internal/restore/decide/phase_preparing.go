@@ -1,0 +1,95 @@
+package decide
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// decidePreparing decides while the members are unchanged. A refusal in this phase lists every precondition that is known to fail.
+func decidePreparing(v *restore.View) *roll.Decision {
+	next := prepareStop(v)
+	return precondition.AddOtherRefusals(v, cmp.Or(precondition.CheckEffects(v, next.Step), next))
+}
+
+// prepareStop surveys the data, chooses the source, tries everything that the later phases need, and then stops the members.
+func prepareStop(v *restore.View) *roll.Decision {
+	if d := precondition.BeforeSurvey.Check(v); d != nil {
+		return d
+	}
+	if d := surveyData(v, beforeStop); d != nil {
+		return d
+	}
+	if d := precondition.BeforeChoosing.Check(v); d != nil {
+		return d
+	}
+	if newcluster.NeedsOtherMembers(v) {
+		return recordMembers(v)
+	}
+	if restart.IsSufficient(v) {
+		return confirmAndRestart(v)
+	}
+	if datasource.NeedsBackup(v, datasource.MemberData(v)) {
+		if d := readBackup(v); d != nil {
+			return d
+		}
+	}
+	if d := precondition.AfterChoosing.Check(v); d != nil {
+		return d
+	}
+	if d := trySender(v); d != nil {
+		return tryTransferMeanwhile(v, d)
+	}
+	if d := tryTransfer(v); d != nil {
+		return d
+	}
+	return confirmAndStop(v)
+}
+
+// recordMembers returns the step that records the members of the restored cluster.
+func recordMembers(v *restore.View) *roll.Decision {
+	names := newcluster.MemberNames(v, newcluster.Size(v))
+	return restore.ActWithArgument(restore.RecordMembers, strings.Join(names, ","), "record the members that come back: %s", strings.Join(names, ", "))
+}
+
+// confirmAndStop waits for the user's confirmation, and then returns the steps that lead to phase Rebuilding.
+func confirmAndStop(v *restore.View) *roll.Decision {
+	if v.Desired == v1alpha1.DesiredPaused {
+		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonPaused, "paused")
+	}
+	if !v.Confirmed {
+		return restore.Wait(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonFinishNotConfirmed, "%s. To stop all members and restore this data, run: %s",
+			statement.DescribeRestore(v), advice.Plugin("rollout finish").For(v.Cluster))
+	}
+	if v.Druid && !v.Suspended {
+		return restore.Act(roll.SuspendDruid, "", "", "suspend etcd-druid's reconciliation of the cluster")
+	}
+	stop := restore.Act(restore.StopMembers, "", v.Set.UID, "stop all members, and retain their volumes")
+	// The members share one template, so the same checks were skipped for every replacement pod.
+	stop.Step.Message += safety.Unchecked(v.Members[0].Restart.Next)
+	return stop
+}
+
+// confirmAndRestart waits for the user's confirmation, and then returns the step that leads to phase Restarting.
+func confirmAndRestart(v *restore.View) *roll.Decision {
+	if d := precondition.BeforeRestart.Check(v); d != nil {
+		return d
+	}
+	quorum, s := restart.DescribeQuorum(v), statement.Build(v)
+	if v.Confirmed {
+		return restore.Act(restore.StartMembers, "", v.Set.UID, "start the members: %s", quorum)
+	}
+	return restore.Wait(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonFinishNotConfirmed,
+		"the StatefulSet is scaled to zero, and %s; %s; %s. To start the members as they are, run: %s",
+		quorum, statement.DescribeSize(v, s), statement.DescribeLoss(s), advice.Plugin("rollout finish").For(v.Cluster))
+}

@@ -1,0 +1,88 @@
+package decide
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// decideRebuilding waits until all members have stopped, and then builds the new data. The old volumes are only read.
+func decideRebuilding(v *restore.View) *roll.Decision {
+	if v.Desired == v1alpha1.DesiredPaused {
+		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonPaused, "paused; the members are stopped")
+	}
+	if !v.Set.Gated {
+		return cmp.Or(precondition.BeforeStoppingAgain.Check(v), stopAgain(v.Set.UID))
+	}
+	if d := precondition.WhileRebuilding.Check(v); d != nil {
+		return d
+	}
+	if d := stopPods(v); d != nil {
+		return d
+	}
+	if datasource.IsExternal(v) {
+		return checkEmptyVolumesMeanwhile(v, buildData(v))
+	}
+	// Running members may have changed their data since the first survey.
+	if d := surveyData(v, afterStop); d != nil {
+		return d
+	}
+	if d := precondition.AfterSecondSurvey.Check(v); d != nil {
+		return d
+	}
+	return buildData(v)
+}
+
+// buildData builds the sender's new data, copies the data to the other members' new volumes, and records the volumes.
+func buildData(v *restore.View) *roll.Decision {
+	for _, m := range v.Members {
+		if d := handleWorkerFailure(m.Name, m.Maker); d != nil {
+			return d
+		}
+	}
+	if d := precondition.WhileBuildingData.Check(v); d != nil {
+		return d
+	}
+	sender := datasource.Sender(v)
+	if !sender.Maker.Exists {
+		return startSender(v, sender.Name)
+	}
+	var missing, waiting []string
+	for _, m := range v.Members {
+		switch {
+		case m.Name == sender.Name || m.Maker.Done:
+		case !m.Maker.Exists:
+			missing = append(missing, m.Name)
+		default:
+			waiting = append(waiting, strings.TrimSuffix(m.Name+": "+m.Maker.Message, ": "))
+		}
+	}
+	switch {
+	case len(missing) > 0 && sender.Maker.Address != "": // The other volumes are provisioned while the sender works.
+		return restore.ActWithArgument(restore.RebuildTargets, sender.Maker.Address, "make the new data of %s", strings.Join(missing, ", "))
+	case !sender.Maker.Ready || len(missing) > 0:
+		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonRebuilding, "%s", strings.TrimSuffix("making the new data of "+sender.Name+": "+sender.Maker.Message, ": "))
+	case len(waiting) > 0:
+		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonRebuilding, "copying the new data to the members' new volumes: %s", strings.Join(waiting, "; "))
+	}
+	return restore.Act(restore.RecordVolumes, "", "", "record the volumes with the new data; from now on the members don't return to their old data")
+}
+
+// startSender creates the sender's worker. Workers that were copying from a previous sender are deleted first.
+func startSender(v *restore.View, sender string) *roll.Decision {
+	switch {
+	case slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.Maker.Exists }):
+		return restore.Act(restore.RemoveWorkers, "", "", "delete the pods that copy the new data: the pod that sent it is gone")
+	case datasource.IsExternal(v):
+		return buildFromExternalSource(v)
+	default:
+		return restore.Act(restore.RebuildSource, sender, "", "make a new cluster from %s, with every write of its WAL", datasource.Name(v))
+	}
+}

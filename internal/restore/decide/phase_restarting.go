@@ -1,0 +1,35 @@
+package decide
+
+import (
+	"cmp"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// decideRestarting decides after the task has recorded the step that starts the members with their old data. Nothing is restored.
+func decideRestarting(v *restore.View) *roll.Decision {
+	next := awaitRestart(v)
+	return cmp.Or(precondition.CheckEffects(v, next.Step), next)
+}
+
+// awaitRestart waits until the started members serve, and then ends the task.
+func awaitRestart(v *restore.View) *roll.Decision {
+	if v.Set.Replicas == 0 { // Step StartMembers is recorded, but has not taken effect.
+		return restore.Act(restore.StartMembers, "", v.Set.UID, "start the members with the data that they have")
+	}
+	if d := awaitMembers(v); d != nil {
+		return d
+	}
+	message := "the members serve again with the data that they had: nothing was restored, and " + statement.DescribeLoss(v.Statement)
+	for _, m := range v.Members {
+		if !v.Live[m.Name].Serves {
+			message += ". " + m.Name + " does not serve: see " + advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted()
+		}
+	}
+	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: message + statement.DescribeReadiness(v)}
+}

@@ -1,0 +1,133 @@
+package decide
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// decideVerifying waits for the restored members, and checks their cluster ID, revision, hashes, alarms and a write. Only the members' responses
+// prove that the restore has succeeded.
+func decideVerifying(v *restore.View) *roll.Decision {
+	if v.Set.Gated { // Step StartMembers is recorded, but has not taken effect.
+		return decidePlacing(v)
+	}
+	if v.WantsNoMembers() {
+		message := "the members have the restored data, and " + statement.DescribeLoss(v.Statement) + "; " +
+			"the cluster is scaled to zero, so none was asked. When it runs again, check it with " + advice.Plugin("doctor").For(v.Cluster).With("--live --hash").Quoted() +
+			". The old volumes are kept" + statement.AdviseInitialState(v)
+		return cmp.Or(releaseCluster(v), &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: message})
+	}
+	if d := cmp.Or(verifyClusterAndRevision(v), awaitMembers(v)); d != nil {
+		return d
+	}
+	for _, m := range v.Members {
+		if l := v.Live[m.Name]; !l.Answers {
+			return restore.Wait(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonNotObserved, "%s serves, but does not report its cluster and revision: %s", m.Name, l.Why)
+		}
+	}
+	switch alarms := findAlarms(v); {
+	case !v.Compared:
+		return restore.Act(roll.CompareHashes, "", "", "count the members' keys, and compare their data hashes at one revision")
+	case v.Unequal != "":
+		return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataDiffers, "%s", v.Unequal)
+	case alarms != "":
+		return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonAlarm,
+			"the data is restored%s", statement.DescribeAlarms(&v1alpha1.RestoreMade{Alarms: []string{alarms}}))
+	case !v.Written:
+		return restore.Act(roll.ProbeWrites, "", "", "write and delete a test key through each member")
+	}
+	return cmp.Or(releaseCluster(v), reportSuccess(v))
+}
+
+// verifyClusterAndRevision fails the task if a member does not run with the new data. If the task has no record of the new data, only the raised
+// revision can be checked.
+func verifyClusterAndRevision(v *restore.View) *roll.Decision {
+	remedy := "it does not use the restored data. So that no client writes to the cluster, " + statement.AdviseManualStop(v) + ". Then check etcd's data directory and its mount"
+	made := cmp.Or(v.Made, &v1alpha1.RestoreMade{Revision: restore.Bump})
+	for _, m := range v.Members {
+		switch l := v.Live[m.Name]; {
+		case !l.Answers:
+		case made.ClusterID != "" && l.ClusterID != string(made.ClusterID):
+			return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonNotRestored,
+				"%s is a member of cluster %s, and not of %s: %s", m.Name, l.ClusterID, made.ClusterID, remedy)
+		case l.Revision < made.Revision:
+			return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonNotRestored,
+				"%s has revision %d, and not %d or more: %s", m.Name, l.Revision, made.Revision, remedy)
+		}
+	}
+	return nil
+}
+
+// findAlarms returns the alarms of the first member that reports any, or an empty string.
+func findAlarms(v *restore.View) string {
+	for _, m := range v.Members {
+		if alarms := v.Live[m.Name].Alarms; alarms != "" {
+			return alarms
+		}
+	}
+	return ""
+}
+
+// firstBackupTimeout is how long the task waits for the restored cluster's first backup, and for etcd-druid's status. The timeout is extended for a
+// large database.
+const firstBackupTimeout = 3 * time.Minute
+
+// reportSuccess waits a limited time for etcd-druid's first backup and status, and then ends the task. The sidecar takes a full snapshot
+// automatically, because the revisions after its last snapshot are compacted. Until then, the store contains only the old cluster.
+func reportSuccess(v *restore.View) *roll.Decision {
+	backup, mayWait := "", v.Desired != v1alpha1.DesiredAborted && v.Now.Sub(v.LastStep) < estimate.Timeout(firstBackupTimeout, v.LargestDB)
+	switch {
+	case !v.Druid || !v.Store:
+	case v.BackedUp:
+		backup = ", and has a new full backup"
+	case mayWait:
+		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonStarting, "the cluster serves; waiting for the first full snapshot of its backup sidecar")
+	default:
+		backup = fmt.Sprintf(", but has no backup yet: run '%s'", advice.Plugin("snapshot").For(v.Cluster).With("--to backup"))
+	}
+	if v.StatusLags && mayWait {
+		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonStarting, "the cluster serves; waiting until etcd-druid's Leases and conditions show the new members")
+	}
+	if v.StatusLags {
+		backup += ". Its status does not show that yet: see " + advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted()
+	}
+	message := "the cluster is restored" + backup + "; " + statement.DescribeLoss(v.Statement) +
+		". Restart programs that watch keys or hold leases, such as API servers and controllers"
+	if newcluster.IsSmaller(v, v.Statement) {
+		message += fmt.Sprintf(". Put replicas: %d into your manifest, since scaling up can start a second cluster", v.Statement.Voters)
+	}
+	if v.KeepsVolumes {
+		message += ". The old volumes are kept"
+	}
+	message += statement.DescribeReadiness(v) + statement.AdviseInitialState(v)
+	return &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: message}
+}
+
+// ExplainUnverifiable says why the started members cannot be queried to verify the result. For an aborted task, a member that does not serve is also
+// a reason. It returns an empty string if the members can be queried, or may still be starting.
+func ExplainUnverifiable(v *restore.View) string {
+	if !v.Started || v.Set.Gated || v.WantsNoMembers() {
+		return ""
+	}
+	for _, m := range v.Members {
+		l := v.Live[m.Name]
+		outOfReach := (l.NotAsked && l.Ready) || (l.Serves && !l.Answers)
+		if l.Denied || outOfReach {
+			return m.Name + " runs, but the controller can't ask it: " + l.Why
+		}
+	}
+	if d := awaitServing(v); d != nil && v.Desired == v1alpha1.DesiredAborted {
+		return "the task was aborted, and " + d.Message
+	}
+	return ""
+}

@@ -1,0 +1,31 @@
+package decide
+
+import (
+	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+func TestEmptyMemberDoesNotElectLaggingOne(t *testing.T) {
+	for index, want := range map[int64]int{200: 0, 204: 3} {
+		data := []v1alpha1.RestoreData{lost("main-0"), at("main-1", 2, index, index-8), at("main-2", 2, 204, 196)}
+		w := newWorld(data...)
+		w.StoppedReplicas, w.Data = 3, data
+		if got := ReplicasToStart(&w.View); got != want {
+			t.Errorf("with main-1 at entry %d, an abort scales to %d, want %d", index, got, want)
+		}
+	}
+}
+
+func TestMinorityWithOtherValuesDoesNotStart(t *testing.T) {
+	for hash, want := range map[string]bool{"a": true, "b": false} {
+		data := []v1alpha1.RestoreData{at("main-0", 2, 204, 196, hashed("a")), at("main-1", 2, 204, 196, hashed("a")), at("main-2", 2, 202, 194, hashed(hash))}
+		w := newWorld(data...)
+		w.Data = data
+		if restart.IsSufficient(&w.View) != want || loss.IsProvenComplete(&w.View) != want {
+			t.Errorf("hash %s: may start %t, nothing lost %t, want %t", hash, restart.IsSufficient(&w.View), loss.IsProvenComplete(&w.View), want)
+		}
+	}
+}

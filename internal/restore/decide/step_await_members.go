@@ -1,0 +1,76 @@
+package decide
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// sidecarStartDelay is how long restored members of etcd-druid may normally take to respond.
+const sidecarStartDelay = 2 * time.Minute
+
+// awaitMembers returns nil if the started members serve. Until then, it creates blocked pods, replaces outdated pods that cannot start, or waits.
+func awaitMembers(v *restore.View) *roll.Decision {
+	d := awaitServing(v)
+	if d == nil {
+		return nil
+	}
+	if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return isStuck(v, m) }) {
+		d.Message += ". Fix the cause, for example in the pod template. The task then continues automatically"
+	}
+	return cmp.Or(createBlockedPod(v), deleteOutdatedPod(v), d)
+}
+
+// awaitServing waits until the started members serve. A member that cannot start is reported first, because the other members may only be waiting for
+// that member.
+func awaitServing(v *restore.View) *roll.Decision {
+	var first *roll.Decision
+	for _, m := range v.Members {
+		switch l := v.Live[m.Name]; {
+		case l.Serves, !mustServe(v, m.Name):
+		case l.Stuck != "":
+			return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonStarting, "%s does not start: %s", m.Name, l.Stuck)
+		case first == nil:
+			if v.Druid && !l.Answers && v.Now.Sub(v.LastStep) < sidecarStartDelay {
+				l.Why = "etcd-druid's sidecar first looks for a running cluster, for more than a minute"
+			}
+			first = restore.Wait(safety.RuleNone, v1alpha1.TaskReasonStarting, "%s", strings.TrimSuffix(m.Name+" does not serve yet: "+l.Why, ": "))
+		}
+	}
+	return first
+}
+
+// mustServe reports whether the task waits for a started member. A member with unusable data would never serve.
+func mustServe(v *restore.View, member string) bool {
+	if v.VolumesRecorded || v.CanMembersRejoin() {
+		return true
+	}
+	names, _ := restart.FindQuorum(v)
+	return len(names) == 0 || slices.Contains(names, member)
+}
+
+// isStuck reports whether the task waits for a member whose etcd cannot start.
+func isStuck(v *restore.View, m restore.Member) bool {
+	live := v.Live[m.Name]
+	return mustServe(v, m.Name) && !live.Serves && live.Stuck != ""
+}
+
+// deleteOutdatedPod returns the step that gives a stuck member the corrected template, or nil. The StatefulSet controller does not replace the pod
+// under OnDelete, or while another pod is not ready.
+func deleteOutdatedPod(v *restore.View) *roll.Decision {
+	for _, m := range slices.Backward(v.Members) {
+		live := v.Live[m.Name]
+		canBeDeleted := m.Pod.Exists && !m.Pod.Deleting && !m.Pod.Lost
+		if isStuck(v, m) && live.Outdated && !live.Ready && canBeDeleted {
+			return restore.Act(roll.DeletePod, m.Name, m.Pod.UID, "delete the pod of %s, which cannot start and has an outdated template", m.Name)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,55 @@
+package decide
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// An old volume can be pruned if the volume was empty (safety.RulePruneOnlyReplaced). Only a read after all members have stopped proves that, because
+// a running member can still receive data. A restore from a member reads all volumes at that time anyway. A restore from an external source does not,
+// so the task reads the volumes that seemed to be empty while the new data is being copied. That check never fails a restore. A volume that was not
+// read in time is kept.
+
+// emptyCheckTimeout is how long after the start of the check a restore still waits for the result. The cluster is down meanwhile.
+const emptyCheckTimeout = 10 * time.Second
+
+// checkEmptyVolumesMeanwhile returns the next step of the check, or else next, which is the decision of buildData.
+func checkEmptyVolumesMeanwhile(v *restore.View, next *roll.Decision) *roll.Decision {
+	// The workers that build the data start first, so that the check does not use up their quota.
+	allStarted := !slices.ContainsFunc(v.Members, func(m restore.Member) bool { return !m.Maker.Exists })
+	isMade := next.Step.Name == restore.RecordVolumes
+	if !allStarted || (next.Kind != roll.Wait && !isMade) {
+		return next
+	}
+	var candidates []string
+	isReading := false
+	for _, m := range v.Members {
+		if seemsEmpty(v, &m) {
+			candidates = append(candidates, m.Name)
+			isReading = isReading || (m.Reader.Exists && !m.Reader.Done)
+		}
+	}
+	names := strings.Join(candidates, ", ")
+	switch {
+	case len(candidates) > 0 && v.ChecksEmptySince.IsZero():
+		return restore.ActWithArgument(restore.CheckEmptyVolumes, strings.Join(candidates, ","), "check that the old volumes of %s are empty", names)
+	case isMade && isReading && v.Now.Sub(v.ChecksEmptySince) < emptyCheckTimeout:
+		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonSurveying, "checking that the old volumes of %s are empty", names)
+	}
+	return next
+}
+
+// seemsEmpty reports whether a member had no data before the stop, and its volumes were not read since.
+func seemsEmpty(v *restore.View, m *restore.Member) bool {
+	d := restore.DataOf(v.Data, m.Name)
+	if d == nil || restore.IsTrue(d.Stopped) || !m.HasVolume() || m.Unreadable != "" {
+		return false
+	}
+	return d.Revision <= 1 && d.State != v1alpha1.RestoreDataUnknown && d.State != v1alpha1.RestoreDataCorrupt
+}

@@ -1,0 +1,27 @@
+package decide
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// releaseCluster returns the last steps of a restore, whether the restore has succeeded or not.
+func releaseCluster(v *restore.View) *roll.Decision {
+	switch {
+	case v.Left:
+		return cleanUp()
+	case v.Druid && v.Suspended:
+		return releaseDruid()
+	}
+	return nil
+}
+
+// cleanUp returns the step that deletes the task's workers, Secrets and temporary PVCs.
+func cleanUp() *roll.Decision {
+	return restore.Act(restore.CleanUp, "", "", "delete what the task has created for itself")
+}
+
+// releaseDruid returns the step that ends the suspension of etcd-druid.
+func releaseDruid() *roll.Decision {
+	return restore.Act(roll.ReleaseDruid, "", "", "resume etcd-druid's reconciliation")
+}

@@ -1,0 +1,34 @@
+package decide
+
+import (
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// backupReadTimeout is how long reading a backup may take. After that time, the state of the backup is recorded as unknown.
+const backupReadTimeout = time.Hour
+
+// readBackup restores the latest backup to a temporary volume, and records the backup's state. The backup is read only once.
+func readBackup(v *restore.View) *roll.Decision {
+	if d := precondition.BeforeReadingBackup.Check(v); d != nil {
+		return d
+	}
+	switch r := v.BackupReader; {
+	case v.Backup != nil && r.Exists:
+		return restore.Act(restore.RemoveWorkers, "", "", "delete the pod that has read the backup")
+	case v.Backup != nil:
+		return precondition.AfterReadingBackup.Check(v)
+	case !r.Exists:
+		return restore.Act(restore.ReadBackup, "", "", "restore the latest backup to a temporary volume, to check it")
+	case r.Done || v.Now.Sub(r.Created) > backupReadTimeout:
+		return restore.Act(restore.RecordBackup, "", "", "record the state of the backup")
+	default:
+		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonSurveying, "%s", strings.TrimSuffix("restoring the latest backup to a temporary volume: "+r.Message, ": "))
+	}
+}

@@ -1,0 +1,47 @@
+package decide
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// ReplicasToStart returns the number of replicas that step StartMembers sets.
+func ReplicasToStart(v *restore.View) int {
+	switch {
+	case v.Hibernated, v.ScaledToZero && !v.VolumesRecorded, restart.ExplainStayingStopped(v) != "":
+		return 0
+	case !v.HasStoppedMembers():
+		return len(v.Members)
+	}
+	return v.StoppedReplicas
+}
+
+// completeStart repeats an interrupted step StartMembers, and deletes the pods that still have the scheduling gate.
+func completeStart(v *restore.View) *roll.Decision {
+	if isStartInterrupted(v) {
+		return restore.Act(restore.StartMembers, "", v.Set.UID, "start the members")
+	}
+	if v.HasStoppedMembers() && !v.Set.Gated {
+		// The StatefulSet controller creates the lowest ordinals from the previous revision, which has the gate. Delete the highest ordinal first.
+		for _, m := range slices.Backward(v.Members) {
+			if m.Pod.Gated && !m.Pod.Held {
+				return deleteGatedPod(&m)
+			}
+		}
+	}
+	return nil
+}
+
+// isStartInterrupted reports whether step StartMembers has removed the gate, but has not set the replicas.
+func isStartInterrupted(v *restore.View) bool {
+	ungated := v.Set.Exists && !v.Set.Gated
+	return v.Starting && ungated && v.Set.Replicas == 0 && ReplicasToStart(v) > 0
+}
+
+// deleteGatedPod returns the step that deletes a pod which can never start because of the scheduling gate.
+func deleteGatedPod(m *restore.Member) *roll.Decision {
+	return restore.Act(restore.ForgetPod, m.Name, m.Pod.UID, "delete the pod of %s: the StatefulSet was scaled up while the members were stopped, and it can't start", m.Name)
+}

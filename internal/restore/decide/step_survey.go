@@ -1,0 +1,97 @@
+package decide
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// readerStartTimeout is how long a worker may take to begin reading a member's data. After that time, the data counts as unknown. The usual cause is
+// a dead node.
+const readerStartTimeout = 3 * time.Minute
+
+// attachTimeout replaces readerStartTimeout while a worker waits for its volume. Kubernetes detaches a volume from a dead node only after 6 minutes.
+const attachTimeout = 10 * time.Minute
+
+// These values tell surveyData which survey to take.
+const (
+	beforeStop = false
+	afterStop  = true
+)
+
+// surveyData reads and records the data of every member, including surplus members. The survey after the stop ignores the results of the survey
+// before the stop.
+func surveyData(v *restore.View, stopped bool) *roll.Decision {
+	var missing, done []string
+	complete := true
+	for _, m := range v.All() {
+		if d := restore.DataOf(v.Data, m.Name); d != nil && (!stopped || restore.IsTrue(d.Stopped)) {
+			continue
+		}
+		complete = false
+		nothingToRead := !m.HasVolume() || m.Unreadable != ""
+		switch {
+		case nothingToRead || (!stopped && v.Live[m.Name].Answers && !mustReadVolumes(v, &m)):
+			done = append(done, m.Name) // There is nothing to read, or the member reports the state of its data.
+		case !m.Reader.Exists:
+			missing = append(missing, m.Name)
+		default:
+			done = append(done, m.Name)
+		}
+	}
+	switch {
+	case complete:
+		if hasReaders(v) {
+			return restore.Act(restore.RemoveWorkers, "", "", "delete the pods that have read the data")
+		}
+		return nil
+	case len(missing) > 0:
+		return restore.ActWithArgument(restore.SurveyData, strings.Join(missing, ","), "read the data of %s", strings.Join(missing, ", "))
+	}
+	record := restore.ActWithArgument(restore.RecordSurvey, fmt.Sprintf("stopped=%t", stopped), "record the state of the data of %s", strings.Join(done, ", "))
+	return cmp.Or(awaitReaders(v), record)
+}
+
+// mustReadVolumes reports whether a running member's response is not enough. Only the volumes show where the data is, which members were removed, and
+// whether the WAL contains published revisions that are not applied yet.
+func mustReadVolumes(v *restore.View, m *restore.Member) bool {
+	l := v.Live[m.Name]
+	return !m.Declared.Certain || v.Request.Source != v1alpha1.RestoreFromSurvivor || (!l.Serves && v.Published > l.Revision)
+}
+
+// awaitReaders waits for the workers that read the members' data. It does not depend on the members' responses.
+func awaitReaders(v *restore.View) *roll.Decision {
+	var waiting []string
+	for _, m := range v.All() {
+		works := m.Reader.Exists && !m.Reader.Done && !isReaderOverdue(v, m.Reader, m.Pod)
+		if works && m.HasVolume() && m.Unreadable == "" {
+			waiting = append(waiting, strings.TrimSuffix(m.Name+": "+m.Reader.Message, ": "))
+		}
+	}
+	if len(waiting) == 0 {
+		return nil
+	}
+	return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonSurveying, "reading the members' data: %s", strings.Join(waiting, "; "))
+}
+
+// isReaderOverdue reports whether the task stops waiting for a worker that reads data. A running worker gets more time, because reading a large
+// database from a slow volume takes minutes.
+func isReaderOverdue(v *restore.View, reader restore.Worker, pod restore.Pod) bool {
+	age := v.Now.Sub(reader.Created)
+	if reader.Attaching && !pod.Lost { // A pod on a lost node keeps its volume until the pod is deleted.
+		return age > attachTimeout
+	}
+	return (age > readerStartTimeout && !reader.Ready) || age > 10*readerStartTimeout
+}
+
+// hasReaders reports whether any worker of the survey exists.
+func hasReaders(v *restore.View) bool {
+	return slices.ContainsFunc(v.All(), func(m restore.Member) bool { return m.Reader.Exists })
+}

@@ -1,0 +1,74 @@
+package decide
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// trySender proves before the stop that the sender can build the new data (safety.RuleTryFirst). An external source does not depend on the members,
+// so the data is built right away. For a member's data, a worker only tries what the build will need.
+func trySender(v *restore.View) *roll.Decision {
+	if datasource.IsExternal(v) {
+		return buildFromExternalSource(v)
+	}
+	return cmp.Or(precondition.BeforeTryingSender.Check(v), trySenderVolume(v))
+}
+
+// trySenderVolume runs a worker that mounts a new volume beside the old volume, checks the free space, and tries etcd's programs.
+func trySenderVolume(v *restore.View) *roll.Decision {
+	sender, w := datasource.Sender(v).Name, datasource.Sender(v).Checker
+	if d := handleWorkerFailure(sender, w); d != nil {
+		return d
+	}
+	switch {
+	case !w.Exists:
+		return restore.Act(restore.CheckRebuild, sender, "", "try a new volume for %s, and etcd's programs", sender)
+	case !w.Done:
+		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonProvingStorage, "%s", strings.TrimSuffix("trying a new volume for "+sender+": "+w.Message, ": "))
+	}
+	return nil
+}
+
+// buildFromExternalSource runs the worker that receives or reads an external source, and builds the sender's new data. The worker keeps running, and
+// later sends the data to the other workers.
+func buildFromExternalSource(v *restore.View) *roll.Decision {
+	sender := datasource.ExternalSender(v)
+	if d := handleWorkerFailure(sender.Name, sender.Maker); d != nil {
+		return d
+	}
+	file := v.Request.Source == v1alpha1.RestoreFromFile
+	switch {
+	case sender.Maker.Ending:
+		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonRebuilding, "the last pod that has read %s is ending", datasource.Name(v))
+	case !sender.Maker.Exists && file:
+		return restore.Act(restore.RebuildSource, sender.Name, "", "create a pod that receives the snapshot file")
+	case !sender.Maker.Exists:
+		return restore.Act(restore.RebuildSource, sender.Name, "", "make a new cluster from %s", datasource.Name(v))
+	case !sender.Maker.Ready && file:
+		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonAwaitingFile, "%s", strings.TrimSuffix("waiting for the snapshot file: "+sender.Maker.Message, ": "))
+	case !sender.Maker.Ready:
+		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonRebuilding, "%s", strings.TrimSuffix("reading "+datasource.Name(v)+": "+sender.Maker.Message, ": "))
+	}
+	return nil
+}
+
+// handleWorkerFailure decides for a worker that has failed too often. It returns nil while the worker may try again.
+func handleWorkerFailure(member string, w restore.Worker) *roll.Decision {
+	switch {
+	case w.Failures < restore.MaxFailures:
+		return nil
+	case w.Made.Owner > 0:
+		return restore.ActWithArgument(restore.ReadAsOwner, strconv.FormatInt(w.Made.Owner, 10), "read the snapshot as its owner, user %d", w.Made.Owner)
+	case w.NoRoom:
+		return restore.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoRoom, "the new data of %s can't be made: %s", member, w.Message)
+	}
+	return restore.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonStepFailed, "the new data of %s can't be made: %s", member, w.Message)
+}

@@ -1,0 +1,81 @@
+package decide
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// tryTransfer proves before the stop that workers on the new volumes can connect to the sender (safety.RuleTryFirst). These workers also cause the
+// new volumes to be provisioned. All workers run at the same time, so that the scheduler spreads the volumes as it must later spread the members.
+func tryTransfer(v *restore.View) *roll.Decision {
+	if d := precondition.BeforeTryingTransfer.Check(v); d != nil {
+		return d
+	}
+	if v.Tried || len(v.Members) == 1 {
+		if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.Trial.Exists }) {
+			return endTrial()
+		}
+		return nil
+	}
+	sender := datasource.Sender(v)
+	var missing, waiting []string
+	for _, m := range v.Members {
+		switch w := m.Trial; {
+		case w.Failures > 1:
+			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonNoTransfer, "the new data could not be sent to %s: %s", m.Name, w.Message)
+		case w.Unschedulable && v.Now.Sub(w.Created) > restore.TransientErrorTimeout:
+			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonUnschedulable,
+				"%s could not run with a new volume: %s. Add a node, or relax the affinity and the spread constraints "+
+					"of the pod template", m.Name, w.Message)
+		case !w.Exists:
+			missing = append(missing, m.Name)
+		case !w.Ready:
+			waiting = append(waiting, strings.TrimSuffix(m.Name+": "+w.Message, ": "))
+		}
+	}
+	// The other workers retry only for a while. After the checker has run on the sender's node, no image pull can delay the sender.
+	listensSoon := sender.Trial.Ready || (sender.Trial.Address != "" && sender.Checker.Done)
+	switch {
+	case !sender.Trial.Exists:
+		return restore.Act(restore.TryTransfer, sender.Name, "", "create a pod that accepts connections in place of %s", sender.Name)
+	case len(missing) > 0 && listensSoon:
+		return restore.ActWithArgument(restore.TryTransfer, sender.Trial.Address, "try new volumes for %s, and the connection between their pods", strings.Join(missing, ", "))
+	case len(waiting) > 0 || len(missing) > 0:
+		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonTryingTransfer,
+			"trying the new volumes, and the connection between their pods: %s", strings.Join(waiting, "; "))
+	}
+	return endTrial()
+}
+
+// tryTransferMeanwhile saves time by taking the steps of tryTransfer while trySender waits. The argument d is the decision of trySender. The trial
+// needs only the sender's node. A refusal by the trial is postponed, because the findings of the sender's worker come first.
+func tryTransferMeanwhile(v *restore.View, d *roll.Decision) *roll.Decision {
+	waits := []string{v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonRebuilding, v1alpha1.TaskReasonAwaitingFile}
+	if d.Kind != roll.Wait || !slices.Contains(waits, d.Reason) {
+		return d
+	}
+	if m := datasource.Sender(v); m.Checker.Node == "" && m.Maker.Node == "" && !isSourceOnKnownNode(v, m.Name) {
+		return d
+	}
+	if next := tryTransfer(v); next != nil && next.Kind == roll.Act {
+		return next
+	}
+	return d
+}
+
+// isSourceOnKnownNode reports whether a member is the source, and the survey has found the node on which the member's checker will run.
+func isSourceOnKnownNode(v *restore.View, member string) bool {
+	return !datasource.IsExternal(v) && datasource.MemberData(v).Member == member && datasource.MemberData(v).Node != ""
+}
+
+// endTrial returns the step that deletes the workers of the trial.
+func endTrial() *roll.Decision {
+	return restore.Act(restore.EndTrial, "", "", "delete the pods that have tried the new volumes and their connection")
+}

@@ -1,0 +1,129 @@
+package decide
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// tryTransfer takes steps until the task ends or waits. The pod of main-0 becomes what is given, and the others become ready.
+func (w *world) tryTransfer(pod restore.Worker) (steps []string, d roll.Decision) {
+	for d = Next(&w.View); d.Kind == roll.Act; d = Next(&w.View) {
+		steps = append(steps, d.Step.String())
+		w.take(d.Step)
+		for i := range w.Members {
+			switch m := &w.Members[i]; {
+			case d.Step.Name == restore.EndTrial:
+				m.Trial, w.Tried = restore.Worker{}, true
+			case d.Step.Name == restore.TryTransfer && d.Step.Member == "" && i == 0:
+				m.Trial = pod
+			case d.Step.Name == restore.TryTransfer && (d.Step.Member == "" || d.Step.Member == m.Name):
+				m.Trial = restore.Worker{Exists: true, Ready: true, Address: "192.0.2.1"}
+			}
+		}
+	}
+	return steps, d
+}
+
+// TestTriedBeforeTheStop: what a restore can't do is refused within a minute, and no member is stopped (rule 13).
+func TestTriedBeforeTheStop(t *testing.T) {
+	ready, start := restore.Worker{Exists: true, Ready: true}, oneSurvivor().Now
+	answers := func(l restore.Live) func(*world) { return func(w *world) { w.Live["main-2"] = l } }
+	for name, c := range map[string]struct {
+		change        func(*world)
+		pod           restore.Worker
+		reason, words string
+	}{
+		"all works":              {nil, ready, v1alpha1.TaskReasonSucceeded, ""},
+		"a login needs a quorum": {answers(restore.Live{Denied: true, LoginNeedsQuorum: true}), ready, v1alpha1.TaskReasonSucceeded, ""},
+		"no password":            {answers(restore.Live{Denied: true, Why: "no user"}), ready, v1alpha1.TaskReasonNoAccess, "can't ask main-2: no user"},
+		"blocked traffic":        {answers(restore.Live{NotAsked: true, Why: "timed out"}), ready, v1alpha1.TaskReasonNoAccess, "can't ask main-2: timed out"},
+		"a Job holds a claim": {
+			func(w *world) { w.Members[1].Claims[0].Holder = "pod job (Succeeded)" }, ready, v1alpha1.TaskReasonClaimInUse, "pod job (Succeeded) keeps claim data-main-1",
+		},
+		"a reader has no image": {
+			func(w *world) {
+				w.Members[1].Reader = restore.Worker{Exists: true, Created: start, CannotStart: true, Message: "no image"}
+			}, ready, v1alpha1.TaskReasonDenied, "no image",
+		},
+		"the pods can't connect": {nil, restore.Worker{Exists: true, Failures: restore.MaxFailures, Message: "timed out"}, v1alpha1.TaskReasonNoTransfer, "main-0: timed out"},
+		"a zone is down":         {nil, restore.Worker{Exists: true, Created: start, Unschedulable: true, Message: "0/2 nodes"}, v1alpha1.TaskReasonUnschedulable, "0/2 nodes"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := oneSurvivor()
+			if w.Tried = false; c.change != nil {
+				c.change(w)
+			}
+			steps, d := w.tryTransfer(c.pod)
+			if d.Kind == roll.Wait {
+				w.Now = w.Now.Add(time.Minute)
+				_, d = w.tryTransfer(c.pod)
+			}
+			if d.Reason != c.reason || !strings.Contains(d.Message, c.words) || (w.StoppedReplicas > 0) != (d.Kind == roll.Done) {
+				t.Errorf("%s, %s: %s; %d members were stopped", d.Kind, d.Reason, d.Message, w.StoppedReplicas)
+			}
+			if i := slices.Index(steps, string(restore.StopMembers)); i >= 0 && !slices.Equal(steps[i-3:i], []string{"TryTransfer main-2", "TryTransfer", "EndTrial"}) {
+				t.Errorf("steps: %q", steps)
+			}
+		})
+	}
+}
+
+// TestUntried: the confirmation says if the controller's access to the members could not be tried.
+func TestUntried(t *testing.T) {
+	for state, want := range map[v1alpha1.RestoreDataState]bool{v1alpha1.RestoreDataSound: true, v1alpha1.RestoreDataInUse: false} {
+		w := oneSurvivor()
+		d := w.on["main-2"]
+		d.State, w.Confirmed = state, false
+		w.on["main-2"] = d
+		if _, d := w.run(t); d.Reason != v1alpha1.TaskReasonFinishNotConfirmed || strings.Contains(d.Message, "may end without verifying") != want {
+			t.Errorf("%s: %s", state, d.Message)
+		}
+	}
+}
+
+// TestHolderWhileStopped: a pod that takes a claim later is named, and no claim is deleted meanwhile.
+func TestHolderWhileStopped(t *testing.T) {
+	w := oneSurvivor()
+	w.until(t, restore.RecordVolumes)
+	w.Members[0].Claims[0].Holder = "pod job (Running)"
+	steps, d := w.run(t)
+	want(t, steps, d, roll.Wait, v1alpha1.TaskReasonClaimInUse, "pod job (Running) keeps claim data-main-0")
+}
+
+// TestDeniedIsNotFenced: a member that refuses to tell its status runs.
+func TestDeniedIsNotFenced(t *testing.T) {
+	w := oneSurvivor()
+	w.Request.Fenced, w.Members[0].Pod.Lost, w.Live["main-0"] = []string{"main-0"}, true, restore.Live{Denied: true}
+	steps, d := w.run(t)
+	want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNotFenced, "its etcd answers")
+}
+
+// TestEmptyWithoutRecord: a task of an earlier release has not recorded what it has made, and an empty cluster is still no success.
+func TestEmptyWithoutRecord(t *testing.T) {
+	w := oneSurvivor()
+	w.until(t, restore.StartMembers)
+	w.Made, w.Live["main-0"] = nil, restore.Live{Answers: true, Serves: true, Revision: 1}
+	steps, d := w.run(t)
+	want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNotRestored, "main-0 has revision 1", "CleanUp")
+}
+
+// TestTriedMeanwhile: the trial does not wait for the pod that checks the source's volume or reads a snapshot, and no member is stopped before both are done.
+func TestTriedMeanwhile(t *testing.T) {
+	for step, source := range map[roll.Name]v1alpha1.RestoreSource{restore.CheckRebuild: v1alpha1.RestoreFromSurvivor, restore.RebuildSource: v1alpha1.RestoreFromClaim} {
+		for _, node := range []string{"", "node-1"} {
+			w := oneSurvivor()
+			w.Tried, w.Request.Source, w.Request.AllowDataLoss = false, source, new(true)
+			w.failing = map[roll.Name]restore.Worker{step: {Exists: true, Node: node}}
+			steps, d := w.tryTransfer(restore.Worker{Exists: true, Ready: true})
+			if d.Kind != roll.Wait || w.StoppedReplicas > 0 || w.Tried != (node != "") {
+				t.Errorf("while the pod of %s runs on %q: %q, then %s", step, node, steps, d.Message)
+			}
+		}
+	}
+}

@@ -1,0 +1,64 @@
+package history
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// CompareLogs orders the data of one history by the last log entry. The result is positive if a is newer.
+func CompareLogs(a, b *v1alpha1.RestoreData) int {
+	// Elections raise a running member's term without adding an entry, and a database without its WAL may have no term. Prefer revisions then.
+	byRevision := isComparable(a) && isComparable(b) && (IsFromLiveStatus(a) || IsFromLiveStatus(b))
+	switch {
+	case byRevision && a.Revision > MaxRevision(b):
+		return 1
+	case byRevision && b.Revision > MaxRevision(a):
+		return -1
+	}
+	return cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index))
+}
+
+// compareAsSource returns a positive number if a is a better source than b. It prefers data without an alarm, then the newer log, and then a voter's
+// data.
+func compareAsSource(a, b *v1alpha1.RestoreData) int {
+	preferUnset := func(x, y *bool) int {
+		switch {
+		case restore.IsTrue(x) == restore.IsTrue(y):
+			return 0
+		case restore.IsTrue(x):
+			return -1
+		}
+		return 1
+	}
+	return cmp.Or(preferUnset(a.Alarmed, b.Alarmed), CompareLogs(a, b), preferUnset(a.Removed, b.Removed), preferUnset(a.Learner, b.Learner))
+}
+
+// IsSurpassed reports whether another member has later log entries than d.
+func IsSurpassed(data []v1alpha1.RestoreData, d *v1alpha1.RestoreData) bool {
+	return slices.ContainsFunc(data, func(o v1alpha1.RestoreData) bool { return !restore.IsTrue(o.Superseded) && CompareLogs(&o, d) > 0 })
+}
+
+// CompareHashes compares two members' hashes at the last revision for which both have a hash. The returned revision is 0 if there is no such revision.
+func CompareHashes(a, b *v1alpha1.RestoreData) (revision int64, equal bool) {
+	for _, h := range slices.Backward(a.Hashes) {
+		if slices.ContainsFunc(b.Hashes, func(o v1alpha1.RestoreHash) bool { return o.Revision == h.Revision }) {
+			return h.Revision, slices.Contains(b.Hashes, h)
+		}
+	}
+	return 0, false
+}
+
+// IsContinued reports whether the restored cluster contains all of a member's old data, so that the old volume may be pruned
+// (safety.RulePruneOnlyReplaced). Only members' logs can be compared, so the result is false after a restore from an external source.
+func IsContinued(r *v1alpha1.TaskRestore, member string) bool {
+	source, d := restore.DataOf(r.Data, r.Source), restore.DataOf(r.Data, member)
+	isIntact := func(d *v1alpha1.RestoreData) bool { return d != nil && d.State == v1alpha1.RestoreDataSound }
+	if restore.IsTrue(r.FromBackup) || !isIntact(source) || !isIntact(d) || restore.IsTrue(d.V2Keys) {
+		return false
+	}
+	oneHistory := slices.ContainsFunc(Group(r.Data), func(h History) bool { return slices.Contains(h, source) && slices.Contains(h, d) })
+	return oneHistory && CompareLogs(d, source) <= 0 && d.Revision <= MaxRevision(source)
+}

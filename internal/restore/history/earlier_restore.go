@@ -1,0 +1,35 @@
+package history
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// MarkSuperseded marks the data that an earlier restore to fewer members has left behind. Without the mark, that data would count as the other side
+// of a split. The data of the member that the user has named is never marked.
+func MarkSuperseded(data []v1alpha1.RestoreData, named string) {
+	for i := range data {
+		d := &data[i]
+		if d.Member != named && slices.ContainsFunc(data, func(by v1alpha1.RestoreData) bool { return hasSuperseded(&by, d) }) {
+			d.Superseded, d.Alarmed, d.Recovery, d.Message = new(true), nil, "", "it is left from before an earlier restore"
+		}
+	}
+}
+
+// hasSuperseded reports whether the first data results from a restore, and the cluster of the old data cannot have accepted a write since.
+func hasSuperseded(restored, old *v1alpha1.RestoreData) bool {
+	lists := func(member string) bool {
+		return slices.ContainsFunc(restored.Voters, func(v v1alpha1.RestoreVoter) bool { return v.Name == member })
+	}
+	leftBehind := slices.DeleteFunc(slices.Clone(old.Voters), func(v v1alpha1.RestoreVoter) bool { return lists(v.Name) })
+	if restore.IsTrue(old.Served) || len(old.Voters) == 0 || len(leftBehind) >= model.Quorum(len(old.Voters)) {
+		return false
+	}
+	return restored.ClusterID != old.ClusterID && MayHaveRestoreBetween(MaxRevision(old), restored.Revision) && lists(restored.Member) && !lists(old.Member)
+}
+
+// MayHaveRestoreBetween reports whether a restore may explain the gap between two revisions. The gap is then not a number of writes.
+func MayHaveRestoreBetween(earlier, later int64) bool { return later-earlier > restore.Bump/2 }

@@ -1,0 +1,91 @@
+package history
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// History is the data of members whose logs continue each other, with the best data first. Members that lost their volumes and bootstrapped again
+// have their own history, often under the same cluster ID and member IDs.
+type History []*v1alpha1.RestoreData
+
+// Group sorts the readable data into histories. The history with the highest revision comes first, because terms and indexes are comparable only
+// within one history.
+func Group(data []v1alpha1.RestoreData) []History {
+	var all History
+	for i := range data {
+		if IsReadable(&data[i]) {
+			all = append(all, &data[i])
+		}
+	}
+	slices.SortStableFunc(all, func(a, b *v1alpha1.RestoreData) int { return cmp.Compare(MaxRevision(b), MaxRevision(a)) })
+	var histories []History
+	for _, d := range all {
+		apart := func(o *v1alpha1.RestoreData) bool { return Contradicts(all, d, o) || Contradicts(all, o, d) }
+		if i := slices.IndexFunc(histories, func(h History) bool { return !slices.ContainsFunc(h, apart) }); i >= 0 {
+			histories[i] = append(histories[i], d)
+		} else {
+			histories = append(histories, History{d})
+		}
+	}
+	for _, h := range histories {
+		slices.SortFunc(h, func(a, b *v1alpha1.RestoreData) int {
+			return cmp.Or(compareAsSource(b, a), model.CompareNatural(a.Member, b.Member))
+		})
+	}
+	return histories
+}
+
+// IsSplit reports whether the members' data has more than one history.
+func IsSplit(data []v1alpha1.RestoreData) bool { return len(Group(data)) > 1 }
+
+// Contradicts reports whether raft cannot have produced a in the cluster that wrote b. The argument all is the readable data of all members.
+func Contradicts(all History, a, b *v1alpha1.RestoreData) bool {
+	switch {
+	case AreDifferent(a.ClusterID, b.ClusterID), AreDifferent(a.Origin, b.Origin), hasOverwritten(a, b):
+		return true
+	case restore.IsTrue(a.Served) && restore.IsTrue(b.Served):
+		return !MayBeVoter(b, a.Voters) // Only the member list shows --force-new-cluster, which keeps the IDs and the log.
+	case !isComparable(a) || !isComparable(b):
+		return false
+	case AppliedIndex(a) >= AppliedIndex(b):
+		return a.Revision < b.Revision || model.Outruns(a.Revision-b.Revision, AppliedIndex(a)-AppliedIndex(b))
+	case !lacksAppliedEntry(a, b):
+		return false
+	case a.Term > b.Term:
+		return true // The leader of a later term has every committed entry.
+	}
+	// A log that has lost its beginning cannot be compared with a new log. However, a quorum cannot lack an entry that b has applied.
+	voters := slices.DeleteFunc(slices.Clone(all), func(o *v1alpha1.RestoreData) bool {
+		young := restore.IsTrue(o.Served) || (o.Origin != "" && b.Origin == "")
+		return !young || !lacksAppliedEntry(o, b) || AreDifferent(o.ClusterID, b.ClusterID) || !MayBeVoter(o, b.Voters)
+	})
+	return len(b.Voters) > 0 && len(voters) >= model.Quorum(len(b.Voters))
+}
+
+// hasOverwritten reports whether a leader of a later term has written to a's log at an index where b has a committed entry. That happens when members
+// that have lost their data elect a lagging member.
+func hasOverwritten(a, b *v1alpha1.RestoreData) bool {
+	return slices.ContainsFunc(a.Terms, func(later v1alpha1.RestoreTerm) bool {
+		return slices.ContainsFunc(b.Terms, func(t v1alpha1.RestoreTerm) bool { return later.Term > t.Term && later.First <= t.Last })
+	})
+}
+
+// lacksAppliedEntry reports whether the log of a ends before an entry that b has applied.
+func lacksAppliedEntry(a, b *v1alpha1.RestoreData) bool {
+	return a.Index > 0 && a.Index < AppliedIndex(b) && (!IsFromLiveStatus(a) || restore.IsTrue(a.Served))
+}
+
+// HaveServedTogether reports whether two members served as one cluster during the survey.
+func HaveServedTogether(a, b *v1alpha1.RestoreData) bool {
+	served := restore.IsTrue(a.Served) && restore.IsTrue(b.Served)
+	sameCluster := a.ClusterID != "" && a.ClusterID == b.ClusterID && !AreDifferent(a.Origin, b.Origin)
+	return served && sameCluster && MayBeVoter(a, b.Voters) && MayBeVoter(b, a.Voters)
+}
+
+// AreDifferent reports whether two values are both known, and are not equal.
+func AreDifferent[T ~string](a, b T) bool { return a != "" && b != "" && a != b }

@@ -1,0 +1,54 @@
+package history
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// IsUsable reports whether the data counts toward a quorum, and may be restored without being named by the user.
+func IsUsable(d *v1alpha1.RestoreData) bool {
+	return (d.State == v1alpha1.RestoreDataSound || d.State == v1alpha1.RestoreDataInUse) && !restore.IsTrue(d.Superseded)
+}
+
+// IsReadable reports whether the data can be restored without recovery.
+func IsReadable(d *v1alpha1.RestoreData) bool { return IsUsable(d) || restore.IsTrue(d.Alarmed) }
+
+// IsRecoverable reports whether the data is corrupt, but can be restored in whole or in part without a snapshot. Examples are a database without its
+// WAL, and a WAL that goes back to the first write.
+func IsRecoverable(d *v1alpha1.RestoreData) bool { return d != nil && d.Recovery.Suffices() }
+
+// IsEmpty reports whether a member bootstraps a cluster when it starts, or has bootstrapped and never had a leader. Pass nil for a member without a
+// PVC.
+func IsEmpty(d *v1alpha1.RestoreData) bool {
+	if d == nil || d.State == v1alpha1.RestoreDataLost {
+		return true
+	}
+	withoutWAL := d.State == v1alpha1.RestoreDataCorrupt && d.WrittenAt == nil && !restore.IsTrue(d.Alarmed)
+	return withoutWAL || (IsUsable(d) && d.Term == 1 && d.Revision == 1)
+}
+
+// MayBeVoter reports whether the data can belong to one of the voters. It compares IDs, because a member that was replaced while it was down has the
+// name of its successor. It returns true if an ID is unknown.
+func MayBeVoter(d *v1alpha1.RestoreData, voters []v1alpha1.RestoreVoter) bool {
+	return d.MemberID == "" || len(voters) == 0 || slices.ContainsFunc(voters, func(v v1alpha1.RestoreVoter) bool { return v.ID == "" || v.ID == d.MemberID })
+}
+
+// IsFromLiveStatus reports whether the numbers come from a running member's status. The term is then the current term, and the index is the commit
+// index. Neither describes the end of the log.
+func IsFromLiveStatus(d *v1alpha1.RestoreData) bool {
+	return d.State != v1alpha1.RestoreDataSound && d.WrittenAt == nil
+}
+
+// isComparable reports whether the index and the revision can be compared with those of other members. A running learner is excluded, because a
+// learner may be following a leader although the learner does not serve.
+func isComparable(d *v1alpha1.RestoreData) bool {
+	return d.Index > 0 && !restore.IsTrue(d.Alarmed) && !(IsFromLiveStatus(d) && restore.IsTrue(d.Learner))
+}
+
+// AppliedIndex returns the index of the last entry that the database has applied.
+func AppliedIndex(d *v1alpha1.RestoreData) int64 { return d.Index - d.Unapplied }
+
+// MaxRevision returns the highest revision that the data can reach when the rest of its WAL is applied.
+func MaxRevision(d *v1alpha1.RestoreData) int64 { return d.Revision + d.Unapplied }

@@ -1,0 +1,27 @@
+package loss
+
+import (
+	"fmt"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// findInBackup returns an omission if the backup may be newer than the source, because the restored cluster's backups will supersede that backup. An
+// unreadable backup counts too, because the sidecar fails in the same way for a damaged backup and for an unreachable store.
+func findInBackup(v *restore.View) []Omission {
+	switch _, highest := datasource.Revisions(v); {
+	case datasource.IsBackup(v):
+	case v.Backup != nil && v.Backup.State == v1alpha1.RestoreDataUnknown:
+		what := fmt.Sprintf("the backup could not be read (%s), and may have later writes than %s", v.Backup.Message, datasource.Name(v))
+		return []Omission{{Writes: countMissingWrites(v, v.Announced), What: what, Remedy: "make it readable"}}
+	case v.Backup != nil && datasource.ReplayedRevision(v) > 0 && v.Backup.Revision > highest:
+		what := fmt.Sprintf("the backup has revision %d, and %s only %d", v.Backup.Revision, datasource.Name(v), highest)
+		return []Omission{{Writes: countMissingWrites(v, v.Backup.Revision), What: what, Remedy: "restore it with --from backup"}}
+	case v.Backup == nil && v.Store && highest > 0 && v.Announced > highest:
+		what := fmt.Sprintf("the backup has revision %d by its Leases, and %s only %d", v.Announced, datasource.Name(v), highest)
+		return []Omission{{Writes: countMissingWrites(v, v.Announced), What: what, Remedy: "restore it with --from backup"}}
+	}
+	return nil
+}

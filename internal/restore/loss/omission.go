@@ -1,0 +1,69 @@
+package loss
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+)
+
+// Omission describes data that the restored cluster will or may lack.
+type Omission struct {
+	// Writes is the number of writes that are certainly missing. It is 0 if the number is unknown.
+	Writes int64
+	// What describes the data for the user.
+	What string
+	// Remedy tells the user how to keep the data. It is empty if there is no way.
+	Remedy string
+	// IsAvoidable is true if the remedy does not itself require --allow-data-loss.
+	IsAvoidable bool
+	// IsNewerMember is true if the data is a member's later data, which the table of the survey also shows.
+	IsNewerMember bool
+}
+
+// Find compares the source with everything else that is known about the cluster's data.
+func Find(v *restore.View) []Omission {
+	return append(FindInStoredData(v), findInPublishedRevision(v)...)
+}
+
+// FindInStoredData returns the omissions that concern data which still exists on the members' volumes or in the backup.
+func FindInStoredData(v *restore.View) []Omission {
+	return slices.Concat(findOnVolumes(v), findInHashes(v), findInBackup(v))
+}
+
+// CountLostWrites returns a lower bound for the number of lost writes. Omissions overlap, so their numbers are not added up.
+func CountLostWrites(all []Omission) (writes int64) {
+	for _, o := range all {
+		writes = max(writes, o.Writes)
+	}
+	return writes
+}
+
+// countMissingWrites returns the number of writes up to the given revision that the source certainly lacks.
+func countMissingWrites(v *restore.View, revision int64) int64 {
+	_, highest := datasource.Revisions(v)
+	if highest == 0 || history.MayHaveRestoreBetween(highest, revision) {
+		return 0
+	}
+	return max(0, revision-highest)
+}
+
+// MostActionable returns the omission with the best remedy. Among equals, it returns the omission with the most writes. The list must not be empty.
+func MostActionable(all []Omission) Omission {
+	return slices.MaxFunc(all, func(a, b Omission) int {
+		return cmp.Or(cmp.Compare(a.rankRemedy(), b.rankRemedy()), cmp.Compare(a.Writes, b.Writes))
+	})
+}
+
+// rankRemedy returns a higher number for a better remedy.
+func (o Omission) rankRemedy() int {
+	switch {
+	case o.IsAvoidable:
+		return 2
+	case o.Remedy != "":
+		return 1
+	}
+	return 0
+}

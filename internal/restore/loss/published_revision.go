@@ -1,0 +1,28 @@
+package loss
+
+import (
+	"fmt"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+)
+
+// findInPublishedRevision returns an omission if a member has published a higher revision than the source has. Published revisions are samples, so
+// the cluster may have advanced much further.
+func findInPublishedRevision(v *restore.View) []Omission {
+	_, highest := datasource.Revisions(v)
+	missing := countMissingWrites(v, v.Published)
+	switch {
+	case history.IsSplit(v.Data): // The revision may belong to either side.
+	case v.NewestAtRebuild > 0 && v.Published > max(v.NewestAtRebuild, highest):
+		what := fmt.Sprintf("the cluster has reached revision %d since its data was read, and had %d", v.Published, v.NewestAtRebuild)
+		return []Omission{{Writes: missing, What: what, Remedy: "run the command again"}}
+	case highest == 0 || v.Published <= highest:
+	case v.PublishedAt.IsZero():
+		return []Omission{{Writes: missing, What: fmt.Sprintf("revision %d was published", v.Published)}}
+	default:
+		return []Omission{{Writes: missing, What: fmt.Sprintf("revision %d was published by %s", v.Published, restore.FormatTime(v.PublishedAt))}}
+	}
+	return nil
+}

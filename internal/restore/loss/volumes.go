@@ -1,0 +1,123 @@
+package loss
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// findOnVolumes returns the omissions on the members' volumes: other sides of a split, newer or unread data, and keys of the v2 API.
+func findOnVolumes(v *restore.View) (all []Omission) {
+	leftOut := datasource.OtherHistories(v)
+	for _, h := range leftOut {
+		if datasource.MayHaveWrites(v, h) {
+			all = append(all, Omission{
+				What:   "all writes to the separate cluster of " + datasource.DescribeHistory(v, h) + " would be left out, and remain only on the old volumes",
+				Remedy: "restore them with --from member=" + h[0].Member,
+			})
+		}
+	}
+	for i := range v.Data {
+		d := &v.Data[i]
+		if restore.IsTrue(d.Superseded) || slices.Contains(slices.Concat(leftOut...), d) {
+			continue
+		}
+		if o := findInMember(v, d); o.What != "" {
+			all = append(all, o)
+		}
+		if restore.IsTrue(d.V2Keys) {
+			all = append(all, Omission{What: d.Member + " has keys of etcd's v2 API, which remain only on the old volumes"})
+		}
+	}
+	return all
+}
+
+// findInMember returns what the restored cluster lacks of one member's data. It returns the zero value if nothing more could be kept.
+func findInMember(v *restore.View, d *v1alpha1.RestoreData) Omission {
+	isSource := !datasource.IsExternal(v) && d == datasource.MemberData(v)
+	switch {
+	case d.State == v1alpha1.RestoreDataUnknown:
+		return Omission{
+			What: fmt.Sprintf("the data of %s is unknown (%s), and may have later writes than %s", d.Member, d.Message, datasource.Name(v)), Remedy: "make it readable",
+		}
+	case isSource && restore.IsTrue(d.Inconsistent):
+		return Omission{What: "any key in the data of " + d.Member + " may be missing or old", Remedy: "restore a snapshot with --from"}
+	case isSource && d.Recovery == v1alpha1.RecoveryPartial:
+		return Omission{
+			What: fmt.Sprintf("the data of %s may have had later writes than can be recovered", d.Member), Remedy: "restore a snapshot with --from",
+		}
+	case !datasource.IsExternal(v) && isSplitFromSource(v, d) && history.MaxRevision(d) != 1 && history.MaxRevision(d) <= history.MaxRevision(datasource.MemberData(v)):
+		return Omission{What: d.Member + " has the data of a separate cluster, whose writes remain only on the old volumes"}
+	case isSource || !mayBeNewer(v, d):
+		return Omission{}
+	}
+	return describeNewerData(v, d)
+}
+
+// describeNewerData returns the omission for a member that may have later writes than the source.
+func describeNewerData(v *restore.View, d *v1alpha1.RestoreData) Omission {
+	has, remedy := fmt.Sprintf("%s has data of revision %d", d.Member, d.Revision), "restore it with --from member="+d.Member
+	switch {
+	case d.Recovery == v1alpha1.RecoveryWithSnapshot:
+		has, remedy = fmt.Sprintf("%s has a WAL up to entry %d without a database", d.Member, d.Index), ""
+	case restore.IsTrue(d.Inconsistent):
+		has, remedy = d.Member+" has damaged data in which any key may be missing or old", ""
+	case history.IsRecoverable(d):
+		has = d.Member + " has damaged data that can be recovered"
+	case d.Revision == 0:
+		has = "a running etcd uses the data of " + d.Member
+	case restore.IsTrue(d.Alarmed):
+		has += " with alarm CORRUPT"
+	}
+	than, whole := datasource.Name(v), history.IsUsable(d) || d.Recovery == v1alpha1.RecoveryWhole
+	if revision, _ := datasource.Revisions(v); revision > 0 {
+		than += fmt.Sprintf(", which has revision %d", revision)
+	}
+	return Omission{
+		Writes: countMissingWrites(v, d.Revision), What: has + ", and it may have later writes than " + than, Remedy: remedy,
+		IsNewerMember: true, IsAvoidable: whole && !history.IsSurpassed(v.Data, d),
+	}
+}
+
+// mayBeNewer reports whether a member's data is not proven to be contained in the source.
+func mayBeNewer(v *restore.View, d *v1alpha1.RestoreData) bool {
+	_, highest := datasource.Revisions(v)
+	switch source := datasource.MemberData(v); {
+	case !history.IsReadable(d) && d.Recovery == "":
+		return false // Nothing is left of the data.
+	case highest > 0 && d.Revision > highest:
+		return true
+	case datasource.IsBackup(v):
+		if history.IsReadable(d) {
+			return d.Revision == 0 || history.MaxRevision(d) > highest
+		}
+		return history.IsRecoverable(d) && history.MaxRevision(d) > highest && !datasource.IsBackupBetter(v, d)
+	case datasource.IsExternal(v):
+		// Nothing proves that a snapshot has the same history as readable data. The WAL of corrupt data is applied to the snapshot if the WAL fits.
+		mayHaveMore := d.Recovery == v1alpha1.RecoveryWithSnapshot || (history.IsRecoverable(d) && history.MaxRevision(d) > highest)
+		logLeftOut := highest > 0 && mayHaveMore && !datasource.ExternalSender(v).Maker.Made.LogApplied
+		return history.IsReadable(d) || logLeftOut
+	case history.IsReadable(d) && history.IsFromLiveStatus(d):
+		return d.Index > source.Index // Ignore the term, which failed elections may have raised.
+	case history.IsReadable(d):
+		return history.CompareLogs(d, source) > 0
+	case history.IsRecoverable(d) && history.MaxRevision(d) <= source.Revision:
+		return false // The later entries do not write any key.
+	default:
+		// A running source reports its commit index, and its WAL may have more entries. The logs are compared after the members have stopped.
+		return source.State != v1alpha1.RestoreDataInUse && history.CompareLogs(d, source) > 0
+	}
+}
+
+// isSplitFromSource detects the splits that history.Group misses because the data of one side is corrupt.
+func isSplitFromSource(v *restore.View, d *v1alpha1.RestoreData) bool {
+	source := datasource.MemberData(v)
+	if history.AreDifferent(d.ClusterID, source.ClusterID) {
+		return true
+	}
+	return history.IsReadable(d) && history.IsRecoverable(source) && history.Contradicts(slices.Concat(history.Group(v.Data)...), d, source)
+}

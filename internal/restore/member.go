@@ -1,0 +1,39 @@
+package restore
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+)
+
+// NameOfPod returns the name of the member's pod.
+func (m *Member) NameOfPod() string { return cmp.Or(m.PodName, m.Name) }
+
+// IsScheduled reports whether etcd may be running in the pod. A pod with the scheduling gate has no node.
+func (p Pod) IsScheduled() bool { return p.Exists && p.Node != "" }
+
+// HasVolume reports whether any PVC of the member is bound. One volume is worth reading, because the database or the WAL may have survived alone.
+func (m *Member) HasVolume() bool {
+	return slices.ContainsFunc(m.Claims, func(c Claim) bool { return c.Volume != "" })
+}
+
+// HasNewVolumes reports whether all PVCs of the member are bound to the new volumes.
+func (m *Member) HasNewVolumes() bool {
+	return !slices.ContainsFunc(m.Claims, func(c Claim) bool { return !c.Placed() })
+}
+
+// DescribeClaimHolder says what keeps a PVC of the member from being replaced. It returns an empty string if nothing does.
+func (m *Member) DescribeClaimHolder() string {
+	for _, c := range m.Claims {
+		if c.Holder != "" && !c.Placed() {
+			return c.Holder + " keeps claim " + c.Name + " from being replaced: remove it"
+		}
+	}
+	return ""
+}
+
+// IsFoundBlank reports whether a worker has read the member's volumes and found nothing worth keeping.
+func (m *Member) IsFoundBlank() bool {
+	var found Found
+	return m.Reader.Done && json.Unmarshal([]byte(m.Reader.Result), &found) == nil && found.Blank
+}

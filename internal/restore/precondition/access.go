@@ -1,0 +1,57 @@
+package precondition
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// checkAccess requires that the controller can query every running member. Otherwise, the member might be serving unnoticed, and the result could not
+// be verified.
+func checkAccess(v *restore.View) *roll.Decision {
+	for _, m := range v.All() {
+		l := v.Live[m.Name]
+		shutOut := l.NotAsked || (l.Denied && !l.LoginNeedsQuorum)
+		if !shutOut || !m.Pod.Exists || m.Pod.Lost {
+			continue
+		}
+		if v.Now.Sub(v.LastProgress) < restore.TransientErrorTimeout {
+			return restore.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotObserved, "%s could not be asked whether it serves: %s", m.Name, l.Why)
+		}
+		return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonNoAccess,
+			"the controller can't ask %s: %s. Give it access, and check that no NetworkPolicy blocks it. If the cluster "+
+				"has no quorum, there is a way that does not verify the result: %s, and restore then", m.Name, l.Why, statement.AdviseManualStop(v))
+	}
+	return nil
+}
+
+// checkWorkersCanStart refuses the task if a worker can never run. A survey worker that cannot run only leaves a member's data unknown, which
+// --allow-data-loss accepts.
+func checkWorkersCanStart(v *restore.View) *roll.Decision {
+	for _, m := range v.All() {
+		for _, w := range []restore.Worker{m.Checker, m.Trial, m.Maker} {
+			if w.CannotStart {
+				return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonDenied, "%s", w.Message)
+			}
+		}
+		if m.Reader.CannotStart && !restore.IsTrue(v.Request.AllowDataLoss) {
+			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonDenied, "the data of %s can't be read: %s", m.Name, m.Reader.Message)
+		}
+	}
+	return nil
+}
+
+// checkClaimsReplaceable requires that no other pod or finalizer keeps a member's PVC from being deleted. A task that has already stopped the members
+// waits.
+func checkClaimsReplaceable(v *restore.View) *roll.Decision {
+	for _, m := range v.Members {
+		if holder := m.DescribeClaimHolder(); holder != "" && v.HasStoppedMembers() {
+			return restore.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonClaimInUse, "%s", holder)
+		} else if holder != "" {
+			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonClaimInUse, "%s", holder)
+		}
+	}
+	return nil
+}

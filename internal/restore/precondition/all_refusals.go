@@ -1,0 +1,70 @@
+package precondition
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// AddOtherRefusals appends all other failed preconditions to the message of a refusal before the stop, because each further attempt prolongs the
+// outage. The reason and the rule remain those of the first refusal. Any other decision is returned unchanged.
+func AddOtherRefusals(v *restore.View, first *roll.Decision) *roll.Decision {
+	if first == nil || first.Kind != roll.Refuse {
+		return first
+	}
+	hasQuorum := first.Reason == v1alpha1.TaskReasonQuorumHolds || first.Reason == v1alpha1.TaskReasonQuorumPossible
+	needsNoRestore := hasQuorum && v.Request.Source == v1alpha1.RestoreFromSurvivor
+	if v.HasStoppedMembers() || v.Started || needsNoRestore {
+		return first
+	}
+	all, seen := *first, []string{first.Message}
+	for _, d := range slices.Concat(listClusterRefusals(v), listDataRefusals(v)) {
+		if d != nil && d.Kind == roll.Refuse && !slices.Contains(seen, d.Message) {
+			all.Message, seen = all.Message+"; and the restore is also refused because "+d.Message, append(seen, d.Message)
+		}
+	}
+	return &all
+}
+
+// listClusterRefusals evaluates the preconditions that do not depend on the members' data. The result contains nil for each precondition that holds.
+func listClusterRefusals(v *restore.View) []*roll.Decision {
+	all := []*roll.Decision{checkFenced(v), checkFencedMembersSilent(v), checkWorkersCanStart(v), checkClaimsReplaceable(v)}
+	if !v.Set.DeletesClaims { // checkAccess advises scaling the StatefulSet to zero, which would delete the PVCs.
+		all = append(all, checkAccess(v))
+	}
+	return append(all, listStopRefusals(v)...)
+}
+
+// listDataRefusals evaluates the preconditions that depend on the members' data, if the survey is complete. For a split cluster, the preconditions
+// are evaluated for the command that refuseToChooseSide prints. The result contains nil for each precondition that holds.
+func listDataRefusals(v *restore.View) []*roll.Decision {
+	if slices.ContainsFunc(v.All(), func(m restore.Member) bool { return restore.DataOf(v.Data, m.Name) == nil }) {
+		return nil
+	}
+	advised, split := *v, checkSideNamed(v)
+	if split != nil {
+		advised.Request.Member, advised.Request.AllowDataLoss = history.Group(v.Data)[0][0].Member, new(true)
+	}
+	all := []*roll.Decision{split}
+	if !isChoiceFinal(&advised) {
+		return append(all, checkNoRemovingHook(&advised))
+	}
+	for _, check := range AfterChoosing {
+		all = append(all, check(&advised))
+	}
+	return all
+}
+
+// isChoiceFinal reports whether later steps would keep the current size and source, and would not just start the members.
+func isChoiceFinal(v *restore.View) bool {
+	if checkSize(v) != nil || newcluster.NeedsOtherMembers(v) || restart.IsSufficient(v) {
+		return false
+	}
+	return v.Backup != nil || !datasource.NeedsBackup(v, datasource.MemberData(v))
+}

@@ -1,0 +1,65 @@
+package precondition
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// checkLossAccepted requires --allow-data-loss if the source lacks, or may lack, any known data. The refusal names the omission with the best remedy.
+func checkLossAccepted(v *restore.View) *roll.Decision {
+	if !datasource.Exists(v) || restore.IsTrue(v.Request.AllowDataLoss) {
+		return nil
+	}
+	all := loss.Find(v)
+	if len(all) == 0 {
+		return nil
+	}
+	o := loss.MostActionable(all)
+	if writes := loss.CountLostWrites(all); writes > 0 {
+		o.What = fmt.Sprintf("restoring %s loses at least %s; %s", datasource.Name(v), plural.Of(writes, "write"), o.What)
+		o.Remedy = cmp.Or(o.Remedy, "restore a later snapshot with --from if there is one")
+	}
+	if o.Remedy != "" {
+		o.Remedy += ", or "
+	}
+	return restore.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonNewerData, "%s: %saccept the loss with --allow-data-loss", o.What, o.Remedy)
+}
+
+// checkKnownLossAccepted requires --allow-data-loss only if writes are certainly lost.
+func checkKnownLossAccepted(v *restore.View) *roll.Decision {
+	if d := checkLossAccepted(v); d != nil && statement.Build(v).Loss == v1alpha1.LossAtLeast {
+		return d
+	}
+	return nil
+}
+
+// checkConfirmedRevision requires that the source can still reach the revision that the user has confirmed.
+func checkConfirmedRevision(v *restore.View) *roll.Decision {
+	if source := datasource.MemberData(v); history.MaxRevision(source) < v.ConfirmedRevision {
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNewerData,
+			"revision %d was confirmed, and the data that can be read now, that of %s, has only %d%s: run the command again",
+			v.ConfirmedRevision, source.Member, source.Revision, statement.ListUnusableData(v))
+	}
+	return nil
+}
+
+// checkConfirmedMember refuses to fall back to another member if the confirmed member's data has become unusable. The confirmed member's WAL may have
+// had more writes than its revision shows.
+func checkConfirmedMember(v *restore.View) *roll.Decision {
+	if d := restore.DataOf(v.Data, v.ConfirmedMember); d != nil && !history.IsUsable(d) && d != datasource.MemberData(v) && !restore.IsTrue(v.Request.AllowDataLoss) {
+		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNewerData,
+			"the data of %s was confirmed, and can't be used now (%s): try again, or accept the loss with --from member=%s --allow-data-loss",
+			d.Member, d.Message, datasource.MemberData(v).Member)
+	}
+	return nil
+}

@@ -1,0 +1,61 @@
+package precondition
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// checkFenced requires that no member may still be running on an unreachable node. A task that has already stopped the members waits for the fence.
+func checkFenced(v *restore.View) *roll.Decision {
+	for _, m := range v.All() {
+		node := m.UnfencedDisk
+		if m.Pod.Exists && m.Pod.Lost && !m.Pod.Fenced {
+			node = m.Pod.Node
+		}
+		if node != "" && !slices.Contains(v.Request.Fenced, m.Name) {
+			stop := restore.Refuse
+			if v.HasStoppedMembers() {
+				stop = restore.Wait
+			}
+			return stop(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNotFenced,
+				"node %s can't be reached, so that %s may still run there: switch the node off, then taint it with %s or give --fenced %s",
+				node, m.Name, "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", m.Name)
+		}
+	}
+	return nil
+}
+
+// checkFencedMembersSilent requires that no fenced member responds, because the clients of such a member would keep using the old data. After the
+// point of no return, the task waits instead of failing.
+func checkFencedMembersSilent(v *restore.View) *roll.Decision {
+	for _, m := range v.All() {
+		fenced := m.Pod.Fenced || slices.Contains(v.Request.Fenced, m.Name)
+		if l := v.Live[m.Name]; (fenced && (l.Answers || l.Denied)) || slices.Contains(v.Unfenced, m.Name) {
+			stop := restore.Refuse
+			if v.VolumesRecorded {
+				stop = restore.Wait
+			}
+			return stop(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNotFenced, "%s is said to be fenced, but its etcd answers: switch its node off", m.Name)
+		}
+	}
+	return nil
+}
+
+// checkNoWritesSinceSurvey refuses to continue if the members may have accepted writes while the scheduling gate was missing.
+func checkNoWritesSinceSurvey(v *restore.View) *roll.Decision {
+	// One side of a split is expected to serve until the task stops that side.
+	isServing := !history.IsSplit(v.Data) && slices.ContainsFunc(v.All(), func(m restore.Member) bool { return v.Live[m.Name].Serves })
+	isSurveyFinal := slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return restore.IsTrue(d.Stopped) })
+	if isServing || isSurveyFinal {
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNewerData,
+			"the StatefulSet does not have the task's scheduling gate, so the members may have accepted writes since their data was read: "+
+				"%s, and restore again if the cluster has no quorum", statement.AdvisePausingOwner(v))
+	}
+	return nil
+}

@@ -1,0 +1,69 @@
+package precondition
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// checkSize requires a size that the task's status can list. The size must not change after the user was asked to confirm.
+func checkSize(v *restore.View) *roll.Decision {
+	size := newcluster.Size(v)
+	if size > restore.MaxMembers {
+		return restore.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonNotSupported,
+			"the cluster would have %d members, and a restore makes at most %d: scale it to its size", size, restore.MaxMembers)
+	}
+	if v.Asked && newcluster.NeedsOtherMembers(v) {
+		return restore.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonWrongRevision,
+			"the cluster was scaled since the task asked to restore %s, and would come back with %d: "+
+				"run the command again", plural.Of(len(v.Members), "voter"), size)
+	}
+	return nil
+}
+
+// checkDirectoriesKnown requires that the data directories of all members are known. A member that does not find its data would bootstrap an empty
+// cluster.
+func checkDirectoriesKnown(v *restore.View) *roll.Decision {
+	for _, m := range v.Members {
+		if _, err := newcluster.LayoutOf(v, m.Name); err != nil {
+			return restore.Refuse(safety.RuleOneHistory, v1alpha1.TaskReasonDataDirNotKnown, "the directories of %s are unknown: %v: %s", m.Name, err, safety.DeclareLayout)
+		}
+	}
+	return nil
+}
+
+// checkPeerURLs requires that the peer URLs of all members are known. The source must be a member's data.
+func checkPeerURLs(v *restore.View) *roll.Decision {
+	source := datasource.MemberData(v)
+	if _, ok := newcluster.Peers(v, source); !ok {
+		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported,
+			"the peer URLs of the members do not follow from the membership in the data of %s", source.Member)
+	}
+	return nil
+}
+
+// checkPeerURLsIfListed skips checkPeerURLs while the source has no member list. The list of a running etcd is read after that etcd has stopped.
+func checkPeerURLsIfListed(v *restore.View) *roll.Decision {
+	if len(datasource.MemberData(v).Voters) == 0 {
+		return nil
+	}
+	return checkPeerURLs(v)
+}
+
+// checkNewDataAgrees requires that all workers have built data of the same cluster and revision. The data can differ if, for example, the peer URLs
+// were changed while the workers ran.
+func checkNewDataAgrees(v *restore.View) *roll.Decision {
+	source := v.ReportedData()
+	for _, m := range v.Members {
+		if made := m.Maker.Made; source != nil && made.ClusterID != "" && (made.ClusterID != string(source.ClusterID) || made.Revision != source.Revision) {
+			return restore.Refuse(safety.RuleOneHistory, v1alpha1.TaskReasonDataDiffers,
+				"the new data of %s is of cluster %s at revision %d, and the source's of %s at %d: run the command again",
+				m.Name, made.ClusterID, made.Revision, source.ClusterID, source.Revision)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,74 @@
+package precondition
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// checkQuorumLost refuses to restore a cluster that serves, unless the cluster is split and the user has named the side to keep.
+func checkQuorumLost(v *restore.View) *roll.Decision {
+	i := slices.IndexFunc(v.All(), func(m restore.Member) bool { return v.HasServed(m.Name) })
+	switch {
+	case i < 0:
+		return nil
+	case len(v.Data) == 0 && mayBeSplit(v):
+		return nil // The survey will show whether the cluster is split.
+	case history.IsSplit(v.Data) && v.Request.Member == "":
+		return refuseToChooseSide(v)
+	case history.IsSplit(v.Data):
+		return nil
+	case v.Request.Source != v1alpha1.RestoreFromSurvivor:
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
+			"the cluster has a quorum: %s serves. To replace its data with %s anyway, as after it has started empty, "+
+				"%s, and run the command again with --allow-data-loss", v.All()[i].Name, datasource.Name(v), statement.AdviseManualStop(v))
+	}
+	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with '%s'%s",
+		v.All()[i].Name, advice.Plugin("replace MEMBER").In(v.Cluster.Namespace), adviseComparingData(v))
+}
+
+// adviseComparingData tells the user how to rule out that a member which does not serve has the only copy of the data. Revisions do not show that,
+// because members that started empty can overtake the member.
+func adviseComparingData(v *restore.View) string {
+	const unless = ". If those that serve have lost their volumes and may have started empty, first "
+	for _, m := range v.All() {
+		switch d := restore.DataOf(v.Data, m.Name); {
+		case v.HasServed(m.Name):
+		case d == nil:
+			return unless + fmt.Sprintf("compare the data: %s", advice.Plugin("plan restore").For(v.Cluster).With("--from", "member="+m.Name))
+		case history.IsReadable(d) || d.State == v1alpha1.RestoreDataUnknown:
+			return unless + statement.AdviseManualStop(v) + ", so that their WALs can be compared too: " + advice.Plugin("plan restore").For(v.Cluster).String()
+		}
+	}
+	if v.Request.Member != "" {
+		return ". If the members' data differ, and that of " + v.Request.Member + " is right, " + statement.AdviseManualStop(v) + ", and run the command again"
+	}
+	return ""
+}
+
+// checkScaledToZero lets the task start a quorum with its old data only if the StatefulSet is scaled to zero and the cluster is not hibernated. In
+// every other case, the refusal tells the user how to start the members.
+func checkScaledToZero(v *restore.View) *roll.Decision {
+	_, replicas := restart.FindQuorum(v)
+	quorum := restart.DescribeQuorum(v)
+	switch {
+	case v.Hibernated:
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumPossible, "%s: wake the cluster up instead", quorum)
+	case v.DesiredReplicas() > 0 && v.DesiredReplicas() < replicas:
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumPossible,
+			"%s, but the cluster is scaled to %d: scale it back to %d instead", quorum, v.DesiredReplicas(), replicas)
+	case v.Set.Replicas > 0:
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumPossible,
+			"%s: have their pods start instead (%s)", quorum, advice.Plugin("doctor").For(v.Cluster))
+	}
+	return nil
+}

@@ -1,0 +1,47 @@
+package precondition
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// checkSourceExists requires that there is data to restore.
+func checkSourceExists(v *restore.View) *roll.Decision {
+	if datasource.Exists(v) {
+		return nil
+	}
+	next := "restore a snapshot with --from file=PATH or --from pvc/NAME"
+	if slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.State == v1alpha1.RestoreDataUnknown }) {
+		next = "first make the unknown data readable, since it may be sound; otherwise " + next
+	}
+	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoSource,
+		"no member has data that can be restored%s%s: %s", statement.ListUnusableData(v), statement.MentionBackup(v), next)
+}
+
+// checkSameCluster refuses to replace the cluster's data with the data of another cluster. It also refuses an archived volume that cannot be used.
+func checkSameCluster(v *restore.View) *roll.Decision {
+	if v.Archive != "" && !(v.OtherCluster && v.IsFresh()) {
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoSource, "%s", v.Archive)
+	}
+	if identity, why := datasource.Identify(v); identity == v1alpha1.IdentityOther {
+		return restore.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonNoSource,
+			"%s is of another cluster: %s. Name this cluster's own with --from, or restore it to a new StatefulSet with --into",
+			datasource.Name(v), why)
+	}
+	return nil
+}
+
+// checkSnapshotFileExists requires the worker that has received an uploaded snapshot. That worker has the only copy of the file in the Kubernetes
+// cluster.
+func checkSnapshotFileExists(v *restore.View) *roll.Decision {
+	if v.Request.Source != v1alpha1.RestoreFromFile || datasource.Sender(v).Maker.Exists {
+		return nil
+	}
+	return restore.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonNoSource, "the pod with the snapshot is gone: create the task again")
+}

@@ -1,0 +1,70 @@
+package precondition
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// checkSideNamed requires the user to name a member if a split cluster is restored from a member's data.
+func checkSideNamed(v *restore.View) *roll.Decision {
+	if history.IsSplit(v.Data) && v.Request.Source == v1alpha1.RestoreFromSurvivor && v.Request.Member == "" {
+		return refuseToChooseSide(v)
+	}
+	return nil
+}
+
+// refuseToChooseSide describes the histories, and asks the user to choose one. The number of members is no evidence, because the members that started
+// empty are often the majority.
+func refuseToChooseSide(v *restore.View) *roll.Decision {
+	histories := history.Group(v.Data)
+	var sides []string
+	for _, h := range histories {
+		sides = append(sides, datasource.DescribeHistory(v, h))
+	}
+	command := advice.Plugin("restore").For(v.Cluster).With("--from", "member="+histories[0][0].Member)
+	if slices.ContainsFunc(histories[1:], func(h history.History) bool { return datasource.MayHaveWrites(v, h) }) {
+		command = command.With("--allow-data-loss")
+	}
+	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonSplitCluster,
+		"the cluster is split, and its members have different histories: %s. Replace no member until you know "+
+			"which has your data. This keeps the one with the highest revision, and leaves out the writes of the rest: %s", strings.Join(sides, "; "), command)
+}
+
+// mayBeSplit reports whether the serving members may be only one side of a split. It uses only what the members report or have published, so it works
+// before the survey.
+func mayBeSplit(v *restore.View) bool {
+	var serving restore.Live
+	for _, m := range v.All() {
+		if l := v.Live[m.Name]; l.Serves && l.Revision >= serving.Revision {
+			serving = l
+		}
+	}
+	return slices.ContainsFunc(v.All(), func(m restore.Member) bool {
+		l := v.Live[m.Name]
+		if l.Serves {
+			return history.AreDifferent(l.ClusterID, serving.ClusterID) || l.Listed != serving.Listed
+		}
+		return history.AreDifferent(l.ClusterID, serving.ClusterID) || l.Revision > serving.Revision || m.Name == v.Request.Member
+	})
+}
+
+// checkNoRemovingHook refuses to stop the kept side of a split if that side has a quorum, and a preStop hook would use the quorum to remove a member.
+func checkNoRemovingHook(v *restore.View) *roll.Decision {
+	source := datasource.MemberData(v)
+	for _, m := range v.All() {
+		if d := restore.DataOf(v.Data, m.Name); source != nil && d != nil && m.Pod.Hooks.Removing != "" && history.HaveServedTogether(d, source) {
+			return restore.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonPreStopHook,
+				"stopping the pod of %s would remove it from its cluster, by %s. That cluster has a quorum: "+
+					"keep it, and replace the data of the other members (see finding ClusterSplit)", m.Name, m.Pod.Hooks.Removing)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,66 @@
+package precondition
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// CheckSupported refuses a cluster or a request that a restore cannot handle. After the point of no return, the task waits instead, because ending
+// the task would leave some members with new data and other members with old data.
+func CheckSupported(v *restore.View) *roll.Decision {
+	d := supportedCluster.Check(v)
+	if d == nil {
+		d = AddOtherRefusals(v, supportedSettings.Check(v))
+	}
+	if d != nil && v.VolumesRecorded {
+		d.Kind = roll.Wait
+	}
+	return d
+}
+
+// checkArchiveMode requires that the old volumes are retained.
+func checkArchiveMode(v *restore.View) *roll.Decision {
+	if v.Request.Archive.Mode != v1alpha1.ArchiveRetainVolume {
+		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported,
+			"a restore keeps the old data on its volumes (archive mode %s)", v1alpha1.ArchiveRetainVolume)
+	}
+	return nil
+}
+
+// checkStatefulSetExists requires the StatefulSet, which provides the templates for the pods and the PVCs.
+func checkStatefulSetExists(v *restore.View) *roll.Decision {
+	if !v.Set.Exists {
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet: create it again from its manifest, with replicas: 0")
+	}
+	return nil
+}
+
+// checkMembersHaveClaims requires that every member keeps its data on a PVC.
+func checkMembersHaveClaims(v *restore.View) *roll.Decision {
+	if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return len(m.Claims) == 0 }) {
+		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoClaims, "the members have no claims: nothing of their data is left when their pods are gone")
+	}
+	return nil
+}
+
+// checkOrdinalCount requires that the task's status can list the data of every ordinal.
+func checkOrdinalCount(v *restore.View) *roll.Decision {
+	if len(v.All()) > restore.MaxMembers {
+		return restore.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonNotSupported,
+			"%d ordinals have claims or pods, and a restore reads at most %d: delete those that are not needed",
+			len(v.All()), restore.MaxMembers)
+	}
+	return nil
+}
+
+// checkClaimsSurviveScaleIn requires that the PVCs are kept when the StatefulSet is scaled to zero.
+func checkClaimsSurviveScaleIn(v *restore.View) *roll.Decision {
+	if v.Set.DeletesClaims {
+		return toRefusal(safety.Stop{ClaimsDeleted: true}.Check())
+	}
+	return nil
+}

@@ -1,0 +1,36 @@
+package restart
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// ExplainStayingStopped says why a failed or aborted task must not start the members that it has stopped: the members without the data could form a
+// cluster. It returns an empty string if the members may start.
+func ExplainStayingStopped(v *restore.View) string {
+	if !v.HasStoppedMembers() || v.VolumesRecorded || v.ScaledToZero || v.CanMembersRejoin() {
+		return ""
+	}
+	var names, lagging []string
+	otherSide := slices.Concat(datasource.OtherHistories(v)...)
+	for _, m := range v.Members {
+		if d := restore.DataOf(v.Data, m.Name); history.IsEmpty(d) || (slices.Contains(otherSide, d) && !restore.IsTrue(d.Served)) {
+			names = append(names, m.Name)
+		} else if history.IsUsable(d) && !restore.IsTrue(d.Served) && history.IsSurpassed(v.Data, d) {
+			lagging = append(lagging, m.Name)
+		}
+	}
+	if len(names) > 0 && len(names) < model.Quorum(len(v.Members)) {
+		names = append(names, lagging...) // Empty members can elect a lagging member.
+	}
+	if len(names) < model.Quorum(len(v.Members)) {
+		return ""
+	}
+	return "the StatefulSet stays scaled to zero, because " + strings.Join(names, ", ") + " could form a cluster without the data: " +
+		"let nothing scale it up, and restore again"
+}

@@ -1,0 +1,67 @@
+package restart
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// IsSufficient reports whether starting the members with their old data restores the quorum, so that no restore is needed.
+func IsSufficient(v *restore.View) bool {
+	// Do not start the members instead of restoring a requested snapshot. The task would report success with other data, which may be empty.
+	wantsSnapshot := v.Request.Source != v1alpha1.RestoreFromSurvivor && (v.Set.Replicas == 0 || restore.IsTrue(v.Request.AllowDataLoss))
+	names, replicas := FindQuorum(v)
+	if wantsSnapshot || len(names) == 0 || !history.IsUsable(datasource.MemberData(v)) || loss.IsDisputed(v) {
+		return false
+	}
+	// An empty member that starts under its old ID can elect a lagging member.
+	startsEmpty := slices.ContainsFunc(newcluster.MemberNames(v, replicas), func(name string) bool { return history.IsEmpty(restore.DataOf(v.Data, name)) })
+	blocksOthers := v.Set.Ordered && slices.ContainsFunc(newcluster.MemberNames(v, len(names)), func(name string) bool { return !slices.Contains(names, name) })
+	return v.Set.Replicas >= replicas || v.CanMembersRejoin() || (!startsEmpty && !blocksOthers)
+}
+
+// FindQuorum returns the members that can serve together with their old data, and the size of their cluster. It returns nil and 0 if those members
+// are not a quorum.
+func FindQuorum(v *restore.View) (names []string, replicas int) {
+	if datasource.MemberData(v) == nil || history.IsSplit(v.Data) { // Members of different histories crash, or diverge unnoticed.
+		return nil, 0
+	}
+	list, voters, replicas := datasource.MemberData(v), len(v.Members), len(v.Members)
+	if newest := datasource.NewestMemberList(v); newest != nil {
+		// Take the cluster ID from the source, because a database without its WAL has no cluster ID.
+		list = &v1alpha1.RestoreData{ClusterID: list.ClusterID, Voters: newest.Voters}
+		voters, replicas = len(list.Voters), newcluster.ReplicasFor(v, list.Voters)
+	}
+	for _, d := range datasource.DataOfVoters(v, list) {
+		if history.IsUsable(d) {
+			names = append(names, d.Member)
+		}
+	}
+	if len(names) < model.Quorum(voters) {
+		return nil, 0
+	}
+	return names, replicas
+}
+
+// DescribeQuorum tells the user which members FindQuorum has found.
+func DescribeQuorum(v *restore.View) string {
+	names, _ := FindQuorum(v)
+	return strings.Join(names, ", ") + " have sound data, which is a quorum"
+}
+
+// IsLossless reports whether the members start instead of a restore, and lose no write. Raft guarantees that for a quorum, unless a higher known
+// revision proves otherwise.
+func IsLossless(v *restore.View) bool {
+	if v.HasStoppedMembers() || datasource.IsExternal(v) || !IsSufficient(v) {
+		return false
+	}
+	newest := history.MaxRevision(history.Group(v.Data)[0][0])
+	return v.Published <= newest && !slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.Revision > newest })
+}

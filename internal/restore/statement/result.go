@@ -1,0 +1,55 @@
+package statement
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+)
+
+// DescribeReadiness names the serving members whose pods are not ready. The task does not wait for these pods, because a readiness probe may have a
+// delay of minutes.
+func DescribeReadiness(v *restore.View) string {
+	var unready []string
+	isAnyReady := false
+	for _, m := range v.Members {
+		live := v.Live[m.Name]
+		isAnyReady = isAnyReady || live.Ready
+		if live.Serves && !live.Ready {
+			unready = append(unready, m.NameOfPod())
+		}
+	}
+	if len(unready) == 0 {
+		return ""
+	}
+	command := advice.Kubectl("wait --for=condition=Ready --timeout=5m pod", unready...).In(v.Cluster.Namespace).Quoted()
+	if !isAnyReady {
+		return ". No pod is ready yet, so clients cannot connect through a Service that requires ready pods. To wait for the pods, run " + command
+	}
+	if len(unready) == 1 {
+		return fmt.Sprintf(". Pod %s is not ready yet. To wait for the pod, run %s", unready[0], command)
+	}
+	return fmt.Sprintf(". Pods %s are not ready yet. To wait for the pods, run %s", plural.Enumerate(unready), command)
+}
+
+// AdviseInitialState tells the user to keep members without data from starting a cluster. etcd rejects such a start only while a member with the same
+// IDs responds, and a restore has changed the IDs.
+func AdviseInitialState(v *restore.View) string {
+	if v.CanMembersRejoin() || len(v.Members) == 1 {
+		return ""
+	}
+	hasState := func(state string) bool {
+		return slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.InitialState == state })
+	}
+	const fix = "Set --initial-cluster-state=existing (or ETCD_INITIAL_CLUSTER_STATE) in the manifest of the StatefulSet"
+	const risk = "members that lose their volumes can form an empty cluster"
+	switch {
+	case hasState("new"):
+		return ". etcd still starts with the initial cluster state new, so " + risk + ". " + fix
+	case hasState(""):
+		return ". The task could not determine etcd's initial cluster state. With the state new, " + risk + ". " + fix + ", unless a start script chooses that state"
+	}
+	return ""
+}

@@ -1,0 +1,113 @@
+package statement
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// describeSource names the source, and says how recent the source is.
+func describeSource(v *restore.View) string {
+	text, d := datasource.Name(v), datasource.MemberData(v)
+	switch {
+	case datasource.IsBackup(v):
+		return strings.TrimSuffix(text+" can be restored: "+DescribeBackup(v)+"; "+v.Backup.Message, "; ")
+	case datasource.IsExternal(v):
+		return "etcd can start with " + text + describeSnapshot(v)
+	case history.IsRecoverable(d):
+		return fmt.Sprintf("%s is damaged, and is recovered up to entry %d: revision %d at most%s", text, d.Index, history.MaxRevision(d), MentionBackup(v))
+	case d.Revision == 0:
+		return text + " is used by a running etcd, and its revision is known when that is stopped"
+	case v.Request.Member == "" && len(loss.FindInStoredData(v)) == 0:
+		text += fmt.Sprintf(" is the newest that is left: revision %d", d.Revision)
+	default:
+		text += fmt.Sprintf(" has revision %d", d.Revision)
+	}
+	if d.WrittenAt != nil {
+		text += ", last written " + restore.FormatTime(d.WrittenAt.Time)
+	}
+	return text + MentionBackup(v)
+}
+
+// describeSnapshot says what is known about a snapshot or an archived volume.
+func describeSnapshot(v *restore.View) (text string) {
+	if revision := datasource.ExternalContents(v).Revision; revision > 0 {
+		text = fmt.Sprintf(", which has revision %d", revision)
+	} else if v.ArchiveRevision > 0 {
+		text = fmt.Sprintf(", whose last known revision is %d", v.ArchiveRevision)
+	}
+	text += describeSnapshotWAL(v) + DescribeAlarms(v.ReportedData())
+	if v.Store && v.Announced > 0 {
+		text += fmt.Sprintf("; it supersedes the backup, which has revision %d", v.Announced)
+	}
+	return text
+}
+
+// describeSnapshotWAL says whether the snapshot lacks writes from a WAL, and whether a member's WAL was applied.
+func describeSnapshotWAL(v *restore.View) (text string) {
+	made := datasource.ExternalSender(v).Maker.Made
+	if made.Bare {
+		text = "; it has no checksum, so only its pages were checked, and as a copy of member/snap/db it lacks the writes that were only in the WAL"
+	}
+	if log := datasource.WALForSnapshot(v); log != nil && made.Log != "" {
+		text += "; the WAL of " + log.Member + " " + made.Log
+	} else if slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.Recovery != "" }) {
+		text += "; no member's WAL is applied to it"
+	}
+	return text
+}
+
+// DescribeBackup returns the revision, the number of keys and the time of the backup. The backup must have been read.
+func DescribeBackup(v *restore.View) string {
+	text := fmt.Sprintf("revision %d, %s", v.Backup.Revision, plural.Of(v.Backup.Keys, "key"))
+	if t := v.Backup.TakenAt; t != nil {
+		text += ", with all writes until " + restore.FormatTime(t.Time)
+	}
+	return text
+}
+
+// MentionBackup gives the state of a backup that is not the source, for comparison with the members' data.
+func MentionBackup(v *restore.View) string {
+	switch {
+	case v.Backup != nil && v.Backup.State == v1alpha1.RestoreDataSound:
+		return fmt.Sprintf("; the backup has revision %d", v.Backup.Revision)
+	case v.Backup != nil:
+		return "; the backup can't be restored: " + v.Backup.Message
+	case v.Announced > 0 && restore.IsTrue(v.Request.CompareBackup):
+		return fmt.Sprintf("; the backup has revision %d", v.Announced)
+	}
+	return ""
+}
+
+// ListUnusableData lists the members whose data is not usable, with the reasons.
+func ListUnusableData(v *restore.View) string {
+	var words []string
+	for _, d := range v.Data {
+		if !history.IsUsable(&d) && !restore.IsTrue(d.Superseded) {
+			words = append(words, strings.TrimSuffix(fmt.Sprintf("%s: %s, %s", d.Member, strings.ToLower(string(d.State)), d.Message), ", "))
+		}
+	}
+	if len(words) == 0 {
+		return ""
+	}
+	return " (" + strings.Join(words, "; ") + ")"
+}
+
+// DescribeAlarms explains the consequences of the alarms that the new data has kept.
+func DescribeAlarms(made *v1alpha1.RestoreMade) string {
+	if made == nil || len(made.Alarms) == 0 {
+		return ""
+	}
+	text := fmt.Sprintf("; it has alarm %s, so the cluster refuses writes until you run 'etcdctl alarm disarm'", strings.Join(made.Alarms, ", "))
+	if slices.ContainsFunc(made.Alarms, func(a string) bool { return strings.HasPrefix(a, "CORRUPT") }) {
+		text += ", and its keys may be wrong if it is from the corrupt member"
+	}
+	return text
+}

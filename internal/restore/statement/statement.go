@@ -1,0 +1,60 @@
+package statement
+
+import (
+	"fmt"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// Build returns the statement according to the current facts. It returns the recorded statement, which may be nil, if there is no source or if the
+// outcome can no longer change.
+func Build(v *restore.View) *v1alpha1.RestoreStatement {
+	decided := v.VolumesRecorded || v.Started || v.Refused != nil || v.Desired == v1alpha1.DesiredAborted
+	if decided || len(v.Data) == 0 || !datasource.Exists(v) {
+		return v.Statement
+	}
+	s := &v1alpha1.RestoreStatement{Source: datasource.Name(v), Voters: int32(len(v.Members)), FormerVoters: int32(newcluster.CountFormerVoters(v)), Loss: v1alpha1.LossUnknown}
+	s.Revision, _ = datasource.Revisions(v)
+	s.Identity, _ = datasource.Identify(v)
+	all := loss.Find(v)
+	switch missing := loss.CountLostWrites(all); {
+	case len(all) == 0 && loss.IsProvenComplete(v), restart.IsLossless(v):
+		s.Loss = v1alpha1.LossNone
+	case missing > 0:
+		s.Loss, s.LostWrites = v1alpha1.LossAtLeast, missing
+	}
+	return s
+}
+
+// DescribeLoss states the loss as none, as a lower bound, or as unknown.
+func DescribeLoss(s *v1alpha1.RestoreStatement) string {
+	switch {
+	case s != nil && s.Loss == v1alpha1.LossNone:
+		return "nothing is lost"
+	case s != nil && s.Loss == v1alpha1.LossAtLeast:
+		return "the loss is at least " + plural.Of(s.LostWrites, "write")
+	}
+	return "whether later writes are lost is unknown"
+}
+
+// DescribeSize says how many voters come back, and warns of what a manifest with the former number would do.
+func DescribeSize(v *restore.View, s *v1alpha1.RestoreStatement) string {
+	text := "the cluster comes back with " + plural.Of(int(s.Voters), "voter")
+	switch {
+	case s.FormerVoters == 0 && v.DesiredReplicas() == 0:
+		return text + ", by its claims and EtcdMembers, because no data lists its voters"
+	case newcluster.IsSmaller(v, s):
+		return fmt.Sprintf("%s, and had %d: scaling it up afterwards can start a second cluster behind the same Service, so if %[2]d is its size, "+
+			"scale it to zero and restore then",
+			text, s.FormerVoters)
+	case s.FormerVoters > 0 && s.FormerVoters < s.Voters:
+		return fmt.Sprintf("%s, and had %d: scaling it back afterwards can cost the quorum", text, s.FormerVoters)
+	}
+	return text
+}
