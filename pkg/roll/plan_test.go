@@ -76,8 +76,15 @@ func plan(v roll.View) string {
 
 // TestNotesNameTheMethod: the command of a plan names the method only if that is a copy.
 func TestNotesNameTheMethod(t *testing.T) {
+	notesFor := func(storage roll.Storage, matches bool) []string {
+		members := []roll.Member{{Task: true, Claims: []roll.Claim{{UID: "claim-0", Right: matches}}}}
+		return roll.Notes(roll.View{Task: roll.Task{Type: roll.RollVolumes}, Storage: storage, Members: members})
+	}
+	if notes := notesFor(roll.Storage{Expand: true}, true); len(notes) != 0 {
+		t.Errorf("the notes are %q, although no volume changes", notes)
+	}
 	for want, storage := range map[string]roll.Storage{"the method is rejoin": {}, "enlarged in place": {Expand: true}} {
-		notes := roll.Notes(roll.View{Task: roll.Task{Type: roll.RollVolumes}, Storage: storage})
+		notes := notesFor(storage, false)
 		if len(notes) != 1 || !strings.Contains(notes[0], want) {
 			t.Errorf("the notes are %q, want one with %q", notes, want)
 		}

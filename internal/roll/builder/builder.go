@@ -57,7 +57,8 @@ func ExplainExternal(c *model.Cluster) string {
 	if len(c.External) == 0 {
 		return ""
 	}
-	return "its members are externally managed, at " + strings.Join(c.External, ", ") + ": they have no pods, claims or StatefulSet; use what runs them"
+	return "the cluster's members are externally managed, at " + strings.Join(c.External, ", ") + ". They have no pods, PVCs or StatefulSet. " +
+		"Use the tool that runs the members"
 }
 
 // viewBuilder contains the View that is being built, and its sources. The State has no procedure, because the procedure depends on the View.

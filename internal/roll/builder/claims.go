@@ -95,11 +95,11 @@ func (t target) listDifferences(c model.Claim, data bool) []string {
 		wrong = append(wrong, fmt.Sprintf("its attributes class is %s, not %s", cmp.Or(c.CurrentAttributesClass, "unset"), t.attributes))
 	}
 	if data && t.size > 0 && c.Requested != t.size {
-		wrong = append(wrong, fmt.Sprintf("it requests %s, not %s", safety.Bytes(c.Requested), safety.Bytes(t.size)))
+		wrong = append(wrong, fmt.Sprintf("the PVC requests %s, not %s", safety.Bytes(c.Requested), safety.Bytes(t.size)))
 	}
 	yetToGrow := c.Phase == "Bound" && c.Volume != "" && c.Capacity > 0 && c.Capacity < c.Requested
 	if data && t.size > 0 && yetToGrow {
-		wrong = append(wrong, fmt.Sprintf("it has %s of %s", safety.Bytes(c.Capacity), safety.Bytes(c.Requested)))
+		wrong = append(wrong, fmt.Sprintf("the PVC has %s of the requested %s", safety.Bytes(c.Capacity), safety.Bytes(c.Requested)))
 	}
 	return wrong
 }

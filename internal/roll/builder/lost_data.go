@@ -68,7 +68,7 @@ func dropResponse(c *model.Cluster, name string) *model.Cluster {
 	without := *c
 	without.Members = slices.Clone(c.Members)
 	m := without.Member(name)
-	m.Live.Value = model.Live{Reached: true, Err: "it has started a cluster of its own, with ID " + m.ClusterID.Value}
+	m.Live.Value = model.Live{Reached: true, Err: "the member has started a cluster of its own, with ID " + m.ClusterID.Value}
 	m.ID, m.ClusterID, m.Alarms = model.Fact[string]{}, model.Fact[string]{}, model.Fact[[]string]{}
 	return &without
 }

@@ -68,11 +68,11 @@ func (b *viewBuilder) buildMember(from *model.Member) view.Member {
 	live, asked := from.Live.Get()
 	switch {
 	case !asked:
-		m.Unknown, m.Why = true, "it was not asked"
+		m.Unknown, m.Why = true, "no query was sent"
 	case live.Err != "":
 		m.Why = live.Err
 		if n := len(from.Transitions); n > 0 && from.Transitions[n-1].Reason == v1alpha1.ReasonHeld {
-			m.Why = "action Hold keeps it stopped until spec.action of its EtcdMember is removed"
+			m.Why = "action Hold keeps the member stopped until spec.action of its EtcdMember is removed"
 		}
 		// Nothing is known about the member if the request could not be sent, or was denied.
 		m.Unknown = live.NotAsked || live.Refused

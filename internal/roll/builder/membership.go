@@ -33,7 +33,7 @@ func (b *viewBuilder) collectResponses() responses {
 		live, asked := m.Live.Get()
 		if !asked || live.Err != "" {
 			if unasked == "" && (live.NotAsked || live.Refused) {
-				unasked = m.Name + " could not be asked: " + live.Err
+				unasked = m.Name + " could not be queried: " + live.Err
 			}
 			if live.Serves {
 				a.why = cmp.Or(a.why, m.Name+" serves, but did not return its status: "+live.Err)
@@ -48,13 +48,13 @@ func (b *viewBuilder) collectResponses() responses {
 		}
 		a.leaders[live.Leader] = true
 		if live.List == nil {
-			a.why = m.Name + " did not return it" + advice.Prefixed(": ", live.ListErr)
+			a.why = m.Name + " did not return the member list" + advice.Prefixed(": ", live.ListErr)
 			continue
 		}
 		a.who = append(a.who, m.Name)
 		a.lists[fingerprint(live.List)] = live.List
 	}
-	a.why = cmp.Or(a.why, "no member answers linearizable reads"+advice.Prefixed("; ", unasked))
+	a.why = cmp.Or(a.why, "no member responds to linearizable reads"+advice.Prefixed("; ", unasked))
 	return a
 }
 

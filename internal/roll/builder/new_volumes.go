@@ -95,7 +95,7 @@ func (b *viewBuilder) explainUnfitTemplates() string {
 		m := b.Member(c.member.Name)
 		due := m != nil && (b.Storage.Renew || member.FindWrongClaim(m) != nil)
 		if why := b.describeLostSettings(c); due && why != "" {
-			return fmt.Sprintf("claim %s %s, because a member that rejoins gets its claims from the templates: use --method copy", c.name, why)
+			return fmt.Sprintf("PVC %s %s, because a member that rejoins gets its PVCs from the templates. Use --method copy", c.name, why)
 		}
 	}
 	return ""
@@ -172,6 +172,6 @@ func (b *viewBuilder) explainShrinking(size int64) string {
 	if m == nil {
 		return ""
 	}
-	return fmt.Sprintf("claim %s of %s requests %s, but new claims would request %s: set the size with --size",
+	return fmt.Sprintf("PVC %s of %s requests %s, but new PVCs would request %s. Set the size with --size",
 		m.Claim.Value.Name, m.Name, safety.Bytes(m.Claim.Value.Requested), safety.Bytes(size))
 }

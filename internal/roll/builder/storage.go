@@ -19,7 +19,7 @@ func (b *viewBuilder) addStorage() {
 	case b.Task.Type == view.Replace:
 		b.addReplacementStorage()
 	case b.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && !b.objects.Snapshots.Known():
-		b.Storage.Unsupported = "this Kubernetes has no VolumeSnapshots, or the controller has no right to list them"
+		b.Storage.Unsupported = "this Kubernetes cluster does not support VolumeSnapshots, or the controller lacks permission to list them"
 	}
 	if r == nil || b.objects == nil {
 		return
@@ -28,13 +28,14 @@ func (b *viewBuilder) addStorage() {
 	s.Size, s.Intent, s.RecordedIntent = want.size, b.deriveIntent(want), b.cluster.ClaimIntent
 	rejoins := !s.Copy && !s.Expand && !b.AreMembersFinished()
 	if s.KeepTemplate && rejoins && (b.describeWrongTemplates() != "" || b.Workload.SizeDiffers) {
-		s.Immutable = cmp.Or(b.explainFixedTemplate(), "the claim templates are to be kept") + ", and a member that rejoins gets its claims from them: use --method copy"
+		s.Immutable = cmp.Or(b.explainFixedTemplate(), "the claim templates must stay unchanged") + ", and a member that rejoins gets its PVCs from the " +
+			"claim templates. Use --method copy"
 	}
 	if rejoins {
 		s.Immutable = cmp.Or(s.Immutable, b.explainUnfitTemplates())
 	}
 	if r.Archive != nil && r.Archive.Mode != v1alpha1.ArchiveRetainVolume {
-		s.Unsupported = fmt.Sprintf("archive mode %s is not supported yet: omit it, and the old volumes are retained", r.Archive.Mode)
+		s.Unsupported = fmt.Sprintf("archive mode %s is not supported yet. Omit the mode to retain the old volumes", r.Archive.Mode)
 	}
 	s.TooSmall, s.NoBackup = b.explainShrinking(want.size), b.explainMissingBackup()
 	b.checkNewVolumes()
@@ -92,9 +93,9 @@ func (b *viewBuilder) explainMissingBackup() string {
 	case full.Unreadable != "":
 		return "the state of the backups is unknown: " + full.Unreadable
 	case full.Time.IsZero():
-		return "there is no full backup yet: take one first (with etcd-druid: an EtcdOpsTask)"
+		return "there is no full backup yet. Take a full backup first (with etcd-druid, create an EtcdOpsTask)"
 	case b.Now.Sub(full.Time) > cmp.Or(backups.FullInterval, 24*time.Hour)+backupGrace:
-		return fmt.Sprintf("the last full backup is %s old: take one first", b.Now.Sub(full.Time).Round(time.Minute))
+		return fmt.Sprintf("the last full backup is %s old. Take a full backup first", b.Now.Sub(full.Time).Round(time.Minute))
 	}
 	return ""
 }

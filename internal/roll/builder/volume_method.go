@@ -85,13 +85,13 @@ func (b *viewBuilder) explainFixedTemplate() string {
 	case want.attributes != "":
 		return "etcd-druid does not support VolumeAttributesClass"
 	case want.class != "" && want.class != e.StorageClass:
-		return "spec.storageClass of an Etcd is immutable (it is " + cmp.Or(e.StorageClass, "the default") + ")"
+		return "spec.storageClass of an Etcd is immutable (the class is " + cmp.Or(e.StorageClass, "the default") + ")"
 	case b.objects.SizePinned:
 		return "an admission webhook overwrites spec.storageCapacity of the Etcd"
 	case want.size == b.templateSize() && want.size != b.druidSize():
-		return "spec.storageCapacity of the Etcd was put back"
+		return "spec.storageCapacity of the Etcd was reverted"
 	case b.task.Spec.Config.RollVolumes.Size == nil && b.cluster.ClaimIntent.Size > 0:
-		return "the claims have another size than the Etcd on purpose"
+		return "the size of the PVCs intentionally differs from the size in the Etcd resource"
 	}
 	return ""
 }

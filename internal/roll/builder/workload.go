@@ -76,7 +76,7 @@ func (b *viewBuilder) addWorkload() {
 	if !b.Storage.KeepTemplate {
 		w.Wrong = b.describeWrongTemplates()
 	} else if w.SizeDiffers {
-		w.Wrong = fmt.Sprintf("the claim template requests %s, and the Etcd %s", safety.Bytes(b.templateSize()), safety.Bytes(b.druidSize()))
+		w.Wrong = fmt.Sprintf("the claim template requests %s, but the Etcd requests %s", safety.Bytes(b.templateSize()), safety.Bytes(b.druidSize()))
 	}
 	w.Right = w.Wrong == ""
 }
@@ -178,11 +178,11 @@ func (b *viewBuilder) addOperation() {
 func (b *viewBuilder) describeSetOperation(set model.StatefulSet) string {
 	switch {
 	case set.ObservedGeneration < set.Generation:
-		return "the StatefulSet was changed, and its controller has not observed it yet"
+		return "the StatefulSet was changed, and its controller has not observed the change yet"
 	case b.Task.Type != view.RollPods && b.Task.Type != view.Replace && set.UpdateStrategy != "OnDelete" && b.HasOutdatedPod():
 		return "the StatefulSet's controller is replacing pods, because its template was changed"
 	case set.Replicas != b.Wanted:
-		return fmt.Sprintf("the StatefulSet requests %d replicas and the cluster %d members", set.Replicas, b.Wanted)
+		return fmt.Sprintf("the StatefulSet requests %d replicas, but the cluster should have %d members", set.Replicas, b.Wanted)
 	}
 	return ""
 }

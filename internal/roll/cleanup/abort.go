@@ -16,17 +16,17 @@ func Abort(s *state.State) *decision.Decision {
 	if d := NextStep(s); d != nil {
 		return d
 	}
-	message, left := "aborted; finished members keep their changes", ""
+	message, left := "the task was aborted, and finished members keep their changes", ""
 	if m, _ := s.FindMemberInProgress(); s.HasEffect(effect.CreatesEmptyClaims) {
 		left = describeUnfinishedJoin(s, m)
 	} else if m != nil && m.Record.Released && !member.IsHealthyVoter(m) && !s.IsHibernatedCopy() {
-		left = "; " + m.Name + " has its new volumes, and " + s.ExplainUnhealthy(m) + repair.MentionOldVolumes(s)
+		left = ". " + m.Name + " has its new volumes, but " + s.ExplainUnhealthy(m) + repair.MentionOldVolumes(s)
 	}
 	if s.EndsForHibernation {
 		return endForHibernation(s, left+DescribeLeftovers(s))
 	}
 	if s.HasEffect(effect.RevertsImage) {
-		message = "aborted; all members have the old image"
+		message = "the task was aborted, and all members have the old image"
 	}
 	return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonAborted, Message: message + left + DescribeLeftovers(s)}
 }
@@ -35,27 +35,27 @@ func Abort(s *state.State) *decision.Decision {
 func endForHibernation(s *state.State, left string) *decision.Decision {
 	if s.AreMembersFinished() && s.Task.Compared && s.Task.Unequal == "" {
 		return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded,
-			Message: "every member is as requested; the cluster is being hibernated" + left}
+			Message: DescribeResult(s) + ". The cluster is being hibernated" + left}
 	}
-	again := "when the cluster is awake"
+	again := "when the cluster is no longer hibernated"
 	if s.Task.Type == view.RollVolumes {
-		again = "to change the other volumes, which also works while it is hibernated"
+		again = "to change the other volumes, which also works while the cluster is hibernated"
 	}
 	return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonAborted,
-		Message: "the cluster is being hibernated, so the task has ended; finished members keep their changes. Run the command again " + again + left}
+		Message: "the cluster is being hibernated, so the task has ended. Finished members keep their changes. Run the command again " + again + left}
 }
 
-// describeUnfinishedJoin says in which state an aborted task leaves a member that does not vote yet, as the end of a sentence.
+// describeUnfinishedJoin says in which state an aborted task leaves a member that does not vote yet, in sentences to append to a message.
 func describeUnfinishedJoin(s *state.State, m *view.Member) string {
 	switch {
 	case m == nil || !m.Join.Committed || member.IsHealthyVoter(m):
 		return ""
 	case m.Record.Released && repair.AdviseOnPod(s, m) != "":
-		return "; " + m.Name + " has its new volumes, and " + s.ExplainUnhealthy(m) + ". " + repair.AdviseOnPod(s, m) +
+		return ". " + m.Name + " has its new volumes, but " + s.ExplainUnhealthy(m) + ". " + repair.AdviseOnPod(s, m) +
 			". If the member does not vote once its pod runs, run " + repair.ReplaceCommand(s, m).Quoted()
 	case m.Record.Released:
-		return "; " + m.Name + " has its new volumes, and " + s.ExplainUnhealthy(m) + ": to begin again, run " + repair.ReplaceCommand(s, m).Quoted()
+		return ". " + m.Name + " has its new volumes, but " + s.ExplainUnhealthy(m) + ". To begin again, run " + repair.ReplaceCommand(s, m).Quoted()
 	}
-	return "; " + m.Name + " has no volume that it can start on, so the finalizer " + v1alpha1.FinalizerHold + " keeps its pod stopped: run " +
+	return ". " + m.Name + " has no volume to start on, so the finalizer " + v1alpha1.FinalizerHold + " keeps its pod stopped. Run " +
 		repair.ReplaceCommand(s, m).Quoted() + " again, or release the pod with " + advice.RemoveFinalizer(s.Key.Namespace, m.Name, v1alpha1.FinalizerHold).Quoted()
 }

@@ -42,21 +42,22 @@ func awaitStoppedMember(s *state.State) *decision.Decision {
 	return precondition.Check(s, effect.UnblocksRollouts, m)
 }
 
-// DescribeLeftovers says what the task could not clean up, as the end of a sentence.
+// DescribeLeftovers says what the task could not clean up, in sentences to append to a message.
 func DescribeLeftovers(s *state.State) string {
 	if !s.Workload.StrategyLost {
 		return describeEtcdSize(s)
 	}
-	return "; the StatefulSet's updateStrategy stays OnDelete, because the original one was not saved" + describeEtcdSize(s)
+	return ". The StatefulSet's updateStrategy stays OnDelete, because the original strategy was not saved" + describeEtcdSize(s)
 }
 
-// describeEtcdSize says how the size in the Etcd differs from the request, as the end of a sentence.
+// describeEtcdSize says how the size in the Etcd differs from the request, in sentences to append to a message.
 func describeEtcdSize(s *state.State) string {
 	switch w := &s.Workload; {
 	case w.SizeDiffers && (s.WasSetRecreated() || !w.YieldedAt.IsZero()):
-		return "; the Etcd has another size than the StatefulSet's claim template, so etcd-druid fails: run roll-volumes with --size and --keep-template"
+		return ". The Etcd resource and the StatefulSet's claim template have different sizes, so etcd-druid fails to reconcile. " +
+			"Run roll-volumes with --size and --keep-template"
 	case !w.YieldedAt.IsZero():
-		return "; the Etcd does not keep the requested size, so only the claims have it"
+		return ". The Etcd resource does not keep the requested size, so only the PVCs have that size"
 	}
 	return ""
 }

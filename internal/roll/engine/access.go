@@ -66,8 +66,8 @@ func findAccessProblem(s *state.State) view.Obstacle {
 // NoAccess describes a member whose pod is ready, but which the controller cannot query.
 func NoAccess(member, why string) view.Obstacle {
 	return view.Obstacle{Reason: v1alpha1.TaskReasonNoAccess,
-		Message: "the pod of " + member + " is ready, but the controller can't reach the member or log in to it: " +
-			"check the NetworkPolicies, and the controller's certificate or password. The cause: " + why}
+		Message: "the pod of " + member + " is ready, but the controller cannot reach the member or log in. " +
+			"Check the NetworkPolicies, and the controller's certificate or password. The cause: " + why}
 }
 
 // MayGiveUp reports whether the task ends if the step keeps being denied. That applies while the task is only preparing. Later, a person decides
@@ -92,7 +92,7 @@ func ExplainUnverifiable(v view.View) string {
 	// A network policy that drops the packets looks like members that are all down.
 	silent := s.Find(func(m *view.Member) bool { return m.Answers }) == nil
 	if m := s.Find(func(m *view.Member) bool { return m.Wanted && (m.Unknown || silent) }); changed && m != nil {
-		return "the pod of " + m.Name + " is ready, but the controller can't ask it" + advice.Prefixed(": ", m.Why)
+		return "the pod of " + m.Name + " is ready, but the controller cannot query the member" + advice.Prefixed(": ", m.Why)
 	}
 	return ""
 }

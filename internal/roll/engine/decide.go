@@ -69,7 +69,7 @@ func chooseStep(s *state.State) *decision.Decision {
 	}
 	if w := &s.Workload; w.Set == view.SetAbsent && w.Orphaned && w.Kept {
 		// No pod comes back without the StatefulSet, so nothing else is checked first (rule 6).
-		return decision.Act(step.Step{Name: step.CreateSet}, "recreate the StatefulSet with the new claim templates; it adopts the running pods")
+		return decision.Act(step.Step{Name: step.CreateSet}, "recreate the StatefulSet with the new claim templates, and let it adopt the running pods")
 	}
 	if d := workload.RestoreDruidAnnotations(s); d != nil {
 		return d

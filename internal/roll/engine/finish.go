@@ -29,7 +29,7 @@ func finishTask(s *state.State) *decision.Decision {
 	for _, m := range s.Members {
 		if s.HasEffect(effect.AppliesTemplate) && m.Task && m.Pod.Exists && !m.Pod.Current {
 			return decision.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonWrongRevision,
-				"the pod of %s is outdated again, because the StatefulSet was changed after the pod was replaced: roll the pods again", m.Name)
+				"the pod of %s is outdated again, because the StatefulSet was changed after the pod was replaced. Roll the pods again", m.Name)
 		}
 	}
 	if needsFinalComparison(s) && !s.Task.Compared && s.HasMemberInPhase(v1alpha1.TaskMemberDone) {
@@ -52,24 +52,24 @@ func finishTask(s *state.State) *decision.Decision {
 	}
 	if s.IsHibernatedCopy() {
 		return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded,
-			Message: "all volumes are as requested; the cluster is hibernated, so no member was asked" + cleanup.DescribeLeftovers(s)}
+			Message: cleanup.DescribeResult(s) + ". The cluster is hibernated, so no member was queried" + cleanup.DescribeLeftovers(s)}
 	}
 	for i := range s.Members {
 		// A member may have failed after it was done, or after the hashes were compared.
 		changesMembers := s.HasEffect(effect.ReplacesData | effect.CopiesVolumes | effect.AppliesTemplate)
 		if m := &s.Members[i]; m.Task && changesMembers && !member.IsHealthyVoter(m) {
 			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMemberUnhealthy,
-				"all members are done, but %s %s: the task ends when the member is healthy again or when you abort the task", m.Name, s.ExplainUnhealthy(m))
+				"all members are done, but %s %s. The task ends when the member is healthy again or when you abort the task", m.Name, s.ExplainUnhealthy(m))
 		}
 	}
-	done := &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: "every member is as requested"}
+	done := &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: cleanup.DescribeResult(s)}
 	if w := &s.Workload; s.HasEffect(effect.AppliesTemplate) && w.RollingUpdate && !w.Druid {
-		done.Message += "; set updateStrategy OnDelete before you change the template again, or the StatefulSet's controller replaces pods without checking etcd"
+		done.Message += ". Set updateStrategy to OnDelete before you change the template again. Otherwise, the StatefulSet's controller replaces pods without checking etcd"
 	}
 	if s.IsFull() && s.Task.Type != view.Defragment {
-		done.Message += "; the alarm NOSPACE still refuses writes: run " + advice.Plugin("defrag").For(s.Key).With("--disarm").Quoted()
+		done.Message += ". The cluster still refuses writes because of the alarm NOSPACE. Run " + advice.Plugin("defrag").For(s.Key).With("--disarm").Quoted()
 	}
-	done.Message += advice.Prefixed("; ", DescribeVersionDefect(s)) + describeOutvoted(s) + cleanup.DescribeLeftovers(s)
+	done.Message += advice.Prefixed(". ", DescribeVersionDefect(s)) + describeOutvoted(s) + cleanup.DescribeLeftovers(s)
 	return done
 }
 
@@ -78,11 +78,11 @@ func needsFinalComparison(s *state.State) bool {
 	return s.HasEffect(effect.CopiesVolumes|effect.ReplacesData|effect.UpgradesImage) && !s.IsHibernatedCopy()
 }
 
-// describeOutvoted names the members whose data differed from the majority's, as the end of a sentence.
+// describeOutvoted names the members whose data differed from the majority's, in sentences to append to a message.
 func describeOutvoted(s *state.State) (text string) {
 	for _, m := range s.Members {
 		if c := m.Record.Comparison; c != nil && slices.Contains(c.Differing, m.Name) {
-			text += "; the old data of " + m.Name + " differed from that of the majority, so 'archive prune' keeps its volume"
+			text += ". The old data of " + m.Name + " differed from the majority's data, so 'archive prune' keeps the old volume"
 		}
 	}
 	return text
@@ -95,6 +95,6 @@ func DescribeVersionDefect(s *state.State) string {
 	if s.Task.Type != view.Replace || m == nil {
 		return ""
 	}
-	return fmt.Sprintf("etcd %s can keep traces of the former member that break etcd 3.6: upgrade to %s or a newer patch release before that",
+	return fmt.Sprintf("etcd %s can keep traces of the former member that break etcd 3.6. Upgrade to %s or a newer patch release before you upgrade to 3.6",
 		m.Version, etcdversion.OldestPatchBefore("3.6"))
 }

@@ -67,12 +67,12 @@ func ListDuties(v view.View, cluster string) []Duty {
 }
 
 func recreateSet(s *state.State) Duty {
-	const missing = "there is no StatefulSet, so no pod that ends is created again: "
+	const missing = "there is no StatefulSet, so deleted pods are not recreated. "
 	if !s.Workload.Kept {
-		return Duty{Name: string(step.CreateSet), Left: missing + "apply your manifest"}
+		return Duty{Name: string(step.CreateSet), Left: missing + "Apply your manifest"}
 	}
-	return DutyOf(decision.Act(step.Step{Name: step.CreateSet}, "recreate the StatefulSet; it adopts the running pods"),
-		missing+"apply your manifest, or the one in the ConfigMap and key that status.workload.manifest of the task names")
+	return DutyOf(decision.Act(step.Step{Name: step.CreateSet}, "recreate the StatefulSet, and let it adopt the running pods"),
+		missing+"Apply your manifest or the saved manifest. The task's status.workload.manifest names the ConfigMap and key of the saved manifest")
 }
 
 // cleanUpMember returns the cleanup items for the member in progress.
@@ -80,13 +80,13 @@ func cleanUpMember(s *state.State, m *view.Member, cluster string) []Duty {
 	switch c := &m.Copy; {
 	case !s.CanHoldMembers():
 	case len(c.Claims) == 0:
-		return []Duty{{Name: m.Name, Held: m.Name, Left: m.Name + " may be stopped, and its claims could not be read: check which volumes they have"}}
+		return []Duty{{Name: m.Name, Held: m.Name, Left: m.Name + " may be stopped, and its PVCs could not be read. Check which volumes the PVCs are bound to"}}
 	case c.Pod.Held || c.Guarded:
 		return releaseHeldMember(s, m)
 	}
 	var all []Duty
 	if d := cleanUpReleasedMember(s, m); d != nil && d.Kind == decision.KindAct {
-		all = append(all, DutyOf(d, "this was not done: %s", d.Message))
+		all = append(all, DutyOf(d, "this step was not done: %s", d.Message))
 	}
 	if !m.Wanted || member.IsHealthyVoter(m) || s.IsHibernatedCopy() {
 		return all
@@ -94,7 +94,7 @@ func cleanUpMember(s *state.State, m *view.Member, cluster string) []Duty {
 	if fix := repair.AdviseOnPod(s, m); fix != "" {
 		return append(all, Duty{Name: m.Name, Left: fmt.Sprintf("%s %s. %s", m.Name, s.ExplainUnhealthy(m), fix)})
 	}
-	return append(all, Duty{Name: m.Name, Left: fmt.Sprintf("%s %s: see '%s'. If it does not come back, run '%s'", m.Name, s.ExplainUnhealthy(m),
+	return append(all, Duty{Name: m.Name, Left: fmt.Sprintf("%s %s. For the cause, run '%s'. If the member does not come back, run '%s'", m.Name, s.ExplainUnhealthy(m),
 		advice.Plugin("doctor").With(cluster).In(s.Key.Namespace).With("--live"), advice.Plugin("replace").With(cluster).In(s.Key.Namespace).With("", m.Name))})
 }
 
@@ -131,7 +131,7 @@ func releaseHeldMember(s *state.State, m *view.Member) (all []Duty) {
 		st = volumes.ReleaseOntoOld(m) // The removal from the member list has had no effect.
 	default:
 		if st = advanceMember(s, m); st.Step.Name != step.SwitchVolumes && st.Step.Name != step.StartOnCopy {
-			st, needs = replacement.DiscardHelpers(m, true), fmt.Sprintf("it has no volume that it can start on, so run '%s' again", repair.ReplaceCommand(s, m))
+			st, needs = replacement.DiscardHelpers(m, true), fmt.Sprintf("The member has no volume to start on, so run '%s' again", repair.ReplaceCommand(s, m))
 		}
 	}
 	if st != nil && st.Kind == decision.KindAct {
@@ -142,11 +142,11 @@ func releaseHeldMember(s *state.State, m *view.Member) (all []Duty) {
 		case step.RevertVolumes:
 			if member.HasCurrentCopy(m) { // The copy is just as valid, in case the old volumes cannot be bound.
 				all = append(all, DutyOf(decision.Act(step.Step{Name: step.SwitchVolumes, Member: m.Name, UID: m.Copy.Pod.UID},
-					"bind the claims of %s to the copy instead", m.Name), ""))
+					"bind the PVCs of %s to the copy instead", m.Name), ""))
 			}
 		}
 	}
-	return append(all, Duty{Name: m.Name, Held: m.Name, Left: m.Name + " is still held, so its pod can't be created again: " + cmp.Or(needs, describeMissingVolumes(m, volume))})
+	return append(all, Duty{Name: m.Name, Held: m.Name, Left: m.Name + " is still held, so its pod cannot be recreated. " + cmp.Or(needs, describeMissingVolumes(m, volume))})
 }
 
 // describeMissingVolumes says which PVCs are not bound to the volume on which the member may start.
@@ -154,13 +154,13 @@ func describeMissingVolumes(m *view.Member, volume func(view.Volumes) string) st
 	var lacks []string
 	for _, c := range m.Copy.Claims {
 		if want := volume(m.Record.Volumes[c.Claim.Name]); want != "" && (!c.Claim.Bound || c.Claim.Deleting || c.Claim.Volume != want) {
-			lacks = append(lacks, fmt.Sprintf("claim %s to volume %s", c.Claim.Name, want))
+			lacks = append(lacks, fmt.Sprintf("PVC %s to volume %s", c.Claim.Name, want))
 		}
 	}
 	if len(lacks) == 0 {
-		return "its claims have the right volumes"
+		return "The member's PVCs are bound to the correct volumes"
 	}
-	return "it must not start before you have bound " + strings.Join(lacks, ", and ")
+	return "Do not let the member start before you have bound " + strings.Join(lacks, ", and ")
 }
 
 // cleanUpSet returns the cleanup items for the StatefulSet's image and update strategy. The original strategy is only restored if no pod is outdated,
@@ -174,7 +174,7 @@ func cleanUpSet(s *state.State, cluster string) (all []Duty) {
 	if oldImage {
 		all = append(all, DutyOf(decision.Act(step.Step{Name: step.RestoreImage, UID: w.SetUID},
 			"set the old image and flags in the StatefulSet's pod template again"),
-			"the pod template has the new image, and a member has the old one: set the old image again, or upgrade again"))
+			"the pod template has the new image, but a member has the old image. Set the old image again, or repeat the upgrade"))
 	}
 	const onDelete = "the StatefulSet's updateStrategy stays OnDelete"
 	setBack := advice.Kubectl("patch statefulset").With(cluster).In(s.Key.Namespace).With("-p", `{"spec":{"updateStrategy":{"type":"RollingUpdate"}}}`).Quoted()
@@ -201,14 +201,14 @@ func cleanUpOwnObjects(s *state.State) (all []Duty) {
 			"delete the test volumes and their pods"), LeftUntilDeleted, "test volumes and their pods"))
 	}
 	if s.Workload.SuspendedByUs {
-		all = append(all, DutyOf(decision.Act(step.Step{Name: step.ReleaseDruid}, "give the cluster back to etcd-druid"), LeftSuspended))
+		all = append(all, DutyOf(decision.Act(step.Step{Name: step.ReleaseDruid}, "return control of the cluster to etcd-druid"), LeftSuspended))
 	}
 	return all // The executor always deletes the task's PodDisruptionBudget.
 }
 
 const (
 	// LeftUntilDeleted says that objects are left which the task owns. Its argument names them.
-	LeftUntilDeleted = "the task's %s are left: they are deleted together with the task"
+	LeftUntilDeleted = "the task's %s remain until the task is deleted"
 	// LeftSuspended says how to undo the suspension of etcd-druid.
-	LeftSuspended = "etcd-druid is still suspended: remove the annotations of the Etcd that its annotation " + v1alpha1.AnnotationSuspendedWith + " lists"
+	LeftSuspended = "etcd-druid is still suspended. On the Etcd resource, remove the annotations that the annotation " + v1alpha1.AnnotationSuspendedWith + " lists"
 )

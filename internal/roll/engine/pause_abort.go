@@ -46,12 +46,12 @@ func pauseOrAbort(s *state.State, m *view.Member) *decision.Decision {
 	}
 	held := ""
 	if s.Workload.StrategyHeld {
-		held = "; the StatefulSet's updateStrategy stays OnDelete meanwhile"
+		held = ". Meanwhile, the StatefulSet's updateStrategy stays OnDelete"
 	}
 	if s.IsHalfUpgraded() {
-		held += "; a pod that restarts gets the new image"
+		held += ". A pod that restarts gets the new image"
 	}
-	return decision.Wait(safety.RuleRecordSteps, v1alpha1.TaskReasonPaused, "the task is paused%s%s: resume or abort it", describePosition(s, m), held)
+	return decision.Wait(safety.RuleRecordSteps, v1alpha1.TaskReasonPaused, "the task is paused%s%s. Resume or abort the task", describePosition(s, m), held)
 }
 
 // describePosition says where a paused task stands, as the end of a clause.
@@ -76,13 +76,13 @@ func describeDelayedStop(s *state.State) string {
 	m, err := s.FindMemberInProgress()
 	switch {
 	case s.HasEffect(effect.RevertsImage):
-		return "; the task ends when all members have the old image again"
+		return ". The task ends when all members have the old image again"
 	case ends == "" || err != nil || !mustFinishFirst(s, m):
 		return ""
 	case m != nil && m.Wanted && s.IsPastPointOfNoReturn(m):
-		return fmt.Sprintf("; the task %s after %s is a healthy voter again", ends, m.Name)
+		return fmt.Sprintf(". The task %s after %s is a healthy voter again", ends, m.Name)
 	default:
-		return fmt.Sprintf("; the task %s after the StatefulSet is recreated", ends)
+		return fmt.Sprintf(". The task %s after the StatefulSet is recreated", ends)
 	}
 }
 

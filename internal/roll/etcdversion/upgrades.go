@@ -20,12 +20,12 @@ var upgrades = map[string]struct {
 }{
 	"3.5": {
 		removed: []string{"debug", "log-output", "log-package-levels"},
-		ask:     "whether authentication is on is unknown: it must be off, because members with 3.4 and 3.5 don't work together with it",
+		ask:     "the task cannot tell whether authentication is on. Authentication must be off, because members with 3.4 and 3.5 do not work together otherwise",
 	},
 	"3.6": {
 		oldest:  "3.5.32",
 		removed: []string{"enable-v2", "experimental-enable-v2v3", "proxy", "proxy-*", "v2-deprecation=not-yet", "discovery-fallback=proxy"},
-		ask:     "whether there are keys in the v2 store is unknown: check the data directory of each member with 'etcdutl check v2store'",
+		ask:     "the task cannot tell whether there are keys in the v2 store. Check the data directory of each member with 'etcdutl check v2store'",
 	},
 	"3.7": {oldest: "3.6.11", removed: []string{"experimental-*", "discovery", "discovery-proxy"}},
 }

@@ -33,21 +33,21 @@ const ReasonUnlisted = "is not in the member list"
 func ExplainUnhealthy(m *view.Member) string {
 	switch {
 	case m.Pod.Unknown:
-		return "can't be judged, because its pod could not be read"
+		return "cannot be checked, because its pod could not be read"
 	case !m.Pod.Exists:
 		return "has no pod"
 	case m.Pod.Terminating:
 		return "is terminating"
 	case m.ClaimsUnknown:
-		return "can't be judged, because its claims could not be read"
+		return "cannot be checked, because its PVCs could not be read"
 	case HasTerminatingClaim(m):
-		return "has a claim that is being deleted"
+		return "has a PVC that is being deleted"
 	case m.Pod.Pending:
 		return "has a pod that has not started" + advice.Prefixed(": ", m.Pod.Message)
 	case m.Unknown:
-		return "could not be asked" + advice.Prefixed(": ", m.Why)
+		return "could not be queried" + advice.Prefixed(": ", m.Why)
 	case !m.Answers:
-		return "does not answer" + advice.Prefixed(": ", m.Why)
+		return "does not respond" + advice.Prefixed(": ", m.Why)
 	case m.Listed == view.NotListed:
 		return ReasonUnlisted
 	case !m.Votes || m.Listed == view.Learner || m.Listed == view.UnstartedLearner:
@@ -55,7 +55,7 @@ func ExplainUnhealthy(m *view.Member) string {
 	case m.Listed == view.Unstarted:
 		return "was added to the cluster and has never started"
 	case !m.Serves:
-		return "has not answered a linearizable read" + advice.Prefixed(": ", m.Why)
+		return "has not responded to a linearizable read" + advice.Prefixed(": ", m.Why)
 	case len(m.Alarms) > 0:
 		return "has alarm " + strings.Join(m.Alarms, ", ")
 	default:
@@ -65,7 +65,7 @@ func ExplainUnhealthy(m *view.Member) string {
 
 // ExplainLostNode says that the member's node is unreachable, and what to do about that.
 func ExplainLostNode(m *view.Member) string {
-	return fmt.Sprintf("node %s of %s can't be reached: bring it back, or switch it off and give it the taint "+
+	return fmt.Sprintf("node %s of %s is unreachable. Bring the node back, or power the node off and add the taint "+
 		"node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", m.Pod.Node, m.Name)
 }
 

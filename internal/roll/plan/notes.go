@@ -42,10 +42,10 @@ func Notes(v view.View) []string {
 func noteVolumes(s *state.State) (notes []string) {
 	notes = append(notes, procedure.DescribeMethod(s))
 	if m := s.Find(func(m *view.Member) bool { return m.Task && len(m.Claims) > 1 }); m != nil {
-		notes = append(notes, fmt.Sprintf("claim %s is taken to have the database, so a new size applies to it, and not to %s", m.Claims[0].Name, m.Claims[1].Name))
+		notes = append(notes, fmt.Sprintf("PVC %s is assumed to contain the database, so a new size applies to that PVC and not to %s", m.Claims[0].Name, m.Claims[1].Name))
 	}
 	if s.Storage.Intent != (model.ClaimIntent{}) {
-		notes = append(notes, "only the claims change, and not their templates: a claim that is lost, or that of a new member, is created from the template")
+		notes = append(notes, "only the PVCs change, and not their templates. If a PVC is lost or a member is added, the new PVC is created from the unchanged template")
 	}
 	return notes
 }
@@ -74,7 +74,7 @@ func noteDruid(v view.View) (notes []string) {
 }
 
 func noteUpgrade(s *state.State) []string {
-	notes := []string{"the task takes no snapshot: save one first with " + advice.Plugin("snapshot").For(s.Key).With("--to FILE").Quoted()}
+	notes := []string{"the task does not take a snapshot. Save a snapshot first with " + advice.Plugin("snapshot").For(s.Key).With("--to FILE").Quoted()}
 	to := safety.Minor(s.Task.Image.Version)
 	if ask := etcdversion.ManualCheckBefore(to); ask != "" && slices.ContainsFunc(s.Members, func(m view.Member) bool { return m.Version != "" && safety.Minor(m.Version) != to }) {
 		notes = append(notes, ask)
@@ -102,7 +102,7 @@ func noteReplacementPods(s *state.State) []string {
 	}
 	return []string{
 		advice.Prefixed("a member that restarts gets these changes: ", distinct(changes)),
-		advice.Prefixed("not checked for the next pods, unless the controller can: ", distinct(unchecked)),
+		advice.Prefixed("not checked for the replacement pods, unless the controller can run the check: ", distinct(unchecked)),
 		noteStartupCheck(scanned),
 	}
 }
@@ -116,8 +116,9 @@ func noteStartupCheck(database int64) string {
 	if database <= harmlessScan {
 		return ""
 	}
-	return fmt.Sprintf("etcd's InitialCorruptCheck is on, so each member that starts makes the others scan %s. They serve no client meanwhile, "+
-		"for up to a minute per GiB. To avoid that outage, first turn the check off in the pod template, under updateStrategy OnDelete", safety.Bytes(database))
+	return fmt.Sprintf("etcd's InitialCorruptCheck is on, so each member that starts makes the other members scan %s. "+
+		"They do not serve clients during the scan, for up to a minute per GiB. "+
+		"To avoid that outage, first set updateStrategy to OnDelete and turn the check off in the pod template", safety.Bytes(database))
 }
 
 // noticeableDefragmentation is the time from which a plan mentions a slower defragmentation.
@@ -145,9 +146,10 @@ func noteOwner(s *state.State) string {
 	switch o := s.Workload.Owner; {
 	case o.Name == "":
 	case s.Storage.KeepTemplate:
-		return o.Name + " reconciles the StatefulSet, so that is not deleted: leave class and size as they are there"
+		return o.Name + " reconciles the StatefulSet, so the task does not delete the StatefulSet. " +
+			"Do not change the class or the size in the tool that manages the StatefulSet"
 	case s.Task.Type == view.Upgrade, s.Task.Type == view.RollVolumes:
-		return o.Name + " reconciles the StatefulSet: " + o.Pause + ", and resume it when it has the new values"
+		return o.Name + " reconciles the StatefulSet: " + o.Pause + ", and resume reconciliation when the source has the new values"
 	}
 	return ""
 }
@@ -161,7 +163,7 @@ func noteSharedNode(s *state.State) string {
 	for _, m := range s.Members {
 		if node := m.Pod.Node; m.Wanted && node != "" {
 			if on[node] = append(on[node], m.Name); len(on[node]) > s.FaultTolerance() {
-				return fmt.Sprintf("%s run on node %s, and the quorum is lost with it: if the new volumes are local or zonal, spread the members first",
+				return fmt.Sprintf("%s run on node %s, so the cluster loses quorum if that node fails. If the new volumes are local or zonal, spread the members first",
 					strings.Join(on[node], " and "), node)
 			}
 		}
@@ -175,14 +177,14 @@ func noteCrowdedNode(s *state.State) string {
 	if s.Wanted < 3 || m == nil {
 		return ""
 	}
-	return m.Name + " has to leave its node, and fits only beside other members: the quorum then depends on one node; add or free a node first"
+	return m.Name + " has to leave its node, and fits only beside other members. Quorum would then depend on one node. Add or free a node first"
 }
 
 func noteUnreadNodes(s *state.State) string {
 	if s.Find(func(m *view.Member) bool { return m.Restart.NodesUnread }) == nil {
 		return ""
 	}
-	return "nodes or volumes could not be read, so only the controller checks that a node fits each member's next pod"
+	return "nodes or volumes could not be read, so only the controller checks that a node fits each member's replacement pod"
 }
 
 // noteRepairOnly announces the precondition ReplacementIsNeeded, which a plan cannot evaluate.
@@ -191,7 +193,7 @@ func noteRepairOnly(s *state.State) string {
 	if m == nil || engine.DescribeVersionDefect(s) == "" {
 		return ""
 	}
-	return "on this version, " + m.Name + " is replaced only if its data differs from that of the majority. The task compares the data first"
+	return "on this version, " + m.Name + " is replaced only if its data differs from the majority's data. The task compares the data first"
 }
 
 func noteOwnCluster(s *state.State) string {

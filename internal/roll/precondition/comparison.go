@@ -40,7 +40,7 @@ func ensureLeaderHasMajorityData(s *state.State, m *view.Member) *decision.Decis
 	switch {
 	case m.Ahead && !s.Task.AllowDataLoss: // The member's hash cannot be compared, so the others would outvote the member.
 		return decision.Refuse(safety.RuleCompareData, v1alpha1.TaskReasonDataDiffers,
-			"%s has revisions that other members lack, so it keeps its data: see '%s'", m.Name, advice.Plugin("explain RevisionsDiffer"))
+			"%s has revisions that other members lack, so its data is not discarded. See '%s'", m.Name, advice.Plugin("explain RevisionsDiffer"))
 	case c == nil, m.Serves && s.Now.Sub(c.ComparedAt.Time) > maxComparisonAge:
 		return compareBeforeDiscard(m)
 	case len(c.Majority) == 0, leader == nil, leader == m, slices.Contains(c.Majority, leader.Name):
@@ -54,11 +54,11 @@ func ensureLeaderHasMajorityData(s *state.State, m *view.Member) *decision.Decis
 		return decision.TransferLeadership(leader, to)
 	}
 	return decision.Wait(safety.RuleCompareData, v1alpha1.TaskReasonNoHeir,
-		"%s would get the data of the leader %s, which is not known to be that of the majority", m.Name, leader.Name)
+		"%s would get the data of the leader %s, which is not known to match the majority's data", m.Name, leader.Name)
 }
 
 func compareBeforeDiscard(m *view.Member) *decision.Decision {
-	return decision.Act(step.CompareBefore(m.Name), "compare the members' data hashes before %s gives up its data", m.Name)
+	return decision.Act(step.CompareBefore(m.Name), "compare the members' data hashes before the data of %s is discarded", m.Name)
 }
 
 // ensureDataIsComparedBeforeStop compares the hashes once, before the first healthy member is stopped.
@@ -67,10 +67,11 @@ func ensureDataIsComparedBeforeStop(s *state.State, m *view.Member) *decision.De
 	case !member.IsHealthyVoter(m), s.CountHealthyVoters() < 2:
 	case s.IsFull() && !s.HasEffect(effect.CopiesVolumes): // No member could be replaced until the database is freed.
 	case s.Task.Unequal != "":
-		return decision.Refuse(safety.RuleCompareData, v1alpha1.TaskReasonDataDiffers, "%s, and a member that is stopped may get the leader's: see '%s'",
+		return decision.Refuse(safety.RuleCompareData, v1alpha1.TaskReasonDataDiffers, "%s, and the leader's data may overwrite the data of a member that "+
+			"is stopped. See '%s'",
 			s.Task.Unequal, advice.Plugin("explain HashesDiffer"))
 	case !s.Task.Image.Compared:
-		return decision.Act(step.CompareBefore(""), "compare the members' data hashes before one is stopped")
+		return decision.Act(step.CompareBefore(""), "compare the members' data hashes before a member is stopped")
 	}
 	return nil
 }

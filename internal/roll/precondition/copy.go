@@ -21,17 +21,17 @@ func checkDataCanBeCopied(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case member.IsPending(m) && claimGone:
 		return decision.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonNoClaims,
-			"%s has no claim, so there is nothing to copy, and it would start without data: see '%s'",
+			"%s has no PVC, so there is nothing to copy, and the member would start without data. See '%s'",
 			m.Name, advice.Plugin("doctor").For(s.Key))
 	case !member.IsPending(m) || !s.NeedsChange(m):
 		return nil
 	case member.HasUnboundClaim(m):
 		return decision.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonVolumeNotBound,
-			"a claim of %s has no volume, so there is nothing to copy: give it one with '%s'",
+			"a PVC of %s has no volume, so there is nothing to copy. To give the member a volume, run '%s'",
 			m.Name, repair.ReplaceCommand(s, m))
 	case m.Corrupt:
 		return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonAlarm,
-			"%s has alarm CORRUPT, and a copy would be corrupt too: run '%s' first", m.Name, repair.ReplaceCommand(s, m))
+			"%s has alarm CORRUPT, and a copy would be corrupt too. Run '%s' first", m.Name, repair.ReplaceCommand(s, m))
 	}
 	return nil
 }
@@ -59,7 +59,8 @@ func checkCopyFitsDowntime(s *state.State, m *view.Member) *decision.Decision {
 	if previous := s.FindPreviousCopy(m); previous != nil {
 		basis = fmt.Sprintf(" (%s was down for %s)", previous.Name, previous.Record.Down.Round(time.Second))
 	}
-	return decision.AbandonCopy(m, fmt.Sprintf("it would be down for about %s%s, and --max-downtime is %s: allow more, or make the database smaller with '%s'",
+	return decision.AbandonCopy(m, fmt.Sprintf("the member would be down for about %s%s, and --max-downtime is %s. "+
+		"Raise --max-downtime, or make the database smaller with '%s'",
 		down, basis, s.Task.MaxDowntime, advice.Plugin("defrag").For(s.Key)))
 }
 

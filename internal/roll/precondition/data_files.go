@@ -23,18 +23,18 @@ func ensureDataIsOnClaim(s *state.State, m *view.Member) *decision.Decision {
 	p, stop := m.Measurement, collectStopFacts(s, m)
 	switch late := s.Now.Sub(p.Created) > measurementTimeout; {
 	case p.State == model.MeasurementNone:
-		return decision.Act(step.Step{Name: step.MeasureVolume, Member: m.Name}, "check with a short-lived pod that the database of %s is on its claim", m.Name)
+		return decision.Act(step.Step{Name: step.MeasureVolume, Member: m.Name}, "check with a short-lived pod that the database of %s is on its PVC", m.Name)
 	case p.State == model.MeasurementDone && p.DatabaseInUse:
 		return decision.Act(step.Step{Name: step.EndMeasurement, Member: m.Name, Argument: step.DatabaseInUse},
 			"delete the pod that has found the database of %s", m.Name)
 	case p.State == model.MeasurementDone && p.Message == "":
-		stop.Data.Unknown = "a pod has found no database in use where the next one would look, so a restart probably loses it: save a snapshot. " +
-			"Only if pods can't see each other's locks there: " + stop.Data.Unknown
+		stop.Data.Unknown = "a check found no database in use where the replacement pod would look, so a restart probably loses the data. Save a snapshot. " +
+			"The following applies only if pods cannot see each other's file locks on that volume: " + stop.Data.Unknown
 	case p.State == model.MeasurementDone, p.State == model.MeasurementFailed, late:
-		stop.Data.Unknown = "a pod could not confirm it (" + p.Message + "), and " + stop.Data.Unknown
+		stop.Data.Unknown = "a pod could not confirm where the database is (" + p.Message + "), and " + stop.Data.Unknown
 	default:
 		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMeasuring,
-			"a pod looks for the database of %s on its claim%s", m.Name, advice.Prefixed(": ", p.Message))
+			"a pod is looking for the database of %s on its PVC%s", m.Name, advice.Prefixed(": ", p.Message))
 	}
 	o := stop.Check()
 	if s.CanHoldMembers() && m.Record.Phase == v1alpha1.TaskMemberInProgress {
@@ -66,13 +66,13 @@ func ensureFilesExist(s *state.State, m *view.Member) *decision.Decision {
 		return nil
 	case p.FilesMissing:
 		return decision.GiveUp(view.Obstacle{Reason: v1alpha1.TaskReasonFilesMissing,
-			Message: "the database or WAL of " + m.Name + " is missing on its claim, so a restart would lose its data: " +
-				"keep its pod running, stop its clients, save a snapshot with " + advice.Plugin("snapshot").For(s.Key).With("--to FILE").Quoted() + ", and restore that"})
+			Message: "the database or WAL of " + m.Name + " is missing on its PVC, so a restart would lose the data. Do not delete or restart the pod. " +
+				"Stop the clients, save a snapshot with " + advice.Plugin("snapshot").For(s.Key).With("--to FILE").Quoted() + ", and restore that snapshot"})
 	case p.State == model.MeasurementRunning && s.Now.Sub(p.Created) <= measurementTimeout:
 		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMeasuring,
-			"a pod looks for the files of %s on its claim%s", m.Name, advice.Prefixed(": ", p.Message))
+			"a pod is looking for the files of %s on its PVC%s", m.Name, advice.Prefixed(": ", p.Message))
 	case p.State != model.MeasurementDone:
-		return decision.Act(end, "go on without a check of the files of %s, and delete its pod%s", m.Name, advice.Prefixed(": ", p.Message))
+		return decision.Act(end, "continue without checking the files of %s, and delete the pod that was created for the check%s", m.Name, advice.Prefixed(": ", p.Message))
 	}
 	return decision.Act(end, "delete the pod that has looked for the files of %s", m.Name)
 }

@@ -25,21 +25,21 @@ func checkBudgetProtectsQuorum(s *state.State, _ *view.Member) *decision.Decisio
 		return nil
 	case len(w.Budgets) > 1:
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonTwoDisruptionBudgets,
-			"PodDisruptionBudgets %s select the same pods, so the API server refuses every eviction (kubernetes#75957): keep only one",
+			"PodDisruptionBudgets %s select the same pods, so the API server refuses every eviction (kubernetes#75957). Keep only one PDB",
 			strings.Join(s.Workload.Budgets, " and "))
 	case w.Spare < 0:
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonDisruptionBudgetNotKnown,
 			"the number of evictions that PodDisruptionBudget %s allows is unknown", s.Workload.Budgets[0])
 	case w.Spare == 0:
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonDisruptionBudgetTooTight,
-			"PodDisruptionBudget %s never allows an eviction: set maxUnavailable: 1", s.Workload.Budgets[0])
+			"PodDisruptionBudget %s never allows an eviction. Set maxUnavailable: 1", s.Workload.Budgets[0])
 	case w.Spare > s.FaultTolerance() && w.BudgetUser != "":
 		return decision.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonOtherOperation,
-			"PodDisruptionBudget %s also selects pod %s, and so allows %d evictions at once: waiting until that pod has finished",
+			"PodDisruptionBudget %s also selects pod %s, and so allows %d evictions at once. The task waits until that pod has finished",
 			s.Workload.Budgets[0], s.Workload.BudgetUser, s.Workload.Spare)
 	case w.Spare > s.FaultTolerance():
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonDisruptionBudgetTooLoose,
-			"PodDisruptionBudget %s allows %d evictions at once, but a cluster of %d members keeps its quorum with at most %d down: set maxUnavailable: 1",
+			"PodDisruptionBudget %s allows %d evictions at once, but a cluster of %d members keeps its quorum with at most %d down. Set maxUnavailable: 1",
 			s.Workload.Budgets[0], s.Workload.Spare, s.Wanted, s.FaultTolerance())
 	}
 	return nil
@@ -51,7 +51,7 @@ func ensureBudgetExists(s *state.State, _ *view.Member) *decision.Decision {
 	if w := &s.Workload; len(w.Budgets) > 0 || w.Set != view.SetPresent || s.Wanted < 3 {
 		return nil
 	}
-	return decision.Act(step.Step{Name: step.CreateBudget}, "create a PodDisruptionBudget until the task ends, so that a drain evicts no second member")
+	return decision.Act(step.Step{Name: step.CreateBudget}, "create a PodDisruptionBudget until the task ends, so that a drain cannot evict a second member")
 }
 
 // checkLearnersAreNotReady requires that the readiness probe fails for a learner, because a PDB counts every ready pod. A task that adds the learner
@@ -62,11 +62,13 @@ func checkLearnersAreNotReady(s *state.State, _ *view.Member) *decision.Decision
 		return nil
 	case !s.Workload.ReadinessProbe:
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNoReadinessProbe,
-			"the etcd container has no readiness probe, so learners count as ready and a drain could evict a voter: "+
-				"first set publishNotReadyAddresses: true in the headless Service, or no member can start again; then add a probe that requests GET /readyz")
+			"the etcd container has no readiness probe, so learners count as ready and a drain could evict a voter. "+
+				"First set publishNotReadyAddresses: true in the headless Service, because members with a probe cannot restart without that setting. "+
+				"Then add a probe that requests GET /readyz")
 	case s.Workload.LearnersReady:
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonLearnersReady,
-			"the readiness probe of the etcd container passes for learners, as GET /health and port checks do, so a drain could evict a voter while another member copies its data: request GET /readyz instead")
+			"the readiness probe of the etcd container passes for learners, as GET /health and port checks do. "+
+				"A drain could therefore evict a voter while another member copies its data. Change the probe to request GET /readyz")
 	}
 	return nil
 }

@@ -67,7 +67,7 @@ func Preflight(s *state.State) *decision.Decision {
 		case first == nil, first.Kind == decision.KindWait && d.Kind == decision.KindRefuse:
 			first = d
 		case first.Kind == decision.KindRefuse && d.Kind == decision.KindRefuse && d.Reason != first.Reason:
-			first.Message += "; and " + d.Message
+			first.Message += ". In addition, " + d.Message
 		}
 	}
 	return first

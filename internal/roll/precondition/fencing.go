@@ -15,10 +15,11 @@ func checkNodeIsFenced(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case m.Pod.Lost && m.Answers:
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNotFenced,
-			"the kubelet of node %s can't be reached, but %s still answers: switch the node off first", m.Pod.Node, m.Name)
+			"the kubelet of node %s is unreachable, but %s still responds. Power the node off first", m.Pod.Node, m.Name)
 	case m.Pod.Lost && !m.Pod.Fenced && !s.Task.Fenced:
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNotFenced,
-			"node %s can't be reached, so %s may still run there: switch the node off, then taint it with node.kubernetes.io/out-of-service=nodeshutdown:NoExecute or give --fenced",
+			"node %s is unreachable, so %s may still be running there. Power the node off. "+
+				"Then add the taint node.kubernetes.io/out-of-service=nodeshutdown:NoExecute or pass --fenced",
 			m.Pod.Node, m.Name)
 	}
 	return nil

@@ -23,7 +23,7 @@ import (
 // measurementTimeout is how long the helper pod may take. An older result is not used either, because the controller was down in the meantime.
 const measurementTimeout = 3 * time.Minute
 
-const measureByHand = "check the space yourself, and add --local --free-space SIZE"
+const measureByHand = "check the free space yourself, and add --local --free-space SIZE"
 
 // checkFreeSpaceIsMeasurable refuses a task that could never learn the free space.
 func checkFreeSpaceIsMeasurable(s *state.State, m *view.Member) *decision.Decision {
@@ -51,10 +51,10 @@ func ensureFreeSpaceIsKnown(s *state.State, m *view.Member) *decision.Decision {
 		return refuseUnmeasurable(s, m)
 	case p.State == model.MeasurementFailed, p.State == model.MeasurementRunning && late:
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonRoomNotKnown,
-			"a pod could not measure the free space on the volume of %s%s; %s", m.Name, advice.Prefixed(": ", strings.TrimSpace(p.Message)), measureByHand)
+			"a pod could not measure the free space on the volume of %s%s. To continue, %s", m.Name, advice.Prefixed(": ", strings.TrimSpace(p.Message)), measureByHand)
 	case p.State != model.MeasurementNone:
 		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMeasuring,
-			"a pod measures the free space on the volume of %s%s", m.Name, advice.Prefixed(": ", p.Message))
+			"a pod is measuring the free space on the volume of %s%s", m.Name, advice.Prefixed(": ", p.Message))
 	}
 	if d := Check(s, effect.ChangesHarmlessly, m); d != nil {
 		return d
@@ -106,21 +106,20 @@ func isFreeSpaceFinal(s *state.State, m *view.Member) bool { return m.Measured |
 func refuseUnmeasurable(s *state.State, m *view.Member) *decision.Decision {
 	if s.Local {
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonRoomNotKnown,
-			"the free disk space of %s can't be measured from here, and it needs up to %s for a copy of its data: "+
-				"run 'df -h' on each member's data directory, and give the least with --free-space", m.Name, formatWholeMiB(member.SpaceToDefragment(m.DBInUse)))
+			"the free disk space of %s cannot be measured from here, and the member needs up to %s for a copy of its data. "+
+				"Run 'df -h' on each member's data directory, and pass the smallest available space with --free-space", m.Name, formatWholeMiB(member.SpaceToDefragment(m.DBInUse)))
 	}
 	return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonRoomNotKnown,
-		"no pod can measure the free space on the volume of %s, because %s: add the agent to the members "+
-			"as a sidecar, which reports it; or %s", m.Name, m.Measurement.Impossible, measureByHand)
+		"no pod can measure the free space on the volume of %s, because %s. Add the agent to the members as a sidecar, which reports the free space. Alternatively, %s", m.Name, m.Measurement.Impossible, measureByHand)
 }
 
 func refuseTooLittleSpace(s *state.State, m *view.Member) *decision.Decision {
-	cure := "enlarge it with 'roll-volumes --size'"
+	cure := "Enlarge the volume with 'roll-volumes --size'"
 	if s.Local {
-		cure = "make room there, or correct --free-space"
+		cure = "Free up space on the volume, or correct --free-space"
 	}
 	return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoRoom,
-		"the volume of %s has %s free, and defragmentation needs %s for a copy of the data: %s",
+		"the volume of %s has %s free, and defragmentation needs %s for a copy of the data. %s",
 		m.Name, safety.Bytes(m.Free), formatWholeMiB(member.SpaceToDefragment(m.DBInUse)), cure)
 }
 

@@ -46,7 +46,7 @@ func ensureMemberIsNotLeader(s *state.State, m *view.Member) *decision.Decision 
 
 func awaitLeaderCandidate(m *view.Member) *decision.Decision {
 	return decision.Wait(safety.RuleLeaderLast, v1alpha1.TaskReasonNoHeir,
-		"%s is the leader, and no other voter can take over: it must be healthy, without alarms, and done or not part of the task", m.Name)
+		"%s is the leader, and no other voter can take over. The new leader must be healthy, have no alarms, and either be done or not be part of the task", m.Name)
 }
 
 // hasLeadershipToMove reports whether the member is the leader of a cluster with other voters.

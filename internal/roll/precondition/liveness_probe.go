@@ -18,7 +18,7 @@ func checkLivenessProbeWaits(s *state.State, m *view.Member) *decision.Decision 
 	patience := s.Workload.LivenessPatience
 	if willDefragment(s, m) && patience != 0 && member.EstimateDefragmentation(m) > patience {
 		return decision.Refuse(safety.RuleKeepQuorum, v1alpha1.TaskReasonLivenessProbe,
-			"%s may need %s to defragment %s, and the liveness probe of the etcd container restarts it after %s without an answer: raise the probe's failureThreshold first",
+			"%s may need %s to defragment %s, but the liveness probe restarts the etcd container after %s without a response. Raise the probe's failureThreshold first",
 			m.Name, member.EstimateDefragmentation(m), safety.Bytes(m.DBInUse), s.Workload.LivenessPatience)
 	}
 	return nil

@@ -28,7 +28,7 @@ func checkMemberVotesAgain(s *state.State, m *view.Member) *decision.Decision {
 		return awaitEndOfSplit(s)
 	case s.HasEffect(effect.ReplacesData) && m.Record.OldID != "" && m.ID == m.Record.OldID:
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonSameID,
-			"%s has a new volume but its old member ID %s: it was not added to the cluster again", m.Name, m.ID)
+			"%s has a new volume but its old member ID %s, so the member was not added to the cluster again", m.Name, m.ID)
 	case s.Membership.Learners > 0:
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonLearnerPresent, "the cluster has a learner")
 	}
@@ -41,16 +41,15 @@ func checkDataWasKept(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case s.HasEffect(effect.AppliesTemplate) && m.Revision < m.Record.Revision:
 		return decision.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataNotKept,
-			"%s has revision %d in its new pod, and had %d: stop its clients, check that etcd's data directory is on "+
-				"its claim, and restore a snapshot", m.Name, m.Revision, m.Record.Revision)
+			"%s has revision %d in its new pod, but had %d before. Stop the clients, check that etcd's data directory is on the member's PVC, and restore a snapshot", m.Name, m.Revision, m.Record.Revision)
 	case !s.HasEffect(effect.CopiesVolumes):
 		return nil
 	case m.Record.OldID != "" && m.ID != m.Record.OldID:
 		return decision.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataNotKept,
-			"%s has ID %s on the copy, and had %s%s", m.Name, m.ID, m.Record.OldID, repair.MentionOldVolumes(s))
+			"%s has ID %s on the copy, but had %s before%s", m.Name, m.ID, m.Record.OldID, repair.MentionOldVolumes(s))
 	case m.Revision < m.Record.Revision:
 		return decision.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataNotKept,
-			"%s has revision %d on the copy, and had %d%s", m.Name, m.Revision, m.Record.Revision, repair.MentionOldVolumes(s))
+			"%s has revision %d on the copy, but had %d before%s", m.Name, m.Revision, m.Record.Revision, repair.MentionOldVolumes(s))
 	}
 	return nil
 }
@@ -64,20 +63,19 @@ func checkClusterMatchesBaseline(s *state.State, m *view.Member) *decision.Decis
 	}
 	if s.Revision < before.Revision {
 		return decision.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonDataNotKept,
-			"since %s is back the cluster has revision %d, and it had %d before the task: stop its clients, "+
-				"and see '%s'", m.Name, s.Revision, before.Revision, advice.Plugin("doctor").For(s.Key).With("--live"))
+			"after %s came back, the cluster has revision %d, but had %d before the task. Stop the cluster's clients, and run '%s'", m.Name, s.Revision, before.Revision, advice.Plugin("doctor").For(s.Key).With("--live"))
 	}
 	for _, voter := range before.Voters {
 		// A keeper may be adding the member again, so the task only waits.
 		if o := s.Member(voter.Name); o != nil && o.Wanted && o.Listed != view.Voter {
-			return decision.Wait(safety.RuleSameCluster, v1alpha1.TaskReasonMemberMissing, "%s was a voter before the task, and is none since %s is back: "+
-				"see '%s'", o.Name, m.Name, advice.Plugin("doctor").For(s.Key).With("--live"))
+			return decision.Wait(safety.RuleSameCluster, v1alpha1.TaskReasonMemberMissing, "%s was a voter before the task, but has not been a voter since %s "+
+				"came back. Run '%s'", o.Name, m.Name, advice.Plugin("doctor").For(s.Key).With("--live"))
 		}
 	}
 	if was := findExpectedVersion(s, m); was != "" && etcdversion.MinorNumber(m.Version) > etcdversion.MinorNumber(was) && !s.HasEffect(effect.ChangesImage) {
 		return decision.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonWrongVersion,
-			"%s has come back with etcd %s instead of %s: while another member has the old version, "+
-				"set the old image in the pod template again and roll the pods, or go on with an upgrade", m.Name, m.Version, was)
+			"%s has come back with etcd %s instead of %s. While another member has the old version, set the old image in the pod template again and roll the "+
+				"pods. Alternatively, continue with an upgrade", m.Name, m.Version, was)
 	}
 	return nil
 }
@@ -99,10 +97,10 @@ func checkMemberIsAsRequested(s *state.State, m *view.Member) *decision.Decision
 	case s.HasEffect(effect.ReplacesData|effect.CopiesVolumes) && member.FindWrongClaim(m) != nil:
 		c := member.FindWrongClaim(m)
 		return decision.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonWrongVolume,
-			"the new claim %s of %s is not as requested: %s; the StatefulSet was changed during the task", c.Name, m.Name, c.Wrong)
+			"the new PVC %s of %s does not match the request: %s. The StatefulSet was changed during the task", c.Name, m.Name, c.Wrong)
 	case s.HasEffect(effect.AppliesTemplate) && !m.Pod.Current:
 		return decision.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonWrongRevision,
-			"the new pod of %s is not from the newest template: the StatefulSet was changed during the task", m.Name)
+			"the new pod of %s is not from the newest template, because the StatefulSet was changed during the task", m.Name)
 	}
 	return nil
 }
@@ -118,13 +116,13 @@ func ensureMemberHasSoaked(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case m.Record.VotingSince.After(s.Now):
 		return decision.Act(step.Step{Name: step.RestartSoak, Member: m.Name},
-			"the task's record has %s healthy since a time in the future, so the clock that wrote it was wrong: the soak starts again", m.Name)
+			"the task's status says that %s has been healthy since a time in the future, so a clock was wrong. The soak starts again", m.Name)
 	case m.Record.VotingSince.IsZero() && newPod && unready && anotherFollows:
 		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonRejoining, "%s votes again, but its pod is not ready yet", m.Name)
 	case m.Record.VotingSince.IsZero():
 		return decision.Act(step.Step{Name: step.BeginSoak, Member: m.Name}, "%s is a healthy voter again", m.Name)
 	case s.Now.Sub(m.Record.VotingSince) < s.Task.Soak:
-		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonSoaking, "%s is a healthy voter, and must stay one for %s", m.Name, s.Task.Soak)
+		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonSoaking, "%s is a healthy voter, and must stay healthy for %s", m.Name, s.Task.Soak)
 	}
 	return nil
 }
@@ -140,6 +138,6 @@ func checkMemberReachesPeers(s *state.State, m *view.Member) *decision.Decision 
 		return nil
 	}
 	return decision.Wait(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonRejoining,
-		"%s and %s can't reach each other, so do not restart the leader: correct their peer URLs in the member list "+
-			"(etcdctl member update), or correct the peer settings and certificates, and delete the pods that have wrong ones, one at a time", m.Name, other.Name)
+		"%s and %s cannot reach each other. Do not restart the leader. Correct their peer URLs in the member list (etcdctl member update). "+
+			"Alternatively, correct the peer settings and certificates, and then delete the misconfigured pods one at a time", m.Name, other.Name)
 }

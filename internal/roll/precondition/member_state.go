@@ -17,7 +17,7 @@ func checkMemberIsObserved(s *state.State, m *view.Member) *decision.Decision {
 	case m.Pod.Unknown:
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonPodNotRead, "the pod of %s could not be read", m.Name)
 	case m.ClaimsUnknown:
-		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonClaimsNotRead, "the claims of %s could not be read", m.Name)
+		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonClaimsNotRead, "the PVCs of %s could not be read", m.Name)
 	case s.HasEffect(effect.Defragments) && member.IsHealthyVoter(m) && (m.DB < 0 || m.DBInUse < 0):
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonSizeNotKnown, "the size in use of the database of %s is unknown", m.Name)
 	}

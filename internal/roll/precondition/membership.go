@@ -31,7 +31,7 @@ func checkMembersAreRequested(s *state.State, _ *view.Member) *decision.Decision
 	}
 	if s.Wanted == 0 {
 		if s.Workload.Set == view.SetAbsent && !s.Workload.Druid {
-			return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet: restore it")
+			return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet. Recreate the StatefulSet")
 		}
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotRunning, "the desired number of members is unknown or zero")
 	}
@@ -39,7 +39,7 @@ func checkMembersAreRequested(s *state.State, _ *view.Member) *decision.Decision
 		if m.Task && !m.Wanted {
 			d := decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotAMember, "the workload does not request member %s", m.Name)
 			if s.Task.Begun {
-				d.Message += " any more: abort the task, or scale out again"
+				d.Message += " any more. Abort the task, or scale out again"
 			}
 			return d
 		}
@@ -61,8 +61,8 @@ func checkMembershipIsStable(s *state.State, _ *view.Member) *decision.Decision 
 	switch {
 	case !s.Membership.Known && !needsNoQuorum(s):
 		if s.Wanted == 1 && s.HasEffect(effect.CopiesVolumes) {
-			return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonMembershipNotKnown, "the only member does not answer. If it crashes on a full volume, "+
-				"a task with a larger --size copies it. The cause: %s", s.Membership.Why)
+			return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonMembershipNotKnown, "the only member does not respond. "+
+				"If the member crashes because its volume is full, a task with a larger --size can still copy the volume. The cause: %s", s.Membership.Why)
 		}
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonMembershipNotKnown, "the member list is unknown: %s", s.Membership.Why)
 	case s.Membership.Split != "":
@@ -100,15 +100,15 @@ func checkOtherMembersAreStable(s *state.State, m *view.Member) *decision.Decisi
 	case m.Listed == view.Unstarted:
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonMemberUnstarted, "%s was added to the cluster and has never started", m.Name)
 	case m.Wanted && m.Listed == view.NotListed && s.Membership.Known:
-		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonMemberMissing, "%s is not in the membership", m.Name)
+		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonMemberMissing, "%s is not in the member list", m.Name)
 	case m.Listed != view.NotListed && member.HasTerminatingClaim(m):
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonClaimTerminating,
-			"a claim of %s is being deleted, so the member is about to lose its data", m.Name)
+			"a PVC of %s is being deleted, so the member is about to lose its data", m.Name)
 	case m.Wanted && (member.HasUnboundClaim(m) || noClaim):
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonVolumeNotBound, "%s has no volume, and so no data", m.Name)
 	case s.HasEffect(effect.ReplacesData) && m.Wanted && !member.IsHealthyVoter(m) && member.HasFreshClaim(m):
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonNewVolume,
-			"%s has a new volume and may not have copied its data yet: it %s", m.Name, member.ExplainUnhealthy(m))
+			"%s has a new volume and may not have copied its data yet. The member %s", m.Name, member.ExplainUnhealthy(m))
 	case len(s.ListBlockingAlarms(m)) > 0:
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonAlarm, "%s has alarm %s", m.Name, strings.Join(s.ListBlockingAlarms(m), ", "))
 	}
@@ -128,8 +128,7 @@ func checkPeerURLsAreKnown(s *state.State, m *view.Member) *decision.Decision {
 		return nil
 	case len(m.Join.PeerURLs) == 0:
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonPeerURLsUnknown,
-			"%s is not in the member list, and its peer URLs do not follow from those of the others: "+
-				"add it with '%s', and run the command again", m.Name, advice.Etcdctl("member add", m.Name).With("--learner --peer-urls URL"))
+			"%s is not in the member list, and its peer URLs cannot be derived from the other members' URLs. Add the member with '%s', and run the command again", m.Name, advice.Etcdctl("member add", m.Name).With("--learner --peer-urls URL"))
 	}
 	return nil
 }
@@ -139,7 +138,7 @@ func checkMemberIsRemovable(s *state.State, m *view.Member) *decision.Decision {
 	err := membership.Removal{Runs: m.Answers, QuorumWithout: !s.IsNeededForQuorum(m)}.Check()
 	switch {
 	case errors.Is(err, membership.ErrRuns):
-		return decision.Wait(safety.RuleOneHistory, v1alpha1.TaskReasonPodTerminating, "%s still answers, although its pod has stopped", m.Name)
+		return decision.Wait(safety.RuleOneHistory, v1alpha1.TaskReasonPodTerminating, "%s still responds, although its pod has stopped", m.Name)
 	case err != nil:
 		return awaitQuorumWithout(s, m)
 	case s.Membership.Leader == "":

@@ -20,10 +20,10 @@ func checkEnoughMembers(s *state.State, _ *view.Member) *decision.Decision {
 	switch {
 	case s.Wanted == 1 && s.HasEffect(effect.ReplacesData):
 		return decision.Refuse(safety.RuleProtectSingleMember, v1alpha1.TaskReasonSingleMember,
-			"the only member's volume holds the only copy of the data, so it can't rejoin: use --method copy with --allow-downtime")
+			"the only member's volume has the only copy of the data, so the member cannot rejoin. Use --method copy with --allow-downtime")
 	case s.Wanted == 1 && !s.Task.AllowDowntime:
 		return decision.Refuse(safety.RuleProtectSingleMember, v1alpha1.TaskReasonSingleMember,
-			"the only member would be stopped: allow that with --allow-downtime, or scale to 3 members first")
+			"the only member would be stopped. Accept the downtime with --allow-downtime, or scale to 3 members first")
 	case s.Wanted == 2:
 		return refuseTwoMembers()
 	}
@@ -32,7 +32,7 @@ func checkEnoughMembers(s *state.State, _ *view.Member) *decision.Decision {
 
 func refuseTwoMembers() *decision.Decision {
 	return decision.Refuse(safety.RuleKeepQuorum, v1alpha1.TaskReasonTwoMembers,
-		"a cluster of 2 members has no quorum while one of them is out of service: add a third member first")
+		"a cluster of 2 members has no quorum while one of them is out of service. Add a third member first")
 }
 
 // checkOthersHaveQuorum requires that the other members have the data of a broken member, and form a quorum without that member (rules 1 and 9).
@@ -44,13 +44,13 @@ func checkOthersHaveQuorum(s *state.State, _ *view.Member) *decision.Decision {
 	switch {
 	case s.Wanted == 1:
 		return decision.Refuse(safety.RuleProtectSingleMember, v1alpha1.TaskReasonSingleMember,
-			"no other member has a copy of the data of %s: if it does not start, restore the cluster (%s)",
+			"no other member has a copy of the data of %s. If the member does not start, restore the cluster (%s)",
 			m.Name, advice.Plugin("restore").For(s.Key))
 	case s.Wanted == 2 && member.IsHealthyVoter(m):
 		return refuseTwoMembers()
 	case !s.Membership.Known:
 		return decision.Refuse(safety.RuleKeepQuorum, v1alpha1.TaskReasonQuorumAtRisk,
-			"it is not proven that the others are a quorum without %s, because the member list is unknown: %s%s", m.Name, s.Membership.Why, adviseOnOthers(s, m))
+			"the task cannot confirm that the other members have quorum without %s, because the member list is unknown: %s%s", m.Name, s.Membership.Why, adviseOnOthers(s, m))
 	case s.IsNeededForQuorum(m):
 		return decision.Refuse(safety.RuleKeepQuorum, v1alpha1.TaskReasonQuorumAtRisk, "%s%s", awaitQuorumWithout(s, m).Message, adviseOnOthers(s, m))
 	}
@@ -61,12 +61,12 @@ func checkOthersHaveQuorum(s *state.State, _ *view.Member) *decision.Decision {
 // member may be serving.
 func adviseOnOthers(s *state.State, m *view.Member) string {
 	if view.FindFirst(s.Members, func(o *view.Member) bool { return o.Name != m.Name && o.Unknown && o.Pod.Ready }) != nil {
-		return "; the others may serve: find out why they can't be asked (" + advice.Plugin("doctor").For(s.Key).With("--live").String() + ")"
+		return ". The other members may still be serving. Find out why they cannot be queried (" + advice.Plugin("doctor").For(s.Key).With("--live").String() + ")"
 	}
 	if repair.IsQuorumDataLost(s) {
 		return ". " + repair.AdviseRestore(s)
 	}
-	return "; bring the others back first (" + advice.Plugin("doctor").For(s.Key).With("--live").String() + "), or restore the cluster if their data is lost"
+	return ". Bring the other members back first (" + advice.Plugin("doctor").For(s.Key).With("--live").String() + "), or restore the cluster if their data is lost"
 }
 
 // checkClusterHasQuorum requires that the healthy voters form a quorum.
@@ -127,7 +127,7 @@ func needsNoQuorum(s *state.State) bool {
 func checkRestartIsAllowed(s *state.State, _ *view.Member) *decision.Decision {
 	if s.Wanted == 1 && !s.Task.AllowDowntime {
 		return decision.Wait(safety.RuleProtectSingleMember, v1alpha1.TaskReasonSingleMember,
-			"the volume is expanded, and its file system grows when the only member's pod restarts: restart it when downtime is acceptable")
+			"the volume is expanded, but its file system grows only when the pod restarts. The cluster has only one member, so restart the pod when downtime is acceptable")
 	}
 	return nil
 }

@@ -20,7 +20,8 @@ func checkOnlyTaskReplacesPods(s *state.State, _ *view.Member) *decision.Decisio
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to create new pods")
 	case w.RollingUpdate && s.HasOutdatedPod():
 		return decision.Refuse(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonRollingUpdate,
-			"the StatefulSet's updateStrategy is RollingUpdate, so its controller replaces pods without checking etcd: set OnDelete before you change the template")
+			"the StatefulSet's updateStrategy is RollingUpdate, so its controller replaces pods without checking etcd. "+
+				"Set updateStrategy to OnDelete before you change the template")
 	case !w.Seen:
 		return decision.AwaitObservedTemplate()
 	}
@@ -36,10 +37,10 @@ func checkSetCanBeRecreated(s *state.State, _ *view.Member) *decision.Decision {
 		return refuseSetUnread()
 	case w.Set != view.SetPresent && !w.Orphaned:
 		return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoStatefulSet,
-			"the StatefulSet is missing or being deleted, and not by this task: restore it")
+			"the StatefulSet is missing or being deleted, and this task did not delete it. Recreate the StatefulSet")
 	case w.Druid && !w.Right && !s.WasSetRecreated() && w.StatusMembers != s.Wanted:
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonStatusMembersShort,
-			"Etcd.status.members lists %d of %d members, and etcd-druid would recreate the StatefulSet with that many replicas: wait until it lists all",
+			"Etcd.status.members lists %d of %d members, and etcd-druid would recreate the StatefulSet with that many replicas. Wait until all members are listed",
 			s.Workload.StatusMembers, s.Wanted)
 	}
 	return nil
@@ -55,7 +56,7 @@ func checkPodWillBeRecreated(s *state.State, m *view.Member) *decision.Decision 
 	case s.Workload.Set == view.SetUnknown:
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonWorkloadNotRead, "the StatefulSet that recreates the pod of %s could not be read", m.Name)
 	case s.Workload.Set != view.SetPresent:
-		return decision.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to recreate the pod of %s: restore it", m.Name)
+		return decision.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to recreate the pod of %s. Recreate the StatefulSet", m.Name)
 	}
 	return nil
 }
@@ -77,7 +78,8 @@ func checkSetIsDeletedOnce(s *state.State, _ *view.Member) *decision.Decision {
 
 func refuseSetRecreated(s *state.State) *decision.Decision {
 	return decision.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonSetRecreated,
-		"the StatefulSet was recreated during the task with other settings (%s): update the manifest where it is managed, such as a GitOps tool, and start a new task",
+		"the StatefulSet was recreated during the task with other settings (%s). Update the manifest in the tool that manages the StatefulSet, such as a "+
+			"GitOps tool, and start a new task",
 		s.Workload.Wrong)
 }
 
@@ -101,7 +103,8 @@ func ensurePodsOutliveSet(s *state.State, m *view.Member) *decision.Decision {
 func checkHealthyForRollout(s *state.State, m *view.Member) *decision.Decision {
 	if m.Wanted && !member.IsHealthyVoter(m) && s.HasOutdatedPod() {
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonOtherRevision,
-			"the StatefulSet's template was changed, and its own update strategy would replace pods at once while %s %s: repair that member, undo the change, or set updateStrategy yourself",
+			"the StatefulSet's template was changed, and the original update strategy would replace pods immediately while %s %s. "+
+				"Repair that member, undo the change, or set updateStrategy yourself",
 			m.Name, s.ExplainUnhealthy(m))
 	}
 	return nil

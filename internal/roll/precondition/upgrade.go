@@ -22,7 +22,7 @@ import (
 // version.
 func checkNoMemberIsLeftBehind(s *state.State, m *view.Member) *decision.Decision {
 	if m.Wanted && !m.Task && !s.Task.Image.Recorded {
-		return decision.Refuse(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonNotAMember, "an upgrade is for all members, and the task does not name %s", m.Name)
+		return decision.Refuse(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonNotAMember, "an upgrade must include all members, but the task does not name %s", m.Name)
 	}
 	return nil
 }
@@ -34,13 +34,12 @@ func checkTemplateCanChange(s *state.State, _ *view.Member) *decision.Decision {
 		return nil
 	case s.Workload.Template.Repository != "":
 		return decision.Refuse(safety.RuleNone, v1alpha1.TaskReasonOtherRepository,
-			"the image is not of repository %s: another one requires the verb anyImage on etcdmembertasks, "+
-				"which ClusterRole etcdmember-operator has", s.Workload.Template.Repository)
+			"the image is not from repository %s. Using another repository requires the verb anyImage on etcdmembertasks, which ClusterRole etcdmember-operator grants", s.Workload.Template.Repository)
 	case s.Workload.Template.Problem != "":
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported, "%s", s.Workload.Template.Problem)
 	case !s.Task.Image.Recorded && s.Workload.Template.State != model.TemplateNew && s.HasOutdatedPod():
 		return decision.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonOtherRevision,
-			"the StatefulSet's pod template was changed before, and some pods do not have that change: run roll-pods first")
+			"the StatefulSet's pod template was changed earlier, and some pods do not have that change. Run roll-pods first")
 	}
 	return nil
 }
@@ -50,13 +49,13 @@ func checkUpgradePathExists(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case s.Task.Image.Version == "":
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonVersionNotKnown,
-			"the image's tag does not say which version of etcd it has: name it with --version")
+			"the image's tag does not show the version of etcd. Specify the version with --version")
 	case !etcdversion.IsKnownTarget(s.Task.Image.Version):
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonNotSupported,
 			"this version of kubectl-etcdmember does not know how to upgrade to etcd %s", safety.Minor(s.Task.Image.Version))
 	case safety.KnownBad(s.Task.Image.Version) != "":
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonKnownBadVersion,
-			"etcd %s is no version to upgrade to: %s", s.Task.Image.Version, safety.KnownBad(s.Task.Image.Version))
+			"do not upgrade to etcd %s: %s", s.Task.Image.Version, safety.KnownBad(s.Task.Image.Version))
 	}
 	return checkEach(checkVersionDistance, isAnyMember)(s, m)
 }
@@ -70,10 +69,10 @@ func checkVersionDistance(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonVersionNotKnown, "%s does not report its version", m.Name)
 	case countMinorsBehind(s, m) < 0:
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonWrongVersion,
-			"%s runs etcd %s, and an upgrade does not go back to %s", m.Name, m.Version, s.Task.Image.Version)
+			"%s runs etcd %s, and the task cannot downgrade to %s", m.Name, m.Version, s.Task.Image.Version)
 	case countMinorsBehind(s, m) > 1:
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonWrongVersion,
-			"%s runs etcd %s, and no minor version can be skipped: upgrade to 3.%d first", m.Name, m.Version, etcdversion.MinorNumber(m.Version)+1)
+			"%s runs etcd %s, and an upgrade cannot skip a minor version. Upgrade to 3.%d first", m.Name, m.Version, etcdversion.MinorNumber(m.Version)+1)
 	}
 	return nil
 }
@@ -86,10 +85,10 @@ func checkReadyForVersion(s *state.State, m *view.Member) *decision.Decision {
 	case etcdversion.IsPatchTooOld(m.Version, s.Task.Image.Version):
 		to := safety.Minor(s.Task.Image.Version)
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonKnownBadVersion,
-			"%s runs etcd %s: upgrade to %s or a newer patch release before %s", m.Name, m.Version, etcdversion.OldestPatchBefore(to), to)
+			"%s runs etcd %s. Upgrade to %s or a newer patch release before you upgrade to %s", m.Name, m.Version, etcdversion.OldestPatchBefore(to), to)
 	case etcdversion.MinorNumber(m.Version) >= 6 && !s.Task.Image.Recorded && !etcdversion.IsSameMinor(m.StorageVersion, m.Version):
 		return decision.Wait(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonVersionsMixed,
-			"%s runs etcd %s, and its storage version is %s: the upgrade to %s is not complete",
+			"%s runs etcd %s, but its storage version is %s, so the upgrade to %s is not complete",
 			m.Name, m.Version, cmp.Or(m.StorageVersion, "unknown"), safety.Minor(m.Version))
 	}
 	return nil
@@ -104,7 +103,7 @@ func countMinorsBehind(s *state.State, m *view.Member) int {
 func checkFlagsAreSupported(s *state.State, _ *view.Member) *decision.Decision {
 	if len(listRemovedFlags(s)) > 0 {
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonFlagsRemoved,
-			"etcd %s does not know %s: remove them in the same change with --remove-flag, and set their successors with --set-flag",
+			"etcd %s does not support %s. Remove these flags in the same command with --remove-flag, and set their successors with --set-flag",
 			safety.Minor(s.Task.Image.Version), strings.Join(listRemovedFlags(s), ", "))
 	}
 	return nil
@@ -124,7 +123,7 @@ func listRemovedFlags(s *state.State) (flags []string) {
 func checkNoDowngrade(_ *state.State, m *view.Member) *decision.Decision {
 	if m.Downgrade != "" {
 		return decision.Refuse(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonDowngradeEnabled,
-			"%s reports that a downgrade to %s is enabled: finish it, or cancel it with 'etcdctl downgrade cancel'", m.Name, m.Downgrade)
+			"%s reports that a downgrade to %s is enabled. Finish the downgrade, or cancel it with 'etcdctl downgrade cancel'", m.Name, m.Downgrade)
 	}
 	return nil
 }
@@ -146,9 +145,11 @@ func checkFinishIsConfirmed(s *state.State, m *view.Member) *decision.Decision {
 		return nil
 	case s.Find(func(o *view.Member) bool { return o.Name != m.Name && s.MayRunOldImage(o) }) == nil:
 		d := decision.Wait(safety.RuleRecordSteps, v1alpha1.TaskReasonFinishNotConfirmed,
-			"%s is the last member with etcd %s, and there is no way back to the old image after its upgrade, nor after a restart of its pod: test the cluster, then run '%s', or go back with 'rollout abort'",
+			"%s is the last member with etcd %s. After this member is upgraded or its pod restarts, there is no way back to the old image. "+
+				"Test the cluster, then run '%s', or go back with 'rollout abort'",
 			m.Name, cmp.Or(m.Version, "of the old version"), advice.Plugin("rollout finish").For(s.Key))
-		d.Step = step.Step{Name: step.AwaitFinish, Member: m.Name, Message: "wait until you confirm with 'rollout finish': after the last member there is no way back to the old image"}
+		d.Step = step.Step{Name: step.AwaitFinish, Member: m.Name, Message: "wait until you confirm with 'rollout finish', because after the last member " +
+			"there is no way back to the old image"}
 		return d
 	}
 	return nil

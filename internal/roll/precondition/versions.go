@@ -48,7 +48,7 @@ func checkVersionsAreNotMixed(s *state.State, m *view.Member) *decision.Decision
 	first := s.Find(member.HasReportedVersion)
 	if member.HasReportedVersion(m) && m != first && !etcdversion.IsSameMinor(m.Version, first.Version) {
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonVersionsMixed,
-			"%s runs etcd %s and %s %s: finish the upgrade first", first.Name, first.Version, m.Name, m.Version)
+			"%s runs etcd %s, but %s runs %s. Finish the upgrade first", first.Name, first.Version, m.Name, m.Version)
 	}
 	return nil
 }
@@ -58,7 +58,8 @@ func checkMemberCanRejoin(s *state.State, m *view.Member) *decision.Decision {
 	if s.HasEffect(effect.ReplacesData) && !s.IsPastPointOfNoReturn(m) && findOtherDown(s, m) != nil && s.Find(member.NeedsAllVotersToAdd) != nil {
 		down, old := findOtherDown(s, m), s.Find(member.NeedsAllVotersToAdd)
 		return decision.Wait(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonKnownBadVersion,
-			"%s %s, and etcd %s of %s adds no member while another one is down (etcd#21641), so %s could not rejoin: bring %s back, or upgrade to 3.5.30, 3.6.11 or newer first",
+			"%s %s, and etcd %s of %s does not add a member while another member is down (etcd#21641), so %s could not rejoin. "+
+				"Bring %s back, or upgrade to 3.5.30, 3.6.11 or newer first",
 			down.Name, member.ExplainUnhealthy(down), old.Version, old.Name, m.Name, down.Name)
 	}
 	return nil

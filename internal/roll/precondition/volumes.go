@@ -28,7 +28,7 @@ func checkVolumesCanBeMade(s *state.State, _ *view.Member) *decision.Decision {
 	switch {
 	case claimless != nil:
 		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoClaims,
-			"%s has no PersistentVolumeClaim to replace: it is missing, or etcd's data directory is on none", claimless.Name)
+			"%s has no PersistentVolumeClaim to replace. Either the PVC is missing, or etcd's data directory is not on a PVC", claimless.Name)
 	case s.Storage.Unsupported != "":
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported, "%s", s.Storage.Unsupported)
 	case s.Storage.Immutable != "":
@@ -46,11 +46,12 @@ func checkVolumesCanBeMade(s *state.State, _ *view.Member) *decision.Decision {
 	case s.Workload.Keeper == "" && !s.HasEffect(effect.JoinsMember):
 		if s.Workload.Druid {
 			return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoKeeper,
-				"not every member is known to have a backup sidecar that holds its Lease, without which one that lost its data "+
-					"would start a new cluster: try again when the Leases have holders, some seconds after the members have started; for a roll of volumes use --method copy")
+				"not every member is known to have a backup sidecar that holds its Lease. Without that Lease, a member that lost its data would start a new "+
+					"cluster. Try again when the Leases have holders, some seconds after the members have started. To roll volumes, you can also use --method copy")
 		}
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoKeeper,
-			"nothing adds a member to the cluster again after it lost its data: for a roll of volumes use --method copy; or run etcd with the agent (etcdmember-agent run) or with etcd-druid's backup sidecar")
+			"nothing would add a member to the cluster again after the member lost its data. To roll volumes, use --method copy. "+
+				"Alternatively, run etcd with the agent (etcdmember-agent run) or with etcd-druid's backup sidecar")
 	case s.Storage.NoBackup != "":
 		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonBackupNotFresh, "%s", s.Storage.NoBackup)
 	}
@@ -68,11 +69,11 @@ func checkClaimsAreFree(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case member.HasTerminatingClaim(m) && !s.HasEffect(effect.ReplacesData):
 		return decision.Wait(safety.RuleRetainData, v1alpha1.TaskReasonClaimTerminating,
-			"a claim of %s is being deleted, and its data would be lost with the pod", m.Name)
+			"a PVC of %s is being deleted, so the data would be lost when the pod is deleted", m.Name)
 	case member.FindBlockedClaim(m) != nil && s.HasEffect(effect.ReplacesData|effect.CopiesVolumes):
 		c := member.FindBlockedClaim(m)
 		return decision.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonClaimInUse,
-			"claim %s of %s is also held by %s, and would stay after its deletion: remove that first", c.Name, m.Name, c.Held)
+			"PVC %s of %s cannot be deleted, because %s would block the deletion. Remove that pod or finalizer first", c.Name, m.Name, c.Held)
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/archive"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/defragmentation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/expansion"
@@ -99,11 +100,14 @@ func DescribeMethod(s *state.State) string {
 	switch {
 	case s.Task.Type != view.RollVolumes:
 	case s.Storage.Expand:
-		return "the volumes are enlarged in place"
+		// Expansion is also the method if all PVCs match the request already.
+		if s.Find(func(m *view.Member) bool { return m.Task && member.FindWrongClaim(m) != nil }) != nil {
+			return "the volumes are enlarged in place"
+		}
 	case !s.Storage.Copy:
-		return "the method is rejoin: each member gets an empty volume and a new ID, and its data from the leader"
+		return "the method is rejoin: each member gets an empty volume and a new ID, and receives its data from the leader"
 	case s.Hibernated:
-		return "the cluster stays hibernated, so the copies are compared with the old volumes, and no member is asked"
+		return "the cluster stays hibernated, so the copies are compared with the old volumes, and no member is queried"
 	case s.Wanted == 1 && len(s.Members) > 0:
 		return volumecopy.DescribeDowntime(s, &s.Members[0])
 	}

@@ -41,5 +41,5 @@ func ReplaceCommand(s *state.State, m *view.Member) advice.Command {
 
 // MentionOldVolumes returns the end of a sentence about a member that has failed on its new volumes.
 func MentionOldVolumes(s *state.State) string {
-	return ": read its log; its old volumes are kept (" + advice.Plugin("archive list").In(s.Key.Namespace).String() + ")"
+	return ". Read the member's log. The old volumes are kept (" + advice.Plugin("archive list").In(s.Key.Namespace).String() + ")"
 }

@@ -40,10 +40,10 @@ func isEvictionImpossible(s *state.State) bool {
 // AwaitPod waits until the StatefulSet has recreated the member's pod.
 func AwaitPod(s *state.State, m *view.Member) *decision.Decision {
 	if s.Workload.Set == view.SetAbsent {
-		return decision.AwaitMember(m, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to recreate the pod of %s: restore it", m.Name)
+		return decision.AwaitMember(m, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to recreate the pod of %s. Recreate the StatefulSet", m.Name)
 	}
 	if denied := s.Workload.Denied; denied != "" {
-		return decision.AwaitMember(m, v1alpha1.TaskReasonPodMissing, "the StatefulSet has not recreated the pod of %s yet; its last warning: %s", m.Name, denied)
+		return decision.AwaitMember(m, v1alpha1.TaskReasonPodMissing, "the StatefulSet has not recreated the pod of %s yet. The StatefulSet's last warning: %s", m.Name, denied)
 	}
 	return decision.AwaitMember(m, v1alpha1.TaskReasonPodMissing, "the StatefulSet has not recreated the pod of %s yet", m.Name)
 }
@@ -78,7 +78,7 @@ func applyCorrectedTemplate(s *state.State, m *view.Member) *decision.Decision {
 	case !m.Answers && !m.Pod.Ready && runsNoEtcd:
 		// etcd does not run in the pod, so its deletion needs no quorum.
 		return decision.Act(step.Step{Name: step.DeletePod, Member: m.Name, UID: m.Pod.UID},
-			"delete the pod of %s, which does not start, because the pod template has changed", m.Name)
+			"delete the pod of %s, which does not start, to apply the changed pod template", m.Name)
 	case isStuck && !m.Unknown && (s.HasEffect(effect.AppliesTemplate) || !m.Answers):
 		// The container of a supervisor keeps running while etcd crashes. A member that responds on a new volume may still be catching up.
 		return RemovePod(s, m)

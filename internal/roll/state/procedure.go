@@ -35,8 +35,8 @@ type Holder interface {
 // Defaults can be embedded in a Procedure. It implements the methods that not every procedure needs.
 type Defaults struct{}
 
-// ExplainSkip says that the member is as requested.
-func (Defaults) ExplainSkip(m *view.Member) string { return m.Name + " is as requested already" }
+// ExplainSkip says that the member needs no change.
+func (Defaults) ExplainSkip(m *view.Member) string { return m.Name + " needs no change" }
 
 // Prepare has nothing to prepare.
 func (Defaults) Prepare(*State) *decision.Decision { return nil }

@@ -21,7 +21,7 @@ func (s *State) FindMemberInProgress() (*view.Member, error) {
 			continue
 		}
 		if found != nil {
-			return nil, fmt.Errorf("the task's record has two members in progress, %s and %s, so it was edited: check both members, then delete the task",
+			return nil, fmt.Errorf("the task's status has two members in progress, %s and %s, so the status must have been edited. Check both members, then delete the task",
 				found.Name, m.Name)
 		}
 		found = m

@@ -54,7 +54,7 @@ func (s *State) ExplainUnhealthy(m *view.Member) string {
 	if t := member.ExplainUnhealthy(m); t != member.ReasonUnlisted || s.Membership.Known {
 		return t
 	}
-	return "can't be judged, because the member list is unknown" + advice.Prefixed(": ", s.Membership.Why)
+	return "cannot be checked, because the member list is unknown" + advice.Prefixed(": ", s.Membership.Why)
 }
 
 // CanBecomeLeader reports whether a member is desired, is a healthy voter, and has no alarm that blocks the task.

@@ -19,7 +19,7 @@ const (
 // Retain returns the step that makes a volume outlive its PVC (rule 4).
 func Retain(m *view.Member, c view.Claim) *decision.Decision {
 	return decision.Act(step.Step{Name: step.RetainVolume, Member: m.Name, Claim: c.Name, UID: c.UID},
-		"set volume %s of %s to Retain, so that it outlives its claim", c.Volume, m.Name)
+		"set volume %s of %s to Retain, so that the volume outlives its PVC", c.Volume, m.Name)
 }
 
 // ResetReclaimPolicy returns the next step that restores the original reclaim policy of a volume that the member keeps. It returns nil if no such
@@ -29,7 +29,7 @@ func ResetReclaimPolicy(m *view.Member) *decision.Decision {
 		own := originalPolicy(m.Record.Volumes[c.Claim.Name], c.Claim.Volume)
 		if c.Claim.Bound && !c.Claim.Deleting && own != "" && own != c.Claim.ReclaimPolicy {
 			st := step.Step{Name: step.ResetReclaimPolicy, Member: m.Name, Claim: c.Claim.Name, Argument: own}
-			return decision.Act(st, "give the volume of claim %s its own reclaim policy again", c.Claim.Name)
+			return decision.Act(st, "restore the reclaim policy of the volume of PVC %s", c.Claim.Name)
 		}
 	}
 	return nil

@@ -60,7 +60,7 @@ func prepareSet(s *state.State) *decision.Decision {
 		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonSetDeleting, "the StatefulSet is being deleted")
 	case w.Set == view.SetAbsent:
 		return decision.Wait(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonManifestLost,
-			"this task deleted the StatefulSet, and the manifest that it kept is missing or was changed: restore one of them")
+			"this task deleted the StatefulSet, and the saved manifest is missing or was changed. Restore the StatefulSet or the saved manifest")
 	case !w.Right:
 		return orphanSet(s)
 	}
@@ -102,7 +102,7 @@ func AwaitAdoption(s *state.State) *decision.Decision {
 		}
 	}
 	if s.Workload.Orphaned && !s.Workload.Seen {
-		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonAdopting, "the StatefulSet's controller has not observed it yet")
+		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonAdopting, "the StatefulSet's controller has not observed the new StatefulSet yet")
 	}
 	return nil
 }
@@ -116,8 +116,8 @@ func RecordIntent(s *state.State) *decision.Decision {
 	case s.Storage.RecordedIntent:
 		return nil
 	case model.ClaimIntent{}:
-		return decision.Act(step.Step{Name: step.RecordIntent}, "remove the note that the claims differ from their templates")
+		return decision.Act(step.Step{Name: step.RecordIntent}, "remove the note that the PVCs differ from their templates")
 	default:
-		return decision.Act(step.Step{Name: step.RecordIntent}, "note on the workload that its claims differ from their templates on purpose: %s", i)
+		return decision.Act(step.Step{Name: step.RecordIntent}, "record on the workload that the PVCs intentionally differ from their templates: %s", i)
 	}
 }

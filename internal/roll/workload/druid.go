@@ -32,7 +32,7 @@ func UnprotectDruid(s *state.State) *decision.Decision {
 		return nil
 	}
 	return precondition.AllowHarmless(s, step.Step{Name: step.UnprotectDruid},
-		"turn off etcd-druid's protection of the cluster's objects; its reconciliation continues")
+		"turn off etcd-druid's protection of the cluster's objects, without suspending reconciliation")
 }
 
 // RestoreDruidAnnotations sets annotations again that someone has removed. It checks no precondition, because without the annotations etcd-druid would
@@ -84,7 +84,7 @@ func FollowEtcdSize(s *state.State) *decision.Decision {
 	case aborted && s.WasSetRecreated(), !aborted && s.AreMembersFinished() && s.Task.Unequal == "":
 		if s.Now.Sub(w.RecreatedAt) < recreateAfter {
 			return decision.Wait(safety.RuleRecordSteps, v1alpha1.TaskReasonAdopting,
-				"the Etcd's size was put back, and the StatefulSet is too new to be recreated with it")
+				"the Etcd's size was reverted, and the StatefulSet is too new to be recreated with that size")
 		}
 		return yieldTemplate("spec.storageCapacity of the Etcd was changed by somebody else")
 	}
@@ -92,5 +92,5 @@ func FollowEtcdSize(s *state.State) *decision.Decision {
 }
 
 func yieldTemplate(why string) *decision.Decision {
-	return decision.Act(step.Step{Name: step.YieldTemplate}, "leave the claim template to etcd-druid, because %s; the claims keep the requested size", why)
+	return decision.Act(step.Step{Name: step.YieldTemplate}, "leave the claim template to etcd-druid, because %s. The PVCs keep the requested size", why)
 }

@@ -40,7 +40,7 @@ func CreateBlockedPod(s *state.State, d *decision.Decision) *decision.Decision {
 	if blocked := safety.BlockedPods(pods); len(blocked) > 0 {
 		m := &s.Members[blocked[0]]
 		return decision.Act(step.Step{Name: step.CreatePod, Member: m.Name, UID: w.SetUID},
-			"create the pod of %s, because the StatefulSet's controller waits for one with a lower ordinal", m.Name)
+			"create the pod of %s, because the StatefulSet's controller is waiting for a pod with a lower ordinal", m.Name)
 	}
 	return d
 }

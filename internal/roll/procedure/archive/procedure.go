@@ -61,7 +61,8 @@ func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
 	if next != nil {
 		return next
 	}
-	return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: "the data is kept until you delete it: see " +
+	return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: "the data is kept until you delete the archive. " +
+		"To list the archives, run " +
 		advice.Plugin("archive list").In(s.Key.Namespace).Quoted()}
 }
 
@@ -69,23 +70,23 @@ func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
 func keepClaim(s *state.State, m *view.Member, c *view.Claim) *decision.Decision {
 	switch {
 	case !c.Bound:
-		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonVolumeNotBound, "claim %s of %s has no volume, and so no data", c.Name, m.Name)
+		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonVolumeNotBound, "PVC %s of %s has no volume, so there is no data to archive", c.Name, m.Name)
 	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && c.Snapshot == view.SnapshotNone:
-		return decision.Act(step.Step{Name: step.SnapshotClaim, Member: m.Name, Claim: c.Name, UID: c.UID}, "take a VolumeSnapshot of claim %s of %s", c.Name, m.Name)
+		return decision.Act(step.Step{Name: step.SnapshotClaim, Member: m.Name, Claim: c.Name, UID: c.UID}, "take a VolumeSnapshot of PVC %s of %s", c.Name, m.Name)
 	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && c.Snapshot == view.SnapshotPending:
 		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonArchiving,
-			"the VolumeSnapshot of claim %s is being taken%s", c.Name, advice.Prefixed(": ", c.SnapshotMessage))
+			"the VolumeSnapshot of PVC %s is being taken%s", c.Name, advice.Prefixed(": ", c.SnapshotMessage))
 	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot, c.Kept:
 		return nil
 	case m.Pod.Exists && !s.Task.ForAction:
-		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonMemberRuns, "%s runs, so the data on its volume changes%s", m.Name, adviseSnapshotFile(s))
+		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonMemberRuns, "%s is running, so the data on its volume is still changing%s", m.Name, adviseSnapshotFile(s))
 	}
 	return decision.Act(step.Step{Name: step.KeepVolume, Member: m.Name, Claim: c.Name, UID: c.UID},
-		"set volume %s of %s to Retain, and label it", c.Volume, m.Name)
+		"set volume %s of %s to Retain, and label the volume", c.Volume, m.Name)
 }
 
 func adviseSnapshotFile(s *state.State) string {
-	return "; save a snapshot file instead: " + advice.Plugin("snapshot").For(s.Key).With("--to FILE").String()
+	return ". Save a snapshot file instead: " + advice.Plugin("snapshot").For(s.Key).With("--to FILE").String()
 }
 
 // IsPastPointOfNoReturn is always false.

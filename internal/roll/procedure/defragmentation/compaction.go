@@ -50,7 +50,7 @@ func noteRevision(s *state.State, age time.Duration) *decision.Decision {
 		revision = min(revision, cmp.Or(s.Members[i].Revision, revision))
 	}
 	return decision.Act(step.Step{Name: step.NoteRevision, Argument: strconv.FormatInt(revision, 10)},
-		"note revision %d, and compact to it after %s", revision, age)
+		"record revision %d, and compact to that revision after %s", revision, age)
 }
 
 // refuseIfStillFull ends the task if current keys fill a database, because no compaction can free that space.
@@ -58,7 +58,7 @@ func refuseIfStillFull(s *state.State) *decision.Decision {
 	for i := range s.Members {
 		if m := &s.Members[i]; s.Task.Disarm && member.IsNearQuota(m, m.DBInUse) {
 			return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonLiveKeys,
-				"the database of %s still has %s in use after compaction, with a quota of %s: raise the quota, or find out what to delete: %s",
+				"the database of %s still has %s in use after compaction, with a quota of %s. Raise the quota, or find out what to delete: %s",
 				m.Name, safety.Bytes(m.DBInUse), safety.Bytes(m.Quota), advice.Plugin("status").For(s.Key).With("--usage"))
 		}
 	}

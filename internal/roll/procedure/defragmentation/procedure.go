@@ -36,7 +36,7 @@ func (Procedure) NeedsChange(s *state.State, m *view.Member) bool {
 // ExplainSkip says that too little of the database is free.
 func (Procedure) ExplainSkip(m *view.Member) string {
 	if free := m.DB - m.DBInUse; free > 0 && free < member.MinimumGain {
-		return fmt.Sprintf("the database of %s has %s, and less than %s free is not worth a stop", m.Name, describeDatabase(m), safety.Bytes(member.MinimumGain))
+		return fmt.Sprintf("the database of %s has %s, and freeing less than %s is not worth blocking the member", m.Name, describeDatabase(m), safety.Bytes(member.MinimumGain))
 	}
 	return fmt.Sprintf("the database of %s has %s, so there is little to free", m.Name, describeDatabase(m))
 }
@@ -64,8 +64,8 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Act(step.Step{Name: step.FinishMember, Member: m.Name}, "the database of %s has %s", m.Name, describeDatabase(m))
 	case m.Record.Defragmented > 1:
 		// Retry only once, in case the controller crashed before it sent the request. Any other cause would recur, and each attempt blocks the member.
-		return decision.Refuse(safety.RuleNone, v1alpha1.TaskReasonNotDefragmented, "the database of %s still has %s after two attempts: see its log, and delete "+
-			"member/snap/db.tmp.* in its data directory if etcd has left that", m.Name, describeDatabase(m))
+		return decision.Refuse(safety.RuleNone, v1alpha1.TaskReasonNotDefragmented, "the database of %s still has %s after two attempts. "+
+			"Read the member's log. If etcd has left member/snap/db.tmp.* in the data directory, delete those files", m.Name, describeDatabase(m))
 	}
 	if d := precondition.Check(s, effect.DefragmentsMember, m); d != nil {
 		return d
@@ -102,7 +102,7 @@ func (Procedure) Conclude(s *state.State) *decision.Decision {
 			return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonQuotaNotKnown, "the database size or quota of %s is unknown, so the alarm stays", m.Name)
 		case member.IsNearQuota(m, m.DB):
 			return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonLiveKeys,
-				"the database of %s has %s with a quota of %s, so the alarm would be raised again: raise the quota", m.Name, safety.Bytes(m.DB), safety.Bytes(m.Quota))
+				"the database of %s has %s with a quota of %s, so the alarm would be raised again. Raise the quota", m.Name, safety.Bytes(m.DB), safety.Bytes(m.Quota))
 		}
 	}
 	return decision.Act(step.Step{Name: step.DisarmAlarms}, "disarm the alarm NOSPACE")
@@ -116,5 +116,5 @@ func describeDatabase(m *view.Member) string {
 	case m.DB > 0:
 		return safety.Bytes(m.DB)
 	}
-	return "only what is in use"
+	return "no unused space"
 }

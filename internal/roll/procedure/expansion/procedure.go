@@ -36,19 +36,19 @@ func (Procedure) NeedsChange(_ *state.State, m *view.Member) bool {
 // Advance returns the member's next step.
 func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	if member.HasTerminatingClaim(m) {
-		return decision.Wait(safety.RuleRetainData, v1alpha1.TaskReasonClaimTerminating, "a claim of %s is being deleted, and not by this task", m.Name)
+		return decision.Wait(safety.RuleRetainData, v1alpha1.TaskReasonClaimTerminating, "something other than this task is deleting a PVC of %s", m.Name)
 	}
 	for _, c := range m.Claims {
 		switch {
 		case c.Right || c.Resize == view.ResizeDone:
 		case c.Resize == view.ResizeNone:
-			return decision.Act(step.Step{Name: step.GrowClaim, Member: m.Name, Claim: c.Name, UID: c.UID}, "expand claim %s of %s", c.Name, m.Name)
+			return decision.Act(step.Step{Name: step.GrowClaim, Member: m.Name, Claim: c.Name, UID: c.UID}, "expand PVC %s of %s", c.Name, m.Name)
 		case c.Resize == view.ResizeFailed:
-			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonResizeFailed, "the storage driver could not expand claim %s of %s: %s", c.Name, m.Name, c.Wrong)
+			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonResizeFailed, "the storage driver could not expand PVC %s of %s: %s", c.Name, m.Name, c.Wrong)
 		case c.Resize == view.ResizeNeedsPod && m.Pod.Exists && !m.Pod.Terminating: // This may be a replacement pod that predates the expansion.
 			return restartForFileSystem(s, m)
 		default:
-			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonResizing, "claim %s of %s is being expanded", c.Name, m.Name)
+			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonResizing, "PVC %s of %s is being expanded", c.Name, m.Name)
 		}
 	}
 	if m.Pod.UID == m.Record.OldPod {

@@ -48,7 +48,7 @@ func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
 		}
 	}
 	if to != "" {
-		return decision.Wait(safety.RuleLeaderLast, v1alpha1.TaskReasonNoHeir, "%s can't become the leader: it %s", to, member.ExplainUnhealthy(s.Member(to)))
+		return decision.Wait(safety.RuleLeaderLast, v1alpha1.TaskReasonNoHeir, "%s cannot become the leader, because the member %s", to, member.ExplainUnhealthy(s.Member(to)))
 	}
 	return decision.Wait(safety.RuleLeaderLast, v1alpha1.TaskReasonNoHeir, "no other voter is healthy and without alarms")
 }

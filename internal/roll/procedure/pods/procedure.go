@@ -26,7 +26,7 @@ func (Procedure) NeedsChange(_ *state.State, m *view.Member) bool { return !m.Po
 
 // ExplainSkip says that the pod is up to date.
 func (Procedure) ExplainSkip(m *view.Member) string {
-	return m.Name + " has the newest pod template; a changed ConfigMap or Secret does not count"
+	return m.Name + " already has the newest pod template. Changes to a ConfigMap or Secret are not detected"
 }
 
 // Advance returns the member's next step.

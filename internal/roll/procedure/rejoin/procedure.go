@@ -56,17 +56,17 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 			return d
 		}
 		c := intact[0]
-		return decision.Act(step.Step{Name: step.DeleteClaim, Member: m.Name, Claim: c.Name, UID: c.UID}, "delete claim %s of %s%s", c.Name, m.Name, mentionVolume(c))
+		return decision.Act(step.Step{Name: step.DeleteClaim, Member: m.Name, Claim: c.Name, UID: c.UID}, "delete PVC %s of %s%s", c.Name, m.Name, mentionVolume(c))
 	case m.Pod.Exists && m.Pod.Lost:
 		return precondition.ForceDeleteIfFenced(s, m)
 	case len(terminating) > 0 && m.Pod.Exists && !m.Pod.Terminating:
 		// A PVC stays as long as a pod uses it. That is the old pod, or a replacement pod that was created too early.
 		return restart.RemovePod(s, m)
 	case len(terminating) > 0:
-		return decision.AwaitMember(m, v1alpha1.TaskReasonClaimTerminating, "claim %s of %s is terminating", terminating[0].Name, m.Name)
+		return decision.AwaitMember(m, v1alpha1.TaskReasonClaimTerminating, "PVC %s of %s is terminating", terminating[0].Name, m.Name)
 	case podLacksClaim && m.Pod.Pending && m.Pod.Age > restart.StuckAfter:
 		return decision.Act(step.Step{Name: step.DeletePod, Member: m.Name, UID: m.Pod.UID},
-			"delete the pod of %s, which waits for a claim that is not created", m.Name)
+			"delete the pod of %s, which is waiting for a PVC that is not being created", m.Name)
 	case podLacksClaim && !m.Pod.Pending && m.Pod.UID == m.Record.OldPod:
 		return restart.RemovePod(s, m) // The pod runs on a volume whose PVC is gone.
 	case !m.Pod.Exists:
@@ -74,11 +74,11 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	case m.Pod.Terminating:
 		return decision.AwaitTermination(m)
 	case absent > 0:
-		return decision.AwaitMember(m, v1alpha1.TaskReasonClaimMissing, "the StatefulSet has not created the new claim of %s yet", m.Name)
+		return decision.AwaitMember(m, v1alpha1.TaskReasonClaimMissing, "the StatefulSet has not created the new PVC of %s yet", m.Name)
 	}
 	for _, c := range m.Claims {
 		if !c.Bound {
-			return decision.AwaitMember(m, v1alpha1.TaskReasonVolumeNotBound, "claim %s of %s has no volume yet%s", c.Name, m.Name, advice.Prefixed(": ", m.Pod.Message))
+			return decision.AwaitMember(m, v1alpha1.TaskReasonVolumeNotBound, "PVC %s of %s has no volume yet%s", c.Name, m.Name, advice.Prefixed(": ", m.Pod.Message))
 		}
 	}
 	return restart.FinishMember(s, m)

@@ -56,7 +56,7 @@ func locateData(s *state.State, m *view.Member) *decision.Decision {
 		case !l.Ended && s.Now.Sub(m.Record.LastStepAt) < volumes.HelperStartTimeout:
 			return awaitLocator(o)
 		case !l.Found:
-			return decision.AbandonReplacement(m, fmt.Sprintf("its directories could not be read from its own volumes, nor from those of %s: %s", o.Name, l.Message))
+			return decision.AbandonReplacement(m, fmt.Sprintf("the member's directories could not be read from its own volumes or from the volumes of %s: %s", o.Name, l.Message))
 		}
 	}
 	return recordLayout(s, m, peers[0])
@@ -85,7 +85,8 @@ func locateAlone(s *state.State, m *view.Member) *decision.Decision {
 		return awaitLocator(m)
 	}
 	if _, err := s.Layout(m.Name, m.Name); err != nil || !own.Declared.Certain {
-		return decision.AbandonReplacement(m, "neither its settings nor its volumes show its directories, and no second pod can mount those of the others: "+safety.DeclareLayout)
+		return decision.AbandonReplacement(m, "neither the member's settings nor its volumes show etcd's directories, and a second pod cannot mount the "+
+			"other members' volumes: "+safety.DeclareLayout)
 	}
 	return recordLayout(s, m, m)
 }
@@ -108,15 +109,15 @@ func canMountVolumes(m *view.Member) bool {
 
 func startLocator(m, on *view.Member) *decision.Decision {
 	return decision.Act(step.Step{Name: step.LocateData, Member: m.Name, Argument: on.Name},
-		"look up etcd's directories on the volumes of %s, and try the right to change the member list", on.Name)
+		"look up etcd's directories on the volumes of %s, and test the permission to change the member list", on.Name)
 }
 
 func recordLayout(s *state.State, m, from *view.Member) *decision.Decision {
 	l, err := s.Layout(m.Name, from.Name)
 	if err != nil && from.Locator.Layout.Data != "" { // The simulated locators of a plan find no paths.
-		return decision.AbandonReplacement(m, fmt.Sprintf("its directories are unknown: %v: %s", err, safety.DeclareLayout))
+		return decision.AbandonReplacement(m, fmt.Sprintf("the member's directories are unknown (%v): %s", err, safety.DeclareLayout))
 	}
-	return decision.Act(step.Step{Name: step.RecordLayout, Member: m.Name, Argument: from.Name}, "note where on its volumes %s has its files%s", m.Name,
+	return decision.Act(step.Step{Name: step.RecordLayout, Member: m.Name, Argument: from.Name}, "record where %s stores its files on the volumes%s", m.Name,
 		advice.Prefixed(": ", l.String()))
 }
 

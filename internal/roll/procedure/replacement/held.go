@@ -58,7 +58,7 @@ func (whileHeld) Advance(s *state.State, m *view.Member) *decision.Decision {
 	}
 	if !member.IsOnNewVolumes(m) {
 		return decision.Act(step.Step{Name: step.SwitchVolumes, Member: m.Name, UID: m.Copy.Pod.UID},
-			"bind the claims of %s to the new volumes; the old ones are retained", m.Name)
+			"bind the PVCs of %s to the new volumes, and retain the old volumes", m.Name)
 	}
 	return startOnNewVolumes(m)
 }
@@ -81,7 +81,7 @@ func testNewVolumes(s *state.State, m *view.Member) *decision.Decision {
 func awaitPreparation(m *view.Member) *decision.Decision {
 	c := &m.Copy.Copier
 	return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonPreparingJoin,
-		"a pod prepares the new volumes of %s%s", m.Name, advice.Prefixed(": ", cmp.Or(c.Pending, c.Failure)))
+		"a pod is preparing the new volumes of %s%s", m.Name, advice.Prefixed(": ", cmp.Or(c.Pending, c.Failure)))
 }
 
 // retainVolumes makes the old and the new volumes outlive their PVCs (rule 4), and records the new volumes.
@@ -90,7 +90,7 @@ func retainVolumes(_ *state.State, m *view.Member) *decision.Decision {
 		stand := c.StandIn
 		return !isSwitchUnderway(m) && (stand.ReclaimPolicy != view.PolicyRetain || stand.Volume != m.Record.Volumes[c.Claim.Name].New)
 	}) {
-		return decision.Act(step.Step{Name: step.RetainCopy, Member: m.Name}, "set the new volumes of %s to Retain until it has them", m.Name)
+		return decision.Act(step.Step{Name: step.RetainCopy, Member: m.Name}, "set the new volumes of %s to Retain until they are bound to the member's PVCs", m.Name)
 	}
 	if c := view.FindFirst(m.Claims, func(c *view.Claim) bool { return c.Volume != "" && !c.Retained }); c != nil {
 		return volumes.Retain(m, *c)
@@ -114,8 +114,7 @@ func stopAndHold(s *state.State, m *view.Member) *decision.Decision {
 		return precondition.ForceDeleteIfFenced(s, m)
 	case m.Pod.Lost && c.Pod.Deleting && !c.Pod.Ended:
 		return decision.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonPodTerminating,
-			"node %s was lost while the pod of %s stopped: switch it off, and give it the taint "+
-				"node.kubernetes.io/out-of-service", m.Pod.Node, m.Name)
+			"node %s was lost while the pod of %s was stopping. Power the node off, and add the taint node.kubernetes.io/out-of-service", m.Pod.Node, m.Name)
 	case c.Pod.Deleting && !member.IsHeldAndStopped(m):
 		return decision.AwaitTermination(m)
 	case !c.Pod.Held || !c.GuardConfirmed:
@@ -146,7 +145,7 @@ func becomeLearner(s *state.State, m *view.Member) *decision.Decision {
 	}
 	if m.Listed != view.NotListed {
 		return decision.Act(step.Step{Name: step.RemoveMember, Member: m.Name, UID: m.ID},
-			"remove %s from the member list; it can't return to its old volumes afterwards", m.Name)
+			"remove %s from the member list, after which the member cannot return to its old volumes", m.Name)
 	}
 	return decision.Act(step.Step{Name: step.AddLearner, Member: m.Name}, "add %s again as a learner, at %s", m.Name, m.Join.PeerURLs)
 }
@@ -159,7 +158,7 @@ func writeLearnerID(s *state.State, m *view.Member) *decision.Decision {
 		return nil
 	case c.UID == "" || c.Stale || c.Requested != m.ID:
 		return decision.Act(step.Step{Name: step.PrepareVolumes, Member: m.Name, UID: m.ID},
-			"write the learner's ID to the new volumes of %s, so that it joins with its own flags", m.Name)
+			"write the learner's ID to the new volumes of %s, so that the member joins with its own flags", m.Name)
 	}
 	return awaitPreparation(m)
 }
@@ -202,10 +201,10 @@ func AwaitVoter(s *state.State, m *view.Member) *decision.Decision {
 func refuseLearnerRemoved(s *state.State, m *view.Member) *decision.Decision {
 	next := "run " + repair.ReplaceCommand(s, m).Quoted() + " again"
 	if m.Listed != view.NotListed {
-		next = "if its pod adds the member by itself, as with an init container, delete its new claims and then its pod; otherwise " + next
+		next = "check whether the pod adds the member automatically, for example in an init container. If so, delete the member's new PVCs and then its pod. Otherwise, " + next
 	}
 	return decision.Refuse(safety.RuleOneHistory, v1alpha1.TaskReasonLearnerRemoved,
-		"something has removed learner %s, whose ID is on the new volumes of %s: %s", m.Join.Learner, m.Name, next)
+		"something has removed learner %s, whose ID is on the new volumes of %s. To recover, %s", m.Join.Learner, m.Name, next)
 }
 
 // IsPastPointOfNoReturn reports whether the member list or the PVCs may have changed. An aborted task stops waiting for a member that does not come

@@ -90,7 +90,7 @@ func leaveHeld(s *state.State, m *view.Member) *decision.Decision {
 	if d.Kind == decision.KindAct && d.Step.Name != m.Join.LastStep {
 		return d // The controller was down for a while, and the member is not stuck.
 	}
-	return decision.Act(step.Step{Name: step.LeaveHeld, Member: m.Name}, "give up on %s, and leave it stopped", m.Name)
+	return decision.Act(step.Step{Name: step.LeaveHeld, Member: m.Name}, "give up on %s, and leave the member stopped", m.Name)
 }
 
 // DiscardHelpers returns the step that deletes the helper pods and the unused volumes. It returns nil if they do not exist, or have been deleted.

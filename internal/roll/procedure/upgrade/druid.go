@@ -21,7 +21,7 @@ func (managedByDruid) NeedsChange(*state.State, *view.Member) bool { return fals
 
 func (managedByDruid) Advance(s *state.State, _ *view.Member) *decision.Decision {
 	return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported,
-		"etcd-druid chooses the image of etcd, and upgrades its clusters itself: upgrade etcd-druid, and follow the members' versions with '%s'",
+		"etcd-druid chooses the image of etcd and upgrades its own clusters. Upgrade etcd-druid, and follow the members' versions with '%s'",
 		advice.Plugin("status").For(s.Key).With("--live -o wide"))
 }
 

@@ -61,7 +61,7 @@ func (forward) Prepare(s *state.State) *decision.Decision {
 		return awaitTemplate(s)
 	case i.Recorded && (i.Changed || t.State != model.TemplateOld || t.Foreign):
 		return decision.Wait(safety.RuleRecordSteps, v1alpha1.TaskReasonTemplateChanged,
-			"the StatefulSet's pod template was changed during the upgrade, and not by the task: undo that, or abort the task")
+			"something else changed the StatefulSet's pod template during the upgrade. Undo that change, or abort the task")
 	}
 	if d := precondition.Check(s, effect.PreparesImage, nil); d != nil {
 		return d
@@ -71,7 +71,8 @@ func (forward) Prepare(s *state.State) *decision.Decision {
 		return compareData(s)
 	case needsSnapshot(i, s.Members) && !i.Logged:
 		entries := countEntriesForSnapshot(t.SnapshotCount)
-		return precondition.AllowHarmless(s, step.Step{Name: step.GrowLog, Argument: strconv.Itoa(entries)}, fmt.Sprintf("have each member write a snapshot of the membership to disk, by %d requests that change no key: etcd %s can't read the log of 3.5",
+		return precondition.AllowHarmless(s, step.Step{Name: step.GrowLog, Argument: strconv.Itoa(entries)}, fmt.Sprintf("send %d requests that do not change any key, so "+
+			"that each member writes a snapshot of the membership to disk. This is needed because etcd %s cannot read the log of 3.5",
 			entries, safety.Minor(i.Version)))
 	case changed:
 		return awaitTemplate(s)
@@ -124,7 +125,7 @@ func (forward) Advance(s *state.State, m *view.Member) *decision.Decision {
 			advice.Plugin("rollout abort").For(s.Key).With("--force").Quoted(), advice.Kubectl("delete pod").With(m.Name).In(s.Key.Namespace).Quoted())
 	case member.IsHealthyVoter(m) && !s.HasEffect(effect.RevertsImage) && m.Version != s.Task.Image.Version:
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonWrongVersion,
-			"%s runs etcd %s with the new image, and not %s: abort the task, and correct --image or --version",
+			"%s runs etcd %s with the new image, but %s was expected. Abort the task, and correct --image or --version",
 			m.Name, cmp.Or(m.Version, "of an unknown version"), s.Task.Image.Version)
 	}
 	return restart.FinishMember(s, m)

@@ -25,14 +25,14 @@ func explainFailure(s *state.State, m *view.Member) string {
 	case m.Restart.NodeLost && m.Copy.Pod.Held && !member.HasCurrentCopy(m):
 		return member.ExplainLostNode(m)
 	case isInLastPass(m) && s.Now.Sub(m.Record.LastStepAt) > lastPassTimeout(s, m):
-		return fmt.Sprintf("the last pass on node %s has not ended within %s: check that node and its disks", c.Node, lastPassTimeout(s, m))
+		return fmt.Sprintf("the last pass on node %s has not ended within %s. Check that node and its disks", c.Node, lastPassTimeout(s, m))
 	case m.Record.Failing != "":
 		return m.Record.Failing
 	case c.Completed == "" && (c.Final || c.Failures >= volumes.HelperAttempts):
 		return c.Failure
 	case c.Pending != "" && s.Now.Sub(m.Record.LastStepAt) > volumes.HelperStartTimeout:
-		return fmt.Sprintf("the copying pod has not started within %s: %s. It must mount old and new volumes on node %s%s",
-			volumes.HelperStartTimeout, c.Pending, cmp.Or(c.Node, "of the old ones"), adviseOnPendingPod(c.Pending))
+		return fmt.Sprintf("the copying pod has not started within %s: %s. The pod must mount the old and new volumes on node %s%s",
+			volumes.HelperStartTimeout, c.Pending, cmp.Or(c.Node, "of the old volumes"), adviseOnPendingPod(c.Pending))
 	}
 	return ""
 }
@@ -47,14 +47,14 @@ func lastPassTimeout(s *state.State, m *view.Member) time.Duration {
 	return estimate.Timeout(volumes.HelperStartTimeout, cmp.Or(m.Copy.Copier.Progress.Value.Total, s.Storage.Size))
 }
 
-const otherZone = "; choose a StorageClass that is available there, or move the members to other nodes with --method rejoin"
+const otherZone = ". Choose a StorageClass that is available on that node, or move the members to other nodes with --method rejoin"
 
 // nodeFull matches the scheduler's messages about a node that has no capacity left.
 var nodeFull = regexp.MustCompile(`Insufficient |Too many pods|max volume count`)
 
 func adviseOnPendingPod(pending string) string {
 	if nodeFull.MatchString(pending) {
-		return "; make room there for one more pod and its volumes"
+		return ". Free up capacity on that node for one more pod and its volumes"
 	}
 	return otherZone
 }
@@ -67,13 +67,13 @@ func returnToOldVolumes(s *state.State, m *view.Member) *decision.Decision {
 	revertible := member.HasCurrentCopy(m) || unbound || !member.HasClaimOnNewVolume(m)
 	switch old := member.IsOnOldVolumes(m); {
 	case !old && member.IsHeldAndStopped(m) && revertible:
-		return decision.Act(step.Step{Name: step.RevertVolumes, Member: m.Name, UID: c.Pod.UID}, "bind the claims of %s to its old volumes again", m.Name)
+		return decision.Act(step.Step{Name: step.RevertVolumes, Member: m.Name, UID: c.Pod.UID}, "bind the PVCs of %s to its old volumes again", m.Name)
 	case unbound && c.Pod.UID == "" && c.Guarded:
 		return decision.Act(step.Step{Name: step.HoldMember, Member: m.Name},
-			"create a placeholder for the pod of %s, so that it stays down until it has its volumes", m.Name)
+			"create a placeholder for the pod of %s, so that the member stays down until its volumes are bound", m.Name)
 	case unbound && c.Guarded:
 		return decision.Wait(safety.RuleOneHistory, v1alpha1.TaskReasonClaimMissing,
-			"%s has a pod but not all of its volumes: delete that pod, so that its old volumes can be bound", m.Name)
+			"%s has a pod but not all of its volumes. Delete that pod, so that the old volumes can be bound", m.Name)
 	case c.Pod.Held || c.Guarded:
 		return volumes.ReleaseOntoOld(m)
 	case !r.Discarded:
@@ -86,10 +86,10 @@ func returnToOldVolumes(s *state.State, m *view.Member) *decision.Decision {
 	canReturn := m.Wanted && !m.Restart.NodeLost && !m.OutOfRoom
 	switch {
 	case restarted && canReturn && !member.IsHealthyVoter(m) && s.IsAwaitingReturn(m):
-		return decision.Wait(safety.RuleRecordSteps, v1alpha1.TaskReasonRejoining, "the task ends when %s is back: it %s", m.Name, s.ExplainUnhealthy(m))
+		return decision.Wait(safety.RuleRecordSteps, v1alpha1.TaskReasonRejoining, "the task ends when %s is back. The member %s", m.Name, s.ExplainUnhealthy(m))
 	case r.Failure != "":
 		return decision.Refuse(safety.RuleOneHistory, v1alpha1.TaskReasonCopyFailed,
-			"the volumes of %s could not be copied, so it keeps those that it has: %s", m.Name, r.Failure)
+			"the volumes of %s could not be copied, so the member keeps its current volumes: %s", m.Name, r.Failure)
 	}
 	return nil
 }

@@ -70,7 +70,7 @@ func (Procedure) Prepare(s *state.State) *decision.Decision {
 	}
 	if w := &s.Workload; !w.Right && w.OldSetUID == "" {
 		return precondition.AllowHarmless(s, step.Step{Name: step.KeepManifest, UID: w.SetUID},
-			"save the StatefulSet's manifest, and try its new claim templates by a dry run")
+			"save the StatefulSet's manifest, and test the new claim templates with a dry run")
 	}
 	return nil
 }
@@ -89,7 +89,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	switch c := &m.Copy; {
 	case s.IsHibernatedCopy():
 		return decision.Act(step.Step{Name: step.HoldMember, Member: m.Name},
-			"create a placeholder for the pod of %s, so that it stays down if the cluster wakes up", m.Name)
+			"create a placeholder for the pod of %s, so that the member stays down if the cluster wakes up", m.Name)
 	case !c.Pod.Held || !c.GuardConfirmed || c.Pod.UID != m.Pod.UID:
 		return decision.Act(step.Step{Name: step.HoldMember, Member: m.Name, UID: m.Pod.UID},
 			"make sure that %s stays down after its pod has stopped%s", m.Name, mentionDowntime(s.EstimateDowntime(m)))
@@ -138,9 +138,9 @@ func (Procedure) Settle(s *state.State, m *view.Member) *decision.Decision {
 	case r.Failure != "", s.Task.Desired == v1alpha1.DesiredAborted:
 		return returnToOldVolumes(s, m)
 	case !member.IsOnOldVolumes(m) && !member.HasCurrentCopy(m):
-		return decision.AbandonCopy(m, "its claims were changed by somebody else, or its pod was released before they were bound")
+		return decision.AbandonCopy(m, "something else changed the member's PVCs, or the pod was released before the PVCs were bound")
 	case c.Copier.UID == "" && c.Copier.Completed != "" && !member.HasCurrentCopy(m):
-		return decision.AbandonCopy(m, "somebody has released its pod, so it may have written to its old volumes after the last pass")
+		return decision.AbandonCopy(m, "something else released the member's pod, so etcd may have written to the old volumes after the last pass")
 	}
 	if why := explainFailure(s, m); why != "" {
 		return decision.AbandonCopy(m, why)
@@ -164,20 +164,20 @@ func switchVolumes(s *state.State, m *view.Member) *decision.Decision {
 	case member.HasCurrentCopy(m) && member.IsOnNewVolumes(m):
 		return StartOnCopy(m)
 	case !c.GuardConfirmed:
-		return decision.AbandonCopy(m, "the admission policy that denies an empty claim is no longer in force: "+
-			"if the API server has just started, try again in 30 seconds; otherwise run "+advice.Plugin("install").Quoted())
+		return decision.AbandonCopy(m, "the admission policy that denies an empty PVC is no longer in force. "+
+			"If the API server has just started, try again in 30 seconds. Otherwise, run "+advice.Plugin("install").Quoted())
 	case member.HasCurrentCopy(m):
 		st.Name = step.SwitchVolumes
-		return decision.Act(st, "bind the claims of %s to the new volumes; the old ones are retained", m.Name)
+		return decision.Act(st, "bind the PVCs of %s to the new volumes, and retain the old volumes", m.Name)
 	case slices.ContainsFunc(c.Claims, func(c model.CopiedClaim) bool { return !c.StandIn.Bound || c.StandIn.Deleting }):
-		return decision.AbandonCopy(m, "somebody has deleted the claim of a new volume")
+		return decision.AbandonCopy(m, "something else deleted the PVC of a new volume")
 	}
 	if d := retainCopy(m); d != nil {
 		return d
 	}
 	if c.Copier.Stale || c.Copier.Requested != c.Pod.UID {
 		st.Name = step.CompleteCopy
-		return decision.Act(st, "copy what %s has written since, and check the copy", m.Name)
+		return decision.Act(st, "copy what %s has written since the previous pass, and check the copy", m.Name)
 	}
 	return awaitCopy(m)
 }
@@ -186,7 +186,7 @@ func switchVolumes(s *state.State, m *view.Member) *decision.Decision {
 func StartOnCopy(m *view.Member) *decision.Decision {
 	if c := &m.Copy; !m.Record.Released || c.Pod.Held || c.Guarded {
 		return decision.Act(step.Step{Name: step.StartOnCopy, Member: m.Name, UID: c.Pod.UID},
-			"let %s start on its new volumes; from now on the old ones are only archives", m.Name)
+			"let %s start on its new volumes, after which the old volumes are only archives", m.Name)
 	}
 	return volumes.ResetReclaimPolicy(m)
 }

@@ -28,9 +28,9 @@ func awaitCopy(m *view.Member) *decision.Decision {
 	case known && p.Pass == 1:
 		state = describePass(p)
 	case known && p.Done < p.Total:
-		state = fmt.Sprintf("catching up with its writes, pass %d: %s", p.Pass, describePass(p))
+		state = fmt.Sprintf("catching up with new writes, pass %d: %s", p.Pass, describePass(p))
 	case known:
-		state = "catching up with its writes"
+		state = "catching up with new writes"
 	case c.Failure != "":
 		state = "the copying pod starts again after an error: " + c.Failure
 	}
@@ -50,14 +50,14 @@ func mentionRunning(s *state.State) string {
 	if s.IsHibernatedCopy() {
 		return ""
 	}
-	return " while it runs"
+	return " while the member runs"
 }
 
 func mentionDowntime(downtime time.Duration) string {
 	if downtime == 0 {
 		return ""
 	}
-	return "; it will be down for about " + downtime.String()
+	return ". The member will be down for about " + downtime.String()
 }
 
 // DescribeDowntime explains the downtime of a single member's copy. A plan can only give a range.
