@@ -1,7 +1,6 @@
 package etcd
 
 import (
-	"bufio"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -10,10 +9,8 @@ import (
 	"math"
 	"net"
 	"net/http"
-	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 )
 
@@ -29,6 +26,11 @@ const (
 	defragMetric        = "etcd_disk_backend_defrag_duration_seconds"
 	defragRunningMetric = "etcd_disk_defrag_inflight"
 	startMetric         = "process_start_time_seconds"
+	// The following metrics describe the member and its connections to peers.
+	serverIDMetric    = "etcd_server_id"
+	hasLeaderMetric   = "etcd_server_has_leader"
+	activePeersMetric = "etcd_network_active_peers"
+	receivedMetric    = "etcd_network_peer_received_bytes_total"
 	// maxMetrics bounds how much of a member's metrics is read. They have about 100 KiB.
 	maxMetrics = 8 << 20
 )
@@ -63,14 +65,11 @@ type Latency struct {
 
 // Metrics reads the member's metrics. They can have another URL, or need other credentials, so an error says nothing about the member.
 func (c *Client) Metrics(ctx context.Context) (Metrics, error) {
-	ctx, cancel := context.WithTimeout(ctx, c.timeout)
-	defer cancel()
-	var m Metrics
-	err := c.get(ctx, c.metricsURL, func(body io.Reader) (err error) { m, err = parseMetrics(body); return err })
+	page, err := c.fetchMetrics(ctx)
 	if err != nil {
-		return Metrics{}, fmt.Errorf("reading metrics at %s: %w", c.metricsURL, err)
+		return Metrics{}, err
 	}
-	return m, nil
+	return page.summarize(), nil
 }
 
 // MetricsQuota reads from the member's metrics at which size in bytes it raises NOSPACE. It is for members before 3.6, whose Status has no quota. After an error
@@ -83,27 +82,18 @@ func (c *Client) MetricsQuota(ctx context.Context) (int64, error) {
 	return m.Quota, err
 }
 
-var activePeer = regexp.MustCompile(`(?m)^etcd_network_active_peers\{.*Remote="([0-9a-f]+)".*\} (\S+)`)
-
-// ActivePeers reads from the member's metrics with which others it has a connection. The IDs are hexadecimal. Nil: the metrics name no peer.
-// A member that can only be called reports all as inactive.
-func (c *Client) ActivePeers(ctx context.Context) (ids []string, err error) {
+// fetchMetrics requests and parses the member's metrics.
+func (c *Client) fetchMetrics(ctx context.Context) (page metricsPage, err error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
-	var text []byte
-	if err := c.get(ctx, c.metricsURL, func(body io.Reader) (err error) { text, err = io.ReadAll(body); return err }); err != nil {
-		return nil, fmt.Errorf("reading metrics at %s: %w", c.metricsURL, err)
+	if err := c.get(ctx, c.metricsURL, func(body io.Reader) (err error) { page, err = parseMetrics(body); return err }); err != nil {
+		return nil, c.wrapMetricsError(err)
 	}
-	matches := activePeer.FindAllStringSubmatch(string(text), -1)
-	if matches != nil {
-		ids = []string{}
-	}
-	for _, match := range matches {
-		if amount(match[2]) > 0 {
-			ids = append(ids, match[1])
-		}
-	}
-	return ids, nil
+	return page, nil
+}
+
+func (c *Client) wrapMetricsError(err error) error {
+	return fmt.Errorf("reading metrics at %s: %w", c.metricsURL, err)
 }
 
 // get reads what a URL of the member returns with status OK, or one of the others.
@@ -149,57 +139,36 @@ func (c *Client) dialTLS(ctx context.Context, _, address string) (net.Conn, erro
 	return conn, nil
 }
 
-// parseMetrics reads the text format of Prometheus. What is malformed is unknown.
-func parseMetrics(text io.Reader) (Metrics, error) {
-	var m Metrics
-	var fsync, commit histogram
-	lines := bufio.NewScanner(text)
-	for lines.Scan() {
-		name, value, _ := strings.Cut(lines.Text(), " ")
-		switch {
-		case name == quotaMetric:
-			if bytes, err := strconv.ParseFloat(value, 64); err == nil && bytes > 0 && bytes < 1<<63 {
-				m.Quota = int64(bytes)
-			}
-		case name == snapshotsMetric:
-			m.Snapshots, _ = strconv.ParseInt(value, 10, 64)
-		case name == startMetric && amount(value) > 0:
-			m.Started = time.Unix(int64(amount(value)), 0)
-		case name == defragMetric+"_count":
-			m.Defragmentations = int64(amount(value))
-		case name == defragMetric+"_sum":
-			m.DefragmentationTime = time.Duration(amount(value) * float64(time.Second))
-		case name == defragRunningMetric:
-			m.Defragmenting = amount(value) > 0
-		case strings.HasPrefix(name, fsyncMetric):
-			fsync.add(strings.TrimPrefix(name, fsyncMetric), value)
-		case strings.HasPrefix(name, commitMetric):
-			commit.add(strings.TrimPrefix(name, commitMetric), value)
-		}
+// summarize extracts Metrics from a page. A value that is missing or out of range stays zero.
+func (p metricsPage) summarize() Metrics {
+	m := Metrics{
+		Fsync:               p.histogram(fsyncMetric).latency(),
+		Commit:              p.histogram(commitMetric).latency(),
+		Snapshots:           int64(p.amount(snapshotsMetric)),
+		Defragmentations:    int64(p.amount(defragMetric + "_count")),
+		DefragmentationTime: time.Duration(p.amount(defragMetric+"_sum") * float64(time.Second)),
+		Defragmenting:       p.amount(defragRunningMetric) > 0,
 	}
-	m.Fsync, m.Commit = fsync.latency(), commit.latency()
-	return m, lines.Err()
-}
-
-// amount is a count or a number of seconds. 0: it is malformed, or more than a Duration holds.
-func amount(value string) float64 {
-	if n, err := strconv.ParseFloat(value, 64); err == nil && n > 0 && n < 1<<33 {
-		return n
+	if bytes, _ := p.find(quotaMetric, nil); bytes > 0 && bytes < 1<<63 {
+		m.Quota = int64(bytes)
 	}
-	return 0
+	if seconds := p.amount(startMetric); seconds > 0 {
+		m.Started = time.Unix(int64(seconds), 0)
+	}
+	return m
 }
 
 // histogram has buckets by their upper bounds, in ascending order. Each count includes those of the buckets before.
 type histogram []struct{ bound, count float64 }
 
-// add adds a line if it is a bucket: _bucket{le="0.001"} 76848.
-func (h *histogram) add(name, value string) {
-	name, bucket := strings.CutPrefix(name, `_bucket{le="`)
-	bound, err := strconv.ParseFloat(strings.TrimSuffix(name, `"}`), 64)
-	count, countErr := strconv.ParseFloat(value, 64)
-	if bucket && err == nil && countErr == nil {
-		*h = append(*h, struct{ bound, count float64 }{bound, count})
+// histogram returns the buckets of a metric in the order of the page.
+func (p metricsPage) histogram(name string) (h histogram) {
+	for _, s := range p[name+"_bucket"] {
+		if bound, err := strconv.ParseFloat(s.labels["le"], 64); err == nil && len(s.labels) == 1 {
+			h = append(h, struct{ bound, count float64 }{bound, s.value})
+		}
 	}
+	return h
 }
 
 // latency estimates the 99th percentile: it takes the values in a bucket as evenly distributed.

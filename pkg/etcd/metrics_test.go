@@ -2,6 +2,7 @@ package etcd
 
 import (
 	"fmt"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -44,6 +45,27 @@ func TestMetricsQuota(t *testing.T) {
 	}
 }
 
+func parseSummary(text io.Reader) (Metrics, error) {
+	page, err := parseMetrics(text)
+	return page.summarize(), err
+}
+
+func TestMalformedMetrics(t *testing.T) {
+	for name, line := range map[string]string{
+		"a value that is no number": "other x\n",
+		"a missing value":           "other\n",
+		"an unclosed label":         "other{a=\"b 1\n",
+		"a repeated label":          "other{a=\"b\",a=\"c\"} 1\n",
+		"a carriage return":         "other 1\r\n",
+		"a truncated last line":     "other 1",
+		"HTML":                      "<html>\n",
+	} {
+		if m, err := parseSummary(strings.NewReader(quotaMetric + " 5\n" + line)); err == nil {
+			t.Errorf("%s: got %+v, want an error", name, m)
+		}
+	}
+}
+
 func TestLatencies(t *testing.T) {
 	buckets := func(metric string, pairs ...string) string {
 		text := "# TYPE " + metric + " histogram\n"
@@ -69,16 +91,16 @@ func TestLatencies(t *testing.T) {
 		"years":                    {buckets(fsyncMetric, "1e300", "1000", "+Inf", "1000"), Latency{time.Hour, 1000}},
 		"nothing":                  {"", Latency{}},
 	} {
-		if m, err := parseMetrics(strings.NewReader(tc.text)); err != nil || m.Fsync != tc.want || m.Commit != (Latency{}) {
+		if m, err := parseSummary(strings.NewReader(tc.text)); err != nil || m.Fsync != tc.want || m.Commit != (Latency{}) {
 			t.Errorf("%s: %+v, %v: want %+v", name, m, err, tc.want)
 		}
 	}
 	both := buckets(commitMetric, "0.016", "0", "0.032", "100", "+Inf", "100") + quotaMetric + " 5\n" + buckets(fsyncMetric, "0.001", "100", "+Inf", "100")
 	want := Metrics{Quota: 5, Fsync: Latency{990 * time.Microsecond, 100}, Commit: Latency{31840 * time.Microsecond, 100}}
-	if m, err := parseMetrics(strings.NewReader(both)); err != nil || m != want {
+	if m, err := parseSummary(strings.NewReader(both)); err != nil || m != want {
 		t.Errorf("%+v, %v: want %+v", m, err, want)
 	}
-	if _, err := parseMetrics(strings.NewReader(strings.Repeat("x", 1<<20))); err == nil {
+	if _, err := parseSummary(strings.NewReader(strings.Repeat("x", 1<<20))); err == nil {
 		t.Error("an endless line is no error")
 	}
 }

@@ -1,51 +1,56 @@
 package etcd
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"strconv"
-	"strings"
 )
 
-// ReceivedFrom reads from the member's metrics how many bytes of raft messages it has got from a peer since it started. On the leader
-// that grows with each heartbeat that the peer answers. Metrics have a connection of their own, so they must name Config.MemberID themselves.
-func (c *Client) ReceivedFrom(ctx context.Context, peer ID) (bytes float64, err error) {
-	ctx, cancel := context.WithTimeout(ctx, c.timeout)
-	defer cancel()
-	err = c.get(ctx, c.metricsURL, func(body io.Reader) error {
-		raw, err := io.ReadAll(body)
-		if err != nil {
-			return err
-		}
-		text, id := string(raw), c.addressee.member
-		if id != 0 && !strings.Contains(text, `etcd_server_id{server_id="`+id.String()+`"}`) {
-			return fmt.Errorf("they are not those of member %s", id)
-		}
-		bytes, err = parseReceived(strings.NewReader(text), peer)
-		return err
-	})
+// ActivePeers returns the hexadecimal IDs of the peers to which the member is connected, according to its metrics. It returns nil if the metrics
+// list no peer. A member that can only accept connections reports all peers as inactive.
+func (c *Client) ActivePeers(ctx context.Context) (ids []string, err error) {
+	page, err := c.fetchMetrics(ctx)
 	if err != nil {
-		return 0, fmt.Errorf("reading metrics at %s: %w", c.metricsURL, err)
+		return nil, err
+	}
+	for _, s := range page[activePeersMetric] {
+		id := s.labels["Remote"]
+		if _, err := ParseID(id); err != nil {
+			continue
+		}
+		if ids == nil {
+			ids = []string{}
+		}
+		if isAmount(s.value) {
+			ids = append(ids, id)
+		}
+	}
+	return ids, nil
+}
+
+// ReceivedFrom returns how many bytes of raft messages the member has received from a peer since the member started. On the leader, the number
+// grows with each heartbeat that the peer acknowledges. Metrics use a separate connection, so ReceivedFrom checks that the metrics name Config.MemberID.
+func (c *Client) ReceivedFrom(ctx context.Context, peer ID) (bytes float64, err error) {
+	page, err := c.fetchMetrics(ctx)
+	if err != nil {
+		return 0, err
+	}
+	id := c.addressee.member
+	_, isNamed := page.find(serverIDMetric, labels{"server_id": id.String()})
+	if id != 0 && !isNamed {
+		return 0, c.wrapMetricsError(fmt.Errorf("they are not those of member %s", id))
+	}
+	if bytes, err = page.receivedFrom(peer); err != nil {
+		return 0, c.wrapMetricsError(err)
 	}
 	return bytes, nil
 }
 
-// parseReceived returns 0 for a peer without a line, which has never sent anything, but only if the metrics are etcd's.
-func parseReceived(text io.Reader, peer ID) (float64, error) {
-	wanted, ofEtcd := `etcd_network_peer_received_bytes_total{From="`+peer.String()+`"}`, false
-	lines := bufio.NewScanner(text)
-	for lines.Scan() {
-		name, value, _ := strings.Cut(lines.Text(), " ")
-		if name == wanted {
-			return strconv.ParseFloat(value, 64)
-		}
-		ofEtcd = ofEtcd || name == "etcd_server_has_leader"
-	}
-	if lines.Err() == nil && !ofEtcd {
+// receivedFrom returns the bytes received from a peer. A peer without a sample has never sent anything, provided that the page comes from etcd.
+func (p metricsPage) receivedFrom(peer ID) (float64, error) {
+	bytes, isFound := p.find(receivedMetric, labels{"From": peer.String()})
+	if _, isEtcd := p.find(hasLeaderMetric, nil); !isFound && !isEtcd {
 		return 0, errors.New("they are not those of etcd")
 	}
-	return 0, lines.Err()
+	return bytes, nil
 }

@@ -2,12 +2,21 @@ package etcd
 
 import (
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"strings"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
+
+func parseReceived(text io.Reader, peer ID) (float64, error) {
+	page, err := parseMetrics(text)
+	if err != nil {
+		return 0, err
+	}
+	return page.receivedFrom(peer)
+}
 
 func TestParseReceived(t *testing.T) {
 	for seed := range seeds.Range(t, 100) {
