@@ -3,13 +3,12 @@ package agent
 import (
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumecopy"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumereport"
 )
 
 // newFreeSpaceCommand returns the command that runs in the pods that measure a member's volume.
@@ -24,16 +23,13 @@ func newFreeSpaceCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			result := strconv.FormatInt(fs.available, 10)
+			result := volumereport.Report{Free: fs.available}
 			// Only on request, because earlier controllers expect a number.
-			if dir := os.Getenv("ETCDMEMBER_FIND_DATABASE"); dir != "" {
-				wal := os.Getenv("ETCDMEMBER_FIND_WAL")
-				result += " " + dataState(args[0], dir, wal)
-				if filesMissing(args[0], dir, wal) {
-					result += model.FilesMissingSuffix
-				}
+			if dir := os.Getenv(volumereport.EnvFindDatabase); dir != "" {
+				wal := os.Getenv(volumereport.EnvFindWAL)
+				result.Database, result.FilesMissing = dataState(args[0], dir, wal), filesMissing(args[0], dir, wal)
 			}
-			return os.WriteFile(resultFile, []byte(result), 0o600)
+			return os.WriteFile(resultFile, result.Encode(os.Getenv(volumereport.EnvFormat)), 0o600)
 		},
 	}
 }
@@ -44,9 +40,9 @@ func databaseState(dir string) string {
 	case err != nil:
 		return "looking for etcd's database: " + err.Error()
 	case inUse:
-		return "in-use"
+		return volumereport.InUse
 	}
-	return "unused"
+	return volumereport.Unused
 }
 
 // dataState is the state of the database in dir on a volume, which must also have a WAL below wal, unless that is empty.
@@ -55,7 +51,7 @@ func dataState(volume, dir, wal string) string {
 		wal = dir // the settings don't say where either is
 	}
 	state := databaseState(filepath.Join(volume, dir))
-	if state != "in-use" || wal == "" {
+	if state != volumereport.InUse || wal == "" {
 		return state
 	}
 	state = "the claim has the database but not etcd's WAL, which may be lost with the pod"
@@ -66,7 +62,7 @@ func dataState(volume, dir, wal string) string {
 		if filepath.Ext(path) != ".wal" {
 			return nil
 		}
-		state = "in-use"
+		state = volumereport.InUse
 		return filepath.SkipAll
 	})
 	return state

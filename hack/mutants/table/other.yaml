@@ -423,8 +423,8 @@ mutants:
 - rule: 15
   description: an agent that has not looked for the database has found it
   file: internal/kube/measure/measure.go
-  old: 'database == "in-use"'
-  new: 'database != "unused"'
+  old: 'report.Database == volumereport.InUse'
+  new: 'report.Database != volumereport.Unused'
   tests:
   - {package: ./internal/kube/measure, run: '^TestMeasurementOf$'}
 - rule: 15

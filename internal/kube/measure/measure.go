@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -15,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumereport"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
@@ -37,13 +37,7 @@ func New(api *kubeclient.Clients, agentImage string) *Client {
 	return &Client{api: api, sets: statefulset.New(api), workers: worker.New(api), agentImage: agentImage}
 }
 
-const (
-	measuredDir = "/volume"
-	// envFindDatabase asks the agent whether a database is in use. An earlier agent would fail on a flag, but ignores this, and still reports the space.
-	envFindDatabase = "ETCDMEMBER_FIND_DATABASE"
-	// envFindWAL names a directory that must have the WAL.
-	envFindWAL = "ETCDMEMBER_FIND_WAL"
-)
+const measuredDir = "/volume"
 
 var agentTooOld = "the agent's image is too old to look for etcd's database: run " +
 	advice.Plugin("install").Quoted() + ", or set the controller's --agent-image"
@@ -72,7 +66,11 @@ func (c *Client) MeasureVolume(ctx context.Context, cluster *model.Cluster, t *v
 	if files.Failure != nil {
 		return files.Failure
 	}
-	own.Env = append(own.Env, corev1.EnvVar{Name: envFindDatabase, Value: dir}, corev1.EnvVar{Name: envFindWAL, Value: wal})
+	own.Env = append(own.Env,
+		corev1.EnvVar{Name: volumereport.EnvFindDatabase, Value: dir},
+		corev1.EnvVar{Name: volumereport.EnvFindWAL, Value: wal},
+		corev1.EnvVar{Name: volumereport.EnvFormat, Value: volumereport.FormatJSON},
+	)
 	return c.workers.Create(ctx, w, pod)
 }
 
@@ -162,18 +160,17 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 
 func measurementOf(pod *corev1.Pod) model.Measurement {
 	m, outcome := model.Measurement{Created: pod.CreationTimestamp.Time}, worker.OutcomeOf(pod)
-	result, missing := strings.CutSuffix(outcome.Message, model.FilesMissingSuffix)
-	number, database, _ := strings.Cut(result, " ")
-	free, err := strconv.ParseInt(number, 10, 64)
+	report, isValid := volumereport.Decode(outcome.Message)
 	switch {
 	case pod.DeletionTimestamp != nil:
 		m.State = model.MeasurementLeaving
 	case !outcome.Ended:
 		m.State = model.MeasurementRunning
-	case outcome.Succeeded && err == nil && free >= 0:
-		m.State, m.Free, m.DatabaseInUse, m.FilesMissing = model.MeasurementDone, free, database == "in-use", missing
-		if !m.DatabaseInUse && database != "unused" {
-			m.Message = cmp.Or(database, agentTooOld)
+	case outcome.Succeeded && isValid:
+		m.State, m.Free = model.MeasurementDone, report.Free
+		m.DatabaseInUse, m.FilesMissing = report.Database == volumereport.InUse, report.FilesMissing
+		if !m.DatabaseInUse && report.Database != volumereport.Unused {
+			m.Message = cmp.Or(report.Database, agentTooOld)
 		}
 	default:
 		m.State, m.Message = model.MeasurementFailed, outcome.Message
